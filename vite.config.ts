@@ -59,6 +59,7 @@ const APP: UserConfig = {
 const EMBED: UserConfig = {
   plugins: [bootScriptPlugin('embed.html', 'web/boot/embed-main.ts'), elementScriptPlugin()],
   publicDir: false,
+  resolve: { alias: [{ find: /^.*\/load-guide\.ts$/, replacement: `${ROOT}src/story/guide/no-guide.ts` }] },
   worker: { rolldownOptions: { output: workerOutput('assets/embed') } },
   build: {
     assetsDir: 'assets/embed',

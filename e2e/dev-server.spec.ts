@@ -20,7 +20,7 @@ test('the dev server runs a cluster that elects a leader, and renders the guide'
     for (const [path, type, text] of [
       ['etcd-scope.js', 'text/javascript', 'customElements.define'],
       ['guide/en/gallery.html', 'text/html', 'etcd-scope'],
-      ['guide/en/leader-election-1.svg', 'image/svg+xml', '<svg'],
+      ['stills/en/leader-election.svg', 'image/svg+xml', '<svg'],
     ]) {
       const response = await page.request.get(`${server.resolvedUrls?.local[0]}${path}`, { timeout: 0 })
       expect(response.headers()['content-type'], path).toContain(type)

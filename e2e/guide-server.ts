@@ -3,8 +3,8 @@ import { serveStaticFiles } from '../src/node/static-files.ts'
 import { DIST_DIR } from './servers.ts'
 
 /**
- * Playwright's global setup. `vite build` alone omits `guide/`, which takes a minute to render, so this server renders its
- * files on request, as `npm start` does. All workers share it, so each story is played once. Returns the teardown.
+ * Playwright's global setup. `vite build` alone omits the prerendered files, which take a minute, so this server renders
+ * them on request, as `npm start` does. All workers share it, so each story is played once. Returns the teardown.
  */
 export default async function startGuideServer(): Promise<() => Promise<void>> {
   const { renderFile } = await loadSite(DIST_DIR)

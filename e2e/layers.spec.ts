@@ -1,4 +1,3 @@
-import { holdHttpRequests } from './hold-requests.ts'
 import { expect, test } from './site.ts'
 import { storyTitle } from './story-title.ts'
 
@@ -22,16 +21,6 @@ test('an introductory lesson hides most layers, and E shows full detail at the s
   await expect(page).toHaveURL(/step=3/)
 })
 
-test('a story’s first image and caption appear before the page script loads', async ({ page, site }) => {
-  const release = await holdHttpRequests(page, '**/assets/page-*.js')
-  await page.goto(`${site}#lesson=why-a-majority`, { waitUntil: 'commit' })
-  await expect(page.locator('#poster svg')).toContainText('its keys')
-  await expect(page.locator('#poster')).toContainText('One server')
-  release()
-  await expect(page.locator('#poster')).toHaveCount(0)
-  await expect(page.getByTestId('stage').locator('[data-member]')).toHaveCount(1)
-})
-
 test('an introductory exercise shows only the tools that it needs', async ({ page, site }) => {
   await page.goto(`${site}#exercise=fault-tolerance`)
   await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
@@ -40,17 +29,6 @@ test('an introductory exercise shows only the tools that it needs', async ({ pag
   for (const name of ['n1', 'n2']) await page.locator(`button[data-member=${name}]`).click()
   await page.getByRole('button', { name: 'Write color red' }).click()
   await expect(page.locator('[data-exercise=solved]')).toBeVisible()
-})
-
-test('a story opened from the guide shows its poster while it loads', async ({ page, site }) => {
-  await page.route(/assets\/story-loader/, () => undefined)
-  await page.goto(`${site}#page=learn`)
-  await page
-    .getByRole('region', { name: 'Leader election' })
-    .getByRole('button', { name: 'All questions' })
-    .click()
-  await page.getByRole('button', { name: storyTitle('two-replicas'), exact: true }).click()
-  await expect(page.locator('.poster svg')).toContainText('n2')
 })
 
 test.describe('on a phone', () => {

@@ -24,7 +24,7 @@ const VISITS = [
 ]
 
 /** The files that only speed the page up or decorate it. It must work without them, and gives no notice. */
-const OPTIONAL_FILES = /^guide\/|^assets\/boot-|\.(woff2|svg)$/
+const OPTIONAL_FILES = /^stories\/|^assets\/boot-|\.(woff2|svg)$/
 
 /** Returns true for a file that `index.html` or `new Worker` loads, and false for a chunk. */
 function isEntry(path: string): boolean {

@@ -11,7 +11,7 @@ export const DIST_DIR = fileURLToPath(new URL('../dist/', import.meta.url))
 export const STRICT_CSP =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
 
-/** Serves the built site, including the files of `guide/`. */
+/** Serves the built site, including the prerendered files. */
 export function serveSite(options: Partial<StaticFileOptions> = {}) {
   return serveStaticFiles({ root: DIST_DIR, render: fetchGuideFile, ...options })
 }
@@ -32,9 +32,9 @@ export async function serveEmbedHostPage(
   return { url, folder, close: () => Promise.all([close(), rm(folder, { recursive: true })]) }
 }
 
-/** Gets a file of any `guide/` folder from the server in `guide-server.ts`. Returns null if the site lacks it. */
+/** Gets a file of any `guide/`, `stills/` or `stories/` folder from the server in `guide-server.ts`. Returns null if the site lacks it. */
 async function fetchGuideFile(path: string): Promise<string | null> {
-  const [file] = /\bguide\/.*/.exec(path) ?? []
+  const [file] = /\b(?:guide|stills|stories)\/.*/.exec(path) ?? []
   if (file === undefined) return null
   // The server blocks while it renders, so it could close an idle connection just as it is reused.
   const response = await fetch(new URL(file, process.env.GUIDE_SERVER_URL), {

@@ -14,7 +14,7 @@ if (!Number.isInteger(port) || port < 0 || port > 65_535) {
 const root = fileURLToPath(new URL('..', import.meta.url))
 await build({ root, logLevel: 'warn' })
 const dist = fileURLToPath(new URL('../dist', import.meta.url))
-// Rendering all of `guide/` takes much longer than the build, so each of its files is rendered on first request.
+// Playing every story takes much longer than the build, so each prerendered file is rendered on first request.
 const site = loadSite(dist)
 const render = async (path) => (await site).renderFile(path)
 const { url } = await serveStaticFiles({ root: dist, render }, port)

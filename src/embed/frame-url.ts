@@ -1,4 +1,5 @@
 import { formatHashParams, parseHashParams } from '../base/hash-params.ts'
+import { availableLang, type Lang } from '../base/lang.ts'
 import type { EtcdScopeAttributes } from './api.d.ts'
 
 /** Inputs for building an embed frame's URL, from the element's attributes or from a snippet generator. */
@@ -78,6 +79,23 @@ export function storyPosterPath(lang: string, story: string, step: number): stri
 /** Returns the site-relative path of the script that gives the element a story's step captions. */
 export function captionsScriptPath(lang: string, story: string): string {
   return `guide/${lang}/${story}.js`
+}
+
+/**
+ * Returns the name of a figure's files, such as `demo-election`, `playground-wal`, `lesson-votes` or `two-leaders`. A
+ * story's is its file name in `guide/`. Returns null for a shared link, and for a name that is not well-formed.
+ */
+export function figureName(attribute: (name: string) => string | null): string | null {
+  const kind = ['playground', 'demo', 'scene', 'lesson', 'exercise'].find((one) => attribute(one) !== null)
+  if (kind === undefined) return null
+  const id = kind === 'playground' ? (attribute('view') ?? 'cluster') : (attribute(kind) ?? '')
+  if (!/^[a-z\d-]+$/.test(id)) return null
+  return kind === 'scene' ? id : `${kind}-${id}`
+}
+
+/** Returns the site-relative path of a figure's still. `name` is a `figureName`. */
+export function stillPath(lang: Lang, name: string): string {
+  return `stills/${availableLang(lang)}/${name}.svg`
 }
 
 /** Returns the site-relative path of the gallery of embeddable figures. */

@@ -1,5 +1,4 @@
-/** The code that embeds a figure. The gallery and *Copy embed code* both get it from here. */
-import { EMBED_HEIGHT } from './frame-url.ts'
+/** The code that embeds a figure. `npm run embed`, the gallery and *Copy embed code* all get it from here. */
 
 /** The forms of a snippet, with their display names. */
 export const SNIPPET_FORMATS = { html: 'HTML', hugo: 'Hugo', mdx: 'MDX' } as const
@@ -10,9 +9,11 @@ export const SNIPPET_FORMAT_IDS = Object.keys(SNIPPET_FORMATS) as readonly Snipp
 export type EmbedAttribute = readonly [name: string, value: string]
 
 export interface EmbedSnippet {
-  /** URL of the folder that contains `etcd-scope.js`, with a trailing slash. Only HTML needs it. */
+  /** URL of the folder that contains `etcd-scope.js`, with a trailing slash. Hugo's shortcode does not need it. */
   readonly site: string
   readonly attributes: Iterable<EmbedAttribute>
+  /** The picture for print and for readers without JavaScript. `path` is relative to `site`. */
+  readonly still?: { readonly path: string; readonly alt: string } | undefined
 }
 
 /** Returns the attributes of a playground, leaving out the default view. */
@@ -20,28 +21,33 @@ export function playgroundAttributes(view: string): readonly EmbedAttribute[] {
   return [['playground', ''], ...(view === 'cluster' ? [] : [['view', view] as const])]
 }
 
-/** The element's own box. As an inline style, it reserves the space before the script has loaded. */
-const BOX_STYLE = {
-  html: `"display:block;height:${EMBED_HEIGHT}px;margin:1.5em 0"`,
-  mdx: `{{ display: 'block', height: ${EMBED_HEIGHT}, margin: '1.5em 0' }}`,
+/** Returns the two tags that a page needs once, however many figures it has. */
+export function formatHeadTags(site: string): string {
+  const folder = escapeAttribute(site)
+  return `<link rel="stylesheet" href="${folder}etcd-scope.css">\n<script src="${folder}etcd-scope.js" defer></script>`
 }
 
-/** Returns the code that an author pastes. In Hugo the shortcode loads the script, and in MDX the site's config does. */
-export function formatSnippet(format: SnippetFormat, { site, attributes }: EmbedSnippet): string {
-  if (format === 'hugo') {
-    // Hugo cannot mix named and bare parameters, and the shortcode escapes the values itself.
-    const params = [...attributes].map(
-      ([name, value]) => `${name}=${value === '' ? 'true' : JSON.stringify(value)}`,
-    )
-    return `{{< etcdscope ${params.join(' ')} />}}`
-  }
+/** Returns an `<etcd-scope>` element with its still. It is valid as HTML and as JSX. */
+export function formatElement({ site, attributes, still }: EmbedSnippet): string {
   const written = [...attributes].map(([name, value]) =>
     value === '' ? name : `${name}="${escapeAttribute(value)}"`,
   )
-  const element = `<etcd-scope ${written.join(' ')} style=${BOX_STYLE[format]}></etcd-scope>`
-  return format === 'mdx'
-    ? element
-    : `<script src="${escapeAttribute(site)}etcd-scope.js" defer></script>\n${element}`
+  const image =
+    still === undefined
+      ? ''
+      : `<img src="${escapeAttribute(site + still.path)}" alt="${escapeAttribute(still.alt)}" loading="lazy" />`
+  return `<etcd-scope ${written.join(' ')}>${image}</etcd-scope>`
+}
+
+/** Returns the code that an author pastes. In Hugo the shortcode loads the script, and in MDX the site's config does. */
+export function formatSnippet(format: SnippetFormat, snippet: EmbedSnippet): string {
+  if (format === 'mdx') return formatElement(snippet)
+  if (format === 'html') return `${formatHeadTags(snippet.site)}\n${formatElement(snippet)}`
+  // Hugo cannot mix named and bare parameters, and the shortcode escapes the values itself.
+  const params = [...snippet.attributes].map(
+    ([name, value]) => `${name}=${value === '' ? 'true' : JSON.stringify(value)}`,
+  )
+  return `{{< etcdscope ${params.join(' ')} />}}`
 }
 
 /** Escapes a quoted HTML attribute. Leaves an ampersand that cannot start an entity as it is, so that URLs stay readable. */

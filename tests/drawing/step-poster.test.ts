@@ -7,7 +7,7 @@ import { PLAYGROUND_VIEWS } from '../../src/embed/frame-url.ts'
 import { listDrawnItems, textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { NARROW_POSTER_SIZE, POSTER_SIZE } from '../../src/renderer/poster/poster.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
-import { listPrerenderedStories } from '../../src/node/prerender/guide-files.ts'
+import { isFaqEntry, pageNameToStoryRef } from '../../src/story/story-ref.ts'
 import { drawPlaygroundPoster } from '../../src/node/prerender/figure-files.ts'
 import { drawStepPoster } from '../../src/renderer/poster/step-poster.ts'
 import { getStoryStills } from '../support/story-stills.ts'
@@ -34,9 +34,9 @@ function listSubjects(marks: readonly Mark[]) {
 test.each(LANGS)('every poster and alt text in %s has the subject of its step', (lang) => {
   const guide = readGuide(lang)
   const problems: string[] = []
-  const cards = listPrerenderedStories(guide)
-    .map((name) => guide.cards.get(name)!)
-    .filter(({ text }) => text.includes('```lab'))
+  const cards = [...guide.cards.values()].filter(
+    ({ name, links }) => links === null && !isFaqEntry(name) && pageNameToStoryRef(name).kind !== 'exercise',
+  )
   let steps = 0
   for (const card of cards) {
     const story = playBuiltInStory(card.name, { lang })

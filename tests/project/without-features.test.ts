@@ -74,9 +74,14 @@ test('without any feature, the site builds, and the CLI, the playground and a le
   expect(await run('node bin/etcdscope.js run --until 3s', copy)).toContain('leader')
 
   const site = await startSite(context, copy)
-  for (const file of ['how-etcd-works.html', 'gallery.html', 'playground-wal-1.svg', 'demo-election-1.svg']) {
+  for (const file of [
+    'guide/en/how-etcd-works.html',
+    'guide/en/gallery.html',
+    'stills/en/playground-wal.svg',
+    'stills/en/demo-election.svg',
+  ]) {
     // The server blocks while it renders, so it could close an idle connection just as it is reused.
-    const { status } = await fetch(`${site}guide/en/${file}`, { headers: { connection: 'close' } })
+    const { status } = await fetch(`${site}${file}`, { headers: { connection: 'close' } })
     expect(status, file).toBe(200)
   }
   const browser = await chromium.launch({ executablePath, args: [...BROWSER_ARGS] })

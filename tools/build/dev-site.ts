@@ -5,7 +5,7 @@ import type * as SiteFiles from '../../src/node/prerender/site-files.ts'
 import { sendText } from '../../src/node/static-files.ts'
 import { bundleElementScript } from './standalone-scripts.ts'
 
-/** Makes the dev server render `etcd-scope.js` and the files under `guide/` on request, from the current sources. */
+/** Makes the dev server render the element's files and the prerendered ones on request, from the current sources. */
 export function devSitePlugin(fontUrl: string): Plugin {
   return {
     name: 'dev-site',
@@ -21,7 +21,7 @@ export function devSitePlugin(fontUrl: string): Plugin {
         if (path === 'etcd-scope.js') return bundleElementScript()
         if (path === 'etcd-scope.css') return buildElementStyleSheet()
         // The Markdown files in `guide/` are modules of the app.
-        if (!path.startsWith('guide/') || path.endsWith('.md')) return null
+        if (!/^(guide|stills|stories)\//.test(path) || path.endsWith('.md')) return null
         return (await (site ??= loadSite())).renderFile(path)
       }
       server.middlewares.use((request, response, next) => {

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * Loads the renderers of the static pages and posters that belong to a built site. Throws if `dist` has no build.
+ * Loads the renderers of the static pages, stills and prebuilt stories that belong to a built site. Throws if `dist` has no build.
  * @param {string} dist
  */
 export async function loadSite(dist) {

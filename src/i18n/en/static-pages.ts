@@ -116,10 +116,12 @@ export const gallery = {
   contents: 'Contents',
   format: 'Format',
   htmlSetup:
-    'Serve the etcdscope site at /etcdscope/, or adjust the script’s path. One script tag per page is enough.',
-  hugoSetup: 'Add the etcdscope package to your site as a theme or module. The shortcode loads the script.',
+    'Run npm run embed -- DIR in a checkout, and serve DIR at /etcdscope/. A page needs the first two lines only once.',
+  hugoSetup:
+    'Run npm run embed -- SITE/static/etcdscope in a checkout, and copy hugo/layouts into your site. The shortcode loads the script.',
   mdxSetup:
-    'Serve the etcdscope site at /etcdscope/, and load /etcdscope/etcd-scope.js in your site’s config.',
+    'Run npm run embed -- SITE/static/etcdscope in a checkout, and load etcd-scope.js and etcd-scope.css in your site’s config.',
+  addStory: 'Name this story in the command:',
   demos: 'Demos',
   playgrounds: 'Playgrounds',
   cluster: 'A cluster to write to, crash and grow',

@@ -11,6 +11,7 @@ import {
   createGuidePageTranslator,
   type StaticGuidePage,
 } from './page-template.ts'
+import type { Still } from './figures.ts'
 import { defined } from '../../base/assert.ts'
 
 /** Matches a figure in the article's Markdown: an empty `<etcd-scope>` element on a line of its own. */
@@ -32,8 +33,13 @@ function parseAttributes(element: string): FigureAttributes {
 /**
  * Builds the page of an article. Its Markdown is trusted, and starts with a title and a one-paragraph subtitle. The
  * headings make up the table of contents, and have the same IDs in every language.
+ * @param findStill Returns the picture of a figure, for print and for readers without JavaScript.
  */
-export function buildArticlePage({ name, title, text }: GuidePageInfo, lang: Lang): StaticGuidePage {
+export function buildArticlePage(
+  { name, title, text }: GuidePageInfo,
+  lang: Lang,
+  findStill?: (figure: FigureAttributes) => Still,
+): StaticGuidePage {
   const t = createGuidePageTranslator(lang)
   const source = text.split('\n').slice(parseFrontMatter(text).lines).join('\n')
   const [, subtitle = '', ...blocks] = source.split('\n\n')
@@ -56,7 +62,9 @@ export function buildArticlePage({ name, title, text }: GuidePageInfo, lang: Lan
       },
     },
   })
-  const withFigures = blocks.join('\n\n').replace(FIGURE, renderFigure)
+  const withFigures = blocks
+    .join('\n\n')
+    .replace(FIGURE, (element) => renderFigure(element, findStill?.(parseAttributes(element))))
   const content = markdown.parse(withFigures, { async: false })
   const start = content.indexOf('<h2')
   const contents = html`<nav class="contents" aria-label="${t('contents')}">
@@ -99,10 +107,12 @@ function linkTo({ id, label }: Heading): SafeHtml {
   return html`<a href="#${id}">${label}</a>`
 }
 
-/** Wraps an `<etcd-scope>` element in a figure, whose caption repeats its title and links to it. */
-function renderFigure(element: string): string {
+/** Puts a still in an `<etcd-scope>` element, and wraps that in a figure, whose caption repeats its title and links to it. */
+function renderFigure(element: string, still: Still | undefined): string {
   const { id = '', title = '' } = parseAttributes(element)
-  return `<figure>${element}<figcaption>${linkTo({ id, label: title }).html}</figcaption></figure>`
+  const image = still && html`<img src="../../${still.path}" alt="${still.draw().alt}" loading="lazy" />`
+  const filled = element.replace('</', () => `${image?.html ?? ''}</`)
+  return `<figure>${filled}<figcaption>${linkTo({ id, label: title }).html}</figcaption></figure>`
 }
 
 /** Builds the FAQ as an article. Each answer is followed by a link that plays it, and by its collapsed script. */

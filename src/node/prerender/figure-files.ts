@@ -1,12 +1,6 @@
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import {
-  storyPosterPath,
-  demoPosterName,
-  PLAYGROUND_VIEWS,
-  playgroundPosterName,
-  type PlaygroundView,
-} from '../../embed/frame-url.ts'
+import type { PlaygroundView } from '../../embed/frame-url.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../story/guide/embedded-playgrounds.ts'
 import { instantOf } from '../../model/playhead-time.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
@@ -16,10 +10,9 @@ import type { StepView } from '../../model/steps/step.ts'
 import { DEFAULT_STORY_SIDE_VIEW, type StorySideViewSpec } from '../../story/page/side-view.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import { createCatalogTranslator, getLanguagePack } from '../../i18n/translator.ts'
-import { serializePoster, type PosterDrawing } from '../../renderer/poster/poster.ts'
+import type { PosterDrawing } from '../../renderer/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/story/stills.ts'
 import { planDemo } from '../../worker/plan/demos/plan-demo.ts'
-import { captionsFile, type PrerenderedFile, type PrerenderOptions } from './guide-files.ts'
 import { drawRunPoster } from '../../renderer/poster/step-poster.ts'
 
 /** Draws the moment at which a view of `<etcd-scope playground>` starts. */
@@ -32,15 +25,8 @@ export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDr
   }
 }
 
-/** Returns the poster and caption of every playground view, named as for a story with one step. */
-export function prerenderPlaygroundFiles(options: PrerenderOptions): readonly PrerenderedFile[] {
-  return PLAYGROUND_VIEWS.flatMap((view) =>
-    posterFiles(playgroundPosterName(view), (lang) => drawPlaygroundPoster(view, lang), options),
-  )
-}
-
-/** Returns the poster of a demo's held frame on a fresh playground, and a caption that says what it shows. */
-export function prerenderDemoFiles(id: DemoId, options: PrerenderOptions): readonly PrerenderedFile[] {
+/** Draws a demo's held frame on a fresh playground, with a caption that says what it shows. */
+export function drawDemoPoster(id: DemoId, lang: Lang): PosterDrawing {
   const player = RecordingPlayer.start(DEFAULT_RECORDING)
   player.runTo(PLAYGROUND_START_POS)
   const plan = planDemo(player.sim, { kind: 'demo', id, isWhatIf: false, inside: null })
@@ -49,11 +35,10 @@ export function prerenderDemoFiles(id: DemoId, options: PrerenderOptions): reado
   const recording = { ...DEFAULT_RECORDING, inputs: [...DEFAULT_RECORDING.inputs, ...plan.value.inputs] }
   const step = { run: 0, pos: posAtEndOfInstant(instantOf(to.at)), sideView: toSideView(view) }
   const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [step] })
-  const draw = (lang: Lang): PosterDrawing => ({
+  return {
     ...drawRunPoster(defined(still, 'every step has a still frame'), lang),
     caption: getLanguagePack(lang).gallery[`about-${id}`],
-  })
-  return posterFiles(demoPosterName(id), draw, options)
+  }
 }
 
 /** Returns the `show` line of a story that has the same view. */
@@ -64,15 +49,4 @@ function toSideView(view: StepView | null): StorySideViewSpec {
       args: [view.inside, ...(view.key === undefined ? [] : [view.key])],
     }
   return view?.stage === 'logs' ? { view: 'log', args: [] } : DEFAULT_STORY_SIDE_VIEW
-}
-
-function posterFiles(
-  name: string,
-  draw: (lang: Lang) => PosterDrawing,
-  { guides, palettes }: PrerenderOptions,
-): readonly PrerenderedFile[] {
-  return guides.flatMap(({ lang }) => {
-    const { svg, caption, alt } = serializePoster(draw(lang), palettes)
-    return [{ path: storyPosterPath(lang, name, 1), text: svg }, captionsFile(lang, name, [caption], [alt])]
-  })
 }

@@ -2,8 +2,6 @@ import { expect, test } from 'vitest'
 
 import { LANGS } from '../../base/lang.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
-import { playStory } from '../../sim/story/play-story.ts'
-import { decodePrebuiltStory, encodePrebuiltStory } from '../../web/session/story/prebuilt-story.ts'
 import { readGuide } from '../read-guide.ts'
 import { buildGalleryPage } from './gallery-page.ts'
 
@@ -22,13 +20,3 @@ test.each(LANGS)(
     expect(listed.slice(5 + DEMO_IDS.length).sort()).toEqual(stories.map(({ name }) => name).sort())
   },
 )
-
-test('a prebuilt story decodes to the played story, unless its page has changed', () => {
-  const text = readGuide('en').cards.get('wal-rotation')?.text ?? ''
-  const played = playStory(text, { seed: 1 })
-  if (!played.ok) throw new Error('the story plays')
-  const encoded = encodePrebuiltStory(text, played.value)
-  expect(decodePrebuiltStory(encoded, text)).toStrictEqual(played.value)
-  expect(decodePrebuiltStory(encoded, `${text}\nMore.`)).toBeNull()
-  expect(decodePrebuiltStory('', text)).toBeNull()
-})

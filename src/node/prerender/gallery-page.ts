@@ -1,10 +1,6 @@
+import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import {
-  storyPosterPath,
-  demoPosterName,
-  PLAYGROUND_VIEWS,
-  playgroundPosterName,
-} from '../../embed/frame-url.ts'
+import { figureName, PLAYGROUND_VIEWS, stillPath } from '../../embed/frame-url.ts'
 import {
   formatSnippet,
   playgroundAttributes,
@@ -20,12 +16,13 @@ import { html, type SafeHtml, type StaticGuidePage } from './page-template.ts'
 
 /** The path at which `docs/embed.md` has authors serve the site. */
 const INSTALL_PATH = '/etcdscope/'
+const EMBED_COMMAND = 'npm run embed -- DIR'
 
 interface GalleryFigure {
   readonly title: string
   readonly attributes: readonly EmbedAttribute[]
-  /** Site-relative path of the poster. Null for an exercise, which has none. */
-  readonly poster: string | null
+  /** Whether `npm run embed` adds it only when it is named. */
+  readonly isStory?: true
 }
 
 /** Builds the gallery: every embeddable figure with a preview and its snippets. `gallery.js` makes its buttons work. */
@@ -35,12 +32,10 @@ export function buildGalleryPage(guide: Guide): StaticGuidePage {
   const playgrounds = PLAYGROUND_VIEWS.map((view) => ({
     title: t(view),
     attributes: playgroundAttributes(view),
-    poster: storyPosterPath(lang, playgroundPosterName(view), 1),
   }))
   const demos = DEMO_IDS.map((id) => ({
     title: createCatalogTranslator('showMe', lang)(id),
     attributes: [['demo', id] as const],
-    poster: storyPosterPath(lang, demoPosterName(id), 1),
   }))
   const sections = [
     { title: t('playgrounds'), figures: playgrounds },
@@ -82,30 +77,30 @@ function listStorySections(guide: Guide) {
     const card = guide.cards.get(name)
     const { kind, id } = pageNameToStoryRef(name)
     if (card?.links !== null) return []
-    return [
-      {
-        title: card.title,
-        attributes: [[kind, id]],
-        poster: kind === 'exercise' ? null : storyPosterPath(guide.lang, id, 1),
-      },
-    ]
+    return [{ title: card.title, attributes: [[kind, id]], isStory: true }]
   }
   return guide.groups
     .map(({ title, links }) => ({ title, figures: links.flatMap(({ name }) => toFigures(name)) }))
     .filter(({ figures }) => figures.length > 0)
 }
 
-function renderFigure({ title, attributes, poster }: GalleryFigure, lang: Lang): SafeHtml {
+function renderFigure({ title, attributes, isStory }: GalleryFigure, lang: Lang): SafeHtml {
   const t = createCatalogTranslator('gallery', lang)
+  const name = defined(
+    figureName((key) => new Map(attributes).get(key) ?? null),
+    'a figure has a name',
+  )
+  const still = { path: stillPath(lang, name), alt: title }
   const query = new URLSearchParams(Object.fromEntries(attributes)).toString()
   return html`<article>
     <h3>${title}</h3>
     <button type="button" data-figure="${query}" aria-label="${t('play')}: ${title}" aria-haspopup="dialog">
-      ${poster === null ? '' : html`<img src="../../${poster}" alt="" loading="lazy" />`}<span
-        >${t('play')}</span
-      >
+      <img src="../../${still.path}" alt="" loading="lazy" /><span>${t('play')}</span>
     </button>
-    ${SNIPPET_FORMAT_IDS.map((format) => html`<pre data-format="${format}">${formatSnippet(format, { site: INSTALL_PATH, attributes })}</pre>`)}
-    <button type="button" data-copy aria-live="polite">${t('copy')}</button>
+    ${SNIPPET_FORMAT_IDS.map((format) => html`<pre data-format="${format}">${formatSnippet(format, { site: INSTALL_PATH, attributes, still })}</pre>`)}
+    <footer>
+      <button type="button" data-copy aria-live="polite">${t('copy')}</button>
+      ${isStory ? html`<p>${t('addStory')} <code>${EMBED_COMMAND} ${name}</code></p>` : ''}
+    </footer>
   </article>`
 }

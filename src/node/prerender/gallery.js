@@ -7,14 +7,10 @@ function preview(button) {
   const title = button.closest('article').querySelector('h3').textContent
   const element = document.createElement('etcd-scope')
   for (const [name, value] of new URLSearchParams(button.dataset.figure)) element.setAttribute(name, value)
-  element.setAttribute('load', 'now')
   element.title = dialog.querySelector('b').textContent = title
   dialog.querySelector('etcd-scope')?.remove()
   dialog.append(element)
   dialog.showModal()
-  // Closing the dialog before the figure has loaded rejects the call.
-  if (element.matches('[playground], [demo]') && !matchMedia('(prefers-reduced-motion: reduce)').matches)
-    element.play().catch(() => undefined)
 }
 
 async function copy(button) {

@@ -41,6 +41,7 @@ export function renderGuidePage({ name, lang, title, description, body }: Static
         <meta property="og:description" content="${description}" />
         <link rel="icon" href="../../favicon.svg" type="image/svg+xml" />
         <link rel="stylesheet" href="../guide.css" />
+        <link rel="stylesheet" href="../../etcd-scope.css" />
         <script src="../../etcd-scope.js" defer></script>
       </head>
       <body>

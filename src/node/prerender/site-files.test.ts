@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib'
 import { beforeAll, expect, test } from 'vitest'
 
 import { bundleElementScript } from '../../../tools/build/standalone-scripts.ts'
+import { buildElementStyleSheet } from '../../embed/style-sheet.ts'
 import { loadPrerenderedSite, type PrerenderedSite } from './site-files.ts'
 
 let site: PrerenderedSite
@@ -12,15 +13,14 @@ beforeAll(async () => {
 test.each([
   ['guide/guide.css', 'font.woff2'],
   ['guide/zh/faq.html', '<html lang="zh-CN">'],
-  ['guide/en/how-etcd-works.html', '<etcd-scope'],
-  ['guide/en/wal-rotation-2.svg', '.wal'],
-  ['guide/en/wal-rotation-at-2.json', '"caption":'],
-  ['guide/zh/playground-wal.js', '.wal'],
+  ['guide/en/gallery.html', 'npm run embed -- DIR lesson-votes'],
+  ['stills/en/wal-rotation.svg', '.wal'],
+  ['stills/zh/playground-wal.svg', '.wal'],
 ])('a server can render %s on request', (path, text) => {
   expect(site.renderFile(path)).toContain(text)
 })
 
-test.each(['guide/en/wal-rotation-99.svg', 'guide/fr/faq.html', 'guide/en/nothing.html'])(
+test.each(['stills/en/wal-rotation-99.svg', 'guide/fr/faq.html', 'guide/en/nothing.html'])(
   '%s does not exist',
   (path) => {
     expect(site.renderFile(path)).toBeNull()
@@ -31,11 +31,10 @@ test('the element script is ASCII, so it works in a page of any encoding', async
   expect(await bundleElementScript()).not.toMatch(/\P{ASCII}/u)
 })
 
-test('a page with a WAL figure, a revisions figure and a playground loads at most 15 kB before the first press', async () => {
-  const files = ['wal-rotation', 'revisions', 'playground-cluster'].flatMap((name) => [
-    `${name}-1.svg`,
-    `${name}.js`,
-  ])
-  const texts = [await bundleElementScript(), ...files.map((file) => site.renderFile(`guide/en/${file}`)!)]
-  expect(texts.reduce((sum, text) => sum + gzipSync(text).length, 0)).toBeLessThanOrEqual(15_000)
+test('a page with a WAL figure, a revisions figure and a playground loads at most 20 kB before one of them runs', async () => {
+  const stills = ['wal-rotation', 'lesson-revisions', 'playground-cluster'].map((name) =>
+    site.renderFile(`stills/en/${name}.svg`)!,
+  )
+  const texts = [await bundleElementScript(), buildElementStyleSheet(), ...stills]
+  expect(texts.reduce((sum, text) => sum + gzipSync(text).length, 0)).toBeLessThanOrEqual(20_000)
 })

@@ -3,108 +3,119 @@ import { readFileSync } from 'node:fs'
 import * as pictures from '../../features/pictures.ts'
 import * as codecs from '../../features/codecs.ts'
 import * as featureTexts from '../../features/texts.ts'
-import { LANGS, LANGUAGES } from '../../base/lang.ts'
-import { galleryPath, demoPosterName } from '../../embed/frame-url.ts'
-import { ARTICLE_PAGE, pageNameToStoryRef } from '../../story/story-ref.ts'
+import { DEFAULT_LANG, LANGS, LANGUAGES, type Lang } from '../../base/lang.ts'
+import { ARTICLE_PAGE, articlePath, FAQ_PAGE, isArticle, isFaqEntry } from '../../story/story-ref.ts'
 import { getLanguagePack, loadAllLanguages, installFeatureTexts } from '../../i18n/translator.ts'
 import { readGuide } from '../read-guide.ts'
-import {
-  listPrerenderedStories,
-  prerenderArticleFiles,
-  prerenderStoryFiles,
-  type PrerenderedFile,
-  type PrerenderOptions,
-} from './guide-files.ts'
+import { buildArticlePage, buildFaqPage, listArticleFigures, type FigureAttributes } from './article-page.ts'
 import { buildGalleryPage } from './gallery-page.ts'
 import { renderGuidePage } from './page-template.ts'
-import { buildHexPalettes } from './palette.ts'
-import { DEMO_IDS } from '../../model/steps/demos.ts'
-import { prerenderDemoFiles, prerenderPlaygroundFiles } from './figure-files.ts'
+import {
+  createStoryFigure,
+  listBasicFigures,
+  PALETTES,
+  toStillFile,
+  type SiteFile,
+  type Still,
+  type StoryFigure,
+} from './figures.ts'
 import { installCodecs } from '../../model/application.ts'
 import { installPictures } from '../../renderer/close-up/revisions/application-pictures.ts'
-
-/** Generates a group of files that share their work, such as everything that needs one story to be played. */
-interface Renderer {
-  /** Matches every site-relative path that `render` returns. It may match others too. */
-  readonly paths: RegExp
-  readonly render: () => readonly PrerenderedFile[]
-}
-
-/** Everything that the site has besides the output of `vite build`. Add a line here for a new static page. */
-function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Renderer[] {
-  return [
-    { paths: /^guide\/guide\.css$/, render: () => [stylesheetFile(options, fontUrl)] },
-    { paths: /^guide\/\w+\/playground-/, render: () => prerenderPlaygroundFiles(options) },
-    ...DEMO_IDS.map((id) => ({
-      paths: new RegExp(`^guide/\\w+/${demoPosterName(id)}(-1\\.svg|\\.js)$`),
-      render: () => prerenderDemoFiles(id, options),
-    })),
-    { paths: /^guide\/(\w+\/)?gallery\.(html|js)$/, render: () => galleryFiles(options) },
-    { paths: /^guide\/\w+\/[\w-]+\.html$/, render: () => options.guides.flatMap(prerenderArticleFiles) },
-    ...options.guides.flatMap((guide) =>
-      listPrerenderedStories(guide).map((name) => ({
-        paths: new RegExp(`^guide/${guide.lang}/${pageNameToStoryRef(name).id}(-(at-|played|\\d).*|\\.js)$`),
-        render: () => prerenderStoryFiles(name, { ...options, guides: [guide] }),
-      })),
-    ),
-  ]
-}
+import { defined } from '../../base/assert.ts'
+import { figureName, galleryPath, stillPath } from '../../embed/frame-url.ts'
 
 export interface PrerenderedSite {
-  /** Renders every file, for the build. Throws if a renderer returns a file that `renderFile` would not find. */
-  readonly renderAll: () => Iterable<PrerenderedFile>
-  /** Renders one file for a server, and caches it. Returns null if the site has no such file. */
+  /** The site-relative path of every file. */
+  readonly paths: readonly string[]
+  /** Renders one file. Returns null if the site has no such file, and throws if a story that it needs fails to play. */
   readonly renderFile: (path: string) => string | null
   /** HTML for the `<noscript>` section of the app, which leads to the article. */
   readonly noscriptLinks: string
 }
 
-/**
- * Loads the guide in every language, without rendering anything yet.
- * @param fontUrl The URL of the Inter font, relative to `guide/`.
- */
-export async function loadPrerenderedSite(fontUrl: string): Promise<PrerenderedSite> {
+/** Installs the features and loads every language. Call it before a figure is drawn. */
+export async function prepareRendering(): Promise<void> {
   installCodecs(codecs)
   installPictures(pictures)
   installFeatureTexts(featureTexts)
   await loadAllLanguages()
-  const options = {
-    guides: LANGS.map((lang) => readGuide(lang)),
-    palettes: buildHexPalettes(readSource('../../web/app/tokens.css')),
-  }
-  const renderers = listRenderers(options, fontUrl)
-  const rendered = new Map<Renderer, readonly PrerenderedFile[]>()
+}
+
+/**
+ * Lists everything that the site has besides the output of `vite build`, without rendering anything yet.
+ * @param fontUrl The URL of the Inter font, relative to `guide/`.
+ */
+export async function loadPrerenderedSite(fontUrl: string): Promise<PrerenderedSite> {
+  await prepareRendering()
+  const files = new Map<string, () => string>([
+    ['guide/guide.css', () => buildStyleSheet(fontUrl)],
+    ['guide/gallery.js', () => readSource('./gallery.js')],
+    ...LANGS.flatMap(listLanguageFiles),
+  ])
   const anchors = LANGS.map(
     (lang) =>
-      `<a href="guide/${lang}/${ARTICLE_PAGE}.html" lang="${LANGUAGES[lang].tag}">${getLanguagePack(lang).guidePages.noscriptLink}</a>`,
+      `<a href="${articlePath(ARTICLE_PAGE, lang)}" lang="${LANGUAGES[lang].tag}">${getLanguagePack(lang).guidePages.noscriptLink}</a>`,
   )
   return {
+    paths: [...files.keys()],
+    renderFile: (path) => files.get(path)?.() ?? null,
     noscriptLinks: `<p>${anchors.join(' ')}</p>`,
-    *renderAll() {
-      for (const { paths, render } of renderers)
-        for (const file of render()) {
-          if (!paths.test(file.path)) throw new Error(`${file.path} does not match ${String(paths)}`)
-          yield file
-        }
-    },
-    renderFile(path) {
-      for (const renderer of renderers.filter(({ paths }) => paths.test(path))) {
-        const files = rendered.get(renderer) ?? renderer.render()
-        rendered.set(renderer, files)
-        const file = files.find((one) => one.path === path)
-        if (file !== undefined) return file.text
-      }
-      return null
-    },
   }
 }
 
+/** Returns the built-in stories by name. One that is not translated is in the default language. */
+export function listStoryFigures(lang: Lang): ReadonlyMap<string, StoryFigure> {
+  const cards = [...readGuide(DEFAULT_LANG).cards.values(), ...readGuide(lang).cards.values()]
+  return new Map(
+    cards
+      .filter(({ name, links }) => links === null && !isArticle(name))
+      .map(({ name, text }) => [name, createStoryFigure(name, text, lang)]),
+  )
+}
+
+/** Returns the pages, stills and prebuilt stories of one language. Add a line here for a new static page. */
+function listLanguageFiles(lang: Lang): readonly SiteFile[] {
+  const guide = readGuide(lang)
+  const stories = listStoryFigures(lang)
+  // The entries of the FAQ are not in the gallery, and their stills would add 1 MB.
+  const figures = [
+    ...listBasicFigures(lang),
+    ...[...stories].flatMap(([name, story]) => (isFaqEntry(name) ? [] : story)),
+  ]
+  /** A clip's still is its last step. */
+  const findStill = (attributes: FigureAttributes): Still => {
+    const name = defined(
+      figureName((key) => attributes[key] ?? null),
+      'a figure of an article has a name',
+    )
+    const still =
+      attributes.until === undefined
+        ? figures.find((figure) => figure.still.path === stillPath(lang, name))?.still
+        : stories.get(name)?.stillAt(Number(attributes.until))
+    return defined(still, `the figure ${name} exists`)
+  }
+  const articles = [...guide.cards.values()].filter(({ name }) => isArticle(name))
+  return [
+    [galleryPath(lang), () => renderGuidePage(buildGalleryPage(guide))],
+    ...articles.map((card): SiteFile => [
+      articlePath(card.name, lang),
+      () =>
+        renderGuidePage(
+          card.name === FAQ_PAGE ? buildFaqPage(card, guide) : buildArticlePage(card, lang, findStill),
+        ),
+    ]),
+    ...articles.flatMap(({ text }) => listArticleFigures(text).map(findStill).map(toStillFile)),
+    ...figures.map(({ still }) => toStillFile(still)),
+    ...[...stories.values()].map(({ prebuilt }) => prebuilt),
+  ]
+}
+
 /** Builds the stylesheet of the static pages: the app's colors and font, followed by their rules. */
-function stylesheetFile({ palettes }: PrerenderOptions, fontUrl: string): PrerenderedFile {
+function buildStyleSheet(fontUrl: string): string {
   const tokens = ['bg0', 'bg1', 'l1', 'i1', 'i2', 'i3', 't1'] as const
   const colors = (theme: 'light' | 'dark'): string =>
-    tokens.map((token) => `--${token}:${palettes[theme](token)}`).join(';')
-  const text = [
+    tokens.map((token) => `--${token}:${PALETTES[theme](token)}`).join(';')
+  return [
     // A font that arrives late is not swapped in, because that would shift the text.
     `@font-face{font-family:'Inter V';src:url('${fontUrl}') format('woff2');font-weight:400 900;font-display:optional}`,
     `:root{color-scheme:light dark;${colors('light')}}`,
@@ -113,17 +124,6 @@ function stylesheetFile({ palettes }: PrerenderOptions, fontUrl: string): Preren
     readSource('./gallery.css'),
     readSource('./article.css'),
   ].join('\n')
-  return { path: 'guide/guide.css', text }
-}
-
-function galleryFiles({ guides }: PrerenderOptions): readonly PrerenderedFile[] {
-  return [
-    { path: 'guide/gallery.js', text: readSource('./gallery.js') },
-    ...guides.map((guide) => ({
-      path: galleryPath(guide.lang),
-      text: renderGuidePage(buildGalleryPage(guide)),
-    })),
-  ]
 }
 
 function readSource(path: string): string {

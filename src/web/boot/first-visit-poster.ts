@@ -12,12 +12,11 @@ const MEMBERS = ['n1', 'n2', 'n3', 'n4', 'n5']
 const [LEADER, TERM] = ['n3', 2]
 
 /**
- * Covers the page with a static image of the cluster that a first visit starts with, until `removeLoadingPoster` is called.
+ * Covers the page with a static image of the cluster that a first visit starts with, until `removePosterWhenReady` removes it.
  */
 export function showFirstVisitPoster(): void {
   const poster = Object.assign(document.createElement('div'), { id: 'poster' })
   const stage = Object.assign(document.createElement('div'), { ariaHidden: 'true' })
-  poster.toggleAttribute('data-first-visit')
   poster.innerHTML = `<b>etcdscope</b><p>${getLoadingTexts().starting}</p>`
   poster.firstChild?.after(stage)
   document.body.prepend(poster)

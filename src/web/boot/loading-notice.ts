@@ -3,10 +3,9 @@
  * language may be the file that is missing.
  */
 import { parseHashParams } from '../../base/hash-params.ts'
-import { isLang, LANGUAGES, pickByLang, type Lang } from '../../base/lang.ts'
+import { availableLang, isLang, LANGUAGES, pickByLang, type Lang } from '../../base/lang.ts'
 import type { Catalog } from '../../i18n/catalog.ts'
 import { loadViewPreferences } from '../session/preferences.ts'
-import { removeLoadingPoster } from './story-poster.ts'
 
 type LoadingTexts = Catalog<'loading'>
 
@@ -20,7 +19,7 @@ const SLOW_AFTER_MS = 8000
 /** Returns the language that the reader has chosen, whether or not the page has loaded it. */
 export function getReaderLang(): Lang {
   const lang = parseHashParams(location.hash).get('lang')
-  return isLang(lang) ? lang : loadViewPreferences().lang
+  return availableLang(isLang(lang) ? lang : loadViewPreferences().lang)
 }
 
 /** Returns the texts that the boot script shows, in the reader's language. */
@@ -51,7 +50,7 @@ export function showNoticeOnSlowLoad(): void {
 
 /**
  * Calls `onFailure` when the page's script or styles, or a chunk of either, fails to load, and when the script throws
- * while it starts. Fonts, posters and prebuilt stories are not watched, because the page works without them.
+ * while it starts. Fonts are not watched, because the page works without them.
  */
 export function watchLoadFailures(onFailure: () => void): void {
   // The style sheet blocks this script, so it has already loaded or failed.
@@ -84,7 +83,7 @@ function isStarting(): boolean {
 }
 
 function showAlert(text: string): HTMLElement {
-  removeLoadingPoster()
+  document.getElementById('poster')?.remove()
   // `<etcd-scope>` hides its frame until it is ready, or reports an error.
   if (parent !== window) parent.postMessage({ etcdscope: 1, id: null, error: text }, '*')
   return showNotice('alert', text)

@@ -2,7 +2,7 @@ import { chromium } from '@playwright/test'
 import { fileURLToPath } from 'node:url'
 
 import { findRecordingName } from '../../../story/recorded-session.ts'
-import { readGuide } from '../../../node/read-guide.ts'
+import { readGuide, readSession } from '../../../node/read-guide.ts'
 import { encodePrebuiltStory, prebuiltStoryPath } from '../../../web/session/story/prebuilt-story.ts'
 import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
 import { BROWSER_ARGS, findBrowser } from '../../../../tools/find-browser.mjs'
@@ -31,7 +31,11 @@ export async function run(): Promise<BenchResult[]> {
   const prebuilt = new Map(
     stories.map(({ name, text }) => [
       prebuiltStoryPath('en', name),
-      encodePrebuiltStory(text, playBuiltInStory(name)),
+      encodePrebuiltStory({
+        text,
+        session: readSession(findRecordingName(text) ?? ''),
+        story: playBuiltInStory(name),
+      }),
     ]),
   )
   const site = await serveStaticFiles({

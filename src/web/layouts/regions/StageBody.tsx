@@ -16,10 +16,6 @@ import { RecordingNote } from '../../ui/story/RecordingNote.tsx'
 import { StoryStageActions } from '../../ui/story/StoryStageActions.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
 import { useIsSimpleLayout } from '../use-simple-layout.ts'
-import { loadStoryPoster, type StoryPoster } from '../../boot/story-poster.ts'
-import { useT } from '../../ui/kit/use-t.ts'
-import { PHONE_MEDIA_QUERY } from '../../ui/kit/breakpoints.ts'
-import { useMediaQuery } from '../../ui/kit/use-media.ts'
 
 const SimpleLayoutFooter = lazyComponent(
   async () => (await import('./SimpleLayoutFooter.tsx')).SimpleLayoutFooter,
@@ -49,7 +45,6 @@ export function StageBody() {
   const isSequence = useIsSequenceShown()
   usePlayback(covered || isSequence)
   const beside = useStorySelector(selectSideBySideRun)
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
   const isSimple = useIsSimpleLayout()
   return (
     <>
@@ -67,33 +62,9 @@ export function StageBody() {
         ) : (
           <SideBySideStages beside={beside} />
         ))}
-      {isPreviousRun && !isEmbedded && <StagePoster />}
       {shown && !isPreviousRun && <StoryStageActions />}
       {shown && isSimple && <SimpleLayoutFooter />}
       <SimulationStatusMessage />
     </>
   )
-}
-
-/** Shows the prebuilt image of the requested step while a built-in story is still being simulated. */
-function StagePoster() {
-  const { lang } = useT()
-  const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const id = useStorySelector(({ context: { source } }) =>
-    source?.kind === 'scene' || source?.kind === 'lesson' ? source.id : '',
-  )
-  const step = useStorySelector(({ context }) => context.step)
-  const [poster, setPoster] = useState<StoryPoster | null>(null)
-  useEffect(() => {
-    // If the story was opened by URL, the boot script's poster already covers the page.
-    if (id === '' || document.getElementById('poster') !== null) return
-    let isCurrent = true
-    void loadStoryPoster(lang, id, step + 1).then((loaded) => isCurrent && setPoster(loaded))
-    return () => {
-      isCurrent = false
-      setPoster(null)
-    }
-  }, [lang, id, step])
-  const svg = (isPhone ? poster?.phone : poster?.desktop) ?? ''
-  return <div className="poster" aria-hidden dangerouslySetInnerHTML={{ __html: svg }} />
 }

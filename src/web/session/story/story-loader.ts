@@ -6,17 +6,17 @@ import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { formatClusterSetting } from '../../../model/recording/settings.ts'
-import type { StoryMarkdownSource } from '../../../story/guide/guide.ts'
+import { canonicalStoryRef, type StoryMarkdownSource } from '../../../story/guide/guide.ts'
 import { loadRecordedSession, loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
-import type { RecordedSession } from '../../../story/recorded-session.ts'
-import { isFaqEntry } from '../../../story/story-ref.ts'
+import { findRecordingName } from '../../../story/recorded-session.ts'
+import { storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.ts'
 import { actedBeforeExerciseStart, recordingStartsWith, type DueScriptLine } from '../../../story/exercise.ts'
 import { storyPartContainingStep, type PlayedStory } from '../../../story/story.ts'
 import type { WorkerClient } from '../run/worker-client.ts'
 import type { StoryLoadRequest } from './story-machine.ts'
 import type { ExerciseGoalStatus, LoadedStory } from './story-state.ts'
 import type { AppState } from '../store/app-state.ts'
-import { decodePrebuiltStory, prebuiltStoryPath } from './prebuilt-story.ts'
+import { loadPrebuiltStory, type PrebuiltStory } from './prebuilt-story.ts'
 import { tryLoadTranslations } from '../../../i18n/translator.ts'
 import type { Result } from '../../../base/result.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
@@ -45,56 +45,49 @@ export async function loadAndSimulateStory(
   { source, settings, resumes, isAssignment, step }: StoryLoadRequest,
 ): Promise<LoadedStory> {
   const { run, view } = store.getState()
-  const play = async (how: PlayStoryQuery): Promise<PlayedStory> => {
-    const played = responseOrThrow(await client.request({ kind: 'play-story', ...how }))
-    // A story's captions and goals are formatted in its own language, which may differ from the page's.
-    await tryLoadTranslations(played.lang)
-    return played
-  }
-  const found = await loadStoryMarkdown(source, view.lang)
-  if (!found.ok) throw new Error(found.error)
+  const play = async (how: PlayStoryQuery): Promise<PlayedStory> =>
+    responseOrThrow(await client.request({ kind: 'play-story', ...how }))
+  const { prebuilt, ...found } = await findStory(source, view.lang, view.embed !== null)
   const attempt = resumes ? run.recording : null
   const how = {
-    text: found.value.text,
+    text: found.text,
     seed: attempt?.seed ?? SEED,
     settings,
     untrusted: source.kind === 'story',
-    session: await loadRecordedSession(found.value.text),
+    session: prebuilt?.session ?? (await loadRecordedSession(found.text)),
   }
   // A recorded story opens on its application's picture.
   if (how.session !== undefined) await loadPictures()
-  const isPrebuilt =
-    (view.embed !== null || how.session !== undefined) &&
-    how.seed === SEED &&
-    Object.keys(settings).length === 0
-  const prebuilt = isPrebuilt ? await loadPrebuiltStory(found.value, view.lang, how.session) : null
-  const story = storyPartContainingStep(
-    prebuilt ?? (await play(how)),
-    resumes || isAssignment ? Infinity : step,
-  )
+  const isDefaultRun = how.seed === SEED && Object.keys(settings).length === 0
+  const played = isDefaultRun && prebuilt !== null ? prebuilt.story : await play(how)
+  // A story's captions and goals are formatted in its own language, which may differ from the page's.
+  await tryLoadTranslations(played.lang)
+  const story = storyPartContainingStep(played, resumes || isAssignment ? Infinity : step)
   const config = story.runs[0]?.recording.config
-  if (attempt === null || config === undefined) return { ...found.value, story }
+  if (attempt === null || config === undefined) return { ...found, story }
   // If the attempt changed an adjustable setting, simulate the story again with that value.
   const changed = (story.task?.free ?? [])
     .map((key) => [key, formatClusterSetting(attempt.config, key)] as const)
     .filter(([key, value]) => value !== formatClusterSetting(config, key))
   const again = changed.length === 0 ? story : await play({ ...how, settings: Object.fromEntries(changed) })
-  return { ...found.value, story: storyPartContainingStep(again, Infinity) }
+  return { ...found, story: storyPartContainingStep(again, Infinity) }
 }
 
-/** Loads a scene or lesson as the build played it. Resolves to null if the site has no current copy. */
-async function loadPrebuiltStory(
-  { source, text }: StoryMarkdownSource,
+/** Loads a story's source, and its prebuilt file if that saves work. An embed needs nothing but that file. Rejects if there is no such story. */
+async function findStory(
+  source: StoryUrlRef,
   lang: Lang,
-  session: RecordedSession | undefined,
-): Promise<PlayedStory | null> {
-  if ((source.kind !== 'scene' && source.kind !== 'lesson') || isFaqEntry(source.id)) return null
-  const encoded = await fetch(prebuiltStoryPath(lang, source.id))
-    .then((response) => (response.ok ? response.text() : ''))
-    .catch(() => '')
-  const story = decodePrebuiltStory(encoded, text, session)
-  if (story !== null) await tryLoadTranslations(story.lang)
-  return story
+  isEmbedded: boolean,
+): Promise<StoryMarkdownSource & { readonly prebuilt: PrebuiltStory | null }> {
+  const name = storyRefToPageName(source)
+  const embedded = isEmbedded && name !== '' ? await loadPrebuiltStory(lang, name) : null
+  if (embedded !== null)
+    return { source: canonicalStoryRef(name, source), text: embedded.text, prebuilt: embedded }
+  const found = await loadStoryMarkdown(source, lang)
+  if (!found.ok) throw new Error(found.error)
+  const isRecorded = name !== '' && findRecordingName(found.value.text) !== null
+  const prebuilt = isRecorded ? await loadPrebuiltStory(lang, name) : null
+  return { ...found.value, prebuilt: prebuilt?.text === found.value.text ? prebuilt : null }
 }
 
 /**

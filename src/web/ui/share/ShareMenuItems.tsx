@@ -1,5 +1,7 @@
+import { figureName, stillPath } from '../../../embed/frame-url.ts'
 import { formatSnippet } from '../../../embed/snippet.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
+import { isFaqEntry } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectHasCluster } from '../../session/pages/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
@@ -30,7 +32,11 @@ export function ShareMenuItems() {
     if (!checkLink()) return
     const link = toShareUrl(session.link(), session.recording())
     const site = new URL('./', link).href
-    copy(formatSnippet('html', { site, attributes: toEmbedAttributes(link) }), t('shell.embedCodeCopied'))
+    const attributes = new Map(toEmbedAttributes(link))
+    const name = figureName((key) => attributes.get(key) ?? null)
+    const alt = session.story.getSnapshot().context.story?.title ?? ''
+    const still = name === null || isFaqEntry(name) ? undefined : { path: stillPath(t.lang, name), alt }
+    copy(formatSnippet('html', { site, attributes, still }), t('shell.embedCodeCopied'))
   }
   return (
     <>

@@ -33,7 +33,7 @@ const STORY_KEYS = ['scene', 'lesson', 'exercise', 'step']
 
 /**
  * Returns the attributes of an `<etcd-scope>` that shows what a shared link opens. A built-in story is named, so that
- * the figure has its poster and lasts across versions. The figure follows its page's language and theme.
+ * the figure has its still and lasts across versions. The figure follows its page's language and theme.
  */
 export function toEmbedAttributes(link: string): readonly EmbedAttribute[] {
   const params = parseHashParams(link)

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest'
+
+import { LANGS, type Lang } from '../../base/lang.ts'
+import { decodePrebuiltStory } from '../../web/session/story/prebuilt-story.ts'
+import { readGuide } from '../read-guide.ts'
+import { createStoryFigure, findKeyStep } from './figures.ts'
+
+const textOf = (name: string, lang: Lang = 'en') => readGuide(lang).cards.get(name)!.text
+const figureOf = (name: string, lang: Lang = 'en') => createStoryFigure(name, textOf(name, lang), lang)
+
+test.each(LANGS)('a story has a still with alt text and no unfilled placeholders (%s)', (lang) => {
+  const { path, draw } = figureOf('two-replicas', lang).still
+  expect(path).toBe(`stills/${lang}/two-replicas.svg`)
+  expect(draw().alt).toMatch(lang === 'en' ? /^An etcd cluster/ : /[一-鿿]/)
+  expect(draw().svg.replace(/<style>.*<\/style>/, '')).not.toMatch(/\{\w+\}|undefined/)
+})
+
+test('every color in a still has a dark theme override', () => {
+  const svg = figureOf('two-replicas').still.draw().svg
+  const [, rules = ''] = /<style>(.*)<\/style>/.exec(svg) ?? []
+  const [light = '', dark = ''] = rules.split('@media(prefers-color-scheme:dark)')
+  const used = light.match(/\.\w+\{(?:fill|stroke):#/g) ?? []
+  expect(used.length).toBeGreaterThan(5)
+  expect(used.filter((rule) => !dark.includes(rule))).toEqual([])
+  // Only the background has its color as an attribute.
+  expect(svg.match(/<\w+(?=[^>]* (?:fill|stroke)="#)/g)).toEqual(['<rect'])
+  expect(dark).toContain('rect{fill:#')
+})
+
+test('the key moment is the last step in the story’s main view that is not a question', () => {
+  const story = figureOf('two-replicas').play()
+  const step = (view: string, answers: readonly unknown[] = []) => ({ sideView: { view }, answers })
+  const steps = [step('stage'), step('wal'), step('wal'), step('wal', [{}]), step('log')]
+  expect(findKeyStep({ ...story, steps } as unknown as typeof story)).toBe(2)
+})
+
+test('a prebuilt story decodes to its text and the played story, unless it is damaged', () => {
+  const { prebuilt, play } = figureOf('wal-rotation')
+  expect(decodePrebuiltStory(prebuilt[1]())).toStrictEqual({ text: textOf('wal-rotation'), story: play() })
+  for (const damaged of ['', '<!doctype html>']) expect(decodePrebuiltStory(damaged)).toBeNull()
+})

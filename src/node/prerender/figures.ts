@@ -1,0 +1,120 @@
+/** The figures that a page can embed, and the files that each needs: its still, and for a story its prebuilt copy. */
+import { greatest } from 'd3'
+import { readFileSync } from 'node:fs'
+
+import { defined } from '../../base/assert.ts'
+import type { Lang } from '../../base/lang.ts'
+import { figureName, PLAYGROUND_VIEWS, stillPath } from '../../embed/frame-url.ts'
+import { playgroundAttributes, type EmbedAttribute } from '../../embed/snippet.ts'
+import { DEMO_IDS } from '../../model/steps/demos.ts'
+import { serializePoster, type PosterDrawing, type SvgPoster } from '../../renderer/poster/poster.ts'
+import { drawStepPoster } from '../../renderer/poster/step-poster.ts'
+import { playStory } from '../../sim/story/play-story.ts'
+import { formatStoryError } from '../../story/page/page.ts'
+import { findRecordingName } from '../../story/recorded-session.ts'
+import { pageNameToStoryRef } from '../../story/story-ref.ts'
+import type { PlayedStory, StoryStep } from '../../story/story.ts'
+import { encodePrebuiltStory, prebuiltStoryPath } from '../../web/session/story/prebuilt-story.ts'
+import { buildStoryStillFrames } from '../../worker/story/stills.ts'
+import { readSession } from '../read-guide.ts'
+import { drawDemoPoster, drawPlaygroundPoster } from './figure-files.ts'
+import { buildHexPalettes } from './palette.ts'
+
+/** A generated file: its path relative to the site's root, and a function that renders it. Rendering may play a story. */
+export type SiteFile = readonly [path: string, render: () => string]
+
+export interface Still {
+  /** Relative to the site's root. */
+  readonly path: string
+  /** Draws it on the first call. */
+  readonly draw: () => SvgPoster
+}
+
+export interface Figure {
+  /** The attributes of its `<etcd-scope>`. */
+  readonly attributes: readonly EmbedAttribute[]
+  /** The picture of its key moment. */
+  readonly still: Still
+}
+
+export interface StoryFigure extends Figure {
+  /** Plays it on the first call. Throws an error that names the line if it fails. */
+  readonly play: () => PlayedStory
+  readonly prebuilt: SiteFile
+  /** Returns the picture of a step, counted from 1. */
+  readonly stillAt: (step: number) => Still
+}
+
+export const PALETTES = buildHexPalettes(
+  readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8'),
+)
+
+/** Returns the figures that need no story: the playground's views, and then the demos. */
+export function listBasicFigures(lang: Lang): readonly Figure[] {
+  const createFigure = (attributes: readonly EmbedAttribute[], draw: () => PosterDrawing): Figure => {
+    const name = figureName((key) => new Map(attributes).get(key) ?? null)
+    return { attributes, still: createStill(lang, defined(name, 'a figure has a name'), draw) }
+  }
+  return [
+    ...PLAYGROUND_VIEWS.map((view) =>
+      createFigure(playgroundAttributes(view), () => drawPlaygroundPoster(view, lang)),
+    ),
+    ...DEMO_IDS.map((id) => createFigure([['demo', id]], () => drawDemoPoster(id, lang))),
+  ]
+}
+
+/** Returns the figure of a story, without playing it yet. `name` is that of its Markdown file, without `.md`. */
+export function createStoryFigure(name: string, text: string, lang: Lang): StoryFigure {
+  const { kind, id } = pageNameToStoryRef(name)
+  const play = once(() => {
+    const played = playStory(text, { seed: 1, readSession })
+    if (!played.ok) throw new Error(`${name}.md, ${formatStoryError(played.error)}`)
+    return played.value
+  })
+  const draw = (index: number): PosterDrawing => {
+    const story = play()
+    const step = defined(story.steps[index], `${name} has a step ${index + 1}`)
+    const frame = buildStoryStillFrames({ ...story, steps: story.steps.slice(0, index + 1) })[index]
+    return drawStepPoster(story, step, defined(frame, 'every step has a still frame'))
+  }
+  const encode = (): string => {
+    const recording = findRecordingName(text)
+    return encodePrebuiltStory({
+      text,
+      session: recording === null ? undefined : readSession(recording),
+      story: play(),
+    })
+  }
+  return {
+    attributes: [[kind, id]],
+    still: createStill(lang, name, () => draw(findKeyStep(play()))),
+    play,
+    prebuilt: [prebuiltStoryPath(lang, name), encode],
+    stillAt: (step) => createStill(lang, `${name}-${step}`, () => draw(step - 1)),
+  }
+}
+
+/**
+ * Returns the index of a story's key moment: the last step in the view that most of its steps have. Questions are left
+ * out, since they may hide the cluster. An exercise's key moment is its start, which is its last step.
+ */
+export function findKeyStep({ steps, task }: PlayedStory): number {
+  const statements = steps.filter(({ answers }) => answers.length === 0)
+  if (task !== null || statements.length === 0) return steps.length - 1
+  const countAlike = (step: StoryStep): number =>
+    statements.filter(({ sideView }) => sideView.view === step.sideView.view).length
+  return steps.indexOf(defined(greatest(statements.toReversed(), countAlike), 'there is a statement'))
+}
+
+export function toStillFile({ path, draw }: Still): SiteFile {
+  return [path, () => draw().svg]
+}
+
+function createStill(lang: Lang, name: string, draw: () => PosterDrawing): Still {
+  return { path: stillPath(lang, name), draw: once(() => serializePoster(draw(), PALETTES)) }
+}
+
+function once<T>(compute: () => T): () => T {
+  let value: T | undefined
+  return () => (value ??= compute())
+}
