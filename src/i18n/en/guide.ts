@@ -83,7 +83,6 @@ export const guide = {
   failed: 'This could not be set up.',
   again: 'Start over',
   answers: 'Answers',
-  chooseAnswer: 'Choose an answer',
   readOn: 'More',
   reasoning: 'Explanation',
   whatIf: 'What if…?',

@@ -126,6 +126,14 @@ export const jump = {
   violation: 'violation',
 }
 
+/** The control bar of an embed. */
+export const embed = {
+  progress: 'Progress',
+  takeOver: 'Take over',
+  takeOverHint: 'Turn this moment into a playground',
+  startOver: 'Start over',
+}
+
 export const timeline = {
   timeline: 'Timeline',
   leftBranch: 'You left a branch. Undo brings back your later actions',
@@ -245,7 +253,6 @@ export const showMe = {
   'crash-recovery': 'Crash recovery',
   demo: 'Demo',
   more: (p: { n: number }) => `${p.n} more demos`,
-  startOver: 'Start over',
   end: 'End the demo',
   reset: 'Reset to defaults',
   crashAndAsk: 'Crash the leader and ask',

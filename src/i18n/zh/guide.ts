@@ -79,7 +79,6 @@ export const guide: Catalog<'guide'> = {
   failed: '这个场景没能搭起来。',
   again: '重新开始',
   answers: '选项',
-  chooseAnswer: '选择答案',
   readOn: '更多',
   reasoning: '为什么？',
   whatIf: '那如果……？',

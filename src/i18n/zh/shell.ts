@@ -119,6 +119,13 @@ export const jump: Catalog<'jump'> = {
   violation: '违反不变式',
 }
 
+export const embed: Catalog<'embed'> = {
+  progress: '进度',
+  takeOver: '自己动手',
+  takeOverHint: '从这一刻起，自己操作这个集群',
+  startOver: '从头开始',
+}
+
 export const timeline: Catalog<'timeline'> = {
   timeline: '时间轴',
   leftBranch: '你离开了原来的分支，撤销可以找回之后的操作',
@@ -231,7 +238,6 @@ export const showMe: Catalog<'showMe'> = {
   'crash-recovery': '宕机恢复',
   demo: '当前演示',
   more: (p) => `另外 ${p.n} 个演示`,
-  startOver: '从头开始',
   end: '结束演示',
   reset: '恢复默认集群',
   crashAndAsk: '让领导者宕机，再请求投票',

@@ -21,8 +21,7 @@ import { formatUrlError } from '../../model/errors/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { JumpToEventKind } from '../../model/protocol/messages.ts'
 import type { Session } from '../session/session.ts'
-import { playClip } from '../session/story/clip.ts'
-import { isStoryNarrating, waitForStoryLoaded, isStoryLoading } from '../session/story/story-machine.ts'
+import { waitForStoryLoaded, isStoryLoading } from '../session/story/story-machine.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import type { AppState, Notice } from '../session/store/app-state.ts'
 import { formatSelectionParam } from '../session/url/format-url.ts'
@@ -78,12 +77,11 @@ export function createPublicApi(
     play(speed) {
       const chosen = speed === undefined ? undefined : parseSpeedChoice(speed)
       calls.post(() => {
-        const clip = session.store.getState().view.embed?.clip
-        if (clip === undefined || !isStoryNarrating(session.story.getSnapshot())) session.play(chosen)
-        else if (!session.story.getSnapshot().matches('playing')) playClip(session, clip)
+        if (chosen !== undefined) session.chooseSpeed(chosen)
+        getTransport(session).play()
       })
     },
-    pause: () => calls.post(() => session.pause()),
+    pause: () => calls.post(() => getTransport(session).pause()),
     step: (n = 1, unit = 'event') => {
       if (!Number.isInteger(n) || Math.abs(n) > 1000) return reject('The step must be an integer up to 1000.')
       if (!PLAYBACK_STEP_UNITS.includes(unit))
@@ -106,6 +104,12 @@ export function installPublicApi(session: Session, target: object, drawn?: Etcds
   const api = createPublicApi(session, drawn)
   Object.defineProperty(target, 'etcdscope', { value: Object.freeze(api), configurable: true })
   return api
+}
+
+/** In an embed, Play and Pause mean what the control bar's button does. */
+function getTransport(session: Session): Pick<Session['embed'], 'play' | 'pause' | 'isPlaying'> {
+  if (session.store.getState().view.embed !== null) return session.embed
+  return { ...session, isPlaying: () => selectPlaybackMode(session.modes.getSnapshot()) === 'playing' }
 }
 
 function reject(reason: string): Promise<never> {
@@ -346,7 +350,7 @@ export function buildApiStateSnapshot(session: Session, lines: readonly ClientLi
     rulesOff: getDisabledSafetyRules(session.recording().config),
     died: findFatalExits(state),
     client: lines,
-    playing: selectPlaybackMode(session.modes.getSnapshot()) === 'playing',
+    playing: getTransport(session).isPlaying(),
     speed: state.playback.speed,
     lesson: source?.kind === 'lesson' ? source.id : null,
     step: source === null ? null : step + 1,

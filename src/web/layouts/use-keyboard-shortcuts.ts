@@ -16,18 +16,39 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
   const session = useSession()
   const takesSpace = useTakesSpace()
   useShortcuts(KEYMAP, ({ target }) => {
-    const { embed } = session.store.getState().view
-    const canSeek = embed?.lock !== 'seek' && embed?.lock !== 'all'
     const isSpaceFree = !takesSpace(target)
+    if (session.store.getState().view.embed !== null) return getEmbedActions(session, isSpaceFree)
     return {
-      ...(canSeek && getStoryActions(session, isSpaceFree)),
+      ...getStoryActions(session, isSpaceFree),
       ...getDemoActions(session),
       ...getPageActions(session, onHelp),
-      ...(canSeek && getSeekActions(session)),
-      togglePlayback: canSeek && isSpaceFree && (() => session.toggle()),
+      ...getSeekActions(session),
+      togglePlayback: isSpaceFree && (() => session.toggle()),
       toggleGuidance: () => toggleGuidance(session),
     }
   })
+}
+
+/** An embed's keys do what its control bar does. */
+function getEmbedActions(session: Session, isSpaceFree: boolean): Actions {
+  const { embed, selection } = session.store.getState().view
+  const canSeek = embed?.lock !== 'seek' && embed?.lock !== 'all'
+  const { undo, redo, write, focusConsole } = getPageActions(session, () => undefined)
+  return {
+    ...(session.embed.status.getState().stepCount === 0 && { undo, redo, write }),
+    ...(embed?.parts.includes('console') === true && { focusConsole }),
+    togglePlayback: isSpaceFree && (() => session.embed.toggle()),
+    stepCaption: canSeek && ((key) => session.embed.step(key === 'ArrowLeft' ? -1 : 1)),
+    answerQuiz: embed?.clip === undefined && getQuizAction(session),
+    closeStory: selection !== null && (() => session.select(null)),
+  }
+}
+
+function getQuizAction({ story }: Session): NonNullable<Actions['answerQuiz']> {
+  return (
+    isAwaitingQuizAnswer(story.getSnapshot()) &&
+    ((digit) => story.send({ type: 'ANSWER', answer: Number(digit) - 1 }))
+  )
 }
 
 /** Ends or starts the tour, or presses a lesson's toggle. Starting resets the cluster, which a stray key must not do. */
@@ -40,18 +61,15 @@ function toggleGuidance(session: Session): void {
 
 function getStoryActions(session: Session, isSpaceFree: boolean): Actions {
   const now = session.story.getSnapshot()
-  const { selection, embed } = session.store.getState().view
+  const { selection } = session.store.getState().view
   if (now.matches('closed') || now.matches('loading') || now.hasTag('attempting')) return {}
   // Only a presentation remote returns to the story. Escape does not close it, because the user's changes would be lost.
   if (now.matches('diverged')) return { storyNext: (key) => key === 'PageDown' && press('ArrowRight') }
   return {
     storyBack: () => press('ArrowLeft'),
     storyNext: (key) => (key !== 'Space' || isSpaceFree) && press('ArrowRight'),
-    answerQuiz:
-      isAwaitingQuizAnswer(now) &&
-      embed?.clip === undefined &&
-      ((digit) => session.story.send({ type: 'ANSWER', answer: Number(digit) - 1 })),
-    closeStory: () => (selection !== null ? session.select(null) : embed === null && session.closeStory()),
+    answerQuiz: getQuizAction(session),
+    closeStory: () => (selection !== null ? session.select(null) : session.closeStory()),
   }
 }
 
@@ -65,8 +83,7 @@ function getDemoActions({ player }: Session): Actions {
   }
 }
 
-function getPageActions(session: Session, onHelp: () => void): Actions {
-  const { embed } = session.store.getState().view
+function getPageActions(session: Session, onHelp: () => void) {
   return {
     undo: () => session.undo(),
     redo: () => session.redo(),
@@ -75,15 +92,13 @@ function getPageActions(session: Session, onHelp: () => void): Actions {
       findButton('j')?.focus()
       press('j')
     },
-    focusConsole:
-      embed?.parts.includes('console') !== false &&
-      (() => {
-        session.setView({ panel: 'console' })
-        requestConsoleFocus()
-      }),
+    focusConsole: () => {
+      session.setView({ panel: 'console' })
+      requestConsoleFocus()
+    },
     openHelp: onHelp,
-    present: embed === null && (() => setPresentationMode(session, true)),
-  }
+    present: () => setPresentationMode(session, true),
+  } satisfies Actions
 }
 
 function getSeekActions(session: Session): Actions {

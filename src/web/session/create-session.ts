@@ -28,6 +28,7 @@ import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import { createLiveRunControls } from './run/live-run.ts'
 import { pauseAtRunEnd, startModes, syncFramesWithMode } from './modes/mode-effects.ts'
 import { createWorkerMethods } from './methods/worker-methods.ts'
+import { createEmbedPlayer } from './embed/embed-player.ts'
 
 export interface SessionOptions {
   readonly spawn: () => Promise<Worker>
@@ -81,6 +82,12 @@ export function createSession(options: SessionOptions): Session {
   )
   const navigation = createPageNavigator(store, framePlayer, run, modes, story, player)
   const requestPlan = createPlanRequester(store, framePlayer, run, notices, player)
+  const methods = {
+    ...createPlayheadMethods(framePlayer, run, modes, player),
+    ...createPlannedActionMethods(store, modes, notices, player, requestPlan),
+    ...navigation,
+  }
+  const embed = createEmbedPlayer({ store, modes, run, frames: framePlayer, player, story, methods }, options)
   player.start()
   story.start()
   if (!isLive) void run.open(options.recording, options.at, options.undo)
@@ -92,12 +99,14 @@ export function createSession(options: SessionOptions): Session {
     player,
     isLive,
     live: createLiveRunControls(framePlayer, run, client),
-    ...createPlayheadMethods(framePlayer, run, modes, player),
-    frame: (nowMs) => framePlayer.frame(nowMs),
+    embed,
+    ...methods,
+    frame: (nowMs) => {
+      framePlayer.frame(nowMs)
+      if (store.getState().view.embed !== null && mainSession === undefined) embed.frame(nowMs)
+    },
     ...createRunMutationMethods(store, framePlayer, run, modes, notices),
-    ...createPlannedActionMethods(store, modes, notices, player, requestPlan),
     ...createTourMethods(store, isLive, () => navigation.resetRun(), options.tour),
-    ...navigation,
     ...viewMethods,
     ...createWorkerMethods(store, framePlayer, run, modes, client, options),
     spawnWorker: () => options.spawn(),

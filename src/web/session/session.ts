@@ -15,6 +15,7 @@ import type { ViewStateMethods } from './methods/view-methods.ts'
 import type { PageNavigator } from './pages/navigation.ts'
 import type { LiveRunControls } from './run/live-run.ts'
 import type { WorkerMethods } from './methods/worker-methods.ts'
+import type { EmbedPlayer } from './embed/embed-player.ts'
 
 /**
  * The single interface through which pointer, keyboard, URL and scripts control playback and the worker. Components
@@ -39,6 +40,8 @@ export interface Session
   readonly story: StoryActor
   /** The state machine that plays steps. Components read it with `useStepSelector`. */
   readonly player: StepActor
+  /** What an embed's control bar drives. For use only if `view.embed` is set. */
+  readonly embed: EmbedPlayer
   /** Whether the page shows a live run (see `LiveRunSource`). It never changes. */
   readonly isLive: boolean
   /** For use only if `isLive`. */

@@ -2,7 +2,6 @@ import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import { isStoryRecorded } from '../story/story-machine.ts'
 import type { Session } from '../session.ts'
-import type { EmbedSettings } from '../store/app-state.ts'
 
 const LOCKED = { act: { why: 'act-locked' }, seek: { why: 'seek-locked' } } as const
 export const RECORDED_RUN_ERROR = { why: 'recorded-run' } as const
@@ -64,9 +63,4 @@ export function withEmbedLocks(session: Session, isTrusted = false): Session {
     resetRun: () => restart(() => session.resetRun()),
     setFormOpen: (writing) => (writing && isLocked('act') ? undefined : session.setFormOpen(writing)),
   }
-}
-
-/** Returns whether an embed's settings allow going from step to step. */
-export function allowsNavigation({ controls, lock }: EmbedSettings): boolean {
-  return controls !== 'none' && lock !== 'seek' && lock !== 'all'
 }

@@ -47,6 +47,13 @@ export type StepMachineEvent =
     }
   /** Goes straight to the end of step `index`, by default the first. */
   | { readonly type: 'SHOW'; readonly sequence: StepSequence; readonly index?: number }
+  /** Goes to a share of step `index`, from 0 up to 1, and plays the sequence from there once playback is running. */
+  | {
+      readonly type: 'SCRUB'
+      readonly sequence: StepSequence
+      readonly index: number
+      readonly share: number
+    }
   /** Keeps the current step on screen while the worker plans the next sequence. `OPEN` or `CLOSE` follows. */
   | { readonly type: 'PLAN' }
   /** Plays the next step. During playback, skips the rest of the current one. */
@@ -77,6 +84,8 @@ export interface StepMachineContext {
 export interface ActiveStep {
   readonly sequence: StepSequence
   readonly step: Step
+  /** The share of the step to start at. By default it plays from the playhead. */
+  readonly share?: number
 }
 
 /** Type-only placeholder for XState. */
@@ -121,7 +130,7 @@ export const stepMachine = setup({
   },
   actions: {
     open: assign(({ event }) => {
-      assertEvent(event, ['OPEN', 'SHOW'])
+      assertEvent(event, ['OPEN', 'SHOW', 'SCRUB'])
       return { sequence: event.sequence, index: event.index ?? 0, isAutoplay: true }
     }),
     close: assign(CLOSED),
@@ -144,6 +153,7 @@ export const stepMachine = setup({
       { target: '.rewinding', actions: 'open' },
     ],
     SHOW: { target: '.seeking', actions: 'open' },
+    SCRUB: { target: '.playing', actions: 'open' },
     PLAN: '.planning',
     CLOSE: '.closed',
     SPEED: [{ guard: 'overridesDemo', target: '.closed', actions: 'applySpeed' }, { actions: 'applySpeed' }],
@@ -160,7 +170,10 @@ export const stepMachine = setup({
     playing: {
       invoke: {
         src: 'play',
-        input: ({ context }) => getActiveStep(context),
+        input: ({ context, event }) => ({
+          ...getActiveStep(context),
+          ...(event.type === 'SCRUB' && { share: event.share }),
+        }),
         onDone: [
           { guard: ({ event }) => !event.output, target: 'closed' },
           { guard: 'continues', target: 'playing', reenter: true, actions: 'advance' },

@@ -6,7 +6,7 @@ import { driveSession, type SessionDriver } from '../../../../tests/support/sess
 import type { Step } from '../../../model/steps/step.ts'
 import { selectPlaybackMode } from '../modes/modes.ts'
 import { selectDemo, type StepMachineEvent } from './step-machine.ts'
-import { timeBeats } from './step-player.ts'
+import { timeBeats } from './step-timing.ts'
 import { followWrite } from './followed-write.ts'
 
 /** Three steps of 1000 simulated microseconds and 200 real milliseconds each. */

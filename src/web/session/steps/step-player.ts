@@ -4,14 +4,13 @@ import type { StoreApi } from 'zustand/vanilla'
 import { instantOf } from '../../../model/playhead-time.ts'
 import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { Step, Beat } from '../../../model/steps/step.ts'
-import { formatStepCaption, readingMs } from '../../../i18n/captions.ts'
+import type { Step } from '../../../model/steps/step.ts'
+import { formatStepCaption } from '../../../i18n/captions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
 import type { FramePlayer } from '../run/frame-player.ts'
 import type { WorkerRunManager } from '../run/run-manager.ts'
-import { keepAwake } from '../activity.ts'
 import type { AppState } from '../store/app-state.ts'
 import {
   stepMachine,
@@ -21,7 +20,7 @@ import {
   type StepSequence,
 } from './step-machine.ts'
 import { stepToViewState } from './step-view.ts'
-import type { Lang } from '../../../base/lang.ts'
+import { locateShare, timeBeats, type StepOffset } from './step-timing.ts'
 
 /** The least real time in ms for the rest of a beat that has overrun, because its pacing was not known in advance. */
 const MIN_REMAINING_MS = 900
@@ -86,36 +85,50 @@ export function createStepPlayer(
     if (!signal.aborted && !hasRunChanged()) await moveTo(active.step, active.step[end])
   }
 
+  /** Moves to where a step starts to play: a share of it, or else the playhead if that lies within the step. */
+  const enter = async ({ step, share }: ActiveStep, signal: AbortSignal): Promise<StepOffset | null> => {
+    // A quiz answer may have switched runs or moved ahead since the previous step.
+    const isPast = step.recording !== null && comparePos(frames.currentPos(), step.to) > 0
+    if (!isLoaded(step.recording) || (isPast && share === undefined)) await moveTo(step, step.from)
+    if (signal.aborted) return null
+    if (share === undefined) {
+      // Opening a member starts the current hold over.
+      if (frames.clock().at < step.from.at) await moveTo(step, step.from)
+      return null
+    }
+    const offset = locateShare(step, share, frames, store.getState().view.lang)
+    // The reader is about to move again, so the run is not reloaded on the way back.
+    await moveTo({ ...step, recording: null }, offset.pos)
+    return offset
+  }
+
   const play = async (active: ActiveStep, signal: AbortSignal): Promise<boolean> => {
     const { sequence, step } = active
     await prepare(active, signal)
     if (signal.aborted || hasRunChanged()) return false
-    // A quiz answer may have switched runs or moved ahead since the previous step.
-    if (
-      !isLoaded(step.recording) ||
-      (step.recording !== null && comparePos(frames.currentPos(), step.to) > 0)
-    )
-      await moveTo(step, step.from)
-    // Opening a member starts the current hold over.
-    if (frames.clock().at < step.from.at) await moveTo(step, step.from)
+    const offset = await enter(active, signal)
     if (signal.aborted) return false
-    if (sequence.kind === 'story') modes.send({ type: 'PLAY' })
+    if (sequence.kind === 'story' && offset === null) modes.send({ type: 'PLAY' })
     const dismissNotice = sequence.kind === 'action' ? announce(step) : () => undefined
-    // A script may be waiting for a story's step, but a demo that is out of view waits for its reader.
-    const allowSleep = sequence.kind === 'story' ? keepAwake() : () => undefined
     try {
-      for (const index of step.beats.keys()) if (!(await playBeat(step, index, signal))) return false
+      for (let index = offset?.beat ?? 0; index < step.beats.length; index++)
+        if (!(await playBeat(step, index, index === offset?.beat ? offset.elapsedMs : 0, signal)))
+          return false
       return true
     } finally {
-      allowSleep()
       dismissNotice()
     }
   }
 
-  /** Plays one beat in its allotted time. Resolves to false if the user acts or seeks out of it first. */
-  const playBeat = async (step: Step, index: number, signal: AbortSignal): Promise<boolean> => {
+  /** Plays one beat in what is left of its allotted time after `startMs`. Resolves to false if the user acts or seeks out of it first. */
+  const playBeat = async (
+    step: Step,
+    index: number,
+    startMs: number,
+    signal: AbortSignal,
+  ): Promise<boolean> => {
     const until = step.beats[index]?.until ?? step.to.at
-    let [last, elapsedMs, boost] = [frames.clock().at, 0, 0]
+    let [last, elapsedMs, boost] = [frames.clock().at, startMs, 0]
     const hasArrived = await new Promise<boolean>((resolve) => {
       const update = (): void => {
         const state = store.getState()
@@ -222,24 +235,4 @@ function identifyRun({ run: { recording, userActions } }: AppState): string {
     runKeys.get(recording) ?? JSON.stringify([seed, config, inputs.length, inputs.at(-1), userActions.at(-1)])
   runKeys.set(recording, key)
   return key
-}
-
-/**
- * Returns the real milliseconds that each beat of a step takes. If the caption could not be read in that time, all beats
- * are stretched alike.
- * @param viewMs Converts simulated time to playback milliseconds at the automatic pace, in the step's view.
- */
-export function timeBeats(step: Step, viewMs: (at: number) => number, lang: Lang): readonly number[] {
-  const durations = step.beats.map(({ until, minMs, maxMs }: Beat, i) => {
-    const pacedMs = viewMs(until) - viewMs(step.beats[i - 1]?.until ?? step.from.at)
-    return Math.min(maxMs, Math.max(minMs, pacedMs))
-  })
-  const totalMs = durations.reduce((sum, ms) => sum + ms, 0)
-  const stretch = totalMs > 0 ? Math.max(1, captionMs(step, lang) / totalMs) : 1
-  return durations.map((ms) => ms * stretch)
-}
-
-/** Returns the real milliseconds needed to read a step's caption, or 0 if it has none. */
-function captionMs({ caption }: Step, lang: Lang): number {
-  return caption === null ? 0 : readingMs(partsToPlainText(formatStepCaption(caption, lang)))
 }

@@ -41,9 +41,9 @@ export function createStoryActor(
   client: WorkerClient,
   player: StepActor,
 ): StoryActor {
-  /** Has the player show a moment, or play or replay the way to it. Resolves to whether it rests there. */
+  /** Has the player show a moment, or play the way to it: from the playhead, again, or from a share of it. Resolves to whether it rests there. */
   const goTo = async (
-    how: 'show' | 'play' | 'replay',
+    how: 'show' | 'play' | 'replay' | { readonly share: number },
     { run: { recording }, pos, from, idle = [] }: StoryMoment,
     signal: AbortSignal,
   ): Promise<boolean> => {
@@ -62,20 +62,21 @@ export function createStoryActor(
       kind: 'story',
       steps: [{ recording, from: from ?? pos, to: pos, beats, caption: null, view: null }],
     } as const
-    player.send(
-      how === 'show' ? { type: 'SHOW', sequence } : { type: 'OPEN', sequence, rewinds: how === 'replay' },
-    )
+    if (typeof how === 'object') player.send({ type: 'SCRUB', sequence, index: 0, ...how })
+    else if (how === 'show') player.send({ type: 'SHOW', sequence })
+    else player.send({ type: 'OPEN', sequence, rewinds: how === 'replay' })
     const isOver = (now: StepMachineState): boolean =>
       now.context.sequence !== sequence || now.matches('resting')
     return (await waitFor(player, isOver, { signal })).context.sequence === sequence
   }
 
   const playTo = async (moment: StoryPlayRequest, signal: AbortSignal): Promise<StoryAdvanceResult> => {
-    const { pos, from, isReplay } = moment
+    const { pos, from, isReplay, share } = moment
     const { motion, embed } = store.getState().view
     const isStill = from === null || comparePos(from, pos) >= 0 || motion === 'reduced'
-    if (!(await goTo(isStill ? 'show' : isReplay ? 'replay' : 'play', moment, signal))) return 'left'
-    // An embed's steps are short, so a quick press of Next there is meant as Next.
+    const how = isStill ? 'show' : isReplay ? 'replay' : share === null ? 'play' : { share }
+    if (!(await goTo(how, moment, signal))) return 'left'
+    // In an embed, Next comes from its player, and is never a late attempt to skip.
     return isStill || embed !== null ? 'shown' : 'played'
   }
 

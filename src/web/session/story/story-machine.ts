@@ -45,8 +45,8 @@ export type StoryMachineEvent =
   | { readonly type: 'NEXT' }
   /** Replays the playback that led to the current step or quiz answer. */
   | { readonly type: 'REPLAY' }
-  /** Goes back to an earlier step and plays from there to the caption after it. */
-  | { readonly type: 'REPLAY_FROM'; readonly step: number }
+  /** Shows a step after a share of the playback that leads to it, from 0 up to 1, or with null shows the step itself. */
+  | { readonly type: 'SCRUB'; readonly step: number; readonly share: number | null }
   | { readonly type: 'BACK' }
   | { readonly type: 'GO'; readonly step: number }
   /** Picks a quiz answer by index. Follow-up questions are numbered after the answers. */
@@ -67,9 +67,10 @@ export type StoryMachineEvent =
  */
 export type StoryAdvanceResult = 'played' | 'shown' | 'left'
 
-/** Request to play up to a moment: from the playhead or, for a replay, from the moment's `from`. */
+/** Request to play up to a moment: from the playhead, for a replay from the moment's `from`, or from a share of the way. */
 export interface StoryPlayRequest extends StoryMoment {
   readonly isReplay: boolean
+  readonly share: number | null
 }
 
 /** Request to load and simulate a story, with its options. */
@@ -92,6 +93,12 @@ const TYPES = {} as {
  */
 const FRESH_MS = 1000
 
+/** The slider of an embed can move the story again before it has arrived. */
+const SCRUB = [
+  { guard: 'isMidStep', target: 'playing', reenter: true, actions: 'scrub' },
+  { target: 'seeking', reenter: true, actions: 'scrub' },
+] as const
+
 /** Navigation transitions shared by the states in which a story is being narrated. */
 const NAVIGATION_TRANSITIONS = {
   BACK: [
@@ -99,6 +106,7 @@ const NAVIGATION_TRANSITIONS = {
     { guard: 'hasBefore', target: 'seeking', actions: 'back' },
   ],
   GO: { guard: 'hasStep', target: 'seeking', actions: 'goToStep' },
+  SCRUB,
 } as const
 
 /** Transitions shared by the states in which the user works on an assignment. */
@@ -139,6 +147,7 @@ export const storyMachine = setup({
       event.type === 'SET' && context.story?.task?.free.includes(event.key) === true,
     isSolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.goalStatus.solved !== null,
     isUnsolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.goalStatus.solved === null,
+    isMidStep: ({ event }) => event.type === 'SCRUB' && event.share !== null,
     isStep: ({ context, event }) => event.type === 'GO' && context.story?.steps[event.step] !== undefined,
     hasStep: ({ context, event }) =>
       event.type === 'GO' &&
@@ -170,14 +179,13 @@ export const storyMachine = setup({
     goToStep: assign(({ context, event }) =>
       event.type === 'GO' ? storyPositionAtStep(context, event.step) : {},
     ),
-    advanceFrom: assign(({ context, event }) => {
-      assertEvent(event, 'REPLAY_FROM')
-      const start = storyPositionAtStep(context, event.step)
-      const { step, answer, part } = start
+    scrub: assign(({ context, event }) => {
+      assertEvent(event, 'SCRUB')
+      // The way to a step has the caption of the step before it.
+      const before = { step: event.step - 1, answer: null, part: 0 }
       return {
-        ...start,
-        captionAt: { step, answer, part },
-        ...computeNextStoryPosition({ ...context, ...start }),
+        ...storyPositionAtStep(context, event.step),
+        ...(event.share !== null && { captionAt: before }),
       }
     }),
     translate: assign(({ event }) => (event.type === 'TRANSLATE' ? event.staged : {})),
@@ -245,6 +253,7 @@ export const storyMachine = setup({
         input: ({ context }) => getStoryMoment(context),
         onDone: [{ guard: 'isTask', target: 'attempting', actions: 'play' }, { target: 'here' }],
       },
+      on: { SCRUB },
     },
     here: {
       tags: 'narrating',
@@ -259,7 +268,6 @@ export const storyMachine = setup({
           { guard: 'hasNext', target: 'playing', actions: 'advance' },
         ],
         REPLAY: { guard: 'canReplay', target: 'playing' },
-        REPLAY_FROM: { target: 'playing', actions: 'advanceFrom' },
         ANSWER: { guard: 'hasAnswer', target: 'playing', actions: 'choose' },
         DIVERGE: 'diverged',
       },
@@ -270,7 +278,8 @@ export const storyMachine = setup({
         src: 'playTo',
         input: ({ context, event }) => ({
           ...getStoryMoment(context),
-          isReplay: event.type === 'REPLAY' || event.type === 'REPLAY_FROM',
+          isReplay: event.type === 'REPLAY',
+          share: event.type === 'SCRUB' ? event.share : null,
         }),
         onDone: [
           {

@@ -21,16 +21,13 @@ const NewClusterDialog = lazyComponent(
 /** The one row of actions on the cluster, which is the same in every view. */
 export function ActionBar({
   isCompact = false,
-  onReset,
 }: {
   /** Moves Undo and Reset into the menu, for a row as narrow as a phone. */
   readonly isCompact?: boolean
-  /** Replaces what Reset does. */
-  readonly onReset?: (() => void) | undefined
 }) {
   const t = useT('actions')
   const isReady = useApp(({ moment }) => moment !== null)
-  const { write, addMember, partition, undo, redo, reset } = useBarActions(onReset)
+  const { write, addMember, partition, undo, redo, reset } = useBarActions()
   return (
     <section id="actions" className={styles.bar} aria-label={t('title')} inert={!isReady}>
       <BarButton

@@ -14,14 +14,15 @@ export interface BarAction {
 }
 
 /**
- * Returns the action bar's actions. `reset` is empty in exercises and editors, which own their run. `undo`, `redo` and
+ * Returns the action bar's actions. `reset` is empty in exercises and editors, which own their run, and in an embed,
+ * whose control bar starts over. `undo`, `redo` and
  * `reset` are empty in a live run.
  */
-export function useBarActions(onReset?: () => void) {
+export function useBarActions() {
   const t = useT()
   const session = useSession()
-  const [isPlayground, isFaulty, isAlone, canUndo, canRedo] = useApp(({ route, moment, run }) => [
-    route.page === 'playground',
+  const [canReset, isFaulty, isAlone, canUndo, canRedo] = useApp(({ route, view, moment, run }) => [
+    route.page === 'playground' && view.embed === null,
     moment !== null && isNetworkFaulty(moment.world),
     moment !== null && !canPartition(moment.world),
     run.undoable,
@@ -47,7 +48,7 @@ export function useBarActions(onReset?: () => void) {
     id: 'reset',
     label: t('actions.reset'),
     hint: t('actions.resetHint'),
-    run: onReset ?? (() => void session.resetRun()),
+    run: () => void session.resetRun(),
   }
   return {
     write: { ...act('write', t('actions.write'), () => session.writeSample()), hint: t('actions.writeHint') },
@@ -55,6 +56,6 @@ export function useBarActions(onReset?: () => void) {
     partition,
     undo: travel('undo', 'Ctrl+Z', canUndo),
     redo: travel('redo', 'Ctrl+Shift+Z', canRedo),
-    reset: isPlayground && !isLive ? [reset] : [],
+    reset: canReset && !isLive ? [reset] : [],
   }
 }

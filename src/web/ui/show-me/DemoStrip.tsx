@@ -4,7 +4,7 @@ import { formatStepCaption } from '../../../i18n/captions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { useT } from '../kit/use-t.ts'
 import { isAtLastStep } from '../../session/steps/step-machine.ts'
-import { useActionsLocked, useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
+import { useSession, useStepSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useWhyCard } from '../shared/why-context.tsx'
 import { StepStrip } from '../steps/StepStrip.tsx'
@@ -16,11 +16,9 @@ export function DemoStrip() {
   const session = useSession()
   const why = useWhyCard()
   const context = useStepSelector((now) => now.context)
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
-  const isLocked = useActionsLocked()
   const { sequence, index } = context
   if (sequence?.kind !== 'demo') return null
-  const whatIf = isAtLastStep(context) && !isLocked ? sequence.whatIf : null
+  const whatIf = isAtLastStep(context) ? sequence.whatIf : null
   const event = sequence.steps[index]?.explains
   return (
     <StepStrip label={t('showMe.demo')}>
@@ -47,21 +45,19 @@ export function DemoStrip() {
           {t('why.why')}
         </button>
       )}
-      {!isEmbedded && (
-        <button
-          type="button"
-          className={`${controls.quiet} ${styles.end}`}
-          aria-label={t('showMe.end')}
-          aria-keyshortcuts="Escape"
-          title={t('showMe.end')}
-          onClick={() => {
-            document.querySelector<HTMLElement>('[data-current-demo]')?.focus()
-            void session.endDemo()
-          }}
-        >
-          <X size={18} aria-hidden />
-        </button>
-      )}
+      <button
+        type="button"
+        className={`${controls.quiet} ${styles.end}`}
+        aria-label={t('showMe.end')}
+        aria-keyshortcuts="Escape"
+        title={t('showMe.end')}
+        onClick={() => {
+          document.querySelector<HTMLElement>('[data-current-demo]')?.focus()
+          void session.endDemo()
+        }}
+      >
+        <X size={18} aria-hidden />
+      </button>
     </StepStrip>
   )
 }

@@ -4,8 +4,7 @@ import type { ReactNode } from 'react'
 import { formatStepCaption } from '../../../i18n/captions.ts'
 import { useT } from '../kit/use-t.ts'
 import { isAtLastStep } from '../../session/steps/step-machine.ts'
-import { allowsNavigation } from '../../session/methods/embed-locks.ts'
-import { useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
+import { useSession, useStepSelector } from '../../session/session-context.tsx'
 import { splitCaption } from '../captions/split-caption.ts'
 import { RichText } from '../shared/RichText.tsx'
 import { BackButton, NextButton, ReplayButton } from './StepButtons.tsx'
@@ -25,7 +24,6 @@ export function StepStrip({
   const t = useT('guide')
   const { player } = useSession()
   const { context, value } = useStepSelector((now) => now)
-  const hasControls = useApp(({ view }) => view.embed === null || allowsNavigation(view.embed))
   const { sequence, index } = context
   const caption = sequence?.steps[index]?.caption
   if (sequence === null || caption == null) return null
@@ -46,34 +44,32 @@ export function StepStrip({
           <RichText parts={detail} />
         </span>
       </p>
-      {hasControls && (
-        <div className={styles.controls}>
-          {/* A disabled button would lose the focus. */}
-          <BackButton
-            className={styles.arrow}
-            aria-disabled={index === 0}
-            onClick={() => player.send({ type: 'BACK' })}
-          />
-          <StepDots
-            steps={sequence.steps.map((_, i) => ({
-              name: null,
-              go: () => player.send({ type: 'GO', index: i }),
-            }))}
-            current={index}
-          />
-          <NextButton
-            className={`${styles.arrow} ${styles.next}`}
-            aria-label={t('next')}
-            title={t('next')}
-            aria-disabled={isLast}
-            onClick={() => !isLast && player.send({ type: 'NEXT' })}
-          >
-            <ArrowRight size="1.2em" aria-hidden />
-          </NextButton>
-          <ReplayButton className={styles.replay} onClick={() => player.send({ type: 'REPLAY' })} />
-          {children}
-        </div>
-      )}
+      <div className={styles.controls}>
+        {/* A disabled button would lose the focus. */}
+        <BackButton
+          className={styles.arrow}
+          aria-disabled={index === 0}
+          onClick={() => player.send({ type: 'BACK' })}
+        />
+        <StepDots
+          steps={sequence.steps.map((_, i) => ({
+            name: null,
+            go: () => player.send({ type: 'GO', index: i }),
+          }))}
+          current={index}
+        />
+        <NextButton
+          className={`${styles.arrow} ${styles.next}`}
+          aria-label={t('next')}
+          title={t('next')}
+          aria-disabled={isLast}
+          onClick={() => !isLast && player.send({ type: 'NEXT' })}
+        >
+          <ArrowRight size="1.2em" aria-hidden />
+        </NextButton>
+        <ReplayButton className={styles.replay} onClick={() => player.send({ type: 'REPLAY' })} />
+        {children}
+      </div>
     </section>
   )
 }

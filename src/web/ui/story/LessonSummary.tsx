@@ -37,12 +37,7 @@ function SummaryDialog({
   useEffect(() => nextButton.current?.focus({ preventScroll: true }), [])
   const next = findNextStory(source, guide)
   const close = (): void => session.setView({ isSummaryOpen: false })
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
-  const goOn = (): void => {
-    if (!isEmbedded) return openNextStory(session, next)
-    close()
-    session.story.send({ type: 'GO', step: 0 })
-  }
+  const goOn = (): void => openNextStory(session, next)
   // The keys that step through a story, including those of a presentation remote, also work here.
   const onKeyDown = (event: KeyboardEvent): void => {
     const action = { ArrowRight: goOn, PageDown: goOn, ArrowLeft: close, PageUp: close }[event.key]
@@ -80,12 +75,8 @@ function SummaryDialog({
           className={`${controls.button} ${controls.solid}`}
           onClick={goOn}
         >
-          {isEmbedded
-            ? t('again')
-            : next === null
-              ? t('toGuide')
-              : t('nextIs', { title: getStoryTitle(next, guide) })}
-          {!isEmbedded && <ArrowRight size={20} aria-hidden="true" />}
+          {next === null ? t('toGuide') : t('nextIs', { title: getStoryTitle(next, guide) })}
+          <ArrowRight size={20} aria-hidden="true" />
         </button>
       </footer>
     </Dialog>

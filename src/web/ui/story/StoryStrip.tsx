@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react'
+import { type ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/story/story-machine.ts'
@@ -9,8 +9,6 @@ import {
   computeNextStoryPosition,
 } from '../../session/story/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
-import { allowsNavigation } from '../../session/methods/embed-locks.ts'
-import { useMediaQuery } from '../kit/use-media.ts'
 import { StepDots } from '../steps/StepDots.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'
 import { FollowUpQuestionsButton } from './FollowUpsButton.tsx'
@@ -19,7 +17,6 @@ import { buildStoryNavItems, type StoryNavItem, useGuideForNavigation } from './
 import { StoryCaption } from './StoryCaption.tsx'
 import styles from './StoryStrip.module.css'
 import { StoryStepNav } from './StepNav.tsx'
-import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { getStoryTitle } from '../shared/use-guide.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
 import type { Guide } from '../../../story/guide/guide.ts'
@@ -42,9 +39,6 @@ export function StoryStrip({
   const t = useT('guide')
   const guide = useGuideForNavigation()
   const now = useStorySelector((state) => state)
-  const embed = useApp(({ view }) => view.embed)
-  const [choosingAt, setChoosingAt] = useState<unknown>(null)
-  const isNarrow = useMediaQuery(NARROW_MEDIA_QUERY)
   const { context } = now
   const { source } = context
   if (source === null) return <section className={styles.story} aria-label={t('story')} />
@@ -54,44 +48,24 @@ export function StoryStrip({
         {children}
       </ExerciseStrip>
     )
-  const isQuiz = isAwaitingQuizAnswer(now) && embed?.clip === undefined
-  const hasFollowUps = isQuiz && embed === null && (getCurrentStoryStep(context)?.followUps.length ?? 0) > 0
-  // A narrow embed has room for the picture and either the caption or the answers, so they take turns.
-  const takesTurns = isQuiz && isNarrow && embed !== null && allowsNavigation(embed)
-  const isChoosing = takesTurns && choosingAt === context.captionAt
-  const nav = (
-    <StoryStepNav
-      now={now}
-      source={source}
-      guide={guide}
-      onChoose={takesTurns && !isChoosing ? () => setChoosingAt(context.captionAt) : null}
-      onReread={isChoosing ? () => setChoosingAt(null) : null}
-    >
-      {hasFollowUps && <FollowUpQuestionsButton context={context} />}
-    </StoryStepNav>
-  )
+  const isQuiz = isAwaitingQuizAnswer(now)
+  const hasFollowUps = isQuiz && (getCurrentStoryStep(context)?.followUps.length ?? 0) > 0
   return (
     <section
       className={styles.story}
       aria-label={t('story')}
       data-story={now.value}
       data-quiz={isQuiz || undefined}
-      data-turn={takesTurns ? (isChoosing ? 'answers' : 'caption') : undefined}
-      data-framed={embed !== null || undefined}
     >
-      {/* In an embed, Next is not focused automatically, so put it first in tab order. */}
-      {embed !== null && allowsNavigation(embed) && nav}
       <div className={styles.content}>
-        {/* Warn about a user-written story only outside an iframe, where no host page vouches for it. */}
-        {embed !== null && source.kind === 'story' && window.top === window && (
-          <small>{t('unverifiedAuthor')}</small>
-        )}
-        {now.matches('diverged') ? children : <StoryCaption now={now} asks={embed?.clip === undefined} />}
+        {now.matches('diverged') ? children : <StoryCaption now={now} />}
         <div className={styles.notice}>{notice}</div>
       </div>
       {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}
-      {embed === null && nav}
-      {embed === null && <StoryDots items={buildStoryNavItems(context, guide)} />}
+      <StoryStepNav now={now} source={source} guide={guide}>
+        {hasFollowUps && <FollowUpQuestionsButton context={context} />}
+      </StoryStepNav>
+      <StoryDots items={buildStoryNavItems(context, guide)} />
       <LessonSummary guide={guide} />
     </section>
   )
@@ -125,7 +99,6 @@ function canShowCaptionFigure(now: StoryMachineState): boolean {
 function CaptionExtras({ now, guide }: { readonly now: StoryMachineState; readonly guide: Guide | null }) {
   const t = useT('guide')
   const session = useSession()
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
   // The figure uses colors and terms that the simplified lessons have not introduced.
   const hasFigure = useApp(({ view }) => hasLayer(view.detail, 'menu'))
   const { context } = now
@@ -139,10 +112,8 @@ function CaptionExtras({ now, guide }: { readonly now: StoryMachineState; readon
   return (
     <div className={styles.extras}>
       {exercise === undefined && hasFigure && <CaptionFigure context={context} />}
-      {!isEmbedded && versions !== undefined && (
-        <small className={styles.real}>{t('playedForReal', { versions })}</small>
-      )}
-      {!isEmbedded && !isAwaitingQuizAnswer(now) && (
+      {versions !== undefined && <small className={styles.real}>{t('playedForReal', { versions })}</small>}
+      {!isAwaitingQuizAnswer(now) && (
         <div className={styles.more}>
           <FollowUpQuestionsButton context={context} />
           {exercise !== undefined && (

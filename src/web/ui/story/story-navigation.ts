@@ -10,7 +10,7 @@ import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useGuide } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
-import { useApp, useStorySelector } from '../../session/session-context.tsx'
+import { useStorySelector } from '../../session/session-context.tsx'
 
 /**
  * Handles Next: advances to the next caption, returns to the story, shows its summary, or opens the following story. `guide` is null if
@@ -157,18 +157,17 @@ function shortened(text: string): string {
 }
 
 /**
- * Returns the guide if the open story can lead to other stories. Null in embeds, for user-written stories and while
+ * Returns the guide if the open story can lead to other stories. Null for user-written stories and while
  * loading.
  */
 export function useGuideForNavigation(): Guide | null {
   const { lang } = useT()
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
   const isBuiltIn = useStorySelector(({ context: { source } }) => source !== null && source.kind !== 'story')
   // A single scene links onward only at its end, so do not load the guide for its first step.
   const needsGuide = useStorySelector(
     ({ context: { source, story, step } }) =>
       source?.kind !== 'scene' || source.list !== undefined || step > 0 || story?.steps.length === 1,
   )
-  const guide = useGuide(isBuiltIn && !isEmbedded && needsGuide ? lang : null)
+  const guide = useGuide(isBuiltIn && needsGuide ? lang : null)
   return isBuiltIn ? guide : null
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
-import { useApp, useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import styles from './PlaybackControls.module.css'
@@ -43,12 +43,11 @@ export function StepButton({
   const t = useT('timeline')
   const session = useSession()
   const isQuestionOpen = useStorySelector(isAwaitingQuizAnswer)
-  const isLocked = useApp(({ view }) => view.embed?.lock === 'seek' || view.embed?.lock === 'all')
   const Icon = direction > 0 ? StepForward : StepBack
   return (
     <TransportButton
       name={t(direction > 0 ? 'step' : 'stepBack')}
-      disabled={isLocked || isQuestionOpen}
+      disabled={isQuestionOpen}
       onClick={() => void session.step(direction, unit)}
     >
       <Icon {...PLAYBACK_ICON_PROPS} />

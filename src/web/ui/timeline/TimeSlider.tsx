@@ -82,10 +82,6 @@ export function useTimelineScrub(
 ): ScrubHandlers {
   const session = useSession()
   const isScrubbing = (): boolean => selectPlaybackMode(session.modes.getSnapshot()) === 'scrubbing'
-  const lockedNow = (): boolean => {
-    const lock = session.store.getState().view.embed?.lock
-    return lock === 'seek' || lock === 'all'
-  }
   const seenTo = (): number => furthestPlayedTime(session, session.clock().at)
   const to = (event: PointerEvent): void => {
     if (ref.current === null) return
@@ -104,7 +100,7 @@ export function useTimelineScrub(
   }
   return {
     onPointerDown: (event) => {
-      if (event.button === 0 && !lockedNow()) start(event)
+      if (event.button === 0) start(event)
     },
     onPointerMove: (event) => {
       if (isScrubbing()) to(event)
@@ -112,7 +108,7 @@ export function useTimelineScrub(
     onPointerUp: end,
     onPointerCancel: end,
     onKeyDown: (event) => {
-      if (lockedNow() || event.ctrlKey || event.metaKey || event.altKey) return
+      if (event.ctrlKey || event.metaKey || event.altKey) return
       const now = session.clock().at
       const by = KEY_MS[event.key]
       const target =

@@ -20,8 +20,8 @@ import { PICTOGRAMS } from '../shared/Pictogram.tsx'
 import { formatSeconds } from '../../../base/text.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
-/** The play button, the clock, the track and the speed menu, in one row. An embed may leave out the track. */
-export function Timeline({ hasTrack = true }: { readonly hasTrack?: boolean }) {
+/** The play button, the clock, the track and the speed menu, in one row. */
+export function Timeline() {
   const t = useT()
   const [unit, setUnit] = useState<PlaybackStepUnit>('caption')
   // With reduced motion, stepping takes the place of playing, so it must not be hidden in the menu.
@@ -31,7 +31,7 @@ export function Timeline({ hasTrack = true }: { readonly hasTrack?: boolean }) {
       <PlaybackButtons stepUnit={isStepping ? unit : undefined} />
       <SimTimeDisplay />
       <DisabledRulesWarning />
-      {hasTrack && <TimelineTrack />}
+      <TimelineTrack />
       <StopReason />
       <SpeedMenu unit={unit} onChooseUnit={setUnit} hasButtons={!isStepping} />
     </div>
@@ -83,7 +83,7 @@ function StopReason() {
 }
 
 /** The whole run on one line: leader terms, lost quorums, key events and the playhead. Fills the rest of its row. */
-export function TimelineTrack() {
+function TimelineTrack() {
   const { ref, size } = useElementSize<HTMLDivElement>()
   return (
     <div className={styles.line} ref={ref}>

@@ -4,6 +4,7 @@ import { hasLayer } from '../../../../model/frames/layers.ts'
 import { replacesCluster } from '../../../../story/page/side-view.ts'
 import type { Box } from '../../../../renderer/graphics/geometry.ts'
 import { isStoryNarrating, isStoryRecorded } from '../../../session/story/story-machine.ts'
+import { getStoryMode } from '../../../session/story/story-state.ts'
 import { useActionsLocked, useApp, useStorySelector } from '../../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
@@ -12,23 +13,27 @@ import { selectDrawnMember } from '../../../session/inside-member.ts'
 import type { AppState } from '../../../session/store/app-state.ts'
 import { listReservedBoxes } from './reserved-boxes.ts'
 
-/** Returns whether the user is offered the action bar: not in a narrated story, a presentation or a restricted embed. */
+/**
+ * Returns whether the user is offered the action bar: not in a narrated story or a presentation. An embed has it only as a
+ * playground or an exercise.
+ */
 export function useHasActionBar(): boolean {
   const isNarrating = useStorySelector(isStoryNarrating)
+  const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
   const isLocked = useActionsLocked()
-  const isOffered = useApp(
-    ({ view }) =>
-      hasLayer(view.detail, 'menu') && !view.present && (view.embed?.controls ?? 'full') === 'full',
-  )
+  const isOffered = useApp(({ view: { detail, present, embed, demo } }) => {
+    if (!hasLayer(detail, 'menu') || present) return false
+    if (embed === null) return true
+    const isPlayground = embed.playground !== undefined || (embed.controls === 'full' && !embed.demo)
+    return embed.controls !== 'none' && demo === null && (isPlayground || isExercise)
+  })
   return isOffered && !isNarrating && !isLocked
 }
 
-/** Returns whether the user may drag a close-up's lines: wherever there is an action bar, or an embedded playground's buttons. */
+/** Returns whether the user may drag a close-up's lines. */
 export function useCanDragLines(): boolean {
-  const isEmbeddedPlayground = useApp(({ view }) => view.embed?.playground !== undefined)
-  const isLocked = useActionsLocked()
   const isInDemo = useApp(({ view }) => view.demo !== null)
-  return (useHasActionBar() || (isEmbeddedPlayground && !isLocked)) && !isInDemo
+  return useHasActionBar() && !isInDemo
 }
 
 /** Returns whether the user can switch between the cluster view and the inside view. */
@@ -79,9 +84,10 @@ export function useStageControls() {
   const hasDetails = isPlayground && embed === null
   // Above a phone's sheet, the ring needs the room.
   const isCramped = hasDetails && phone && isDetailsOpen && !isSequence && !isInside && !isLogs
-  const hasTabs = hasStoryTabs || (isPlayground && !isCramped)
+  // An embedded playground has the one view that its author chose.
+  const hasTabs = embed?.playground === undefined && (hasStoryTabs || (isPlayground && !isCramped))
   return {
-    hasStatus: (hasActions || embed?.playground !== undefined) && !isSequence,
+    hasStatus: hasActions && !isSequence,
     hasDetails,
     hasTabs,
     hasNotation: hasTabs && isLogs,

@@ -1,0 +1,374 @@
+import { shallow } from 'zustand/shallow'
+import { createStore, type StoreApi } from 'zustand/vanilla'
+
+import { comparePos, type Pos } from '../../../model/position.ts'
+import type { UndoPoint } from '../../../model/protocol/messages.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
+import { isAsleep } from '../activity.ts'
+import { selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
+import { routeToStoryPage } from '../pages/pages.ts'
+import { PLAYGROUND_ROUTE } from '../pages/route.ts'
+import type { AppState, UiViewState } from '../store/app-state.ts'
+import type { PageNavigator } from '../pages/navigation.ts'
+import type { PlannedActionMethods } from '../methods/planned-action-methods.ts'
+import type { PlayheadMethods } from '../methods/playhead-methods.ts'
+import type { WorkerRunManager } from '../run/run-manager.ts'
+import { waitForStoryLoaded } from '../story/story-machine.ts'
+import { readScript, type Script, type ScriptSources } from './script.ts'
+
+/**
+ * The model of an embed's control bar. It plays a demo or a story from its first step to its last, and free play once the
+ * reader has taken over. A **progress** is a place on the bar's slider, from 0 to 1.
+ */
+export interface EmbedPlayer {
+  readonly status: StoreApi<EmbedStatus>
+  progress(): number
+  /** Returns whether the embed is running, which includes the time for reading a story's caption. */
+  isPlaying(): boolean
+  /** Plays on. At the end it starts over, and at a question it shows the right answer. */
+  play(): void
+  pause(): void
+  toggle(): void
+  /** Pauses and shows the picture at a progress. */
+  scrub(progress: number): void
+  /** Pauses at the next or the previous dot. */
+  step(direction: 1 | -1): void
+  /** Turns the displayed moment into a playground. What the demo or story would have done later is dropped. */
+  takeOver(): Promise<void>
+  /** Discards the reader's actions, and plays the embed from its beginning. */
+  startOver(): Promise<void>
+  playWhatIf(): Promise<void>
+  /** Returns what `restore` needs. It can be passed to `postMessage`. */
+  save(): SavedEmbed
+  /** Continues where another session with the same URL was saved. Call it once that URL has been opened. */
+  restore(saved: SavedEmbed): Promise<void>
+  /** Called once per animation frame, with a monotonic time in milliseconds. */
+  frame(nowMs: number): void
+}
+
+export interface EmbedStatus {
+  readonly playback: 'playing' | 'paused' | 'ended'
+  /** The zero-based step of a demo or a story and the number of steps. Both are 0 in free play. */
+  readonly step: number
+  readonly stepCount: number
+  /** The progress at each dot: between two steps, or in free play at each of the reader's actions. */
+  readonly dots: readonly number[]
+}
+
+export interface SavedEmbed {
+  readonly isPlaying: boolean
+  /** The progress in the demo or story, or the one at which the reader left it. */
+  readonly progress: number
+  readonly isWhatIf: boolean
+  /** The reader's own run. Null while a demo or a story plays. */
+  readonly run: {
+    readonly recording: Recording
+    readonly at: Pos
+    readonly undo: readonly UndoPoint[]
+    readonly view: StageView
+    /** The simulated time at which the slider starts. */
+    readonly since: number
+    readonly isTakenOver: boolean
+  } | null
+}
+
+type StageView = Pick<UiViewState, 'stage' | 'inside' | 'focus'>
+
+interface EmbedPlayerDeps extends ScriptSources {
+  readonly store: StoreApi<AppState>
+  readonly modes: UiModesActor
+  readonly run: WorkerRunManager
+  readonly methods: PageNavigator & PlannedActionMethods & PlayheadMethods
+}
+
+/** The slider of free play spans at least this much playback, so that its thumb moves. */
+const MIN_FREE_PLAY_MS = 30_000
+/** A longer time between two frames, as after a sleep, does not count toward reading a caption. */
+const MAX_FRAME_MS = 250
+/** A progress this close to a dot is at that dot. */
+const EPSILON = 1e-6
+
+/** @param start The run that the embed's URL names, and whether it plays at once. */
+export function createEmbedPlayer(
+  deps: EmbedPlayerDeps,
+  start: { readonly recording: Recording; readonly at: Pos | null; readonly play: boolean },
+): EmbedPlayer {
+  const { store, modes, run, frames, player, story, methods } = deps
+  const startView = store.getState().view
+  const status = createStore<EmbedStatus>(() => ({ playback: 'paused', step: 0, stepCount: 0, dots: [] }))
+  const script = (): Script | null => readScript(deps, store.getState().view)
+  /** Whether the script should go on. The modes cannot say, because they are paused during a rest. */
+  let isOn = start.play
+  /** The share of the current rest that has passed. */
+  let rested = 0
+  /** The progress that the reader has scrubbed to, until playback resumes. The worker may not be there yet. */
+  let scrubbed: number | null = null
+  /** The progress in the last frame that had a script, or null before any. */
+  let scriptProgress: number | null = null
+  let storySource: StoryUrlRef | null = null
+  let [isWhatIf, isTakenOver, isBusy] = [false, false, false]
+  /** The simulated time at which the slider of free play starts. A shared moment can be rewound to its beginning. */
+  const startSince = startView.embed?.playground === undefined ? 0 : (start.at?.at ?? 0)
+  let since = startSince
+  let lastFrameMs = 0
+
+  const changeView = (change: Partial<UiViewState>): void =>
+    store.setState(({ view }) => ({ view: { ...view, ...change } }))
+
+  /** Returns the playback milliseconds at the start of free play's slider, and those that it spans. */
+  const measureFreePlay = (): readonly [number, number] => {
+    const fromMs = frames.viewMs(story.getSnapshot().context.story?.task?.begins.at ?? since)
+    const untilMs = frames.viewMs(Math.max(frames.clock().at, store.getState().run.seenTo))
+    return [fromMs, Math.max(MIN_FREE_PLAY_MS, untilMs - fromMs)]
+  }
+  const progressAtTime = (at: number): number => {
+    const [fromMs, spanMs] = measureFreePlay()
+    return Math.max(0, (frames.viewMs(at) - fromMs) / spanMs)
+  }
+
+  const progress = (now = script()): number => {
+    if (now === null) return progressAtTime(frames.clock().at)
+    if (scrubbed !== null || now.count === 0) return scrubbed ?? 0
+    const part = now.motionPart(now.index)
+    const share = now.phase === 'moving' ? part * now.motionShare() : part + (1 - part) * rested
+    return Math.min(1, (now.index + (now.isAside ? 1 : share)) / now.count)
+  }
+
+  const isRestOver = (now: Script): boolean => now.phase === 'resting' && (rested >= 1 || now.restMs() === 0)
+  const hasEnded = (now: Script): boolean => now.isLast && isRestOver(now)
+  const isRunning = (now: Script | null): boolean => {
+    const { playback } = modes.getSnapshot().value
+    if (now === null) return playback === 'playing' || playback === 'hidden'
+    return isOn && playback !== 'idle' && !(isRestOver(now) && (now.isAsking || now.isLast))
+  }
+
+  const listDots = (now: Script | null): readonly number[] => {
+    if (now !== null) return Array.from({ length: Math.max(0, now.count - 1) }, (_, i) => (i + 1) / now.count)
+    const actions = store.getState().run.userActions.filter(({ pos }) => pos.at >= since)
+    // Rounding keeps the bar from rendering in every frame while the slider's span grows.
+    return actions.map(({ pos }) => Math.round(200 * progressAtTime(pos.at)) / 200)
+  }
+
+  const publish = (): void => {
+    if (isBusy) return
+    const [now, before] = [script(), status.getState()]
+    const dots = listDots(now)
+    const next: EmbedStatus = {
+      playback: now !== null && hasEnded(now) ? 'ended' : isRunning(now) ? 'playing' : 'paused',
+      step: now?.index ?? 0,
+      stepCount: now?.count ?? 0,
+      dots: shallow(dots, before.dots) ? before.dots : dots,
+    }
+    if (!shallow(next, before)) status.setState(next)
+  }
+
+  /** Offers the playground's actions, and starts the slider at the playhead. */
+  const becomePlayground = (): void => {
+    const { embed } = store.getState().view
+    since = frames.clock().at
+    if (embed !== null) changeView({ embed: { playground: 'cluster', ...embed } })
+  }
+
+  /** Notices that the reader has left the script by acting or seeking. */
+  const followScript = (): Script | null => {
+    const now = script()
+    if (isBusy) return null
+    if (now !== null) scriptProgress = progress(now)
+    else if (scriptProgress !== null && store.getState().view.embed?.playground === undefined)
+      becomePlayground()
+    return now
+  }
+
+  /** Runs a change of script, during which none may be open. */
+  const whileBusy = async (change: () => Promise<void>): Promise<void> => {
+    isBusy = true
+    scrubbed = null
+    rested = 0
+    await change().finally(() => (isBusy = false))
+    publish()
+  }
+
+  const advance = (now: Script): void => {
+    rested = 0
+    now.next()
+  }
+
+  const play = (): void => {
+    const now = script()
+    if (now !== null && hasEnded(now)) return void startOver()
+    isOn = true
+    scrubbed = null
+    if (now?.isAsking === true && isRestOver(now)) advance(now)
+    // At a rest, the step player would take Play for the reader leaving the story.
+    else if (now === null || player.getSnapshot().matches('playing')) methods.play()
+    publish()
+  }
+
+  const pause = (): void => {
+    isOn = false
+    methods.pause()
+    publish()
+  }
+
+  const scrub = (to: number): void => {
+    const now = script()
+    pause()
+    if (now === null) {
+      const [fromMs, spanMs] = measureFreePlay()
+      return methods.scrub(frames.atViewMs(fromMs + to * spanMs))
+    }
+    if (now.count === 0) return
+    scrubbed = Math.min(1, Math.max(0, to))
+    // A dot belongs to the step that ends there.
+    const index = Math.max(0, Math.ceil(scrubbed * now.count - EPSILON) - 1)
+    const [share, part] = [scrubbed * now.count - index + EPSILON, now.motionPart(index)]
+    now.show(index, share < part ? share / part : null)
+    rested = share < part ? 0 : part === 1 ? 1 : (share - part) / (1 - part)
+    publish()
+  }
+
+  const step = (direction: 1 | -1): void => {
+    const now = script()
+    if (now === null) return void methods.step(direction, 'caption')
+    const hasArrived = now.phase !== 'moving'
+    scrub(Math.max(1, now.index + 1 + (direction < 0 ? -1 : Number(hasArrived))) / now.count)
+  }
+
+  const leaveScript = (): void => {
+    isTakenOver = true
+    methods.navigate(PLAYGROUND_ROUTE)
+    changeView({ detail: FULL_DETAIL_LEVEL })
+  }
+
+  const takeOver = (): Promise<void> =>
+    whileBusy(async () => {
+      pause()
+      await run.settled()
+      const [at, { recording }] = [frames.currentPos(), store.getState().run]
+      if (recording === null) return
+      leaveScript()
+      becomePlayground()
+      await run.load(truncateRecording(recording, at), at)
+      if (store.getState().view.motion === 'full') methods.play()
+    })
+
+  const startOver = (): Promise<void> =>
+    whileBusy(async () => {
+      const { embed, stage, inside, focus } = startView
+      ;[isWhatIf, isTakenOver, scriptProgress, since] = [false, false, null, startSince]
+      methods.pause()
+      if (storySource !== null) {
+        changeView({ embed, selection: null })
+        methods.navigate(routeToStoryPage(storySource, embed?.clip?.first ?? 0))
+        isOn = true
+        return
+      }
+      player.send({ type: 'CLOSE' })
+      changeView({ embed, stage, inside, focus, selection: null, line: null })
+      await run.load(start.recording, start.at, { undo: [] })
+      isOn = true
+      if (embed?.demo === undefined) methods.play()
+      else await methods.playDemo(embed.demo)
+    })
+
+  const playWhatIf = (): Promise<void> =>
+    whileBusy(async () => {
+      isWhatIf = isOn = true
+      await methods.playWhatIf()
+    })
+
+  const save = (): SavedEmbed => {
+    const now = followScript()
+    const { run: shown, view } = store.getState()
+    const { recording, userActions: undo } = shown
+    const { stage, inside, focus } = view
+    return {
+      isPlaying: isRunning(now),
+      progress: scriptProgress ?? 0,
+      isWhatIf,
+      run:
+        now !== null || recording === null
+          ? null
+          : { recording, at: frames.currentPos(), undo, view: { stage, inside, focus }, since, isTakenOver },
+    }
+  }
+
+  const restore = (saved: SavedEmbed): Promise<void> =>
+    whileBusy(async () => {
+      isWhatIf = saved.isWhatIf
+      if (isWhatIf && saved.run === null) await methods.playWhatIf()
+      // A story that the reader has left still decides which layers are drawn.
+      const hasScript = script() !== null
+      if (hasScript) scrub(saved.progress)
+      scriptProgress = hasScript ? saved.progress : null
+      await waitForStoryLoaded(story)
+      if (saved.run !== null) {
+        if (saved.run.isTakenOver) leaveScript()
+        else player.send({ type: 'CLOSE' })
+        if (hasScript || isTakenOver) becomePlayground()
+        since = saved.run.since
+        changeView(saved.run.view)
+        await run.load(saved.run.recording, saved.run.at, { undo: saved.run.undo })
+      }
+      await run.settled()
+      if (saved.isPlaying) play()
+    })
+
+  const frame = (nowMs: number): void => {
+    const ms = Math.min(MAX_FRAME_MS, nowMs - lastFrameMs)
+    lastFrameMs = nowMs
+    const now = followScript()
+    const mode = modes.getSnapshot()
+    // A step starts to play by itself, even if Pause was pressed on the way to it.
+    if (now?.phase === 'moving' && !isOn && selectPlaybackMode(mode) === 'playing') methods.pause()
+    if (now?.phase === 'resting' && isOn && !mode.hasTag('held')) {
+      rested = Math.min(1, rested + ms / (now.restMs() || 1))
+      if (isRestOver(now) && !now.isAsking && !now.isLast) advance(now)
+    }
+    publish()
+  }
+
+  let previous = story.getSnapshot().context
+  story.subscribe(({ context }) => {
+    const { source, chosen, answer, replied } = context
+    const hasAnswered =
+      chosen &&
+      ((answer !== null && answer !== previous.answer) || (replied !== null && replied !== previous.replied))
+    if (hasAnswered || source !== previous.source) [scrubbed, rested] = [null, 0]
+    // The reader's answer plays its consequence.
+    if (hasAnswered) isOn = true
+    storySource = source ?? storySource
+    previous = context
+  })
+
+  return {
+    status,
+    progress: () => progress(),
+    isPlaying: () => isRunning(script()) && !isAsleep(),
+    play,
+    pause,
+    toggle: () => (isRunning(script()) ? pause() : play()),
+    scrub,
+    step,
+    takeOver,
+    startOver,
+    playWhatIf,
+    save,
+    restore,
+    frame,
+  }
+}
+
+/** Returns the part of a recording that has happened at `at`. An input runs right after the step at its position. */
+function truncateRecording({ version, seed, config, inputs, typed }: Recording, at: Pos): Recording {
+  const hasHappened = ({ pos }: { readonly pos: Pos }): boolean => comparePos(pos, at) < 0
+  return {
+    version,
+    seed,
+    config,
+    inputs: inputs.filter(hasHappened),
+    ...(typed && { typed: typed.filter(hasHappened) }),
+  }
+}

@@ -1,0 +1,159 @@
+import { ExternalLink, Pause, Play, RotateCcw } from 'lucide-react'
+import { useEffect, useRef, type KeyboardEvent } from 'react'
+import { useStore } from 'zustand'
+
+import { useActionsLocked, useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { getStoryMode } from '../../session/story/story-state.ts'
+import controls from '../kit/controls.module.css'
+import { useT } from '../kit/use-t.ts'
+import { toFullPageUrl } from '../share/share-url.ts'
+import { subscribeToAnimationFrame, subscribeToBeat } from '../shared/frame-loop.ts'
+import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
+import styles from './EmbedBar.module.css'
+
+/** The one control bar of an embedded demo, story or playground: Play, the slider, and *Take over* or *Start over*. */
+export function EmbedBar() {
+  const t = useT()
+  const { embed } = useSession()
+  const playback = useStore(embed.status, (status) => status.playback)
+  const [Icon, label] = {
+    playing: [Pause, t('timeline.pause')] as const,
+    paused: [Play, t('timeline.play')] as const,
+    ended: [RotateCcw, t('guide.replay')] as const,
+  }[playback]
+  return (
+    <div className={styles.bar} role="group" aria-label={t('timeline.playbackControls')}>
+      <button
+        type="button"
+        className={styles.play}
+        data-embed-play=""
+        aria-label={label}
+        title={label}
+        onClick={embed.toggle}
+      >
+        <span>
+          <Icon
+            size={15}
+            strokeWidth={2.6}
+            fill={playback === 'ended' ? 'none' : 'currentColor'}
+            aria-hidden
+          />
+        </span>
+      </button>
+      <ProgressSlider />
+      <TakeOverButton />
+      {/* A folder that `npm run embed` has written lacks the app. */}
+      {document.documentElement.hasAttribute('data-app') && <FullPageLink />}
+    </div>
+  )
+}
+
+const KEY_DIRECTIONS: Readonly<Partial<Record<string, 1 | -1>>> = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+}
+
+/** A transparent range input over the drawn track. Both follow the player directly, because its progress is not React state. */
+function ProgressSlider() {
+  const t = useT()
+  const session = useSession()
+  const { embed } = session
+  const { dots, step, stepCount } = useStore(embed.status)
+  const isLocked = useApp(({ view }) => view.embed?.lock === 'seek' || view.embed?.lock === 'all')
+  const [track, input] = [useRef<HTMLDivElement>(null), useRef<HTMLInputElement>(null)]
+  useEffect(() => {
+    let drawn = ''
+    const stops = [
+      subscribeToAnimationFrame(() => {
+        const progress = embed.progress().toFixed(3)
+        if (progress !== drawn) track.current?.style.setProperty('--progress', (drawn = progress))
+      }),
+      subscribeToBeat(session, () => {
+        if (input.current !== null && input.current.value !== drawn) input.current.value = drawn
+      }),
+    ]
+    return () => stops.forEach((stop) => stop())
+  }, [session, embed, track, input])
+  const stepByKey = (event: KeyboardEvent): void => {
+    const direction = KEY_DIRECTIONS[event.key]
+    if (direction === undefined || event.altKey || event.metaKey) return
+    event.preventDefault()
+    embed.step(direction)
+  }
+  return (
+    <div className={styles.slider}>
+      <input
+        ref={input}
+        type="range"
+        min={0}
+        max={1}
+        step={0.001}
+        defaultValue={0}
+        disabled={isLocked}
+        aria-label={t('embed.progress')}
+        aria-valuetext={stepCount === 0 ? undefined : t('guide.stepOf', { n: step + 1, of: stepCount })}
+        // Unlike React's `onChange`, this also reports a return to a value that the input had before.
+        onInput={({ currentTarget }) => {
+          embed.scrub(currentTarget.valueAsNumber)
+        }}
+        onKeyDown={stepByKey}
+      />
+      <div ref={track} className={styles.track} aria-hidden>
+        <span className={styles.fill} />
+        {dots.map((at, i) => (
+          <i key={i} style={{ left: `${100 * at}%` }} />
+        ))}
+        <span className={styles.thumb} />
+      </div>
+    </div>
+  )
+}
+
+/** Offers *Take over* until the embed is a playground, and then *Start over*. It is one button, so that it keeps the focus. */
+function TakeOverButton() {
+  const t = useT('embed')
+  const { embed } = useSession()
+  const hasActions = useHasActionBar()
+  const isPlayground = useApp(({ view }) => view.embed?.playground !== undefined) || hasActions
+  const isScripted = useStore(embed.status, ({ stepCount }) => stepCount > 0)
+  // An exercise has its own button to start over.
+  const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
+  if (useActionsLocked() || isExercise) return null
+  const canTakeOver = isScripted || !isPlayground
+  return (
+    <button
+      type="button"
+      className={`${controls.quiet} ${styles.takeOver}`}
+      title={canTakeOver ? t('takeOverHint') : undefined}
+      onClick={() => void (canTakeOver ? embed.takeOver() : embed.startOver())}
+    >
+      {t(canTakeOver ? 'takeOver' : 'startOver')}
+    </button>
+  )
+}
+
+/** Opens the displayed moment in the full page. */
+function FullPageLink() {
+  const t = useT('shell')
+  const session = useSession()
+  const update = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }): void => {
+    const { hash } = new URL(toFullPageUrl(session.link(), session.store.getState().view))
+    currentTarget.href = `index.html${hash}`
+  }
+  return (
+    <a
+      className={`${controls.quiet} ${styles.link}`}
+      href="index.html"
+      target="_blank"
+      rel="noopener"
+      aria-label={t('openWhole')}
+      title={t('openWhole')}
+      onPointerDown={update}
+      onFocus={update}
+    >
+      <ExternalLink size={16} aria-hidden />
+    </a>
+  )
+}

@@ -1,0 +1,207 @@
+import { afterEach, describe, expect, test } from 'vitest'
+
+import { DEMO_IDS, type DemoId } from '../../src/model/steps/demos.ts'
+import type { SessionOptions } from '../../src/web/session/create-session.ts'
+import type { EmbedSettings } from '../../src/web/session/store/app-state.ts'
+import { waitForStoryLoaded } from '../../src/web/session/story/story-machine.ts'
+import { rotateColumns } from '../support/scale.ts'
+import { driveSession, type SessionDriver } from '../support/session-driver.ts'
+
+const drivers: SessionDriver[] = []
+afterEach(() => drivers.splice(0).forEach(({ session }) => session.dispose()))
+
+type View = SessionOptions['view']
+
+/** Opens an embed as its URL would, paused. */
+async function openEmbed(settings: Partial<EmbedSettings>, view: View = {}, scene?: string) {
+  const embedSettings: EmbedSettings = { parts: ['narration'], controls: 'play', lock: null, ...settings }
+  const driver = await driveSession({ play: false, view: { ...view, embed: embedSettings } })
+  drivers.push(driver)
+  const { session } = driver
+  if (scene !== undefined) session.openStory({ kind: 'scene', id: scene }, settings.clip?.first)
+  await waitForStoryLoaded(session.story)
+  if (settings.demo !== undefined) await session.playDemo(settings.demo)
+  session.pause()
+  await driver.playFor(100)
+  const { embed } = session
+  const status = () => embed.status.getState()
+  return {
+    ...driver,
+    embed,
+    status,
+    view: () => session.store.getState().view,
+    /** Returns what identifies the picture. */
+    picture: () => {
+      const { stage, inside, focus } = session.store.getState().view
+      return { hash: session.traceHash(), stage, inside, focus, step: status().step }
+    },
+    scrub: async (progress: number) => {
+      embed.scrub(progress)
+      await driver.playFor(200)
+    },
+    /** Plays to the end or to a question, and returns the progress in each frame. */
+    playThrough: async () => {
+      const seen: number[] = []
+      embed.play()
+      await driver.playUntil(() => seen.push(embed.progress()) > 0 && status().playback !== 'playing')
+      return seen
+    },
+  }
+}
+
+const openDemo = (demo: DemoId, view?: View) => openEmbed({ demo }, view)
+const openClip = (view?: View) => openEmbed({ clip: { first: 1, last: 4 } }, view, 'two-leaders')
+
+/** Returns the largest step back in a series. */
+const largestRetreat = (series: readonly number[]): number =>
+  Math.max(...series.map((value, i) => (series[i - 1] ?? 0) - value))
+
+const SCRIPTS = [
+  ...DEMO_IDS.filter((_, row) => rotateColumns(row, [true, false, false]).includes(true)).map(
+    (id) => [`the demo ${id}`, (view?: View) => openDemo(id, view)] as const,
+  ),
+  ['a clip', openClip] as const,
+]
+
+describe.each(SCRIPTS)('%s', (_, open) => {
+  test('plays from 0 to 1, and a scrub in either direction shows what playing showed', async () => {
+    const figure = await open()
+    const { status, picture, scrub } = figure
+    expect([figure.embed.progress(), status().playback]).toEqual([0, 'paused'])
+    const seen = await figure.playThrough()
+    expect([seen.at(-1), status().playback]).toEqual([1, 'ended'])
+    expect(largestRetreat(seen)).toBeLessThan(0.03)
+    const end = picture()
+
+    const places = [0.1, 0.3, 0.45, 0.6, 0.8, 0.95]
+    const visit = async (order: readonly number[]) => {
+      const pictures = []
+      for (const place of order) {
+        await scrub(place)
+        expect(status()).toMatchObject({ playback: 'paused', step: Math.ceil(place * status().stepCount) - 1 })
+        pictures.push(picture())
+      }
+      return pictures
+    }
+    const backward = await visit(places.toReversed())
+    expect(await visit(places)).toEqual(backward.toReversed())
+    expect(new Set(backward.map(({ hash }) => hash)).size).toBeGreaterThan(1)
+
+    await scrub(0.45)
+    const resumed = await figure.playThrough()
+    expect(resumed[1]).toBeCloseTo(0.45, 1)
+    expect(picture()).toEqual(end)
+    expect(figure.view().embed?.playground).toBeUndefined()
+  })
+
+  test('survives a drag that is faster than the worker', async () => {
+    const figure = await open()
+    await figure.scrub(0.7)
+    const expected = figure.picture()
+    for (let i = 0; i < 60; i++) {
+      figure.embed.scrub((i * 0.37) % 1)
+      if (i % 3 === 0) await Promise.resolve()
+      if (i % 7 === 0) await figure.playFor(40)
+    }
+    await figure.scrub(0.7)
+    expect(figure.picture()).toMatchObject({ ...expected, hash: expect.any(String) })
+    expect((await figure.playThrough()).at(-1)).toBe(1)
+    expect(figure.status().playback).toBe('ended')
+  })
+})
+
+describe.each([
+  ['a demo', (view?: View) => openDemo('election', view)],
+  ['a clip', openClip],
+] as const)('%s', (_, open) => {
+  test('the arrow keys go from dot to dot', async () => {
+    const { embed, status, playFor } = await open()
+    const after = async (direction: 1 | -1) => {
+      embed.step(direction)
+      await playFor(200)
+      return embed.progress() * status().stepCount
+    }
+    const first = await after(1)
+    expect([(await after(1)) - first, (await after(-1)) - first].map(Math.round)).toEqual([1, 0])
+  })
+
+  test('with reduced motion, Play shows each step as a still', async () => {
+    const { embed, status, playUntil, picture } = await open({ motion: 'reduced' })
+    const hashes = new Set<string>()
+    embed.play()
+    await playUntil(() => hashes.add(picture().hash) && status().playback === 'ended')
+    expect(hashes.size).toBeGreaterThan(2)
+    expect(hashes.size).toBeLessThanOrEqual(status().stepCount)
+  })
+
+  test('Take over keeps the past and drops the future, and Start over returns', async () => {
+    const { session, embed, status, scrub, view, playFor, playUntil } = await open()
+    const [start, stepCount] = [session.traceHash(), status().stepCount]
+    await scrub(0.1)
+    const [hash, planned] = [session.traceHash(), session.recording().inputs]
+    await embed.takeOver()
+    expect(session.traceHash()).toBe(hash)
+    const { inputs } = session.recording()
+    expect(inputs).toEqual(planned.slice(0, inputs.length))
+    expect(inputs.length).toBeLessThan(planned.length)
+    await playFor(1000)
+    expect(status()).toMatchObject({ playback: 'playing', stepCount: 0 })
+    expect(view().embed?.playground).toBeDefined()
+
+    await embed.startOver()
+    embed.pause()
+    await playUntil(() => status().stepCount === stepCount)
+    await playFor(200)
+    expect([session.traceHash(), view().embed?.playground]).toEqual([start, undefined])
+  })
+
+  test('another session resumes it where it was, and later with the reader’s actions', async () => {
+    const first = await open()
+    await first.scrub(0.55)
+    const second = await open()
+    await second.embed.restore(structuredClone(first.embed.save()))
+    await second.playFor(200)
+    expect(second.picture()).toEqual(first.picture())
+
+    await second.session.act({ kind: 'crash', member: 'n1' })
+    await second.playFor(200)
+    expect(second.view().embed?.playground).toBeDefined()
+    const third = await open()
+    await third.embed.restore(structuredClone(second.embed.save()))
+    await third.playFor(200)
+    expect([third.picture(), third.status()]).toEqual([second.picture(), second.status()])
+    const findN1 = () => third.session.store.getState().moment?.world.members.find(({ name }) => name === 'n1')
+    expect(findN1()?.status).toBe('down')
+    await third.session.undo()
+    expect(findN1()?.status).toBe('running')
+  })
+})
+
+test('a story waits at its question, and plays on after the answer', async () => {
+  const { session, status, playThrough, playUntil } = await openEmbed({}, {}, 'figure-8')
+  await playThrough()
+  const { step, playback } = status()
+  expect([playback, session.story.getSnapshot().context.story?.steps[step]?.answers.length]).toEqual([
+    'paused',
+    2,
+  ])
+  session.story.send({ type: 'ANSWER', answer: 0 })
+  await playUntil(() => status().step > step)
+  expect(status().playback).toBe('playing')
+})
+
+test('a playground’s slider has a dot for each action, and rewinds to before it', async () => {
+  const { session, embed, status, playFor, scrub } = await openEmbed({ playground: 'cluster' })
+  const countDown = () =>
+    session.store.getState().moment?.world.members.filter((one) => one.status === 'down').length
+  embed.play()
+  await playFor(3000)
+  await session.act({ kind: 'crash', member: 'n1' })
+  await playFor(3000)
+  const [dot = NaN] = status().dots
+  expect(embed.progress()).toBeGreaterThan(dot)
+  await scrub(dot / 2)
+  expect(countDown()).toBe(0)
+  await scrub(dot + 0.05)
+  expect(countDown()).toBe(1)
+})
