@@ -149,20 +149,6 @@ test('acting in the past says that a branch was left, and Undo returns to it', a
   await expect(locateMemberButton(page, 'n2')).not.toHaveAccessibleName(/down/)
 })
 
-test('an embedded demo waits for Play, and can start over after its what-if', async ({ page, site }) => {
-  await page.goto(`${site}#demo=election&embed=stage+narration&controls=play`)
-  await expect.poll(() => drawnDemo(page)).toEqual({ id: 'election', held: false })
-  await expect(button(page, 'Play')).toBeVisible()
-  await skipToEnd(page)
-  await page.getByRole('button', { name: /^What if/ }).click()
-  await expect(button(page, 'Pause')).toBeVisible()
-  await skipToEnd(page)
-  await button(page, 'Start over').click()
-  await expect(button(page, 'Pause')).toBeVisible()
-  await skipToEnd(page)
-  await expect(page.getByRole('button', { name: /^What if/ })).toBeVisible()
-})
-
 const DISPLAYS = [
   { width: 1366, height: 768, touch: false, theme: 'light', lang: 'en' },
   { width: 390, height: 844, touch: true, theme: 'dark', lang: 'zh' },

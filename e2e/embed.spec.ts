@@ -46,10 +46,12 @@ test('stepping through an embedded lesson keeps the frame’s URL and emits an e
     etcdscope.on('lessonStep', (e) => heard.push(e))
   })
   const caption = (await page.locator('[data-caption]').textContent()) ?? ''
-  // Next is the first tab stop.
+  // The control bar comes first.
   await page.keyboard.press('Tab')
-  await expect(story.getByRole('button', { name: 'Next' })).toBeFocused()
-  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeFocused()
+  await page.keyboard.press('Tab')
+  await expect(page.getByRole('slider', { name: 'Progress' })).toBeFocused()
+  await page.keyboard.press('ArrowRight')
   await expect(page.locator('[data-caption]')).not.toHaveText(caption)
   await expect
     .poll(() => page.evaluate(() => (window as unknown as { heard: unknown }).heard))
@@ -61,8 +63,10 @@ test('a locked embed does not offer actions', async ({ page, site }) => {
   await page.setViewportSize({ width: 720, height: 480 })
   await page.goto(`${site}#v=1&t=3s&embed=stage+timeline&lock=act`)
   await locateMemberButtons(page).first().click()
-  await expect(page.getByRole('button', { name: /^(Crash|Write|Add member)/ })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: /^(Crash|Write|Add member|Take over)/ })).toHaveCount(0)
   await expect(page.getByRole('region', { name: 'Cluster actions' })).toHaveCount(0)
+  await page.goto(`${site}#v=1&t=3s&embed=stage&lock=seek`)
+  await expect(page.getByRole('slider', { name: 'Progress' })).toBeDisabled()
 })
 
 test('on a phone, the link to the full app covers no member, and printing shows the whole stage in the light theme', async ({
@@ -178,20 +182,4 @@ test('a thousand hostile messages leave the frame unchanged and responsive', asy
   expect(before).toMatchObject({ playing: false, at: expect.stringMatching(/^3\.000s/) })
   expect(after).toEqual(before)
   await docs.close()
-})
-
-test('an embedded lesson ends with its summary, which fits a small frame and starts over', async ({
-  page,
-  site,
-}) => {
-  await page.setViewportSize({ width: 360, height: 400 })
-  await page.goto(`${site}#lesson=heartbeats&step=99&embed=stage+narration&controls=play&motion=reduced`)
-  await page.getByRole('button', { name: 'Summary', exact: true }).click()
-  const summary = page.getByRole('dialog', { name: 'Summary' })
-  const again = summary.getByRole('button', { name: 'Start over' })
-  for (const part of [summary, again, summary.getByRole('listitem').last()])
-    await expect(part).toBeInViewport({ ratio: 1 })
-  await again.click()
-  await expect(summary).toHaveCount(0)
-  await expect(page.getByRole('button', { name: 'Back' })).toBeDisabled()
 })

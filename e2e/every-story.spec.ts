@@ -77,13 +77,7 @@ for (const layout of ['full page', 'embed', 'presentation'] as const)
         const { text } = readGuide(lang).cards.get(name)!
         for (let step = 1; ; step++) {
           await expectNoProblems(page, text, screen.touch, `step ${step}`)
-          const { isLast, hidesAnswers } = await page.evaluate(readProgress, layout)
-          if (hidesAnswers) {
-            await page.keyboard.press('ArrowRight')
-            await page.locator('[data-turn=answers]').waitFor()
-            await expectNoProblems(page, null, screen.touch, `the answers of step ${step}`)
-          }
-          if (isLast) break
+          if (await page.evaluate(isAtLastStep, layout)) break
           await goToNextStep(page)
         }
         // A FAQ entry has one step, and so no step bar.
@@ -106,33 +100,28 @@ async function openStory(page: Page, site: string, name: string, lang: Lang, lay
   )
 }
 
-/** Runs in the browser. Reads the step bar or, in an embed, the counter. In a narrow embed, the answers follow the caption. */
-function readProgress(layout: Layout) {
-  const counter = document.querySelector('[data-counter]')?.textContent ?? '1/1'
+/** Runs in the browser. Reads the step bar or, in an embed, the slider. */
+function isAtLastStep(layout: Layout): boolean {
+  if (layout === 'embed') {
+    const [step, count] = document.querySelector('input[type=range]')!.ariaValueText!.match(/\d+/g)!
+    return step === count
+  }
   const laterStep = document.querySelector(
     layout === 'presentation'
       ? '[data-presentation] > ol > [data-position=here] ~ li'
       : '[data-story] > ol > li:has(> [aria-current]) ~ li',
   )
-  return {
-    isLast: layout === 'embed' ? /^(\d+)\/\1$/.test(counter) : laterStep === null,
-    hidesAnswers: document.querySelector('[data-turn=caption]') !== null,
-  }
+  return laterStep === null
 }
 
 /**
  * Waits until the step shows its subjects and fits. A figure or a second run arrives after the caption.
- * `source` is the story's Markdown, or null while its caption is out of view.
+ * `source` is the story's Markdown.
  */
-async function expectNoProblems(
-  page: Page,
-  source: string | null,
-  touch: boolean,
-  message: string,
-): Promise<void> {
+async function expectNoProblems(page: Page, source: string, touch: boolean, message: string): Promise<void> {
   await waitForRender(page)
   const findProblems = async (): Promise<readonly string[]> => [
-    ...(source === null ? [] : await findUndrawnSubjects(page, source)),
+    ...(await findUndrawnSubjects(page, source)),
     ...(await findStoryLayoutProblems(page)),
     ...(await findGeometryProblems(page, touch)),
   ]

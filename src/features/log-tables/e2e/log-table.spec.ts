@@ -87,7 +87,7 @@ for (const embed of rotateColumns(1, ['', '&embed=stage+narration&controls=play'
     site,
   }) => {
     const next = async (text: string): Promise<void> => {
-      await button(page, 'Next').click()
+      await (embed ? page.keyboard.press('ArrowRight') : button(page, 'Next').click())
       await expect(caption(page)).toContainText(text)
     }
     await page.goto(`${site}#page=logs&logs=a:1+2/b:1/c:1+3+3${embed}`)

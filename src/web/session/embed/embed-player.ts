@@ -130,7 +130,8 @@ export function createEmbedPlayer(
 
   const progress = (now = script()): number => {
     if (now === null) return progressAtTime(frames.clock().at)
-    if (scrubbed !== null || now.count === 0) return scrubbed ?? 0
+    if (now.count === 0) return 0
+    if (scrubbed !== null && findStepAt(scrubbed, now) === now.index) return scrubbed
     const part = now.motionPart(now.index)
     const share = now.phase === 'moving' ? part * now.motionShare() : part + (1 - part) * rested
     return Math.min(1, (now.index + (now.isAside ? 1 : share)) / now.count)
@@ -221,8 +222,7 @@ export function createEmbedPlayer(
     }
     if (now.count === 0) return
     scrubbed = Math.min(1, Math.max(0, to))
-    // A dot belongs to the step that ends there.
-    const index = Math.max(0, Math.ceil(scrubbed * now.count - EPSILON) - 1)
+    const index = findStepAt(scrubbed, now)
     const [share, part] = [scrubbed * now.count - index + EPSILON, now.motionPart(index)]
     now.show(index, share < part ? share / part : null)
     rested = share < part ? 0 : part === 1 ? 1 : (share - part) / (1 - part)
@@ -359,6 +359,11 @@ export function createEmbedPlayer(
     restore,
     frame,
   }
+}
+
+/** Returns the index of the step at a progress. A dot belongs to the step that ends there. */
+function findStepAt(progress: number, { count }: Script): number {
+  return Math.max(0, Math.ceil(progress * count - EPSILON) - 1)
 }
 
 /** Returns the part of a recording that has happened at `at`. An input runs right after the step at its position. */
