@@ -3,6 +3,7 @@ import type { Locator } from '@playwright/test'
 
 import type { EtcdScopeElement } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
+import { expectLive, locateFrame } from './host-page.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 
@@ -11,7 +12,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const drawnIn = (figure: Locator) => figure.evaluate((element: EtcdScopeElement) => element.drawn())
 
-test('a figure of the article plays its clip to the end, and no other figure loads', async ({
+test('a figure of the article plays its clip to the end, and only figures near it load', async ({
   page,
   site,
 }) => {
@@ -19,28 +20,26 @@ test('a figure of the article plays its clip to the end, and no other figure loa
   await page.getByRole('navigation', { name: 'Contents' }).getByRole('link', { name: 'Rotation' }).click()
   await expect(page.getByRole('heading', { name: 'Rotation' })).toBeInViewport()
   const figure = page.locator('#rotation')
-  await figure.getByRole('button').click()
-  const frame = figure.locator('iframe').contentFrame()
-  const next = frame.getByRole('button', { name: 'Next' })
+  await expectLive(figure)
+  const frame = locateFrame(figure)
   // With reduced motion, the clip waits at its first step.
   await frame.locator('[data-story=here]').waitFor()
-  await next.click()
+  const slider = frame.getByRole('slider', { name: 'Progress' })
   for (const caption of ['almost reached its size limit', 'This is rotation']) {
-    const step = frame.locator('[data-story=here]', { hasText: caption })
-    await expect(step).toBeVisible()
-    await next.click()
+    await slider.press('ArrowRight')
+    await expect(frame.locator('[data-story=here]', { hasText: caption })).toBeVisible()
   }
+  await slider.press('End')
   await expect(frame.getByRole('button', { name: 'Replay' })).toBeVisible()
   const segments = (await drawnIn(figure)).marks.filter(({ kind }) => kind === 'wal-segment')
   expect(segments.length).toBeGreaterThan(1)
   for (const { text = '' } of segments) await expect(page.getByRole('article')).toContainText(text)
-  expect(page.frames()).toHaveLength(2)
+  expect(page.frames().length).toBeLessThanOrEqual(4)
 })
 
 test('etcd refuses the member that the article tells you to add', async ({ page, site }) => {
   await page.goto(`${site}guide/en/how-etcd-works.html#try-membership`)
   const figure = page.locator('#try-membership')
-  await figure.getByRole('button').click()
   for (const line of ['crash n1', 'crash n2'])
     await figure.evaluate((element: EtcdScopeElement, text) => element.act(text), line)
   await figure.locator('iframe').contentFrame().getByRole('button', { name: 'Add member' }).last().click()

@@ -1,46 +1,140 @@
-import type { Page } from '@playwright/test'
+/** A figure that is not running: while it loads, when it cannot, without JavaScript, and in print. */
+import type { Page, Route } from '@playwright/test'
 
+import type { EtcdScopeElement } from '../src/embed/api.d.ts'
+import { axeViolations } from './axe.ts'
+import { holdHttpRequests } from './hold-requests.ts'
+import { expectLive, locateFrame, openHostPage, readFigureState } from './host-page.ts'
 import { expect, test } from './site.ts'
 
-async function openHostPage(page: Page, site: string, html: string): Promise<void> {
-  const body = `<!doctype html><html lang="en"><script src="etcd-scope.js" defer></script>${html}`
-  await page.route(`${site}host.html`, (route) => route.fulfill({ contentType: 'text/html', body }))
-  await page.goto(`${site}host.html`)
-}
+const FIGURE =
+  '<etcd-scope demo="election"><img src="stills/en/demo-election.svg" alt="An election." loading="lazy"></etcd-scope>'
 
-test('a cover has the caption and the alt text of its step or playground', async ({ page, site }) => {
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+test('a figure shows its still and says that it is loading, however long that takes, and keeps a press', async ({
+  page,
+  site,
+}) => {
+  await page.clock.install()
+  const release = await holdHttpRequests(page, /embed\.html/)
   await openHostPage(
     page,
     site,
-    '<etcd-scope scene="wal-rotation" step="2"></etcd-scope><etcd-scope playground view="revisions"></etcd-scope>',
+    '<main><h1>Docs</h1><etcd-scope playground title="A cluster"></etcd-scope></main>',
   )
-  const [story, playground] = [page.locator('etcd-scope').first(), page.locator('etcd-scope').last()]
-  await expect(story.getByRole('img')).toHaveAttribute('alt', /2 segments: .*\.wal and .*\.wal/)
-  await expect(playground.getByRole('img')).toHaveAttribute('alt', /Revision 5 sets/)
-  await expect(playground.locator('figcaption')).toContainText('Every write adds a revision.')
-  expect(page.frames()).toHaveLength(1)
+  const figure = page.locator('etcd-scope')
+  await expect(figure.getByRole('status')).toHaveText('Loading the figure…')
+  await expect(figure.getByRole('img', { name: 'A cluster' })).toHaveAttribute(
+    'src',
+    `${site}stills/en/playground-cluster.svg`,
+  )
+  await page.clock.fastForward('10:00')
+  await figure.getByRole('button', { name: 'Play' }).press('Enter')
+  release()
+  await expect(locateFrame(figure).getByRole('button', { name: 'Pause' })).toBeVisible()
+  await expect(figure.locator('iframe')).toBeFocused()
+  await expect(figure.getByRole('img')).toBeHidden()
 })
 
-for (const child of ['', '<img src="guide/en/wal-rotation-3.svg" alt="A WAL.">'])
-  test(`a figure whose ${child === '' ? 'own' : 'inline'} poster is missing loads without a press`, async ({
-    page,
-    site,
-    allowNotFound,
-  }) => {
-    allowNotFound(/wal-rotation-3\.svg$/)
-    await page.route('**/wal-rotation-3.svg', (route) => route.fulfill({ status: 404 }))
-    await openHostPage(page, site, `<etcd-scope scene="wal-rotation" step="3">${child}</etcd-scope>`)
-    await expect(page.locator('iframe').contentFrame().locator('[data-caption]')).toContainText('snapshot')
-    await expect(page.locator('etcd-scope img')).toHaveCount(0)
+/** Asserts that the page's figure keeps its still, gives this reason and a link, and rejects calls. */
+async function expectFailure(page: Page, reason: string): Promise<void> {
+  const figure = page.locator('etcd-scope')
+  await expect(figure.evaluate((element: EtcdScopeElement) => element.ready())).rejects.toThrow()
+  await expect(figure.getByRole('status')).toContainText(`This figure could not be loaded, because ${reason}`)
+  await expect(figure.getByRole('link')).toHaveAttribute('href', /embed\.html#v=1&(demo|scene)=/)
+  await expect(figure.getByRole('img', { name: 'An election.' })).toBeVisible()
+  await expect(figure.locator('iframe')).toHaveCount(0)
+  await expect(readFigureState(figure)).rejects.toThrow()
+}
+
+const withHeader = (name: string, value: string) => async (route: Route) => {
+  const response = await route.fetch()
+  await route.fulfill({ response, headers: { ...response.headers(), [name]: value } })
+}
+const answerWithHtml = (route: Route) => route.fulfill({ contentType: 'text/html', body: '<h1>Home</h1>' })
+
+const OBSTACLES: Readonly<Record<string, readonly [RegExp, (route: Route) => Promise<void>]>> = {
+  'embed.html is missing': [/embed\.html/, (route) => route.fulfill({ status: 404, body: 'Not found' })],
+  'the server answers every URL with its home page': [/embed\.html/, answerWithHtml],
+  'the worker is missing': [/worker-main/, (route) => route.abort()],
+  'the server forbids framing': [/embed\.html/, withHeader('x-frame-options', 'DENY')],
+  'a policy blocks workers': [/embed\.html/, withHeader('content-security-policy', "worker-src 'none'")],
+}
+
+for (const [obstacle, [url, handler]] of Object.entries(OBSTACLES))
+  test(`a figure says that it failed if ${obstacle}`, async ({ page, site, allowNotFound }) => {
+    allowNotFound(/embed\.html/)
+    await page.route(url, handler)
+    await openHostPage(page, site, FIGURE)
+    await expectFailure(page, 'a file is missing or blocked.')
   })
 
-test('an embed plays its story itself if the site lacks the played copy', async ({
+test('a figure says that it failed if the page blocks frames, and its link opens the figure', async ({
+  page,
+  site,
+}) => {
+  await openHostPage(page, site, `<main><h1>Docs</h1>${FIGURE}</main>`, {
+    headers: { 'content-security-policy': "frame-src 'none'" },
+  })
+  await expectFailure(page, 'a file is missing or blocked.')
+  expect(await axeViolations(page)).toEqual([])
+  const opened = page.context().waitForEvent('page')
+  await page.getByRole('link', { name: 'Open it in a new tab' }).click()
+  await expect((await opened).getByRole('slider', { name: 'Progress' })).toBeVisible()
+})
+
+test('a figure says that its story does not exist, and starts once the name is fixed', async ({
   page,
   site,
   allowNotFound,
 }) => {
-  allowNotFound(/-played\.txt$/)
-  await page.route('**/*-played.txt', (route) => route.fulfill({ status: 404 }))
-  await openHostPage(page, site, '<etcd-scope scene="wal-rotation" step="3" load="now"></etcd-scope>')
-  await expect(page.locator('iframe').contentFrame().locator('[data-story=here]')).toContainText('snapshot')
+  allowNotFound(/two-leadrs/)
+  await openHostPage(page, site, FIGURE.replace('demo="election"', 'scene="two-leadrs"'))
+  await expectFailure(page, 'its story was not found.')
+  const figure = page.locator('etcd-scope')
+  await expect(readFigureState(figure)).rejects.toThrow(/two-leadrs/)
+  await figure.evaluate((element) => element.setAttribute('scene', 'two-leaders'))
+  await expectLive(figure)
+})
+
+test('a figure plays its story itself if the site lacks its still and its played copy', async ({
+  page,
+  site,
+  allowNotFound,
+}) => {
+  const lacking = /-played\.txt$|stills\//
+  allowNotFound(lacking)
+  await page.route(lacking, (route) => route.fulfill({ status: 404 }))
+  await openHostPage(page, site, '<etcd-scope scene="wal-rotation" step="3"></etcd-scope>')
+  const figure = page.locator('etcd-scope')
+  await expect(locateFrame(figure).locator('[data-story=here]')).toContainText('snapshot')
+  await expect(figure.locator('img')).toHaveCount(0)
+})
+
+test('a running figure prints as its still', async ({ page, site }) => {
+  await openHostPage(page, site, FIGURE)
+  const figure = page.locator('etcd-scope')
+  await expectLive(figure)
+  await page.emulateMedia({ media: 'print' })
+  await expect(figure.getByRole('img', { name: 'An election.' })).toBeVisible()
+  await expect(figure.locator('iframe')).toBeHidden()
+  await expect(figure.getByRole('button')).toBeHidden()
+})
+
+test('without JavaScript, the still fills the figure, whatever the theme does to images', async ({
+  browser,
+  site,
+}) => {
+  const page = await browser.newPage({ javaScriptEnabled: false })
+  await openHostPage(page, site, `<article id="main">${FIGURE}</article>`, {
+    css: '#main img{height:auto;max-width:50%;margin:2em}',
+  })
+  await page.waitForLoadState()
+  const box = (await page.locator('etcd-scope').boundingBox())!
+  expect(await page.getByRole('img', { name: 'An election.' }).boundingBox()).toEqual({
+    ...box,
+    height: box.height - 44,
+  })
+  await page.close()
 })

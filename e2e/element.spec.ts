@@ -9,11 +9,11 @@ const PAGE = (site: string): string => `<!doctype html>
 <style>body{font:16px sans-serif;max-width:640px;margin:auto;color:#222}html.dark{background:#111}html.dark body{color:#eee}</style>
 <script src="${site}etcd-scope.js"></script>
 <p>The leader can fail: <button data-etcdscope="#one" data-act="crash leader">crash it</button>.</p>
-<etcd-scope id="one" href="#seed=12&t=2s" title="Five members">An election in words.</etcd-scope>
+<etcd-scope id="one" href="#seed=12&t=2s" title="Five members"></etcd-scope>
 <div style="height:3000px"></div>
 <etcd-scope id="two" scene="two-leaders" lang="zh"><svg viewBox="0 0 4 2"></svg></etcd-scope></html>`
 
-test('an embed is controlled by buttons in the host page and follows its theme, and a second embed waits for a click', async ({
+test('from another origin, an embed is controlled by buttons in the host page, and follows its theme and language', async ({
   page,
   site,
 }) => {
@@ -27,6 +27,7 @@ test('an embed is controlled by buttons in the host page and follows its theme, 
     await page.evaluate(() => document.documentElement.classList.toggle('dark'))
     await expect(one.locator('html')).toHaveAttribute('data-theme', theme)
   }
+  await expect(page.locator('#one >> iframe')).toHaveAttribute('sandbox')
   const fits = await page.locator('#one').evaluate((element) => element.clientWidth <= 640)
   expect(fits).toBe(true)
 
@@ -39,24 +40,12 @@ test('an embed is controlled by buttons in the host page and follows its theme, 
   await fullPage.close()
 
   await expect(page.locator('#two >> iframe')).toHaveCount(0)
-  await page.locator('#two').getByRole('button', { name: '动手试试' }).click()
+  await page.locator('#two').scrollIntoViewIfNeeded()
   await expect(page.frameLocator('#two >> iframe').locator('[data-caption]')).toContainText(/[一-鿿]/)
   const state = await page
     .locator('#two')
     .evaluate((element) => (element as unknown as { state(): Promise<{ members: unknown[] }> }).state())
   expect(state.members.length).toBeGreaterThan(2)
-  await docs.close()
-})
-
-test('an embed with load="now" starts before it is scrolled into view', async ({ page, site }) => {
-  const docs = await serveEmbedHostPage(
-    `<!doctype html><html lang="en"><title>A page of docs</title><script src="${site}etcd-scope.js"></script>
-    <div style="height:3000px"></div><etcd-scope href="#seed=12&t=2s" load="now"></etcd-scope></html>`,
-  )
-  await page.goto(docs.url)
-  await expect(
-    page.frameLocator('etcd-scope >> iframe').getByRole('button', { name: /^n\d, leader/ }),
-  ).toBeVisible()
   await docs.close()
 })
 
@@ -74,9 +63,9 @@ test('a story’s embed code shows the same step in another page', async ({ page
   await page.goto(`${site}#scene=two-leaders&step=2&motion=reduced`)
   await expect(page.locator('[data-story=here]')).toBeVisible()
   const caption = (await page.locator('[data-caption]').textContent()) ?? ''
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   const { code, docs } = await pasteEmbedCode(page)
-  expect(code).toContain('<etcd-scope scene="two-leaders" step="2" style=')
-  await page.getByRole('button', { name: 'Try it live' }).click()
+  expect(code).toContain('<etcd-scope scene="two-leaders" step="2">')
   await expect(page.frameLocator('etcd-scope >> iframe').locator('[data-caption]')).toHaveText(caption)
   await docs.close()
 })
@@ -99,6 +88,7 @@ test('a moment’s embed code keeps its time and its close-up', async ({ page, s
   await page.goto(`${site}#seed=7&members=3&t=4s&play=0`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   await page.evaluate("etcdscope.show({ view: 'db', select: 'member:n1' })")
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   const { docs } = await pasteEmbedCode(page)
   const link = await page
     .locator('etcd-scope')

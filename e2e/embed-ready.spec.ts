@@ -7,7 +7,7 @@ import { expect, test } from './site.ts'
 
 const hostPage = (attributes: string): string =>
   `<!doctype html><html lang="en"><title>Docs</title><script src="etcdscope/etcd-scope.js"></script>
-  <etcd-scope ${attributes}><svg></svg></etcd-scope><div></div>`
+  <etcd-scope ${attributes}></etcd-scope><div></div>`
 
 const listDown = ({ members }: MomentSnapshot): readonly string[] =>
   members.flatMap(({ name, alive }) => (alive ? [] : name))
@@ -79,55 +79,15 @@ test('the element keeps a call that comes before it is attached, after it is cha
   await docs.close()
 })
 
-test('ready() rejects for a story that does not exist, and so does a call to a removed element', async ({
-  page,
-  allowNotFound,
-}) => {
-  allowNotFound(/two-leadrs/)
-  const docs = await serveEmbedHostPage(hostPage('scene="two-leadrs"'))
+test('a call to a removed element rejects', async ({ page }) => {
+  const docs = await serveEmbedHostPage(hostPage('scene="two-leaders"'))
   await page.goto(docs.url)
   const element = page.locator('etcd-scope')
-  await expect(element.evaluate((one: EtcdScopeElement) => one.ready())).rejects.toThrow(/two-leadrs/)
   const removed = element.evaluate((one: EtcdScopeElement) => {
     const pending = one.state()
     one.remove()
     return pending
   })
   await expect(removed).rejects.toThrow('The element was removed from the page.')
-  await docs.close()
-})
-
-test('a press plays a playground that has no poster and is already loading', async ({
-  page,
-  allowNotFound,
-}) => {
-  allowNotFound(/playground-.*\.svg$/)
-  const docs = await serveEmbedHostPage(hostPage('playground').replace('<svg></svg>', ''))
-  await page.route('**/playground-*.svg', (route) => route.fulfill({ status: 404 }))
-  const release = await holdHttpRequests(page, /assets\/page-/)
-  await page.goto(docs.url, { waitUntil: 'commit' })
-  await page.locator('etcd-scope button[aria-busy]').click()
-  release()
-  const figure = page.locator('etcd-scope')
-  await expect
-    .poll(() => figure.evaluate(async (element: EtcdScopeElement) => (await element.state()).playing))
-    .toBe(true)
-  await docs.close()
-})
-
-test('a `src` that fails after it was replaced does not fail the new figure', async ({
-  page,
-  allowNotFound,
-}) => {
-  allowNotFound(/missing\.txt$/)
-  const docs = await serveEmbedHostPage(hostPage(''))
-  await page.goto(docs.url)
-  const result = await page.locator('etcd-scope').evaluate((element: EtcdScopeElement) => {
-    element.setAttribute('src', 'missing.txt')
-    const done = element.act('crash n5')
-    element.removeAttribute('src')
-    return done
-  })
-  expect(result).toMatchObject({ exit: 0 })
   await docs.close()
 })

@@ -1,114 +1,119 @@
-import type { Page } from '@playwright/test'
-import { writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+/** Tests that a figure belongs to the documentation page around it, and behaves well there. */
+import type { Locator } from '@playwright/test'
+import { readFileSync } from 'node:fs'
 
 import { formatSnippet } from '../src/embed/snippet.ts'
+import { expectLive, locateFrame, openHostPage } from './host-page.ts'
+import { measureLayoutShift } from './layout-shift.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
-import { measureLayoutShift } from './layout-shift.ts'
 
-/** Tests that an embed behaves well inside a third-party documentation page. */
+test.use({ visits: 'first', contextOptions: { reducedMotion: 'reduce' } })
 
-test.use({ visits: 'first' })
+const DEMO = '<etcd-scope demo="election"></etcd-scope>'
 
-const POSTER_HTML = `<img width="720" height="378" style="max-width:100%;height:auto" alt="A cluster." src="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'/%3E"><p>Five members have no leader yet, and each of them waits for another while.</p>`
-/** The HTML snippet with the author's own poster, and without its script tag, which the host page has. */
-const SNIPPET = formatSnippet('html', { site: '', attributes: [['scene', 'two-leaders']] })
-  .replace(/^<script.*/, '')
-  .replace('</etcd-scope>', `${POSTER_HTML}$&`)
-const buildHostPage = (body: string, css = 'body{max-width:720px}'): string =>
-  `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Docs</title><style>body{margin:auto;font:16px/1.5 sans-serif}${css}</style><script src="etcdscope/etcd-scope.js" async></script><p>Before.</p>${body}`
-const ready = (page: Page): Promise<void> =>
-  page
-    .locator('etcd-scope')
-    .last()
-    .evaluate((element: HTMLElementTagNameMap['etcd-scope']) => element.ready())
-
-test('hovering only preloads the embed, and the second click of a double click does not reach it', async ({
-  page,
-}) => {
-  const docs = await serveEmbedHostPage(
-    buildHostPage(`<etcd-scope scene="two-leaders">${POSTER_HTML}</etcd-scope>`),
-  )
-  await page.clock.install({ time: 0 })
-  await page.goto(docs.url)
-  // The frame answers the call with ID 0 when it is ready, and the element's own listener runs before this one.
-  const handshake = await page.evaluateHandle(() => ({
-    done: new Promise((resolve) => {
-      addEventListener('message', ({ data }: MessageEvent<{ id?: number }>) => data.id === 0 && resolve(null))
-    }),
-  }))
-  const [cover, frame] = [page.getByRole('button', { name: 'Try it live' }), page.frameLocator('iframe')]
-  const { x = 0, y = 0, width = 0, height = 0 } = (await cover.boundingBox()) ?? {}
-  await page.mouse.move(x + width / 2, y + height / 2)
-  await expect(frame.locator('[data-story=here]')).toBeAttached()
-  await handshake.evaluate(({ done }) => done)
-  await expect(page.locator('iframe')).not.toHaveAttribute('data-ready')
-  await expect(cover).toBeVisible()
-  await frame
-    .locator('body')
-    .evaluate((body) => body.addEventListener('pointerdown', () => (body.dataset.pressed = ''), true))
-  await page.clock.pauseAt(3_600_000)
-  await page.mouse.down()
-  await page.mouse.up()
-  await page.mouse.down({ clickCount: 2 })
-  await page.mouse.up({ clickCount: 2 })
-  await page.clock.resume()
-  await expect(cover).toBeHidden()
-  await expect(frame.locator('body')).not.toHaveAttribute('data-pressed')
-  await page.locator('iframe').click({ position: { x: 20, y: 20 } })
-  await expect(frame.locator('body')).toHaveAttribute('data-pressed')
-  await docs.close()
-})
+const expectBackground = (figure: Locator, color: string): Promise<void> =>
+  expect(locateFrame(figure).locator('body')).toHaveCSS('background-color', color)
 
 for (const width of [1200, 390])
   test(`at ${width} px, the layout does not shift when the script loads late`, async ({ page }) => {
-    const docs = await serveEmbedHostPage(buildHostPage(`${SNIPPET}<p>${'After. '.repeat(300)}</p>`))
+    const snippet = formatSnippet('html', { site: 'etcdscope/', attributes: [['demo', 'election']] })
+    const docs = await serveEmbedHostPage(
+      `<!doctype html><meta name="viewport" content="width=device-width"><p>Before.</p>${snippet}<p>${'After. '.repeat(300)}</p>`,
+    )
     await page.setViewportSize({ width, height: 844 })
-    expect(
-      await measureLayoutShift(page, docs.url, () => page.getByRole('button').waitFor()),
-    ).toBeLessThanOrEqual(0.02)
+    expect(await measureLayoutShift(page, docs.url, () => expectLive(page.locator('etcd-scope')))).toBe(0)
     await docs.close()
   })
 
-test('the embed matches the width of the text when that is narrower than the column', async ({ page }) => {
-  const docs = await serveEmbedHostPage(
-    buildHostPage(
-      `<etcd-scope scene="two-leaders">${POSTER_HTML}</etcd-scope>`,
-      'body{width:1000px}body>p{max-width:80%}',
-    ),
-  )
-  await page.goto(docs.url)
-  await page.getByRole('button').waitFor()
-  expect((await page.locator('etcd-scope').boundingBox())?.width).toBe(800)
-  await docs.close()
+test('a figure matches the width of the text when that is narrower than the column, and leaves its markup alone', async ({
+  page,
+  site,
+}) => {
+  const html =
+    '<etcd-scope demo="election"><img src="stills/en/demo-election.svg" alt="A vote."></etcd-scope>'
+  await openHostPage(page, site, `<p>Text.</p>${html}`, { css: 'body{max-width:1000px}p{max-width:80%}' })
+  const figure = page.locator('etcd-scope')
+  await expectLive(figure)
+  expect((await figure.boundingBox())?.width).toBe(800)
+  // React would report any change when it hydrates the page.
+  expect(await figure.evaluate(({ outerHTML }) => outerHTML)).toBe(html)
 })
 
-test('an embed stores nothing', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  const served = await serveEmbedHostPage(
-    buildHostPage(
-      '<etcd-scope lesson="why-a-majority" load="now"></etcd-scope><etcd-scope scene="two-leaders"></etcd-scope>',
-    ),
-  )
-  await page.goto(served.url)
-  await page.locator('iframe').first().contentFrame().getByRole('button', { name: /^Next/ }).click()
+test('a figure has the background behind it, through every way of switching themes', async ({
+  page,
+  site,
+}) => {
+  await openHostPage(page, site, `<main>${DEMO}</main>`, {
+    css: `body[data-scheme=slate]{background:rgb(30 33 41);color:#ddd;transition:background-color .2s,color .2s}
+      main.tinted{background:rgb(0 0 255 / .2)}
+      @media(prefers-color-scheme:dark){html{background:rgb(27 27 29);color:#eee}}`,
+  })
+  const figure = page.locator('etcd-scope')
+  const root = locateFrame(figure).locator('html')
+  await expectBackground(figure, 'rgb(255, 255, 255)')
+  await page.locator('main').evaluate((main) => main.classList.add('tinted'))
+  await expectBackground(figure, 'rgb(204, 204, 255)')
+  await page.locator('main').evaluate((main) => main.classList.remove('tinted'))
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await expectBackground(figure, 'rgb(27, 27, 29)')
+  await expect(root).toHaveAttribute('data-theme', 'dark')
+  await page.emulateMedia({ colorScheme: 'light' })
+  await expect(root).toHaveAttribute('data-theme', 'light')
+  await page.evaluate(() => (document.body.dataset.scheme = 'slate'))
+  await expectBackground(figure, 'rgb(30, 33, 41)')
+  await expect(root).toHaveAttribute('data-theme', 'dark')
+  // A light figure cannot be drawn on a dark background.
+  await figure.evaluate((element) => element.setAttribute('theme', 'light'))
+  await expect(root).toHaveAttribute('data-theme', 'light')
+  await expect(root).not.toHaveCSS('--bg0', 'rgb(30, 33, 41)')
+})
+
+test('custom properties set the colors, and the caption has the page’s web font', async ({ page, site }) => {
+  const font = readFileSync(new URL('../src/web/ui/fonts/inter-latin-wght-normal.woff2', import.meta.url))
+  await page.route('**/docs/brand.woff2', (route) => route.fulfill({ body: font }))
+  await openHostPage(page, site, DEMO, {
+    css: `@font-face{font-family:Brand;src:url(brand.woff2)}body{font-family:Brand,serif}
+      etcd-scope{--etcdscope-background:navy;--etcdscope-text:yellow;--etcdscope-accent:red}`,
+  })
+  const figure = page.locator('etcd-scope')
+  const root = locateFrame(figure).locator('html')
+  const caption = locateFrame(figure).locator('[data-narration]')
+  await expectBackground(figure, 'rgb(0, 0, 128)')
+  await expect(root).toHaveAttribute('data-theme', 'dark')
+  await expect(root).toHaveCSS('--i1', 'rgb(255, 255, 0)')
+  await expect(root).toHaveCSS('--accent', 'rgb(255, 0, 0)')
+  await expect(root).toHaveCSS('--l2', /^oklab\(/)
+  await expect(caption).toHaveCSS('font-family', /^Brand, serif/)
+  await expect
+    .poll(() => root.evaluate(() => [...document.fonts].find(({ family }) => family === 'Brand')?.status))
+    .toBe('loaded')
+  await figure.evaluate((element) => element.style.setProperty('--etcdscope-font', 'monospace'))
+  await expect(caption).toHaveCSS('font-family', /^monospace/)
+})
+
+test('an embed stores nothing', async ({ page, site }) => {
+  await openHostPage(page, site, '<etcd-scope lesson="why-a-majority"></etcd-scope>')
+  const figure = page.locator('etcd-scope')
+  await expectLive(figure)
+  await locateFrame(figure).getByRole('slider', { name: 'Progress' }).press('End')
   await page.reload()
-  await ready(page)
+  await expectLive(figure)
   const left = await page.evaluate(() => [...Object.keys(localStorage), ...Object.keys(sessionStorage)])
   expect(left).toEqual([])
-  await served.close()
 })
 
-test('at 640 px with a timeline, members stay legible and messages are not tab stops', async ({ page }) => {
-  const docs = await serveEmbedHostPage(
-    buildHostPage(
-      '<etcd-scope scene="leader-election" step="4" parts="stage+narration+timeline" load="now"></etcd-scope>' +
-        '<etcd-scope scene="write-path" step="3" parts="stage+narration+timeline" load="now"></etcd-scope>',
-      'body{width:640px}',
-    ),
+test('at 640 px with a timeline, members stay legible and messages are not tab stops', async ({
+  page,
+  site,
+}) => {
+  await openHostPage(
+    page,
+    site,
+    '<etcd-scope scene="leader-election" step="4" parts="stage+narration+timeline"></etcd-scope>' +
+      '<etcd-scope scene="write-path" step="3" parts="stage+narration+timeline"></etcd-scope>',
+    { css: 'body{width:640px}' },
   )
-  await page.goto(docs.url)
   const frame = page.locator('iframe').first().contentFrame()
   await expect(frame.locator('[data-story=here]')).toBeVisible()
   // Only the second embed's caption refers to messages.
@@ -123,14 +128,10 @@ test('at 640 px with a timeline, members stay legible and messages are not tab s
   await expect
     .poll(async () => (await frame.locator('[data-member=n1]').boundingBox())?.width)
     .toBeGreaterThan(90)
-  await docs.close()
 })
 
-test('a cluster without a client is centered', async ({ page }) => {
-  const docs = await serveEmbedHostPage(
-    buildHostPage('<etcd-scope scene="leader-election" load="now"></etcd-scope>'),
-  )
-  await page.goto(docs.url)
+test('a cluster without a client is centered', async ({ page, site }) => {
+  await openHostPage(page, site, '<etcd-scope scene="leader-election"></etcd-scope>')
   const frame = page.frameLocator('iframe')
   await expect(frame.locator('[data-story=here]')).toBeVisible()
   const offsetFromCenter = () =>
@@ -145,75 +146,34 @@ test('a cluster without a client is centered', async ({ page }) => {
       )
     })
   await expect.poll(offsetFromCenter).toBeLessThan(10)
-  await docs.close()
 })
 
-test('an element plays a story from a file, and shows an error if the file is missing', async ({
+test('user-supplied markup cannot make the embed load a foreign file', async ({
   page,
+  site,
   allowNotFound,
 }) => {
-  allowNotFound(/gone\/outage\.md$/)
-  const docs = await serveEmbedHostPage(
-    buildHostPage('<etcd-scope src="outage.md"></etcd-scope><etcd-scope src="gone/outage.md"></etcd-scope>'),
-  )
-  await writeFile(
-    join(docs.folder, 'outage.md'),
-    '# An outage\n\n```lab\ncampaign n2\nwait until n2 leads\n```\n\nAt first {leader} leads — très bien.\n',
-  )
-  await page.goto(docs.url)
-  await expect(page.locator('iframe').first().contentFrame().locator('[data-caption]')).toContainText(
-    'At first n2 leads — très bien.',
-  )
-  await expect(page.getByText('The story could not be loaded.')).toBeVisible()
-  await docs.close()
-})
-
-test('user-supplied markup cannot make the embed load a foreign script', async ({ page, allowNotFound }) => {
   allowNotFound(/uploads\/a$/)
-  const docs = await serveEmbedHostPage(
-    `<img name="currentScript" src="/uploads/a">${buildHostPage('<etcd-scope scene="../../../uploads/x"></etcd-scope><etcd-scope scene="lease-keepalive"></etcd-scope>')}`,
+  const foreign: string[] = []
+  page.on('request', (request) => request.url().includes('/uploads/') && foreign.push(request.url()))
+  await openHostPage(
+    page,
+    site,
+    `<img name="currentScript" src="/uploads/a">${DEMO}<hr><etcd-scope scene="../../uploads/x"></etcd-scope>`,
   )
-  const scripts: string[] = []
-  page.on('request', (request) => request.resourceType() === 'script' && scripts.push(request.url()))
-  await page.goto(docs.url)
-  await page.locator('etcd-scope').last().getByRole('button').click()
-  await expect.poll(() => scripts.join()).toMatch(/assets\/page/)
-  expect(scripts.filter((url) => url.includes('uploads'))).toEqual([])
-  await docs.close()
+  await expectLive(page.locator('etcd-scope').first())
+  await expect(page.locator('etcd-scope').last().locator('img')).toHaveCount(0)
+  expect(foreign).toEqual([`${site}uploads/a`])
 })
 
-test('a running playground stops while it is scrolled out of view, but still answers calls', async ({
+test('a framework can assign `step` as a property although it is also a method, and no other attribute is one', async ({
   page,
+  site,
 }) => {
-  const docs = await serveEmbedHostPage(
-    '<!doctype html><html lang="en"><title>Docs</title><script src="etcdscope/etcd-scope.js"></script><etcd-scope playground></etcd-scope><div style="height:3000px"></div>',
-  )
-  await page.goto(docs.url)
-  const figure = page.locator('etcd-scope')
-  await figure.evaluate((element: HTMLElementTagNameMap['etcd-scope']) => element.play())
-  const isPlaying = () =>
-    figure.evaluate(async (element: HTMLElementTagNameMap['etcd-scope']) => (await element.state()).playing)
-  await expect.poll(isPlaying).toBe(true)
-  await page.evaluate(() => scrollTo(0, 2000))
-  await expect.poll(isPlaying).toBe(false)
-  const { stdout } = await figure.evaluate((element: HTMLElementTagNameMap['etcd-scope']) =>
-    element.act('etcdctl put a 1', { watch: true }),
-  )
-  expect(stdout).toContain('OK')
-  await page.evaluate(() => scrollTo(0, 0))
-  await expect.poll(isPlaying).toBe(true)
-  await docs.close()
-})
-
-test('a framework can assign `step` as a property, although it is also a method', async ({ page }) => {
-  const docs = await serveEmbedHostPage(
-    '<!doctype html><html lang="en"><title>Docs</title><script src="etcdscope/etcd-scope.js"></script>',
-  )
-  await page.goto(docs.url)
+  await openHostPage(page, site, '')
   const seen = await page.evaluate(() => {
     const element = Object.assign(document.createElement('etcd-scope'), { step: '3' })
-    return [element.getAttribute('step'), typeof element.step]
+    return [element.getAttribute('step'), typeof element.step, 'theme' in element]
   })
-  expect(seen).toEqual(['3', 'function'])
-  await docs.close()
+  expect(seen).toEqual(['3', 'function', false])
 })

@@ -51,13 +51,13 @@ test('opened from a file, the page and the element say that they need a web serv
   })
 
   const docs = await serveEmbedHostPage(
-    '<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js"></script><etcd-scope load="now"></etcd-scope>',
+    '<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js"></script><etcd-scope></etcd-scope>',
   )
   await page.goto(pathToFileURL(join(docs.folder, 'index.html')).href)
-  await expect(page.frameLocator('etcd-scope >> iframe').getByRole('alert')).toContainText(
+  await expect(page.getByRole('status')).toContainText('This figure could not be loaded')
+  await expect(page.evaluate('document.querySelector("etcd-scope").ready()')).rejects.toThrow(
     'needs a web server',
   )
-  await expect(page.locator('etcd-scope >> iframe')).toHaveAttribute('data-ready')
   await docs.close()
 })
 

@@ -41,7 +41,6 @@ test('an embed loads in another site’s page, and shows a cluster with a leader
     <script src="etcdscope/etcd-scope.js"></script><etcd-scope playground></etcd-scope>`,
   )
   await page.goto(docs.url)
-  await page.locator('etcd-scope').getByRole('button').click()
   await expect(
     page.frameLocator('etcd-scope >> iframe').getByRole('button', { name: /^n\d, leader/ }),
   ).toBeVisible()

@@ -108,15 +108,17 @@ export class Page {
     const root = mkdtempSync(join(tmpdir(), 'etcdscope-site-'))
     const site = join(root, 'etcdscope')
     mkdirSync(site)
-    for (const file of readdirSync(DIST_DIR))
-      if (file !== 'index.html') symlinkSync(join(DIST_DIR, file), join(site, file))
-    const app = readFileSync(join(DIST_DIR, 'index.html'), 'utf8')
-    writeFileSync(join(site, 'index.html'), app.replace(/<meta charset[^>]*>/, `$&${ERROR_COLLECTOR}`))
+    for (const file of readdirSync(DIST_DIR)) {
+      const [from, to] = [join(DIST_DIR, file), join(site, file)]
+      if (!file.endsWith('.html')) symlinkSync(from, to)
+      else
+        writeFileSync(to, readFileSync(from, 'utf8').replace(/<meta charset[^>]*>/, `$&${ERROR_COLLECTOR}`))
+    }
     writeFileSync(
       join(root, 'index.html'),
       `<!doctype html><html lang="en"><title>Docs</title><link rel="icon" href="data:,">${ERROR_COLLECTOR}
-      <script src="etcdscope/etcd-scope.js" defer></script>
-      <style>etcd-scope { display: block; width: 900px; height: 600px; margin: auto }</style>${body}`,
+      <link rel="stylesheet" href="etcdscope/etcd-scope.css"><script src="etcdscope/etcd-scope.js" defer></script>
+      <style>body { width: 900px; margin: auto }</style>${body}`,
     )
     const render = (path: string): string | null => {
       const text = guide.renderFile(path.replace(/^etcdscope\//, ''))

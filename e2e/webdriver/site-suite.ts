@@ -22,6 +22,7 @@ const SCREENSHOT_DIR = fileURLToPath(new URL('../../test-results/browsers/', imp
 /** A paused cluster that n3 leads. */
 const PLAYGROUND = '#seed=12&members=5&t=6.5s&play=0&theme=light'
 const CANVAS = '[data-testid=stage] canvas'
+const LIVE_FRAME = 'iframe:not([inert])'
 
 /** Returns how much darker than its median an image is on average, from 0 (blank) to 1. */
 async function measureInk(image: Sharp): Promise<number> {
@@ -175,22 +176,40 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     expect(await page.driver.getCurrentUrl()).toContain('scene=space-quota')
   })
 
-  test('an embed starts when its poster is pressed, and the reader can crash its leader', async () => {
-    await page.openHostPage('<h1>Docs</h1><etcd-scope playground></etcd-scope>')
-    await page.click('button')
-    await page.driver.switchTo().frame(await page.find('iframe[data-ready]:not([data-new])'))
+  test('a figure plays by itself on the page’s background, and the reader can crash its leader', async () => {
+    await page.openHostPage('<body bgcolor="#fff0dc"><h1>Docs</h1><etcd-scope playground></etcd-scope>')
+    await page.driver.switchTo().frame(await page.find(LIVE_FRAME))
+    await page.find(CANVAS)
+    saveImage('embed-playing', await page.screenshot())
+    expect(await (await page.find('body')).getCssValue('background-color')).toMatch(/255, 240, 220/)
     await page.click('button', 'Pause')
     saveImage('embed', await page.screenshot())
     await page.click('button', 'Crash n3')
     await page.find('button[data-member][aria-label*=down]')
   })
 
+  test('a figure that was unloaded shows its last picture, and resumes with the reader’s actions', async () => {
+    await page.openHostPage('<etcd-scope playground style="margin-bottom:2000px"></etcd-scope>'.repeat(4))
+    await page.evaluate(async () => {
+      const figures = [...document.querySelectorAll('etcd-scope')]
+      await figures[0]?.act('crash n1')
+      for (const figure of figures.slice(1)) {
+        figure.scrollIntoView()
+        await figure.ready()
+      }
+    })
+    await page.find('canvas')
+    await page.evaluate(() => scrollTo(0, 0))
+    await page.driver.switchTo().frame(await page.find(LIVE_FRAME))
+    await page.find('button[data-member=n1][aria-label*=down]')
+  })
+
   test.for([
     ['wal', 'wal-segment'],
     ['revisions', 'revision'],
   ])('an embed shows the %s view', async ([view, kind]) => {
-    await page.openHostPage(`<etcd-scope playground view="${view}" load="now"></etcd-scope>`)
-    await page.driver.switchTo().frame(await page.find('iframe[data-ready]:not([data-new])'))
+    await page.openHostPage(`<etcd-scope playground view="${view}"></etcd-scope>`)
+    await page.driver.switchTo().frame(await page.find(LIVE_FRAME))
     await expect.poll(drawnKinds).toContain(kind)
   })
 

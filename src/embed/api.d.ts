@@ -162,7 +162,7 @@ export type ApiEventOf<K extends ApiEvent['event']> = Extract<ApiEvent, { event:
 /** Name of an API method that can also be called on a frame, through `postMessage` or on `<etcd-scope>`. */
 export type Call = Exclude<keyof Etcdscope, 'version' | 'on'>
 
-/** The `<etcd-scope>` element. Its methods start the cluster if necessary and wait until it is ready. */
+/** The `<etcd-scope>` element. Its methods load the figure if necessary and wait until it is ready. */
 export type EtcdScopeElement = HTMLElement & {
   readonly [K in Call]: (...args: Parameters<Etcdscope[K]>) => Promise<Awaited<ReturnType<Etcdscope[K]>>>
 }
@@ -182,8 +182,6 @@ export interface EtcdScopeAttributes {
   playground?: boolean | ''
   /** The playground's view. The default is `cluster`. */
   view?: 'cluster' | 'logs' | 'wal' | 'revisions' | 'inside'
-  /** URL of a Markdown file with your own story. */
-  src?: string
   href?: string
   /** The initial selection, such as `member:n2`. */
   select?: string
@@ -194,8 +192,6 @@ export interface EtcdScopeAttributes {
   lock?: 'act' | 'seek' | '1'
   theme?: 'light' | 'dark'
   lang?: string
-  load?: 'near' | 'now'
-  poster?: string
 }
 
 type EtcdscopeEventMap = { [K in ApiEvent['event'] as `etcdscope:${K}`]: CustomEvent<ApiEventOf<K>> }

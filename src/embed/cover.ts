@@ -1,169 +1,143 @@
-import {
-  isValidStoryStep,
-  storyPosterPath,
-  captionsScriptPath,
-  demoPosterName,
-  playgroundPosterName,
-  EMBED_HEIGHT,
-} from './frame-url.ts'
+/** The shadow root of `<etcd-scope>`: all that the reader sees in place of a figure that is not running. */
+import type { Catalog } from '../i18n/catalog.ts'
+import { PROBE_CSS } from './page-style.ts'
+import type { LastPicture, PageStyle } from './protocol.ts'
 
-/** The caption of each step of a story, and the alt text of its poster. */
-interface StoryTexts {
-  readonly captions: readonly string[]
-  readonly alts: readonly string[]
-}
+/** The bar has the height of the frame's control bar, and `etcd-scope.css` keeps a child image clear of it. */
+const SHADOW_CSS = `
+#probe{display:none;${PROBE_CSS}}
+#cover,#still,#last,iframe{position:absolute;inset:0}
+#cover{color:var(--etcdscope-text);background:var(--etcdscope-background);font-family:var(--etcdscope-font)}
+iframe{width:100%;height:100%;border:0;color-scheme:normal}
+iframe[inert]{opacity:0}
+img{position:absolute;inset:0;width:100%;height:calc(100% - 44px)}
+#last{bottom:44px;overflow:hidden;text-align:center;font-size:16px;line-height:22px}
+canvas{display:block;width:100%;object-fit:contain}
+#last p{margin:8px 12px}
+#bar{position:absolute;inset:auto 0 0;display:flex;align-items:center;gap:8px;min-height:44px;font-size:14px;line-height:18px}
+#bar p{margin:0}
+a{color:inherit}
+button{position:relative;flex:none;width:44px;height:44px;padding:6px;border:0;border-radius:50%;background:none;color:inherit;cursor:pointer}
+button::before,button::after{content:'';position:absolute;inset:6px;border:2px solid;border-radius:50%}
+button::before{inset:15px 14px 15px 18px;border:0;border-radius:0;background:currentColor;clip-path:polygon(0 0,100% 50%,0 100%);forced-color-adjust:none}
+[data-state=loading] button::after{border-top-color:transparent}
+[data-state=failed] button{display:none}
+@media(prefers-reduced-motion:no-preference){[data-state=loading] button::after{animation:spin 1s linear infinite}}
+@keyframes spin{to{rotate:1turn}}
+@media screen{[data-state=live],#still:has(~#last){visibility:hidden}}
+@media print{#cover{color-scheme:light!important;background:none}#bar,[data-has-still] #last,[data-has-still]~iframe{display:none}}`
 
-/**
- * Step captions by `lang/story`. Each story's are set by a small script, which needs no CORS or CSP permission beyond
- * what the element already has.
- */
-declare global {
-  var etcdscopeCaptions: Partial<Record<string, StoryTexts>> | undefined
-}
+export type CoverState = 'idle' | 'loading' | 'live' | 'failed'
 
-export interface EmbedCoverElements {
-  readonly figure: HTMLElement
-  readonly button: HTMLButtonElement
-}
-
-export interface EmbedCoverOptions {
-  readonly site: string
-  readonly lang: string
+export interface CoverOptions {
+  readonly texts: Catalog<'element'>
+  /** The URL of the still to show if the element has no image as its child, or null. */
+  readonly stillUrl: string | null
   readonly title: string
-  readonly start: string
-  /** Called when the user clicks to start the live cluster. */
-  readonly onOpen: () => void
-  /** Called when the pointer enters the start button, so that the frame can preload. */
-  readonly onHover: () => void
-  /** Called when there is no poster image, or it fails to load. */
-  readonly onNoPoster: () => void
+  readonly onPlay: () => void
 }
 
-/**
- * Creates the placeholder shown until the user starts an embed: a poster image, a caption and a button. Uses the
- * element's children if it has any, and otherwise the prebuilt poster and caption of the story step.
- */
-export function createEmbedCover(element: HTMLElement, options: EmbedCoverOptions): EmbedCoverElements {
-  const { site, lang, onOpen } = options
-  const [figure, caption, captionText] = [
-    createElement('figure'),
-    createElement('figcaption'),
-    createElement('div'),
-  ]
-  const [picture, button] = [createElement('slot'), createElement('button')]
-  picture.name = 'poster'
-  picture.onclick = onOpen
-  button.textContent = options.start
-  button.onclick = onOpen
-  // Preload on hover to shorten the wait after the click.
-  button.onpointerenter = options.onHover
-  captionText.append(createElement('slot'))
-  caption.append(captionText, button)
-  figure.append(picture, caption)
+/** Shows a figure's still or its last picture, above a bar with a play button and a status. Leaves the light DOM alone. */
+export class Cover {
+  /** For `readPageStyle`. */
+  readonly probe = create('div', { id: 'probe' })
+  private readonly box = create('div', { id: 'cover' })
+  private readonly still = create('div', { id: 'still' })
+  private readonly button = create('button', { type: 'button' })
+  private readonly status = create('p', { role: 'status' })
+  private readonly widthSheet = new CSSStyleSheet()
+  private lastPicture: HTMLElement | null = null
 
-  const markNoPoster = (): void => {
-    figure.setAttribute('data-bare', '')
-    options.onNoPoster()
+  constructor(
+    private readonly root: ShadowRoot,
+    private readonly options: CoverOptions,
+  ) {
+    const bar = create('div', { id: 'bar' })
+    Object.assign(this.button, { ariaLabel: options.texts.play, onclick: options.onPlay })
+    bar.append(this.button, this.status)
+    this.box.append(this.still, bar)
+    root.adoptedStyleSheets = [createStyleSheet(SHADOW_CSS), this.widthSheet]
+    root.replaceChildren(this.probe, this.box)
+    this.setState('idle')
+    // While the document is being parsed, the element's children may not exist yet.
+    this.still.append(create('slot'))
+    if (document.readyState === 'loading') addEventListener('DOMContentLoaded', () => this.addStill())
+    else this.addStill()
   }
-  const fill = (): void => {
-    const name = findPosterName(element)
-    const step = /^(playground|demo)-/.test(name ?? '') ? 1 : Number(element.getAttribute('step') ?? 1)
-    // The name becomes part of a script URL, and the attribute's author may not be trusted to run scripts.
-    const story = name !== null && isValidStoryStep(name, step) ? name : null
-    const builtPoster = story === null ? null : site + storyPosterPath(lang, story, step)
-    const poster = element.getAttribute('poster') ?? builtPoster
-    const authorImage = findCustomCoverImage(element)
-    const image =
-      authorImage === undefined && poster !== null ? createPosterImage(poster, options.title) : null
-    if (authorImage !== undefined) authorImage.slot = 'poster'
-    else if (image !== null) picture.append(image)
-    else markNoPoster()
-    const shown = authorImage ?? image
-    if (shown instanceof HTMLImageElement) removeIfMissing(shown, markNoPoster)
 
-    const hasNoText = element.textContent.trim() === ''
-    const describedImage = poster === builtPoster ? image : null
-    if (story === null || (!hasNoText && describedImage === null)) return
-    void loadTexts(site, lang, story).then(({ captions, alts }) => {
-      if (describedImage !== null) describedImage.alt = alts[step - 1] ?? options.title
-      if (hasNoText) captionText.append(captions[step - 1] ?? '')
+  get hasFocus(): boolean {
+    return this.root.activeElement === this.button
+  }
+
+  setState(state: CoverState): void {
+    this.box.dataset.state = state
+    this.status.textContent = state === 'loading' ? this.options.texts.loading : ''
+  }
+
+  /** Shows the still with one sentence, and a link that opens `url` in a new tab. */
+  showFailure(sentence: string, url: string): void {
+    this.showLastPicture(null)
+    this.setState('failed')
+    const link = create('a', { href: url, target: '_blank', rel: 'noopener' })
+    link.append(this.options.texts.open)
+    this.status.append(sentence, ' ', link)
+  }
+
+  /** Shows a picture in place of the still, or the still again. */
+  showLastPicture(picture: LastPicture | null): void {
+    this.lastPicture?.remove()
+    this.lastPicture = null
+    if (picture === null) return
+    const { pixels, height, caption } = picture
+    const { title } = this.options
+    const canvas = create('canvas', {
+      width: pixels.width,
+      height: pixels.height,
+      role: 'img',
+      ariaLabel: title,
     })
+    canvas.getContext('2d')?.putImageData(pixels, 0, 0)
+    canvas.style.height = `${height}px`
+    this.lastPicture = create('div', { id: 'last' })
+    this.lastPicture.append(canvas, create('p', { textContent: caption }))
+    this.still.after(this.lastPicture)
   }
-  // While the document is being parsed, the element's children may not exist yet.
-  if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', fill)
-  else fill()
-  return { figure, button }
-}
 
-/** Returns the name under which the element's posters and captions are built, or null if it has none. */
-function findPosterName(element: Element): string | null {
-  const demo = element.getAttribute('demo')
-  if (demo !== null) return demoPosterName(demo)
-  if (element.hasAttribute('playground'))
-    return playgroundPosterName(element.getAttribute('view') ?? 'cluster')
-  return element.getAttribute('scene') ?? element.getAttribute('lesson')
-}
-
-/** Returns the child that contains an image supplied by the page's author, if any. */
-function findCustomCoverImage(element: Element): Element | undefined {
-  return [...element.children].find((child) => child.matches(':is(img,picture,svg),:has(img,svg)'))
-}
-
-function createPosterImage(poster: string, title: string): HTMLImageElement {
-  const image = createElement('img')
-  image.loading = 'lazy'
-  image.src = poster
-  image.alt = title
-  return image
-}
-
-/** Removes an image that has failed or fails to load. The npm package, for one, lacks the posters of most later steps. */
-function removeIfMissing(image: HTMLImageElement, onMissing: () => void): void {
-  const remove = (): void => {
-    image.remove()
-    onMissing()
+  /** An SVG still follows the color scheme of the element that shows it. */
+  setTheme(theme: PageStyle['theme']): void {
+    this.box.style.colorScheme = theme
   }
-  if (image.complete && image.currentSrc !== '') image.decode().catch(remove)
-  else image.addEventListener('error', remove)
-}
 
-async function loadTexts(site: string, lang: string, story: string): Promise<StoryTexts> {
-  const name = `${lang}/${story}`
-  if (globalThis.etcdscopeCaptions?.[name] === undefined) {
-    const script = createElement('script')
-    script.src = site + captionsScriptPath(lang, story)
-    await new Promise((resolve) => {
-      script.onload = script.onerror = resolve
-      document.head.append(script)
-    })
-    script.remove()
+  /** Matches the maximum width of the surrounding paragraphs, which some sites keep narrower than the column. */
+  matchTextWidth(): void {
+    const text = this.root.host.parentElement?.querySelector(':scope>p')
+    if (text != null) this.widthSheet.replaceSync(`:host{max-width:${getComputedStyle(text).maxWidth}}`)
   }
-  return globalThis.etcdscopeCaptions?.[name] ?? { captions: [], alts: [] }
+
+  private addStill(): void {
+    const { stillUrl, title } = this.options
+    const hasOwn = this.root.host.querySelector('img,svg') !== null
+    this.box.toggleAttribute('data-has-still', hasOwn || stillUrl !== null)
+    if (hasOwn || stillUrl === null) return
+    const image = create('img', { loading: 'lazy', alt: title, src: stillUrl })
+    image.onerror = () => {
+      image.remove()
+      this.box.removeAttribute('data-has-still')
+    }
+    this.still.append(image)
+  }
 }
 
-function createElement<K extends keyof HTMLElementTagNameMap>(tag: K): HTMLElementTagNameMap[K] {
-  return document.createElement(tag)
+/** Creates a constructed style sheet, because a strict CSP on the host page would block a `<style>` element. */
+export function createStyleSheet(css: string): CSSStyleSheet {
+  const sheet = new CSSStyleSheet()
+  sheet.replaceSync(css)
+  return sheet
 }
 
-/**
- * CSS for the shadow root of `<etcd-scope>`. The cover places its image, caption and button where the frame will show
- * its own. An SVG gets the whole box, in which it keeps its proportions itself, so that a poster can choose its layout.
- */
-export const EMBED_COVER_CSS = `
-:host{display:block;position:relative;box-sizing:border-box;height:${EMBED_HEIGHT}px;max-width:var(--most,100%);margin:1.5em 0;overflow:hidden;border:1px solid #8884;border-radius:6px;container-type:inline-size}
-:host([hidden]){display:none}
-iframe{position:absolute;inset:0;width:100%;height:100%;border:0;color-scheme:normal;opacity:0}
-iframe[data-ready]{opacity:1}
-iframe[data-new]{pointer-events:none}
-figure{position:relative;display:flex;flex-direction:column;max-width:100%;height:100%;margin:0;background:light-dark(#fcfbf9,#0d0d0b);color:light-dark(#171613,#f4f3f0)}
-figure[data-over]{visibility:hidden}
-[name]{position:relative;display:block;flex:1;min-height:120px;cursor:pointer}
-img,::slotted([slot]){position:absolute;display:block;box-sizing:border-box;width:100%!important;height:100%!important;margin:0!important;object-fit:contain}
-img[src$=svg],::slotted(:is([src$=svg],[src^='data:image/svg'])){object-fit:fill}
-::slotted(p){margin:0!important}
-figcaption{box-sizing:border-box;min-height:112px;display:flex;align-items:center;gap:12px;padding:10px 14px;border-top:1px solid #8884;font-size:18px;line-height:24px}
-figcaption div{flex:1}
-button{min-width:132px;min-height:44px;padding:0 12px;border:0;border-radius:4px;background:light-dark(#171613,#f4f3f0);color:light-dark(#fcfbf9,#0d0d0b);font:600 15px/18px system-ui;cursor:pointer}
-[aria-busy]{opacity:.5}
-@container(width<560px){figcaption{flex-direction:column;align-items:stretch;gap:8px;font-size:16px;line-height:21px}}
-@media print{:host{break-inside:avoid;height:auto!important}button,figure:not([data-bare])~iframe{display:none}figure:not([data-bare]){visibility:visible;color-scheme:light!important}[name]{flex:none;aspect-ratio:3/2}}`
+function create<K extends keyof HTMLElementTagNameMap>(
+  tag: K,
+  properties: Partial<HTMLElementTagNameMap[K]> = {},
+): HTMLElementTagNameMap[K] {
+  return Object.assign(document.createElement(tag), properties)
+}

@@ -10,8 +10,6 @@ export interface EmbedUrlOptions {
   readonly lang: string | null
   /** Origin of the host page that may control the frame, or '' for none. */
   readonly allow: string
-  /** The story fetched from `src`, encoded as for `#story=`. */
-  readonly story?: string | null
 }
 
 /** Attributes that map to URL parameters of the same name. */
@@ -28,6 +26,9 @@ const PASSTHROUGH_ATTRIBUTES = [
   'release',
 ] as const
 
+/** The attributes that say which figure an element shows. */
+export const FIGURE_ATTRIBUTES = [...PASSTHROUGH_ATTRIBUTES, 'playground', 'view', 'href', 'parts'] as const
+
 /** The height of an embed in CSS pixels, at every width. A page can override it in CSS. */
 export const EMBED_HEIGHT = 600
 
@@ -40,7 +41,7 @@ export const DEFAULT_EMBED_PARTS = 'stage+narration'
  */
 export function buildEmbedIframeUrl(
   site: string,
-  { attribute, theme, lang, allow, story = null }: EmbedUrlOptions,
+  { attribute, theme, lang, allow }: EmbedUrlOptions,
 ): string {
   const params = new URLSearchParams({ v: '1' })
   for (const [key, value] of parseHashParams(attribute('href') ?? ''))
@@ -50,7 +51,6 @@ export function buildEmbedIframeUrl(
     if (value !== null) params.set(name, value)
   }
   if (attribute('playground') !== null) params.set('playground', attribute('view') ?? 'cluster')
-  if (story !== null) params.set('story', story)
   const parts = attribute('parts')
   if (parts !== null || !params.has('embed')) params.set('embed', parts ?? DEFAULT_EMBED_PARTS)
   if (!params.has('controls')) params.set('controls', 'play')

@@ -13,7 +13,10 @@ export const loading = {
 
 /** Texts of `<etcd-scope>`. */
 export const element = {
-  start: 'Try it live',
   title: 'An etcd cluster, running in this page',
-  missing: 'The story could not be loaded.',
+  play: 'Play',
+  loading: 'Loading the figure…',
+  failed: 'This figure could not be loaded, because a file is missing or blocked.',
+  unknown: 'This figure could not be loaded, because its story was not found.',
+  open: 'Open it in a new tab',
 }

@@ -11,7 +11,10 @@ export const loading: Catalog<'loading'> = {
 }
 
 export const element: Catalog<'element'> = {
-  start: '动手试试',
   title: '在这个页面里运行的 etcd 集群',
-  missing: '故事没能加载。',
+  play: '播放',
+  loading: '正在加载图示…',
+  failed: '图示无法加载：有文件缺失或被拦截。',
+  unknown: '图示无法加载：找不到对应的故事。',
+  open: '在新标签页中打开',
 }

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 
-import type { Call, Etcdscope } from '../../embed/api.d.ts'
+import type { Etcdscope } from '../../embed/api.d.ts'
+import type { ElementCalls } from '../../embed/protocol.ts'
 import type { PUBLIC_API_EVENT_NAMES } from './js-api.ts'
 
 /** Calls that any origin may make: reading state and controlling playback. */
@@ -18,8 +19,10 @@ const PUBLIC_CALLS = [
 ] as const
 /** Calls that change the run or the view. Another origin may make them only if it is listed in `allow=`. */
 const TRUSTED_CALLS = ['act', 'undo', 'show', 'load'] as const
+/** The private calls of `<etcd-scope>`, which need the same trust. */
+const ELEMENT_CALLS = ['adopt', 'save', 'restore'] as const
 
-const SYNCHRONOUS_READS: readonly Call[] = ['state', 'drawn', 'recording', 'traceHash', 'link']
+const SYNCHRONOUS_READS: readonly string[] = ['state', 'drawn', 'recording', 'traceHash', 'link']
 
 /** Maximum number of pending calls. Further calls are rejected so that a flood cannot tie up the page or the worker. */
 const MAX_PENDING_CALLS = 100
@@ -35,7 +38,7 @@ const REQUEST = v.object(
     call: v.pipe(
       v.string('The call must be a string.'),
       v.picklist(
-        [...PUBLIC_CALLS, ...TRUSTED_CALLS],
+        [...PUBLIC_CALLS, ...TRUSTED_CALLS, ...ELEMENT_CALLS],
         ({ input }) => `There is no call "${String(input).slice(0, 40)}".`,
       ),
     ),
@@ -67,6 +70,9 @@ export interface PostMessageOptions {
   readonly events: typeof PUBLIC_API_EVENT_NAMES
 }
 
+/** Only `embed.html` serves the element's calls. */
+type ServedApi = Etcdscope & Partial<ElementCalls>
+
 export type PostMessageReply =
   | { readonly etcdscope: 1; readonly id: string | number | null; readonly result: unknown }
   | { readonly etcdscope: 1; readonly id: string | number | null; readonly error: string }
@@ -74,7 +80,7 @@ export type PostMessageReply =
 /**
  * Serves the API over `postMessage` and forwards its events to the parent window. Returns a function that stops both.
  */
-export function servePostMessageApi(api: Etcdscope, page: Window, options: PostMessageOptions): () => void {
+export function servePostMessageApi(api: ServedApi, page: Window, options: PostMessageOptions): () => void {
   let waiting = 0
   const onMessage = (event: MessageEvent<unknown>): void => {
     if (event.source === page || !isApiRequest(event.data)) return
@@ -131,7 +137,7 @@ function isApiRequest(data: unknown): data is Readonly<Record<string, unknown>> 
  * Handles one `postMessage` request. A malformed, unknown or forbidden call gets an error reply and changes nothing.
  */
 export async function handlePostMessageRequest(
-  api: Etcdscope,
+  api: ServedApi,
   data: Readonly<Record<string, unknown>>,
   origin: string,
   options: PostMessageOptions,
@@ -165,7 +171,8 @@ export async function handlePostMessageRequest(
 }
 
 /** Calls an API method with untrusted arguments, which the method itself validates. */
-function invoke(api: Etcdscope, call: Call, args: readonly unknown[]): unknown {
-  const method = Reflect.get(api, call) as (...given: readonly unknown[]) => unknown
+function invoke(api: ServedApi, call: keyof ServedApi, args: readonly unknown[]): unknown {
+  const method = Reflect.get(api, call) as ((...given: readonly unknown[]) => unknown) | undefined
+  if (method === undefined) throw new Error(`There is no call "${call}".`)
   return method(...args)
 }

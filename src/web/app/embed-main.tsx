@@ -1,8 +1,10 @@
 /** The entry point of a figure's frame, `embed.html`. It has the embed's screen alone, and none of the app's other pages. */
 import { parseHashParams, withHashParams } from '../../base/hash-params.ts'
 import { DEFAULT_EMBED_PARTS } from '../../embed/frame-url.ts'
+import { FRAME_STARTED } from '../../embed/protocol.ts'
 import * as featureTexts from '../../features/texts.ts'
 import { installFeatureTexts } from '../../i18n/translator.ts'
+import { createElementCalls } from '../api/element-calls.ts'
 import { canRunHere } from '../boot/handoff.ts'
 import { EmbedScreen } from '../layouts/EmbedScreen.tsx'
 import { setPictureImporter } from '../session/pages/features.ts'
@@ -13,5 +15,6 @@ if (canRunHere()) {
     history.replaceState(null, '', withHashParams(location.hash, { embed: DEFAULT_EMBED_PARTS }))
   installFeatureTexts(featureTexts)
   setPictureImporter(() => import('../../features/pictures.ts'))
-  startPage(<EmbedScreen />)
+  startPage(<EmbedScreen />, createElementCalls)
+  parent.postMessage(FRAME_STARTED, '*')
 }

@@ -15,6 +15,7 @@ import { waitForWorker } from '../boot/handoff.ts'
 import type { PostedMessage } from '../../model/protocol/messages.ts'
 import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
 import type { DrawnFrame } from '../../embed/api.d.ts'
+import type { ElementCalls } from '../../embed/protocol.ts'
 import { getTranslator, loadFirstLanguage } from '../../i18n/translator.ts'
 import { parseHashParams } from '../../base/hash-params.ts'
 import { listFeatures, type WebFeature } from '../session/pages/features.ts'
@@ -26,8 +27,11 @@ import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 
 const boot = globalThis.etcdscopeBoot
 
-/** Creates the session for the current URL, and connects it to the browser history and the public API. */
-export function createSessionFromUrl(): Session {
+/**
+ * Creates the session for the current URL, and connects it to the browser history and the public API.
+ * @param createElementCalls Given in the frame of an `<etcd-scope>`.
+ */
+export function createSessionFromUrl(createElementCalls?: (session: Session) => ElementCalls): Session {
   const first = urlHashToDestination(location.hash)
   const liveRun = findLiveRun(location.hash)
   const texts = loadFirstLanguage(first.view.lang)
@@ -66,7 +70,7 @@ export function createSessionFromUrl(): Session {
           .catch(() => session.live.fail(getTranslator(first.view.lang)('shell.partFailed'))),
       () => undefined,
     )
-  servePostMessageApi(api, window, {
+  servePostMessageApi({ ...api, ...createElementCalls?.(session) }, window, {
     allow: first.url.allow,
     ownOrigin: location.origin,
     blockedReason: () => (isRunPrivate(session.store.getState()) ? PRIVATE_DATA_OPEN_MESSAGE : null),

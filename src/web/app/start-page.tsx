@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 
 import { defined } from '../../base/assert.ts'
+import type { ElementCalls } from '../../embed/protocol.ts'
 import { loadFirstLanguage } from '../../i18n/translator.ts'
 import { sleepWhileOffScreen } from '../session/activity.ts'
 import { withEmbedLocks } from '../session/methods/embed-locks.ts'
@@ -12,9 +13,12 @@ import './tokens.css'
 import './page.css'
 
 /** Opens the session that the URL names, and renders `screen` in `#root` once its language has loaded. */
-export function startPage(screen: ReactNode): Session {
+export function startPage(
+  screen: ReactNode,
+  createElementCalls?: (session: Session) => ElementCalls,
+): Session {
   const root = createRoot(defined(document.getElementById('root'), 'the page has a #root'))
-  const session = withEmbedLocks(createSessionFromUrl())
+  const session = withEmbedLocks(createSessionFromUrl(createElementCalls))
   const render = (): void => root.render(<App session={session}>{screen}</App>)
   const { lang, embed } = session.store.getState().view
   // Without any language there is nothing to render. The boot script reports the failure.

@@ -1,0 +1,49 @@
+/**
+ * The private messages between `<etcd-scope>` and its frame, which come from the same build. They are not part of the
+ * public API, and the frame accepts the calls only from an origin that it trusts.
+ */
+
+/** The frame posts this while its script runs, so before its `load` event. Any other page in the frame does not. */
+export const FRAME_STARTED = 'etcdscope:started'
+
+export interface ElementCalls {
+  /** Makes the frame look like the page around it. */
+  adopt(style: PageStyle): void
+  save(): SavedFigure
+  /** Resumes from the `state` of a saved figure. */
+  restore(state: unknown): Promise<void>
+}
+
+/** The look of the page around a figure. A color is any CSS color, or null for the theme's own. */
+export interface PageStyle {
+  readonly theme: 'light' | 'dark'
+  readonly background: string | null
+  readonly text: string | null
+  readonly accent: string | null
+  /** A CSS `font-family` list for the caption. */
+  readonly font: string
+  /** The page's web fonts in that list, which a frame does not inherit. */
+  readonly fontFaces: readonly PageFontFace[]
+}
+
+/** The arguments of `new FontFace`. The URLs in `source` are absolute. */
+export interface PageFontFace {
+  readonly family: string
+  readonly source: string
+  readonly descriptors: Readonly<Record<string, string>>
+}
+
+export interface SavedFigure {
+  /** Opaque to the element. */
+  readonly state: unknown
+  /** Null if the frame has not drawn a stage. */
+  readonly picture: LastPicture | null
+}
+
+/** The stage and the caption as the reader last saw them. */
+export interface LastPicture {
+  readonly pixels: ImageData
+  /** The height of the stage in CSS pixels. */
+  readonly height: number
+  readonly caption: string
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest'
+
+import { chooseAlive, type Candidate } from './scheduler.ts'
+
+/** Returns the indexes of the figures that get a frame, in ascending order. */
+function choose(...partials: readonly Partial<Candidate>[]): readonly number[] {
+  const unseen: Candidate = { position: 'away', isAlive: false, isInUse: false, distance: 0, lastUsedMs: 0 }
+  return chooseAlive(partials.map((partial, index) => ({ ...unseen, ...partial, index })))
+    .map(({ index }) => index)
+    .toSorted((a, b) => a - b)
+}
+
+const SHOWN = { position: 'inView' } as const
+const RUNNING = { position: 'inView', isAlive: true } as const
+
+test('a figure that is far away gets no frame, but keeps one that nobody needs', () => {
+  expect(choose({}, { isAlive: true }, { position: 'near' })).toEqual([1, 2])
+})
+
+test('the furthest figure gives up its frame for one that comes near', () => {
+  const passed = [900, 2700, 1800].map((distance) => ({ isAlive: true, distance }))
+  expect(choose(...passed, { position: 'near', distance: 300 })).toEqual([0, 2, 3])
+})
+
+test('of many figures in view, the first ones load, and those that run keep running', () => {
+  expect(choose({ position: 'atEdge' }, SHOWN, SHOWN, SHOWN, SHOWN)).toEqual([1, 2, 3])
+  expect(choose(SHOWN, SHOWN, RUNNING, RUNNING, RUNNING)).toEqual([2, 3, 4])
+})
+
+test('a call takes the frame of the least recently used figure, but never of one in use', () => {
+  const running = [2, 1, 3].map((lastUsedMs) => ({ ...RUNNING, lastUsedMs }))
+  expect(choose(...running, { isInUse: true })).toEqual([0, 2, 3])
+  const focused = { isAlive: true, isInUse: true, distance: 9000 }
+  expect(choose(focused, RUNNING, RUNNING, SHOWN)).toEqual([0, 1, 2])
+  expect(choose({ ...SHOWN, isInUse: true }, focused, focused, focused)).toEqual([1, 2, 3])
+})

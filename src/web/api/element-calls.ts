@@ -1,0 +1,93 @@
+/** The frame's side of the private calls of `<etcd-scope>`. See `src/embed/protocol.ts`. */
+import * as v from 'valibot'
+
+import type { ElementCalls, LastPicture, PageStyle } from '../../embed/protocol.ts'
+import { keepAwake } from '../session/activity.ts'
+import type { SavedEmbed } from '../session/embed/embed-player.ts'
+import type { Session } from '../session/session.ts'
+import { captureStageDrawing } from '../ui/stage/drawing-capture.ts'
+import { paintCanvas, readCanvasPalette } from '../ui/stage/painter/canvas-painter.ts'
+
+/** A page keeps a picture of every figure that the reader has passed, at 4 bytes per pixel. */
+const MAX_PICTURE_PIXELS = 500_000
+
+const COLOR = v.nullable(v.string())
+const PAGE_STYLE = v.object({
+  theme: v.picklist(['light', 'dark']),
+  background: COLOR,
+  text: COLOR,
+  accent: COLOR,
+  font: v.string(),
+  fontFaces: v.array(
+    v.object({ family: v.string(), source: v.string(), descriptors: v.record(v.string(), v.string()) }),
+  ),
+})
+
+/** The neutral tokens, each as the percentage of the text color in the background that it has in `tokens.css`. */
+const NEUTRAL_TOKENS = {
+  light: { bg1: 3, bg2: 0, bg3: 8, l1: 12, l2: 24, l3: 44, i2: 80, i3: 66, i4: 42 },
+  dark: { bg1: 4, bg2: 9, bg3: 15, l1: 14, l2: 26, l3: 42, i2: 83, i3: 66, i4: 42 },
+}
+
+export function createElementCalls(session: Session): ElementCalls {
+  let pageStyle: PageStyle | null = null
+  const applyStyle = (): void => {
+    if (pageStyle !== null) applyColorsAndFont(pageStyle)
+  }
+  new MutationObserver(applyStyle).observe(document.documentElement, { attributeFilter: ['data-theme'] })
+  return {
+    adopt(style) {
+      const hasSameFont = style.font === pageStyle?.font
+      pageStyle = v.parse(PAGE_STYLE, style)
+      applyStyle()
+      if (!hasSameFont) addFontFaces(pageStyle)
+    },
+    save: () => ({ state: session.embed.save(), picture: captureLastPicture() }),
+    // The element restores a figure before it scrolls into view.
+    restore: (state) => session.embed.restore(state as SavedEmbed).finally(keepAwake()),
+  }
+}
+
+/** Overrides the design tokens through the CSSOM, which a strict CSP allows. */
+function applyColorsAndFont({ theme, background, text, accent, font }: PageStyle): void {
+  const root = document.documentElement
+  root.style.cssText = ''
+  root.style.setProperty('--caption-font', `${font}, var(--ui)`)
+  // The page's colors suit only its own theme, which a script or forced colors can override.
+  if (root.dataset.theme !== theme) return
+  /** Stores the computed color, because a canvas cannot resolve `var()`, nor `color-mix()` in every browser. */
+  const setColor = (token: string, color: string | null): void => {
+    if (color === null) return
+    root.style.color = color
+    root.style.setProperty(`--${token}`, getComputedStyle(root).color)
+  }
+  setColor('bg0', background)
+  setColor('i1', text)
+  setColor('accent', accent)
+  if (background === null && text === null) return
+  for (const [token, percent] of Object.entries(NEUTRAL_TOKENS[theme]))
+    setColor(token, `color-mix(in oklab, var(--i1) ${percent}%, var(--bg0))`)
+}
+
+/** Adds the fonts that come from this origin, since an embed makes no third-party requests. Each loads on first use. */
+function addFontFaces({ fontFaces }: PageStyle): void {
+  for (const { family, source, descriptors } of fontFaces)
+    if (source.split(/url/i).every((part, i) => i === 0 || part.startsWith(`("${location.origin}/`)))
+      document.fonts.add(new FontFace(family, source, { ...descriptors, display: 'swap' }))
+}
+
+function captureLastPicture(): LastPicture | null {
+  const drawing = captureStageDrawing()
+  if (drawing === null) return null
+  const { marks, size, element } = drawing
+  const ratio = Math.min(devicePixelRatio, Math.sqrt(MAX_PICTURE_PIXELS / (size.width * size.height)))
+  const canvas = new OffscreenCanvas(size.width * ratio, size.height * ratio)
+  const context = canvas.getContext('2d', { willReadFrequently: true })
+  if (context === null || canvas.width * canvas.height === 0) return null
+  paintCanvas(context, marks, size, ratio, readCanvasPalette(element))
+  return {
+    pixels: context.getImageData(0, 0, canvas.width, canvas.height),
+    height: size.height,
+    caption: document.querySelector<HTMLElement>('[data-narration]')?.innerText ?? '',
+  }
+}
