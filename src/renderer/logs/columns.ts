@@ -19,6 +19,8 @@ export interface ColumnsRequest {
   readonly unfoldedLength: number
   /** Returns whether an index needs only a thin column. */
   readonly isThin: (index: number) => boolean
+  /** Returns the width in pixels that an index's column needs for its label not to be shortened. */
+  readonly labelWidth?: (index: number) => number
 }
 
 /** The column of one index, or a fold of the indexes `first` to `last`. `x` is in pixels from the left of the first span. */
@@ -34,16 +36,32 @@ export interface Span {
 const WEIGHT = { thin: 0.3, wide: 1.5, fold: 1, outerFold: 0.3 }
 /** Columns grow by up to this factor to fill the width. */
 const MAX_STRETCH = 1.35
-const [MIN_COLUMNS, MIN_FOLD] = [4, 4]
+const [MIN_COLUMNS, MIN_FOLD, SPARE_COLUMNS] = [4, 4, 2]
+/** Columns give way to whole labels until this many are left. */
+const MIN_LABELED_COLUMNS = 3
 
 /**
  * Returns spans that cover every index from 1 to the end of the longest log or the last pin, in order and without gaps.
- * They fit `width`. Each log's end and each conflict get a column before any other index does.
+ * They fit `width`. Each log's end and each conflict get a column before any other index does. There are fewer columns
+ * if that keeps their labels whole.
  */
 export function chooseColumns(request: ColumnsRequest): readonly Span[] {
-  const { logs, pins, wide = [], end, width, pitch, minPitch, unfoldedLength, isThin } = request
+  const { width, pitch, labelWidth = () => 0 } = request
+  const shortensLabel = (span: Span): boolean => !span.isFold && span.width < labelWidth(span.first)
+  let count = Math.max(MIN_COLUMNS, Math.round(width / pitch))
+  let spans = fillColumns(request, count, SPARE_COLUMNS)
+  while (count >= MIN_LABELED_COLUMNS && spans.some(shortensLabel)) spans = fillColumns(request, count--, 0)
+  return spans
+}
+
+/**
+ * Divides the width into about `usual` columns, or more if the pins, the logs' ends and the conflicts need them. Up to
+ * `spare` more replace short folds.
+ */
+function fillColumns(request: ColumnsRequest, usual: number, spare: number): readonly Span[] {
+  const { logs, pins, wide = [], end, width, minPitch, unfoldedLength, isThin } = request
   const total = Math.max(0, ...pins, ...logs.map(({ last }) => last.index))
-  const [usual, most] = [Math.max(MIN_COLUMNS, Math.round(width / pitch)), Math.floor(width / minPitch)]
+  const most = Math.floor(width / minPitch)
   const weightOf = (index: number): number =>
     isThin(index) ? WEIGHT.thin : wide.includes(index) ? WEIGHT.wide : 1
   let chosen: readonly number[] = []
@@ -79,7 +97,7 @@ export function chooseColumns(request: ColumnsRequest): readonly Span[] {
   // A fold between two columns has to hide a few entries to be worth reading.
   for (const { first, last, isFold } of spans.slice(1, -1))
     if (isFold && last - first + 1 < MIN_FOLD)
-      for (index = first; index <= last; index++) choose(index, Math.min(most, usual + 2))
+      for (index = first; index <= last; index++) choose(index, Math.min(most, usual + spare))
   // Logs that are too short to fill the width leave room to grow.
   const isWhole = spans.every(({ isFold }) => !isFold)
   const slots = Math.max(sumWidths(spans), usual / (isWhole && unfoldedLength === 0 ? 1 : MAX_STRETCH))

@@ -6,7 +6,8 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import { type DrawContext, oncePerDrawing } from '../shared/draw-context.ts'
 import { lerp, type Box } from '../graphics/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
-import { isHousekeepingEntry } from '../shared/entry-text.ts'
+import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
+import { measureLabeledCell } from '../shared/log-cell.ts'
 import { chooseColumns, edgeOf, type ColumnsRequest, type LogShape, type Span } from './columns.ts'
 import type { LogsLayout } from '../layout/logs-layout.ts'
 
@@ -52,6 +53,10 @@ const MAX_COLUMNS = {
   notation: { wide: 12, narrow: Infinity },
   featured: { wide: 4.8, narrow: 3.2 },
 }
+/** A write's label gets room for up to this many characters. A longer one would leave too few columns. */
+const MAX_WHOLE_LABEL = 12
+/** The pixels between two cells. */
+const CELL_GAP = { wide: 7, narrow: 3 }
 /** In the paper's notation, logs of up to this length are shown whole, as in its Figure 7. */
 const UNFOLDED_LENGTH = 16
 /** The window glides through this many of the latest changes. Only fast playback has more under way. */
@@ -89,7 +94,7 @@ function buildLogGrid(context: DrawContext, layout: LogsLayout): LogGrid {
     }
   const edge = (index: number): number =>
     cells.x + openness * windows.reduce((sum, one) => sum + one.weight * edgeOf(one.spans, index), 0)
-  const gap = layout.isNarrow ? 3 : 7
+  const gap = CELL_GAP[layout.isNarrow ? 'narrow' : 'wide']
   const boxOf = (name: Name, first: number, last = first): Box | null => {
     const center = positions.get(name)
     if (center === undefined) return null
@@ -146,7 +151,7 @@ function blendWindows(
 
 function describeColumns(
   context: DrawContext,
-  { cells, notation, isNarrow }: LogsLayout,
+  { cells, cellHeight, notation, isNarrow }: LogsLayout,
   rows: readonly LogGridRow[],
 ): ColumnsRequest {
   const { logs: options, emphasis, world, entryAt } = context
@@ -161,6 +166,17 @@ function describeColumns(
       holders.length > 0 &&
       holders.every((log) => isHousekeepingEntry(entryAt(index, termAtIndex(log, index), log.name)))
     )
+  }
+  const labelWidth = (index: number): number => {
+    const widths = [...new Map(logs.map((log) => [termAtIndex(log, index), log.name]))].map(
+      ([term, name]) => {
+        const entry = entryAt(index, term, name)
+        if (entry?.kind !== 'put') return 0
+        const [label = ''] = entryLabels(entry, context)
+        return measureLabeledCell(label.slice(0, MAX_WHOLE_LABEL), term, cellHeight, minFontSize)
+      },
+    )
+    return Math.max(...widths) + CELL_GAP[isNarrow ? 'narrow' : 'wide']
   }
   const pitch = isNarrow
     ? PITCH[notation ? 'narrowNotation' : 'narrow']
@@ -186,6 +202,7 @@ function describeColumns(
     pitch: Math.max(pitch * minFontSize, cells.width / maxColumns),
     minPitch: PITCH.min * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
+    ...(!notation && { labelWidth }),
     isThin: (index) => {
       if (!thin.has(index)) thin.set(index, !notation && isThin(index))
       return thin.get(index) === true

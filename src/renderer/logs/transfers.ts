@@ -32,7 +32,6 @@ import {
   termLineColor,
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, wrapText } from '../graphics/text-width.ts'
-import { shortenWrite } from '../shared/log-cell.ts'
 import { findCutWall } from './cut-walls.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { isFeatured } from '../shared/emphasis.ts'
@@ -277,7 +276,7 @@ function appendCargo(
     const [label = ''] = entryLabels(entry, context)
     const isWrite = entry?.kind === 'put'
     const isLabeled = label !== '' && box.width >= 4 * size && !grid.layout.notation
-    const labels = isLabeled ? [isWrite ? shortenWrite(label, box.width - 4, minFontSize) : label] : []
+    const labels = isLabeled ? [label] : []
     const texts = span.isFold ? [`+${end - start + 1}`] : isQuiet ? [] : [...labels, String(termOf(start))]
     marks.push(
       shapeMark(`${id}:${start}`, boxPath(box, RADIUS.medium), {

@@ -62,6 +62,10 @@ interface TermText extends Pick<RowText, 'labels' | 'isData' | 'fontSize'> {
 
 /** A cell shows its label beside its term only if it is this many times as wide as the minimum font size. */
 const MIN_LABELED_EMS = 4.3
+/** The heights, in multiples of the minimum font size, from which a cell has room for two lines and for three. */
+const [MIN_TWO_LINE_EMS, MIN_THREE_LINE_EMS] = [2.6, 3.6]
+/** The pixels that a label leaves free in its cell, on both sides together. */
+const LABEL_MARGIN = 6
 /** A cell that is filled beyond this share is drawn as one solid shape. */
 const SOLID_THRESHOLD = 0.99
 
@@ -185,14 +189,14 @@ function stackedTextMarks(
 function termTextMarks(id: string, box: Box, text: TermText, termColor: ColorToken | null): readonly Mark[] {
   const { term, termText, labels, isData, fontSize, minFontSize } = text
   const notation = text.layout === 'notation'
-  const hasTwoLines = box.height >= 2.6 * minFontSize
+  const hasTwoLines = box.height >= MIN_TWO_LINE_EMS * minFontSize
   const hasLabel =
     labels.length > 0 && box.width >= MIN_LABELED_EMS * minFontSize && (hasTwoLines || !notation)
   const termMark = (text: string, size: number, paint: Partial<TextMark>): Mark =>
     textMark(`${id}:term`, text, { size, weight: WEIGHT.bold, fill: termColor ?? 'i1', ...paint })
   /** Draws the label in the part of the cell that begins `indent` pixels from its left edge. */
   const labelMark = (indent: number, y: number, largest: number, weight: number): Mark => {
-    const room = box.width - 8 - indent
+    const room = box.width - LABEL_MARGIN - indent
     const sizeOf = (text: string): number =>
       Math.min(largest, room / estimateTextWidth(text, 1, weight, isData))
     const label = labels.find((text) => sizeOf(text) >= minFontSize) ?? labels.at(-1) ?? ''
@@ -212,6 +216,16 @@ function termTextMarks(id: string, box: Box, text: TermText, termColor: ColorTok
   if (hasLabel && !notation) {
     const [weight, x] = [isData ? WEIGHT.bold : WEIGHT.regular, box.x + (hasTwoLines ? 7 : 5)]
     const corner = { x, anchor: 'start', fill: termColor ?? 'i2' } as const
+    const pair = isData ? wrapWrite(labels.at(-1) ?? '', box, minFontSize) : null
+    if (pair !== null) {
+      const lineY = (line: number): number => (line * 1.1 + BASELINE_EMS) * minFontSize
+      const style = { ...corner, size: minFontSize, weight, mono: true, fill: 'i1' } as const
+      return [
+        termMark(termText, minFontSize, { ...corner, y: lineY(-1), weight: WEIGHT.regular }),
+        textMark(`${id}:label`, pair[0], { ...style, y: lineY(0) }),
+        textMark(`${id}:value`, pair[1], { ...style, y: lineY(1) }),
+      ]
+    }
     if (hasTwoLines)
       return [
         termMark(termText, minFontSize, {
@@ -221,10 +235,9 @@ function termTextMarks(id: string, box: Box, text: TermText, termColor: ColorTok
         }),
         labelMark(0, 0.6 * minFontSize, fontSize, weight),
       ]
-    const brief = `t${term}`
     return [
-      termMark(brief, minFontSize, { ...corner, y: BASELINE_EMS * minFontSize }),
-      labelMark(estimateTextWidth(brief, minFontSize, WEIGHT.bold) + 3, 0, fontSize, weight),
+      termMark(`t${term}`, minFontSize, { ...corner, y: BASELINE_EMS * minFontSize }),
+      labelMark(measureTermIndent(term, minFontSize), 0, fontSize, weight),
     ]
   }
   const size = Math.min(
@@ -238,8 +251,29 @@ function termTextMarks(id: string, box: Box, text: TermText, termColor: ColorTok
   ]
 }
 
+/** Breaks `key=value` into two lines, if that keeps it whole in a cell where one line would not. Otherwise returns null. */
+function wrapWrite(label: string, { width, height }: Box, size: number): readonly [string, string] | null {
+  const fits = (text: string, margin: number): boolean =>
+    estimateTextWidth(text, size, WEIGHT.bold, true) <= width - margin
+  if (height < MIN_THREE_LINE_EMS * size || fits(label, LABEL_MARGIN)) return null
+  const split = label.indexOf('=') + 1
+  const lines = [label.slice(0, split), label.slice(split)] as const
+  return lines.every((line) => fits(line, 2 * LABEL_MARGIN)) ? lines : null
+}
+
+/** Returns the pixels that the term takes from the label in a cell of one line. */
+function measureTermIndent(term: number, fontSize: number): number {
+  return estimateTextWidth(`t${term}`, fontSize, WEIGHT.bold) + 5
+}
+
+/** Returns the least width in pixels at which a cell of this `height` shows a term and a write's whole `label`. */
+export function measureLabeledCell(label: string, term: number, height: number, minFontSize: number): number {
+  const indent = height >= MIN_TWO_LINE_EMS * minFontSize ? 0 : measureTermIndent(term, minFontSize)
+  return indent + estimateTextWidth(label, minFontSize, WEIGHT.bold, true) + LABEL_MARGIN
+}
+
 /** Shortens `key=value` to `room` pixels of monospace text, at the key's expense first, since values tell writes apart. */
-export function shortenWrite(label: string, room: number, size: number): string {
+function shortenWrite(label: string, room: number, size: number): string {
   const whole = truncateText(label, room + 0.5, size, true)
   const split = label.indexOf('=')
   if (whole === label || split < 0) return whole

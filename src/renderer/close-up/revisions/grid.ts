@@ -48,7 +48,7 @@ const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
 const SIZES = {
   roomy: { column: 96, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
   compact: { column: 76, minLane: 26, maxLane: 68, maxBar: 38, label: 84, longLabelShare: 0.3 },
-  narrow: { column: 60, minLane: 26, maxLane: 72, maxBar: 30, label: 52, longLabelShare: 0.32 },
+  narrow: { column: 66, minLane: 26, maxLane: 72, maxBar: 30, label: 52, longLabelShare: 0.32 },
 } as const
 /** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
 export const SLOTS = { min: 3, max: 10, short: 4 }

@@ -277,7 +277,8 @@ function textMarks(
             fill: highlight > 0.5 ? 'bg0' : 'on-term',
           }),
         ]),
-    textMark(`${id}:value`, text, {
+    // A new bar's value appears once the bar has grown enough for it.
+    textMark(`${id}:value`, bar.enter !== undefined && text.endsWith('…') ? '' : text, {
       x,
       y: BASELINE_EMS * size,
       anchor: 'start',
