@@ -19,4 +19,4 @@ export const DASH = { short: [3, 3], regular: [5, 4], long: [7, 5], dotted: [2, 
 export const RADIUS = { small: 3, medium: 4, large: 6, card: 10, pill: 99 } as const
 
 /** On a narrower stage, the ring and the Logs view use their layouts for phones. */
-export const NARROW_STAGE_WIDTH = 640
+export const NARROW_STAGE_WIDTH = 600

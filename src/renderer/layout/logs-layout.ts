@@ -61,7 +61,8 @@ export function layoutLogRows(
   const { length: slots, centerOf, dividers } = assignSlots(groups)
   const rowPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
   const radius = Math.min(fitDiscRadius(rowPitch), isNarrow ? 24 : 0.04 * width + 4)
-  const arcWidth = isNarrow ? clamp(0.08 * width, 26, 48) : clamp(0.1 * width, 56, 130)
+  // Just above the narrow layout, the arcs give up room so that the cells keep their labels.
+  const arcWidth = isNarrow ? clamp(0.08 * width, 26, 48) : Math.min(0.3 * width - 140, 0.1 * width, 130)
   const gutterWidth = isNarrow
     ? NARROW_BRACKET_WIDTH
     : clamp(0.225 * width, size.isPresenting === true ? 254 : 214, 340)

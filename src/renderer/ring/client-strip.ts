@@ -1,6 +1,7 @@
 import type { ClientView } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
+import { clamp } from '../graphics/geometry.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { describeStuckWrite, formatRequestState, listCommandForms } from '../shared/request-text.ts'
@@ -11,6 +12,9 @@ import { ACTIONS_WIDTH } from '../layout/close-up-layout.ts'
 /** The height of a card and the gap between its texts, in pixels. */
 const [HEIGHT, GAP] = [22, 8]
 const CLOSE_UP_TITLE_WIDTH = 230
+
+/** The pixels that the Logs view's legend and a card need side by side. Below shorter rows, the cards reach under the gutter. */
+const MIN_FOOTER_WIDTH = 540
 
 /** The place for one-line cards: they are stacked up from `bottom`, end at `right`, and are at most `room` pixels wide. */
 interface StripArea {
@@ -35,13 +39,16 @@ export function findStripArea(
       count: 2,
       fontSize: Math.max(FONT_SIZE.tiny, minFontSize),
     }
-    if (!isNarrow)
+    if (!isNarrow) {
+      const width = clamp(MIN_FOOTER_WIDTH, footer.width, size.width - footer.x - GAP)
       return {
         ...common,
+        right: footer.x + width,
         bottom: footer.y + footer.height,
-        room: (footer.width - GAP) / 2,
+        room: (width - GAP) / 2,
         isRow: true,
       }
+    }
     return { ...common, bottom: footer.y + 92, room: gutter === null ? 0 : footer.width }
   }
   const header = closeUps?.at(-1)?.header
