@@ -7,6 +7,7 @@ import { atPhase } from '../../../model/playhead-time.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { PlanObstacle } from '../../../model/steps/plan.ts'
 import type { CloseUp } from '../../../model/frames/storage.ts'
+import type { StepView } from '../../../model/steps/step.ts'
 import type { StepCaption } from '../../../model/steps/captions.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal, recordEvents, type Attempt } from '../rehearsal.ts'
 import { call, obstacleOf } from '../writes.ts'
@@ -16,7 +17,7 @@ export const QUIET_MICROS: SimMicros = 160_000
 /** Real milliseconds for a set-up, for the view to open before anything moves, and for a wait between two motions. */
 const [SETUP_MS, OPENING_MS, GAP_MS] = [2600, 700, 200]
 
-interface Place {
+interface Place extends Pick<StepView, 'messages'> {
   readonly focus: CloseUp | null
   readonly key?: string
   /** Set if a follower makes a better picture than the leader. */

@@ -55,7 +55,8 @@ export const WAL_DEMOS: Readonly<Record<DemoId<'wal'>, DemoScript>> = {
   'wal-rotation': {
     parts: ['open-segment'],
     obstacle: (from) => requireSmallLimits(from, 'walSegmentBytes'),
-    attempt: insideMember(WAL, showRotation),
+    // It ends while a write is being replicated, whose messages would pile up on the leader.
+    attempt: insideMember({ ...WAL, messages: [] }, showRotation),
     whatIf: insideMember(WAL, showOversizedWrite),
   },
   snapshot: {
@@ -405,6 +406,7 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
     inside: member,
     focus: null,
     entry: index,
+    subject: member,
     messages: ['ClientRequest', 'ClientReply', 'MsgProp', 'MsgApp'],
   }
   endSetup(rehearsal, { kind: 'recovery-setup', member }, lost.at - 1)
