@@ -11,27 +11,36 @@ export const WIDE_PAGE = 560
 export const DEFAULT_HEIGHT: FigureHeight = [560, 600]
 
 export const PLAYGROUND_HEIGHTS: Readonly<Record<PlaygroundView, FigureHeight>> = {
-  cluster: [580, 600],
-  logs: [500, 560],
-  wal: [540, 600],
-  revisions: [540, 600],
-  inside: [620, 640],
+  cluster: [600, 620],
+  logs: [520, 560],
+  wal: [540, 610],
+  revisions: [550, 640],
+  inside: [570, 610],
 }
 
 /** By the demo's ID. */
 export const DEMO_HEIGHTS: Readonly<Record<string, FigureHeight>> = {
-  heartbeats: [530, 560],
-  election: [530, 560],
-  'rejected-vote': [530, 560],
-  commit: [530, 560],
-  'add-member': [530, 560],
-  'replace-member': [530, 560],
-  'catch-up': [530, 560],
-  'revision-history': [530, 560],
-  'read-the-past': [530, 560],
-  compaction: [530, 560],
-  'wal-rotation': [530, 560],
-  snapshot: [530, 560],
-  purge: [530, 560],
-  'crash-recovery': [530, 560],
+  heartbeats: [500, 540],
+  election: [540, 560],
+  'rejected-vote': [530, 580],
+  commit: [530, 520],
+  'add-member': [540, 580],
+  'replace-member': [540, 580],
+  'catch-up': [480, 520],
+  'revision-history': [520, 604],
+  'read-the-past': [520, 604],
+  compaction: [520, 604],
+  'wal-rotation': [520, 604],
+  snapshot: [540, 604],
+  purge: [540, 604],
+  'crash-recovery': [540, 580],
+}
+
+/** The heights in CSS pixels of what a frame has below its stage. They match `EmbedScreen.module.css`. */
+const CHROME = { wideCaption: 84, narrowCaption: 116, actions: 44, controlBar: 44 }
+
+/** Returns the height in CSS pixels that a figure leaves for its stage, on a page and in a column of this `width`. */
+export function measureStageHeight([wide, narrow]: FigureHeight, width: number, hasActions: boolean): number {
+  const rest = width >= WIDE_PAGE ? wide - CHROME.wideCaption : narrow - CHROME.narrowCaption
+  return rest - CHROME.controlBar - (hasActions ? CHROME.actions : 0)
 }

@@ -58,6 +58,8 @@ const MIN_FLOATING_WIDTH = 440
 
 /** Below this scale, which would undo a zoom of 200%, the inside view scrolls instead. */
 const MIN_INSIDE_SCALE = 0.5
+/** A figure shrinks much further, because a stage that scrolls would capture the page's wheel. */
+const MIN_EMBED_SCALE = 0.1
 
 /**
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison.
@@ -75,8 +77,9 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const [reserved, canAct] = [useReservedBoxes(size), useCanDragLines()]
   const minHeightAt = (width: number): number => minInsideHeight(width, reserved, { focus, canAct })
   const { ref: scroller, size: room } = useElementSize<HTMLDivElement>()
-  const fit = clamp(room.height / minHeightAt(room.width), MIN_INSIDE_SCALE, 1)
-  const zoom = useMediaQuery(ZOOMED_MEDIA_QUERY) && !isPresenting && !embed ? fit : 1
+  const fit = clamp(room.height / minHeightAt(room.width), embed ? MIN_EMBED_SCALE : MIN_INSIDE_SCALE, 1)
+  const isZoomed = useMediaQuery(ZOOMED_MEDIA_QUERY) && !isPresenting
+  const zoom = isZoomed || embed ? fit : 1
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
   const isLocked = useActionsLocked()

@@ -84,10 +84,13 @@ export function useStageControls() {
   const hasDetails = isPlayground && embed === null
   // Above a phone's sheet, the ring needs the room.
   const isCramped = hasDetails && phone && isDetailsOpen && !isSequence && !isInside && !isLogs
-  // An embedded playground has the one view that its author chose.
-  const hasTabs = embed?.playground === undefined && (hasStoryTabs || (isPlayground && !isCramped))
+  // An embedded playground or demo has the one view that its author chose, and a height that fits it.
+  const hasOneView = (embed?.playground ?? embed?.demo) !== undefined
+  const hasTabs = !hasOneView && (hasStoryTabs || (isPlayground && !isCramped))
+  // A figure has a fixed height, all of which an opened member needs.
+  const hasRoomForStatus = !isSequence && (embed === null || !isInside)
   return {
-    hasStatus: hasActions && !isSequence,
+    hasStatus: hasActions && hasRoomForStatus,
     hasDetails,
     hasTabs,
     hasNotation: hasTabs && isLogs,

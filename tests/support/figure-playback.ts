@@ -1,0 +1,122 @@
+/** Plays the figures that a page can embed, and draws them as their frame does. */
+import type { Lang } from '../../src/base/lang.ts'
+import type { PlaygroundView } from '../../src/embed/frame-url.ts'
+import { createCatalogTranslator } from '../../src/i18n/translator.ts'
+import { createEmphasis, listFreePlayParts } from '../../src/model/frames/emphasis.ts'
+import { isCloseUp } from '../../src/model/frames/storage.ts'
+import type { DemoId } from '../../src/model/steps/demos.ts'
+import type { Mark } from '../../src/renderer/graphics/mark.ts'
+import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
+import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
+import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
+import { buildStageDrawing } from '../../src/renderer/stage-drawing.ts'
+import { STILL_OPTIONS } from '../../src/renderer/still-drawing.ts'
+import { EMBEDDED_PLAYGROUNDS } from '../../src/story/guide/embedded-playgrounds.ts'
+import { selectDrawnMember } from '../../src/web/session/inside-member.ts'
+import type { Session } from '../../src/web/session/session.ts'
+import { listReservedBoxes } from '../../src/web/ui/stage/controls/reserved-boxes.ts'
+import { currentStageMoment } from '../../src/web/ui/stage/stage-moment.ts'
+import { driveSession, FRAME_MS } from './session-driver.ts'
+
+/** One frame of a figure. It can be drawn only during the call that receives it. */
+export interface FigureFrame {
+  /** The step, or the reader's last action. */
+  readonly label: string
+  /** Whether a demo holds on this frame. */
+  readonly isLast: boolean
+  /**
+   * Draws the stage, and returns the height in pixels below which it would be scaled down. `hasActions` is for a
+   * playground, and for a demo that the reader has taken over.
+   */
+  readonly draw: (
+    size: StageSize,
+    lang: Lang,
+    hasActions: boolean,
+  ) => { marks: readonly Mark[]; minHeight: number }
+}
+
+/** Plays a demo to its end, and visits a frame every `stepMs` of playback, and the last one. */
+export async function playDemoFigure(
+  id: DemoId,
+  stepMs: number,
+  visit: (frame: FigureFrame) => void,
+): Promise<void> {
+  const driver = await driveSession()
+  const { session } = driver
+  await session.playDemo(id)
+  let ms = 0
+  await driver.playUntil(() => {
+    ms += FRAME_MS
+    const [label, isLast] = [`step ${session.player.getSnapshot().context.index + 1}`, driver.isDemoHeld()]
+    if (ms % stepMs < FRAME_MS || isLast) visit(captureFrame(session, label, isLast))
+    return isLast
+  })
+  session.dispose()
+}
+
+/** Writes to a playground, crashes a member and adds one, and visits a frame every `stepMs` of playback. */
+export async function playPlaygroundFigure(
+  view: PlaygroundView,
+  stepMs: number,
+  visit: (frame: FigureFrame) => void,
+): Promise<void> {
+  const { recording, at, sideView } = EMBEDDED_PLAYGROUNDS[view]
+  const driver = await driveSession({
+    recording,
+    at,
+    view: {
+      stage: view === 'logs' ? 'logs' : 'cluster',
+      inside: sideView.args[0] ?? null,
+      focus: isCloseUp(view) ? view : null,
+    },
+  })
+  const { session } = driver
+  const write = ['write', 4000, () => session.writeSample()] as const
+  for (const [label, durationMs, act] of [
+    ['start', stepMs, () => Promise.resolve()],
+    write,
+    write,
+    write,
+    ['add', 16_000, () => session.addMember()],
+    ['crash', 4000, () => session.act({ kind: 'crash', member: 'n1' })],
+    write,
+  ] as const) {
+    await act()
+    session.play()
+    for (let ms = 0; ms < durationMs; ms += stepMs) {
+      await driver.playFor(stepMs)
+      visit(captureFrame(session, label))
+    }
+  }
+  session.dispose()
+}
+
+function captureFrame(session: Session, label: string, isLast = false): FigureFrame {
+  const state = session.store.getState()
+  const { stage, focus, emphasis, storyKey: key } = state.view
+  const [moment, member] = [currentStageMoment(session)!, selectDrawnMember(state)]
+  const draw: FigureFrame['draw'] = (size, lang, hasActions) => {
+    const hasStatus = hasActions && member === null
+    const reserved = listReservedBoxes(size, { hasStatus, hasTabs: false, hasNotation: false })
+    const entry = emphasis?.entry ?? null
+    const inside =
+      member === null ? undefined : { member, focus, key, entry, half: null, line: null, canAct: hasActions }
+    const options = {
+      ...STILL_OPTIONS,
+      size,
+      reserved,
+      inside,
+      logs: stage === 'logs' ? { notation: false, end: null, entry: null } : undefined,
+      emphasis: createEmphasis(hasActions ? { parts: listFreePlayParts(moment.world) } : emphasis),
+      electionMicros: 1_000_000,
+      isStill: false,
+      isFreePlay: true,
+      powerButtons: hasActions ? { hovered: null } : undefined,
+    }
+    return {
+      marks: buildStageDrawing(options, moment, createCatalogTranslator('picture', lang), INSIDE_VIEW).marks,
+      minHeight: inside === undefined ? 0 : minInsideHeight(size.width, reserved, inside),
+    }
+  }
+  return { label, isLast, draw }
+}
