@@ -1,10 +1,13 @@
 import { afterEach, describe, expect, test } from 'vitest'
 
+import { Rng } from '../../src/base/rng.ts'
 import { DEMO_IDS, type DemoId } from '../../src/model/steps/demos.ts'
 import type { SessionOptions } from '../../src/web/session/create-session.ts'
+import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import type { EmbedSettings } from '../../src/web/session/store/app-state.ts'
 import { waitForStoryLoaded } from '../../src/web/session/story/story-machine.ts'
 import { rotateColumns } from '../support/scale.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession, type SessionDriver } from '../support/session-driver.ts'
 
 const drivers: SessionDriver[] = []
@@ -78,7 +81,10 @@ describe.each(SCRIPTS)('%s', (_, open) => {
       const pictures = []
       for (const place of order) {
         await scrub(place)
-        expect(status()).toMatchObject({ playback: 'paused', step: Math.ceil(place * status().stepCount) - 1 })
+        expect(status()).toMatchObject({
+          playback: 'paused',
+          step: Math.ceil(place * status().stepCount) - 1,
+        })
         pictures.push(picture())
       }
       return pictures
@@ -170,7 +176,8 @@ describe.each([
     await third.embed.restore(structuredClone(second.embed.save()))
     await third.playFor(200)
     expect([third.picture(), third.status()]).toEqual([second.picture(), second.status()])
-    const findN1 = () => third.session.store.getState().moment?.world.members.find(({ name }) => name === 'n1')
+    const findN1 = () =>
+      third.session.store.getState().moment?.world.members.find(({ name }) => name === 'n1')
     expect(findN1()?.status).toBe('down')
     await third.session.undo()
     expect(findN1()?.status).toBe('running')
@@ -204,4 +211,37 @@ test('a playground’s slider has a dot for each action, and rewinds to before i
   expect(countDown()).toBe(0)
   await scrub(dot + 0.05)
   expect(countDown()).toBe(1)
+})
+
+test.each(fuzzSeeds(4))('no series of presses leaves an embed stuck (seed %i)', async (seed) => {
+  const random = Rng.fromSeed(seed)
+  const open = random.pick([
+    () => openDemo(random.pick(DEMO_IDS)),
+    openClip,
+    () => openEmbed({}, {}, 'figure-8'),
+  ])
+  const { session, embed, status, playFor, playUntil } = await open()
+  const presses = [
+    () => embed.toggle(),
+    () => embed.toggle(),
+    () => embed.scrub(random.below(101) / 100),
+    () => embed.scrub(random.below(101) / 100),
+    () => embed.scrub(1),
+    () => embed.step(random.pick([1, -1])),
+    () => void (status().stepCount > 0 ? embed.takeOver() : embed.startOver()),
+    () => void (selectDemo(session.player.getSnapshot())?.held === true && embed.playWhatIf()),
+    () => session.story.send({ type: 'ANSWER', answer: 0 }),
+    () => void session.act({ kind: 'crash', member: session.recording().config.initialCluster[0]!.name }),
+  ]
+  for (let i = 0; i < 40; i++) {
+    random.pick(presses)()
+    await playFor(random.pick([0, 0, 40, 400, 2000]))
+    expect(embed.progress()).toBeGreaterThanOrEqual(0)
+    expect(embed.progress()).toBeLessThanOrEqual(1)
+  }
+  if (status().stepCount === 0) await embed.startOver()
+  await playUntil(() => {
+    if (status().playback === 'paused') embed.play()
+    return status().playback === 'ended'
+  })
 })

@@ -165,8 +165,9 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
   const { hints: opened, story, source } = now.context
   const isSolved = now.matches('solved')
   const hasHint = !isSolved && opened < (story?.task?.hints.length ?? 0)
-  // A user-written assignment has no next exercise.
-  const isAlone = source?.kind === 'story' && !isSolved && !hasHint
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  // A user-written assignment has no next exercise, and an embed has no other page.
+  const isAlone = (isEmbedded || (source?.kind === 'story' && !isSolved)) && !hasHint
   const next = source === null ? null : findNextStory(source, guide)
   return (
     <div className={styles.nav}>
