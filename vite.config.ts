@@ -17,6 +17,21 @@ const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
   LANGS.map((lang) => ({ name: `lang/${lang}-${chunk}`, test: new RegExp(`i18n.${lang}.${chunk}[.]ts$`) })),
 )
 
+/**
+ * The lazy chunks of `embed.html` and of its worker. Authors commit every file, so there are few: one for each kind of
+ * figure, and one for the rest. A chunk also takes its modules' imports, unless an earlier one has them.
+ */
+const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
+  { name: 'story', test: /story-loader[.]ts$/ },
+  { name: 'inside', test: /(inside-view[.]ts|features.pictures[.]ts)$/ },
+  { name: 'more' },
+]
+const EMBED_WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
+  { name: 'demo', test: /(checkers.index|planner|plan-demo)[.]ts$/ },
+  { name: 'storage', test: /storage-steps[.]ts$/ },
+  { name: 'more', test: (id) => !isWorkerEntry(id) },
+]
+
 const ROOT = fileURLToPath(new URL('.', import.meta.url))
 
 /** `vite build` writes the app, `index.html`, and then runs again in the mode `embed` for a figure's frame, `embed.html`. */
@@ -33,6 +48,8 @@ const COMMON: UserConfig = {
     // A strict Content Security Policy blocks fonts in `data:` URLs.
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1200,
+    // One build runs inside a plugin of the other, which is not a slow plugin.
+    rolldownOptions: { checks: { pluginTimings: false } },
   },
   css: { modules: { generateScopedName: scopedName } },
   server: { host: '127.0.0.1' },
@@ -60,7 +77,7 @@ const EMBED: UserConfig = {
   plugins: [bootScriptPlugin('embed.html', 'web/boot/embed-main.ts'), elementScriptPlugin()],
   publicDir: false,
   resolve: { alias: [{ find: /^.*\/load-guide\.ts$/, replacement: `${ROOT}src/story/guide/no-guide.ts` }] },
-  worker: { rolldownOptions: { output: workerOutput('assets/embed') } },
+  worker: { rolldownOptions: { output: workerOutput('assets/embed', EMBED_WORKER_CHUNKS) } },
   build: {
     assetsDir: 'assets/embed',
     cssCodeSplit: false,
@@ -68,7 +85,7 @@ const EMBED: UserConfig = {
     reportCompressedSize: false,
     rolldownOptions: {
       input: 'embed.html',
-      output: { codeSplitting: { groups: [STARTUP_CHUNK, ...LANGUAGE_CHUNKS] } },
+      output: { codeSplitting: { groups: [STARTUP_CHUNK, ...LANGUAGE_CHUNKS, ...EMBED_CHUNKS] } },
     },
   },
 }
@@ -84,13 +101,20 @@ function embedBuildPlugin(): Plugin {
   }
 }
 
-function workerOutput(folder: string): Rolldown.OutputOptions {
+function workerOutput(
+  folder: string,
+  chunks: readonly Rolldown.CodeSplittingGroup[] = [],
+): Rolldown.OutputOptions {
   return {
     entryFileNames: `${folder}/worker-[name]-[hash].js`,
     chunkFileNames: `${folder}/worker/[name]-[hash].js`,
     // Safari runs a worker's entry again when a chunk imports it, so the entry must hold no shared code.
-    codeSplitting: { groups: [{ ...STARTUP_CHUNK, test: (id) => !id.endsWith('/main.ts') }] },
+    codeSplitting: { groups: [{ ...STARTUP_CHUNK, test: (id) => !isWorkerEntry(id) }, ...chunks] },
   }
+}
+
+function isWorkerEntry(id: string): boolean {
+  return id.endsWith('/main.ts')
 }
 
 /** Returns a folder for the chunk of a story or a recording, because a story's translations and recording share its name. */

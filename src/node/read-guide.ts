@@ -1,5 +1,4 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { brotliDecompressSync } from 'node:zlib'
 
 import type { Lang } from '../base/lang.ts'
 import type { Guide } from '../story/guide/guide.ts'
@@ -27,11 +26,8 @@ export function readSession(name: string): RecordedSession | undefined {
   return json === undefined ? undefined : (JSON.parse(json) as RecordedSession)
 }
 
-/** Returns the text of each file by its name, in sorted order. The npm package stores them as one compressed file. */
+/** Returns the text of each file by its name, in sorted order. */
 function readGuideFiles(name: Lang | 'recordings'): Readonly<Record<string, string>> {
-  const packed = new URL(`../../guide/${name}.json.br`, import.meta.url)
-  if (existsSync(packed))
-    return JSON.parse(brotliDecompressSync(readFileSync(packed)).toString()) as Record<string, string>
   const features = new URL('../features/', import.meta.url)
   const folders =
     name === 'recordings'

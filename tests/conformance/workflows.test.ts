@@ -29,7 +29,6 @@ const runStep = (): void => {
 beforeAll(() => {
   put('release/etcdscope-0.3.0/index.html', 'the third')
   put('release/etcdscope-0.3.0.zip', zipOf('0.3.0', 'the third'))
-  put('release/etcdscope-0.3.0.tgz', '')
   put('release/SHA256SUMS', '')
   put('tags/v0.1.0/etcdscope-0.1.0.zip', zipOf('0.1.0', 'the first'))
   put('tags/v0.2.0/etcdscope-0.2.0.zip', zipOf('0.2.0', 'the second'))

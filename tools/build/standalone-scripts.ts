@@ -8,21 +8,26 @@ import { build, type Plugin, type Rolldown } from 'vite'
 import { LANGS } from '../../src/base/lang.ts'
 import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
 
+/** Global names, with the expressions that replace them. */
+type Defines = Record<string, string>
+
 /** Builds `etcd-scope.js` and `etcd-scope.css`, for `<etcd-scope>`. Their names have no hash, because other sites refer to them. */
 export function elementScriptPlugin(): Plugin {
+  let define: Defines = {}
   return {
     name: 'element-script',
     apply: 'build',
+    configResolved: (config) => void (define = { ...config.define }),
     async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source: await bundleElementScript() })
+      this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source: await bundleElementScript(define) })
       this.emitFile({ type: 'asset', fileName: 'etcd-scope.css', source: buildElementStyleSheet() })
     },
   }
 }
 
 /** Returns the code of `etcd-scope.js`. It is ASCII, because a classic script is decoded like its host page. */
-export async function bundleElementScript(): Promise<string> {
-  const code = await bundleScript('embed/etcd-scope.ts')
+export async function bundleElementScript(define: Defines = {}): Promise<string> {
+  const code = await bundleScript('embed/etcd-scope.ts', define)
   return code.replaceAll(
     /[\u0080-\uffff]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -34,9 +39,11 @@ export async function bundleElementScript(): Promise<string> {
  * @param entry Relative to `src/`.
  */
 export function bootScriptPlugin(html: string, entry: string): Plugin {
+  let define: Defines = {}
   return {
     name: 'boot-script',
     apply: 'build',
+    configResolved: (config) => void (define = { ...config.define }),
     generateBundle: {
       order: 'post',
       async handler(_options, bundle) {
@@ -51,7 +58,7 @@ export function bootScriptPlugin(html: string, entry: string): Plugin {
           worker: urlOf('worker-main'),
           ...Object.fromEntries(LANGS.map((lang) => [lang, urlOf(`lang/${lang}-startup`)])),
         }
-        const source = await bundleScript(entry, { SCRIPT_URLS: JSON.stringify(urls) })
+        const source = await bundleScript(entry, { ...define, SCRIPT_URLS: JSON.stringify(urls) })
         const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
         const fonts = ['inter-latin', 'jetbrains-mono-latin'].map(
           (name) => `<link rel="preload" as="font" type="font/woff2" crossorigin href="${urlOf(name)}">`,
@@ -67,9 +74,8 @@ export function bootScriptPlugin(html: string, entry: string): Plugin {
 /**
  * Bundles a file and its imports into one minified classic script.
  * @param path Relative to `src/`.
- * @param define Global names to replace with these expressions.
  */
-async function bundleScript(path: string, define: Record<string, string> = {}): Promise<string> {
+async function bundleScript(path: string, define: Defines): Promise<string> {
   const root = fileURLToPath(new URL('../..', import.meta.url))
   const { output } = (await build({
     root,

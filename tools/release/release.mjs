@@ -5,14 +5,9 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 
-import { addCliToPackage, buildNpmPackage, PACKAGE_SITE_DIR } from './npm-package.mjs'
 import { listFilesRecursively } from './list-files.mjs'
-import { copySiteForPackage } from './package-site.mjs'
 
-/**
- * Builds `release/`: the site in a versioned folder, the same as a zip, a package for npm and Hugo, and their
- * checksums.
- */
+/** Builds `release/`: the site in a versioned folder, the same as a zip, and its checksum. */
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 const name = `etcdscope-${version}`
@@ -20,8 +15,6 @@ if (!readFileSync(join(root, 'CHANGELOG.md'), 'utf8').includes(`\n## ${version}`
   console.error(`CHANGELOG.md has no section for ${version}`)
   process.exit(1)
 }
-const run = (command, args, cwd = root) =>
-  execFileSync(command, args, { cwd, stdio: ['ignore', 'inherit', 'inherit'] })
 
 const texts = join(root, 'src')
 const untranslated = listFilesRecursively(texts).filter((file) =>
@@ -29,7 +22,7 @@ const untranslated = listFilesRecursively(texts).filter((file) =>
 )
 if (untranslated.length > 0) console.log(`Partly untranslated: src/${untranslated.join(', src/')}`)
 
-run('npm', ['run', '-s', 'build'])
+execFileSync('npm', ['run', '-s', 'build'], { cwd: root, stdio: 'inherit' })
 const out = join(root, 'release')
 const site = join(out, name)
 rmSync(out, { recursive: true, force: true })
@@ -42,20 +35,7 @@ const mtime = new Date('2000-01-01T12:00:00Z')
 const entries = listFilesRecursively(site)
   .sort()
   .map((file) => [`${name}/${file}`, [readFileSync(join(site, file)), { mtime }]])
-writeFileSync(join(out, `${name}.zip`), zipSync(Object.fromEntries(entries)))
-
-const packed = join(out, 'package')
-copySiteForPackage(join(root, 'dist'), join(packed, PACKAGE_SITE_DIR))
-buildNpmPackage(packed)
-addCliToPackage(packed)
-run('npm', ['pack', '--silent', '--pack-destination', out], packed)
-rmSync(packed, { recursive: true })
-
-const sums = [`${name}.tgz`, `${name}.zip`].map((file) => {
-  const sum = createHash('sha256')
-    .update(readFileSync(join(out, file)))
-    .digest('hex')
-  return `${sum}  ${file}\n`
-})
-writeFileSync(join(out, 'SHA256SUMS'), sums.join(''))
-console.log(`release/: ${name}/, ${name}.zip, ${name}.tgz, SHA256SUMS`)
+const zip = zipSync(Object.fromEntries(entries))
+writeFileSync(join(out, `${name}.zip`), zip)
+writeFileSync(join(out, 'SHA256SUMS'), `${createHash('sha256').update(zip).digest('hex')}  ${name}.zip\n`)
+console.log(`release/: ${name}/, ${name}.zip, SHA256SUMS`)

@@ -13,7 +13,8 @@ import { startPage } from './start-page.tsx'
 if (canRunHere()) {
   if (!parseHashParams(location.hash).has('embed'))
     history.replaceState(null, '', withHashParams(location.hash, { embed: DEFAULT_EMBED_PARTS }))
-  installFeatureTexts(featureTexts)
+  // The features' startup texts are for their pages and commands, which a figure lacks.
+  installFeatureTexts({ startup: [], lazy: featureTexts.lazy })
   setPictureImporter(() => import('../../features/pictures.ts'))
   startPage(<EmbedScreen />, createElementCalls)
   parent.postMessage(FRAME_STARTED, '*')

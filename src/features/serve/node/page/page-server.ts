@@ -2,7 +2,6 @@ import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { WebSocketServer, type WebSocket } from 'ws'
 import { execFile } from 'node:child_process'
-import { existsSync } from 'node:fs'
 import { mkdir, mkdtemp, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -157,26 +156,19 @@ function authorizeSocket(request: IncomingMessage, token: string): number | null
     : null
 }
 
-/** The site's folder in the npm package. */
-const PACKAGE_SITE = 'static/etcdscope'
 const VITE_CONFIG = 'vite.config.ts'
-/** The folder for builds in a checkout. It is not `dist`, which another process may be serving. */
+/** The folder for builds. It is not `dist`, which another process may be serving. */
 const CACHE = 'node_modules/.cache/etcdscope'
 const SOURCE_FOLDERS = ['src', 'guide']
 /** Matches the paths in those folders that are not part of the site. */
 const NOT_IN_SITE = /\.test\.|README|(^|[/\\])(node|tests|e2e|bench)[/\\]/
 
 /**
- * Returns the folder of the built site. In a checkout whose `dist` is missing or older than the sources, first builds
+ * Returns the folder of the built site. If `dist` is missing or older than the sources, first builds
  * one in a child process. Rejects if that fails.
  */
 async function findSiteFolder(notify: (sentence: string) => void, signal: AbortSignal): Promise<string> {
-  let root = dirname(fileURLToPath(import.meta.url))
-  while (![PACKAGE_SITE, VITE_CONFIG].some((path) => existsSync(join(root, path)))) {
-    if (dirname(root) === root) throw new Error('its files are missing')
-    root = dirname(root)
-  }
-  if (!existsSync(join(root, VITE_CONFIG))) return join(root, PACKAGE_SITE)
+  const root = fileURLToPath(new URL('../../../../..', import.meta.url))
   const startedAt = new Date()
   const changedAt = await findLatestChange(root)
   const cached = join(root, CACHE, 'site')

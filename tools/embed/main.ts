@@ -1,0 +1,106 @@
+/** `npm run embed`: writes the files that a documentation site needs for its figures. See `docs/embed.md`. */
+import { basename, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { parseArgs } from 'node:util'
+import { build, type Rolldown } from 'vite'
+
+import { isLang, LANGS, type Lang } from '../../src/base/lang.ts'
+import { listBasicFigures, toStillFile } from '../../src/node/prerender/figures.ts'
+import { prepareRendering } from '../../src/node/prerender/site-files.ts'
+import { collectLicenses, LICENSES_PATH } from '../build/licenses.ts'
+import { formatInstructions } from './instructions.ts'
+import { readManifest, replaceOwnFiles, type Files } from './owned-folder.ts'
+import { playStories } from './stories.ts'
+import { UsageError } from './usage-error.ts'
+
+const USAGE = `npm run embed -- DIR [--lang ${LANGS.join('|')}] [STORY…]`
+const HELP = `Usage: ${USAGE}
+
+Writes the playground and all demos into DIR, and prints their snippets. Each STORY adds a built-in story by its ID, or
+your own Markdown file. --lang leaves out the other languages. Running it again replaces only its own files.`
+
+try {
+  // npm runs a script in the package's folder, and tells it where the user is.
+  console.log(await embed(process.argv.slice(2), process.env.INIT_CWD ?? process.cwd()))
+} catch (error) {
+  // A system error, such as a folder without write permission, explains itself too.
+  if (!(error instanceof UsageError || (error instanceof Error && 'syscall' in error))) throw error
+  console.error(error.message)
+  process.exitCode = 2
+}
+
+/** Runs the command, and returns what it prints. */
+async function embed(args: readonly string[], cwd: string): Promise<string> {
+  const { values, positionals } = parseOptions(args)
+  if (values.help === true) return HELP
+  const [dir = '', ...names] = positionals
+  if (dir === '') throw new UsageError(`Name the folder to write to: ${USAGE}`)
+  if (values.lang !== undefined && !isLang(values.lang))
+    throw new UsageError(`--lang is ${LANGS.join(' or ')}, not "${values.lang}".`)
+  const folder = resolve(cwd, dir)
+  // Fail before the slow part, if possible.
+  readManifest(folder)
+
+  await prepareRendering()
+  const langs = values.lang === undefined ? LANGS : [values.lang]
+  const translations = langs.map((lang) => {
+    const stories = playStories(names, cwd, lang, langs)
+    return { stories, figures: [...listBasicFigures(lang), ...stories] }
+  })
+  const files = new Map(await bundle(values.lang)).set(LICENSES_PATH, collectLicenses())
+  for (const { stories, figures } of translations)
+    for (const [path, render] of [
+      ...figures.map(({ still }) => toStillFile(still)),
+      ...stories.map(({ prebuilt }) => prebuilt),
+    ])
+      files.set(path, render())
+  const removed = replaceOwnFiles(folder, files)
+
+  return [
+    formatInstructions(folder, cwd, translations[0]?.figures ?? []),
+    formatSummary(dir, files, removed),
+  ].join('\n\n')
+}
+
+function parseOptions(args: readonly string[]) {
+  const options = { lang: { type: 'string' }, help: { type: 'boolean', short: 'h' } } as const
+  try {
+    return parseArgs({ args: [...args], options, allowPositionals: true })
+  } catch (error) {
+    throw new UsageError(`${(error as Error).message.split(/\.\s/)[0]}: use ${USAGE}`, { cause: error })
+  }
+}
+
+/** Builds the element and its frame in memory, in every language or in only one. */
+async function bundle(onlyLang: Lang | undefined): Promise<Files> {
+  // Anything else would bundle React's development build.
+  process.env.NODE_ENV = 'production'
+  const { output } = (await build({
+    root: fileURLToPath(new URL('../..', import.meta.url)),
+    mode: 'embed',
+    logLevel: 'error',
+    define: onlyLang === undefined ? {} : { ONLY_LANG: JSON.stringify(onlyLang) },
+    build: { write: false },
+  })) as Rolldown.RolldownOutput
+  const isNeeded = (path: string): boolean =>
+    onlyLang === undefined || !path.includes('/lang/') || path.includes(`/lang/${onlyLang}-`)
+  const files = new Map(
+    output
+      .filter(({ fileName }) => isNeeded(fileName))
+      .map((file) => [file.fileName, file.type === 'chunk' ? file.code : file.source]),
+  )
+  // The folder has no app for a figure to link to.
+  return files.set('embed.html', String(files.get('embed.html')).replace(' data-app', ''))
+}
+
+function formatSummary(dir: string, files: Files, removed: readonly string[]): string {
+  const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0)
+  const summary = `Wrote ${files.size + 1} files (${(bytes / 1e6).toFixed(1)} MB) to ${dir}.`
+  const listStories = (paths: Iterable<string>): readonly string[] =>
+    [...paths].filter((path) => path.startsWith('stories/')).map((path) => basename(path, '.txt'))
+  const kept = listStories(files.keys())
+  const dropped = new Set(listStories(removed).filter((name) => !kept.includes(name)))
+  return dropped.size === 0
+    ? summary
+    : `${summary} Removed the stories that you did not name this time: ${[...dropped].join(', ')}.`
+}

@@ -1,0 +1,67 @@
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { beforeEach, expect, test } from 'vitest'
+
+import { guessUrlPath } from './instructions.ts'
+import { MANIFEST_PATH, replaceOwnFiles } from './owned-folder.ts'
+
+let site = ''
+let folder = ''
+beforeEach(() => {
+  site = mkdtempSync(join(tmpdir(), 'etcdscope-embed-'))
+  folder = join(site, 'etcdscope')
+  mkdirSync(folder)
+  return () => rmSync(site, { recursive: true })
+})
+
+const write = (files: Readonly<Record<string, string>>) =>
+  replaceOwnFiles(folder, new Map(Object.entries(files)))
+const list = (): readonly string[] => readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()
+
+test('a second run replaces and removes its own files, and keeps the others', () => {
+  write({ 'embed.html': 'old', 'stills/zh/a.svg': 'old' })
+  writeFileSync(join(folder, 'notes.txt'), 'mine')
+  expect(write({ 'embed.html': 'new' })).toEqual(['stills/zh/a.svg'])
+  expect(list()).toEqual(['embed.html', MANIFEST_PATH, 'notes.txt'])
+  expect(readFileSync(join(folder, 'embed.html'), 'utf8')).toBe('new')
+})
+
+test.each(['embed.html', 'stills', MANIFEST_PATH])(
+  'nothing is written if someone else’s %s is in the way',
+  (path) => {
+    writeFileSync(join(folder, path), 'mine')
+    expect(() => write({ 'etcd-scope.js': '', 'embed.html': '', 'stills/en/a.svg': '' })).toThrow(
+      `${path} already exists`,
+    )
+    expect(list()).toEqual([path])
+    expect(readFileSync(join(folder, path), 'utf8')).toBe('mine')
+  },
+)
+
+test('an edited manifest or a symbolic link cannot reach a file outside the folder', () => {
+  writeFileSync(join(site, 'a.svg'), 'mine')
+  symlinkSync(site, join(folder, 'stills'))
+  const files = ['../a.svg', 'assets/../../a.svg', join(site, 'a.svg'), 'stills/a.svg']
+  writeFileSync(join(folder, MANIFEST_PATH), JSON.stringify({ files }))
+  expect(() => write({ 'stills/a.svg': '' })).toThrow('already exists')
+  expect(write({})).toEqual([])
+  expect(readFileSync(join(site, 'a.svg'), 'utf8')).toBe('mine')
+})
+
+test.each([
+  ['/home/docs/site/static/etcdscope', '/etcdscope/'],
+  ['/site/docs/assets/figures', '/assets/figures/'],
+  ['/site/public', '/'],
+  ['/var/www/etcdscope', '/etcdscope/'],
+])('%s is served at %s', (path, url) => {
+  expect(guessUrlPath(path)).toBe(url)
+})

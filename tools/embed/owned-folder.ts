@@ -1,0 +1,103 @@
+/** Writes into a folder of someone else's site. A manifest lists the files that are ours, and no other is ever touched. */
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { dirname, join } from 'node:path'
+
+import { UsageError } from './usage-error.ts'
+
+export const MANIFEST_PATH = 'etcdscope-files.json'
+
+/** File contents by path. A path is relative to the folder, and has forward slashes. */
+export type Files = ReadonlyMap<string, string | Uint8Array>
+
+/** The paths that a manifest may list. They cannot leave the folder, whoever has edited it. */
+const OWN_PATH =
+  /^(embed\.html|etcd-scope\.(js|css)|licences\.txt|(assets|stills|stories)(\/[\w-]+)*\/[\w-]+(\.[\w-]+)+)$/
+
+/**
+ * Replaces the files of an earlier run with `files`, and returns the paths of those that it removed. Throws `UsageError`,
+ * before it changes anything, if another file or a symbolic link is in the way.
+ */
+export function replaceOwnFiles(folder: string, files: Files): readonly string[] {
+  const owned = readManifest(folder)
+  for (const path of files.keys()) {
+    const obstacle = findObstacle(folder, path, owned.includes(path))
+    if (obstacle !== null) throw refusal(join(folder, obstacle))
+  }
+  const stale = owned.filter((path) => !files.has(path) && findObstacle(folder, path, true) === null)
+
+  mkdirSync(folder, { recursive: true })
+  // If this run is interrupted, the next one must know the files of both.
+  writeManifest(folder, [...stale, ...files.keys()])
+  for (const [path, content] of files) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), content)
+  }
+  for (const path of stale) removeFile(folder, path)
+  writeManifest(folder, [...files.keys()])
+  return stale
+}
+
+/** Returns the paths that an earlier run wrote. Throws `UsageError` if the folder is a file, or the manifest is not ours. */
+export function readManifest(folder: string): readonly string[] {
+  let nearest = folder
+  while (!existsSync(nearest)) nearest = dirname(nearest)
+  if (!statSync(nearest).isDirectory()) throw new UsageError(`${nearest} is not a folder.`)
+  const file = join(folder, MANIFEST_PATH)
+  const stats = lstatSync(file, { throwIfNoEntry: false })
+  if (stats === undefined) return []
+  const paths = stats.isFile() ? parseManifest(readFileSync(file, 'utf8')) : null
+  if (paths === null) throw refusal(file)
+  return paths.filter((path): path is string => typeof path === 'string' && OWN_PATH.test(path))
+}
+
+function parseManifest(text: string): readonly unknown[] | null {
+  try {
+    const { files } = JSON.parse(text) as { files?: unknown }
+    return Array.isArray(files) ? files : null
+  } catch {
+    return null
+  }
+}
+
+function writeManifest(folder: string, paths: readonly string[]): void {
+  const manifest = { about: 'The files that npm run embed wrote, and will replace.', files: paths.toSorted() }
+  writeFileSync(join(folder, MANIFEST_PATH), `${JSON.stringify(manifest, null, 2)}\n`)
+}
+
+/** Returns the part of `path` that is in the way: a parent that is not a real folder, or a file that is not ours. */
+function findObstacle(folder: string, path: string, isOwned: boolean): string | null {
+  const parts = path.split('/')
+  for (const i of parts.keys()) {
+    const part = parts.slice(0, i + 1).join('/')
+    const stats = lstatSync(join(folder, part), { throwIfNoEntry: false })
+    if (stats === undefined) return null
+    if (!(part === path ? isOwned && stats.isFile() : stats.isDirectory())) return part
+  }
+  return null
+}
+
+/** Removes a file, and the folders that this leaves empty. */
+function removeFile(folder: string, path: string): void {
+  if (!existsSync(join(folder, path))) return
+  rmSync(join(folder, path))
+  for (let parent = dirname(path); parent !== '.'; parent = dirname(parent)) {
+    if (readdirSync(join(folder, parent)).length > 0) return
+    rmdirSync(join(folder, parent))
+  }
+}
+
+function refusal(path: string): UsageError {
+  return new UsageError(
+    `Nothing was written, because ${path} already exists and this command did not create it.`,
+  )
+}
