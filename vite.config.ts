@@ -1,6 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { createHash } from 'node:crypto'
-import { relative } from 'node:path'
+import { basename, dirname, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build, defineConfig, mergeConfig, type Plugin, type Rolldown, type UserConfig } from 'vite'
 
@@ -23,6 +23,7 @@ const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
  */
 const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   { name: 'story', test: /story-loader[.]ts$/ },
+  { name: 'actions', test: /(ActionBar|ViewTabs|SelectionToolbar|MemberCard)[.]tsx$/ },
   { name: 'inside', test: /(inside-view[.]ts|features.pictures[.]ts)$/ },
   { name: 'more' },
 ]
@@ -31,6 +32,12 @@ const EMBED_WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   { name: 'storage', test: /storage-steps[.]ts$/ },
   { name: 'more', test: (id) => !isWorkerEntry(id) },
 ]
+
+/** The modules that `embed.html` replaces, each with a lighter one in the same folder. */
+const EMBED_REPLACEMENTS = new Map([
+  ['load-guide.ts', 'no-guide.ts'],
+  ['ViewTabs.tsx', 'LazyViewTabs.ts'],
+])
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url))
 
@@ -74,9 +81,12 @@ const APP: UserConfig = {
 }
 
 const EMBED: UserConfig = {
-  plugins: [bootScriptPlugin('embed.html', 'web/boot/embed-main.ts'), elementScriptPlugin()],
+  plugins: [
+    bootScriptPlugin('embed.html', 'web/boot/embed-main.ts'),
+    elementScriptPlugin(),
+    replacementsPlugin(),
+  ],
   publicDir: false,
-  resolve: { alias: [{ find: /^.*\/load-guide\.ts$/, replacement: `${ROOT}src/story/guide/no-guide.ts` }] },
   worker: { rolldownOptions: { output: workerOutput('assets/embed', EMBED_WORKER_CHUNKS) } },
   build: {
     assetsDir: 'assets/embed',
@@ -97,6 +107,19 @@ function embedBuildPlugin(): Plugin {
     apply: 'build',
     async writeBundle({ dir }) {
       await build({ root: ROOT, mode: 'embed', logLevel: 'warn', build: { outDir: dir ?? 'dist' } })
+    },
+  }
+}
+
+/** Applies `EMBED_REPLACEMENTS`. A replacement can still import its original. */
+function replacementsPlugin(): Plugin {
+  return {
+    name: 'embed-replacements',
+    enforce: 'pre',
+    resolveId(source, importer = '') {
+      const replacement = EMBED_REPLACEMENTS.get(basename(source))
+      if (replacement === undefined || basename(importer) === replacement) return null
+      return this.resolve(`${dirname(source)}/${replacement}`, importer)
     },
   }
 }

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { LANGS, type Lang } from '../src/base/lang.ts'
-import { EMBED_HEIGHT } from '../src/embed/frame-url.ts'
+import { DEFAULT_HEIGHT } from '../src/embed/heights.ts'
 import { getPlaylistLinks } from '../src/story/guide/guide.ts'
 import { isFaqEntry, pageNameToStoryRef } from '../src/story/story-ref.ts'
 import { readGuide } from '../src/node/read-guide.ts'
@@ -21,9 +21,8 @@ import { setScreen, waitForRender } from './visual-page.ts'
 const SCREENS = [
   { layout: 'full page', width: 1366, height: 768, touch: false },
   { layout: 'full page', width: 390, height: 844, touch: true },
-  // The frame is inside the element's border.
-  { layout: 'embed', width: 718, height: EMBED_HEIGHT - 2, touch: false },
-  { layout: 'embed', width: 318, height: EMBED_HEIGHT - 2, touch: true },
+  { layout: 'embed', width: 720, height: DEFAULT_HEIGHT[0], touch: false },
+  { layout: 'embed', width: 320, height: DEFAULT_HEIGHT[1], touch: true },
 ] as const
 const PROJECTOR = { layout: 'presentation', width: 1366, height: 768, touch: false } as const
 

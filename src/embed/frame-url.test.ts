@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { parseUrlHash } from '../web/session/url/parse-url.ts'
-import { buildEmbedIframeUrl, isValidStoryStep } from './frame-url.ts'
+import { buildEmbedIframeUrl, figureName } from './frame-url.ts'
 
 const SITE = 'https://docs.example/etcdscope/'
 
@@ -62,9 +62,13 @@ test.each([
   }
 })
 
-test('only a well-formed story and step name a prebuilt file', () => {
-  expect(isValidStoryStep('figure-8', 3)).toBe(true)
-  for (const step of [Infinity, Number.NaN, 0, -1, 1.5, 100])
-    expect(isValidStoryStep('votes', step)).toBe(false)
-  for (const story of ['', '../votes', 'votes?', 'a#b']) expect(isValidStoryStep(story, 1)).toBe(false)
+test.each([
+  ['scene=figure-8', 'figure-8'],
+  ['lesson=votes&step=2', 'lesson-votes'],
+  ['playground', 'playground-cluster'],
+  ['demo=election', 'demo-election'],
+  ['href=%23seed=1', null],
+  ['scene=../votes', null],
+])('the files of %s are named %s', (attributes, name) => {
+  expect(figureName((key) => new URLSearchParams(attributes).get(key))).toBe(name)
 })

@@ -29,9 +29,6 @@ const PASSTHROUGH_ATTRIBUTES = [
 /** The attributes that say which figure an element shows. */
 export const FIGURE_ATTRIBUTES = [...PASSTHROUGH_ATTRIBUTES, 'playground', 'view', 'href', 'parts'] as const
 
-/** The height of an embed in CSS pixels, at every width. A page can override it in CSS. */
-export const EMBED_HEIGHT = 600
-
 /** The parts that an embed shows by default. */
 export const DEFAULT_EMBED_PARTS = 'stage+narration'
 
@@ -64,24 +61,6 @@ export function buildEmbedIframeUrl(
 export const MAX_STORY_STEP = 99
 
 /**
- * Returns whether a story id and a 1-based step are well-formed. Check this before building the path of a prebuilt
- * file, because both can come from a URL or an attribute.
- */
-export function isValidStoryStep(story: string, step: number): boolean {
-  return /^[a-z\d-]+$/.test(story) && Number.isInteger(step) && step >= 1 && step <= MAX_STORY_STEP
-}
-
-/** Returns the site-relative path of the prebuilt poster for a story step, counted from 1. */
-export function storyPosterPath(lang: string, story: string, step: number): string {
-  return `guide/${lang}/${story}-${step}.svg`
-}
-
-/** Returns the site-relative path of the script that gives the element a story's step captions. */
-export function captionsScriptPath(lang: string, story: string): string {
-  return `guide/${lang}/${story}.js`
-}
-
-/**
  * Returns the name of a figure's files, such as `demo-election`, `playground-wal`, `lesson-votes` or `two-leaders`. A
  * story's is its file name in `guide/`. Returns null for a shared link, and for a name that is not well-formed.
  */
@@ -107,13 +86,3 @@ export function galleryPath(lang: string): string {
 export type PlaygroundView = NonNullable<EtcdScopeAttributes['view']>
 
 export const PLAYGROUND_VIEWS: readonly PlaygroundView[] = ['cluster', 'logs', 'wal', 'revisions', 'inside']
-
-/** Returns the name under which a playground's poster and caption are built, as if it were a story with one step. */
-export function playgroundPosterName(view: string): string {
-  return `playground-${view}`
-}
-
-/** Like `playgroundPosterName`, for a demo. */
-export function demoPosterName(id: string): string {
-  return `demo-${id}`
-}

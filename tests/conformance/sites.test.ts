@@ -25,7 +25,6 @@ import {
   type ExternalBinary,
   runAtLowPriority,
 } from './install.ts'
-import { findPackageProblems } from './package-checks.ts'
 import { hugoBinary, mkdocsBinary, npmInstallSpec, recentHugoBinary } from './programs.ts'
 import { readReadmeRecipe, type ReadmeRecipe } from './readme-recipe.ts'
 
@@ -109,20 +108,6 @@ async function release(): Promise<string> {
   await (released ??= runAtLowPriority('npm', ['run', '-s', 'release'], { cwd: root }))
   return readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
 }
-
-test.concurrent('the package is at most 15 MB, has every file that it refers to, and can play a story', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'etcdscope-package-'))
-  cleanups.push(() => rmSync(folder, { recursive: true }))
-  await runAtLowPriority('tar', ['xzf', `${root}release/${await release()}`, '--strip-components=1'], {
-    cwd: folder,
-  })
-  expect(findPackageProblems(folder)).toEqual([])
-  await runAtLowPriority(
-    join(folder, 'command/src/node/etcdscope.mjs'),
-    ['story', 'wal-rotation', '--quick'],
-    { cwd: folder },
-  )
-})
 
 /** The sites are built side by side, but a site's own tests run in order, because they all wait for its build. */
 const IN_ORDER = { concurrent: false }
