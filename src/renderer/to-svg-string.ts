@@ -13,7 +13,8 @@ export interface SvgOptions {
   readonly metadata?: { readonly title: string; readonly desc: string }
 }
 
-const FONT = "'Inter V', Inter, 'Noto Sans CJK SC', system-ui, sans-serif"
+/** Labels are placed by Inter's widths. Arial's are close, whereas a system's own font may be much wider. */
+const FONT = "'Inter V', Inter, Arial, 'Noto Sans CJK SC', sans-serif"
 const MONO_FONTS = "'JBM V', 'JetBrains Mono', ui-monospace, monospace"
 
 /** Serializes marks to a standalone SVG document, in paint order. */
@@ -24,13 +25,19 @@ export function marksToSvg(
   { css = '', minify = false, metadata }: SvgOptions = {},
 ): string {
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${size.width}" height="${size.height}" viewBox="0 0 ${size.width} ${size.height}" font-family="${FONT}">`,
+    openSvgTag(size),
     ...Object.entries(metadata ?? {}).map(([tag, text]) => `<${tag}>${escapeXml(text)}</${tag}>`),
     ...(css === '' ? [] : [`<style>${css}</style>`]),
     `<rect width="100%" height="100%" fill="${paint('bg0')}"/>`,
     marksToSvgElements(marks, paint, minify),
     '</svg>',
   ].join('\n')
+}
+
+/** Returns the start tag of a standalone SVG document, with any further `attributes` such as `role="img"`. */
+export function openSvgTag({ width, height }: StageSize, ...attributes: readonly string[]): string {
+  const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`
+  return `<svg xmlns="http://www.w3.org/2000/svg" ${[size, ...attributes].join(' ')} font-family="${FONT}">`
 }
 
 /** Serializes marks to SVG elements, one per line. They inherit their font from the document. */

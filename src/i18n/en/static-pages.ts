@@ -58,7 +58,7 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
 }
 
 export const poster = {
-  run: (p: { seconds: string }) => `A simulated etcd cluster, ${p.seconds} seconds after startup.`,
+  demo: (p: { title: string; caption: string }) => `etcd demo: ${p.title}. ${p.caption}`,
   insidePicture: ({ member, isDown, log, store }: InsideAltTextFacts) =>
     [
       `Inside the etcd member ${member}.`,

@@ -14,7 +14,7 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
 }
 
 export const poster: Catalog<'poster'> = {
-  run: (p) => `模拟的 etcd 集群，启动后 ${p.seconds} 秒。`,
+  demo: (p) => `etcd 演示：${p.title}。${p.caption}`,
   insidePicture: ({ member, isDown, log, store }) =>
     [
       `etcd 成员 ${member} 的内部。`,

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { LANGS, type Lang } from '../../base/lang.ts'
 import { decodePrebuiltStory } from '../../web/session/story/prebuilt-story.ts'
 import { readGuide } from '../read-guide.ts'
+import { drawDemoPoster } from './figure-files.ts'
 import { createStoryFigure, findKeyStep } from './figures.ts'
 
 const textOf = (name: string, lang: Lang = 'en') => readGuide(lang).cards.get(name)!.text
@@ -22,9 +23,19 @@ test('every color in a still has a dark theme override', () => {
   const used = light.match(/\.\w+\{(?:fill|stroke):#/g) ?? []
   expect(used.length).toBeGreaterThan(5)
   expect(used.filter((rule) => !dark.includes(rule))).toEqual([])
-  // Only the background has its color as an attribute.
-  expect(svg.match(/<\w+(?=[^>]* (?:fill|stroke)="#)/g)).toEqual(['<rect'])
-  expect(dark).toContain('rect{fill:#')
+  // No color is an attribute, and there is no background.
+  expect(svg).not.toMatch(/ (fill|stroke)="#|<rect/)
+})
+
+test.each([
+  ['rejected-vote', 'No: pre-vote rejected'],
+  ['commit', 'a majority: committed'],
+  ['election', '4 votes'],
+  ['catch-up', '20 is gone'],
+] as const)('the still of the %s demo shows its point in both layouts', (id, point) => {
+  const { wide, narrow, alt, caption } = drawDemoPoster(id, 'en')
+  for (const marks of [wide, narrow]) expect(marks).toContainEqual(expect.objectContaining({ text: point }))
+  expect(alt).toContain(caption)
 })
 
 test('the key moment is the last step in the story’s main view that is not a question', () => {

@@ -1,53 +1,66 @@
 import { mode, rollup } from 'd3'
 
-import { formatSeconds } from '../../base/text.ts'
 import type { Lang } from '../../base/lang.ts'
-import { createCatalogTranslator } from '../../i18n/translator.ts'
 import type { StillFrame } from '../../story/queries.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
-import type { Mark, ColorToken } from '../graphics/mark.ts'
+import { lerp } from '../graphics/geometry.ts'
+import { textMark, type Mark, type ColorToken } from '../graphics/mark.ts'
+import { wrapText } from '../graphics/text-width.ts'
 import { buildStillFrameDrawing, drawWithNote } from '../still-drawing.ts'
-import { marksToSvg, marksToSvgElements, type ColorResolver } from '../to-svg-string.ts'
+import { escapeXml, marksToSvgElements, openSvgTag, type ColorResolver } from '../to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
 import type { Emphasis } from '../../model/frames/emphasis.ts'
 
-/** The size in px of a poster: that of the stage in an embed that is 720 px wide. */
+/** The size in px of a story's picture in the wide layout, and in the narrow one. */
 export const POSTER_SIZE: StageSize = { width: 720, height: 480 }
-/** The size in px of a poster's narrow layout: that of the stage in the narrowest embed. */
 export const NARROW_POSTER_SIZE: StageSize = { width: 320, height: 420 }
-/** The aspect ratios up to which the narrow layout is shown, descending. At each one it is enlarged to fill the box. */
-const NARROW_ASPECT_RATIOS = [1.2, 1, 0.87, 0.76]
+
+/** The band below the picture, in px. It matches the caption of a running figure. */
+const CAPTION = {
+  wide: { height: 84, size: 16, line: 22, lines: 3 },
+  narrow: { height: 116, size: 15, line: 20, lines: 5 },
+}
+/** A wide poster that is shown narrower than this many px is a thumbnail, whose caption would be illegible. */
+const MIN_CAPTIONED_WIDTH = 440
+/** The number of steps in which the narrow layout grows, from a square box to one of its own proportions. */
+const NARROW_STEPS = 4
+
+type Layout = 'wide' | 'narrow'
+
+/** The size of the picture in each layout, without the caption. */
+export type PosterSizes = Readonly<Record<Layout, StageSize>>
 
 /** Resolvers from color tokens to `#rrggbb`, for the light and the dark theme. */
 export type ThemePalettes = Readonly<Record<'light' | 'dark', (token: ColorToken) => string>>
 
-/** A still frame with its highlights and caption. `caption` is null if there is none. */
+/** A still frame with its highlights and caption. */
 export interface PosterContent {
   readonly still: StillFrame
   readonly emphasis: Emphasis
-  readonly caption: string | null
+  readonly caption: string
   /** The source of a recorded story, printed below the stage. */
   readonly note?: string | undefined
 }
 
-/** The marks of a poster at `POSTER_SIZE` and at `NARROW_POSTER_SIZE`, with its alt text and caption. */
-export interface PosterDrawing {
+/** The marks of a poster's picture in both layouts, with its alt text and caption. */
+export interface PosterDrawing extends Readonly<Record<Layout, readonly Mark[]>> {
   readonly alt: string
   readonly caption: string
-  readonly wide: readonly Mark[]
-  readonly narrow: readonly Mark[]
+  /** By default `POSTER_SIZE` and `NARROW_POSTER_SIZE`. */
+  readonly sizes?: PosterSizes
 }
 
-/** A rendered poster. `svg` has the alt text as its title and the caption as its description. */
+/** A rendered poster. `svg` has the alt text as its title, and the caption below the picture. */
 export interface SvgPoster extends Pick<PosterDrawing, 'alt' | 'caption'> {
   readonly svg: string
 }
 
-/** Draws the stage in both layouts. `wideSize` leaves room for something beside it. */
+/** Draws the stage in both layouts. */
 export function drawStagePoster(
   { still, emphasis, caption, note }: PosterContent,
   lang: Lang,
-  wideSize = POSTER_SIZE,
+  wideSize: StageSize,
+  narrowSize = NARROW_POSTER_SIZE,
 ): PosterDrawing {
   const draw = (size: StageSize): readonly Mark[] =>
     buildStillFrameDrawing(still, lang, {
@@ -55,35 +68,50 @@ export function drawStagePoster(
       emphasis,
       events: still.events ?? [],
     })
-  const seconds = formatSeconds(still.at)
   return {
     wide: drawWithNote(note, wideSize, draw),
-    narrow: drawWithNote(note, NARROW_POSTER_SIZE, draw),
+    narrow: drawWithNote(note, narrowSize, draw),
     alt: buildAltText(still, lang),
-    caption: caption ?? createCatalogTranslator('poster', lang)('run', { seconds }),
+    caption,
   }
 }
 
 /**
- * Serializes a poster as one SVG that adapts to where it is shown. It follows the host page's `prefers-color-scheme`,
- * and switches to its narrow layout in a box that is not much wider than it is high. Viewers that ignore media queries,
- * such as mail clients, get the wide layout in the light theme.
+ * Serializes a poster as one SVG that adapts to where it is shown. It has no background, follows the host page's color
+ * scheme, stays at the top of its box as the stage does, and switches to its narrow layout in a box that is higher than
+ * it is wide. Viewers that ignore media queries, such as mail clients, get the wide layout in the light theme.
  */
-export function serializePoster(
-  { wide, narrow, alt, caption }: PosterDrawing,
-  palettes: ThemePalettes,
-): SvgPoster {
+export function serializePoster(drawing: PosterDrawing, palettes: ThemePalettes): SvgPoster {
+  const { alt, caption, sizes = { wide: POSTER_SIZE, narrow: NARROW_POSTER_SIZE } } = drawing
+  const compose = (layout: Layout) => ({
+    size: { ...sizes[layout], height: sizes[layout].height + CAPTION[layout].height },
+    picture: drawing[layout],
+    caption: captionMarks(caption, sizes[layout], layout),
+  })
+  const [wide, narrow] = [compose('wide'), compose('narrow')]
   const serialize = (marks: readonly Mark[]): string => serializeLayout(marks, palettes.light)
   const { body, classes } = extractClasses(
-    compactElements(`<g id="w">${serialize(wide)}</g><g id="n" display="none">${serialize(narrow)}</g>`),
+    compactElements(
+      `<g id="w">${serialize(wide.picture)}<g id="c">${serialize(wide.caption)}</g></g>` +
+        `<g id="n" display="none">${serialize(narrow.picture)}${serialize(narrow.caption)}</g>`,
+    ),
   )
-  const rules = [...classes].map(([declaration, name]) => `.${name}{${declaration}}`).join('')
-  const css = rules + darkThemeCss([...wide, ...narrow], classes, palettes) + narrowLayoutCss()
-  const metadata = { title: alt, desc: caption }
-  const svg = marksToSvg([], POSTER_SIZE, palettes.light, { css, metadata })
-    .replaceAll('>\n<', '><')
-    .replace('</svg>', () => `${body}</svg>`)
-  return { svg, alt, caption }
+  const css = [
+    ...[...classes].map(([declaration, name]) => `.${name}{${declaration}}`),
+    darkThemeCss([...wide.picture, ...narrow.picture, ...wide.caption], classes, palettes),
+    `@media(max-width:${MIN_CAPTIONED_WIDTH}px){#c{display:none}}`,
+    narrowLayoutCss(wide.size, narrow.size),
+  ].join('')
+  const root = openSvgTag(wide.size, 'preserveAspectRatio="xMidYMin"')
+  return { svg: `${root}<title>${escapeXml(alt)}</title><style>${css}</style>${body}</svg>`, alt, caption }
+}
+
+/** Centers a caption below a picture of this size. */
+function captionMarks(caption: string, { width, height }: StageSize, layout: Layout): readonly Mark[] {
+  const { size, line, lines } = CAPTION[layout]
+  return wrapText(caption, width - size, size, lines).map((text, i) =>
+    textMark(`caption:${i}`, text, { x: width / 2, y: height + 6 + (i + 1) * line, size }),
+  )
 }
 
 /** Serializes a layout's marks at whole pixels, which compress better. If it was shrunk to fit, one group has that scale. */
@@ -107,7 +135,7 @@ function compactOutline(outline: string): string {
     .replaceAll(/(?<![\d.])0\./g, '.')
 }
 
-/** Shortens serialized marks, because the package has hundreds of posters. Repeated outlines are defined once. */
+/** Shortens serialized marks. Repeated outlines are defined once. */
 function compactElements(elements: string): string {
   const counts = rollup(
     elements.match(/ d="[^"]{30,}"/g) ?? [],
@@ -160,16 +188,17 @@ function darkThemeCss(
     rule('fill', mark.fill),
     rule('stroke', mark.kind === 'shape' ? mark.stroke : mark.halo),
   ])
-  return `@media(prefers-color-scheme:dark){rect{fill:${dark('bg0')}}${[...new Set(rules)].sort().join('')}}`
+  return `@media(prefers-color-scheme:dark){${[...new Set(rules)].sort().join('')}}`
 }
 
-/** In a tall box, the view box is centered and the area above and below it stays visible, so the narrow layout can use it. */
-function narrowLayoutCss(): string {
-  const { width, height } = NARROW_POSTER_SIZE
-  return NARROW_ASPECT_RATIOS.map((ratio, i) => {
-    const scale = Math.min(POSTER_SIZE.width / width, POSTER_SIZE.width / ratio / height)
-    const [x, y] = [(POSTER_SIZE.width - scale * width) / 2, (POSTER_SIZE.height - scale * height) / 2]
+/** In a tall box, the area below the view box stays visible, so the narrow layout is enlarged to use it. */
+function narrowLayoutCss(wide: StageSize, narrow: StageSize): string {
+  const steps = Array.from({ length: NARROW_STEPS }, (_, i) => {
+    const ratio = lerp(1, narrow.width / narrow.height, i / (NARROW_STEPS - 1))
+    const scale = wide.width / ratio / narrow.height
+    const x = Math.round((wide.width - scale * narrow.width) / 2)
     const swap = i === 0 ? '#w{display:none}#n{display:inline}' : ''
-    return `@media(max-aspect-ratio:${Math.round(ratio * 100)}/100){${swap}#n{transform:translate(${Math.round(x)}px,${Math.round(y)}px)scale(${scale.toFixed(2)})}}`
-  }).join('')
+    return `@media(max-aspect-ratio:${Math.ceil(ratio * 100)}/100){${swap}#n{transform:translate(${x}px)scale(${scale.toFixed(2)})}}`
+  })
+  return steps.join('')
 }

@@ -21,7 +21,6 @@ import { describeFigure, type Figure } from '../figures/figure.ts'
 import { drawMemberRow } from '../figures/member-row.ts'
 import { drawTwoRunsPoster } from './two-runs-poster.ts'
 import { formatRecordingNote } from '../../i18n/captions.ts'
-import { NO_EMPHASIS } from '../../model/frames/emphasis.ts'
 
 /** The width of a figure's column, and the padding inside it, in px. */
 const [FIGURE_WIDTH, PAD] = [320, 14]
@@ -79,11 +78,6 @@ function placeInColumn(
 ): readonly Mark[] {
   const scale = Math.min(maxScale, (FIGURE_WIDTH - 2 * PAD) / width, (bottom - top - PAD) / height)
   return transformMarks(marks, { x: x + PAD, y: top, scale })
-}
-
-/** Draws a moment outside any story. */
-export function drawRunPoster(still: StillFrame, lang: Lang): PosterDrawing {
-  return drawStagePoster({ still, emphasis: NO_EMPHASIS, caption: null }, lang)
 }
 
 /**

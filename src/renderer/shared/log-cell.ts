@@ -63,7 +63,7 @@ interface TermText extends Pick<RowText, 'labels' | 'isData' | 'fontSize'> {
 /** A cell shows its label beside its term only if it is this many times as wide as the minimum font size. */
 const MIN_LABELED_EMS = 4.3
 /** The heights, in multiples of the minimum font size, from which a cell has room for two lines and for three. */
-const [MIN_TWO_LINE_EMS, MIN_THREE_LINE_EMS] = [2.6, 3.6]
+const [MIN_TWO_LINE_EMS, MIN_THREE_LINE_EMS] = [2.6, 3.25]
 /** The pixels that a label leaves free in its cell, on both sides together. */
 const LABEL_MARGIN = 6
 /** A cell that is filled beyond this share is drawn as one solid shape. */
@@ -218,7 +218,7 @@ function termTextMarks(id: string, box: Box, text: TermText, termColor: ColorTok
     const corner = { x, anchor: 'start', fill: termColor ?? 'i2' } as const
     const pair = isData ? wrapWrite(labels.at(-1) ?? '', box, minFontSize) : null
     if (pair !== null) {
-      const lineY = (line: number): number => (line * 1.1 + BASELINE_EMS) * minFontSize
+      const lineY = (line: number): number => (line * 1.05 + BASELINE_EMS) * minFontSize
       const style = { ...corner, size: minFontSize, weight, mono: true, fill: 'i1' } as const
       return [
         termMark(termText, minFontSize, { ...corner, y: lineY(-1), weight: WEIGHT.regular }),

@@ -21,7 +21,8 @@ export function stepToViewState({ sequence, step: { view } }: ActiveStep): Parti
   }
 }
 
-function spotlightOf(view: StepView | null): Partial<Emphasis> {
+/** Returns the emphasis of a demo's step. */
+export function spotlightOf(view: StepView | null): Partial<Emphasis> {
   const { parts = [], messages = null, entry, subject, preview } = view ?? {}
   return {
     mode: 'spotlight',
