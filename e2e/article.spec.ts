@@ -56,7 +56,7 @@ test('the article fits a phone, switches language and passes axe', async ({ page
   expect(await axeViolations(page)).toEqual([])
   await page.emulateMedia({ colorScheme: 'dark' })
   await page.getByRole('link', { name: '中文' }).click()
-  await expect(page.locator('#election')).toContainText('跟随者')
+  await expect(page.locator('#election')).toHaveAttribute('title', '第一次选举')
   expect(await pageWidth()).toBe(320)
   expect(await axeViolations(page)).toEqual([])
 })

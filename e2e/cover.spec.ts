@@ -98,14 +98,9 @@ test('a figure says that its story does not exist, and starts once the name is f
   await expectLive(figure)
 })
 
-test('a figure plays its story itself if the site lacks its still and its played copy', async ({
-  page,
-  site,
-  allowNotFound,
-}) => {
-  const lacking = /-played\.txt$|stills\//
-  allowNotFound(lacking)
-  await page.route(lacking, (route) => route.fulfill({ status: 404 }))
+test('a figure runs without its still', async ({ page, site, allowNotFound }) => {
+  allowNotFound(/stills\//)
+  await page.route(/stills\//, (route) => route.fulfill({ status: 404 }))
   await openHostPage(page, site, '<etcd-scope scene="wal-rotation" step="3"></etcd-scope>')
   const figure = page.locator('etcd-scope')
   await expect(locateFrame(figure).locator('[data-story=here]')).toContainText('snapshot')
@@ -126,7 +121,7 @@ test('without JavaScript, the still fills the figure, whatever the theme does to
   browser,
   site,
 }) => {
-  const page = await browser.newPage({ javaScriptEnabled: false })
+  const page = await browser.newPage({ javaScriptEnabled: false, colorScheme: 'dark' })
   await openHostPage(page, site, `<article id="main">${FIGURE}</article>`, {
     css: '#main img{height:auto;max-width:50%;margin:2em}',
   })
@@ -136,5 +131,7 @@ test('without JavaScript, the still fills the figure, whatever the theme does to
     ...box,
     height: box.height - 44,
   })
+  // The page is light, but the still's text follows the dark system.
+  await expect(page.locator('img')).toHaveCSS('background-color', 'rgb(18, 18, 18)')
   await page.close()
 })

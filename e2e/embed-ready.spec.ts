@@ -16,8 +16,8 @@ test('the page is not ready before its story has loaded, and calls made meanwhil
   page,
   site,
 }) => {
-  const release = await holdHttpRequests(page, /assets\/en\/two-leaders/)
-  const requested = page.waitForRequest(/assets\/en\/two-leaders/)
+  const release = await holdHttpRequests(page, /stories\/en\/two-leaders/)
+  const requested = page.waitForRequest(/stories\/en\/two-leaders/)
   await page.goto(`${site}#scene=two-leaders&embed=stage+narration&controls=play`, { waitUntil: 'commit' })
   await requested
   await page.waitForFunction(() => (window.etcdscope?.traceHash() ?? '') !== '')
@@ -90,4 +90,15 @@ test('a call to a removed element rejects', async ({ page }) => {
   })
   await expect(removed).rejects.toThrow('The element was removed from the page.')
   await docs.close()
+})
+
+test('an embed in the full app plays its story itself if the site lacks the played copy', async ({
+  page,
+  site,
+  allowNotFound,
+}) => {
+  allowNotFound(/\/stories\//)
+  await page.route(/\/stories\//, (route) => route.fulfill({ status: 404 }))
+  await page.goto(`${site}#scene=wal-rotation&step=3&embed=stage+narration&controls=play`)
+  await expect(page.locator('[data-story=here]')).toContainText('snapshot')
 })

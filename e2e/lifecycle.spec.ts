@@ -47,13 +47,14 @@ test('an unloaded figure keeps its picture, and resumes where it was, with the r
   site,
 }) => {
   const mostFrames = countFrames(page)
-  const story = '<etcd-scope scene="leader-election"></etcd-scope>'
+  const story = '<etcd-scope scene="two-leaders"></etcd-scope>'
   await openHostPage(page, site, [PLAYGROUND, story, PLAYGROUND, PLAYGROUND, PLAYGROUND].join('<hr>'))
   const figures = await page.locator('etcd-scope').all()
   const [changed, watched] = figures as [Locator, Locator]
   await locateFrame(changed).getByRole('button', { name: 'Pause' }).waitFor()
   await changed.evaluate((element: EtcdScopeElement) => element.act('crash n1').then(() => element.pause()))
   const before = await readFigureState(changed)
+  await watched.evaluate((element: EtcdScopeElement) => element.load({ lesson: 'heartbeats' }))
   for (const figure of figures.slice(1)) {
     await figure.scrollIntoViewIfNeeded()
     await expect(locateFrame(figure).getByRole('button', { name: 'Pause' })).toBeVisible()
@@ -76,6 +77,7 @@ test('an unloaded figure keeps its picture, and resumes where it was, with the r
   expect(await isPlaying(changed)).toBe(false)
   await watched.scrollIntoViewIfNeeded()
   await expect(locateFrame(watched).getByRole('button', { name: 'Pause' })).toBeVisible()
+  expect(await readFigureState(watched)).toMatchObject({ lesson: 'heartbeats' })
   expect(mostFrames()).toBe(3)
 })
 

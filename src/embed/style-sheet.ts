@@ -17,10 +17,12 @@ export const STYLE_SHEET_MARKER = '--etcdscope-css'
 /**
  * Any rule of the page overrides the element's box. The still is `!important`, because most themes restyle every image.
  * An SVG still gets the whole box, in which it keeps its proportions itself, so that it can choose its layout.
+ * Only the script can tell the page's theme, so without it the still follows the system's, on a matching background.
  */
 const LAYOUT = `:where(etcd-scope:not([hidden])){${STYLE_SHEET_MARKER}:1;display:block;position:relative;margin:1.5em 0;break-inside:avoid}
 etcd-scope img{position:absolute!important;inset:0!important;width:100%!important;height:calc(100% - 44px)!important;max-width:none!important;max-height:none!important;margin:0!important;padding:0!important;border:0!important;box-shadow:none!important;object-fit:contain}
 etcd-scope img[src$=".svg"]{object-fit:fill}
+@media screen and (scripting:none){etcd-scope img{color-scheme:light dark;background:Canvas}}
 @media print{etcd-scope img{color-scheme:light}}
 :where([data-etcdscope]:not(html)){padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`
 

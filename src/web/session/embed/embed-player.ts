@@ -58,6 +58,8 @@ export interface EmbedStatus {
 }
 
 export interface SavedEmbed {
+  /** The story that was opened last. A script of the host page may have replaced the one in the URL. */
+  readonly story: StoryUrlRef | null
   readonly isPlaying: boolean
   /** The progress in the demo or story, or the one at which the reader left it. */
   readonly progress: number
@@ -285,6 +287,7 @@ export function createEmbedPlayer(
     const { recording, userActions: undo } = shown
     const { stage, inside, focus } = view
     return {
+      story: storySource,
       isPlaying: isRunning(now),
       progress: scriptProgress ?? 0,
       isWhatIf,
@@ -297,6 +300,10 @@ export function createEmbedPlayer(
 
   const restore = (saved: SavedEmbed): Promise<void> =>
     whileBusy(async () => {
+      if (saved.story !== null && !shallow(saved.story, storySource)) {
+        methods.navigate(routeToStoryPage(saved.story, 0))
+        await waitForStoryLoaded(story)
+      }
       isWhatIf = saved.isWhatIf
       if (isWhatIf && saved.run === null) await methods.playWhatIf()
       // A story that the reader has left still decides which layers are drawn.
