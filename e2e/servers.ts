@@ -7,7 +7,7 @@ import { serveStaticFiles, type StaticFileOptions } from '../src/node/static-fil
 
 export const DIST_DIR = fileURLToPath(new URL('../dist/', import.meta.url))
 
-/** The Content Security Policy that `docs/embed.md` names. */
+/** A Content Security Policy that allows only the site's own files. */
 export const STRICT_CSP =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
 

@@ -1,118 +1,83 @@
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeEach, expect, test } from 'vitest'
 
-import { formatSnippet, playgroundAttributes } from '../../src/embed/snippet.ts'
+import { formatHeadTags, formatSnippet, playgroundAttributes } from '../../src/embed/snippet.ts'
 import { installBinaryOrSkip } from './install.ts'
 import { hugoBinary } from './programs.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const SVG =
-  '<svg width="720" height="378"><title>Five &quot;members&quot;.</title><desc>It is cut.</desc></svg>'
-/** The style with which an HTML snippet reserves its space. */
-const BOX = /style="[^"]+"/.exec(formatSnippet('html', { site: '', attributes: [] }))?.[0] ?? 'none'
+const SVG = '<svg>\n<title>Five &quot;members&quot;.</title><desc>It is cut.</desc></svg>'
+const STILL_ALT = 'Five &#34;members&#34;.'
 
 let hugoPath = ''
 beforeEach(async (context) => {
   hugoPath = await installBinaryOrSkip(context, hugoBinary)
 })
 
-/** Builds a one-page Hugo site that uses the etcdscope module. */
-function buildSite(page: string): { html: string; errors: string; files: readonly string[] } {
+/** Builds a one-page Hugo site under the base path `/docs/`, with the shortcode and a few stills. */
+function buildSite(page: string): { html: string; errors: string } {
   const siteDir = mkdtempSync(join(tmpdir(), 'etcdscope-hugo-'))
-  cpSync(join(root, 'hugo'), join(siteDir, 'themes/etcdscope'), { recursive: true })
+  cpSync(join(root, 'hugo'), siteDir, { recursive: true })
   for (const [path, text] of Object.entries({
-    'config.toml': 'theme = "etcdscope"',
+    'config.toml': 'baseURL = "https://example.org/docs/"',
     'layouts/index.html': '{{ .Content }}',
     'content/_index.markdown': `---\n---\n${page}`,
-    'assets/outage.md': '# An outage',
-    'assets/outage.svg': SVG,
-    'static/etcdscope-0.1.0/guide/en/two-leaders-2.svg': SVG,
-    'themes/etcdscope/static/etcdscope/etcd-scope.js': '//',
-    'themes/etcdscope/static/etcdscope/guide/en/gallery.html': '<!doctype html>',
-    'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-1.svg': SVG,
-    'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-played.txt': 'AA',
-    'themes/etcdscope/static/etcdscope/guide/en/learner.js':
-      '(self.etcdscopeCaptions??={})["en/learner"]={"captions":["One.","Two."],"alts":["A.","B."]}\n',
-    'themes/etcdscope/static/etcdscope/guide/en/playground-wal-1.svg': SVG,
+    'static/etcdscope/stills/en/lesson-votes.svg': SVG,
+    'static/etcdscope/stills/zh/lesson-votes.svg': SVG,
+    'static/etcdscope/stills/en/playground-wal.svg': SVG,
   })) {
     mkdirSync(dirname(join(siteDir, path)), { recursive: true })
     writeFileSync(join(siteDir, path), text)
   }
   const { status, stdout, stderr } = spawnSync(hugoPath, { cwd: siteDir, encoding: 'utf8' })
   const html = status === 0 ? readFileSync(join(siteDir, 'public/index.html'), 'utf8') : ''
-  const files =
-    status === 0 ? readdirSync(join(siteDir, 'public'), { recursive: true, encoding: 'utf8' }) : []
   rmSync(siteDir, { recursive: true })
-  return { html, errors: stdout + stderr, files }
+  return { html, errors: stdout + stderr }
 }
 
-test('the shortcode loads the requested version’s script once, and includes each poster with its caption', () => {
-  const { html, files } = buildSite(
-    '{{< etcdscope scene="two-leaders" step="2" version="0.1.0" />}}\n\n{{< etcdscope src="outage.md" release="3.6" />}}',
+test('the snippets of a playground, a clip and a moment become elements with stills, and load the script once', () => {
+  const figures = [
+    playgroundAttributes('wal'),
+    Object.entries({ lesson: 'votes', until: '2' }),
+    Object.entries({ href: '#seed=7&t=2s' }),
+  ]
+  const { html } = buildSite(
+    figures.map((attributes) => formatSnippet('hugo', { site: '', attributes })).join('\n\n'),
   )
-  expect(html.match(/(?<=<script src=")[^"]+/g)).toEqual(['/etcdscope-0.1.0/etcd-scope.js'])
-  expect(html).toContain(
-    `<etcd-scope scene="two-leaders" step="2" ${BOX}><img src="/etcdscope-0.1.0/guide/en/two-leaders-2.svg" width="720" height="378"`,
-  )
-  expect(html).toMatch(
-    /<etcd-scope release="3.6" src="\/outage.md" style="[^"]+"><img src="\/outage.svg".* alt="Five &#34;members&#34;."><p>It is cut.<\/p>/,
-  )
-  expect(files).toContain('outage.md')
+  const still = (name: string): string =>
+    `<img src="/docs/etcdscope/stills/en/${name}.svg" alt="${STILL_ALT}" loading="lazy">`
+  expect(html.match(/<(link|script|etcd-scope) .*/g)).toEqual([
+    ...formatHeadTags('/docs/etcdscope/').split('\n'),
+    `<etcd-scope playground view="wal">${still('playground-wal')}</etcd-scope>`,
+    `<etcd-scope lesson="votes" until="2">${still('lesson-votes')}</etcd-scope>`,
+    '<etcd-scope href="#seed=7&amp;t=2s"></etcd-scope>',
+  ])
 })
 
-test('the shortcode keeps the author’s own poster', () => {
+test('a still is in the figure’s language, or else in the one that exists', () => {
+  const { html } = buildSite(
+    '{{< etcdscope lesson="votes" lang="zh-CN" />}} {{< etcdscope playground=true view="wal" lang="zh" />}}',
+  )
+  expect(html.match(/stills\/[^"]+/g)).toEqual(['stills/zh/lesson-votes.svg', 'stills/en/playground-wal.svg'])
+})
+
+test('the shortcode keeps the author’s own still', () => {
   const { html } = buildSite(
     '{{< etcdscope href="#seed=7" >}}<img src="own.svg" alt="A cluster.">{{< /etcdscope >}}',
   )
   expect(html).toContain('<img src="own.svg" alt="A cluster."></etcd-scope>')
 })
 
-test('the Hugo snippets of a playground, a clip and a moment become the same elements as in HTML', () => {
-  const snippets = [
-    { attributes: playgroundAttributes('wal') },
-    { attributes: Object.entries({ scene: 'lease-keepalive', until: '2' }) },
-    { attributes: Object.entries({ href: '#seed=7&t=2s' }) },
-  ]
-  const { html, files } = buildSite(
-    snippets.map((one) => formatSnippet('hugo', { site: '', ...one })).join('\n\n'),
-  )
-  expect(html).toContain(
-    `<etcd-scope playground view="wal" ${BOX}><img src="/etcdscope/guide/en/playground-wal-1.svg"`,
-  )
-  expect(html).toContain(`<etcd-scope scene="lease-keepalive" until="2" ${BOX}>`)
-  expect(html).toContain(`<etcd-scope href="#seed=7&amp;t=2s" ${BOX}>`)
-  expect(files).toContain('etcdscope/guide/en/lease-keepalive-played.txt')
-})
-
-test('a step whose poster is not in the package gets a warning, and one that does not exist fails the build', () => {
-  const { html, errors, files } = buildSite('{{< etcdscope scene="learner" step="2" />}}')
-  expect(html).toContain(`<etcd-scope scene="learner" step="2" ${BOX}></etcd-scope>`)
-  expect(errors).toContain('no still picture')
-  expect(files).toContain('etcdscope/guide/en/learner.js')
-  expect(buildSite('{{< etcdscope scene="learner" step="3" />}}').errors).toContain('or not this step of it')
-})
-
-test('an unknown scene fails the build', () => {
-  expect(buildSite('{{< etcdscope scene="two-leadres" />}}')).toMatchObject({
+test.each([
+  ['scene="two-leadres"', 'has no figure "two-leadres"'],
+  ['dmeo="election"', 'a figure needs one of'],
+])('%s fails the build', (attribute, error) => {
+  expect(buildSite(`{{< etcdscope ${attribute} />}}`)).toEqual({
     html: '',
-    errors: expect.stringContaining('has no "two-leadres"') as string,
+    errors: expect.stringContaining(error) as string,
   })
-})
-
-test('an embed has its poster, and the whole guide is published, because the app links to its gallery', () => {
-  const { html, files, errors } = buildSite('{{< etcdscope scene="lease-keepalive" />}}')
-  expect(html).toContain('<img src="/etcdscope/guide/en/lease-keepalive-1.svg" width="720"')
-  expect(errors).not.toContain('no still picture')
-  expect(files.filter((file) => /^etcdscope\/.*\./.test(file)).sort()).toEqual([
-    'etcdscope/etcd-scope.js',
-    'etcdscope/guide/en/gallery.html',
-    'etcdscope/guide/en/learner.js',
-    'etcdscope/guide/en/lease-keepalive-1.svg',
-    'etcdscope/guide/en/lease-keepalive-played.txt',
-    'etcdscope/guide/en/playground-wal-1.svg',
-  ])
 })

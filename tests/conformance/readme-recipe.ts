@@ -4,10 +4,8 @@ import { defined } from '../../src/base/assert.ts'
 
 /** The README's steps to embed figures in a site of one generator. */
 export interface ReadmeRecipe {
-  /** The command that builds `dist`. */
-  readonly build: string
-  /** The command that copies it to `../my-site`. */
-  readonly copy: string
+  /** The arguments of `npm run embed`, for a site in `../my-site`. */
+  readonly args: string
   readonly html: string
   /** The code spans in the generator's own list item. Empty if it has none. */
   readonly spans: readonly string[]
@@ -21,8 +19,7 @@ export function readReadmeRecipe(generator: string): ReadmeRecipe {
     defined(pattern.exec(section)?.[1], `the README's section on embedding matches ${pattern.source}`)
   const listItem = section.split('\n').find((line) => line.startsWith(`- **${generator}**`)) ?? ''
   return {
-    build: find(/```\n(.*)/),
-    copy: find(new RegExp(`^(.*# ${generator})$`, 'm')),
+    args: find(/^npm run embed -- (.*)/m),
     html: find(/```html\n([^]*?)```/),
     spans: Array.from(listItem.matchAll(/`([^`]+)`/g), ([, span = '']) => span),
   }

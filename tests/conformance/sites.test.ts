@@ -5,12 +5,10 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
-  readdirSync,
   readFileSync,
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { inflateSync } from 'node:zlib'
@@ -28,10 +26,7 @@ import {
 import { hugoBinary, mkdocsBinary, npmInstallSpec, recentHugoBinary } from './programs.ts'
 import { readReadmeRecipe, type ReadmeRecipe } from './readme-recipe.ts'
 
-/**
- * Builds documentation sites and opens them in a browser: with the package that `npm run release` makes, as
- * `docs/embed.md` describes, and with the commands and snippets in `README.md`.
- */
+/** Builds documentation sites as `README.md` and `docs/embed.md` describe, and opens them in a browser. */
 
 lowerProcessPriority()
 // Vitest sets it to "test", which would make Vite and the generators build for development.
@@ -43,7 +38,7 @@ interface Site {
   readonly program?: ExternalBinary<string>
   readonly args: readonly string[]
   readonly out: string
-  /** Where the generator expects static files, if it cannot read them from the package. */
+  /** The folder that the generator serves as it is. The default is `static`. */
   readonly assets?: string
   /** Set if the home page embeds three clusters, in two languages. Otherwise `docs/` does, in English. */
   readonly embeds?: { chinese: string; feed?: string; darken: (page: Page) => Promise<void> }
@@ -92,6 +87,8 @@ const SITES: readonly Site[] = [
   },
 ]
 
+const README_SITE = '../my-site'
+const BASE_PATH = '/my-docs/'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const expect = expectSoon.configure({ timeout: 120_000 })
 const cleanups: (() => unknown)[] = []
@@ -101,12 +98,19 @@ afterAll(async () => {
 
 const browser = chromiumBinary((launched) => cleanups.push(() => launched.close()))
 
-let released: Promise<unknown> | undefined
+const SCENES = ['leader-election', 'two-leaders', 'write-path']
+const embedded = new Map<string, Promise<string>>()
 
-/** Runs `npm run release` once, and returns the file name of its package. */
-async function release(): Promise<string> {
-  await (released ??= runAtLowPriority('npm', ['run', '-s', 'release'], { cwd: root }))
-  return readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
+/** Runs `npm run embed` once for each list of options, and resolves to the folder that it wrote. */
+function embed(options: readonly string[]): Promise<string> {
+  const run = async (): Promise<string> => {
+    const folder = createSiteFolder()
+    await runAtLowPriority('npm', ['run', '-s', 'embed', '--', folder, ...options], { cwd: root })
+    return folder
+  }
+  const folder = embedded.get(options.join(' ')) ?? run()
+  embedded.set(options.join(' '), folder)
+  return folder
 }
 
 /** The sites are built side by side, but a site's own tests run in order, because they all wait for its build. */
@@ -132,7 +136,7 @@ describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', 
     test('shows three embeds', IN_ORDER, async (context) => {
       const { url, page } = await open(context)
       await page.goto(`${url}docs/`)
-      await startEmbeds(page)
+      await checkEachFigure(page)
     })
     return
   }
@@ -141,13 +145,14 @@ describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', 
   test('shows three embeds that follow the site’s dark mode', IN_ORDER, async (context) => {
     const { url, page } = await open(context)
     await page.goto(url)
-    const frames = await startEmbeds(page)
-    for (const frame of frames) {
+    await checkEachFigure(page, async (frame) => {
       await expect(frame.locator('html')).toHaveAttribute('data-theme', 'light')
       await expect(frame.locator('[data-member]')).toHaveCount(5)
-    }
+    })
     await darken(page)
-    for (const frame of frames) await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark')
+    await checkEachFigure(page, (frame) =>
+      expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark'),
+    )
   })
 
   test(
@@ -157,21 +162,22 @@ describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', 
       const { url, page } = await open(context)
       await page.setViewportSize({ width: 390, height: 844 })
       await page.goto(url + chinese)
-      for (const frame of await startEmbeds(page))
-        await expect(frame.locator('[data-caption]')).toContainText(/[一-鿿]/)
+      await checkEachFigure(page, (frame) =>
+        expect(frame.locator('[data-narration]')).toContainText(/[一-鿿]/),
+      )
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390)
     },
   )
 
-  test('includes the posters when printed', IN_ORDER, async (context) => {
-    const { url, page } = await open(context)
+  test('includes the stills when printed', IN_ORDER, async (context) => {
+    const { url, folder, page } = await open(context)
     await page.goto(url)
-    await startEmbeds(page)
+    await checkEachFigure(page)
     const printed = extractFillColors(await page.pdf())
-    for (const scene of ['leader-election', 'two-leaders', 'write-path']) {
-      const poster = readFileSync(`${root}dist/guide/en/${scene}-1.svg`, 'utf8')
-      const [wideLayout = ''] = poster.split('<g id="n"')
-      const [lightTheme = ''] = poster.split('@media')
+    for (const scene of SCENES) {
+      const still = readFileSync(join(folder, `etcdscope/stills/en/${scene}.svg`), 'utf8')
+      const [wideLayout = ''] = still.split('<g id="n"')
+      const [lightTheme = ''] = still.split('@media')
       const used = [...wideLayout.matchAll(/ class="([^"]*)"/g)].flatMap(([, names = '']) => names.split(' '))
       const drawn = [...lightTheme.matchAll(/\.(\w+)\{fill:(#\w{6})\}/g)]
         .filter(([, name = '']) => used.includes(name))
@@ -182,23 +188,27 @@ describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', 
   })
 
   if (feed !== undefined)
-    test('includes the poster and the caption in its feed', IN_ORDER, async (context) => {
+    test('includes the still and its alt text in its feed', IN_ORDER, async (context) => {
       const text = readFileSync(join((await open(context)).folder, feed), 'utf8')
-      expect(text).toContain('https://docs.example/etcdscope/guide/en/two-leaders-1.svg')
-      expect(text).toMatch(/The network is cut in two|A partition separates|An etcd cluster of 5/)
+      expect(text).toContain('https://docs.example/etcdscope/stills/en/two-leaders.svg')
+      expect(text).toContain('An etcd cluster of 5')
     })
 })
 
-describe.concurrent('the README’s steps work in a new site', () => {
+describe.concurrent('the README’s steps work in a new site, under a base path and a strict policy', () => {
   test.for([hugoBinary, recentHugoBinary])('$name', async (program, context) => {
     const hugo = await installBinaryOrSkip(context, program)
     const cwd = createSiteFolder()
     await runAtLowPriority(hugo, ['new', 'site', '.'], { cwd })
     // A new site has no theme.
     writeFileSync(join(cwd, 'layouts/index.html'), '<!doctype html><html lang="en">{{ .Content }}')
-    const { spans } = await followReadme('Hugo', cwd)
-    writeFileSync(join(cwd, 'content/_index.md'), `---\ntitle: Docs\n---\n${spans.join('\n\n')}`)
-    await runAtLowPriority(hugo, [], { cwd })
+    const [copy = '', ...shortcodes] = (await followReadme('Hugo', cwd)).spans
+    await runAtLowPriority('sh', ['-c', copy.replace(README_SITE, '"$SITE"')], {
+      cwd: root,
+      env: { SITE: cwd },
+    })
+    writeFileSync(join(cwd, 'content/_index.md'), `---\ntitle: Docs\n---\n${shortcodes.join('\n\n')}`)
+    await runAtLowPriority(hugo, ['--baseURL', `https://docs.example${BASE_PATH}`], { cwd })
     await expectReadmeFigures(context, join(cwd, 'public'))
   })
 
@@ -207,53 +217,36 @@ describe.concurrent('the README’s steps work in a new site', () => {
     const cwd = createSiteFolder()
     await runAtLowPriority(mkdocs, ['new', '.'], { cwd })
     const { html } = await followReadme('MkDocs', cwd)
-    appendFileSync(join(cwd, 'docs/index.md'), `\n${html}`)
+    appendFileSync(
+      join(cwd, 'docs/index.md'),
+      `\n${html.replaceAll('"/etcdscope/', `"${BASE_PATH}etcdscope/`)}`,
+    )
     await runAtLowPriority(mkdocs, ['build', '--strict'], { cwd })
     await expectReadmeFigures(context, join(cwd, 'site'))
   })
-
-  test('VitePress', async (context) => {
-    const manifest = join(root, 'tests/fixtures/sites/vitepress/package.json')
-    const packages = await installBinaryOrSkip(context, npmInstallSpec('VitePress', manifest))
-    const cwd = createSiteFolder()
-    await runAtLowPriority('cp', ['-al', join(packages, 'node_modules'), cwd])
-    const { html, spans } = await followReadme('VitePress', cwd)
-    mkdirSync(join(cwd, '.vitepress'))
-    writeFileSync(join(cwd, '.vitepress/config.mts'), `export default { ${spans.join(', ')} }`)
-    writeFileSync(join(cwd, 'index.md'), `# Docs\n\n${html.replace(/.*\n/, '')}`)
-    await runAtLowPriority(join(cwd, 'node_modules/.bin/vitepress'), ['build'], { cwd })
-    await expectReadmeFigures(context, join(cwd, '.vitepress/dist'))
-  })
 })
 
-/** Runs the README's commands for a generator on the site in `folder`, and returns the snippets to paste. */
+/** Puts the output of the README's command for a generator into the site in `folder`, and returns the snippets to paste. */
 async function followReadme(generator: string, folder: string): Promise<ReadmeRecipe> {
   const recipe = readReadmeRecipe(generator)
-  // The tests already run on `npm ci`, and the release runs `npm run build`.
-  expect(recipe.build).toBe('npm ci && npm run build')
-  await release()
-  await runAtLowPriority('sh', ['-c', recipe.copy.replaceAll('../my-site', '"$SITE"')], {
-    cwd: root,
-    env: { SITE: folder },
-  })
+  const [defaultTarget = '', ...options] = recipe.args.split(' ')
+  const target = recipe.spans.find((span) => span.startsWith(README_SITE)) ?? defaultTarget
+  cpSync(await embed(options), target.replace(README_SITE, folder), { recursive: true })
   return recipe
 }
 
-/** Serves a built site, and checks that its home page has the README's three figures, each with a poster, and that they start. */
+/** Serves a built site, and checks that its home page has the README's two figures, each with a still, and that they start. */
 async function expectReadmeFigures(context: TestContext, folder: string): Promise<void> {
-  const served = await serveStaticFiles({ root: folder })
+  const headers = { 'content-security-policy': "default-src 'self'" }
+  const served = await serveStaticFiles({ root: folder, prefix: BASE_PATH, headers })
   cleanups.push(() => served.close())
   const page = await openOfflinePage(context, await installBinaryOrSkip(context, browser), served.url)
   await page.goto(served.url)
-  await expect(page.locator('etcd-scope')).toHaveCount(3)
-  for (const [i, subject] of ['wal-segment', 'revision', 'member'].entries()) {
-    const figure = page.locator('etcd-scope').nth(i)
+  await expect(page.locator('etcd-scope')).toHaveCount(2)
+  for (const figure of await page.locator('etcd-scope').all()) {
     await figure.scrollIntoViewIfNeeded()
-    await expect(figure).toHaveCSS('height', '600px')
     await expect(figure.locator('img')).not.toHaveJSProperty('naturalWidth', 0)
-    await figure.getByRole('button').click()
-    const drawnKinds = `document.querySelectorAll('etcd-scope')[${i}].drawn().then(({ marks }) => marks.map(({ kind }) => kind))`
-    await expect.poll(() => page.evaluate(drawnKinds)).toContain(subject)
+    await expect(figure.locator('iframe').contentFrame().locator('[data-member]')).toHaveCount(5)
   }
 }
 
@@ -284,25 +277,12 @@ async function buildSite(
   packages: string | null,
   generator: string,
 ): Promise<{ url: string; folder: string }> {
-  const packed = await release()
   const cwd = createSiteFolder()
   cpSync(fixture, cwd, { recursive: true })
-  if (packages === null) writeFileSync(join(cwd, 'package.json'), '{}')
-  else {
-    await runAtLowPriority('cp', ['-al', join(packages, 'node_modules'), cwd])
-    cpSync(join(packages, 'package-lock.json'), join(cwd, 'package-lock.json'))
-    // npm would otherwise overwrite the cached copy through the hard link.
-    rmSync(join(cwd, 'node_modules/.package-lock.json'))
-  }
-  await runAtLowPriority(
-    'npm',
-    ['install', '--no-audit', '--no-fund', '--prefer-offline', `${root}release/${packed}`],
-    {
-      cwd,
-    },
-  )
-  if (site.assets !== undefined)
-    cpSync(join(cwd, 'node_modules/etcdscope/static'), join(cwd, site.assets), { recursive: true })
+  if (packages !== null) await runAtLowPriority('cp', ['-al', join(packages, 'node_modules'), cwd])
+  cpSync(await embed(SCENES), join(cwd, site.assets ?? 'static', 'etcdscope'), { recursive: true })
+  if (site.program !== undefined)
+    cpSync(join(root, 'hugo/layouts'), join(cwd, 'layouts'), { recursive: true })
   await runAtLowPriority(generator, site.args, { cwd })
   const folder = join(cwd, site.out)
   const served = await serveStaticFiles({ root: folder })
@@ -310,19 +290,15 @@ async function buildSite(
   return { url: served.url, folder }
 }
 
-/** Starts every embed on the page and returns their frames. */
-async function startEmbeds(page: Page): Promise<FrameLocator[]> {
-  const frames: FrameLocator[] = []
+/** Scrolls to each of the page's three figures, waits until it runs, and calls `check` with its frame. */
+async function checkEachFigure(page: Page, check?: (frame: FrameLocator) => Promise<void>): Promise<void> {
+  await expect(page.locator('etcd-scope')).toHaveCount(3)
   for (const element of await page.locator('etcd-scope').all()) {
-    // The cover shows its caption before the embed is started.
-    await expect(element).toContainText(/\p{L}.*[.。？?]/u)
-    await element.getByRole('button').click()
+    await element.scrollIntoViewIfNeeded()
     const frame = element.locator('iframe').contentFrame()
-    await expect(frame.locator('[data-caption]')).toBeVisible()
-    frames.push(frame)
+    await expect(frame.locator('[data-narration]')).toContainText(/\p{L}/u)
+    await check?.(frame)
   }
-  expect(frames).toHaveLength(3)
-  return frames
 }
 
 /** Returns the fill colors of a PDF's shapes, as `#rrggbb`. */
