@@ -18,19 +18,24 @@ const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
 )
 
 /**
- * The lazy chunks of `embed.html` and of its worker. Authors commit every file, so there are few: one for each kind of
- * figure, and one for the rest. A chunk also takes its modules' imports, unless an earlier one has them.
+ * The lazy chunks of `embed.html`. Authors commit every file, so there are few: one for each kind of figure, and one for
+ * the rest. A chunk also takes its modules' imports, unless an earlier one has them.
  */
 const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
-  { name: 'story', test: /story-loader[.]ts$/ },
+  { name: 'story', test: /(story-loader[.]ts|StoryCaption[.]tsx)$/ },
   { name: 'actions', test: /(ActionBar|ViewTabs|SelectionToolbar|MemberCard)[.]tsx$/ },
   { name: 'inside', test: /(inside-view[.]ts|features.pictures[.]ts)$/ },
   { name: 'more' },
 ]
-const EMBED_WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
-  { name: 'demo', test: /(checkers.index|planner|plan-demo)[.]ts$/ },
-  { name: 'storage', test: /storage-steps[.]ts$/ },
-  { name: 'more', test: (id) => !isWorkerEntry(id) },
+
+/** The worker has few chunks for the same reason. Both pages build the same files, so the site has them once. */
+const WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
+  // Safari runs a worker's entry again when a chunk imports it, so the entry must hold no shared code.
+  { ...STARTUP_CHUNK, test: (id) => !id.endsWith('/main.ts') },
+  { name: 'checkers', test: /checkers.index[.]ts$/ },
+  { name: 'demo', test: /(planner|plan-demo|storage-steps)[.]ts$/ },
+  { name: 'console', test: /(run-line|handle-panel-query)[.]ts$/ },
+  { name: 'more', test: (id) => !id.endsWith('/main.ts') },
 ]
 
 /** The modules that `embed.html` replaces, each with a lighter one in the same folder. */
@@ -48,7 +53,16 @@ const COMMON: UserConfig = {
   // Relative URLs let one build run under any path.
   base: './',
   plugins: [react(), guideChunksPlugin()],
-  worker: { format: 'es' },
+  worker: {
+    format: 'es',
+    rolldownOptions: {
+      output: {
+        entryFileNames: 'assets/worker-[name]-[hash].js',
+        chunkFileNames: 'assets/worker/[name]-[hash].js',
+        codeSplitting: { groups: WORKER_CHUNKS },
+      },
+    },
+  },
   build: {
     target: 'es2022',
     modulePreload: false,
@@ -68,12 +82,10 @@ const APP: UserConfig = {
     embedBuildPlugin(),
     devSitePlugin('../src/web/ui/fonts/inter-latin-wght-normal.woff2'),
   ],
-  worker: { rolldownOptions: { output: workerOutput('assets') } },
   build: {
     rolldownOptions: {
       output: {
         entryFileNames: 'assets/page-[hash].js',
-        chunkFileNames: ({ facadeModuleId }) => `assets/${guideFolder(facadeModuleId)}[name]-[hash].js`,
         codeSplitting: { groups: [STARTUP_CHUNK, ...LANGUAGE_CHUNKS] },
       },
     },
@@ -87,15 +99,19 @@ const EMBED: UserConfig = {
     replacementsPlugin(),
   ],
   publicDir: false,
-  worker: { rolldownOptions: { output: workerOutput('assets/embed', EMBED_WORKER_CHUNKS) } },
   build: {
-    assetsDir: 'assets/embed',
     cssCodeSplit: false,
     emptyOutDir: false,
     reportCompressedSize: false,
     rolldownOptions: {
       input: 'embed.html',
-      output: { codeSplitting: { groups: [STARTUP_CHUNK, ...LANGUAGE_CHUNKS, ...EMBED_CHUNKS] } },
+      // Its chunks are grouped on purpose.
+      checks: { ineffectiveDynamicImport: false },
+      output: {
+        entryFileNames: 'assets/embed/embed-[hash].js',
+        chunkFileNames: 'assets/embed/[name]-[hash].js',
+        codeSplitting: { groups: [STARTUP_CHUNK, ...LANGUAGE_CHUNKS, ...EMBED_CHUNKS] },
+      },
     },
   },
 }
@@ -122,27 +138,6 @@ function replacementsPlugin(): Plugin {
       return this.resolve(`${dirname(source)}/${replacement}`, importer)
     },
   }
-}
-
-function workerOutput(
-  folder: string,
-  chunks: readonly Rolldown.CodeSplittingGroup[] = [],
-): Rolldown.OutputOptions {
-  return {
-    entryFileNames: `${folder}/worker-[name]-[hash].js`,
-    chunkFileNames: `${folder}/worker/[name]-[hash].js`,
-    // Safari runs a worker's entry again when a chunk imports it, so the entry must hold no shared code.
-    codeSplitting: { groups: [{ ...STARTUP_CHUNK, test: (id) => !isWorkerEntry(id) }, ...chunks] },
-  }
-}
-
-function isWorkerEntry(id: string): boolean {
-  return id.endsWith('/main.ts')
-}
-
-/** Returns a folder for the chunk of a story or a recording, because a story's translations and recording share its name. */
-function guideFolder(moduleId: string | null): string {
-  return /\/(?:guide|features\/[^/]+)\/(\w+\/)[^/]+\.(md|json)\b/.exec(moduleId ?? '')?.[1] ?? ''
 }
 
 /**

@@ -121,7 +121,7 @@ async function measureRenderers(browser: Browser): Promise<{ cpuMs: number; memo
 }
 
 /** Returns the gzipped size of a file of the site in bytes. */
-function measureGzipped(path: string, renderFile: (path: string) => string | null): number {
+function measureGzipped(path: string, renderFile: (path: string) => string | Uint8Array | null): number {
   const file = join(DIST, path)
   const body = existsSync(file) ? readFileSync(file) : renderFile(path.slice(1))
   return body === null ? 0 : gzipSync(body, { level: 9 }).length

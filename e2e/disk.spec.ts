@@ -79,7 +79,7 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
   await page.goto(`${site}#seed=7&members=3&set.workload=0&t=9s&motion=reduced`)
   await readLeaderName(page)
   await expect(link).toHaveCount(0)
-  const releaseStorage = await holdHttpRequests(page, /storage-steps/)
+  const releaseStorage = await holdHttpRequests(page, /worker\/demo-/)
   await chooseFromMenu(page, 'More views', 'Overview')
   // The picture and the link both wait until the worker has reported the member's storage.
   await expect(locateShownView(page)).toHaveText('Overview')

@@ -11,8 +11,8 @@ test('under a strict CSP, the gallery copies a snippet and plays a figure that l
     headers: { 'content-security-policy': `${STRICT_CSP}; frame-src 'self'` },
     onRequest: (path) => requested.push(path),
   })
-  // Leave out the posters, because rendering one plays its story.
-  await page.route('**/guide/**/*.svg', (route) => route.abort())
+  // Leave out the stills, because rendering one plays its story.
+  await page.route('**/stills/**', (route) => route.abort())
   page.on(
     'console',
     (message) => message.text().includes('Content Security Policy') && violations.push(message.text()),
@@ -23,6 +23,7 @@ test('under a strict CSP, the gallery copies a snippet and plays a figure that l
   })
   await page.goto(`${site.url}guide/en/gallery.html`)
   const figure = page.getByRole('article').filter({ hasText: 'scene="wal-rotation"' })
+  await expect(figure).toContainText('npm run embed -- DIR wal-rotation')
   await page.getByRole('radio', { name: 'HTML' }).press('ArrowRight')
   await expect(figure.locator('pre:visible')).toHaveText('{{< etcdscope scene="wal-rotation" />}}')
   await figure.getByRole('button', { name: 'Copy' }).click()
@@ -31,11 +32,10 @@ test('under a strict CSP, the gallery copies a snippet and plays a figure that l
   const open = figure.getByRole('button', { name: /^Try it/ })
   await open.press('Enter')
   const frame = page.getByRole('dialog').frameLocator('iframe')
-  const first = (await frame.locator('[data-story=here] [data-caption]').textContent()) ?? ''
-  await frame.getByRole('button', { name: /^Next/ }).click()
-  await expect(frame.locator('[data-story=here] [data-caption]')).not.toHaveText(first)
-  expect(requested).toContain('/guide/en/wal-rotation-played.txt')
-  expect(requested.filter((path) => /MainLayout|story-queries/.test(path))).toEqual([])
+  const first = (await frame.locator('[data-story=here] [data-narration]').textContent()) ?? ''
+  await expect(frame.locator('[data-story=here] [data-narration]')).not.toHaveText(first, { timeout: 0 })
+  expect(requested).toContain('/stories/en/wal-rotation.bin')
+  expect(requested.filter((path) => /assets\/(page|worker\/more)-/.test(path))).toEqual([])
   await page.getByRole('button', { name: 'Close' }).click()
   await expect(page.locator('etcd-scope')).toHaveCount(0)
   await expect(open).toBeFocused()

@@ -144,29 +144,24 @@ for (const chunk of ['inside-view', 'lang/en-lazy'])
     await expect(page.getByRole('toolbar', { name: /^Inside n\d/ })).toBeAttached()
   })
 
-test('an embed shows the notice, and once it has been changed, retries its run in a new tab', async ({
+test('a running embed shows the notice, and once it has been changed, retries its run in a new tab', async ({
   page,
   site,
 }) => {
   const docs = await serveEmbedHostPage(
-    `<!doctype html><html lang="en"><script src="${site}etcd-scope.js"></script><etcd-scope href="#v=1&t=2s" load="now"></etcd-scope>`,
+    `<!doctype html><html lang="en"><script src="${site}etcd-scope.js"></script><etcd-scope href="#v=1&t=2s"></etcd-scope>`,
   )
   const frame = page.frameLocator('etcd-scope >> iframe')
-  const retry = () => frame.getByRole('button', { name: 'Try again' }).click()
   const call = (code: string) => page.evaluate(`document.querySelector('etcd-scope').${code}`)
-  await page.context().route('**/assets/page-*', abort)
   await page.goto(docs.url)
-  await expect(frame.getByRole('alert')).toContainText(FAILED)
-  await page.context().unroute('**/assets/page-*')
-  await retry()
   await call("act('crash n1')")
 
-  await page.context().route('**/assets/lang/*', abort)
+  await page.context().route('**/lang/*', abort)
   await call("show({ lang: 'zh' })")
   await expect(frame.getByRole('alert')).toContainText(FAILED)
-  await page.context().unroute('**/assets/lang/*')
+  await page.context().unroute('**/lang/*')
   const opened = page.context().waitForEvent('page')
-  await retry()
+  await frame.getByRole('button', { name: 'Try again' }).click()
   const tab = await opened
   await expect(tab.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
   expect(await readInputs(tab)).toEqual(await call('recording().then(({ inputs }) => inputs)'))

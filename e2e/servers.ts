@@ -33,12 +33,12 @@ export async function serveEmbedHostPage(
 }
 
 /** Gets a file of any `guide/`, `stills/` or `stories/` folder from the server in `guide-server.ts`. Returns null if the site lacks it. */
-async function fetchGuideFile(path: string): Promise<string | null> {
+async function fetchGuideFile(path: string): Promise<Uint8Array | null> {
   const [file] = /\b(?:guide|stills|stories)\/.*/.exec(path) ?? []
   if (file === undefined) return null
   // The server blocks while it renders, so it could close an idle connection just as it is reused.
   const response = await fetch(new URL(file, process.env.GUIDE_SERVER_URL), {
     headers: { connection: 'close' },
   })
-  return response.ok ? response.text() : null
+  return response.ok ? new Uint8Array(await response.arrayBuffer()) : null
 }

@@ -120,7 +120,7 @@ export class Page {
       <link rel="stylesheet" href="etcdscope/etcd-scope.css"><script src="etcdscope/etcd-scope.js" defer></script>
       <style>body { width: 900px; margin: auto }</style>${body}`,
     )
-    const render = (path: string): string | null => {
+    const render = (path: string) => {
       const text = guide.renderFile(path.replace(/^etcdscope\//, ''))
       if (text === null) this.problems.push(`404: /${path}`)
       return text

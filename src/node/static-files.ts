@@ -5,6 +5,8 @@ import { createServer, type RequestListener, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import sirv from 'sirv'
 
+export type FileContent = string | Uint8Array
+
 export interface StaticFileOptions {
   readonly root: string
   /** The URL path that `root` is served under, with a slash at both ends. */
@@ -13,8 +15,8 @@ export interface StaticFileOptions {
   readonly headers?: Readonly<Record<string, string>>
   /** Called with the path and query of each request. */
   readonly onRequest?: (url: string) => void
-  /** Supplies the text of a file that `root` lacks, given its relative path. Null means 404. */
-  readonly render?: (path: string) => string | null | Promise<string | null>
+  /** Supplies the content of a file that `root` lacks, given its relative path. Null means 404. */
+  readonly render?: (path: string) => FileContent | null | Promise<FileContent | null>
 }
 
 export interface StaticFileServer {
@@ -49,9 +51,9 @@ export function createStaticFileHandler(options: StaticFileOptions): RequestList
 
   async function sendRendered(path: string, response: ServerResponse): Promise<void> {
     try {
-      const text = (await render?.(path)) ?? null
-      if (text === null) response.writeHead(404).end()
-      else sendText(response, path, text)
+      const content = (await render?.(path)) ?? null
+      if (content === null) response.writeHead(404).end()
+      else sendContent(response, path, content)
     } catch (error) {
       console.error(error)
       response.writeHead(500).end()
@@ -76,7 +78,7 @@ export function createStaticFileHandler(options: StaticFileOptions): RequestList
   }
 }
 
-/** Responds with generated text, whose content type follows from the extension of `path`. */
-export function sendText(response: ServerResponse, path: string, text: string): void {
-  response.setHeader('content-type', `${lookup(path) ?? 'text/plain'}; charset=utf-8`).end(text)
+/** Responds with a generated file, whose content type follows from the extension of `path`. */
+export function sendContent(response: ServerResponse, path: string, content: FileContent): void {
+  response.setHeader('content-type', `${lookup(path) ?? 'text/plain'}; charset=utf-8`).end(content)
 }

@@ -10,7 +10,7 @@ beforeAll(async () => {
   site = await loadPrerenderedSite('font.woff2')
   pages = site.paths
     .filter((path) => path.endsWith('.html'))
-    .map((path) => ({ path, text: site.renderFile(path)! }))
+    .map((path) => ({ path, text: String(site.renderFile(path)) }))
 }, 600_000)
 
 const findAll = (pattern: RegExp) =>

@@ -2,7 +2,7 @@ import type { Plugin } from 'vite'
 
 import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
 import type * as SiteFiles from '../../src/node/prerender/site-files.ts'
-import { sendText } from '../../src/node/static-files.ts'
+import { sendContent, type FileContent } from '../../src/node/static-files.ts'
 import { bundleElementScript } from './standalone-scripts.ts'
 
 /** Makes the dev server render the element's files and the prerendered ones on request, from the current sources. */
@@ -17,7 +17,7 @@ export function devSitePlugin(fontUrl: string): Plugin {
         ).loadPrerenderedSite(fontUrl)
       let site: ReturnType<typeof loadSite> | null = null
       server.watcher.on('all', () => (site = null))
-      const render = async (path: string): Promise<string | null> => {
+      const render = async (path: string): Promise<FileContent | null> => {
         if (path === 'etcd-scope.js') return bundleElementScript()
         if (path === 'etcd-scope.css') return buildElementStyleSheet()
         // The Markdown files in `guide/` are modules of the app.
@@ -26,9 +26,9 @@ export function devSitePlugin(fontUrl: string): Plugin {
       }
       server.middlewares.use((request, response, next) => {
         const path = new URL(request.url ?? '/', 'http://localhost').pathname.slice(1)
-        render(path).then((text) => {
-          if (text === null) next()
-          else sendText(response, path, text)
+        render(path).then((content) => {
+          if (content === null) next()
+          else sendContent(response, path, content)
         }, next)
       })
     },

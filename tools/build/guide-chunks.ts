@@ -3,29 +3,29 @@ import { dirname, join } from 'node:path'
 import type { Plugin } from 'vite'
 
 import { isStoryPage } from '../../src/story/guide/guide.ts'
+import { isArticle } from '../../src/story/story-ref.ts'
 
 /**
- * Generates two modules per folder of `guide/`, so that no source file has to name a language. `index.md?pages` holds
- * all pages in one chunk. `index.md?loaders` loads each page as its own chunk, which the `alone` query keeps separate.
- * It has only stories, since playlists, articles and the FAQ need the whole guide.
+ * Generates modules from a folder of `guide/`, so that no source file has to name a language. `index.md?pages` holds all
+ * pages in one chunk. `index.md?stories` lists the names of those that are stories.
  */
 export function guideChunksPlugin(): Plugin {
   return {
     name: 'guide-chunks',
     enforce: 'pre',
     load(id) {
-      const [, index, kind] = /^(.*\/index\.md)\?(pages|loaders)$/.exec(id) ?? []
+      const [, index, kind] = /^(.*\/index\.md)\?(pages|stories)$/.exec(id) ?? []
       if (index === undefined) return null
-      const isStory = (file: string): boolean =>
-        file !== 'faq.md' && isStoryPage(readFileSync(join(dirname(index), file), 'utf8'))
-      const files = readdirSync(dirname(index))
-        .filter((file) => file.endsWith('.md') && (kind === 'pages' || isStory(file)))
+      const names = readdirSync(dirname(index))
+        .filter((file) => file.endsWith('.md'))
+        .map((file) => file.slice(0, -'.md'.length))
         .sort()
-      const imports = kind === 'pages' ? files.map((file, i) => `import page${i} from './${file}?raw'\n`) : []
-      const entries = files.map((file, i) => {
-        const value = kind === 'pages' ? `page${i}` : `() => import('./${file}?raw&alone')`
-        return `'${file.slice(0, -'.md'.length)}': ${value}`
-      })
+      const isStory = (name: string): boolean =>
+        !isArticle(name) && isStoryPage(readFileSync(join(dirname(index), `${name}.md`), 'utf8'))
+      if (kind === 'stories')
+        return { code: `export default ${JSON.stringify(names.filter(isStory))}`, moduleType: 'js' }
+      const imports = names.map((name, i) => `import page${i} from './${name}.md?raw'\n`)
+      const entries = names.map((name, i) => `'${name}': page${i}`)
       return { code: `${imports.join('')}export default { ${entries.join(', ')} }`, moduleType: 'js' }
     },
   }

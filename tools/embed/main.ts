@@ -97,7 +97,7 @@ function formatSummary(dir: string, files: Files, removed: readonly string[]): s
   const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0)
   const summary = `Wrote ${files.size + 1} files (${(bytes / 1e6).toFixed(1)} MB) to ${dir}.`
   const listStories = (paths: Iterable<string>): readonly string[] =>
-    [...paths].filter((path) => path.startsWith('stories/')).map((path) => basename(path, '.txt'))
+    [...paths].filter((path) => path.startsWith('stories/')).map((path) => basename(path, '.bin'))
   const kept = listStories(files.keys())
   const dropped = new Set(listStories(removed).filter((name) => !kept.includes(name)))
   return dropped.size === 0

@@ -48,5 +48,5 @@ test('the key moment is the last step in the story’s main view that is not a q
 test('a prebuilt story decodes to its text and the played story, unless it is damaged', () => {
   const { prebuilt, play } = figureOf('wal-rotation')
   expect(decodePrebuiltStory(prebuilt[1]())).toStrictEqual({ text: textOf('wal-rotation'), story: play() })
-  for (const damaged of ['', '<!doctype html>']) expect(decodePrebuiltStory(damaged)).toBeNull()
+  for (const damaged of ['', '<!doctype html>']) expect(decodePrebuiltStory(Buffer.from(damaged))).toBeNull()
 })

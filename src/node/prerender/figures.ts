@@ -17,17 +17,18 @@ import type { PlayedStory, StoryStep } from '../../story/story.ts'
 import { encodePrebuiltStory, prebuiltStoryPath } from '../../web/session/story/prebuilt-story.ts'
 import { buildStoryStillFrames } from '../../worker/story/stills.ts'
 import { readSession } from '../read-guide.ts'
+import type { FileContent } from '../static-files.ts'
 import { drawDemoPoster, drawPlaygroundPoster } from './figure-files.ts'
 import { buildHexPalettes } from './palette.ts'
 
 /** A generated file: its path relative to the site's root, and a function that renders it. Rendering may play a story. */
-export type SiteFile = readonly [path: string, render: () => string]
+export type SiteFile = readonly [path: string, render: () => FileContent]
 
 export interface Still {
   /** Relative to the site's root. */
   readonly path: string
-  /** Draws it on the first call. */
-  readonly draw: () => SvgPoster
+  /** Draws it on the first call. By default, it includes a layout for phones. */
+  readonly draw: (hasNarrowLayout?: boolean) => SvgPoster
 }
 
 export interface Figure {
@@ -40,7 +41,7 @@ export interface Figure {
 export interface StoryFigure extends Figure {
   /** Plays it on the first call. Throws an error that names the line if it fails. */
   readonly play: () => PlayedStory
-  readonly prebuilt: SiteFile
+  readonly prebuilt: readonly [path: string, encode: () => Uint8Array]
   /** Returns the picture of a step, counted from 1. */
   readonly stillAt: (step: number) => Still
 }
@@ -77,7 +78,7 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
     const frame = buildStoryStillFrames({ ...story, steps: story.steps.slice(0, index + 1) })[index]
     return drawStepPoster(story, step, defined(frame, 'every step has a still frame'))
   }
-  const encode = (): string => {
+  const encode = (): Uint8Array => {
     const recording = findRecordingName(text)
     return encodePrebuiltStory({
       text,
@@ -111,7 +112,11 @@ export function toStillFile({ path, draw }: Still): SiteFile {
 }
 
 function createStill(lang: Lang, name: string, draw: () => PosterDrawing): Still {
-  return { path: stillPath(lang, name), draw: once(() => serializePoster(draw(), PALETTES)) }
+  const getDrawing = once(draw)
+  return {
+    path: stillPath(lang, name),
+    draw: (hasNarrowLayout) => serializePoster(getDrawing(), PALETTES, hasNarrowLayout),
+  }
 }
 
 function once<T>(compute: () => T): () => T {

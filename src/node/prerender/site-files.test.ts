@@ -33,7 +33,7 @@ test('the element script is ASCII, so it works in a page of any encoding', async
 
 test('a page with a WAL figure, a revisions figure and a playground loads at most 20 kB before one of them runs', async () => {
   const stills = ['wal-rotation', 'lesson-revisions', 'playground-cluster'].map((name) =>
-    site.renderFile(`stills/en/${name}.svg`)!,
+    String(site.renderFile(`stills/en/${name}.svg`)),
   )
   const texts = [await bundleElementScript(), buildElementStyleSheet(), ...stills]
   expect(texts.reduce((sum, text) => sum + gzipSync(text).length, 0)).toBeLessThanOrEqual(20_000)

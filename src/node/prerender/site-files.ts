@@ -6,6 +6,7 @@ import * as featureTexts from '../../features/texts.ts'
 import { DEFAULT_LANG, LANGS, LANGUAGES, type Lang } from '../../base/lang.ts'
 import { ARTICLE_PAGE, articlePath, FAQ_PAGE, isArticle, isFaqEntry } from '../../story/story-ref.ts'
 import { getLanguagePack, loadAllLanguages, installFeatureTexts } from '../../i18n/translator.ts'
+import type { FileContent } from '../static-files.ts'
 import { readGuide } from '../read-guide.ts'
 import { buildArticlePage, buildFaqPage, listArticleFigures, type FigureAttributes } from './article-page.ts'
 import { buildGalleryPage } from './gallery-page.ts'
@@ -28,7 +29,7 @@ export interface PrerenderedSite {
   /** The site-relative path of every file. */
   readonly paths: readonly string[]
   /** Renders one file. Returns null if the site has no such file, and throws if a story that it needs fails to play. */
-  readonly renderFile: (path: string) => string | null
+  readonly renderFile: (path: string) => FileContent | null
   /** HTML for the `<noscript>` section of the app, which leads to the article. */
   readonly noscriptLinks: string
 }
@@ -47,7 +48,7 @@ export async function prepareRendering(): Promise<void> {
  */
 export async function loadPrerenderedSite(fontUrl: string): Promise<PrerenderedSite> {
   await prepareRendering()
-  const files = new Map<string, () => string>([
+  const files = new Map<string, () => FileContent>([
     ['guide/guide.css', () => buildStyleSheet(fontUrl)],
     ['guide/gallery.js', () => readSource('./gallery.js')],
     ...LANGS.flatMap(listLanguageFiles),
@@ -77,11 +78,7 @@ export function listStoryFigures(lang: Lang): ReadonlyMap<string, StoryFigure> {
 function listLanguageFiles(lang: Lang): readonly SiteFile[] {
   const guide = readGuide(lang)
   const stories = listStoryFigures(lang)
-  // The entries of the FAQ are not in the gallery, and their stills would add 1 MB.
-  const figures = [
-    ...listBasicFigures(lang),
-    ...[...stories].flatMap(([name, story]) => (isFaqEntry(name) ? [] : story)),
-  ]
+  const basics = listBasicFigures(lang)
   /** A clip's still is its last step. */
   const findStill = (attributes: FigureAttributes): Still => {
     const name = defined(
@@ -90,7 +87,7 @@ function listLanguageFiles(lang: Lang): readonly SiteFile[] {
     )
     const still =
       attributes.until === undefined
-        ? figures.find((figure) => figure.still.path === stillPath(lang, name))?.still
+        ? basics.find((figure) => figure.still.path === stillPath(lang, name))?.still
         : stories.get(name)?.stillAt(Number(attributes.until))
     return defined(still, `the figure ${name} exists`)
   }
@@ -105,7 +102,11 @@ function listLanguageFiles(lang: Lang): readonly SiteFile[] {
         ),
     ]),
     ...articles.flatMap(({ text }) => listArticleFigures(text).map(findStill).map(toStillFile)),
-    ...figures.map(({ still }) => toStillFile(still)),
+    ...basics.map(({ still }) => toStillFile(still)),
+    // These are the gallery's previews. A layout for phones would add 1 MB, and so would the entries of the FAQ.
+    ...[...stories]
+      .filter(([name]) => !isFaqEntry(name))
+      .map(([, { still }]): SiteFile => [still.path, () => still.draw(false).svg]),
     ...[...stories.values()].map(({ prebuilt }) => prebuilt),
   ]
 }

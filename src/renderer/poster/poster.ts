@@ -80,8 +80,13 @@ export function drawStagePoster(
  * Serializes a poster as one SVG that adapts to where it is shown. It has no background, follows the host page's color
  * scheme, stays at the top of its box as the stage does, and switches to its narrow layout in a box that is higher than
  * it is wide. Viewers that ignore media queries, such as mail clients, get the wide layout in the light theme.
+ * @param hasNarrowLayout False for a smaller file, whose wide layout shrinks to fit any box.
  */
-export function serializePoster(drawing: PosterDrawing, palettes: ThemePalettes): SvgPoster {
+export function serializePoster(
+  drawing: PosterDrawing,
+  palettes: ThemePalettes,
+  hasNarrowLayout = true,
+): SvgPoster {
   const { alt, caption, sizes = { wide: POSTER_SIZE, narrow: NARROW_POSTER_SIZE } } = drawing
   const compose = (layout: Layout) => ({
     size: { ...sizes[layout], height: sizes[layout].height + CAPTION[layout].height },
@@ -93,14 +98,16 @@ export function serializePoster(drawing: PosterDrawing, palettes: ThemePalettes)
   const { body, classes } = extractClasses(
     compactElements(
       `<g id="w">${serialize(wide.picture)}<g id="c">${serialize(wide.caption)}</g></g>` +
-        `<g id="n" display="none">${serialize(narrow.picture)}${serialize(narrow.caption)}</g>`,
+        (hasNarrowLayout
+          ? `<g id="n" display="none">${serialize(narrow.picture)}${serialize(narrow.caption)}</g>`
+          : ''),
     ),
   )
   const css = [
     ...[...classes].map(([declaration, name]) => `.${name}{${declaration}}`),
     darkThemeCss([...wide.picture, ...narrow.picture, ...wide.caption], classes, palettes),
     `@media(max-width:${MIN_CAPTIONED_WIDTH}px){#c{display:none}}`,
-    narrowLayoutCss(wide.size, narrow.size),
+    hasNarrowLayout ? narrowLayoutCss(wide.size, narrow.size) : '',
   ].join('')
   const root = openSvgTag(wide.size, 'preserveAspectRatio="xMidYMin"')
   return { svg: `${root}<title>${escapeXml(alt)}</title><style>${css}</style>${body}</svg>`, alt, caption }

@@ -1,26 +1,21 @@
 import { type Lang, LANGS, pickByLang } from '../../base/lang.ts'
-import { ok, type Result } from '../../base/result.ts'
-import {
-  findStoryMarkdown,
-  decodeStoryFromUrl,
-  canonicalStoryRef,
-  type StoryMarkdownSource,
-  type Guide,
-} from './guide.ts'
+import type { Result } from '../../base/result.ts'
+import { findStoryMarkdown, decodeStoryFromUrl, type StoryMarkdownSource, type Guide } from './guide.ts'
 import { findRecordingName, type RecordedSession } from '../recorded-session.ts'
-import { storyRefToPageName, type StoryUrlRef } from '../story-ref.ts'
+import type { StoryUrlRef } from '../story-ref.ts'
 
 type Pages<T> = Readonly<Record<string, T>>
 
-// `tools/build/guide-chunks.ts` generates these modules. Each maps the names of a language's pages to their sources.
+// `tools/build/guide-chunks.ts` generates these modules. They have a language's pages by name, and the names of its stories.
 const WHOLE_GUIDES = import.meta.glob<Pages<string>>('../../../guide/*/index.md', {
   query: '?pages',
   import: 'default',
 })
-const PAGE_LOADERS = import.meta.glob<Pages<() => Promise<{ readonly default: string }>>>(
-  '../../../guide/*/index.md',
-  { query: '?loaders', import: 'default' },
-)
+const STORY_NAMES = import.meta.glob<readonly string[]>('../../../guide/*/index.md', {
+  query: '?stories',
+  import: 'default',
+  eager: true,
+})
 
 /** The loaders of the features' recorded sessions, by name. */
 const SESSIONS = new Map(
@@ -50,14 +45,17 @@ export async function loadGuide(lang: Lang): Promise<Guide> {
   return guide
 }
 
+/** Returns whether a page is a story with a prebuilt file. A playlist, a FAQ entry and an unknown name need the whole guide. */
+export function isPrebuilt(name: string, lang: Lang): boolean {
+  return pickByLang(STORY_NAMES, lang).includes(name)
+}
+
 /** Loads the source of the story that a URL names. */
 export async function loadStoryMarkdown(
   source: StoryUrlRef,
   lang: Lang,
 ): Promise<Result<StoryMarkdownSource>> {
   if (source.kind === 'story') return decodeStoryFromUrl(source)
-  const single = LOADED.has(lang) ? null : await loadSinglePage(source, lang)
-  if (single !== null) return ok(single)
   let found = findStoryMarkdown(await loadGuide(lang), source)
   for (const other of fallbackLangs(lang))
     if (!found.ok) found = findStoryMarkdown(await loadGuide(other), source)
@@ -67,21 +65,6 @@ export async function loadStoryMarkdown(
 /** Loads the session that a page replays. Resolves to undefined if it names none, or an unknown one. */
 export async function loadRecordedSession(page: string): Promise<RecordedSession | undefined> {
   return SESSIONS.get(findRecordingName(page) ?? '')?.()
-}
-
-/**
- * Loads one story without the rest of the guide. Returns null if the whole guide is needed: for a playlist, the FAQ,
- * an unknown name, or offline.
- */
-async function loadSinglePage(source: StoryUrlRef, lang: Lang): Promise<StoryMarkdownSource | null> {
-  const name = storyRefToPageName(source)
-  try {
-    const loaders = await pickByLang(PAGE_LOADERS, lang)()
-    const text = Object.hasOwn(loaders, name) ? (await loaders[name]?.())?.default : undefined
-    return text === undefined ? null : { source: canonicalStoryRef(name, source), text }
-  } catch {
-    return null
-  }
 }
 
 async function pagesOf(lang: Lang): Promise<ReadonlyMap<string, string>> {

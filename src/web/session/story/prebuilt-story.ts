@@ -1,11 +1,13 @@
 /**
- * Stories that the build has already played. A figure loads one file (about 5 kB) instead of the guide, the Markdown
- * parser, the story runner and etcdctl (over 100 kB). The app loads one for a recorded story, which saves simulating its
- * session once more.
+ * Stories that the build has already played. The page loads one file (about 5 kB) instead of the guide, the Markdown
+ * parser, the story runner and etcdctl (over 200 kB). The app plays a story itself if the file is missing.
  */
+import { deflateSync } from 'fflate'
+
+import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { availableLang, type Lang } from '../../../base/lang.ts'
 import { ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
-import { compressTextForUrl, decompressTextFromUrl } from '../../../model/recording/text-link.ts'
+import { inflateBounded } from '../../../model/recording/text-link.ts'
 import { decodeSessionRecording, type RecordedSession } from '../../../story/recorded-session.ts'
 import type { PlayedStory } from '../../../story/story.ts'
 
@@ -22,21 +24,23 @@ const MAX_JSON_BYTES = 4_000_000
 
 /** Returns the site-relative path of a prebuilt story. `name` is that of its Markdown file, without `.md`. */
 export function prebuiltStoryPath(lang: Lang, name: string): string {
-  return `stories/${availableLang(lang)}/${name}.txt`
+  return `stories/${availableLang(lang)}/${name}.bin`
 }
 
-/** Returns the compressed text of a story's file. A session's inputs are stored once, and not again in each run. */
-export function encodePrebuiltStory({ text, session, story }: PrebuiltStory): string {
+/** Returns a story's file, which is deflated JSON. A session's inputs are stored once, and not again in each run. */
+export function encodePrebuiltStory({ text, session, story }: PrebuiltStory): Uint8Array {
   const runs = story.runs.map((run) => ({ ...run, recording: { ...run.recording, inputs: [] } }))
   const stored = session === undefined ? story : { ...story, runs }
-  return compressTextForUrl(JSON.stringify({ version: ETCDSCOPE_VERSION, text, session, story: stored }))
+  const json = JSON.stringify({ version: ETCDSCOPE_VERSION, text, session, story: stored })
+  return deflateSync(encodeUtf8(json), { level: 9 })
 }
 
 /** Decodes a story's file. Returns null if it is damaged or from another version, as a cached copy can be. */
-export function decodePrebuiltStory(encoded: string): PrebuiltStory | null {
-  const json = decompressTextFromUrl(encoded, MAX_JSON_BYTES)
-  const stored = json === null ? null : (JSON.parse(json) as PrebuiltStory & { readonly version: string })
-  if (stored?.version !== ETCDSCOPE_VERSION) return null
+export function decodePrebuiltStory(encoded: Uint8Array): PrebuiltStory | null {
+  const json = inflateBounded(encoded, MAX_JSON_BYTES)
+  if (typeof json === 'string' || json.length === 0) return null
+  const stored = JSON.parse(decodeUtf8(json)) as PrebuiltStory & { readonly version: string }
+  if (stored.version !== ETCDSCOPE_VERSION) return null
   const { text, session, story } = stored
   if (session === undefined) return { text, story }
   const recording = decodeSessionRecording(session)
@@ -45,8 +49,10 @@ export function decodePrebuiltStory(encoded: string): PrebuiltStory | null {
 
 /** Loads a story's file. Resolves to null if the site has no current copy, or the request fails. */
 export async function loadPrebuiltStory(lang: Lang, name: string): Promise<PrebuiltStory | null> {
-  const encoded = await fetch(prebuiltStoryPath(lang, encodeURIComponent(name)))
-    .then((response) => (response.ok ? response.text() : ''))
-    .catch(() => '')
-  return decodePrebuiltStory(encoded)
+  try {
+    const response = await fetch(prebuiltStoryPath(lang, encodeURIComponent(name)))
+    return response.ok ? decodePrebuiltStory(new Uint8Array(await response.arrayBuffer())) : null
+  } catch {
+    return null
+  }
 }

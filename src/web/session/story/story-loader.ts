@@ -7,8 +7,7 @@ import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { formatClusterSetting } from '../../../model/recording/settings.ts'
 import { canonicalStoryRef, type StoryMarkdownSource } from '../../../story/guide/guide.ts'
-import { loadRecordedSession, loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
-import { findRecordingName } from '../../../story/recorded-session.ts'
+import { isPrebuilt, loadRecordedSession, loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
 import { storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.ts'
 import { actedBeforeExerciseStart, recordingStartsWith, type DueScriptLine } from '../../../story/exercise.ts'
 import { storyPartContainingStep, type PlayedStory } from '../../../story/story.ts'
@@ -39,7 +38,7 @@ export interface StoryLoaderDeps {
   readonly runScriptedLine: (due: DueScriptLine) => Promise<unknown>
 }
 
-/** Loads a story's page in the user's language and has the worker simulate it. Rejects with an English message. */
+/** Loads a story's page in the user's language and has the worker simulate it unless the build has. Rejects with an English message. */
 export async function loadAndSimulateStory(
   { store, client }: StoryLoaderDeps,
   { source, settings, resumes, isAssignment, step }: StoryLoadRequest,
@@ -47,7 +46,7 @@ export async function loadAndSimulateStory(
   const { run, view } = store.getState()
   const play = async (how: PlayStoryQuery): Promise<PlayedStory> =>
     responseOrThrow(await client.request({ kind: 'play-story', ...how }))
-  const { prebuilt, ...found } = await findStory(source, view.lang, view.embed !== null)
+  const { prebuilt, ...found } = await findStory(source, view.lang)
   const attempt = resumes ? run.recording : null
   const how = {
     text: found.text,
@@ -73,21 +72,17 @@ export async function loadAndSimulateStory(
   return { ...found, story: storyPartContainingStep(again, Infinity) }
 }
 
-/** Loads a story's source, and its prebuilt file if that saves work. An embed needs nothing but that file. Rejects if there is no such story. */
+/** Loads a story's prebuilt file, or else its source from the guide or the URL. Rejects if there is no such story. */
 async function findStory(
   source: StoryUrlRef,
   lang: Lang,
-  isEmbedded: boolean,
 ): Promise<StoryMarkdownSource & { readonly prebuilt: PrebuiltStory | null }> {
   const name = storyRefToPageName(source)
-  const embedded = isEmbedded && name !== '' ? await loadPrebuiltStory(lang, name) : null
-  if (embedded !== null)
-    return { source: canonicalStoryRef(name, source), text: embedded.text, prebuilt: embedded }
+  const prebuilt = isPrebuilt(name, lang) ? await loadPrebuiltStory(lang, name) : null
+  if (prebuilt !== null) return { source: canonicalStoryRef(name, source), text: prebuilt.text, prebuilt }
   const found = await loadStoryMarkdown(source, lang)
   if (!found.ok) throw new Error(found.error)
-  const isRecorded = name !== '' && findRecordingName(found.value.text) !== null
-  const prebuilt = isRecorded ? await loadPrebuiltStory(lang, name) : null
-  return { ...found.value, prebuilt: prebuilt?.text === found.value.text ? prebuilt : null }
+  return { ...found.value, prebuilt }
 }
 
 /**
