@@ -262,7 +262,9 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const hidesHints = useHidesHints()
   const joining = useJoiningMember()
   const isCovered = use(StageCoverContext)
-  const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered
+  // An embedded demo is only a picture until the reader takes over.
+  const isEmbeddedDemo = useApp(({ view }) => view.embed !== null && view.demo !== null)
+  const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered && !isEmbeddedDemo
   return useMemo(
     () => ({
       size,
