@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { LANGS, type Lang } from '../src/base/lang.ts'
-import { DEFAULT_HEIGHT } from '../src/embed/heights.ts'
+import { DEFAULT_HEIGHT, EXERCISE_HEIGHT, WIDE_PAGE } from '../src/embed/heights.ts'
 import { getPlaylistLinks } from '../src/story/guide/guide.ts'
 import { isFaqEntry, pageNameToStoryRef } from '../src/story/story-ref.ts'
 import { readGuide } from '../src/node/read-guide.ts'
@@ -56,11 +56,6 @@ for (const layout of ['full page', 'embed', 'presentation'] as const)
   test.describe(layout, () => {
     // One worker runs these in order, on one page.
     test.describe.configure({ mode: 'default' })
-    test.beforeAll(async ({ sharedPages }) => {
-      const page = await sharedPages.get(layout)
-      // Leave out the loading posters, because rendering one plays its story twice more.
-      await page.route(/-at-\d+\.json$/, (route) => route.fulfill({ body: 'null' }))
-    })
     test.afterAll(({ sharedPages }) => sharedPages.closeAll())
 
     for (const { name, screen, lang } of VISITS.filter((visit) => visit.screen.layout === layout))
@@ -69,10 +64,11 @@ for (const layout of ['full page', 'embed', 'presentation'] as const)
         site,
       }) => {
         const page = await sharedPages.get(layout)
-        await setScreen(page, screen)
+        const isExercise = pageNameToStoryRef(name).kind === 'exercise'
+        const taskHeight = EXERCISE_HEIGHT[screen.width >= WIDE_PAGE ? 0 : 1]
+        await setScreen(page, isExercise && layout === 'embed' ? { ...screen, height: taskHeight } : screen)
         await openStory(page, site, name, lang, layout)
-        if (pageNameToStoryRef(name).kind === 'exercise')
-          return expectNoProblems(page, '', screen.touch, 'the task')
+        if (isExercise) return expectNoProblems(page, '', screen.touch, 'the task')
         const { text } = readGuide(lang).cards.get(name)!
         for (let step = 1; ; step++) {
           await expectNoProblems(page, text, screen.touch, `step ${step}`)

@@ -8,7 +8,10 @@ export type FigureHeight = readonly [wide: number, narrow: number]
 export const WIDE_PAGE = 560
 
 /** The height of a story, of a shared link, and of any figure that is not listed here. */
-export const DEFAULT_HEIGHT: FigureHeight = [560, 600]
+export const DEFAULT_HEIGHT: FigureHeight = [560, 650]
+
+/** An exercise has its task and its buttons where a story has a caption. */
+export const EXERCISE_HEIGHT: FigureHeight = [680, 760]
 
 export const PLAYGROUND_HEIGHTS: Readonly<Record<PlaygroundView, FigureHeight>> = {
   cluster: [600, 620],

@@ -1,9 +1,17 @@
 /** The source of `etcd-scope.css`, which lays out `<etcd-scope>` and its still before the script runs, or without it. */
-import { DEFAULT_HEIGHT, DEMO_HEIGHTS, PLAYGROUND_HEIGHTS, WIDE_PAGE, type FigureHeight } from './heights.ts'
+import {
+  DEFAULT_HEIGHT,
+  DEMO_HEIGHTS,
+  EXERCISE_HEIGHT,
+  PLAYGROUND_HEIGHTS,
+  WIDE_PAGE,
+  type FigureHeight,
+} from './heights.ts'
 
 /** Selectors after `etcd-scope`, with their heights. All have zero specificity, so a later one overrides an earlier one. */
 const HEIGHTS: readonly (readonly [selector: string, height: FigureHeight])[] = [
   ['', DEFAULT_HEIGHT],
+  ['[exercise]', EXERCISE_HEIGHT],
   ...Object.entries(PLAYGROUND_HEIGHTS).map(
     ([view, height]) =>
       [view === 'cluster' ? '[playground]' : `[playground][view="${view}"]`, height] as const,
