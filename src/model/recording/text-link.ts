@@ -4,7 +4,11 @@ import { fromBase64url, toBase64url, decodeUtf8, encodeUtf8, concatBytes } from 
 
 /** Encodes text for embedding in a link: deflated and base64url-encoded. The output is the same on every platform. */
 export function compressTextForUrl(text: string): string {
-  return toBase64url(deflateSync(encodeUtf8(text), { level: 9 }))
+  return toBase64url(deflateText(text))
+}
+
+export function deflateText(text: string): Uint8Array {
+  return deflateSync(encodeUtf8(text), { level: 9 })
 }
 
 /** Decodes text embedded in a link. Returns null if it is invalid or longer than `maxBytes`. */

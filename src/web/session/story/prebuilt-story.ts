@@ -2,12 +2,10 @@
  * Stories that the build has already played. The page loads one file (about 5 kB) instead of the guide, the Markdown
  * parser, the story runner and etcdctl (over 200 kB). The app plays a story itself if the file is missing.
  */
-import { deflateSync } from 'fflate'
-
-import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
+import { decodeUtf8 } from '../../../base/bytes.ts'
 import { availableLang, type Lang } from '../../../base/lang.ts'
 import { ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
-import { inflateBounded } from '../../../model/recording/text-link.ts'
+import { deflateText, inflateBounded } from '../../../model/recording/text-link.ts'
 import { decodeSessionRecording, type RecordedSession } from '../../../story/recorded-session.ts'
 import type { PlayedStory } from '../../../story/story.ts'
 
@@ -31,8 +29,7 @@ export function prebuiltStoryPath(lang: Lang, name: string): string {
 export function encodePrebuiltStory({ text, session, story }: PrebuiltStory): Uint8Array {
   const runs = story.runs.map((run) => ({ ...run, recording: { ...run.recording, inputs: [] } }))
   const stored = session === undefined ? story : { ...story, runs }
-  const json = JSON.stringify({ version: ETCDSCOPE_VERSION, text, session, story: stored })
-  return deflateSync(encodeUtf8(json), { level: 9 })
+  return deflateText(JSON.stringify({ version: ETCDSCOPE_VERSION, text, session, story: stored }))
 }
 
 /** Decodes a story's file. Returns null if it is damaged or from another version, as a cached copy can be. */
