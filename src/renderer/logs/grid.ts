@@ -187,11 +187,17 @@ function describeColumns(
     ]
   const selected = options?.entry?.index ?? 0
   const highlighted = findHighlightedEntries(emphasis, world).map(({ index }) => index)
+  // If a member that a caption names has compacted what another lacks, the start of its log is the point.
+  const starts = logs
+    .filter(({ name }) => emphasis.members.includes(name))
+    .map(({ firstIndex }) => firstIndex)
+    .filter((first) => logs.some(({ last }) => last.index + 1 < first))
   const pins = [
     // nextIndex may point just past the longest log.
     ...(showsProgress(context) ? [longest + 1] : []),
     ...(selected <= longest ? [selected] : []),
     ...highlighted,
+    ...starts,
   ]
   return {
     logs,
