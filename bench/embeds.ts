@@ -1,6 +1,9 @@
-import { chromium, type Browser, type Page } from '@playwright/test'
-import { existsSync, readFileSync } from 'node:fs'
+import { spawn } from 'node:child_process'
+import { EventEmitter, once } from 'node:events'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 
@@ -25,54 +28,84 @@ const KINDS: readonly (readonly EmbedAttribute[])[] = [
   ...SCENES.map((id) => [['scene', id] as const]),
 ]
 const FIGURE_COUNT = 30
-/** How long the reader watches each figure. */
-const WATCH_MS = 1000
+/** The time for the browser to collect garbage, which it does when a page has been idle. */
+const SETTLE_SECONDS = 40
 const IDLE_SECONDS = 10
 
-/** Measures what a page of 30 figures costs: before any is near, while the reader scrolls through them and back, and after. */
+/** Watches each figure for a second, down the page and up again, and reports each stage with a request. */
+const READER_SCRIPT = `
+const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
+const figures = [...document.querySelectorAll('etcd-scope')]
+await sleep(3000)
+await fetch('/report/opened')
+for (const figure of [...figures, ...figures.toReversed()]) {
+  figure.scrollIntoView({ block: 'center' })
+  while (!figure.shadowRoot.querySelector('iframe:not([inert])')) await sleep(50)
+  await sleep(1000)
+  await fetch('/report/watched/' + figures.filter((one) => one.shadowRoot.querySelector('iframe')).length)
+}
+scrollTo(0, 0)
+await fetch('/report/left')`
+
+/**
+ * Measures what a page of 30 figures costs: before any is near, while the reader scrolls through them and back, and
+ * after. The browser runs without Playwright, whose DevTools session keeps data about every frame. Needs Linux.
+ */
 export async function run(): Promise<BenchResult[]> {
   const { renderFile } = await loadSite(DIST)
   const requested = new Set<string>()
+  const reports = new EventEmitter()
   const site = await serveStaticFiles({
     root: DIST,
     headers: { 'cache-control': 'max-age=600' },
-    onRequest: (path) => requested.add(path),
+    onRequest(path) {
+      const [, folder, stage = '', value] = path.split('/')
+      if (folder === 'report') reports.emit(stage, Number(value))
+      else if (folder !== 'docs.html') requested.add(path)
+    },
     render: (path) => (path === 'docs.html' ? buildHostPage() : renderFile(path)),
   })
-  const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
+  const profile = mkdtempSync(join(tmpdir(), 'etcdscope-bench-'))
+  // The debugging port only keeps a headless browser open.
+  const args = [
+    '--headless',
+    '--remote-debugging-port=0',
+    '--window-size=1280,800',
+    `--user-data-dir=${profile}`,
+  ]
+  const browser = spawn(await findBrowser(), [...BROWSER_ARGS, ...args, `${site.url}docs.html`], {
+    detached: true,
+    stdio: 'ignore',
+  })
+  const group = Number(browser.pid)
   try {
-    const page = await browser.newPage({ viewport: { width: 1280, height: 800 } })
-    await page.goto(`${site.url}docs.html`, { waitUntil: 'networkidle' })
-    requested.delete('/docs.html')
+    await once(reports, 'opened')
     const firstView = [...requested].reduce((sum, path) => sum + measureGzipped(path, renderFile), 0)
-    const { simulations, memoryMb } = await scrollThroughAndBack(browser, page)
-    await page.evaluate(() => scrollTo(0, 0))
-    // A story first plays on to its next caption.
-    await page.waitForTimeout(15_000)
-    const before = await measureRenderers(browser)
-    await page.waitForTimeout(IDLE_SECONDS * 1000)
-    const idleMs = ((await measureRenderers(browser)).cpuMs - before.cpuMs) / IDLE_SECONDS
-    const name = `${FIGURE_COUNT} figures`
+    const peak = { alive: 0, privateMb: 0, residentMb: 0 }
+    reports.on('watched', (alive: number) => {
+      const now = { alive, ...measureRenderer(group) }
+      for (const key of ['alive', 'privateMb', 'residentMb'] as const)
+        peak[key] = Math.max(peak[key], now[key])
+    })
+    await once(reports, 'left')
+    await sleep(SETTLE_SECONDS * 1000)
+    const settled = measureRenderer(group)
+    await sleep(IDLE_SECONDS * 1000)
+    const idleMs = (measureRenderer(group).cpuMs - settled.cpuMs) / IDLE_SECONDS
+    const [scrolled, away] = ['scrolled through and back', 'all out of view']
     return [
-      { name: `${name}, all far below the fold: loaded`, value: firstView / 1000, unit: 'kB gz', max: 20 },
-      {
-        name: `${name}, scrolled through and back: most alive`,
-        value: simulations,
-        unit: 'simulations',
-        max: 3,
-      },
-      {
-        name: `${name}, scrolled through and back: peak renderer memory`,
-        value: memoryMb,
-        unit: 'MB',
-        max: 350,
-      },
-      { name: `${name}, all out of view: renderer memory`, value: before.memoryMb, unit: 'MB', max: 350 },
-      { name: `${name}, all out of view: renderer CPU`, value: idleMs, unit: 'ms / s', max: 2 },
-    ]
+      { name: 'all far below the fold: loaded', value: firstView / 1000, unit: 'kB gz', max: 20 },
+      { name: `${scrolled}: most alive`, value: peak.alive, unit: 'figures', max: 3 },
+      { name: `${scrolled}: peak private memory`, value: peak.privateMb, unit: 'MB', max: 350 },
+      { name: `${scrolled}: peak resident memory`, value: peak.residentMb, unit: 'MB' },
+      { name: `${away}: private memory`, value: settled.privateMb, unit: 'MB', max: 350 },
+      { name: `${away}: resident memory`, value: settled.residentMb, unit: 'MB' },
+      { name: `${away}: renderer CPU`, value: idleMs, unit: 'ms / s', max: 2 },
+    ].map((result) => ({ ...result, name: `${FIGURE_COUNT} figures, ${result.name}` }))
   } finally {
-    await browser.close()
-    await site.close()
+    process.kill(-group, 'SIGKILL')
+    await Promise.all([once(browser, 'exit'), site.close()])
+    rmSync(profile, { recursive: true, maxRetries: 3 })
   }
 }
 
@@ -88,36 +121,38 @@ function buildHostPage(): string {
     return `${element}<p>${'Some words. '.repeat(60)}</p>`
   })
   return `<!doctype html><html lang="en"><title>Docs</title>${formatHeadTags('/')}
-    <body style="width:688px;margin:5000px auto">${figures.join('')}`
+    <body style="width:688px;margin:5000px auto">${figures.join('')}<script type="module">${READER_SCRIPT}</script>`
 }
 
-/** Watches each figure run, down the page and up again. Returns the peaks. */
-async function scrollThroughAndBack(browser: Browser, page: Page) {
-  const peak = { simulations: 0, memoryMb: 0 }
-  const figures = await page.locator('etcd-scope').all()
-  for (const figure of [...figures, ...figures.toReversed()]) {
-    await figure.evaluate((element) => element.scrollIntoView({ block: 'center' }))
-    await figure.locator('iframe:not([inert])').waitFor()
-    await page.waitForTimeout(WATCH_MS)
-    const simulations = page.workers().filter((worker) => worker.url().includes('worker-main')).length
-    peak.simulations = Math.max(peak.simulations, simulations)
-    peak.memoryMb = Math.max(peak.memoryMb, (await measureRenderers(browser)).memoryMb)
-  }
-  return peak
+interface ProcessUsage {
+  readonly cpuMs: number
+  /** The memory footprint that the browser's task manager shows. */
+  readonly privateMb: number
+  /** Also counts shared pages, most of which are the browser's own code. */
+  readonly residentMb: number
 }
 
-/** Returns the CPU time of all renderer processes, and the resident memory of the largest, which is the page's. Needs Linux. */
-async function measureRenderers(browser: Browser): Promise<{ cpuMs: number; memoryMb: number }> {
-  const cdp = await browser.newBrowserCDPSession()
-  const { processInfo } = await cdp.send('SystemInfo.getProcessInfo')
-  await cdp.detach()
-  const renderers = processInfo.filter(({ type }) => type === 'renderer')
-  const readMb = (pid: number): number =>
-    Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024
-  return {
-    cpuMs: renderers.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0),
-    memoryMb: Math.max(...renderers.map(({ id }) => readMb(id))),
-  }
+/** Measures the page's renderer, which is the busiest one in the browser's process group. */
+function measureRenderer(group: number): ProcessUsage {
+  const renderers = readdirSync('/proc').flatMap((pid) => {
+    try {
+      const read = (file: string): string => readFileSync(`/proc/${pid}/${file}`, 'utf8')
+      // The fields after the command's name. Times are in ticks of 10 ms.
+      const stat = read('stat')
+        .replace(/^.*\) /, '')
+        .split(' ')
+        .map(Number)
+      if (stat[2] !== group || !read('cmdline').includes('--type=renderer')) return []
+      const readMb = (key: string): number =>
+        Number(read('status').split(`${key}:`)[1]?.split('kB')[0]) / 1024
+      const cpuMs = 10 * (Number(stat[11]) + Number(stat[12]))
+      return { cpuMs, privateMb: readMb('RssAnon'), residentMb: readMb('VmRSS') }
+    } catch {
+      // Not a process, or one that has ended.
+      return []
+    }
+  })
+  return renderers.reduce((busiest, one) => (one.cpuMs > busiest.cpuMs ? one : busiest))
 }
 
 /** Returns the gzipped size of a file of the site in bytes. */

@@ -109,6 +109,7 @@ test('with reduced motion figures wait for a press, which swaps in a fourth but 
       [...document.querySelectorAll('etcd-scope')].indexOf(one as EtcdScopeElement),
     ),
   )
+  await expect(pressed.locator('canvas')).not.toHaveAttribute('width', '0')
   await pressed.getByRole('button', { name: 'Play' }).click()
   await expect(locateFrame(pressed).getByRole('button', { name: 'Pause' })).toBeVisible()
   expect(mostFrames()).toBe(3)

@@ -46,7 +46,11 @@ export class Cover {
   private readonly button = create('button', { type: 'button' })
   private readonly status = create('p', { role: 'status' })
   private readonly widthSheet = new CSSStyleSheet()
-  private lastPicture: HTMLElement | null = null
+  private readonly last = create('div', { id: 'last' })
+  private readonly canvas = create('canvas', { width: 0, role: 'img' })
+  /** The last picture, compressed. */
+  private png: Promise<Blob | null> | null = null
+  private isNear = false
 
   constructor(
     private readonly root: ShadowRoot,
@@ -85,22 +89,25 @@ export class Cover {
 
   /** Shows a picture in place of the still, or the still again. */
   showLastPicture(picture: LastPicture | null): void {
-    this.lastPicture?.remove()
-    this.lastPicture = null
-    if (picture === null) return
-    const { pixels, height, caption } = picture
-    const { title } = this.options
-    const canvas = create('canvas', {
-      width: pixels.width,
-      height: pixels.height,
-      role: 'img',
-      ariaLabel: title,
-    })
-    canvas.getContext('2d')?.putImageData(pixels, 0, 0)
+    const { canvas } = this
+    this.png = null
+    canvas.width = 0
+    if (picture === null) return this.last.remove()
+    const { pixels, height } = picture
+    Object.assign(canvas, { width: pixels.width, height: pixels.height, ariaLabel: this.options.title })
     canvas.style.height = `${height}px`
-    this.lastPicture = create('div', { id: 'last' })
-    this.lastPicture.append(canvas, create('p', { textContent: caption }))
-    this.still.after(this.lastPicture)
+    canvas.getContext('2d')?.putImageData(pixels, 0, 0)
+    this.png = new Promise((resolve) => canvas.toBlob(resolve))
+    if (!this.isNear) canvas.width = 0
+    this.last.replaceChildren(this.canvas, create('p', { textContent: picture.caption }))
+    this.still.after(this.last)
+  }
+
+  /** A picture takes megabytes once it is decoded, so it is painted only near the viewport. */
+  setNear(isNear: boolean): void {
+    if (isNear === this.isNear) return
+    this.isNear = isNear
+    void this.paintLastPicture()
   }
 
   /** An SVG still follows the color scheme of the element that shows it. */
@@ -112,6 +119,20 @@ export class Cover {
   matchTextWidth(): void {
     const text = this.root.host.parentElement?.querySelector(':scope>p')
     if (text != null) this.widthSheet.replaceSync(`:host{max-width:${getComputedStyle(text).maxWidth}}`)
+  }
+
+  /** Uses a canvas, because an `<img>` would need `blob:` in the page's CSP. */
+  private async paintLastPicture(): Promise<void> {
+    const { canvas, png } = this
+    canvas.width = 0
+    const blob = this.isNear ? await png : null
+    if (blob === null) return
+    const bitmap = await createImageBitmap(blob)
+    if (png === this.png && this.isNear) {
+      Object.assign(canvas, { width: bitmap.width, height: bitmap.height })
+      canvas.getContext('2d')?.drawImage(bitmap, 0, 0)
+    }
+    bitmap.close()
   }
 
   private addStill(): void {

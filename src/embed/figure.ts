@@ -96,6 +96,7 @@ export class Figure implements ScheduledFigure {
   moveTo(position: Position): void {
     const hasReturned = this.position === 'away' && position !== 'away'
     this.position = position
+    this.cover.setNear(position !== 'away')
     if (hasReturned) {
       // The failure may have been the network's, so each visit tries again.
       this.failure = null

@@ -8,9 +8,6 @@ import type { Session } from '../session/session.ts'
 import { captureStageDrawing } from '../ui/stage/drawing-capture.ts'
 import { paintCanvas, readCanvasPalette } from '../ui/stage/painter/canvas-painter.ts'
 
-/** A page keeps a picture of every figure that the reader has passed, at 4 bytes per pixel. */
-const MAX_PICTURE_PIXELS = 500_000
-
 const COLOR = v.nullable(v.string())
 const PAGE_STYLE = v.object({
   theme: v.picklist(['light', 'dark']),
@@ -80,14 +77,14 @@ function captureLastPicture(): LastPicture | null {
   const drawing = captureStageDrawing()
   if (drawing === null) return null
   const { marks, size, element } = drawing
-  const ratio = Math.min(devicePixelRatio, Math.sqrt(MAX_PICTURE_PIXELS / (size.width * size.height)))
+  const ratio = Math.min(devicePixelRatio, 2)
   const canvas = new OffscreenCanvas(size.width * ratio, size.height * ratio)
   const context = canvas.getContext('2d', { willReadFrequently: true })
   if (context === null || canvas.width * canvas.height === 0) return null
   paintCanvas(context, marks, size, ratio, readCanvasPalette(element))
-  return {
-    pixels: context.getImageData(0, 0, canvas.width, canvas.height),
-    height: size.height,
-    caption: document.querySelector<HTMLElement>('[data-narration]')?.innerText ?? '',
-  }
+  const caption = document.querySelector<HTMLElement>('[data-narration]')?.innerText ?? ''
+  const pixels = context.getImageData(0, 0, canvas.width, canvas.height)
+  // The garbage collector is slow to free the pixels of a frame that has been removed.
+  canvas.width = 0
+  return { pixels, height: size.height, caption }
 }
