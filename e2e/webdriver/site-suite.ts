@@ -190,14 +190,15 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
 
   test('a figure that was unloaded shows its last picture, and resumes with the reader’s actions', async () => {
     await page.openHostPage('<etcd-scope playground style="margin-bottom:2000px"></etcd-scope>'.repeat(4))
-    await page.evaluate(async () => {
-      const figures = [...document.querySelectorAll('etcd-scope')]
-      await figures[0]?.act('crash n1')
-      for (const figure of figures.slice(1)) {
-        figure.scrollIntoView()
-        await figure.ready()
-      }
-    })
+    await page.find(LIVE_FRAME)
+    await page.evaluate(() => document.querySelector('etcd-scope')?.act('crash n1'))
+    const scrollToFigure = (index: number, live: string): boolean => {
+      const figure = document.querySelectorAll('etcd-scope')[index]
+      figure?.scrollIntoView()
+      return figure?.shadowRoot?.querySelector(live) != null
+    }
+    for (const index of [1, 2, 3])
+      await expect.poll(() => page.evaluate(scrollToFigure, index, LIVE_FRAME)).toBe(true)
     await page.find('canvas')
     await page.evaluate(() => scrollTo(0, 0))
     await page.driver.switchTo().frame(await page.find(LIVE_FRAME))
