@@ -35,17 +35,18 @@ const IDLE_SECONDS = 10
 /** Watches each figure for a second, down the page and up again, and reports each stage with a request. */
 const READER_SCRIPT = `
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
+const report = (stage) => fetch('/report/' + stage, { cache: 'no-store' })
 const figures = [...document.querySelectorAll('etcd-scope')]
 await sleep(3000)
-await fetch('/report/opened')
+await report('opened')
 for (const figure of [...figures, ...figures.toReversed()]) {
   figure.scrollIntoView({ block: 'center' })
   while (!figure.shadowRoot.querySelector('iframe:not([inert])')) await sleep(50)
   await sleep(1000)
-  await fetch('/report/watched/' + figures.filter((one) => one.shadowRoot.querySelector('iframe')).length)
+  await report('watched/' + figures.filter((one) => one.shadowRoot.querySelector('iframe')).length)
 }
 scrollTo(0, 0)
-await fetch('/report/left')`
+await report('left')`
 
 /**
  * Measures what a page of 30 figures costs: before any is near, while the reader scrolls through them and back, and
