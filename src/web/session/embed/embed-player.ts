@@ -48,7 +48,7 @@ export interface EmbedPlayer {
   frame(nowMs: number): void
 }
 
-export interface EmbedStatus {
+interface EmbedStatus {
   readonly playback: 'playing' | 'paused' | 'ended'
   /** The zero-based step of a demo or a story and the number of steps. Both are 0 in free play. */
   readonly step: number

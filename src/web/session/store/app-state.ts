@@ -238,7 +238,7 @@ export interface EmbedSettings {
 }
 
 /** The zero-based steps of a story that an embed plays, without their questions. Both ends are included. */
-export interface StoryClip {
+interface StoryClip {
   readonly first: number
   readonly last: number
 }

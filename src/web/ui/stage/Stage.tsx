@@ -15,7 +15,7 @@ import type { World } from '../../../model/frames/world.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { clamp } from '../../../renderer/graphics/geometry.ts'
 import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
-import type { AppSelection } from '../../session/store/app-state.ts'
+import type { AppSelection, AppState } from '../../session/store/app-state.ts'
 import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
@@ -140,6 +140,7 @@ function StageDrawing({
     ({ view }) => [view.selection, view.motion === 'reduced', view.embed !== null] as const,
   )
   const locked = useActionsLocked()
+  const isEmbeddedDemo = useApp(selectIsEmbeddedDemo)
   const hasMenu = hasLayer(emphasis, 'menu')
   const layout = layoutSeating(seatMembers(world, joining), options)
   // A story stops at its events, which cuts the renderer's glides short.
@@ -215,7 +216,7 @@ function StageDrawing({
       )}
       {canAct && <HealButton {...targets} onClick={pressHeal} />}
       {canAct && <AskForVotesButton layout={layout} items={items} />}
-      {options.inside !== undefined && hasMenu && (
+      {options.inside !== undefined && hasMenu && !isEmbeddedDemo && (
         <LazyInsideControls
           member={options.inside.member}
           layout={layout}
@@ -262,8 +263,7 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const hidesHints = useHidesHints()
   const joining = useJoiningMember()
   const isCovered = use(StageCoverContext)
-  // An embedded demo is only a picture until the reader takes over.
-  const isEmbeddedDemo = useApp(({ view }) => view.embed !== null && view.demo !== null)
+  const isEmbeddedDemo = useApp(selectIsEmbeddedDemo)
   const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered && !isEmbeddedDemo
   return useMemo(
     () => ({
@@ -305,6 +305,11 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       logs,
     ],
   )
+}
+
+/** An embedded demo is only a picture until the reader takes over, so it need not load any controls. */
+function selectIsEmbeddedDemo({ view }: AppState): boolean {
+  return view.embed !== null && view.demo !== null
 }
 
 /** Longer than the ghost's entrance takes at the slowest tempo. */
