@@ -70,7 +70,7 @@ const COMMON: UserConfig = {
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1200,
     // One build runs inside a plugin of the other, which is not a slow plugin.
-    rolldownOptions: { checks: { pluginTimings: false } },
+    rolldownOptions: { checks: { bundlerTimings: false } },
   },
   css: { modules: { generateScopedName: scopedName } },
   server: { host: '127.0.0.1' },

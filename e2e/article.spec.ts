@@ -7,7 +7,7 @@ import { expectLive, locateFrame } from './host-page.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 
-// `embed-playground.spec.ts` plays a clip with motion.
+// `embed-controls.spec.ts` plays a clip with motion.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const drawnIn = (figure: Locator) => figure.evaluate((element: EtcdScopeElement) => element.drawn())

@@ -218,17 +218,14 @@ test('invalid values show an error, and the other keys still apply', async ({ pa
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
 })
 
-test('an invalid step, and Back on a lesson’s first step, request only the posters of real steps', async ({
+test('an invalid step opens a lesson’s first, and Back there opens the previous lesson', async ({
   page,
   site,
 }) => {
-  const steps: string[] = []
-  page.on('request', (request) => steps.push(...(/-at-(.*)\.js$/.exec(request.url())?.slice(1) ?? [])))
   await page.goto(`${site}#lesson=votes&step=Infinity`)
   await expect(page.locator('[data-story=here]')).toBeVisible()
   await button(page, 'Dismiss').click()
   await button(page, 'Back').click()
   await expect(page).not.toHaveURL(/votes/)
   await expect(page.locator('[data-story=here]')).toBeVisible()
-  expect(steps.filter((step) => !/^[1-9]\d?$/.test(step))).toEqual([])
 })

@@ -36,7 +36,8 @@ const FEATURE_PARTS = {
   web: ['web', 'model i18n web'],
 }
 const REGISTRY = '^src/features/[^/]+$'
-const ENTRY_POINTS = '^src/((web/app|worker|node/cli)/main|web/app/embed-main|node/prerender/site-files)[.]tsx?$'
+const ENTRY_POINTS =
+  '^src/((web/app|worker|node/cli)/main|web/app/embed-main|node/prerender/site-files)[.]tsx?$'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const anyOf = (names) => `(${names.trim().split(/ +/).join('|')})`

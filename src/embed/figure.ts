@@ -170,7 +170,7 @@ export class Figure implements ScheduledFigure {
     try {
       await frame.call('ready')
     } catch (error) {
-      return this.fail(error as Error, this.texts.unknown)
+      return this.fail(error as Error, this.texts.storyMissing)
     }
     await this.sendStyle(frame, this.readStyle())
     if (this.savedState !== null) await frame.call('restore', this.savedState).catch(console.warn)

@@ -48,8 +48,8 @@ test.each(DEMO_IDS)('the %s demo fits its figure, and keeps its words from 600 p
   const problems: string[] = []
   await playDemoFigure(id, STEP_MS, (frame) => {
     for (const lang of rotateColumns(DEMO_IDS.indexOf(id), LANGS)) {
-      problems.push(...findProblems(frame, DEMO_HEIGHTS[id]!, lang, false))
-      if (frame.isLast) problems.push(...findProblems(frame, DEMO_HEIGHTS[id]!, lang, true))
+      problems.push(...findProblems(frame, DEMO_HEIGHTS[id], lang, false))
+      if (frame.isLast) problems.push(...findProblems(frame, DEMO_HEIGHTS[id], lang, true))
     }
   })
   expect(problems).toEqual([])

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { serveStaticFiles } from '../../src/node/static-files.ts'
 import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
+import { MANIFEST_PATH, readManifest } from '../../tools/embed/owned-folder.ts'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
 import { listFilesRecursively } from '../../tools/release/list-files.mjs'
 
@@ -45,6 +46,8 @@ describe('with one language, a built-in story and the author’s own', () => {
   test('it writes at most 50 files and 3 MB, with the licenses and without a page to index', () => {
     const files = listFilesRecursively(folder)
     expect(files.length).toBeLessThanOrEqual(50)
+    // The next run would refuse to replace a file that it does not know.
+    expect([MANIFEST_PATH, ...readManifest(folder)].toSorted()).toEqual(files.toSorted())
     expect(files.reduce((sum, file) => sum + statSync(join(folder, file)).size, 0)).toBeLessThanOrEqual(
       3_000_000,
     )

@@ -102,6 +102,8 @@ describe.each(SCRIPTS)('%s', (_, open) => {
 
   test('survives a drag that is faster than the worker', async () => {
     const figure = await open()
+    // The pace of a run is known only once it has been played.
+    await figure.playThrough()
     await figure.scrub(0.7)
     const expected = figure.picture()
     for (let i = 0; i < 60; i++) {
@@ -110,7 +112,7 @@ describe.each(SCRIPTS)('%s', (_, open) => {
       if (i % 7 === 0) await figure.playFor(40)
     }
     await figure.scrub(0.7)
-    expect(figure.picture()).toMatchObject({ ...expected, hash: expect.any(String) })
+    expect(figure.picture()).toEqual(expected)
     expect((await figure.playThrough()).at(-1)).toBe(1)
     expect(figure.status().playback).toBe('ended')
   })
@@ -182,6 +184,16 @@ describe.each([
     await third.session.undo()
     expect(findN1()?.status).toBe('running')
   })
+})
+
+test('Play works while a demo is still opening its member', async () => {
+  const { session, embed, playFor } = await openEmbed({})
+  await session.playDemo('wal-rotation')
+  session.pause()
+  expect(session.player.getSnapshot().value).toBe('rewinding')
+  embed.play()
+  await playFor(2000)
+  expect(embed.progress()).toBeGreaterThan(0.03)
 })
 
 test('a story waits at its question, and plays on after the answer', async () => {

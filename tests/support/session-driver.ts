@@ -13,8 +13,8 @@ const TIMEOUT_MS = 150_000
 export interface SessionDriver {
   readonly session: Session
   /** Plays frames until `isDone` holds, which it checks before each. Resolves to the milliseconds that took. */
-  playUntil(isDone: () => boolean): Promise<number>
-  playFor(ms: number): Promise<void>
+  readonly playUntil: (isDone: () => boolean) => Promise<number>
+  readonly playFor: (ms: number) => Promise<void>
   isDemoHeld(): boolean
 }
 

@@ -17,6 +17,6 @@ export const element = {
   play: 'Play',
   loading: 'Loading the figure…',
   failed: 'This figure could not be loaded, because a file is missing or blocked.',
-  unknown: 'This figure could not be loaded, because its story was not found.',
+  storyMissing: 'This figure could not be loaded, because its story was not found.',
   open: 'Open it in a new tab',
 }

@@ -15,6 +15,6 @@ export const element: Catalog<'element'> = {
   play: '播放',
   loading: '正在加载图示…',
   failed: '图示无法加载：有文件缺失或被拦截。',
-  unknown: '图示无法加载：找不到对应的故事。',
+  storyMissing: '图示无法加载：找不到对应的故事。',
   open: '在新标签页中打开',
 }

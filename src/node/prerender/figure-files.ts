@@ -2,7 +2,6 @@ import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
 import type { PlaygroundView } from '../../embed/frame-url.ts'
 import {
-  DEFAULT_HEIGHT,
   DEMO_HEIGHTS,
   measureStageHeight,
   PLAYGROUND_HEIGHTS,
@@ -70,7 +69,7 @@ export function drawDemoPoster(id: DemoId, lang: Lang): PosterDrawing {
     title: createCatalogTranslator('showMe', lang)(id),
     caption: content.caption,
   })
-  return { ...drawFigureStill(content, DEMO_HEIGHTS[id] ?? DEFAULT_HEIGHT, lang), alt }
+  return { ...drawFigureStill(content, DEMO_HEIGHTS[id], lang), alt }
 }
 
 function buildStill(recording: Recording, pos: Pos, sideView: StorySideViewSpec): StillFrame {

@@ -1,3 +1,5 @@
+import { waitFor } from 'xstate'
+
 import type { UndoPoint } from '../../model/protocol/messages.ts'
 import { isStoryRecorded, waitForStoryLoaded } from '../session/story/story-machine.ts'
 import { isSameHistoryEntry } from '../session/pages/navigation.ts'
@@ -80,6 +82,9 @@ export async function applyUrl(
   if (url.demo !== null && route.page === 'playground') {
     await session.playDemo(url.demo)
     if (!play) session.pause()
+    // A figure is revealed once it is ready, and a demo's first view may have yet to load.
+    if (url.embed !== null)
+      await waitFor(session.player, (now) => !now.matches('rewinding') && !now.matches('seeking'))
   }
 }
 

@@ -100,11 +100,11 @@ export function createEmbedPlayer(
   const { store, modes, run, frames, player, story, methods } = deps
   const startView = store.getState().view
   const status = createStore<EmbedStatus>(() => ({ playback: 'paused', step: 0, stepCount: 0, dots: [] }))
-  const script = (): Script | null => readScript(deps, store.getState().view)
+  const findScript = (): Script | null => readScript(deps, store.getState().view)
   /** Whether the script should go on. The modes cannot say, because they are paused during a rest. */
-  let isOn = start.play
+  let wantsPlayback = start.play
   /** The share of the current rest that has passed. */
-  let rested = 0
+  let restShare = 0
   /** The progress that the reader has scrubbed to, until playback resumes. The worker may not be there yet. */
   let scrubbed: number | null = null
   /** The progress in the last frame that had a script, or null before any. */
@@ -130,25 +130,27 @@ export function createEmbedPlayer(
     return Math.max(0, (frames.viewMs(at) - fromMs) / spanMs)
   }
 
-  const progress = (now = script()): number => {
-    if (now === null) return progressAtTime(frames.clock().at)
-    if (now.count === 0) return 0
-    if (scrubbed !== null && findStepAt(scrubbed, now) === now.index) return scrubbed
-    const part = now.motionPart(now.index)
-    const share = now.phase === 'moving' ? part * now.motionShare() : part + (1 - part) * rested
-    return Math.min(1, (now.index + (now.isAside ? 1 : share)) / now.count)
+  const progress = (script = findScript()): number => {
+    if (script === null) return progressAtTime(frames.clock().at)
+    if (script.count === 0) return 0
+    if (scrubbed !== null && findStepAt(scrubbed, script) === script.index) return scrubbed
+    const part = script.motionPart(script.index)
+    const share = script.phase === 'moving' ? part * script.motionShare() : part + (1 - part) * restShare
+    return Math.min(1, (script.index + (script.isAside ? 1 : share)) / script.count)
   }
 
-  const isRestOver = (now: Script): boolean => now.phase === 'resting' && (rested >= 1 || now.restMs() === 0)
-  const hasEnded = (now: Script): boolean => now.isLast && isRestOver(now)
-  const isRunning = (now: Script | null): boolean => {
+  const isRestOver = (script: Script): boolean =>
+    script.phase === 'resting' && (restShare >= 1 || script.restMs() === 0)
+  const hasEnded = (script: Script): boolean => script.isLast && isRestOver(script)
+  const isRunning = (script: Script | null): boolean => {
     const { playback } = modes.getSnapshot().value
-    if (now === null) return playback === 'playing' || playback === 'hidden'
-    return isOn && playback !== 'idle' && !(isRestOver(now) && (now.isAsking || now.isLast))
+    if (script === null) return playback === 'playing' || playback === 'hidden'
+    return wantsPlayback && playback !== 'idle' && !(isRestOver(script) && (script.isAsking || script.isLast))
   }
 
-  const listDots = (now: Script | null): readonly number[] => {
-    if (now !== null) return Array.from({ length: Math.max(0, now.count - 1) }, (_, i) => (i + 1) / now.count)
+  const listDots = (script: Script | null): readonly number[] => {
+    if (script !== null)
+      return Array.from({ length: Math.max(0, script.count - 1) }, (_, i) => (i + 1) / script.count)
     const actions = store.getState().run.userActions.filter(({ pos }) => pos.at >= since)
     // Rounding keeps the bar from rendering in every frame while the slider's span grows.
     return actions.map(({ pos }) => Math.round(200 * progressAtTime(pos.at)) / 200)
@@ -156,12 +158,12 @@ export function createEmbedPlayer(
 
   const publish = (): void => {
     if (isBusy) return
-    const [now, before] = [script(), status.getState()]
-    const dots = listDots(now)
+    const [script, before] = [findScript(), status.getState()]
+    const dots = listDots(script)
     const next: EmbedStatus = {
-      playback: now !== null && hasEnded(now) ? 'ended' : isRunning(now) ? 'playing' : 'paused',
-      step: now?.index ?? 0,
-      stepCount: now?.count ?? 0,
+      playback: script !== null && hasEnded(script) ? 'ended' : isRunning(script) ? 'playing' : 'paused',
+      step: script?.index ?? 0,
+      stepCount: script?.count ?? 0,
       dots: shallow(dots, before.dots) ? before.dots : dots,
     }
     if (!shallow(next, before)) status.setState(next)
@@ -176,66 +178,66 @@ export function createEmbedPlayer(
 
   /** Notices that the reader has left the script by acting or seeking. */
   const followScript = (): Script | null => {
-    const now = script()
+    const script = findScript()
     if (isBusy) return null
-    if (now !== null) scriptProgress = progress(now)
+    if (script !== null) scriptProgress = progress(script)
     else if (scriptProgress !== null && store.getState().view.embed?.playground === undefined)
       becomePlayground()
-    return now
+    return script
   }
 
   /** Runs a change of script, during which none may be open. */
   const whileBusy = async (change: () => Promise<void>): Promise<void> => {
     isBusy = true
     scrubbed = null
-    rested = 0
+    restShare = 0
     await change().finally(() => (isBusy = false))
     publish()
   }
 
-  const advance = (now: Script): void => {
-    rested = 0
-    now.next()
+  const advance = (script: Script): void => {
+    restShare = 0
+    script.next()
   }
 
   const play = (): void => {
-    const now = script()
-    if (now !== null && hasEnded(now)) return void startOver()
-    isOn = true
+    const script = findScript()
+    if (script !== null && hasEnded(script)) return void startOver()
+    wantsPlayback = true
     scrubbed = null
-    if (now?.isAsking === true && isRestOver(now)) advance(now)
+    if (script?.isAsking === true && isRestOver(script)) advance(script)
     // At a rest, the step player would take Play for the reader leaving the story.
-    else if (now === null || player.getSnapshot().matches('playing')) methods.play()
+    else if (script === null || player.getSnapshot().hasTag('moving')) methods.play()
     publish()
   }
 
   const pause = (): void => {
-    isOn = false
+    wantsPlayback = false
     methods.pause()
     publish()
   }
 
   const scrub = (to: number): void => {
-    const now = script()
+    const script = findScript()
     pause()
-    if (now === null) {
+    if (script === null) {
       const [fromMs, spanMs] = measureFreePlay()
       return methods.scrub(frames.atViewMs(fromMs + to * spanMs))
     }
-    if (now.count === 0) return
+    if (script.count === 0) return
     scrubbed = Math.min(1, Math.max(0, to))
-    const index = findStepAt(scrubbed, now)
-    const [share, part] = [scrubbed * now.count - index + EPSILON, now.motionPart(index)]
-    now.show(index, share < part ? share / part : null)
-    rested = share < part ? 0 : part === 1 ? 1 : (share - part) / (1 - part)
+    const index = findStepAt(scrubbed, script)
+    const [share, part] = [scrubbed * script.count - index + EPSILON, script.motionPart(index)]
+    script.show(index, share < part ? share / part : null)
+    restShare = share < part ? 0 : part === 1 ? 1 : (share - part) / (1 - part)
     publish()
   }
 
   const step = (direction: 1 | -1): void => {
-    const now = script()
-    if (now === null) return void methods.step(direction, 'caption')
-    const hasArrived = now.phase !== 'moving'
-    scrub(Math.max(1, now.index + 1 + (direction < 0 ? -1 : Number(hasArrived))) / now.count)
+    const script = findScript()
+    if (script === null) return void methods.step(direction, 'caption')
+    const hasArrived = script.phase !== 'moving'
+    scrub(Math.max(1, script.index + 1 + (direction < 0 ? -1 : Number(hasArrived))) / script.count)
   }
 
   const leaveScript = (): void => {
@@ -264,35 +266,35 @@ export function createEmbedPlayer(
       if (storySource !== null) {
         changeView({ embed, selection: null })
         methods.navigate(routeToStoryPage(storySource, embed?.clip?.first ?? 0))
-        isOn = true
+        wantsPlayback = true
         return
       }
       player.send({ type: 'CLOSE' })
       changeView({ embed, stage, inside, focus, selection: null, line: null })
       await run.load(start.recording, start.at, { undo: [] })
-      isOn = true
+      wantsPlayback = true
       if (embed?.demo === undefined) methods.play()
       else await methods.playDemo(embed.demo)
     })
 
   const playWhatIf = (): Promise<void> =>
     whileBusy(async () => {
-      isWhatIf = isOn = true
+      isWhatIf = wantsPlayback = true
       await methods.playWhatIf()
     })
 
   const save = (): SavedEmbed => {
-    const now = followScript()
+    const script = followScript()
     const { run: shown, view } = store.getState()
     const { recording, userActions: undo } = shown
     const { stage, inside, focus } = view
     return {
       story: storySource,
-      isPlaying: isRunning(now),
+      isPlaying: isRunning(script),
       progress: scriptProgress ?? 0,
       isWhatIf,
       run:
-        now !== null || recording === null
+        script !== null || recording === null
           ? null
           : { recording, at: frames.currentPos(), undo, view: { stage, inside, focus }, since, isTakenOver },
     }
@@ -307,7 +309,7 @@ export function createEmbedPlayer(
       isWhatIf = saved.isWhatIf
       if (isWhatIf && saved.run === null) await methods.playWhatIf()
       // A story that the reader has left still decides which layers are drawn.
-      const hasScript = script() !== null
+      const hasScript = findScript() !== null
       if (hasScript) scrub(saved.progress)
       scriptProgress = hasScript ? saved.progress : null
       await waitForStoryLoaded(story)
@@ -316,7 +318,9 @@ export function createEmbedPlayer(
         else player.send({ type: 'CLOSE' })
         if (hasScript || isTakenOver) becomePlayground()
         since = saved.run.since
-        changeView(saved.run.view)
+        // Any site can frame an embed and send this, so it must not reach the other settings.
+        const { stage, inside, focus } = saved.run.view
+        changeView({ stage, inside, focus })
         await run.load(saved.run.recording, saved.run.at, { undo: saved.run.undo })
       }
       await run.settled()
@@ -326,13 +330,14 @@ export function createEmbedPlayer(
   const frame = (nowMs: number): void => {
     const ms = Math.min(MAX_FRAME_MS, nowMs - lastFrameMs)
     lastFrameMs = nowMs
-    const now = followScript()
+    const script = followScript()
     const mode = modes.getSnapshot()
-    // A step starts to play by itself, even if Pause was pressed on the way to it.
-    if (now?.phase === 'moving' && !isOn && selectPlaybackMode(mode) === 'playing') methods.pause()
-    if (now?.phase === 'resting' && isOn && !mode.hasTag('held')) {
-      rested = Math.min(1, rested + ms / (now.restMs() || 1))
-      if (isRestOver(now) && !now.isAsking && !now.isLast) advance(now)
+    // A step starts to play by itself, even if Pause was pressed on the way to it. An action may play, as it ends the script.
+    const isUnwanted = !wantsPlayback && selectPlaybackMode(mode) === 'playing' && !mode.hasTag('changing')
+    if (script?.phase === 'moving' && isUnwanted) methods.pause()
+    if (script?.phase === 'resting' && wantsPlayback && !mode.hasTag('held')) {
+      restShare = Math.min(1, restShare + ms / (script.restMs() || 1))
+      if (isRestOver(script) && !script.isAsking && !script.isLast) advance(script)
     }
     publish()
   }
@@ -343,9 +348,9 @@ export function createEmbedPlayer(
     const hasAnswered =
       chosen &&
       ((answer !== null && answer !== previous.answer) || (replied !== null && replied !== previous.replied))
-    if (hasAnswered || source !== previous.source) [scrubbed, rested] = [null, 0]
+    if (hasAnswered || source !== previous.source) [scrubbed, restShare] = [null, 0]
     // The reader's answer plays its consequence.
-    if (hasAnswered) isOn = true
+    if (hasAnswered) wantsPlayback = true
     storySource = source ?? storySource
     previous = context
   })
@@ -353,10 +358,10 @@ export function createEmbedPlayer(
   return {
     status,
     progress: () => progress(),
-    isPlaying: () => isRunning(script()) && !isAsleep(),
+    isPlaying: () => isRunning(findScript()) && !isAsleep(),
     play,
     pause,
-    toggle: () => (isRunning(script()) ? pause() : play()),
+    toggle: () => (isRunning(findScript()) ? pause() : play()),
     scrub,
     step,
     takeOver,

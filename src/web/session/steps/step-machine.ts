@@ -89,7 +89,7 @@ export interface ActiveStep {
 }
 
 /** Type-only placeholder for XState. */
-const TYPES = {} as { context: StepMachineContext; events: StepMachineEvent }
+const TYPES = {} as { context: StepMachineContext; events: StepMachineEvent; tags: 'moving' }
 
 const CLOSED: StepMachineContext = { sequence: null, index: 0, isAutoplay: false }
 
@@ -163,11 +163,13 @@ export const stepMachine = setup({
     planning: {},
     /** Going to the start of the step. */
     rewinding: {
+      tags: 'moving',
       always: { guard: 'isMotionReduced', target: 'seeking' },
       invoke: { src: 'rewind', input: ({ context }) => getActiveStep(context), onDone: 'playing' },
       on: NAVIGATION,
     },
     playing: {
+      tags: 'moving',
       invoke: {
         src: 'play',
         input: ({ context, event }) => ({

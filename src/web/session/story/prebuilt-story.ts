@@ -47,7 +47,8 @@ export function decodePrebuiltStory(encoded: Uint8Array): PrebuiltStory | null {
 /** Loads a story's file. Resolves to null if the site has no current copy, or the request fails. */
 export async function loadPrebuiltStory(lang: Lang, name: string): Promise<PrebuiltStory | null> {
   try {
-    const response = await fetch(prebuiltStoryPath(lang, encodeURIComponent(name)))
+    // The file's name has no hash, so a cached copy must be revalidated.
+    const response = await fetch(prebuiltStoryPath(lang, encodeURIComponent(name)), { cache: 'no-cache' })
     return response.ok ? decodePrebuiltStory(new Uint8Array(await response.arrayBuffer())) : null
   } catch {
     return null

@@ -29,7 +29,7 @@ export function EmbedBar() {
         data-embed-play=""
         aria-label={label}
         title={label}
-        onClick={embed.toggle}
+        onClick={() => embed.toggle()}
       >
         <span>
           <Icon
@@ -120,8 +120,9 @@ function TakeOverButton() {
   const isScripted = useStore(embed.status, ({ stepCount }) => stepCount > 0)
   // An exercise has its own button to start over.
   const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
-  if (useActionsLocked() || isExercise) return null
   const canTakeOver = isScripted || !isPlayground
+  // Even a locked story can be left by seeking, and then needs a way back.
+  if ((useActionsLocked() && canTakeOver) || isExercise) return null
   return (
     <button
       type="button"
