@@ -41,7 +41,7 @@ const WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
 /** The modules that `embed.html` replaces, each with a lighter one in the same folder. */
 const EMBED_REPLACEMENTS = new Map([
   ['load-guide.ts', 'no-guide.ts'],
-  ['ViewTabs.tsx', 'LazyViewTabs.ts'],
+  ['ViewTabs.tsx', 'lazy-view-tabs.ts'],
 ])
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url))

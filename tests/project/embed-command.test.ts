@@ -25,9 +25,9 @@ test.each([
   [[], 'Name the folder'],
   [['out', '--lang', 'fr'], '--lang is en or zh'],
   [['out', 'two-leadres'], 'did you mean "two-leaders"?'],
-  [['out', 'broken.md'], 'broken.md, line 4'],
+  [['out', 'story.md'], 'story.md, line 4'],
 ])('%j is refused with one sentence', (args, sentence) => {
-  writeFileSync(join(site, 'broken.md'), OWN_STORY.replace('wait 2s', 'wiat 2s'))
+  writeFileSync(join(site, 'story.md'), OWN_STORY.replace('wait 2s', 'wiat 2s'))
   const { status, stderr } = embed(...args)
   expect([status, stderr.trim().split('\n')]).toEqual([2, [expect.stringContaining(sentence)]])
   expect(readdirSync(site)).not.toContain('out')
