@@ -32,7 +32,7 @@ test('a figure shows its still and says that it is loading, however long that ta
   await page.clock.fastForward('10:00')
   await figure.getByRole('button', { name: 'Play' }).press('Enter')
   release()
-  await expect(locateFrame(figure).getByRole('button', { name: 'Pause' })).toBeVisible()
+  await expect(locateFrame(figure).getByRole('button', { name: 'Pause' })).toBeFocused()
   await expect(figure.locator('iframe')).toBeFocused()
   await expect(figure.getByRole('img')).toBeHidden()
 })

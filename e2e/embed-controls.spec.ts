@@ -160,6 +160,7 @@ test('in a narrow embed, a question shows its answers, and the story plays on fr
   await open(page, site, 320, 'scene=figure-8&step=3')
   const answers = page.getByRole('group', { name: 'Answers' })
   await expect(answers).toBeInViewport({ ratio: 1 })
+  await expect(locateButton(page, /^Crash/)).toHaveCount(0)
   await press(page, 'No')
   await expect(answers).toHaveCount(0)
   await expect(locateButton(page, 'Pause')).toBeFocused()

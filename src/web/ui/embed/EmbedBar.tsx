@@ -16,6 +16,7 @@ export function EmbedBar() {
   const t = useT()
   const { embed } = useSession()
   const playback = useStore(embed.status, (status) => status.playback)
+  useEffect(forwardFocus, [])
   const [Icon, label] = {
     playing: [Pause, t('timeline.pause')] as const,
     paused: [Play, t('timeline.play')] as const,
@@ -46,6 +47,21 @@ export function EmbedBar() {
       {document.documentElement.hasAttribute('data-app') && <FullPageLink />}
     </div>
   )
+}
+
+/** Moves the focus to Play, as when the button that has it is about to go. */
+export function focusControlBar(): void {
+  document.querySelector<HTMLElement>('[data-embed-play]')?.focus({ preventScroll: true })
+}
+
+/** The element focuses its frame in place of its own Play button. This passes the focus on. Returns a cleanup function. */
+function forwardFocus(): () => void {
+  const forward = (): void =>
+    void setTimeout(() => {
+      if (document.activeElement === document.body && document.hasFocus()) focusControlBar()
+    })
+  if (window.top !== window) addEventListener('focus', forward, { once: true })
+  return () => removeEventListener('focus', forward)
 }
 
 const KEY_DIRECTIONS: Readonly<Partial<Record<string, 1 | -1>>> = {

@@ -15,6 +15,7 @@ import { lazyComponent } from '../kit/lazy-component.tsx'
 import { useT } from '../kit/use-t.ts'
 import { RichText } from '../shared/RichText.tsx'
 import { useWhyCard } from '../shared/why-context.tsx'
+import { focusControlBar } from './EmbedBar.tsx'
 import styles from './EmbedCaption.module.css'
 
 const StoryCaption = lazyComponent(async () => (await import('../story/StoryCaption.tsx')).StoryCaption)
@@ -111,9 +112,4 @@ export function EmbedStoryCaption() {
       </div>
     </section>
   )
-}
-
-/** Keeps the keyboard focus in the embed when the button that has it is about to go. */
-function focusControlBar(): void {
-  document.querySelector<HTMLElement>('[data-embed-play]')?.focus({ preventScroll: true })
 }

@@ -15,7 +15,7 @@ import type { World } from '../../../model/frames/world.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { clamp } from '../../../renderer/graphics/geometry.ts'
 import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
-import type { AppSelection, AppState } from '../../session/store/app-state.ts'
+import type { AppSelection } from '../../session/store/app-state.ts'
 import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
@@ -140,7 +140,8 @@ function StageDrawing({
     ({ view }) => [view.selection, view.motion === 'reduced', view.embed !== null] as const,
   )
   const locked = useActionsLocked()
-  const isEmbeddedDemo = useApp(selectIsEmbeddedDemo)
+  // An embedded demo is only a picture until the reader takes over, so it need not load any controls.
+  const isEmbeddedDemo = useApp(({ view }) => view.embed !== null && view.demo !== null)
   const hasMenu = hasLayer(emphasis, 'menu')
   const layout = layoutSeating(seatMembers(world, joining), options)
   // A story stops at its events, which cuts the renderer's glides short.
@@ -263,8 +264,10 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const hidesHints = useHidesHints()
   const joining = useJoiningMember()
   const isCovered = use(StageCoverContext)
-  const isEmbeddedDemo = useApp(selectIsEmbeddedDemo)
-  const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered && !isEmbeddedDemo
+  const isNarrating = useStorySelector(isStoryNarrating)
+  // A stray tap must not end a figure's demo or story, so it has none until the reader takes over.
+  const isScriptedEmbed = useApp(({ view }) => view.embed !== null && (view.demo !== null || isNarrating))
+  const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered && !isScriptedEmbed
   return useMemo(
     () => ({
       size,
@@ -305,11 +308,6 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       logs,
     ],
   )
-}
-
-/** An embedded demo is only a picture until the reader takes over, so it need not load any controls. */
-function selectIsEmbeddedDemo({ view }: AppState): boolean {
-  return view.embed !== null && view.demo !== null
 }
 
 /** Longer than the ghost's entrance takes at the slowest tempo. */
