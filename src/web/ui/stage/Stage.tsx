@@ -265,9 +265,10 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const joining = useJoiningMember()
   const isCovered = use(StageCoverContext)
   const isNarrating = useStorySelector(isStoryNarrating)
-  // A stray tap must not end a figure's demo or story, so it has none until the reader takes over.
   const isScriptedEmbed = useApp(({ view }) => view.embed !== null && (view.demo !== null || isNarrating))
-  const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered && !isScriptedEmbed
+  // A tap that was meant for a member's card must not end a figure's demo or story. A simplified story has no cards.
+  const awaitsTakeOver = isScriptedEmbed && hasLayer(emphasis, 'menu')
+  const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered && !awaitsTakeOver
   return useMemo(
     () => ({
       size,
