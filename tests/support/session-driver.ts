@@ -28,10 +28,7 @@ export async function driveSession(options: Partial<SessionOptions> = {}): Promi
   const playUntil = async (isDone: () => boolean): Promise<number> => {
     const start = nowMs
     for (;;) {
-      // The in-process worker runs on microtasks.
-      await new Promise((resolve) => setImmediate(resolve))
-      // Importing one of its chunks takes real time, which is no part of the playback.
-      await waitFor(session.modes, (now) => !now.hasTag('changing'))
+      await settle(session)
       if (isDone()) return nowMs - start
       if (nowMs - start > TIMEOUT_MS) throw new Error('it does not happen in time')
       session.frame((nowMs += FRAME_MS))
@@ -46,4 +43,14 @@ export async function driveSession(options: Partial<SessionOptions> = {}): Promi
     },
     isDemoHeld: () => selectDemo(session.player.getSnapshot())?.held === true,
   }
+}
+
+/** Waits until the session and its worker have nothing left to do, so that every run plays the same frames. */
+async function settle(session: Session): Promise<void> {
+  // The in-process worker runs on microtasks.
+  await new Promise((resolve) => setImmediate(resolve))
+  if (!session.modes.getSnapshot().hasTag('changing')) return
+  // Importing one of its chunks takes real time, which is no part of the playback.
+  await waitFor(session.modes, (now) => !now.hasTag('changing'))
+  await settle(session)
 }

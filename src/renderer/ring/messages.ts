@@ -339,8 +339,11 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
   const opacity = clamp(
     row === null && cell === null ? 1 - progress : 1 - progressIn(LANDING_FADE_OUT, progress),
   )
+  // A token can be wider than a cell at the stage's edge.
+  const { width } = layout.size
+  const x = row !== null && row.x < width ? Math.min(row.x, width - box.width / 2) : target.x
   return transformMarks(marks, {
-    ...lerpPoint(point, target, landed),
+    ...lerpPoint(point, { x, y: target.y }, landed),
     scale: row === null ? lerp(1, 0.5, landed) : 1,
     opacity,
   })
