@@ -26,10 +26,11 @@ const STAGES = {
   unused: 'knip --no-progress',
   // In one run, the long files of one kind overlap with the short files of another.
   integration: vitest('drawing', 'project', 'simulation'),
-  // This builds the whole site, so the stages after it need not render `guide/` on request.
   conformance: vitest('conformance', 'conformance-realtime'),
   e2e: playwright('e2e'),
   webdriver: vitest('webdriver'),
+  // The other stages render the site's static files on request. This builds them all, and checks the site's size.
+  release: 'npm run --silent release',
 }
 const STATIC_CHECKS = ['lint', 'format', 'layers', 'unused']
 

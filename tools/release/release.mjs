@@ -1,11 +1,13 @@
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 
 import { listFilesRecursively } from './list-files.mjs'
+
+const MAX_SITE_BYTES = 10_000_000
 
 /** Builds `release/`: the site in a versioned folder, the same as a zip, and its checksum. */
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -23,11 +25,17 @@ const untranslated = listFilesRecursively(texts).filter((file) =>
 if (untranslated.length > 0) console.log(`Partly untranslated: src/${untranslated.join(', src/')}`)
 
 execFileSync('npm', ['run', '-s', 'build'], { cwd: root, stdio: 'inherit' })
+const dist = join(root, 'dist')
+const siteBytes = listFilesRecursively(dist).reduce((sum, file) => sum + statSync(join(dist, file)).size, 0)
+if (siteBytes > MAX_SITE_BYTES) {
+  console.error(`The site has ${siteBytes} bytes, and its limit is ${MAX_SITE_BYTES}.`)
+  process.exit(1)
+}
 const out = join(root, 'release')
 const site = join(out, name)
 rmSync(out, { recursive: true, force: true })
 mkdirSync(out)
-cpSync(join(root, 'dist'), site, { recursive: true })
+cpSync(dist, site, { recursive: true })
 for (const file of ['LICENSE', 'NOTICE', 'CHANGELOG.md']) cpSync(join(root, file), join(site, file))
 
 // Use a fixed modification time, so that the zip is reproducible.
