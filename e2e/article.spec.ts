@@ -61,14 +61,15 @@ test('the article fits a phone, switches language and passes axe', async ({ page
   expect(await axeViolations(page)).toEqual([])
 })
 
-test("the README's snippet shows a WAL, revisions and a cluster", async ({ page }) => {
+test("the README's snippet shows a demo and a playground", async ({ page }) => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8')
   const host = await serveEmbedHostPage(`<!doctype html>${/```html\n([^]*?)```/.exec(readme)?.[1] ?? ''}`)
   await page.goto(host.url)
-  for (const [i, subject] of ['wal-segment', 'revision', 'member'].entries()) {
+  for (const [i, demo] of ['election', undefined].entries()) {
     const figure = page.locator('etcd-scope').nth(i)
     await figure.scrollIntoViewIfNeeded()
-    await expect.poll(async () => (await drawnIn(figure)).marks.map(({ kind }) => kind)).toContain(subject)
+    await expect.poll(async () => (await drawnIn(figure)).marks.map(({ kind }) => kind)).toContain('member')
+    expect((await drawnIn(figure)).demo?.id).toBe(demo)
   }
   await host.close()
 })

@@ -81,7 +81,8 @@ test('the WAL playground rotates its segment, and keeps its files through a cras
 })
 
 test('the revisions playground narrates a write as a revision, and compacts', async ({ page, site }) => {
-  await open(page, site, 720, 'playground=revisions')
+  // Wide enough to list the oldest revision.
+  await open(page, site, 1100, 'playground=revisions')
   await expect(page.locator('[data-narration]')).toContainText('stores every change as a new revision')
   await press(page, 'Write a key')
   const captions = new Set<string>()
@@ -160,10 +161,18 @@ test('in a narrow embed, a question shows its answers, and the story plays on fr
   await open(page, site, 320, 'scene=figure-8&step=3')
   const answers = page.getByRole('group', { name: 'Answers' })
   await expect(answers).toBeInViewport({ ratio: 1 })
-  await expect(locateButton(page, /^Crash/)).toHaveCount(0)
   await press(page, 'No')
   await expect(answers).toHaveCount(0)
   await expect(locateButton(page, 'Pause')).toBeFocused()
+})
+
+test('a story has power buttons only once it is taken over', async ({ page, site }) => {
+  await open(page, site, 390, 'scene=two-leaders')
+  await waitForStep(page)
+  await expect(page.getByRole('button', { name: /^n2, / })).toBeVisible()
+  await expect(locateButton(page, /^Crash/)).toHaveCount(0)
+  await press(page, 'Take over')
+  await expect(locateButton(page, 'Crash n2')).toBeVisible()
 })
 
 test('with reduced motion, a playground waits for the first action and then plays it, by keyboard alone', async ({
