@@ -82,7 +82,7 @@ test('the WAL playground rotates its segment, and keeps its files through a cras
 
 test('the revisions playground narrates a write as a revision, and compacts', async ({ page, site }) => {
   // Wide enough to list the oldest revision.
-  await open(page, site, 1100, 'playground=revisions')
+  await open(page, site, 800, 'playground=revisions')
   await expect(page.locator('[data-narration]')).toContainText('stores every change as a new revision')
   await press(page, 'Write a key')
   const captions = new Set<string>()
@@ -169,7 +169,7 @@ test('in a narrow embed, a question shows its answers, and the story plays on fr
 test('a story has power buttons only once it is taken over', async ({ page, site }) => {
   await open(page, site, 390, 'scene=two-leaders')
   await waitForStep(page)
-  await expect(page.getByRole('button', { name: /^n2, / })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^n2, follower/ })).toBeVisible()
   await expect(locateButton(page, /^Crash/)).toHaveCount(0)
   await press(page, 'Take over')
   await expect(locateButton(page, 'Crash n2')).toBeVisible()
