@@ -22,7 +22,8 @@ const APPLY = 'kubernetes-apply'
 const SOURCE = /Recorded from a real Kubernetes [\d.]+ control plane without a kubelet, on simulated etcd 3\./
 const REFUSAL = /Kubernetes cannot react to you in a recording.*npm run serve/
 const PHONE = { width: 390, height: 844 }
-const RECORDING_CHUNK = /assets\/recordings\//
+/** A recording is in its story’s prebuilt file, and in a chunk for a site that lacks that file. */
+const RECORDING_FILE = /\/kubernetes-[\w-]+\.(bin|js)$/
 /** The most that a story may download beyond a lesson, in gzipped bytes. */
 const MAX_EXTRA_BYTES = 300_000
 
@@ -35,7 +36,7 @@ test('a story loads its recording only when opened, plays to its summary and lea
 }) => {
   const fetched: string[] = []
   page.on('request', (request) => {
-    if (RECORDING_CHUNK.test(request.url())) fetched.push(request.url())
+    if (RECORDING_FILE.test(request.url())) fetched.push(request.url())
   })
   await page.goto(`${site}#page=learn`)
   const chapter = page.getByRole('region', { name: 'Kubernetes on etcd', exact: true })
