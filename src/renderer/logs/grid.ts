@@ -208,7 +208,8 @@ function describeColumns(
     pitch: Math.max(pitch * minFontSize, cells.width / maxColumns),
     minPitch: PITCH.min * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
-    ...(!notation && { labelWidth }),
+    // A projector's large type would leave a lecture too few entries to compare.
+    ...(!notation && context.size.isPresenting !== true && { labelWidth }),
     isThin: (index) => {
       if (!thin.has(index)) thin.set(index, !notation && isThin(index))
       return thin.get(index) === true
