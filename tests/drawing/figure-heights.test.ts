@@ -27,7 +27,7 @@ function findProblems(frame: FigureFrame, height: FigureHeight, lang: Lang, hasA
     // A member's overview slides its halves in from the sides.
     const isPanning = marks.some(({ id }) => id === 'log:title') && marks.some(({ id }) => id === 'db:title')
     const outside = texts.filter((mark) => {
-      // What is deleted tilts, and falls off the stage.
+      // Deleted items tilt and fall off the stage.
       if (mark.rotate !== 0) return false
       const box = textBox(mark)
       const isBeside = box.x < -1 || box.x + box.width > width + 1

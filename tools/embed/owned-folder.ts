@@ -19,7 +19,7 @@ export const MANIFEST_PATH = 'etcdscope-files.json'
 /** File contents by path. A path is relative to the folder, and has forward slashes. */
 export type Files = ReadonlyMap<string, string | Uint8Array>
 
-/** The paths that a manifest may list. They cannot leave the folder, whoever has edited it. */
+/** The paths that a manifest may list. Even in an edited manifest, they cannot leave the folder. */
 const OWN_PATH =
   /^(embed\.html|etcd-scope\.(js|css)|licences\.txt|(assets|stills|stories)(\/[\w-]+)*\/[\w-]+(\.[\w-]+)+)$/
 

@@ -40,7 +40,7 @@ export interface Session
   readonly story: StoryActor
   /** The state machine that plays steps. Components read it with `useStepSelector`. */
   readonly player: StepActor
-  /** What an embed's control bar drives. For use only if `view.embed` is set. */
+  /** The player behind an embed's control bar. For use only if `view.embed` is set. */
   readonly embed: EmbedPlayer
   /** Whether the page shows a live run (see `LiveRunSource`). It never changes. */
   readonly isLive: boolean
