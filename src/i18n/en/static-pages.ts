@@ -134,22 +134,6 @@ export const gallery = {
   copy: 'Copy',
   copied: 'Copied',
   notCopied: 'Copy the selected code',
-
-  // The captions of the demos' posters.
-  'about-heartbeats': 'Watch the leader’s heartbeats reset each follower’s election timer.',
-  'about-election': 'Watch a follower time out, request votes and become the leader.',
-  'about-rejected-vote': 'Watch a candidate with a stale log get rejected.',
-  'about-commit': 'Watch a write get replicated, committed and applied.',
-  'about-add-member': 'Watch a new member join, and the quorum grow.',
-  'about-replace-member': 'Watch a dead member being removed, and a new one added.',
-  'about-catch-up': 'Watch the leader send its db to a member that is too far behind.',
-  'about-read-the-past': 'Watch a read find the value that a key had at an earlier revision.',
-  'about-compaction': 'Watch compaction delete old revisions and keep the current values.',
-  'about-purge': 'Watch old WAL segments being deleted after a snapshot.',
-  'about-crash-recovery': 'Watch a member replay its WAL after a crash.',
-  'about-revision-history': 'Watch each write to a key add a revision.',
-  'about-wal-rotation': 'Watch a WAL segment fill up and the next one begin.',
-  'about-snapshot': 'Watch a member take a snapshot.',
 }
 
 /** Texts for the static pages and the posters. */

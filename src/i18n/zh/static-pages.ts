@@ -86,21 +86,6 @@ export const gallery: Catalog<'gallery'> = {
   copy: '复制',
   copied: '已复制',
   notCopied: '请复制选中的代码',
-
-  'about-heartbeats': '看领导者的心跳怎样重置跟随者的选举计时器。',
-  'about-election': '看跟随者超时、请求投票、当选领导者。',
-  'about-rejected-vote': '看日志落后的候选人怎样被拒绝。',
-  'about-commit': '看一次写入怎样复制、提交和应用。',
-  'about-add-member': '看新成员加入，法定人数随之变化。',
-  'about-replace-member': '看宕机的成员被移除，再加入一个新成员。',
-  'about-catch-up': '看领导者把 db 发给落后太多的成员。',
-  'about-read-the-past': '看一次读取怎样找到键在旧修订号上的值。',
-  'about-compaction': '看压缩删除旧的修订号，只保留当前的值。',
-  'about-purge': '看快照之后，旧的段怎样被删除。',
-  'about-crash-recovery': '看成员宕机后怎样重放 WAL。',
-  'about-revision-history': '看每次写入怎样产生新的修订号。',
-  'about-wal-rotation': '看 WAL 的一个段写满，下一个段开始。',
-  'about-snapshot': '看成员怎样生成快照。',
 }
 
 export const guidePages: Catalog<'guidePages'> = {
