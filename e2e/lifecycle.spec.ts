@@ -52,7 +52,8 @@ test('an unloaded figure keeps its picture, and resumes where it was, with the r
   const figures = await page.locator('etcd-scope').all()
   const [changed, watched] = figures as [Locator, Locator]
   await locateFrame(changed).getByRole('button', { name: 'Pause' }).waitFor()
-  await changed.evaluate((element: EtcdScopeElement) => element.act('crash n1').then(() => element.pause()))
+  // A step pauses at an exact position. Between two events, `at` depends on how the playhead got there.
+  await changed.evaluate((element: EtcdScopeElement) => element.act('crash n1').then(() => element.step()))
   const before = await readFigureState(changed)
   await watched.evaluate((element: EtcdScopeElement) => element.load({ lesson: 'heartbeats' }))
   for (const figure of figures.slice(1)) {

@@ -95,6 +95,7 @@ export interface Recording {
  */
 export interface MomentSnapshot {
   readonly seed: number
+  /** The position of the displayed state, such as `5.601409s+1`. Playback leaves it there until the state next changes. */
   readonly at: string
   readonly events: number
   readonly traceHash: string
