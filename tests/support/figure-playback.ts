@@ -26,12 +26,13 @@ export interface FigureFrame {
   readonly isLast: boolean
   /**
    * Draws the stage, and returns the height in pixels below which it would be scaled down. `hasActions` is for a
-   * playground, and for a demo that the reader has taken over.
+   * playground, and for a demo that the reader has taken over. `isStill` is for reduced motion.
    */
   readonly draw: (
     size: StageSize,
     lang: Lang,
     hasActions: boolean,
+    isStill?: boolean,
   ) => { marks: readonly Mark[]; minHeight: number }
 }
 
@@ -95,7 +96,7 @@ function captureFrame(session: Session, label: string, isLast = false): FigureFr
   const state = session.store.getState()
   const { stage, focus, emphasis, storyKey: key } = state.view
   const [moment, member] = [currentStageMoment(session)!, selectDrawnMember(state)]
-  const draw: FigureFrame['draw'] = (size, lang, hasActions) => {
+  const draw: FigureFrame['draw'] = (size, lang, hasActions, isStill = false) => {
     const hasStatus = hasActions && member === null
     const reserved = listReservedBoxes(size, { hasStatus, hasTabs: false, hasNotation: false })
     const entry = emphasis?.entry ?? null
@@ -109,7 +110,7 @@ function captureFrame(session: Session, label: string, isLast = false): FigureFr
       logs: stage === 'logs' ? { notation: false, end: null, entry: null } : undefined,
       emphasis: createEmphasis(hasActions ? { parts: listFreePlayParts(moment.world) } : emphasis),
       electionMicros: 1_000_000,
-      isStill: false,
+      isStill,
       isFreePlay: true,
       powerButtons: hasActions ? { hovered: null } : undefined,
     }

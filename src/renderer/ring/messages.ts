@@ -276,7 +276,7 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
   if (at < end) {
     // A message sent at a held instant leaves when the hold ends, so that it does not cover its sender meanwhile.
     const leavesAt = afterHold(flight.sent.at)
-    const sinceMs = flight.sent.at === context.restedAt ? Infinity : age(leavesAt)
+    const sinceMs = flight.sent.at === context.restedAt ? Infinity : at < leavesAt ? 0 : age(leavesAt)
     if (sinceMs <= 0) return []
     const launched = easeCubicOut(
       clamp(

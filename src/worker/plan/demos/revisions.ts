@@ -47,7 +47,7 @@ export const REVISION_DEMOS: Readonly<Record<DemoId<'revisions'>, DemoScript>> =
   },
   compaction: {
     parts: ['db-file'],
-    attempt: insideMember(REVISIONS, showCompaction),
+    attempt: insideMember({ ...REVISIONS, messages: [] }, showCompaction),
     whatIf: insideMember({ focus: 'db' }, showDefragmentation),
   },
 }
