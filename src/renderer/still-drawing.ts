@@ -62,7 +62,7 @@ export function buildStillFrameDrawing(
       key: inside.key,
       commands: inside.commands,
       excerpt: inside.excerpt,
-      half: null,
+      half: inside.half ?? null,
       entry: null,
       line: null,
     },

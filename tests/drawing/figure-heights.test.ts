@@ -9,7 +9,8 @@ import {
   type FigureHeight,
 } from '../../src/embed/heights.ts'
 import { DEMO_IDS } from '../../src/model/steps/demos.ts'
-import { textBox } from '../../src/renderer/graphics/mark.ts'
+import { drawPlaygroundPoster } from '../../src/node/prerender/figure-files.ts'
+import { textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { playDemoFigure, playPlaygroundFigure, type FigureFrame } from '../support/figure-playback.ts'
 import { rotateColumns } from '../support/scale.ts'
 
@@ -18,6 +19,8 @@ const WIDTHS = [360, 600, 688, 900]
 const STEP_MS = 1000
 /** Texts whose ellipsis shortens nothing that matters: a fold, a file name's leading zeros, and a member's "joining…". */
 const HARMLESS_ELLIPSIS = /^…[\da-f]*$|\.(wal|snap)$|^(joining|加入中)…$/
+
+const listTitles = (marks: readonly Mark[]) => marks.flatMap(({ id }) => (id.endsWith(':title') ? id : []))
 
 function findProblems(frame: FigureFrame, height: FigureHeight, lang: Lang, hasActions: boolean): string[] {
   return WIDTHS.flatMap((width) => {
@@ -51,6 +54,10 @@ test.each(DEMO_IDS)('the %s demo fits its figure, and keeps its words from 600 p
       problems.push(...findProblems(frame, DEMO_HEIGHTS[id], lang, false))
       if (frame.isLast) problems.push(...findProblems(frame, DEMO_HEIGHTS[id], lang, true))
     }
+    if (!frame.isLast) return
+    // Reduced motion must not show a reply that has yet to leave, since it would cover its sender.
+    const { marks } = frame.draw({ width: 688, height: 400 }, 'en', false, true)
+    expect(marks).not.toContainEqual(expect.objectContaining({ text: 'reply' }))
   })
   expect(problems).toEqual([])
 })
@@ -60,6 +67,11 @@ test.each(PLAYGROUND_VIEWS)(
   async (view) => {
     const problems: string[] = []
     await playPlaygroundFigure(view, 2 * STEP_MS, (frame) => {
+      // The figure opens on the parts that its still shows.
+      if (frame.label === 'start' && view === 'inside')
+        expect(listTitles(frame.draw({ width: 688, height: 400 }, 'en', true).marks)).toEqual(
+          listTitles(drawPlaygroundPoster(view, 'en').wide),
+        )
       for (const lang of rotateColumns(PLAYGROUND_VIEWS.indexOf(view), LANGS))
         problems.push(...findProblems(frame, PLAYGROUND_HEIGHTS[view], lang, true))
     })

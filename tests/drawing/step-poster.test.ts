@@ -78,7 +78,7 @@ test.each(PLAYGROUND_VIEWS)('the poster of the %s playground shows its subject i
     logs: 'entry',
     wal: 'wal-segment',
     revisions: 'revision',
-    inside: 'wal-record',
+    inside: 'db-row',
   }[view]
   const drawing = drawPlaygroundPoster(view, 'en')
   for (const marks of [drawing.wide, drawing.narrow])

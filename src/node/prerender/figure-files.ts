@@ -43,7 +43,10 @@ const KEY_STEPS: Partial<Record<DemoId, number>> = {
 export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDrawing {
   const { recording, at, sideView } = EMBEDDED_PLAYGROUNDS[view]
   const caption = createCatalogTranslator('guidePages', lang)('playground', { view })
-  const content = { still: buildStill(recording, at, sideView), emphasis: NO_EMPHASIS, caption }
+  const { inside, ...rest } = buildStill(recording, at, sideView)
+  // The live overview has followed the last write to the db.
+  const still: StillFrame = { ...rest, ...(inside && { inside: { ...inside, half: 'store' } }) }
+  const content = { still, emphasis: NO_EMPHASIS, caption }
   return drawFigureStill(content, PLAYGROUND_HEIGHTS[view], lang)
 }
 
