@@ -13,7 +13,10 @@ const RADIUS = { least: 6.5, most: 11 }
 const ROW = { minWidth: 116, maxHeight: 32 }
 
 /** Returns the request that has the star, if any. */
-export function findStarredRequest({ world, hasStar }: DrawInputs): ClientRequestView | undefined {
+export function findStarredRequest({
+  world,
+  hasStar,
+}: Pick<DrawInputs, 'world' | 'hasStar'>): ClientRequestView | undefined {
   const user = hasStar === true ? world.clients.find(({ name }) => name === USER_CLIENT_NAME) : undefined
   return user?.requests.findLast(({ what }) => what.verb === 'put')
 }

@@ -34,6 +34,7 @@ import { listDrawnItems } from '../../../renderer/graphics/mark.ts'
 import { layoutSeating, seatMembers } from '../../../renderer/shared/seating.ts'
 import type { SelectableStageItem } from '../../../model/frames/emphasis.ts'
 import { hitTestStage } from '../../../renderer/shared/selection.ts'
+import { selectHasStar } from './stage-moment.ts'
 import { StageDrawer } from './stage-drawer.ts'
 import { StagePicture } from './painter/StagePicture.tsx'
 import { usePlayback } from '../shared/frame-loop.ts'
@@ -258,8 +259,7 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const emphasis = useEmphasis()
   const inside = useInsideOptions()
   const logs = useLogsOptions()
-  // A demo's writes are not the user's own.
-  const hasStar = useApp(({ view }) => view.demo === null) && !isInStory
+  const hasStar = useApp(selectHasStar) && !isInStory
   const slash = useApp(({ view }) => view.slash)
   const hidesHints = useHidesHints()
   const joining = useJoiningMember()

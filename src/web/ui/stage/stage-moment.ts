@@ -2,6 +2,8 @@ import { comparePos, type Pos, type SimMicros } from '../../../model/position.ts
 import { resetsTimer, type Flight } from '../../../model/frames/world.ts'
 import { MAX_EFFECT_MS } from '../../../renderer/shared/effects.ts'
 import type { StageMoment } from '../../../renderer/shared/input.ts'
+import { findStarredRequest } from '../../../renderer/shared/stars.ts'
+import type { AppState } from '../../session/store/app-state.ts'
 import type { Session } from '../../session/session.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { StorageStep } from '../../../model/frames/storage.ts'
@@ -64,4 +66,11 @@ export function currentStageMoment(session: Session): StageMoment | null {
     storage: storageNear(run.storage, since - 1, moment.pos),
     subjects: listRecentSubjects(run.segments, clock.at),
   }
+}
+
+/** Returns whether the latest write gets a star. A demo's writes come from the user's client too, but get none. */
+export function selectHasStar({ view, run, moment }: AppState): boolean {
+  const write = moment && findStarredRequest({ world: moment.world, hasStar: view.demo === null })
+  const action = write && run.userActions.findLast(({ pos }) => pos.at <= write.sentAt)
+  return action != null && action.demoEnd === undefined
 }
