@@ -7,7 +7,7 @@ import { DIST_DIR, serveEmbedHostPage, serveSite } from './servers.ts'
 import { expect, test } from './site.ts'
 import { crashLeader, openPanel, chooseFromMenu } from './user-actions.ts'
 
-const FAILED = /could not be loaded\. Check your connection|加载失败/
+const FAILED = /could not be loaded, because a file is missing or the connection failed|加载失败/
 const locateNotice = (page: Page) => page.getByRole('alert').filter({ hasText: FAILED })
 const readInputs = (page: Page) => page.evaluate<unknown[]>('etcdscope.recording().inputs')
 const abort = (route: Route) => route.abort()

@@ -4,7 +4,7 @@
 export const loading = {
   starting: 'The cluster is starting.',
   slow: 'Still loading. This can take a while on a slow connection or device.',
-  failed: 'Part of the page could not be loaded. Check your connection.',
+  failed: 'Part of the page could not be loaded, because a file is missing or the connection failed.',
   retry: 'Try again',
   dismiss: 'Dismiss',
   needsServer:
