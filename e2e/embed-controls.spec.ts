@@ -166,6 +166,14 @@ test('in a narrow embed, a question shows its answers, and the story plays on fr
   await expect(locateButton(page, 'Pause')).toBeFocused()
 })
 
+test('on a phone, three answers share a row, which leaves room for the picture', async ({ page, site }) => {
+  await open(page, site, 360, 'scene=two-leaders&step=2')
+  const answers = page.getByRole('group', { name: 'Answers' }).getByRole('button')
+  await expect(answers).toHaveCount(3)
+  const tops = await answers.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top))
+  expect(new Set(tops).size).toBe(1)
+})
+
 test('a story has power buttons only once it is taken over', async ({ page, site }) => {
   await open(page, site, 390, 'scene=two-leaders')
   await waitForStep(page)
