@@ -41,8 +41,6 @@ export interface CaptionFrame {
   readonly tempo: number
   /** Set to leave out the quorum and how many more crashes the cluster survives, which may be the answer to an exercise. */
   readonly hidesHints?: boolean
-  /** Set to describe the present state where no caption has time to be read, instead of showing none. */
-  readonly fillsGaps?: boolean
 }
 
 export interface FrameCaption {
@@ -168,8 +166,7 @@ function fitIdle(fromMs: number, toMs: number, context: Context): FrameCaption {
     if (differs(i - 1)) startMs = msOf(i)
   const lastMs = Math.min(startMs + neededMs, realMs(context, actionAt))
   for (let i = here + 1; msOf(i) < Math.min(endMs, lastMs); i++) if (differs(i)) endMs = msOf(i)
-  const fitted = fit(idle, startMs, endMs, context)
-  return fitted === NO_CAPTION && context.fillsGaps === true ? idle : fitted
+  return fit(idle, startMs, endMs, context)
 }
 
 /** Returns the whole caption, its headline or nothing, whichever is the most that can be read in a span of real ms. */

@@ -50,9 +50,8 @@ export function computeCaption(
   if (moment === null) return NO_CAPTION
   const { at, tempo } = session.clock()
   const { inside, focus } = view
-  const [speed, fillsGaps] = [playback.speed, view.embed !== null]
   return describeFrame(
-    { moment, run, at, isPaused, inside, focus, pacing: session, speed, tempo, hidesHints, fillsGaps },
+    { moment, run, at, isPaused, inside, focus, pacing: session, speed: playback.speed, tempo, hidesHints },
     lang,
   )
 }
