@@ -53,7 +53,19 @@ await report('left')`
  * after. The browser runs without Playwright, whose DevTools session keeps data about every frame. Needs Linux.
  */
 export async function run(): Promise<BenchResult[]> {
-  const { renderFile } = await loadSite(DIST)
+  const site = await loadSite(DIST)
+  return [
+    ...(await measure(site, `${FIGURE_COUNT} figures`, [])),
+    // With memory to spare, Chromium lets a dozen removed frames pile up before it collects them. This shows what is needed.
+    ...(await measure(site, `${FIGURE_COUNT} figures, low memory`, ['--enable-low-end-device-mode'])),
+  ]
+}
+
+async function measure(
+  { renderFile }: Awaited<ReturnType<typeof loadSite>>,
+  label: string,
+  browserFlags: readonly string[],
+): Promise<BenchResult[]> {
   const requested = new Set<string>()
   const reports = new EventEmitter()
   const site = await serveStaticFiles({
@@ -73,6 +85,7 @@ export async function run(): Promise<BenchResult[]> {
     '--remote-debugging-port=0',
     '--window-size=1280,800',
     `--user-data-dir=${profile}`,
+    ...browserFlags,
   ]
   const browser = spawn(await findBrowser(), [...BROWSER_ARGS, ...args, `${site.url}docs.html`], {
     detached: true,
@@ -102,7 +115,7 @@ export async function run(): Promise<BenchResult[]> {
       { name: `${away}: private memory`, value: settled.privateMb, unit: 'MB', max: 350 },
       { name: `${away}: resident memory`, value: settled.residentMb, unit: 'MB' },
       { name: `${away}: renderer CPU`, value: idleMs, unit: 'ms / s', max: 2 },
-    ].map((result) => ({ ...result, name: `${FIGURE_COUNT} figures, ${result.name}` }))
+    ].map((result) => ({ ...result, name: `${label}, ${result.name}` }))
   } finally {
     process.kill(-group, 'SIGKILL')
     await Promise.all([once(browser, 'exit'), site.close()])
