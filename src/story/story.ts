@@ -28,6 +28,15 @@ export interface PlayedStory {
   readonly session?: Pick<RecordedSession, 'programs' | 'commands'>
   /** Set if these are the introductory steps of an exercise, which follows them. */
   readonly beforeTask?: true
+  readonly slider?: StorySlider
+}
+
+/** A story's slider. Every value has been played in advance, so that moving it only swaps the story. */
+export interface StorySlider {
+  /** The index of the option that the surrounding story shows. */
+  readonly index: number
+  /** For each value, the slider's label and the story, which has no `slider` itself. */
+  readonly options: readonly { readonly value: string; readonly label: string; readonly story: PlayedStory }[]
 }
 
 export interface PlayedStoryRun {
@@ -98,6 +107,18 @@ export function storyPartContainingStep(story: PlayedStory, stepIndex: number): 
   return stepIndex >= steps.length - 1
     ? { ...story, steps: steps.slice(-1) }
     : { ...story, task: null, steps: steps.slice(0, -1), beforeTask: true }
+}
+
+/** Returns a story with its slider at an index, or unchanged if it has no such option. */
+export function storyAtSliderIndex(story: PlayedStory, index: number | null): PlayedStory {
+  const { options = [] } = story.slider ?? {}
+  const option = options.find((_, i) => i === index)
+  return option === undefined || index === null ? story : { ...option.story, slider: { index, options } }
+}
+
+/** Returns the story of each value of a story's slider, or else the story itself. */
+export function listStoryVariants(story: PlayedStory): readonly PlayedStory[] {
+  return story.slider?.options.map((option) => option.story) ?? [story]
 }
 
 /** Returns all captions of a story in order: each step, followed by those of its answers and follow-up questions. */

@@ -11,6 +11,8 @@ import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { selectHasStar } from '../../src/web/ui/stage/stage-moment.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
+import { SLIDER_STORY } from '../support/slider-story.ts'
+import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
 import { driveSession, type SessionDriver } from '../support/session-driver.ts'
 
 const drivers: SessionDriver[] = []
@@ -283,4 +285,65 @@ test('a playground has a caption in every frame of a write', async () => {
     await driver.playFor(100)
     expect(computeCaption(driver.session, 'en').text).not.toBe('')
   }
+})
+
+/** Opens an embed of a story's text, as a link would. */
+async function openText(text: string) {
+  const figure = await openEmbed({})
+  figure.session.openStory({ kind: 'story', id: compressTextForUrl(text) })
+  await waitForStoryLoaded(figure.session.story)
+  await figure.playFor(100)
+  return figure
+}
+
+describe('a story’s slider', () => {
+  const countMembers = ({ session }: SessionDriver) => session.store.getState().moment?.world.members.length
+
+  test('shows the end of the latest value at the end, and keeps the value for a replay', async () => {
+    const figure = await openText(SLIDER_STORY)
+    await figure.playThrough()
+    const playbacks = new Set<string>()
+    const unsubscribe = figure.embed.status.subscribe(({ playback }) => playbacks.add(playback))
+    for (const [indexes, members, stepCount] of [
+      [[2, 1, 0], 1, 2],
+      [[1, 2], 5, 3],
+    ] as const) {
+      for (const index of indexes) figure.embed.slide(index)
+      await figure.playFor(200)
+      expect(countMembers(figure)).toBe(members)
+      expect(figure.status()).toMatchObject({ step: stepCount - 1, stepCount })
+    }
+    unsubscribe()
+    expect([...playbacks]).toEqual(['ended'])
+    await figure.embed.startOver()
+    await figure.playUntil(() => figure.status().step === 1)
+    expect(countMembers(figure)).toBe(5)
+  })
+
+  test('plays on from the same step', async () => {
+    const figure = await openText(SLIDER_STORY)
+    figure.embed.play()
+    await figure.playUntil(() => figure.status().step === 1)
+    await figure.playFor(200)
+    figure.embed.slide(2)
+    await figure.playFor(200)
+    expect([countMembers(figure), figure.status()]).toMatchObject([5, { step: 1, playback: 'playing' }])
+    await figure.playUntil(() => figure.status().playback === 'ended')
+    expect(figure.view().embed?.playground).toBeUndefined()
+  })
+
+  test('is restored, and leads back to the story after Take over', async () => {
+    const [first, second] = [await openText(SLIDER_STORY), await openText(SLIDER_STORY)]
+    first.embed.slide(2)
+    await first.playFor(200)
+    await second.embed.restore(first.embed.save())
+    await second.playFor(200)
+    expect([countMembers(second), second.status().slider?.index]).toEqual([5, 2])
+    await second.embed.takeOver()
+    second.embed.slide(0)
+    await waitForStoryLoaded(second.session.story)
+    await second.playFor(200)
+    expect([countMembers(second), second.status().stepCount]).toEqual([1, 2])
+    expect(second.view().embed?.playground).toBeUndefined()
+  })
 })

@@ -18,6 +18,7 @@ import { STORY_CLUSTER_CONDITIONS } from '../../src/story/conditions/cluster-con
 import { SHOW_DIRECTIVE_EXAMPLES } from '../../src/story/page/side-view.ts'
 import { getLanguagePack } from '../../src/i18n/translator.ts'
 import { findDemoSceneForEvent } from '../../src/model/events/event-display.ts'
+import { parseStoryPage } from '../../src/story/page/parse-page.ts'
 import { pageNameToStoryRef, storyRefToPageName } from '../../src/story/story-ref.ts'
 import { GLOSSARY_TERMS } from '../../src/story/guide/terms.ts'
 
@@ -27,16 +28,23 @@ const textOf = (lang: 'en' | 'zh', name: string): string =>
   readFileSync(`${root}guide/${lang}/${name}`, 'utf8')
 
 function pageOf(lang: 'en' | 'zh', name: string): ParsedStoryPage {
-  const opened = parseStory(textOf(lang, name))
+  const opened = parseStoryPage(textOf(lang, name))
   if (!opened.ok) throw new Error(`guide/${lang}/${name}, line ${opened.error.line}: ${opened.error.text}`)
-  return opened.value.page
+  return opened.value
+}
+
+function withoutLabel(line: string): string {
+  return line.replace(/^(slider .*?): .*/, '$1').replace(/^button .*?: /, 'button ')
 }
 
 /** Returns the language-independent parts of a page in order: its lab-script lines and which answers are correct. */
 function scriptOutline(blocks: readonly StoryMarkdownBlock[]): readonly string[] {
   return blocks.flatMap((block) => {
     if (block.kind === 'lab')
-      return [`lab ${block.modifier ?? ''}`, ...block.lines.map(({ text }) => text.replace(/\s+#.*$/, ''))]
+      return [
+        `lab ${block.modifier ?? block.onlyFor?.join(' ') ?? ''}`,
+        ...block.lines.map(({ text }) => withoutLabel(text).replace(/\s+#.*$/, '')),
+      ]
     return block.kind === 'list'
       ? block.items.flatMap(({ isCorrect, blocks: inner }) => [
           ...(isCorrect === null ? [] : [String(isCorrect)]),
@@ -73,9 +81,11 @@ test('every page that a story links to exists', () => {
 test('both languages have the same steps, so the user can switch language anywhere', () => {
   const stepOutline = (lang: 'en' | 'zh', name: string): unknown => {
     const opened = parseStory(textOf(lang, name))
-    const { steps = [], hints = [] } = opened.ok ? opened.value.outline : {}
+    if (!opened.ok) throw new Error(`guide/${lang}/${name}, line ${opened.error.line}: ${opened.error.text}`)
+    const { steps, hints } = opened.value.outline
     return [
       hints.length,
+      opened.value.slider?.variants.map(({ outline }) => outline.steps.length),
       ...steps.map(({ answers, followUps }) =>
         [...answers, ...followUps].map(({ captions }) => captions.length),
       ),

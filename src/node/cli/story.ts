@@ -76,10 +76,11 @@ function formatCheck(
   { title, lang, fault, captions, has }: StoryCheckResult,
   proves: boolean,
 ): string {
-  const lines = captions.map((one) => {
+  const lines = captions.map((one, i) => {
+    const heading = one.slider === captions[i - 1]?.slider ? '' : `  ${one.slider}\n`
     const { say, note } = captionTexts(one, lang)
     const checks = one.checks.map((check) => `\n              ✓ ${check}`).join('')
-    return `  line ${String(one.line).padStart(3)}  ${formatSeconds(one.pos.at, 2).padStart(7)} s  ${'answers' in one || fault !== null ? '' : '↳ '}${say}${note === '' ? '' : `\n              ${note}`}${checks}\n`
+    return `${heading}  line ${String(one.line).padStart(3)}  ${formatSeconds(one.pos.at, 2).padStart(7)} s  ${'answers' in one || fault !== null ? '' : '↳ '}${say}${note === '' ? '' : `\n              ${note}`}${checks}\n`
   })
   const state = fault === null ? 'ok' : 'BROKEN'
   const errorLine = fault === null ? '' : `  ${formatStoryError(fault)}\n`
@@ -102,6 +103,7 @@ function checkToJson(
     ...(isProved && has.nearMiss && { nearMissStaysFalse: true }),
     stops: captions.map((one) => ({
       line: one.line,
+      slider: one.slider,
       at: seconds(one),
       ...captionTexts(one, lang),
       checks: one.checks.map((text) => ({ text, ok: true })),

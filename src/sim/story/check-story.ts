@@ -1,6 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
 import type { StoryErrorInfo } from '../../story/page/page.ts'
-import { allStoryCaptions, type PlayedStoryCaption } from '../../story/story.ts'
+import { allStoryCaptions, type PlayedStory, type PlayedStoryCaption } from '../../story/story.ts'
 import { parseStory, playParsedStory, type PlayStoryOptions } from './play-story.ts'
 
 /** The result of verifying a story against its simulated runs. */
@@ -10,8 +10,11 @@ export interface StoryCheckResult {
   readonly lang: Lang
   /** The first error found, or null if all the story's claims hold. */
   readonly fault: StoryErrorInfo | null
-  /** The story's captions in line order. If it failed, only those before the error. */
-  readonly captions: readonly PlayedStoryCaption[]
+  /**
+   * The story's captions in line order. If it failed, only those before the error. With a slider, they are listed for
+   * each value in turn, and `slider` is its label.
+   */
+  readonly captions: readonly (PlayedStoryCaption & { readonly slider?: string })[]
   /** Number of seeds tried before one matched the story. */
   readonly seedsSkipped: number
   /** Which extra checks the story defines. They were played, and passed unless there is an error. */
@@ -37,9 +40,13 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
     ),
     nearMiss: playthroughs.some(({ role }) => role === 'near-miss'),
   }
-  const played = playParsedStory(page, outline, { verify: true, ...options })
+  const played = playParsedStory(opened.value, { verify: true, ...options })
   if (!played.ok) return { title, lang, ...played.error, seedsSkipped: 0, has }
-  const captions = allStoryCaptions(played.value).toSorted((a, b) => a.line - b.line)
+  const listCaptions = (story: PlayedStory) => allStoryCaptions(story).toSorted((a, b) => a.line - b.line)
+  const captions =
+    played.value.slider?.options.flatMap(({ label, story }) =>
+      listCaptions(story).map((caption) => ({ ...caption, slider: label })),
+    ) ?? listCaptions(played.value)
   return {
     title,
     lang,

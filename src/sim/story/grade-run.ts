@@ -31,12 +31,12 @@ export function gradeExerciseAttempt(
 export function gradeExerciseRun(text: string, recording: Recording, until: Pos): Result<ExerciseGrade> {
   const opened = parseStory(text)
   if (!opened.ok) return err(formatStoryError(opened.error))
-  const { page, outline } = opened.value
+  const { outline } = opened.value
   const { seed, config, inputs } = recording
   const settings = Object.fromEntries(
     outline.freeSettings.map((key) => [key, formatClusterSetting(config, key)]),
   )
-  const played = playParsedStory(page, outline, { seed, settings })
+  const played = playParsedStory(opened.value, { seed, settings })
   if (!played.ok) return err(formatStoryError(played.error.fault))
   const { task, runs, title } = played.value
   const start = runs[0]?.recording

@@ -1,3 +1,4 @@
+import { defined } from '../../base/assert.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { goalConditions, splitGoalConjuncts } from './goal-tracker.ts'
@@ -16,9 +17,15 @@ import {
 } from '../../story/page/page.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
 import { parseStoryPage } from '../../story/page/parse-page.ts'
+import {
+  fillInSliderValue,
+  findSlider,
+  selectSliderBlocks,
+  type SliderDirective,
+} from '../../story/page/slider.ts'
 import type { StoryExercise } from '../../story/exercise.ts'
-import type { StoryBranch, PlayedStoryCaption, PlayedStory } from '../../story/story.ts'
-import { WorkBudget, type WorkLimits } from './budget.ts'
+import type { StoryBranch, PlayedStoryCaption, PlayedStory, StorySlider } from '../../story/story.ts'
+import { STORY_WORK_LIMITS, WorkBudget, type WorkLimits } from './budget.ts'
 import { verifyProse } from './author-mistakes.ts'
 import {
   runStoryPlaythrough,
@@ -56,6 +63,8 @@ const DEFAULT_STORY_SEED_RETRIES = 5
 export interface ParsedStory {
   readonly page: ParsedStoryPage
   readonly outline: StoryOutline
+  /** The page's slider and the story of each value. `page` and `outline` are then those of the default. */
+  readonly slider?: SliderDirective & { readonly variants: readonly ParsedStory[] }
 }
 
 /** A failed story: its first error and the captions played before it. */
@@ -68,7 +77,7 @@ export interface StoryFailure {
 export function playStory(text: string, options: PlayStoryOptions): Result<PlayedStory, StoryErrorInfo> {
   const opened = parseStory(text, options.untrusted)
   if (!opened.ok) return opened
-  const played = playParsedStory(opened.value.page, opened.value.outline, options)
+  const played = playParsedStory(opened.value, options)
   return played.ok ? played : err(played.error.fault)
 }
 
@@ -77,17 +86,62 @@ export function parseStory(text: string, untrusted = false): Result<ParsedStory,
   if (!read.ok) return read
   const page = untrusted ? storyLinksToPlainText(read.value) : read.value
   try {
-    return ok({ page, outline: buildStoryOutline(page) })
+    const slider = findSlider(page.blocks)
+    if (slider === null) return ok({ page, outline: buildStoryOutline(page) })
+    const variants = slider.values.map((value) => parseVariant(page, slider, value))
+    return ok({
+      ...defined(variants[slider.index], 'a slider has a default'),
+      slider: { ...slider, variants },
+    })
   } catch (error) {
     if (error instanceof StoryError) return err(error.info)
     throw error
   }
 }
 
-/** Plays a parsed story, trying seeds until one matches. If none does, returns the error of the first seed. */
+/** Returns the story for one value of a page's slider. Throws `StoryError`. */
+function parseVariant(whole: ParsedStoryPage, { name, line }: SliderDirective, value: string): ParsedStory {
+  const page = { ...whole, blocks: selectSliderBlocks(whole.blocks, name, value) }
+  try {
+    const outline = buildStoryOutline(page)
+    if (outline.goals.length > 0 || page.recording !== null)
+      throw new StoryError(line, 'an exercise or a recorded run cannot have a slider')
+    if (outline.steps.length === 0) throw new StoryError(line, 'the story has no caption')
+    return { page, outline }
+  } catch (error) {
+    if (!(error instanceof StoryError)) throw error
+    throw new StoryError(error.line, nameSliderValue(name, value, error.message))
+  }
+}
+
+function nameSliderValue(name: string, value: string, message: string): string {
+  return `with ${name}=${value}, ${message}`
+}
+
+/** Plays a parsed story. If it has a slider, every value is played, each on an equal share of the work budget. */
 export function playParsedStory(
-  page: ParsedStoryPage,
-  outline: StoryOutline,
+  parsed: ParsedStory,
+  options: PlayStoryOptions,
+): Result<PlayedStory, StoryFailure> {
+  if (parsed.slider === undefined) return playVariant(parsed, options)
+  const { name, values, label, index, variants } = parsed.slider
+  const { steps, bytes } = options.limits ?? STORY_WORK_LIMITS
+  const limits = { steps: steps / values.length, bytes }
+  const played: StorySlider['options'][number][] = []
+  for (const [i, value] of values.entries()) {
+    const story = playVariant(defined(variants[i], 'every value has a story'), { ...options, limits })
+    if (!story.ok) {
+      const { fault, captions } = story.error
+      return err({ fault: { ...fault, text: nameSliderValue(name, value, fault.text) }, captions })
+    }
+    played.push({ value, label: fillInSliderValue(label, name, value), story: story.value })
+  }
+  return ok({ ...defined(played[index], 'a slider has a default').story, slider: { index, options: played } })
+}
+
+/** Plays one outline, trying seeds until one matches. If none does, returns the error of the first seed. */
+function playVariant(
+  { page, outline }: ParsedStory,
   options: PlayStoryOptions,
 ): Result<PlayedStory, StoryFailure> {
   let first: StoryFailure | null = null

@@ -29,6 +29,8 @@ export interface LabBlock {
   readonly kind: 'lab'
   readonly line: number
   readonly modifier: LabBlockModifier | null
+  /** For a block fenced as `lab if 3 5`, the values of the story's slider to which it applies. */
+  readonly onlyFor?: readonly string[]
   readonly lines: readonly LabBlockLine[]
 }
 

@@ -164,14 +164,16 @@ function codeOf({ raw, lang = '', text }: Tokens.Code, line: number): StoryMarkd
 }
 
 function labOf(lines: readonly string[], named: string, line: number): LabBlock {
+  const script = lines.map((text, i) => ({ text: text.trim(), line: line + 1 + i }))
+  const block = { kind: 'lab', line, lines: script.filter(({ text }) => text !== '') } as const
+  if (named.startsWith('if ')) return { ...block, modifier: null, onlyFor: named.split(' ').slice(1) }
   const modifier = LAB_BLOCK_MODIFIERS.find((one) => one === named) ?? null
   if (modifier === null && named !== '')
     throw new StoryError(
       line,
-      `"lab" may be followed by ${LAB_BLOCK_MODIFIERS.slice(0, -1).join(', ')} or ${LAB_BLOCK_MODIFIERS.at(-1)}, not by "${named}"`,
+      `"lab" may be followed by ${LAB_BLOCK_MODIFIERS.join(', ')} or "if" and values, not by "${named}"`,
     )
-  const script = lines.map((text, i) => ({ text: text.trim(), line: line + 1 + i }))
-  return { kind: 'lab', line, modifier, lines: script.filter(({ text }) => text !== '') }
+  return { ...block, modifier }
 }
 
 function newlinesIn(text: string): number {

@@ -19,6 +19,7 @@ import { useWhyCard } from '../ui/shared/why-context.tsx'
 import { SlashPrompt } from '../ui/stage/controls/Slash.tsx'
 import { useHasActionBar } from '../ui/stage/controls/use-stage-controls.ts'
 import { LinePrompt } from '../ui/stage/inside/LinePrompt.tsx'
+import { StorySlider } from '../ui/story/StorySlider.tsx'
 import styles from './EmbedScreen.module.css'
 import { Notices } from './regions/Notices.tsx'
 import { StageBody } from './regions/StageBody.tsx'
@@ -37,6 +38,8 @@ export function EmbedScreen() {
   const hasMoment = useApp(({ moment }) => moment !== null)
   const hasPanel = parts.some((part) => part !== 'timeline' && part !== 'narration')
   const title = useStorySelector(({ context }) => context.story?.title)
+  const { embed } = useSession()
+  const slider = useStore(embed.status, (status) => status.slider)
   const why = useWhyCard()
   const hasActions = useHasActionBar()
   const isNarrow = useMediaQuery(NARROW_MEDIA_QUERY)
@@ -54,6 +57,11 @@ export function EmbedScreen() {
           <footer className={styles.bar}>
             <EmbedBar />
           </footer>
+        )}
+        {slider !== null && (
+          <div className={styles.slider}>
+            <StorySlider slider={slider} onSlide={(index) => embed.slide(index)} />
+          </div>
         )}
         {hasActions && (
           <div className={styles.actions}>

@@ -5,6 +5,7 @@ import { comparePos, type Pos } from '../../../model/position.ts'
 import type { UndoPoint } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
+import type { StorySlider } from '../../../story/story.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { isAsleep } from '../activity.ts'
 import { selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
@@ -35,6 +36,8 @@ export interface EmbedPlayer {
   scrub(progress: number): void
   /** Pauses at the next or the previous dot. */
   step(direction: 1 | -1): void
+  /** Moves a story's own slider to an option, and keeps the place in the story. If the reader has left it, it starts over. */
+  slide(index: number): void
   /** Turns the displayed moment into a playground. What the demo or story would have done later is dropped. */
   takeOver(): Promise<void>
   /** Discards the reader's actions, and plays the embed from its beginning. */
@@ -55,11 +58,14 @@ interface EmbedStatus {
   readonly stepCount: number
   /** The progress at each dot: between two steps, or in free play at each of the reader's actions. */
   readonly dots: readonly number[]
+  /** The slider of the story that was loaded last. It stays after the reader has taken over. */
+  readonly slider: StorySlider | null
 }
 
 export interface SavedEmbed {
   /** The story that was opened last. A script of the host page may have replaced the one in the URL. */
   readonly story: StoryUrlRef | null
+  readonly sliderIndex: number | null
   readonly isPlaying: boolean
   /** The progress in the demo or story, or the one at which the reader left it. */
   readonly progress: number
@@ -99,7 +105,13 @@ export function createEmbedPlayer(
 ): EmbedPlayer {
   const { store, modes, run, frames, player, story, methods } = deps
   const startView = store.getState().view
-  const status = createStore<EmbedStatus>(() => ({ playback: 'paused', step: 0, stepCount: 0, dots: [] }))
+  const status = createStore<EmbedStatus>(() => ({
+    playback: 'paused',
+    step: 0,
+    stepCount: 0,
+    dots: [],
+    slider: null,
+  }))
   const findScript = (): Script | null => readScript(deps, store.getState().view)
   /** Whether the script should go on. The modes cannot say, because they are paused during a rest. */
   let wantsPlayback = start.play
@@ -140,7 +152,7 @@ export function createEmbedPlayer(
   }
 
   const isRestOver = (script: Script): boolean =>
-    script.phase === 'resting' && (restShare >= 1 || script.restMs() === 0)
+    restShare >= 1 ? script.phase !== 'moving' : script.phase === 'resting' && script.restMs() === 0
   const hasEnded = (script: Script): boolean => script.isLast && isRestOver(script)
   const isRunning = (script: Script | null): boolean => {
     const { playback } = modes.getSnapshot().value
@@ -165,6 +177,7 @@ export function createEmbedPlayer(
       step: script?.index ?? 0,
       stepCount: script?.count ?? 0,
       dots: shallow(dots, before.dots) ? before.dots : dots,
+      slider: before.slider,
     }
     if (!shallow(next, before)) status.setState(next)
   }
@@ -240,6 +253,18 @@ export function createEmbedPlayer(
     scrub(Math.max(1, script.index + 1 + (direction < 0 ? -1 : Number(hasArrived))) / script.count)
   }
 
+  const slide = (index: number): void => {
+    const { slider } = status.getState()
+    if (slider === null) return
+    status.setState({ slider: { ...slider, index } })
+    if (findScript() === null) return void startOver()
+    scrubbed = null
+    story.send({ type: 'SLIDE', index })
+    const script = findScript()
+    // The start of a paused motion would not show what the value changes.
+    if (script?.phase === 'moving' && !wantsPlayback) scrub((script.index + 1) / script.count)
+  }
+
   const leaveScript = (): void => {
     isTakenOver = true
     methods.navigate(PLAYGROUND_ROUTE)
@@ -266,6 +291,8 @@ export function createEmbedPlayer(
       if (storySource !== null) {
         changeView({ embed, selection: null })
         methods.navigate(routeToStoryPage(storySource, embed?.clip?.first ?? 0))
+        const { slider } = status.getState()
+        if (slider !== null) story.send({ type: 'SLIDE', index: slider.index })
         wantsPlayback = true
         return
       }
@@ -290,6 +317,7 @@ export function createEmbedPlayer(
     const { stage, inside, focus } = view
     return {
       story: storySource,
+      sliderIndex: status.getState().slider?.index ?? null,
       isPlaying: isRunning(script),
       progress: scriptProgress ?? 0,
       isWhatIf,
@@ -306,6 +334,7 @@ export function createEmbedPlayer(
         methods.navigate(routeToStoryPage(saved.story, 0))
         await waitForStoryLoaded(story)
       }
+      if (saved.sliderIndex !== null) story.send({ type: 'SLIDE', index: saved.sliderIndex })
       isWhatIf = saved.isWhatIf
       if (isWhatIf && saved.run === null) await methods.playWhatIf()
       // A story that the reader has left still decides which layers are drawn.
@@ -352,6 +381,8 @@ export function createEmbedPlayer(
     // The reader's answer plays its consequence.
     if (hasAnswered) wantsPlayback = true
     storySource = source ?? storySource
+    if (context.story !== null && context.story !== previous.story)
+      status.setState({ slider: context.story.slider ?? null })
     previous = context
   })
 
@@ -364,6 +395,7 @@ export function createEmbedPlayer(
     toggle: () => (isRunning(findScript()) ? pause() : play()),
     scrub,
     step,
+    slide,
     takeOver,
     startOver,
     playWhatIf,

@@ -10,9 +10,11 @@ import {
 } from 'xstate'
 
 import type { SideBySideRun } from '../../../story/comparison.ts'
+import { storyAtSliderIndex } from '../../../story/story.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import {
   applyQuizAnswer,
+  applySliderIndex,
   storyPositionAtStep,
   getQuizBranch,
   CLOSED_STORY_CONTEXT,
@@ -47,6 +49,8 @@ export type StoryMachineEvent =
   | { readonly type: 'REPLAY' }
   /** Shows a step after a share of the playback that leads to it, from 0 up to 1, or with null shows the step itself. */
   | { readonly type: 'SCRUB'; readonly step: number; readonly share: number | null }
+  /** Moves the story's slider to an option. The way to a step starts again, and any other moment is shown at once. */
+  | { readonly type: 'SLIDE'; readonly index: number }
   | { readonly type: 'BACK' }
   | { readonly type: 'GO'; readonly step: number }
   /** Picks a quiz answer by index. Follow-up questions are numbered after the answers. */
@@ -99,6 +103,8 @@ const SCRUB = [
   { target: 'seeking', reenter: true, actions: 'scrub' },
 ] as const
 
+const SLIDE = { guard: 'hasSlider', target: 'seeking', reenter: true, actions: 'slide' } as const
+
 /** Navigation transitions shared by the states in which a story is being narrated. */
 const NAVIGATION_TRANSITIONS = {
   BACK: [
@@ -107,6 +113,7 @@ const NAVIGATION_TRANSITIONS = {
   ],
   GO: { guard: 'hasStep', target: 'seeking', actions: 'goToStep' },
   SCRUB,
+  SLIDE,
 } as const
 
 /** Transitions shared by the states in which the user works on an assignment. */
@@ -141,6 +148,7 @@ export const storyMachine = setup({
     canReplay: ({ context }) => getStoryMoment(context).from !== null,
     hasAnswer: ({ context, event }) =>
       event.type === 'ANSWER' && getQuizBranch(getCurrentStoryStep(context), event.answer) !== null,
+    hasSlider: ({ context }) => context.story?.slider !== undefined,
     isTask: ({ context }) => context.story?.task != null,
     hasHint: ({ context }) => context.hints < (context.story?.task?.hints.length ?? 0),
     isFree: ({ context, event }) =>
@@ -188,7 +196,16 @@ export const storyMachine = setup({
         ...(event.share !== null && { captionAt: before }),
       }
     }),
-    translate: assign(({ event }) => (event.type === 'TRANSLATE' ? event.staged : {})),
+    slide: assign(({ context, event }) =>
+      event.type === 'SLIDE' ? applySliderIndex(context, event.index, false) : {},
+    ),
+    slideWhileMoving: assign(({ context, event }) =>
+      event.type === 'SLIDE' ? applySliderIndex(context, event.index, true) : {},
+    ),
+    translate: assign(({ context, event }) => {
+      assertEvent(event, 'TRANSLATE')
+      return { ...event.staged, story: storyAtSliderIndex(event.staged.story, context.sliderIndex) }
+    }),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
     recordGoal: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.goalStatus : {})),
     restart: assign(INITIAL_GOAL_STATUS),
@@ -230,10 +247,12 @@ export const storyMachine = setup({
           },
           {
             target: 'seeking',
-            actions: assign(({ context: { step, furthest }, event: { output } }) => {
-              const last = output.story.task === null ? output.story.steps.length - 1 : 0
+            actions: assign(({ context: { step, furthest, sliderIndex }, event: { output } }) => {
+              const story = storyAtSliderIndex(output.story, sliderIndex)
+              const last = story.task === null ? story.steps.length - 1 : 0
               return {
                 ...output,
+                story,
                 captionAt: null,
                 step: Math.min(step, last),
                 furthest: Math.min(furthest, last),
@@ -243,6 +262,7 @@ export const storyMachine = setup({
         ],
         onError: { target: 'failed', actions: assign({ problem: ({ event }) => messageOf(event.error) }) },
       },
+      on: { SLIDE: { actions: 'slide' } },
     },
     /** Loading failed. If an adjustable setting was rejected, it can be set again. */
     failed: { on: { SET: ASSIGNMENT_TRANSITIONS.SET } },
@@ -253,7 +273,7 @@ export const storyMachine = setup({
         input: ({ context }) => getStoryMoment(context),
         onDone: [{ guard: 'isTask', target: 'attempting', actions: 'play' }, { target: 'here' }],
       },
-      on: { SCRUB },
+      on: { SCRUB, SLIDE },
     },
     here: {
       tags: 'narrating',
@@ -279,7 +299,7 @@ export const storyMachine = setup({
         input: ({ context, event }) => ({
           ...getStoryMoment(context),
           isReplay: event.type === 'REPLAY',
-          share: event.type === 'SCRUB' ? event.share : null,
+          share: event.type === 'SCRUB' ? event.share : event.type === 'SLIDE' ? 0 : null,
         }),
         onDone: [
           {
@@ -290,11 +310,17 @@ export const storyMachine = setup({
           { target: 'diverged' },
         ],
       },
-      on: { ...NAVIGATION_TRANSITIONS, NEXT: 'seeking', DIVERGE: { target: 'diverged', actions: 'pause' } },
+      on: {
+        ...NAVIGATION_TRANSITIONS,
+        SLIDE: { ...SLIDE, target: 'playing', actions: 'slideWhileMoving' },
+        NEXT: 'seeking',
+        DIVERGE: { target: 'diverged', actions: 'pause' },
+      },
     },
     /** The user is exploring freely, and the story waits at its step. */
     diverged: {
       on: {
+        SLIDE,
         NEXT: 'seeking',
         GO: { guard: 'isStep', target: 'seeking', actions: 'goToStep' },
       },

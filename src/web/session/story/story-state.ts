@@ -1,12 +1,13 @@
 import type { Pos } from '../../../model/position.ts'
 import type { CaptionValues } from '../../../story/caption-value.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
-import type {
-  StoryBranch,
-  PlayedStoryRun,
-  PlayedStoryCaption,
-  StoryStep,
-  PlayedStory,
+import {
+  storyAtSliderIndex,
+  type StoryBranch,
+  type PlayedStoryRun,
+  type PlayedStoryCaption,
+  type StoryStep,
+  type PlayedStory,
 } from '../../../story/story.ts'
 
 /** The user's position in a story. */
@@ -46,6 +47,8 @@ export interface StoryMachineContext extends StoryPosition, ExerciseGoalStatus {
   /** Markdown source of the story. Empty until it has loaded. */
   readonly text: string
   readonly story: PlayedStory | null
+  /** The option that the user has chosen on the story's slider, or null for its default. It outlasts a reload. */
+  readonly sliderIndex: number | null
   /** Furthest step that the user has seen. The titles of later steps are hidden. */
   readonly furthest: number
   /** The quiz answer that led directly to this step, which displays it. Null for other steps. */
@@ -77,6 +80,7 @@ export const CLOSED_STORY_CONTEXT: StoryMachineContext = {
   source: null,
   text: '',
   story: null,
+  sliderIndex: null,
   step: 0,
   answer: null,
   part: 0,
@@ -171,6 +175,24 @@ export function storyPositionAtStep(
   step: number,
 ): StoryPosition & Pick<StoryMachineContext, 'furthest' | 'replied'> {
   return { step, answer: null, part: 0, furthest: Math.max(furthest, step), replied: null }
+}
+
+/**
+ * Returns the context update for moving the story's slider. The step stays, and the last step stays the last.
+ * @param isMoving Whether the story is on its way to that step, and so shows the caption of the one before.
+ */
+export function applySliderIndex(
+  context: StoryMachineContext,
+  sliderIndex: number,
+  isMoving: boolean,
+): Partial<StoryMachineContext> {
+  if (context.story === null) return { sliderIndex }
+  const story = storyAtSliderIndex(context.story, sliderIndex)
+  const last = story.steps.length - 1
+  const isAtEnd = context.step === context.story.steps.length - 1
+  const step = isAtEnd ? last : Math.min(context.step, last)
+  const captionAt = { step: isMoving ? Math.max(0, step - 1) : step, answer: null, part: 0 }
+  return { ...storyPositionAtStep(context, step), story, sliderIndex, captionAt }
 }
 
 /** Returns the moment that the story is showing or moving to. Throws if no story is loaded. */

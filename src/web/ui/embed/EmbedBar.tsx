@@ -15,33 +15,15 @@ import styles from './EmbedBar.module.css'
 export function EmbedBar() {
   const t = useT()
   const { embed } = useSession()
-  const playback = useStore(embed.status, (status) => status.playback)
+  const { slider } = useStore(embed.status)
+  const isPlayground = useApp(({ view }) => view.embed?.playground !== undefined)
+  // Such a story has nothing to play: only its own slider changes the picture.
+  const isStill = !isPlayground && slider?.options.every(({ story }) => story.steps.length === 1) === true
   useEffect(forwardFocus, [])
-  const [Icon, label] = {
-    playing: [Pause, t('timeline.pause')] as const,
-    paused: [Play, t('timeline.play')] as const,
-    ended: [RotateCcw, t('guide.replay')] as const,
-  }[playback]
   return (
     <div className={styles.bar} role="group" aria-label={t('timeline.playbackControls')}>
-      <button
-        type="button"
-        className={styles.play}
-        data-embed-play=""
-        aria-label={label}
-        title={label}
-        onClick={() => embed.toggle()}
-      >
-        <span>
-          <Icon
-            size={15}
-            strokeWidth={2.6}
-            fill={playback === 'ended' ? 'none' : 'currentColor'}
-            aria-hidden
-          />
-        </span>
-      </button>
-      <ProgressSlider />
+      {!isStill && <PlayButton />}
+      {!isStill && <ProgressSlider />}
       <TakeOverButton />
       {/* A folder that `npm run embed` has written lacks the app. */}
       {document.documentElement.hasAttribute('data-app') && <FullPageLink />}
@@ -49,9 +31,36 @@ export function EmbedBar() {
   )
 }
 
+function PlayButton() {
+  const t = useT()
+  const { embed } = useSession()
+  const playback = useStore(embed.status, (status) => status.playback)
+  const [Icon, label] = {
+    playing: [Pause, t('timeline.pause')] as const,
+    paused: [Play, t('timeline.play')] as const,
+    ended: [RotateCcw, t('guide.replay')] as const,
+  }[playback]
+  return (
+    <button
+      type="button"
+      className={styles.play}
+      data-embed-play=""
+      aria-label={label}
+      title={label}
+      onClick={() => embed.toggle()}
+    >
+      <span>
+        <Icon size={15} strokeWidth={2.6} fill={playback === 'ended' ? 'none' : 'currentColor'} aria-hidden />
+      </span>
+    </button>
+  )
+}
+
 /** Moves the focus to Play, as when the button that has it is about to go. */
 export function focusControlBar(): void {
-  document.querySelector<HTMLElement>('[data-embed-play]')?.focus({ preventScroll: true })
+  document
+    .querySelector<HTMLElement>('[data-embed-play], [data-story-slider] input')
+    ?.focus({ preventScroll: true })
 }
 
 /** The element focuses its frame in place of its own Play button. This passes the focus on. Returns a cleanup function. */

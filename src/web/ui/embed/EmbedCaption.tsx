@@ -2,6 +2,7 @@ import { formatStepCaption } from '../../../i18n/captions.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
+import { listStoryVariants } from '../../../story/story.ts'
 import {
   useActionsLocked,
   useApp,
@@ -74,14 +75,15 @@ export function EmbedDemoCaption() {
 
 /**
  * The caption of an embedded story, or its question. Invisible copies of all its captions lie behind it, so that the
- * picture keeps its size from step to step.
+ * picture keeps its size from step to step, and for every value of its slider.
  */
 export function EmbedStoryCaption() {
   const t = useT('guide')
   const now = useStorySelector((state) => state)
   const clip = useApp(({ view }) => view.embed?.clip)
   const { source, story } = now.context
-  const steps = story?.steps.slice(clip?.first ?? 0, clip && clip.last + 1) ?? []
+  const variants = story === null ? [] : listStoryVariants(story)
+  const steps = variants.flatMap((one) => one.steps.slice(clip?.first ?? 0, clip && clip.last + 1))
   return (
     <section
       className={styles.area}

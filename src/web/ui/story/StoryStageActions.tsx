@@ -1,20 +1,30 @@
 import { isRemovedMember } from '../../../model/frames/world.ts'
 import { useT } from '../kit/use-t.ts'
-import { useSession, useStorySelector, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import {
+  useApp,
+  useSession,
+  useStorySelector,
+  useWorldWithoutTimers,
+} from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useIsTermsExercise } from '../shared/use-side-view.ts'
+import { StorySlider } from './StorySlider.tsx'
 import styles from './StoryStageActions.module.css'
 
 /**
  * The row under the stage in a story about whole logs: an exercise's Campaign buttons, or else the link back to the
- * page that generated the story. Renders nothing in other stories.
+ * page that generated the story. In other stories, it holds the slider, for which an embed has a row of its own.
  */
 export function StoryStageActions() {
   const { lang } = useT()
   const session = useSession()
   const isNarrated = useStorySelector(({ context }) => context.story?.task === null)
   const parent = isNarrated ? session.storyParent()?.(lang) : undefined
+  const slider = useStorySelector(({ context }) => context.story?.slider)
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
   if (useIsTermsExercise()) return <CampaignButtons />
+  if (slider !== undefined && !isEmbedded)
+    return <StorySlider slider={slider} onSlide={(index) => session.story.send({ type: 'SLIDE', index })} />
   if (parent === undefined) return null
   return (
     <div className={styles.row}>

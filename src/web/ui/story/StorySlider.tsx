@@ -1,0 +1,34 @@
+import type { CSSProperties } from 'react'
+
+import type { StorySlider as Slider } from '../../../story/story.ts'
+import styles from './StorySlider.module.css'
+
+/** The control for a story's `slider` line: its label, above a range input with a notch for each value. */
+export function StorySlider({
+  slider: { options, index },
+  onSlide,
+}: {
+  readonly slider: Slider
+  readonly onSlide: (index: number) => void
+}) {
+  const { label, value } = options[index] ?? {}
+  const last = options.length - 1
+  return (
+    <label className={styles.slider} data-story-slider="">
+      <span className={styles.label}>{label}</span>
+      <input
+        type="range"
+        max={last}
+        value={index}
+        aria-valuetext={value}
+        onChange={({ target }) => onSlide(target.valueAsNumber)}
+      />
+      <span className={styles.scale} style={{ '--share': index / last } as CSSProperties} aria-hidden>
+        {options.map((option, i) => (
+          <i key={i} data-value={option.value} data-current={i === index || undefined} />
+        ))}
+        <b />
+      </span>
+    </label>
+  )
+}
