@@ -1,7 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
 import { flightEnd, resetsTimer } from '../model/frames/world.ts'
-import { isAboutTimers, isOutlining, isFlightEmphasized } from './shared/emphasis.ts'
+import { isAboutTimers, isOutlining, isFlightEmphasized, showsWritesOnly } from './shared/emphasis.ts'
 import { measureDisc, measureTimerDisc } from './layout/disc.ts'
 import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
 import type { DrawContext, DrawInputs, DrawPass, Motion, InsideRenderer } from './shared/draw-context.ts'
@@ -99,6 +99,9 @@ const CLOSE_UP_PASSES: readonly DrawPass[] = [
 /** The layers for which there is no room beside an opened member. */
 const CLUSTER_LAYERS: ReadonlySet<StageLayer> = new Set(['decision', 'votes', 'quorum'])
 
+/** The term of a new cluster's first leader. With its color, nothing changes when a story adds the `term` layer. */
+const FIRST_ELECTED_TERM = 2
+
 /** One frame of the stage. */
 export interface StageDrawing {
   /** The marks in paint order. Their IDs are unique. */
@@ -142,6 +145,11 @@ export function buildStageDrawing(
         (resetsTimer(flight) && at - flight.arrivesAt < 2 * options.electionMicros) ||
         nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
   )
+  // The Logs view can be simplified only in the paper's notation, or as a list of writes.
+  const ignoresLayers = options.logs?.notation === false && !showsWritesOnly(options)
+  const has = (layer: StageLayer): boolean =>
+    (options.emphasis.layers.includes(layer) || (ignoresLayers && layer !== 'menu')) &&
+    (options.inside === undefined || !CLUSTER_LAYERS.has(layer))
   const drawInputs: DrawInputs = {
     ...options,
     ...moment,
@@ -155,10 +163,8 @@ export function buildStageDrawing(
     flights: flights.filter((flight) => isFlightEmphasized(flight, options, world)),
     timerResets: flights.filter(resetsTimer),
     draws: (type) => options.emphasis.messages?.includes(type) ?? true,
-    // The Logs view can be simplified only in the paper's notation.
-    has: (layer) =>
-      (options.emphasis.layers.includes(layer) || (options.logs?.notation === false && layer !== 'menu')) &&
-      (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
+    has,
+    colorTerm: (term) => (has('term') || options.logs?.notation === true ? term : FIRST_ELECTED_TERM),
     age: (since) => (options.isStill || since === restedAt ? Infinity : nowMs - viewMs(since)),
   }
   const motion = computeMotion(drawInputs)

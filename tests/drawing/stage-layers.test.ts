@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { StageLayer } from '../../src/model/frames/layers.ts'
 import { inflateBox, overlapArea } from '../../src/renderer/graphics/geometry.ts'
-import { textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
+import { termFillColor, termLineColor, textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { isLeaderCutOff } from '../../src/model/frames/reachability.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { entryIndexTermKey, LogEntryStore } from '../../src/web/session/store/entry-store.ts'
@@ -178,7 +178,10 @@ const CONVENTIONS: Readonly<Record<string, (mark: Mark, i: number, all: readonly
   'vote request': ({ item }) => item?.text === 'vote?',
   timer: ({ id }) => id.endsWith(':timer'),
   votes: ({ item }) => item?.kind === 'quorum',
-  color: ({ fill }) => /^[tf]\d$/.test(fill ?? ''),
+  // Until terms are introduced, everything has the color of term 2.
+  term: (mark) =>
+    (mark.kind === 'text' && /term \d/.test(mark.text)) ||
+    (/^[tf]\d$/.test(mark.fill ?? '') && mark.fill !== termLineColor(2) && mark.fill !== termFillColor(2)),
 }
 
 test('no step of the first lessons shows two new visual conventions at once', () => {

@@ -78,6 +78,8 @@ export interface StageDetailLevel {
   readonly explains?: CalloutTarget
   /** How a lesson arranges the members. By default they are drawn as large as possible. */
   readonly arrangement?: MemberArrangement
+  /** Set if the Logs view obeys the layers, and has a column only for what clients asked for. */
+  readonly isWritesOnly?: true
 }
 
 /**

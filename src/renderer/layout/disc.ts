@@ -51,7 +51,7 @@ export function measureDisc(
 ): DiscMetrics {
   const r = DISC_RADIUS * k
   if ((logs?.openness ?? 0) + measureCloseUpPresence(closeUps) >= TAIL_FADE_OUT.to)
-    return measureRowDisc(r, minFontSize)
+    return measureRowDisc(r, minFontSize, logs?.isWritesOnly !== true || has('role') || has('term'))
   const isSmall = r < 5.2 * minFontSize
   const hasTiles = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize
@@ -117,9 +117,9 @@ export function measureTimerDisc({ k, minFontSize }: Pick<StageLayout, 'k' | 'mi
 }
 
 /** Lays out a disc in the Logs view or at a close-up, whose entries are beside it. */
-function measureRowDisc(r: number, minFontSize: number): DiscMetrics {
-  const hasStatus = r >= 2.4 * minFontSize
-  const nameSize = clamp(0.48 * r, minFontSize, 24)
+function measureRowDisc(r: number, minFontSize: number, wantsStatus = true): DiscMetrics {
+  const hasStatus = wantsStatus && r >= 2.4 * minFontSize
+  const nameSize = clamp((wantsStatus ? 0.48 : 0.6) * r, minFontSize, 24)
   const size = clamp(0.3 * r, minFontSize, 16)
   return {
     radius: r,

@@ -12,7 +12,7 @@ import {
   MEMBER_CLEARANCE_RADIUS,
 } from './layout-constraints.ts'
 import { layoutCutaway, type Cutaway, type CutawayHalf } from './cutaway.ts'
-import { layoutLogRows, type LogsLayout, type LogsLayoutParams } from './logs-layout.ts'
+import { layoutLogRows, layoutWriteRows, type LogsLayout, type LogsLayoutParams } from './logs-layout.ts'
 import type { Lineup } from './lineup.ts'
 
 /** Positions and scale of the members and partition lines on the stage. A pure function of `StageLayoutParams`. */
@@ -113,7 +113,10 @@ export function layoutOverview(
 
 /** Lays out the Logs view. */
 export function layoutLogs(input: LogsLayoutParams): StageLayout {
-  const { k, ...rows } = layoutLogRows(input, groupsOf(input))
+  const { k, ...rows } = (input.writes === undefined ? layoutLogRows : layoutWriteRows)(
+    input,
+    groupsOf(input),
+  )
   return { ...toStageLayout(input, { positions: [], partitionLines: [], crossed: 0 }, k), ...rows }
 }
 

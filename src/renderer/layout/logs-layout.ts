@@ -22,6 +22,8 @@ export interface LogsLayout {
   /** The top left corner of the note on disabled safety rules. */
   readonly note: Point
   readonly notation: boolean
+  /** Set if only clients' entries have a column. */
+  readonly isWritesOnly?: true
   /** How far the rows are unrolled, from 0 to 1. Below 1 only while the view changes. */
   readonly openness: number
 }
@@ -29,6 +31,16 @@ export interface LogsLayout {
 export interface LogsLayoutParams extends StageLayoutParams {
   readonly notation: boolean
   readonly hasNote: boolean
+  /** Set to list only clients' entries. With `hasCount`, the rows leave room for ticks and their label. */
+  readonly writes?: { readonly hasCount: boolean }
+}
+
+interface LogRows {
+  readonly k: number
+  readonly positions: ReadonlyMap<Name, Point>
+  readonly partitionLines: readonly Line[]
+  readonly lineup: Lineup
+  readonly logs: LogsLayout
 }
 
 /** Heights in pixels. */
@@ -43,13 +55,7 @@ const NARROW_BRACKET_WIDTH = 38
 export function layoutLogRows(
   { members, size, reserved, notation, hasNote }: LogsLayoutParams,
   groups: readonly (readonly number[])[],
-): {
-  readonly k: number
-  readonly positions: ReadonlyMap<Name, Point>
-  readonly partitionLines: readonly Line[]
-  readonly lineup: Lineup
-  readonly logs: LogsLayout
-} {
+): LogRows {
   const { width, height } = size
   const isNarrow = width < NARROW_STAGE_WIDTH
   const isAtTop = (box: Box): boolean => box.y + box.height < height / 2 || box.y < 20
@@ -103,6 +109,72 @@ export function layoutLogRows(
       footer: isNarrow ? below : { ...below, x: arcWidth, width: cells.x + cells.width - arcWidth },
       note: { x: isNarrow ? 8 : arcWidth, y: controlsBottom + 2 },
       notation,
+      openness: 1,
+    },
+  }
+}
+
+/** The largest sizes of a list of writes, and the room on both sides of its rows, in pixels. */
+const WRITES = {
+  wide: { rowPitch: 88, radius: 34, cellsWidth: 400, discGap: 14, arcRoom: 64, countRoom: 164 },
+  narrow: {
+    rowPitch: 76,
+    radius: 24,
+    cellsWidth: 330,
+    discGap: 8,
+    arcRoom: 26,
+    countRoom: NARROW_BRACKET_WIDTH,
+  },
+}
+
+/** Lays out the rows of a list of writes in the middle of the stage. It has no indexes and no gutter. */
+export function layoutWriteRows(
+  { members, size: { width, height }, hasNote, writes }: LogsLayoutParams,
+  groups: readonly (readonly number[])[],
+): LogRows {
+  const isNarrow = width < NARROW_STAGE_WIDTH
+  const { discGap, arcRoom, countRoom, ...most } = WRITES[isNarrow ? 'narrow' : 'wide']
+  const { length: slots, centerOf, dividers } = assignSlots(groups)
+  const top = 10 + (hasNote ? NOTE_HEIGHT : 0)
+  // On a narrow stage, the count has a line of its own above the clients.
+  const footerHeight = (isNarrow ? 2 : 1) * LINE_HEIGHT + 4
+  const rowPitch = clamp((height - top - footerHeight) / slots, 12, most.rowPitch)
+  const radius = Math.min(fitDiscRadius(rowPitch), most.radius)
+  // The cells stand still when a member joins, and the discs shrink.
+  const [before, after] = [
+    arcRoom + 2 * most.radius + discGap,
+    writes?.hasCount === true ? countRoom : arcRoom / 2,
+  ]
+  const cellsWidth = Math.min(most.cellsWidth, width - before - after)
+  const cells = {
+    x: before + (width - before - after - cellsWidth) / 2,
+    y: top + Math.max(0, height - top - footerHeight - slots * rowPitch) / 2,
+    width: cellsWidth,
+    height: slots * rowPitch,
+  }
+  const [x, yAt] = [cells.x - discGap - most.radius, (slot: number): number => cells.y + slot * rowPitch]
+  const [x1, x2] = [x - most.radius - 16, cells.x + cells.width + 8]
+  return {
+    k: radius / DISC_RADIUS,
+    positions: new Map(members.map((name, i) => [name, { x, y: yAt(centerOf(i)) }])),
+    partitionLines: dividers.map((at) => ({ x1, y1: yAt(at), x2, y2: yAt(at) })),
+    lineup: { isRow: false, arcRoom, length: cells.height },
+    logs: {
+      cells,
+      rowPitch,
+      cellHeight: Math.round(0.58 * rowPitch),
+      discGap,
+      isNarrow,
+      gutter: null,
+      footer: {
+        x: isNarrow ? 8 : x1,
+        y: yAt(slots) + 2,
+        width: isNarrow ? width - 16 : x2 - x1,
+        height: footerHeight - 4,
+      },
+      note: { x: 8, y: 6 },
+      notation: false,
+      isWritesOnly: true,
       openness: 1,
     },
   }

@@ -1,5 +1,5 @@
 import { flightEnd, isRemovedMember, type Flight } from '../../model/frames/world.ts'
-import { messageScale, isFeatured } from '../shared/emphasis.ts'
+import { messageScale, isFeatured, showsWritesOnly } from '../shared/emphasis.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
   boxAround,
@@ -44,6 +44,7 @@ export const arcsPass: DrawPass = (context) => {
       const cuts = world.links.cuts.filter((cut) => joins(cut.from, cut.to))
       const isDeciding = callout?.others?.some((other) => joins(callout.member, other)) === true
       const isActive = [a, b].some(({ role, status }) => role !== 'follower' && status !== 'down')
+      if (showsWritesOnly(context) && !context.has('link') && cuts.length === 0) return []
       if (
         !isActive &&
         !isDeciding &&
@@ -133,7 +134,7 @@ export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, conte
   const cell = grid?.boxOf(flight.from, flight.index)
   // When a commit is featured, an ack swings from its entry toward the leader's row, and into its place in the leader's tally.
   if (
-    isFeatured(context, 'commit') &&
+    (isFeatured(context, 'commit') || (showsWritesOnly(context) && context.has('quorum'))) &&
     flight.type === 'MsgAppResp' &&
     grid !== null &&
     cell != null &&
@@ -192,14 +193,19 @@ export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, conte
 
 /**
  * Draws a vote request around the origin, as a ballot with the index and the term's color of the candidate's last entry.
- * Returns null for any other message, and unless the members stand in a line.
+ * Returns null for any other message, in a list of writes, and unless the members stand in a line.
  */
 export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,
   context: DrawContext,
 ): { readonly marks: readonly Mark[]; readonly box: Box } | null {
   const { layout, t } = context
-  if (layout.lineup === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null
+  if (
+    layout.lineup === undefined ||
+    showsWritesOnly(context) ||
+    (type !== 'MsgVote' && type !== 'MsgPreVote')
+  )
+    return null
   const size =
     messageScale(context) * (layout.minFontSize + ((layout.logs?.isNarrow ?? layout.lineup.isRow) ? 0 : 2.5))
   const text = `${index}?`

@@ -15,11 +15,13 @@ import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 const RESIZE: Interval = { from: 0, to: 0.3 }
 /** The length in pixels of the bracket's teeth, one of which points at each voter's row. */
 const TOOTH = 7
+/** The font sizes of the label in a list of writes, in pixels. */
+const WRITES_LABEL = { headline: 20, note: 15 }
 
 /** Shades the column whose acknowledgments are being counted. */
 export const countedColumnPass: DrawPass = (context) => {
   const [grid, count] = [getLogGrid(context), findCount(context)]
-  if (grid === null || count?.index == null) return []
+  if (grid === null || grid.layout.isWritesOnly || count?.index == null) return []
   const { cells, rowPitch, cellHeight, openness } = grid.layout
   const [x, margin] = [grid.edge(count.index), 0.3 * (rowPitch - cellHeight)]
   const box = {
@@ -39,20 +41,33 @@ export const countedColumnPass: DrawPass = (context) => {
 export const bracketPass: DrawPass = (context) => {
   const grid = getLogGrid(context)
   if (grid === null) return []
-  const { isNarrow } = grid.layout
+  const { isNarrow, isWritesOnly } = grid.layout
   const count = context.motion.quorumChange === null ? findCount(context) : null
+  const hasBracket = !isWritesOnly || context.has('brace')
+  if (count === null && !hasBracket) return []
   const pips = count?.counts.flatMap((one) => one.pips)
   const voters =
     pips?.map(({ name }) => name) ?? clusterVoterSets(context.world).flatMap(({ names }) => names)
   const stateOf = (voter: string) => pips?.find(({ name }) => name === voter)?.state
   const { size: tickSize, x: tickX } = measureTicks(grid)
-  const x = tickX + tickSize / 2 + TOOTH + (isNarrow ? 2 : 6)
+  // A list of writes may have a bracket but never any ticks.
+  const hasTicks = !isWritesOnly || context.has('quorum') || context.has('votes')
+  const x = (hasTicks ? tickX + tickSize / 2 : grid.right + 4) + (hasBracket ? TOOTH + (isNarrow ? 2 : 6) : 0)
   const teeth = listTeeth(voters, grid, context)
   const ticked = grid.rows.filter(({ member }) => stateOf(member.name) === 'acked')
   const [top = 0, bottom = 0] = extent(teeth)
   const [from = top, to = bottom] = count === null || count.closed === 0 ? [] : extent(ticked, ({ y }) => y)
   const marks = [
-    shapeMark('bracket', combPath(teeth, top, bottom), { x, stroke: 'l3', width: STROKE.thin, round: true }),
+    ...(hasBracket
+      ? [
+          shapeMark('bracket', combPath(teeth, top, bottom), {
+            x,
+            stroke: 'l3',
+            width: STROKE.thin,
+            round: true,
+          }),
+        ]
+      : []),
     ...(count === null
       ? []
       : transformMarks(
@@ -70,7 +85,7 @@ export const bracketPass: DrawPass = (context) => {
               from,
               to,
               x,
-              count.closed,
+              hasBracket ? count.closed : 0,
             ),
           ],
           { ...ORIGIN, opacity: count.presence },
@@ -199,6 +214,23 @@ function describeCount(
   return [headline, t(outcome !== 'lost' && isLowered && !isMajority ? 'quorumReached' : notes[outcome])]
 }
 
+/** Returns the label of a list of writes, which has no words but those that a story's layers have introduced. */
+function describeWritesCount(count: Count | null, context: DrawContext): readonly [string, string] {
+  const {
+    t,
+    world: { cluster },
+    hidesHints = false,
+    motion: { quorumChange },
+  } = context
+  const [headline, note] = describeCount(count, context)
+  if (count === null) {
+    const quorum = hidesHints || quorumChange !== null ? note : t('quorumIs', { n: cluster.quorum })
+    return [t('memberCount', { n: cluster.voters }), quorum]
+  }
+  if (count.kind !== 'ack') return [headline, count.outcome === 'open' ? t('votesFor', count) : note]
+  return [headline, count.outcome === 'committed' ? t('legendCommitted') : t('acknowledged')]
+}
+
 /** Labels the bracket: beside it, or on a narrow stage below the rows. */
 function labelMarks(
   count: Count | null,
@@ -206,14 +238,21 @@ function labelMarks(
   grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const { isNarrow, gutter, footer } = grid.layout
-  const [headline, note] = describeCount(count, context)
-  const isIdle = count === null && context.motion.quorumChange === null
+  const { isNarrow, isWritesOnly = false, gutter, footer } = grid.layout
+  const [headline, note] = (isWritesOnly ? describeWritesCount : describeCount)(count, context)
+  const isIdle = count === null && context.motion.quorumChange === null && !isWritesOnly
   // An emphasized write passes the label on its way to the leader.
   if (isIdle && !isNarrow && context.emphasis.messages?.includes('ClientRequest') === true) return []
-  const noteSize = Math.max(context.layout.minFontSize + 1.5, isNarrow ? 0 : grid.fontSize)
+  const noteSize = Math.max(
+    context.layout.minFontSize + 1.5,
+    isWritesOnly ? WRITES_LABEL.note : isNarrow ? 0 : grid.fontSize,
+  )
   const room = isNarrow ? footer.width : context.size.width - beside.x - 8
-  const largest = isIdle ? noteSize : noteSize * (gutter === null ? 1.1 : count === null ? 1.7 : 1.45)
+  const largest = isWritesOnly
+    ? WRITES_LABEL.headline
+    : isIdle
+      ? noteSize
+      : noteSize * (gutter === null ? 1.1 : count === null ? 1.7 : 1.45)
   const size = Math.min(largest, room / estimateTextWidth(headline, 1, WEIGHT.bold))
   const indent = isNarrow ? estimateTextWidth(headline, size, WEIGHT.bold) + 10 : 0
   // Beside the rows, each clause has its own line.
@@ -221,19 +260,18 @@ function labelMarks(
     wrapText(clause, room - indent, noteSize, isNarrow ? 1 : 2),
   )
   const height = isNarrow ? size : size + 1.4 * noteSize * lines.length
-  const { x, y } =
-    isNarrow || gutter === null
-      ? { x: footer.x + 4, y: footer.y + (gutter === null ? 4 : 10) }
-      : { x: beside.x, y: clamp(beside.y - height / 2, gutter.y, gutter.y + gutter.height - height) }
-  const box = {
-    x,
-    y,
-    width: Math.max(
-      estimateTextWidth(headline, size, WEIGHT.bold),
-      ...lines.map((line) => indent + estimateTextWidth(line, noteSize)),
-    ),
-    height,
-  }
+  const width = Math.max(
+    estimateTextWidth(headline, size, WEIGHT.bold),
+    ...lines.map((line) => indent + estimateTextWidth(line, noteSize)),
+  )
+  const area = gutter ?? { y: 0, height: context.size.height }
+  const { x, y } = isNarrow
+    ? {
+        x: footer.x + (isWritesOnly ? (footer.width - width) / 2 : 4),
+        y: footer.y + (gutter === null ? 4 : 10),
+      }
+    : { x: beside.x, y: clamp(beside.y - height / 2, area.y, area.y + area.height - height) }
+  const box = { x, y, width, height }
   const item = {
     kind: 'quorum',
     ...(count && { member: count.member }),

@@ -6,6 +6,9 @@ import { matchIndexOf, memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
+import { showsWritesOnly } from '../shared/emphasis.ts'
+import { hasClientEntry } from '../shared/entry-text.ts'
+import type { StageLayer } from '../../model/frames/layers.ts'
 import { clamp } from '../graphics/geometry.ts'
 import type { BallotKind } from '../shared/quorum-bar.ts'
 import { findSnapshotTransfers } from './transfers.ts'
@@ -17,6 +20,7 @@ export interface Count {
   readonly kind: 'ack' | BallotKind
   /** The member that counts. */
   readonly member: Name
+  /** The term whose color the ticks have. */
   readonly term: number
   /** The index that is acknowledged, or null for votes. */
   readonly index: number | null
@@ -41,9 +45,11 @@ export function findCount(context: DrawContext): Count | null {
   if (findSnapshotTransfers(context).length > 0) return null
   const { members, cluster } = context.world
   const running = members.filter(({ status }) => status !== 'down').sort((a, b) => b.term - a.term)
-  const leaders = running.filter(({ role }) => role === 'leader' && context.draws('MsgAppResp'))
+  const counts = (layer: StageLayer, type: Flight['type']): boolean =>
+    context.draws(type) && (!showsWritesOnly(context) || context.has(layer))
+  const leaders = running.filter(({ role }) => role === 'leader' && counts('quorum', 'MsgAppResp'))
   const acks = leaders.flatMap((member) => findAckCount(member, context) ?? [])
-  const votes = context.draws('MsgVoteResp')
+  const votes = counts('votes', 'MsgVoteResp')
     ? running.flatMap((member) => findVoteCount(member, context) ?? [])
     : []
   // Beside a working leader, a candidate that reaches no one is not worth the bracket.
@@ -93,6 +99,9 @@ function findAckCount(leader: MemberView, context: DrawContext): Count | null {
   const isOldTerm = !isCommitted && onQuorum > commit && termAtIndex(leader, onQuorum) < term
   const firstOwn = runs.find((run) => run.term === term)?.index ?? last.index
   const index = isCommitted ? commit : isOldTerm ? onQuorum : Math.max(commit + 1, firstOwn)
+  // A hidden entry is worth counting only if a write commits with it.
+  const first = isCommitted ? (event?.from ?? commit) : commit + 1
+  if (showsWritesOnly(context) && !hasClientEntry(leader, first, index, context)) return null
   const counts = countAcks(leader, index, context.world)
   const arrivals = counts
     .flatMap(({ pips }) => pips)
@@ -122,7 +131,7 @@ function findAckCount(leader: MemberView, context: DrawContext): Count | null {
   return {
     kind: 'ack',
     member: name,
-    term: leader.term,
+    term: context.colorTerm(leader.term),
     index,
     counts,
     arrivals: new Map(arrivals),
@@ -161,7 +170,7 @@ function findVoteCount(member: MemberView, context: DrawContext): Count | null {
   return {
     kind: round.pre ? 'pre-vote' : 'vote',
     member: name,
-    term: member.term,
+    term: context.colorTerm(member.term),
     index: null,
     counts: countVotes(member, context.world, tallies),
     arrivals: new Map(arrivals),

@@ -10,6 +10,7 @@ import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
 import { measureLabeledCell } from '../shared/log-cell.ts'
 import { chooseColumns, edgeOf, type ColumnsRequest, type LogShape, type Span } from './columns.ts'
 import type { LogsLayout } from '../layout/logs-layout.ts'
+import { layoutWrites } from './writes.ts'
 
 /** The grid of the Logs view in one frame. All rows share `edge`, so equal indexes have equal x, also in motion. */
 export interface LogGrid {
@@ -83,14 +84,16 @@ function buildLogGrid(context: DrawContext, layout: LogsLayout): LogGrid {
     const shift = openness < 1 ? center.x + context.disc.radius + layout.discGap - cells.x : 0
     return { member, y: center.y, shift, presence: presence?.get(member.name) ?? 1 }
   })
+  const opacity = openness ** 8
+  if (layout.isWritesOnly) return { layout, rows, opacity, ...layoutWrites(context, layout, rows) }
   const windows = blendWindows(context, layout, rows)
   const spans = new Map<string, VisibleSpan>()
   for (const [i, { spans: own, weight }] of windows.entries())
     for (const { first, last, isFold } of own) {
       // The fold of the oldest entries stays the same fold as it grows.
       const key = `${first} ${isFold && (first === 1 || last)}`
-      const opacity = weight + (spans.get(key)?.opacity ?? 0)
-      spans.set(key, { first, last, isFold, opacity, isCurrent: i === windows.length - 1 })
+      const shown = weight + (spans.get(key)?.opacity ?? 0)
+      spans.set(key, { first, last, isFold, opacity: shown, isCurrent: i === windows.length - 1 })
     }
   const edge = (index: number): number =>
     cells.x + openness * windows.reduce((sum, one) => sum + one.weight * edgeOf(one.spans, index), 0)
@@ -105,11 +108,11 @@ function buildLogGrid(context: DrawContext, layout: LogsLayout): LogGrid {
   return {
     layout,
     rows,
-    spans: [...spans.values()].filter(({ opacity, isCurrent }) => isCurrent || opacity > 0),
+    spans: [...spans.values()].filter((span) => span.isCurrent || span.opacity > 0),
     edge,
     boxOf,
     right: edge(Infinity),
-    opacity: openness ** 8,
+    opacity,
     fontSize: Math.max(minFontSize + 0.5, Math.min(0.31 * cellHeight, cells.width / 44)),
   }
 }

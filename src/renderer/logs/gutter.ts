@@ -38,9 +38,17 @@ export const decisionCardPass: DrawPass = (context) => {
 
 /** Returns null if the stage has no room for the card. */
 function cardMarks(callout: OpenCallout, { layout }: LogGrid, context: DrawContext): readonly Mark[] | null {
-  const { gutter, isNarrow } = layout
-  if (gutter === null) return null
+  const { isNarrow } = layout
   const hasQuorums = callout.blocks.some(({ kind }) => kind === 'quorum')
+  const { width: stageWidth, height: stageHeight } = context.size
+  const overRows = {
+    x: stageWidth - MIN_CARD_WIDTH.quorums - 8,
+    y: 4,
+    width: MIN_CARD_WIDTH.quorums,
+    height: stageHeight - 8,
+  }
+  const gutter = layout.isWritesOnly && hasQuorums ? overRows : layout.gutter
+  if (gutter === null) return null
   const least = MIN_CARD_WIDTH[hasQuorums ? 'quorums' : 'facts']
   const fitting = isNarrow ? 1 : gutter.width / Math.max(least, USUAL_CARD_WIDTH)
   const scale = clamp(fitting, context.layout.minFontSize / CARD_MIN_FONT_SIZE, MAX_CARD_SCALE)
@@ -62,11 +70,12 @@ function cardMarks(callout: OpenCallout, { layout }: LogGrid, context: DrawConte
 
 function summaryMarks(
   callout: OpenCallout,
-  { layout: { footer } }: LogGrid,
+  { layout: { footer, isWritesOnly } }: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
   const box = { ...footer, height: LINE_HEIGHT - 2 }
-  const text = summarizeCallout(callout)
+  // A list of writes has no numbers to compare.
+  const text = summarizeCallout(isWritesOnly ? { ...callout, blocks: [] } : callout)
   const size = clamp(
     (box.width - 12) / estimateTextWidth(text, 1, WEIGHT.bold),
     context.layout.minFontSize,

@@ -6,7 +6,7 @@ import { entryOfTerm } from '../../model/raft-logs/table.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
 import type { EntryTransition, DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
-import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
+import { entryLabels, isClientEntry, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
   shapeMark,
   termFillColor,
@@ -15,9 +15,10 @@ import {
   transformMarks,
   type Mark,
 } from '../graphics/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../graphics/text-width.ts'
 import { hatchMark, logCellMarks, logCellRadius, type LogCell } from '../shared/log-cell.ts'
 import { getLogGrid, type LogGridRow, type LogGrid, type VisibleSpan } from './grid.ts'
+import { trueCommitIndex } from '../ring/log-tail.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { coveredByNeed } from './unmet-need.ts'
 import { isFeatured } from '../shared/emphasis.ts'
@@ -37,8 +38,11 @@ const SNAPSHOT_TEXT_FADE_IN: Interval = { from: 0.4, to: 0.8 }
 const SPAN_TEXT_FADE_IN: Interval = { from: 0.6, to: 1 }
 
 /** The opacity of a row that a decision is not about, of the cells of a member that is down, and of the oldest fold. */
-const OPACITY = { bystander: 0.3, down: 0.8, history: 0.55 }
+const OPACITY = { bystander: 0.3, down: 0.8, downWrite: 0.6, history: 0.55 }
 const FALL_DEGREES = 14
+/** In characters. */
+const USUAL_LABEL_LENGTH = 8
+const DOWN_COLORS = { fill: 'bg3', line: 'l3' } as const
 
 /** Draws each member's log as a row of cells, under a line of indexes. */
 export const rowsPass: DrawPass = (context) => {
@@ -61,7 +65,7 @@ export const rowsPass: DrawPass = (context) => {
     Number(context.motion.of(member.name).truncation !== undefined)
   const inPaintOrder = grid.rows.toSorted((a, b) => isRefilling(a) - isRefilling(b))
   return [
-    ...indexMarks(grid, context),
+    ...(grid.layout.isWritesOnly ? [] : indexMarks(grid, context)),
     ...inPaintOrder.flatMap((row) =>
       transformMarks(rowMarks(row, grid, context), {
         x: row.shift,
@@ -114,6 +118,7 @@ function rowMarks({ member, y }: LogGridRow, grid: LogGrid, context: DrawContext
   const motion = context.motion.of(name)
   const isOut = status === 'down' || isRemovedMember(member)
   const out = isOut ? (motion.stopping ?? 1) : 1 - (motion.starting ?? 1)
+  if (grid.layout.isWritesOnly) return grid.spans.flatMap((span) => entryMarks(member, span, grid, context))
   const cells = [
     ...snapshotMarks(member, grid, context),
     ...grid.spans.flatMap((span) =>
@@ -161,13 +166,16 @@ function fadeText(marks: readonly Mark[], opacity: number): readonly Mark[] {
     : marks.flatMap((mark) => (mark.kind === 'text' ? transformMarks([mark], { ...ORIGIN, opacity }) : mark))
 }
 
-/** Returns the color and text of an entry's cell. One that etcd wrote for its own bookkeeping stays blank. */
+/** Returns the color and text of an entry's cell. One that etcd wrote for its own bookkeeping stays blank. Null if it is hidden. */
 function describeCell(
   term: number,
   entry: EntryView | undefined,
-  { fontSize, layout }: LogGrid,
+  box: Box,
+  grid: LogGrid,
   context: DrawContext,
-): Pick<LogCell, 'color' | 'text'> {
+): Pick<LogCell, 'color' | 'text'> | null {
+  const { fontSize, layout } = grid
+  if (layout.isWritesOnly) return isClientEntry(entry) ? describeWrite(term, entry, box, grid, context) : null
   const isHousekeeping = isHousekeepingEntry(entry) && !isFeatured(context, 'internal-entries')
   if (isHousekeeping && !layout.notation) return { color: term }
   const labels = entryLabels(entry, context).slice(0, 1)
@@ -185,6 +193,25 @@ function describeCell(
       fontSize,
       minFontSize: context.layout.minFontSize,
     },
+  }
+}
+
+/** Returns the color and text of a cell in a list of writes. Its label takes two lines if the cell is too narrow for one. */
+function describeWrite(
+  term: number,
+  entry: EntryView | undefined,
+  { width }: Box,
+  { fontSize }: LogGrid,
+  context: DrawContext,
+): Pick<LogCell, 'color' | 'text'> {
+  const [label = ''] = entryLabels(entry, context)
+  // Short labels break along with the usual ones, so that a row looks even.
+  const fits = MONO_CHAR_EMS * fontSize * Math.max(USUAL_LABEL_LENGTH, label.length) + 6 <= width
+  return {
+    color: context.colorTerm(term),
+    text: fits
+      ? { layout: 'row', index: '', labels: [label], isData: true, isFaint: false, fontSize }
+      : { layout: 'stack', lines: label.split(/(?<==)| /, 2), fontSize },
   }
 }
 
@@ -218,7 +245,7 @@ function entryMarks(
   grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const { name, commit, durable, disk } = member
+  const { name, durable, disk } = member
   const index = span.first
   const [term, box] = [termAtIndex(member, index), grid.boxOf(name, index)]
   if (term === 0 || box === null) return []
@@ -228,9 +255,19 @@ function entryMarks(
   const arrival = arrivalOf(member, index, context)
   // Until its fsync, the disk still holds the entries that were truncated.
   const isBuffered = index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at)
+  const look = describeCell(term, entry, box, grid, context)
+  if (look === null) return []
+  const { isWritesOnly = false } = grid.layout
+  const isDown = isWritesOnly && member.status === 'down'
+  // A crash can move a member's commit index back, which would need explaining until a leader has restored it.
+  const commit =
+    isDown || (isWritesOnly && member.lead === null) ? trueCommitIndex(member, context.world) : member.commit
   const cell = {
-    ...describeCell(term, entry, grid, context),
-    hatch: Number(isBuffered && arrival.y === 0),
+    ...look,
+    ...(isDown && { color: DOWN_COLORS }),
+    hatch: Number(
+      isBuffered && arrival.y === 0 && (!isWritesOnly || context.has('memory') || context.has('disk')),
+    ),
     filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
   }
   const text = `${index} ${entryLabels(entry, context)[0] ?? ''}`.trim()
@@ -244,7 +281,7 @@ function entryMarks(
   return transformMarks(logCellMarks(id, box, { ...cell, isSelected, item }), {
     x,
     y: y + arrival.y,
-    opacity: Math.max(MIN_OPACITY, arrival.opacity * span.opacity),
+    opacity: Math.max(MIN_OPACITY, arrival.opacity * span.opacity * (isDown ? OPACITY.downWrite : 1)),
   })
 }
 
@@ -394,11 +431,9 @@ function fallingMarks(member: MemberView, grid: LogGrid, context: DrawContext): 
       fallen: number,
     ): readonly Mark[] => {
       const id = `lost:${name}:${index}-${spanEnd}`
-      const cell = {
-        ...describeCell(term, isFold ? undefined : entry, grid, context),
-        hatch: Number(isHatched),
-        filled: 0,
-      }
+      const look = describeCell(term, isFold ? undefined : entry, box, grid, context)
+      if (look === null) return []
+      const cell = { ...look, hatch: Number(isHatched), filled: 0 }
       const marks = [...logCellMarks(id, box, cell), ...strikeMarks(id, box, strike)]
       const { x, y } = boxCenter(box)
       const drop = easeQuadIn(fallen)
@@ -441,8 +476,9 @@ function hangingMarks(
   const box = { ...cell, height: Math.min(26, grid.layout.rowPitch - cell.height - 3) }
   if (box.height < context.layout.minFontSize + 2) return []
   const entry = event.entries.find((one) => one.index === index)
-  const lost = { ...describeCell(entry?.term ?? event.oldTerm, entry, grid, context), hatch: 0, filled: 0 }
-  const marks = [...logCellMarks(id, box, lost), ...strikeMarks(id, box, 1)]
+  const look = describeCell(entry?.term ?? event.oldTerm, entry, box, grid, context)
+  if (look === null) return []
+  const marks = [...logCellMarks(id, box, { ...look, hatch: 0, filled: 0 }), ...strikeMarks(id, box, 1)]
   return transformMarks(marks, {
     x: boxCenter(cell).x,
     y: cell.y + cell.height + box.height / 2 + 3,

@@ -19,7 +19,7 @@ import {
   overlapArea,
   type Box,
 } from '../graphics/geometry.ts'
-import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
+import { entryLabels, isClientEntry, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
   listDrawnItems,
   shapeMark,
@@ -31,7 +31,7 @@ import {
   type TextMark,
   termLineColor,
 } from '../graphics/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, wrapText } from '../graphics/text-width.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
 import { findCutWall } from './cut-walls.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { isFeatured } from '../shared/emphasis.ts'
@@ -82,9 +82,11 @@ export function transferMarks(flight: Flight, context: DrawContext): readonly Ma
   const cargo =
     flight.type === 'MsgSnap'
       ? snapshotCargo(flight, from.member, to.member, grid, context)
-      : flight.type === 'MsgApp'
-        ? appendCargo(flight, from.member, to.member, grid, context)
-        : null
+      : flight.type !== 'MsgApp'
+        ? null
+        : grid.layout.isWritesOnly
+          ? writesCargo(flight, from.member, grid, context)
+          : appendCargo(flight, from.member, to.member, grid, context)
   if (cargo === null) return null
   const { at, age } = context
   const { cellHeight, rowPitch } = grid.layout
@@ -290,6 +292,41 @@ function appendCargo(
     flight.entries > 1 ? t('entries', { n: flight.entries }) : (entryLabels(entryOf(last), context)[0] ?? '')
   marks.push(shapeMark(id, boxPath(box), { item: { kind: 'token', text, box } }))
   return { marks, height, trailX: boxCenter(isProbe ? pill(flight.index, flight.index) : box).x }
+}
+
+/** Draws an append in a list of writes, as a token for each client's entry. Returns null if it has none. */
+function writesCargo(flight: Flight, leader: MemberView, grid: LogGrid, context: DrawContext): Cargo | null {
+  const size = Math.max(context.layout.minFontSize, 0.88 * grid.fontSize)
+  const height = Math.round(1.6 * size)
+  const last = flight.index + flight.entries
+  const tokens = grid.spans.flatMap(({ first: index }) => {
+    const term = (index < last && termAtIndex(leader, index)) || flight.entriesTerm
+    const [entry, cell] = [context.entryAt(index, term, leader.name), grid.boxOf(leader.name, index)]
+    if (index <= flight.index || index > last || !isClientEntry(entry) || cell === null) return []
+    const box = { x: cell.x + 3, y: -height / 2, width: cell.width - 6, height }
+    const labels = entryLabels(entry, context)
+    const text =
+      labels.find((one) => estimateTextWidth(one, size, WEIGHT.bold, true) <= box.width) ??
+      truncateText(labels.at(-1) ?? '', box.width, size, true)
+    const [id, x] = [`message:${flight.id}:${index}`, boxCenter(box).x]
+    const marks = [
+      shapeMark(id, boxPath(box, RADIUS.medium), {
+        fill: termLineColor(context.colorTerm(term)),
+        item: { kind: 'token', text, box },
+      }),
+      textMark(`${id}:text`, text, {
+        x,
+        y: BASELINE_EMS * size,
+        size,
+        weight: WEIGHT.bold,
+        mono: true,
+        fill: 'on-term',
+      }),
+    ]
+    return { marks, x }
+  })
+  const trailX = tokens.at(-1)?.x
+  return trailX === undefined ? null : { marks: tokens.flatMap(({ marks }) => marks), height, trailX }
 }
 
 /** Returns whether an append is part of the leader's search for the last entry that a follower shares with it (§5.3). */

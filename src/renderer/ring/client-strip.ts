@@ -1,6 +1,7 @@
 import type { ClientView } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
+import { showsWritesOnly } from '../shared/emphasis.ts'
 import { clamp } from '../graphics/geometry.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
@@ -25,6 +26,8 @@ interface StripArea {
   readonly fontSize: number
   /** Set to put the cards side by side instead, from right to left. */
   readonly isRow?: true
+  /** Set to center a single card in the room. */
+  readonly isCentered?: true
 }
 
 /** Returns the area in the Logs view's footer, in a close-up's header or above a narrow cutaway, or null if the layout has room for whole cards. */
@@ -39,6 +42,15 @@ export function findStripArea(
       count: 2,
       fontSize: Math.max(FONT_SIZE.tiny, minFontSize),
     }
+    if (logs.isWritesOnly)
+      return {
+        ...common,
+        count: 1,
+        fontSize: FONT_SIZE.body,
+        bottom: footer.y + footer.height,
+        room: footer.width,
+        isCentered: true,
+      }
     if (!isNarrow) {
       const width = clamp(MIN_FOOTER_WIDTH, footer.width, size.width - footer.x - GAP)
       return {
@@ -79,7 +91,7 @@ export function findStripArea(
 /** Lays out one-line cards for the clients that were active last. A command that does not fit is shortened, down to its verb. */
 export function placeClientStrips(
   clients: readonly ClientView[],
-  { right, bottom, room, count, fontSize, isRow }: StripArea,
+  { right, bottom, room, count, fontSize, isRow, isCentered }: StripArea,
   context: DrawInputs,
 ): readonly PlacedCard[] {
   const { at, t, isFreePlay } = context
@@ -91,7 +103,10 @@ export function placeClientStrips(
   let end = right
   return latest.flatMap(({ name, request }, row) => {
     const stuck = isFreePlay && name === USER_CLIENT_NAME ? describeStuckWrite(request, context) : null
-    const states = stuck ?? [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
+    const states = stuck ?? [
+      ...(showsWritesOnly(context) ? [] : [formatRequestState(request, at, t)]),
+      formatRequestState(request, at, t, 'brief'),
+    ]
     const forms = listCommandForms(request)
     const variants = [...forms, forms[0]?.split(' ')[0] ?? ''].flatMap((form) =>
       states.map((state) => [form, state] as const),
@@ -117,7 +132,12 @@ export function placeClientStrips(
         return { text, style, indent }
       })
       if (width > room) continue
-      const box = { x: end - width, y: bottom - (isRow ? 1 : row + 1) * (HEIGHT + 2), width, height: HEIGHT }
+      const box = {
+        x: end - (isCentered ? (room + width) / 2 : width),
+        y: bottom - (isRow ? 1 : row + 1) * (HEIGHT + 2),
+        width,
+        height: HEIGHT,
+      }
       if (isRow) end = box.x - GAP
       return { client: name, box, lines, fontSize }
     }

@@ -97,7 +97,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
     isBystander ? lerp(1, OPACITY.dimmed, callout.presence) : 1,
   )
   const leads = member.role === 'leader' && !isOut && has('crown')
-  const hue = has('term') ? termLineColor(member.term) : 'i1'
+  const hue = termLineColor(context.colorTerm(member.term))
   const statuses = statusTexts(member, context)
   const contents = transformMarks(
     [
@@ -150,12 +150,16 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
 }
 
 /** Draws a disc's background and rim. `failure` runs from 0 to 1 as it turns red. */
-function faceMarks(member: MemberView, failure: number, { disc, has, motion }: DrawContext): readonly Mark[] {
+function faceMarks(
+  member: MemberView,
+  failure: number,
+  { disc, has, colorTerm, motion }: DrawContext,
+): readonly Mark[] {
   const { name, role, term } = member
   const { radius, timer } = disc
   const id = `member:${name}`
   const isOut = member.status === 'down' || isRemovedMember(member)
-  const [hue, pale] = has('term') ? [termLineColor(term), termFillColor(term)] : (['i1', 'l1'] as const)
+  const [hue, pale] = [termLineColor(colorTerm(term)), termFillColor(colorTerm(term))]
   const { crowning = 1, dethroning = 1 } = motion.of(name)
   const leads = role === 'leader' && !isOut && has('crown')
   const halo =

@@ -1,8 +1,21 @@
 import { type Flight, type MemberView, termAtIndex } from '../../model/frames/world.ts'
-import { isAboutTimers, isCrampedStage, isNarrowStage, messageScale } from '../shared/emphasis.ts'
+import { matchIndexOf } from '../../model/frames/voter-sets.ts'
+import {
+  isAboutTimers,
+  isCrampedStage,
+  isNarrowStage,
+  messageScale,
+  showsWritesOnly,
+} from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../graphics/geometry.ts'
-import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from '../shared/entry-text.ts'
+import {
+  entryLabels,
+  hasClientEntry,
+  isHousekeepingEntry,
+  isWriteEntry,
+  putLabels,
+} from '../shared/entry-text.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../graphics/mark.ts'
 import { ackMarks, ballotMarks, ballotPath, type BallotKind } from '../shared/quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../graphics/text-width.ts'
@@ -101,6 +114,14 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       }
     }
     case 'MsgAppResp': {
+      if (showsWritesOnly(context)) {
+        if (reject || from === undefined || to === undefined || isRepeatedAck(flight, context)) return null
+        // The ack of a hidden entry matters only if a write is waiting to commit with it.
+        const first = Math.max(matchIndexOf(to, from.name) + 1, Math.min(index, to.commit + 1))
+        return hasClientEntry(from, first, index, context)
+          ? { shape: 'answer', text: '', counts: true }
+          : null
+      }
       // A close-up and a narrow Logs view have no room for words beside their discs.
       if (reject && (context.layout.logs?.isNarrow ?? context.layout.lineup !== undefined))
         return { shape: 'answer', text: '', counts: false }
@@ -245,7 +266,7 @@ export function messageGlyph(
     messageScale(context) *
     clamp(10 * Math.max(layout.k, context.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
   // A client's messages have no term.
-  const hue = has('term') ? termLineColor(flight.term || context.world.cluster.term) : 'i1'
+  const hue = termLineColor(context.colorTerm(flight.term || context.world.cluster.term))
   if (style.shape === 'dot') {
     const radius = size * (style.isResponse ? 0.26 : 0.4)
     const box = boxAround(ORIGIN, 2 * radius, 2 * radius)

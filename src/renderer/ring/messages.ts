@@ -22,7 +22,7 @@ import {
   type Box,
   type Point,
 } from '../graphics/geometry.ts'
-import { isFlightRelevantToCaption, isFeatured, isOutlining } from '../shared/emphasis.ts'
+import { isFlightRelevantToCaption, isFeatured, isOutlining, showsWritesOnly } from '../shared/emphasis.ts'
 import { findEntrySlot } from './log-tail.ts'
 import { findLineupPath, voteRequestGlyph } from '../logs/arcs.ts'
 import { getLogGrid } from '../logs/grid.ts'
@@ -118,7 +118,7 @@ export const messagesPass: DrawPass = (context, below) => {
     return transformMarks(messageMarks(flight, drawnAs, context), { x: 0, y: 0, opacity })
   })
   // When a commit is featured, the write and its reply have to cross cells, and would be blank for most of their way.
-  const obstacles = isFeatured(context, 'commit') ? [] : below
+  const obstacles = isFeatured(context, 'commit') || showsWritesOnly(context) ? [] : below
   return context.inside === undefined ? declutterMessages(messages, obstacles) : messages.flat()
 }
 

@@ -54,7 +54,7 @@ export function timerMarks(
       : 2 * electionMicros
   const degrees = (left: number): number =>
     clamp(STEP_DEGREES * Math.round((360 * left) / full / STEP_DEGREES), 0.1, 359.9)
-  const hue = has('term') ? termLineColor(member.term) : 'i2'
+  const hue = termLineColor(context.colorTerm(member.term))
   const isSubject = isAboutTimers(context)
   const end = degrees(deadline - at - refilling * gained)
   const joint = Math.max(0.1, Math.floor(end / TIP_DEGREES) * TIP_DEGREES)

@@ -8,6 +8,7 @@ import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { World } from '../../model/frames/world.ts'
 import type { Callout, CalloutBlock } from './callout.ts'
 import type { DrawInputs } from './draw-context.ts'
+import { showsWritesOnly } from './emphasis.ts'
 import { createUnnamedCount } from './quorum-bar.ts'
 import { termLineColor } from '../graphics/mark.ts'
 
@@ -15,12 +16,11 @@ import { termLineColor } from '../graphics/mark.ts'
  * Explains a vote or pre-vote. For a stale log, compares the two last entries (Raft paper, §5.4.1). Only the Logs view
  * explains a granted one.
  */
-export function voteCallout(
-  event: TraceEventOf<'vote'>,
-  { t, world, logs }: DrawInputs,
-): Callout | undefined {
+export function voteCallout(event: TraceEventOf<'vote'>, context: DrawInputs): Callout | undefined {
+  const { t, world, logs } = context
   const { member, candidate, own, theirs, reason, pre } = event
-  if (reason === null && (logs === undefined || member === candidate)) return undefined
+  const isBrief = showsWritesOnly(context)
+  if (reason === null && (logs === undefined || isBrief || member === candidate)) return undefined
   const rejected = reason === 'in-lease' ? 'requestIgnored' : pre ? 'preVoteRejected' : 'voteRejected'
   const isStale = isLogBehind(theirs, own)
   const granted = isStale ? 'grantedUnchecked' : pre ? 'preVoteGranted' : 'voteGranted'
@@ -55,13 +55,16 @@ export function voteCallout(
   return {
     ...about,
     title: t('isUpToDate', { candidate }),
+    ...(isBrief && { verdict: t('rejectsStaleLog', { candidate }) }),
     blocks: [
       numbers([candidate, member], termRow, ...(termDecides ? [] : [indexRow])),
       ...(isLongerLogOlder ? [fact(t('termOutranksLength'), '', false)] : []),
     ],
     compared: {
       entries: [position(candidate, theirs, own), position(member, own, theirs)],
+      // In a list of writes, the gap could fall on a conflicting entry that shares its column.
       ...(isStale &&
+        !(isBrief && termDecides) &&
         theirs.index < own.index && {
           missing: { member: candidate, first: theirs.index + 1, last: own.index },
         }),

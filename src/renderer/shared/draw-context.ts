@@ -21,6 +21,8 @@ export interface DrawInputs extends StageOptions, Omit<StageMoment, 'flights'> {
   readonly draws: (type: Flight['type']) => boolean
   readonly t: PictureTexts
   readonly has: (layer: StageLayer) => boolean
+  /** Returns the term whose color stands for `term`. Without the `term` layer, all terms have the same color. */
+  readonly colorTerm: (term: number) => number
   /** Returns the playback milliseconds since an instant, or Infinity if its transitions are skipped. */
   readonly age: (at: SimMicros) => number
 }

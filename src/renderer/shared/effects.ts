@@ -16,6 +16,7 @@ import { isClientWrite } from '../../model/events/entry-summary.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 import { instantOf, phaseOf, afterHold, measureHold } from '../../model/playhead-time.ts'
+import { showsWritesOnly } from './emphasis.ts'
 import { seatMembers, type Seating } from './seating.ts'
 
 /** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
@@ -318,6 +319,9 @@ function calloutPresence(
   { at, restedAt, viewMs, age, has, size, logs, emphasis, isFreePlay }: DrawInputs,
 ): number {
   if (event.at !== instantOf(at) || !has('decision')) return 0
+  // These two are about indexes.
+  if (showsWritesOnly({ logs, emphasis }) && (event.kind === 'truncated' || event.kind === 'append-rejected'))
+    return 0
   const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
   if (isSmall && logs === undefined) return 0
   if (event.at === restedAt) return 1

@@ -35,6 +35,11 @@ export function isAboutTimers(options: StageOptions): boolean {
   return isFeatured(options, 'timers') && options.logs === undefined && options.inside === undefined
 }
 
+/** Returns whether the stage is the Logs view, reduced to what clients asked for. */
+export function showsWritesOnly({ logs, emphasis }: Pick<StageOptions, 'logs' | 'emphasis'>): boolean {
+  return logs !== undefined && emphasis.isWritesOnly === true
+}
+
 export function isNarrowStage({ size }: StageOptions): boolean {
   return size.width < NARROW_STAGE_WIDTH
 }

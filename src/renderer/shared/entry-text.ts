@@ -1,7 +1,7 @@
 /** Says what kind a log entry is and what it contains, for its cell and for the messages that carry it. */
 import type { EntryLabelFields } from '../../i18n/phrases.ts'
 import type { EntryKind } from '../../model/events/entry-summary.ts'
-import type { EntryView } from '../../model/frames/world.ts'
+import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { labelObjectPut } from '../../model/stored-objects.ts'
 import type { DrawContext, DrawInputs } from './draw-context.ts'
 
@@ -10,6 +10,23 @@ const WRITE_KINDS: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn'])
 
 export function isWriteEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
   return entry !== undefined && WRITE_KINDS.has(entry.kind)
+}
+
+/** Returns whether a client asked for an entry: a write, or a change of membership other than the initial ones. */
+export function isClientEntry(entry: EntryView | undefined): boolean {
+  return isWriteEntry(entry) || (entry?.kind === 'conf-change' && entry.asked !== undefined)
+}
+
+/** Returns whether a member's log has a client's entry between two indexes, both inclusive. */
+export function hasClientEntry(
+  member: MemberView,
+  first: number,
+  last: number,
+  { entryAt }: DrawInputs,
+): boolean {
+  for (let index = last; index >= first; index--)
+    if (isClientEntry(entryAt(index, termAtIndex(member, index), member.name))) return true
+  return false
 }
 
 /** Returns whether an entry only announces a member's URLs or the cluster's version. Such entries are drawn thin, without text. */

@@ -52,6 +52,9 @@ export function seatMembers({ members, links, clients }: World, joining?: StageO
   return { members: seats, groups, gone }
 }
 
+/** The layers that count something at the end of the rows. */
+const COUNTING_LAYERS = ['quorum', 'votes', 'brace'] as const
+
 const layouts = new MemoCache<StageLayout>(32)
 
 /** Returns the layout of a seating. Equal arguments give the same object, as long as it is cached. */
@@ -60,7 +63,7 @@ export function layoutSeating(
   {
     size,
     reserved,
-    emphasis: { arrangement },
+    emphasis: { arrangement, isWritesOnly, layers },
     inside,
     logs,
     rulesOff,
@@ -80,6 +83,7 @@ export function layoutSeating(
       reserved,
       notation: logs.notation,
       hasNote: rulesOff.length > 0,
+      ...(isWritesOnly && { writes: { hasCount: COUNTING_LAYERS.some((layer) => layers.includes(layer)) } }),
     }
     return layouts.getOrCompute(JSON.stringify(rows), () => layoutLogs(rows))
   }

@@ -16,6 +16,7 @@ const SIDE_VIEW_PATTERNS = [
   'db',
   'db MEMBER',
   'log',
+  'writes',
   'terms',
   'sequence',
   'keys',
@@ -84,9 +85,9 @@ export interface StoryLogsView {
   readonly notation: boolean
 }
 
-/** Returns the Logs view that `show log` or `show terms` puts on the stage, or null for any other `show` line. */
+/** Returns the Logs view that `show log`, `show writes` or `show terms` puts on the stage, or null for any other `show` line. */
 export function getStoryLogsView({ view }: StorySideViewSpec): StoryLogsView | null {
-  return view === 'log' || view === 'terms' ? { notation: view === 'terms' } : null
+  return ['log', 'writes', 'terms'].includes(view) ? { notation: view === 'terms' } : null
 }
 
 /** Returns whether a `show` line puts another view on the stage in place of the cluster. */

@@ -7,6 +7,7 @@ import {
   type StageLayer,
 } from '../../model/frames/layers.ts'
 import { StoryError } from './page.ts'
+import type { StorySideViewSpec } from './side-view.ts'
 
 /** The stage's appearance at a caption, as set by the story's `layers` and `explain` lines. */
 export interface CaptionLayers {
@@ -50,7 +51,11 @@ export function parseRequestButton(words: readonly string[], line: number): Requ
 }
 
 /** Returns the detail level at which the stage draws a caption. It has an `arrangement` unless all layers are drawn. */
-export function getCaptionDetailLevel({ layers, explains }: CaptionLayers): StageDetailLevel {
+export function getCaptionDetailLevel({
+  layers,
+  explains,
+  sideView,
+}: CaptionLayers & { readonly sideView?: StorySideViewSpec | undefined }): StageDetailLevel {
   const annotation = explains === null ? {} : { explains }
   if (layers === null) return { ...FULL_DETAIL_LEVEL, ...annotation }
   return {
@@ -58,6 +63,7 @@ export function getCaptionDetailLevel({ layers, explains }: CaptionLayers): Stag
     // Heartbeats move, so they carry their own label.
     named: explains === 'heartbeat' ? explains : null,
     arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : 'row',
+    ...(sideView?.view === 'writes' && { isWritesOnly: true }),
     ...annotation,
   }
 }

@@ -30,6 +30,8 @@ export function syncStageLayersToStory(session: Session): void {
     const detail = getCaptionDetailLevel({
       layers: view.simplifiesLessons ? (caption?.layers ?? null) : null,
       explains: now.matches('here') ? (caption?.explains ?? null) : null,
+      // Unlike the layers, the view changes as soon as playback heads for a step.
+      sideView: getStoryCaptionAt(story, now.context)?.sideView,
     })
     if (JSON.stringify(detail) !== JSON.stringify(view.detail)) session.setView({ detail })
   }

@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest'
+
+import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
+import { listDrawnItems, type Mark } from '../../src/renderer/graphics/mark.ts'
+import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
+import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
+import { playStoryOrThrow } from '../support/play-story.ts'
+
+const START = `set members=3
+set preVote=false
+campaign n1
+wait until healthy
+etcdctl put tea cold
+wait until everybody has tea=cold`
+
+/** Plays `lines` on a cluster that has tea=cold, and draws the result as a list of writes with these further layers. */
+function drawWrites(layers: string, lines: string, width = 688): readonly Mark[] {
+  const story = playStoryOrThrow(
+    `# Writes\n\n\`\`\`lab\n${START}\n${lines}\nlayers name value ${layers}\nshow writes\n\`\`\`\n\nSo it is.\n`,
+  )
+  const still = buildStoryStillFrames(story)[0]!
+  const emphasis = buildCaptionEmphasis(story.steps[0]!, [])
+  return buildStillFrameDrawing(still, 'en', {
+    size: { width, height: 320 },
+    emphasis,
+    events: still.events ?? [],
+  })
+}
+
+const listTexts = (marks: readonly Mark[]) => marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []))
+const listCells = (marks: readonly Mark[], name: string) =>
+  listDrawnItems(marks).filter(({ kind, member }) => kind === 'entry' && member === name)
+
+test('only what clients asked for has a cell, and nothing else has a label', () => {
+  const marks = drawWrites('', 'etcdctl member add n4 --peer-urls=http://10.0.0.4:2380\nwait 50ms')
+  expect(new Set(listTexts(marks))).toEqual(new Set(['n1', 'n2', 'n3', 'n4', 'tea=cold', 'add n4']))
+  expect(['n1', 'n2', 'n3', 'n4'].map((name) => listCells(marks, name).length)).toEqual([2, 2, 2, 0])
+})
+
+test('conflicting writes share a column, and differ in color only with the term layer', () => {
+  const lines = `partition n1 | n2 n3
+as c2 etcdctl put tea iced --endpoints=127.0.0.1:2379 &
+long-timers
+wait 1s
+campaign n3
+wait until n3 leads
+etcdctl put tea hot --endpoints=127.0.0.1:32379`
+  const [plain, colored] = [drawWrites('', lines), drawWrites('term', lines)]
+  const [iced, hot] = ['n1', 'n3'].map((name) => listCells(plain, name)[1]!)
+  expect([iced!.text, hot!.text]).toEqual(['10 tea=iced', '11 tea=hot'])
+  expect(iced!.box.x).toBe(hot!.box.x)
+  const countHues = (marks: readonly Mark[]): number =>
+    new Set(marks.flatMap(({ fill }) => /^[tf](\d)$/.exec(fill ?? '')?.[1] ?? [])).size
+  expect([countHues(plain), countHues(colored)]).toEqual([1, 2])
+})
+
+test('acknowledgments are counted only with the quorum layer', () => {
+  const lines = 'crash n2\netcdctl put tea hot\nwait until n1 has tea=hot committed'
+  expect(listTexts(drawWrites('quorum', lines))).toContain('2 of 3')
+  expect(listTexts(drawWrites('', lines))).not.toContain('2 of 3')
+})
+
+test('a rejected vote is explained without indexes', () => {
+  const lines = `crash n2
+etcdctl put tea hot
+wait 50ms
+crash n1
+restart n2
+long-timers
+wait 1s
+campaign n2
+wait until n3 refuses an older log`
+  expect(listTexts(drawWrites('decision', lines)).filter((text) => !/^(n\d|tea=\w+)$/.test(text))).toEqual([
+    'missing',
+    'n3 · No vote: n2’s log is behind mine',
+  ])
+})
+
+test('on a phone, the newest writes stay on the stage', () => {
+  const lines = Array.from({ length: 9 }, (_, i) => `etcdctl put tea ${i}`).join('\n')
+  const cells = listCells(drawWrites('', lines, 390), 'n1')
+  expect(cells.map(({ text }) => text?.at(-1)).join('')).toBe('45678')
+  expect(cells.every(({ box }) => box.x > 70 && box.x + box.width < 390)).toBe(true)
+})
