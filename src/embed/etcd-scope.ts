@@ -2,7 +2,7 @@
  * Defines `<etcd-scope demo="election">`, which embeds a figure in any page. Built as `dist/etcd-scope.js`, a classic
  * script with no dependencies, next to the `embed.html` that it loads in a frame.
  */
-import type { Call, EtcdScopeAttributes } from './api.d.ts'
+import type { Call, EtcdScopeAttributes, PrintedLine } from './api.d.ts'
 import { createStyleSheet } from './cover.ts'
 import { Figure, type PendingCall } from './figure.ts'
 import { FIGURE_ATTRIBUTES } from './frame-url.ts'
@@ -66,8 +66,8 @@ class EtcdScope extends HTMLElement {
     if (this.#figure !== null && before !== after) this.connectedCallback()
   }
 
-  /** Calls a `window.etcdscope` method in the frame, once that is loaded and ready. */
-  call(name: Call, args: readonly unknown[]): Promise<unknown> {
+  /** Calls a method in the frame, once that is loaded and ready. */
+  call(name: PendingCall['name'], args: readonly unknown[]): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const call = { name, args, resolve, reject }
       if (this.#figure === null) this.#pendingCalls.add(call)
@@ -100,21 +100,36 @@ document.addEventListener('click', (event) => {
     return
   }
   event.preventDefault()
-  const { act, seek, play, scene } = button.dataset
-  const calledMethods: readonly (readonly [Call, readonly unknown[]])[] = [
-    ...(scene === undefined ? [] : [['load', [{ scene }]] as const]),
-    ...(seek === undefined ? [] : [['seek', [seek]] as const]),
-    ...(act === undefined ? [] : [['act', [act, { watch: true }]] as const]),
-    ...(play === undefined ? [] : [[play === 'pause' ? 'pause' : 'play', []] as const]),
-  ]
-  /** Logs a failed call to the browser console, where the page's author can find a typo. */
-  const warn = (problem: unknown): void => console.warn(problem, button)
-  for (const [call, args] of calledMethods)
-    embed.call(call, args).then((result) => {
-      const { stderr = '' } = (result ?? {}) as { stderr?: string }
-      if (stderr !== '') warn(stderr)
-    }, warn)
+  if (button instanceof HTMLAnchorElement) {
+    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches
+    embed.scrollIntoView({ block: 'nearest', behavior: isStill ? 'instant' : 'smooth' })
+  }
+  // The page's author can find a typo in the browser console.
+  runButton(embed, button.dataset).catch((problem: unknown) => console.warn(problem, button))
 })
+
+/** Space presses a link that has the role of a button. Unlike a `<button>`, a link can wrap with the text. */
+document.addEventListener('keydown', (event) => {
+  const { key, target, repeat, defaultPrevented } = event
+  if (key !== ' ' || defaultPrevented || !(target instanceof HTMLElement)) return
+  if (!target.matches('a[data-etcdscope][role=button]')) return
+  event.preventDefault()
+  if (!repeat) target.click()
+})
+
+/** Makes the calls that a button's attributes ask for, and rejects at the first that fails. */
+async function runButton(embed: EtcdScope, { scene, seek, act, play }: DOMStringMap): Promise<void> {
+  if (scene !== undefined) await embed.call('load', [{ scene }])
+  if (seek !== undefined) await embed.call('seek', [seek])
+  if (act !== undefined) {
+    const { stderr, exit } = (await embed.call('act', [act, { watch: true }])) as PrintedLine
+    if (exit !== 0 && stderr !== '') {
+      await embed.call('showFailure', [act, stderr])
+      throw new Error(stderr)
+    }
+  }
+  if (play !== undefined) await embed.call(play === 'pause' ? 'pause' : 'play', [])
+}
 
 /** Supplies the rules of `etcd-scope.css` if the page does not link to it, or if it failed to load. */
 function addMissingStyleSheet(element: HTMLElement): void {

@@ -4,6 +4,7 @@ import type { Call } from './api.d.ts'
 import { Cover } from './cover.ts'
 import { FrameConnection } from './frame-connection.ts'
 import { buildEmbedIframeUrl, figureName, stillPath } from './frame-url.ts'
+import { getLitName, watchLitName } from './lit-word.ts'
 import { readPageStyle, watchPageStyle } from './page-style.ts'
 import type { PageStyle, SavedFigure } from './protocol.ts'
 import { reschedule, schedule, type Position, type ScheduledFigure } from './scheduler.ts'
@@ -14,11 +15,11 @@ const TEXTS = import.meta.glob<Catalog<'element'>>('../i18n/*/standalone.ts', {
 })
 
 /** Calls with which the page takes charge of playback, so that the figure no longer starts by itself. */
-const PLAYBACK_CALLS: readonly Call[] = ['play', 'pause', 'step', 'seek']
+const PLAYBACK_CALLS: readonly PendingCall['name'][] = ['play', 'pause', 'step', 'seek']
 
-/** A call to the public API that has no response yet. It outlives a frame, and a figure, that goes away first. */
+/** A call to the frame that has no response yet. It outlives a frame, and a figure, that goes away first. */
 export interface PendingCall {
-  readonly name: Call
+  readonly name: Call | 'showFailure'
   readonly args: readonly unknown[]
   readonly resolve: (value: unknown) => void
   readonly reject: (error: unknown) => void
@@ -42,6 +43,8 @@ export class Figure implements ScheduledFigure {
   private failure: Error | null = null
   /** The page's style and language when they were last read, as JSON. */
   private knownStyle = ''
+  /** The name of what the frame lights up. */
+  private litName: string | null = null
 
   /**
    * @param site The URL of the folder that contains `etcd-scope.js`.
@@ -62,6 +65,7 @@ export class Figure implements ScheduledFigure {
     })
     this.cover.matchTextWidth()
     watchPageStyle(element, () => this.followPage(), this.lifetime.signal)
+    watchLitName(() => this.sendLight(), this.lifetime.signal)
     schedule(this, this.lifetime.signal)
     for (const call of pendingCalls) this.call(call)
   }
@@ -103,6 +107,7 @@ export class Figure implements ScheduledFigure {
       this.followPage()
     }
     this.autoplay()
+    this.sendLight()
   }
 
   load(): void {
@@ -183,6 +188,8 @@ export class Figure implements ScheduledFigure {
     if (passesFocus) frame.iframe.focus({ preventScroll: true })
     this.cover.setState('live')
     this.cover.showLastPicture(null)
+    this.litName = null
+    this.sendLight()
     for (const call of this.pendingCalls) this.send(frame, call)
   }
 
@@ -203,6 +210,14 @@ export class Figure implements ScheduledFigure {
     // A reader who has already used the figure may have paused it.
     if (!this.hasFocus && !matchMedia('(prefers-reduced-motion: reduce)').matches)
       this.frame?.call('play').catch(ignore)
+  }
+
+  /** Passes the lit word on to a running figure in view. Unlike a call, this wakes nothing. */
+  private sendLight(): void {
+    const name = this.position === 'inView' || this.position === 'atEdge' ? getLitName() : null
+    if (this.phase === 'loading' || name === this.litName) return
+    this.litName = name
+    this.frame?.call('light', name).catch(console.warn)
   }
 
   private async saveAndClose(frame: FrameConnection): Promise<void> {

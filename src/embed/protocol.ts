@@ -9,6 +9,10 @@ export const FRAME_STARTED = 'etcdscope:started'
 export interface ElementCalls {
   /** Makes the frame look like the page around it. */
   adopt(style: PageStyle): void
+  /** Lights up what a word of the page names, or nothing for null. Throws if the name is unknown. */
+  light(name: string | null): void
+  /** Tells the reader why a line of lab script failed. */
+  showFailure(line: string, stderr: string): void
   save(): SavedFigure
   /** Resumes from the `state` of a saved figure. */
   restore(state: unknown): Promise<void>

@@ -83,6 +83,7 @@ export const shell = {
   crashedTitle: 'The page has stopped: part of it failed to render.',
   /** `text` is the English error message. Other languages format their own from the structured error. */
   userError: (p: { text: string; error: UserError | null }) => p.text,
+  lineFailed: (p: { line: string; reason: string }) => `“${p.line}” failed: ${p.reason}`,
   openRelease: (p: { version: string }) => `Open it in etcdscope ${p.version}`,
   dismiss: 'Dismiss',
   undo: 'Undo',

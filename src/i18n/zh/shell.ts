@@ -77,6 +77,9 @@ export const shell: Catalog<'shell'> = {
   partFailed: '页面的这一部分没能载入。',
   crashedTitle: '页面停了：有一部分画不出来。',
   userError: ({ text, error }) => (error === null ? text : formatUserErrorZh(error)),
+  // Lab script reports in English. Readers often meet its errors about a missing leader or follower.
+  lineFailed: ({ line, reason }) =>
+    `无法执行“${line}”：${reason.replace('there is no leader now', '现在没有领导者。').replace('there is no follower now', '现在没有跟随者。')}`,
   openRelease: ({ version }) => `用 etcdscope ${version} 打开`,
   dismiss: '关闭提示',
   undo: '撤销',

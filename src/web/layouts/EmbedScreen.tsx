@@ -20,6 +20,7 @@ import { SlashPrompt } from '../ui/stage/controls/Slash.tsx'
 import { useHasActionBar } from '../ui/stage/controls/use-stage-controls.ts'
 import { LinePrompt } from '../ui/stage/inside/LinePrompt.tsx'
 import { StorySlider } from '../ui/story/StorySlider.tsx'
+import { StageLight } from '../ui/stage/StageLight.tsx'
 import styles from './EmbedScreen.module.css'
 import { Notices } from './regions/Notices.tsx'
 import { StageBody } from './regions/StageBody.tsx'
@@ -80,6 +81,7 @@ export function EmbedScreen() {
               <StageBody />
             </LazyStoryFigure>
           )}
+          <StageLight />
         </main>
         {why.target !== null && (
           <div className={styles.whyCard}>
