@@ -83,7 +83,9 @@ test.each(LANGS)(
     expect(untitled(listArticleFigures(cardOf(lang).text))).toEqual(untitled(figures))
     expect(document!.querySelectorAll('article > figure > etcd-scope[title]')).toHaveLength(figures.length)
     expect(ids).toEqual(idsOf(english))
-    expect(anchors.sort()).toEqual([...new Set(ids)].sort())
+    expect(new Set(ids).size).toBe(ids.length)
+    expect(ids).toEqual(expect.arrayContaining(anchors))
+    expect(anchors).toEqual(expect.arrayContaining(ids.filter((id) => id.startsWith('section-'))))
     expect(document!.querySelector('article')!.textContent).not.toContain('*')
     expect(document!.querySelectorAll('a[href$=".md"]')).toHaveLength(0)
   },

@@ -1,6 +1,7 @@
 import { Marked } from 'marked'
 
 import type { Lang } from '../../base/lang.ts'
+import { getLight } from '../../renderer/light.ts'
 import type { GuidePageInfo, Guide } from '../../story/guide/guide.ts'
 import { parseFrontMatter } from '../../story/page/parse-page.ts'
 import { guidePageNameFromHref, isArticle, pageNameToStoryRef } from '../../story/story-ref.ts'
@@ -16,6 +17,8 @@ import { defined } from '../../base/assert.ts'
 
 /** Matches a figure in the article's Markdown: an empty `<etcd-scope>` element on a line of its own. */
 const FIGURE = /^<etcd-scope .*><\/etcd-scope>$/gm
+
+const LIGHT_SCHEME = 'light:'
 
 /** The attributes of an `<etcd-scope>` element. One without a value, such as `playground`, is the empty string. */
 export type FigureAttributes = Readonly<Partial<Record<string, string>>>
@@ -33,6 +36,9 @@ function parseAttributes(element: string): FigureAttributes {
 /**
  * Builds the page of an article. Its Markdown is trusted, and starts with a title and a one-paragraph subtitle. The
  * headings make up the table of contents, and have the same IDs in every language.
+ *
+ * Two kinds of link tie the text to the figures, and throw if their target is unknown. `[leader](light:leader)` lights up
+ * what it names, and `[crash it](#figure-id "crash leader")` is a button that runs a line of lab script.
  * @param findStill Returns the picture of a figure, for print and for readers without JavaScript.
  */
 export function buildArticlePage(
@@ -44,6 +50,7 @@ export function buildArticlePage(
   const source = text.split('\n').slice(parseFrontMatter(text).lines).join('\n')
   const [, subtitle = '', ...blocks] = source.split('\n\n')
   const chapters: { heading: Heading; sections: Heading[] }[] = []
+  const figureIds = listArticleFigures(text).map(({ id }) => id)
   const markdown = new Marked({
     walkTokens(token) {
       if (token.type !== 'link') return
@@ -51,6 +58,13 @@ export function buildArticlePage(
       if (story !== null) token.href = guidePageHref(story, lang)
     },
     renderer: {
+      link({ href, title: line, tokens }) {
+        const label = { html: this.parser.parseInline(tokens) }
+        if (href.startsWith(LIGHT_SCHEME)) return renderLitWord(href.slice(LIGHT_SCHEME.length), label).html
+        if (!href.startsWith('#') || line == null) return false
+        if (!figureIds.includes(href.slice(1))) throw new Error(`${name}.md has no figure ${href}`)
+        return renderPhraseButton(href, line, label).html
+      },
       heading({ depth, text: label }) {
         const sections = depth === 2 ? undefined : chapters.at(-1)?.sections
         const number =
@@ -92,6 +106,17 @@ export function buildArticlePage(
   }
 }
 
+function renderLitWord(name: string, label: SafeHtml): SafeHtml {
+  const { color } = getLight(name)
+  return html`<span data-etcdscope-light="${name}" data-color="${color}" tabindex="0">${label}</span>`
+}
+
+/** Renders a button that wraps with the text. Without JavaScript, it is a link to its figure. */
+function renderPhraseButton(figure: string, line: string, label: SafeHtml): SafeHtml {
+  const action = html`data-etcdscope="${figure}" data-act="${line}" data-play`
+  return html`<a href="${figure}" role="button" ${action}>${label}</a>`
+}
+
 /** Returns the URL of another page of the guide: an article's own file, or else the story in the app. */
 function guidePageHref(name: string, lang: Lang): string {
   const { kind, id } = pageNameToStoryRef(name)
@@ -107,12 +132,11 @@ function linkTo({ id, label }: Heading): SafeHtml {
   return html`<a href="#${id}">${label}</a>`
 }
 
-/** Puts a still in an `<etcd-scope>` element, and wraps that in a figure, whose caption repeats its title and links to it. */
+/** Puts a still in an `<etcd-scope>` element, and wraps that in a figure. Both have their caption inside. */
 function renderFigure(element: string, still: Still | undefined): string {
-  const { id = '', title = '' } = parseAttributes(element)
   const image = still && html`<img src="../../${still.path}" alt="${still.draw().alt}" loading="lazy" />`
   const filled = element.replace('</', () => `${image?.html ?? ''}</`)
-  return `<figure>${filled}<figcaption>${linkTo({ id, label: title }).html}</figcaption></figure>`
+  return `<figure>${filled}</figure>`
 }
 
 /** Builds the FAQ as an article. Each answer is followed by a link that plays it, and by its collapsed script. */

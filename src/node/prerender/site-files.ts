@@ -113,14 +113,14 @@ function listLanguageFiles(lang: Lang): readonly SiteFile[] {
 
 /** Builds the stylesheet of the static pages: the app's colors and font, followed by their rules. */
 function buildStyleSheet(fontUrl: string): string {
-  const tokens = ['bg0', 'bg1', 'l1', 'i1', 'i2', 'i3', 't1'] as const
+  const tokens = ['bg0', 'bg1', 'bg3', 'l1', 'l3', 'i1', 'i2', 'i3', 't1', 't2', 't3', 'bad'] as const
   const colors = (theme: 'light' | 'dark'): string =>
     tokens.map((token) => `--${token}:${PALETTES[theme](token)}`).join(';')
   return [
     // A font that arrives late is not swapped in, because that would shift the text.
     `@font-face{font-family:'Inter V';src:url('${fontUrl}') format('woff2');font-weight:400 900;font-display:optional}`,
     `:root{color-scheme:light dark;${colors('light')}}`,
-    `@media(prefers-color-scheme:dark){:root{${colors('dark')}}}`,
+    `@media screen and (prefers-color-scheme:dark){:root{${colors('dark')}}}`,
     readSource('./guide.css'),
     readSource('./gallery.css'),
     readSource('./article.css'),
