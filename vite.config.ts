@@ -22,7 +22,7 @@ const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
  * the rest. A chunk also takes its modules' imports, unless an earlier one has them.
  */
 const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
-  { name: 'story', test: /(story-loader[.]ts|StoryCaption[.]tsx)$/ },
+  { name: 'story', test: /(story-loader[.]ts|(StoryCaption|EmbedTask)[.]tsx)$/ },
   { name: 'actions', test: /(ActionBar|ViewTabs|SelectionToolbar|MemberCard)[.]tsx$/ },
   { name: 'inside', test: /(inside-view[.]ts|features.pictures[.]ts)$/ },
   { name: 'more' },

@@ -1,6 +1,8 @@
 import type { Page } from '@playwright/test'
 
+import { compressTextForUrl } from '../src/model/recording/text-link.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
+import { SLIDER_STORY } from '../tests/support/slider-story.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
 import { waitForStep } from './story-steps.ts'
@@ -195,4 +197,59 @@ test('with reduced motion, a playground waits for the first action and then play
   await expect
     .poll(async () => (await readState(page)).members[0]?.revision)
     .toBe((members[0]?.revision ?? 0) + 1)
+})
+
+test('a story’s slider changes the picture and the caption, and moves nothing else', async ({
+  page,
+  site,
+}) => {
+  await open(page, site, 390, `story=${compressTextForUrl(SLIDER_STORY)}`)
+  const [slider, caption] = [page.getByRole('slider', { name: /^Members/ }), page.locator('[data-narration]')]
+  await expect(caption).toHaveText('The cluster has 3.')
+  const box = await page.getByRole('main').boundingBox()
+  await slider.press('ArrowRight')
+  await expect(caption).toHaveText('The cluster has 5.')
+  await expect(slider).toHaveAccessibleName('Members: 5')
+  await expect.poll(() => readState(page)).toMatchObject({ members: { length: 5 } })
+  expect(await page.getByRole('main').boundingBox()).toEqual(box)
+  expect(await axeViolations(page)).toEqual([])
+})
+
+const TASK = `# A task
+
+~~~lab
+set members=3
+wait until everybody is up
+goal n2 is down
+layers name
+button Start n4: start n4
+button Crash n2: crash n2
+~~~
+
+Switch n2 off.
+
+~~~lab solution
+crash n2
+~~~
+
+n2 is off.
+`
+
+test('a task reports a failed button and success in its caption, and can show how', async ({
+  page,
+  site,
+}) => {
+  await open(page, site, 390, `story=${compressTextForUrl(TASK)}`)
+  const caption = page.locator('[aria-live] [data-narration]')
+  await expect(caption).toHaveText('Switch n2 off.')
+  await expect(page.getByRole('slider').or(locateButton(page, /Hint|Start over/))).toHaveCount(0)
+  await press(page, 'Crash n2')
+  await expect(caption).toHaveText('Solved. n2 is off.')
+  expect(await axeViolations(page)).toEqual([])
+  await press(page, 'Start over')
+  await expect(caption).toHaveText('Switch n2 off.')
+  await press(page, 'Show me')
+  await expect(caption).toHaveText('Solved. n2 is off.')
+  await press(page, 'Start n4')
+  await expect(page.getByText('there is no member "n4"')).toBeVisible()
 })

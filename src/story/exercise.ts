@@ -2,18 +2,20 @@ import type { Pos } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { StoryConditionAst } from './conditions/syntax.ts'
 import type { StoryProse } from './page/page.ts'
-import type { RequestButton } from './page/story-layers.ts'
+import type { ExerciseButton } from './page/story-layers.ts'
 
 export interface StoryExercise {
   /** The parts of all goals, in order. */
   readonly goals: readonly GoalText[]
   readonly hints: readonly StoryProse[]
   readonly free: readonly string[]
-  /** The requests offered as buttons while the exercise draws only some layers. */
-  readonly buttons: readonly RequestButton[]
+  /** The buttons offered while the exercise draws only some layers. */
+  readonly buttons: readonly ExerciseButton[]
   readonly solved: readonly StoryProse[]
   /** The position at which the user takes over. */
   readonly begins: Pos
+  /** The run of the first `lab solution` up to its success, if it was asked for. A figure plays it for *Show me*. */
+  readonly solution?: { readonly recording: Recording; readonly ends: Pos }
 }
 
 /** A line scheduled with `after` that is due at this position of an exercise. */

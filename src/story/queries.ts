@@ -38,6 +38,8 @@ export interface PlayStoryQuery {
   readonly settings?: Readonly<Record<string, string>>
   /** Whether the page comes from an unknown author. */
   readonly untrusted?: boolean
+  /** Whether to record an exercise's `solution`. */
+  readonly withSolution?: boolean
   /** The session that the page's front matter names. */
   readonly session?: RecordedSession | undefined
 }

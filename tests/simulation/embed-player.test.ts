@@ -1,7 +1,10 @@
 import { afterEach, describe, expect, test } from 'vitest'
+import { waitFor } from 'xstate'
 
 import { Rng } from '../../src/base/rng.ts'
 import { DEMO_IDS, type DemoId } from '../../src/model/steps/demos.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
+import { pageNameToStoryRef } from '../../src/story/story-ref.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../src/story/guide/embedded-playgrounds.ts'
 import type { SessionOptions } from '../../src/web/session/create-session.ts'
 import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
@@ -346,4 +349,23 @@ describe('a story’s slider', () => {
     expect([countMembers(second), second.status().stepCount]).toEqual([1, 2])
     expect(second.view().embed?.playground).toBeUndefined()
   })
+})
+
+const FIGURE_TASKS = [...readGuide('en').cards.values()].filter(
+  ({ name, text }) => name.startsWith('exercise-') && /^layers /m.test(text),
+)
+
+test.each(FIGURE_TASKS)('Show me solves $name, and Start over undoes that', async ({ name }) => {
+  const figure = await openEmbed({})
+  const { session, embed } = figure
+  session.openStory(pageNameToStoryRef(name))
+  await waitForStoryLoaded(session.story)
+  const start = session.recording()
+  await embed.playSolution()
+  await figure.playUntil(() => session.player.getSnapshot().matches('closed'))
+  await waitFor(session.story, (now) => now.matches('solved'))
+  expect(embed.isPlaying()).toBe(true)
+  await embed.startOver()
+  expect([session.story.getSnapshot().value, embed.isPlaying()]).toEqual(['attempting', true])
+  expect(session.recording()).toEqual(start)
 })

@@ -133,6 +133,7 @@ export const embed = {
   takeOver: 'Take over',
   takeOverHint: 'Turn this moment into a playground',
   startOver: 'Start over',
+  showMe: 'Show me',
 }
 
 export const timeline = {

@@ -127,6 +127,7 @@ export const embed: Catalog<'embed'> = {
   takeOver: '自己动手',
   takeOverHint: '从这一刻起，自己操作这个集群',
   startOver: '从头开始',
+  showMe: '看演示',
 }
 
 export const timeline: Catalog<'timeline'> = {

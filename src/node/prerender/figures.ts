@@ -68,7 +68,7 @@ export function listBasicFigures(lang: Lang): readonly Figure[] {
 export function createStoryFigure(name: string, text: string, lang: Lang): StoryFigure {
   const { kind, id } = pageNameToStoryRef(name)
   const play = once(() => {
-    const played = playStory(text, { seed: 1, readSession })
+    const played = playStory(text, { seed: 1, readSession, withSolution: true })
     if (!played.ok) throw new Error(`${name}.md, ${formatStoryError(played.error)}`)
     return played.value
   })

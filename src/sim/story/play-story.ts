@@ -54,6 +54,8 @@ export interface PlayStoryOptions {
    * each `# decides` line.
    */
   readonly verify?: boolean
+  /** Also records an exercise's `solution`. */
+  readonly withSolution?: boolean
 }
 
 /** Default number of additional seeds to try when a run does not match its story. */
@@ -180,7 +182,7 @@ function toPlayedCaption(
 function playOnce(
   page: ParsedStoryPage,
   outline: StoryOutline,
-  { seed, release, settings = {}, verify = false, readSession }: PlayStoryOptions,
+  { seed, release, settings = {}, verify = false, withSolution = false, readSession }: PlayStoryOptions,
   { budget, captions }: Pick<PlaythroughOptions, 'budget'> & { readonly captions: EvaluatedCaptionsByIndex },
 ): PlayedStory {
   const session = page.recording === null ? undefined : readSession?.(page.recording)
@@ -226,6 +228,8 @@ function playOnce(
     isCorrect,
     captions: captions.map(captionAt),
   })
+  const task = buildAssignment(outline, runs[0])
+  const solution = withSolution && task !== null ? recordSolution(outline, playthroughOptions) : null
   return {
     title: page.title,
     lang: page.lang,
@@ -239,7 +243,7 @@ function playOnce(
       followUps: followUps.map(branch),
     })),
     summary: outline.summary,
-    task: buildAssignment(outline, runs[0]),
+    task: task && { ...task, ...(solution && { solution }) },
     ...(session && { session: { programs: session.programs, commands: session.commands } }),
   }
 }
@@ -266,6 +270,23 @@ function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefin
     buttons,
     solved,
     begins: run.ends,
+  }
+}
+
+/** Plays an exercise's first solution. Returns null if there is none that works, since the exercise does not need one. */
+function recordSolution(
+  outline: StoryOutline,
+  options: PlaythroughOptions,
+): NonNullable<StoryExercise['solution']> | null {
+  const first = outline.playthroughs.find(({ role }) => role === 'solution')
+  // A solution runs `after` lines only roughly on time, which would not count as the reader's run.
+  if (first === undefined || outline.scheduledActions.length > 0) return null
+  try {
+    const { recording, ends } = runStoryPlaythrough(outline, first, options)
+    return { recording, ends }
+  } catch (error) {
+    if (error instanceof StoryError) return null
+    throw error
   }
 }
 

@@ -38,10 +38,14 @@ test('`layers` and `explain` do not change the recording', () => {
 })
 
 test('an exercise lists its request buttons', () => {
-  const text = page(lab('layers name', 'button put a 1', 'button get a', 'goal n1 leads'), 'Elect n1.')
+  const text = page(
+    lab('layers name', 'button put a 1', 'button get a', 'button Stop it: crash n2', 'goal n1 leads'),
+    'Elect n1.',
+  )
   expect(playStoryOrThrow(text).task?.buttons).toEqual([
     { verb: 'put', key: 'a', value: '1' },
     { verb: 'get', key: 'a', value: '' },
+    { verb: 'run', label: 'Stop it', line: 'crash n2' },
   ])
 })
 
@@ -49,6 +53,7 @@ test.each([
   ['layers name ring', '"ring" is not a layer: write "layers all", or choose from list, value,'],
   ['explain ring', '"ring" cannot be explained: choose one of list, crown,'],
   ['button put a', 'usage: button put color red'],
+  ['button Stop it: crush n2', 'crush'],
   ['button get a', '"button" belongs to an exercise'],
 ])('%s is an error', (line, message) => {
   const played = playStory(page(lab(line), 'A caption.'), { seed: 1 })

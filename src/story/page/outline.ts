@@ -16,7 +16,7 @@ import {
   type StoryLineAction,
 } from './script-line.ts'
 import { DEFAULT_STORY_SIDE_VIEW, type HighlightDirective, type StorySideViewSpec } from './side-view.ts'
-import type { CaptionLayers, RequestButton } from './story-layers.ts'
+import type { CaptionLayers, ExerciseButton } from './story-layers.ts'
 
 /** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
 export interface CaptionOutline extends CaptionLayers {
@@ -76,7 +76,7 @@ export interface StoryOutline {
   readonly hints: readonly StoryProse[]
   /** The keys of the cluster settings that the user may change in an exercise, from its `free` lines. */
   readonly freeSettings: readonly string[]
-  readonly buttons: readonly RequestButton[]
+  readonly buttons: readonly ExerciseButton[]
   /** The `after` lines, in source order: actions that occur while the user works on an exercise. */
   readonly scheduledActions: readonly ParsedStoryLine[]
   /** The paragraphs shown when the goal is reached. */
@@ -129,7 +129,7 @@ class Outliner {
   private readonly goals: ParsedStoryLine[] = []
   private readonly hints: StoryProse[] = []
   private readonly freeSettings: string[] = []
-  private readonly buttons: RequestButton[] = []
+  private readonly buttons: ExerciseButton[] = []
   private readonly scheduledActions: ParsedStoryLine[] = []
   private readonly solved: StoryProse[] = []
   private readonly solvedPlaceholders = new Map<string, CaptionPlaceholderEvaluator>()
@@ -266,7 +266,7 @@ class Outliner {
       else if (action.kind === 'show') this.shown = { ...action.shown, line: one.line }
       else if (action.kind === 'layers') this.layers = action.layers
       else if (action.kind === 'explain') at.explains = action.part
-      else if (action.kind === 'button') this.buttons.push(action.request)
+      else if (action.kind === 'button') this.buttons.push(action.button)
       else if (action.kind === 'light') at.highlights.push(action.highlight)
       else {
         at.items.push({ ...one, kind: 'line' })

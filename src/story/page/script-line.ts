@@ -19,9 +19,9 @@ import {
 import {
   parseAnnotatedPart,
   parseLayers,
-  parseRequestButton,
+  parseExerciseButton,
   type CaptionLayers,
-  type RequestButton,
+  type ExerciseButton,
 } from './story-layers.ts'
 
 /** The parsed action of a line in a `lab` block: either lab script or a story-specific directive. */
@@ -38,7 +38,7 @@ export type StoryLineAction =
   | { readonly kind: 'light'; readonly highlight: HighlightDirective }
   | { readonly kind: 'layers'; readonly layers: CaptionLayers['layers'] }
   | { readonly kind: 'explain'; readonly part: CaptionLayers['explains'] }
-  | { readonly kind: 'button'; readonly request: RequestButton }
+  | { readonly kind: 'button'; readonly button: ExerciseButton }
   /** Lets the user change a setting in an exercise. */
   | { readonly kind: 'free'; readonly setting: string }
   /** Schedules a line to run a given time after the user starts the exercise. */
@@ -111,7 +111,12 @@ function actionOf(text: string, line: number): StoryLineAction {
   }
   if (verb === 'layers') return { kind: verb, layers: parseLayers(words, line) }
   if (verb === 'explain') return { kind: verb, part: parseAnnotatedPart(rest, line) }
-  if (verb === 'button') return { kind: verb, request: parseRequestButton(words, line) }
+  if (verb === 'button') {
+    const button = parseExerciseButton(text.slice(verb.length).trim(), line)
+    // A mistake in its line is reported now, and not when a reader presses it.
+    if (button.verb === 'run') labLine(button.line, line)
+    return { kind: verb, button }
+  }
   if (verb === 'after') {
     const after = parseDurationToMicros(words[0] ?? '')
     const later = words.slice(1).join(' ')

@@ -17,12 +17,14 @@ export interface CaptionLayers {
   readonly explains: AnnotatedPart | null
 }
 
-/** A client request that an exercise offers as a button. `value` is empty for a read. */
-export interface RequestButton {
-  readonly verb: 'put' | 'get'
-  readonly key: string
-  readonly value: string
-}
+/** A button that an exercise offers. */
+export type ExerciseButton =
+  /** Sends a request to the leader, or else to any running member. `value` is empty for a read. */
+  | { readonly verb: 'put' | 'get'; readonly key: string; readonly value: string }
+  /** Runs a line of lab script. */
+  | { readonly verb: 'run'; readonly label: string; readonly line: string }
+
+const MAX_BUTTON_LABEL_LENGTH = 30
 
 /** Parses the arguments of a `layers` line. Returns null for `all`. Throws `StoryError`. */
 export function parseLayers(words: readonly string[], line: number): CaptionLayers['layers'] {
@@ -43,11 +45,16 @@ export function parseAnnotatedPart(name: string, line: number): AnnotatedPart {
 }
 
 /** Parses the arguments of a `button` line. Throws `StoryError`. */
-export function parseRequestButton(words: readonly string[], line: number): RequestButton {
+export function parseExerciseButton(text: string, line: number): ExerciseButton {
+  const colon = text.indexOf(': ')
+  if (colon > MAX_BUTTON_LABEL_LENGTH)
+    throw new StoryError(line, `a button's label has at most ${MAX_BUTTON_LABEL_LENGTH} characters`)
+  if (colon > 0) return { verb: 'run', label: text.slice(0, colon), line: text.slice(colon + 1).trim() }
+  const words = text.split(/\s+/)
   const [verb, key = '', value = ''] = words
   if ((verb === 'put' && words.length === 3) || (verb === 'get' && words.length === 2))
     return { verb, key, value }
-  throw new StoryError(line, 'usage: button put color red, or button get color')
+  throw new StoryError(line, 'usage: button put color red, button get color, or button Crash n1: crash n1')
 }
 
 /** Returns the detail level at which the stage draws a caption. It has an `arrangement` unless all layers are drawn. */

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand'
 
 import { useApp, useSession, useStepSelector, useStorySelector } from '../session/session-context.tsx'
-import { isStoryNarrating, selectSideBySideRun } from '../session/story/story-machine.ts'
+import { isFigureTask, isStoryNarrating, selectSideBySideRun } from '../session/story/story-machine.ts'
 import { getStoryMode } from '../session/story/story-state.ts'
 import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
 import { EmbedBar } from '../ui/embed/EmbedBar.tsx'
@@ -31,6 +31,9 @@ import { useIsSimpleLayout } from './use-simple-layout.ts'
 const PanelTabs = lazyComponent(async () => (await import('../ui/panels/PanelTabs.tsx')).PanelTabs)
 const ActionBar = lazyComponent(async () => (await import('../ui/actions/ActionBar.tsx')).ActionBar)
 const ExerciseStrip = lazyComponent(async () => (await import('../ui/story/ExerciseStrip.tsx')).ExerciseStrip)
+// A demo needs no task.
+const TaskCaption = lazyComponent(async () => (await import('../ui/embed/EmbedTask.tsx')).EmbedTaskCaption)
+const TaskControls = lazyComponent(async () => (await import('../ui/embed/EmbedTask.tsx')).EmbedTaskControls)
 
 /** Lays out an embed: the picture, its caption, a playground's actions and the control bar, plus any panel that the URL names. */
 export function EmbedScreen() {
@@ -42,7 +45,9 @@ export function EmbedScreen() {
   const { embed } = useSession()
   const slider = useStore(embed.status, (status) => status.slider)
   const why = useWhyCard()
-  const hasActions = useHasActionBar()
+  const isTask = useStorySelector(isFigureTask)
+  // Until an exercise has loaded, its layers are unknown.
+  const hasActions = useHasActionBar() && !(isTask && title === undefined)
   const isNarrow = useMediaQuery(NARROW_MEDIA_QUERY)
   const sideView = useStorySideView()
   const figure = hasPanel ? null : sideView
@@ -56,7 +61,7 @@ export function EmbedScreen() {
         {/* The stage has many tab stops, so the controls come first. */}
         {(controls !== 'none' || parts.includes('timeline')) && (
           <footer className={styles.bar}>
-            <EmbedBar />
+            <EmbedBar>{isTask ? <TaskControls /> : null}</EmbedBar>
           </footer>
         )}
         {slider !== null && (
@@ -114,6 +119,12 @@ function Caption() {
       <LinePrompt />
     </>
   )
+  if (isFigureTask(story))
+    return (
+      <Notices>
+        <TaskCaption />
+      </Notices>
+    )
   if (getStoryMode(story.context) === 'exercise')
     return (
       <ExerciseStrip now={story} guide={null}>

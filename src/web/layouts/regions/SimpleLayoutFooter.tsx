@@ -3,7 +3,7 @@ import { useT } from '../../ui/kit/use-t.ts'
 import { buildTimelineLaneSpans } from '../../../renderer/sequence/lanes.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
-import type { RequestButton } from '../../../story/page/story-layers.ts'
+import { useExerciseButtons } from '../../ui/story/use-exercise-buttons.ts'
 import controls from '../../ui/kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../../ui/kit/Toolbar.tsx'
 import styles from './SimpleLayoutFooter.module.css'
@@ -14,29 +14,22 @@ import { WEIGHT } from '../../../renderer/graphics/measures.ts'
  * has been introduced.
  */
 export function SimpleLayoutFooter() {
-  const buttons = useStorySelector(({ context }) => context.story?.task?.buttons)
+  const isExercise = useStorySelector(({ context }) => context.story?.task != null)
   const hasTime = useApp(({ view }) => view.detail.layers.includes('time'))
-  return buttons !== undefined ? <ExerciseToolbar buttons={buttons} /> : hasTime && <LeaderChangeTimeline />
+  return isExercise ? <ExerciseToolbar /> : hasTime && <LeaderChangeTimeline />
 }
 
-function ExerciseToolbar({ buttons }: { readonly buttons: readonly RequestButton[] }) {
+function ExerciseToolbar() {
+  const buttons = useExerciseButtons()
   const t = useT('guide')
   const session = useSession()
   const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
   return (
     <Toolbar className={styles.tools} aria-label={t('fewTools')}>
       <p>{t('pressServer')}</p>
-      {buttons.map((request) => (
-        <ToolbarButton
-          key={`${request.verb} ${request.key} ${request.value}`}
-          className={controls.button}
-          onClick={() => {
-            session.updateForm({ ...request, to: null })
-            void session.sendForm()
-            if (session.store.getState().view.motion === 'full') session.play()
-          }}
-        >
-          {t(request.verb === 'put' ? 'writeIt' : 'readIt', request)}
+      {buttons.map(({ label, press }, i) => (
+        <ToolbarButton key={i} className={controls.button} onClick={press}>
+          {label}
         </ToolbarButton>
       ))}
       <ToolbarButton className={controls.button} onClick={() => session.toggle()}>

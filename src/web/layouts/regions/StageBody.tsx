@@ -4,6 +4,7 @@ import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import {
   selectSideBySideRun,
   isClusterHiddenByQuiz,
+  isFigureTask,
   isStoryLoading,
 } from '../../session/story/story-machine.ts'
 import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
@@ -46,6 +47,8 @@ export function StageBody() {
   usePlayback(covered || isSequence)
   const beside = useStorySelector(selectSideBySideRun)
   const isSimple = useIsSimpleLayout()
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const hasToolsInBar = useStorySelector(isFigureTask) && isEmbedded
   return (
     <>
       <RecordingNote />
@@ -63,7 +66,7 @@ export function StageBody() {
           <SideBySideStages beside={beside} />
         ))}
       {shown && !isPreviousRun && <StoryStageActions />}
-      {shown && isSimple && <SimpleLayoutFooter />}
+      {shown && isSimple && !hasToolsInBar && <SimpleLayoutFooter />}
       <SimulationStatusMessage />
     </>
   )

@@ -43,6 +43,8 @@ export interface EmbedPlayer {
   /** Discards the reader's actions, and plays the embed from its beginning. */
   startOver(): Promise<void>
   playWhatIf(): Promise<void>
+  /** Starts an exercise over and plays its solution, if it has one. Resolves when that has begun. */
+  playSolution(): Promise<void>
   /** Returns what `restore` needs. It can be passed to `postMessage`. */
   save(): SavedEmbed
   /** Continues where another session with the same URL was saved. Call it once that URL has been opened. */
@@ -95,6 +97,10 @@ interface EmbedPlayerDeps extends ScriptSources {
 const MIN_FREE_PLAY_MS = 30_000
 /** A longer time between two frames, as after a sleep, does not count toward reading a caption. */
 const MAX_FRAME_MS = 250
+/** The real milliseconds for which a task's start is shown before its solution, if the reader had changed it. */
+const SOLUTION_DELAY_MS = 1000
+/** A solution that would play for longer is sped up. */
+const MAX_SOLUTION_MS = 12_000
 /** A progress this close to a dot is at that dot. */
 const EPSILON = 1e-6
 
@@ -283,8 +289,34 @@ export function createEmbedPlayer(
       if (store.getState().view.motion === 'full') methods.play()
     })
 
+  const restartExercise = async (): Promise<void> => {
+    story.send({ type: 'AGAIN' })
+    await waitForStoryLoaded(story)
+  }
+
+  const playSolution = async (): Promise<void> => {
+    const { task, runs } = story.getSnapshot().context.story ?? {}
+    if (task?.solution === undefined) return
+    const { begins, solution } = task
+    const hasActed = store.getState().run.recording?.inputs.length !== runs?.[0]?.recording.inputs.length
+    await restartExercise()
+    await run.load(solution.recording, begins)
+    const { recording } = store.getState().run
+    if (hasActed) await new Promise((resolve) => setTimeout(resolve, SOLUTION_DELAY_MS))
+    if (store.getState().run.recording !== recording) return
+    const beats = [{ until: solution.ends.at, minMs: 0, maxMs: MAX_SOLUTION_MS }]
+    const steps = [{ recording: null, from: begins, to: solution.ends, beats, caption: null, view: null }]
+    play()
+    player.send({ type: 'OPEN', sequence: { kind: 'action', steps } })
+  }
+
   const startOver = (): Promise<void> =>
     whileBusy(async () => {
+      if (story.getSnapshot().hasTag('attempting')) {
+        await restartExercise()
+        if (store.getState().view.motion === 'full') play()
+        return
+      }
       const { embed, stage, inside, focus } = startView
       ;[isWhatIf, isTakenOver, scriptProgress, since] = [false, false, null, startSince]
       methods.pause()
@@ -399,6 +431,7 @@ export function createEmbedPlayer(
     takeOver,
     startOver,
     playWhatIf,
+    playSolution,
     save,
     restore,
     frame,

@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { Lang } from '../../../base/lang.ts'
 import type { PlayStoryQuery } from '../../../story/queries.ts'
-import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { formatClusterSetting } from '../../../model/recording/settings.ts'
@@ -28,6 +28,8 @@ import { loadPictures } from '../pages/features.ts'
 const SEED = 1
 /** Minimum interval in milliseconds between goal checks. */
 const GOAL_CHECK_INTERVAL_MS = 200
+/** The simulated time for which an embedded exercise plays before its goal is checked, unless the reader acts. */
+const FIGURE_HEAD_START: SimMicros = 200_000
 
 /** The parts of a session needed to load stories and check goals. */
 export interface StoryLoaderDeps {
@@ -53,6 +55,7 @@ export async function loadAndSimulateStory(
     seed: attempt?.seed ?? SEED,
     settings,
     untrusted: source.kind === 'story',
+    withSolution: view.embed !== null,
     session: prebuilt?.session ?? (await loadRecordedSession(found.text)),
   }
   // A recorded story opens on its application's picture.
@@ -132,6 +135,10 @@ export function monitorExerciseGoal(
     const { recording, seenTo } = store.getState().run
     const until = currentPos().at >= seenTo ? currentPos() : posAtEndOfInstant(seenTo)
     if (busy || isStopped || recording === null) return
+    // The first check stalls the worker while it loads the story runner, so a figure starts to move before that.
+    const isStarting =
+      recording.inputs.length === start.inputs.length && until.at < begins.at + FIGURE_HEAD_START
+    if (lastChecked === null && isStarting && store.getState().view.embed !== null) return
     if (lastChecked?.recording === recording && comparePos(lastChecked.until, until) === 0 && !isDue()) return
     busy = true
     lastChecked = { recording, until }

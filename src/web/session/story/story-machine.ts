@@ -378,6 +378,20 @@ export function isStoryRecorded({ context }: StoryMachineState): boolean {
   return context.story?.session !== undefined
 }
 
+/**
+ * Returns whether an embed would show the open exercise as a plain figure, with its task as the caption. That takes a
+ * `layers` line, and no settings or Campaign buttons. An exercise that is still loading counts.
+ */
+export function isFigureTask(snapshot: StoryMachineState): boolean {
+  const { story } = snapshot.context
+  if (getStoryMode(snapshot.context) !== 'exercise' || snapshot.matches('failed')) return false
+  const [step] = story?.steps ?? []
+  return (
+    step === undefined ||
+    (step.layers !== null && step.sideView.view !== 'terms' && story?.task?.free.length === 0)
+  )
+}
+
 /** Returns whether a quiz question is waiting for an answer. */
 export function isAwaitingQuizAnswer(snapshot: StoryMachineState): boolean {
   const storyStep = getCurrentStoryStep(snapshot.context)

@@ -1,5 +1,5 @@
 import { ExternalLink, Pause, Play, RotateCcw } from 'lucide-react'
-import { useEffect, useRef, type KeyboardEvent } from 'react'
+import { useEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 
 import { useActionsLocked, useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
@@ -11,8 +11,11 @@ import { subscribeToAnimationFrame, subscribeToBeat } from '../shared/frame-loop
 import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
 import styles from './EmbedBar.module.css'
 
-/** The one control bar of an embedded demo, story or playground: Play, the slider, and *Take over* or *Start over*. */
-export function EmbedBar() {
+/**
+ * The one control bar of an embed: Play, the slider, and *Take over* or *Start over*. A task has `children` in place of
+ * the last two.
+ */
+export function EmbedBar({ children }: { readonly children?: ReactNode }) {
   const t = useT()
   const { embed } = useSession()
   const { slider } = useStore(embed.status)
@@ -23,8 +26,12 @@ export function EmbedBar() {
   return (
     <div className={styles.bar} role="group" aria-label={t('timeline.playbackControls')}>
       {!isStill && <PlayButton />}
-      {!isStill && <ProgressSlider />}
-      <TakeOverButton />
+      {children ?? (
+        <>
+          {!isStill && <ProgressSlider />}
+          <TakeOverButton />
+        </>
+      )}
       {/* A folder that `npm run embed` has written lacks the app. */}
       {document.documentElement.hasAttribute('data-app') && <FullPageLink />}
     </div>
