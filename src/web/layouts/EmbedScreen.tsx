@@ -61,13 +61,9 @@ export function EmbedScreen() {
         {/* The stage has many tab stops, so the controls come first. */}
         {(controls !== 'none' || parts.includes('timeline')) && (
           <footer className={styles.bar}>
+            {slider !== null && <StorySlider slider={slider} onSlide={(index) => embed.slide(index)} />}
             <EmbedBar>{isTask ? <TaskControls /> : null}</EmbedBar>
           </footer>
-        )}
-        {slider !== null && (
-          <div className={styles.slider}>
-            <StorySlider slider={slider} onSlide={(index) => embed.slide(index)} />
-          </div>
         )}
         {hasActions && (
           <div className={styles.actions}>

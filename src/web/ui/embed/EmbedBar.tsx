@@ -63,11 +63,11 @@ function PlayButton() {
   )
 }
 
-/** Moves the focus to Play, as when the button that has it is about to go. */
+/** Moves the focus to Play, or else to a story's slider, as when the button that has it is about to go. */
 export function focusControlBar(): void {
-  document
-    .querySelector<HTMLElement>('[data-embed-play], [data-story-slider] input')
-    ?.focus({ preventScroll: true })
+  const find = (selector: string) => document.querySelector<HTMLElement>(selector)
+  const control = find('[data-embed-play]') ?? find('[data-story-slider] input')
+  control?.focus({ preventScroll: true })
 }
 
 /** The element focuses its frame in place of its own Play button. This passes the focus on. Returns a cleanup function. */
