@@ -199,6 +199,8 @@ export function createEmbedPlayer(
   const followScript = (): Script | null => {
     const script = findScript()
     if (isBusy) return null
+    // A story that is still loading may turn out to be an exercise.
+    if (script?.count === 0) return script
     if (script !== null) scriptProgress = progress(script)
     else if (scriptProgress !== null && store.getState().view.embed?.playground === undefined)
       becomePlayground()

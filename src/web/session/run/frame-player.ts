@@ -248,7 +248,10 @@ export class FramePlayer {
     const { playback, view } = this.store.getState()
     if (playback.speed !== 'auto') return 'none'
     if (this.direction?.holds === 'inside') return view.inside === null ? 'none' : 'all'
-    return this.direction?.holds ?? 'all'
+    // A task in a figure has no live captions to wait for.
+    const isTask =
+      view.embed !== null && view.embed.playground === undefined && view.detail.arrangement !== undefined
+    return this.direction?.holds ?? (isTask ? 'motion' : 'all')
   }
 
   /** Returns the time that the playhead must not pass. */
