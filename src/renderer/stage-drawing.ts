@@ -172,7 +172,8 @@ export function buildStageDrawing(
   const reuse = reuseWhileUnchanged(options, [world, moment.entryAt, moment.storage?.at(-1), t, layout])
   const disc = reuse('disc', () => {
     const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
-    return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, drawInputs.has, digits)
+    const keys = Math.max(...world.members.map(({ list }) => list.items.length))
+    return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, has, digits, keys)
   })
   const isSettled = hasSettled(drawInputs, motion)
   const cards = layoutClientCards(drawInputs, glide, reuse)

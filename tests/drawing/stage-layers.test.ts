@@ -17,7 +17,8 @@ import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { getCaptionDetailLevel } from '../../src/story/page/story-layers.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { STORY_FIGURES } from '../../src/renderer/figures/build-figure.ts'
-import { playBuiltInStory } from '../support/play-story.ts'
+import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
+import { playBuiltInStory, playStoryOrThrow } from '../support/play-story.ts'
 import { getStoryStills } from '../support/story-stills.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { createEmphasis } from '../../src/model/frames/emphasis.ts'
@@ -207,6 +208,55 @@ test('every `show` argument has a figure, is drawn on the stage, or is the serve
     return hasStoryFigure(shown) && !(shown.view in STORY_FIGURES)
   })
   expect(without).toEqual(['logs n1'])
+})
+
+test('`with` takes only the parts of its view', () => {
+  const parse = (line: string) => parseStorySideView(line.split(' '))
+  expect(parse('wal n1 with purge snapshot')).toEqual({
+    view: 'wal',
+    args: ['n1'],
+    parts: ['snapshot', 'purge'],
+  })
+  expect(parse('revisions n1 with')).toEqual({ view: 'revisions', args: ['n1', 'with'] })
+  expect(['wal with', 'wal with db-rows', 'log with purge', 'with purge'].map(parse)).toEqual([
+    null,
+    null,
+    null,
+    null,
+  ])
+})
+
+test.each([
+  [
+    'revisions n1 tea with current-revision',
+    ['read at 2', 'tea=cold', 'tombstone', 'iced'],
+    ['db', 'Key index'],
+  ],
+  ['revisions n1 tea with db-rows', ['db', 'rev 2', 'rev 6'], []],
+  ['wal n1 with open-segment', ['limit 1,200 B', 'closed'], ['snap/db']],
+  ['inside n1 with storage', ['Raft log', 'Key index', 'Write-ahead log', 'db'], []],
+])('`show %s` draws only what it names, on a desktop and on a phone', (view, wanted, unwanted) => {
+  const commands = [
+    'put tea cold',
+    'put tea warm',
+    'put tea hot',
+    'del tea',
+    'put tea iced',
+    'get tea --rev=2',
+  ]
+  const lines = [
+    'set members=3\nset walSegmentBytes=1200\ncampaign n1\nwait until everybody is up',
+    `layers name value\nshow ${view}`,
+    ...commands.map((command) => `etcdctl ${command}`),
+  ]
+  const story = playStoryOrThrow(`# Bare\n\n\`\`\`lab\n${lines.join('\n')}\n\`\`\`\n\nSo it is.\n`)
+  const [still, emphasis] = [buildStoryStillFrames(story)[0]!, buildCaptionEmphasis(story.steps[0]!, [])]
+  for (const width of [688, 390]) {
+    const marks = buildStillFrameDrawing(still, 'en', { size: { width, height: 400 }, emphasis })
+    const texts = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []))
+    expect([...wanted, ...unwanted, 'n2'].filter((text) => texts.includes(text))).toEqual(wanted)
+    expect(findOverlappingLabels(marks.filter(({ id }) => !id.includes(':name')))).toEqual([])
+  }
 })
 
 test('a leader with a majority in its own configuration is not labeled as cut off', () => {

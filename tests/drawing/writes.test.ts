@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
+import { boxCenter } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
@@ -13,8 +14,8 @@ wait until healthy
 etcdctl put tea cold
 wait until everybody has tea=cold`
 
-/** Plays `lines` on a cluster that has tea=cold, and draws the result as a list of writes with these further layers. */
-function drawWrites(layers: string, lines: string, width = 688): readonly Mark[] {
+/** Plays `lines` on a cluster that has tea=cold, and draws the result as a list of writes with these further layers. `laterMicros` is the age of the last instant's transitions. */
+function drawWrites(layers: string, lines: string, { width = 688, laterMicros = 0 } = {}): readonly Mark[] {
   const story = playStoryOrThrow(
     `# Writes\n\n\`\`\`lab\n${START}\n${lines}\nlayers name value ${layers}\nshow writes\n\`\`\`\n\nSo it is.\n`,
   )
@@ -23,7 +24,8 @@ function drawWrites(layers: string, lines: string, width = 688): readonly Mark[]
   return buildStillFrameDrawing(still, 'en', {
     size: { width, height: 320 },
     emphasis,
-    events: still.events ?? [],
+    events: still.events?.map((event) => ({ ...event, at: event.at - laterMicros })) ?? [],
+    isStill: laterMicros === 0,
   })
 }
 
@@ -37,21 +39,30 @@ test('only what clients asked for has a cell, and nothing else has a label', () 
   expect(['n1', 'n2', 'n3', 'n4'].map((name) => listCells(marks, name).length)).toEqual([2, 2, 2, 0])
 })
 
-test('conflicting writes share a column, and differ in color only with the term layer', () => {
-  const lines = `partition n1 | n2 n3
+const TWO_LEADERS = `partition n1 | n2 n3
 as c2 etcdctl put tea iced --endpoints=127.0.0.1:2379 &
 long-timers
 wait 1s
 campaign n3
 wait until n3 leads
 etcdctl put tea hot --endpoints=127.0.0.1:32379`
-  const [plain, colored] = [drawWrites('', lines), drawWrites('term', lines)]
+
+test('conflicting writes share a column, and differ in color only with the term layer', () => {
+  const [plain, colored] = [drawWrites('', TWO_LEADERS), drawWrites('term', TWO_LEADERS)]
   const [iced, hot] = ['n1', 'n3'].map((name) => listCells(plain, name)[1]!)
   expect([iced!.text, hot!.text]).toEqual(['10 tea=iced', '11 tea=hot'])
   expect(iced!.box.x).toBe(hot!.box.x)
   const countHues = (marks: readonly Mark[]): number =>
     new Set(marks.flatMap(({ fill }) => /^[tf](\d)$/.exec(fill ?? '')?.[1] ?? [])).size
   expect([countHues(plain), countHues(colored)]).toEqual([1, 2])
+})
+
+test('a truncated write is struck out in the column of the write that replaces it', () => {
+  const marks = drawWrites('', `${TWO_LEADERS}\nheal\nwait until n1 has tea=hot in the log`, {
+    laterMicros: 5000,
+  })
+  const strike = marks.find(({ id }) => id.endsWith(':strike'))
+  expect(strike?.x).toBeCloseTo(boxCenter(listCells(marks, 'n3')[1]!.box).x)
 })
 
 test('acknowledgments are counted only with the quorum layer', () => {
@@ -78,7 +89,7 @@ wait until n3 refuses an older log`
 
 test('on a phone, the newest writes stay on the stage', () => {
   const lines = Array.from({ length: 9 }, (_, i) => `etcdctl put tea ${i}`).join('\n')
-  const cells = listCells(drawWrites('', lines, 390), 'n1')
+  const cells = listCells(drawWrites('', lines, { width: 390 }), 'n1')
   expect(cells.map(({ text }) => text?.at(-1)).join('')).toBe('45678')
   expect(cells.every(({ box }) => box.x > 70 && box.x + box.width < 390)).toBe(true)
 })

@@ -59,6 +59,8 @@ export type FeaturedPart =
   | 'storage'
   /** The read line shows the current revision. */
   | 'current-revision'
+  /** Even a bare revisions close-up has the db's rows. */
+  | 'db-rows'
   /** The keys other than the selected one are dimmed. */
   | 'key'
   /** The db close-up gives its room to the file. */

@@ -67,8 +67,8 @@ export function findCutawayPoint(
 }
 
 /** Returns how many pixels a narrow cutaway's contents have moved to the left. */
-function shiftOf({ isNarrow, box, pan, panWeight }: Cutaway, context: DrawContext): number {
-  return isNarrow ? box.width * lerp(panOf(context), pan, panWeight) : 0
+function shiftOf({ isNarrow, isBare, box, pan, panWeight }: Cutaway, context: DrawContext): number {
+  return isNarrow && !isBare ? box.width * lerp(panOf(context), pan, panWeight) : 0
 }
 
 function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
@@ -118,7 +118,7 @@ function contentMarks(
   const memory = `M${box.x} ${dividerY}V${box.y + CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER}-${CORNER}h${box.width - 2 * CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER} ${CORNER}V${dividerY}Z`
   const parts = (['log', 'index', 'wal', 'db'] as const).flatMap((part) => {
     const isLog = part === 'log' || part === 'wal'
-    if (isNarrow && shift === (isLog ? box.width : 0)) return []
+    if (isNarrow && !quadrants.isBare && shift === (isLog ? box.width : 0)) return []
     const isMemory = part === 'log' || part === 'index'
     const dimming = dimmingOf(part, context) * (isMemory ? 1 - dark : 1)
     const veil = shapeMark(`${part}:veil`, boxPath(quadrantBox(part, quadrants)), {
@@ -173,7 +173,11 @@ function headingMarks(part: StoragePart, { context, quadrants }: Interior): read
     (directory === undefined ? 0 : estimateTextWidth(`${directory} `, FONT_SIZE.body, WEIGHT.bold, true))
   const after = x + estimateTextWidth(title, style.size, WEIGHT.bold) + 6
   // In a compact cutaway, the labels for memory and disk share a line with the store's headings.
-  const room = left + width - after - (isCompact && (isNarrow || left === storeX) ? 170 + ZOOM_ICON_WIDTH : 0)
+  const room =
+    left +
+    width -
+    after -
+    (isCompact && !quadrants.isBare && (isNarrow || left === storeX) ? 170 + ZOOM_ICON_WIDTH : 0)
   return [
     ...(directory === undefined
       ? []
@@ -193,7 +197,13 @@ function headingMarks(part: StoragePart, { context, quadrants }: Interior): read
 
 /** Says which side of the line survives a crash. */
 function mediumMarks({ context, quadrants, blend }: Interior): readonly Mark[] {
-  const { box, logX, dividerY, memoryTitleY, diskTitleY, isCompact } = quadrants
+  const { box, logX, dividerY, memoryTitleY, diskTitleY, footerY, isCompact, isBare } = quadrants
+  // The headings of a bare cutaway leave no room beside them.
+  const [memoryY, diskY] = isBare
+    ? [box.y + 24, footerY]
+    : isCompact
+      ? [memoryTitleY, diskTitleY]
+      : [dividerY - 9, dividerY + 19]
   const end = 2 * box.x + box.width - logX - (context.reserved.length > 0 ? ZOOM_ICON_WIDTH : 0)
   return (['memory', 'disk'] as const).flatMap((medium) => {
     const [name, note] = [
@@ -204,9 +214,8 @@ function mediumMarks({ context, quadrants, blend }: Interior): readonly Mark[] {
       estimateTextWidth(name, FONT_SIZE.tiny, WEIGHT.bold) + 5,
       estimateTextWidth(note, FONT_SIZE.tiny, WEIGHT.regular),
     ] as const
-    const x = isCompact ? end - widths[0] - widths[1] : logX
-    const y =
-      medium === 'memory' ? (isCompact ? memoryTitleY : dividerY - 9) : isCompact ? diskTitleY : dividerY + 19
+    const x = isCompact || isBare ? end - widths[0] - widths[1] : logX
+    const y = medium === 'memory' ? memoryY : diskY
     const style = { y, anchor: 'start', size: FONT_SIZE.tiny } as const
     return [
       textMark(`${medium}:name`, name, { ...style, x, weight: WEIGHT.bold }),

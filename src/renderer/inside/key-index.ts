@@ -30,7 +30,6 @@ import {
   outlineOpacity,
   slotMarks,
 } from '../storage/piece-marks.ts'
-import { KEY_LABEL_WIDTH } from './quadrants.ts'
 import { findEntryBox } from './raft-log.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece, Transition } from './transitions.ts'
@@ -65,14 +64,14 @@ export function keyIndexMarks(interior: Interior): readonly Mark[] {
 function laneMarks(lane: LivePiece<'lane'>, { quadrants, context, blend }: Interior): readonly Mark[] {
   const { id, key, pose, exit } = lane
   const isSelected = context.inside?.key === key
-  const box = { x: 0, y: -12, width: KEY_LABEL_WIDTH - 6, height: 24 }
+  const box = { x: 0, y: -12, width: quadrants.keyWidth - 6, height: 24 }
   const item = { kind: 'key', member: blend.view.member, text: key, box } as const
   const marks = [
     shapeMark(id, boxPath({ ...box, x: -4 }, RADIUS.medium), {
       fill: isSelected ? 'i1' : null,
       item: exit === undefined ? item : undefined,
     }),
-    shapeMark(`${id}:line`, `M${KEY_LABEL_WIDTH} 0h${pose.width}`, { stroke: 'l1' }),
+    shapeMark(`${id}:line`, `M${quadrants.keyWidth} 0h${pose.width}`, { stroke: 'l1' }),
     textMark(`${id}:key`, elide(key, box.width - 4), {
       y: 4.5,
       anchor: 'start',

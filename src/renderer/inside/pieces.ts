@@ -11,7 +11,7 @@ import type {
 } from '../../model/frames/storage.ts'
 import { clamp, type Box } from '../graphics/geometry.ts'
 import { memoizeLayout } from '../storage/choreography.ts'
-import { KEY_LABEL_WIDTH, type Quadrants } from './quadrants.ts'
+import type { Quadrants } from './quadrants.ts'
 import type { PiecePose } from '../storage/choreography.ts'
 
 /** The properties of a piece that are interpolated between two states. The last three run from 0 to 1. */
@@ -92,9 +92,14 @@ function logPieces(
 export const NAME_HEIGHT = 20
 /** The width in pixels of the narrowest readable record, per digit. */
 const DIGIT_WIDTH = 7
+/** A record that says what it holds is as wide as one with this many digits. */
+const LABELED_DIGITS = 3.3
 
 /** Stacks the segments, oldest first. Those for which there is no room keep only their name and an edge, or are counted. */
-function walPieces({ segments, olderSegments, segmentBytes }: WalView, { wal }: Quadrants): readonly Piece[] {
+function walPieces(
+  { segments, olderSegments, segmentBytes }: WalView,
+  { wal, isBare }: Quadrants,
+): readonly Piece[] {
   const lines = Math.max(1, Math.floor((wal.height - wal.trayHeight) / NAME_HEIGHT))
   const countHeight = olderSegments > 0 || segments.length > lines ? NAME_HEIGHT : 0
   const named = clamp(lines - Math.sign(countHeight), 1, segments.length)
@@ -117,7 +122,7 @@ function walPieces({ segments, olderSegments, segmentBytes }: WalView, { wal }: 
       segment.state === 'open' ? Math.max(0, Math.ceil((segmentBytes - segment.bytes) / entryBytes)) : 0
     return [
       { kind: 'tray', id, pose: pose(box, levels), segment },
-      ...recordPieces(id, segment, spareCells, wal.width - 8),
+      ...recordPieces(id, segment, isBare ? 0 : spareCells, wal.width - 8, isBare ? LABELED_DIGITS : 2),
     ]
   })
 }
@@ -140,9 +145,10 @@ function recordPieces(
   { records, olderRecords }: WalSegmentView,
   spare: number,
   room: number,
+  minDigits: number,
 ): readonly Piece[] {
   const cells = records.filter(({ type }) => type !== 'snapshot')
-  const least = DIGIT_WIDTH * String(Math.max(10, ...cells.map(({ index }) => index))).length + 7
+  const least = DIGIT_WIDTH * Math.max(minDigits, ...cells.map(({ index }) => String(index).length)) + 7
   const fits = olderRecords === 0 && (cells.length + Math.min(1, spare)) * least <= room
   const width = fits ? Math.max(least, room / Math.max(1, cells.length + spare)) : least + 10
   const hidden = fits ? 0 : Math.max(0, cells.length - Math.floor(room / width) + (spare > 0 ? 2 : 1))
@@ -238,7 +244,7 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
     })
   }
   const [first] = shown
-  const older = { x: storeX, y: leaves.y, width: KEY_LABEL_WIDTH - 10, height: leaves.height }
+  const older = { x: storeX, y: leaves.y, width: quadrants.keyWidth - 10, height: leaves.height }
   const olderRows = first?.position ?? 0
   pieces.push({
     kind: 'older',

@@ -10,12 +10,16 @@ import type { Cutaway } from '../layout/cutaway.ts'
 export interface Quadrants {
   readonly box: Box
   readonly isNarrow: boolean
+  /** Whether both halves share a narrow cutaway. The WAL's records then say what they hold. */
+  readonly isBare: boolean
   /** Whether there is no room for subtitles and full-size cells. */
   readonly isCompact: boolean
   /** The left edges of the two halves, and the width of each. */
   readonly logX: number
   readonly storeX: number
   readonly width: number
+  /** The width left of the columns, for the keys of the lanes and for the older rows. */
+  readonly keyWidth: number
   /** The line between memory and disk, and the baselines of the titles above and below it. */
   readonly dividerY: number
   readonly memoryTitleY: number
@@ -33,35 +37,41 @@ export interface Quadrants {
 
 /** The height in pixels of a narrow cutaway's header, which has its name and the choice of half. */
 const NARROW_HEADER = 44
-/** The width in pixels left of the columns, for the keys of the lanes and for the older rows. */
-export const KEY_LABEL_WIDTH = 74
 
 const cache = new MemoCache<Quadrants>(8)
 
 /** Lays out a cutaway. Equal boxes give the same object, as long as it is cached. */
-export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNarrow'>): Quadrants {
-  return cache.getOrCompute(JSON.stringify([box, isNarrow]), () => {
-    const [pad, gutter] = isNarrow ? [12, 0] : [24, 80]
-    const width = isNarrow ? box.width - 2 * pad : (box.width - 2 * pad - gutter) / 2
+export function measureQuadrants(cutaway: Pick<Cutaway, 'box' | 'isNarrow' | 'isBare'>): Quadrants {
+  const { box, isNarrow, isBare = false } = cutaway
+  return cache.getOrCompute(JSON.stringify([box, isNarrow, isBare]), () => {
+    const [pad, gutter, keyWidth] = isBare
+      ? [10, 0.04 * box.width, 38]
+      : isNarrow
+        ? [12, 0, 74]
+        : [24, 80, 74]
+    const pans = isNarrow && !isBare
+    const width = pans ? box.width - 2 * pad : (box.width - 2 * pad - gutter) / 2
     const [top, bottom] = [box.y + (isNarrow ? NARROW_HEADER - 8 : 0), box.y + box.height]
     const isCompact = bottom - top < 470
     const dividerY = Math.round(top + clamp(0.41 * (bottom - top), 124, 290))
     const logX = box.x + pad
-    const storeX = logX + (isNarrow ? box.width : width + gutter)
+    const storeX = logX + (pans ? box.width : width + gutter)
     const memoryTitleY = top + (isCompact ? 21 : 36)
     const diskTitleY = dividerY + (isCompact ? 21 : 46)
     const footerY = bottom - (isCompact ? 10 : 20)
-    const rowsHeight = clamp(footerY - diskTitleY - 72, 50, 124)
-    const columns = { x: storeX + KEY_LABEL_WIDTH, width: width - KEY_LABEL_WIDTH }
+    const rowsHeight = isBare ? 76 : clamp(footerY - diskTitleY - 72, 50, 124)
+    const columns = { x: storeX + keyWidth, width: width - keyWidth }
     const lanesY = memoryTitleY + (isCompact ? 8 : 18)
     const walY = diskTitleY + (isCompact ? 4 : 12)
     return {
       box,
       isNarrow,
+      isBare,
       isCompact,
       logX,
       storeX,
       width,
+      keyWidth,
       dividerY,
       memoryTitleY,
       diskTitleY,
@@ -77,14 +87,14 @@ export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNar
         y: walY,
         width,
         height: bottom - 10 - walY,
-        trayHeight: bottom - dividerY < 330 ? 30 : 38,
+        trayHeight: isBare ? 76 : bottom - dividerY < 330 ? 30 : 38,
       },
       lanes: { ...columns, y: lanesY, height: dividerY - (isCompact ? 26 : 36) - lanesY },
       leaves: {
         ...columns,
-        y: diskTitleY + 0.55 * (footerY - diskTitleY - rowsHeight),
+        y: diskTitleY + (isBare ? 24 : 0.55 * (footerY - diskTitleY - rowsHeight)),
         height: rowsHeight,
-        columns: clamp(Math.floor(columns.width / 47), 3, 12),
+        columns: clamp(Math.floor(columns.width / (isBare ? 70 : 47)), 3, 12),
       },
       footerY,
     }

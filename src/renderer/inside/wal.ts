@@ -20,6 +20,7 @@ import {
 } from '../storage/piece-marks.ts'
 import { NAME_HEIGHT } from './pieces.ts'
 import { entryLabel, findEntryBox, findRecordBox, replayShare } from './raft-log.ts'
+import { entryLines } from '../shared/entry-text.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
 import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
@@ -230,11 +231,13 @@ function entryRecordMarks(
 ): readonly Mark[] {
   const { index, term, isOverwritten } = record
   const isSelected = index === interior.selected && !isOverwritten
+  const { quadrants, context, blend } = interior
+  const entry = quadrants.isBare ? context.entryAt(index, term, blend.view.member) : undefined
   const cell = pieceCellMarks(
     id,
     { ...pose, width, height, fill: 1 },
     term,
-    [String(index)],
+    [String(index), ...(entry === undefined ? [] : entryLines(entry, context.t))],
     item,
     isSelected,
   )

@@ -33,6 +33,8 @@ export interface CloseUpParams extends StageLayoutParams {
   readonly focus: CloseUp
   /** Whether the header has buttons. */
   readonly canAct: boolean
+  /** Whether to leave out the members. */
+  readonly isBare?: boolean
 }
 
 /** On a narrower stage, in pixels, the members stand in a row. A narrower area gets the layout for phones. */
@@ -76,7 +78,7 @@ export function layoutCloseUp(
   const isTooLow =
     size.height < minCloseUpHeight(0, reserved, canAct) && (canAct || measureTopBar(reserved) > 0)
   const { panel, ...seats } =
-    size.width < (isTooLow ? MIN_LOW_COLUMN_WIDTH : MIN_COLUMN_WIDTH)
+    params.isBare === true || size.width < (isTooLow ? MIN_LOW_COLUMN_WIDTH : MIN_COLUMN_WIDTH)
       ? seatInRow(params, groups)
       : seatInColumn(params, groups)
   const padding = panel.width < MIN_WIDE_WIDTH ? 8 : 16
@@ -130,13 +132,13 @@ function seatInColumn(
 }
 
 function seatInRow(
-  { members, size: { width, height }, reserved, canAct }: CloseUpParams,
+  { members, size: { width, height }, reserved, canAct, isBare = false }: CloseUpParams,
   groups: readonly (readonly number[])[],
 ): Seats {
   const { length, centerOf, dividers } = assignSlots(groups)
   const top = measureTopBar(reserved)
   const spare = height - top - minPanelHeight(canAct)
-  const hasRow = canAct || top > 0 || spare >= MIN_ROW_HEIGHT
+  const hasRow = canAct || top > 0 || (spare >= MIN_ROW_HEIGHT && !isBare)
   const rowHeight = clamp(spare, MIN_ROW_HEIGHT, ROW.arcRoom + 2 * ROW.radius + ROW.gap)
   const pitch = Math.min(ROW.pitch, (width - 12) / length)
   const radius = Math.min((rowHeight - ROW.arcRoom - ROW.gap) / 2, fitDiscRadius(pitch))

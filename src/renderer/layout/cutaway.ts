@@ -14,6 +14,8 @@ export interface Cutaway {
   readonly box: Box
   /** Whether only one half fits. The peers are then above it, and otherwise to its left. */
   readonly isNarrow: boolean
+  /** Set if it fills the stage, and has both halves side by side even though it is narrow. */
+  readonly isBare?: true
   /** The top of the area for the clients and peers, below any controls and a wide cutaway's name. */
   readonly rimY: number
   /** How far it has grown out of its disc, `seat`, from 0 to 1. */
@@ -40,14 +42,15 @@ export function minInsideHeight(
   return width < MIN_WIDE_WIDTH ? 364 + measureTopBar(reserved) : 350
 }
 
-/** Opens `member`, and lines up the other members beside or above it. Its own position is where its messages arrive. */
+/** Opens `member`, and lines up the other members beside or above it. Its own position is where its messages arrive. With `both` halves, it is bare. */
 export function layoutCutaway(
   { members, size: { width, height }, reserved }: StageLayoutParams,
   member: Name,
-  half: CutawayHalf | null,
+  half: CutawayHalf | 'both' | null,
 ): { readonly k: number; readonly positions: ReadonlyMap<Name, Point>; readonly cutaway: Cutaway } {
-  const peers = members.filter((name) => name !== member)
-  const isNarrow = width < MIN_WIDE_WIDTH
+  const isBare = half === 'both'
+  const peers = members.filter((name) => name !== member && !isBare)
+  const isNarrow = width < MIN_WIDE_WIDTH || isBare
   const barBottom = measureTopBar(reserved)
   const hasControls = barBottom > 0
   const rimY = isNarrow ? barBottom : Math.max(8, barBottom) + TITLE_HEIGHT
@@ -60,7 +63,7 @@ export function layoutCutaway(
     ((isNarrow ? width - 6 : height - 8) - start) / Math.max(1, peers.length),
   )
   const radius = clamp(pitch / 2 - (isNarrow ? 3 : 8), 12, isNarrow ? (hasControls ? 20 : 18) : 44)
-  const top = isNarrow ? rimY + Math.max(54, 2 * radius + 14) : Math.max(TOP, barBottom)
+  const top = isBare ? rimY + 4 : isNarrow ? rimY + Math.max(54, 2 * radius + 14) : Math.max(TOP, barBottom)
   const box = isNarrow
     ? { x: 4, y: top, width: width - 8, height: height - top - 4 }
     : { x: RIM, y: top, width: width - RIM - 20, height: height - top - 10 }
@@ -80,6 +83,7 @@ export function layoutCutaway(
       member,
       box,
       isNarrow,
+      ...(isBare && { isBare }),
       rimY,
       openness: 1,
       seat: box,

@@ -37,6 +37,7 @@ export const TAIL_FADE_OUT: Interval = { from: 0, to: 0.35 }
  * Lays out the inside of a disc.
  *
  * @param digits The length of the highest log index, which sets the width of a tile.
+ * @param keys The length of the longest key list.
  */
 export function measureDisc(
   {
@@ -48,10 +49,13 @@ export function measureDisc(
   }: Pick<StageLayout, 'k' | 'minFontSize' | 'cutaways' | 'closeUps' | 'logs'>,
   has: (layer: StageLayer) => boolean,
   digits: number,
+  keys = Infinity,
 ): DiscMetrics {
   const r = DISC_RADIUS * k
   if ((logs?.openness ?? 0) + measureCloseUpPresence(closeUps) >= TAIL_FADE_OUT.to)
     return measureRowDisc(r, minFontSize, logs?.isWritesOnly !== true || has('role') || has('term'))
+  if (keys <= 1 && has('name') && has('list') && !has('log') && r >= 3.2 * minFontSize)
+    return measureOneKeyDisc(r, minFontSize)
   const isSmall = r < 5.2 * minFontSize
   const hasTiles = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize
@@ -113,6 +117,20 @@ export function measureTimerDisc({ k, minFontSize }: Pick<StageLayout, 'k' | 'mi
     name: { y: -0.2 * r, size: 0.32 * r },
     status: { y: -0.17 * r + 1.2 * size, size, width: 1.45 * r },
     countdown: { y: 0.5 * r, size: Math.max(minFontSize, 0.25 * r) },
+  }
+}
+
+/** Lays out a disc that lists a single key, which leaves room for larger type around its center. */
+function measureOneKeyDisc(r: number, minFontSize: number): DiscMetrics {
+  const [size, fontSize] = [clamp(0.2 * r, minFontSize, 18), clamp(0.23 * r, minFontSize, 22)]
+  const width = Math.min(1.6 * r, 6.2 * fontSize)
+  return {
+    ...measureRowDisc(r, minFontSize),
+    name: { y: -1.25 * size, size: clamp(0.32 * r, minFontSize + 1.5, 32) },
+    status: { y: 0, size, width: 1.72 * r },
+    log: { x: -width / 2, y: 0.12 * r, width, height: 1.55 * fontSize },
+    fontSize,
+    slots: 1,
   }
 }
 

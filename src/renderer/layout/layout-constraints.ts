@@ -52,13 +52,17 @@ export function membersFitOnStage(
     if (p.x < side + 3 || p.x > size.width - side - 3) return false
     if (p.y < spaceAboveMember(k) - 1 || p.y > size.height - spaceBelowMember(k) + 1) return false
     if (reserved.some((box) => circleOverlapDepth(box, p, MEMBER_CLEARANCE_RADIUS * k) > 0)) return false
-    return positions.every((q, j) => j <= i || Math.hypot(p.x - q.x, p.y - q.y) >= minMemberDistance(k, size))
+    return positions.every(
+      (q, j) => j <= i || Math.hypot(p.x - q.x, p.y - q.y) >= minMemberDistance(k, size, positions.length),
+    )
   })
 }
 
 /** Returns the minimum distance in pixels between two members' centers at scale `k`. */
-export function minMemberDistance(k: number, { arrangement }: Pick<StageSize, 'arrangement'> = {}): number {
-  return 2 * DISC_RADIUS * k + (arrangement === 'apart' ? 44 : Math.max(12, 30 * k))
+export function minMemberDistance(k: number, size?: StageSize, count = Infinity): number {
+  if (size?.arrangement !== 'apart') return 2 * DISC_RADIUS * k + Math.max(12, 30 * k)
+  // Three members can spare the room for links along which a message is seen to travel.
+  return 2 * DISC_RADIUS * k + (count > 3 ? 44 : clamp(Math.min(size.width, size.height) - 220, 44, 100))
 }
 
 /** Returns the space in pixels needed above a member's center, for its disc and crown. */

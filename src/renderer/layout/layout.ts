@@ -94,7 +94,7 @@ export function layoutCloseUpStage(input: CloseUpParams): StageLayout {
 export function layoutOverview(
   input: StageLayoutParams,
   member: Name,
-  half: CutawayHalf | null,
+  half: CutawayHalf | 'both' | null,
 ): StageLayout {
   const { k, positions, cutaway } = layoutCutaway(input, member, half)
   const { size } = input
@@ -208,8 +208,8 @@ function arrangeMembersInLine(
   // On a short stage, one or two members have their cards to the left and right.
   const between =
     count > 2 ? 0 : Math.min((height - 2 * BRACES) / 148, (width - 2 * CARD.atEnd) / (230 * count - 82))
-  // A single member needs room for a label beside it.
-  const maxScale = Math.min(1.9, count > 1 ? Infinity : (width - 200) / 148)
+  // A single member needs room for a label beside it, and would look lost in a disc as high as the stage.
+  const maxScale = Math.min(1.9, count > 1 ? Infinity : Math.min(width - 200, height - 2 * BRACES) / 148)
   const inRow = Math.min(maxScale, Math.max(under, between))
   const inColumn = Math.min(maxScale, (height / count - 24) / 148, (width - 2 * CARD.beside) / 148)
   const isRow = inRow >= inColumn * 0.9

@@ -135,7 +135,7 @@ function relax(
 
 /** Pushes overlapping pairs of members apart once. Returns the largest displacement. */
 function spread(positions: { x: number; y: number }[], { size }: StageLayoutParams, k: number): number {
-  const wanted = minMemberDistance(k, size) + 1
+  const wanted = minMemberDistance(k, size, positions.length) + 1
   let pushed = 0
   positions.forEach((p, i) => {
     for (const q of positions.slice(i + 1)) {

@@ -78,16 +78,20 @@ function listColumns({ entryAt, motion }: DrawContext, rows: readonly LogGridRow
       const lost = truncation?.event.entries.find((entry) => entry.index === index)
       return [
         ...(term > 0 && isClientEntry(entryAt(index, term, name))
-          ? [{ holder: name, presence: arrived }]
+          ? [{ name, holder: name, presence: arrived }]
           : []),
         ...(truncation !== undefined && isClientEntry(lost)
-          ? [{ holder: `${name} lost`, presence: 1 - progressIn(CLOSE, truncation.progress) }]
+          ? [{ name, holder: `${name} lost`, presence: 1 - progressIn(CLOSE, truncation.progress) }]
           : []),
       ]
     })
     if (cells.length === 0) continue
     let column = columns.at(-1)
-    if (column === undefined || cells.some(({ holder }) => column?.holders.has(holder)))
+    // A truncated entry may share a column with its replacement, but not with an entry before it.
+    const isTaken = cells.some(
+      ({ name, holder }) => column?.holders.has(name) === true || column?.holders.has(holder),
+    )
+    if (column === undefined || isTaken)
       columns.push((column = { indexes: [], holders: new Set(), presence: 0 }))
     column.indexes.push(index)
     for (const { holder, presence } of cells) {

@@ -82,7 +82,7 @@ export function findStripArea(
   return {
     right: size.width - 6,
     bottom: cutaway.box.y - 4,
-    room: size.width - 6 - left,
+    room: cutaway.isBare ? 0 : size.width - 6 - left,
     count: rulesOff.length > 0 ? 1 : 2,
     fontSize: FONT_SIZE.tiny,
   }

@@ -167,15 +167,15 @@ export function trueCommitIndex(member: MemberView, { cluster: { committed } }: 
 
 /** Draws a row around the origin. */
 function rowMarks(
-  { name }: MemberView,
+  { name, status, term: ownTerm }: MemberView,
   row: Row,
   slot: Box,
   disc: DiscMetrics,
-  { has }: DrawInputs,
+  { has, colorTerm }: DrawInputs,
 ): readonly Mark[] {
   const { id, kind, index, term, labels, filled } = row
   const isThin = isHousekeepingEntry(row.entry)
-  const neutral = { fill: kind === 'entry' ? 'l2' : 'bg3', line: isThin ? 'l3' : 'i2' } as const
+  const neutral = { fill: kind === 'entry' ? 'l2' : 'bg3', line: 'l3' } as const
   const number =
     has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
   const text = {
@@ -188,7 +188,12 @@ function rowMarks(
   } as const
   const entry = kind === 'entry' ? { index, term } : undefined
   return logCellMarks(id, slot, {
-    color: has('term') && term > 0 && !isThin ? term : neutral,
+    color:
+      kind === 'key' && status !== 'down'
+        ? colorTerm(ownTerm)
+        : term > 0 && !isThin
+          ? colorTerm(term)
+          : neutral,
     hatch: Number(row.isHatched && !isThin),
     filled,
     text: isThin ? undefined : text,

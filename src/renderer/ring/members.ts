@@ -342,10 +342,19 @@ function labelMarks(
   const weight = isBold ? WEIGHT.bold : WEIGHT.regular
   const status = statuses.find((text) => estimateTextWidth(text, size, weight) <= width)
   const shortName = truncateText(name, Math.max(20, 1.1 * disc.radius), disc.name.size)
+  // Above a single key, the name moves down into the place of a missing status.
+  const drop = statuses.length === 0 && disc.slots === 1 && disc.status?.y === 0 ? 0.8 * size : 0
   return [
     ...(name === ''
       ? []
-      : [textMark(`${id}:name`, shortName, { ...disc.name, weight: WEIGHT.bold, fill: ink ?? 'i1' })]),
+      : [
+          textMark(`${id}:name`, shortName, {
+            ...disc.name,
+            y: disc.name.y + drop,
+            weight: WEIGHT.bold,
+            fill: ink ?? 'i1',
+          }),
+        ]),
     ...(status === undefined
       ? []
       : [textMark(`${id}:status`, status, { y, size, weight, fill: ink ?? 'i2' })]),

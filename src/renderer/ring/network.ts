@@ -32,7 +32,13 @@ function linkMarks({ layout, world, has, emphasis, slash }: DrawContext): readon
       const opacity = Math.min(presence(a), presence(b), 1 - openness + opennessOf(a) + opennessOf(b))
       if (opacity <= 0) return []
       const link = shapeMark(`link:${a}:${b}`, curvePath(from, control, to), {
-        stroke: !isUp ? 'bad' : isRow ? 'l3' : openness > 0.5 ? 'l2' : 'l1',
+        stroke: !isUp
+          ? 'bad'
+          : isRow
+            ? 'l3'
+            : openness > 0.5 || (emphasis.arrangement !== undefined && seats.length <= 3)
+              ? 'l2'
+              : 'l1',
         width: isRow || isSubject ? STROKE.highlight : isUp ? 1 : STROKE.thin,
         dash: isUp ? [] : DASH.regular,
         opacity,

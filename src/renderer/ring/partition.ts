@@ -218,7 +218,7 @@ function sideLabelMarks(
     const isAcross = lines.some((line) => isRightOf(line, boxCenter(box)) !== isRightOf(line, center))
     if (!isFree || n === 0 || (lines.length === 1 && isAcross)) return []
     boxes.push(box)
-    const fill = side === majority ? termLineColor(world.cluster.term) : 'bad'
+    const fill = side === majority ? termLineColor(context.colorTerm(world.cluster.term)) : 'bad'
     return pillMarks(
       `side:${i}`,
       box,

@@ -133,11 +133,11 @@ function tetherMarks({ member, box, isBadge }: PlacedTally, { layout, disc }: Dr
 
 function tallyMarks(
   { member, kind, counts, texts, box, side, fontSize, isHopeless, isBadge }: PlacedTally,
-  { world, has, hidesHints }: DrawContext,
+  { world, colorTerm, hidesHints }: DrawContext,
 ): readonly Mark[] {
   const id = `quorum:${member}`
   const own = { ...box, x: 0, y: 0 }
-  const term = has('term') ? world.members.find(({ name }) => name === member)?.term : undefined
+  const term = colorTerm(world.members.find(({ name }) => name === member)?.term ?? 0)
   const text = texts.find((one) => estimateTextWidth(one, fontSize, WEIGHT.medium) <= box.width + 4) ?? ''
   const bars = [
     shapeMark(id, boxPath(own, isBadge ? RADIUS.medium : 0), {

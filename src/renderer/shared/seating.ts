@@ -63,7 +63,7 @@ export function layoutSeating(
   {
     size,
     reserved,
-    emphasis: { arrangement, isWritesOnly, layers },
+    emphasis: { arrangement, isWritesOnly, isBare, layers },
     inside,
     logs,
     rulesOff,
@@ -72,7 +72,7 @@ export function layoutSeating(
   const members = seating.members.filter((name) => !gone.includes(name))
   if (inside?.focus != null) {
     const { member, focus, canAct = false } = inside
-    const closeUp = { ...seating, members, size, reserved, member, focus, canAct }
+    const closeUp = { ...seating, members, size, reserved, member, focus, canAct, isBare: isBare === true }
     return layouts.getOrCompute(JSON.stringify(closeUp), () => layoutCloseUpStage(closeUp))
   }
   if (logs !== undefined) {
@@ -90,8 +90,8 @@ export function layoutSeating(
   const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
   if (inside !== undefined) {
     const { member, half } = inside
-    return layouts.getOrCompute(JSON.stringify([params, member, half]), () =>
-      layoutOverview(params, member, half),
+    return layouts.getOrCompute(JSON.stringify([params, member, half, isBare]), () =>
+      layoutOverview(params, member, isBare ? 'both' : half),
     )
   }
   return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))

@@ -60,8 +60,9 @@ class CaptionExpiryTracker {
 const CONTEXT_BYTES = 480
 
 /** Completes a caption's `show` line with what it needs from the run. Throws `StoryError` if that is missing. */
-function evaluateSideView({ view, args, line }: CaptionOutline['shown'], sim: Simulation): StorySideViewSpec {
-  if (view !== 'bytes') return { view, args }
+function evaluateSideView({ line, ...shown }: CaptionOutline['shown'], sim: Simulation): StorySideViewSpec {
+  const { view, args } = shown
+  if (view !== 'bytes') return shown
   const [name = '', text = ''] = args
   const member = sim.members.find((one) => one.name === name)
   const excerpt = member === undefined ? null : findInWal(member, text)

@@ -1,4 +1,5 @@
 import type { TimeStretch } from '../../model/panels/sequence.ts'
+import type { FeaturedPart } from '../../model/frames/emphasis.ts'
 import { CLOSE_UPS, type OpenedMember } from '../../model/frames/storage.ts'
 import { matchConditionPattern, MEMBER_NAME, unquote } from '../conditions/syntax.ts'
 
@@ -28,11 +29,20 @@ const SIDE_VIEW_PATTERNS = [
   'logs MEMBER',
 ] as const
 
+/** The parts that a `show` line can name after `with`, by view. */
+const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
+  inside: ['storage'],
+  wal: ['open-segment', 'snapshot', 'purge'],
+  revisions: ['current-revision', 'db-rows'],
+}
+
 /** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'color'] }`. */
 export interface StorySideViewSpec {
   readonly view: string
   /** The view's arguments: a member's name, and then a key. */
   readonly args: readonly string[]
+  /** The parts after `with`. An opened member then has no others. */
+  readonly parts?: readonly FeaturedPart[]
   /** For a played `show sequence`, the time that the diagram spans: from that line to the caption. */
   readonly stretch?: TimeStretch
   /** For a played `show bytes`, the match in the member's WAL at the caption. */
@@ -53,13 +63,17 @@ export interface WalExcerpt {
 
 export const DEFAULT_STORY_SIDE_VIEW: StorySideViewSpec = { view: 'nothing', args: [] }
 
-/** Parses the arguments of a `show` line, or returns null for an unknown view. */
+/** Parses the arguments of a `show` line, or returns null for an unknown view or part. */
 export function parseStorySideView(words: readonly string[]): StorySideViewSpec | null {
   for (const pattern of SIDE_VIEW_PATTERNS) {
     const args = matchConditionPattern(pattern, words)
     if (args !== null) return { view: pattern.replace(/ [A-Z ]+$/, ''), args }
   }
-  return null
+  const split = words.indexOf('with')
+  const shown = split < 0 ? null : parseStorySideView(words.slice(0, split))
+  const named = words.slice(split + 1)
+  const parts = PARTS_BY_VIEW[shown?.view ?? '']?.filter((part) => named.includes(part)) ?? []
+  return shown !== null && parts.length > 0 && parts.length === named.length ? { ...shown, parts } : null
 }
 
 export const SHOW_DIRECTIVE_EXAMPLES: readonly string[] = SIDE_VIEW_PATTERNS.map((one) =>

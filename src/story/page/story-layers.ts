@@ -1,3 +1,4 @@
+import type { Emphasis } from '../../model/frames/emphasis.ts'
 import {
   ANNOTATED_PARTS,
   FULL_DETAIL_LEVEL,
@@ -62,7 +63,8 @@ export function getCaptionDetailLevel({
   layers,
   explains,
   sideView,
-}: CaptionLayers & { readonly sideView?: StorySideViewSpec | undefined }): StageDetailLevel {
+}: CaptionLayers & { readonly sideView?: StorySideViewSpec | undefined }): StageDetailLevel &
+  Partial<Pick<Emphasis, 'parts'>> {
   const annotation = explains === null ? {} : { explains }
   if (layers === null) return { ...FULL_DETAIL_LEVEL, ...annotation }
   return {
@@ -71,6 +73,7 @@ export function getCaptionDetailLevel({
     named: explains === 'heartbeat' ? explains : null,
     arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : 'row',
     ...(sideView?.view === 'writes' && { isWritesOnly: true }),
+    ...(sideView?.parts && { isBare: true, parts: sideView.parts }),
     ...annotation,
   }
 }

@@ -49,14 +49,15 @@ const SIZES = {
   roomy: { column: 96, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
   compact: { column: 76, minLane: 26, maxLane: 68, maxBar: 38, label: 84, longLabelShare: 0.3 },
   narrow: { column: 66, minLane: 26, maxLane: 72, maxBar: 30, label: 52, longLabelShare: 0.32 },
+  bare: { column: 60, minLane: 26, maxLane: 72, maxBar: 30, label: 44, longLabelShare: 0.32 },
 } as const
 /** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
 export const SLOTS = { min: 3, max: 10, short: 4 }
 
 export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   if (viewpoint.measureGrid !== undefined) return viewpoint.measureGrid(view, viewpoint)
-  const { lanes: box, density, font } = viewpoint.regions
-  const sizes = SIZES[density]
+  const { lanes: box, density, isBare, font } = viewpoint.regions
+  const sizes = SIZES[isBare && density === 'narrow' ? 'bare' : density]
   const shown = pickLanes(view, viewpoint, sizes.minLane)
   const otherCount = view.keyCount - shown.length
   const count = Math.max(1, shown.length + Number(otherCount > 0))

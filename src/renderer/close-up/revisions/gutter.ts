@@ -1,8 +1,8 @@
 /** The text beside the picture, or on a narrow stage below it: a read's results, and one note. */
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
-import { boxPath, clamp } from '../../graphics/geometry.ts'
+import { boxCenter, boxPath, clamp } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
-import { elide } from '../../storage/piece-marks.ts'
+import { elide, factLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textBox, textMark, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS, truncateText, wrapText } from '../../graphics/text-width.ts'
 import {
@@ -83,6 +83,8 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
   const { note: box, font, density } = picture.regions
   const isNarrow = density === 'narrow'
   const { id = 'note', title, text, isError = false } = pickNote(picture)
+  // A bare close-up says only what a request has returned.
+  if (picture.context.emphasis.isBare && !isError) return answerMarks(picture)
   const [padding, size] = [isNarrow ? 8 : PADDING, font.small + Number(box.height > 120)]
   const [width, leading] = [box.width - 2 * padding, size + (box.height > 120 ? 6 : 2)]
   const room = Math.floor((box.height - (box.height > 120 ? 16 : 6)) / leading) - Number(title !== undefined)
@@ -114,6 +116,21 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
       }),
     ),
   ]
+}
+
+/** Draws what a read has found as one large line. */
+function answerMarks(picture: RevisionsPicture): readonly Mark[] {
+  const { note, font } = picture.regions
+  const texts = [describeRead(picture)].flatMap((read) =>
+    read?.text ? read.text.replaceAll('\n', ' · ') : [],
+  )
+  return factLabel('note', texts, note.width, {
+    ...boxCenter(note),
+    anchor: 'middle',
+    size: font.title + 6,
+    weight: WEIGHT.bold,
+    fill: 'i1',
+  })
 }
 
 /** Picks the most pressing note: on what is happening, then on what the user has selected, and else on the picture itself. */

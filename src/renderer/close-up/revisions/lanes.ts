@@ -357,7 +357,7 @@ function versionMarks(
   // The link to the row runs down from the dot.
   const indent = row.key === findFeaturedKey(picture) ? pose.height / 2 + 2 : 0
   return pose.level - pose.height >= MIN_LABEL_GAP
-    ? fittingLabel(`${id}:version`, texts, width - indent - 2, {
+    ? fittingLabel(`${id}:version`, texts, width - indent + 1, {
         ...style,
         x: indent + 4,
         y: pose.height / 2 + font.small + 1,

@@ -73,7 +73,8 @@ export const layoutPieces = memoizeLayout(({ revisions, memory }, viewpoint: Vie
   )
   return [
     ...rowPieces(values, grid, viewpoint).filter(
-      ({ kind }) => revisions.application === undefined || kind === 'fold',
+      ({ kind }) =>
+        (revisions.application === undefined && viewpoint.regions.rows.height > 0) || kind === 'fold',
     ),
     { kind: 'compactionLine', id: 'line:compact', pose: pose({ x }) },
     ...(memory === null

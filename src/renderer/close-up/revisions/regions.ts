@@ -1,9 +1,12 @@
 import { clamp, type Box } from '../../graphics/geometry.ts'
+import { NARROW_STAGE_WIDTH } from '../../graphics/measures.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 
 /** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */
 export interface Regions {
   readonly density: 'roomy' | 'compact' | 'narrow'
+  /** Set in a bare close-up, whose narrow columns are narrower still. */
+  readonly isBare?: true
   /** The font sizes of details, of keys and values, and of headings. */
   readonly font: { readonly small: number; readonly value: number; readonly title: number }
   /** All of the close-up's room. */
@@ -51,5 +54,30 @@ export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSp
     note: isNarrow
       ? { ...area, y: bottom, height: noteHeight }
       : { ...side, y: rows.y - gap / 2 + 4, height: bottom - rows.y + gap / 2 - 4 },
+  }
+}
+
+/** Lays out a bare close-up, which has room for a key or two in large type. Without `hasRows`, the rows have no height. */
+export function measureBareRegions({ area, minFontSize }: CloseUpSpace, hasRows: boolean): Regions {
+  const isWide = area.width >= NARROW_STAGE_WIDTH
+  const small = minFontSize + (isWide ? 2 : 0)
+  const font = { small, value: small + (isWide ? 4 : 1), title: small + 2 }
+  const band = (bottom: number, height: number): Box => ({ ...area, y: bottom - height, height })
+  const note = band(area.y + area.height, 2 * (small + 2) + 12)
+  const rows = hasRows ? band(note.y - HANDLE_HEIGHT - 8, 3 * (small + 4) + 2) : band(note.y - 12, 0)
+  const title = { ...area, height: font.title + 3 }
+  const lanes = band(rows.y - 6, rows.y - 8 - title.y - title.height - HANDLE_HEIGHT)
+  return {
+    density: isWide ? 'roomy' : 'narrow',
+    isBare: true,
+    font,
+    area,
+    title,
+    lanes,
+    rows,
+    readY: lanes.y - HANDLE_HEIGHT / 2 - 2,
+    compactionY: rows.y + rows.height + HANDLE_HEIGHT / 2 + 4,
+    results: null,
+    note,
   }
 }

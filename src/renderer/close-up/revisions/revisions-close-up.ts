@@ -23,7 +23,8 @@ import { WEIGHT } from '../../graphics/measures.ts'
 import { blendStates, findPhase } from '../../storage/choreography.ts'
 import { REVISIONS_CHOREOGRAPHY } from './phases.ts'
 import { layoutPieces } from './pieces.ts'
-import { measureRegions } from './regions.ts'
+import { measureBareRegions, measureRegions } from './regions.ts'
+import { isFeatured } from '../../shared/emphasis.ts'
 
 /** Draws a member's key history: a lane per key, a column per revision, and the db's rows below (README.md). */
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
@@ -32,8 +33,9 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   if (picture.application !== undefined)
     return [...counterMarks(picture), ...emptyMarks(picture), ...picture.application.draw(picture)]
   const { all } = picture
+  const hasRows = picture.regions.rows.height > 0
   return [
-    ...headingMarks(picture),
+    ...(hasRows ? headingMarks(picture) : []),
     ...(isCounterOnLine(picture) ? [] : counterMarks(picture)),
     ...resultsMarks(picture),
     ...noteMarks(picture),
@@ -48,7 +50,10 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
     ...all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
     ...all('row').flatMap((row) => rowMarks(row, picture)),
     ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
-    ...all('fold').flatMap((fold) => [...compactedLabelMarks(fold, picture), ...foldMarks(fold, picture)]),
+    ...(hasRows ? all('fold') : []).flatMap((fold) => [
+      ...compactedLabelMarks(fold, picture),
+      ...foldMarks(fold, picture),
+    ]),
     ...all('request').flatMap((request) => [
       ...lookupMarks(request, picture),
       ...canceledWatchMarks(request, picture),
@@ -78,7 +83,9 @@ function headingMarks(picture: RevisionsPicture): readonly Mark[] {
   const [name, y] = [context.t('lanesTitle'), title.y + font.title]
   const after = estimateTextWidth(name, font.title, WEIGHT.bold) + 6
   const room = title.width - after - COUNTER_LABEL_WIDTH - measureCounter(picture).width
-  const subtitle = context.t(density === 'narrow' ? 'rowsSubtitleBrief' : 'rowsSubtitle').split('\n')
+  const subtitle = context
+    .t(density === 'narrow' || context.emphasis.isBare ? 'rowsSubtitleBrief' : 'rowsSubtitle')
+    .split('\n')
   const newerRows = history === null ? 0 : measureGrid(history, picture).newerRows
   const newer = {
     x: rows.x + rows.width,
@@ -181,7 +188,11 @@ function buildPicture(input: CloseUpInput): RevisionsPicture | null {
   const application = findApplicationPicture(newest?.application?.name)
   if (newest?.application !== undefined && application === undefined) return null
   const viewpoint = {
-    regions: (newest && application?.measureRegions(input, newest)) ?? measureRegions(space),
+    regions:
+      (newest && application?.measureRegions(input, newest)) ??
+      (context.emphasis.isBare
+        ? measureBareRegions(space, isFeatured(context, 'db-rows'))
+        : measureRegions(space)),
     measureGrid: application?.measureGrid,
     key: context.inside?.key ?? null,
     line: context.inside?.line ?? null,

@@ -2,19 +2,22 @@ import { max } from 'd3'
 
 import type { WalSegmentView, WalView } from '../../../model/frames/storage.ts'
 import type { Box } from '../../graphics/geometry.ts'
+import { NARROW_STAGE_WIDTH } from '../../graphics/measures.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 import type { Emphasis, FeaturedPart } from '../../../model/frames/emphasis.ts'
 
 /** The three bands of the WAL close-up, in stage pixels, and its font sizes. */
 export interface WalGeometry {
   readonly isNarrow: boolean
-  /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A spotlight has only those that it features. */
+  /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A spotlight or a bare close-up has only those that it features. */
   readonly hasPurge: boolean
   readonly hasFiles: boolean
   /** Whether the heading counts the entries toward the next snapshot, in place of the size limit. */
   readonly hasCounter: boolean
   /** Whether there is a line below the open segment for its latest term and vote. */
   readonly hasVoteLabel: boolean
+  /** Whether the segments' names have all their zeros. */
+  readonly hasFullNames: boolean
   /** Whether to point out the bytes beyond the limit. */
   readonly hasOvershoot: boolean
   /** Whether only the open segment and one that has just been closed get a row. */
@@ -43,16 +46,19 @@ const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_SCALE] = [8, 1.4]
 
 export function measureWal(
   { area, isNarrow, minFontSize }: CloseUpSpace,
-  { mode, parts }: Emphasis,
+  { mode, parts, isBare }: Emphasis,
 ): WalGeometry {
-  const shows = (part: FeaturedPart): boolean => mode !== 'spotlight' || parts.includes(part)
+  const showsAll = mode !== 'spotlight' && isBare === undefined
+  const shows = (part: FeaturedPart): boolean => showsAll || parts.includes(part)
   const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
   const [headingHeight, filesHeight] = isSmall ? [30, 36] : [36, 50]
-  const [hasPurge, hasFiles, hasCounter] = [shows('purge'), shows('snapshot'), parts.includes('snapshot')]
+  const [hasPurge, hasFiles] = [shows('purge'), shows('snapshot')]
+  // The counter and the purge's timer would share the heading.
+  const hasCounter = parts.includes('snapshot') && !parts.includes('purge')
   const footerHeight = hasFiles
     ? Math.round((hasCounter ? FEATURED_FOOTER_SCALE : 1) * filesHeight)
     : EMPTY_FOOTER_HEIGHT
-  const hasVoteLabel = mode !== 'spotlight' && area.height >= MIN_VOTE_LABEL_HEIGHT
+  const hasVoteLabel = showsAll && area.height >= MIN_VOTE_LABEL_HEIGHT
   const label = Math.max(minFontSize, isSmall ? 12 : 15)
   return {
     isNarrow,
@@ -60,8 +66,9 @@ export function measureWal(
     hasFiles,
     hasCounter,
     hasVoteLabel,
+    hasFullNames: !isNarrow || (isBare === true && (!hasPurge || area.width >= NARROW_STAGE_WIDTH)),
     hasOvershoot: shows('open-segment'),
-    isTailOnly: parts.includes('open-segment'),
+    isTailOnly: parts.includes('open-segment') && isBare === undefined,
     heading: { ...area, height: headingHeight },
     rows: {
       x: area.x,

@@ -36,8 +36,8 @@ export function namingProgress({ enter }: Tray): number {
 }
 
 /** Returns a segment's name as it is drawn, its width, and the centers of its two numbers in stage pixels. */
-export function measureName({ segment, box }: Tray, { geometry: { isNarrow, font } }: WalPicture) {
-  const text = isNarrow ? shortenFileName(segment.name) : segment.name
+export function measureName({ segment, box }: Tray, { geometry: { hasFullNames, font } }: WalPicture) {
+  const text = hasFullNames ? segment.name : shortenFileName(segment.name)
   const advance = MONO_CHAR_EMS * font.name
   const center = (end: string, value: number): Point => ({
     x: box.x + advance * (text.indexOf(end) - value.toString(16).length / 2),

@@ -39,7 +39,7 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   return [
     ...transformMarks(heading, { ...ORIGIN, opacity: headingOpacity }),
     ...olderSegmentsMarks(picture),
-    ...preallocatedFileMarks(picture),
+    ...(context.emphasis.isBare && !geometry.hasOvershoot ? [] : preallocatedFileMarks(picture)),
     ...bracketMarks(picture),
     ...trays.flatMap((tray) => segmentMarks(tray, picture)),
     ...(geometry.hasCounter ? [] : limitLineMarks(picture)),

@@ -20,7 +20,7 @@ export function useEmphasis(): Emphasis {
   return useMemo(() => {
     const caption = context === null ? null : getCurrentStoryCaption(context)
     return caption === null
-      ? createEmphasis(detail, { parts }, ofStep)
+      ? createEmphasis({ parts }, detail, ofStep)
       : buildCaptionEmphasis(caption.source, caption.text, detail)
   }, [context, detail, parts, ofStep])
 }
