@@ -67,6 +67,8 @@ function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string
     const ids = marks.map(({ id }) => id)
     return [
       ...still.world.members
+        // A bare view has only its own member.
+        .filter(({ name }) => shown.isBare !== true || name === still.inside?.storage.member)
         // A small figure of a close-up leaves out the peers.
         .filter(
           ({ name }) =>

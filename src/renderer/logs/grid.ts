@@ -85,7 +85,17 @@ function buildLogGrid(context: DrawContext, layout: LogsLayout): LogGrid {
     return { member, y: center.y, shift, presence: presence?.get(member.name) ?? 1 }
   })
   const opacity = openness ** 8
-  if (layout.isWritesOnly) return { layout, rows, opacity, ...layoutWrites(context, layout, rows) }
+  if (layout.isWritesOnly)
+    return {
+      layout,
+      rows,
+      opacity,
+      ...layoutWrites(
+        context,
+        layout,
+        rows.map(({ member }) => member),
+      ),
+    }
   const windows = blendWindows(context, layout, rows)
   const spans = new Map<string, VisibleSpan>()
   for (const [i, { spans: own, weight }] of windows.entries())

@@ -18,7 +18,7 @@ import {
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../graphics/text-width.ts'
 import { hatchMark, logCellMarks, logCellRadius, type LogCell } from '../shared/log-cell.ts'
 import { getLogGrid, type LogGridRow, type LogGrid, type VisibleSpan } from './grid.ts'
-import { trueCommitIndex } from '../ring/log-tail.ts'
+import { trueCommitIndex } from '../../model/frames/entry-status.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { coveredByNeed } from './unmet-need.ts'
 import { isFeatured } from '../shared/emphasis.ts'

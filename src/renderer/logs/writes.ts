@@ -1,13 +1,12 @@
 /** The columns of the Logs view when it lists only what clients asked for. */
 import { easeCubicInOut, sum } from 'd3'
 
-import { termAtIndex } from '../../model/frames/world.ts'
+import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { clamp } from '../graphics/geometry.ts'
+import { clamp, type Box } from '../graphics/geometry.ts'
 import type { LogsLayout } from '../layout/logs-layout.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { isClientEntry } from '../shared/entry-text.ts'
-import type { LogGrid, LogGridRow } from './grid.ts'
 
 /** The cells always have room for this many columns. More become narrower, down to `MIN_PITCH` pixels, and then the oldest leave. */
 const [MIN_COLUMNS, MIN_PITCH] = [3, 52]
@@ -24,13 +23,13 @@ interface Column {
   presence: number
 }
 
-/** Lays out a column for each client's entry. `boxOf` returns null for a range of indexes that has none. */
+/** Lays out a column for each client's entry, as the fields of a `LogGrid`. `boxOf` returns null for a range of indexes that has none. */
 export function layoutWrites(
   context: DrawContext,
   { cells, cellHeight, openness, isNarrow }: LogsLayout,
-  rows: readonly LogGridRow[],
-): Pick<LogGrid, 'spans' | 'edge' | 'boxOf' | 'right' | 'fontSize'> {
-  const all = listColumns(context, rows)
+  members: readonly MemberView[],
+) {
+  const all = listColumns(context, members)
   const total = sum(all, ({ presence }) => presence)
   const slots = clamp(total, MIN_COLUMNS, Math.max(MIN_COLUMNS, Math.floor(cells.width / MIN_PITCH)))
   const [pitch, gap] = [(openness * cells.width) / slots, openness * (isNarrow ? 4 : 7)]
@@ -45,8 +44,9 @@ export function layoutWrites(
     spans: columns.flatMap(({ indexes, opacity }) =>
       indexes.map((index) => ({ first: index, last: index, isFold: false, opacity, isCurrent: true })),
     ),
-    edge: (index) => columns.find(({ indexes }) => indexes.some((one) => one >= index))?.x ?? right,
-    boxOf: (name, first, last = first) => {
+    edge: (index: number): number =>
+      columns.find(({ indexes }) => indexes.some((one) => one >= index))?.x ?? right,
+    boxOf: (name: string, first: number, last = first): Box | null => {
       const center = context.layout.positions.get(name)
       const xs = columns.flatMap(({ indexes, x }) => (indexes.some((i) => first <= i && i <= last) ? x : []))
       if (center === undefined || xs.length === 0) return null
@@ -62,15 +62,15 @@ export function layoutWrites(
  * Groups the indexes of clients' entries into columns. Where logs conflict, one row's write may be at the index of
  * another's hidden no-op. It then shares a column with that row's next write, which is what will replace it.
  */
-function listColumns({ entryAt, motion }: DrawContext, rows: readonly LogGridRow[]): readonly Column[] {
-  const ends = rows.flatMap(({ member }) => [
+function listColumns({ entryAt, motion }: DrawContext, members: readonly MemberView[]): readonly Column[] {
+  const ends = members.flatMap((member) => [
     member.last.index,
     motion.of(member.name).truncation?.event.last ?? 0,
   ])
   const end = Math.max(0, ...ends)
   const columns: Column[] = []
   for (let index = Math.max(1, end - MAX_SCAN); index <= end; index++) {
-    const cells = rows.flatMap(({ member }) => {
+    const cells = members.flatMap((member) => {
       const { name } = member
       const { appends, truncation } = motion.of(name)
       const arrived = appends.findLast(({ first, last }) => first <= index && index <= last)?.progress ?? 1

@@ -1,13 +1,14 @@
 import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { termAtIndex, type EntryView, type MemberView, type World } from '../../model/frames/world.ts'
+import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { slotBox, type DiscMetrics, SLOT_GAP } from '../layout/disc.ts'
 import type { EntryTransition, DrawInputs, MemberMotion } from '../shared/draw-context.ts'
 import { boxCenter, type Box, clamp } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark, type MarkItem } from '../graphics/mark.ts'
 import { isWriteEntry, isHousekeepingEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
+import { trueCommitIndex } from '../../model/frames/entry-status.ts'
 import { STROKE } from '../graphics/measures.ts'
 
 const ROW_FADE_IN: Interval = { from: 0.5, to: 1 }
@@ -152,17 +153,6 @@ function rowsOf(
     { ...plain, id: `snapshot:${name}`, kind: 'snapshot', index: firstIndex - 1, labels: [t('snapshot')] },
     ...rows,
   ]
-}
-
-/**
- * Returns how much of a member's disk is committed, whether or not the member knows. Lessons show this. So does a member
- * that is down, whose own commit index may move back at the crash, which would look like lost data.
- */
-export function trueCommitIndex(member: MemberView, { cluster: { committed } }: World): number {
-  const log = { runs: committed.runs, firstIndex: 1, last: { index: committed.last, term: 0 } }
-  let commit = Math.min(committed.last, member.durable)
-  while (commit > member.commit && termAtIndex(member, commit) !== termAtIndex(log, commit)) commit--
-  return Math.max(commit, member.commit)
 }
 
 /** Draws a row around the origin. */
