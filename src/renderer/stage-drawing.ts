@@ -172,8 +172,11 @@ export function buildStageDrawing(
   const reuse = reuseWhileUnchanged(options, [world, moment.entryAt, moment.storage?.at(-1), t, layout])
   const disc = reuse('disc', () => {
     const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
-    const keys = Math.max(...world.members.map(({ list }) => list.items.length))
-    return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, has, digits, keys)
+    const lists = world.members.map(({ list }) => list.items)
+    const keyLength = lists.every(({ length }) => length <= 1)
+      ? Math.max(0, ...lists.flat().map(({ key, value }) => `${key}=${value}`.length))
+      : undefined
+    return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, has, digits, keyLength)
   })
   const isSettled = hasSettled(drawInputs, motion)
   const cards = layoutClientCards(drawInputs, glide, reuse)

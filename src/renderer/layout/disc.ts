@@ -37,7 +37,7 @@ export const TAIL_FADE_OUT: Interval = { from: 0, to: 0.35 }
  * Lays out the inside of a disc.
  *
  * @param digits The length of the highest log index, which sets the width of a tile.
- * @param keys The length of the longest key list.
+ * @param keyLength If no member lists more than one key, the characters in the longest `key=value`.
  */
 export function measureDisc(
   {
@@ -49,13 +49,13 @@ export function measureDisc(
   }: Pick<StageLayout, 'k' | 'minFontSize' | 'cutaways' | 'closeUps' | 'logs'>,
   has: (layer: StageLayer) => boolean,
   digits: number,
-  keys = Infinity,
+  keyLength?: number,
 ): DiscMetrics {
   const r = DISC_RADIUS * k
   if ((logs?.openness ?? 0) + measureCloseUpPresence(closeUps) >= TAIL_FADE_OUT.to)
     return measureRowDisc(r, minFontSize, logs?.isWritesOnly !== true || has('role') || has('term'))
-  if (keys <= 1 && has('name') && has('list') && !has('log') && r >= 3.2 * minFontSize)
-    return measureOneKeyDisc(r, minFontSize)
+  if (keyLength !== undefined && has('name') && has('list') && !has('log') && r >= 3.2 * minFontSize)
+    return measureOneKeyDisc(r, minFontSize, keyLength)
   const isSmall = r < 5.2 * minFontSize
   const hasTiles = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize
@@ -121,9 +121,12 @@ export function measureTimerDisc({ k, minFontSize }: Pick<StageLayout, 'k' | 'mi
 }
 
 /** Lays out a disc that lists a single key, which leaves room for larger type around its center. */
-function measureOneKeyDisc(r: number, minFontSize: number): DiscMetrics {
-  const [size, fontSize] = [clamp(0.2 * r, minFontSize, 18), clamp(0.23 * r, minFontSize, 22)]
-  const width = Math.min(1.6 * r, 6.2 * fontSize)
+function measureOneKeyDisc(r: number, minFontSize: number, keyLength: number): DiscMetrics {
+  // Short labels all get the same width, so that a write rarely resizes anything.
+  const ems = MONO_CHAR_EMS * Math.max(8, keyLength) + 1.4
+  const size = clamp(0.2 * r, minFontSize, 18)
+  const fontSize = clamp((1.44 * r) / ems, minFontSize, 22)
+  const width = Math.min(1.6 * r, ems * fontSize)
   return {
     ...measureRowDisc(r, minFontSize),
     name: { y: -1.25 * size, size: clamp(0.32 * r, minFontSize + 1.5, 32) },

@@ -62,7 +62,9 @@ export function membersFitOnStage(
 export function minMemberDistance(k: number, size?: StageSize, count = Infinity): number {
   if (size?.arrangement !== 'apart') return 2 * DISC_RADIUS * k + Math.max(12, 30 * k)
   // Three members can spare the room for links along which a message is seen to travel.
-  return 2 * DISC_RADIUS * k + (count > 3 ? 44 : clamp(Math.min(size.width, size.height) - 220, 44, 100))
+  return (
+    2 * DISC_RADIUS * k + (count > 3 ? 44 : clamp(Math.min(size.width - 290, size.height - 220), 44, 100))
+  )
 }
 
 /** Returns the space in pixels needed above a member's center, for its disc and crown. */
