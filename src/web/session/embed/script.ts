@@ -13,7 +13,7 @@ import type { UiViewState } from '../store/app-state.ts'
 
 /**
  * A snapshot of the demo or story that an embed shows. Each step is a **motion** followed by a **rest**, either of which
- * may be missing. A demo's caption is read during its motion if it has one, and a story's during the rest.
+ * may be missing. A caption is read during the motion. A story's rest gives it the time that it still needs.
  */
 export interface Script {
   /** The number of steps. It is 0 while a story loads, or if that has failed. */
@@ -45,8 +45,10 @@ export interface ScriptSources {
 }
 
 const STORY_MOTION_PART = 0.6
-/** A figure must move soon after it comes into view. Its first caption stays during that motion. */
-const MAX_FIRST_REST_MS = 3000
+/** The least time for which a story shows the result of a motion. */
+const MIN_REST_MS = 1500
+/** A motion takes most of the reader's attention, so only this share of it counts as reading time. */
+const READING_SHARE_OF_MOTION = 0.5
 
 /** Returns the script that is open, or null in free play and in an exercise. */
 export function readScript(sources: ScriptSources, view: UiViewState): Script | null {
@@ -82,7 +84,7 @@ function readDemo(sources: ScriptSources, { motion, lang }: UiViewState): Script
 }
 
 function readStory(sources: ScriptSources, { motion, lang, embed }: UiViewState): Script {
-  const { story: actor } = sources
+  const { story: actor, frames } = sources
   const now = actor.getSnapshot()
   const { context } = now
   const { story, step, answer } = context
@@ -99,7 +101,9 @@ function readStory(sources: ScriptSources, { motion, lang, embed }: UiViewState)
     if (story === null || caption === null) return 0
     const prose = [...caption.headline, ...(caption.note ?? [])]
     const ms = readingMs(partsToPlainText(proseToTextParts(prose, caption.values, story.lang)))
-    return step === first && answer === null && hasMotion(step + 1) ? Math.min(ms, MAX_FIRST_REST_MS) : ms
+    const { from, pos } = getStoryMoment(context)
+    const motionMs = from !== null && hasMotion(step) ? frames.viewMs(pos.at) - frames.viewMs(from.at) : 0
+    return Math.max(MIN_REST_MS, ms - READING_SHARE_OF_MOTION * Math.min(ms, motionMs))
   }
   return {
     count: last + 1 - first,

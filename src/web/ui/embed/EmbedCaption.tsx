@@ -110,7 +110,7 @@ export function EmbedStoryCaption() {
       <div>
         {/* Warn about a user-written story only outside an iframe, where no host page vouches for it. */}
         {source?.kind === 'story' && window.top === window && <small>{t('unverifiedAuthor')}</small>}
-        <StoryCaption now={now} asks={clip === undefined} />
+        <StoryCaption now={now} asks={clip === undefined} leads />
       </div>
     </section>
   )

@@ -27,28 +27,37 @@ import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { comparePos } from '../../../model/position.ts'
 
-/** Shows the current story step: a caption, or a quiz question with its answers. A clip sets `asks` to false. */
+/**
+ * Shows the current story step: a caption, or a quiz question with its answers. A clip sets `asks` to false. With `leads`,
+ * a step's caption appears as its motion begins, for a story that plays by itself.
+ */
 export function StoryCaption({
   now,
   asks = true,
+  leads = false,
 }: {
   readonly now: StoryMachineState
   readonly asks?: boolean
+  readonly leads?: boolean
 }) {
   const t = useT('guide')
   const { context } = now
   if (now.matches('failed')) return <CaptionLine note={context.problem ?? ''}>{t('failed')}</CaptionLine>
-  const caption = getCurrentStoryCaption(context)
+  const isPlaying = now.matches('playing')
+  const caption = getCurrentStoryCaption(leads && isPlaying ? { ...context, captionAt: context } : context)
   if (caption === null) return <CaptionLine>{t('staging')}</CaptionLine>
-  if (now.matches('playing')) return <TransitionCaption context={context} last={caption} />
+  if (isPlaying && !leads) return <TransitionCaption context={context} last={caption} />
   const { text, note, format } = caption
   const skipped = isStoryRecorded(now) ? KUBERNETES_HOMONYMS : []
   const isQuiz = isAwaitingQuizAnswer(now)
+  // A question's note is its prompt, which comes with the answers.
+  const isPrompt = context.answer === null && (getCurrentStoryStep(context)?.answers.length ?? 0) > 0
+  const hasNote = note !== null && !(isPrompt && (isPlaying || (isQuiz && !asks)))
   return (
     <>
       {asks && now.matches('here') && <ChosenAnswer context={context} />}
       <CaptionLine
-        note={note === null || (isQuiz && !asks) ? null : <GlossaryText parts={note} skipped={skipped} />}
+        note={hasNote ? <GlossaryText parts={note} skipped={skipped} /> : null}
         plainText={partsToPlainText(text)}
         short={isQuiz && asks}
       >
