@@ -53,6 +53,9 @@ export function EmbedScreen() {
   const figure = hasPanel ? null : sideView
   const hasTwoRuns = useStorySelector((now) => selectSideBySideRun(now) !== null)
   const isFigureBeside = useMediaQuery(WIDE_EMBED_MEDIA_QUERY) && figure !== null && !hasTwoRuns
+  // In a frame, the host page has the title and the main landmarks.
+  const isFramed = window.top !== window
+  const role = isFramed ? 'group' : undefined
   usePlayback()
   useKeyboardShortcuts(() => undefined)
   return (
@@ -60,7 +63,7 @@ export function EmbedScreen() {
       <div className={`${styles.embed} ${hasPanel || isFigureBeside ? styles.withPanel : ''}`}>
         {/* The stage has many tab stops, so the controls come first. */}
         {(controls !== 'none' || parts.includes('timeline')) && (
-          <footer className={styles.bar}>
+          <footer className={styles.bar} role={role}>
             {slider !== null && <StorySlider slider={slider} onSlide={(index) => embed.slide(index)} />}
             <EmbedBar>{isTask ? <TaskControls /> : null}</EmbedBar>
           </footer>
@@ -73,8 +76,8 @@ export function EmbedScreen() {
         <div className={styles.caption} data-reserved={parts.includes('narration') || undefined}>
           {parts.includes('narration') ? <Caption /> : <Notices />}
         </div>
-        <main className={styles.stage} aria-label={t('shell.stage')}>
-          <h1 className={kit.srOnly}>{title ?? 'etcdscope'}</h1>
+        <main className={styles.stage} role={role} aria-label={t('shell.stage')}>
+          {!isFramed && <h1 className={kit.srOnly}>{title ?? 'etcdscope'}</h1>}
           {figure === null || isFigureBeside ? (
             <StageBody />
           ) : (
