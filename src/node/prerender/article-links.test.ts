@@ -24,5 +24,5 @@ test('a link to a figure becomes a button only if it has a line to run', () => {
 
 test('an unknown name or figure fails the build', () => {
   expect(() => render('[leader](light:leeder)')).toThrow('"leeder" names nothing to light up')
-  expect(() => render('[crash](#two "crash leader")')).toThrow('test.md has no figure #two')
+  expect(() => render('[crash](#two "crash leader")')).toThrow('has no figure #two')
 })
