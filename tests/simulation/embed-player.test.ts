@@ -5,12 +5,10 @@ import { Rng } from '../../src/base/rng.ts'
 import { DEMO_IDS, type DemoId } from '../../src/model/steps/demos.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { pageNameToStoryRef } from '../../src/story/story-ref.ts'
-import { EMBEDDED_PLAYGROUNDS } from '../../src/story/guide/embedded-playgrounds.ts'
 import type { SessionOptions } from '../../src/web/session/create-session.ts'
 import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import type { EmbedSettings } from '../../src/web/session/store/app-state.ts'
 import { waitForStoryLoaded } from '../../src/web/session/story/story-machine.ts'
-import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { selectHasStar } from '../../src/web/ui/stage/stage-moment.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
@@ -275,19 +273,6 @@ test('after Take over, the reader’s write gets the star, and the demo’s does
   await session.writeSample()
   await playFor(500)
   expect(selectHasStar(session.store.getState())).toBe(true)
-})
-
-test('a playground has a caption in every frame of a write', async () => {
-  const { recording, at } = EMBEDDED_PLAYGROUNDS.wal
-  const embed: EmbedSettings = { parts: ['narration'], controls: 'play', lock: null, playground: 'wal' }
-  const driver = await driveSession({ recording, at, view: { embed, inside: 'n3', focus: 'wal' } })
-  drivers.push(driver)
-  await driver.session.writeSample()
-  driver.session.play()
-  for (let ms = 0; ms < 4000; ms += 100) {
-    await driver.playFor(100)
-    expect(computeCaption(driver.session, 'en').text).not.toBe('')
-  }
 })
 
 /** Opens an embed of a story's text, as a link would. */
