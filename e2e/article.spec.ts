@@ -7,56 +7,79 @@ import { expectLive, locateFrame } from './host-page.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 
-// `embed-controls.spec.ts` plays a clip with motion.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const drawnIn = (figure: Locator) => figure.evaluate((element: EtcdScopeElement) => element.drawn())
 
-test('a figure of the article plays its clip to the end, and only figures near it load', async ({
+const ARTICLE = 'guide/en/how-etcd-works.html'
+
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+])
+  test(`the opening figure is on the first screen, and a click solves its task (${viewport.width} px)`, async ({
+    page,
+    site,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' })
+    await page.setViewportSize(viewport)
+    await page.goto(site + ARTICLE)
+    const figure = page.locator('#opening')
+    await expect(figure).toBeInViewport({ ratio: 1 })
+    await expectLive(figure)
+    const frame = locateFrame(figure)
+    await frame.getByRole('button', { name: 'Pause' }).waitFor()
+    await frame.getByRole('button', { name: /Crash n1/ }).click()
+    await expect(frame.locator('[data-exercise=solved]')).toContainText('still has', { timeout: 0 })
+  })
+
+test('the contents lead to a figure whose slider changes its ending, and only figures near it load', async ({
   page,
   site,
 }) => {
-  await page.goto(`${site}guide/en/how-etcd-works.html`)
+  await page.goto(site + ARTICLE)
   await page.getByRole('navigation', { name: 'Contents' }).getByRole('link', { name: 'Rotation' }).click()
   await expect(page.getByRole('heading', { name: 'Rotation' })).toBeInViewport()
   const figure = page.locator('#rotation')
   await expectLive(figure)
   const frame = locateFrame(figure)
-  // With reduced motion, the clip waits at its first step.
-  await frame.locator('[data-story=here]').waitFor()
-  const slider = frame.getByRole('slider', { name: 'Progress' })
-  for (const caption of ['almost reached its size limit', 'This is rotation']) {
-    await slider.press('ArrowRight')
-    await expect(frame.locator('[data-story=here]', { hasText: caption })).toBeVisible()
+  const countSegments = async () => {
+    const { marks } = await drawnIn(figure)
+    return marks.filter(({ kind, text }) => kind === 'wal-segment' && text?.endsWith('.wal')).length
   }
-  await slider.press('End')
-  await expect(frame.getByRole('button', { name: 'Replay' })).toBeVisible()
-  const segments = (await drawnIn(figure)).marks.filter(({ kind }) => kind === 'wal-segment')
-  expect(segments.length).toBeGreaterThan(1)
-  for (const { text = '' } of segments) await expect(page.getByRole('article')).toContainText(text)
+  // With reduced motion, the story waits at its first step.
+  await frame.locator('[data-story=here]').waitFor()
+  await frame.getByRole('slider', { name: 'Progress' }).press('End')
+  await expect(frame.locator('[data-narration]')).toContainText('The full segment is closed')
+  await expect.poll(countSegments).toBe(2)
+  await frame.getByRole('slider', { name: /^Segment size/ }).press('End')
+  await expect(frame.locator('[data-narration]')).toContainText('All five changes fit')
+  await expect.poll(countSegments).toBe(1)
   expect(page.frames().length).toBeLessThanOrEqual(4)
 })
 
-test('etcd refuses the member that the article tells you to add', async ({ page, site }) => {
-  await page.goto(`${site}guide/en/how-etcd-works.html#try-membership`)
-  const figure = page.locator('#try-membership')
-  for (const line of ['crash n1', 'crash n2'])
-    await figure.evaluate((element: EtcdScopeElement, text) => element.act(text), line)
-  await figure.locator('iframe').contentFrame().getByRole('button', { name: 'Add member' }).last().click()
-  await expect
-    .poll(async () => (await drawnIn(figure)).marks.find(({ kind }) => kind === 'callout')?.text)
-    .toContain('unhealthy cluster')
+test('etcd refuses to add the replacement first, as the article says', async ({ page, site }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await page.goto(`${site}${ARTICLE}#replace-member`)
+  const figure = page.locator('#replace-member')
+  await expectLive(figure)
+  await locateFrame(figure).getByRole('button', { name: 'Add n4' }).click()
+  await expect(locateFrame(figure).getByText('etcdserver: unhealthy cluster').first()).toBeVisible({
+    timeout: 0,
+  })
 })
 
 test('the article fits a phone, switches language and passes axe', async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 640 })
-  await page.goto(`${site}guide/en/how-etcd-works.html`)
+  await page.goto(site + ARTICLE)
+  await expectLive(page.locator('#opening'))
   const pageWidth = () => page.evaluate(() => document.documentElement.scrollWidth)
   expect(await pageWidth()).toBe(320)
   expect(await axeViolations(page)).toEqual([])
   await page.emulateMedia({ colorScheme: 'dark' })
   await page.getByRole('link', { name: '中文' }).click()
-  await expect(page.locator('#election')).toHaveAttribute('title', '第一次选举')
+  await expect(page.locator('#election')).toHaveAttribute('title', '一次选举')
+  await expectLive(page.locator('#opening'))
   expect(await pageWidth()).toBe(320)
   expect(await axeViolations(page)).toEqual([])
 })

@@ -36,9 +36,15 @@ etcd-scope img[src$=".svg"]{object-fit:fill}
 
 /** Returns the text of `etcd-scope.css`. */
 export function buildElementStyleSheet(): string {
-  const heightRules = (column: 0 | 1): string =>
-    HEIGHTS.map(([selector, height]) => `:where(etcd-scope${selector}){height:${height[column]}px}`).join(
-      '\n',
-    )
-  return `${LAYOUT}\n${heightRules(0)}\n@media screen and (width<${WIDE_PAGE}px){\n${heightRules(1)}\n}\n`
+  const heights = HEIGHTS.map(([selector, height]) => [`:where(etcd-scope${selector})`, height] as const)
+  return `${LAYOUT}\n${buildHeightRules(heights)}`
+}
+
+/** Returns the CSS that gives each selector its height on a wide and on a narrow page. */
+export function buildHeightRules(
+  heights: readonly (readonly [selector: string, height: FigureHeight])[],
+): string {
+  const rules = (column: 0 | 1): string =>
+    heights.map(([selector, height]) => `${selector}{height:${height[column]}px}`).join('\n')
+  return `${rules(0)}\n@media screen and (width<${WIDE_PAGE}px){\n${rules(1)}\n}\n`
 }

@@ -23,8 +23,13 @@ export interface StoryUrlRef {
   readonly list?: string
 }
 
-/** The name of the article "How etcd works", whose figures cover the whole course. */
+/** The name of the article "How etcd works", which has stories of its own as figures. */
 export const ARTICLE_PAGE = 'how-etcd-works'
+
+/** Returns whether a story is made for one figure of that article. Such stories are listed nowhere else. */
+export function isArticleFigure(name: string): boolean {
+  return pageNameToStoryRef(name).id.startsWith('article-')
+}
 
 /** The name of the only built-in playlist. */
 export const LECTURE_PAGE = 'raft-lecture'

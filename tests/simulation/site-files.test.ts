@@ -22,7 +22,7 @@ test('every page and still that a static page refers to exists', () => {
       posix.join(path, '..', to),
     ),
   )
-  expect(targets).toContain('stills/zh/lesson-heartbeats-4.svg')
+  expect(targets).toContain('stills/zh/article-election.svg')
   expect(targets.filter((to) => !site.paths.includes(to))).toEqual([])
 })
 

@@ -3,69 +3,82 @@ import { expect, test } from 'vitest'
 
 import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { LANGS, type Lang } from '../../base/lang.ts'
-import { PLAYGROUND_VIEWS } from '../../embed/frame-url.ts'
-import { ARTICLE_PAGE } from '../../story/story-ref.ts'
+import { figureName } from '../../embed/frame-url.ts'
+import { ARTICLE_PAGE, isArticleFigure } from '../../story/story-ref.ts'
+import { listStoryVariants } from '../../story/story.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { readGuide } from '../read-guide.ts'
 import { buildArticlePage, listArticleFigures, type FigureAttributes } from './article-page.ts'
 
-/** The 21 claims that the article must show, each with its figure and the words of a caption that makes the point. */
-const CLAIMS: readonly (readonly [claim: string, figure: string, caption: string])[] = [
-  ['a follower times out, and a majority elects it', 'election', 'A majority votes'],
-  ['a failed leader is replaced, and returns as a follower', 'failover', 'stays a follower'],
-  ['a stale log gets no vote', 'stale-log', 'log is stale'],
-  ['a dead member counts toward the quorum', 'add-first', 'still counts as a member'],
-  ['remove a dead member before adding one', 'remove-first', 'You remove the dead member'],
-  ['etcd refuses the opposite order', 'add-first', 'etcd refuses'],
-  ['every member returns the same value', 'linearizable-read', 'and returns 8'],
-  ['a majority commits a write', 'commit', 'The entry is committed'],
-  ['history can be read and watched', 'watch', 'even past ones'],
-  ['nothing is overwritten', 'history', 'Nothing is overwritten'],
-  ['compaction bounds the history', 'compaction', 'would grow forever'],
-  ['an atomic change is one revision', 'watch', 'both change at revision'],
-  ['a key has generations and versions', 'generations', 'ended the first generation'],
-  ['compaction keeps only current values', 'compaction', 'already superseded'],
-  ['the B+tree stores one row per change', 'index', 'Each row holds one change'],
-  ['an in-memory index points to the rows', 'index', 'a B-tree in memory'],
-  ['a write is logged before it commits', 'recovery', 'write-ahead log (WAL) and flushed it'],
-  ['the WAL and the db recover a member together', 'recovery', 'reapplied the entry'],
-  ['a snapshot lets old segments be purged', 'snapshot', 'a purge deletes segments'],
-  ['segments are named in hexadecimal', 'rotation', 'from 0x21 to 0x31'],
-  [
-    'a snapshot is named after a term and an index',
-    'snapshot',
-    'The .snap file is named after the term and index',
-  ],
+/**
+ * The 21 claims that the article must teach. Each has the figure whose caption makes the point, or null if only the text
+ * does, and the words.
+ */
+const CLAIMS: readonly (readonly [claim: string, figure: string | null, words: string])[] = [
+  ['a follower times out, and a majority elects it', 'election', 'Two votes of three are a majority'],
+  ['a failed leader is replaced, and returns as a follower', 'election', 'newer term, and follows'],
+  ['a stale log gets no vote', 'stale-log', 'n3 rejects it'],
+  ['a member that is not running counts toward the quorum', 'add-member', 'already three of four'],
+  ['remove a dead member before adding one', null, 'remove first, and then add'],
+  ['etcd refuses the opposite order', null, 'on by default, refuses the request'],
+  ['every member returns the same value', 'reads', 'catches up first, and answers hot'],
+  ['a majority commits a write', 'commit', 'so it is committed'],
+  ['history can be read and watched', 'read-the-past', 'At revision 2, the tea is cold'],
+  ['nothing is overwritten', 'history', 'added beside it'],
+  ['compaction bounds the history', 'compaction', 'deletes cold and warm'],
+  ['an atomic change is one revision', null, 'raises it just once'],
+  ['a key has generations and versions', 'history', 'starts a new generation'],
+  ['compaction keeps the value at its revision', 'compaction', 'Hot stays'],
+  ['the B+tree stores one row per change', 'compaction', 'Five changes have left five rows'],
+  ['an in-memory index points to the rows', null, 'a second tree in memory'],
+  ['a write is logged before it commits', 'recovery', 'is in n3’s WAL'],
+  ['the WAL and the db recover a member together', 'recovery', 'applies the entry again'],
+  ['a snapshot lets old segments be purged', 'snapshot', 'purge deletes the first segment'],
+  ['segments are named in hexadecimal', 'rotation', 'in hexadecimal'],
+  ['a snapshot is named after a term and an index', null, 'named after the term and index'],
 ]
 
 const cardOf = (lang: Lang) => readGuide(lang).cards.get(ARTICLE_PAGE)!
 const figures = listArticleFigures(cardOf('en').text)
-const clips = figures.filter(({ playground }) => playground === undefined)
+const stories = new Map(
+  figures.flatMap((figure) => {
+    const name = figureName((key) => figure[key] ?? null)!
+    return isArticleFigure(name) ? [[figure.id!, name] as const] : []
+  }),
+)
 
-/** Returns the English captions of the steps that a clip plays. */
-function captionsOf({ scene, lesson, step, until }: FigureAttributes): readonly string[] {
-  return playBuiltInStory(scene ?? `lesson-${lesson}`)
-    .steps.slice(Number(step) - 1, Number(until))
+/** Returns the English captions of a figure, for every value of its slider. */
+function captionsOf(id: string): readonly string[] {
+  return listStoryVariants(playBuiltInStory(stories.get(id)!))
+    .flatMap(({ steps }) => steps)
     .map(({ headline, values }) => partsToPlainText(proseToTextParts(headline, values, 'en')))
 }
 
-test.each(CLAIMS)('a figure shows that %s', (_, id, caption) => {
-  expect(captionsOf(clips.find((clip) => clip.id === id)!).join('\n')).toContain(caption)
+test.each(CLAIMS)('the article teaches that %s', (_, id, words) => {
+  expect(id === null ? cardOf('en').text : captionsOf(id).join('\n')).toContain(words)
 })
 
-test('every clip plays at least two existing steps, and every playground appears', () => {
-  expect(CLAIMS).toHaveLength(21)
-  for (const clip of clips) {
-    const count = Number(clip.until) - Number(clip.step) + 1
-    expect([clip.id, captionsOf(clip).length, count > 1]).toEqual([clip.id, count, true])
-  }
-  expect(new Set(figures.flatMap(({ view }) => view ?? []))).toEqual(new Set(PLAYGROUND_VIEWS))
+test('every figure but the last has a story of its own, and no such story is unused', () => {
+  expect(figures.length).toBeLessThanOrEqual(20)
+  expect([...stories.keys()]).toEqual(figures.slice(0, -1).map(({ id }) => id))
+  expect([...stories.values()].sort()).toEqual(
+    [...readGuide('en').cards.keys()].filter(isArticleFigure).sort(),
+  )
 })
 
-// If this fails, a story has changed. Check the clip's steps and the text around it in each language, then update.
-test('the clips show what the text was written for', () => {
-  expect(Object.fromEntries(clips.map((clip) => [clip.id, captionsOf(clip)]))).toMatchSnapshot()
+test('the figures write one key', () => {
+  const lines = [...stories.values()]
+    .flatMap((name) => listStoryVariants(playBuiltInStory(name)))
+    .flatMap(({ runs }) => runs.flatMap((run) => run.lines))
+  const keys = lines.flatMap(({ text }) => /etcdctl (?:put|del|get) (\w+)/.exec(text)?.[1] ?? [])
+  expect(new Set(keys)).toEqual(new Set(['tea']))
+})
+
+// If this fails, a story has changed. Check the text around its figure in each language, then update.
+test('the figures show what the text was written for', () => {
+  const captions = [...stories.keys()].map((id) => [id, [...new Set(captionsOf(id))]])
+  expect(Object.fromEntries(captions)).toMatchSnapshot()
 })
 
 test.each(LANGS)(

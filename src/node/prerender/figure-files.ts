@@ -21,7 +21,12 @@ import type { StepView } from '../../model/steps/step.ts'
 import { DEFAULT_STORY_SIDE_VIEW, type StorySideViewSpec } from '../../story/page/side-view.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { drawStagePoster, type PosterContent, type PosterDrawing } from '../../renderer/poster/poster.ts'
+import {
+  drawStagePoster,
+  type PosterContent,
+  type PosterDrawing,
+  type PosterSizes,
+} from '../../renderer/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/story/stills.ts'
 import { planDemo } from '../../worker/plan/demos/plan-demo.ts'
 import { spotlightOf } from '../../web/session/steps/step-view.ts'
@@ -80,10 +85,14 @@ function buildStill(recording: Recording, pos: Pos, sideView: StorySideViewSpec)
   return defined(still, 'every step has a still frame')
 }
 
-/** Draws a still as large as the stage of a figure of this height, so that little moves when the figure starts. */
-function drawFigureStill(content: PosterContent, height: FigureHeight, lang: Lang): PosterDrawing {
+/** Returns the sizes of the stage in a figure of this height. With a still of those, little moves when the figure starts. */
+export function measureStill(height: FigureHeight): PosterSizes {
   const sizeAt = (width: number) => ({ width, height: measureStageHeight(height, width, false) })
-  const sizes = { wide: sizeAt(WIDTHS.wide), narrow: sizeAt(WIDTHS.narrow) }
+  return { wide: sizeAt(WIDTHS.wide), narrow: sizeAt(WIDTHS.narrow) }
+}
+
+function drawFigureStill(content: PosterContent, height: FigureHeight, lang: Lang): PosterDrawing {
+  const sizes = measureStill(height)
   // Above an opened member, messages that do not move are only clutter.
   const still = content.still.inside === undefined ? content.still : { ...content.still, flights: [] }
   return { ...drawStagePoster({ ...content, still }, lang, sizes.wide, sizes.narrow), sizes }

@@ -5,9 +5,15 @@ import { readFileSync } from 'node:fs'
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
 import { figureName, PLAYGROUND_VIEWS, stillPath } from '../../embed/frame-url.ts'
+import type { FigureHeight } from '../../embed/heights.ts'
 import { playgroundAttributes, type EmbedAttribute } from '../../embed/snippet.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
-import { serializePoster, type PosterDrawing, type SvgPoster } from '../../renderer/poster/poster.ts'
+import {
+  serializePoster,
+  type PosterDrawing,
+  type PosterSizes,
+  type SvgPoster,
+} from '../../renderer/poster/poster.ts'
 import { drawStepPoster } from '../../renderer/poster/step-poster.ts'
 import { playStory } from '../../sim/story/play-story.ts'
 import { formatStoryError } from '../../story/page/page.ts'
@@ -18,7 +24,7 @@ import { encodePrebuiltStory, prebuiltStoryPath } from '../../web/session/story/
 import { buildStoryStillFrames } from '../../worker/story/stills.ts'
 import { readSession } from '../read-guide.ts'
 import type { FileContent } from '../static-files.ts'
-import { drawDemoPoster, drawPlaygroundPoster } from './figure-files.ts'
+import { drawDemoPoster, drawPlaygroundPoster, measureStill } from './figure-files.ts'
 import { buildHexPalettes } from './palette.ts'
 
 /** A generated file: its path relative to the site's root, and a function that renders it. Rendering may play a story. */
@@ -42,8 +48,8 @@ export interface StoryFigure extends Figure {
   /** Plays it on the first call. Throws an error that names the line if it fails. */
   readonly play: () => PlayedStory
   readonly prebuilt: readonly [path: string, encode: () => Uint8Array]
-  /** Returns the picture of a step, counted from 1. */
-  readonly stillAt: (step: number) => Still
+  /** Returns the picture of its key moment, drawn for a figure of this height. It has the path of `still`. */
+  readonly fitStill: (height: FigureHeight) => Still
 }
 
 export const PALETTES = buildHexPalettes(
@@ -72,11 +78,13 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
     if (!played.ok) throw new Error(`${name}.md, ${formatStoryError(played.error)}`)
     return played.value
   })
-  const draw = (index: number): PosterDrawing => {
+  const draw = (sizes?: PosterSizes): PosterDrawing => {
     const story = play()
+    const index = findKeyStep(story)
     const step = defined(story.steps[index], `${name} has a step ${index + 1}`)
     const frame = buildStoryStillFrames({ ...story, steps: story.steps.slice(0, index + 1) })[index]
-    return drawStepPoster(story, step, defined(frame, 'every step has a still frame'))
+    const still = defined(frame, 'every step has a still frame')
+    return { ...drawStepPoster(story, step, still, sizes?.wide, sizes?.narrow), ...(sizes && { sizes }) }
   }
   const encode = (): Uint8Array => {
     const recording = findRecordingName(text)
@@ -88,10 +96,10 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
   }
   return {
     attributes: [[kind, id]],
-    still: createStill(lang, name, () => draw(findKeyStep(play()))),
+    still: createStill(lang, name, draw),
     play,
     prebuilt: [prebuiltStoryPath(lang, name), encode],
-    stillAt: (step) => createStill(lang, `${name}-${step}`, () => draw(step - 1)),
+    fitStill: (height) => createStill(lang, name, () => draw(measureStill(height))),
   }
 }
 

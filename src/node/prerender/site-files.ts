@@ -4,7 +4,14 @@ import * as pictures from '../../features/pictures.ts'
 import * as codecs from '../../features/codecs.ts'
 import * as featureTexts from '../../features/texts.ts'
 import { DEFAULT_LANG, LANGS, LANGUAGES, type Lang } from '../../base/lang.ts'
-import { ARTICLE_PAGE, articlePath, FAQ_PAGE, isArticle, isFaqEntry } from '../../story/story-ref.ts'
+import {
+  ARTICLE_PAGE,
+  articlePath,
+  FAQ_PAGE,
+  isArticle,
+  isArticleFigure,
+  isFaqEntry,
+} from '../../story/story-ref.ts'
 import { getLanguagePack, loadAllLanguages, installFeatureTexts } from '../../i18n/translator.ts'
 import type { FileContent } from '../static-files.ts'
 import { readGuide } from '../read-guide.ts'
@@ -24,6 +31,15 @@ import { installCodecs } from '../../model/application.ts'
 import { installPictures } from '../../renderer/close-up/revisions/application-pictures.ts'
 import { defined } from '../../base/assert.ts'
 import { figureName, galleryPath, stillPath } from '../../embed/frame-url.ts'
+import { DEFAULT_HEIGHT, type FigureHeight } from '../../embed/heights.ts'
+import { buildHeightRules } from '../../embed/style-sheet.ts'
+
+/** The heights of the article's figures, by the `class` of their element. */
+const ARTICLE_HEIGHTS: Readonly<Record<string, FigureHeight>> = {
+  short: [400, 440],
+  medium: [460, 520],
+  tall: [540, 620],
+}
 
 export interface PrerenderedSite {
   /** The site-relative path of every file. */
@@ -79,16 +95,14 @@ function listLanguageFiles(lang: Lang): readonly SiteFile[] {
   const guide = readGuide(lang)
   const stories = listStoryFigures(lang)
   const basics = listBasicFigures(lang)
-  /** A clip's still is its last step. */
   const findStill = (attributes: FigureAttributes): Still => {
     const name = defined(
       figureName((key) => attributes[key] ?? null),
       'a figure of an article has a name',
     )
     const still =
-      attributes.until === undefined
-        ? basics.find((figure) => figure.still.path === stillPath(lang, name))?.still
-        : stories.get(name)?.stillAt(Number(attributes.until))
+      stories.get(name)?.fitStill(ARTICLE_HEIGHTS[attributes.class ?? ''] ?? DEFAULT_HEIGHT) ??
+      basics.find((figure) => figure.still.path === stillPath(lang, name))?.still
     return defined(still, `the figure ${name} exists`)
   }
   const articles = [...guide.cards.values()].filter(({ name }) => isArticle(name))
@@ -105,7 +119,7 @@ function listLanguageFiles(lang: Lang): readonly SiteFile[] {
     ...basics.map(({ still }) => toStillFile(still)),
     // These are the gallery's previews. A layout for phones would add 1 MB, and so would the entries of the FAQ.
     ...[...stories]
-      .filter(([name]) => !isFaqEntry(name))
+      .filter(([name]) => !isFaqEntry(name) && !isArticleFigure(name))
       .map(([, { still }]): SiteFile => [still.path, () => still.draw(false).svg]),
     ...[...stories.values()].map(({ prebuilt }) => prebuilt),
   ]
@@ -124,6 +138,7 @@ function buildStyleSheet(fontUrl: string): string {
     readSource('./guide.css'),
     readSource('./gallery.css'),
     readSource('./article.css'),
+    buildHeightRules(Object.entries(ARTICLE_HEIGHTS).map(([name, height]) => [`etcd-scope.${name}`, height])),
   ].join('\n')
 }
 

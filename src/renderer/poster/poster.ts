@@ -28,7 +28,7 @@ const NARROW_STEPS = 4
 type Layout = 'wide' | 'narrow'
 
 /** The size of the picture in each layout, without the caption. */
-type PosterSizes = Readonly<Record<Layout, StageSize>>
+export type PosterSizes = Readonly<Record<Layout, StageSize>>
 
 /** Resolvers from color tokens to `#rrggbb`, for the light and the dark theme. */
 export type ThemePalettes = Readonly<Record<'light' | 'dark', (token: ColorToken) => string>>

@@ -27,12 +27,16 @@ const [FIGURE_WIDTH, PAD] = [320, 14]
 /** A figure is laid out wider than its column and scaled down by this factor, which leaves its smallest text 12.3 px. */
 const FIGURE_SCALE = 0.88
 
-/** Draws what an embed shows at a story's step, whose frame is `still`. `size` is that of the wide layout. */
+/**
+ * Draws what an embed shows at a story's step, whose frame is `still`. `size` is that of the wide layout. `narrowSize`
+ * applies only to a step that shows the stage alone.
+ */
 export function drawStepPoster(
   story: PlayedStory,
   step: StoryStep,
   still: StillFrame,
   size = POSTER_SIZE,
+  narrowSize = NARROW_POSTER_SIZE,
 ): PosterDrawing {
   const { lang } = story
   const captionParts = proseToTextParts(step.headline, step.values, lang)
@@ -48,7 +52,7 @@ export function drawStepPoster(
   const drawing =
     drawTwoRunsPoster(story, step, content, size) ??
     (figure === undefined
-      ? drawStagePoster(content, lang, size)
+      ? drawStagePoster(content, lang, size, narrowSize)
       : drawFigurePoster(figure, isCovered ? null : content, lang, size))
   return {
     ...drawing,

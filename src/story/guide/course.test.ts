@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { LANGS, type Lang } from '../../base/lang.ts'
 import { isChapter, listLessons } from './guide.ts'
 import { proseToText } from '../page/page.ts'
-import { ARTICLE_PAGE, FAQ_PAGE, isFaqEntry } from '../story-ref.ts'
+import { ARTICLE_PAGE, FAQ_PAGE, isArticleFigure, isFaqEntry } from '../story-ref.ts'
 import { readGuide } from '../../node/read-guide.ts'
 import { parseStory } from '../../sim/story/play-story.ts'
 
@@ -23,7 +23,7 @@ test.each(LANGS)(
     const index = readFileSync(new URL(`../../../guide/${lang}/index.md`, import.meta.url), 'utf8')
     const listed = [...index.matchAll(/\]\(([\w-]+)\.md\)/g)].map(([, name = '']) => name)
     expect([...listed, ARTICLE_PAGE, FAQ_PAGE].sort()).toEqual(
-      [...cards.keys()].filter((name) => !isFaqEntry(name)).sort(),
+      [...cards.keys()].filter((name) => !isFaqEntry(name) && !isArticleFigure(name)).sort(),
     )
     expect(sectionsOf(lang)).toEqual(sectionsOf('en'))
     expect(groups.filter(isChapter)).toHaveLength(6)

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import type { Lang } from '../../../base/lang.ts'
 import { readGuide } from '../../../node/read-guide.ts'
+import { isArticleFigure } from '../../../story/story-ref.ts'
 import { loadGlossary } from '../shared/use-guide.ts'
 import { createGuideSearch } from './search-guide.ts'
 
@@ -22,9 +23,9 @@ describe.each([
   ['en', en],
   ['zh', zh],
 ] as const)('in %s', (lang, search) => {
-  test('the title of every page finds that page among the first three results', () => {
+  test('the title of every page but the article’s figures finds that page among the first three results', () => {
     const missed = [...readGuide(lang).cards.values()].filter(
-      ({ name, title }) => !search(title).slice(0, 3).includes(`page ${name}`),
+      ({ name, title }) => !isArticleFigure(name) && !search(title).slice(0, 3).includes(`page ${name}`),
     )
     expect(missed.map(({ title }) => title)).toEqual([])
   })

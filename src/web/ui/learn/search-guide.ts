@@ -2,6 +2,7 @@ import MiniSearch from 'minisearch'
 
 import type { Guide } from '../../../story/guide/guide.ts'
 import type { GlossaryTermId } from '../../../story/guide/terms.ts'
+import { isArticleFigure } from '../../../story/story-ref.ts'
 
 /** A search result: a guide page by its name, or a glossary entry. */
 export type SearchHit =
@@ -27,11 +28,13 @@ export function createGuideSearch(
   glossary: SearchableGlossary,
 ): (query: string) => readonly SearchHit[] {
   const documents: readonly { hit: SearchHit; title: string; text: string }[] = [
-    ...[...guide.cards.values()].map(({ name, title, text }) => ({
-      hit: { kind: 'page', id: name } as const,
-      title,
-      text: text.replaceAll(NON_PROSE, ' '),
-    })),
+    ...[...guide.cards.values()]
+      .filter(({ name }) => !isArticleFigure(name))
+      .map(({ name, title, text }) => ({
+        hit: { kind: 'page', id: name } as const,
+        title,
+        text: text.replaceAll(NON_PROSE, ' '),
+      })),
     ...Object.entries(glossary).map(([id, { term, definition }]) => ({
       hit: { kind: 'term', id: id as GlossaryTermId } as const,
       title: term,
