@@ -4,6 +4,7 @@ import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { comparePos } from '../../../model/position.ts'
 import type { Step } from '../../../model/steps/step.ts'
+import type { StoryProse } from '../../../story/page/page.ts'
 import { isAwaitingQuizAnswer, isStoryNarrating, type StoryActor } from '../story/story-machine.ts'
 import { computeNextStoryPosition, getStoryCaptionAt, getStoryMoment } from '../story/story-state.ts'
 import { isAtLastStep, type StepActor } from '../steps/step-machine.ts'
@@ -99,11 +100,15 @@ function readStory(sources: ScriptSources, { motion, lang, embed }: UiViewState)
   const restMs = (): number => {
     const caption = getStoryCaptionAt(story, context)
     if (story === null || caption === null) return 0
-    const prose = [...caption.headline, ...(caption.note ?? [])]
-    const ms = readingMs(partsToPlainText(proseToTextParts(prose, caption.values, story.lang)))
+    const measure = (prose: StoryProse): number =>
+      readingMs(partsToPlainText(proseToTextParts(prose, caption.values, story.lang)))
+    const [headlineMs, noteMs] = [
+      measure(caption.headline),
+      caption.note === null ? 0 : measure(caption.note),
+    ]
     const { from, pos } = getStoryMoment(context)
     const motionMs = from !== null && hasMotion(step) ? frames.viewMs(pos.at) - frames.viewMs(from.at) : 0
-    return Math.max(MIN_REST_MS, ms - READING_SHARE_OF_MOTION * Math.min(ms, motionMs))
+    return Math.max(MIN_REST_MS, noteMs + Math.max(0, headlineMs - READING_SHARE_OF_MOTION * motionMs))
   }
   return {
     count: last + 1 - first,

@@ -9,6 +9,7 @@ export function CaptionLine({
   plainText,
   short = false,
   isDimmed = false,
+  isNoteHidden = false,
 }: {
   readonly children: ReactNode
   readonly note?: ReactNode
@@ -18,6 +19,8 @@ export function CaptionLine({
   readonly short?: boolean
   /** Whether the caption describes an earlier moment and is dimmed. */
   readonly isDimmed?: boolean
+  /** Whether the note only reserves its space for now. */
+  readonly isNoteHidden?: boolean
 }) {
   return (
     <>
@@ -32,7 +35,11 @@ export function CaptionLine({
       >
         {children}
       </p>
-      {note !== null && <p className={styles.note}>{note}</p>}
+      {note !== null && (
+        <p className={styles.note} data-hidden={isNoteHidden || undefined}>
+          {note}
+        </p>
+      )}
     </>
   )
 }

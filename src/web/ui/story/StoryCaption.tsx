@@ -29,7 +29,7 @@ import { comparePos } from '../../../model/position.ts'
 
 /**
  * Shows the current story step: a caption, or a quiz question with its answers. A clip sets `asks` to false. With `leads`,
- * a step's caption appears as its motion begins, for a story that plays by itself.
+ * a step's caption appears as its motion begins and the subcaption as it ends, for a story that plays by itself.
  */
 export function StoryCaption({
   now,
@@ -58,6 +58,7 @@ export function StoryCaption({
       {asks && now.matches('here') && <ChosenAnswer context={context} />}
       <CaptionLine
         note={hasNote ? <GlossaryText parts={note} skipped={skipped} /> : null}
+        isNoteHidden={isPlaying}
         plainText={partsToPlainText(text)}
         short={isQuiz && asks}
       >
