@@ -134,6 +134,10 @@ export const embed = {
   takeOverHint: 'Turn this moment into a playground',
   startOver: 'Start over',
   showMe: 'Show me',
+  'no-quorum': 'Too few servers are running, or can reach each other.',
+  'no-leader': 'Nobody leads now. Wait for a timer to run out…',
+  electing: 'They are electing a leader…',
+  catchingUp: (p: { name: string }) => `${p.name} is catching up…`,
 }
 
 export const timeline = {

@@ -128,6 +128,10 @@ export const embed: Catalog<'embed'> = {
   takeOverHint: '从这一刻起，自己操作这个集群',
   startOver: '从头开始',
   showMe: '看演示',
+  'no-quorum': '在运行、能互相联系的服务器太少了。',
+  'no-leader': '现在没有领导者。等一个计时器走完……',
+  electing: '正在选举领导者……',
+  catchingUp: (p) => `${p.name} 正在补齐数据……`,
 }
 
 export const timeline: Catalog<'timeline'> = {

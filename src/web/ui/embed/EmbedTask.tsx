@@ -3,8 +3,15 @@ import { CircleCheck } from 'lucide-react'
 
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
+import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
-import { useActionsLocked, useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import {
+  useActionsLocked,
+  useApp,
+  useSession,
+  useStorySelector,
+  useWorldWithoutTimers,
+} from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { RichText } from '../shared/RichText.tsx'
@@ -13,12 +20,13 @@ import { focusControlBar } from './EmbedBar.tsx'
 import bar from './EmbedBar.module.css'
 import styles from './EmbedCaption.module.css'
 
-/** Shows the task with its note or latest hint, and on success a check mark and the solved text. */
+/** Shows the task with its latest hint, its progress or its note, and on success a check mark and the solved text. */
 export function EmbedTaskCaption() {
   const t = useT('guide')
   const now = useStorySelector((state) => state)
   const { source, story, hints: opened, captionValues, setupDiffers } = now.context
   const [step] = story?.steps ?? []
+  const progress = useProgress()
   if (story?.task == null || step === undefined) return null
   const { hints, solved } = story.task
   const format = (prose: StoryProse | null | undefined) =>
@@ -55,7 +63,13 @@ export function EmbedTaskCaption() {
               <RichText parts={format(step.headline)} />
             </p>
             <p className={`${styles.caption} ${styles.note}`}>
-              {setupDiffers ? t('otherwise') : <RichText parts={note} />}
+              {setupDiffers ? (
+                t('otherwise')
+              ) : opened === 0 && progress !== null ? (
+                progress
+              ) : (
+                <RichText parts={note} />
+              )}
             </p>
           </>
         )}
@@ -71,8 +85,7 @@ export function EmbedTaskControls() {
   const { story, hints: opened } = useStorySelector(({ context }) => context)
   const isSolved = useStorySelector((now) => now.matches('solved'))
   const buttons = useExerciseButtons()
-  const given = story?.runs[0]?.recording.inputs.length
-  const hasActed = useApp(({ run }) => run.recording?.inputs.length !== given)
+  const hasActed = useHasActed()
   const isLocked = useActionsLocked()
   if (story?.task == null || isLocked) return null
   const { hints, solution } = story.task
@@ -115,4 +128,20 @@ export function EmbedTaskControls() {
       )}
     </>
   )
+}
+
+function useHasActed(): boolean {
+  const given = useStorySelector(({ context }) => context.story?.runs[0]?.recording.inputs.length)
+  return useApp(({ run }) => run.recording?.inputs.length !== given)
+}
+
+/** Says what the cluster is waiting for since the reader acted, so that a right move does not look stuck. */
+function useProgress(): string | null {
+  const t = useT('embed')
+  const world = useWorldWithoutTimers()
+  if (!useHasActed() || world === null) return null
+  const { status } = summarizeCluster(world)
+  if (status !== 'healthy' && status !== 'split') return t(status)
+  const newcomer = world.members.find((member) => member.status === 'running' && member.applied === 0)
+  return newcomer === undefined ? null : t('catchingUp', { name: newcomer.name })
 }
