@@ -55,7 +55,7 @@ export function EmbedScreen() {
   const isFigureBeside = useMediaQuery(WIDE_EMBED_MEDIA_QUERY) && figure !== null && !hasTwoRuns
   // In a frame, the host page has the title and the main landmarks.
   const isFramed = window.top !== window
-  const role = isFramed ? 'group' : undefined
+  const [Main, Footer] = isFramed ? (['div', 'div'] as const) : (['main', 'footer'] as const)
   usePlayback()
   useKeyboardShortcuts(() => undefined)
   return (
@@ -63,10 +63,10 @@ export function EmbedScreen() {
       <div className={`${styles.embed} ${hasPanel || isFigureBeside ? styles.withPanel : ''}`}>
         {/* The stage has many tab stops, so the controls come first. */}
         {(controls !== 'none' || parts.includes('timeline')) && (
-          <footer className={styles.bar} role={role}>
+          <Footer className={styles.bar}>
             {slider !== null && <StorySlider slider={slider} onSlide={(index) => embed.slide(index)} />}
             <EmbedBar>{isTask ? <TaskControls /> : null}</EmbedBar>
-          </footer>
+          </Footer>
         )}
         {hasActions && (
           <div className={styles.actions}>
@@ -76,7 +76,7 @@ export function EmbedScreen() {
         <div className={styles.caption} data-reserved={parts.includes('narration') || undefined}>
           {parts.includes('narration') ? <Caption /> : <Notices />}
         </div>
-        <main className={styles.stage} role={role} aria-label={t('shell.stage')}>
+        <Main className={styles.stage} aria-label={isFramed ? undefined : t('shell.stage')}>
           {!isFramed && <h1 className={kit.srOnly}>{title ?? 'etcdscope'}</h1>}
           {figure === null || isFigureBeside ? (
             <StageBody />
@@ -86,7 +86,7 @@ export function EmbedScreen() {
             </LazyStoryFigure>
           )}
           <StageLight />
-        </main>
+        </Main>
         {why.target !== null && (
           <div className={styles.whyCard}>
             <LazyWhyCard />
