@@ -3,8 +3,9 @@ import type { Page } from '@playwright/test'
 import { LANGS, type Lang } from '../src/base/lang.ts'
 import { DEFAULT_HEIGHT, EXERCISE_HEIGHT, WIDE_PAGE } from '../src/embed/heights.ts'
 import { getPlaylistLinks } from '../src/story/guide/guide.ts'
-import { isFaqEntry, pageNameToStoryRef } from '../src/story/story-ref.ts'
+import { pageNameToStoryRef } from '../src/story/story-ref.ts'
 import { readGuide } from '../src/node/read-guide.ts'
+import { parseStory } from '../src/sim/story/play-story.ts'
 import { IS_NIGHTLY_SCALE, rotateColumns } from '../tests/support/scale.ts'
 import { expect, test } from './site.ts'
 import { findStoryLayoutProblems, findUndrawnSubjects } from './story-checks.ts'
@@ -75,10 +76,11 @@ for (const layout of ['full page', 'embed', 'presentation'] as const)
           if (await page.evaluate(isAtLastStep, layout)) break
           await goToNextStep(page)
         }
-        // A FAQ entry has one step, and so no step bar.
+        // A story with one step has no step bar.
+        const parsed = parseStory(text)
         if (layout === 'full page')
           await expect(page.locator(`${CURRENT_STEP} > ol > li:last-child > [aria-current]`)).toHaveCount(
-            isFaqEntry(name) ? 0 : 1,
+            parsed.ok && parsed.value.outline.steps.length === 1 ? 0 : 1,
           )
       })
   })
@@ -98,7 +100,11 @@ async function openStory(page: Page, site: string, name: string, lang: Lang, lay
 /** Runs in the browser. Reads the step bar or, in an embed, the slider. */
 function isAtLastStep(layout: Layout): boolean {
   if (layout === 'embed') {
-    const [step, count] = document.querySelector('input[type=range]')!.ariaValueText!.match(/\d+/g)!
+    // A story that has only its own slider to move has no progress bar.
+    if (document.querySelector('[data-embed-play]') === null) return true
+    const [step, count] = document
+      .querySelector('[role=group] input[type=range]')!
+      .ariaValueText!.match(/\d+/g)!
     return step === count
   }
   const laterStep = document.querySelector(

@@ -18,14 +18,14 @@ import { buildArticlePage, listArticleFigures, type FigureAttributes } from './a
 const CLAIMS: readonly (readonly [claim: string, figure: string | null, words: string])[] = [
   ['a follower times out, and a majority elects it', 'election', 'Two votes of three are a majority'],
   ['a failed leader is replaced, and returns as a follower', 'election', 'newer term, and follows'],
-  ['a stale log gets no vote', 'stale-log', 'n3 rejects it'],
+  ['a stale log gets no vote', 'stale-log', 'It rejects n2'],
   ['a member that is not running counts toward the quorum', 'add-member', 'already three of four'],
   ['remove a dead member before adding one', null, 'remove first, and then add'],
   ['etcd refuses the opposite order', null, 'on by default, refuses the request'],
   ['every member returns the same value', 'reads', 'catches up first, and answers hot'],
   ['a majority commits a write', 'commit', 'so it is committed'],
   ['history can be read and watched', 'read-the-past', 'At revision 2, the tea is cold'],
-  ['nothing is overwritten', 'history', 'added beside it'],
+  ['nothing is overwritten', 'history', 'added beside cold'],
   ['compaction bounds the history', 'compaction', 'deletes cold and warm'],
   ['an atomic change is one revision', null, 'raises it just once'],
   ['a key has generations and versions', 'history', 'starts a new generation'],
@@ -52,7 +52,11 @@ const stories = new Map(
 function captionsOf(id: string): readonly string[] {
   return listStoryVariants(playBuiltInStory(stories.get(id)!))
     .flatMap(({ steps }) => steps)
-    .map(({ headline, values }) => partsToPlainText(proseToTextParts(headline, values, 'en')))
+    .map(({ headline, note, values }) =>
+      [headline, ...(note === null ? [] : [note])]
+        .map((prose) => partsToPlainText(proseToTextParts(prose, values, 'en')))
+        .join(' '),
+    )
 }
 
 test.each(CLAIMS)('the article teaches that %s', (_, id, words) => {

@@ -111,7 +111,7 @@ function renderLitWord(name: string, label: SafeHtml): SafeHtml {
   return html`<span data-etcdscope-light="${name}" data-color="${color}" tabindex="0">${label}</span>`
 }
 
-/** Renders a button that wraps with the text. Without JavaScript, it is a link to its figure. */
+/** Renders a button within the text. Without JavaScript, it is a link to its figure. */
 function renderPhraseButton(figure: string, line: string, label: SafeHtml): SafeHtml {
   const action = html`data-etcdscope="${figure}" data-act="${line}" data-play`
   return html`<a href="${figure}" role="button" ${action}>${label}</a>`
