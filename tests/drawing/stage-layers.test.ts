@@ -31,9 +31,12 @@ const STAGES = [
 /** Stage sizes on the smallest phone, with a short caption, a long caption and a question. */
 const TINY = [253, 215, 157].map((height) => ({ width: 320, height }))
 
+/** The parts of a file name touch, and rounding errors can make them overlap by this many square pixels. */
+const ROUNDING_AREA = 1e-6
+
 /** IDs of the marks with which a layer labels itself, so that it needs no `explain` line. */
 const LABELS: Partial<Record<StageLayer, RegExp>> = {
-  brace: /^brace:0:outcome$/,
+  brace: /^(brace:0:outcome|bracket:note:0)$/,
   ballot: /^message:\d+:text$/,
 }
 
@@ -133,7 +136,9 @@ function findOverlappingLabels(marks: readonly Mark[]): readonly string[] {
   return labels.flatMap((one, i) =>
     labels
       .slice(i + 1)
-      .flatMap(({ text, box }) => (overlapArea(one.box, box) > 0 ? `${one.text} on ${text}` : [])),
+      .flatMap(({ text, box }) =>
+        overlapArea(one.box, box) > ROUNDING_AREA ? `${one.text} on ${text}` : [],
+      ),
   )
 }
 
@@ -273,4 +278,18 @@ test('two different entries with the same index and term are distinguished by me
     .with([put('n3', 'red')])
   const values = ['n1', 'n2', 'n3', 'n4'].map((member) => known.get(entryIndexTermKey(9, 2), member)?.value)
   expect(values).toEqual(['blue', 'blue', 'red', 'red'])
+})
+
+test('a brace does not count a member that is down', () => {
+  const story = playStoryOrThrow(
+    '# A split\n\n```lab\nwait until everybody is up\npartition n1 n2 | n3\ncrash n2\nlayers name brace\n```\n\nSplit.',
+  )
+  const marks = buildStillFrameDrawing(buildStoryStillFrames(story)[0]!, 'en', {
+    size: STAGES[0]!,
+    emphasis: createEmphasis(getCaptionDetailLevel(story.steps[0]!)),
+  })
+  const labels = marks.flatMap((mark) =>
+    mark.kind === 'text' && mark.id.startsWith('brace:0') ? mark.text : [],
+  )
+  expect(labels).toEqual(['1 of 3', 'no majority'])
 })

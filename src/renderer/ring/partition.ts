@@ -91,9 +91,9 @@ function halfPath(line: Line, inside: Point, { width, height }: StageLayout['siz
   return hull === null ? '' : `M${hull.map(([x, y]) => `${Math.round(x)} ${Math.round(y)}`).join('L')}Z`
 }
 
-/** Draws a brace below or beside each side of a partition, labeled with its size and whether it has a quorum. */
+/** Draws a brace below or beside each side of a partition, labeled with its running members and whether they are a quorum. */
 function braceMarks({
-  world: { links, cluster },
+  world: { links, cluster, members },
   size: stage,
   layout,
   emphasis,
@@ -111,8 +111,9 @@ function braceMarks({
     const off = (centers[0]?.[axis === 'x' ? 'y' : 'x'] ?? 0) + 74 * k + 12
     const [start, end, across] = [from, to, off].map(formatCoord)
     const d = axis === 'x' ? `M${start} ${across}v8H${end}v-8` : `M${across} ${start}h8V${end}h-8`
-    const outcome = t(centers.length >= cluster.quorum ? 'majority' : 'noMajority')
-    const count = t('count', { n: centers.length, of: cluster.voters })
+    const n = members.filter(({ name, status }) => status === 'running' && group.includes(name)).length
+    const outcome = t(n >= cluster.quorum ? 'majority' : 'noMajority')
+    const count = t('count', { n, of: cluster.voters })
     // The label shrinks to stay on the stage.
     const fitting =
       axis === 'x'
