@@ -33,9 +33,15 @@ addEventListener('pointerover', ({ pointerType, target }) => {
 addEventListener('pointerout', ({ pointerType, relatedTarget }) => {
   if (pointerType !== 'touch') update(findName(relatedTarget), focused)
 })
-// A swipe has no `pointerup`, so the light stays on while the reader scrolls to the figure.
+// A swipe has no `pointerup`, so the light stays on while the reader scrolls to the figure, until the word is out of view.
+const tapped = new IntersectionObserver((entries) => {
+  if (entries.at(-1)?.isIntersecting === false) update(null, focused)
+})
 addEventListener('pointerup', ({ pointerType, target }) => {
-  if (pointerType === 'touch') update(findName(target), null)
+  if (pointerType !== 'touch') return
+  update(findName(target), null)
+  tapped.disconnect()
+  if (hovered !== null && target instanceof Element) tapped.observe(target)
 })
 // A click focuses a word too, but its light should go out when the pointer leaves.
 addEventListener('focusin', ({ target }) => {
