@@ -7,6 +7,8 @@ import type { Lang } from '../../base/lang.ts'
 import { figureName, PLAYGROUND_VIEWS, stillPath } from '../../embed/frame-url.ts'
 import type { FigureHeight } from '../../embed/heights.ts'
 import { playgroundAttributes, type EmbedAttribute } from '../../embed/snippet.ts'
+import { proseToTextParts } from '../../i18n/prose-parts.ts'
+import { partsToPlainText } from '../../i18n/text-part.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import {
   serializePoster,
@@ -48,7 +50,7 @@ export interface StoryFigure extends Figure {
   /** Plays it on the first call. Throws an error that names the line if it fails. */
   readonly play: () => PlayedStory
   readonly prebuilt: readonly [path: string, encode: () => Uint8Array]
-  /** Returns the picture of its key moment, drawn for a figure of this height. It has the path of `still`. */
+  /** Returns the picture of its key moment, drawn for a figure of this height and with its subcaption. It has the path of `still`. */
   readonly fitStill: (height: FigureHeight) => Still
 }
 
@@ -84,7 +86,10 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
     const step = defined(story.steps[index], `${name} has a step ${index + 1}`)
     const frame = buildStoryStillFrames({ ...story, steps: story.steps.slice(0, index + 1) })[index]
     const still = defined(frame, 'every step has a still frame')
-    return { ...drawStepPoster(story, step, still, sizes?.wide, sizes?.narrow), ...(sizes && { sizes }) }
+    const drawing = drawStepPoster(story, step, still, sizes?.wide, sizes?.narrow)
+    if (sizes === undefined) return drawing
+    const note = partsToPlainText(proseToTextParts(step.note ?? [], step.values, lang))
+    return { ...drawing, sizes, caption: `${drawing.caption} ${note}`.trim() }
   }
   const encode = (): Uint8Array => {
     const recording = findRecordingName(text)
