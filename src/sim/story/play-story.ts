@@ -16,7 +16,7 @@ import {
   type StoryProse,
 } from '../../story/page/page.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
-import { parseStoryPage } from '../../story/page/parse-page.ts'
+import { MAX_PAGE_LENGTH, parseStoryPage } from '../../story/page/parse-page.ts'
 import {
   fillInSliderValue,
   findSlider,
@@ -90,6 +90,12 @@ export function parseStory(text: string, untrusted = false): Result<ParsedStory,
   try {
     const slider = findSlider(page.blocks)
     if (slider === null) return ok({ page, outline: buildStoryOutline(page) })
+    const lengths = slider.values.map((value) => fillInSliderValue(text, slider.name, value).length)
+    if (lengths.reduce((sum, length) => sum + length) > MAX_PAGE_LENGTH)
+      throw new StoryError(
+        slider.line,
+        `the stories of all values together have more than ${MAX_PAGE_LENGTH} characters`,
+      )
     const variants = slider.values.map((value) => parseVariant(page, slider, value))
     return ok({
       ...defined(variants[slider.index], 'a slider has a default'),

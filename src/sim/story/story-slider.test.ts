@@ -22,6 +22,11 @@ test('each value of a slider gives a story of its own, and the default is shown'
 
 test.each([
   ['check $members', 'check 3', 'line 20: with members=1, "3 are voters" is not true here'],
+  [
+    'check $members',
+    `# ${'long '.repeat(15_000)}\ncheck $members`,
+    'line 4: the stories of all values together',
+  ],
   ['if 3 5', 'if 3 4', 'line 11: "4" is not a value of the slider: choose from 1, 3, 5'],
   [/slider .*/, '', 'line 11: "lab if" needs a slider'],
   ['crash n2', 'slider a 1 2: A', 'line 12: a story can have only one slider'],
