@@ -70,16 +70,20 @@ test('etcd refuses to add the replacement first, as the article says', async ({ 
 })
 
 test('the article fits a phone, switches language and passes axe', async ({ page, site }) => {
+  const waitForTask = async () => {
+    await expectLive(page.locator('#opening'))
+    await locateFrame(page.locator('#opening')).locator('[data-exercise=attempting]').waitFor()
+  }
   await page.setViewportSize({ width: 320, height: 640 })
   await page.goto(site + ARTICLE)
-  await expectLive(page.locator('#opening'))
+  await waitForTask()
   const pageWidth = () => page.evaluate(() => document.documentElement.scrollWidth)
   expect(await pageWidth()).toBe(320)
   expect(await axeViolations(page)).toEqual([])
   await page.emulateMedia({ colorScheme: 'dark' })
   await page.getByRole('link', { name: '中文' }).click()
   await expect(page.locator('#election')).toHaveAttribute('title', '一次选举')
-  await expectLive(page.locator('#opening'))
+  await waitForTask()
   expect(await pageWidth()).toBe(320)
   expect(await axeViolations(page)).toEqual([])
 })

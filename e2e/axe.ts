@@ -10,6 +10,7 @@ const AXE_PATH = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 /** Runs axe on the page and its frames, and returns one line per violated rule, with the offending elements. */
 export async function axeViolations(page: Page): Promise<readonly string[]> {
   for (const frame of page.frames()) {
+    await frame.evaluate(finishAnimations)
     if (await frame.evaluate(() => 'axe' in window)) continue
     await frame.evaluate(readFileSync(AXE_PATH, 'utf8'))
     await frame.evaluate(() => axe.configure({ allowedOrigins: ['<unsafe_all_origins>'] }))
@@ -21,4 +22,10 @@ export async function axeViolations(page: Page): Promise<readonly string[]> {
       ({ id, nodes }) => `${id}: ${nodes.map((node) => node.target.join(' ')).join(', ')}`,
     )
   })
+}
+
+/** Runs in the browser. Text that is still fading in would fail the contrast rule. */
+function finishAnimations(): void {
+  for (const animation of document.getAnimations())
+    if (Number.isFinite(animation.effect?.getComputedTiming().endTime)) animation.finish()
 }

@@ -235,10 +235,7 @@ crash n2
 n2 is off.
 `
 
-test('a task reports a failed button and success in its caption, and can show how', async ({
-  page,
-  site,
-}) => {
+test('a task reports success and a failed button, and can show how', async ({ page, site }) => {
   await open(page, site, 390, `story=${compressTextForUrl(TASK)}`)
   const caption = page.locator('[aria-live] [data-narration]')
   await expect(caption).toHaveText('Switch n2 off.')
