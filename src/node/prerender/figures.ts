@@ -50,8 +50,11 @@ export interface StoryFigure extends Figure {
   /** Plays it on the first call. Throws an error that names the line if it fails. */
   readonly play: () => PlayedStory
   readonly prebuilt: readonly [path: string, encode: () => Uint8Array]
-  /** Returns the picture of its key moment, drawn for a figure of this height and with its subcaption. It has the path of `still`. */
-  readonly fitStill: (height: FigureHeight) => Still
+  /**
+   * Returns a picture for a figure of this height, with the subcaption and the path of `still`. It shows a step, counted
+   * from 1, or else the key moment.
+   */
+  readonly fitStill: (height: FigureHeight, step?: number) => Still
 }
 
 export const PALETTES = buildHexPalettes(
@@ -80,9 +83,9 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
     if (!played.ok) throw new Error(`${name}.md, ${formatStoryError(played.error)}`)
     return played.value
   })
-  const draw = (sizes?: PosterSizes): PosterDrawing => {
+  const draw = (sizes?: PosterSizes, stepNumber?: number): PosterDrawing => {
     const story = play()
-    const index = findKeyStep(story)
+    const index = stepNumber === undefined ? findKeyStep(story) : stepNumber - 1
     const step = defined(story.steps[index], `${name} has a step ${index + 1}`)
     const frame = buildStoryStillFrames({ ...story, steps: story.steps.slice(0, index + 1) })[index]
     const still = defined(frame, 'every step has a still frame')
@@ -104,7 +107,7 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
     still: createStill(lang, name, draw),
     play,
     prebuilt: [prebuiltStoryPath(lang, name), encode],
-    fitStill: (height) => createStill(lang, name, () => draw(measureStill(height))),
+    fitStill: (height, step) => createStill(lang, name, () => draw(measureStill(height), step)),
   }
 }
 

@@ -100,8 +100,9 @@ function listLanguageFiles(lang: Lang): readonly SiteFile[] {
       figureName((key) => attributes[key] ?? null),
       'a figure of an article has a name',
     )
+    const step = attributes.still === undefined ? undefined : Number(attributes.still)
     const still =
-      stories.get(name)?.fitStill(ARTICLE_HEIGHTS[attributes.class ?? ''] ?? DEFAULT_HEIGHT) ??
+      stories.get(name)?.fitStill(ARTICLE_HEIGHTS[attributes.class ?? ''] ?? DEFAULT_HEIGHT, step) ??
       basics.find((figure) => figure.still.path === stillPath(lang, name))?.still
     return defined(still, `the figure ${name} exists`)
   }
