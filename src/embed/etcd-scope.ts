@@ -123,7 +123,9 @@ async function runButton(embed: EtcdScope, { scene, seek, act, play }: DOMString
   if (seek !== undefined) await embed.call('seek', [seek])
   if (act !== undefined) {
     const { stderr, exit } = (await embed.call('act', [act, { watch: true }])) as PrintedLine
-    if (exit !== 0 && stderr !== '') {
+    // The reader has interrupted the line, as by scrubbing back.
+    if (exit !== 0 && stderr === '') return
+    if (exit !== 0) {
       await embed.call('showFailure', [act, stderr])
       throw new Error(stderr)
     }

@@ -27,25 +27,39 @@ function update(nowHovered: string | null, nowFocused: string | null): void {
   for (const listener of listeners) listener()
 }
 
+/** Whether the observed word has been in view. One that gets the focus may still be scrolling there. */
+let wasInView = false
+const observer = new IntersectionObserver((entries) => {
+  for (const { isIntersecting } of entries) {
+    if (wasInView && !isIntersecting) update(null, null)
+    wasInView = isIntersecting
+  }
+})
+
+/** A tapped or focused word would otherwise veil every figure that the reader scrolls to. */
+function turnOffOutOfView(target: EventTarget | null): void {
+  observer.disconnect()
+  wasInView = false
+  if (target instanceof Element && findName(target) !== null) observer.observe(target)
+}
+
 addEventListener('pointerover', ({ pointerType, target }) => {
   if (pointerType !== 'touch') update(findName(target), focused)
 })
 addEventListener('pointerout', ({ pointerType, relatedTarget }) => {
   if (pointerType !== 'touch') update(findName(relatedTarget), focused)
 })
-// A swipe has no `pointerup`, so the light stays on while the reader scrolls to the figure, until the word is out of view.
-const tapped = new IntersectionObserver((entries) => {
-  if (entries.at(-1)?.isIntersecting === false) update(null, focused)
-})
+// A swipe has no `pointerup`, so the light stays on while the reader scrolls to the figure.
 addEventListener('pointerup', ({ pointerType, target }) => {
   if (pointerType !== 'touch') return
   update(findName(target), null)
-  tapped.disconnect()
-  if (hovered !== null && target instanceof Element) tapped.observe(target)
+  turnOffOutOfView(target)
 })
 // A click focuses a word too, but its light should go out when the pointer leaves.
 addEventListener('focusin', ({ target }) => {
-  if (target instanceof Element && target.matches(':focus-visible')) update(null, findName(target))
+  if (!(target instanceof Element && target.matches(':focus-visible'))) return
+  update(null, findName(target))
+  turnOffOutOfView(target)
 })
 addEventListener('focusout', () => update(hovered, null))
 // This is all that the page learns of a tap in a figure.

@@ -48,8 +48,8 @@ export interface ScriptSources {
 const STORY_MOTION_PART = 0.6
 /** The least time for which a story shows the result of a motion. */
 const MIN_REST_MS = 1500
-/** A motion takes most of the reader's attention, so only this share of it counts as reading time. */
-const READING_SHARE_OF_MOTION = 0.5
+/** A motion takes most of the reader's attention, so only this share of its caption counts as read. */
+const SHARE_READ_IN_MOTION = 0.5
 
 /** Returns the script that is open, or null in free play and in an exercise. */
 export function readScript(sources: ScriptSources, view: UiViewState): Script | null {
@@ -85,7 +85,7 @@ function readDemo(sources: ScriptSources, { motion, lang }: UiViewState): Script
 }
 
 function readStory(sources: ScriptSources, { motion, lang, embed }: UiViewState): Script {
-  const { story: actor, frames } = sources
+  const { story: actor } = sources
   const now = actor.getSnapshot()
   const { context } = now
   const { story, step, answer } = context
@@ -106,9 +106,7 @@ function readStory(sources: ScriptSources, { motion, lang, embed }: UiViewState)
       measure(caption.headline),
       caption.note === null ? 0 : measure(caption.note),
     ]
-    const { from, pos } = getStoryMoment(context)
-    const motionMs = from !== null && hasMotion(step) ? frames.viewMs(pos.at) - frames.viewMs(from.at) : 0
-    return Math.max(MIN_REST_MS, noteMs + Math.max(0, headlineMs - READING_SHARE_OF_MOTION * motionMs))
+    return Math.max(MIN_REST_MS, noteMs + headlineMs * (hasMotion(step) ? 1 - SHARE_READ_IN_MOTION : 1))
   }
   return {
     count: last + 1 - first,

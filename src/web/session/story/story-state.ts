@@ -47,7 +47,7 @@ export interface StoryMachineContext extends StoryPosition, ExerciseGoalStatus {
   /** Markdown source of the story. Empty until it has loaded. */
   readonly text: string
   readonly story: PlayedStory | null
-  /** The option that the user has chosen on the story's slider, or null for its default. It outlasts a reload. */
+  /** The option that the user has chosen on the story's slider, or null for its default. It survives a change of language. */
   readonly sliderIndex: number | null
   /** Furthest step that the user has seen. The titles of later steps are hidden. */
   readonly furthest: number
