@@ -89,8 +89,8 @@ function titleMarks(
     ...title,
     ...fittingLabel('panel:status', statuses, room - width - size, {
       ...style,
-      x: header.x + header.width,
-      anchor: 'end',
+      // It follows the title, because a recorded story has a link at the other end of this line.
+      x: header.x + width + 0.75 * size,
       size: space.minFontSize + 2,
       fill: view.status === 'down' ? 'bad' : 'i2',
     }),
