@@ -9,7 +9,7 @@ import type { StageMoment } from './shared/input.ts'
 type Moment = Pick<StageMoment, 'world' | 'flights' | 'entryAt'>
 type MarkPredicate = (mark: Mark, moment: Moment) => boolean
 
-/** What a name such as `leader` stands for. */
+/** The color and the matching marks of a name such as `leader`. */
 export interface Light {
   /** The color of the word and of the glow. `t2` is that of the first leader's term, and `i1` is neutral. */
   readonly color: Extract<ColorToken, 't2' | 't3' | 'bad' | 'i1'>
@@ -57,7 +57,7 @@ export function getLight(name: string): Light {
   throw new Error(`"${name}" names nothing to light up. Use n2, key=value, or one of ${known}.`)
 }
 
-/** Returns the marks of everything that a light stands for. A thing includes the marks whose IDs extend its own. */
+/** Returns the marks of everything that a light matches. A thing includes the marks whose IDs extend its own. */
 export function findLitMarks({ matches }: Light, marks: readonly Mark[], moment: Moment): readonly Mark[] {
   const prefixes = marks.filter((mark) => matches(mark, moment)).map(({ id }) => `${id}:`)
   // A line that ties a thing to a member runs on under that member.

@@ -260,7 +260,7 @@ test.each([
     const marks = buildStillFrameDrawing(still, 'en', { size: { width, height: 400 }, emphasis })
     const texts = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []))
     expect([...wanted, ...unwanted, 'n2'].filter((text) => texts.includes(text))).toEqual(wanted)
-    expect(findOverlappingLabels(marks.filter(({ id }) => !id.includes(':name')))).toEqual([])
+    expect(findOverlappingLabels(marks)).toEqual([])
   }
 })
 

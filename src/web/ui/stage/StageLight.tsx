@@ -17,7 +17,7 @@ const MARGIN = { hole: 4, glow: 7 }
 /** The light that the host page has asked for, or null. */
 export const stageLight = createStore<Light | null>(() => null)
 
-/** Veils the stage except for what `stageLight` stands for. It does no work while that is null. */
+/** Veils the stage except for what `stageLight` matches. It does no work while that is null. */
 export function StageLight() {
   const light = useStore(stageLight)
   return light === null ? null : <Veil light={light} />
