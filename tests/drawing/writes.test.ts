@@ -93,3 +93,33 @@ test('on a phone, the newest writes stay on the stage', () => {
   expect(cells.map(({ text }) => text?.at(-1)).join('')).toBe('45678')
   expect(cells.every(({ box }) => box.x > 70 && box.x + box.width < 390)).toBe(true)
 })
+
+/** Draws n1 after three writes, and returns the indexes of its WAL's entries and all texts. */
+function drawBareStorage(show: string, width: number, segmentBytes: number) {
+  const lines = `set walSegmentBytes=${segmentBytes}\n${START}\netcdctl put tea warm\netcdctl put tea hot\nwait 1ms`
+  const story = playStoryOrThrow(
+    `# Bare\n\n\`\`\`lab\n${lines}\nlayers name value\nshow ${show}\n\`\`\`\n\nSo it is.\n`,
+  )
+  const marks = buildStillFrameDrawing(buildStoryStillFrames(story)[0]!, 'en', {
+    size: { width, height: 380 },
+    emphasis: buildCaptionEmphasis(story.steps[0]!, []),
+  })
+  const records = listDrawnItems(marks).filter(({ kind }) => kind === 'wal-record')
+  return { indexes: records.map(({ entry }) => entry?.index), texts: listTexts(marks) }
+}
+
+test.each([688, 358])(
+  'a bare WAL labels each write, and only counts etcd’s own segments at %i px',
+  (width) => {
+    const { indexes, texts } = drawBareStorage('wal n1 with open-segment', width, 380)
+    expect(indexes).toEqual([8, 9, 10, 11])
+    expect(texts).toEqual(expect.arrayContaining(['cold', 'warm', 'hot', '2 older segments']))
+  },
+)
+
+test('a bare overview starts at the first write, and says which row a crash would lose', () => {
+  const { indexes, texts } = drawBareStorage('inside n1 with storage', 688, 4096)
+  expect(indexes).toEqual([9, 10, 11])
+  expect(texts).not.toContain('8')
+  expect(texts).toContain('not flushed yet')
+})

@@ -276,6 +276,7 @@ export const picture = {
   droppedBrief: (p: { index: number }) => `≤${p.index} dropped`,
   open: 'open',
   closed: 'closed',
+  notFlushed: 'not flushed yet',
   notNeeded: 'not needed',
   deleted: 'deleted',
   olderSegments: (p: { n: number }) => `${p.n} older ${pluralize(p.n, 'segment', 'segments')}`,

@@ -34,7 +34,7 @@ const CLAIMS: readonly (readonly [claim: string, figure: string | null, words: s
   ['an in-memory index points to the rows', null, 'a second tree in memory'],
   ['a write is logged before it commits', 'recovery', 'is in n3’s WAL'],
   ['the WAL and the db recover a member together', 'recovery', 'applies the entry again'],
-  ['a snapshot lets old segments be purged', 'snapshot', 'purge deletes the first segment'],
+  ['a snapshot lets old segments be purged', 'snapshot', 'so the purge deletes them'],
   ['segments are named in hexadecimal', 'rotation', 'in hexadecimal'],
   ['a snapshot is named after a term and an index', null, 'named after the term and index'],
 ]

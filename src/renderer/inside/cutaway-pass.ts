@@ -13,6 +13,7 @@ import type { Interior } from './overview-marks.ts'
 import { fittingLabel } from '../storage/piece-marks.ts'
 import { memberTitleMarks } from './member-title.ts'
 import { layoutPieces, logCellBox } from './pieces.ts'
+import { findFirstShownIndex } from '../storage/first-shown-index.ts'
 import { measureQuadrants, quadrantBox } from './quadrants.ts'
 import { ackBarEnd, raftLogMarks } from './raft-log.ts'
 import { dimmingOf, panOf } from './subject.ts'
@@ -56,7 +57,7 @@ export function findCutawayPoint(
   const cutaway = context.layout.cutaways?.find(({ member, openness }) => member === name && openness === 1)
   const last = context.world.members.find((member) => member.name === name)?.last.index
   if (cutaway === undefined || last === undefined) return null
-  const quadrants = measureQuadrants(cutaway)
+  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context))
   const { x, y } =
     what === 'ack'
       ? ackBarEnd(quadrants)
@@ -75,7 +76,7 @@ function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
   const { member: name, openness } = cutaway
   const id = `cutaway:${name}`
   const box = currentCutawayBox(cutaway)
-  const quadrants = measureQuadrants(cutaway)
+  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context))
   const steps = context.storage?.at(-1)?.view.member === name ? context.storage : []
   const blend = blendStates(steps, layoutPieces(quadrants), OVERVIEW_CHOREOGRAPHY, context)
   const member = context.world.members.find((one) => one.name === name)

@@ -36,6 +36,7 @@ export function dbMarks(interior: Interior): readonly Mark[] {
     ...dbCopyNoteMarks(interior),
     ...snapshotNoteMarks(interior),
     ...frameMarks(interior),
+    ...unflushedMarks(interior),
     ...blend.all('older').flatMap((older) => olderMarks(older, interior)),
     ...blend.all('row').flatMap((row) => rowMarks(row, interior)),
   ]
@@ -58,6 +59,24 @@ function frameMarks({ blend, quadrants, context }: Interior): readonly Mark[] {
       fill: 'bad',
     }),
   ]
+}
+
+/** Says below the newest row that it would not survive a crash yet, although it is drawn on the disk. */
+function unflushedMarks({ blend, quadrants, context }: Interior): readonly Mark[] {
+  const row = blend.all('row').findLast(({ pose }) => pose.hatch > 0)
+  if (row === undefined || blend.view.memory?.hasNoSpaceAlarm === true) return []
+  const { storeX, width, leaves } = quadrants
+  const text = context.t('notFlushed')
+  const half = estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold) / 2
+  return factLabel('db:unflushed', [text], width, {
+    x: Math.min(boxCenter(row.pose).x, storeX + width - half),
+    y: leaves.y + leaves.height + 16,
+    anchor: 'middle',
+    size: FONT_SIZE.note,
+    weight: WEIGHT.bold,
+    fill: 'i1',
+    opacity: clamp(row.pose.hatch) * fadeOf(row),
+  })
 }
 
 /** Says why a snapshot lets the member drop log entries. */

@@ -63,9 +63,9 @@ function pose(box: Box, { opacity = 1, hatch = 0, fill = 1 }: Partial<OverviewPo
 }
 
 /** Returns the cell of a log index, given the log's last. An index that has scrolled out lies left of the first cell. */
-export function logCellBox(index: number, lastIndex: number, { log }: Quadrants): Box {
+export function logCellBox(index: number, lastIndex: number, { log, firstIndex }: Quadrants): Box {
   const pitch = (log.width + 4) / log.cells
-  const slot = Math.max(-0.3, index - 1 - Math.max(0, lastIndex - log.cells))
+  const slot = Math.max(-0.3, index - 1 - Math.max(0, firstIndex - 1, lastIndex - log.cells))
   return { x: log.x + slot * pitch, y: log.y, width: pitch - 4, height: log.height }
 }
 
@@ -98,7 +98,7 @@ const LABELED_DIGITS = 3.3
 /** Stacks the segments, oldest first. Those for which there is no room keep only their name and an edge, or are counted. */
 function walPieces(
   { segments, olderSegments, segmentBytes }: WalView,
-  { wal, isBare }: Quadrants,
+  { wal, log, isBare, firstIndex }: Quadrants,
 ): readonly Piece[] {
   const lines = Math.max(1, Math.floor((wal.height - wal.trayHeight) / NAME_HEIGHT))
   const countHeight = olderSegments > 0 || segments.length > lines ? NAME_HEIGHT : 0
@@ -118,11 +118,13 @@ function walPieces(
       hatch: Number(segment.state === 'open'),
       fill: Number(segment.state !== 'released'),
     }
-    const spareCells =
-      segment.state === 'open' ? Math.max(0, Math.ceil((segmentBytes - segment.bytes) / entryBytes)) : 0
+    const records = segment.records.filter(({ type, index }) => type !== 'entry' || index >= firstIndex)
+    // A bare tray has the log's columns, so that each record is below its entry.
+    const unused = isBare ? log.cells - records.length : (segmentBytes - segment.bytes) / entryBytes
+    const spareCells = segment.state === 'open' ? Math.max(0, Math.ceil(unused)) : 0
     return [
       { kind: 'tray', id, pose: pose(box, levels), segment },
-      ...recordPieces(id, segment, isBare ? 0 : spareCells, wal.width - 8, isBare ? LABELED_DIGITS : 2),
+      ...recordPieces(id, { ...segment, records }, spareCells, wal.width - 8, isBare ? LABELED_DIGITS : 2),
     ]
   })
 }

@@ -12,6 +12,8 @@ export interface Quadrants {
   readonly isNarrow: boolean
   /** Whether both halves share a narrow cutaway. The WAL's records then say what they hold. */
   readonly isBare: boolean
+  /** The log and the WAL leave out the entries before this one. */
+  readonly firstIndex: number
   /** Whether there is no room for subtitles and full-size cells. */
   readonly isCompact: boolean
   /** The left edges of the two halves, and the width of each. */
@@ -38,12 +40,18 @@ export interface Quadrants {
 /** The height in pixels of a narrow cutaway's header, which has its name and the choice of half. */
 const NARROW_HEADER = 44
 
+/** The height in pixels of a bare cutaway's WAL and db. */
+const BARE_ROW_HEIGHT = 70
+
 const cache = new MemoCache<Quadrants>(8)
 
 /** Lays out a cutaway. Equal boxes give the same object, as long as it is cached. */
-export function measureQuadrants(cutaway: Pick<Cutaway, 'box' | 'isNarrow' | 'isBare'>): Quadrants {
+export function measureQuadrants(
+  cutaway: Pick<Cutaway, 'box' | 'isNarrow' | 'isBare'>,
+  firstIndex = 0,
+): Quadrants {
   const { box, isNarrow, isBare = false } = cutaway
-  return cache.getOrCompute(JSON.stringify([box, isNarrow, isBare]), () => {
+  return cache.getOrCompute(JSON.stringify([box, isNarrow, isBare, firstIndex]), () => {
     const [pad, gutter, keyWidth] = isBare
       ? [10, 0.04 * box.width, 38]
       : isNarrow
@@ -59,7 +67,7 @@ export function measureQuadrants(cutaway: Pick<Cutaway, 'box' | 'isNarrow' | 'is
     const memoryTitleY = top + (isCompact ? 21 : 36)
     const diskTitleY = dividerY + (isCompact ? 21 : 46)
     const footerY = bottom - (isCompact ? 10 : 20)
-    const rowsHeight = isBare ? 76 : clamp(footerY - diskTitleY - 72, 50, 124)
+    const rowsHeight = isBare ? BARE_ROW_HEIGHT : clamp(footerY - diskTitleY - 72, 50, 124)
     const columns = { x: storeX + keyWidth, width: width - keyWidth }
     const lanesY = memoryTitleY + (isCompact ? 8 : 18)
     const walY = diskTitleY + (isCompact ? 4 : 12)
@@ -67,6 +75,7 @@ export function measureQuadrants(cutaway: Pick<Cutaway, 'box' | 'isNarrow' | 'is
       box,
       isNarrow,
       isBare,
+      firstIndex,
       isCompact,
       logX,
       storeX,
@@ -80,14 +89,14 @@ export function measureQuadrants(cutaway: Pick<Cutaway, 'box' | 'isNarrow' | 'is
         y: memoryTitleY + (isCompact ? 26 : 40),
         width,
         height: isCompact ? 44 : 60,
-        cells: clamp(Math.floor(width / 62), 3, 10),
+        cells: clamp(Math.floor(width / (isBare ? 76 : 62)), 3, 10),
       },
       wal: {
         x: logX,
         y: walY,
         width,
         height: bottom - 10 - walY,
-        trayHeight: isBare ? 76 : bottom - dividerY < 330 ? 30 : 38,
+        trayHeight: isBare ? BARE_ROW_HEIGHT : bottom - dividerY < 330 ? 30 : 38,
       },
       lanes: { ...columns, y: lanesY, height: dividerY - (isCompact ? 26 : 36) - lanesY },
       leaves: {

@@ -2,18 +2,23 @@ import { max } from 'd3'
 
 import type { WalSegmentView, WalView } from '../../../model/frames/storage.ts'
 import type { Box } from '../../graphics/geometry.ts'
-import { NARROW_STAGE_WIDTH } from '../../graphics/measures.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 import type { Emphasis, FeaturedPart } from '../../../model/frames/emphasis.ts'
 
 /** The three bands of the WAL close-up, in stage pixels, and its font sizes. */
 export interface WalGeometry {
   readonly isNarrow: boolean
+  /** Whether this is a bare close-up. It has a larger scale, so that each entry can say what it holds. */
+  readonly isBare: boolean
+  /** Closed segments that end before this entry are only counted. */
+  readonly firstIndex: number
   /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A spotlight or a bare close-up has only those that it features. */
   readonly hasPurge: boolean
   readonly hasFiles: boolean
   /** Whether the heading counts the entries toward the next snapshot, in place of the size limit. */
   readonly hasCounter: boolean
+  /** Whether to draw the size limit. */
+  readonly hasLimit: boolean
   /** Whether there is a line below the open segment for its latest term and vote. */
   readonly hasVoteLabel: boolean
   /** Whether the segments' names have all their zeros. */
@@ -46,15 +51,18 @@ const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_SCALE] = [8, 1.4]
 
 export function measureWal(
   { area, isNarrow, minFontSize }: CloseUpSpace,
-  { mode, parts, isBare }: Emphasis,
+  { mode, parts, isBare = false }: Emphasis,
+  firstIndex = 0,
 ): WalGeometry {
-  const showsAll = mode !== 'spotlight' && isBare === undefined
+  const showsAll = mode !== 'spotlight' && !isBare
   const shows = (part: FeaturedPart): boolean => showsAll || parts.includes(part)
   const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
-  const [headingHeight, filesHeight] = isSmall ? [30, 36] : [36, 50]
   const [hasPurge, hasFiles] = [shows('purge'), shows('snapshot')]
   // The counter and the purge's timer would share the heading.
   const hasCounter = parts.includes('snapshot') && !parts.includes('purge')
+  const hasLimit = !hasCounter && (!isBare || shows('open-segment'))
+  const hasHeading = hasLimit || hasCounter || isNarrow
+  const [headingHeight, filesHeight] = [hasHeading ? (isSmall ? 30 : 36) : 0, isSmall ? 36 : 50]
   const footerHeight = hasFiles
     ? Math.round((hasCounter ? FEATURED_FOOTER_SCALE : 1) * filesHeight)
     : EMPTY_FOOTER_HEIGHT
@@ -62,18 +70,21 @@ export function measureWal(
   const label = Math.max(minFontSize, isSmall ? 12 : 15)
   return {
     isNarrow,
+    isBare,
+    firstIndex,
     hasPurge,
     hasFiles,
     hasCounter,
+    hasLimit,
     hasVoteLabel,
-    hasFullNames: !isNarrow || (isBare === true && (!hasPurge || area.width >= NARROW_STAGE_WIDTH)),
-    hasOvershoot: shows('open-segment'),
-    isTailOnly: parts.includes('open-segment') && isBare === undefined,
+    hasFullNames: isBare ? !hasFiles : !isNarrow,
+    hasOvershoot: shows('open-segment') && !isBare,
+    isTailOnly: parts.includes('open-segment') && !isBare,
     heading: { ...area, height: headingHeight },
     rows: {
       x: area.x,
       y: area.y + headingHeight,
-      width: area.width - (isNarrow || !hasPurge ? GUTTER.narrow : GUTTER.wide),
+      width: area.width - (isNarrow || isBare || !hasPurge ? GUTTER.narrow : GUTTER.wide),
       height: area.height - headingHeight - footerHeight - (hasVoteLabel ? label + 4 : 0),
     },
     footer: { ...area, y: area.y + area.height - footerHeight, height: footerHeight },
@@ -84,6 +95,8 @@ export function measureWal(
 
 /** The numbers of bytes that the width of the rows may stand for. Few and far apart, so that the scale rarely changes. */
 const SPANS = [1280, 1440, 1920, 2560, 3840, 5120]
+/** The span of a bare close-up whose segments fit into it. */
+const BARE_SPAN = 540
 /** The bytes by which a segment of small records usually overshoots the limit. */
 const USUAL_OVERSHOOT = 240
 /** A window shows at least this many of its largest recent record. */
@@ -99,8 +112,9 @@ export interface ByteScale {
   readonly isWindowed: boolean
 }
 
-export function pickByteScale({ segments, segmentBytes }: WalView): ByteScale {
+export function pickByteScale({ segments, segmentBytes }: WalView, { isBare }: WalGeometry): ByteScale {
   const longest = max(segments, ({ bytes }) => bytes) ?? 0
+  if (isBare && Math.max(segmentBytes, longest) <= BARE_SPAN) return { span: BARE_SPAN, isWindowed: false }
   const needed = Math.max(segmentBytes + USUAL_OVERSHOOT, longest)
   const span = SPANS.find((one) => one >= needed)
   if (span !== undefined) return { span, isWindowed: false }

@@ -2,7 +2,7 @@ import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../../graphics/geom
 import { fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
-import type { WalPicture } from './picture.ts'
+import { listEntries, type WalPicture } from './picture.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** Real etcd's segment size in bytes (`wal.SegmentSizeBytes`). */
@@ -12,6 +12,9 @@ export const NARROW_TIMER_WIDTH = 176
 
 /** The pixels that the limit's handle and the note after it take at most. */
 const HANDLE_WITH_NOTE_WIDTH = 330
+
+/** How far an interrupted limit line reaches into a tray from each side, as a share of its height. */
+const STUB_SHARE = 0.18
 
 const LINE = { stroke: 'i1', width: STROKE.regular, dash: DASH.regular } as const
 
@@ -74,13 +77,17 @@ export function limitLabelMarks(picture: WalPicture): readonly Mark[] {
   ]
 }
 
-/** Draws the limit line. It is interrupted where it would cross a segment's name or a label under a flag. */
-export function limitLineMarks({ trays, limitX }: WalPicture): readonly Mark[] {
-  const marks = trays.map(({ id, box, pose, enter, exit }) =>
-    shapeMark(`${id}:limit`, `M0 ${box.y - 4}v${box.height + 8}`, {
+/** Draws the limit line. It is interrupted where it would cross a segment's name, a label under a flag, or an entry of a bare close-up. */
+export function limitLineMarks({ geometry, trays, limitX }: WalPicture): readonly Mark[] {
+  const marks = trays.map((tray) => {
+    const { id, box, pose, enter, exit } = tray
+    const crossesEntry = listEntries([tray]).some(({ box: { x, width } }) => x < limitX && limitX < x + width)
+    const [top, length] = [box.y - 4, box.height + 8]
+    const stubs = `M0 ${top}v${STUB_SHARE * length}M0 ${top + length}v${-STUB_SHARE * length}`
+    return shapeMark(`${id}:limit`, geometry.isBare && crossesEntry ? stubs : `M0 ${top}v${length}`, {
       ...LINE,
       opacity: clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0)),
-    }),
-  )
+    })
+  })
   return transformMarks(marks, { ...ORIGIN, x: limitX })
 }

@@ -17,6 +17,7 @@ import { measureWal, type WalGeometry } from './geometry.ts'
 import { layoutWal, type WalPiece } from './pieces.ts'
 import { MAX_EFFECT_MS } from '../../shared/effects.ts'
 import type { StorageChange } from '../../storage/storage-change.ts'
+import { findFirstShownIndex } from '../../storage/first-shown-index.ts'
 import { PHASE_MS } from '../../../playback/motions.ts'
 
 const DIMMED_OPACITY = 0.4
@@ -53,7 +54,7 @@ export interface WalPicture {
 
 /** Blends the member's recent states, and converts bytes to pixels. */
 export function composeWalPicture({ context, space, steps }: CloseUpInput): WalPicture {
-  const geometry = measureWal(space, context.emphasis)
+  const geometry = measureWal(space, context.emphasis, findFirstShownIndex(context))
   const { rows } = geometry
   const blend = defined(
     blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, context),

@@ -51,7 +51,7 @@ const FOLD_SHARE = 0.1
 export const layoutWal = memoizeLayout(
   ({ wal, memory }: StorageView, geometry: WalGeometry): readonly WalPiece[] => {
     const { rows } = geometry
-    const scale = pickByteScale(wal)
+    const scale = pickByteScale(wal, geometry)
     const places = stackSegments(wal, geometry, scale)
     const shown = places.filter(({ pose }) => pose.opacity > 0)
     const count = wal.olderSegments + places.length - shown.length
@@ -133,27 +133,29 @@ export function findFlaggedRecord({ segments, snapshot }: WalView) {
 /** Stacks the segments, oldest first. A small lone segment leaves room for the next, and those that do not fit fold upward. */
 function stackSegments(
   wal: WalView,
-  { rows, isTailOnly }: WalGeometry,
+  { rows, isTailOnly, firstIndex }: WalGeometry,
   { isWindowed }: ByteScale,
 ): readonly Extract<WalPiece, { kind: 'segment' }>[] {
   const { segments, olderSegments } = wal
   const flagged = findFlaggedRecord(wal)?.name
   const minPitch = NAME_HEIGHT + TRAY.min + GAP.min
   const unfolded = rows.height - (flagged === undefined ? 0 : FLAG_LABEL_HEIGHT)
+  const wanted = segments.filter((_, i) => (segments[i + 1]?.index ?? Infinity) > firstIndex)
   const folds =
-    isTailOnly || olderSegments > 0 || (segments[0]?.seq ?? 0) > 0 || segments.length * minPitch > unfolded
+    isTailOnly || olderSegments > 0 || (wanted[0]?.seq ?? 0) > 0 || wanted.length * minPitch > unfolded
   const room = unfolded - (folds ? OLDER_HEIGHT : 0)
   const count = clamp(
     Math.floor(room / minPitch),
     1,
-    Math.max(isWindowed ? 1 : 2, isTailOnly ? 2 : segments.length),
+    Math.max(isWindowed ? 1 : 2, isTailOnly ? 2 : wanted.length),
   )
   const gap = clamp(GAP.min + GAP_SHARE * (room / count - minPitch), GAP.min, GAP.max)
   const gaps = gap * (count - 1) + GAP.min
   const height = Math.floor(clamp((room - gaps) / count - NAME_HEIGHT, TRAY.min, TRAY.max))
   const margin = Math.max(0, room - gaps - count * (NAME_HEIGHT + height)) / 2
   // When the open segment is featured, the previous segment matters only until the open one has more than its first entry.
-  const shownCount = isTailOnly && (segments.at(-1)?.records.length ?? 0) > 1 ? 1 : count
+  const shownCount =
+    isTailOnly && (segments.at(-1)?.records.length ?? 0) > 1 ? 1 : Math.min(count, wanted.length)
   let y = rows.y + (folds ? OLDER_HEIGHT : 0) + margin + NAME_HEIGHT
   return segments.map((segment, i) => {
     const isShown = i >= segments.length - shownCount

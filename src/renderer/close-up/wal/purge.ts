@@ -48,7 +48,7 @@ export function bracketMarks({ context, geometry, blend }: WalPicture): readonly
 
 /** Draws the purge's timer as a ring that fills up, and sends out a ripple when it fires. */
 export function purgeTimerMarks({ context, geometry, blend }: WalPicture): readonly Mark[] {
-  const { heading, rows, footer, font, isNarrow } = geometry
+  const { heading, rows, footer, font, isNarrow, isBare } = geometry
   const purgeAt = blend.view.memory?.purgeAt
   if (purgeAt == null) return []
   // In a spotlight, the timer is large, and beside the segments that it will delete.
@@ -70,9 +70,10 @@ export function purgeTimerMarks({ context, geometry, blend }: WalPicture): reado
   const ripple = firing?.progress ?? idleRipple
   const seconds = Math.max(0, Math.ceil((purgeAt - context.at) / 1e6))
   const when = isFiring ? context.t('purgeNow') : context.t('nextPurge', { seconds })
-  const texts = isNarrow
-    ? [`${when} · ${context.t('keepNewest', { keep: blend.view.wal.maxSegments })}`, when]
-    : [when]
+  const texts =
+    isNarrow && !isBare
+      ? [`${when} · ${context.t('keepNewest', { keep: blend.view.wal.maxSegments })}`, when]
+      : [when]
   const room = (isNarrow ? NARROW_TIMER_WIDTH : 0.3 * footer.width) - 2 * radius - 12
   const width = isLarge ? 7 : 3.5
   const place = isLarge

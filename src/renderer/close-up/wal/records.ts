@@ -45,10 +45,12 @@ const RECORD_FADE_IN: Interval = { from: 0.7, to: 1 }
 const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
 
 /** The height of a record that is no entry, as a share of an entry's. */
-const OTHER_HEIGHT_SHARE = 0.42
+const OTHER_HEIGHT_SHARE = { regular: 0.42, bare: 0.12 }
 const OTHER_OPACITY = 0.65
 /** The least size in pixels of a cell that also shows its key and value. */
 const DETAILED_CELL = { width: 30, height: 64 }
+/** The least size in pixels of a cell that has one more line in a bare close-up. */
+const BARE_CELL = { width: 26, height: 30 }
 /** The least width in pixels that a torn record is drawn with, and the greatest of a corrupt one. */
 const DAMAGE_WIDTH = { min: 24, max: 60 }
 
@@ -116,7 +118,7 @@ function lastWriteMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const last = tray.records.findLast(({ record, exit }) => record.type !== 'state' && exit === undefined)
   if (!context.isStill || tray.segment.state !== 'open' || last?.record.type !== 'entry') return []
   const entry = findEntry(last.record, picture)
-  if (entry === undefined || hasRoomForDetails(cellBox(last), picture)) return []
+  if (entry === undefined || countDetailLines(cellBox(last, picture), picture) > 0) return []
   const [x, size] = [tray.headX + 9, geometry.font.label]
   const room = tray.box.x + tray.box.width * (windowed > 0 ? 0.92 : 1) - 4 - x
   const text = `${last.record.index}: ${context.t('entry', entry)}`
@@ -124,8 +126,10 @@ function lastWriteMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   return factLabel(`${tray.id}:last`, [text, context.t('entry', entry)], room, style)
 }
 
-function hasRoomForDetails({ width, height }: Box, { geometry }: WalPicture): boolean {
-  return !geometry.isNarrow && width >= DETAILED_CELL.width && height >= DETAILED_CELL.height
+/** Returns how many lines a cell has for its entry, below the index. */
+function countDetailLines({ width, height }: Box, { geometry: { isNarrow, isBare } }: WalPicture): number {
+  if (!isNarrow && width >= DETAILED_CELL.width && height >= DETAILED_CELL.height) return 2
+  return Number(isBare && width >= BARE_CELL.width && height >= BARE_CELL.height)
 }
 
 function labelSize({ geometry: { font } }: WalPicture): number {
@@ -166,7 +170,7 @@ function recordMarks(
   const { id, name, record, pose, enter } = piece
   // Records leave with their tray.
   const exit = tray.exit === undefined ? piece.exit : undefined
-  const slot = cellBox(piece)
+  const slot = cellBox(piece, picture)
   const [center, box] = [boxCenter(slot), boxAround(ORIGIN, slot.width, slot.height)]
   const place = { member: picture.blend.view.member, record: { segment: name, offset: record.offset }, box }
   const isListed = piece.exit === undefined
@@ -201,12 +205,14 @@ function recordMarks(
 }
 
 /** Returns the box that a record fills within its slot. */
-function cellBox({ record, box }: PlacedRecord): Box {
+function cellBox({ record, box }: PlacedRecord, { geometry }: WalPicture): Box {
   const { type } = record
   const inset = box.width > 20 ? 1.5 : 0.4
   const height =
     (box.height - 8) *
-    (['entry', 'torn', 'corrupt'].includes(type) || changeOf(record) !== undefined ? 1 : OTHER_HEIGHT_SHARE)
+    (['entry', 'torn', 'corrupt'].includes(type) || changeOf(record) !== undefined
+      ? 1
+      : OTHER_HEIGHT_SHARE[geometry.isBare ? 'bare' : 'regular'])
   const width = Math.max(1, box.width - 2 * inset)
   const isDamaged = type === 'torn' || type === 'corrupt'
   return {
@@ -254,7 +260,7 @@ function otherRecordMarks(
   const change = changeOf(record)
   const color = change && termLineColor(change.term)
   if (pose.hatch < 0.5 && color !== undefined) return [shapeMark(id, d, { fill: color, item })]
-  if (pose.hatch < 0.5)
+  if (pose.hatch < 0.5 || geometry.isBare)
     return [
       shapeMark(id, d, { fill: isSnapshot ? 'l2' : 'l1', opacity: isSnapshot ? 1 : OTHER_OPACITY, item }),
       ...fittingLabel(
@@ -283,7 +289,9 @@ function entryMarks(
   const item =
     place && ({ kind: 'wal-record', text: String(index), entry: { index, term }, ...place } as const)
   const d = boxPath(box, Math.min(5, box.width / 3))
-  const [hatch, gray] = [clamp(pose.hatch), Math.max(coveredShare(index, picture), clamp(pose.strike))]
+  const hatch = clamp(pose.hatch)
+  const gray =
+    index < picture.geometry.firstIndex ? 1 : Math.max(coveredShare(index, picture), clamp(pose.strike))
   const marks: Mark[] = [
     shapeMark(id, d, { fill: gray >= 1 ? 'l1' : termFillColor(term), item: item ?? undefined }),
   ]
@@ -313,11 +321,13 @@ function entryLabelMarks(
 ): readonly Mark[] {
   const { width, height } = box
   const isTall = !picture.geometry.isNarrow && height >= DETAILED_CELL.height
-  const entry = hasRoomForDetails(box, picture) ? findEntry(record, picture) : undefined
-  const details = entry === undefined ? [] : entryLines(entry, picture.context.t)
+  const count = record.index < picture.geometry.firstIndex ? 0 : countDetailLines(box, picture)
+  const entry = count > 0 ? findEntry(record, picture) : undefined
+  const lines = entry === undefined ? [] : entryLines(entry, picture.context.t)
+  const details = entry?.kind === 'put' ? lines.slice(-count) : lines.slice(0, count)
   const [size, small] = [labelSize(picture), picture.geometry.font.small]
   const style = { mono: true, fill: isGray ? 'i2' : 'i1' } as const
-  const y = (isTall ? -16 : 0) + BASELINE_EMS * size
+  const y = (isTall ? -16 : -7 * count) + BASELINE_EMS * size
   return [
     textMark(`${id}:index`, String(record.index), {
       ...style,
@@ -328,7 +338,7 @@ function entryLabelMarks(
     ...details.map((text, i) =>
       textMark(`${id}:${i}`, truncateText(text, width, small, true), {
         ...style,
-        y: y + 20 + 15 * i,
+        y: y + (isTall ? 20 : 14) + 15 * i,
         size: small,
         item: { kind: 'label', text, box },
       }),

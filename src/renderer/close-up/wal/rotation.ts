@@ -101,6 +101,7 @@ export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[]
   const { id, segment, box, headX } = tray
   const { context, geometry } = picture
   if (segment.state !== 'open' || segment.seq === 0 || segment.olderRecords > 0) return []
+  if (geometry.isBare && !geometry.hasLimit) return []
   const first = tray.records.find(({ record }) => 'index' in record)
   const isEmpty =
     first === undefined ? 1 : (first.exit?.progress ?? 0) + 1 - Math.min(1, 3 * (first.enter?.progress ?? 1))

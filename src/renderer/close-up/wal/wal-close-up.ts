@@ -33,16 +33,17 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const heading = [
     ...(geometry.hasCounter
       ? counterMarks(picture)
-      : [...scaleNoteMarks(picture), ...limitLabelMarks(picture)]),
+      : geometry.hasLimit
+        ? [...scaleNoteMarks(picture), ...limitLabelMarks(picture)]
+        : []),
     ...(geometry.isNarrow ? purgeTimerMarks(picture) : []),
   ]
   return [
     ...transformMarks(heading, { ...ORIGIN, opacity: headingOpacity }),
     ...olderSegmentsMarks(picture),
-    ...(context.emphasis.isBare && !geometry.hasOvershoot ? [] : preallocatedFileMarks(picture)),
-    ...bracketMarks(picture),
+    ...(geometry.isBare ? [] : [...preallocatedFileMarks(picture), ...bracketMarks(picture)]),
     ...trays.flatMap((tray) => segmentMarks(tray, picture)),
-    ...(geometry.hasCounter ? [] : limitLineMarks(picture)),
+    ...(geometry.hasLimit ? limitLineMarks(picture) : []),
     ...(geometry.isNarrow ? [] : purgeTimerMarks(picture)),
     ...snapshotFilesMarks(picture),
     ...flagMarks(picture),

@@ -2,7 +2,12 @@ import { useState, type KeyboardEvent, type PointerEvent } from 'react'
 
 import type { WalView } from '../../../../model/frames/storage.ts'
 import { useT } from '../../kit/use-t.ts'
-import { limitShare, measureWal, pickByteScale } from '../../../../renderer/close-up/wal/geometry.ts'
+import {
+  limitShare,
+  measureWal,
+  pickByteScale,
+  type WalGeometry,
+} from '../../../../renderer/close-up/wal/geometry.ts'
 import { boxAround, boxCenter, clamp, type Box } from '../../../../renderer/graphics/geometry.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
@@ -12,7 +17,7 @@ import { boxStyle } from '../controls/StageHitTargets.tsx'
 import { useCanDragLines } from '../controls/use-stage-controls.ts'
 import { type CloseUpControlsProps, getSliderSteps, DRAG_THRESHOLD } from './sliders.ts'
 import styles from './WalControls.module.css'
-import { NO_EMPHASIS } from '../../../../model/frames/emphasis.ts'
+import { useEmphasis } from '../../shared/use-emphasis.ts'
 
 /** The limit moves in steps of this share of the scale, rounded to a power of two. */
 const STEP_SHARE = 1 / 20
@@ -27,26 +32,28 @@ const PAGE_STEPS = 4
 export function WalControls({ closeUp, items }: CloseUpControlsProps) {
   const wal = useApp((state) => selectStorage(state)?.wal)
   const handle = items.find(({ id }) => id === 'wal:limit')?.box
+  const emphasis = useEmphasis()
   if (!useCanDragLines() || wal === undefined || handle === undefined) return null
-  return <LimitSlider wal={wal} handle={handle} rows={measureWal(closeUp.space, NO_EMPHASIS).rows} />
+  return <LimitSlider wal={wal} handle={handle} geometry={measureWal(closeUp.space, emphasis)} />
 }
 
 /** Previews the limit while it is dragged, and changes it on all members on release or on a key press. */
 function LimitSlider({
   wal,
   handle,
-  rows,
+  geometry,
 }: {
   readonly wal: WalView
   readonly handle: Box
-  readonly rows: Box
+  readonly geometry: WalGeometry
 }) {
   const t = useT('picture')
   const label = useT('stage')('segmentLimit')
   const session = useSession()
   const [drag, setDrag] = useState<{ readonly startX: number; readonly bytes: number | null } | null>(null)
   usePlaybackHold(drag !== null)
-  const scale = pickByteScale(wal)
+  const { rows } = geometry
+  const scale = pickByteScale(wal, geometry)
   const step = 2 ** Math.round(Math.log2(STEP_SHARE * scale.span))
   const lineX = rows.x + rows.width * limitShare(wal, scale)
   const snap = (bytes: number): number =>
