@@ -64,9 +64,10 @@ test('etcd refuses to add the replacement first, as the article says', async ({ 
   const figure = page.locator('#replace-member')
   await expectLive(figure)
   await locateFrame(figure).getByRole('button', { name: 'Add n4' }).click()
-  await expect(locateFrame(figure).getByText('etcdserver: unhealthy cluster').first()).toBeVisible({
-    timeout: 0,
-  })
+  await expect(locateFrame(figure).getByText('failed: etcdserver: unhealthy cluster')).toContainText(
+    'the quorum would be 3',
+    { timeout: 0 },
+  )
 })
 
 test('the article fits a phone, switches language and passes axe', async ({ page, site }) => {

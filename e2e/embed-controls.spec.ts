@@ -248,5 +248,5 @@ test('a task reports success and a failed button, and can show how', async ({ pa
   await press(page, 'Show me')
   await expect(caption).toHaveText('Solved. n2 is off.')
   await press(page, 'Start n4')
-  await expect(page.getByText('there is no member "n4"')).toBeVisible()
+  await expect(page.getByText('there is no member "n4"')).toContainText('has to be added')
 })

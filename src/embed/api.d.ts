@@ -29,6 +29,7 @@ export interface Etcdscope {
   show(view: ShowView): void
   /**
    * Moves the playhead to a time such as `12.480s`, or to a landmark such as `next election` or `previous commit`.
+   * `end` is the end of the demo or story, if one is playing.
    * Digits beyond the microsecond are the phase of a hold: `12.4800175s` is halfway through the hold at `12.480017s`.
    */
   seek(at: string): Promise<void>

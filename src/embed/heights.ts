@@ -39,6 +39,9 @@ export const DEMO_HEIGHTS: Readonly<Record<DemoId, FigureHeight>> = {
   'crash-recovery': [540, 580],
 }
 
+/** The height in CSS pixels that a story's slider takes from the stage. It matches `StorySlider.module.css`. */
+export const SLIDER_HEIGHT = 68
+
 /** The heights in CSS pixels of what a frame has below its stage. They match `EmbedScreen.module.css`. */
 const CHROME = { wideCaption: 84, narrowCaption: 116, actions: 44, controlBar: 44 }
 

@@ -9,7 +9,9 @@ import type { SessionOptions } from '../../src/web/session/create-session.ts'
 import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import type { EmbedSettings } from '../../src/web/session/store/app-state.ts'
 import { waitForStoryLoaded } from '../../src/web/session/story/story-machine.ts'
+import { syncStageLayersToStory } from '../../src/web/session/story/story-sync.ts'
 import { selectHasStar } from '../../src/web/ui/stage/stage-moment.ts'
+import { showLineFailure } from '../../src/web/ui/shared/line-failure.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { SLIDER_STORY } from '../support/slider-story.ts'
@@ -320,6 +322,13 @@ describe('a story’s slider', () => {
     expect(figure.view().embed?.playground).toBeUndefined()
   })
 
+  test('is part of the figure’s link', async () => {
+    const figure = await openText(SLIDER_STORY)
+    figure.embed.slide(2)
+    await figure.playFor(200)
+    expect(figure.session.link()).toContain('option=3')
+  })
+
   test('is restored, and leads back to the story after Take over', async () => {
     const [first, second] = [await openText(SLIDER_STORY), await openText(SLIDER_STORY)]
     first.embed.slide(2)
@@ -353,4 +362,59 @@ test.each(FIGURE_TASKS)('Show me solves $name, and Start over undoes that', asyn
   await embed.startOver()
   expect([session.story.getSnapshot().value, embed.isPlaying()]).toEqual(['attempting', true])
   expect(session.recording()).toEqual(start)
+})
+
+async function openTask(id: string) {
+  const figure = await openEmbed({})
+  figure.session.openStory({ kind: 'exercise', id })
+  await waitForStoryLoaded(figure.session.story)
+  figure.embed.play()
+  await figure.playFor(1000)
+  return figure
+}
+
+test.each([
+  ['article-opening', 'crash', 'n1', 2],
+  ['article-timed-out', 'restart', 'n2', 4],
+] as const)('%s shows the outcome of the right move within seconds', async (id, kind, member, revision) => {
+  const { session, playUntil } = await openTask(id)
+  await session.act({ kind, member })
+  const ms = await playUntil(() => {
+    const { members = [], cluster } = session.store.getState().moment?.world ?? {}
+    const current = members.filter((one) => one.status === 'running' && one.revision === revision)
+    return current.length === 2 && current.some(({ name }) => name === cluster?.leader)
+  })
+  expect(ms).toBeGreaterThan(2500)
+  expect(ms).toBeLessThan(7000)
+})
+
+test.each([
+  ['etcdctl member add n4 --peer-urls=http://10.0.0.4:2380', 'etcdserver: unhealthy', 'quorum would be 3'],
+  ['start n4', 'there is no member', 'n4 has to be added'],
+])('a failure of %s keeps its words, and is explained', async (line, words, explanation) => {
+  const { session } = await openTask('article-replace-member')
+  showLineFailure(session, 'Go', (await session.runLine(line, false)).stderr)
+  const { notice } = session.store.getState()
+  expect(notice?.text).toContain(`“Go” failed: ${words}`)
+  expect(notice?.explanation).toContain(explanation)
+})
+
+test('a phrase can crash the leader at the end of a story that has none yet', async () => {
+  const { session, embed, scrub } = await openEmbed({}, {}, 'article-election')
+  await scrub(0.4)
+  expect(session.store.getState().moment?.world.cluster.leader).toBeNull()
+  await embed.skipToEnd()
+  expect(await session.runLine('crash leader', false)).toMatchObject({ exit: 0 })
+})
+
+test('a simple picture stays after Take over, and when that is restored', async () => {
+  const open = () => openEmbed({}, {}, 'article-commit')
+  const [first, second] = [await open(), await open()]
+  for (const { session } of [first, second]) syncStageLayersToStory(session)
+  await first.scrub(1)
+  const { detail, stage } = first.view()
+  expect(detail.isWritesOnly).toBe(true)
+  await first.embed.takeOver()
+  await second.embed.restore(first.embed.save())
+  for (const { view } of [first, second]) expect(view()).toMatchObject({ detail, stage })
 })

@@ -83,7 +83,7 @@ export const shell = {
   crashedTitle: 'The page has stopped: part of it failed to render.',
   /** `text` is the English error message. Other languages format their own from the structured error. */
   userError: (p: { text: string; error: UserError | null }) => p.text,
-  lineFailed: (p: { line: string; reason: string }) => `“${p.line}” failed: ${p.reason}`,
+  lineFailed: (p: { label: string; reason: string }) => `“${p.label}” failed: ${p.reason}`,
   openRelease: (p: { version: string }) => `Open it in etcdscope ${p.version}`,
   dismiss: 'Dismiss',
   undo: 'Undo',
@@ -135,9 +135,17 @@ export const embed = {
   startOver: 'Start over',
   showMe: 'Show me',
   'no-quorum': 'Too few servers are running, or can reach each other.',
-  'no-leader': 'Nobody leads now. Wait for a timer to run out…',
-  electing: 'They are electing a leader…',
+  'no-leader': 'Nobody leads now. Whose timer will run out first?',
+  electing: (p: { name: string }) => `${p.name} is asking for votes…`,
+  leads: (p: { name: string; up: number; of: number }) =>
+    `${p.name} leads, with ${p.up} of ${p.of} servers running.`,
+  lostData: (p: { name: string }) => `${p.name} has lost its data, so etcd won’t let it rejoin.`,
   catchingUp: (p: { name: string }) => `${p.name} is catching up…`,
+  notAdded: (p: { name: string }) => `${p.name} has to be added to the cluster first.`,
+  needsLeader: 'Wait for an election, which needs a majority of the members.',
+  needsFollower: 'Restart a member first.',
+  wouldLackQuorum: (p: { name: string; quorum: number; up: number }) =>
+    `With ${p.name}, the quorum would be ${p.quorum}, but only ${p.up} would be running.`,
 }
 
 export const timeline = {

@@ -77,9 +77,7 @@ export const shell: Catalog<'shell'> = {
   partFailed: '页面的这一部分没能载入。',
   crashedTitle: '页面停了：有一部分画不出来。',
   userError: ({ text, error }) => (error === null ? text : formatUserErrorZh(error)),
-  // Lab script reports in English. Readers often meet its errors about a missing leader or follower.
-  lineFailed: ({ line, reason }) =>
-    `无法执行“${line}”：${reason.replace('there is no leader now', '现在没有领导者。').replace('there is no follower now', '现在没有跟随者。')}`,
+  lineFailed: ({ label, reason }) => `“${label}”失败：${reason}`,
   openRelease: ({ version }) => `用 etcdscope ${version} 打开`,
   dismiss: '关闭提示',
   undo: '撤销',
@@ -129,9 +127,15 @@ export const embed: Catalog<'embed'> = {
   startOver: '从头开始',
   showMe: '看演示',
   'no-quorum': '在运行、能互相联系的服务器太少了。',
-  'no-leader': '现在没有领导者。等一个计时器走完……',
-  electing: '正在选举领导者……',
+  'no-leader': '现在没有领导者。谁的计时器会先走完？',
+  electing: (p) => `${p.name} 正在请求投票……`,
+  leads: (p) => `${p.name} 是领导者，${p.of} 台服务器中有 ${p.up} 台在运行。`,
+  lostData: (p) => `${p.name} 的数据已经丢了，etcd 不允许它重新加入。`,
   catchingUp: (p) => `${p.name} 正在补齐数据……`,
+  notAdded: (p) => `要先把 ${p.name} 添加到集群里。`,
+  needsLeader: '现在没有领导者。要有多数成员在线，才能选出新的。',
+  needsFollower: '现在没有跟随者。先重启一个成员。',
+  wouldLackQuorum: (p) => `加上 ${p.name}，法定人数就是 ${p.quorum}，可在线的只有 ${p.up} 个。`,
 }
 
 export const timeline: Catalog<'timeline'> = {

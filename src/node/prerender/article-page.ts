@@ -111,9 +111,9 @@ function renderLitWord(name: string, label: SafeHtml): SafeHtml {
   return html`<span data-etcdscope-light="${name}" data-color="${color}" tabindex="0">${label}</span>`
 }
 
-/** Renders a button within the text. Without JavaScript, it is a link to its figure. */
+/** Renders a button within the text, which acts on the end of its figure's story. Without JavaScript, it is a link. */
 function renderPhraseButton(figure: string, line: string, label: SafeHtml): SafeHtml {
-  const action = html`data-etcdscope="${figure}" data-act="${line}" data-play`
+  const action = html`data-etcdscope="${figure}" data-seek="end" data-act="${line}" data-play`
   return html`<a href="${figure}" role="button" ${action}>${label}</a>`
 }
 

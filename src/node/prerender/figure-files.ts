@@ -5,6 +5,7 @@ import {
   DEMO_HEIGHTS,
   measureStageHeight,
   PLAYGROUND_HEIGHTS,
+  SLIDER_HEIGHT,
   type FigureHeight,
 } from '../../embed/heights.ts'
 import { formatStepCaption } from '../../i18n/captions.ts'
@@ -86,8 +87,9 @@ function buildStill(recording: Recording, pos: Pos, sideView: StorySideViewSpec)
 }
 
 /** Returns the sizes of the stage in a figure of this height. With a still of those, little moves when the figure starts. */
-export function measureStill(height: FigureHeight): PosterSizes {
-  const sizeAt = (width: number) => ({ width, height: measureStageHeight(height, width, false) })
+export function measureStill(height: FigureHeight, hasSlider = false): PosterSizes {
+  const slider = hasSlider ? SLIDER_HEIGHT : 0
+  const sizeAt = (width: number) => ({ width, height: measureStageHeight(height, width, false) - slider })
   return { wide: sizeAt(WIDTHS.wide), narrow: sizeAt(WIDTHS.narrow) }
 }
 

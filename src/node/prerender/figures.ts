@@ -107,7 +107,8 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
     still: createStill(lang, name, draw),
     play,
     prebuilt: [prebuiltStoryPath(lang, name), encode],
-    fitStill: (height, step) => createStill(lang, name, () => draw(measureStill(height), step)),
+    fitStill: (height, step) =>
+      createStill(lang, name, () => draw(measureStill(height, play().slider !== undefined), step)),
   }
 }
 

@@ -219,12 +219,11 @@ function describeWritesCount(count: Count | null, context: DrawContext): readonl
   const {
     t,
     world: { cluster },
-    hidesHints = false,
     motion: { quorumChange },
   } = context
   const [headline, note] = describeCount(count, context)
   if (count === null) {
-    const quorum = hidesHints || quorumChange !== null ? note : t('quorumIs', { n: cluster.quorum })
+    const quorum = quorumChange !== null ? note : t('quorumIs', { n: cluster.quorum })
     return [t('memberCount', { n: cluster.voters }), quorum]
   }
   if (count.kind !== 'ack') return [headline, count.outcome === 'open' ? t('votesFor', count) : note]

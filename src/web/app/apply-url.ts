@@ -57,6 +57,7 @@ export async function applyUrl(
     if (!isCurrent()) return
   }
   if (!isNextStep) session.navigate(route)
+  if (url.option !== null) story.send({ type: 'SLIDE', index: url.option - 1 })
   if (warnings.length > 0) console.info(`etcdscope: ${warnings.join(' ')}`)
   if (errors.length > 0) session.showError({ why: 'several', all: errors })
 

@@ -2,11 +2,11 @@
 import * as v from 'valibot'
 
 import type { ElementCalls, LastPicture, PageStyle } from '../../embed/protocol.ts'
-import { getTranslator } from '../../i18n/translator.ts'
 import { getLight } from '../../renderer/light.ts'
 import { keepAwake } from '../session/activity.ts'
 import type { SavedEmbed } from '../session/embed/embed-player.ts'
 import type { Session } from '../session/session.ts'
+import { showLineFailure } from '../ui/shared/line-failure.ts'
 import { captureStageDrawing } from '../ui/stage/drawing-capture.ts'
 import { paintCanvas, readCanvasPalette } from '../ui/stage/painter/canvas-painter.ts'
 import { stageLight } from '../ui/stage/StageLight.tsx'
@@ -47,11 +47,8 @@ export function createElementCalls(session: Session): ElementCalls {
       stageLight.setState(null, true)
       if (name !== null) stageLight.setState(getLight(v.parse(v.string(), name)), true)
     },
-    showFailure(line, stderr) {
-      const t = getTranslator(session.store.getState().view.lang)
-      const reason = v.parse(v.string(), stderr).trim().split('\n').at(-1) ?? ''
-      session.showNotice('info', t('shell.lineFailed', { line: v.parse(v.string(), line), reason }))
-    },
+    showFailure: (line, stderr) =>
+      showLineFailure(session, v.parse(v.string(), line), v.parse(v.string(), stderr)),
     save: () => ({ state: session.embed.save(), picture: captureLastPicture() }),
     // The element restores a figure before it scrolls into view.
     restore: (state) => session.embed.restore(state as SavedEmbed).finally(keepAwake()),

@@ -135,17 +135,18 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   })
 }
 
-/** Returns the URL keys for what the user has changed in a story: its run, the playhead or the panel. */
+/** Returns the URL keys for what the user has changed in a story: its run, the playhead, the slider or the panel. */
 function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const { view, run, moment } = screen.state
-  const { story, step, resumes, settings } = screen.story.context
+  const { story, step, resumes, settings, sliderIndex } = screen.story.context
   if (story === null || moment === null || run.recording === null) return {}
   const panel = view.showsSideView ? null : view.panel
   if (isRunPrivate(screen.state)) return { panel }
-  const shown = { panel, selection: view.selection }
+  const option = sliderIndex === null ? null : sliderIndex + 1
+  const shown = { panel, option, selection: view.selection }
   if (isStoryRecorded(screen.story)) return shown
   const changed = { recording: run.recording, ...playheadKeys(screen), panel }
-  if (screen.story.matches('diverged')) return { ...changed, step: step + 1 }
+  if (screen.story.matches('diverged')) return { ...changed, option, step: step + 1 }
   if (story.task === null || !screen.story.hasTag('attempting')) return shown
   const hasWaited = !screen.isPlaying && comparePos(moment.pos, story.task.begins) !== 0
   const isAttempt = resumes || hasWaited || run.userActions.length > 0 || Object.keys(settings).length > 0

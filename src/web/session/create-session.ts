@@ -110,7 +110,7 @@ export function createSession(options: SessionOptions): Session {
     ...viewMethods,
     ...createWorkerMethods(store, framePlayer, run, modes, client, options),
     spawnWorker: () => options.spawn(),
-    showNotice: (tone, text, offer) => notices.show(tone, text, offer),
+    showNotice: (tone, text, more) => notices.show(tone, text, more),
     showError: (error) => notices.showError(error),
     dismissNotice: () => notices.dismiss(),
     link: (at) => formatSessionLink(session, options.pageUrl, framePlayer.currentPos(), at),

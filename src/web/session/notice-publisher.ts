@@ -20,7 +20,7 @@ export class NoticePublisher {
   show(
     tone: Notice['tone'],
     text: string,
-    options: Pick<Notice, 'isCaption' | 'offersReset' | 'candidate' | 'continues'> = {},
+    options: Omit<Notice, 'id' | 'tone' | 'text' | 'error'> = {},
   ): void {
     this.post({ tone, text, error: null, ...options })
   }

@@ -53,7 +53,7 @@ export interface Session
   spawnWorker(): Promise<Worker>
 
   /** Shows a notice. `text` must already be in the user's language. */
-  showNotice(tone: 'error' | 'info', text: string, offer?: Pick<Notice, 'continues'>): void
+  showNotice(tone: 'error' | 'info', text: string, more?: Pick<Notice, 'continues' | 'explanation'>): void
   showError(error: UserError): void
   dismissNotice(): void
 

@@ -38,6 +38,7 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
           >
             <span>
               {notice.isCaption ? <CaptionText text={notice.text} /> : t('shell.userError', notice)}
+              {notice.explanation !== undefined && <small> {notice.explanation}</small>}
               {notice.error?.why === 'replay-mismatch' && (
                 <OriginalReleaseLink engine={notice.error.engine} />
               )}
@@ -218,6 +219,8 @@ function isEndOfRunNotice({ error }: Notice): boolean {
   return error?.why === 'run-ends' || error?.why === 'memory-full'
 }
 
-function displayDurationMs({ tone, text }: Notice): number {
-  return tone === 'info' ? INFO_DURATION_MS : ERROR_DURATION_MS + text.length * MS_PER_CHARACTER
+function displayDurationMs({ tone, text, explanation = '' }: Notice): number {
+  return tone === 'info'
+    ? INFO_DURATION_MS
+    : ERROR_DURATION_MS + (text + explanation).length * MS_PER_CHARACTER
 }

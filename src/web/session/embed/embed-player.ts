@@ -1,10 +1,10 @@
+import { waitFor } from 'xstate'
 import { shallow } from 'zustand/shallow'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { comparePos, type Pos } from '../../../model/position.ts'
 import type { UndoPoint } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
 import type { StorySlider } from '../../../story/story.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { isAsleep } from '../activity.ts'
@@ -16,7 +16,7 @@ import type { PageNavigator } from '../pages/navigation.ts'
 import type { PlannedActionMethods } from '../methods/planned-action-methods.ts'
 import type { PlayheadMethods } from '../methods/playhead-methods.ts'
 import type { WorkerRunManager } from '../run/run-manager.ts'
-import { waitForStoryLoaded } from '../story/story-machine.ts'
+import { isFigureTask, waitForStoryLoaded } from '../story/story-machine.ts'
 import { readScript, type Script, type ScriptSources } from './script.ts'
 
 /**
@@ -34,11 +34,13 @@ export interface EmbedPlayer {
   toggle(): void
   /** Pauses and shows the picture at a progress. */
   scrub(progress: number): void
+  /** Pauses at the end of the demo or story, and resolves once that is shown. Does nothing in free play. */
+  skipToEnd(): Promise<void>
   /** Pauses at the next or the previous dot. */
   step(direction: 1 | -1): void
   /** Moves a story's own slider to an option, and keeps the place in the story. If the reader has left it, it starts over. */
   slide(index: number): void
-  /** Turns the displayed moment into a playground. What the demo or story would have done later is dropped. */
+  /** Turns the displayed moment into a playground with the same picture. What the demo or story would have done later is dropped. */
   takeOver(): Promise<void>
   /** Discards the reader's actions, and plays the embed from its beginning. */
   startOver(): Promise<void>
@@ -254,6 +256,13 @@ export function createEmbedPlayer(
     publish()
   }
 
+  const skipToEnd = async (): Promise<void> => {
+    if (findScript() === null) return
+    scrub(1)
+    await waitForStoryLoaded(story)
+    await waitFor(player, (now) => !now.matches('seeking'))
+  }
+
   const step = (direction: 1 | -1): void => {
     const script = findScript()
     if (script === null) return void methods.step(direction, 'caption')
@@ -275,8 +284,11 @@ export function createEmbedPlayer(
 
   const leaveScript = (): void => {
     isTakenOver = true
+    // The story's layers stay, without the annotation of its step.
+    story.send({ type: 'DIVERGE' })
+    const { detail } = store.getState().view
     methods.navigate(PLAYGROUND_ROUTE)
-    changeView({ detail: FULL_DETAIL_LEVEL })
+    changeView({ detail })
   }
 
   const takeOver = (): Promise<void> =>
@@ -406,7 +418,9 @@ export function createEmbedPlayer(
   }
 
   let previous = story.getSnapshot().context
-  story.subscribe(({ context }) => {
+  story.subscribe((now) => {
+    const { context } = now
+    frames.setTask(store.getState().view.embed !== null && isFigureTask(now))
     const { source, chosen, answer, replied } = context
     const hasAnswered =
       chosen &&
@@ -428,6 +442,7 @@ export function createEmbedPlayer(
     pause,
     toggle: () => (isRunning(findScript()) ? pause() : play()),
     scrub,
+    skipToEnd,
     step,
     slide,
     takeOver,

@@ -23,6 +23,18 @@ import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-
 const MAX_FRAME_MS = 500
 const PACE_EVERY_MS = 200
 
+/**
+ * The factors on the automatic pace in a figure's task, whose reader is waiting for the outcome. Heartbeats and timers
+ * keep their pace, and the stops that a live caption would explain pass fastest.
+ */
+const TASK_TEMPOS: Partial<Record<PlaybackPace['reason'], number>> = {
+  idle: 1,
+  leaderless: 1,
+  rejection: 4,
+  'event-hold': 4,
+}
+const DEFAULT_TASK_TEMPO = 2
+
 /** The limits within which the step player lets the playhead move. */
 export interface PlaybackDirection {
   /** The time at which the playhead stops. */
@@ -44,6 +56,7 @@ export class FramePlayer {
   private direction: PlaybackDirection | null = null
   private readonly moveListeners = new Set<() => void>()
   private memoryFullAt: SimMicros | null = null
+  private isTask = false
 
   constructor(
     protected readonly store: StoreApi<AppState>,
@@ -112,6 +125,12 @@ export class FramePlayer {
   setTempo(factor: number): void {
     this.head.setTempo(factor)
     this.publishPace()
+  }
+
+  /** Sets whether the run is a task in a figure, which plays faster and has no live captions to wait for. */
+  setTask(isTask: boolean): void {
+    if (isTask !== this.isTask) this.head.setTempo(1)
+    this.isTask = isTask
   }
 
   /** Makes further frames batch at least `grain` simulated microseconds each, at any speed. */
@@ -240,18 +259,18 @@ export class FramePlayer {
   }
 
   private updatePacing(): void {
-    const { run } = this.store.getState()
+    const { run, view } = this.store.getState()
     this.head.updatePacing(run.segments, this.holds())
+    // Inside a member, the holds are the motions to watch.
+    if (this.isTask && view.inside === null)
+      this.head.setTempo(TASK_TEMPOS[this.runningPace().reason] ?? DEFAULT_TASK_TEMPO)
   }
 
   private holds(): HoldKinds {
     const { playback, view } = this.store.getState()
     if (playback.speed !== 'auto') return 'none'
     if (this.direction?.holds === 'inside') return view.inside === null ? 'none' : 'all'
-    // A task in a figure has no live captions to wait for.
-    const isTask =
-      view.embed !== null && view.embed.playground === undefined && view.detail.arrangement !== undefined
-    return this.direction?.holds ?? (isTask ? 'motion' : 'all')
+    return this.direction?.holds ?? (this.isTask ? 'motion' : 'all')
   }
 
   /** Returns the time that the playhead must not pass. */

@@ -261,6 +261,8 @@ export interface Notice {
   readonly text: string
   /** The structured error behind an English `text`, used to translate it. Null if `text` is already localized. */
   readonly error: UserError | null
+  /** A localized sentence below the text, which says in plain words what caused it. */
+  readonly explanation?: string | undefined
   /** Set if the notice narrates a plan, and so looks like a caption. */
   readonly isCaption?: true
   /** Set if only a new cluster helps, so the notice has a Reset button. */

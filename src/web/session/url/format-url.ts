@@ -46,6 +46,8 @@ export interface UrlHashParams {
   readonly story: string | null
   /** One-based story step. */
   readonly step: number | null
+  /** One-based option of the story's slider. */
+  readonly option: number | null
   /** The student who submitted an attempt. */
   readonly author: string | null
   /** Whether to start the tour. */
@@ -96,6 +98,7 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   exercise: null,
   story: null,
   step: null,
+  option: null,
   release: null,
   seed: null,
   members: null,
@@ -132,6 +135,7 @@ export function formatUrlHash(state: UrlHashParams): string {
   add('exercise', state.exercise)
   add('story', state.story)
   add('step', state.step)
+  add('option', state.option)
   add('by', state.author)
   if (state.tour) add('tour', 1)
   add('demo', state.demo)
@@ -171,13 +175,18 @@ export function formatUrlHash(state: UrlHashParams): string {
 
 /**
  * Returns the URL hash of a story at a zero-based step, such as `scene=figure-8&step=2`. Omits the first step and
- * includes any playlist.
+ * includes any playlist, and the slider's option if the user has chosen one.
  */
-export function formatStoryUrlHash({ kind, id, list }: StoryUrlRef, step = 0): string {
+export function formatStoryUrlHash(
+  { kind, id, list }: StoryUrlRef,
+  step = 0,
+  sliderIndex: number | null = null,
+): string {
   return formatHashParams({
     ...(list !== undefined && { playlist: list }),
     [kind]: id,
     ...(step > 0 && Number.isFinite(step) && { step: String(step + 1) }),
+    ...(sliderIndex !== null && { option: String(sliderIndex + 1) }),
   })
 }
 

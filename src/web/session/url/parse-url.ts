@@ -242,6 +242,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   exercise: keyParser(parseName, (draft, value) => (draft.exercise = value)),
   story: keyParser(parseStory, (draft, value) => (draft.story = value)),
   step: keyParser(integerIn(1, MAX_STORY_STEP), (draft, value) => (draft.step = value)),
+  option: keyParser(integerIn(1, Number.MAX_SAFE_INTEGER), (draft, value) => (draft.option = value)),
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(parsePosInRun, (draft, value) => (draft.at = value)),
   view: keyParser(oneOf(URL_VIEWS), (draft, value) => (draft.view = value)),

@@ -25,9 +25,9 @@ export function formatSessionLink(
   if (obstacle !== null) throw new Error(obstacle)
   const page = pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
   const story = session.story.getSnapshot()
-  const { source, step } = story.context
+  const { source, step, sliderIndex } = story.context
   if (source !== null && (story.hasTag('narrating') || isStoryRecorded(story)))
-    return `${page}#${formatStoryUrlHash(source, step)}`
+    return `${page}#${formatStoryUrlHash(source, step, sliderIndex)}`
   const { route, view, moment } = session.store.getState()
   const exercise = story.hasTag('attempting') ? source : null
   const fingerprint = at === undefined && moment !== null ? computeLinkFingerprint(moment.world) : null

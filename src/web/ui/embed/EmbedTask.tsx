@@ -20,7 +20,7 @@ import { focusControlBar } from './EmbedBar.tsx'
 import bar from './EmbedBar.module.css'
 import styles from './EmbedCaption.module.css'
 
-/** Shows the task with its latest hint, its progress or its note, and on success a check mark and the solved text. */
+/** Shows the task with its latest hint or its note, then what the reader has caused, and on success the solved text. */
 export function EmbedTaskCaption() {
   const t = useT('guide')
   const now = useStorySelector((state) => state)
@@ -60,15 +60,19 @@ export function EmbedTaskCaption() {
         ) : (
           <>
             <p className={`${styles.caption} ${styles.task}`} data-narration="">
-              <RichText parts={format(step.headline)} />
+              {progress?.text ?? <RichText parts={format(step.headline)} />}
             </p>
             <p className={`${styles.caption} ${styles.note}`}>
               {setupDiffers ? (
                 t('otherwise')
-              ) : opened === 0 && progress !== null ? (
-                progress
-              ) : (
+              ) : opened > 0 || progress === null ? (
                 <RichText parts={note} />
+              ) : (
+                progress.needsReader && (
+                  <span className={styles.reminder}>
+                    <RichText parts={format(step.headline)} />
+                  </span>
+                )
               )}
             </p>
           </>
@@ -135,13 +139,22 @@ function useHasActed(): boolean {
   return useApp(({ run }) => run.recording?.inputs.length !== given)
 }
 
-/** Says what the cluster is waiting for since the reader acted, so that a right move does not look stuck. */
-function useProgress(): string | null {
+/** Says what is happening since the reader acted, and whether it is their turn again. Returns null before that. */
+function useProgress(): { readonly text: string; readonly needsReader: boolean } | null {
   const t = useT('embed')
   const world = useWorldWithoutTimers()
+  const last = useApp(({ run }) => run.recording?.inputs.at(-1)?.input)
   if (!useHasActed() || world === null) return null
-  const { status } = summarizeCluster(world)
-  if (status !== 'healthy' && status !== 'split') return t(status)
-  const newcomer = world.members.find((member) => member.status === 'running' && member.applied === 0)
-  return newcomer === undefined ? null : t('catchingUp', { name: newcomer.name })
+  const { status, leader, sets } = summarizeCluster(world)
+  const running = world.members.filter((member) => member.status === 'running')
+  const restarted = world.members.find(({ name }) => last?.kind === 'restart' && name === last.member)
+  const candidate = running.find(({ ballots }) => ballots !== null)
+  const newcomer = running.find(({ applied }) => applied === 0)
+  if (restarted?.disk.segments.length === 0) return { text: t('lostData', restarted), needsReader: true }
+  if (status === 'no-quorum') return { text: t(status), needsReader: true }
+  if (leader === null)
+    return { text: candidate ? t('electing', candidate) : t('no-leader'), needsReader: false }
+  if (newcomer !== undefined) return { text: t('catchingUp', newcomer), needsReader: false }
+  const [{ up, names }] = sets
+  return { text: t('leads', { name: leader, up: up.length, of: names.length }), needsReader: true }
 }

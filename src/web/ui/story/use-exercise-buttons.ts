@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import type { ExerciseButton } from '../../../story/page/story-layers.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import { useT } from '../kit/use-t.ts'
+import { showLineFailure } from '../shared/line-failure.ts'
 
 /** A line that has not ended after this much real time, as before a timeout, plays faster by `HURRY_FACTOR`. */
 const NORMAL_SPEED_MS = 2500
@@ -24,17 +25,15 @@ export function useExerciseButtons(): readonly { readonly label: string; readonl
     }
   }, [pending, session])
 
-  const runLine = async (line: string): Promise<void> => {
+  const runLine = async (label: string, line: string): Promise<void> => {
     const started = { line }
     setPending(started)
     const { exit, stderr } = await session.runLine(line, true)
     setPending((latest) => (latest === started ? null : latest))
-    // etcdctl prints its client's log before the error.
-    const error = stderr.trim().split('\n').at(-1) ?? ''
-    if (exit !== 0 && error !== '') session.showNotice('error', error)
+    if (exit !== 0 && stderr !== '') showLineFailure(session, label, stderr)
   }
   const press = (button: ExerciseButton): void => {
-    if (button.verb === 'run') void runLine(button.line)
+    if (button.verb === 'run') void runLine(button.label, button.line)
     else {
       session.updateForm({ ...button, to: null })
       void session.sendForm()

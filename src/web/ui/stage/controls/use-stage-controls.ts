@@ -21,8 +21,9 @@ export function useHasActionBar(): boolean {
   const isNarrating = useStorySelector(isStoryNarrating)
   const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
   const isLocked = useActionsLocked()
-  const isOffered = useApp(({ view: { detail, present, embed, demo } }) => {
-    if (!hasLayer(detail, 'menu') || present) return false
+  const isOffered = useApp(({ route, view: { detail, present, embed, demo } }) => {
+    // A simple picture has actions only in a figure that the reader has taken over.
+    if ((!hasLayer(detail, 'menu') && route.page !== 'playground') || present) return false
     if (embed === null) return true
     const isPlayground = embed.playground !== undefined || (embed.controls === 'full' && !embed.demo)
     return embed.controls !== 'none' && demo === null && (isPlayground || isExercise)
@@ -32,8 +33,8 @@ export function useHasActionBar(): boolean {
 
 /** Returns whether the user may drag a close-up's lines. */
 export function useCanDragLines(): boolean {
-  const isInDemo = useApp(({ view }) => view.demo !== null)
-  return useHasActionBar() && !isInDemo
+  const hasLines = useApp(({ view }) => view.demo === null && hasLayer(view.detail, 'menu'))
+  return useHasActionBar() && hasLines
 }
 
 /** Returns whether the user can switch between the cluster view and the inside view. */
@@ -76,6 +77,7 @@ export function useStageControls() {
       ] as const,
   )
   const hasActions = useHasActionBar()
+  const hasMenu = useApp(({ view }) => hasLayer(view.detail, 'menu'))
   const isPlayground = hasActions && page === 'playground'
   // A recorded story has no actions, but its views can be explored.
   const isRecorded = useStorySelector(isStoryRecorded)
@@ -90,7 +92,7 @@ export function useStageControls() {
   // A figure has a fixed height, all of which an opened member needs.
   const hasRoomForStatus = !isSequence && (embed === null || !isInside)
   return {
-    hasStatus: hasActions && hasRoomForStatus,
+    hasStatus: hasActions && hasMenu && hasRoomForStatus,
     hasDetails,
     hasTabs,
     hasNotation: hasTabs && isLogs,

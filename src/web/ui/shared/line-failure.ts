@@ -1,0 +1,22 @@
+import { quorumSize } from '../../../base/quorum.ts'
+import { getTranslator } from '../../../i18n/translator.ts'
+import type { Session } from '../../session/session.ts'
+
+/** Shows the error of a button's line of lab script as it was printed, with a plain explanation if there is one. */
+export function showLineFailure(session: Session, label: string, stderr: string): void {
+  const { view, moment } = session.store.getState()
+  const t = getTranslator(view.lang)
+  // etcdctl prints its client's log before the error.
+  const reason = (stderr.trim().split('\n').at(-1) ?? '').replace(/^Error: /, '')
+  const explain = (): string | undefined => {
+    const name = /there is no member "(\w+)"/.exec(reason)?.[1]
+    if (name !== undefined) return t('embed.notAdded', { name })
+    if (reason === 'there is no leader now') return t('embed.needsLeader')
+    if (reason === 'there is no follower now') return t('embed.needsFollower')
+    const refusal = moment?.events.findLast((event) => event.kind === 'member-change-rejected')
+    if (!reason.endsWith('unhealthy cluster') || refusal?.what.verb !== 'member-add') return undefined
+    const [up, quorum] = [refusal.connected.length, quorumSize(refusal.after)]
+    return up < quorum ? t('embed.wouldLackQuorum', { name: refusal.subject, quorum, up }) : undefined
+  }
+  session.showNotice('error', t('shell.lineFailed', { label, reason }), { explanation: explain() })
+}
