@@ -133,7 +133,7 @@ export const embed: Catalog<'embed'> = {
   lostData: (p) => `${p.name} 的数据已经丢了，etcd 不允许它重新加入。`,
   catchingUp: (p) => `${p.name} 正在补齐数据……`,
   notAdded: (p) => `要先把 ${p.name} 添加到集群里。`,
-  needsLeader: '现在没有领导者。要有多数成员在线，才能选出新的。',
+  needsLeader: '现在没有领导者。要有过半成员在线，才能选出新的。',
   needsFollower: '现在没有跟随者。先重启一个成员。',
   wouldLackQuorum: (p) => `加上 ${p.name}，法定人数就是 ${p.quorum}，可在线的只有 ${p.up} 个。`,
 }

@@ -17,7 +17,9 @@ test('a light link becomes a focusable word in the color of what it names', () =
 
 test('a link to a figure becomes a button only if it has a line to run', () => {
   const [button, link] = render(`[write](#one 'etcdctl put a "b"') [look](#one)`).querySelectorAll('a')
-  expect(button!.matches('[href="#one"][role=button][data-etcdscope="#one"][data-play]')).toBe(true)
+  expect(button!.matches('[href="#one"][role=button][data-etcdscope="#one"][data-seek=end][data-play]')).toBe(
+    true,
+  )
   expect(button!.getAttribute('data-act')).toBe('etcdctl put a "b"')
   expect(link!.outerHTML).toBe('<a href="#one">look</a>')
 })

@@ -17,13 +17,13 @@ export interface EmbeddedPlayground {
 const LEADER = 'n3'
 
 /** Returns a settled cluster that has had `writes` sample writes. It has no background traffic, so the reader causes every change. */
-function createPlayground(writes: number, view: string): EmbeddedPlayground {
+function createPlayground(writes: number, view: string, pairAt = samplePair): EmbeddedPlayground {
   const inputs = Array.from({ length: writes }, (_, i): Recording['inputs'][number] => ({
     pos: { at: 1_500_000 + i * 100_000, seq: 0 },
     input: {
       kind: 'client',
       client: WORKLOAD_CLIENT_NAME,
-      request: { verb: 'put', ...samplePair(i) },
+      request: { verb: 'put', ...pairAt(i) },
       to: [LEADER],
     },
   }))
@@ -34,8 +34,11 @@ function createPlayground(writes: number, view: string): EmbeddedPlayground {
   }
 }
 
+/** One key keeps the five members' rows calm. *Write a key* goes on with `tea=hot`. */
+const TEAS = ['iced', 'cold', 'warm']
+
 export const EMBEDDED_PLAYGROUNDS = {
-  cluster: createPlayground(3, 'nothing'),
+  cluster: createPlayground(TEAS.length, 'nothing', (i) => ({ key: 'tea', value: TEAS[i] ?? '' })),
   logs: createPlayground(3, 'log'),
   wal: createPlayground(6, 'wal'),
   revisions: createPlayground(5, 'revisions'),
