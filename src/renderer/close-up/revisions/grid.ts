@@ -49,7 +49,8 @@ const SIZES = {
   roomy: { column: 96, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
   compact: { column: 76, minLane: 26, maxLane: 68, maxBar: 38, label: 84, longLabelShare: 0.3 },
   narrow: { column: 66, minLane: 26, maxLane: 72, maxBar: 30, label: 52, longLabelShare: 0.32 },
-  bare: { column: 60, minLane: 26, maxLane: 72, maxBar: 30, label: 44, longLabelShare: 0.32 },
+  bare: { column: 76, minLane: 100, maxLane: 160, maxBar: 68, label: 84, longLabelShare: 0.3 },
+  narrowBare: { column: 56, minLane: 100, maxLane: 160, maxBar: 52, label: 44, longLabelShare: 0.32 },
 } as const
 /** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
 export const SLOTS = { min: 3, max: 10, short: 4 }
@@ -57,7 +58,7 @@ export const SLOTS = { min: 3, max: 10, short: 4 }
 export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   if (viewpoint.measureGrid !== undefined) return viewpoint.measureGrid(view, viewpoint)
   const { lanes: box, density, isBare, font } = viewpoint.regions
-  const sizes = SIZES[isBare && density === 'narrow' ? 'bare' : density]
+  const sizes = SIZES[isBare ? (density === 'narrow' ? 'narrowBare' : 'bare') : density]
   const shown = pickLanes(view, viewpoint, sizes.minLane)
   const otherCount = view.keyCount - shown.length
   const count = Math.max(1, shown.length + Number(otherCount > 0))
@@ -78,7 +79,7 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
       .map((lane, i) => ({ ...lane, hue: keyHue(lane.key), y: laneY(i), type: null })),
     others: { count: otherCount, y: laneY(count - 1) },
     lanePitch,
-    barHeight: clamp(lanePitch - 8, 22, Math.min(sizes.maxBar, 0.4 * pitch)),
+    barHeight: clamp(lanePitch - 8, 22, Math.min(sizes.maxBar, isBare ? lanePitch / 2 : 0.4 * pitch)),
     left,
     pitch,
     slots,

@@ -84,7 +84,7 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
   const isNarrow = density === 'narrow'
   const { id = 'note', title, text, isError = false } = pickNote(picture)
   // A bare close-up says only what a request has returned.
-  if (picture.context.emphasis.isBare && !isError) return answerMarks(picture)
+  if (picture.regions.isBare && !isError && describeWatch(picture) === null) return answerMarks(picture)
   const [padding, size] = [isNarrow ? 8 : PADDING, font.small + Number(box.height > 120)]
   const [width, leading] = [box.width - 2 * padding, size + (box.height > 120 ? 6 : 2)]
   const room = Math.floor((box.height - (box.height > 120 ? 16 : 6)) / leading) - Number(title !== undefined)

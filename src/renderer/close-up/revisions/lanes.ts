@@ -32,7 +32,7 @@ import {
   type LivePiece,
   type RevisionsPicture,
 } from './picture.ts'
-import { DASH, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** The opacity of a bar that a read passes by. */
 export const DIMMED_OPACITY = 0.35
@@ -141,7 +141,12 @@ export function barMarks(
         ? easeCubicInOut(clamp((enter.progress - 0.6) / 0.4))
         : 1
   const width = Math.max(height, pose.width * grown)
-  const marks = (part === 'body' ? bodyMarks : textMarks)(bar, width, lane, picture)
+  const marks = (part === 'body' ? bodyMarks : picture.regions.isBare ? cardMarks : textMarks)(
+    bar,
+    width,
+    lane,
+    picture,
+  )
   const entered =
     enter?.phase === 'tick'
       ? 3 * grown - 0.8
@@ -166,24 +171,25 @@ export function barMarks(
   return transformMarks(marks, { ...at, opacity: opacity * (1 - (exit?.progress ?? 0)) })
 }
 
-/** Links each revision of a featured key to its row. The link grows as the row drops. */
+/** Links each revision of a featured key or a bare close-up to its row. The link grows as the row drops. */
 export function rowLinkMarks(bar: LivePiece<'bar'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, row, hue, pose, enter } = bar
   const lane = findLane(picture, bar.lane)?.pose
-  if (lane === undefined || row.key !== findFeaturedKey(picture)) return []
+  const { isBare } = picture.regions
+  if (lane === undefined || (!isBare && row.key !== findFeaturedKey(picture))) return []
   const dropped = easeCubicInOut(enter?.transition.phases.get('store') ?? 1)
   const isInColumn = picture.all('row').find((one) => one.row === row)?.pose.opacity ?? 0
   const link = shapeMark(
     `${id}:link`,
     `M0 ${lane.y}V${formatCoord(lerp(lane.y, picture.regions.rows.y, dropped))}`,
     {
-      x: pose.x + lane.height / 2,
+      x: pose.x + (isBare ? lane.width : lane.height) / 2,
       stroke: termLineColor(hue),
       width: STROKE.strong,
       opacity: presenceOf(bar) * clamp(isInColumn),
     },
   )
-  return dropped > 0 ? [link] : []
+  return dropped > 0 && isInColumn > 0 ? [link] : []
 }
 
 /** Returns the outline of a bar: round where its dot is, and nearly square where it ends. */
@@ -209,7 +215,9 @@ function bodyMarks(
     text: [label, row.key, ...listChangeTexts(row, picture).slice(0, 1)].join(' '),
     box,
   } as const
-  const d = row.value === null ? '' : barPath(width, height)
+  const { isBare, rows } = picture.regions
+  const card = rows.height > 0 ? '' : boxPath(box, RADIUS.card)
+  const d = isBare ? card : row.value === null ? '' : barPath(width, height)
   return [
     shapeMark(id, d, { fill: 'bg0', item: exit === undefined ? item : undefined }),
     isDoomed
@@ -218,7 +226,10 @@ function bodyMarks(
           width: STROKE.regular,
           dash: DASH.regular,
         })
-      : shapeMark(`${id}:fill`, d, { fill: termFillColor(hue), opacity: lerp(1, DIMMED_OPACITY, dim) }),
+      : shapeMark(`${id}:fill`, d, {
+          fill: row.value === null ? 'l1' : termFillColor(hue),
+          opacity: lerp(1, DIMMED_OPACITY, dim),
+        }),
     ...(highlight > 0
       ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.strong, opacity: highlight })]
       : []),
@@ -291,6 +302,34 @@ function textMarks(
       ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: STROKE.regular })]
       : []),
     ...versionMarks(bar, { end, width }, lane, picture),
+  ]
+}
+
+/** Draws a bare close-up's dot, above its value and version. If the db's rows are shown, they alone have the values, as in etcd. */
+function cardMarks(bar: LivePiece<'bar'>, width: number, lane: LivePiece<'lane'>, picture: RevisionsPicture) {
+  const { id, row, hue } = bar
+  const { t } = picture.context
+  const { font, rows } = picture.regions
+  const [x, radius, color] = [lane.pose.width / 2, 0.85 * font.value, termLineColor(hue)]
+  const y = rows.height > 0 ? 0 : -lane.pose.height / 2 - radius - 5
+  const [fill, ink] = row.value === null ? (['bg0', 'i1'] as const) : ([color, 'on-term'] as const)
+  const style = { x, y: BASELINE_EMS * font.value, size: font.value, mono: true, weight: WEIGHT.bold }
+  const dot = [
+    shapeMark(`${id}:dot`, circlePath(radius), { x, y, fill, stroke: color }),
+    textMark(`${id}:revision`, String(row.main), { ...style, y: y + style.y, fill: ink }),
+  ]
+  if (rows.height > 0) return dot
+  const value = truncateText(row.value ?? '×', Math.min(width, lane.pose.width), font.value, true)
+  const labels = row.value === null ? [t('tombstone')] : [t('version', { n: row.version }), `v${row.version}`]
+  const below = { x, y: lane.pose.height / 2 + font.small + 5, size: font.small }
+  return [
+    ...dot,
+    textMark(`${id}:value`, value, { ...style, fill: styleOf(bar, picture).dim > 0.5 ? 'i3' : 'i1' }),
+    ...fittingLabel(`${id}:version`, labels, lane.pose.width + 12, {
+      ...below,
+      anchor: 'middle',
+      fill: 'i2',
+    }),
   ]
 }
 

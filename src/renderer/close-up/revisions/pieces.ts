@@ -32,7 +32,7 @@ type ShownRequest = Pick<RevisionRequest, 'verb' | 'revision' | 'lanes' | 'error
 
 /** The data of each kind of piece. Those with a `lane` take their `y` and `height` from it. */
 interface PieceData {
-  /** The lane with a null `key` is shared by `count` keys. */
+  /** The lane with a null `key` is shared by `count` keys. A lane's `width` is that of one column. */
   readonly lane: { readonly key: string | null; readonly count: number } & Pick<
     Grid['lanes'][number],
     'lease' | 'type'
@@ -172,7 +172,7 @@ function lanePieces(values: readonly Value[], grid: Grid, hasObjects: boolean): 
   }: Omit<PieceData['lane'], 'count'> & { readonly y: number }): Piece => ({
     kind: 'lane',
     id: laneId(key),
-    pose: pose({ x: left, y, height: barHeight, level: lanePitch }),
+    pose: pose({ x: left, y, width: pitch - COLUMN_GAP, height: barHeight, level: lanePitch }),
     key,
     count: others.count,
     lease,

@@ -5,7 +5,7 @@ import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 /** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */
 export interface Regions {
   readonly density: 'roomy' | 'compact' | 'narrow'
-  /** Set in a bare close-up, whose narrow columns are narrower still. */
+  /** Set in a bare close-up, which draws each value as a card below its dot, or leaves it to the db's row. */
   readonly isBare?: true
   /** The font sizes of details, of keys and values, and of headings. */
   readonly font: { readonly small: number; readonly value: number; readonly title: number }
@@ -61,18 +61,17 @@ export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSp
 export function measureBareRegions({ area, minFontSize }: CloseUpSpace, hasRows: boolean): Regions {
   const isWide = area.width >= NARROW_STAGE_WIDTH
   const small = minFontSize + (isWide ? 2 : 0)
-  const font = { small, value: small + (isWide ? 4 : 1), title: small + 2 }
+  const font = { small, value: small + (isWide ? 8 : 5), title: small + 2 }
   const band = (bottom: number, height: number): Box => ({ ...area, y: bottom - height, height })
   const note = band(area.y + area.height, 2 * (small + 2) + 12)
-  const rows = hasRows ? band(note.y - HANDLE_HEIGHT - 8, 3 * (small + 4) + 2) : band(note.y - 12, 0)
-  const title = { ...area, height: font.title + 3 }
-  const lanes = band(rows.y - 6, rows.y - 8 - title.y - title.height - HANDLE_HEIGHT)
+  const rows = hasRows ? band(note.y - HANDLE_HEIGHT - 8, 3 * (font.value + 6)) : band(note.y - 12, 0)
+  const lanes = band(rows.y - 6, rows.y - 10 - area.y - HANDLE_HEIGHT)
   return {
     density: isWide ? 'roomy' : 'narrow',
     isBare: true,
     font,
     area,
-    title,
+    title: { ...lanes, y: lanes.y - 6, height: font.title },
     lanes,
     rows,
     readY: lanes.y - HANDLE_HEIGHT / 2 - 2,

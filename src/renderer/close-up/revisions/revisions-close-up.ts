@@ -35,11 +35,11 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { all } = picture
   const hasRows = picture.regions.rows.height > 0
   return [
-    ...(hasRows ? headingMarks(picture) : []),
-    ...(isCounterOnLine(picture) ? [] : counterMarks(picture)),
+    ...(isCounterOnLine(picture) || picture.regions.isBare ? [] : counterMarks(picture)),
     ...resultsMarks(picture),
     ...noteMarks(picture),
     ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
+    ...(hasRows ? headingMarks(picture) : []),
     ...emptyMarks(picture),
     ...all('lane').flatMap((lane) => laneMarks(lane, picture)),
     ...all('bar').flatMap((bar) => rowLinkMarks(bar, picture)),
@@ -78,14 +78,15 @@ function measureCounter({ regions: { font }, all }: RevisionsPicture) {
 
 function headingMarks(picture: RevisionsPicture): readonly Mark[] {
   const { context, regions, history } = picture
-  const { title, rows, font, density } = regions
+  const { title, rows, font, density, isBare } = regions
   const style = { x: title.x, anchor: 'start', size: font.title, weight: WEIGHT.bold } as const
   const [name, y] = [context.t('lanesTitle'), title.y + font.title]
   const after = estimateTextWidth(name, font.title, WEIGHT.bold) + 6
   const room = title.width - after - COUNTER_LABEL_WIDTH - measureCounter(picture).width
   const subtitle = context
-    .t(density === 'narrow' || context.emphasis.isBare ? 'rowsSubtitleBrief' : 'rowsSubtitle')
+    .t(density === 'narrow' || isBare ? 'rowsSubtitleBrief' : 'rowsSubtitle')
     .split('\n')
+  const size = isBare ? font.small : font.value - 1
   const newerRows = history === null ? 0 : measureGrid(history, picture).newerRows
   const newer = {
     x: rows.x + rows.width,
@@ -95,18 +96,17 @@ function headingMarks(picture: RevisionsPicture): readonly Mark[] {
   } as const
   return [
     textMark('index:title', name, { ...style, y }),
-    ...fittingLabel('index:subtitle', [context.t('lanesSubtitle')], room, {
-      x: title.x + after,
-      y,
+    ...fittingLabel('index:subtitle', [context.t(isBare ? 'lanesSubtitleBrief' : 'lanesSubtitle')], room, {
+      ...(isBare ? { x: title.x, y: y + font.title + 2 } : { x: title.x + after, y }),
       size: font.title - 2,
     }),
     textMark('db:title', context.t('rowsTitle'), { ...style, y: rows.y + font.title }),
     ...subtitle.map((line, i) =>
       textMark(`db:subtitle:${i}`, line, {
         x: title.x,
-        y: rows.y + font.title + (i + 1) * (font.value + 3),
+        y: rows.y + font.title + (i + 1) * (size + 4),
         anchor: 'start',
-        size: font.value - 1,
+        size,
         fill: 'i3',
       }),
     ),
