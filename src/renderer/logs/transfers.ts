@@ -79,6 +79,8 @@ export function transferMarks(flight: Flight, context: DrawContext): readonly Ma
     grid.rows.find(({ member }) => member.name === name),
   )
   if (from === undefined || to === undefined) return null
+  // A newcomer misses the leader's first probe, which would look like a lost write.
+  if (grid.layout.isWritesOnly && flight.dropped?.why === 'down' && to.member.last.index === 0) return []
   const cargo =
     flight.type === 'MsgSnap'
       ? snapshotCargo(flight, from.member, to.member, grid, context)

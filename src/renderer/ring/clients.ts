@@ -43,7 +43,14 @@ import { findStarredRequest, starMark } from '../shared/stars.ts'
 const [LEADING, PAD] = [1.45, 0.7]
 
 const STAR_EMS = 1.3
-const LINE_COLORS = { name: 'i3', command: 'i1', starred: 'i1', state: 'i2', alert: 'bad' } as const
+const LINE_COLORS = {
+  name: 'i3',
+  command: 'i1',
+  starred: 'i1',
+  state: 'i2',
+  answer: 'i1',
+  alert: 'bad',
+} as const
 
 const NARROW_COLUMNS = 15
 /** The background client's card goes this many simulated microseconds after its last write. */
@@ -401,6 +408,7 @@ function cardLines(
       ...(has('index') ? [formatRequestState(request, at, t)] : []),
       formatRequestState(request, at, t, 'brief'),
     ]
+    const style: 'answer' | 'state' = context.emphasis.arrangement && isSuccess(request) ? 'answer' : 'state'
     // Choose by the widest digits, so that a running clock does not switch between the two.
     const fitting =
       states.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), size, WEIGHT.bold) <= width) ??
@@ -415,7 +423,7 @@ function cardLines(
       })),
       ...wrapText(fitting ?? '', width, size, isTight === true ? 1 : 2).map((text) => ({
         text,
-        style: stuck !== null || hasFailed(request) ? ('alert' as const) : ('state' as const),
+        style: stuck !== null || hasFailed(request) ? ('alert' as const) : style,
       })),
     ]
   })

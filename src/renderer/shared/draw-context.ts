@@ -61,7 +61,7 @@ export interface PlacedCard {
   /** The texts, stacked. In a one-line card they are side by side, each `indent` pixels from the first. */
   readonly lines: readonly {
     readonly text: string
-    readonly style: 'name' | 'command' | 'starred' | 'state' | 'alert'
+    readonly style: 'name' | 'command' | 'starred' | 'state' | 'answer' | 'alert'
     readonly indent?: number
   }[]
   readonly fontSize: number
