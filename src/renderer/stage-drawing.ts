@@ -15,7 +15,7 @@ import { partitionLabelsPass, partitionPass, slashPass } from './ring/partition.
 import { liftPass } from './ring/storage.ts'
 import { calloutPass, hideCoveredText, notesPass, selectionPass } from './ring/overlays.ts'
 import { quorumChangePass } from './ring/quorum-change.ts'
-import { talliesPass } from './ring/tallies.ts'
+import { quorumRowsPass, talliesPass } from './ring/tallies.ts'
 import type { StageLayout } from './layout/layout.ts'
 import { arcsPass, partitionLinesPass } from './logs/arcs.ts'
 import { bracketPass, countedColumnPass } from './logs/bracket.ts'
@@ -45,6 +45,7 @@ const closeUpPass: DrawPass = (context, below) => context.insideView.closeUpPass
 
 /** The passes in paint order. The callout is painted over all of them. */
 const PASSES: readonly DrawPass[] = [
+  quorumRowsPass,
   partitionPass,
   linksPass,
   routesPass,

@@ -15,6 +15,7 @@ import {
 } from '../../src/story/page/side-view.ts'
 import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { getCaptionDetailLevel } from '../../src/story/page/story-layers.ts'
+import type { PlayedStory } from '../../src/story/story.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { STORY_FIGURES } from '../../src/renderer/figures/build-figure.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
@@ -164,8 +165,10 @@ test('lessons draw no layer before introducing it', () => {
       // Close-ups and sequence diagrams have no layers either.
       if (replacesCluster(sideView)) continue
       if (explains !== null) known.add(explains)
+      // Unlike the bar of acknowledgments, the quorum's rows have headings.
+      const hasHeadings = getCaptionDetailLevel({ layers, explains }).arrangement === 'quorum'
       expect(
-        layers?.filter((layer) => !known.has(layer)),
+        layers?.filter((layer) => !known.has(layer) && !(layer === 'quorum' && hasHeadings)),
         page,
       ).toEqual([])
     }
@@ -237,7 +240,7 @@ test.each([
     ['read at 2', 'tea=cold', 'tombstone', 'iced'],
     ['db', 'Key index'],
   ],
-  ['revisions n1 tea with db-rows', ['db', 'rev 2', 'rev 6'], []],
+  ['revisions n1 tea with db-rows', ['Key index', 'db', 'rev 2', 'rev 6'], ['version 1', 'v1', 'revision']],
   ['wal n1 with open-segment', ['limit 1,200 B', 'closed'], ['snap/db']],
   ['inside n1 with storage', ['Raft log', 'Key index', 'Write-ahead log', 'db'], []],
 ])('`show %s` draws only what it names, on a desktop and on a phone', (view, wanted, unwanted) => {
@@ -262,6 +265,45 @@ test.each([
     expect([...wanted, ...unwanted, 'n2'].filter((text) => texts.includes(text))).toEqual(wanted)
     expect(findOverlappingLabels(marks)).toEqual([])
   }
+})
+
+/** Draws a step of a story as a still of the given width. */
+function drawStep(story: PlayedStory, step: number, width: number): readonly Mark[] {
+  return buildStillFrameDrawing(buildStoryStillFrames(story).at(step)!, 'en', {
+    size: { width, height: 325 },
+    emphasis: buildCaptionEmphasis(story.steps.at(step)!, []),
+  })
+}
+
+const listTexts = (marks: readonly Mark[], id: RegExp): readonly string[] =>
+  marks.flatMap((mark) => (mark.kind === 'text' && id.test(mark.id) ? mark.text : []))
+
+test.each([688, 358])('at %i px, a new member joins the quorum or the rest, and no other moves', (width) => {
+  const draw = (count: number) => {
+    const lab = `set members=${count}\nwait until everybody is up\nlayers name quorum`
+    return drawStep(playStoryOrThrow(`# Rows\n\n\`\`\`lab\n${lab}\n\`\`\`\n\nRows.`), 0, width)
+  }
+  const listDiscs = (marks: readonly Mark[]) =>
+    marks.flatMap(({ item, x, y }) => (item?.kind === 'member' ? { x, y } : []))
+  const listHeadings = (marks: readonly Mark[]) => listTexts(marks, /^(quorum|spare):/)
+  const [four, seven] = [draw(4), draw(7)]
+  expect(listHeadings(four)).toEqual(['quorum: 3', 'may be down: 1'])
+  expect(listHeadings(seven)).toEqual(['quorum: 4', 'may be down: 3'])
+  const discs = listDiscs(seven)
+  expect(listDiscs(four)).toEqual(discs.slice(0, 4))
+  expect(discs.filter(({ y }) => y === discs[0]?.y)).toHaveLength(4)
+})
+
+test.each([688, 358])('at %i px, the article shows a large tally, a watch and a bare index', (width) => {
+  const election = drawStep(playBuiltInStory('article-election'), 2, width)
+  const tally = election.find(({ id }) => /^quorum:n\d:text$/.test(id))
+  expect(tally?.kind === 'text' && tally.size).toBeGreaterThan(15)
+  expect(listTexts(drawStep(playBuiltInStory('article-history'), -1, width), /^note:/)).toEqual([
+    'c2 watches tea',
+    '4: tea=hot · 5: del tea · 6: tea=iced',
+  ])
+  const compaction = drawStep(playBuiltInStory('article-compaction'), 0, width)
+  expect(listTexts(compaction, /^index:\d/)).toEqual(['2', '3', '4', '5', '6'])
 })
 
 test('a leader with a majority in its own configuration is not labeled as cut off', () => {

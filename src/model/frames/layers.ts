@@ -12,7 +12,7 @@
  * - `term`: term colors and numbers
  * - `role`: each member's role, and a leader's CheckQuorum timer
  * - `index`: entry indexes, and the entries that are not client writes
- * - `quorum`: a quorum bar that counts the leader's acknowledgments
+ * - `quorum`: a quorum bar that counts the leader's acknowledgments. Without `crown` or `timer`, the quorum as a row of members
  * - `link`: the links between members; `message`: all other messages
  * - `wal`: a gauge for the open WAL segment
  * - `decision`: callouts that show why a vote, an append or a membership change was rejected, or an entry committed
@@ -86,9 +86,9 @@ export interface StageDetailLevel {
 
 /**
  * A member layout for lessons. `row` puts up to three in a row, so that braces can count them; `apart` leaves room
- * for messages.
+ * for messages; `quorum` puts a quorum in one row, and the rest in another.
  */
-export type MemberArrangement = 'row' | 'apart'
+export type MemberArrangement = 'row' | 'apart' | 'quorum'
 
 /** The playground's layers. */
 export const FULL_DETAIL_LEVEL: StageDetailLevel = { layers: STAGE_LAYERS, named: null }

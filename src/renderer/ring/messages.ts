@@ -48,6 +48,8 @@ const LAUNCH_FADE_IN: Interval = { from: 0, to: 0.3 }
 const DROP_FADE_OUT: Interval = { from: 0.6, to: 1 }
 const LANDING_MOVE: Interval = { from: 0, to: 0.8 }
 const LANDING_FADE_OUT: Interval = { from: 0.75, to: 1 }
+/** In disc radii from a member's center. */
+const RIM_FADE_IN: Interval = { from: 0.75, to: 1 }
 
 const LAUNCH_OPACITY = 0.1
 const BACKGROUND_OPACITY = 0.25
@@ -342,10 +344,14 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
   // A token can be wider than a cell at the stage's edge.
   const { width } = layout.size
   const x = row !== null && row.x < width ? Math.min(row.x, width - box.width / 2) : target.x
+  const position = lerpPoint(point, { x, y: target.y }, landed)
+  // On its way to the tally, a response passes through its receiver unseen, so that it covers no text.
+  const isCrossing = cell !== null && !isCutOpen(flight.to, context)
+  const radii = isCrossing ? distance(position, track.destination) / context.disc.radius : Infinity
   return transformMarks(marks, {
-    ...lerpPoint(point, { x, y: target.y }, landed),
+    ...position,
     scale: row === null ? lerp(1, 0.5, landed) : 1,
-    opacity,
+    opacity: opacity * progressIn(RIM_FADE_IN, radii),
   })
 }
 

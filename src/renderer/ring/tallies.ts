@@ -24,13 +24,15 @@ import {
   isAboutTimers,
   isFeatured,
   isCrampedStage,
+  isNarrowStage,
   isOutlining,
   outcomeScale,
 } from '../shared/emphasis.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
+import { QUORUM_HEADING_HEIGHT, QUORUM_PADDING } from '../layout/quorum-layout.ts'
 import { isHousekeepingAt } from './message-glyph.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint, type PlacedBox } from '../layout/place-box.ts'
 import { placeBoxCached, placeGlidingBox } from '../shared/placement.ts'
 import {
@@ -59,6 +61,8 @@ const BADGE_FADE_OUT: Interval = { from: 0.5, to: 1 }
 const BADGE_CELL = 12
 /** The scale of a tally while the timers fill the discs. */
 const SUBJECT_SCALE = 1.7
+/** The scale of a tally in a lesson whose discs have no logs, by the stage's width. */
+const LESSON_SCALE = { wide: 3, narrow: 1.7 }
 /** How long the acks of an entry stay after its commit. */
 const ACKS_LINGER: Linger = { stayMs: 900, fadeMs: 600 }
 
@@ -93,6 +97,20 @@ export const talliesPass: DrawPass = (context) =>
       y: tally.box.y,
       opacity: tally.opacity * (1 - hidden),
     })
+  })
+
+/** Shades and names the two rows of the `quorum` arrangement. */
+export const quorumRowsPass: DrawPass = ({ layout, world: { cluster }, colorTerm, t }) =>
+  (layout.quorumRows ?? []).flatMap((box, i) => {
+    const [id, text, fill] =
+      i === 0
+        ? ['quorum', t('quorumIs', { n: cluster.quorum }), termFillColor(colorTerm(cluster.term))]
+        : ['spare', t('mayBeDown', { n: cluster.voters - cluster.quorum }), 'bg3' as const]
+    const at = { x: box.x + 1.5 * QUORUM_PADDING, y: box.y + QUORUM_HEADING_HEIGHT - QUORUM_PADDING }
+    return [
+      shapeMark(`${id}:row`, boxPath(box, RADIUS.card), { fill, opacity: 0.55 }),
+      textMark(`${id}:text`, text, { ...at, anchor: 'start', size: 18, weight: WEIGHT.bold }),
+    ]
   })
 
 /** Returns the center of the cell that a member's latest vote or acknowledgment fills, or null if it has no tally. */
@@ -167,7 +185,9 @@ const placeTallies = oncePerDrawing(layoutTallies)
 /** Returns the sizes of a tally with the given number of voters in each bar. `widths` are those to try, widest first. */
 function measureTally(voters: readonly number[], context: DrawContext) {
   const { k, minFontSize } = context.glide.to
-  const scale = k * (isAboutTimers(context) ? SUBJECT_SCALE : outcomeScale(context))
+  const isLesson = context.emphasis.arrangement !== undefined && !context.has('log')
+  const usual = isLesson ? LESSON_SCALE[isNarrowStage(context) ? 'narrow' : 'wide'] : outcomeScale(context)
+  const scale = k * (isAboutTimers(context) ? SUBJECT_SCALE : usual)
   const fontSize = clamp(10.5 * scale, minFontSize, 17)
   const side = clamp(12 * scale, 9, 19 * (scale / k))
   const barWidth = quorumBarWidth(Math.max(...voters), side)
@@ -303,7 +323,8 @@ function tallyOf(member: MemberView, context: DrawContext): Tally | null {
       .find((event) => event.at === instantOf(at) && event.kind === 'election' && event.member === name)
   if (victory?.kind === 'election' && has('votes'))
     return votesTally(false, [createUnnamedCount(incoming.names.length, victory.quorum, victory.grants)])
-  return has('quorum') && motion.quorumChange === null ? fadingAcks(member, context) : null
+  const countsAcks = has('quorum') && context.emphasis.arrangement !== 'quorum'
+  return countsAcks && motion.quorumChange === null ? fadingAcks(member, context) : null
 }
 
 /** Returns the acks of the picked entry, or else of a leader's last other than housekeeping. They appear with it, and fade after its commit. */

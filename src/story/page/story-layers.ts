@@ -67,11 +67,12 @@ export function getCaptionDetailLevel({
   Partial<Pick<Emphasis, 'parts'>> {
   const annotation = explains === null ? {} : { explains }
   if (layers === null) return { ...FULL_DETAIL_LEVEL, ...annotation }
+  const withoutLeader = layers.includes('quorum') ? 'quorum' : 'row'
   return {
     layers,
     // Heartbeats move, so they carry their own label.
     named: explains === 'heartbeat' ? explains : null,
-    arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : 'row',
+    arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : withoutLeader,
     ...(sideView?.view === 'writes' && { isWritesOnly: true }),
     ...(sideView?.parts && { isBare: true, parts: sideView.parts }),
     ...annotation,
