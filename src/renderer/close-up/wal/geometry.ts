@@ -51,9 +51,11 @@ const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_SCALE] = [8, 1.4]
 
 export function measureWal(
   { area, isNarrow, minFontSize }: CloseUpSpace,
-  { mode, parts, isBare = false }: Emphasis,
+  emphasis: Emphasis,
   firstIndex = 0,
 ): WalGeometry {
+  const { mode, parts } = emphasis
+  const isBare = emphasis.isBare === true
   const showsAll = mode !== 'spotlight' && !isBare
   const shows = (part: FeaturedPart): boolean => showsAll || parts.includes(part)
   const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
