@@ -50,11 +50,11 @@ test('the contents lead to a figure whose slider changes its ending, and only fi
   // With reduced motion, the story waits at its first step.
   await frame.locator('[data-story=here]').waitFor()
   await frame.getByRole('slider', { name: 'Progress' }).press('End')
-  await expect(frame.locator('[data-story]')).toContainText('The full segment is closed')
+  await expect(frame.locator('[data-story]')).toContainText('That makes four files')
   await expect.poll(countSegments).toBe(2)
-  await frame.getByRole('slider', { name: /^Segment size/ }).press('End')
-  await expect(frame.locator('[data-story]')).toContainText('All five changes fit')
-  await expect.poll(countSegments).toBe(1)
+  await frame.getByRole('slider', { name: /^Segment size/ }).press('Home')
+  await expect(frame.locator('[data-story]')).toContainText('That makes five files')
+  await expect.poll(countSegments).toBe(3)
   expect(page.frames().length).toBeLessThanOrEqual(4)
 })
 
