@@ -6,7 +6,7 @@
 /** The scripting API at `window.etcdscope`. On an invalid request, promises reject with a one-sentence error. */
 export interface Etcdscope {
   readonly version: string
-  /** Resolves once the cluster has loaded, along with any scene or lesson named in the URL. */
+  /** Resolves once the cluster has loaded, along with any scene or lesson named in the URL, and has applied every action so far. */
   ready(): Promise<void>
   /** Returns the state of the cluster and of playback at the playhead. */
   state(): MomentSnapshot

@@ -40,6 +40,13 @@ test('state() returns plain data that describes the displayed moment', async () 
   expect(JSON.parse(JSON.stringify(state))).toEqual(state)
 })
 
+test('ready() waits for an action that the worker has yet to apply', async () => {
+  const page = await api()
+  void session?.act({ kind: 'crash', member: 'n1' })
+  await page.ready()
+  expect(page.state().members[0]).toMatchObject({ name: 'n1', alive: false })
+})
+
 test('act() runs each line to completion in virtual time and queues concurrent calls', async () => {
   const page = await api()
   const [leader, put, get] = await Promise.all([

@@ -70,7 +70,7 @@ export function createPublicApi(
   }
   return {
     version: ETCDSCOPE_VERSION,
-    ready: () => calls.run(() => throwIfFailed(session)),
+    ready: () => calls.run(() => session.settled().then(() => throwIfFailed(session))),
     state: () => buildApiStateSnapshot(session, lines),
     drawn,
     act: (line, how) => calls.run(() => runLine(line, how)),

@@ -34,6 +34,8 @@ export interface RunMutationMethods {
   undo(): Promise<void>
   redo(): Promise<void>
   load(recording: unknown, at: Pos | null, options?: LoadRecordingOptions): Promise<void>
+  /** Resolves once the worker has answered every change that was requested so far. */
+  settled(): Promise<void>
 }
 
 interface CommandLineResult {
@@ -112,6 +114,7 @@ export function createRunMutationMethods(
       run.reportIfError(await run.change(() => ({ kind: 'redo' })))
     },
     load: (next, at, options) => run.load(next, at, options),
+    settled: () => run.settled(),
   }
 }
 
