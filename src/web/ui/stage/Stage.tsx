@@ -1,4 +1,13 @@
-import { use, useEffect, useEffectEvent, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import {
+  use,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import {
@@ -164,7 +173,8 @@ function StageDrawing({
   const capture = useEffectEvent(
     () => section.current && { marks: drawer.marks(), size, element: section.current },
   )
-  useEffect(() => registerStageCapture(() => capture()), [])
+  // A script that sees the stage's buttons can rely on `drawn()`.
+  useLayoutEffect(() => registerStageCapture(() => capture()), [])
 
   const canAct = hasMenu && powerButtons !== undefined
   const canSlash = canAct && (options.logs ?? options.inside) === undefined
