@@ -10,11 +10,11 @@ const AXE_PATH = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 /** Runs axe on the page and its frames, and returns one line per violated rule, with the offending elements. */
 export async function axeViolations(page: Page): Promise<readonly string[]> {
   for (const frame of page.frames()) {
-    await frame.evaluate(finishAnimations)
     if (await frame.evaluate(() => 'axe' in window)) continue
     await frame.evaluate(readFileSync(AXE_PATH, 'utf8'))
     await frame.evaluate(() => axe.configure({ allowedOrigins: ['<unsafe_all_origins>'] }))
   }
+  for (const frame of page.frames()) await frame.evaluate(skipAnimations)
   return page.evaluate(async () => {
     // By default, axe skips a frame that does not answer a ping within half a second.
     const { violations } = await axe.run({ resultTypes: ['violations'], pingWaitTime: 0 })
@@ -24,8 +24,9 @@ export async function axeViolations(page: Page): Promise<readonly string[]> {
   })
 }
 
-/** Runs in the browser. Text that is still fading in would fail the contrast rule. */
-function finishAnimations(): void {
-  for (const animation of document.getAnimations())
-    if (Number.isFinite(animation.effect?.getComputedTiming().endTime)) animation.finish()
+/** Runs in the browser. Text that is fading in would fail the contrast rule, even if it appears while axe runs. */
+function skipAnimations(): void {
+  const sheet = new CSSStyleSheet()
+  sheet.replaceSync('*, ::before, ::after { animation: none !important; transition: none !important }')
+  document.adoptedStyleSheets.push(sheet)
 }
