@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test'
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
+import { waitForRender } from './visual-page.ts'
 import { forEachInputDevice, readLastInput, chooseFromMenu } from './user-actions.ts'
 import { findGeometryProblems } from './visual-checks.ts'
 
@@ -84,6 +85,8 @@ test('the WAL close-up takes clicks, drags and keys', async ({ page, site }) => 
 
   await test.step('the limit is dragged or stepped, and the next segment is cut there', async () => {
     const limit = page.getByRole('slider', { name: 'Size limit of a WAL segment' })
+    // The record's card has resized the stage.
+    await waitForRender(page)
     const { x, y, width, height } = (await limit.boundingBox())!
     const tray = (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')!
     await page.mouse.move(x + width / 2, y + height / 2)

@@ -75,6 +75,7 @@ test('on a phone, the link to the full app covers no member, and printing shows 
 }) => {
   await page.setViewportSize({ width: 360, height: 460 })
   await page.goto(`${site}#v=1&t=3s&theme=dark&embed=stage+log+narration&controls=play`)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   const link = await page.getByRole('link', { name: 'Open in etcdscope' }).boundingBox()
   const covered = await locateMemberButtons(page).evaluateAll((buttons, corner) => {
     const boxes = buttons.map((button) => button.getBoundingClientRect())

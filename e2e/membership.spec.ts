@@ -14,6 +14,7 @@ import {
   chooseMemberAction,
   chooseFromMenu,
   tabTo,
+  pressUntilFocused,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 import { axeViolations } from './axe.ts'
@@ -146,16 +147,7 @@ test('by keyboard: a learner is added and promoted', async ({ page, site }) => {
   await tabTo(page, /^More actions/)
   await enter()
   await expect(page.getByRole('menu').locator(':focus')).toBeVisible()
-  const item = page.getByRole('menuitem', { name: 'Add a learner' })
-  await expect
-    .poll(
-      async () => {
-        await page.keyboard.press('ArrowDown')
-        return item.and(page.locator(':focus')).count()
-      },
-      { intervals: [0] },
-    )
-    .toBe(1)
+  await pressUntilFocused('ArrowDown', page.getByRole('menuitem', { name: 'Add a learner' }))
   await actAndSkip(page, enter, 1)
   await expect(locateMemberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
   await expect(clusterStatus(page)).toContainText('3 of 3 up, 2 needed')
@@ -245,7 +237,7 @@ for (const [width, height, theme, lang] of [
       )
       await expect(page.getByRole('tabpanel').getByRole('listitem').first()).toBeAttached()
       await expect(page.locator('[data-actions]')).toBeVisible()
-      expect.soft(await findVisualProblems(page, touch)).toEqual([])
+      await expect.poll(() => findVisualProblems(page, touch)).toEqual([])
       expect.soft(await axeViolations(page)).toEqual([])
     })
   })

@@ -111,7 +111,14 @@ test('repainting only what changed leaves the same pixels as painting everything
     const [request, frozenMs] = [window.requestAnimationFrame.bind(window), performance.now()]
     window.requestAnimationFrame = (callback) => request(() => callback(frozenMs))
   })
-  const before = await readCanvas()
+  // The paint worker may still be a few frames behind.
+  let before = await readCanvas()
+  const hasSettled = async (): Promise<boolean> => {
+    const previous = before
+    before = await readCanvas()
+    return before.equals(previous)
+  }
+  await expect.poll(hasSettled).toBe(true)
   // A change of theme takes a new canvas.
   const old = await stage.locator('canvas').elementHandle()
   await page.evaluate(() => document.documentElement.classList.add('repaint'))

@@ -8,6 +8,7 @@ import { readGuide, readSession } from '../../../node/read-guide.ts'
 import { IS_NIGHTLY_SCALE } from '../../../../tests/support/scale.ts'
 import { serveSite } from '../../../../e2e/servers.ts'
 import { expect, test } from '../../../../e2e/site.ts'
+import { waitForRender } from '../../../../e2e/visual-page.ts'
 import { goToStep, locateNextButton, waitForStep } from '../../../../e2e/story-steps.ts'
 import { storyTitle } from '../../../../e2e/story-title.ts'
 
@@ -125,8 +126,11 @@ test('the reader can explore a recording and return to its story', async ({ page
   })
   await test.step('Escape clears a selection before it closes the story', async () => {
     await goToStep(page, 4)
-    const { marks } = await page.evaluate(() => etcdscope.drawn())
-    const [x = 0, y = 0, , height = 0] = marks.find(({ kind }) => kind === 'revision')?.box ?? []
+    const findRevision = () =>
+      page.evaluate(() => etcdscope.drawn().marks.find(({ kind }) => kind === 'revision'))
+    await expect.poll(findRevision).toBeDefined()
+    await waitForRender(page)
+    const [x, y, , height] = (await findRevision())!.box
     await page.mouse.click(x + height / 2, y + height / 2)
     const details = page.getByRole('main').getByText(/^resourceVersion \d+ · created/)
     await expect(details).toBeVisible()
