@@ -14,3 +14,15 @@ export async function watchForElement(root: Locator, selector: string): Promise<
   }, selector)
   return () => expect.poll(() => watch.evaluate(({ hasAppeared }) => hasAppeared), selector).toBe(true)
 }
+
+/** Like `watchForElement`, for a text that `root` contains for a moment. */
+export async function watchForText(root: Locator, text: string): Promise<() => Promise<void>> {
+  const watch = await root.evaluateHandle((element, wanted) => {
+    const state = { hasAppeared: false }
+    new MutationObserver(() => {
+      state.hasAppeared ||= element.textContent.includes(wanted)
+    }).observe(element, { subtree: true, childList: true, characterData: true })
+    return state
+  }, text)
+  return () => expect.poll(() => watch.evaluate(({ hasAppeared }) => hasAppeared), text).toBe(true)
+}

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
-import { locatePlaybackControls, locateMemberButtons, waitForLeader } from './user-actions.ts'
+import { locatePlaybackControls, locateMemberButtons, waitForLeader, tap } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 const RUN = '#v=1&seed=12&set.workload=0'
@@ -125,6 +125,7 @@ test('the console runs commands, reads input, streams watches and follows the pl
 
   await test.step('a new command discards the later history, and undo removes the command', async () => {
     await page.keyboard.press('/')
+    await expect(prompt(page)).toBeFocused()
     await type(page, 'get tea')
     await expect(commandItem(page, 'get tea')).toContainText('green')
     await expect(page.locator('[role=log] > ol > li')).toHaveCount(2)
@@ -141,21 +142,20 @@ test.describe('by touch on a phone', () => {
   test('a command can be entered, run, interrupted and inspected by touch', async ({ page, site }) => {
     await page.goto(`${site}${RUN}&t=3s&play=0&speed=1&panel=console`)
     await waitForLeader(page)
-    await prompt(page).tap()
+    await tap(prompt(page))
     await prompt(page).fill('watch tea &')
-    await page.getByRole('button', { name: 'Run', exact: true }).tap()
+    await tap(page.getByRole('button', { name: 'Run', exact: true }))
     await expect(commandItem(page, 'watch tea &')).toContainText('watching')
     await prompt(page).fill('put tea green')
-    await page.getByRole('button', { name: 'Run', exact: true }).tap()
+    await tap(page.getByRole('button', { name: 'Run', exact: true }))
     await expect(commandItem(page, 'watch tea &')).toContainText('PUT')
-    await page.getByRole('button', { name: 'Ctrl-C: interrupt watch tea &' }).tap()
+    await tap(page.getByRole('button', { name: 'Ctrl-C: interrupt watch tea &' }))
     await expect(commandItem(page, 'watch tea &')).toContainText('exit 130')
     await page.evaluate('etcdscope.pause()')
-    await page.getByRole('button', { name: 'put tea green: trace it through the cluster' }).tap()
-    await page
-      .getByRole('list', { name: 'Trace of put tea green' })
-      .getByRole('button', { name: /committed/ })
-      .tap()
+    await tap(page.getByRole('button', { name: 'put tea green: trace it through the cluster' }))
+    await tap(
+      page.getByRole('list', { name: 'Trace of put tea green' }).getByRole('button', { name: /committed/ }),
+    )
     await expect(page.getByRole('list', { name: 'Trace of put tea green' })).toBeVisible()
     expect(await axeViolations(page)).toEqual([])
   })

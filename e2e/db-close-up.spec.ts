@@ -1,20 +1,13 @@
 import type { Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { readDrawnTexts } from './drawn-texts.ts'
 import { expect, test } from './site.ts'
-import { advanceTime } from './user-actions.ts'
-
-declare const etcdscope: Etcdscope
+import { actAndSkip } from './user-actions.ts'
 
 /** Presses a button, waits until its input is recorded, and lets the cluster finish it. */
 async function press(page: Page, name: string, role: 'button' | 'menuitem' = 'button'): Promise<void> {
-  const count = () => page.evaluate(() => etcdscope.recording().inputs.length)
-  const before = await count()
-  await page.getByRole(role, { name }).click()
-  await expect.poll(count).toBeGreaterThan(before)
-  await advanceTime(page, 0.5)
+  await actAndSkip(page, () => page.getByRole(role, { name }).click(), 0.5)
 }
 
 test('the tree grows, a lookup finds a row, a compaction frees pages, and only Defragment shrinks the file', async ({

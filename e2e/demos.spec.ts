@@ -8,7 +8,14 @@ import { readDrawnTexts } from './drawn-texts.ts'
 import { findPictureProblems, findVisualProblems } from './visual-checks.ts'
 import { setScreen, waitForRender } from './visual-page.ts'
 import { expect, test } from './site.ts'
-import { advanceTime, locateMemberButton, locateMemberButtons, readMemberStatuses } from './user-actions.ts'
+import {
+  advanceTime,
+  locateMemberButton,
+  locateMemberButtons,
+  readMemberStatuses,
+  tap,
+  waitForIdle,
+} from './user-actions.ts'
 
 /** With reduced motion, each step is a still frame, so nothing races with playback. */
 const STILL = '#v=1&motion=reduced'
@@ -44,6 +51,8 @@ const strip = (page: Page) => page.locator('[data-player]')
 
 /** Goes to the held frame by its dot. */
 async function skipToEnd(page: Page): Promise<void> {
+  // Until a what-if is planned, the dots are those of its demo.
+  await waitForIdle(page)
   await strip(page).locator('[data-position]').last().dispatchEvent('click')
   await expect.poll(async () => (await drawnDemo(page))?.held).toBe(true)
 }
@@ -257,18 +266,18 @@ test.describe('on a phone', () => {
     site,
   }) => {
     await open(page, site + STILL)
-    await button(page, 'Show me').tap()
+    await tap(button(page, 'Show me'))
     const buttons = await page.getByRole('menuitem').all()
     expect(buttons).toHaveLength(DEMO_IDS.length)
     for (const one of buttons) {
       await expect(one).toBeInViewport({ ratio: 1 })
       expect((await one.boundingBox())!.height).toBeGreaterThanOrEqual(44)
     }
-    await page.getByRole('menuitem', { name: 'A commit' }).tap()
+    await tap(page.getByRole('menuitem', { name: 'A commit' }))
     await expect(page.getByRole('menu')).toHaveCount(0)
     await expect.poll(() => drawnDemo(page)).toMatchObject({ id: 'commit' })
     expect((await page.getByTestId('stage').boundingBox())!.height).toBeGreaterThanOrEqual(0.55 * 844)
-    await button(page, 'Next').tap()
+    await tap(button(page, 'Next'))
     await expect(strip(page).locator('[aria-current=step]')).toHaveAccessibleName(/^2 of/)
   })
 })

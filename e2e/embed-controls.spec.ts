@@ -5,6 +5,7 @@ import { rotateColumns } from '../tests/support/scale.ts'
 import { SLIDER_STORY } from '../tests/support/slider-story.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
+import { waitForIdle } from './user-actions.ts'
 import { waitForStep } from './story-steps.ts'
 
 /** Tests the frame of a figure. `tests/simulation/embed-player.test.ts` plays and scrubs whole demos and stories. */
@@ -30,6 +31,7 @@ async function listDrawn(page: Page, kind: string): Promise<readonly string[]> {
 async function press(page: Page, name: string | RegExp): Promise<void> {
   await expect(locateButton(page, name)).toBeInViewport({ ratio: 1 })
   await locateButton(page, name).click()
+  await waitForIdle(page)
   const scrolled = await page
     .locator('html, html *')
     .evaluateAll((all) => all.filter(({ scrollTop, scrollLeft }) => scrollTop + scrollLeft > 0).length)

@@ -1,7 +1,14 @@
 import type { Page } from '@playwright/test'
 
 import { main } from '../src/node/cli/main.ts'
-import { chooseFromMenu, locatePageLink, advanceTime, locateMemberButtons, putKey } from './user-actions.ts'
+import {
+  chooseFromMenu,
+  locatePageLink,
+  advanceTime,
+  locateMemberButtons,
+  putKey,
+  tap,
+} from './user-actions.ts'
 import { runClockUntil, stopClock } from './page-clock.ts'
 import { expect, test } from './site.ts'
 import { locateNextButton, waitForStep } from './story-steps.ts'
@@ -229,10 +236,10 @@ test.describe('on a phone, in Chinese', () => {
     await page.goto(`${site}#exercise=pre-vote`)
     const exercise = page.getByRole('region', { name: '练习' })
     await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
-    await page.getByRole('button', { name: '让 n2 宕机' }).tap()
+    await tap(page.getByRole('button', { name: '让 n2 宕机' }))
     await expect(exercise.locator('[data-caption]')).toBeHidden()
-    await page.getByRole('button', { name: '更多操作' }).tap()
-    await page.getByRole('menuitem', { name: '撤销' }).tap()
+    await tap(page.getByRole('button', { name: '更多操作' }))
+    await tap(page.getByRole('menuitem', { name: '撤销' }))
     await expect(exercise.locator('[data-caption]')).toBeVisible()
   })
 
@@ -242,22 +249,22 @@ test.describe('on a phone, in Chinese', () => {
     await page.goto(`${site}#exercise=uncommitted-entry`)
     await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
     await stopClock(page)
-    await page.locator('[aria-keyshortcuts=e]').tap()
-    await page.getByRole('button', { name: '更多操作' }).tap()
-    await page.getByRole('menuitem', { name: '自定义请求…' }).tap()
+    await tap(page.locator('[aria-keyshortcuts=e]'))
+    await tap(page.getByRole('button', { name: '更多操作' }))
+    await tap(page.getByRole('menuitem', { name: '自定义请求…' }))
     await page.getByRole('textbox', { name: '键' }).fill('color')
     await page.getByRole('textbox', { name: '值' }).fill('red')
-    await page.getByRole('button', { name: '发送' }).tap()
+    await tap(page.getByRole('button', { name: '发送' }))
     // n3 has appended the write, and the followers' responses are still in flight.
     const leader = page.getByRole('button', { name: /^n3，领导者，.*日志到 13/ })
     await runClockUntil(page, () => leader.isVisible(), 100)
-    await leader.tap()
+    await tap(leader)
     await expect(page.getByRole('region', { name: '操作：n3' })).toBeVisible()
     const readPlayhead = () => page.evaluate(() => window.etcdscope!.state().at)
     const heldAt = await readPlayhead()
     await page.clock.fastForward(500)
     expect(await readPlayhead()).toBe(heldAt)
-    await page.getByRole('button', { name: '让 n3 宕机' }).tap()
+    await tap(page.getByRole('button', { name: '让 n3 宕机' }))
     await expect(page.getByRole('button', { name: /^n3，宕机/ })).toBeVisible()
     await advanceTime(page, 8)
     await runClockUntil(page, () => page.locator('[data-exercise=solved]').isVisible())
@@ -273,17 +280,17 @@ test.describe('on a phone, in Chinese', () => {
     await page.goto(`${site}#lesson=why-a-majority&motion=reduced`)
     await waitForStep(page)
     for (let i = 0; i < 3; i++) {
-      await locateNextButton(page).tap()
+      await tap(locateNextButton(page))
       await waitForStep(page)
     }
     const choices = page.getByRole('group', { name: '选项' }).getByRole('button')
     const story = page.getByRole('region', { name: '讲解' })
-    await choices.nth(2).tap()
+    await tap(choices.nth(2))
     await expect(story).toContainText('答对了：都不成功')
     const box = await locateNextButton(page).boundingBox()
     expect((box?.y ?? 900) + (box?.height ?? 0)).toBeLessThanOrEqual(844)
-    await page.getByRole('button', { name: '上一步' }).tap()
-    await choices.nth(0).tap()
+    await tap(page.getByRole('button', { name: '上一步' }))
+    await tap(choices.nth(0))
     await expect(story).toContainText('不对：都成功')
 
     await test.step('a phone in landscape shows the stage beside the caption', async () => {
@@ -294,9 +301,9 @@ test.describe('on a phone, in Chinese', () => {
     })
 
     await test.step('leaving the lesson for the playground keeps the stage large enough for touch', async () => {
-      await page.getByRole('heading', { level: 2 }).getByRole('button').tap()
+      await tap(page.getByRole('heading', { level: 2 }).getByRole('button'))
       await expect(page.getByText('Esc')).toBeHidden()
-      await page.getByRole('menuitem', { name: '从这里自己玩' }).tap()
+      await tap(page.getByRole('menuitem', { name: '从这里自己玩' }))
       await expect(story).toHaveCount(0)
       const stageBox = await page.getByRole('main').boundingBox()
       expect(stageBox?.height).toBeGreaterThan(280)

@@ -13,6 +13,7 @@ import {
   readLastInput,
   locateMemberCard,
   locateShownView,
+  actAndSkip,
 } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
@@ -47,11 +48,7 @@ async function open(page: Page, url: string): Promise<void> {
 
 /** Performs an action, waits until it is recorded, and lets the cluster finish it. */
 async function perform(page: Page, action: () => Promise<void>, seconds = 0.2): Promise<void> {
-  const count = () => page.evaluate(() => etcdscope.recording().inputs.length)
-  const before = await count()
-  await action()
-  await expect.poll(count).toBeGreaterThan(before)
-  await advanceTime(page, seconds)
+  await actAndSkip(page, action, seconds)
 }
 
 forEachInputDevice(0, ({ name, press }) => {

@@ -7,6 +7,7 @@ import {
   putKey,
   chooseMemberAction,
   readLastInput,
+  tap,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
@@ -65,11 +66,11 @@ test.describe('on a phone', () => {
     // At this speed, the command cannot time out before the test pauses it.
     await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=0.01&play=0`)
     const leader = await waitForLeader(page)
-    await locateMemberButton(page, leader).tap()
-    await page.getByRole('button', { name: 'Isolate', exact: true }).tap()
+    await tap(locateMemberButton(page, leader))
+    await tap(page.getByRole('button', { name: 'Isolate', exact: true }))
     await openPanel(page, 'Console')
     await page.getByRole('textbox').fill('put fruit mango')
-    await page.getByRole('button', { name: 'Run', exact: true }).tap()
+    await tap(page.getByRole('button', { name: 'Run', exact: true }))
     await expect(page.getByText(/^waiting, /)).toBeVisible()
     await pausePlayback(page)
     const stop = page.getByRole('button', { name: 'Ctrl-C', exact: true })

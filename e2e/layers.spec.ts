@@ -1,4 +1,5 @@
 import { expect, test } from './site.ts'
+import { tap } from './user-actions.ts'
 import { storyTitle } from './story-title.ts'
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
@@ -40,7 +41,7 @@ test.describe('on a phone', () => {
   }) => {
     await page.goto(`${site}#scene=lease-keepalive&step=3`)
     // Playback continues even while the stage is hidden.
-    await page.locator('[data-story=here] [aria-keyshortcuts=ArrowRight]').tap()
+    await tap(page.locator('[data-story=here] [aria-keyshortcuts=ArrowRight]'))
     await expect(page.locator('[data-story=here]')).toContainText('The service restarts')
     await expect(page.getByRole('group', { name: 'Story figure' })).toContainText('10.0.0')
     const small = await page.locator('button:visible').evaluateAll((all) =>
@@ -53,27 +54,28 @@ test.describe('on a phone', () => {
         .map((one) => one.getAttribute('aria-label') ?? one.textContent),
     )
     expect(small).toEqual([])
-    await page.getByRole('button', { name: 'Show the stage' }).tap()
+    await tap(page.getByRole('button', { name: 'Show the stage' }))
     await expect(page.getByTestId('stage')).toBeVisible()
   })
 
   test('any step of a story is three taps away from the guide', async ({ page, site }) => {
     await page.goto(`${site}#page=learn`)
-    await page.getByRole('region', { name: 'Revisions' }).getByRole('button', { name: 'All questions' }).tap()
+    await tap(page.getByRole('region', { name: 'Revisions' }).getByRole('button', { name: 'All questions' }))
     const group = page.getByRole('region', { name: 'All questions' })
-    await group
-      .getByRole('listitem')
-      .filter({ hasText: storyTitle('watch-compacted') })
-      .getByRole('button', { name: 'Steps' })
-      .tap()
-    await group.getByRole('button', { name: /^3/ }).tap()
+    await tap(
+      group
+        .getByRole('listitem')
+        .filter({ hasText: storyTitle('watch-compacted') })
+        .getByRole('button', { name: 'Steps' }),
+    )
+    await tap(group.getByRole('button', { name: /^3/ }))
     await expect(page).toHaveURL(/scene=watch-compacted&step=3/)
   })
 
   test('console output stays visible above the on-screen keyboard', async ({ page, site }) => {
     await page.goto(`${site}#panel=console&speed=1&play=0`)
     const prompt = page.locator('#panel-body :is(input, textarea)').first()
-    await prompt.tap()
+    await tap(prompt)
     await page.setViewportSize({ width: 390, height: 400 })
     await prompt.fill('member list')
     await page.keyboard.press('Enter')

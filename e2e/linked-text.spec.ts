@@ -4,6 +4,7 @@ import type { Locator, Page } from '@playwright/test'
 import type { EtcdScopeElement } from '../src/embed/api.d.ts'
 import { expectLive, locateFrame, openHostPage, readFigureState } from './host-page.ts'
 import { expect, test } from './site.ts'
+import { tap } from './user-actions.ts'
 
 // A figure then waits for a press.
 test.use({ contextOptions: { reducedMotion: 'reduce', hasTouch: true } })
@@ -49,7 +50,7 @@ test('a tap lights a word until the next tap, and the light follows a running cl
   site,
 }) => {
   const { figure, veil } = await openWords(page, site)
-  await page.getByText('partition').tap()
+  await tap(page.getByText('partition'))
   await expect(veil).toBeAttached()
   await figure.evaluate(async (element: EtcdScopeElement) => {
     await element.play()
@@ -57,7 +58,7 @@ test('a tap lights a word until the next tap, and the light follows a running cl
   })
   await expect(veil).toHaveAttribute('data-lit')
   expect((await readFigureState(figure)).playing).toBe(true)
-  await page.getByRole('heading').tap()
+  await tap(page.getByRole('heading'))
   await expect(veil).toHaveCount(0)
 })
 

@@ -14,6 +14,7 @@ import {
   locatePowerButton,
   locateMemberCard,
   chooseMemberAction,
+  tap,
 } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
@@ -274,7 +275,7 @@ test.describe('on a phone', () => {
     site,
   }) => {
     await open(page, `${site}${LOGS}&select=entry:n1:6`)
-    await button(page, 'Older').tap()
+    await tap(button(page, 'Older'))
     const newest = (await button(page, 'Newest').boundingBox())!
     expect(newest.y + newest.height).toBeLessThanOrEqual((await listMarks(page, 'entry'))[0]!.box[1])
     const play = (await button(page, 'Play').boundingBox())!
@@ -291,7 +292,7 @@ test.describe('on a phone', () => {
       await cdp.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: x + by, y }] })
     await cdp.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
     await expect.poll(() => lastDrawnIndex(page)).toBeLessThan(newest - 2)
-    await button(page, 'Newest').tap()
+    await tap(button(page, 'Newest'))
     await expect.poll(() => lastDrawnIndex(page)).toBe(newest)
   })
 })

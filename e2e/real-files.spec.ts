@@ -19,6 +19,7 @@ import {
   locateMemberButton,
   openPanel,
   pressUntilFocused,
+  tap,
 } from './user-actions.ts'
 
 const FIXTURES = fileURLToPath(new URL('../tests/fixtures/', import.meta.url))
@@ -236,7 +237,7 @@ test.describe('on a phone', () => {
     await page.goto(`${site}#page=learn&motion=reduced`)
     await chooseFromMenu(page, 'More', 'Open real files…')
     await chooseFile(page, `${FIXTURES}backup/saved.db`, () =>
-      locateDialog(page).getByRole('button', { name: 'Choose files' }).tap(),
+      tap(locateDialog(page).getByRole('button', { name: 'Choose files' })),
     )
     await expect(page.getByText('Your snapshot is restored into a cluster of one, on etcd 3.6')).toBeVisible(
       SLOW,

@@ -5,6 +5,7 @@ import {
   locateMemberButtons,
   waitForLeader,
   locatePowerButton,
+  tap,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
@@ -16,10 +17,10 @@ test('the main flow works by touch: crash, write, partition, heal, undo, rewind 
   site,
 }) => {
   const tapButton = (name: string): Promise<void> =>
-    page.getByRole('button', { name, exact: true }).first().tap()
+    tap(page.getByRole('button', { name, exact: true }).first())
   const tapMenuItem = async (menu: string, name: string): Promise<void> => {
     await tapButton(menu)
-    await page.getByRole('menuitem', { name, exact: true }).tap()
+    await tap(page.getByRole('menuitem', { name, exact: true }))
   }
   const expectLastInput = (input: Record<string, unknown>) =>
     expect.poll(() => readLastInput(page)).toMatchObject(input)
@@ -29,28 +30,28 @@ test('the main flow works by touch: crash, write, partition, heal, undo, rewind 
   const first = await waitForLeader(page)
 
   await test.step('the user crashes the leader, and a new one is elected', async () => {
-    await locatePowerButton(page, first).tap()
+    await tap(locatePowerButton(page, first))
     await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
   })
   await advanceTime(page, 3)
   const second = await waitForLeader(page, [first])
 
   await test.step('the crashed member restarts, and the form sends it a write', async () => {
-    await locatePowerButton(page, first).tap()
+    await tap(locatePowerButton(page, first))
     await expectLastInput({ kind: 'restart', member: first })
     await tapMenuItem('More actions', 'Custom request…')
     const form = page.getByRole('form', { name: /you/ })
     await form.getByLabel('Key').fill('tea')
     await form.getByLabel('Value').fill('green')
     await form.getByLabel('To').selectOption(first)
-    await form.getByRole('button', { name: /send/i }).tap()
+    await tap(form.getByRole('button', { name: /send/i }))
     await expectLastInput({ request: { verb: 'put', key: 'tea', value: 'green' }, to: [first] })
   })
 
   await test.step('a partition is made and healed, and undo restores it', async () => {
     const partition = { kind: 'partition', groups: expect.arrayContaining([[second, first]]) }
     await tapButton('Partition')
-    await locateMemberButton(page, first).tap()
+    await tap(locateMemberButton(page, first))
     await tapButton('Switch sides')
     await expectLastInput(partition)
     await tapButton('Heal')
@@ -62,10 +63,10 @@ test('the main flow works by touch: crash, write, partition, heal, undo, rewind 
   await test.step('tapping the timeline seeks to before the crash', async () => {
     const timeline = page.getByRole('slider', { name: 'Timeline' })
     const box = (await timeline.boundingBox())!
-    await timeline.tap({ position: { x: box.width * 0.1, y: box.height / 2 } })
+    await tap(timeline, { position: { x: box.width * 0.1, y: box.height / 2 } })
     await expect.poll(() => page.evaluate('parseFloat(etcdscope.state().at)')).toBeLessThan(3)
     await tapButton('Play')
-    await page.getByRole('button', { name: 'Pause', exact: true }).last().tap()
+    await tap(page.getByRole('button', { name: 'Pause', exact: true }).last())
   })
 
   await test.step('the menu copies a link to this moment', async () => {

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { readTraceHash, test } from './site.ts'
+import { watchForText } from './brief-state.ts'
 import { lerpPoint, type Point } from '../src/renderer/graphics/geometry.ts'
 
 /** Helpers that operate and read the page as a user would, through ARIA roles and accessible names only. */
@@ -16,6 +17,41 @@ export interface DisplayedMemberStatus {
 }
 
 const ROLE_PATTERN = '(leader|follower|candidate|pre-candidate|learner|down|removed|not started)'
+
+/**
+ * Waits until the page has loaded and applied every action so far. The worker answers an action some time after its click,
+ * and the answer can move the playhead and the members. Returns at once on a page that only hosts figures.
+ */
+export async function waitForIdle(page: Page): Promise<void> {
+  await page.waitForFunction(
+    () =>
+      document.documentElement.dataset.etcdscope === undefined || window.etcdscope?.ready().then(() => true),
+  )
+}
+
+/**
+ * Taps `target` once the page is idle, and waits for the click. Playwright only checks where the finger lands. The browser
+ * sends the click later, to whatever is at that point by then.
+ */
+export async function tap(target: Locator, options?: Parameters<Locator['tap']>[0]): Promise<void> {
+  const page = target.page()
+  await waitForIdle(page)
+  const watch = await page.evaluateHandle(() => ({
+    // Both come in one task. A menu's trigger prevents the first, and an element that it removes gets no click.
+    clicked: new Promise<void>((resolve) => {
+      for (const type of ['mousedown', 'click'])
+        addEventListener(type, () => resolve(), { capture: true, once: true })
+    }),
+  }))
+  await target.tap(options)
+  await watch.evaluate(({ clicked }) => clicked)
+}
+
+/** Clicks `target` once the page is idle, so that an earlier action cannot move it from under the pointer. */
+async function click(target: Locator): Promise<void> {
+  await waitForIdle(target.page())
+  await target.click()
+}
 
 export function locateMemberButton(page: Page, name: string): Locator {
   return page.getByRole('button', { name: new RegExp(`^${name}, ${ROLE_PATTERN}`) })
@@ -70,7 +106,7 @@ export function locateMemberCard(page: Page, name: string): Locator {
 
 /** Opens a member's card, and presses one of its buttons. */
 export async function chooseMemberAction(page: Page, name: string, action: string): Promise<void> {
-  await locateMemberButton(page, name).click()
+  await click(locateMemberButton(page, name))
   await locateMemberCard(page, name).getByRole('button', { name: action, exact: true }).click()
 }
 
@@ -125,8 +161,8 @@ export async function pausePlayback(page: Page): Promise<void> {
 }
 
 /**
- * Moves a paused cluster forward by `seconds` of virtual time. Prefer this to playing: it draws one frame instead of hundreds, and the
- * run no longer depends on how fast the test clicks.
+ * Moves a paused cluster forward by `seconds` of virtual time, from where the actions so far have left it. Prefer this to playing: it
+ * draws one frame instead of hundreds, and the run no longer depends on how fast the test clicks.
  */
 export async function advanceTime(page: Page, seconds: number): Promise<void> {
   await page.evaluate(async (by) => {
@@ -139,6 +175,7 @@ export async function advanceTime(page: Page, seconds: number): Promise<void> {
 /** Calls `act`, waits until its input is in the recording, and skips the `seconds` in which that takes effect. */
 export async function actAndSkip(page: Page, act: () => Promise<unknown>, seconds: number): Promise<void> {
   const countInputs = () => page.evaluate(() => window.etcdscope!.recording().inputs.length)
+  await waitForIdle(page)
   const before = await countInputs()
   await act()
   await expect.poll(countInputs).toBeGreaterThan(before)
@@ -240,9 +277,9 @@ export interface InputDeviceDriver {
 const POINTER: InputDeviceDriver = {
   name: 'by pointer',
   use: { viewport: { width: 1440, height: 900 } },
-  press: (target) => target.click(),
-  choose: (target) => target.click(),
-  pick: (item) => item.click(),
+  press: click,
+  choose: click,
+  pick: click,
   async type(page, line) {
     await page.getByRole('textbox').click()
     await page.keyboard.type(line)
@@ -255,6 +292,7 @@ const KEYBOARD: InputDeviceDriver = {
   name: 'by keyboard',
   use: { viewport: { width: 1366, height: 768 } },
   async press(target) {
+    await waitForIdle(target.page())
     await pressUntilFocused('Tab', target)
     await target.page().keyboard.press('Enter')
   },
@@ -276,13 +314,13 @@ const KEYBOARD: InputDeviceDriver = {
 const TOUCH: InputDeviceDriver = {
   name: 'by touch',
   use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
-  press: (target) => target.tap(),
-  choose: (target) => target.tap(),
-  pick: (item) => item.tap(),
+  press: tap,
+  choose: tap,
+  pick: tap,
   async type(page, line) {
-    await page.getByRole('textbox').tap()
+    await tap(page.getByRole('textbox'))
     await page.keyboard.type(line)
-    await page.getByRole('button', { name: 'Run', exact: true }).tap()
+    await tap(page.getByRole('button', { name: 'Run', exact: true }))
   },
 }
 
@@ -313,6 +351,14 @@ export async function pressUntilFocused(key: 'Tab' | 'ArrowDown', target: Locato
   await expect(target).toBeFocused()
 }
 
+/** Calls `press`, waits until `button` has said "Copied", which it does only briefly, and returns the copied link. */
+export async function copyLink(button: Locator, press = () => button.click()): Promise<string> {
+  const waitForCopied = await watchForText(button, 'Copied')
+  await press()
+  await waitForCopied()
+  return button.page().evaluate(() => navigator.clipboard.readText())
+}
+
 /**
  * Opens the link that Share just copied in a new page, verifies that it has the same trace hash, and returns that page.
  */
@@ -333,6 +379,7 @@ export async function findPartitionLine(
   page: Page,
   side: readonly string[],
 ): Promise<readonly [Point, Point]> {
+  await waitForIdle(page)
   const members = (await page.evaluate(() => window.etcdscope!.drawn().marks))
     .filter(({ kind }) => kind === 'member')
     .map(({ member = '', box: [x, y, width, height] }) => ({

@@ -123,6 +123,11 @@ test('no text-decoration shorthand uses a variable, because WebKit then draws no
   expect(source.filter((file) => /text-decoration:[^;}]*var\(/.test(read(file)))).toEqual([])
 })
 
+test('browser tests tap with the helper in user-actions.ts, which waits until the target has stopped moving', () => {
+  const specs = code.filter((file) => file.endsWith('.spec.ts'))
+  expect(specs.filter((file) => /(?<!touchscreen)\.tap\(/.test(read(file)))).toEqual([])
+})
+
 test('the version in links matches package.json and the changelog', async () => {
   const { ETCDSCOPE_VERSION } = await import('../../src/model/recording/recording.ts')
   expect(JSON.parse(read('package.json'))).toMatchObject({ version: ETCDSCOPE_VERSION })

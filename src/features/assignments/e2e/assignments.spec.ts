@@ -8,7 +8,13 @@ import { RECORDING_VERSION, type Recording } from '../../../model/recording/reco
 import { SAMPLE_ASSIGNMENT, sampleSubmissionLinks } from '../tests/sample-assignment.ts'
 import { holdHttpRequests } from '../../../../e2e/hold-requests.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
-import { actAndSkip, locatePageLink, openPanel, pressUntilFocused } from '../../../../e2e/user-actions.ts'
+import {
+  actAndSkip,
+  locatePageLink,
+  openPanel,
+  pressUntilFocused,
+  copyLink,
+} from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -20,12 +26,6 @@ async function create(page: Page, what: string): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
   await locatePageLink(page, 'Teach').click()
   await button(page, what).click()
-}
-
-async function copyLink(page: Page, name: string): Promise<string> {
-  await button(page, name).click()
-  await expect(button(page, 'Copied')).toBeVisible()
-  return page.evaluate(() => navigator.clipboard.readText())
 }
 
 async function type(page: Page, ...lines: readonly string[]): Promise<void> {
@@ -59,7 +59,7 @@ test('an assignment is written in the script editor, solved from its link, submi
   await page.getByRole('textbox', { name: /^A script/ }).fill(ASSIGNMENT)
   await expect(status(page)).toContainText('It runs.')
 
-  const student = await openInNewPage(context, await copyLink(page, 'Copy link'))
+  const student = await openInNewPage(context, await copyLink(button(page, 'Copy link')))
   await expect(student.locator('section').getByRole('heading', { level: 2 })).toHaveText(
     'Three are <b>gone</b>',
   )
@@ -69,7 +69,7 @@ test('an assignment is written in the script editor, solved from its link, submi
   await expect(status(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })
   await expect(student.getByRole('row', { name: /^commands typed/ })).toHaveText('commands typed10')
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
-  const submission = await copyLink(student, 'Copy submission link')
+  const submission = await copyLink(button(student, 'Copy submission link'))
   await button(student, 'Show the solution').click()
   await button(student, 'Back to my run').click()
   await expect(status(student)).toContainText('Solved. It took 1 action')
@@ -104,7 +104,7 @@ test('a story from the script editor opens from its link, saves as Markdown and 
     .getByRole('textbox', { name: /^A script/ })
     .fill('# My story\n\n~~~lab\nwait until everybody is up\n~~~\n\nAll three are back.\n')
   await expect(status(page)).toContainText('It runs.')
-  const viewer = await openInNewPage(context, await copyLink(page, 'Copy link'))
+  const viewer = await openInNewPage(context, await copyLink(button(page, 'Copy link')))
   await expect(viewer.locator('[data-story=here]')).toContainText('All three are back.')
 
   const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as .md').click()])
@@ -190,10 +190,6 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   site,
 }) => {
   test.slow()
-  const clipboard = async (from: Page): Promise<string> => {
-    await expect(button(from, 'Copied')).toBeVisible()
-    return from.evaluate(() => navigator.clipboard.readText())
-  }
   await page.goto(`${site}#seed=1&members=3`)
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
   await createByKeyboard(page, 'Run a script or a story')
@@ -204,9 +200,8 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await page.reload()
   await expect(field).toHaveValue(ASSIGNMENT)
   await expect(status(page)).toContainText('It runs.')
-  await press(page, button(page, 'Copy link'))
-
-  const student = await openInNewPage(context, await clipboard(page))
+  const copy = button(page, 'Copy link')
+  const student = await openInNewPage(context, await copyLink(copy, () => press(page, copy)))
   await expect(button(student, 'Begin')).toBeFocused()
   await student.keyboard.press('Enter')
   await expect(student.getByRole('button', { name: /^n1, / }).first()).toBeFocused()
@@ -220,9 +215,9 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await expect(student.getByLabel('Your name')).toBeFocused({ timeout: 60_000 })
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
   await student.keyboard.type('Ada Müller')
-  await student.keyboard.press('Enter')
-  await expect(button(student, 'Copied')).toBeVisible()
-  const submission = await clipboard(student)
+  const submission = await copyLink(button(student, 'Copy submission link'), () =>
+    student.keyboard.press('Enter'),
+  )
   await student.close()
   const again = await openInNewPage(context, submission)
   await expect(again.getByRole('columnheader')).toHaveText(['Ada Müller', 'author'])

@@ -7,7 +7,7 @@ import { rotateColumns } from '../../../../tests/support/scale.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { stopClock } from '../../../../e2e/page-clock.ts'
 import { expect, test } from '../../../../e2e/site.ts'
-import { actAndSkip, locatePageLink } from '../../../../e2e/user-actions.ts'
+import { actAndSkip, locatePageLink, copyLink } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -18,12 +18,6 @@ const caption = (page: Page) => page.locator('[data-story=here]')
 const termsByName = (table: LogTable) => Object.fromEntries(table.map(({ name, terms }) => [name, terms]))
 const expectLogs = (page: Page, logs: Readonly<Record<string, readonly number[]>>) =>
   expect.poll(() => readDrawnLogs(page)).toEqual(logs)
-
-async function copyLink(page: Page, name = 'Copy link'): Promise<string> {
-  await button(page, name).click()
-  await expect(button(page, 'Copied')).toBeVisible()
-  return page.evaluate(() => navigator.clipboard.readText())
-}
 
 /** Presses a button that acts on the cluster, and skips the second in which that takes effect. */
 const act = (page: Page, name: string) => actAndSkip(page, () => button(page, name).click(), 1)
@@ -42,7 +36,7 @@ test('a lecturer types an exam question, fixes a typo, and gets a link with the 
   await textField(page).fill('a: 1 1 2 2\nb: 1 1\nc (down): 1 1 2 4\nd: 1 1 3\ne: 1')
   await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible()
   await button(page, 'Make it an exercise').click()
-  const link = await copyLink(page)
+  const link = await copyLink(button(page, 'Copy link'))
 
   await page.goto('about:blank')
   await page.goto(link)
@@ -113,7 +107,7 @@ test('one link gives a student their own table, and the submission is graded', a
   await expect(page.getByLabel('A graded assignment')).toBeChecked()
   await page.getByLabel('A different table for each student').check()
   await page.getByLabel('Your name').fill('Grace')
-  const link = await copyLink(page)
+  const link = await copyLink(button(page, 'Copy link'))
   const table = studentLogTable({ classSeed: Number(/class=(\d+)/.exec(link)?.[1]), student: 'Ada' })
   const right = predictElections(table).find(({ wins, end }) => wins && end.term < 5)?.candidate ?? ''
 
@@ -127,7 +121,7 @@ test('one link gives a student their own table, and the submission is graded', a
   await act(page, `Campaign ${right}`)
   await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible()
   await act(page, 'Write a key')
-  const submission = await copyLink(page, 'Copy submission link')
+  const submission = await copyLink(button(page, 'Copy submission link'))
 
   await page.goto(`${site}#page=playground`)
   await locatePageLink(page, 'Teach').click()
@@ -191,7 +185,6 @@ test('on a phone, the homework explains each wrong answer, and its solved strip 
     expect(await stageHeight()).toBe(height)
     await button(page, 'Start again').click()
     await expect(alert).toBeHidden()
-    // The alert goes before the run is replaced, and the next action counts the inputs.
     await expect.poll(() => page.evaluate('etcdscope.recording().inputs.length')).toBe(0)
   }
 

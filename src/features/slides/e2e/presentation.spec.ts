@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { stopClock } from '../../../../e2e/page-clock.ts'
-import { chooseFromMenu, locatePowerButton } from '../../../../e2e/user-actions.ts'
+import { chooseFromMenu, locatePowerButton, waitForIdle } from '../../../../e2e/user-actions.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
 import { goToStep, waitForStep } from '../../../../e2e/story-steps.ts'
 import { storyTitle } from '../../../../e2e/story-title.ts'
@@ -14,6 +14,7 @@ const PAUSED_HASH = 'v=1&t=12s&play=0'
 
 test('Space toggles playback after a tab is clicked, and popovers stay on screen', async ({ page, site }) => {
   await page.goto(`${site}#${PAUSED_HASH}&panel=log`)
+  await waitForIdle(page)
   await page.getByRole('tab', { name: 'Disk' }).click()
   await page.keyboard.press('Space')
   const pauseButton = page
@@ -90,7 +91,7 @@ test.describe('in presentation mode', () => {
     await expect(page.locator('[data-story=here]')).toBeVisible()
     await chooseFromMenu(page, 'More', 'Present')
     await expect(caption(page)).toContainText('for its vote')
-    expect(await findSmallText(page)).toEqual([])
+    await expect.poll(() => findSmallText(page)).toEqual([])
 
     await caption(page).getByRole('button', { name: 'vote' }).click()
     await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
@@ -99,7 +100,7 @@ test.describe('in presentation mode', () => {
     await page.keyboard.press('PageDown')
     await expect(caption(page)).not.toHaveText(previousCaption)
     await expect(page).toHaveURL(/#scene=up-to-date-log&step=4&motion=reduced&present=1$/)
-    expect(await findSmallText(page)).toEqual([])
+    await expect.poll(() => findSmallText(page)).toEqual([])
     await page.keyboard.press('PageUp')
     await expect(caption(page)).toHaveText(previousCaption)
 
@@ -219,10 +220,12 @@ function findSmallText(page: Page): Promise<readonly string[]> {
   })
 }
 
+/** Radix renders a popover off screen, and positions it afterward. */
 async function expectOnScreen(box: Locator): Promise<void> {
-  const margins = await box.evaluate((element) => {
-    const { left, right, top, bottom } = element.getBoundingClientRect()
-    return { left, top, right: innerWidth - right, bottom: innerHeight - bottom }
-  })
-  for (const margin of Object.values(margins)) expect(margin).toBeGreaterThanOrEqual(0)
+  const measureLeastMargin = () =>
+    box.evaluate((element) => {
+      const { left, right, top, bottom } = element.getBoundingClientRect()
+      return Math.min(left, top, innerWidth - right, innerHeight - bottom)
+    })
+  await expect.poll(measureLeastMargin).toBeGreaterThanOrEqual(0)
 }
