@@ -13,6 +13,9 @@ const executablePath = process.env.CHROMIUM_PATH
 const V8_FLAGS =
   '--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=60000 --min-semi-space-size=32'
 
+/** Only ends a step that hangs. On a busy machine, opening a recorded story takes over 30 s. */
+const STEP_TIMEOUT_MS = 90_000
+
 /** Tests the site in `dist/` in Chromium, so build first. */
 export default defineConfig({
   projects: [
@@ -24,13 +27,13 @@ export default defineConfig({
   // A test spends part of its time waiting for the cluster, so it takes more workers than cores to keep them busy.
   workers: Math.min(8, Math.ceil(1.5 * availableParallelism())),
   fullyParallel: true,
-  timeout: 180_000,
-  expect: { timeout: 30_000 },
+  timeout: 4 * STEP_TIMEOUT_MS,
+  expect: { timeout: STEP_TIMEOUT_MS },
   reporter: 'list',
   use: {
     // A worker keeps its page between tests and resets its storage, which saves starting a renderer process each time.
     reuseContext: true,
-    actionTimeout: 30_000,
+    actionTimeout: STEP_TIMEOUT_MS,
     viewport: { width: 1440, height: 900 },
     locale: 'en-US',
     permissions: ['clipboard-read', 'clipboard-write'],

@@ -74,7 +74,7 @@ test('the view switch is one line of whole words, clear of the other controls, a
           (box, i) => box.isCut || box.top !== line[0]!.top || box.right > (line[i + 1]?.left ?? width) + 0.5,
         )
         expect(misplaced, `${width} px, ${lang}`).toEqual([])
-      }).toPass({ timeout: 30_000 })
+      }).toPass({ timeout: 90_000 })
     }
 })
 

@@ -24,8 +24,6 @@ import {
 
 const FIXTURES = fileURLToPath(new URL('../tests/fixtures/', import.meta.url))
 const CLI_PATH = fileURLToPath(new URL('../bin/etcdscope.js', import.meta.url))
-/** An archive has up to 200 MB of zeros to unpack. */
-const SLOW = { timeout: 60_000 }
 
 function locateDialog(page: Page): Locator {
   return page.getByRole('dialog', { name: 'Open real files' })
@@ -89,7 +87,7 @@ for (const sample of rotateColumns(2, ['a-single', 'b-three', 'c-snapshots', 'c2
     }
     await openPlayground(page, site)
     await drop(page, `${FIXTURES}datadir/${sample}.tar.gz`)
-    await expect(page.getByText('The cluster starts from your files, on etcd 3.4')).toBeVisible(SLOW)
+    await expect(page.getByText('The cluster starts from your files, on etcd 3.4')).toBeVisible()
     await advanceTime(page, 4)
     expect(await runLine(page, 'etcdctl get a -w json')).toContain(
       `"revision":${verdict.after_boot.revision},`,
@@ -121,7 +119,7 @@ test('a folder can be dropped, and its run has no link, answers no messages and 
   await openPlayground(page, site)
   const hint = page.getByText('Drop a data directory, snapshot or archive')
   await drop(page, await extractSample('b-three'), () => expect(hint).toBeVisible())
-  await expect(locateMemberButton(page, 'm3')).toBeVisible(SLOW)
+  await expect(locateMemberButton(page, 'm3')).toBeVisible()
   await expect(hint).toBeHidden()
   await advanceTime(page, 4)
   expect(await runLine(page, 'etcdctl get after-move/0')).toContain('term up')
@@ -151,7 +149,7 @@ test('the keyboard opens one member’s folder, which starts alone', async ({ pa
   await expect(locateDialog(page).getByRole('button', { name: 'Choose a folder' })).toBeFocused()
   expect(await axeViolations(page)).toEqual([])
   await chooseFile(page, join(root, 'm2'), () => page.keyboard.press('Enter'))
-  await expect(page.getByText('m2 starts alone, with --force-new-cluster')).toBeVisible(SLOW)
+  await expect(page.getByText('m2 starts alone, with --force-new-cluster')).toBeVisible()
   await advanceTime(page, 4)
   await expect(locateMemberButton(page, 'm2')).toHaveAccessibleName(/leader/)
 })
@@ -159,7 +157,7 @@ test('the keyboard opens one member’s folder, which starts alone', async ({ pa
 test('a damaged member exits with etcd’s message, and the Disk panel opens on it', async ({ page, site }) => {
   await openPlayground(page, site)
   await drop(page, await extractSample('a-single', (wal) => wal.with(2900, wal[2900]! ^ 0x40)))
-  await expect(page.getByText(/^solo exits on these files, .*: walpb: crc mismatch$/)).toBeVisible(SLOW)
+  await expect(page.getByText(/^solo exits on these files, .*: walpb: crc mismatch$/)).toBeVisible()
   await expect(locateMemberButton(page, 'solo')).toHaveAccessibleName(/, down/)
   await expect(page.getByRole('tabpanel')).toContainText('walpb: crc mismatch')
 })
@@ -192,7 +190,7 @@ test('hostile and oversized files each get one sentence, and the cluster stays a
   const before = [page.url(), await readTraceHash(page)]
   for (const [name, bytes, sentence] of cases) {
     await drop(page, await save(name, bytes))
-    await expect(locateDialog(page).getByRole('status'), name).toContainText(sentence, SLOW)
+    await expect(locateDialog(page).getByRole('status'), name).toContainText(sentence)
   }
   await locateDialog(page).getByRole('button', { name: 'Cancel' }).click()
   await expect(locateDialog(page)).toBeHidden()
@@ -208,7 +206,7 @@ test('a Secret in the files is hidden', async ({ page, site }) => {
   await promisify(execFile)('node', [CLI_PATH, 'export', '--members', '1', '--script', script, '--out', out])
   await openPlayground(page, site)
   await drop(page, out)
-  await expect(page.getByText('The cluster starts from your files')).toBeVisible(SLOW)
+  await expect(page.getByText('The cluster starts from your files')).toBeVisible()
   await advanceTime(page, 4)
   await page.getByRole('tab', { name: 'Revisions' }).click()
   await expect.poll(() => page.evaluate('JSON.stringify(etcdscope.drawn().marks)')).toMatch(/secret/i)
@@ -218,7 +216,7 @@ test('a Secret in the files is hidden', async ({ page, site }) => {
 test('retrying a file of the site that failed to load keeps the opened files', async ({ page, site }) => {
   await openPlayground(page, site)
   await drop(page, `${FIXTURES}datadir/a-single.tar.gz`)
-  await expect(locateMemberButton(page, 'solo')).toBeVisible(SLOW)
+  await expect(locateMemberButton(page, 'solo')).toBeVisible()
   await page.route('**/assets/**', (route) => route.abort())
   await openPanel(page, 'Server log')
   const opened = page.context().waitForEvent('page')
@@ -239,9 +237,7 @@ test.describe('on a phone', () => {
     await chooseFile(page, `${FIXTURES}backup/saved.db`, () =>
       tap(locateDialog(page).getByRole('button', { name: 'Choose files' })),
     )
-    await expect(page.getByText('Your snapshot is restored into a cluster of one, on etcd 3.6')).toBeVisible(
-      SLOW,
-    )
+    await expect(page.getByText('Your snapshot is restored into a cluster of one, on etcd 3.6')).toBeVisible()
     await advanceTime(page, 4)
     await expect(locateMemberButton(page, 'n1')).toHaveAccessibleName(/leader/)
   })

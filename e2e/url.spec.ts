@@ -153,7 +153,7 @@ for (const [i, sequence] of [EVERY_ACTION, ...RANDOM_SEQUENCES].entries())
           }
           expect((await readPage(other)).screen, now.url).toEqual(now.screen)
           expect(await readPage(page)).toEqual(now)
-        }).toPass({ timeout: 60_000 })
+        }).toPass({ timeout: 180_000 })
       })
   })
 

@@ -66,7 +66,7 @@ test('an assignment is written in the script editor, solved from its link, submi
   await button(student, 'Begin').click()
   await student.getByRole('tab', { name: 'Console' }).click()
   await actAndSkip(student, () => type(student, 'restart n2'), 3)
-  await expect(status(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })
+  await expect(status(student)).toContainText('Solved. It took 1 action')
   await expect(student.getByRole('row', { name: /^commands typed/ })).toHaveText('commands typed10')
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
   const submission = await copyLink(button(student, 'Copy submission link'))
@@ -80,7 +80,7 @@ test('an assignment is written in the script editor, solved from its link, submi
     .getByLabel(/^Paste the links/)
     .fill([`Ada ${submission}`, ...sampleSubmissionLinks(13)].join('\n'))
   await button(page, 'Grade').click()
-  await expect(status(page)).toHaveText(/^\d+ of 14 solved it/, { timeout: 60_000 })
+  await expect(status(page)).toHaveText(/^\d+ of 14 solved it/)
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save CSV').click()])
   expect(await readFile(await download.path(), 'utf8')).toMatch(
     /\nAda,Three are <b>gone<\/b>,true,\d+(\.\d)?,1,/,
@@ -155,7 +155,7 @@ test('a hostile link either plays or shows an error, and makes no third-party re
     [task('Endless', 'set members=9\nat 3599s\ngoal n1 is down'), 'too much work to simulate'],
   ] as const) {
     await page.goto(`${site}#story=${compressTextForUrl(text)}`)
-    await expect(page.getByText(shown).first()).toBeVisible({ timeout: 90_000 })
+    await expect(page.getByText(shown).first()).toBeVisible()
     await expect(page.locator('img[src*=evil], a[href*=evil], a[href^=javascript]')).toHaveCount(0)
   }
   const heavy: Recording = {
@@ -166,9 +166,7 @@ test('a hostile link either plays or shows an error, and makes no third-party re
   }
   await page.goto('about:blank')
   await page.goto(`${site}#t=3600s&r=${encodeRecording(heavy)}`)
-  await expect(page.getByText('more computation to reach than a link is allowed')).toBeVisible({
-    timeout: 90_000,
-  })
+  await expect(page.getByText('more computation to reach than a link is allowed')).toBeVisible()
   await page.getByRole('link', { name: 'Start again' }).click()
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
   expect(requested.filter((url) => !url.startsWith(site))).toEqual([])
@@ -212,7 +210,7 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   release()
   await expect(student.locator('[data-actions] button').first()).toBeFocused()
   await actAndSkip(student, () => student.keyboard.press('k'), 3)
-  await expect(student.getByLabel('Your name')).toBeFocused({ timeout: 60_000 })
+  await expect(student.getByLabel('Your name')).toBeFocused()
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
   await student.keyboard.type('Ada Müller')
   const submission = await copyLink(button(student, 'Copy submission link'), () =>
