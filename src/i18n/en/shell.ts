@@ -139,7 +139,7 @@ export const embed = {
   electing: (p: { name: string }) => `${p.name} is asking for votes…`,
   leads: (p: { name: string; up: number; of: number }) =>
     `${p.name} leads, with ${p.up} of ${p.of} servers running.`,
-  lostData: (p: { name: string }) => `${p.name} has lost its data, so etcd won’t let it rejoin.`,
+  lostData: (p: { name: string }) => `${p.name} has lost its data, so it can’t safely rejoin as it is.`,
   catchingUp: (p: { name: string }) => `${p.name} is catching up…`,
   notAdded: (p: { name: string }) => `${p.name} has to be added to the cluster first.`,
   needsLeader: 'Wait for an election, which needs a majority of the members.',

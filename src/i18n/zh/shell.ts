@@ -130,7 +130,7 @@ export const embed: Catalog<'embed'> = {
   'no-leader': '现在没有领导者。谁的计时器会先走完？',
   electing: (p) => `${p.name} 正在请求投票……`,
   leads: (p) => `${p.name} 是领导者，${p.of} 台服务器中有 ${p.up} 台在运行。`,
-  lostData: (p) => `${p.name} 的数据已经丢了，etcd 不允许它重新加入。`,
+  lostData: (p) => `${p.name} 的数据已经丢了，直接重新加入并不安全。`,
   catchingUp: (p) => `${p.name} 正在补齐数据……`,
   notAdded: (p) => `要先把 ${p.name} 添加到集群里。`,
   needsLeader: '现在没有领导者。要有过半成员在线，才能选出新的。',
