@@ -3,6 +3,7 @@ import type { Locator } from '@playwright/test'
 
 import type { EtcdScopeElement } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
+import { watchForText } from './brief-state.ts'
 import { expectLive, locateFrame } from './host-page.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
@@ -63,11 +64,12 @@ test('etcd refuses to add the replacement first, as the article says', async ({ 
   await page.goto(`${site}${ARTICLE}#replace-member`)
   const figure = page.locator('#replace-member')
   await expectLive(figure)
-  await locateFrame(figure).getByRole('button', { name: 'Add n4' }).click()
-  await expect(locateFrame(figure).getByText('failed: etcdserver: unhealthy cluster')).toContainText(
-    'the quorum would be 3',
-    { timeout: 0 },
+  const waitForError = await watchForText(
+    locateFrame(figure).locator('body'),
+    'failed: etcdserver: unhealthy cluster With n4, the quorum would be 3',
   )
+  await locateFrame(figure).getByRole('button', { name: 'Add n4' }).click()
+  await waitForError()
 })
 
 test('the article fits a phone, switches language and passes axe', async ({ page, site }) => {

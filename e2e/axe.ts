@@ -7,7 +7,10 @@ declare const axe: typeof Axe
 
 const AXE_PATH = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 
-/** Runs axe on the page and its frames, and returns one line per violated rule, with the offending elements. */
+/**
+ * Runs axe on the page and its frames, and returns one line per violated rule, with the offending elements. CSS animations
+ * stay off afterward.
+ */
 export async function axeViolations(page: Page): Promise<readonly string[]> {
   for (const frame of page.frames()) {
     if (await frame.evaluate(() => 'axe' in window)) continue

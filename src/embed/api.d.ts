@@ -6,7 +6,7 @@
 /** The scripting API at `window.etcdscope`. On an invalid request, promises reject with a one-sentence error. */
 export interface Etcdscope {
   readonly version: string
-  /** Resolves once the cluster has loaded, along with any scene or lesson named in the URL, and has applied every action so far. */
+  /** Resolves once the cluster has loaded, along with any scene or lesson named in the URL, and has applied every action sent to it. */
   ready(): Promise<void>
   /** Returns the state of the cluster and of playback at the playhead. */
   state(): MomentSnapshot
@@ -29,7 +29,7 @@ export interface Etcdscope {
   show(view: ShowView): void
   /**
    * Moves the playhead to a time such as `12.480s`, or to a landmark such as `next election` or `previous commit`.
-   * `end` is the end of the demo or story, if one is playing.
+   * `end` pauses at the end of the open demo or story, and otherwise does nothing.
    * Digits beyond the microsecond are the phase of a hold: `12.4800175s` is halfway through the hold at `12.480017s`.
    */
   seek(at: string): Promise<void>

@@ -399,6 +399,12 @@ test.each([
   expect(notice?.explanation).toContain(explanation)
 })
 
+test('a line that needs a missing leader is explained', async () => {
+  const { session } = await openTask('article-timed-out')
+  showLineFailure(session, 'Go', (await session.runLine('crash leader', false)).stderr)
+  expect(session.store.getState().notice?.explanation).toContain('Wait for an election')
+})
+
 test('a phrase can crash the leader at the end of a story that has none yet', async () => {
   const { session, embed, scrub } = await openEmbed({}, {}, 'article-election')
   await scrub(0.4)
@@ -417,4 +423,14 @@ test('a simple picture stays after Take over, and when that is restored', async 
   await first.embed.takeOver()
   await second.embed.restore(first.embed.save())
   for (const { view } of [first, second]) expect(view()).toMatchObject({ detail, stage })
+})
+
+test('a picture that shows no writes becomes the full one after Take over', async () => {
+  const { session, embed, scrub, view } = await openText(
+    '# Votes\n\n```lab\nwait until somebody leads\nlayers name crown\n```\n\nOne leads.\n',
+  )
+  syncStageLayersToStory(session)
+  await scrub(1)
+  await embed.takeOver()
+  expect(view().detail.layers).toContain('log')
 })

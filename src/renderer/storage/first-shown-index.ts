@@ -3,7 +3,8 @@ import { isClientEntry } from '../shared/entry-text.ts'
 
 /**
  * Returns the first log index that a picture of the opened member's storage is about. That is 0, except in a bare picture,
- * which leaves out the entries that etcd writes for itself before any client's. Without a client's entry, it is all of them.
+ * which leaves out the entries that etcd writes for itself before any client's. Until a client has one, returns the
+ * index after the last.
  */
 export function findFirstShownIndex({ emphasis, storage = [], entryAt }: DrawInputs): number {
   if (emphasis.isBare !== true) return 0

@@ -157,7 +157,7 @@ const LANDMARKS: readonly JumpToEventKind[] = ['election', 'refusal', 'commit', 
 
 function seek(session: Session, at: unknown): Promise<void> {
   if (typeof at !== 'string') return reject('The moment must be a string, like 12.480s or next election.')
-  if (at === 'end') return session.embed.skipToEnd()
+  if (at.trim() === 'end') return session.embed.skipToEnd()
   const mark = /^(next|previous) (\w+)$/.exec(at.trim())
   const what = LANDMARKS.find((known) => known === mark?.[2])
   if (mark !== null && what !== undefined) {

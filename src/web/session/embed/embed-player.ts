@@ -5,6 +5,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import { comparePos, type Pos } from '../../../model/position.ts'
 import type { UndoPoint } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
+import { FULL_DETAIL_LEVEL, hasLayer } from '../../../model/frames/layers.ts'
 import type { StorySlider } from '../../../story/story.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { isAsleep } from '../activity.ts'
@@ -284,11 +285,11 @@ export function createEmbedPlayer(
 
   const leaveScript = (): void => {
     isTakenOver = true
-    // The story's layers stay, without the annotation of its step.
     story.send({ type: 'DIVERGE' })
     const { detail } = store.getState().view
     methods.navigate(PLAYGROUND_ROUTE)
-    changeView({ detail })
+    // The story's layers stay, without the annotation of its step, unless they would not show the reader's writes.
+    changeView({ detail: hasLayer(detail, 'value') || hasLayer(detail, 'log') ? detail : FULL_DETAIL_LEVEL })
   }
 
   const takeOver = (): Promise<void> =>

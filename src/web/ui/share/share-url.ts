@@ -38,7 +38,7 @@ const STORY_KEYS = ['scene', 'lesson', 'exercise', 'step']
 export function toEmbedAttributes(link: string): readonly EmbedAttribute[] {
   const params = parseHashParams(link)
   const story = [...params].filter(([key]) => STORY_KEYS.includes(key))
-  if (story.some(([key]) => key !== 'step') && !params.has('r')) return story
+  if (story.some(([key]) => key !== 'step') && !params.has('r') && !params.has('option')) return story
   const pageKeys = {
     page: null,
     playlist: null,
