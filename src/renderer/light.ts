@@ -1,5 +1,6 @@
 /** Finds the things that a word of the host page names, so that the stage can light them up. See `docs/embed.md`. */
 import type { FlightMessageType } from '../model/events/network.ts'
+import { trueCommitIndex } from '../model/frames/entry-status.ts'
 import type { EntryView, MemberView } from '../model/frames/world.ts'
 import { boxPath } from './graphics/geometry.ts'
 import { listDrawnItems, shapeMark, textBox } from './graphics/mark.ts'
@@ -100,10 +101,12 @@ function isVote(mark: Mark, moment: Moment): boolean {
   return isMessage((type) => type.includes('Vote'))(mark, moment)
 }
 
-/** Matches an entry that its member knows to be committed. */
+/** Matches an entry that is drawn as committed: its member knows that it is, or is down. */
 function isCommitted(mark: Mark, moment: Moment): boolean {
   const entry = mark.item?.kind === 'entry' ? mark.item.entry : undefined
-  return entry !== undefined && entry.index <= (findMember(mark, moment)?.commit ?? 0)
+  const member = findMember(mark, moment)
+  if (entry === undefined || member === undefined) return false
+  return entry.index <= (member.status === 'down' ? trueCommitIndex(member, moment.world) : member.commit)
 }
 
 /** Matches whatever is, holds or results from a put. A value in a member and a message have only their text to go by. */

@@ -17,6 +17,7 @@ import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { getCaptionDetailLevel } from '../../src/story/page/story-layers.ts'
 import type { PlayedStory } from '../../src/story/story.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
+import { listStoryVariants } from '../../src/story/story.ts'
 import { STORY_FIGURES } from '../../src/renderer/figures/build-figure.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
 import { playBuiltInStory, playStoryOrThrow } from '../support/play-story.ts'
@@ -153,7 +154,7 @@ function findUnlabeledMarks(marks: readonly Mark[]): readonly string[] {
 
 test('lessons draw no layer before introducing it', () => {
   // These layers are text, label themselves or are plain lines, and need no annotation.
-  const textLayers = ['name', 'role', 'value', 'index', 'client', 'time', 'decision', 'link']
+  const textLayers = ['name', 'role', 'value', 'index', 'client', 'time', 'decision', 'link', 'read']
   const known = new Set<string>([...textLayers, ...Object.keys(LABELS)])
   for (const page of new Set([...LESSONS, ...pagesMatching(/^layers /m)]))
     for (const { layers, explains, sideView } of storyWithStills(page).story.steps) {
@@ -304,6 +305,25 @@ test.each([688, 358])('at %i px, the article shows a large tally, a watch and a 
   ])
   const compaction = drawStep(playBuiltInStory('article-compaction'), 0, width)
   expect(listTexts(compaction, /^index:\d/)).toEqual(['2', '3', '4', '5', '6'])
+})
+
+test('the article’s power failure loses the entry, only its row, or neither', () => {
+  const countKinds = (marks: readonly Mark[]) =>
+    ['wal-record', 'db-row'].map((kind) => marks.filter(({ item }) => item?.kind === kind).length)
+  const variants = listStoryVariants(playBuiltInStory('article-recovery'))
+  expect(variants.map((story) => countKinds(drawStep(story, -1, 688)))).toEqual([
+    [2, 2],
+    [3, 2],
+    [3, 3],
+  ])
+})
+
+test('the read layer draws the question to the leader and its answer', () => {
+  const [asked, answered] = [3, 4].map((step) =>
+    listTexts(drawStep(playBuiltInStory('article-reads'), step, 688), /^message:/),
+  )
+  expect(asked).toContain('what is committed?')
+  expect(answered).toContain('up to tea=hot')
 })
 
 test('a leader with a majority in its own configuration is not labeled as cut off', () => {

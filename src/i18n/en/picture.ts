@@ -77,6 +77,8 @@ export const picture = {
   askPreVote: 'pre-vote?',
   logEndsIn: (p: { term: number }) => `my log ends in term ${p.term}`,
   logEndsAt: (p: { index: number }) => `my log ends at ${p.index}`,
+  askCommitted: 'what is committed?',
+  committedUpTo: (p: { label: string }) => `up to ${p.label}`,
   stillLeader: 'still leader?',
   noShorterLog: (p: { theirs: number; own: number }) => `No: ${p.theirs} < ${p.own}`,
   noOlderLogBrief: (p: { theirs: number; own: number }) => `No: t${p.theirs} < t${p.own}`,

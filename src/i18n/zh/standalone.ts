@@ -13,7 +13,7 @@ export const loading: Catalog<'loading'> = {
 export const element: Catalog<'element'> = {
   title: '在这个页面里运行的 etcd 集群',
   play: '播放',
-  loading: '正在加载图示…',
+  loading: '加载中…',
   failed: '图示无法加载：有文件缺失或被拦截。',
   storyMissing: '图示无法加载：找不到对应的故事。',
   open: '在新标签页中打开',

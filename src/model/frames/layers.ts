@@ -13,7 +13,7 @@
  * - `role`: each member's role, and a leader's CheckQuorum timer
  * - `index`: entry indexes, and the entries that are not client writes
  * - `quorum`: a quorum bar that counts the leader's acknowledgments. Without `crown` or `timer`, the quorum as a row of members
- * - `link`: the links between members; `message`: all other messages
+ * - `link`: the links between members; `read`: the messages that confirm a linearizable read; `message`: all other messages
  * - `wal`: a gauge for the open WAL segment
  * - `decision`: callouts that show why a vote, an append or a membership change was rejected, or an entry committed
  * - `menu`: a click selects a member, link or message. Without it, a click crashes or restarts a member.
@@ -39,6 +39,7 @@ export const STAGE_LAYERS = [
   'index',
   'quorum',
   'link',
+  'read',
   'message',
   'wal',
   'decision',

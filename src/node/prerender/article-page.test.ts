@@ -22,7 +22,7 @@ const CLAIMS: readonly (readonly [claim: string, figure: string | null, words: s
   ['a member that is not running counts toward the quorum', 'add-member', 'already three of four'],
   ['remove a dead member before adding one', null, 'remove first, and then add'],
   ['etcd refuses the opposite order', null, 'on by default, refuses the request'],
-  ['every member returns the same value', 'reads', 'catches up first, and answers hot'],
+  ['every member returns the same value', 'reads', 'has applied that much, and answers hot'],
   ['a majority commits a write', 'commit', 'so it is committed'],
   ['history can be read and watched', 'read-the-past', 'At revision 2, the tea is cold'],
   ['nothing is overwritten', 'history', 'added beside cold'],

@@ -61,16 +61,19 @@ function frameMarks({ blend, quadrants, context }: Interior): readonly Mark[] {
   ]
 }
 
-/** Says below the newest row that it would not survive a crash yet, although it is drawn on the disk. */
+/** Labels the rows that would not survive a crash yet: beside them if they are drawn in memory, and otherwise below. */
 function unflushedMarks({ blend, quadrants, context }: Interior): readonly Mark[] {
-  const row = blend.all('row').findLast(({ pose }) => pose.hatch > 0)
+  const row = blend.all('row').find(({ pose }) => pose.hatch > 0)
   if (row === undefined || blend.view.memory?.hasNoSpaceAlarm === true) return []
-  const { storeX, width, leaves } = quadrants
+  const { storeX, width, leaves, unflushed } = quadrants
   const text = context.t('notFlushed')
   const half = estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold) / 2
+  const at =
+    unflushed === null
+      ? { x: Math.min(boxCenter(row.pose).x, storeX + width - half), y: leaves.y + leaves.height + 16 }
+      : { x: row.pose.x - 8 - half, y: unflushed.y + unflushed.height / 2 + 4 }
   return factLabel('db:unflushed', [text], width, {
-    x: Math.min(boxCenter(row.pose).x, storeX + width - half),
-    y: leaves.y + leaves.height + 16,
+    ...at,
     anchor: 'middle',
     size: FONT_SIZE.note,
     weight: WEIGHT.bold,

@@ -215,7 +215,10 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
     pieces.push({
       kind: 'row',
       id: `db:${id}`,
-      pose: pose(cellOf(row), { opacity, hatch: Number(!row.isCommitted) }),
+      pose: pose(row.isCommitted ? cellOf(row) : { ...cellOf(row), ...quadrants.unflushed }, {
+        opacity,
+        hatch: Number(!row.isCommitted),
+      }),
       row,
       label,
       isDeleted: memory !== null && !row.isIndexed,

@@ -33,6 +33,8 @@ export interface Quadrants {
   /** The area of the key lanes, without their labels. It has the same columns as `leaves`. */
   readonly lanes: Box
   readonly leaves: Box & { readonly columns: number }
+  /** In a bare cutaway, the band in memory where a row waits for the db's flush. Otherwise it waits in the db. */
+  readonly unflushed: Pick<Box, 'y' | 'height'> | null
   /** The baseline of the last line on disk. */
   readonly footerY: number
 }
@@ -40,8 +42,8 @@ export interface Quadrants {
 /** The height in pixels of a narrow cutaway's header, which has its name and the choice of half. */
 const NARROW_HEADER = 44
 
-/** The height in pixels of a bare cutaway's WAL and db. */
-const BARE_ROW_HEIGHT = 70
+/** The heights in pixels of a bare cutaway's WAL and db, and of a row that is not flushed. */
+const [BARE_ROW_HEIGHT, UNFLUSHED_HEIGHT] = [70, 52]
 
 const cache = new MemoCache<Quadrants>(8)
 
@@ -105,6 +107,7 @@ export function measureQuadrants(
         height: rowsHeight,
         columns: clamp(Math.floor(columns.width / (isBare ? 70 : 47)), 3, 12),
       },
+      unflushed: isBare ? { y: dividerY - UNFLUSHED_HEIGHT - 5, height: UNFLUSHED_HEIGHT } : null,
       footerY,
     }
   })

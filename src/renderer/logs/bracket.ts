@@ -223,7 +223,7 @@ function describeWritesCount(count: Count | null, context: DrawContext): readonl
   } = context
   const [headline, note] = describeCount(count, context)
   if (count === null) {
-    const quorum = quorumChange !== null ? note : t('quorumIs', { n: cluster.quorum })
+    const quorum = quorumChange !== null && note !== '' ? note : t('quorumIs', { n: cluster.quorum })
     return [t('memberCount', { n: cluster.voters }), quorum]
   }
   if (count.kind !== 'ack') return [headline, count.outcome === 'open' ? t('votesFor', count) : note]

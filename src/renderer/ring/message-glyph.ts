@@ -54,6 +54,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
   const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
   const showsAll = has('message')
   const ifAll = (style: MessageStyle): MessageStyle | null => (showsAll ? style : null)
+  const ifRead = (style: MessageStyle): MessageStyle | null => (showsAll || has('read') ? style : null)
   /** Whether a vote request will be decided by the last term, and not by the length of the log. */
   const isOlder = flight.logTerm < (to?.last.term ?? 0)
   const showsVotes = has('votes') || has('ballot')
@@ -168,14 +169,19 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       }
     }
     case 'MsgHeartbeat':
-      if (flight.reads) return ifAll({ shape: 'tag', text: t('stillLeader') })
+      if (flight.reads) return ifRead({ shape: 'tag', text: t('stillLeader') })
       return has('heartbeat') || isAboutTimers(context) ? { shape: 'heart' } : null
     case 'MsgHeartbeatResp':
-      return ifAll(
-        flight.reads
-          ? { shape: 'answer', text: t('yes'), counts: false }
-          : { shape: 'dot', isResponse: true },
-      )
+      return flight.reads
+        ? ifRead({ shape: 'answer', text: t('yes'), counts: false })
+        : ifAll({ shape: 'dot', isResponse: true })
+    case 'MsgReadIndex':
+      return ifRead({ shape: 'tag', text: showsAll ? 'ReadIndex' : t('askCommitted') })
+    case 'MsgReadIndexResp': {
+      const [label] = entryLabels(from && entryAt(index, termAtIndex(from, index), flight.from), context)
+      const text = showsAll || label === undefined ? 'ReadIndexResp' : t('committedUpTo', { label })
+      return ifRead({ shape: 'tag', text })
+    }
     case 'MsgSnap':
       return ifAll({ shape: 'snapshot', text: t(context.inside === undefined ? 'snapshot' : 'snapshotOfDb') })
     case 'ClientReply':

@@ -65,7 +65,8 @@ export function measureWal(
   const hasLimit = !hasCounter && (!isBare || shows('open-segment'))
   const hasHeading = hasLimit || hasCounter || isNarrow
   const [headingHeight, filesHeight] = [hasHeading ? (isSmall ? 30 : 36) : 0, isSmall ? 36 : 50]
-  const footerHeight = hasFiles
+  const hasFooter = hasFiles || (isBare && hasPurge && !isNarrow)
+  const footerHeight = hasFooter
     ? Math.round((hasCounter ? FEATURED_FOOTER_SCALE : 1) * filesHeight)
     : EMPTY_FOOTER_HEIGHT
   const hasVoteLabel = showsAll && area.height >= MIN_VOTE_LABEL_HEIGHT
@@ -79,7 +80,7 @@ export function measureWal(
     hasCounter,
     hasLimit,
     hasVoteLabel,
-    hasFullNames: isBare ? !hasFiles : !isNarrow,
+    hasFullNames: isBare ? hasLimit : !isNarrow,
     hasOvershoot: shows('open-segment') && !isBare,
     isTailOnly: parts.includes('open-segment') && !isBare,
     heading: { ...area, height: headingHeight },

@@ -321,9 +321,10 @@ function entryLabelMarks(
 ): readonly Mark[] {
   const { width, height } = box
   const isTall = !picture.geometry.isNarrow && height >= DETAILED_CELL.height
-  const count = record.index < picture.geometry.firstIndex ? 0 : countDetailLines(box, picture)
+  const count = countDetailLines(box, picture)
   const entry = count > 0 ? findEntry(record, picture) : undefined
-  const lines = entry === undefined ? [] : entryLines(entry, picture.context.t)
+  const isOwn = record.index < picture.geometry.firstIndex
+  const lines = entry === undefined ? [] : isOwn ? ['etcd'] : entryLines(entry, picture.context.t)
   const details = entry?.kind === 'put' ? lines.slice(-count) : lines.slice(0, count)
   const [size, small] = [labelSize(picture), picture.geometry.font.small]
   const style = { mono: true, fill: isGray ? 'i2' : 'i1' } as const

@@ -131,7 +131,7 @@ function sweepMarks(picture: WalPicture): readonly Mark[] {
   const tether = { x1: db.x, y1: db.y, x2: x, y2: box.y + box.height + 5 }
   const marks = [
     // A featured snapshot ties the line to the db that it speaks for.
-    ...(geometry.hasCounter || geometry.isBare
+    ...(geometry.hasCounter
       ? [
           shapeMark('wal:sweep:tether', linePath(tether), {
             stroke: 'i1',

@@ -98,7 +98,13 @@ export function EmbedTaskControls() {
     <>
       <div className={bar.buttons}>
         {buttons.map(({ label, press }, i) => (
-          <button key={i} type="button" className={controls.button} onClick={press}>
+          <button
+            key={i}
+            type="button"
+            className={controls.button}
+            aria-disabled={isSolved}
+            onClick={isSolved ? undefined : press}
+          >
             {label}
           </button>
         ))}
