@@ -49,3 +49,13 @@ test('the values share one work budget', () => {
   expect(check('1 2')).toBeNull()
   expect(check('1 2 3 4 5 6')?.text).toContain('too much work')
 })
+
+test('a lab if block directly below the first block can change a setting for one value', () => {
+  const blocks = [
+    'lab\nslider size [small] large: Size: $size\nset members=3',
+    'lab if large\nset members=5',
+    'lab\nwait until everybody is up',
+  ].map((block) => `\`\`\`${block}\n\`\`\`\n\n`)
+  const variants = listStoryVariants(playStoryOrThrow(`# Sizes\n\n${blocks.join('')}They are up.\n`))
+  expect(variants.map(({ runs }) => runs[0]?.recording.config.initialCluster.length)).toEqual([3, 5])
+})

@@ -84,7 +84,7 @@ export function selectSliderBlocks(
     prose: part.prose.map(fillIn),
   })
   let applies = true
-  return blocks.flatMap((block): StoryMarkdownBlock | readonly [] => {
+  const selected = blocks.flatMap((block): StoryMarkdownBlock | readonly [] => {
     if (block.kind === 'lab') applies = block.onlyFor?.includes(value) ?? true
     if (block.kind === 'heading') applies = true
     if (!applies) return []
@@ -97,6 +97,24 @@ export function selectSliderBlocks(
     }))
     return { ...block, items }
   })
+  return joinConditionalBlocks(selected)
+}
+
+/** Appends each `lab if` block to a `lab` block directly above it, so that it can add settings to the start of a run. */
+function joinConditionalBlocks(blocks: readonly StoryMarkdownBlock[]): readonly StoryMarkdownBlock[] {
+  const joined: StoryMarkdownBlock[] = []
+  for (const block of blocks) {
+    const above = joined.at(-1)
+    if (
+      block.kind === 'lab' &&
+      block.onlyFor !== undefined &&
+      above?.kind === 'lab' &&
+      above.modifier === null
+    )
+      joined.splice(-1, 1, { ...above, lines: [...above.lines, ...block.lines] })
+    else joined.push(block)
+  }
+  return joined
 }
 
 function isSliderLine({ text }: LabBlockLine): boolean {

@@ -24,6 +24,8 @@ import type { StoryLoaderDeps } from './story-loader.ts'
 
 /** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
 const MAX_STEP_PLAYBACK_MS = { cluster: 7000, inside: 11_000 }
+/** The same for a figure with a simple picture, which has less to follow, and a text that waits for its reader. */
+const MAX_FIGURE_STEP_PLAYBACK_MS = { cluster: 4000, inside: 5000 }
 /** The same for a wait within a step of a recorded session. A shorter one plays in real time. */
 const MAX_IDLE_MS = 3000
 /** The states in which a story is at one of its steps or on the way to one. */
@@ -50,7 +52,11 @@ export function createStoryActor(
     // The view follows the story only after the story has started this move.
     await Promise.resolve()
     if (signal.aborted) return false
-    const maxMs = MAX_STEP_PLAYBACK_MS[store.getState().view.inside === null ? 'cluster' : 'inside']
+    const { embed, detail, inside } = store.getState().view
+    const isFigure = embed !== null && detail.arrangement !== undefined
+    const maxMs = (isFigure ? MAX_FIGURE_STEP_PLAYBACK_MS : MAX_STEP_PLAYBACK_MS)[
+      inside === null ? 'cluster' : 'inside'
+    ]
     const beats = [
       ...idle.flatMap((stretch) => [
         { until: stretch.from, minMs: 0, maxMs },
