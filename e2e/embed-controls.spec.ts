@@ -4,6 +4,7 @@ import { compressTextForUrl } from '../src/model/recording/text-link.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { SLIDER_STORY } from '../tests/support/slider-story.ts'
 import { axeViolations } from './axe.ts'
+import { watchForText } from './brief-state.ts'
 import { expect, test } from './site.ts'
 import { waitForIdle } from './user-actions.ts'
 import { waitForStep } from './story-steps.ts'
@@ -249,6 +250,12 @@ test('a task reports success and a failed button, and can show how', async ({ pa
   await expect(caption).toHaveText('Switch n2 off.')
   await press(page, 'Show me')
   await expect(caption).toHaveText('Solved. n2 is off.')
+  await expect(locateButton(page, 'Start n4')).toBeDisabled()
+  await press(page, 'Start over')
+  await expect(caption).toHaveText('Switch n2 off.')
+  const errors = await Promise.all(
+    ['there is no member "n4"', 'n4 has to be added'].map((text) => watchForText(page.locator('body'), text)),
+  )
   await press(page, 'Start n4')
-  await expect(page.getByText('there is no member "n4"')).toContainText('has to be added')
+  for (const waitForError of errors) await waitForError()
 })
