@@ -3,6 +3,7 @@ import type { TraceEvent } from '../../src/model/events/trace.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
 import type { CloseUp } from '../../src/model/frames/storage.ts'
 import type { Flight, World } from '../../src/model/frames/world.ts'
+import type { UndoPoint } from '../../src/model/protocol/messages.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { Playhead, type PlaybackSpeed } from '../../src/playback/playhead.ts'
 import type { LogEntryStore } from '../../src/web/session/store/entry-store.ts'
@@ -50,6 +51,7 @@ export function* samplePlayback(
     lang = 'en',
     speed = 'auto',
     hidesHints = false,
+    userActions = [],
   }: {
     readonly from?: SimMicros
     readonly to: SimMicros
@@ -59,6 +61,7 @@ export function* samplePlayback(
     readonly lang?: Lang
     readonly speed?: PlaybackSpeed
     readonly hidesHints?: boolean
+    readonly userActions?: readonly UndoPoint[]
   },
 ): Generator<PlaybackSample> {
   const run = new SeekableRun(recording, [])
@@ -83,7 +86,7 @@ export function* samplePlayback(
       describeFrame(
         {
           moment,
-          run: { ...runState, segments },
+          run: { ...runState, segments, userActions },
           at,
           inside,
           focus,
