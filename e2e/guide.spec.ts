@@ -303,7 +303,7 @@ test.describe('on a phone, in Chinese', () => {
     await test.step('leaving the lesson for the playground keeps the stage large enough for touch', async () => {
       await tap(page.getByRole('heading', { level: 2 }).getByRole('button'))
       await expect(page.getByText('Esc')).toBeHidden()
-      await tap(page.getByRole('menuitem', { name: '从这里自己玩' }))
+      await tap(page.getByRole('menuitem', { name: '从这里自由探索' }))
       await expect(story).toHaveCount(0)
       const stageBox = await page.getByRole('main').boundingBox()
       expect(stageBox?.height).toBeGreaterThan(280)

@@ -38,6 +38,7 @@ export const picture = {
   walRotates: (p: { member: string }) => `${p.member}’s WAL rotates`,
   snapshotAt: (p: { index: number }) => `Snapshot at entry ${p.index}`,
   termNumber: (p: { term: number }) => `term ${p.term}`,
+  termBrief: (p: { term: number }) => `t${p.term}`,
   entry: (p: EntryLabelFields) => formatEntryLabel(p),
   snapshot: 'snapshot',
   // Quorum bars and partitions

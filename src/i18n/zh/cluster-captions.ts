@@ -19,61 +19,62 @@ import {
   memberListParts,
   clientListParts,
   formatLocalizedDuration,
+  quote,
   termPart,
 } from './phrases.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
   'client-sent': (e) =>
-    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发送 ${codeTextPart(formatClientCommand(e.what))}。`}`,
+    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发送${quote(formatClientCommand(e.what))}。`}`,
   'client-done': (e) => {
-    const request = codeTextPart(formatClientCommand(e.what))
+    const request = quote(formatClientCommand(e.what))
     const client = clientPart(e.client)
     switch (e.status) {
       case 'ok':
-        if (isStreamingRequest(e.what)) return p`${b`${client}的 ${request} 结束了。`}${e.text}`
-        if (!isKeyRequest(e.what)) return p`${b`${request} 执行成功。`}${client}收到了响应。`
-        if (e.what.verb === 'put') return p`${b`${request} 执行成功。`}它已提交，保存为修订号 ${e.revision}。`
+        if (isStreamingRequest(e.what)) return p`${b`${client}的${request}结束了。`}${e.text}`
+        if (!isKeyRequest(e.what)) return p`${b`${request}执行成功。`}${client}收到了响应。`
+        if (e.what.verb === 'put') return p`${b`${request}执行成功。`}它已提交，保存为修订号 ${e.revision}。`
         return e.what.verb === 'get'
-          ? p`${b`${request} ${e.value === null ? '没有找到这个键' : p`返回 ${codeTextPart(e.value)}`}。`}${client}读到的是修订号 ${e.what.revision || e.revision}。`
-          : p`${b`${request} 执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
+          ? p`${b`${request}${e.value === null ? '没有找到这个键' : p`返回${quote(e.value)}`}。`}${client}读到的是修订号 ${e.what.revision || e.revision}。`
+          : p`${b`${request}执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
       case 'timeout':
-        return p`${b`${request} 超时。`}${client}没有按时收到响应，结果未知。`
+        return p`${b`${request}超时。`}${client}没有按时收到响应，结果未知。`
       case 'lost':
-        return p`${b`${client}的连接断开了。`}${request} 还没有收到响应，结果未知。`
+        return p`${b`${client}的连接断开了。`}${request}还没有收到响应，结果未知。`
       case 'unavailable':
-        return p`${b`${request} 失败。`}${client}连不上任何成员。`
+        return p`${b`${request}失败。`}${client}连不上任何成员。`
       case 'error':
         if (e.text === INTERRUPTED_ERROR_TEXT) return null
-        return p`${b`${client}的 ${request} 失败。`}${e.text}`
+        return p`${b`${client}的${request}失败。`}${e.text}`
     }
   },
   /** A watch gets an empty response when it is created and after a long time without events. */
   'stream-response': (e) => {
     if (e.what.verb === 'lease-keep-alive')
-      return p`${b`${clientPart(e.client)}续了租约 ${codeTextPart(e.what.id)}`}：重新从头计时。`
+      return p`${b`${clientPart(e.client)}为租约 ${codeTextPart(e.what.id)} 续约`}：租约重新计时。`
     return e.text === ''
-      ? p`${b`${clientPart(e.client)}的监听开着`}：${codeTextPart(formatClientCommand(e.what))}。`
-      : p`${b`${clientPart(e.client)}收到了改动通知`}：${codeTextPart(formatClientCommand(e.what))}。`
+      ? p`${b`${clientPart(e.client)}正在监听`}：${quote(formatClientCommand(e.what))}。`
+      : p`${b`${clientPart(e.client)}收到了改动通知`}：${quote(formatClientCommand(e.what))}。`
   },
   'client-retry': (e) => {
-    const request = codeTextPart(formatClientCommand(e.what))
+    const request = quote(formatClientCommand(e.what))
     const who = clientPart(e.client)
     if (e.to === null) return p`${b`${who}一个成员也连不上`}：${request}，每秒再试一次。`
     if (e.noLeader)
-      return p`${b`${who}再问一次 ${memberTextPart(e.to)}`}：${request}。它找不到领导者，刚才没法往下转。`
+      return p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。刚才它找不到领导者，无法转发。`
     return e.to === e.from
-      ? p`${b`${who}再问一次 ${memberTextPart(e.to)}`}：${request}。它又在运行了。`
-      : p`${b`${who}改问 ${memberTextPart(e.to)}`}：${request}。它和 ${memberTextPart(e.from)} 的连接断了。`
+      ? p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。它已恢复运行。`
+      : p`${b`${who}改向 ${memberTextPart(e.to)} 重试`}：${request}。它和 ${memberTextPart(e.from)} 的连接断了。`
   },
   /** Caption for a proposal that Raft dropped. */
   'proposal-dropped': (e) => {
-    const head = b`${memberTextPart(e.member)} 丢下了${clientPossessive(e.client)}写入：`
+    const head = b`${memberTextPart(e.member)} 丢弃了${clientPossessive(e.client)}写入：`
     switch (e.why) {
       case 'handover':
         return p`${head}它正在把领导权移交给 ${e.to === null ? '别人' : memberTextPart(e.to)}，这时不接受写入。`
       case 'no-leader':
-        return p`${head}它不知道谁在领导，没法往下转。`
+        return p`${head}它不知道领导者是谁，无法转发。`
       case 'removed':
         return p`${head}它已经不是成员了。`
     }
@@ -85,22 +86,22 @@ export const clientCaptions = {
       case 'forwarded':
         return p`${b`${memberTextPart(e.member)} 把写入转给${e.lead === null ? '领导者' : p` ${memberTextPart(e.lead)}`}`}：只有领导者能往日志里追加。`
       case 'waiting':
-        return p`${b`${memberTextPart(e.member)} 不知道谁在领导：`}写入只好等着。`
+        return p`${b`${memberTextPart(e.member)} 不知道领导者是谁：`}写入只好等着。`
     }
   },
   'read-index': (e) =>
     e.stage === 'confirmed'
-      ? p`${b`${memberTextPart(e.member)} 应用到条目 ${e.index}，就可以回复读请求`}：${e.unconfirmed === true ? '领导者以为自己还在领导，谁也没问' : e.byHalf === true ? '不用过半成员确认，领导者就认定自己还在领导' : '过半成员刚刚确认，领导者还在领导（read index）'}。`
+      ? p`${b`${memberTextPart(e.member)} 应用到条目 ${e.index}，就可以回复读请求`}：${e.unconfirmed === true ? '领导者没有核实自己是否仍然在任' : e.byHalf === true ? '不用过半成员确认，领导者就认定自己仍然在任' : '过半成员刚刚确认，领导者仍然在任（read index）'}。`
       : null,
 } satisfies EventCaptionTable
 
 export const keySpaceCaptions = {
   'lease-expired': (e) =>
-    p`${b`租约 ${codeTextPart(e.lease)} 已到期`}：${memberTextPart(e.member)} 数满了 ${e.ttl} 秒，没有见到续约，于是提议撤销这个租约${e.keys === 0 ? '' : `，绑定的 ${e.keys} 个键也随之删除`}。`,
+    p`${b`租约 ${codeTextPart(e.lease)} 已到期`}：${memberTextPart(e.member)} 在 ${e.ttl} 秒内没有收到续约，于是提议撤销这个租约${e.keys === 0 ? '' : `，绑定的 ${e.keys} 个键也随之删除`}。`,
   compacted: (e) =>
     p`${b`历史压缩到修订号 ${e.revision}`}${e.auto ? p`（${memberTextPart(e.member)} 自动做的）` : ''}：从现在起，更早的修订号读不到了。`,
   'leases-restarted': (e) =>
-    p`${b`${memberTextPart(e.member)} 让 ${e.leases} 个租约重新计时`}：只有领导者在数，换了领导者就从头数。`,
+    p`${b`${memberTextPart(e.member)} 让 ${e.leases} 个租约重新计时`}：租约只由领导者计时，换了领导者就从头算起。`,
   alarm: (e) => {
     if (e.subject === '')
       return e.raised
@@ -109,12 +110,12 @@ export const keySpaceCaptions = {
     if (!e.raised)
       return p`${b`${memberTextPart(e.subject)} 的告警已解除`}${e.left === 0 ? '：又可以写入新值了' : '，还有别的告警没有解除'}。`
     return e.alarm === 'NOSPACE'
-      ? p`${b`告警：${memberTextPart(e.subject)} 的 db 文件到了配额上限。`}有人解除之前，所有成员都不收新值。`
+      ? p`${b`告警：${memberTextPart(e.subject)} 的 db 文件到了配额上限。`}有人解除之前，所有成员都拒绝写入新值。`
       : p`${b`告警：${memberTextPart(e.subject)} 的数据和别的成员不一样。`}有人解除之前，什么也写不进去。`
   },
   defragmented: (e) =>
     e.stage === 'begun'
-      ? p`${b`${memberTextPart(e.member)} 正在重写 db 文件`}，去掉里面的空位：写完之前，向它读取要等着。`
+      ? p`${b`${memberTextPart(e.member)} 正在重写 db 文件`}，去掉空闲页：写完之前，发给它的读请求只能等待。`
       : p`${b`${memberTextPart(e.member)} 整理完了 db 文件`}：原来 ${humanBytes(e.before)}，现在 ${humanBytes(e.after)}。${e.after < e.before ? '' : '空闲页太少，所以没有变小。'}`,
 } satisfies EventCaptionTable
 
@@ -200,7 +201,7 @@ const ROLE_NAMES = {
 } as const
 
 export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
-  p`${b`不变量被破坏：`}${INVARIANT_DESCRIPTIONS[e.invariant] ?? e.invariant}${involvedMembers(e.members)}。`
+  p`${b`违反不变式：`}${INVARIANT_DESCRIPTIONS[e.invariant] ?? e.invariant}${involvedMembers(e.members)}。`
 
 /**
  * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as
@@ -219,11 +220,11 @@ export const INVARIANT_DESCRIPTIONS: Readonly<Record<string, string>> = {
   'leader-completeness': '提交过的条目，以后每个领导者的日志里都有',
   'state-machine-safety': '同一个位置，每个成员应用的都是同一条',
   'durability-of-acknowledged-writes': '回复过成功的写入，不会丢',
-  linearizability: '客户端问到的，不会比它提问之前别人问到的更旧',
+  linearizability: '读到的值，不会比这次读取开始前别人见到的更旧',
   'revision-monotonicity': '修订号只增不减',
   'members-agree': '修订号相同的成员，数据也相同',
-  'watch-delivery': '监听按顺序告诉每一次改动，不漏，不重复，也不翻旧账',
-  'lease-ttl': '按时续期的租约，不会被收走',
+  'watch-delivery': '监听按顺序送达每次改动，不遗漏，不重复，也不倒退',
+  'lease-ttl': '按时续约的租约不会被撤销',
   'prompt-commit': '过半成员都存下的条目，很快就会提交',
   'check-quorum': '响应它的成员太少，领导者就不再领导',
   'pre-vote': '过半成员还收得到领导者的消息，就没有成员开始新的任期',

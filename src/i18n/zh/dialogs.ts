@@ -67,7 +67,7 @@ export const newCluster: Catalog<'newCluster'> = {
   walSegmentBytes: '日志文件大小',
   walSegmentBytesHint: '写满一个，再开下一个。',
   seed: '随机种子',
-  seedHint: '凡是碰运气的事都由它定；种子相同，过程就相同。',
+  seedHint: '所有随机事件都由它决定；种子相同，过程就相同。',
   ms: '毫秒',
   entries: '条',
   bytes: '字节',

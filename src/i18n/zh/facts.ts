@@ -13,7 +13,7 @@ import type { WhyCardRuleId } from '../../model/claims/why-card.ts'
 
 /** Lists the leader's matchIndex values and the index that a majority has reached. */
 export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
-  p`据 ${memberTextPart(f.leader)} 所知，各个日志到了 ${f.logs.join('、')}：第 ${f.position} 高的是 ${f.to}。`
+  p`据 ${memberTextPart(f.leader)} 所知，各成员的日志分别到 ${f.logs.join('、')}，从高到低第 ${f.position} 个是 ${f.to}。`
 
 export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
   p`不过请求带来了更高的任期，所以 ${memberTextPart(f.member)} 还是重置了选举计时器。`
@@ -65,11 +65,11 @@ export const writeStatusFact: StateClaimTemplate<ClaimOfKind<'write'>> = (f) => 
 export const droppedWriteFact: StateClaimTemplate<ClaimOfKind<'dropped-write'>> = (f) => {
   switch (f.why) {
     case 'handover':
-      return p`是 ${memberTextPart(f.member)} 丢下的：当时它正在把领导权移交给 ${f.to === null ? '别人' : memberTextPart(f.to)}。`
+      return p`是 ${memberTextPart(f.member)} 丢弃的：当时它正在把领导权移交给 ${f.to === null ? '别人' : memberTextPart(f.to)}。`
     case 'no-leader':
-      return p`是 ${memberTextPart(f.member)} 丢下的：它不知道谁在领导，没法往下转。`
+      return p`是 ${memberTextPart(f.member)} 丢弃的：它不知道领导者是谁，无法转发。`
     case 'removed':
-      return p`是 ${memberTextPart(f.member)} 丢下的：它那时已经不是成员了。`
+      return p`是 ${memberTextPart(f.member)} 丢弃的：它那时已经不是成员了。`
   }
 }
 
@@ -107,7 +107,7 @@ function formatEntryStatus(s: BrandedCaptionData<EntryReplicationStatus>): reado
     case 'superseded':
       return p`${b`已作废`}：${otherTerm}在这个位置提交了别的条目，是 ${other} 写的。现在${disks}，收到消息就会截掉。`
     case 'lost':
-      return p`${b`提交过，却丢了`}：${other} 领导${otherTerm}，提交的日志里没有它。现在${disks}。`
+      return p`${b`提交过，却丢了`}：${other} 成为${otherTerm}的领导者，提交的日志里没有它。现在${disks}。`
     case 'counting':
       if (s.joint !== null)
         return p`${b`还没提交`}：${disks}；过半要 ${s.joint.now.quorum} 块和 ${s.joint.old.quorum} 块。`
@@ -121,11 +121,11 @@ function formatEntryStatus(s: BrandedCaptionData<EntryReplicationStatus>): reado
     case 'match-beyond-log':
       return p`${b`还没提交`}：${disks}，可 ${leader} 收到的确认，说的是它自己日志里没有的条目。`
     case 'old-term':
-      return p`${b`还没提交`}：${disks}，可 ${leader} 领导的是${termPart(s.leaderTerm)}，只能数自己任期的条目（§5.4.2）。`
+      return p`${b`还没提交`}：${disks}，可 ${leader} 是${termPart(s.leaderTerm)}的领导者，只能直接提交本任期的条目（§5.4.2）。`
     case 'contested':
-      return p`${b`还没提交`}：${disks}，而领导${otherTerm}的是 ${other}，它没有这个条目。`
+      return p`${b`还没提交`}：${disks}，而${otherTerm}的领导者是 ${other}，它没有这个条目。`
     case 'leaderless':
-      return p`${b`还没提交`}：${disks}，可是没有哪个领导者有它，也就没人来数。`
+      return p`${b`还没提交`}：${disks}，可是没有哪个领导者有它，也就没有成员来统计确认。`
   }
 }
 
@@ -147,7 +147,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     etcdDifference: 'etcd 只在开启过半检查（check-quorum）时这样做，这里开着。',
   },
   'majority-wins': {
-    rule: '得到过半的票就领导这个任期。随便两组过半的成员，总有一个两边都在，而它每个任期只投一票：不会有第二个赢家。',
+    rule: '得票过半，就是这个任期的领导者。任意两组过半的成员，总有一个两边都在，而它每个任期只投一票：不会有第二个赢家。',
     etcdDifference: '候选人自己的一票，落盘以后才算。',
   },
   'cannot-win': {
@@ -189,15 +189,15 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   'read-index': {
     rule: '读请求到的时候已经提交的，都看得到。代价是多跑一个来回，不用写条目，也不用 fsync。',
     etcdDifference:
-      '就地读（etcdctl --consistency=s）跳过这一切，可能读到旧的。集群只有一个成员时，没有别的成员可问，刚宕机重启后也可能读到旧的。',
+      '串行读（etcdctl --consistency=s）跳过这一切，可能读到旧的。集群只有一个成员时，没有别的成员可问，刚宕机重启后也可能读到旧的。',
   },
-  lease: { rule: '时钟只能提建议，最后由日志决定。成员应用那个条目时，在同一个修订号里删掉租约的键。' },
-  'leases-refreshed': { rule: '租约可能比要的长，不会更短。' },
+  lease: { rule: '计时到期只是发起提案，最终以日志为准。成员应用那个条目时，在同一个修订号里删掉租约的键。' },
+  'leases-refreshed': { rule: '租约的实际时长可能比申请的长，但不会更短。' },
   defragmentation: {
-    rule: '什么也不会忘，只去掉文件里的空位；让哪个成员做，就只整理它的文件，所以要一个一个来。',
+    rule: '整理碎片不删除数据，只去掉文件里的空闲页。它只对执行的那个成员生效，所以要逐个来做。',
   },
   quota: {
-    rule: '配额满了，所有成员都不收新值。想解除，先腾地方：压缩历史，逐个整理碎片，最后才执行 etcdctl alarm disarm。',
+    rule: '配额满了，所有成员都拒绝写入新值。想解除，先腾地方：压缩历史，逐个整理碎片，最后才执行 etcdctl alarm disarm。',
   },
   'snapshot-replaces-log': { rule: '一份快照，抵得上到它为止的所有条目。' },
   compaction: {
@@ -266,7 +266,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   'empty-dir': {
     rule: '忘了自己投过票的成员，可能在一个任期里投两次。所以空目录只给有新 ID 的新成员：先移除旧的，再重新添加。',
   },
-  'no-room': { rule: '写不下的就不能答应。腾出空间，再启动它。' },
+  'no-room': { rule: '写不进磁盘，就不能确认。腾出空间，再启动它。' },
   'only-copy': { rule: '有了快照以后，db 就是这个成员唯一的一份键空间：日志已经不从头开始了。' },
   'hard-state': { rule: '提交位置不会超过磁盘上的最后一个条目。' },
   'torn-end': {

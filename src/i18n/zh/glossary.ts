@@ -138,7 +138,11 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
     definition: '删除时写下的一笔：“从这里起没有了”；旧值并没有动。',
     forms: ['墓碑'],
   },
-  'b-tree': { term: 'B+ 树', definition: '让文件里的改动排好队，要找哪个，几步就到。', forms: ['B+ 树'] },
+  'b-tree': {
+    term: 'B+ 树',
+    definition: 'db 文件里的有序结构：各行按修订号排列，读几页就能找到任何一行。',
+    forms: ['B+ 树'],
+  },
   transaction: {
     term: '事务（txn）',
     definition: '几处改动一起生效，还可以带条件；谁也不会只看到一半。',
@@ -156,7 +160,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   defragmentation: {
     term: '整理碎片（defrag）',
-    definition: '把文件重写一遍，去掉空位，好让它变小；什么也不会忘。',
+    definition: '把文件重写一遍，去掉空闲页，让它变小；不会删除任何数据。',
     forms: ['整理碎片'],
   },
   quota: {
@@ -166,7 +170,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   alarm: {
     term: '告警（alarm）',
-    definition: '触发以后，所有成员都不收新值，直到有人来解除。',
+    definition: '触发以后，所有成员都拒绝写入新值，直到有人来解除。',
     forms: ['告警'],
   },
   lease: {
@@ -176,8 +180,8 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   'write-ahead-log': {
     term: '预写式日志（WAL）',
-    definition: '磁盘上的日志：先写它，再回复，断电也说话算数。',
-    forms: ['预写式日志', '预写式日志', 'WAL'],
+    definition: '磁盘上的日志：先写它，再回复，断电也不会丢。',
+    forms: ['预写式日志', 'WAL'],
   },
   segment: {
     term: '段（segment）',
@@ -211,7 +215,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   delta: {
     term: '增量（delta）',
-    definition: '一次改动只往文件里添新的，不把所有键再复制一遍。',
+    definition: '一个修订号只保存改动过的键，每个键存的都是完整的值。',
     forms: ['增量'],
   },
   'main-sub-type': {
@@ -280,9 +284,9 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
     forms: ['线性一致读'],
   },
   serializable: {
-    term: '就地读（serializable read）',
+    term: '串行读（serializable read）',
     definition: '成员直接用自己的数据回复。不需要过半成员在线，但可能读到旧值。',
-    forms: ['就地读'],
+    forms: ['串行读'],
   },
   'wal-rotation': {
     term: 'WAL 切分（rotation）',

@@ -36,7 +36,7 @@ export const processInputTexts = {
     caption: (i) =>
       i.percent === 100
         ? p`${b`${memberTextPart(i.member)} 的时钟又准了`}。`
-        : p`${b`${memberTextPart(i.member)} 的时钟走得${i.percent > 100 ? '太快' : '太慢'}：`}是别人的 ${i.percent}%。`,
+        : p`${b`${memberTextPart(i.member)} 的时钟走得${i.percent > 100 ? '太快' : '太慢'}：`}速度是正常的 ${i.percent}%。`,
   },
   pause: {
     done: (i) => p`${memberTextPart(i.member)} 暂停`,
@@ -63,7 +63,7 @@ export const raftInputTexts = {
     done: (i) => p`投票成员换成 ${i.voters.join(' ')}`,
   },
   'leave-joint': {
-    done: () => p`离开联合配置`,
+    done: () => p`退出联合配置`,
   },
 } satisfies Partial<UserActionTextsByKind>
 
@@ -92,11 +92,11 @@ export const networkInputTexts = {
     done: (i) => p`会丢弃 ${memberTextPart(i.from)} 发给 ${memberTextPart(i.to)} 的下一条 ${i.type}`,
   },
   duplicate: {
-    done: () => p`一条消息送到两次`,
-    caption: () => p`${b`一条消息会送到两次`}。第二次不能有任何作用。`,
+    done: () => p`一条消息送达两次`,
+    caption: () => p`${b`一条消息会送达两次`}。第二次不应产生任何效果。`,
   },
   'duplicate-next': {
-    done: (i) => p`${memberTextPart(i.from)} 发给 ${memberTextPart(i.to)} 的下一条 ${i.type} 会送到两次`,
+    done: (i) => p`${memberTextPart(i.from)} 发给 ${memberTextPart(i.to)} 的下一条 ${i.type} 会送达两次`,
   },
   delay: {
     done: (i) => p`一条消息晚到 ${formatLocalizedDuration(i.micros)}`,
@@ -130,26 +130,26 @@ type Damaged = BrandedCaptionData<Pick<SimInputOfKind<'flip-byte'>, 'member' | '
 
 export const diskInputTexts = {
   'slow-disk': {
-    done: (i) => p`${memberTextPart(i.member)} 磁盘${isSlowFsync(i) ? '变慢' : '够快'}`,
+    done: (i) => p`${memberTextPart(i.member)} 磁盘${isSlowFsync(i) ? '变慢' : '恢复正常'}`,
     caption: (i) =>
-      p`${b`${memberTextPart(i.member)} 的磁盘${isSlowFsync(i) ? '变慢了' : '够快'}：`}一次 fsync 要 ${formatLocalizedDuration(i.micros)}。`,
+      p`${b`${memberTextPart(i.member)} 的磁盘${isSlowFsync(i) ? '变慢了' : '恢复正常'}：`}一次 fsync 要 ${formatLocalizedDuration(i.micros)}。`,
   },
   'torn-write': {
     done: (i) => p`${memberTextPart(i.member)} 下次写一半断电`,
     caption: (i) => p`${b`${memberTextPart(i.member)} 下一次写入会断在半路：`}只有一半写到磁盘，就断电。`,
   },
   'fsync-lies': {
-    done: (i) => p`${memberTextPart(i.member)} 的 fsync ${i.lies ? '是假的' : '又是真的了'}`,
+    done: (i) => p`${memberTextPart(i.member)} 的 fsync ${i.lies ? '谎报成功' : '恢复正常'}`,
     caption: (i) =>
       i.lies
         ? p`${b`${memberTextPart(i.member)} 的磁盘在撒谎：`}fsync 说写好了，其实什么也没写。断电才看得出来。`
-        : p`${b`${memberTextPart(i.member)} 的磁盘又说话算数了`}。`,
+        : p`${b`${memberTextPart(i.member)} 的 fsync 恢复正常了`}。`,
   },
   'disk-full': {
-    done: (i) => p`${memberTextPart(i.member)} ${i.full ? '磁盘已满' : '磁盘有空了'}`,
+    done: (i) => p`${memberTextPart(i.member)} ${i.full ? '磁盘已满' : '磁盘有空间了'}`,
     caption: (i) =>
       i.full
-        ? p`${b`${memberTextPart(i.member)} 的磁盘满了：`}哪个文件也不能再变大。`
+        ? p`${b`${memberTextPart(i.member)} 的磁盘满了：`}任何文件都无法再变大。`
         : p`${b`${memberTextPart(i.member)} 的磁盘又有空间了`}。`,
   },
   limit: {
@@ -171,7 +171,7 @@ export const diskInputTexts = {
   },
   wipe: {
     done: (i) => p`${memberTextPart(i.member)} 的数据目录清空了`,
-    caption: (i) => p`${b`${memberTextPart(i.member)} 的数据目录没了`}，它答应过的也跟着没了。`,
+    caption: (i) => p`${b`${memberTextPart(i.member)} 的数据目录没了`}，它的投票和确认过的条目也一起丢了。`,
   },
   'copy-dir': {
     done: (i) => p`${memberTextPart(i.member)} 存了副本 ${i.as}`,
@@ -180,7 +180,7 @@ export const diskInputTexts = {
   'restore-dir': {
     done: (i) => p`${memberTextPart(i.member)} 换回副本 ${i.copy}`,
     caption: (i) =>
-      p`${b`${memberTextPart(i.member)} 的数据目录换回了副本 ${i.copy}`}：那以后答应过的，它都忘了。`,
+      p`${b`${memberTextPart(i.member)} 的数据目录换回了副本 ${i.copy}`}：此后的投票和确认过的条目都丢了。`,
   },
 } satisfies Partial<UserActionTextsByKind>
 

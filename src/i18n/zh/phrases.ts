@@ -1,5 +1,5 @@
 import { createPhraseFormatters, type LocaleConventions } from '../phrases.ts'
-import { p } from '../text-part.ts'
+import { codeTextPart, p, type RichTextPart } from '../text-part.ts'
 
 export const locale: LocaleConventions = {
   intl: 'zh-CN',
@@ -10,6 +10,11 @@ export const locale: LocaleConventions = {
   space: '',
   // 票 also means "ticket". The lookbehind excludes 张票 and 门票, which are not votes.
   termBoundaries: ['(?<![张门])', ''],
+}
+
+/** Quotes a key, a value or a command. The reader may have written it in Chinese, which would run into the sentence. */
+export function quote(text: string): readonly RichTextPart[] {
+  return p`“${codeTextPart(text)}”`
 }
 
 export const phrases = createPhraseFormatters(locale, {
@@ -29,8 +34,8 @@ export const phrases = createPhraseFormatters(locale, {
   entryLabels: {
     change: { added: '加入', 'learner-added': '学习者', removed: '移除', promoted: '提升', updated: '更新' },
     joint: '联合',
-    leaveJoint: '离开联合',
-    attributes: (name) => `${name} 属性`,
+    leaveJoint: '退出联合',
+    attributes: (name) => `${name} 地址`,
     noOp: '空条目',
     granted: (id, ttl) => `租约 ${id} ${ttl} 秒`,
     revoked: (id) => `撤销 ${id}`,

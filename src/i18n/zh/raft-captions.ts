@@ -6,7 +6,6 @@ import {
   type BrandedCaptionData,
   type RichTextPart,
   type EventCaptionTemplate,
-  codeTextPart,
   type StateClaimTemplate,
   truncatedEntryTerms,
 } from '../text-part.ts'
@@ -17,6 +16,7 @@ import {
   entryRangeParts,
   termListParts,
   memberListParts,
+  quote,
 } from './phrases.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { EntrySummary } from '../../model/events/entry-summary.ts'
@@ -29,7 +29,7 @@ export const electionCaptions = {
     const needs = e.joint ? p`需要新旧两个配置都过半` : p`需要 ${e.voters} 票中的 ${e.quorum} 票`
     switch (e.type) {
       case 'pre':
-        return p`${b`${memberTextPart(e.member)} 为${termPart(e.term)}发起预投票。`}先确认自己选得上，再发起正式选举。`
+        return p`${b`${memberTextPart(e.member)} 发起${termPart(e.term)}的预投票。`}先确认自己选得上，再发起正式选举。`
       case 'election':
         return p`${b`${memberTextPart(e.member)} 发起${termPart(e.term)}的选举。`}它向其他投票成员发送 RequestVote，${needs}。`
       case 'transfer':
@@ -88,7 +88,7 @@ export const replicationCaptions = {
   /** Only the leader's own appends get a caption. Followers' copies are visible in the log. */
   appended: (e) =>
     e.own && e.entries.length > 0
-      ? p`${b`${memberTextPart(e.member)} 把 ${summarizeEntries(e.entries)} 作为条目 ${entryRangeParts(e.first, e.last, e.term)} 复制出去。`}它向跟随者发送 AppendEntries。过半成员写入磁盘后，条目才会提交。`
+      ? p`${b`${memberTextPart(e.member)} 把${summarizeEntries(e.entries)}作为条目 ${entryRangeParts(e.first, e.last, e.term)} 复制出去。`}它向跟随者发送 AppendEntries。过半成员写入磁盘后，条目才会提交。`
       : null,
   truncated: (e) =>
     p`${b`${memberTextPart(e.member)} 截掉了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的日志在那里是${termPart(e.newTerm)}的条目。${formatWereCommitted(e)}`,
@@ -152,15 +152,15 @@ function formatWereCommitted({
 function formatLostWrite(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const [first, second] = entries.filter(({ asked }) => asked !== undefined)
   if (first?.asked === undefined) return []
-  const whose = p`${clientPossessive(first.asked.client)}${codeTextPart(formatEntryLabel(first))}`
-  return second === undefined ? p`（${whose}）` : p`（其中有 ${whose}）`
+  const whose = p`${clientPossessive(first.asked.client)}${quote(formatEntryLabel(first))}`
+  return second === undefined ? p`（${whose}）` : p`（其中有${whose}）`
 }
 
 function summarizeEntries(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const [first] = entries
   if (first === undefined) return []
-  const label = codeTextPart(formatEntryLabel(first))
-  return entries.length === 1 ? [label] : p`${label} … (${entries.length})`
+  const label = quote(formatEntryLabel(first))
+  return entries.length === 1 ? label : p`${label}等 ${entries.length} 项`
 }
 
 export const membershipCaptions = {
@@ -178,7 +178,7 @@ export const membershipCaptions = {
       case 'promoted':
         return p`${b`${subject} 被提升为投票成员。`}现在有 ${after}。`
       case 'updated':
-        return p`${b`${subject} 的 peer URL 已更新。`}`
+        return p`${b`${subject} 的成员间地址已更新。`}`
     }
   },
   /** In a joint configuration, decisions need a majority of both voter sets. */
@@ -209,14 +209,14 @@ function formatChangeReason(
       return p`${e.after} 个投票成员里要有 ${e.quorum} 个启动过，现在只有 ${e.started} 个`
     case 'unhealthy':
       return e.what.verb === 'member-remove'
-        ? p`${e.voters} 个投票成员里连着 ${e.connected.length} 个，再少一个就不到法定人数 ${e.quorum}`
+        ? p`${e.voters} 个投票成员里只有 ${e.connected.length} 个连得上，再少一个就不到法定人数 ${e.quorum}`
         : p`${memberListParts(e.missing)} 连上它还不到 5 秒，而${e.needs === e.voters ? '每个投票成员都要连满 5 秒' : p`${e.voters} 个投票成员里要有 ${e.needs} 个连满 5 秒`}`
     case 'learner-not-ready':
-      return p`它确认到条目 ${e.match}，领导者的到 ${e.last}，才 ${e.percent}%，要有 90%`
+      return p`它确认到条目 ${e.match}，领导者的到 ${e.last}，进度只有 ${e.percent}%，至少要 90%`
     case 'not-a-learner':
       return p`它本来就能投票`
     case 'not-found':
-      return p`没有成员是这个 ID`
+      return p`没有这个 ID 的成员`
     case 'id-exists':
       return p`这个 ID 已经有成员在用`
     case 'peer-url-exists':

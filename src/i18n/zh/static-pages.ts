@@ -29,7 +29,7 @@ export const poster: Catalog<'poster'> = {
       store?.tree != null &&
         `文件有 ${store.tree.bytes} 字节，B+ 树有 ${store.tree.depth} 层、${store.tree.leaves} 个叶子页。`,
       ...(store?.newest ?? []).map(({ main, key, value }) =>
-        value === null ? `修订号 ${main} 删除了 ${key}。` : `修订号 ${main} 把 ${key} 设为 ${value}。`,
+        value === null ? `修订号 ${main} 删除了“${key}”。` : `修订号 ${main} 把“${key}”设为“${value}”。`,
       ),
     ]
       .filter((sentence) => sentence !== false)
@@ -52,7 +52,7 @@ export const poster: Catalog<'poster'> = {
     [
       p.leader === null
         ? `${p.members} 个成员的 etcd 集群，没有领导者。`
-        : `${p.members} 个成员的 etcd 集群，${p.leader} 是任期 ${p.term} 的领导者${p.alone ? '，但跟随者不够半数' : ''}。`,
+        : `${p.members} 个成员的 etcd 集群，${p.leader} 是任期 ${p.term} 的领导者${p.alone ? '，但跟随它的成员不过半' : ''}。`,
       p.down.length > 0 && `${formatList(p.down)} 未运行。`,
       p.sides.length > 1 && `网络分区把 ${p.sides.map(formatList).join('同 ')} 隔开。`,
     ]

@@ -6,6 +6,7 @@ import type {
   StorageCaptionFacts,
 } from '../../model/steps/captions.ts'
 import { humanBytes } from '../../base/text.ts'
+import { quote } from './phrases.ts'
 
 const REPAIRS: Readonly<Record<RepairKind, string>> = {
   network: '恢复网络',
@@ -17,7 +18,7 @@ const REPAIRS: Readonly<Record<RepairKind, string>> = {
 
 export const actionStepCaptions: StepCaptionTable<ActionCaptionFacts> = {
   'wait-leader': () => p`${b`快进到选出领导者。`}`,
-  'wait-connections': () => p`${b`正在快进。`}成员需要在线满 5 秒。`,
+  'wait-connections': () => p`${b`快进后自动发送请求。`}成员要先在线满 5 秒。`,
   'wait-expiry': () => p`${b`快进到租约过期。`}没有客户端为它续约。`,
   'ask-for-votes': ({ member, crashed, revival, reconnects, delaysOthers }) => {
     const revived = revival === null ? '' : revival === 'restart' ? '重启，' : '恢复运行，'
@@ -33,20 +34,20 @@ export const actionStepCaptions: StepCaptionTable<ActionCaptionFacts> = {
 export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'heartbeats-sent': ({ leader, ms }) =>
     p`${b`领导者${name(leader)}每${ms}毫秒发一次心跳。`}每次心跳都会重置跟随者的计时器。`,
-  'heartbeats-missed': ({ member }) => p`${b`现在心跳到不了${name(member)}。`}它的选举计时器越走越少。`,
+  'heartbeats-missed': ({ member }) => p`${b`现在心跳到不了${name(member)}。`}它的选举计时器一直在走。`,
   'heartbeats-resumed': ({ member }) => p`${b`一次心跳及时赶到。`}${name(member)}的计时器又满了。`,
   'heartbeats-rule': ({ leader }) =>
     p`${b`心跳阻止选举。`}只要心跳不断，计时器就不会走完，${name(leader)}就一直是领导者。`,
   'heartbeats-what-if': () => p`如果心跳一直到不了呢？`,
   'heartbeats-timeout': ({ member }) => p`${b`${name(member)}超时了。`}它认为领导者已经不在，于是请求投票。`,
   'heartbeats-timeout-rule': ({ leader, isIgnored }) =>
-    p`${b`收不到心跳，跟随者就会发起选举。`}${isIgnored ? p`这里${name(leader)}仍然在位，所以请求被忽略了。` : p`它分不清是链路断了还是领导者宕机了。`}`,
-  'election-crash': ({ leader }) => p`${b`领导者${name(leader)}宕机。`}没有了心跳，选举计时器越走越少。`,
+    p`${b`收不到心跳，跟随者就会发起选举。`}${isIgnored ? p`这里${name(leader)}仍然在任，所以请求被忽略了。` : p`它分不清是链路断了还是领导者宕机了。`}`,
+  'election-crash': ({ leader }) => p`${b`领导者${name(leader)}宕机。`}没有了心跳，选举计时器一直在走。`,
   'election-pre-vote': ({ member }) => p`${b`${name(member)}超时了。`}它先用预投票确认自己能够当选。`,
   'election-vote': ({ member, term }) =>
     p`${b`${name(member)}开启任期${term}，请求投票。`}每个成员在一个任期里只有一票。`,
   'election-won': ({ member }) =>
-    p`${b`${name(member)}得票过半，当选领导者。`}有了它的心跳，计时器就不会超时。`,
+    p`${b`${name(member)}得票过半，当选领导者。`}有了它的心跳，计时器就不会走完。`,
   'election-rule': ({ member, term }) =>
     p`${b`得到过半选票才能成为领导者。`}两组过半的成员必有交集，所以任期${term}只有${name(member)}一个领导者。`,
   'election-what-if': () => p`如果两个成员同时超时呢？`,
@@ -61,7 +62,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`${name(leader)}宕机，${name(candidate)}请求投票。`}${isPre ? p`预投票请求里写着：我的日志到${last}为止。` : p`请求里写着：我的日志到${last}为止。`}`,
   'vote-effect': ({ voter, own, theirs }) =>
     p`${b`${name(voter)}拒绝投票。`}它自己的日志已经到了${own}，超过了${theirs}。`,
-  'vote-answers': ({ stale }) => p`${b`所有的回答都是拒绝。`}${name(stale)}只有自己的一票。`,
+  'vote-answers': ({ stale }) => p`${b`其他成员都拒绝了。`}${name(stale)}只有自己的一票。`,
   'vote-rule': ({ stale, isCommitted }) =>
     p`${b`日志落后就得不到选票。`}${isCommitted ? p`${name(stale)}要是当选，就会覆盖已提交的条目。` : p`${name(stale)}缺少的条目有可能已经提交。`}`,
   'vote-what-if': ({ stale }) => p`如果${name(stale)}没有落后呢？`,
@@ -127,28 +128,28 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
 
 export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'history-put': ({ key, value, revision }) =>
-    p`${b`写入 ${code(key)}=${code(value)}，得到修订号 ${revision}。`}db 新增一行。`,
+    p`${b`把${quote(key)}设为${quote(value)}，得到修订号 ${revision}。`}db 新增一行。`,
   'history-other-key': ({ key, revision }) =>
-    p`${b`写入 ${code(key)}，得到修订号 ${revision}。`}所有键共用一个计数器。`,
+    p`${b`写入${quote(key)}，得到修订号 ${revision}。`}所有键共用一个计数器。`,
   'history-put-again': ({ key, old, revision }) =>
-    p`${b`${code(key)} 在修订号 ${revision} 再次改变。`}${code(old)} 到此为止，但它的行还在。`,
+    p`${b`${quote(key)}在修订号 ${revision} 再次改变。`}${quote(old)}到此为止，但它的行还在。`,
   'history-rule': ({ key }) =>
-    p`${b`etcd 从不覆盖旧值。`}每次改动都新增一个修订号，所以 ${code(key)} 的历史都在。`,
-  'history-what-if': ({ key }) => p`如果删除 ${code(key)} 呢？`,
+    p`${b`etcd 从不覆盖旧值。`}每次改动都新增一个修订号，所以${quote(key)}的历史都在。`,
+  'history-what-if': ({ key }) => p`如果删除${quote(key)}呢？`,
   'history-delete': ({ key, revision }) =>
-    p`${b`删除 ${code(key)} 也会新增一行。`}修订号 ${revision} 是一个墓碑。`,
+    p`${b`删除${quote(key)}也会新增一行。`}修订号 ${revision} 是一个墓碑。`,
   'history-recreate': ({ key, revision }) =>
-    p`${b`${code(key)} 在修订号 ${revision} 重新创建。`}版本从 1 重新开始。`,
+    p`${b`${quote(key)}在修订号 ${revision} 重新创建。`}版本从 1 重新开始。`,
   'history-delete-rule': ({ old }) =>
-    p`${b`删除不会抹去任何数据。`}它只留下一段空白，${code(old)} 仍在历史里。`,
-  'read-setup': ({ key }) => p`${b`先多次修改 ${code(key)}。`}还能读到旧值吗？`,
-  'read-cause': ({ key, revision }) => b`客户端读取修订号 ${revision} 时的 ${code(key)}。`,
+    p`${b`删除不会抹去任何数据。`}它只留下一段空白，${quote(old)}仍在历史里。`,
+  'read-setup': ({ key }) => p`${b`先多次修改${quote(key)}。`}还能读到旧值吗？`,
+  'read-cause': ({ key, revision }) => b`客户端读取修订号 ${revision} 时的${quote(key)}。`,
   'read-effect': ({ found }) => p`${b`在那之前的最后一次改动是修订号 ${found}。`}值就在 db 的这一行里。`,
   'read-rule': ({ key, value, revision }) =>
-    p`${b`在修订号 ${revision}，${code(key)} 是 ${code(value)}。`}读取总是取该修订号及之前的最后一次改动。`,
+    p`${b`在修订号 ${revision}，${quote(key)}是${quote(value)}。`}读取总是取该修订号及之前的最后一次改动。`,
   'read-what-if': () => p`如果先压缩历史呢？`,
   'read-compact': ({ revision, old }) =>
-    p`${b`etcd 把历史压缩到修订号 ${revision}。`}${code(old)} 那时已被取代，于是被删除。`,
+    p`${b`etcd 把历史压缩到修订号 ${revision}。`}${quote(old)}那时已被取代，于是被删除。`,
   'read-compacted-rule': ({ revision }) =>
     p`${b`被压缩的修订号无法读取。`}历史现在从修订号 ${revision} 开始。`,
   'compaction-setup': () => b`先积累一些旧值，等待压缩。`,
@@ -156,20 +157,20 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'compaction-effect': ({ revision }) =>
     p`${b`到修订号 ${revision} 已被取代的值都被删除。`}跨过这条线的值保留。`,
   'compaction-rule': () => p`${b`压缩只删除历史，不删除当前值。`}db 文件的大小不变。`,
-  'compaction-what-if': () => p`如果再做碎片整理呢？`,
-  'defrag-setup': () => b`先写入大值，让 db 文件变大。`,
+  'compaction-what-if': () => p`如果再整理碎片呢？`,
+  'defrag-setup': () => b`先写入几个很大的值，让 db 文件变大。`,
   'defrag-compact': () => p`${b`压缩释放了它们的页。`}文件却没有变短。`,
-  'defrag-copy': ({ member }) => p`${b`${name(member)} 对 db 做碎片整理。`}它把有效数据复制到一个新文件。`,
+  'defrag-copy': ({ member }) => p`${b`${name(member)} 整理 db 的碎片。`}它把有效数据复制到一个新文件。`,
   'defrag-rule': ({ before, after }) =>
-    p`${b`只有碎片整理才会归还磁盘空间。`}文件从 ${humanBytes(before)} 缩小到 ${humanBytes(after)}。`,
+    p`${b`只有整理碎片才会归还磁盘空间。`}文件从 ${humanBytes(before)} 缩小到 ${humanBytes(after)}。`,
   'rotation-setup': () => b`先不断写入，直到 WAL 需要切分。`,
   'rotation-cause': () => b`条目不断追加，当前段超过了大小上限。`,
   'rotation-effect': ({ member }) => b`${name(member)} 关闭这一段，新开一段。`,
   'rotation-name': ({ seq, index, hex }) =>
     p`${b`文件名标明它的起点。`}序号 ${seq}，从条目 ${index} 开始，十六进制写作 ${code(hex)}。`,
-  'rotation-rule': () => p`${b`新条目写入新的段。`}切分之后，旧条目就能按文件整个删除。`,
+  'rotation-rule': () => p`${b`新条目写入新的段。`}切分之后，旧条目就能按整个文件删除。`,
   'rotation-what-if': () => p`如果一次写入装不下呢？`,
-  'oversize-cause': ({ member }) => p`${b`一次大的写入装不下。`}${name(member)} 照样追加，远远超出上限。`,
+  'oversize-cause': ({ member }) => p`${b`这次写入太大，装不下。`}${name(member)} 照样追加，远远超出上限。`,
   'oversize-rule': () => p`${b`一条记录从不跨段存放。`}etcd 写完之后才检查大小。`,
   'snapshot-setup': () => b`先积累条目，直到该生成快照。`,
   'snapshot-due': ({ limit }) => p`${b`etcd 统计已应用的条目数。`}超过 ${limit} 个就生成快照。`,
@@ -198,7 +199,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`${name(member)} 宕机，内存清空。`}条目 ${index} 在 WAL 里，却还没进 db。`,
   'recovery-restart': ({ member }) => p`${b`${name(member)} 重启。`}从 db 重建索引，从 WAL 重建日志。`,
   'recovery-apply': ({ member, index, key, value }) =>
-    p`${b`${name(member)} 重新应用条目 ${index}。`}${code(key)} 又是 ${code(value)} 了。`,
+    p`${b`${name(member)} 重新应用条目 ${index}。`}${quote(key)}又是${quote(value)}了。`,
   'recovery-rule': () => p`${b`写入只要在 WAL 落盘，宕机也不会丢。`}db 可以之后再追上。`,
   'recovery-what-if': () => p`如果 fsync 还没完成呢？`,
   'unsynced-append': ({ member, index }) =>

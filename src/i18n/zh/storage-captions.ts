@@ -10,13 +10,14 @@ import {
   type RichTextPart,
   type StorageTexts,
 } from '../text-part.ts'
+import { quote } from './phrases.ts'
 
 const range = (first: BrandedCaptionNumber, last: BrandedCaptionNumber): readonly RichTextPart[] =>
   first === last ? p`条目 ${first}` : p`条目 ${first} 到 ${last}`
 
 export const storageTexts: StorageTexts = {
   idle: (member) =>
-    p`${b`${memberTextPart(member)} 先把每次写入记进日志，再应用到键上。`}写一个键，看它怎样从 Raft 日志和 WAL 走到索引和 db。`,
+    p`${b`${memberTextPart(member)} 先把每次写入记进日志，再应用到键值存储。`}写一个键，看它怎样从 Raft 日志和 WAL 走到索引和 db。`,
   idleWal: (member) =>
     p`${b`${memberTextPart(member)} 把每个条目追加到预写式日志（WAL）。`}当前的段写满后，它会切分出一个新的。`,
   idleRevisions: (member) =>
@@ -55,18 +56,18 @@ export const storageTexts: StorageTexts = {
   applied: {
     caption: ({ member, index, entry, revision, change }) => {
       if (change === undefined) return []
-      const [it, key] = [memberTextPart(member), codeTextPart(change.key)]
+      const [it, key] = [memberTextPart(member), quote(change.key)]
       if (entry === 'lease-revoke')
-        return p`${b`租约结束，${it} 在修订号 ${revision} 删除了 ${change.rows > 1 ? p`${change.rows} 个键` : key}。`}撤销租约是日志里的条目 ${index}，所以每个成员都会这样做。`
+        return p`${b`租约结束，${it} 在修订号 ${revision} 删除了${change.rows > 1 ? p`${change.rows} 个键` : key}。`}撤销租约是日志里的条目 ${index}，所以每个成员都会这样做。`
       if (change.rows > 1)
         return p`${b`${it} 应用条目 ${index}：${change.rows} 行共用修订号 ${revision}。`}一个事务的改动共用一个修订号，读取要么全看到，要么全看不到。`
       switch (change.effect) {
         case 'deleted':
-          return p`${b`${it} 应用条目 ${index}：${key} 在修订号 ${revision} 留下墓碑。`}删除只增加一行，不去掉任何行，以前的值仍然读得到。`
+          return p`${b`${it} 应用条目 ${index}：${key}在修订号 ${revision} 留下墓碑。`}删除只增加一行，不去掉任何行，以前的值仍然读得到。`
         case 'recreated':
-          return p`${b`${it} 应用条目 ${index}：${key} 在修订号 ${revision} 重新创建。`}墓碑结束了上一代，新的一代从版本 1 开始。`
+          return p`${b`${it} 应用条目 ${index}：${key}在修订号 ${revision} 重新创建。`}它开始了新的生命周期，版本从 1 重新数。`
         case 'put':
-          return p`${b`条目 ${index} 已提交，${it} 应用它：${key} 得到修订号 ${revision}。`}索引记下修订号，值等着 db 下一次落盘。`
+          return p`${b`条目 ${index} 已提交，${it} 应用它：${key}得到修订号 ${revision}。`}索引记下修订号，值等着 db 下一次落盘。`
       }
     },
     question: (e) => p`条目 ${e.index} 为什么对应修订号 ${e.revision}？`,
@@ -146,21 +147,21 @@ export const storageTexts: StorageTexts = {
   },
   'read-served': {
     caption: (e) => {
-      const key = codeTextPart(e.key)
+      const key = quote(e.key)
       switch (e.outcome) {
         case 'found':
-          return p`${b`要读修订号 ${e.revision} 时的 ${key}，${memberTextPart(e.member)} 先查索引。`}到那时为止，它最后一次改动是修订号 ${e.found}，再按这个号到 db 里取值。`
+          return p`${b`要读修订号 ${e.revision} 时的${key}，${memberTextPart(e.member)} 先查索引。`}到那时为止，它最后一次改动是修订号 ${e.found}，再按这个号到 db 里取值。`
         case 'deleted':
-          return p`${b`在修订号 ${e.revision}，${key} 不存在。`}到那时为止，它最后一次改动是修订号 ${e.found} 的墓碑。`
+          return p`${b`在修订号 ${e.revision}，${key}不存在。`}到那时为止，它最后一次改动是修订号 ${e.found} 的墓碑。`
         case 'missing':
-          return p`${b`在修订号 ${e.revision}，${key} 不存在。`}索引里没有它到那时为止的改动，所以不用读 db。`
+          return p`${b`在修订号 ${e.revision}，${key}不存在。`}索引里没有它到那时为止的改动，所以不用读 db。`
         case 'compacted':
-          return p`${b`修订号 ${e.revision} 已被压缩，读取 ${key} 失败。`}还能读的最早的修订号是 ${e.found}。`
+          return p`${b`修订号 ${e.revision} 已被压缩，读取${key}失败。`}还能读的最早的修订号是 ${e.found}。`
       }
     },
     question: () => p`etcd 怎样找到旧值？`,
     answer: (e) =>
-      p`db 按修订号排序，没法按键查找。内存里的索引按键排序，列出每个键在哪些修订号改动过。${memberTextPart(e.member)} 取其中不超过 ${e.revision} 的最后一个，再去读那一行${e.outcome === 'compacted' ? p`；但历史压缩到了 ${e.found}，那一行可能已被删除` : '；如果是墓碑或者没有，键就不存在'}。`,
+      p`db 按修订号排序，没法按键名查找。内存里的索引按键名排序，列出每个键在哪些修订号改动过。${memberTextPart(e.member)} 取其中不超过 ${e.revision} 的最后一个，再去读那一行${e.outcome === 'compacted' ? p`；但历史压缩到了 ${e.found}，那一行可能已被删除` : '；如果是墓碑或者没有，键就不存在'}。`,
   },
   'rows-compacted': {
     caption: (e) =>

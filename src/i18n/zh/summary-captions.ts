@@ -35,7 +35,7 @@ const VERDICTS = {
 
 function formatHeadline(c: Facts): readonly RichTextPart[] {
   const verdict = VERDICTS[c.state]
-  const recovery = c.state === 'no-quorum' ? '写入仍然无法提交。' : '成员够过半了。'
+  const recovery = c.state === 'no-quorum' ? '写入仍然无法提交。' : '在线成员又过半了。'
   switch (c.cause) {
     case 'crash':
       if (c.isDecisive) return p`这次宕机后不够过半了，${verdict}`

@@ -192,7 +192,7 @@ export const sideBySide: Catalog<'sideBySide'> = {
   same: '其余完全一样',
   without: '没有这条规则',
   with: '有这条规则',
-  broken: '有承诺被打破',
+  broken: '违反了不变式',
 
   ok: '成功',
   nothing: '结果是空的',
@@ -236,7 +236,7 @@ export const storyFigure: Catalog<'storyFigure'> = {
   newNeeds: (p) => `新名单：${p.of} 台里要 ${p.n} 台`,
   oldNeeds: (p) => `旧名单：${p.of} 台里要 ${p.n} 台`,
   leader: '领导者',
-  up: '在工作',
+  up: '运行中',
   learner: '学习者，不投票',
   copies: '正在复制日志',
   copied: '日志已跟上',
@@ -247,6 +247,6 @@ export const storyFigure: Catalog<'storyFigure'> = {
   clients: '客户端收到了什么',
   noRequests: '还没有人发请求。',
   waits: '等待中……',
-  listens: '还在听……',
+  listens: '监听中……',
   noAnswer: '没有响应',
 }

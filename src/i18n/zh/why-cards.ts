@@ -11,7 +11,7 @@ import {
   formatClientCommand,
   type WhyCardTemplatesByKind,
 } from '../text-part.ts'
-import { logPointParts, termPart, termListParts, clientPart, memberListParts } from './phrases.ts'
+import { logPointParts, termPart, termListParts, clientPart, memberListParts, quote } from './phrases.ts'
 import { formatCommittedRange, formatTruncatedRange, MEMBER_CHANGE_VERBS } from './raft-captions.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
 import type { ClaimOfKind } from '../../model/claims/claim.ts'
@@ -32,7 +32,7 @@ export const electionExplanations = {
               ? p`${termPart(e.term)}比它自己的任期高`
               : p`它在${termPart(e.term)}还没有投给别人`
           if (isLogBehind(e.theirs, e.own))
-            return p`${free}。${candidate} 的最后一个条目（${logPointParts(e.theirs)}）比它自己的（${logPointParts(e.own)}）旧，可是这条检查关掉了，它不看。`
+            return p`${free}。${candidate} 的最后一个条目（${logPointParts(e.theirs)}）比它自己的（${logPointParts(e.own)}）旧，但这项检查已经关闭。`
           return p`${free}，${candidate} 的最后一个条目（${logPointParts(e.theirs)}）也不比它自己的（${logPointParts(e.own)}）旧。`
         }
         case 'stale-log':
@@ -50,7 +50,7 @@ export const electionExplanations = {
         case 'in-lease':
           if (e.leads)
             return p`它自己就是${termPart(e.ownTerm)}的领导者。所以它不理会这个请求，也不进入${termPart(e.term)}。`
-          return p`上次收到领导者的消息以后，它还没数满一个选举超时，还剩 ${e.leaseTicksLeft} 个 tick。所以它不理会这个请求，也不进入${termPart(e.term)}。`
+          return p`上次收到领导者的消息以后，还没过完一个选举超时，还剩 ${e.leaseTicksLeft} 个 tick。所以它不理会这个请求，也不进入${termPart(e.term)}。`
       }
     },
   },
@@ -135,9 +135,9 @@ export const logExplanations = {
         case 'superseded':
           return p`${otherTerm}在这个位置提交了别的条目，是 ${other} 写的。`
         case 'lost':
-          return p`提交过，本该永远算数。后来 ${other} 领导${otherTerm}，提交的日志里却没有它。`
+          return p`提交过，本该永远算数。后来 ${other} 成为${otherTerm}的领导者，提交的日志里却没有它。`
         case 'counting':
-          return p`${disks}${s.joint === null ? p`${leader} 数到了 ${s.counted.length} 个，需要 ${s.quorum} 个。` : ''}在那之前客户端等不到回复：回复就是承诺。`
+          return p`${disks}${s.joint === null ? p`${leader} 收到了 ${s.counted.length} 个确认，需要 ${s.quorum} 个。` : ''}在那之前客户端等不到回复：回复就是承诺。`
         case 'awaiting-acks':
           return p`${disks}光存下还不够：得 ${leader} 知道才行。`
         case 'match-beyond-log':
@@ -145,7 +145,7 @@ export const logExplanations = {
         case 'old-term':
           return p`${disks}它仍可能被截掉，只要最后条目任期更高的成员当选（图 8）。${termPart(s.leaderTerm)}的第一个条目过半存下时，它才一起提交。`
         case 'contested':
-          return p`${disks}${other} 领导着${otherTerm}，没有这个条目，联系到谁就会从谁的日志里截掉它。要是有它的成员又当选了，它仍可能提交。`
+          return p`${disks}${other} 是${otherTerm}的领导者，没有这个条目，联系到谁就会从谁的日志里截掉它。要是有它的成员又当选了，它仍可能提交。`
         case 'leaderless':
           return p`${disks}有它的成员当选，它还能提交；没有它的成员当选，它就可能被截掉。`
       }
@@ -187,9 +187,9 @@ export const logExplanations = {
           : p`读请求到的时候，领导者记下了提交位置 ${e.index}；从那以后，过半的成员确认了它的心跳：那一刻不可能有更新的领导者在工作。${memberTextPart(e.member)} 应用到 ${e.index} 就回复。`,
   },
   'lease-expired': {
-    question: (e) => p`租约 ${codeTextPart(e.lease)} 为什么现在结束？`,
+    question: (e) => p`租约 ${codeTextPart(e.lease)} 为什么现在到期？`,
     answer: (e) =>
-      p`谁认为自己是领导者，谁就给租约计时。从给出、续上或者接手算起，${memberTextPart(e.member)} 数满了 ${e.ttl} 秒。它自己什么也不删：撤销租约也要先提议，和写入一样。`,
+      p`谁认为自己是领导者，谁就给租约计时。从授予、续约或者接任算起，${memberTextPart(e.member)} 已经等满 ${e.ttl} 秒。它自己什么也不删：撤销租约也要先提议，和写入一样。`,
   },
   compacted: {
     question: (e) => p`在修订号 ${e.revision} 压缩历史，会失去什么？`,
@@ -200,7 +200,7 @@ export const logExplanations = {
   'leases-restarted': {
     question: (e) => p`${e.leases} 个租约为什么重新计时？`,
     answer: (e) =>
-      p`日志告诉每个成员有哪些租约，却不记它们已经过了多久：只有领导者在内存里数着。${memberTextPart(e.member)} 刚开始领导，所以让每个租约都从头计时。`,
+      p`日志告诉每个成员有哪些租约，却不记它们已经过了多久：计时只在领导者的内存里。${memberTextPart(e.member)} 刚刚上任，所以让每个租约都从头计时。`,
   },
   /** Explains why one member exceeding its quota blocks writes on all members. */
   alarm: {
@@ -212,7 +212,7 @@ export const logExplanations = {
   defragmented: {
     question: () => p`整理碎片有什么用？`,
     answer: (e) =>
-      p`压缩历史只在 db 文件里面腾出空位，文件还是那么长。${memberTextPart(e.member)} 把还在用的内容复制到一个新文件，再用它换掉旧的。复制完之前，向 ${memberTextPart(e.member)} 读取要等着。`,
+      p`压缩历史只在 db 文件里面腾出空位，文件还是那么长。${memberTextPart(e.member)} 把还在用的内容复制到一个新文件，再用它换掉旧的。复制完之前，向 ${memberTextPart(e.member)} 读取只能等待。`,
   },
   /** Explains why a member restores a snapshot instead of receiving entries. */
   'snapshot-restored': {
@@ -226,7 +226,7 @@ export const memberAndClientExplanations = {
   crashed: {
     question: (e) => p`${memberTextPart(e.member)} 为什么丢了 ${e.lostEntries} 个条目？`,
     answer: (e) =>
-      p`它们还没有 fsync（真正写到磁盘上）：有 ${e.lostBytes} 字节还在操作系统手里，而 ${memberTextPart(e.member)} 也没有向谁确认过它们。`,
+      p`它们还没有 fsync（真正写到磁盘上）：有 ${e.lostBytes} 字节还在操作系统的缓存里，而 ${memberTextPart(e.member)} 也没有向谁确认过它们。`,
   },
   stopped: {
     question: (e) => p`${memberTextPart(e.member)} 为什么自己停了？`,
@@ -252,14 +252,14 @@ export const memberAndClientExplanations = {
   },
   proposed: {
     question: () => p`写入为什么还没有回复？`,
-    answer: (e) => p`${memberTextPart(e.member)} 不知道谁在领导，不知道转给谁。客户端等到自己的时限为止。`,
+    answer: (e) => p`${memberTextPart(e.member)} 不知道领导者是谁，无法转发。客户端会一直等到超时。`,
   },
   'client-done': {
     question: (e) => {
-      const request = codeTextPart(formatClientCommand(e.what))
+      const request = quote(formatClientCommand(e.what))
       return e.status === 'unavailable' || e.status === 'error'
-        ? p`${request} 为什么没成？`
-        : p`${request} 为什么没有回复？`
+        ? p`${request}为什么失败？`
+        : p`${request}为什么没有回复？`
     },
     answer: (e) => {
       switch (e.status) {
@@ -268,10 +268,10 @@ export const memberAndClientExplanations = {
         case 'error':
           return p`回复是：${e.text}。`
         case 'lost':
-          return p`拿着请求的成员还没回复，连接就断了。`
+          return p`收到请求的成员还没回复，连接就断了。`
         case 'timeout':
         case 'ok':
-          return p`${clientPart(e.client)}等到了时限。`
+          return p`${clientPart(e.client)}一直等到了超时。`
       }
     },
   },
@@ -298,7 +298,7 @@ export const memberAndClientExplanations = {
     question: (e) => (e.stage === 'entered' ? p`为什么现在要两边都过半？` : p`为什么又只要一边过半？`),
     answer: (e) =>
       e.stage === 'entered'
-        ? p`一次换了几个投票成员，${memberListParts(e.voters)} 的过半和 ${memberListParts(e.outgoing)} 的过半可能没有共同的成员。从条目 ${e.index} 开始。${e.auto ? '领导者会自己提议结束。' : '要叫领导者离开，它才结束。'}`
+        ? p`一次换了几个投票成员，${memberListParts(e.voters)} 的过半和 ${memberListParts(e.outgoing)} 的过半可能没有共同的成员。从条目 ${e.index} 开始。${e.auto ? '领导者会自己提议结束。' : '要等有人下令，领导者才会退出联合配置。'}`
         : p`结束也是一个条目：${e.index}。${memberListParts(e.voters)} 以外的成员不再算数。`,
   },
   'member-change-rejected': {

@@ -315,7 +315,7 @@ export function statusTexts(member: MemberView, { t, has, world }: DrawContext):
   if (member.unstarted) return [t('notStarted'), t('new')]
   if (member.status === 'down') return [t('down')]
   const { term } = member
-  const terms = has('term') ? [t('termNumber', { term }), `t${term}`] : []
+  const terms = has('term') ? [t('termNumber', { term }), t('termBrief', { term })] : []
   const role = member.status === 'paused' ? t('paused') : t(member.isLearner ? 'learner' : member.role)
   if (!has('role') && member.status !== 'paused') return terms
   const roles = isLeaderCutOff(member, world) ? [t('cutOffLeader'), role] : [role]

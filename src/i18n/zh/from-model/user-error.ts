@@ -30,7 +30,7 @@ export function formatUserErrorZh(r: UserError): string {
     case 'not-down':
       return `${r.member} 正在运行：先让它宕机或正常停止。`
     case 'nothing-written':
-      return `${r.member} 宕机了，没有在写什么。`
+      return `${r.member} 已宕机，没有正在进行的写入。`
     case 'leads-already':
       return `${r.member} 本来就是领导者。`
     case 'no-vote':
@@ -78,9 +78,9 @@ export function formatUserErrorZh(r: UserError): string {
     case 'no-span':
       return `${r.micros} 微秒不行：请填 0 到 ${r.max} 之间的整数。`
     case 'no-machine':
-      return '没有空着的机器了。'
+      return '没有空闲的机器了。'
     case 'client-message-delayed':
-      return '客户端的消息不能拖延。'
+      return '客户端的消息不能延迟。'
     case 'client-message-dropped':
       return '客户端的消息不能丢弃。'
     case 'not-partitioned':
@@ -92,13 +92,13 @@ export function formatUserErrorZh(r: UserError): string {
     case 'not-joint':
       return '现在不是联合配置。'
     case 'no-voters':
-      return '总得有成员能投票。'
+      return '至少要有一个投票成员。'
     case 'voter-twice':
       return '有一个投票成员写了两次。'
     case 'same-voters':
       return '投票成员本来就是这些。'
     case 'no-target':
-      return '请求总得发给一个成员。'
+      return '请求至少要发给一个成员。'
     case 'bad-limit':
       return '只有 maxWals 可以设为 0。'
     case 'bad-loss':
@@ -113,7 +113,7 @@ export function formatUserErrorZh(r: UserError): string {
     case 'message':
       return r.text
     case 'no-run':
-      return '还没有载入哪次运行。'
+      return '还没有载入任何运行。'
     case 'too-costly':
       return '要运行到那个时刻，计算量超出了一个链接的上限。'
     case 'too-late':
@@ -151,11 +151,11 @@ export function formatUserErrorZh(r: UserError): string {
     case 'no-worker':
       return '模拟未运行。'
     case 'worker-stopped':
-      return `模拟停了：“${r.message}”。`
+      return `模拟已停止：“${r.message}”。`
     case 'bad-recording':
       return `这份运行记录读不了，问题是：“${r.problem}”`
     case 'replay-mismatch':
-      return `这个链接是 etcdscope ${r.engine} 做的。那时，这一刻${r.was.leader === null ? '没有领导者' : `是 ${r.was.leader} 在领导`}，任期 ${r.was.term}，已提交到 ${r.was.commit}。现在重放同一次运行，走向不一样了。`
+      return `这个链接由 etcdscope ${r.engine} 生成。那时，这一刻${r.was.leader === null ? '没有领导者' : `的领导者是 ${r.was.leader}`}，任期 ${r.was.term}，已提交到 ${r.was.commit}。现在重放同一次运行，走向不一样了。`
     case 'bad-url':
       return r.key === 'r'
         ? `链接里的运行记录读不了：${formatUrlErrorZh(r.problem)}`
@@ -178,7 +178,7 @@ function formatUrlErrorZh(p: UrlError): string {
     case 'no-origin':
       return `“${p.origin}”不是 https://example.org 这样的来源（origin）。`
     case 'other-version':
-      return '这个页面只认版本 1。'
+      return '这个页面只支持版本 1。'
     case 'too-late':
       return '一次运行最长一小时（3600s）。'
     case 'no-speed':
