@@ -245,7 +245,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   delta: {
     term: 'delta',
-    definition: 'The data that a change adds to the db file: only what changed, never a copy of all keys.',
+    definition: 'What a revision adds to the db: only the keys that changed, each with its whole value.',
     forms: ['delta', 'deltas'],
   },
   'main-sub-type': {

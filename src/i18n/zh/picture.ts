@@ -154,7 +154,7 @@ export const picture: Catalog<'picture'> = {
   quorumIs: (p) => `法定人数：${p.n}`,
   mayBeDown: (p) => `允许宕机：${p.n}`,
   voterCount: (p) => `${p.n} 个投票成员`,
-  needed: (p) => `需要 ${p.n} 台`,
+  needed: (p) => `需要 ${p.n} 个`,
   ifAddedFirst: '如果先添加',
   upAndNeeded: (p) => `${p.n} 台在线，需 ${p.quorum} 台`,
   votersChange: (p) => `${p.from} → ${p.to} 个投票成员`,
