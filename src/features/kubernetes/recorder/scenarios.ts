@@ -96,7 +96,7 @@ export const SCENARIOS: Readonly<Record<string, (terminal: Terminal) => Promise<
     await type('kubectl create secret generic db --from-literal=password=hunter2')
     await type('kubectl get secret db -o jsonpath={.data.password}')
     await restartApiServer('--encryption-provider-config=encryption.json')
-    await type('kubectl get secrets -o json | kubectl replace -f -')
+    await type('kubectl get secrets --all-namespaces -o json | kubectl replace -f -')
     await type('kubectl get secret db -o jsonpath={.data.password} | base64 -d')
   },
 
@@ -108,11 +108,13 @@ export const SCENARIOS: Readonly<Record<string, (terminal: Terminal) => Promise<
     await inject('crash n2')
     await sleep(LEADERLESS_MILLIS)
     await type('list-cached')
+    const findExits = "grep -io 'leaderelection lost' *.log"
+    await plane.waitFor(`${findExits} | grep -c . | grep -x 2`)
+    await type(findExits)
     await type('kubectl create cm three')
     await type('kubectl get cm')
     await type('list-cached')
     await type("kubectl get --raw /readyz 2>&1 | grep -o 'etcd failed'")
-    await type("grep -o 'leaderelection lost' kube-controller-manager.log")
     await inject('restart n2')
     await plane.waitFor('kubectl get --raw /readyz')
     await type('kubectl create cm four')

@@ -27,9 +27,11 @@ import {
   type Caller,
   type ShownExchange,
 } from './exchange.ts'
-import { findCommand } from './terminal.ts'
+import { findCommand, isApiServerRestart } from './terminal.ts'
+import { cacheMarks, findCacheRead, formatCacheResponse } from './watch-cache.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 import { shortenManager } from './change-text.ts'
-import { MIN_CONTROL_PLANE_WIDTH } from './layout.ts'
+import { CACHE_HEIGHT, MIN_CONTROL_PLANE_WIDTH } from './layout.ts'
 import { DASH, WEIGHT } from '../../../renderer/graphics/measures.ts'
 
 const API_SERVER = 'kube-apiserver'
@@ -43,10 +45,13 @@ const SIZES = {
 const FRAME_PADDING = 4
 /** The share of the width that the members may take. More of them are drawn smaller. */
 const MAX_MEMBERS_SHARE = 0.34
+/** The width in pixels of the watch cache. */
+const CACHE_WIDTH = 290
 
 interface Places {
   readonly callers: Readonly<Record<Caller, Box>>
   readonly apiServer: Box
+  readonly cache: Box
   readonly etcd: Box
   readonly members: readonly Mark[]
   /** The font size of the components' names. */
@@ -90,48 +95,72 @@ function measurePlaces({ regions, context }: RevisionsPicture): Places {
   const labels = isNarrow
     ? { x, width, request: middle + 32, response: middle + 47 }
     : { x: left, width: etcd.x - left - gap, request: middle - 16, response: middle + font + 12 }
-  return { callers, apiServer, etcd, members, font, labels }
+  const cache = {
+    x: apiServer.x,
+    y: regions.title.y - CACHE_HEIGHT + (isNarrow ? 0 : 2),
+    width: Math.min(CACHE_WIDTH, width),
+    height: CACHE_HEIGHT,
+  }
+  return { callers, apiServer, cache, etcd, members, font, labels }
 }
 
 export function controlPlaneMarks(picture: RevisionsPicture): readonly Mark[] {
   const { context, regions } = picture
   const places = measurePlaces(picture)
   const { callers, apiServer, etcd, members, font, labels } = places
+  const texts = getLanguagePack(context.t.lang).kubernetes
   const exchange = findExchange(picture)
   const command = findCommand(context)
   const isRunning = command !== null && context.at <= command.to
-  const isRestarting =
-    isRunning && command.text.startsWith(`restart ${API_SERVER}`) && context.at < command.to
+  const isRestarting = isRunning && isApiServerRestart(command) && context.at < command.to
   const isAsking = isRunning && /kubectl|^(watch|list)-/.test(command.text)
-  const active = exchange?.caller ?? (isAsking && exchange?.row == null ? 'kubectl' : null)
+  const active = exchange?.caller ?? (isAsking && exchange?.row?.object?.writer == null ? 'kubectl' : null)
   const progress = (phase: Phase): number => exchange?.transition?.phases.get(phase) ?? 1
   const size = Math.max(regions.font.small, apiServer.height > 30 ? regions.font.value - 1 : 0)
   const text = { x: labels.x + labels.width / 2, anchor: 'middle', size, fill: 'i1' } as const
-  const manager = exchange?.row?.object?.writer
+  // A request that stores nothing leaves no manager in the object, so the command has to name it.
+  const manager = exchange?.row?.object?.writer ?? /--field-manager=(\w+)/.exec(command?.text ?? '')?.[1]
   const nameOf = (caller: Caller): readonly string[] =>
     caller === 'kubectl' && caller === active && manager != null
       ? [shortenManager(manager), caller]
       : [caller]
   const toEtcd = pathToEtcd(places)
+  const cache = cacheMarks(places.cache, picture)
+  const stemX = apiServer.x + (apiServer.y > callers.kubectl.y ? 10 : apiServer.width - 18)
   return [
-    ...CALLERS.filter((caller) => caller !== active).flatMap((caller) =>
-      linkMarks(`link:${caller}`, pathFromCaller(caller, places), false),
-    ),
-    ...(active === null ? [] : linkMarks(`link:${active}`, pathFromCaller(active, places), true)),
+    ...(active === null
+      ? CALLERS.filter((caller) => !hasExited(caller, context)).flatMap((caller) =>
+          linkMarks(`link:${caller}`, pathFromCaller(caller, places), false),
+        )
+      : [
+          ...linkMarks(`link:${active}`, pathFromCaller(active, places), true),
+          ...returnLinkMarks(active, places, picture),
+        ]),
+    ...cache,
+    ...(cache.length === 0
+      ? []
+      : [
+          shapeMark('cache:stem', `M${stemX} ${apiServer.y + apiServer.height}V${places.cache.y}`, {
+            stroke: 'i1',
+            width: 2,
+          }),
+        ]),
     ...linkMarks('link:etcd', toEtcd, exchange !== null && progress('send') >= 1),
     ...CALLERS.flatMap((caller) =>
       componentMarks(
         nameOf(caller),
         callers[caller],
         font,
-        hasExited(caller, context) ? 'down' : caller === active ? 'active' : 'idle',
+        caller === active,
+        hasExited(caller, context) ? texts.exited : null,
       ),
     ),
     ...componentMarks(
       [API_SERVER],
       apiServer,
       font,
-      isRestarting ? 'down' : exchange !== null || active !== null ? 'active' : 'idle',
+      exchange !== null || active !== null,
+      isRestarting ? texts.restarting : null,
     ),
     // The arrow ends at this frame, because a request may go to any member.
     shapeMark('etcd', boxPath(inflateBox(etcd, FRAME_PADDING), etcd.height), { fill: 'bg0', stroke: 'l2' }),
@@ -167,28 +196,31 @@ function isFailure({ row, request }: ShownExchange): boolean {
   return row === null && request?.state !== 'ok'
 }
 
+/** Draws a program's box. `outage` says why it is not running, or is null. */
 function componentMarks(
   names: readonly string[],
   box: Box,
   size: number,
-  state: 'idle' | 'active' | 'down',
+  isActive: boolean,
+  outage: string | null,
 ): readonly Mark[] {
   const id = `component:${names.at(-1) ?? ''}`
   const { x, y } = boxCenter(box)
-  const isActive = state === 'active'
+  const notes = outage !== null && box.height > 30 ? [outage] : []
+  const paint =
+    outage !== null
+      ? ({ fill: 'bad-fill', stroke: 'bad', dash: DASH.short } as const)
+      : ({ fill: isActive ? 'i1' : 'bg2', stroke: isActive ? 'i1' : 'l3' } as const)
   return [
-    shapeMark(id, boxPath(box, box.height / 5), {
-      fill: isActive ? 'i1' : 'bg2',
-      stroke: isActive ? 'i1' : 'l3',
-      dash: state === 'down' ? DASH.short : [],
-    }),
+    shapeMark(id, boxPath(box, box.height / 5), paint),
+    ...factLabel(`${id}:outage`, notes, box.width, { x, y: y + 13, anchor: 'middle', size: 12, fill: 'bad' }),
     ...fittingLabel(`${id}:name`, names, box.width - 4, {
       x,
-      y: y + BASELINE_EMS * size,
+      y: notes.length > 0 ? y - 2 : y + BASELINE_EMS * size,
       anchor: 'middle',
       size,
       weight: WEIGHT.bold,
-      fill: isActive ? 'bg0' : state === 'down' ? 'i3' : 'i1',
+      fill: outage !== null ? 'bad' : isActive ? 'bg0' : 'i1',
     }),
   ]
 }
@@ -207,6 +239,42 @@ function pathFromCaller(caller: Caller, { callers, apiServer }: Places): readonl
   ]
 }
 
+/** Draws the dashed arrow back to a caller: the watch that a controller reacts to, or the cache's response to a command. */
+function returnLinkMarks(
+  caller: Caller,
+  places: Places,
+  { context, regions }: RevisionsPicture,
+): readonly Mark[] {
+  const read = findCacheRead(context)
+  // A story may be asking how a controller learns of a write.
+  if (caller === 'kubectl' ? read?.to !== context.at : context.hidesHints === true) return []
+  const { callers, apiServer, cache } = places
+  const to = callers[caller]
+  const [x, bottom, startX] = [boxCenter(to).x - 14, to.y + to.height, boxCenter(apiServer).x + 14]
+  const isBelow = apiServer.y > to.y
+  const y = read !== null && !isBelow ? boxCenter(cache).y : bottom + (isBelow ? 11 : 24)
+  const starts =
+    read !== null && !isBelow
+      ? [{ x: cache.x, y }]
+      : [
+          { x: startX, y: apiServer.y + (isBelow ? 0 : apiServer.height) },
+          { x: startX, y },
+        ]
+  const size = regions.font.small + (isBelow ? 0 : 1)
+  const label = isBelow
+    ? { x: apiServer.x + apiServer.width + 8, y: y + size + 1 }
+    : { x: (x + apiServer.x) / 2, y: y + size + 2, anchor: 'middle' as const }
+  return [
+    ...linkMarks('link:watch', [...starts, { x, y }, { x, y: bottom + 2 }], true, DASH.short),
+    ...factLabel('link:watch:name', [read === null ? 'watch' : formatCacheResponse(read)], Infinity, {
+      ...label,
+      size,
+      weight: WEIGHT.bold,
+      fill: 'i1',
+    }),
+  ]
+}
+
 function pathToEtcd({ apiServer, etcd }: Places): readonly Point[] {
   const { y } = boxCenter(apiServer)
   return [
@@ -215,12 +283,17 @@ function pathToEtcd({ apiServer, etcd }: Places): readonly Point[] {
   ]
 }
 
-function linkMarks(id: string, points: readonly Point[], isActive: boolean): readonly Mark[] {
+function linkMarks(
+  id: string,
+  points: readonly Point[],
+  isActive: boolean,
+  dash: readonly number[] = [],
+): readonly Mark[] {
   const [from, to] = points.slice(-2) as [Point, Point]
   const paint = { stroke: isActive ? 'i1' : 'l2', width: isActive ? 2 : 1.2, round: true } as const
   const rotate = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
   return [
-    shapeMark(id, `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`, paint),
+    shapeMark(id, `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`, { ...paint, dash }),
     shapeMark(`${id}:head`, 'M-6-4L0 0L-6 4', { ...paint, ...to, rotate }),
   ]
 }

@@ -29,6 +29,8 @@ export interface ShownExchange {
 }
 
 export function findExchange({ history, context, transitions }: RevisionsPicture): ShownExchange | null {
+  // An excerpt of the WAL is not about any request.
+  if (context.inside?.excerpt !== undefined) return null
   const { latest = null, waiting = null } = history?.application ?? {}
   const since = Math.max(context.at - SHOWN_MICROS, findCommand(context)?.from ?? 0)
   if (latest === null || latest.at < since)
@@ -51,8 +53,7 @@ function findWriter({ object }: RevisionRow): Caller | null {
 /** Returns whether the terminal has shown, from a component's log, that it has lost its Lease and exited. */
 export function hasExited(caller: Caller, { inside, at }: DrawContext): boolean {
   return (inside?.commands ?? []).some(
-    ({ text, output, to }) =>
-      to <= at && text.includes(`${caller}.log`) && output.includes('leaderelection lost'),
+    ({ output, to }) => to <= at && output.toLowerCase().includes(`${caller}.log:leaderelection lost`),
   )
 }
 

@@ -12,6 +12,7 @@ import { HANDLE_HEIGHT, measureRegions, type Regions } from '../../../renderer/c
 import { clamp } from '../../../renderer/graphics/geometry.ts'
 import { estimateTextWidth } from '../../../renderer/graphics/text-width.ts'
 import { measurePanelHeight } from './terminal.ts'
+import { hasCacheReads } from './watch-cache.ts'
 import { WEIGHT } from '../../../renderer/graphics/measures.ts'
 import { keyHue } from '../../../renderer/storage/key-hue.ts'
 
@@ -19,6 +20,8 @@ import { keyHue } from '../../../renderer/storage/key-hue.ts'
 const KIND_HUES = new Map(Object.entries({ Deployment: 1, ReplicaSet: 3, Pod: 2, ConfigMap: 3, Secret: 4 }))
 /** A narrower control plane, in pixels, takes two rows. */
 export const MIN_CONTROL_PLANE_WIDTH = 820
+/** The height in pixels of the watch cache, at the bottom of the control plane. */
+export const CACHE_HEIGHT = 34
 /** The height in pixels that the note tries to leave to each lane. */
 const OBJECT_LANE_HEIGHT = 34
 /** Sizes in pixels. Bars span several columns, and keys are always long. */
@@ -37,7 +40,8 @@ export function measureObjectRegions({ space, context }: CloseUpInput, view: Rev
   const { area } = space
   const { density, font } = measureRegions(space)
   const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
-  const controlPlaneHeight = isStacked ? 100 : density === 'roomy' ? 68 : 58
+  const controlPlaneHeight =
+    (isStacked ? 100 : density === 'roomy' ? 68 : 58) + (hasCacheReads(context) ? CACHE_HEIGHT + 4 : 0)
   const title = { ...area, y: area.y + controlPlaneHeight, height: HANDLE_HEIGHT }
   const [lanesY, bottom] = [title.y + title.height, area.y + area.height]
   const wanted = clamp(

@@ -53,6 +53,10 @@ export function findCommand({ inside, at }: DrawContext): RecordedCommand | null
   return inside?.commands?.findLast(({ from }) => from <= at) ?? null
 }
 
+export function isApiServerRestart({ text }: RecordedCommand): boolean {
+  return text.startsWith('restart kube-apiserver')
+}
+
 export function layOutCommand(
   { text, output }: RecordedCommand,
   hasEnded: boolean,

@@ -34,6 +34,11 @@ const kubernetes = {
         : p.kind,
   revision: (p: { revision: number; change: string; manager: string | null }) =>
     `resourceVersion ${p.revision} · ${p.change}${p.manager === null ? '' : ` · field manager ${p.manager}`}`,
+  exited: 'exited',
+  restarting: 'restarting',
+  watchCache: 'watch cache',
+  cacheLoading: 'reloading from etcd',
+  cacheStart: (p: { revision: number }) => `nothing before ${p.revision}`,
   secretHidden: 'value hidden',
   txn: (p: { revision: number; isDelete: boolean }) =>
     `Txn: ${p.isDelete ? 'delete' : 'put'}, if ${p.revision === 0 ? 'the key is new' : `mod_revision = ${p.revision}`}`,

@@ -40,6 +40,11 @@ const kubernetes: Catalog<'kubernetes'> = {
   },
   revision: (p) =>
     `resourceVersion ${p.revision} · ${p.change}${p.manager === null ? '' : ` · 字段管理器 ${p.manager}`}`,
+  exited: '已退出',
+  restarting: '重启中',
+  watchCache: '监听缓存',
+  cacheLoading: '正从 etcd 重新加载',
+  cacheStart: (p) => `从修订号 ${p.revision} 开始`,
   secretHidden: '值已隐藏',
   txn: (p) =>
     `Txn：如果${p.revision === 0 ? '键不存在' : ` mod_revision = ${p.revision}`}，就${p.isDelete ? '删除' : '写入'}`,

@@ -37,11 +37,11 @@ const KEY_OUTCOMES: Readonly<Record<string, readonly string[]>> = {
     'configmap/one created',
     'CREATED ONCE IN TWO ATTEMPTS',
     'HTTP 200: app kube-root-ca.crt one theme two',
+    'kube-controller-manager.log:leaderelection lost\nkube-scheduler.log:Leaderelection lost',
     'create cm three\nerror: failed to create configmap',
     `get cm\n${TIMEOUT}\nexit 1`,
     'HTTP 429: storage is (re)initializing',
     '\netcd failed',
-    '\nleaderelection lost',
     'configmap/four created',
   ],
 }

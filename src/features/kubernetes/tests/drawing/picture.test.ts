@@ -82,9 +82,26 @@ describe('the picture shows what each caption claims', () => {
   test('the watches do not reach etcd, and the lists do', () => {
     const [, served, refused, listed, compacted, expired] = listStepTexts('too-old')
     for (const step of [served, refused]) expect(step).not.toMatch(/Range|Txn/)
+    expect(served).toMatch(/watch: (\d+), (\d+)\|watch cache\|\d+\|\1\|\2\|/)
+    expect(refused).toMatch(/watch: 410\|watch cache\|nothing before \d+\|kubectl/)
     expect(listed).toMatch(/Range: read at revision \d+\|OK/)
     expect(compacted).not.toContain('blue')
     expect(expired).toContain('required revision has been compacted')
+  })
+
+  test('a controller’s write follows a watch', () => {
+    expect(
+      listStepTexts('apply')
+        .map((step) => step.includes('|watch|'))
+        .slice(1, 6),
+    ).toEqual([false, true, true, true, true])
+  })
+
+  test('without a quorum, the cache answers for a while, and both controllers exit and stay down', () => {
+    const steps = listStepTexts('quorum')
+    expect(steps[4]).toContain('list: 200|watch cache')
+    expect(steps[8]).toContain('list: 429|watch cache|reloading')
+    expect(steps.map((step) => step.split('|exited').length - 1)).toEqual([0, 0, 0, 0, 0, 2, 2, 2, 2, 2, 2])
   })
 
   test('the write that meets the leader’s crash is forwarded to it, and never stored', () => {
