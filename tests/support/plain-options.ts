@@ -16,6 +16,8 @@ export const BASE_RAFT_OPTIONS: Omit<RaftConfig, 'id' | 'storage' | 'rng' | 'app
   disableProposalForwarding: false,
   disableConfChangeValidation: false,
   stepDownOnRemoval: false,
+  keepTimerOnHigherTerm: false,
+  stayCandidateOnRejection: false,
   rulesOff: [],
   release: '3.7',
   debugLines: false,

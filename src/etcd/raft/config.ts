@@ -30,6 +30,16 @@ export interface RaftConfig {
   readonly disableProposalForwarding: boolean
   readonly disableConfChangeValidation: boolean
   readonly stepDownOnRemoval: boolean
+  /**
+   * True to keep the election timer running when a message from a non-leader raises the term, as in Figure 2 of the
+   * Raft paper. etcd's library always restarts it.
+   */
+  readonly keepTimerOnHigherTerm: boolean
+  /**
+   * True for a candidate to stay one however many voters reject it, as in Figure 2. In etcd's library, it becomes a
+   * follower once it cannot win.
+   */
+  readonly stayCandidateOnRejection: boolean
   /** Names of the safety rules (see run/config) to disable on this node. Unknown names are ignored. */
   readonly rulesOff: readonly string[]
   /** Source of randomized election timeouts, which lie in [electionTick, 2 × electionTick). */

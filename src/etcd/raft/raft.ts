@@ -38,6 +38,8 @@ export interface RaftSettings {
   readonly disableProposalForwarding: boolean
   readonly disableConfChangeValidation: boolean
   readonly stepDownOnRemoval: boolean
+  readonly keepTimerOnHigherTerm: boolean
+  readonly stayCandidateOnRejection: boolean
   readonly off: DisabledRaftRules
 }
 
@@ -242,6 +244,8 @@ function settingsOf(config: RaftConfig): RaftSettings {
     disableProposalForwarding: config.disableProposalForwarding,
     disableConfChangeValidation: config.disableConfChangeValidation,
     stepDownOnRemoval: config.stepDownOnRemoval,
+    keepTimerOnHigherTerm: config.keepTimerOnHigherTerm,
+    stayCandidateOnRejection: config.stayCandidateOnRejection,
     off: {
       staleLogVoteCheck: off('stale-log-vote-check'),
       commitOwnTerm: off('commit-own-term'),

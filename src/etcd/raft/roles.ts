@@ -13,7 +13,9 @@ import { appendEntry } from './replicate.ts'
  * own.
  */
 export function becomeFollower(r: Raft, term: number, lead: Id64, cause: Message | null): void {
-  reset(r, term, cause)
+  // A leader has no election timer to keep, and a message from the new leader always restarts it.
+  const keepsTimer = r.settings.keepTimerOnHigherTerm && cause !== null && lead === ID_NONE && r.role !== 'leader'
+  reset(r, term, cause, keepsTimer)
   r.lead = lead
   changeRole(r, 'follower')
   r.journal.info(`${r.name} became follower at term ${r.term}`)
@@ -59,7 +61,7 @@ function appendNoOp(r: Raft): void {
   assert(appended, 'empty entry was dropped')
 }
 
-function reset(r: Raft, term: number, by: Message | null): void {
+function reset(r: Raft, term: number, by: Message | null, keepsTimer = false): void {
   if (r.term !== term) {
     const cause = by === null ? { by: null, message: null } : { by: by.from, message: by.type }
     r.journal.emit({ kind: 'term', from: r.term, to: term, ...cause })
@@ -67,9 +69,11 @@ function reset(r: Raft, term: number, by: Message | null): void {
     r.vote = ID_NONE
   }
   r.lead = ID_NONE
-  r.electionElapsed = 0
+  if (!keepsTimer) {
+    r.electionElapsed = 0
+    r.resetRandomizedElectionTimeout()
+  }
   r.heartbeatElapsed = 0
-  r.resetRandomizedElectionTimeout()
   r.abortLeaderTransfer()
   r.trk.resetVotes()
   r.trk.resetProgress(r.id, r.log.lastIndex())

@@ -40,6 +40,8 @@ export const DEFAULT_RAFT_TEST_NODE_OPTIONS: RaftTestNodeOptions = {
   disableProposalForwarding: false,
   disableConfChangeValidation: false,
   stepDownOnRemoval: false,
+  keepTimerOnHigherTerm: false,
+  stayCandidateOnRejection: false,
 }
 
 interface TranscriptNode {

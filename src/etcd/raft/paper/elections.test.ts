@@ -261,3 +261,38 @@ describe('§5.6 timing', () => {
     expect(net.leaders().filter((n) => n !== 1)).toHaveLength(1)
   })
 })
+
+describe.each([
+  { name: 'as in Figure 2', isPaper: true },
+  { name: 'as in etcd', isPaper: false },
+])('timers and rejections $name', ({ isPaper }) => {
+  const options = { keepTimerOnHigherTerm: isPaper, stayCandidateOnRejection: isPaper }
+  const start = { 2: { log: [1, 1] }, 3: { log: [1, 1] } }
+  const create = () => createRaftTestNetwork({ voters: 3, start, options })
+
+  it.each([
+    ['a rejected vote', 'MsgVote', 1, isPaper ? 9 : 0],
+    ['a response', 'MsgAppResp', 1, isPaper ? 9 : 0],
+    ['a granted vote', 'MsgVote', 2, 0],
+    ['an AppendEntries', 'MsgApp', 2, 0],
+  ] as const)('the election timer after %s in a higher term', (_, type, index, elapsed) => {
+    const net = create()
+    net.tick(2, 9)
+    net.deliver(2, type, { by: 1, term: 5, logTerm: 1, index })
+    expect(net.status(2)).toMatchObject({ term: 5, electionElapsed: elapsed })
+  })
+
+  it('a leader that steps down starts a new election timer', () => {
+    const net = create()
+    net.elect(2)
+    net.tick(2, 9)
+    net.deliver(2, 'MsgVote', { by: 1, term: 5, logTerm: 1, index: 1 })
+    expect(net.status(2)).toMatchObject({ role: 'follower', electionElapsed: 0 })
+  })
+
+  it('the role of a candidate that a majority rejects', () => {
+    const net = create()
+    net.elect(1)
+    expect(net.role(1)).toBe(isPaper ? 'candidate' : 'follower')
+  })
+})

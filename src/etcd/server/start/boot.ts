@@ -92,6 +92,8 @@ function raftConfig({ id, config, etcd, rng }: ServerOptions, storage: MemorySto
     disableProposalForwarding: false,
     disableConfChangeValidation: false,
     stepDownOnRemoval: false,
+    keepTimerOnHigherTerm: config.paper === true,
+    stayCandidateOnRejection: config.paper === true,
     rulesOff: config.paper === true ? [...config.rulesOff, 'no-op'] : config.rulesOff,
     rng: rng.clone(),
     release: etcd.raftLines,

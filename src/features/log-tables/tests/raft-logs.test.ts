@@ -146,6 +146,14 @@ test.each(MINOR_VERSIONS)(
   },
 )
 
+test('as in the paper, a stale candidate with a fast clock cannot hold off the other timers', () => {
+  for (const seed of fuzzSeeds(5)) {
+    const { sim } = playLabScript('set logs="a: 1; b: 1 1; c: 1 1"\nclock a 250%\nwait 10s', seed)
+    const elections = eventsOfKind(sim, 'election').map(({ member, result }) => `${member} ${result}`)
+    expect(elections.join()).toMatch(/^[bc] won(,[bc] won)*$/)
+  }
+})
+
 test('a table survives its text forms and the `set` lines of its config', () => {
   const table = parse('leader (down, term 9, commit 1): 1 1 4\n\n  2nd : 1,1  # a comment\nc1:')
   for (const separator of ['\n', '; ', ';'] as const)
