@@ -50,7 +50,10 @@ export interface ExerciseGrade {
   readonly differs: readonly string[]
   /** For each goal, whether it held at the end of the run. */
   readonly parts: readonly boolean[]
-  /** The first position at which the most goals held at once. Null for a run that does not count. */
+  /**
+   * The first position at which the most goals were earned at once. Unless the run solves the exercise, a goal is not
+   * earned if it held from the start, or if the user did nothing. Null for a run that does not count.
+   */
   readonly closest: { readonly pos: Pos; readonly parts: readonly boolean[] } | null
 }
 

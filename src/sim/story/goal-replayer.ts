@@ -23,6 +23,8 @@ export interface GoalEvaluator {
   readonly areReached: boolean
   /** For each part of the goal, whether it has been reached. */
   readonly parts: readonly boolean[]
+  /** For each part, whether it was already true when the exercise began. */
+  readonly initialParts?: readonly boolean[]
 }
 
 const NO_PAGE = { scheduledActions: [], solvedPlaceholders: new Map() }
@@ -34,7 +36,7 @@ const NO_PAGE = { scheduledActions: [], solvedPlaceholders: new Map() }
 export class ExerciseGoalReplayer {
   /** Values of the page's placeholders at the moment the goal was reached. */
   facts: CaptionValues = {}
-  /** The first moment at which the most parts of the goal were true. */
+  /** The first moment at which the user had earned the most parts of the goal. */
   closest: ExerciseGrade['closest'] = null
   /** A scheduled action that the run should contain but does not. The run is not evaluated beyond it. */
   missing: DueScriptLine | null = null
@@ -140,10 +142,11 @@ export class ExerciseGoalReplayer {
       typed: (command: string) => this.typed.newest(command),
     }
     this.goal.update(now)
-    const { parts } = this.goal
+    const { areReached, initialParts } = this.goal
+    const parts = this.goal.parts.map((holds, i) => holds && (areReached || initialParts?.[i] !== true))
     const met = parts.filter(Boolean).length
     if (met > this.maxPartsMet) [this.maxPartsMet, this.closest] = [met, { pos: sim.pos, parts }]
-    if (!this.goal.areReached) return
+    if (!areReached) return
     this.solved = sim.pos
     this.facts = Object.fromEntries(
       [...this.page.solvedPlaceholders].map(([text, read]) => [text, read(now)]),

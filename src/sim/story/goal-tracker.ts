@@ -9,6 +9,8 @@ export class ExerciseGoalTracker {
    * ones.
    */
   parts: readonly boolean[] = []
+  /** Whether each part of every goal was already true at the first update. */
+  initialParts?: readonly boolean[]
   private readonly goals: readonly StoryCondition[]
   private done = 0
   private armed = false
@@ -30,6 +32,7 @@ export class ExerciseGoalTracker {
   update(context: StoryEvalContext): void {
     const goal = this.goals[this.done]
     if (goal === undefined) return
+    this.initialParts ??= this.goals.flatMap(splitGoalConjuncts).map((part) => part.test(context))
     const current = splitGoalConjuncts(goal).map((part) => part.test(context))
     this.parts = this.goals.flatMap((one, i) =>
       i === this.done ? current : splitGoalConjuncts(one).map(() => i < this.done),

@@ -62,6 +62,7 @@ export function gradeExerciseRun(text: string, recording: Recording, until: Pos)
     const at = differs.length > 0 ? null : solvedAt
     const actions = own.length
     const { parts = [], closest = null } = (differs.length > 0 ? null : watch) ?? {}
+    const isUntouched = actions === 0 && at === null
     return ok({
       title,
       goals,
@@ -72,7 +73,7 @@ export function gradeExerciseRun(text: string, recording: Recording, until: Pos)
       actions,
       differs,
       parts,
-      closest,
+      closest: closest && isUntouched ? { pos: begins, parts: goals.map(() => false) } : closest,
     })
   } catch (error) {
     if (error instanceof WorkBudgetExceededError) return err('this run is too long to grade')

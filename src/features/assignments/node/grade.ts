@@ -18,7 +18,7 @@ import { readGuide } from '../../../node/read-guide.ts'
 import { readTextFile } from '../../../node/cli/recording-source.ts'
 
 interface GradeRow extends Pick<ExerciseGrade, 'solved' | 'actions' | 'differs'> {
-  /** For each condition of the goal, whether it held when the submission came closest to solving it. */
+  /** For each condition of the goal, whether the submission had earned it when it came closest to solving it. */
   readonly parts: readonly boolean[]
   /** The student's name: the text before the link on its line. */
   readonly who: string

@@ -187,3 +187,16 @@ test('every suggested condition parses', () => {
   expect(suggested).toContain('3 have color=red on disk')
   for (const text of suggested) expect(parseStoryCondition(text).text).toBe(text)
 })
+
+test.each([
+  ['no action', '', [false, false, false]],
+  ['one of two crashes', 'crash n2\nrestart n2\nwait 1ms', [false, true, false]],
+  ['the solution', 'crash n2\ncrash n3\nwait 1ms', [true, true, true]],
+])('a condition that held at the start earns no credit by itself: %s', (_, lines, parts) => {
+  const setup = '# A\n\n~~~lab\nset members=3\nwait 1ms\n'
+  const page = `${setup}goal 3 are voters and n2 is down and n3 is down\n~~~\n\nB.`
+  const { recording } = defined(playStoryOrThrow(`${setup}${lines}\n~~~\n\nB.`).runs[0], 'it has a run')
+  expect(gradeExerciseRun(page, recording, posAtEndOfInstant(1_000_000))).toMatchObject({
+    value: { closest: { parts } },
+  })
+})

@@ -34,18 +34,20 @@ async function grade(line: string) {
     const page = decodeStoryFromUrl(source)
     return page.ok ? gradeExerciseAttempt(page.value.text, run) : page
   })
-  const { solved, differs } = defined(result.ok ? result.value : null, 'a grade')
-  return { name: attempt.studentName, task: attempt.task, solved, counts: differs.length === 0 }
+  const { solved, differs, closest } = defined(result.ok ? result.value : null, 'a grade')
+  const hasCredit = closest?.parts.includes(true)
+  return { name: attempt.studentName, task: attempt.task, solved, hasCredit, counts: differs.length === 0 }
 }
 
 test('only the right candidate solves a student’s table, and another student’s table does not count', async () => {
   const table = studentLogTable({ classSeed: 7, student: 'Ada' })
   const right = predictElections(table).find(({ wins, end }) => wins && end.term < 5)?.candidate ?? ''
-  for (const { name } of table)
+  for (const { candidate: name, wins } of predictElections(table))
     expect(await grade(submit('Ada', 'Ada', name))).toEqual({
       name: 'Ada',
       task: 'logs-7',
       solved: name === right,
+      hasCredit: wins,
       counts: true,
     })
   expect(await grade(submit('Bob', 'Ada', right))).toMatchObject({
