@@ -23,6 +23,7 @@ export function buildCaptionEmphasis(
     logEnds: highlights.flatMap((one) => (one.kind === 'log-end' ? [one.member] : [])),
     entries: highlights.flatMap((one) => (one.kind === 'entry' && isAlone ? [one] : [])),
     writes: text.flatMap((part) => (part.kind === 'write' && isAlone ? [part] : [])),
+    truncations: highlights.flatMap((one) => (one.kind === 'truncated' && isAlone ? [one] : [])),
     targets: highlights.flatMap((one) =>
       one.kind === 'link' ||
       one.kind === 'partition' ||
@@ -36,5 +37,5 @@ export function buildCaptionEmphasis(
 
 function membersOf(target: HighlightTarget): readonly string[] {
   if (target.kind === 'link') return [target.a, target.b]
-  return 'member' in target ? [target.member] : []
+  return 'member' in target && target.kind !== 'truncated' ? [target.member] : []
 }

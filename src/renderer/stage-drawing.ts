@@ -1,8 +1,14 @@
 import { easeCubicInOut } from 'd3'
 
 import { flightEnd, resetsTimer } from '../model/frames/world.ts'
-import { isAboutTimers, isOutlining, isFlightEmphasized, showsWritesOnly } from './shared/emphasis.ts'
-import { measureDisc, measureTimerDisc } from './layout/disc.ts'
+import {
+  isAboutTimers,
+  isOutlining,
+  isFlightEmphasized,
+  showsVariablesInDiscs,
+  showsWritesOnly,
+} from './shared/emphasis.ts'
+import { measureDisc, measureTimerDisc, measureVariablesDisc } from './layout/disc.ts'
 import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
 import type { DrawContext, DrawInputs, DrawPass, Motion, InsideRenderer } from './shared/draw-context.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
@@ -21,7 +27,7 @@ import { arcsPass, partitionLinesPass } from './logs/arcs.ts'
 import { bracketPass, countedColumnPass } from './logs/bracket.ts'
 import { comparisonPass, subjectRowPass } from './logs/comparison.ts'
 import { decisionCardPass, legendPass } from './logs/gutter.ts'
-import { progressPass } from './logs/notation.ts'
+import { progressPass, variablesPass } from './logs/notation.ts'
 import { rowsPass } from './logs/rows.ts'
 import { hideTextUnderMessages } from './logs/transfers.ts'
 import { cutWallsPass } from './logs/cut-walls.ts'
@@ -72,6 +78,7 @@ const LOGS_PASSES: readonly DrawPass[] = [
   partitionLinesPass,
   cutWallsPass,
   progressPass,
+  variablesPass,
   bracketPass,
   legendPass,
   clientsPass,
@@ -177,6 +184,7 @@ export function buildStageDrawing(
     const keyLength = lists.every(({ length }) => length <= 1)
       ? Math.max(0, ...lists.flat().map(({ key, value }) => `${key}=${value}`.length))
       : undefined
+    if (showsVariablesInDiscs(options)) return measureVariablesDisc(layout)
     return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, has, digits, keyLength)
   })
   const isSettled = hasSettled(drawInputs, motion)

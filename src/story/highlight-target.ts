@@ -1,3 +1,4 @@
+import type { TraceEventOf } from '../model/events/trace.ts'
 import type { Name } from '../model/name.ts'
 
 /**
@@ -14,6 +15,8 @@ export type HighlightTarget =
   /** The end of a member's log. */
   | { readonly kind: 'log-end'; readonly member: Name }
   | { readonly kind: 'entry'; readonly member: Name; readonly index: number; readonly term: number }
+  /** Entries that a member has truncated since the previous caption. */
+  | TraceEventOf<'truncated'>
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
   | { readonly kind: 'partition' }
   | { readonly kind: 'client'; readonly client: Name }

@@ -86,7 +86,8 @@ export function poll(r: Raft, m: Message): VoteTally {
   const quorum = r.trk.quorum()
   r.journal.emit({ kind: 'tally', voter: m.from, term, pre, granted, grants, rejections, quorum })
   r.journal.info(`${r.name} has received ${grants} ${m.type} votes and ${rejections} vote rejections`)
-  if (tally.result === 'VoteLost' && r.settings.stayCandidateOnRejection) return { ...tally, result: 'VotePending' }
+  if (tally.result === 'VoteLost' && r.settings.stayCandidateOnRejection)
+    return { ...tally, result: 'VotePending' }
   if (tally.result !== 'VotePending') {
     const result = tally.result === 'VoteWon' ? 'won' : 'lost'
     const joint = r.trk.config.voters[1].length > 0

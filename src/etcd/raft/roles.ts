@@ -14,7 +14,8 @@ import { appendEntry } from './replicate.ts'
  */
 export function becomeFollower(r: Raft, term: number, lead: Id64, cause: Message | null): void {
   // A leader has no election timer to keep, and a message from the new leader always restarts it.
-  const keepsTimer = r.settings.keepTimerOnHigherTerm && cause !== null && lead === ID_NONE && r.role !== 'leader'
+  const keepsTimer =
+    r.settings.keepTimerOnHigherTerm && cause !== null && lead === ID_NONE && r.role !== 'leader'
   reset(r, term, cause, keepsTimer)
   r.lead = lead
   changeRole(r, 'follower')

@@ -195,6 +195,11 @@ export const picture = {
   legendCommitIndex: 'commit index',
   legendDurable: 'on disk',
   legendBuffered: 'only in memory',
+  legendOverwritten: 'overwritten',
+  currentTermBrief: 'term',
+  votedForBrief: 'vote',
+  nextIndexBrief: 'next',
+  matchIndexBrief: 'match',
   // The WAL close-up
   walOf: (p: { name: string }) => `${p.name}’s write-ahead log`,
   walOfBrief: (p: { name: string }) => `${p.name}’s WAL`,

@@ -172,6 +172,11 @@ export const picture: Catalog<'picture'> = {
   legendCommitIndex: '提交索引',
   legendDurable: '已落盘',
   legendBuffered: '只在内存里',
+  legendOverwritten: '被覆盖',
+  currentTermBrief: '任期',
+  votedForBrief: '投给',
+  nextIndexBrief: 'next',
+  matchIndexBrief: 'match',
   // The WAL close-up
   walOf: (p) => `${p.name} 的预写式日志`,
   walOfBrief: (p) => `${p.name} 的 WAL`,

@@ -3,6 +3,7 @@
  * the renderer knows about them. Free play derives it from the cluster's state.
  */
 import type { FlightMessageType } from '../events/network.ts'
+import type { TraceEventOf } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import type { TermAndIndex } from '../raft-state.ts'
 import { FULL_DETAIL_LEVEL, type StageDetailLevel } from './layers.ts'
@@ -33,6 +34,8 @@ export interface Emphasis extends StageDetailLevel {
   readonly entries: readonly HighlightedEntry[]
   /** Entries that are outlined in every log that has them. */
   readonly writes: readonly TermAndIndex[]
+  /** Truncations whose entries the Logs view keeps showing, struck out. */
+  readonly truncations: readonly TraceEventOf<'truncated'>[]
   /** Other things that are outlined. */
   readonly targets: readonly SelectableStageItem[]
 }
@@ -71,6 +74,11 @@ export type FeaturedPart =
   | 'snapshot'
   /** The WAL close-up shows the purge's timer and bracket. */
   | 'purge'
+  | RaftVariable
+
+/** The variables of the Raft paper's Figure 2 that can be written beside each member. The ring has only the first two. */
+export const RAFT_VARIABLES = ['currentTerm', 'votedFor', 'nextIndex', 'matchIndex'] as const
+export type RaftVariable = (typeof RAFT_VARIABLES)[number]
 
 /** A span of simulated microseconds in which the ring shows what one more voter would do to the quorum. */
 interface AdditionPreview {
@@ -100,6 +108,7 @@ export const NO_EMPHASIS: Emphasis = {
   logEnds: [],
   entries: [],
   writes: [],
+  truncations: [],
   targets: [],
 }
 

@@ -25,6 +25,8 @@ export interface DiscMetrics {
   readonly revisionY: number | null
   /** The baseline and font size of the seconds left on the election timer, if they are shown. */
   readonly countdown?: { readonly y: number; readonly size: number }
+  /** The first baseline, line height and font size of the Raft variables, if they are shown. */
+  readonly variables?: { readonly y: number; readonly pitch: number; readonly size: number }
 }
 
 /** Pixels between two rows or tiles. */
@@ -117,6 +119,24 @@ export function measureTimerDisc({ k, minFontSize }: Pick<StageLayout, 'k' | 'mi
     name: { y: -0.2 * r, size: 0.32 * r },
     status: { y: -0.17 * r + 1.2 * size, size, width: 1.45 * r },
     countdown: { y: 0.5 * r, size: Math.max(minFontSize, 0.25 * r) },
+  }
+}
+
+/** Lays out a disc that lists two Raft variables below its name and role. A small one has no room for them. */
+export function measureVariablesDisc({
+  k,
+  minFontSize,
+}: Pick<StageLayout, 'k' | 'minFontSize'>): DiscMetrics {
+  const r = DISC_RADIUS * k
+  const row = measureRowDisc(r, minFontSize)
+  if (r < 3.2 * minFontSize) return row
+  const size = clamp(0.2 * r, minFontSize, 20)
+  const pitch = Math.min(1.3 * size, 0.3 * r + 1)
+  return {
+    ...row,
+    name: { y: -1.15 * pitch, size: 1.25 * size },
+    status: { y: -0.15 * pitch, size, width: 1.7 * r },
+    variables: { y: 0.9 * pitch, pitch, size },
   }
 }
 

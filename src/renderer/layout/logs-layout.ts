@@ -1,3 +1,4 @@
+import type { RaftVariable } from '../../model/frames/emphasis.ts'
 import type { Name } from '../../model/name.ts'
 import { clamp, lerp, type Box, type Line, type Point } from '../graphics/geometry.ts'
 import { DISC_RADIUS, type StageLayoutParams } from './layout-constraints.ts'
@@ -13,6 +14,12 @@ export interface LogsLayout {
   readonly cellHeight: number
   /** The distance between a disc and its row. */
   readonly discGap: number
+  /** The columns of Raft's variables, which end where the cells begin. A narrow stage has none. */
+  readonly table?: {
+    readonly variables: readonly RaftVariable[]
+    readonly pitch: number
+    readonly isBrief: boolean
+  }
   /** Whether text goes below the rows instead of beside them. */
   readonly isNarrow: boolean
   /** The area reserved for a decision's figures. Null on a stage that has only the footer to spare. */
@@ -31,6 +38,7 @@ export interface LogsLayout {
 export interface LogsLayoutParams extends StageLayoutParams {
   readonly notation: boolean
   readonly hasNote: boolean
+  readonly variables?: readonly RaftVariable[]
   /** Set to list only clients' entries. With `hasCount`, the rows leave room for ticks and their label. */
   readonly writes?: { readonly hasCount: boolean }
 }
@@ -50,10 +58,21 @@ const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT] = [24, 32, 156]
 const MIN_PITCH_WITH_GUTTER = 40
 /** The width in pixels of the ticks and the bracket on a narrow stage. */
 const NARROW_BRACKET_WIDTH = 38
+/**
+ * A table of variables, in pixels: the pitch of a column with a brief heading and with the paper's name, the least width
+ * that the rest of the stage needs for the latter.
+ */
+const TABLE = { briefPitch: 36, pitch: 92, rest: 720 }
+/** The largest sizes in pixels of what is beside the cells. They give up room to a table that has to be brief. */
+const LIMITS = {
+  usual: { radius: Infinity, arcWidth: 130, gutterWidth: 340 },
+  labeled: { radius: 22, arcWidth: 48, gutterWidth: 238 },
+  notation: { radius: 22, arcWidth: 38, gutterWidth: 208 },
+}
 
 /** Lays out one row per member. `groups` holds the sides of a partition as indexes into `members`. */
 export function layoutLogRows(
-  { members, size, reserved, notation, hasNote }: LogsLayoutParams,
+  { members, size, reserved, notation, hasNote, variables = [] }: LogsLayoutParams,
   groups: readonly (readonly number[])[],
 ): LogRows {
   const { width, height } = size
@@ -66,13 +85,19 @@ export function layoutLogRows(
   const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : LINE_HEIGHT + 4)
   const { length: slots, centerOf, dividers } = assignSlots(groups)
   const rowPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
-  const radius = Math.min(fitDiscRadius(rowPitch), isNarrow ? 24 : 0.04 * width + 4)
+  const isBrief = width - variables.length * TABLE.pitch < TABLE.rest
+  const pitch = isBrief ? TABLE.briefPitch : TABLE.pitch
+  const table = isNarrow || variables.length === 0 ? undefined : { variables, pitch, isBrief }
+  const limits = LIMITS[table?.isBrief !== true ? 'usual' : notation ? 'notation' : 'labeled']
+  const radius = Math.min(fitDiscRadius(rowPitch), isNarrow ? 24 : 0.04 * width + 4, limits.radius)
   // Just above the narrow layout, the arcs give up room so that the cells keep their labels.
-  const arcWidth = isNarrow ? clamp(0.08 * width, 26, 48) : Math.min(0.3 * width - 140, 0.1 * width, 130)
+  const arcWidth = isNarrow
+    ? clamp(0.08 * width, 26, 48)
+    : Math.min(0.3 * width - 140, 0.1 * width, limits.arcWidth)
   const gutterWidth = isNarrow
     ? NARROW_BRACKET_WIDTH
-    : clamp(0.225 * width, size.isPresenting === true ? 254 : 214, 340)
-  const discGap = isNarrow ? 6 : 16
+    : Math.min(Math.max(0.225 * width, size.isPresenting === true ? 254 : 214), limits.gutterWidth)
+  const discGap = isNarrow ? 6 : table === undefined ? 16 : 4 + variables.length * pitch
   const left = arcWidth + 2 * radius + discGap
   const y = top + (isNarrow ? 0 : Math.max(0, room - slots * rowPitch) / 2)
   const cells = { x: left, y, width: width - left - gutterWidth, height: slots * rowPitch }
@@ -104,6 +129,7 @@ export function layoutLogRows(
         Math.min(isNarrow ? 50 : 76, rowPitch * (rowPitch < 60 && !notation ? 0.74 : 0.64)),
       ),
       discGap,
+      ...(table && { table }),
       isNarrow,
       gutter: isNarrow ? (hasGutterBelow ? below : null) : beside,
       footer: isNarrow ? below : { ...below, x: arcWidth, width: cells.x + cells.width - arcWidth },

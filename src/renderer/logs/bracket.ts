@@ -192,7 +192,7 @@ function describeCount(
   const { kind, member, counts, outcome } = count
   const headline = counts.map((one) => t('count', { n: countPips(one), of: one.pips.length })).join(', ')
   const needed = counts.map(({ quorum }) => quorum).join(' + ')
-  if (outcome === 'open' && hidesHints)
+  if ((outcome === 'open' || outcome === 'old-term') && hidesHints)
     return [headline, t(kind === 'ack' ? 'acksAt' : kind === 'vote' ? 'votesFor' : 'preVotesFor', { member })]
   if (outcome === 'open')
     return [
@@ -230,6 +230,14 @@ function describeWritesCount(count: Count | null, context: DrawContext): readonl
   return [headline, count.outcome === 'committed' ? t('legendCommitted') : t('acknowledged')]
 }
 
+function isWriteEmphasized({ emphasis: { messages, targets }, flights }: DrawContext): boolean {
+  const isTarget = (id: number): boolean => targets.some((one) => one.kind === 'message' && one.id === id)
+  return (
+    messages?.includes('ClientRequest') === true ||
+    flights.some(({ type, id }) => type === 'ClientRequest' && isTarget(id))
+  )
+}
+
 /** Labels the bracket: beside it, or on a narrow stage below the rows. */
 function labelMarks(
   count: Count | null,
@@ -241,7 +249,7 @@ function labelMarks(
   const [headline, note] = (isWritesOnly ? describeWritesCount : describeCount)(count, context)
   const isIdle = count === null && context.motion.quorumChange === null && !isWritesOnly
   // An emphasized write passes the label on its way to the leader.
-  if (isIdle && !isNarrow && context.emphasis.messages?.includes('ClientRequest') === true) return []
+  if (isIdle && !isNarrow && isWriteEmphasized(context)) return []
   const noteSize = Math.max(
     context.layout.minFontSize + 1.5,
     isWritesOnly ? WRITES_LABEL.note : isNarrow ? 0 : grid.fontSize,

@@ -46,7 +46,7 @@ export function findCount(context: DrawContext): Count | null {
   const { members, cluster } = context.world
   const running = members.filter(({ status }) => status !== 'down').sort((a, b) => b.term - a.term)
   const counts = (layer: StageLayer, type: Flight['type']): boolean =>
-    context.draws(type) && (!showsWritesOnly(context) || context.has(layer))
+    context.draws(type) && context.has(layer)
   const leaders = running.filter(({ role }) => role === 'leader' && counts('quorum', 'MsgAppResp'))
   const acks = leaders.flatMap((member) => findAckCount(member, context) ?? [])
   const votes = counts('votes', 'MsgVoteResp')

@@ -70,6 +70,12 @@ export function showsProgress({ layout, has }: DrawContext): boolean {
   return layout.logs?.notation === true && has('index')
 }
 
+/** Returns the y of the headings above the rows. */
+export function headingBaseline({ cells, rowPitch, cellHeight }: LogsLayout): number {
+  const margin = (rowPitch - cellHeight) / 2
+  return cells.y + margin - Math.min(16, margin + 4)
+}
+
 /** Returns the frame's grid, or null if it does not show the Logs view. */
 export const getLogGrid = oncePerDrawing((context) =>
   context.layout.logs === undefined ? null : buildLogGrid(context, context.layout.logs),
@@ -211,6 +217,7 @@ function describeColumns(
     ...(selected <= longest ? [selected] : []),
     ...highlighted,
     ...starts,
+    ...emphasis.truncations.flatMap(({ from, last }) => [from, Math.min(last, longest + 1)]),
   ]
   return {
     logs,

@@ -9,6 +9,7 @@ import { votePhase } from './comparison.ts'
 import { LINE_HEIGHT } from '../layout/logs-layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
 import { getLogGrid, showsProgress, type LogGrid } from './grid.ts'
+import { strikeMarks } from './overwritten.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
@@ -112,7 +113,12 @@ export const legendPass: DrawPass = (context) => {
     text: name,
     marks: [shapeMark(`legend:${name}`, d, { fill: 'i1' })],
   }))
+  const struck = [
+    ...cell('legend:overwritten', 0, 0),
+    ...strikeMarks('legend:overwritten', swatch, 1, STROKE.regular),
+  ]
   const keys = [
+    ...(context.emphasis.truncations.length > 0 ? [{ text: t('legendOverwritten'), marks: struck }] : []),
     ...(showsProgress(context) ? markers : []),
     { text: t('legendCommitted'), marks: cell('legend:committed', 1, 0) },
     { text: t('legendDurable'), marks: cell('legend:durable', 0, 0) },

@@ -1,7 +1,11 @@
 import type { DrawPass } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, circlePath, ORIGIN } from '../graphics/geometry.ts'
-import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { getLogGrid, showsProgress } from './grid.ts'
+import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { WEIGHT } from '../graphics/measures.ts'
+import { BASELINE_EMS, truncateText } from '../graphics/text-width.ts'
+import { formatRaftVariable } from '../shared/raft-variables.ts'
+import { findOverwritten } from './overwritten.ts'
+import { getLogGrid, headingBaseline, showsProgress } from './grid.ts'
 
 /** The markers' shapes around the origin, 12 px wide. */
 export const PROGRESS_MARKERS = { matchIndex: circlePath(4.5), nextIndex: 'M0-5L6 5H-6Z' } as const
@@ -21,7 +25,7 @@ export const progressPass: DrawPass = (context) => {
       ] as const
     ).flatMap(([name, index]): readonly Mark[] => {
       const box = grid.boxOf(peer, index)
-      if (box === null || index < 1) return []
+      if (box === null || index < 1 || findOverwritten(peer, index, context) !== undefined) return []
       const item = {
         kind: 'label',
         member: peer,
@@ -36,4 +40,35 @@ export const progressPass: DrawPass = (context) => {
     ...ORIGIN,
     opacity: grid.opacity * (1 - 0.7 * (context.motion.callout?.presence ?? 0)),
   })
+}
+
+/** Writes the featured Raft variables in columns between the discs and the rows. */
+export const variablesPass: DrawPass = (context) => {
+  const grid = getLogGrid(context)
+  if (grid?.layout.table === undefined) return []
+  const { variables, pitch, isBrief } = grid.layout.table
+  const { minFontSize } = context.layout
+  const size = grid.fontSize + 1
+  const marks = variables.flatMap((variable, i) => {
+    const x = grid.layout.cells.x - 2 - (variables.length - i - 0.5) * pitch
+    const heading = isBrief ? context.t(`${variable}Brief`) : variable
+    return [
+      textMark(variable, heading, { x, y: headingBaseline(grid.layout), size: minFontSize, fill: 'i2' }),
+      ...grid.rows.map(({ member, y, presence }) =>
+        textMark(
+          `${variable}:${member.name}:value`,
+          truncateText(formatRaftVariable(variable, member, context.world), pitch, size),
+          {
+            x,
+            y: y + BASELINE_EMS * size,
+            size,
+            weight: WEIGHT.bold,
+            fill: variable === 'currentTerm' ? termLineColor(member.term) : 'i1',
+            opacity: presence,
+          },
+        ),
+      ),
+    ]
+  })
+  return transformMarks(marks, { ...ORIGIN, opacity: grid.opacity })
 }

@@ -17,8 +17,9 @@ import {
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../graphics/text-width.ts'
 import { hatchMark, logCellMarks, logCellRadius, type LogCell } from '../shared/log-cell.ts'
-import { getLogGrid, type LogGridRow, type LogGrid, type VisibleSpan } from './grid.ts'
+import { getLogGrid, headingBaseline, type LogGridRow, type LogGrid, type VisibleSpan } from './grid.ts'
 import { trueCommitIndex } from '../../model/frames/entry-status.ts'
+import { findOverwritten, placeOverwritten, strikeMarks } from './overwritten.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { coveredByNeed } from './unmet-need.ts'
 import { isFeatured } from '../shared/emphasis.ts'
@@ -83,11 +84,7 @@ function indexMarks(
   { t, disc, layout: { minFontSize } }: DrawContext,
 ): readonly Mark[] {
   const size = Math.max(minFontSize, 0.95 * fontSize)
-  const y =
-    layout.cells.y +
-    (layout.rowPitch - layout.cellHeight) / 2 -
-    Math.min(16, 0.5 * (layout.rowPitch - layout.cellHeight) + 4)
-  const paint = { y, size, fill: 'i3' } as const
+  const paint = { y: headingBaseline(layout), size, fill: 'i3' } as const
   let free = Infinity
   const labels = spans
     .toSorted((a, b) => b.first - a.first)
@@ -109,7 +106,7 @@ function indexMarks(
     anchor: 'end',
     size: minFontSize + 0.5,
   })
-  const hasRoom = title.x >= estimateTextWidth(t('index'), minFontSize + 0.5)
+  const hasRoom = layout.table === undefined && title.x >= estimateTextWidth(t('index'), minFontSize + 0.5)
   return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity })
 }
 
@@ -130,10 +127,11 @@ function rowMarks({ member, y }: LogGridRow, grid: LogGrid, context: DrawContext
     ...commitBarMarks(member, grid, context),
   ]
   const { cells: area, cellHeight, rowPitch, openness } = grid.layout
+  const left = area.x - context.disc.radius - (grid.layout.table === undefined ? 0 : grid.layout.discGap)
   const band = {
-    x: area.x - context.disc.radius,
+    x: left,
     y: y - cellHeight / 2,
-    width: grid.right - area.x + context.disc.radius,
+    width: grid.right - left,
     height: cellHeight,
   }
   // A gray band sets a member that is down apart from one that is only dimmed.
@@ -455,40 +453,36 @@ function fallingMarks(member: MemberView, grid: LogGrid, context: DrawContext): 
         progressIn(TRUNCATION.fall, progress),
       )
     }
-    const settled = context.motion.callout?.compared?.truncation
-    if (settled?.member === name && index >= settled.from && index <= settled.last)
-      return hangingMarks(`lost:${name}:${index}`, box, settled, index, grid, context)
+    const settled = isFold || grid.layout.isWritesOnly ? undefined : findOverwritten(name, index, context)
+    if (settled !== undefined) return overwrittenMarks(member, index, settled, box, grid, context)
     if (loss === undefined || index <= last.index || index > loss.lastBefore) return []
     const term = appends.findLast((event) => event.first <= index && index <= event.last)?.term ?? member.term
     return fall(term, context.entryAt(index, term, name), true, 0, loss.progress)
   })
 }
 
-/** In a still picture of a truncation, draws a truncated entry struck out below the cell where it was. */
-function hangingMarks(
-  id: string,
-  cell: Box,
-  event: TraceEventOf<'truncated'>,
+/** In a still picture, draws a truncated entry struck out, at the cell where it was. */
+function overwrittenMarks(
+  member: MemberView,
   index: number,
+  event: TraceEventOf<'truncated'>,
+  cell: Box,
   grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const box = { ...cell, height: Math.min(26, grid.layout.rowPitch - cell.height - 3) }
-  if (box.height < context.layout.minFontSize + 2) return []
+  const box = placeOverwritten(cell, index > member.last.index, grid.layout, context.layout.minFontSize)
   const entry = event.entries.find((one) => one.index === index)
-  const look = describeCell(entry?.term ?? event.oldTerm, entry, box, grid, context)
-  if (look === null) return []
-  const marks = [...logCellMarks(id, box, { ...look, hatch: 0, filled: 0 }), ...strikeMarks(id, box, 1)]
-  return transformMarks(marks, {
-    x: boxCenter(cell).x,
-    y: cell.y + cell.height + box.height / 2 + 3,
-    rotate: index % 2 === 0 ? 4 : -4,
-  })
-}
-
-function strikeMarks(id: string, { width, height }: Box, progress: number): readonly Mark[] {
-  const d = `M${-width / 2} ${height / 2}l${width * progress} ${-height * progress}`
-  return progress === 0
-    ? []
-    : [shapeMark(`${id}:strike`, d, { stroke: 'bad', width: STROKE.highlight, round: true })]
+  const look = box && describeCell(entry?.term ?? event.oldTerm, entry, box, grid, context)
+  if (box === null || look === null) return []
+  const id = `lost:${member.name}:${index}`
+  // The text is painted over the strike, so that it stays legible.
+  const marks = [
+    ...logCellMarks(id, box, { ...look, hatch: 0, filled: 0 }),
+    ...strikeMarks(id, box, 1, STROKE.regular),
+  ]
+  const isText = ({ kind }: Mark): number => Number(kind === 'text')
+  return transformMarks(
+    marks.toSorted((a, b) => isText(a) - isText(b)),
+    { ...boxCenter(box), rotate: -4 },
+  )
 }

@@ -40,6 +40,8 @@ export interface PosterContent {
   readonly caption: string
   /** The source of a recorded story, printed below the stage. */
   readonly note?: string | undefined
+  /** Set at a question, whose answer the picture must not give away. */
+  readonly hidesHints?: boolean
 }
 
 /** The marks of a poster's picture in both layouts, with its alt text and caption. */
@@ -57,7 +59,7 @@ export interface SvgPoster extends Pick<PosterDrawing, 'alt' | 'caption'> {
 
 /** Draws the stage in both layouts. */
 export function drawStagePoster(
-  { still, emphasis, caption, note }: PosterContent,
+  { still, emphasis, caption, note, hidesHints = false }: PosterContent,
   lang: Lang,
   wideSize: StageSize,
   narrowSize = NARROW_POSTER_SIZE,
@@ -66,6 +68,7 @@ export function drawStagePoster(
     buildStillFrameDrawing(still, lang, {
       size,
       emphasis,
+      hidesHints,
       events: still.events ?? [],
     })
   return {

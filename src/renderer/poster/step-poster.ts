@@ -46,6 +46,7 @@ export function drawStepPoster(
     emphasis: buildCaptionEmphasis(step, captionParts),
     caption,
     note: formatRecordingNote(story, lang),
+    hidesHints: step.answers.length > 0,
   }
   const figure = buildStepFigure(story, step, still)
   const isCovered = step.sideView.view === 'only clients' && step.answers.length > 0

@@ -1,6 +1,8 @@
 import { easeBackOut, easeBounceOut, easeCubicOut, easeQuadIn } from 'd3'
 
 import { progressIn, type Interval } from '../graphics/animation.ts'
+import { RAFT_VARIABLES } from '../../model/frames/emphasis.ts'
+import { formatRaftVariable } from '../shared/raft-variables.ts'
 import type { Name } from '../../model/name.ts'
 import { isLeaderCutOff, countEntriesBehind, isLeftBehind } from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
@@ -117,6 +119,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
       hasFailed ? 'bad' : undefined,
     ),
     ...(context.layout.logs === undefined ? contents : fadeUnrolling(contents, context.layout.logs.openness)),
+    ...variableMarks(member, context),
     ...badgeMarks(member, context),
     ...(isRemovedMember(member)
       ? [
@@ -310,12 +313,13 @@ function ghostMarks(name: string, { disc, t, events, joining }: DrawContext): re
 }
 
 /** Returns the texts for a member's role and term, longest first. Empty if the layers show neither. */
-export function statusTexts(member: MemberView, { t, has, world }: DrawContext): readonly string[] {
+export function statusTexts(member: MemberView, { t, has, world, disc }: DrawContext): readonly string[] {
   if (isRemovedMember(member)) return [t('removed')]
   if (member.unstarted) return [t('notStarted'), t('new')]
   if (member.status === 'down') return [t('down')]
   const { term } = member
-  const terms = has('term') ? [t('termNumber', { term }), t('termBrief', { term })] : []
+  const terms =
+    has('term') && disc.variables === undefined ? [t('termNumber', { term }), t('termBrief', { term })] : []
   const role = member.status === 'paused' ? t('paused') : t(member.isLearner ? 'learner' : member.role)
   if (!has('role') && member.status !== 'paused') return terms
   const roles = isLeaderCutOff(member, world) ? [t('cutOffLeader'), role] : [role]
@@ -327,6 +331,20 @@ export function statusTexts(member: MemberView, { t, has, world }: DrawContext):
     ...terms,
     role,
   ]
+}
+
+/** Lists the featured Raft variables in a disc, such as "term: 2" and "vote: n4". */
+function variableMarks(member: MemberView, { disc, emphasis, world, t }: DrawContext): readonly Mark[] {
+  if (disc.variables === undefined) return []
+  const { y, pitch, size } = disc.variables
+  return RAFT_VARIABLES.filter((variable) => emphasis.parts.includes(variable)).map((variable, i) => {
+    const text = `${t(`${variable}Brief`)}: ${formatRaftVariable(variable, member, world)}`
+    return textMark(`member:${member.name}:${variable}`, text, {
+      y: y + i * pitch,
+      size,
+      weight: WEIGHT.medium,
+    })
+  })
 }
 
 function labelMarks(

@@ -8,7 +8,12 @@ import {
   termAtIndex,
 } from '../../model/frames/world.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { HighlightedEntry, Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
+import {
+  RAFT_VARIABLES,
+  type HighlightedEntry,
+  type Emphasis,
+  type FeaturedPart,
+} from '../../model/frames/emphasis.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { StageOptions } from './input.ts'
 import { NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
@@ -33,6 +38,13 @@ export function isFeatured({ emphasis }: Emphasized, part: FeaturedPart): boolea
 /** Returns whether the election timers fill the discs, for which only the ring has room. */
 export function isAboutTimers(options: StageOptions): boolean {
   return isFeatured(options, 'timers') && options.logs === undefined && options.inside === undefined
+}
+
+/** Returns whether the ring's discs list Raft variables, which needs the room of their keys and entries. */
+export function showsVariablesInDiscs(options: StageOptions): boolean {
+  const hasVariables = RAFT_VARIABLES.some((variable) => isFeatured(options, variable))
+  const hasRows = options.emphasis.layers.some((layer) => layer === 'list' || layer === 'log')
+  return hasVariables && !hasRows && options.logs === undefined && options.inside === undefined
 }
 
 /** Returns whether the stage is the Logs view, reduced to what clients asked for. */

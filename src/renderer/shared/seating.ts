@@ -5,6 +5,7 @@ import {
   type NetworkLinksView,
   type World,
 } from '../../model/frames/world.ts'
+import { RAFT_VARIABLES } from '../../model/frames/emphasis.ts'
 import { lerp, lerpPoint } from '../graphics/geometry.ts'
 import type { StageOptions } from './input.ts'
 import {
@@ -63,7 +64,7 @@ export function layoutSeating(
   {
     size,
     reserved,
-    emphasis: { arrangement, isWritesOnly, isBare, layers },
+    emphasis: { arrangement, isWritesOnly, isBare, layers, parts },
     inside,
     logs,
     rulesOff,
@@ -82,6 +83,7 @@ export function layoutSeating(
       size,
       reserved,
       notation: logs.notation,
+      variables: RAFT_VARIABLES.filter((one) => parts.includes(one)),
       hasNote: rulesOff.length > 0,
       ...(isWritesOnly && { writes: { hasCount: COUNTING_LAYERS.some((layer) => layers.includes(layer)) } }),
     }

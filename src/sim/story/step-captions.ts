@@ -1,3 +1,4 @@
+import { abridgeEvent } from '../../model/events/abridge.ts'
 import { hasCaption } from '../../model/events/event-display.ts'
 import type { Pos } from '../../model/position.ts'
 import type { StoryCondition } from '../../story/conditions/parse-condition.ts'
@@ -7,7 +8,12 @@ import type { Simulation } from '../cluster/simulation.ts'
 import { toBinaryString, encodeUtf8 } from '../../base/bytes.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
 import { StoryError } from '../../story/page/page.ts'
-import type { StorySideViewSpec, WalExcerpt, HighlightDirective } from '../../story/page/side-view.ts'
+import {
+  getStoryLogsView,
+  type StorySideViewSpec,
+  type WalExcerpt,
+  type HighlightDirective,
+} from '../../story/page/side-view.ts'
 import type { SimMember } from '../cluster/member.ts'
 import type { CaptionOutline } from '../../story/page/outline.ts'
 import type { LabScriptAction } from '../../story/script/lab-script.ts'
@@ -148,6 +154,8 @@ export class CaptionRecorder {
   private checks: string[] = []
   private conditions: StoryCondition[] = []
   private expiry: CaptionExpiryTracker | null = null
+  /** The length of the trace at the previous caption. */
+  private traced = 0
 
   /** Adds the text of a condition that held, to be listed with the next caption. */
   addCheck(text: string): void {
@@ -170,9 +178,12 @@ export class CaptionRecorder {
     sim: Simulation,
     now: StoryEvalContext,
   ): Pick<PlayedStoryCaption, 'pos' | 'highlights' | 'checks' | 'sideView' | 'previousExpiresAt'> {
+    const events = getStoryLogsView(caption.shown) === null ? [] : sim.trace.since(this.traced)
+    const truncations = events.flatMap((event) => (event.kind === 'truncated' ? [abridgeEvent(event)] : []))
+    this.traced = sim.trace.length
     return {
       pos: sim.pos,
-      highlights: storyStepHighlights(now, caption),
+      highlights: [...storyStepHighlights(now, caption), ...truncations],
       checks: this.checks,
       sideView: evaluateSideView(caption.shown, sim),
       previousExpiresAt: this.expiry === null ? null : (this.expiry.expiresAt ?? sim.pos),

@@ -246,6 +246,9 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
       ([index, term]) =>
       (_, one) =>
         one.has({ index: Number(index), term: Number(term) }),
+    highlights: ([index, term], _, { name }) => [
+      { kind: 'entry', member: name, index: Number(index), term: Number(term) },
+    ],
   },
   {
     singular: 'has WRITE in the log',

@@ -1,5 +1,5 @@
 import type { TimeStretch } from '../../model/panels/sequence.ts'
-import type { FeaturedPart } from '../../model/frames/emphasis.ts'
+import { RAFT_VARIABLES, type FeaturedPart } from '../../model/frames/emphasis.ts'
 import { CLOSE_UPS, type OpenedMember } from '../../model/frames/storage.ts'
 import { matchConditionPattern, MEMBER_NAME, unquote } from '../conditions/syntax.ts'
 
@@ -31,6 +31,9 @@ const SIDE_VIEW_PATTERNS = [
 
 /** The parts that a `show` line can name after `with`, by view. */
 const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
+  nothing: ['currentTerm', 'votedFor'],
+  log: RAFT_VARIABLES,
+  terms: RAFT_VARIABLES,
   inside: ['storage'],
   wal: ['open-segment', 'snapshot', 'purge'],
   revisions: ['current-revision', 'db-rows'],

@@ -8,7 +8,7 @@ import {
   type StageLayer,
 } from '../../model/frames/layers.ts'
 import { StoryError } from './page.ts'
-import type { StorySideViewSpec } from './side-view.ts'
+import { getStoryInsideView, type StorySideViewSpec } from './side-view.ts'
 
 /** The stage's appearance at a caption, as set by the story's `layers` and `explain` lines. */
 export interface CaptionLayers {
@@ -66,7 +66,10 @@ export function getCaptionDetailLevel({
 }: CaptionLayers & { readonly sideView?: StorySideViewSpec | undefined }): StageDetailLevel &
   Partial<Pick<Emphasis, 'parts'>> {
   const annotation = explains === null ? {} : { explains }
-  if (layers === null) return { ...FULL_DETAIL_LEVEL, ...annotation }
+  // An opened member's parts simplify it, which takes a `layers` line. The other views' parts add to the picture.
+  const isOpened = sideView !== undefined && getStoryInsideView(sideView) !== null
+  const parts = sideView?.parts && { parts: sideView.parts, ...(isOpened && { isBare: true as const }) }
+  if (layers === null) return { ...FULL_DETAIL_LEVEL, ...(!isOpened && parts), ...annotation }
   const withoutLeader = layers.includes('quorum') ? 'quorum' : 'row'
   return {
     layers,
@@ -74,7 +77,7 @@ export function getCaptionDetailLevel({
     named: explains === 'heartbeat' ? explains : null,
     arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : withoutLeader,
     ...(sideView?.view === 'writes' && { isWritesOnly: true }),
-    ...(sideView?.parts && { isBare: true, parts: sideView.parts }),
+    ...parts,
     ...annotation,
   }
 }

@@ -38,11 +38,14 @@ export function buildStoryStillFrames({ runs, steps, session }: Moments): readon
     let traced = 0
     let events: TraceEvent[] = []
     for (const { step, pos, sideView, beside } of own) {
-      events = events.filter(({ at }) => at === pos.at)
+      // The votes that won an election arrived before its last instant.
+      const isKept = ({ at, kind }: TraceEvent): boolean =>
+        at === pos.at || kind === 'campaign' || kind === 'tally'
+      events = events.filter(isKept)
       player.runTo(pos, (sim) => {
         for (const event of sim.trace.since(traced)) {
           history.observe(event, sim)
-          if (event.at === pos.at) events.push(abridgeEvent(event))
+          if (isKept(event)) events.push(abridgeEvent(event))
         }
         traced = sim.trace.length
       })

@@ -398,15 +398,15 @@ export function isAwaitingQuizAnswer(snapshot: StoryMachineState): boolean {
   return snapshot.matches('here') && snapshot.context.answer === null && (storyStep?.answers.length ?? 0) > 0
 }
 
+/** Returns whether the story rests at an unanswered quiz question, or is playing toward one. */
+export function isQuizAhead(snapshot: StoryMachineState): boolean {
+  const answers = getCurrentStoryStep(snapshot.context)?.answers ?? []
+  return answers.length > 0 && snapshot.context.answer === null && isStoryNarrating(snapshot)
+}
+
 /** Returns whether an unanswered quiz question hides the stage and the panels, as `show only clients` asks. */
 export function isClusterHiddenByQuiz(snapshot: StoryMachineState): boolean {
-  const storyStep = getCurrentStoryStep(snapshot.context)
-  return (
-    storyStep?.sideView.view === 'only clients' &&
-    storyStep.answers.length > 0 &&
-    snapshot.context.answer === null &&
-    isStoryNarrating(snapshot)
-  )
+  return getCurrentStoryStep(snapshot.context)?.sideView.view === 'only clients' && isQuizAhead(snapshot)
 }
 
 /**

@@ -4,7 +4,7 @@ import { useSession, useApp, useStorySelector } from '../../session/session-cont
 import type { Session } from '../../session/session.ts'
 import type { AppState } from '../../session/store/app-state.ts'
 import { getStoryMode } from '../../session/story/story-state.ts'
-import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
+import { isQuizAhead } from '../../session/story/story-machine.ts'
 
 /** Suspends playback while `isActive`, so that the cluster does not move on while the user is reading. */
 export function usePlaybackHold(isActive: boolean): void {
@@ -67,7 +67,7 @@ export function shouldHideHints({ store, story }: Session): boolean {
 }
 
 function isAsking(story: ReturnType<Session['story']['getSnapshot']>): boolean {
-  return getStoryMode(story.context) === 'exercise' || isAwaitingQuizAnswer(story)
+  return getStoryMode(story.context) === 'exercise' || isQuizAhead(story)
 }
 
 function selectIsTaskPage({ route }: AppState): boolean {

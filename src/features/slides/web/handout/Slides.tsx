@@ -15,7 +15,7 @@ import { buildStepFigure, drawStepPoster } from '../../../../renderer/poster/ste
 import { SvgMarks } from '../../../../web/ui/shared/SvgMarks.tsx'
 
 /** The stage as presentation mode lays it out, in the proportions of a slide's picture. */
-const STAGE_SIZE = { width: 736, height: 270, isPresenting: true }
+const STAGE_SIZE = { width: 800, height: 294, isPresenting: true }
 
 /** One 16:9 page for each step of a story. The page after a question gives its answer. */
 export function Slides({ story, stills, isUnverified }: HandoutStory & { readonly isUnverified: boolean }) {
