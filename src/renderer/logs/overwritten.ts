@@ -24,7 +24,7 @@ export function findOverwritten(
 export function placeOverwritten(
   cell: Box,
   isEmpty: boolean,
-  { rowPitch, notation }: LogsLayout,
+  { rowPitch, notation, footer, isNarrow }: LogsLayout,
   minFontSize: number,
 ): Box | null {
   if (isEmpty) return cell
@@ -33,8 +33,9 @@ export function placeOverwritten(
     return { x: cell.x + 4, y: cell.y + 4, width, height: cell.height - 8 }
   const gap = rowPitch - cell.height
   const height = clamp(gap - 3, minFontSize, 26)
-  // Between close rows, it overlaps the cell that replaced it.
-  const y = cell.y + cell.height + Math.min(3, gap - height - 1)
+  // Between close rows and above the footer, it overlaps the cell that replaced it.
+  const lowest = footer.y + (isNarrow ? 0 : 4) - height
+  const y = Math.min(lowest, cell.y + cell.height + Math.min(3, gap - height - 1))
   return gap < minFontSize / 2 ? null : { ...cell, y, height }
 }
 
