@@ -9,6 +9,7 @@ import { describeStuckWrite, formatRequestState, listCommandForms } from '../sha
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { FONT_SIZE, WEIGHT } from '../graphics/measures.ts'
 import { ACTIONS_WIDTH } from '../layout/close-up-layout.ts'
+import { clientDisplayName } from '../../i18n/translator.ts'
 
 /** The height of a card and the gap between its texts, in pixels. */
 const [HEIGHT, GAP] = [22, 8]
@@ -115,7 +116,7 @@ export function placeClientStrips(
       let width = GAP
       const lines = (
         [
-          [name, 'name'],
+          [clientDisplayName(name, t.lang), 'name'],
           [command, 'command'],
           [result, stuck === null ? 'state' : 'alert'],
         ] as const

@@ -248,7 +248,7 @@ function returnLinkMarks(
   const read = findCacheRead(context)
   // A story may be asking how a controller learns of a write.
   if (caller === 'kubectl' ? read?.to !== context.at : context.hidesHints === true) return []
-  const { callers, apiServer, cache } = places
+  const { callers, apiServer, cache, etcd } = places
   const to = callers[caller]
   const [x, bottom, startX] = [boxCenter(to).x - 14, to.y + to.height, boxCenter(apiServer).x + 14]
   const isBelow = apiServer.y > to.y
@@ -261,9 +261,12 @@ function returnLinkMarks(
           { x: startX, y },
         ]
   const size = regions.font.small + (isBelow ? 0 : 1)
-  const label = isBelow
-    ? { x: apiServer.x + apiServer.width + 8, y: y + size + 1 }
-    : { x: (x + apiServer.x) / 2, y: y + size + 2, anchor: 'middle' as const }
+  // In two rows, the label goes beside the arrow, unless the members are in the way.
+  const besideX = Math.max(x + 22, startX + 8)
+  const label =
+    isBelow && besideX + estimateTextWidth('watch', size, WEIGHT.bold) < etcd.x
+      ? { x: besideX, y: y + 2 }
+      : { x: (x + (isBelow ? startX : apiServer.x)) / 2, y: y + size + 1, anchor: 'middle' as const }
   return [
     ...linkMarks('link:watch', [...starts, { x, y }, { x, y: bottom + 2 }], true, DASH.short),
     ...factLabel('link:watch:name', [read === null ? 'watch' : formatCacheResponse(read)], Infinity, {
