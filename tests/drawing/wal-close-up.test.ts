@@ -156,7 +156,7 @@ test('nothing pops or jumps, and every motion of the design occurs', () => {
       if (from && to && Math.min(from.opacity, to.opacity) > 0.2 && distance(from, to) > MAX_MOVE)
         report(`${id} jumps`)
     }
-    for (const { id, rotate } of marks) ids.add(rotate === 0 || !id.endsWith('.wal') ? id : 'falling segment')
+    for (const { id, scale } of marks) ids.add(scale === 1 || !id.endsWith('.wal') ? id : 'purged segment')
     before = after
   }
   expect([...problems].slice(0, 20)).toEqual([])
@@ -166,7 +166,7 @@ test('nothing pops or jumps, and every motion of the design occurs', () => {
     /:number:1$/,
     /^wal:sweep$/,
     /^wal:flag/,
-    /^falling/,
+    /^purged/,
     /:torn:/,
     /:slot$/,
     /read-head/,

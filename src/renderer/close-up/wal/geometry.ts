@@ -1,7 +1,7 @@
 import { max } from 'd3'
 
 import type { WalSegmentView, WalView } from '../../../model/frames/storage.ts'
-import type { Box } from '../../graphics/geometry.ts'
+import { clamp, type Box } from '../../graphics/geometry.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 import type { Emphasis, FeaturedPart } from '../../../model/frames/emphasis.ts'
 
@@ -10,6 +10,11 @@ export interface WalGeometry {
   readonly isNarrow: boolean
   /** Whether this is a bare close-up. It has a larger scale, so that each entry can say what it holds. */
   readonly isBare: boolean
+  /**
+   * Whether this is a spotlight on the snapshot or the purge. It says only which entries a restart needs, and leaves out
+   * what they hold and the segments' statuses.
+   */
+  readonly isTerse: boolean
   /** Closed segments that end before this entry are only counted. */
   readonly firstIndex: number
   /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A spotlight or a bare close-up has only those that it features. */
@@ -33,6 +38,8 @@ export interface WalGeometry {
   readonly rows: Box
   /** The purge's timer, the db and the snapshot file. */
   readonly footer: Box
+  /** The room of a featured db or purge, to the right of the rows. Null if it has to share the footer or the heading. */
+  readonly aside: Box | null
   readonly font: {
     readonly small: number
     readonly label: number
@@ -46,8 +53,10 @@ const GUTTER = { wide: 116, narrow: 14 }
 /** A lower area, in pixels, gets thinner bands and smaller text. */
 const MIN_ROOMY_HEIGHT = 380
 const MIN_VOTE_LABEL_HEIGHT = 300
-/** The height in pixels of an empty footer, and the factor by which it grows when its files are the subject. */
-const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_SCALE] = [8, 1.4]
+/** The height in pixels of an empty footer, and of one that holds the featured db. */
+const [EMPTY_FOOTER_HEIGHT, DB_FOOTER_HEIGHT] = [8, 88]
+/** The width of the aside: its share of the area, and its bounds in pixels. */
+const ASIDE = { share: 0.24, min: 150, max: 300 }
 
 export function measureWal(
   { area, isNarrow, minFontSize }: CloseUpSpace,
@@ -62,35 +71,46 @@ export function measureWal(
   const [hasPurge, hasFiles] = [shows('purge'), shows('snapshot')]
   // The counter and the purge's timer would share the heading.
   const hasCounter = parts.includes('snapshot') && !parts.includes('purge')
-  const hasLimit = !hasCounter && (!isBare || shows('open-segment'))
+  const isTerse = mode === 'spotlight' && (hasPurge || hasFiles)
+  const hasLimit = !hasCounter && !isTerse && (!isBare || shows('open-segment'))
+  const asideWidth =
+    !isNarrow && (isTerse || hasCounter) ? clamp(ASIDE.share * area.width, ASIDE.min, ASIDE.max) : 0
   const hasHeading = hasLimit || hasCounter || isNarrow
   const [headingHeight, filesHeight] = [hasHeading ? (isSmall ? 30 : 36) : 0, isSmall ? 36 : 50]
-  const hasFooter = hasFiles || (isBare && hasPurge && !isNarrow)
-  const footerHeight = hasFooter
-    ? Math.round((hasCounter ? FEATURED_FOOTER_SCALE : 1) * filesHeight)
-    : EMPTY_FOOTER_HEIGHT
+  const hasFooter = asideWidth === 0 && (hasFiles || (isBare && hasPurge && !isNarrow))
+  const footerHeight = hasFooter ? (hasCounter ? DB_FOOTER_HEIGHT : filesHeight) : EMPTY_FOOTER_HEIGHT
   const hasVoteLabel = showsAll && area.height >= MIN_VOTE_LABEL_HEIGHT
   const label = Math.max(minFontSize, isSmall ? 12 : 15)
   return {
     isNarrow,
     isBare,
+    isTerse,
     firstIndex,
     hasPurge,
     hasFiles,
     hasCounter,
     hasLimit,
     hasVoteLabel,
-    hasFullNames: isBare ? hasLimit : !isNarrow,
+    hasFullNames: isBare ? hasLimit : !isNarrow && !isTerse,
     hasOvershoot: shows('open-segment') && !isBare,
     isTailOnly: parts.includes('open-segment') && !isBare,
     heading: { ...area, height: headingHeight },
     rows: {
       x: area.x,
       y: area.y + headingHeight,
-      width: area.width - (isNarrow || isBare || !hasPurge ? GUTTER.narrow : GUTTER.wide),
+      width: area.width - asideWidth - (isNarrow || isBare || !hasPurge ? GUTTER.narrow : GUTTER.wide),
       height: area.height - headingHeight - footerHeight - (hasVoteLabel ? label + 4 : 0),
     },
     footer: { ...area, y: area.y + area.height - footerHeight, height: footerHeight },
+    aside:
+      asideWidth === 0
+        ? null
+        : {
+            x: area.x + area.width - asideWidth,
+            y: area.y + headingHeight,
+            width: asideWidth,
+            height: area.height - headingHeight,
+          },
     // The characters of a name are a whole number of pixels wide, so that hinting cannot shift its parts.
     font: { small: minFontSize, label, name: label > 13 ? 15 : 40 / 3, title: isSmall ? 16 : 20 },
   }

@@ -3,6 +3,7 @@ import { fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { listEntries, type WalPicture } from './picture.ts'
+import { isSpotlight } from '../../shared/emphasis.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** Real etcd's segment size in bytes (`wal.SegmentSizeBytes`). */
@@ -33,7 +34,7 @@ function measureHandle({ context, geometry, blend, limitX }: WalPicture): { text
 export function scaleNoteMarks(picture: WalPicture): readonly Mark[] {
   const { context, geometry } = picture
   const { heading, font, isNarrow } = geometry
-  if (isNarrow) return []
+  if (isNarrow || isSpotlight(context)) return []
   const end = measureHandle(picture).box.x - 16
   const notes = [context.t('walScaleNote'), context.t('walScaleBrief')]
   const style = { y: heading.y + heading.height / 2 + 2, size: font.label }

@@ -159,6 +159,7 @@ const TIMING: Readonly<Record<WalPiece['kind'], Partial<Record<Way, readonly Wal
   bracket: { move: ['rotate', 'flag', 'closeUp'] },
   counter: { move: ['flag', 'write'] },
   snapshot: { enter: ['file'], exit: ['file'] },
+  value: { enter: ['db'], move: ['db'], exit: ['db'] },
 }
 
 export const WAL_CHOREOGRAPHY: Choreography<WalPiece, WalPhase> = {

@@ -1,4 +1,7 @@
+import { ascending } from 'd3'
+
 import type {
+  DbRowView,
   StorageView,
   WalOtherRecordView,
   WalRecordView,
@@ -35,6 +38,8 @@ export type WalPiece =
   /** The number of entries that have been applied since the newest snapshot. */
   | Of<'counter', 'entries'>
   | Of<'snapshot', never, NonNullable<WalView['snapshot']>>
+  /** A key's latest row in the db file. `position` counts the keys in their order. */
+  | Of<'value', 'position', { readonly row: DbRowView }>
 
 /** The heights in pixels of the line with a segment's name, and of the labels under a flag. */
 export const [NAME_HEIGHT, FLAG_LABEL_HEIGHT] = [22, 18]
@@ -49,7 +54,7 @@ const GAP_SHARE = 0.25
 const FOLD_SHARE = 0.1
 
 export const layoutWal = memoizeLayout(
-  ({ wal, memory }: StorageView, geometry: WalGeometry): readonly WalPiece[] => {
+  ({ wal, memory, db }: StorageView, geometry: WalGeometry): readonly WalPiece[] => {
     const { rows } = geometry
     const scale = pickByteScale(wal, geometry)
     const places = stackSegments(wal, geometry, scale)
@@ -75,7 +80,7 @@ export const layoutWal = memoizeLayout(
           windowed: Number(scale.isWindowed),
         },
       },
-      ...(count > 0 || purged > 0
+      ...(count > 0 || (purged > 0 && !geometry.isTerse)
         ? [
             {
               kind: 'older' as const,
@@ -101,6 +106,7 @@ export const layoutWal = memoizeLayout(
         id: 'wal:counter',
         pose: { opacity: 1, entries: Math.max(0, (memory?.applied ?? 0) - (wal.snapshot?.index ?? 0)) },
       },
+      ...(geometry.hasCounter ? valuePieces(db?.rows ?? []) : []),
       ...places,
       ...places.flatMap(({ segment }) => contentPieces(segment, wal, scale)),
       ...(wal.snapshot === null
@@ -116,6 +122,24 @@ export const layoutWal = memoizeLayout(
     ]
   },
 )
+
+/** The most keys that the featured db shows. */
+const MAX_VALUES = 3
+
+/** Returns the current values of the keys that were written last, as far as the db file has them. */
+function valuePieces(rows: readonly DbRowView[]): readonly WalPiece[] {
+  const stored = rows.filter(({ isCommitted }) => isCommitted)
+  return stored
+    .filter((row) => row.value !== null && row === stored.findLast(({ key }) => key === row.key))
+    .slice(-MAX_VALUES)
+    .sort((a, b) => ascending(a.key, b.key))
+    .map((row, position) => ({
+      kind: 'value',
+      id: `wal:db:${row.main}:${row.sub}`,
+      pose: { opacity: 1, position },
+      row,
+    }))
+}
 
 /** Returns the record at which the newest snapshot's flag stands: its last entry, or else its own record. */
 export function findFlaggedRecord({ segments, snapshot }: WalView) {
@@ -133,7 +157,7 @@ export function findFlaggedRecord({ segments, snapshot }: WalView) {
 /** Stacks the segments, oldest first. A small lone segment leaves room for the next, and those that do not fit fold upward. */
 function stackSegments(
   wal: WalView,
-  { rows, isTailOnly, firstIndex }: WalGeometry,
+  { rows, isTailOnly, isTerse, firstIndex }: WalGeometry,
   { isWindowed }: ByteScale,
 ): readonly Extract<WalPiece, { kind: 'segment' }>[] {
   const { segments, olderSegments } = wal
@@ -141,8 +165,8 @@ function stackSegments(
   const minPitch = NAME_HEIGHT + TRAY.min + GAP.min
   const unfolded = rows.height - (flagged === undefined ? 0 : FLAG_LABEL_HEIGHT)
   const wanted = segments.filter((_, i) => (segments[i + 1]?.index ?? Infinity) > firstIndex)
-  const folds =
-    isTailOnly || olderSegments > 0 || (wanted[0]?.seq ?? 0) > 0 || wanted.length * minPitch > unfolded
+  const countsEarlier = (wanted[0]?.seq ?? 0) > 0 && !isTerse
+  const folds = isTailOnly || olderSegments > 0 || countsEarlier || wanted.length * minPitch > unfolded
   const room = unfolded - (folds ? OLDER_HEIGHT : 0)
   const count = clamp(
     Math.floor(room / minPitch),

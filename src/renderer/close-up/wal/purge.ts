@@ -1,4 +1,6 @@
-import { arcPath, boxPath, circlePath, clamp, ORIGIN } from '../../graphics/geometry.ts'
+import { easeCubicInOut } from 'd3'
+
+import { arcPath, boxPath, circlePath, clamp, ORIGIN, type Point } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
@@ -10,10 +12,13 @@ import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** The interval of etcd's file purge (`purgeFileInterval` in etcdserver), in simulated microseconds. */
 const PURGE_INTERVAL_MICROS = 30_000_000
-/** The timer's radius while it is featured, and the distance that its ripple travels, in pixels. */
-const [FEATURED_RADIUS, RIPPLE_REACH] = [26, 30]
+/** A bin around the origin, 24 units high. Its lid is drawn from the hinge, and opens by `LID_ANGLE` degrees. */
+const BIN = { body: 'M-8.5-7H8.5L7 12H-7ZM-3-2V7M3-2V7', lid: 'M0 0H-20M-13.5 0V-3.5H-6.5V0' }
+const LID_ANGLE = 75
+/** The distance in pixels that the timer's ripple travels. */
+const RIPPLE_REACH = 30
 const RIPPLE_MS = 1300
-/** The progress of the segments' fall at which they have faded out, and the timer starts over. */
+/** The progress of the segments' way to the bin at which they have faded out, and the timer starts over. */
 const RESTARTS_AT = 0.95
 
 /** Draws the bracket around the newest `--max-wals` segments, which a purge keeps even if they are not needed. */
@@ -35,7 +40,7 @@ export function bracketMarks({ context, geometry, blend }: WalPicture): readonly
         weight: WEIGHT.bold,
         fill: 'i1',
       }),
-      ...fittingLabel(`${id}:flag`, isNarrow ? [] : ['--max-wals'], Infinity, {
+      ...fittingLabel(`${id}:flag`, isNarrow || geometry.isTerse ? [] : ['--max-wals'], Infinity, {
         ...style,
         y: style.y + 19,
         size: font.small,
@@ -46,19 +51,25 @@ export function bracketMarks({ context, geometry, blend }: WalPicture): readonly
   })
 }
 
-/** Draws the purge's timer as a ring that fills up, and sends out a ripple when it fires. */
-export function purgeTimerMarks({ context, geometry, blend }: WalPicture): readonly Mark[] {
-  const { heading, rows, footer, font, isNarrow, isBare } = geometry
+/** Returns the center and the radius of the purge's timer, which surrounds the bin. In a spotlight, it is large. */
+export function measureBin({ geometry }: WalPicture): Point & { readonly radius: number } {
+  const { heading, footer, aside, isNarrow } = geometry
+  if (aside !== null) {
+    const radius = 0.38 * aside.width
+    return { x: aside.x + aside.width / 2, y: aside.y + 0.42 * aside.height, radius }
+  }
+  return isNarrow
+    ? { x: heading.x + 13, y: heading.y + heading.height / 2 - 3, radius: 12 }
+    : { x: footer.x + 18, y: footer.y + footer.height / 2 + 3, radius: 16 }
+}
+
+/** Draws the purge's timer as a ring that fills up around a bin. When it fires, the bin opens for the segments that go. */
+export function purgeTimerMarks(picture: WalPicture): readonly Mark[] {
+  const { context, geometry, blend } = picture
+  const { footer, aside, font, isNarrow, isBare } = geometry
   const purgeAt = blend.view.memory?.purgeAt
   if (purgeAt == null) return []
-  // In a spotlight, the timer is large, and beside the segments that it will delete.
-  const isLarge = isSpotlight(context) && !isNarrow
-  const radius = isNarrow ? 8 : isLarge ? FEATURED_RADIUS : 12
-  const center = isNarrow
-    ? { x: heading.x + radius + 1, y: heading.y + heading.height / 2 - 3 }
-    : isLarge
-      ? { x: (rows.x + rows.width + heading.x + heading.width) / 2 + 12, y: rows.y + radius + 8 }
-      : { x: footer.x + radius + 2, y: footer.y + footer.height / 2 + 3 }
+  const { radius, ...center } = measureBin(picture)
   const firing = findPhase(blend, 'timer')
   // A purge that deletes nothing has no transition, so only a spotlight points it out.
   const idleRipple = isSpotlight(context)
@@ -74,13 +85,22 @@ export function purgeTimerMarks({ context, geometry, blend }: WalPicture): reado
     isNarrow && !isBare
       ? [`${when} · ${context.t('keepNewest', { keep: blend.view.wal.maxSegments })}`, when]
       : [when]
-  const room = (isNarrow ? NARROW_TIMER_WIDTH : 0.3 * footer.width) - 2 * radius - 12
-  const width = isLarge ? 7 : 3.5
-  const place = isLarge
-    ? ({ x: 0, y: radius + font.label + 8, anchor: 'middle' } as const)
-    : { x: radius + 9, y: BASELINE_EMS * font.label }
+  const room = aside?.width ?? (isNarrow ? NARROW_TIMER_WIDTH : 0.3 * footer.width) - 2 * radius - 12
+  const width = Math.max(2.5, radius / 9)
+  const place =
+    aside === null
+      ? { x: radius + 9, y: BASELINE_EMS * font.label, size: font.label }
+      : ({ x: 0, y: radius + font.title + 16, anchor: 'middle', size: font.title } as const)
+  const closed = firing?.transition.phases.get('closeUp') ?? 1
+  const opened = easeCubicInOut(clamp(2 * (firing?.progress ?? 0)) * (1 - closed))
+  const paint = { fill: 'bg2', stroke: 'i1', width: STROKE.regular, round: true } as const
+  const bin = [
+    shapeMark('wal:bin', BIN.body, paint),
+    shapeMark('wal:bin:lid', BIN.lid, { ...paint, x: 10, y: -7, rotate: LID_ANGLE * opened }),
+  ]
   const marks = [
-    shapeMark('wal:timer', circlePath(radius), { stroke: 'l1', width, fill: isFiring ? 'i1' : null }),
+    shapeMark('wal:timer', circlePath(radius), { stroke: 'l1', width }),
+    ...transformMarks(bin, { ...ORIGIN, scale: radius / 22 }),
     shapeMark('wal:timer:arc', arcPath(radius, 0, clamp(360 * filled, 0.1, 359.9)), {
       stroke: 'i1',
       width,
@@ -92,7 +112,6 @@ export function purgeTimerMarks({ context, geometry, blend }: WalPicture): reado
     }),
     ...factLabel('wal:timer:label', texts, room, {
       ...place,
-      size: font.label,
       ...(isFiring ? { weight: WEIGHT.bold, fill: 'i1' } : { fill: 'i2' }),
     }),
   ]

@@ -46,6 +46,8 @@ const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
 
 /** The height of a record that is no entry, as a share of an entry's. */
 const OTHER_HEIGHT_SHARE = { regular: 0.42, bare: 0.12 }
+/** The share of its height that an entry keeps in a terse picture once a snapshot covers it. */
+const COVERED_HEIGHT_SHARE = 0.4
 const OTHER_OPACITY = 0.65
 /** The least size in pixels of a cell that also shows its key and value. */
 const DETAILED_CELL = { width: 30, height: 64 }
@@ -127,7 +129,11 @@ function lastWriteMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
 }
 
 /** Returns how many lines a cell has for its entry, below the index. */
-function countDetailLines({ width, height }: Box, { geometry: { isNarrow, isBare } }: WalPicture): number {
+function countDetailLines(
+  { width, height }: Box,
+  { geometry: { isNarrow, isBare, isTerse } }: WalPicture,
+): number {
+  if (isTerse) return 0
   if (!isNarrow && width >= DETAILED_CELL.width && height >= DETAILED_CELL.height) return 2
   return Number(isBare && width >= BARE_CELL.width && height >= BARE_CELL.height)
 }
@@ -205,14 +211,12 @@ function recordMarks(
 }
 
 /** Returns the box that a record fills within its slot. */
-function cellBox({ record, box }: PlacedRecord, { geometry }: WalPicture): Box {
+function cellBox({ record, box }: PlacedRecord, picture: WalPicture): Box {
   const { type } = record
   const inset = box.width > 20 ? 1.5 : 0.4
-  const height =
-    (box.height - 8) *
-    (['entry', 'torn', 'corrupt'].includes(type) || changeOf(record) !== undefined
-      ? 1
-      : OTHER_HEIGHT_SHARE[geometry.isBare ? 'bare' : 'regular'])
+  const full = box.height - 8
+  const least = type === 'entry' ? Math.min(full, labelSize(picture) + 4) : 0
+  const height = Math.max(least, full * heightShareOf(record, picture))
   const width = Math.max(1, box.width - 2 * inset)
   const isDamaged = type === 'torn' || type === 'corrupt'
   return {
@@ -221,6 +225,15 @@ function cellBox({ record, box }: PlacedRecord, { geometry }: WalPicture): Box {
     width: isDamaged ? clamp(width, DAMAGE_WIDTH.min, DAMAGE_WIDTH.max) : width,
     height,
   }
+}
+
+function heightShareOf(record: PlacedRecord['record'], picture: WalPicture): number {
+  const { isBare, isTerse } = picture.geometry
+  if (record.type === 'entry')
+    return isTerse ? lerp(1, COVERED_HEIGHT_SHARE, coveredShare(record.index, picture)) : 1
+  if (record.type === 'torn' || record.type === 'corrupt') return 1
+  if (changeOf(record) !== undefined && !isTerse) return 1
+  return OTHER_HEIGHT_SHARE[isBare || isTerse ? 'bare' : 'regular']
 }
 
 /** Names the damage beside a record that is drawn around the origin. */
@@ -257,10 +270,10 @@ function otherRecordMarks(
   const isSnapshot = record.type === 'snapshot' && 'index' in record
   const size = geometry.font.small
   const style = { y: BASELINE_EMS * size, anchor: 'middle', size, fill: 'i1' } as const
-  const change = changeOf(record)
+  const change = geometry.isTerse ? undefined : changeOf(record)
   const color = change && termLineColor(change.term)
   if (pose.hatch < 0.5 && color !== undefined) return [shapeMark(id, d, { fill: color, item })]
-  if (pose.hatch < 0.5 || geometry.isBare)
+  if (pose.hatch < 0.5 || geometry.isBare || geometry.isTerse)
     return [
       shapeMark(id, d, { fill: isSnapshot ? 'l2' : 'l1', opacity: isSnapshot ? 1 : OTHER_OPACITY, item }),
       ...fittingLabel(
@@ -320,7 +333,8 @@ function entryLabelMarks(
   picture: WalPicture,
 ): readonly Mark[] {
   const { width, height } = box
-  const isTall = !picture.geometry.isNarrow && height >= DETAILED_CELL.height
+  const { isNarrow, isTerse } = picture.geometry
+  const isTall = !isNarrow && !isTerse && height >= DETAILED_CELL.height
   const count = countDetailLines(box, picture)
   const entry = count > 0 ? findEntry(record, picture) : undefined
   const isOwn = record.index < picture.geometry.firstIndex

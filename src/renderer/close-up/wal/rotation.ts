@@ -14,6 +14,7 @@ import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../graphics/text-width.ts'
 import type { Tray, WalPicture } from './picture.ts'
 import { FLAG_LABEL_HEIGHT } from './pieces.ts'
+import { isSpotlight } from '../../shared/emphasis.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** The parts of the naming phase: the zeros appear, and then the sequence number and the index fly in. */
@@ -96,12 +97,12 @@ export function preallocatedFileMarks({
   return isCrowded ? [] : transformMarks(marks, { ...ORIGIN, opacity })
 }
 
-/** Explains the two numbers of a new segment's name inside its tray, until the first entry arrives. */
+/** Explains the two numbers of a new segment's name inside its tray, until the first entry arrives. A spotlight is not about names. */
 export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const { id, segment, box, headX } = tray
   const { context, geometry } = picture
   if (segment.state !== 'open' || segment.seq === 0 || segment.olderRecords > 0) return []
-  if (geometry.isBare && !geometry.hasLimit) return []
+  if (isSpotlight(context) || (geometry.isBare && !geometry.hasLimit)) return []
   const first = tray.records.find(({ record }) => 'index' in record)
   const isEmpty =
     first === undefined ? 1 : (first.exit?.progress ?? 0) + 1 - Math.min(1, 3 * (first.enter?.progress ?? 1))
@@ -139,7 +140,7 @@ export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[]
 export function nameFlightMarks(picture: WalPicture): readonly Mark[] {
   const { context, trays, geometry } = picture
   const tray = trays.at(-1)
-  if (tray === undefined) return []
+  if (tray === undefined || isSpotlight(context)) return []
   const { box, segment, headX } = tray
   const { seq, index } = segment
   const hex = index.toString(16)

@@ -1,23 +1,37 @@
-import { easeCubicInOut, easeQuadIn } from 'd3'
+import { easeBounceOut, easeCubicInOut, easeQuadIn, easeSinInOut } from 'd3'
 
 import { MIN_OPACITY, progressIn, type Interval } from '../../graphics/animation.ts'
-import { boxCenter, boxPath, clamp, inflateBox } from '../../graphics/geometry.ts'
+import {
+  boxCenter,
+  boxPath,
+  circlePath,
+  clamp,
+  inflateBox,
+  lerp,
+  lerpPoint,
+  type Box,
+} from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
-import { fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
+import { fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
-import { BASELINE_EMS } from '../../graphics/text-width.ts'
 import type { Tray, WalPicture } from './picture.ts'
 import { NAME_HEIGHT } from './pieces.ts'
+import { measureBin } from './purge.ts'
 import { recordsMarks } from './records.ts'
 import { measureName, nameMarks, nameNotesMarks, namingProgress } from './rotation.ts'
 import { isOutlining } from '../../shared/emphasis.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 const SLIDE_IN: Interval = { from: 0.3, to: 1 }
-const VACANCY_LABEL_FADE_IN: Interval = { from: 0.9, to: 1 }
+/** The parts of a rotation in which the lid slides over the full segment, and its lock drops. */
+const LID_SLIDE: Interval = { from: 0, to: 0.5 }
+const LOCK_DROP: Interval = { from: 0.4, to: 1 }
+/** The parts of a purge in which a segment shrinks on its way to the bin, and drops into it. */
+const TOSS: Interval = { from: 0, to: 0.75 }
+const DROP: Interval = { from: 0.75, to: 1 }
 const FALL_FADE_OUT: Interval = { from: 0.45, to: 1 }
 
-/** How far a deleted segment drifts to the right as a share of its width, drops in pixels, and tilts in degrees. */
+/** How far a lost segment drifts to the right as a share of its width, drops in pixels, and tilts in degrees. */
 const FALL = { drift: 0.45, drop: 46, tilt: 7 }
 /** How far from the right the preallocated file slides in, as a share of its width. */
 const SLIDE_SHARE = 0.4
@@ -25,6 +39,9 @@ const SLIDE_SHARE = 0.4
 const STATUS_WIDTH = { brief: 70, full: 330 }
 /** The pixels between a tray's outline and its records. */
 const PADDING = 3
+const LID_OPACITY = 0.4
+/** A padlock around the origin, 24 units high. */
+const LOCK = { body: 'M-9-2H9V12H-9Z', shackle: 'M-5-2V-6a5 5 0 0 1 10 0V-2' }
 
 /** Draws one segment: its name and status, its tray and its records. */
 export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
@@ -32,19 +49,30 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const marks = [
     ...trayMarks(tray, picture),
     ...recordsMarks(tray, picture),
+    ...lidMarks(tray, picture),
     ...nameMarks(tray, picture),
-    ...statusMarks(tray, picture),
+    ...(picture.geometry.isTerse ? surplusMarks(tray, picture) : statusMarks(tray, picture)),
     ...nameNotesMarks(tray, picture),
   ]
-  if (exit?.phase === 'purge' || exit?.phase === 'crash') {
-    const [center, fallen] = [boxCenter(box), easeQuadIn(exit.progress)]
-    const falling = transformMarks(transformMarks(marks, { x: -center.x, y: -center.y }), {
+  const center = boxCenter(box)
+  if (exit?.phase === 'purge') {
+    const bin = measureBin(picture)
+    const [tossed, dropped] = [easeSinInOut(progressIn(TOSS, exit.progress)), progressIn(DROP, exit.progress)]
+    const above = { x: bin.x, y: bin.y - 0.7 * bin.radius * (1 - dropped) }
+    return transformMarks(transformMarks(marks, { x: -center.x, y: -center.y }), {
+      ...lerpPoint(center, above, tossed),
+      scale: lerp(1, (0.8 * bin.radius) / box.width, tossed),
+      opacity: 1 - dropped,
+    })
+  }
+  if (exit?.phase === 'crash') {
+    const fallen = easeQuadIn(exit.progress)
+    return transformMarks(transformMarks(marks, { x: -center.x, y: -center.y }), {
       x: center.x + FALL.drift * box.width * fallen,
       y: center.y + FALL.drop * fallen,
       rotate: FALL.tilt * fallen,
       opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
     })
-    return [...vacancyMarks(tray, picture), ...falling]
   }
   // The second segment's preallocated file is in its place already.
   const slides = enter?.phase === 'rotate' && picture.trays.length > 2 && segment.seq > 0
@@ -57,29 +85,68 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   })
 }
 
-/** Outlines the place of a purged segment, until the others close up. */
-function vacancyMarks({ id, box, exit }: Tray, { context, geometry }: WalPicture): readonly Mark[] {
-  const left = 1 - clamp(3 * (exit?.transition.phases.get('closeUp') ?? 1))
-  if (exit?.phase !== 'purge' || exit.progress * left <= 0) return []
-  const { x, y } = boxCenter(box)
-  const size = geometry.font.label
+/** Says whether a restart needs a segment that lies outside the purge's bracket, and outlines it if not. */
+function surplusMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
+  const { context, geometry } = picture
+  const { id, box, pose, exit } = tray
+  if (!geometry.hasPurge || (exit === undefined && isAmongNewest(tray, picture))) return []
+  const isDoomed = pose.released > 0.5
+  const paint = { stroke: 'i1', width: STROKE.heavy, dash: DASH.long } as const
+  const texts = isDoomed
+    ? [context.t('notNeeded')]
+    : [context.t('neededForRestart'), context.t('neededBrief')]
   return [
-    ...slotMarks(`${id}:vacancy`, box, clamp(3 * exit.progress) * left, undefined, 7),
-    ...fittingLabel(`${id}:vacancy:label`, [context.t('deleted')], box.width, {
-      x,
-      y: y + BASELINE_EMS * size,
-      anchor: 'middle',
-      size,
+    ...(isDoomed ? [shapeMark(`${id}:doomed`, outlineOf(box), paint)] : []),
+    ...fittingLabel(`${id}:status`, texts, box.width / 2, {
+      x: box.x + box.width,
+      y: box.y - 7,
+      anchor: 'end',
+      size: geometry.font.label,
       weight: WEIGHT.bold,
       fill: 'i1',
-      opacity: progressIn(VACANCY_LABEL_FADE_IN, exit.progress) * left,
+    }),
+  ]
+}
+
+function outlineOf(box: Box): string {
+  return boxPath({ ...inflateBox(box, PADDING - 1), y: box.y, height: box.height }, RADIUS.large)
+}
+
+/** Returns whether a segment is inside the bracket of those that a purge always keeps. */
+function isAmongNewest({ box }: Tray, { blend }: WalPicture): boolean {
+  return blend.view.wal.maxSegments === 0 || box.y > (blend.all('bracket')[0]?.pose.top ?? 0)
+}
+
+/** When the rotation is featured, slides a lid over a full segment, and locks it. */
+function lidMarks({ id, segment, box }: Tray, { geometry, blend }: WalPicture): readonly Mark[] {
+  if (!geometry.isTailOnly || segment.state === 'open') return []
+  const rotation = findPhase(blend, 'rotate')
+  const isClosing = rotation?.transition.before.wal.segments.at(-1)?.name === segment.name
+  const progress = isClosing ? rotation.progress : 1
+  const [slid, dropped] = [easeCubicInOut(progressIn(LID_SLIDE, progress)), progressIn(LOCK_DROP, progress)]
+  const lid = { ...box, x: box.x - 2, width: slid * (box.width + 4) }
+  const { x, y } = boxCenter(box)
+  const lock = [
+    shapeMark(`${id}:lock:disc`, circlePath(20), { fill: 'i1' }),
+    shapeMark(`${id}:lock`, LOCK.body, { fill: 'bg0' }),
+    shapeMark(`${id}:lock:shackle`, LOCK.shackle, { stroke: 'bg0', width: STROKE.heavy }),
+  ]
+  return [
+    ...(slid > 0
+      ? [shapeMark(`${id}:lid`, boxPath(lid, RADIUS.large), { fill: 'i2', opacity: LID_OPACITY })]
+      : []),
+    ...transformMarks(lock, {
+      x,
+      y: y - 0.4 * box.height * (1 - easeBounceOut(dropped)),
+      scale: box.height / 60,
+      opacity: clamp(5 * dropped),
     }),
   ]
 }
 
 function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[] {
   const { id, segment, box, pose, exit, headX, provisional } = tray
-  const outline = boxPath({ ...inflateBox(box, PADDING - 1), y: box.y, height: box.height }, RADIUS.large)
+  const outline = outlineOf(box)
   const open = clamp(pose.open)
   const item = {
     kind: 'wal-segment',
@@ -203,10 +270,9 @@ function describeStatus(
     return { texts: [t(damage === 'torn' ? 'torn' : 'corrupt')], isStrong: true, isDamaged: true }
   if (provisional > 0.5) return { texts: [t('provisional'), t('provisionalBrief')] }
   if (pose.open > 0.5) return { texts: [t('openBytes', segment), t('open')], isStrong: true }
-  const isAmongNewest = maxSegments === 0 || tray.box.y > (blend.all('bracket')[0]?.pose.top ?? 0)
   const hasReleased = findPhase(blend, 'release')?.progress !== 0 || isReleasedBefore(tray, picture)
   if (pose.released > 0.5 && hasReleased)
-    return isAmongNewest
+    return isAmongNewest(tray, picture)
       ? {
           texts:
             maxSegments === 0 || !picture.geometry.hasPurge

@@ -1,7 +1,7 @@
 import { easeBounceOut, easeSinInOut } from 'd3'
 
 import { MIN_OPACITY } from '../../graphics/animation.ts'
-import { clamp, lerp, linePath, ORIGIN, type Box, type Point } from '../../graphics/geometry.ts'
+import { clamp, lerp, ORIGIN, type Box, type Point } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import {
   factLabel,
@@ -16,14 +16,14 @@ import { MONO_CHAR_EMS } from '../../graphics/text-width.ts'
 import { listEntries, type WalPicture } from './picture.ts'
 import { findFlaggedRecord, FLAG_LABEL_HEIGHT } from './pieces.ts'
 import { raftLogPresence } from './replay.ts'
-import { isSpotlight } from '../../shared/emphasis.ts'
-import { DASH, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { DB_HUE, DB_SHARE, FILE_HEIGHT, featuredDbMarks, measureFeaturedDb } from './featured-db.ts'
+import { STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** Icons around the origin, 24 units high: a cylinder for the db, and a sheet for a file. */
 const DB_ICON = 'M-10-8a10 4 0 0 1 20 0v16a10 4 0 0 1-20 0zM-10-8a10 4 0 0 0 20 0M-10 0a10 4 0 0 0 20 0'
 const FILE_ICON = 'M-9-12H3L9-6V12H-9ZM3-12V-6H9'
-/** The factor by which a spotlight enlarges the icons. */
-const FEATURED_ICON_SCALE = 1.5
+/** The opacity of the db's color over the entries that it covers. */
+const COVER_OPACITY = 0.55
 /** How far above its place a new flag appears, in pixels. */
 const FLAG_DROP = 36
 
@@ -56,6 +56,7 @@ export function flagMarks(picture: WalPicture): readonly Mark[] {
           ...ORIGIN,
           opacity: left,
         })),
+    ...coverMarks(picture),
     ...sweepMarks(picture),
     ...transformMarks(plantedFlagMarks(wal, true, picture), {
       x: 0,
@@ -91,10 +92,12 @@ function plantedFlagMarks(
     fill: 'i1',
     opacity: isNewest ? (findPhase(blend, 'file')?.progress ?? 1) : 1,
   } as const
-  const covered = [context.t('snapshotCovers', { index }), context.t('snapshotBrief', { index })]
+  const covered = [context.t('snapshotCovers', { index }), context.t('snapshotBrief', { index })].slice(
+    Number(geometry.isTerse),
+  )
   const before = factLabel(`${id}:before`, covered, x - 9 - rows.x, { ...style, x: x - 9, anchor: 'end' })
-  // A featured snapshot mentions a restart only while one is shown.
-  const mentionsRestart = !geometry.hasCounter || raftLogPresence(picture) > 0
+  // A story's featured snapshot mentions a restart only while one is shown.
+  const mentionsRestart = !geometry.hasCounter || geometry.isTerse || raftLogPresence(picture) > 0
   const replayed =
     before.length > 0
       ? mentionsRestart
@@ -113,6 +116,25 @@ function plantedFlagMarks(
   return transformMarks(marks, { ...ORIGIN, opacity: clamp(tray.pose.opacity) * tray.presence })
 }
 
+/** Spreads the featured db's color over the entries that its sweep has passed. The colored area reaches up to the db. */
+function coverMarks(picture: WalPicture): readonly Mark[] {
+  const { geometry, trays } = picture
+  const swept = sweptIndex(picture)
+  const last = listEntries(trays).findLast(({ record }) => record.index <= Math.ceil(swept))
+  if (!geometry.hasCounter || last === undefined || trays[0] === undefined) return []
+  const { rows } = geometry
+  const { box } = last
+  const [left, right] = [
+    rows.x - 6,
+    geometry.aside === null ? rows.x + rows.width : measureFeaturedDb(picture).x,
+  ]
+  const [top, x] = [trays[0].box.y - 4, box.x + clamp(swept - last.record.index + 1) * box.width]
+  const above = trays.findLast((tray) => tray.box.y < box.y)?.box
+  const step = above === undefined ? top : above.y + above.height + 4
+  const d = `M${left} ${top}H${right}V${step}H${x}V${box.y + box.height + 4}H${left}Z`
+  return [shapeMark('wal:cover', d, { fill: DB_HUE.fill, opacity: COVER_OPACITY })]
+}
+
 /** Draws the line that runs over the entries that the db already has. */
 function sweepMarks(picture: WalPicture): readonly Mark[] {
   const { context, geometry, blend, trays } = picture
@@ -127,20 +149,7 @@ function sweepMarks(picture: WalPicture): readonly Mark[] {
   const scale = font.label / 13
   const token = tokenMarks('wal:sweep:label', context.t('dbHasEntry', { index }))
   const half = ((token[0]?.item?.box.width ?? 0) * scale) / 2
-  const db = iconCenter(footerColumns(picture).dbBox, picture)
-  const tether = { x1: db.x, y1: db.y, x2: x, y2: box.y + box.height + 5 }
   const marks = [
-    // A featured snapshot ties the line to the db that it speaks for.
-    ...(geometry.hasCounter
-      ? [
-          shapeMark('wal:sweep:tether', linePath(tether), {
-            stroke: 'i1',
-            width: STROKE.strong,
-            dash: DASH.dotted,
-            round: true,
-          }),
-        ]
-      : []),
     shapeMark('wal:sweep', `M0-6V${box.height + 5}`, {
       x,
       y: box.y,
@@ -157,9 +166,25 @@ function sweepMarks(picture: WalPicture): readonly Mark[] {
   return transformMarks(marks, { ...ORIGIN, opacity: fadeInOut(progress, 14) })
 }
 
-function footerColumns({ geometry: { footer, isNarrow, hasPurge } }: WalPicture) {
+function footerColumns({ geometry: { footer, aside, isNarrow, hasPurge, hasCounter } }: WalPicture) {
+  if (aside !== null) {
+    const box = {
+      ...aside,
+      x: aside.x + 12,
+      y: aside.y + aside.height - FILE_HEIGHT,
+      width: aside.width - 12,
+      height: FILE_HEIGHT,
+    }
+    return { dbBox: box, fileBox: box }
+  }
   // On a wide stage, the first third is the purge's timer.
-  const [dbShare, fileShare] = isNarrow ? [0, 0.46] : hasPurge ? [0.3, 0.58] : [0.08, 0.42]
+  const [dbShare, fileShare] = hasCounter
+    ? [0, DB_SHARE + 0.015]
+    : isNarrow
+      ? [0, 0.46]
+      : hasPurge
+        ? [0.3, 0.58]
+        : [0.08, 0.42]
   const column = (from: number, to: number): Box => ({
     ...footer,
     x: footer.x + from * footer.width,
@@ -168,8 +193,8 @@ function footerColumns({ geometry: { footer, isNarrow, hasPurge } }: WalPicture)
   return { dbBox: column(dbShare, fileShare), fileBox: column(fileShare, 1) }
 }
 
-function iconScale({ context, geometry }: WalPicture): number {
-  return (geometry.font.label / 12) * (isSpotlight(context) ? FEATURED_ICON_SCALE : 1)
+function iconScale({ geometry }: WalPicture): number {
+  return geometry.font.label / 12
 }
 
 function iconCenter(column: Box, picture: WalPicture): Point {
@@ -202,9 +227,10 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
           context.t('holdsUpTo', { index: db.consistentIndex }),
           context.t('upTo', { index: db.consistentIndex }),
         ]
-  // When the snapshot is featured, the db stays swollen throughout its sweep.
-  const sweeping = geometry.hasCounter ? fadeInOut(findPhase(blend, 'sweep')?.progress ?? 1, 14) : 0
-  const pulse = Math.max(sweeping / 2, appearing === null ? 0 : Math.sin(Math.PI * appearing.progress))
+  const pulse = appearing === null ? 0 : Math.sin(Math.PI * appearing.progress)
+  const dbMarks = geometry.hasCounter
+    ? featuredDbMarks(dbTexts, picture)
+    : fileMarks('wal:db', dbBox, DB_ICON, dbName, dbTexts, pulse, picture)
   return [
     ...fittingLabel(
       'wal:no-snapshot',
@@ -212,15 +238,20 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
       footer.x + footer.width - hint.x,
       hint,
     ),
-    ...transformMarks(fileMarks('wal:db', dbBox, DB_ICON, dbName, dbTexts, pulse, picture), {
+    ...transformMarks(dbMarks, {
       ...ORIGIN,
       opacity: clamp(2 * shown - 1),
     }),
     ...blend.all('snapshot').flatMap(({ id, name, index, enter, exit }) => {
-      const fits = MONO_CHAR_EMS * font.name * name.length < fileBox.width - 40
-      const nameMarks = fileNameMarks(`${id}:name`, fits ? name : shortenFileName(name), font.name)
+      const fits = (text: string): boolean => MONO_CHAR_EMS * font.name * text.length < fileBox.width - 40
+      const shownName = [name, shortenFileName(name)].find(fits) ?? '.snap'
+      const nameMarks = fileNameMarks(`${id}:name`, shownName, font.name)
       const position = { index, hex: index.toString(16) }
-      const texts = [context.t('snapFileNote', position), context.t('snapFileBrief', position)]
+      const texts = [
+        context.t('snapFileNote', position),
+        context.t('snapFileBrief', position),
+        context.t('noKeysBrief'),
+      ].slice(geometry.isTerse ? -1 : 0)
       const item = { kind: 'snapshot', member: blend.view.member, text: name, box: fileBox } as const
       // The previous file is gone before the new one appears.
       const presence = clamp(exit === undefined ? 2 * (enter?.progress ?? 1) - 1 : 1 - 2 * exit.progress)
