@@ -16,7 +16,7 @@ import { layoutPieces, logCellBox } from './pieces.ts'
 import { findFirstShownIndex } from '../storage/first-shown-index.ts'
 import { measureQuadrants, quadrantBox } from './quadrants.ts'
 import { ackBarEnd, raftLogMarks } from './raft-log.ts'
-import { dimmingOf, panOf } from './subject.ts'
+import { dimmingOf, shiftOf } from './subject.ts'
 import { blendStates, findPhase } from '../storage/choreography.ts'
 import { OVERVIEW_CHOREOGRAPHY, type OverviewBlend } from './transitions.ts'
 import { walMarks } from './wal.ts'
@@ -65,11 +65,6 @@ export function findCutawayPoint(
         ? dbCenter(quadrants)
         : boxCenter(logCellBox(Math.min(what, last), last, quadrants))
   return { x: x - (what === 'ack' ? 30 : 0) - shiftOf(cutaway, context), y }
-}
-
-/** Returns how many pixels a narrow cutaway's contents have moved to the left. */
-function shiftOf({ isNarrow, isBare, box, pan, panWeight }: Cutaway, context: DrawContext): number {
-  return isNarrow && !isBare ? box.width * lerp(panOf(context), pan, panWeight) : 0
 }
 
 function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {

@@ -26,6 +26,8 @@ const COPY_NOTE_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
 const RESTORED_ROW_FADE_IN: Interval = { from: 0, to: 0.25 }
 const SLOT_FADE_IN: Interval = { from: 2 / 3, to: 1 }
 
+/** The pixels that a row needs for each of its lines. A low row keeps the last ones. */
+const LINE_HEIGHT = 12.5
 const COPY_NOTE_SINK_PX = 30
 const RESTORED_ROW_START_SCALE = 0.3
 
@@ -61,20 +63,18 @@ function frameMarks({ blend, quadrants, context }: Interior): readonly Mark[] {
   ]
 }
 
-/** Labels the rows that would not survive a crash yet: beside them if they are drawn in memory, and otherwise below. */
+/** Labels the rows that wait in memory, and would not survive a crash yet. */
 function unflushedMarks({ blend, quadrants, context }: Interior): readonly Mark[] {
-  const row = blend.all('row').find(({ pose }) => pose.hatch > 0)
-  if (row === undefined || blend.view.memory?.hasNoSpaceAlarm === true) return []
-  const { storeX, width, leaves, unflushed } = quadrants
+  const rows = blend.all('row').filter(({ pose }) => pose.hatch > 0)
+  const [row, last] = [rows[0], rows.at(-1)]
+  if (row === undefined || last === undefined) return []
+  const { storeX, width, unflushed } = quadrants
   const text = context.t('notFlushed')
-  const half = estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold) / 2
-  const at =
-    unflushed === null
-      ? { x: Math.min(boxCenter(row.pose).x, storeX + width - half), y: leaves.y + leaves.height + 16 }
-      : { x: row.pose.x - 8 - half, y: unflushed.y + unflushed.height / 2 + 4 }
-  return factLabel('db:unflushed', [text], width, {
-    ...at,
-    anchor: 'middle',
+  const before = row.pose.x - 8 - estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold)
+  const x = before >= storeX ? before : last.pose.x + last.pose.width + 8
+  return factLabel('db:unflushed', [text], storeX + width - x, {
+    x,
+    y: unflushed.y + unflushed.height / 2 + 4,
     size: FONT_SIZE.note,
     weight: WEIGHT.bold,
     fill: 'i1',
@@ -158,7 +158,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
     estimateTextWidth(named, FONT_SIZE.tiny, WEIGHT.regular, true) <= pose.width + 1 ? named : label,
     elide(row.key, pose.width, FONT_SIZE.tiny),
     row.value ?? '×',
-  ]
+  ].slice(-Math.max(1, Math.floor(pose.height / LINE_HEIGHT)))
   const isSelected = entry !== undefined && row.index === selected
   const cell = pieceCellMarks(id, pose, keyHue(row.key), lines, exit === undefined ? item : null, isSelected)
   if (piece.isDeleted) {

@@ -17,6 +17,7 @@ import { shapeMark, textMark, transformMarks, type Mark, type MarkItem } from '.
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
+import { shiftOf } from './subject.ts'
 import type { LivePiece, OverviewBlend, Passage } from './transitions.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { FONT_SIZE, RADIUS, WEIGHT } from '../graphics/measures.ts'
@@ -91,7 +92,7 @@ export function noteMarks(
  * drawn. `shown` is how far the receiving piece has appeared, from 0 to 1.
  */
 export function carry(
-  { quadrants }: Interior,
+  { quadrants, context }: Interior,
   id: string,
   label: string,
   from: Box,
@@ -126,9 +127,12 @@ export function carry(
   const at = pointOnCurve(start, control, end, easeCubicInOut(progressIn(TOKEN_TRAVEL, progress)))
   const token = tokenMarks(`${id}:token`, label)
   const half = (token[0]?.item?.box.width ?? 0) / 2
+  // The token stays in the part that a narrow overview has panned to.
+  const cutaway = context.layout.cutaways?.at(-1)
+  const left = quadrants.box.x + (cutaway === undefined ? 0 : shiftOf(cutaway, context))
   const moved = transformMarks(token, {
     y: at.y,
-    x: clamp(at.x, quadrants.box.x + half, quadrants.storeX + quadrants.width + 10 - half),
+    x: clamp(at.x, left + half, left + quadrants.box.width - half),
     opacity: visible,
     scale: lerp(TOKEN_START_SCALE, 1, visible),
   })

@@ -33,8 +33,8 @@ export interface Quadrants {
   /** The area of the key lanes, without their labels. It has the same columns as `leaves`. */
   readonly lanes: Box
   readonly leaves: Box & { readonly columns: number }
-  /** In a bare cutaway, the band in memory where a row waits for the db's flush. Otherwise it waits in the db. */
-  readonly unflushed: Pick<Box, 'y' | 'height'> | null
+  /** The band in memory where a row waits for the db's flush, above its place in the db. */
+  readonly unflushed: Pick<Box, 'y' | 'height'>
   /** The baseline of the last line on disk. */
   readonly footerY: number
 }
@@ -42,8 +42,10 @@ export interface Quadrants {
 /** The height in pixels of a narrow cutaway's header, which has its name and the choice of half. */
 const NARROW_HEADER = 44
 
-/** The heights in pixels of a bare cutaway's WAL and db, and of a row that is not flushed. */
-const [BARE_ROW_HEIGHT, UNFLUSHED_HEIGHT] = [70, 52]
+/** The height in pixels of a bare cutaway's WAL and db. */
+const BARE_ROW_HEIGHT = 70
+/** The height in pixels of a row that is not flushed. */
+const UNFLUSHED_HEIGHT = { bare: 52, regular: 34, compact: 20 }
 
 const cache = new MemoCache<Quadrants>(8)
 
@@ -72,6 +74,7 @@ export function measureQuadrants(
     const rowsHeight = isBare ? BARE_ROW_HEIGHT : clamp(footerY - diskTitleY - 72, 50, 124)
     const columns = { x: storeX + keyWidth, width: width - keyWidth }
     const lanesY = memoryTitleY + (isCompact ? 8 : 18)
+    const waitingHeight = UNFLUSHED_HEIGHT[isBare ? 'bare' : isCompact ? 'compact' : 'regular']
     const walY = diskTitleY + (isCompact ? 4 : 12)
     return {
       box,
@@ -100,14 +103,14 @@ export function measureQuadrants(
         height: bottom - 10 - walY,
         trayHeight: isBare ? BARE_ROW_HEIGHT : bottom - dividerY < 330 ? 30 : 38,
       },
-      lanes: { ...columns, y: lanesY, height: dividerY - (isCompact ? 26 : 36) - lanesY },
+      lanes: { ...columns, y: lanesY, height: dividerY - (isCompact ? 26 : 42) - lanesY },
       leaves: {
         ...columns,
         y: diskTitleY + (isBare ? 24 : 0.55 * (footerY - diskTitleY - rowsHeight)),
         height: rowsHeight,
         columns: clamp(Math.floor(columns.width / (isBare ? 70 : 47)), 3, 12),
       },
-      unflushed: isBare ? { y: dividerY - UNFLUSHED_HEIGHT - 5, height: UNFLUSHED_HEIGHT } : null,
+      unflushed: { y: dividerY - waitingHeight - (isCompact && !isBare ? 3 : 5), height: waitingHeight },
       footerY,
     }
   })

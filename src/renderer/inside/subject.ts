@@ -4,6 +4,7 @@ import type { PacingSegment } from '../../model/frames/episode.ts'
 import type { StoragePart } from '../../model/frames/storage.ts'
 import type { DrawInputs } from '../shared/draw-context.ts'
 import { clamp, lerp } from '../graphics/geometry.ts'
+import type { Cutaway } from '../layout/cutaway.ts'
 import type { Subject } from '../shared/input.ts'
 import { instantOf, afterHold } from '../../model/playhead-time.ts'
 
@@ -42,6 +43,11 @@ export function dimmingOf(
         : clamp((viewMs(at) - viewMs(afterHold(subject.at)) - LINGER_MS) / DIM_MS)
     return lerp(before, subject.parts.includes(part) ? 0 : 1 - isOver, clamp(age(subject.at) / DIM_MS))
   }, 0)
+}
+
+/** Returns how many pixels a narrow cutaway's contents have moved to the left. */
+export function shiftOf({ isNarrow, isBare, box, pan, panWeight }: Cutaway, context: DrawInputs): number {
+  return isNarrow && !isBare ? box.width * lerp(panOf(context), pan, panWeight) : 0
 }
 
 /** Returns the half that the captions are about, from 0 (log) to 1 (store). A subject may begin in the store and end in the log. */
