@@ -13,6 +13,7 @@ import {
   type LivePiece,
   type RevisionsPicture,
 } from './picture.ts'
+import { ANSWERED_AT } from './client.ts'
 import { listEventProgress } from './tokens.ts'
 import { STROKE, WEIGHT } from '../../graphics/measures.ts'
 
@@ -191,7 +192,7 @@ function describeRead(picture: RevisionsPicture): Note | null {
   const { context, regions, all } = picture
   const read = findRead(picture)
   if (read === undefined || regions.results !== null) return null
-  const isAnswered = (read.enter?.transition.phases.get('answer') ?? 1) > 0.85
+  const isAnswered = (read.enter?.transition.phases.get('answer') ?? 1) > ANSWERED_AT
   const results = all('result')
     .filter(({ key, exit }) => isAnswered && exit === undefined && read.lanes.includes(key))
     .map(

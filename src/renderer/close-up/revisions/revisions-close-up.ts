@@ -5,6 +5,7 @@ import { fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
 import { textMark, type Mark } from '../../graphics/mark.ts'
 import { estimateTextWidth } from '../../graphics/text-width.ts'
 import type { CloseUpInput } from '../input.ts'
+import { clientMarks, findClientBox } from './client.ts'
 import { measureGrid } from './grid.ts'
 import { noteMarks, resultsMarks } from './gutter.ts'
 import { barMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
@@ -33,11 +34,10 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   if (picture.application !== undefined)
     return [...counterMarks(picture), ...emptyMarks(picture), ...picture.application.draw(picture)]
   const { all } = picture
-  const hasRows = picture.regions.rows.height > 0
+  const [hasRows, client] = [picture.regions.rows.height > 0, findClientBox(picture)]
   return [
     ...(isCounterOnLine(picture) || picture.regions.isBare ? [] : counterMarks(picture)),
-    ...resultsMarks(picture),
-    ...noteMarks(picture),
+    ...(client === null ? [...resultsMarks(picture), ...noteMarks(picture)] : clientMarks(client, picture)),
     ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
     ...(hasRows ? headingMarks(picture) : []),
     ...emptyMarks(picture),

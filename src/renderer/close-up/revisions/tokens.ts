@@ -7,7 +7,6 @@ import {
   boxCenter,
   circlePath,
   clamp,
-  lerp,
   lerpPoint,
   ORIGIN,
   type Point,
@@ -15,6 +14,7 @@ import {
 import { findPhase } from '../../storage/choreography.ts'
 import { arrowMarks, fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
+import { findClientBox } from './client.ts'
 import { measureGrid } from './grid.ts'
 import { findLane, formatWrite, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { isCurrentAt, laneId } from './pieces.ts'
@@ -33,7 +33,7 @@ function tokenScale({ context, regions }: RevisionsPicture): number {
   return isSpotlight(context) && regions.density === 'roomy' ? SPOTLIGHT_TOKEN_SCALE : 1
 }
 
-/** Draws a write's token, which comes along its lane to the end of the history, and becomes the new bar there. */
+/** Draws a write's token, which comes from the client, or else along its lane, to the end of the history, and becomes the new bar there. */
 export function writeTokenMarks(bar: LivePiece<'bar'>, picture: RevisionsPicture): readonly Mark[] {
   const { phases, before } =
     bar.enter?.phase === 'tick' ? bar.enter.transition : { phases: null, before: null }
@@ -45,29 +45,31 @@ export function writeTokenMarks(bar: LivePiece<'bar'>, picture: RevisionsPicture
   const scale = tokenScale(picture)
   const half = ((marks[0]?.item?.box.width ?? 0) * scale) / 2
   const end = Math.min(measureGrid(before.revisions, picture).head + half, lanes.x + lanes.width - half)
-  const x = lerp(lanes.x + half, end, easeCubicInOut(arrived))
+  const client = findClientBox(picture)
+  const from = client === null ? { x: lanes.x + half, y: lane.pose.y } : boxCenter(client)
   return transformMarks(marks, {
-    x,
-    y: lane.pose.y,
+    ...lerpPoint(from, { x: end, y: lane.pose.y }, easeCubicInOut(arrived)),
     scale,
     opacity: Math.min(clamp(6 * arrived), clamp(2 - 2.5 * ticked)),
   })
 }
 
-/** In a spotlight, draws a read as a token, which pushes the read line along its key's lane. */
+/** In a spotlight, draws a read as a token, which comes from the client and pushes the read line along its key's lane. */
 export function readTokenMarks(
   { id, pose }: LivePiece<'readLine'>,
   picture: RevisionsPicture,
 ): readonly Mark[] {
   const key = picture.all('request').findLast(({ verb }) => verb === 'get')?.lanes[0]
   const lane = key === undefined ? undefined : findLane(picture, laneId(key))
-  const opacity = fadeInOut(findPhase(picture, 'read')?.progress ?? 1)
-  if (!isSpotlight(picture.context) || lane === undefined || opacity <= 0) return []
+  const progress = findPhase(picture, 'read')?.progress ?? 1
+  const [opacity, client] = [fadeInOut(progress, 12), findClientBox(picture)]
+  if (client === null || lane === undefined || opacity <= 0) return []
   const { lanes } = picture.regions
   const [marks, scale] = [tokenMarks(`${id}:token`, `get ${key}`), tokenScale(picture)]
   const half = ((marks[0]?.item?.box.width ?? 0) * scale) / 2
   const x = Math.min(pose.x + half, lanes.x + lanes.width - half)
-  return transformMarks(marks, { x, y: lane.pose.y, scale, opacity })
+  const at = lerpPoint(boxCenter(client), { x, y: lane.pose.y }, easeCubicInOut(clamp(3 * progress)))
+  return transformMarks(marks, { ...at, scale, opacity })
 }
 
 /** Draws a read's way from the index to the db: a pointer from the picked dot to its row, and the value that comes back. */
@@ -87,8 +89,11 @@ export function lookupMarks(request: LivePiece<'request'>, picture: RevisionsPic
     const tip = lerpPoint({ ...dot, y: dot.y + 1 }, row, easeCubicInOut(request.enter?.progress ?? 1))
     const hasPointer = picked.length === 1 && line === null && bar.row.key !== picture.key
     const from = { x: dot.x + 20, y: boxCenter(regions.rows).y }
+    const client = findClientBox(picture)
     const to =
-      regions.results === null ? boxCenter(regions.note) : { x: regions.results.x + TOKEN_MARGIN, y: lane.y }
+      client !== null || regions.results === null
+        ? boxCenter(client ?? regions.note)
+        : { x: regions.results.x + TOKEN_MARGIN, y: lane.y }
     return [
       ...arrowMarks(`${request.id}:${bar.id}:pointer`, dot, dot, tip, hasPointer ? presenceOf(request) : 0),
       ...flyMarks(
