@@ -192,8 +192,8 @@ export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, conte
 }
 
 /**
- * Draws a vote request around the origin, as a ballot with the index and the term's color of the candidate's last entry.
- * Returns null for any other message, in a list of writes, and unless the members stand in a line.
+ * Draws a vote request around the origin, as a ballot in the color of the candidate's last term. If there is room, it
+ * says where the candidate's log ends. Returns null for any other message, in a list of writes, and unless the members stand in a line.
  */
 export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,
@@ -206,14 +206,16 @@ export function voteRequestGlyph(
     (type !== 'MsgVote' && type !== 'MsgPreVote')
   )
     return null
-  const size =
-    messageScale(context) * (layout.minFontSize + ((layout.logs?.isNarrow ?? layout.lineup.isRow) ? 0 : 2.5))
-  const text = `${index}?`
-  const box = boxAround(ORIGIN, estimateTextWidth(text, size, WEIGHT.bold) + 0.8 * size, 1.9 * size)
+  const size = messageScale(context) * layout.minFontSize
   const isPreVote = type === 'MsgPreVote'
+  const [text, note] = [t(isPreVote ? 'askPreVote' : 'askVote'), t('logEndsBrief', { index })]
+  const noteWidth = estimateTextWidth(note, layout.minFontSize, WEIGHT.medium)
+  const hasNote = layout.logs !== undefined && noteWidth <= layout.lineup.arcRoom
+  const width = Math.max(estimateTextWidth(text, size, WEIGHT.bold), hasNote ? noteWidth : 0)
+  const box = boxAround(ORIGIN, width + 0.8 * size, (hasNote ? 2.8 : 1.9) * size)
   const item = {
     kind: 'message',
-    text: `${t(isPreVote ? 'askPreVote' : 'askVote')} ${t('logEndsAt', { index })}`,
+    text: `${text} ${t('logEndsAt', { index })}`,
     box,
   } as const
   const paint = {
@@ -227,7 +229,20 @@ export function voteRequestGlyph(
     box,
     marks: [
       shapeMark(`message:${id}`, ballotPath(box, 7), paint),
-      textMark(`message:${id}:text`, text, { y: BASELINE_EMS * size, size, weight: WEIGHT.bold }),
+      textMark(`message:${id}:text`, text, {
+        y: (BASELINE_EMS - (hasNote ? 0.5 : 0)) * size,
+        size,
+        weight: WEIGHT.bold,
+      }),
+      ...(hasNote
+        ? [
+            textMark(`message:${id}:note`, note, {
+              y: 0.95 * size,
+              size: layout.minFontSize,
+              weight: WEIGHT.medium,
+            }),
+          ]
+        : []),
     ],
   }
 }

@@ -15,6 +15,8 @@ export interface ColumnsRequest {
   readonly width: number
   readonly pitch: number
   readonly minPitch: number
+  /** The least number of columns to aim for. The default is `MIN_COLUMNS`. */
+  readonly minColumns?: number
   /** Logs of up to this many entries are not folded if columns of the minimum width avoid it. */
   readonly unfoldedLength: number
   /** Returns whether an index needs only a thin column. */
@@ -36,7 +38,8 @@ export interface Span {
 const WEIGHT = { thin: 0.3, wide: 1.5, fold: 1, outerFold: 0.3 }
 /** Columns grow by up to this factor to fill the width. */
 const MAX_STRETCH = 1.35
-const [MIN_COLUMNS, MIN_FOLD, SPARE_COLUMNS] = [4, 4, 2]
+export const MIN_COLUMNS = 4
+const [MIN_FOLD, SPARE_COLUMNS] = [4, 2]
 /** Columns give way to whole labels until this many are left. */
 const MIN_LABELED_COLUMNS = 3
 
@@ -46,9 +49,9 @@ const MIN_LABELED_COLUMNS = 3
  * if that keeps their labels whole.
  */
 export function chooseColumns(request: ColumnsRequest): readonly Span[] {
-  const { width, pitch, labelWidth = () => 0 } = request
+  const { width, pitch, minColumns = MIN_COLUMNS, labelWidth = () => 0 } = request
   const shortensLabel = (span: Span): boolean => !span.isFold && span.width < labelWidth(span.first)
-  let count = Math.max(MIN_COLUMNS, Math.round(width / pitch))
+  let count = Math.max(minColumns, Math.round(width / pitch))
   let spans = fillColumns(request, count, SPARE_COLUMNS)
   while (count >= MIN_LABELED_COLUMNS && spans.some(shortensLabel)) spans = fillColumns(request, count--, 0)
   return spans

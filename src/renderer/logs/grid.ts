@@ -8,7 +8,14 @@ import { lerp, type Box } from '../graphics/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
 import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
 import { measureLabeledCell } from '../shared/log-cell.ts'
-import { chooseColumns, edgeOf, type ColumnsRequest, type LogShape, type Span } from './columns.ts'
+import {
+  chooseColumns,
+  MIN_COLUMNS,
+  edgeOf,
+  type ColumnsRequest,
+  type LogShape,
+  type Span,
+} from './columns.ts'
 import type { LogsLayout } from '../layout/logs-layout.ts'
 import { layoutWrites } from './writes.ts'
 
@@ -52,7 +59,9 @@ const PITCH = { labeled: 8, notation: 5.4, narrow: 5.6, narrowNotation: 3, min: 
 const MAX_COLUMNS = {
   labeled: { wide: 7, narrow: Infinity },
   notation: { wide: 12, narrow: Infinity },
-  featured: { wide: 4.8, narrow: 3.2 },
+  featured: { wide: 4, narrow: 3.2 },
+  /** A featured commit is about one entry. The one before it shows what committed looks like. */
+  commit: { wide: 2, narrow: 2 },
 }
 /** A write's label gets room for up to this many characters. A longer one would leave too few columns. */
 const MAX_WHOLE_LABEL = 12
@@ -200,8 +209,9 @@ function describeColumns(
   const pitch = isNarrow
     ? PITCH[notation ? 'narrowNotation' : 'narrow']
     : PITCH[notation ? 'notation' : 'labeled']
+  const featured = isFeatured(context, 'commit') ? 'commit' : 'featured'
   const maxColumns =
-    MAX_COLUMNS[notation ? 'notation' : isFeatured(context, 'log-ends') ? 'featured' : 'labeled'][
+    MAX_COLUMNS[notation ? 'notation' : isFeatured(context, 'log-ends') ? featured : 'labeled'][
       isNarrow ? 'narrow' : 'wide'
     ]
   const selected = options?.entry?.index ?? 0
@@ -226,6 +236,7 @@ function describeColumns(
     end: options?.end ?? null,
     width: cells.width,
     pitch: Math.max(pitch * minFontSize, cells.width / maxColumns),
+    ...(maxColumns < MIN_COLUMNS && { minColumns: Math.ceil(maxColumns) }),
     minPitch: PITCH.min * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
     // A projector's large type would leave a lecture too few entries to compare.
