@@ -3,6 +3,7 @@ import { easeCubicInOut } from 'd3'
 import { flightEnd, resetsTimer } from '../model/frames/world.ts'
 import {
   isAboutTimers,
+  isFeatured,
   isOutlining,
   isFlightEmphasized,
   showsVariablesInDiscs,
@@ -21,6 +22,7 @@ import { partitionLabelsPass, partitionPass, slashPass } from './ring/partition.
 import { liftPass } from './ring/storage.ts'
 import { calloutPass, hideCoveredText, notesPass, selectionPass } from './ring/overlays.ts'
 import { quorumChangePass } from './ring/quorum-change.ts'
+import { quorumGaugePass } from './ring/quorum-gauge.ts'
 import { quorumRowsPass, talliesPass } from './ring/tallies.ts'
 import type { StageLayout } from './layout/layout.ts'
 import { arcsPass, partitionLinesPass } from './logs/arcs.ts'
@@ -52,6 +54,7 @@ const closeUpPass: DrawPass = (context, below) => context.insideView.closeUpPass
 /** The passes in paint order. The callout is painted over all of them. */
 const PASSES: readonly DrawPass[] = [
   quorumRowsPass,
+  quorumGaugePass,
   partitionPass,
   linksPass,
   routesPass,
@@ -157,7 +160,8 @@ export function buildStageDrawing(
   const ignoresLayers = options.logs?.notation === false && !showsWritesOnly(options)
   const has = (layer: StageLayer): boolean =>
     (options.emphasis.layers.includes(layer) || (ignoresLayers && layer !== 'menu')) &&
-    (options.inside === undefined || !CLUSTER_LAYERS.has(layer))
+    (options.inside === undefined || !CLUSTER_LAYERS.has(layer)) &&
+    (layer !== 'wal' || !isFeatured(options, 'quorum'))
   const drawInputs: DrawInputs = {
     ...options,
     ...moment,

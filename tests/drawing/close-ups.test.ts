@@ -118,19 +118,19 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
 
 /** For each step of a demo or its what-if, a text that is fully drawn at its end, and not yet at the previous step's. */
 const DEMO_RESULTS: readonly (readonly [DemoId, boolean, readonly (string | null)[]])[] = [
-  ['revision-history', false, ['rev 9', 'rev 10', 'rev 11', null]],
+  ['revision-history', false, ['rev 9', 'rev 10', 'rev 11', 'get city --rev=9 · paris', null]],
   ['revision-history', true, ['rev 9', '×', 'rev 11', null]],
-  ['read-the-past', false, ['revision 12', 'read at 10', 'At revision 10', null]],
+  ['read-the-past', false, ['revision 12', 'read at 10', 'get city --rev=10 · paris', null]],
   ['read-the-past', true, ['revision 12', 'compacted at 11', 'read at 10', null]],
   ['compaction', false, ['rev 12', 'compacted at 12', null, null]],
   ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
-  ['wal-rotation', false, ['20', '22', 'preallocated file', 'first entry: 0x17 = 23', '23']],
+  ['wal-rotation', false, ['20', '22', 'closed at 1,120 B', '23']],
   [
     'snapshot',
     false,
-    ['24', 'over 25: take a snapshot', null, 'snapshot', '2 entries since the last snapshot'],
+    ['24', 'over 25: take a snapshot', null, 'Snapshot at 26', '2 entries since the last snapshot'],
   ],
-  ['purge', false, ['34', 'purging now · keep 3', 'deleted', null]],
+  ['purge', false, ['34', 'purging now · keep 3', 'purge in 30 s', null]],
 ]
 
 // A script ends its steps at shares of a hold, which must match the close-ups' phases.
@@ -155,7 +155,13 @@ test.each(DEMO_RESULTS)(
           emphasis: createEmphasis({ mode: 'spotlight', parts: view.parts ?? [] }),
         })
         expect(findTextProblems(marks, { x: 0, y: 0, ...size })).toEqual([])
-        return marks.flatMap((mark) => (mark.kind === 'text' && mark.opacity > 0.95 ? mark.text : []))
+        return marks.flatMap((mark) =>
+          mark.kind === 'text' && mark.opacity > 0.95
+            ? mark.text
+            : mark.id === 'revisions:client'
+              ? (mark.item?.text ?? [])
+              : [],
+        )
       })
     })
     expect(drawn).toHaveLength(results.length)

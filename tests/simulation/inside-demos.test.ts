@@ -21,6 +21,7 @@ const EVENTS: { readonly [K in StepCaption['kind']]?: TraceEventKind } = {
   'history-put-again': 'applied',
   'history-delete': 'applied',
   'history-recreate': 'applied',
+  'history-read': 'read-served',
   'read-cause': 'read-served',
   'read-effect': 'read-served',
   'read-compact': 'rows-compacted',

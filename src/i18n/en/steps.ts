@@ -115,7 +115,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`etcd refuses a change that puts the quorum at risk.`} A new member counts before it can vote.`,
   'replace-setup': ({ dead }) => p`${b`${name(dead)} is down for good.`} How do you replace it?`,
   'replace-preview': ({ dead, up, quorum }) =>
-    p`${b`If you added first, ${name(dead)} would still count.`} With ${up} up, the quorum would be ${quorum}.`,
+    p`${b`If you added first, ${name(dead)} would still count.`} You would need ${quorum} members, and have ${up} up.`,
   'replace-remove': ({ dead, voters, quorum }) =>
     p`${b`So remove ${name(dead)} first.`} That leaves ${voters} voters, and the quorum is ${quorum}.`,
   'replace-add': ({ member, voters, quorum }) =>
@@ -150,6 +150,8 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`A put to ${code(key)} gets revision ${revision}.`} All keys share one counter.`,
   'history-put-again': ({ key, old, revision }) =>
     p`${b`${code(key)} changes again at revision ${revision}.`} ${code(old)} ends there, but its row stays.`,
+  'history-read': ({ key, value, revision }) =>
+    p`${b`You ask for ${code(key)} at revision ${revision}.`} It is still ${code(value)} there.`,
   'history-rule': ({ key }) =>
     p`${b`etcd never overwrites a value.`} Each change adds a revision, so ${code(key)} keeps its history.`,
   'history-what-if': ({ key }) => p`What if ${code(key)} is deleted?`,
@@ -186,8 +188,6 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'rotation-setup': () => b`First, writes fill the WAL until it must rotate.`,
   'rotation-cause': () => b`Entries fill the segment past its size limit.`,
   'rotation-effect': ({ member }) => b`${name(member)} closes the segment and opens a new one.`,
-  'rotation-name': ({ seq, index, hex }) =>
-    p`${b`The file’s name says where it starts.`} Segment ${seq} begins at entry ${index}, or ${code(hex)} in hex.`,
   'rotation-rule': () =>
     p`${b`New entries go to the new segment.`} Rotation lets etcd delete old entries a file at a time.`,
   'rotation-what-if': () => p`What if a write does not fit?`,

@@ -1,4 +1,4 @@
-import { b, codeTextPart as code, memberTextPart as name, p, type StepCaptionTable } from '../text-part.ts'
+import { b, memberTextPart as name, p, type StepCaptionTable } from '../text-part.ts'
 import type {
   ActionCaptionFacts,
   RepairKind,
@@ -133,6 +133,8 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`写入${quote(key)}，得到修订号 ${revision}。`}所有键共用一个计数器。`,
   'history-put-again': ({ key, old, revision }) =>
     p`${b`${quote(key)}在修订号 ${revision} 再次改变。`}${quote(old)}到此为止，但它的行还在。`,
+  'history-read': ({ key, value, revision }) =>
+    p`${b`你读取${quote(key)}在修订号 ${revision} 时的值。`}读到的仍是${quote(value)}。`,
   'history-rule': ({ key }) =>
     p`${b`etcd 从不覆盖旧值。`}每次改动都新增一个修订号，所以${quote(key)}的历史都在。`,
   'history-what-if': ({ key }) => p`如果删除${quote(key)}呢？`,
@@ -166,8 +168,6 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'rotation-setup': () => b`先不断写入，直到 WAL 需要切分。`,
   'rotation-cause': () => b`条目不断追加，当前段超过了大小上限。`,
   'rotation-effect': ({ member }) => b`${name(member)} 关闭这一段，新开一段。`,
-  'rotation-name': ({ seq, index, hex }) =>
-    p`${b`文件名标明它的起点。`}序号 ${seq}，从条目 ${index} 开始，十六进制写作 ${code(hex)}。`,
   'rotation-rule': () => p`${b`新条目写入新的段。`}切分之后，旧条目就能按整个文件删除。`,
   'rotation-what-if': () => p`如果一次写入装不下呢？`,
   'oversize-cause': ({ member }) => p`${b`这次写入太大，装不下。`}${name(member)} 照样追加，远远超出上限。`,

@@ -56,6 +56,8 @@ export type FeaturedPart =
   | 'log-ends'
   /** Acknowledgments fly into the leader's tally, and the messages that carry the commit index or are lost are drawn. */
   | 'commit'
+  /** Below the ring, a gauge has the voters in a row, and says how many more may fail. The discs show only their logs. */
+  | 'quorum'
   /** The entries that etcd writes for itself are labeled. */
   | 'internal-entries'
   /** A member's overview shows its four structures at once, without dimming any. */
@@ -80,7 +82,7 @@ export type FeaturedPart =
 export const RAFT_VARIABLES = ['currentTerm', 'votedFor', 'nextIndex', 'matchIndex'] as const
 export type RaftVariable = (typeof RAFT_VARIABLES)[number]
 
-/** A span of simulated microseconds in which the ring shows what one more voter would do to the quorum. */
+/** A span of simulated microseconds in which the quorum gauge shows what one more voter would do to the quorum. */
 interface AdditionPreview {
   readonly from: number
   readonly to: number

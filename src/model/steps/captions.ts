@@ -109,6 +109,7 @@ export interface StorageCaptionFacts {
   'history-put': { readonly key: string; readonly value: string; readonly revision: number }
   'history-other-key': { readonly key: string; readonly revision: number }
   'history-put-again': { readonly key: string; readonly old: string; readonly revision: number }
+  'history-read': { readonly key: string; readonly value: string; readonly revision: number }
   'history-rule': { readonly key: string }
   'history-what-if': { readonly key: string }
   'history-delete': { readonly key: string; readonly revision: number }
@@ -133,7 +134,6 @@ export interface StorageCaptionFacts {
   'rotation-setup': object
   'rotation-cause': object
   'rotation-effect': { readonly member: Name }
-  'rotation-name': { readonly seq: number; readonly index: number; readonly hex: string }
   'rotation-rule': object
   'rotation-what-if': object
   'oversize-cause': { readonly member: Name }

@@ -1,3 +1,4 @@
+import { clamp, type Box } from '../graphics/geometry.ts'
 import { DISC_RADIUS, type StageSize } from './layout-constraints.ts'
 
 /** The height of a row's heading, and the space around a disc, in pixels. */
@@ -5,6 +6,12 @@ export const [QUORUM_HEADING_HEIGHT, QUORUM_PADDING] = [34, 10]
 /** Up to seven members fit these columns, so that the discs keep their size and position as the cluster grows. */
 const MIN_COLUMNS = 4
 const MIN_SCALE = 0.4
+
+/** Returns the band at the bottom of the stage that the quorum gauge takes from the ring. */
+export function measureGaugeBand({ width, height }: StageSize): Box {
+  const band = Math.round(clamp(Math.min(0.29 * height, 0.27 * width), 88, 220))
+  return { x: 0, y: height - band, width, height: band }
+}
 
 /** Adds each member to the upper row if it raises the quorum, and else to the lower. Returns null if they do not fit. */
 export function arrangeQuorumRows(count: number, { width, height }: StageSize) {

@@ -1,15 +1,15 @@
 import { easeBackOut, easeCubicIn, easeCubicInOut } from 'd3'
 
-import { quorumSize } from '../../base/quorum.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext, DrawPass, QuorumChange } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { isFeatured } from '../shared/emphasis.ts'
 import { placeBoxCached } from '../shared/placement.ts'
 import { quorumBarWidth, quorumCellOffset, quorumLineMark, smallMemberMarks } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { takenBoxes } from './overlays.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** The card opens as the members reach their seats. Then the voters change, and then the quorum. */
 const OPEN: Interval = { from: 0.19, to: 0.27 }
@@ -28,17 +28,14 @@ const [SIDE_EMS, HEIGHT_EMS] = [1.2, 5.1]
  */
 export const quorumChangePass: DrawPass = (context, below) => {
   const { motion, glide, has, t, hidesHints } = context
-  const change = motion.quorumChange ?? previewAddition(context)
-  const isPreview = motion.quorumChange === null
-  if (change === null || !has('quorum') || hidesHints === true) return []
+  const change = motion.quorumChange
+  if (change === null || !has('quorum') || hidesHints === true || isFeatured(context, 'quorum')) return []
   const { from, to, progress } = change
   const scale = easeBackOut(progressIn(OPEN, progress)) * (1 - easeCubicIn(progressIn(CLOSE, progress)))
   if (progress <= OPEN.from) return []
   const texts = [
-    isPreview ? t('ifAddedFirst') : t('votersChange', { from: from.voters, to: to.voters }),
-    isPreview
-      ? t('upAndNeeded', { n: countUp(change, context), quorum: to.quorum })
-      : t('quorumChange', { from: from.quorum, to: to.quorum }),
+    t('votersChange', { from: from.voters, to: to.voters }),
+    t('quorumChange', { from: from.quorum, to: to.quorum }),
   ] as const
   const widthEms = Math.max(
     quorumBarWidth(Math.max(from.voters, to.voters), SIDE_EMS),
@@ -65,19 +62,6 @@ export const quorumChangePass: DrawPass = (context, below) => {
   return []
 }
 
-/** Returns the change that adding a voter would make, while the emphasis previews it. */
-function previewAddition({ emphasis: { preview }, world, at }: DrawContext): QuorumChange | null {
-  if (preview === undefined) return null
-  const { from, to } = preview
-  const voters = world.members.filter(({ isVoter }) => isVoter).length
-  return {
-    from: { voters, quorum: quorumSize(voters) },
-    to: { voters: voters + 1, quorum: quorumSize(voters + 1) },
-    subject: '',
-    progress: lerp(OPEN.from, CLOSE.from, progressIn({ from, to }, at)),
-  }
-}
-
 /** Counts the running voters other than the subject. */
 function countUp({ subject }: QuorumChange, { world }: DrawContext): number {
   return world.members.filter(
@@ -93,14 +77,12 @@ function cardMarks(
   context: DrawContext,
 ): readonly Mark[] {
   const id = 'quorum-change'
-  const dash = context.motion.quorumChange === null ? DASH.long : []
   const item = { kind: 'annotation', text: `${voters}, ${quorum}`, box } as const
   return [
     shapeMark(id, boxPath(box, RADIUS.card), {
       fill: 'bg2',
       stroke: 'i1',
       width: STROKE.regular,
-      dash,
       item,
     }),
     ...transformMarks(barMarks(id, change, SIDE_EMS * size, context), { x: 0, y: box.y + 1.35 * size }),

@@ -84,11 +84,20 @@ test('featured timers take the place of the logs', () => {
   expect(ids.filter((id) => id.startsWith('entry:'))).toEqual([])
 })
 
-test('a preview shows that one more voter would raise the quorum, while a dead one still counts', () => {
+test.each([
+  [null, '3 needed, 1 may fail', 'i1'],
+  [0.4, '4 needed, none may fail', 'bad'],
+  [0.7, '4 needed, one more fails: no majority', 'bad'],
+  [1, '3 needed, 1 may fail', 'i1'],
+])('with a dead voter, at %s of the preview of another, the gauge says "%s"', (progress, text, stroke) => {
   const world = withMembers(createHealthyTestWorld(5), { n5: { status: 'down' } })
-  const preview = { from: FIXTURE_TIME - 100, to: FIXTURE_TIME }
-  const { marks } = drawTestStage(world, { emphasis: spotlight({ messages: [], preview }) })
-  expect(marks.find(({ id }) => id === 'quorum-change')?.item?.text).toBe('if you add first, 4 up, 4 needed')
+  const from = FIXTURE_TIME - 100 * (progress ?? 0)
+  const emphasis = spotlight({
+    parts: ['quorum'],
+    ...(progress !== null && { preview: { from, to: from + 100 } }),
+  })
+  const { marks } = drawTestStage(world, { emphasis })
+  expect(marks.find(({ id }) => id === 'gauge')).toMatchObject({ item: { text }, stroke })
 })
 
 const HIGHLIGHTS = createEmphasis({

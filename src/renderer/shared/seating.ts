@@ -19,6 +19,7 @@ import { MemoCache } from '../graphics/memo-cache.ts'
 import { blendCloseUps } from '../layout/close-up-layout.ts'
 import { blendCutaways } from '../layout/cutaway.ts'
 import { blendLogsLayouts } from '../layout/logs-layout.ts'
+import { measureGaugeBand } from '../layout/quorum-layout.ts'
 
 /** The members in clockwise order, and their partition groups. Determines the layout. */
 export interface Seating {
@@ -96,7 +97,10 @@ export function layoutSeating(
       layoutOverview(params, member, isBare ? 'both' : half),
     )
   }
-  return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))
+  const ring = parts.includes('quorum')
+    ? { ...params, size: { ...params.size, height: measureGaugeBand(size).y } }
+    : params
+  return layouts.getOrCompute(JSON.stringify(ring), () => layoutStage(ring))
 }
 
 /** A layout in the middle of a glide. Members that are arriving or leaving have a `presence` between 0 and 1. */

@@ -14,8 +14,10 @@ import { call, obstacleOf } from '../writes.ts'
 
 /** Long enough for a write to reach the db file, and for the next one not to count as part of a burst. */
 export const QUIET_MICROS: SimMicros = 160_000
-/** Real milliseconds for a set-up, for the view to open before anything moves, and for a wait between two motions. */
-const [SETUP_MS, OPENING_MS, GAP_MS] = [2600, 700, 200]
+/** Real milliseconds for a set-up, and for the view to open before anything moves. */
+const [SETUP_MS, OPENING_MS] = [2600, 700]
+/** Real milliseconds for a wait between two motions. */
+export const GAP_MS = 200
 
 interface Place extends Pick<StepView, 'messages'> {
   readonly focus: CloseUp | null

@@ -18,13 +18,13 @@ const CHANGE_VIEW: StepView = { stage: 'cluster', messages: ['ClientRequest', 'M
 
 export const MEMBER_DEMOS: Readonly<Record<DemoId<'members'>, DemoScript>> = {
   'add-member': {
-    parts: [],
+    parts: ['quorum'],
     obstacle: ({ members }) => (members.length >= MAX_PLAYGROUND_MEMBERS ? { why: 'member-limit' } : null),
     attempt: showAddMember,
     whatIf: showRefusedMember,
   },
   'replace-member': {
-    parts: [],
+    parts: ['quorum'],
     obstacle: requireThreeVoters,
     attempt: showReplacement,
     whatIf: showAddFirst,
@@ -86,16 +86,16 @@ function showReplacement(from: Rehearsal): PlanResult {
   playPreview(from, dead)
   const removal = requestChange(from, dead)
   if (removal.configured === undefined) return failureOf(removal.rehearsal)
-  removal.rehearsal.play(1900, removal.configured.at - 1)
+  removal.rehearsal.play(1500, removal.configured.at - 1)
   playQuorumChange(removal.rehearsal, removal.configured)
   const { voters, quorum } = removal.configured
-  removal.rehearsal.wait(removal.rehearsal.heartbeatMicros)
-  removal.rehearsal.play(500)
+  removal.rehearsal.wait(removal.rehearsal.heartbeatMicros / 2)
+  removal.rehearsal.play(200)
   removal.rehearsal.endStep({ kind: 'replace-remove', dead, voters, quorum })
   const { rehearsal, configured } = requestChange(removal.rehearsal, null)
   if (configured === undefined) return failureOf(rehearsal)
   const { subject: member } = configured
-  rehearsal.play(1900, configured.at - 1)
+  rehearsal.play(1500, configured.at - 1)
   playQuorumChange(rehearsal, configured)
   rehearsal.endStep({ kind: 'replace-add', member, voters: configured.voters, quorum: configured.quorum })
   if (playJoin(rehearsal, member, 1200) === null) return NOT_FOUND
@@ -110,7 +110,7 @@ function playPreview(rehearsal: Rehearsal, dead: Name): void {
   const span = heartbeatMicros / 10
   rehearsal.view = { stage: 'cluster', messages: [], preview: { from: now, to: now + span } }
   rehearsal.wait(span)
-  rehearsal.play(4000)
+  rehearsal.play(5000)
   const up = voters.filter(({ status }) => status === 'running').length
   rehearsal.endStep({ kind: 'replace-preview', dead, up, quorum: quorumSize(voters.length + 1) })
 }
@@ -201,7 +201,9 @@ function failureOf({ sim, requests }: Rehearsal): PlanResult {
 
 /** Plays the commit of a change, up to the moment at which the quorum has moved. */
 function playQuorumChange(rehearsal: Rehearsal, { at }: TraceEventOf<'configured'>): void {
-  rehearsal.play(2600, at + rehearsal.heartbeatMicros / 20)
+  rehearsal.wait(Math.max(0, at + rehearsal.heartbeatMicros / 2 - rehearsal.now))
+  rehearsal.play(1500, at + rehearsal.heartbeatMicros / 20)
+  rehearsal.play(900)
 }
 
 function playRejection(
@@ -216,8 +218,8 @@ function playRejection(
 /** Starts a new member, and plays its catch-up with `flightMs` for the transfer. Returns null if it does not catch up. */
 function playJoin(rehearsal: Rehearsal, member: Name, flightMs: number) {
   rehearsal.view = { stage: 'cluster', messages: CATCH_UP_MESSAGES, subject: member }
-  rehearsal.wait(rehearsal.heartbeatMicros / 2)
-  rehearsal.play(400)
+  rehearsal.wait(STEP_GAP_MICROS)
+  rehearsal.play(200)
   rehearsal.act({ kind: 'start', member })
   const transfer = awaitCatchUp(rehearsal, member)
   if (transfer === null) return null

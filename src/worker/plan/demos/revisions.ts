@@ -30,9 +30,13 @@ const SHARES = {
   replaced: shareAfter('db', 'defragmented', ['rebuild', 'replace']),
 }
 /** Real milliseconds in which a write gets its revision, its row reaches the db file, and a compaction's pages are freed. */
-const [WRITE_MS, COMMIT_MS, FREE_MS] = [2900, 500, 3400]
+const [WRITE_MS, COMMIT_MS, FREE_MS] = [2600, 800, 3400]
 
-const REVISIONS = { focus: 'revisions' } as const
+/** Real milliseconds in which a read travels from its client to its revision. */
+const ASKING_MS = 2200
+
+/** The close-up has a client of its own, and the messages between the members would distract from it. */
+const REVISIONS = { focus: 'revisions', messages: [] } as const
 
 export const REVISION_DEMOS: Readonly<Record<DemoId<'revisions'>, DemoScript>> = {
   'revision-history': {
@@ -47,7 +51,7 @@ export const REVISION_DEMOS: Readonly<Record<DemoId<'revisions'>, DemoScript>> =
   },
   compaction: {
     parts: ['db-file'],
-    attempt: insideMember({ ...REVISIONS, messages: [] }, showCompaction),
+    attempt: insideMember(REVISIONS, showCompaction),
     whatIf: insideMember({ focus: 'db' }, showDefragmentation),
   },
 }
@@ -79,6 +83,10 @@ function showHistory(rehearsal: Rehearsal, member: Name): PlanResult {
   ])
   if (obstacle !== null) return err(obstacle)
   const applied = find('applied', ({ change }) => change?.key === KEY)
+  const read = applied && readAt(rehearsal, member, applied.revision)
+  if (read?.outcome !== 'found') return NOT_FOUND
+  playHold(rehearsal, read, SHARES.answered)
+  rehearsal.endStep({ kind: 'history-read', key: KEY, value: first.value, revision: read.found })
   rehearsal.endStep({ kind: 'history-rule', key: KEY }, applied)
   rehearsal.whatIf = { kind: 'history-what-if', key: KEY }
   return ok(rehearsal)
@@ -143,7 +151,7 @@ function showPastRead(rehearsal: Rehearsal, member: Name): PlanResult {
   const [written, revision = 0] = history.value
   const read = readAt(rehearsal, member, revision)
   if (read?.outcome !== 'found' || read.found !== written) return NOT_FOUND
-  playHold(rehearsal, read, SHARES.lineMoved)
+  playHold(rehearsal, read, SHARES.lineMoved, ASKING_MS)
   rehearsal.endStep({ kind: 'read-cause', key: KEY, revision })
   playHold(rehearsal, read, SHARES.answered)
   rehearsal.endStep({ kind: 'read-effect', found: read.found })

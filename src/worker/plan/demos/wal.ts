@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../../base/result.ts'
-import { parseWalSegmentPath, listWalSegments } from '../../../etcd/wal/segments.ts'
+import { listWalSegments } from '../../../etcd/wal/segments.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { ClientPutRequest, ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
@@ -10,13 +10,22 @@ import {
   NOT_FOUND,
   type PlanResult,
   type Rehearsal,
+  listEvents,
   recordEvents,
   type EventFinder,
   type Attempt,
   type DemoScript,
 } from '../rehearsal.ts'
 import { MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
-import { endSetup, followWrite, insideMember, playHold, QUIET_MICROS, type FollowedWrite } from './inside.ts'
+import {
+  endSetup,
+  followWrite,
+  GAP_MS,
+  insideMember,
+  playHold,
+  QUIET_MICROS,
+  type FollowedWrite,
+} from './inside.ts'
 import { shareAfter, shareWhenSettled } from '../../../playback/motions.ts'
 
 /** The points within a hold at which the steps end. */
@@ -27,14 +36,16 @@ const SHARES = {
   swept: shareAfter('wal', 'snapshot-saved', ['db', 'sweep']),
   saved: shareWhenSettled('wal', 'snapshot-saved'),
   fired: shareAfter('wal', 'purged', ['timer']),
-  purged: shareAfter('wal', 'purged', ['timer', 'purge']),
+  purged: shareWhenSettled('wal', 'purged'),
   crashed: shareWhenSettled('wal', 'memory-lost'),
   replayed: shareAfter('wal', 'replayed', ['replay']),
 }
 /** A `snapshotCount` that no demo reaches. */
 const NO_SNAPSHOTS = 100_000
 /** Real milliseconds for the db's sweep over the entries that a snapshot covers. */
-const SWEEP_MS = 5000
+const SWEEP_MS = 3600
+/** Real milliseconds in which the purged segments go, and the others close up. */
+const PURGE_MS = 4500
 /** The writes that are shown before a snapshot, and also after it. */
 const SNAPSHOT_WRITES = 2
 /** The changes to `snapshotCount` to try, in order. */
@@ -42,7 +53,11 @@ const SNAPSHOT_SHIFTS = [0, -2, -3, -4, 2, 4, 6]
 /** The value of a write that does not fit, as a share of the segment's size. */
 const OVERSIZE_SHARE = 0.75
 /** Real milliseconds for an fsync, a look at a result, naming a new segment, the purge's countdown, and the db to catch up. */
-const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 5500, 2200, 1500]
+const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 900, 2200, 1500]
+/** Real milliseconds for a segment to close, and for a snapshot's write to reach the WAL and then the db file. */
+const [CLOSING_MS, APPEND_MS, STORING_MS] = [2600, 800, 1000]
+/** The most real milliseconds in which a write reaches a member's WAL. */
+const ARRIVAL_MS = 1200
 /** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
 const [CRASH_TRIES, CRASH_DELAY_MICROS]: readonly [number, SimMicros] = [8, 30_000]
 /** A faster disk leaves no moment between a write and its fsync. */
@@ -50,14 +65,15 @@ const MIN_FSYNC_MICROS: SimMicros = 1000
 const CITY_WRITE: ClientPutRequest = { verb: 'put', key: 'city', value: 'paris' }
 
 const WAL = { focus: 'wal' } as const
+/** The messages between the members would only distract from the files. */
+const QUIET_WAL = { ...WAL, messages: [] } as const
 
 export const WAL_DEMOS: Readonly<Record<DemoId<'wal'>, DemoScript>> = {
   'wal-rotation': {
     parts: ['open-segment'],
     obstacle: (from) => requireSmallLimits(from, 'walSegmentBytes'),
-    // It ends while a write is being replicated, whose messages would pile up on the leader.
-    attempt: insideMember({ ...WAL, messages: [] }, showRotation),
-    whatIf: insideMember(WAL, showOversizedWrite),
+    attempt: insideMember(QUIET_WAL, showRotation),
+    whatIf: insideMember(QUIET_WAL, showOversizedWrite),
   },
   snapshot: {
     parts: ['snapshot'],
@@ -70,8 +86,8 @@ export const WAL_DEMOS: Readonly<Record<DemoId<'wal'>, DemoScript>> = {
     obstacle: (from) =>
       requireSmallLimits(from, 'walSegmentBytes', 'snapshotCount') ??
       (from.sim.config.maxWals === 0 ? { why: 'maxWals', limit: 0 } : null),
-    attempt: insideMember(WAL, showPurge),
-    whatIf: insideMember(WAL, showPurgeWithoutSnapshot),
+    attempt: insideMember(QUIET_WAL, showPurge),
+    whatIf: insideMember(QUIET_WAL, showPurgeWithoutSnapshot),
   },
   'crash-recovery': {
     parts: ['storage'],
@@ -128,11 +144,7 @@ function showRotation(rehearsal: Rehearsal, member: Name): PlanResult {
   const cut = playUntilFull(rehearsal, member, lead, sampleWrite)
   if (cut === undefined) return NOT_FOUND
   rehearsal.endStep({ kind: 'rotation-cause' })
-  playHold(rehearsal, cut.event, cut.shares.rotated)
-  rehearsal.endStep({ kind: 'rotation-effect', member })
-  playHold(rehearsal, cut.event, cut.shares.named, NAMING_MS)
-  const { seq = 0, index = 0 } = parseWalSegmentPath(cut.event.path) ?? {}
-  rehearsal.endStep({ kind: 'rotation-name', seq, index, hex: index.toString(16) })
+  playRotation(rehearsal, member, cut)
   const next = write(rehearsal, member)
   if (!next.ok) return next
   playAppend(rehearsal, next.value)
@@ -150,15 +162,25 @@ function listCutShares(write: 'write' | 'writeHardState') {
   }
 }
 
+interface Cut {
+  readonly event: TraceEventOf<'wal-cut'>
+  readonly shares: ReturnType<typeof listCutShares>
+}
+
+/** Plays the step in which the full segment closes, and the next one opens. */
+function playRotation(rehearsal: Rehearsal, member: Name, { event, shares }: Cut): void {
+  playHold(rehearsal, event, shares.rotated, CLOSING_MS)
+  playHold(rehearsal, event, shares.named, NAMING_MS)
+  rehearsal.endStep({ kind: 'rotation-effect', member })
+}
+
 /** Plays up to `most` writes, until the segment is full. Returns the cut, and the points within its hold. */
 function playUntilFull(
   rehearsal: Rehearsal,
   member: Name,
   most: number,
   nextWrite: (rehearsal: Rehearsal) => ClientRequest,
-):
-  | { readonly event: TraceEventOf<'wal-cut'>; readonly shares: ReturnType<typeof listCutShares> }
-  | undefined {
+): Cut | undefined {
   const find = recordEvents(rehearsal, member)
   for (let i = 0; i < most; i++) {
     const result = write(rehearsal, member, nextWrite(rehearsal))
@@ -183,8 +205,7 @@ function showOversizedWrite(rehearsal: Rehearsal, member: Name): PlanResult {
   const cut = playUntilFull(rehearsal, member, 1, () => ({ ...CITY_WRITE, value }))
   if (cut === undefined) return NOT_FOUND
   rehearsal.endStep({ kind: 'oversize-cause', member })
-  playHold(rehearsal, cut.event, cut.shares.named)
-  rehearsal.endStep({ kind: 'rotation-effect', member })
+  playRotation(rehearsal, member, cut)
   // The key gets a short value again.
   const next = write(rehearsal, member, CITY_WRITE)
   if (!next.ok) return next
@@ -216,7 +237,7 @@ function aroundSnapshot(script: (run: SnapshotRun, member: Name) => PlanResult):
       const shifted = from.clone()
       if (shift !== 0) setSnapshotCount(shifted, Math.max(1, from.sim.config.snapshotCount + shift))
       let hasRotated = false
-      const result = insideMember(WAL, (rehearsal, member) => {
+      const result = insideMember(QUIET_WAL, (rehearsal, member) => {
         const run = writeThroughSnapshot(rehearsal, member)
         if (!run.ok) return run
         hasRotated = run.value.hasRotated
@@ -250,20 +271,28 @@ function writeThroughSnapshot(rehearsal: Rehearsal, member: Name): Result<Snapsh
     : ok({ rehearsal, saved, limit, filledAt, earlier, later, hasRotated })
 }
 
+/** Plays a write's record, and the quiet time in which the backend commits it, as far as they come before `until`. */
+function playIntoDb(rehearsal: Rehearsal, { written, applied }: FollowedWrite, until = Infinity): void {
+  if (written.at < until) playHold(rehearsal, written, SHARES.written, APPEND_MS)
+  if (applied.at + QUIET_MICROS >= until) return
+  const { at: flushedAt = applied.at } =
+    listEvents(rehearsal, 'db-committed', applied.id).find(({ member }) => member === applied.member) ?? {}
+  rehearsal.play(GAP_MS, Math.min(flushedAt, applied.at + QUIET_MICROS) - 1)
+  rehearsal.play(STORING_MS, applied.at + QUIET_MICROS)
+}
+
 function showSnapshot(run: SnapshotRun, member: Name): PlanResult {
   const { rehearsal, saved, limit, filledAt, earlier, later } = run
   const { index } = saved
   if (filledAt !== null) endSetup(rehearsal, { kind: 'snapshot-setup' }, filledAt)
-  for (const appended of earlier) playAppend(rehearsal, appended, saved.at)
+  for (const appended of earlier) playIntoDb(rehearsal, appended, saved.at)
   playHold(rehearsal, saved, SHARES.due)
   rehearsal.endStep({ kind: 'snapshot-due', limit })
   playHold(rehearsal, saved, SHARES.swept, SWEEP_MS)
   rehearsal.endStep({ kind: 'snapshot-cause', index })
   playHold(rehearsal, saved, SHARES.saved)
   rehearsal.endStep({ kind: 'snapshot-effect', member, index })
-  for (const appended of later) playAppend(rehearsal, appended)
-  // The last entry is applied, and so counted.
-  rehearsal.play(LOOK_MS)
+  for (const appended of later) playIntoDb(rehearsal, appended)
   rehearsal.endStep({ kind: 'snapshot-rule', index }, saved)
   rehearsal.whatIf = { kind: 'snapshot-what-if', member }
   return ok(rehearsal)
@@ -345,7 +374,7 @@ function showPurge(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.play(COUNTDOWN_MS, purged.at - 1)
   playHold(rehearsal, purged, SHARES.fired)
   rehearsal.endStep({ kind: 'purge-cause', keep })
-  playHold(rehearsal, purged, SHARES.purged)
+  playHold(rehearsal, purged, SHARES.purged, PURGE_MS)
   rehearsal.endStep({ kind: 'purge-effect', member, count: count - listLocks(rehearsal, member).length })
   rehearsal.endStep({ kind: 'purge-rule' }, purged)
   rehearsal.whatIf = { kind: 'purge-what-if' }
@@ -409,7 +438,10 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
     subject: member,
     messages: ['ClientRequest', 'ClientReply', 'MsgProp', 'MsgApp'],
   }
-  endSetup(rehearsal, { kind: 'recovery-setup', member }, lost.at - 1)
+  rehearsal.play([0, ARRIVAL_MS], first.value.applied.at - 1)
+  playHold(rehearsal, first.value.applied, shareWhenSettled('overview', 'applied'), LOOK_MS + CATCH_UP_MS)
+  rehearsal.play([0, FSYNC_MS], lost.at - 1)
+  rehearsal.endStep({ kind: 'recovery-setup', member })
   playHold(rehearsal, lost, shareWhenSettled('overview', 'memory-lost'))
   rehearsal.endStep({ kind: 'recovery-crash', member, index })
   playHold(rehearsal, replayed, shareWhenSettled('overview', 'replayed'))
