@@ -150,6 +150,17 @@ function pieceToParts(piece: Piece | undefined): readonly RichTextPart[] {
 /** Error text of a request canceled with Ctrl-C. It gets no caption, because the user action already has one. */
 export const INTERRUPTED_ERROR_TEXT = 'Error: interrupted'
 
+/** Returns whether a request ended with a member's timeout error, before its client's own deadline. */
+export function isServerTimeout({
+  status,
+  text,
+}: {
+  readonly status: string
+  readonly text: string
+}): boolean {
+  return status === 'timeout' && /^Error: (etcdserver|rpc error): /.test(text)
+}
+
 /** Formats a client request in etcdctl syntax, such as `put a 1`, but without a member's ID or peer URLs. */
 export function formatClientCommand(what: ClientRequest): string {
   const command = formatRequestForDisplay(what).replace(/ --peer-urls=\S*/, '')

@@ -103,6 +103,7 @@ export function beginCorruptionCheck(server: ServerState, host: ServerHost): voi
 
 /** Abandons the check after its linearizable read failed, since the leader may itself be behind its peers. */
 export function abortCorruptionCheck(server: ServerState, error: string, host: ServerHost): void {
+  host.clearTimer('corruption-check-late')
   server.corruptionCheck = null
   server.reads.cancel(CORRUPTION_CHECK_READ.request)
   // 3.4 logs this only at debug level.
@@ -117,7 +118,6 @@ export function abortCorruptionCheck(server: ServerState, error: string, host: S
 export function finishCorruptionCheck(server: ServerState, host: ServerHost): void {
   const { own, peers } = defined(server.corruptionCheck, 'a check waited for this read')
   host.clearTimer('corruption-check-late')
-  if (!server.isLeader) return abortCorruptionCheck(server, 'etcdserver: leader changed', host)
   server.corruptionCheck = null
   const now = server.kv.hashAt()
   const corrupt = peers.filter((peer) => {

@@ -4,7 +4,7 @@ import type { RaftEvent } from '../raft/raft-event.ts'
 import { setLessorPrimary } from './rpc/lease-clock.ts'
 import { flushQueuedProposals } from './propose.ts'
 import { scheduleVersionCheck, VERSION_MONITOR_INTERVAL_MICROS } from './publish.ts'
-import { retryReadIndex, restartReadIndex } from './rpc/read-index.ts'
+import { failReadsOnLeaderChange, retryReadIndex } from './rpc/read-index.ts'
 import { retryLeaseRequests } from './rpc/forward-to-leader.ts'
 import { completeLeaderMoves } from './rpc/move-leader.ts'
 import { updateWatchNoLeaderTimer } from './rpc/watch-notifications.ts'
@@ -27,13 +27,11 @@ export function flushRaftEvents(server: ServerState, host: ServerHost): void {
   if (lead !== null && lead !== server.nodeLead) handleNodeLeaderChange(server, lead, term, host)
 }
 
-/** Records that raft has a new leader, or none, and resumes the proposals and reads that were waiting for one. */
+/** Records that raft has a new leader, or none, and resumes the proposals that were waiting for one. */
 function handleNodeLeaderChange(server: ServerState, lead: Id64, term: number, host: ServerHost): void {
   host.raft([leaderChangeLine(server.options.id, server.nodeLead, lead, term)])
   server.nodeLead = lead
-  if (lead === ID_NONE) return
-  flushQueuedProposals(server, host)
-  restartReadIndex(server, host)
+  if (lead !== ID_NONE) flushQueuedProposals(server, host)
 }
 
 /**
@@ -55,7 +53,9 @@ export function updateLeaderAndCommit(
   if (server.lead !== ID_NONE) server.leaderElectedAt = host.now
   if (wasLeader !== server.isLeader) updateLeaderDuties(server, host)
   updateWatchNoLeaderTimer(server, host)
-  if (server.lead !== ID_NONE) completeLeaderMoves(server, host)
+  if (server.lead === ID_NONE) return
+  failReadsOnLeaderChange(server, host)
+  completeLeaderMoves(server, host)
 }
 
 /** Starts or stops the work that the server does only while it considers itself the leader. */

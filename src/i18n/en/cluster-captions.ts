@@ -12,6 +12,7 @@ import {
   type BrandedCaptionData,
   type EventCaptionTemplate,
   INTERRUPTED_ERROR_TEXT,
+  isServerTimeout,
   formatClientCommand,
   pathBaseName,
 } from '../text-part.ts'
@@ -42,6 +43,8 @@ export const clientCaptions = {
           ? p`${b`${request} returned ${e.value === null ? 'no key' : codeTextPart(e.value)}.`} ${clientPart(e.client, true)} read revision ${e.what.revision || e.revision}.`
           : p`${b`${request} succeeded.`} The response tells ${client} that the store is at revision ${e.revision}.`
       case 'timeout':
+        if (isServerTimeout(e))
+          return p`${b`${request} timed out.`} The member stopped waiting for it, so the outcome is unknown.`
         return p`${b`${request} timed out.`} No response reached ${client} in time, so the outcome is unknown.`
       case 'lost':
         return p`${b`${clientPart(e.client, true)} lost the connection.`} There was no response to ${request}, so the outcome is unknown.`
@@ -65,7 +68,9 @@ export const clientCaptions = {
   'client-retry': (e) => {
     const retries = p`${clientWithVerb(e.client, 'retries', 'retry')} ${codeTextPart(formatClientCommand(e.what))}`
     if (e.to === null) return p`${b`${retries} every second.`} No member is reachable.`
-    if (e.noLeader)
+    if (e.why === 'leader-changed')
+      return p`${b`${retries} on ${memberTextPart(e.to)}.`} The read failed because the leader changed.`
+    if (e.why === 'no-leader')
       return p`${b`${retries} on ${memberTextPart(e.to)}.`} The request was never proposed, because there was no known leader.`
     return e.to === e.from
       ? p`${b`${retries} on ${memberTextPart(e.to)}.`} The member is reachable again.`

@@ -200,7 +200,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     rule: 'Write, fsync, and only then respond, so that nothing depends on data that a crash can lose.',
   },
   'no-answer': {
-    rule: 'A successful response means that the write is committed. Without a response, the outcome is unknown: read the key to find out.',
+    rule: 'A successful response means that the write is committed. After a timeout or a lost connection, the outcome is unknown: read the key to find out.',
     etcdDifference:
       'The paper numbers a client’s requests, so that a retry executes only once. etcd does not: a retried put executes again; a txn guarded by a comparison does not.',
   },

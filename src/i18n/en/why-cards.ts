@@ -9,6 +9,7 @@ import {
   type RichTextPart,
   truncatedEntryTerms,
   formatClientCommand,
+  isServerTimeout,
   type WhyCardTemplatesByKind,
 } from '../text-part.ts'
 import { pluralize, logPointParts, termPart, termListParts, clientPart, memberListParts } from './phrases.ts'
@@ -263,15 +264,18 @@ export const memberAndClientExplanations = {
   proposed: {
     question: () => p`Why is the write waiting?`,
     answer: (e) =>
-      p`${memberTextPart(e.member)} has no leader to forward it to. The client’s own timeout ends the wait.`,
+      p`${memberTextPart(e.member)} has no leader to forward it to. The write waits until there is one, or until it times out.`,
   },
   'client-done': {
     question: (e) => {
       const request = codeTextPart(formatClientCommand(e.what))
       if (e.status === 'unavailable' || e.status === 'error') return p`Why does ${request} fail?`
+      if (isServerTimeout(e)) return p`Why does ${request} time out?`
       return p`Why is there no response to ${request}?`
     },
     answer: (e) => {
+      if (isServerTimeout(e))
+        return p`The member could not complete it within etcd’s request timeout, which is 5 s plus two election timeouts.`
       switch (e.status) {
         case 'unavailable':
           return p`No member that ${clientPart(e.client)} ${e.client === USER_CLIENT_NAME ? 'know' : 'knows'} responds.`

@@ -10,6 +10,7 @@ import {
   type RichTextPart,
   type EventCaptionTemplate,
   INTERRUPTED_ERROR_TEXT,
+  isServerTimeout,
   formatClientCommand,
   pathBaseName,
 } from '../text-part.ts'
@@ -39,6 +40,7 @@ export const clientCaptions = {
           ? p`${b`${request}${e.value === null ? '没有找到这个键' : p`返回${quote(e.value)}`}。`}${client}读到的是修订号 ${e.what.revision || e.revision}。`
           : p`${b`${request}执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
       case 'timeout':
+        if (isServerTimeout(e)) return p`${b`${request}超时。`}成员已放弃等待，结果未知。`
         return p`${b`${request}超时。`}${client}没有按时收到响应，结果未知。`
       case 'lost':
         return p`${b`${client}的连接断开了。`}${request}还没有收到响应，结果未知。`
@@ -61,7 +63,9 @@ export const clientCaptions = {
     const request = quote(formatClientCommand(e.what))
     const who = clientPart(e.client)
     if (e.to === null) return p`${b`${who}一个成员也连不上`}：${request}，每秒再试一次。`
-    if (e.noLeader)
+    if (e.why === 'leader-changed')
+      return p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。领导者变了，刚才的读请求因此失败。`
+    if (e.why === 'no-leader')
       return p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。刚才它找不到领导者，无法转发。`
     return e.to === e.from
       ? p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。它已恢复运行。`

@@ -178,7 +178,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   },
   'fsync-first': { rule: '先写，再 fsync，然后才回复：断电会丢的东西，都还不算数。' },
   'no-answer': {
-    rule: '有回复，说明写入已经提交。没有回复，只说明不知道，不说明没写进去：读一下这个键就清楚了。',
+    rule: '收到成功的响应，说明写入已经提交。超时或连接断开时，结果未知：读一下这个键就清楚了。',
     etcdDifference:
       '论文给客户端的请求编号，重发的只做一次。etcd 不编号：重发的 put 会再做一次；带比较的 txn 不会。',
   },

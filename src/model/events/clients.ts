@@ -64,13 +64,16 @@ export type ClientEvent =
       readonly value: string | null
     }
   /**
-   * The connection to `from` broke, and the client retries on `to`, which may be the same member. If `to` is null, no
-   * member is reachable and it keeps trying. A write is retried only if it was never proposed (`noLeader`), because the
-   * server knew no leader until it timed out.
+   * The client retries on `to`, which may be the same member as `from`. If `to` is null, no member is reachable and it
+   * keeps trying.
    */
   | {
       readonly kind: 'client-retry'
-      readonly noLeader: boolean
+      /**
+       * `no-leader`: a write timed out before there was a leader to propose it to, which is the only case in which a
+       * write is retried. `leader-changed`: a linearizable read failed because its member learned of a new leader.
+       */
+      readonly why: 'disconnected' | 'no-leader' | 'leader-changed'
       readonly client: Name
       readonly request: number
       readonly what: ClientRequest

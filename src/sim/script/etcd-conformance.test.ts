@@ -206,10 +206,36 @@ printf 'ver("a") = "0"\n\nput a yes\n\nget a\n\n' | etcdctl txn --endpoints=127.
 wait 16s
 heal`)
   expect(out[4]).toContain('SUCCESS')
-  expect(eventsOfKind(sim, 'client-retry').map(({ noLeader, to }) => [noLeader, to])).toEqual([
-    [true, 'n1'],
-    [true, 'n1'],
+  expect(eventsOfKind(sim, 'client-retry').map(({ why, to }) => [why, to])).toEqual([
+    ['no-leader', 'n1'],
+    ['no-leader', 'n1'],
   ])
+})
+
+describe.each(['3.4', '3.7'])('a linearizable read during a failover on %s', (release) => {
+  const play = (lines: string) =>
+    playLabScript(`set release=${release}
+wait until healthy
+etcdctl put a 1
+crash leader
+wait 200ms
+${lines}`)
+
+  test('fails, and etcdctl retries it', () => {
+    const { out, sim } = play('etcdctl get a --print-value-only')
+    expect(out.at(-1)).toBe('1\n')
+    expect(eventsOfKind(sim, 'client-retry').map(({ why }) => why)).toEqual(['leader-changed'])
+  })
+
+  test('is not retried if it is a transaction', () => {
+    const { results } = play(String.raw`printf '\nget a\n\n\n' | etcdctl txn`)
+    expect(results.at(-1)?.stderr).toContain('Error: etcdserver: leader changed')
+  })
+
+  test('succeeds at once if it was queued behind another', () => {
+    const { sim } = play('etcdctl get a &\nwait 100ms\netcdctl get b\nwait 1s')
+    expect(eventsOfKind(sim, 'client-retry').map(({ what }) => what)).toMatchObject([{ key: 'a' }])
+  })
 })
 
 test('the workload leaves an unresponsive member, no matter how many requests are pending on it', () => {

@@ -78,6 +78,16 @@ test('the why-card of a timed-out write names the logs that had it, even long af
   )
 })
 
+test('the why-card and the caption of a timeout say whether the client or the member gave up', () => {
+  const describeTimeout = (timeout: string): string => {
+    const run = runScript(`${CUT_OFF.replace('300ms', timeout)}wait 8s`)
+    const done = lastEvent(run, 'client-done')
+    return `${textOf(whyCardFor(run, done))} ${partsToPlainText(formatEventCaption(done, 'en') ?? [])}`
+  }
+  expect(describeTimeout('5s')).toMatch(/The timeout that c1 sets.*No response reached c1/s)
+  expect(describeTimeout('20s')).toMatch(/etcd’s request timeout.*The member stopped waiting/s)
+})
+
 test('an entry left uncommitted by a deposed leader may still commit, and its why-card says so', () => {
   const others = (what: string): string => ['n3', 'n4', 'n5'].map((name) => `${what} ${name}\n`).join('')
   const put = 'as c1 etcdctl --endpoints=http://127.0.0.1:2379 --command-timeout=300ms put a x &\n'

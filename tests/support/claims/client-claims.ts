@@ -80,7 +80,7 @@ export const clientClaimCheckers = {
     const isAnswer = last === undefined || formatReplyAsEtcdctl(what, last) === text
     return sent?.client === client && isSame(sent.what, what) && isAnswer
   },
-  'client-retry': ({ client, request, what, from, to, noLeader }, seen) => {
+  'client-retry': ({ client, request, what, from, to, why }, seen) => {
     const sent = seen.requestSent(request)
     const asked = findRequest(seen.sim, client, request)
     const isThere = asked?.accepted === (to !== null) && (to === null || asked.to === to)
@@ -92,7 +92,7 @@ export const clientClaimCheckers = {
       isSame(sent.what, what) &&
       isThere &&
       seen.requestHandler(request) === from &&
-      noLeader === (isTimeout && hasNoLeader)
+      (why === 'no-leader') === (isTimeout && hasNoLeader)
     )
   },
 } satisfies Partial<ClaimCheckers>

@@ -32,6 +32,7 @@ export const RPC_ERRORS = {
   badTransferee: 'etcdserver: bad leader transferee',
   corrupt: 'etcdserver: corrupt cluster',
   noLeader: 'etcdserver: no leader',
+  leaderChanged: 'etcdserver: leader changed',
   stopped: 'etcdserver: server stopped',
   timeout: 'etcdserver: request timed out',
   timeoutLeaderFailed: 'etcdserver: request timed out, possibly due to previous leader failure',

@@ -1,15 +1,15 @@
 import type { Id64 } from '../../../base/id64.ts'
 import type { ServerState } from '../server-state.ts'
-import { finishCorruptionCheck } from '../corruption.ts'
+import { abortCorruptionCheck, finishCorruptionCheck } from '../corruption.ts'
 import { encodeRequestId } from '../payload.ts'
 import { isSafetyRuleDisabled } from '../rules-off.ts'
 import { serveAuthenticate } from './auth.ts'
+import { RPC_ERRORS } from './errors.ts'
 import { CORRUPTION_CHECK_READ } from './read-queue.ts'
 import { executeRead } from './read.ts'
-import type { ServerHost, ServerRequest } from '../server-host.ts'
+import { errorResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 
 /** Interval for retrying an unanswered ReadIndex request, as in etcd's `linearizableReadLoop`. */
-
 const READ_RETRY_MICROS = 500_000
 
 /** Queues a linearizable read for the next ReadIndex round. */
@@ -28,15 +28,20 @@ export function retryReadIndex(server: ServerState, host: ServerHost): void {
   sendReadIndex(server, first, host)
 }
 
-/** Restarts the ReadIndex request in flight with a new context after a leader change. */
-export function restartReadIndex(server: ServerState, host: ServerHost): void {
-  // DIFF(etcd): in etcd, a read interrupted by a leader change fails with ErrLeaderChanged and etcdctl retries. Here
-  // the member retries.
+/**
+ * Fails the reads whose ReadIndex request is in flight, as etcd's `requestCurrentIndex` does when the member learns of a
+ * new leader. The reads that are queued behind them start the next round.
+ */
+export function failReadsOnLeaderChange(server: ServerState, host: ServerHost): void {
   const { current } = server.reads
   if (current === null) return
-  const ctx = server.nextId()
-  server.reads.current = { contexts: [ctx], reads: current.reads }
-  sendReadIndex(server, ctx, host)
+  server.reads.current = null
+  host.clearTimer('read-retry')
+  for (const incoming of current.reads) {
+    if (incoming === CORRUPTION_CHECK_READ) abortCorruptionCheck(server, RPC_ERRORS.leaderChanged, host)
+    else host.respond(incoming.request, errorResponse(RPC_ERRORS.leaderChanged))
+  }
+  startNextReadBatch(server, host)
 }
 
 /** Handles raft's read index for `ctx`: its reads are served once `index` is applied, and the next batch starts. */

@@ -73,7 +73,7 @@ export function retryRequestAfterDisconnect(cluster: SimClusterState, request: n
   const { what, to: from } = opened
   // While no member is reachable, only the first attempt is traced.
   if (opened.accepted || to !== undefined)
-    cluster.emit({ kind: 'client-retry', client, request, what, from, to: to ?? null, noLeader: false })
+    cluster.emit({ kind: 'client-retry', client, request, what, from, to: to ?? null, why: 'disconnected' })
   upsertClientRequest(cluster, client, { ...opened, to: to ?? opened.to, accepted: to !== undefined })
   if (to !== undefined) return sendClientMessage(cluster, client, to, request, null)
   scheduleReconnect(cluster, request)

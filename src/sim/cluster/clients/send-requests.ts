@@ -3,7 +3,8 @@ import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import { isStreamingRequest, type ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import { serverRequestTimeout } from '../../../model/recording/config.ts'
-import { getReleaseBehavior } from '../../../model/releases/releases.ts'
+import type { TraceEventOf } from '../../../model/events/trace.ts'
+import { getReleaseBehavior, type ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { RPC_ERRORS, unproposedTimeoutError } from '../../../etcd/server/rpc/errors.ts'
 import { cancelRequest } from '../../../etcd/server/server.ts'
@@ -98,12 +99,12 @@ export function receiveClientReply(cluster: SimClusterState, flight: SimFlight):
     return
   }
   const etcd = getReleaseBehavior(cluster.config.release)
-  const isUnproposed = answer.status === 'error' && answer.error === unproposedTimeoutError(etcd)
+  const why = answer.status === 'error' && !isRemote ? findRetryReason(opened.what, answer.error, etcd) : null
   // A client that was stalled may have no time left to retry.
-  if (isUnproposed && !isRemote && etcd.retriesUnproposed && cluster.at < opened.deadline)
-    return retryUnproposedRequest(cluster, client, opened)
+  if (why !== null && cluster.at < opened.deadline) return retryFailedRequest(cluster, client, opened, why)
   cancelRequestTasks(cluster, flight.request)
   if (answer.status === 'error') {
+    const isUnproposed = answer.error === unproposedTimeoutError(etcd)
     const status = isUnproposed || answer.error.startsWith(RPC_ERRORS.timeout) ? 'timeout' : 'error'
     return endClientRequest(cluster, client, opened, {
       status,
@@ -144,13 +145,28 @@ export function timeOutRequest(cluster: SimClusterState, request: number): void 
   withMemberServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
 }
 
-/** Retries a write that was never proposed and so cannot be applied twice, as etcd's client does until its deadline. */
-function retryUnproposedRequest(
+type RetryReason = TraceEventOf<'client-retry'>['why']
+
+/**
+ * Returns why etcd's client retries a request after this error, or null if it reports the error. It never retries a
+ * transaction or an authentication after a leader change, although they only read.
+ */
+function findRetryReason({ verb }: ClientRequest, error: string, etcd: ReleaseBehavior): RetryReason | null {
+  if (error === RPC_ERRORS.leaderChanged)
+    return verb === 'get' || verb === 'member-list' ? 'leader-changed' : null
+  // A write that was never proposed cannot be applied twice.
+  return etcd.retriesUnproposed && error === unproposedTimeoutError(etcd) ? 'no-leader' : null
+}
+
+function retryFailedRequest(
   cluster: SimClusterState,
   client: Name,
   { request, what, to }: SimRequest,
+  why: RetryReason,
 ): void {
-  cluster.emit({ kind: 'client-retry', client, request, what, from: to, to, noLeader: true })
+  // The member starts a new timeout for each attempt.
+  cluster.queue.retain((task) => task.kind !== 'server-timeout' || task.request !== request)
+  cluster.emit({ kind: 'client-retry', client, request, what, from: to, to, why })
   sendClientMessage(cluster, client, to, request, null)
 }
 

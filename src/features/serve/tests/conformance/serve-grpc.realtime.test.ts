@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { test } from 'vitest'
 
 import { installBinaryOrSkip } from '../../../../../tests/conformance/install.ts'
@@ -6,6 +7,7 @@ import { GrpcTestClient, type TestMessage } from '../grpc-client.ts'
 import { runOnBothClusters, type ClusterUnderTest } from '../../../../../tests/conformance/cluster-pair.ts'
 
 const WATCH_TIMEOUT_MS = 60_000
+const POLL_MS = 100
 const MINUS_ONE = 'ffffffffffffffff'
 const MINUS_TWO = 'fffffffffffffffe'
 const HUGE = 2 ** 62
@@ -101,6 +103,39 @@ test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
     context.expect(simulated).toEqual(real)
   },
 )
+
+test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
+  'a read during a failover fails with "leader changed", as on etcd %s',
+  async (release, context) => {
+    const build = await installBinaryOrSkip(context, realEtcdBinary(release))
+    const outcome = 'UNAVAILABLE: etcdserver: leader changed'
+    const outcomes = await runOnBothClusters(build, readDuringFailover)
+    context.expect(outcomes).toEqual({ real: outcome, simulated: outcome })
+  },
+)
+
+/**
+ * Returns the status of a linearizable read that n1 holds when it learns of a leader. The other members are paused
+ * until the read has arrived, so no election can overtake it.
+ */
+async function readDuringFailover(cluster: ClusterUnderTest): Promise<unknown> {
+  const client = new GrpcTestClient(cluster.endpoints[0] ?? '')
+  try {
+    for (;;) {
+      for (const member of ['n2', 'n3']) await cluster.inject(`pause ${member}`)
+      while ((await client.call('Maintenance/Status')).leader !== '0') await sleep(POLL_MS)
+      const read = client.call('KV/Range', { key: 'a' })
+      // Calls on one connection arrive in order.
+      await client.call('KV/Range', { key: 'a', serializable: true })
+      for (const member of ['n2', 'n3']) await cluster.inject(`resume ${member}`)
+      const { status } = await read
+      // After several split votes, the read times out before there is a leader.
+      if (status !== 'UNAVAILABLE: etcdserver: request timed out') return status
+    }
+  } finally {
+    client.close()
+  }
+}
 
 async function sendMessages({ endpoints: [endpoint = ''] }: ClusterUnderTest): Promise<string[]> {
   const client = new GrpcTestClient(endpoint)
