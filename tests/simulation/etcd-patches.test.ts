@@ -185,7 +185,9 @@ describe('requests that etcdctl cannot send', () => {
   /** Sends a request, as user `w` if auth is enabled, and returns the outcome as JSON. */
   function outcomeOf(release: EtcdRelease, script: string, request: ClientRequest): string {
     const { sim } = played(release, script)
-    const token = [...(sim.member('n1').server?.api.tokens ?? [])].find(([, user]) => user === 'w')?.[0]
+    const token = [...(sim.member('n1').server?.api.tokens ?? [])].find(
+      ([, { username }]) => username === 'w',
+    )?.[0]
     sim.apply({ kind: 'client', client: 'c2', to: ['n1'], request, ...(token !== undefined && { token }) })
     advanceSimBy(sim, 500_000)
     return JSON.stringify(sim.clients.find(({ name }) => name === 'c2')?.requests)

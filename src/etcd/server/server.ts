@@ -112,6 +112,7 @@ export function receiveMessage(server: ServerState, m: Message, host: ServerHost
   if (server.peers.activate(m.from)) writeServerLogLines(host, peerActiveLogLines(m.from))
   server.node.step(m)
   runReadyLoop(server, host)
+  serveUnblockedRequests(server, host)
 }
 
 /** Handles a MsgSnap and the leader's db file that came with it. Returns false if the db could not be saved. */
@@ -199,9 +200,11 @@ export function stopServer(server: ServerState): void {
   server.wal.close()
 }
 
-/** Serves the requests that a defragmentation blocked, as if they had just arrived. */
+/** Serves the requests that waited for a defragmentation or for their token, as if they had just arrived. */
 function serveUnblockedRequests(server: ServerState, host: ServerHost): void {
-  const { unblockedRequests } = server.api
+  const { unblockedRequests, awaitingToken } = server.api
+  if (server.exited || unblockedRequests.length + awaitingToken.length === 0) return
   server.api.unblockedRequests = []
-  for (const incoming of unblockedRequests) handleClientRequest(server, incoming, host)
+  server.api.awaitingToken = []
+  for (const incoming of [...unblockedRequests, ...awaitingToken]) handleClientRequest(server, incoming, host)
 }

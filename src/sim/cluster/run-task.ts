@@ -10,6 +10,7 @@ import {
   handleServerTimer,
   cancelRequest,
 } from '../../etcd/server/server.ts'
+import { renewOrExpireToken } from '../../etcd/server/rpc/auth.ts'
 import { RPC_ERRORS, hasServerTimeout, requestTimeoutError } from '../../etcd/server/rpc/errors.ts'
 import { errorResponse } from '../../etcd/server/server-host.ts'
 import { getDataDirs } from '../../model/recording/data-dirs.ts'
@@ -133,11 +134,10 @@ function arrive(cluster: SimClusterState, task: SimTask, id: number): void {
     if (open?.opened.state !== 'waiting') return
     const via = cluster.find(from)?.id ?? null
     if (via === null) startServerTimeout(cluster, member, request)
-    handleClientRequest(
-      server,
-      { request, what: requestWithResumeRevision(open.opened), via, token: open.opened.token },
-      host,
-    )
+    const { token } = open.opened
+    // etcd's client library replaces an expired token by itself, so a simulated client's token never expires.
+    if (token !== null && isRemoteClientName(open.client)) renewOrExpireToken(server, token, host.now)
+    handleClientRequest(server, { request, what: requestWithResumeRevision(open.opened), via, token }, host)
   })
 }
 

@@ -49,8 +49,7 @@ export function handleMembershipRpc(
     // Only the Raft leader knows whether a learner has caught up, so check raft's role and not the server's view of it.
     return forwardToLeader(server, incoming, host)
   }
-  // The leader rejects the forwarded request, and the follower retries for longer than etcdctl waits. DIFF(etcd): a
-  // client with a longer deadline would get a timeout error.
+  // The leader rejects the forwarded request, and the follower retries until the request times out.
   if (via !== null && server.api.auth.enabled && server.options.etcd.has('promote-drops-credentials')) return
   const rejection = validateMemberRequest(server, memberReq, host)
   if (rejection !== null) return rejectMemberChange(server, request, memberReq, rejection, 0, host)

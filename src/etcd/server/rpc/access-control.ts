@@ -44,6 +44,8 @@ export function checkRpcAccess(server: ServerState, incoming: ServerRequest): st
   const { what, via } = incoming
   // The member that forwarded the request has already checked it.
   if (!api.auth.enabled || via !== null || what.verb === 'authenticate') return null
+  // A bad token never fails a watch stream. `checkWatchAccess` cancels only the new watch.
+  if (what.verb === 'watch' || what.verb === 'watch-progress') return null
   const caller = identifyCaller(api, incoming)
   if (typeof caller === 'string') return caller
   switch (requiredAccessLevel(what, options.etcd)) {
@@ -138,13 +140,12 @@ const GRPC_CODES: Readonly<Record<string, string>> = {
 /**
  * Resolves a request's auth token to the calling user. Returns etcd's error message if this process does not know the
  * token.
- * DIFF(etcd): a real member waits until it has applied the entry that issued the token; here the token is rejected.
  */
 export function identifyCaller(
   { auth, tokens }: ClientApiState,
   { token }: ServerRequest,
 ): AuthInfo | string {
   if (!auth.enabled || token === null) return ANONYMOUS_AUTH_INFO
-  const username = tokens.get(token)
+  const username = tokens.get(token)?.username
   return username === undefined ? RPC_ERRORS.badToken : { username, authRevision: auth.revision }
 }

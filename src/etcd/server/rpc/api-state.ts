@@ -35,11 +35,10 @@ export class ClientApiState {
   lessor: Lessor
   alarms: ActiveAlarms = []
   auth: AuthStore = EMPTY_AUTH_STORE
-  /**
-   * The user name for each issued auth token. Tokens are lost when the process exits. DIFF(etcd): they do not expire
-   * after five idle minutes.
-   */
-  tokens: ReadonlyMap<string, string> = new Map()
+  /** The auth tokens that this process accepts. They are lost when it exits. */
+  tokens: ReadonlyMap<string, { readonly username: string; readonly usedAt: SimMicros }> = new Map()
+  /** Requests whose token was issued by an entry that this member has not applied yet. */
+  awaitingToken: readonly ServerRequest[] = []
   watches = new WatchHub()
   leaderMoves: readonly PendingLeaderMove[] = []
   defrag: DefragInProgress | null = null
@@ -76,6 +75,7 @@ export class ClientApiState {
   cancel(request: number): void {
     const isOther = (one: { readonly request: number }): boolean => one.request !== request
     this.watches.cancel(request)
+    this.awaitingToken = this.awaitingToken.filter(isOther)
     this.leaderMoves = this.leaderMoves.filter(isOther)
     this.physicalCompactions = this.physicalCompactions.filter(isOther)
     this.pendingForwards = this.pendingForwards.filter(({ incoming }) => isOther(incoming))

@@ -10,6 +10,7 @@ import {
   type ClientAuthRequest as AuthText,
   rangeEndForKeyOption,
 } from '../../../model/input/client-request.ts'
+import type { SimMicros } from '../../../model/position.ts'
 import { ROOT_USER_AND_ROLE, hashPassword } from '../auth/auth-store.ts'
 import { errorResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
@@ -92,7 +93,7 @@ export function afterAuthApplied(
   const { api, options } = server
   if (response.kind === 'authenticate') {
     const token = `${response.token}.${server.applied}`
-    api.tokens = new Map(api.tokens).set(token, name)
+    api.tokens = new Map(api.tokens).set(token, { username: name, usedAt: host.now })
     return { ...response, token }
   }
   if (
@@ -103,10 +104,33 @@ export function afterAuthApplied(
     return { ...response, permissions: [ALL_KEYS_PERMISSION] }
   }
   if (call === 'auth_user_delete' || call === 'auth_user_change_password')
-    api.tokens = new Map([...api.tokens].filter(([, user]) => user !== name))
+    api.tokens = new Map([...api.tokens].filter(([, { username }]) => username !== name))
   if (call === 'auth_disable') api.tokens = new Map()
   if (call === 'auth_disable' || call === 'auth_enable') server.backend.forceCommit(server.backendState, host)
   return response
+}
+
+/**
+ * Queues a request if this member has yet to apply the entry that issued its token, and returns whether it did (etcd's
+ * `isValidSimpleToken`). A token ends with that entry's index.
+ */
+export function queueIfTokenUnapplied({ api, applied }: ServerState, incoming: ServerRequest): boolean {
+  const isUnapplied = api.auth.enabled && Number(incoming.token?.split('.')[1]) > applied
+  if (isUnapplied) api.awaitingToken = [...api.awaitingToken, incoming]
+  return isUnapplied
+}
+
+/** etcd's default `--auth-token-ttl`. */
+const TOKEN_TTL_MICROS = 300_000_000
+
+/** Restarts a token's TTL on this member, or deletes the token if the TTL has expired since its last use. */
+export function renewOrExpireToken({ api }: ServerState, token: string, now: SimMicros): void {
+  const known = api.tokens.get(token)
+  if (known === undefined) return
+  const tokens = new Map(api.tokens)
+  if (now - known.usedAt > TOKEN_TTL_MICROS) tokens.delete(token)
+  else tokens.set(token, { ...known, usedAt: now })
+  api.tokens = tokens
 }
 
 const ALL_KEYS_PERMISSION: Permission = {

@@ -11,7 +11,7 @@ import { fitsQuota } from './quota.ts'
 import { queueLinearizableRead } from './read-index.ts'
 import { errorResponse, okResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { serveAuth } from './auth.ts'
+import { queueIfTokenUnapplied, serveAuth } from './auth.ts'
 import {
   checkDeleteRequest,
   checkPutRequest,
@@ -43,7 +43,7 @@ export function serveRequest(server: ServerState, incoming: ServerRequest, host:
   const { request, what, via } = incoming
   if (server.membership.member(server.options.id)?.isLearner === true && !isServedByLearner(server, what))
     return rejectOnLearner(server, incoming, host)
-  if (queueIfDefragmenting(server, incoming)) return
+  if (queueIfDefragmenting(server, incoming) || queueIfTokenUnapplied(server, incoming)) return
   const accessError = server.api.auth.enabled ? checkRpcAccess(server, incoming) : null
   if (accessError !== null) return host.respond(request, errorResponse(accessError))
   if (isMembershipRequest(what)) return handleMembershipRpc(server, incoming, what, host)

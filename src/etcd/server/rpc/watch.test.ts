@@ -205,3 +205,24 @@ test('a response over 2 MB is split, even within a revision, only if the watch a
     [1, false],
   ])
 })
+
+test('previous values count toward the size of a fragment', () => {
+  const kv = new KvStore()
+  const hub = new WatchHub()
+  const putAll = (bytes: number): unknown =>
+    kv.write((txn) => {
+      for (const n of [1, 2, 3]) txn.put(encodeUtf8(`a${n}`), new Uint8Array(bytes))
+    })
+  putAll(900_000)
+  hub.add(
+    1,
+    request({ span: { kind: 'prefix' }, fragment: true, prevKv: true }),
+    kv,
+    revisionOnlyResponseHeader,
+    0,
+  )
+  putAll(1)
+  expect(hub.notify(kv, revisionOnlyResponseHeader).map(({ response }) => response.events.length)).toEqual([
+    2, 1,
+  ])
+})

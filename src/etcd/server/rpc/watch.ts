@@ -22,8 +22,8 @@ export interface Watcher {
   readonly requireLeader: boolean
   readonly filters: WatchRequest['filters']
   /**
-   * Maximum bytes per response if the watch allows fragments (etcd's `sendFragments`). DIFF(etcd): only the new keys
-   * and values are counted.
+   * Maximum bytes per response if the watch allows fragments (etcd's `sendFragments`). DIFF(etcd): the header and
+   * the few bytes that frame each event are not counted.
    */
   readonly maxResponseBytes: number
   /**
@@ -237,7 +237,7 @@ function collectEvents(watcher: Watcher, kv: KvStore, header: HeaderFactory, rev
     last = revision.main
     const before = watcher.prevKv ? previousKeyValue(kv, row, revision.main) : null
     const now = row.kind === 'put' ? row.kv : tombstoneKeyValue(row.key, revision.main)
-    const bytes = keyValueSize(now)
+    const bytes = keyValueSize(now) + (before === null ? 0 : keyValueSize(before))
     if ((size += bytes) >= watcher.maxResponseBytes) {
       fragments.push([])
       size = bytes

@@ -195,6 +195,13 @@ test('a token authenticates later calls', async () => {
   expect((await client.call('KV/Put', { key: 'a' }, { token: token.repeat(100) })).status).toBe(
     'UNAUTHENTICATED: etcdserver: invalid auth token',
   )
+  // The stream stays open for the watches that it already has.
+  const watch = client.open('Watch/Watch', { token: 'expired.1' })
+  watch.send({ create: { key: 'a' } })
+  expect(await watch.next()).toMatchObject({
+    canceled: true,
+    cancelReason: expect.stringContaining('invalid auth token'),
+  })
 })
 
 test('a lock goes to the next waiter, and a waiter that cancels leaves the queue', async () => {

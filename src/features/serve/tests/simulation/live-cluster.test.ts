@@ -35,11 +35,9 @@ async function startCluster(limits: Partial<LiveLimits> = {}) {
   await wait(3000)
   const leader = defined(cluster.sim.leader(), 'there is a leader').name
   const [follower = '', other = ''] = ['n1', 'n2', 'n3'].filter((name) => name !== leader)
-  const send = (member: string, request: ClientRequest) => {
+  const send = (member: string, request: ClientRequest, token: string | null = null) => {
     const responses: ServerResponse[] = []
-    const cancel = cluster.call({ client: '@test', member, request, token: null }, (one) =>
-      responses.push(one),
-    )
+    const cancel = cluster.call({ client: '@test', member, request, token }, (one) => responses.push(one))
     return { responses, cancel }
   }
   const run = (text: string) => {
@@ -145,6 +143,15 @@ describe('ports', () => {
     expect([outcomes(status), outcomes(read)]).toEqual([['ok'], []])
     expect(ports.map(([, state]) => state)).toEqual(['frozen', 'closed', 'frozen', 'open'])
     expect(cluster.sim.trace.filter((event) => event.kind === 'client-retry')).toEqual([])
+  })
+
+  test('a read that a leader change interrupts fails, and is not retried', async () => {
+    const { wait, send, run, leader, follower } = await startCluster()
+    await run(`crash ${leader}`)
+    await wait(200)
+    const read = send(follower, { verb: 'get', key: 'a', serializable: false })
+    await wait(6000)
+    expect(outcomes(read)).toEqual(['etcdserver: leader changed'])
   })
 
   test('a paused member answers nothing, not even with a timeout, until it resumes', async () => {
@@ -328,5 +335,48 @@ describe('limits', () => {
     expect(
       JSON.stringify(cluster.sim.trace.findLast(({ kind }) => kind === 'client-done')).length,
     ).toBeLessThan(1000)
+  })
+})
+
+describe('an auth token', () => {
+  const read: ClientRequest = { verb: 'get', key: 'a', serializable: true }
+
+  async function startWithAuth() {
+    const started = await startCluster()
+    const { run, wait, send, leader } = started
+    for (const command of ['user add root:secret', 'user grant-role root root', 'auth enable']) {
+      void run(`etcdctl ${command}`)
+      await wait(1000)
+    }
+    const authenticate = async (): Promise<string> => {
+      const { responses } = send(leader, { verb: 'authenticate', name: 'root', password: 'secret' })
+      await wait(500)
+      const [reply] = responses
+      if (reply?.status !== 'ok' || reply.response.kind !== 'authenticate') throw new Error('no token')
+      return reply.response.token
+    }
+    return { ...started, authenticate }
+  }
+
+  test('waits on a member that has not applied it yet', async () => {
+    const { run, wait, send, authenticate, leader, follower, other } = await startWithAuth()
+    await run(`partition ${follower} | ${leader} ${other}`)
+    const call = send(follower, read, await authenticate())
+    await wait(200)
+    expect(outcomes(call)).toEqual([])
+    await run('heal')
+    await wait(3000)
+    expect(outcomes(call)).toEqual(['ok'])
+  })
+
+  test('expires on each member that has not seen it for five minutes', async () => {
+    const { wait, send, authenticate, leader, follower } = await startWithAuth()
+    const token = await authenticate()
+    await wait(290_000)
+    send(leader, read, token)
+    await wait(20_000)
+    const calls = [leader, follower].map((member) => send(member, read, token))
+    await wait(200)
+    expect(calls.map(outcomes)).toEqual([['ok'], ['etcdserver: invalid auth token']])
   })
 })
