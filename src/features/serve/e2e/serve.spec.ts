@@ -121,6 +121,13 @@ test('a page from another origin cannot connect, and a live link on the static s
   expect(outcome).toBe('error')
 })
 
+test('without its token, the page asks for it and shows no cluster', async ({ page, serve }) => {
+  await page.goto(new URL(serve.url).origin)
+  await expect(page.getByRole('alert')).toContainText('open the full URL')
+  await expect(locateMemberButton(page, 'n1')).toHaveCount(0)
+  await openLive(page, serve)
+})
+
 test('a picked request plays while clients carry on, and binary values are harmless', async ({
   page,
   serve,

@@ -33,6 +33,8 @@ const DEFAULT_SERVE_SETTINGS = ['walSegmentBytes=1000000', 'snapshotCount=500', 
 const GARBAGE_COLLECTOR_FLAGS = ['--heap-growing-percent=60', '--compact-on-every-full-gc']
 /** How long the greeting and standard input wait for the first leader. */
 const STARTUP_MILLIS = 10_000
+/** How long later lines wait for an `etcdctl` command. Without a quorum, some commands never end. */
+const FOREGROUND_MICROS = 10_000_000
 const OUTPUT_MILLIS = 100
 const READY_POLL_MILLIS = 20
 
@@ -107,7 +109,10 @@ To break it, click a member on the page, or type a lab-script line here, such as
 `
 }
 
-/** Runs the lines of standard input one after another, and prints what each did. */
+/**
+ * Runs the lines of standard input one after another, and prints what each did. An `etcdctl` command that may never
+ * end, such as a watch, moves to the background, because Ctrl-C would stop the whole cluster.
+ */
 async function runStandardInput(cluster: LiveCluster, io: CommandIo): Promise<void> {
   let lineNumber = 0
   for await (const text of createInterface({ input: process.stdin })) {
@@ -117,8 +122,21 @@ async function runStandardInput(cluster: LiveCluster, io: CommandIo): Promise<vo
       continue
     }
     const { action } = line.value
-    const printed = printOutput(cluster.startLine(line.value), io)
-    if (action.kind !== 'etcdctl' || !action.background) await printed
+    const running = cluster.startLine(line.value)
+    const printed = printOutput(running, io)
+    if (action.kind !== 'etcdctl') await printed
+    else if (!action.background) await Promise.race([printed, waitForBackground(cluster, running, io)])
+  }
+}
+
+/** Waits until a command has ended, listens to a stream, or has run for too long. Tells the user if it is still running. */
+async function waitForBackground({ sim }: LiveCluster, running: RunningLine, io: CommandIo): Promise<void> {
+  for (;;) {
+    await sleep(OUTPUT_MILLIS, null, { ref: false })
+    const { startedAt, endedAt, streaming } = running.read()
+    if (endedAt !== null) return
+    if (streaming || sim.pos.at - startedAt.at > FOREGROUND_MICROS)
+      return io.out('The command continues in the background. Type "interrupt" to stop it.\n')
   }
 }
 
@@ -174,12 +192,14 @@ export async function startServeSession({
   const endpoints = ports.value.slice(0, -1).map((one) => `${LOOPBACK_HOST}:${one}`)
   const initialCluster = members.map((member, i) => ({ ...member, clientURLs: [`http://${endpoints[i]}`] }))
   const cluster = new LiveCluster(seed, { ...config, initialCluster })
-  const page = await startPageServer(cluster, { port: ports.value.at(-1) ?? 0, notify, logLimits })
+  const memberPorts = openMemberPorts(cluster, notify)
+  const pageOptions = { port: ports.value.at(-1) ?? 0, memberPorts: memberPorts.ports, notify, logLimits }
+  const page = await startPageServer(cluster, pageOptions)
   if (!page.ok) {
     cluster.stop()
+    await memberPorts.close()
     return page
   }
-  const memberPorts = openMemberPorts(cluster, notify)
   const close = async (): Promise<void> => {
     cluster.stop()
     await Promise.all([memberPorts.close(), page.value.close()])

@@ -34,8 +34,8 @@ const PROGRESS_DELAY_MILLIS = 700
 const JUMP_MILLIS = 3000
 
 /**
- * Keeps the playhead at the present of a live run, at 1×. While traffic is sparse, it leaves each episode to automatic
- * pacing, and then skips idle time to catch up. It stops following when the user pauses, rewinds or chooses a speed.
+ * Keeps the playhead at the present of a live run, at 1×. It leaves the episodes that `RecentTraffic` picks to automatic
+ * pacing, and then skips ahead to catch up. It stops following when the user pauses, rewinds or chooses a speed.
  */
 export class LiveFollower {
   /** The run is known up to the end of this instant. */

@@ -234,7 +234,7 @@ const LOOPBACK_NAMES = ['127.0.0.1', 'localhost']
 const RETRY_MILLIS = { first: 250, most: 5000 }
 
 /** Why a socket has closed for good. `unreachable` means that it never opened. */
-type SocketEnd = keyof typeof CLOSE_CODES | 'unreachable'
+type SocketEnd = keyof typeof CLOSE_CODES | 'unreachable' | 'noToken'
 
 interface LiveSocketListener {
   onMessage(message: Exclude<MessageToPage, { readonly kind: 'outcome' }>): void
@@ -258,6 +258,7 @@ class LiveSocket {
   ) {}
 
   connect(): void {
+    if (this.token === '') return this.listener.onEnd('noToken')
     // A copy of the site elsewhere must never send the token to its server.
     if (
       location.protocol !== 'http:' ||

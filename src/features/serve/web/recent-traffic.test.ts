@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import type { PacingSegment } from '../../../model/frames/episode.ts'
+import type { PacingSegment, SlowMotionEpisode } from '../../../model/frames/episode.ts'
 import { START_POS } from '../../../model/position.ts'
 import { RecentTraffic } from './recent-traffic.ts'
 
@@ -48,7 +48,7 @@ test('a sparse request plays in slow motion, unless it has ended or was skipped'
   expect(traffic.findSlowSpan(SEGMENTS, START + 1, START + 1)).toBeNull()
 })
 
-test('steady traffic, keep-alives and background writes never slow playback', () => {
+test('the writes of steady traffic, keep-alives and background writes never slow playback', () => {
   const keepAlive: ClientRequest = { verb: 'lease-keep-alive', id: '1', once: true }
   for (const traffic of [send(50, 5), send(500, 50), send(1, 1, keepAlive), send(0, 1)])
     expect(traffic.findSlowSpan(SEGMENTS, 0, 0)).toBeNull()
@@ -58,10 +58,18 @@ test('steady traffic, keep-alives and background writes never slow playback', ()
   ])
 })
 
-test('heartbeats never slow playback', () => {
-  const segments = SEGMENTS.map((segment) => ({
+function withKind(kind: SlowMotionEpisode['kind']): readonly PacingSegment[] {
+  return SEGMENTS.map((segment) => ({
     ...segment,
-    episodes: segment.episodes.map((episode) => ({ ...episode, kind: 'heartbeat' as const })),
+    episodes: segment.episodes.map((episode) => ({ ...episode, kind })),
   }))
-  expect(send(0, 1).findSlowSpan(segments, 0, 0)).toBeNull()
+}
+
+test('an election plays in slow motion under steady traffic, but not under heavy traffic', () => {
+  expect(send(50, 5).findSlowSpan(withKind('election'), START, 0)).toEqual(SPAN)
+  expect(send(500, 50).findSlowSpan(withKind('election'), START, 0)).toBeNull()
+})
+
+test('heartbeats never slow playback', () => {
+  expect(send(0, 1).findSlowSpan(withKind('heartbeat'), 0, 0)).toBeNull()
 })

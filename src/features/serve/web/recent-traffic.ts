@@ -52,10 +52,12 @@ export class RecentTraffic {
   private isWorthSlowMotion({ kind, start, byUser }: SlowMotionEpisode): boolean {
     // Heartbeats never end, so slowing down for them would leave the playhead ever further behind.
     if (kind === 'heartbeat') return false
+    // Failures and elections are rare, so they are worth falling behind steady traffic for.
+    if (kind !== 'write') return true
     const near = this.near(start, SPARSE.micros)
     if (near.filter(({ isRoutine }) => !isRoutine).length > SPARSE.requests) return false
     const request = near.find(({ at }) => at === start)
-    return kind !== 'write' || (request === undefined ? byUser : !request.isRoutine)
+    return request === undefined ? byUser : !request.isRoutine
   }
 
   private near(time: SimMicros, micros: SimMicros) {

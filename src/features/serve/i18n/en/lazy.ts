@@ -10,6 +10,7 @@ const serve = {
   endedNotice: 'etcdscope serve has exited. You can still rewind this session.',
   notConnected: 'The page is not connected to the live cluster.',
   unreachable: 'This link works only while etcdscope serve is running, at the address that it printed.',
+  noToken: 'To watch this cluster, open the full URL that etcdscope serve printed. It ends with a token.',
   tooLong: 'This session is too long to load from its start. The cluster is still serving its clients.',
   outgrown: 'This session is now too long to reload. Keep this page open to go on watching.',
   rewindLimit: (p: { time: string }) => `To limit its memory, the page can rewind only to ${p.time}.`,

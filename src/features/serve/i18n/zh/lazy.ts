@@ -11,6 +11,7 @@ const serve: Catalog<'serve'> = {
   endedNotice: 'etcdscope serve 已退出。你仍然可以回看这次会话。',
   notConnected: '页面没有连接到实时集群。',
   unreachable: '这个链接只在 etcdscope serve 运行期间有效，而且必须使用它输出的地址。',
+  noToken: '要查看这个集群，请打开 etcdscope serve 输出的完整网址，它的末尾带有令牌。',
   tooLong: '这次会话太长，无法从头载入。集群仍在为客户端提供服务。',
   outgrown: '这次会话已经太长，无法重新加载。要继续观看，请不要关闭本页。',
   rewindLimit: ({ time }) => `为了限制内存，页面最早只能回退到 ${time}。`,

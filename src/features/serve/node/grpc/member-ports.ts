@@ -5,6 +5,7 @@ import { ServerCredentials, type ConnectionInjector } from '@grpc/grpc-js'
 
 import { normalizeHostPort } from '../../../../etcd/etcdctl/peer-urls.ts'
 import type { Name } from '../../../../model/name.ts'
+import type { RecordedInput } from '../../../../model/recording/recording.ts'
 import type { LiveCluster, PortState } from '../live-cluster.ts'
 import { ETCD_CLIENT_PORT, listenOnLoopback, LOOPBACK_HOST, MAX_PORT } from '../loopback.ts'
 import { GrpcServerFactory } from './grpc-server.ts'
@@ -15,16 +16,18 @@ const RETRY_MILLIS = 500
 export function openMemberPorts(
   cluster: LiveCluster,
   notify: (sentence: string) => void,
-): { close(): Promise<void> } {
+): { readonly ports: ReadonlyMap<Name, number>; close(): Promise<void> } {
   const processes = new Map<Name, ProcessPort>()
   /** The port that each member last listened on, or was given at the start. */
   const ports = new Map<Name, number>()
+  /** The ports that `etcd` lines have asked for with `--advertise-client-urls`. */
+  const requestedPorts = new Map<Name, number | undefined>()
   const servers = new GrpcServerFactory(cluster, ports)
   let isClosed = false
 
-  /** Listens for as long as the process lives. A member that does not advertise a usable port gets the next free one. */
+  /** Listens for as long as the process lives. An added member that has not asked for a port gets the next free one. */
   async function listen(member: Name, process: ProcessPort): Promise<void> {
-    const own = advertisedPort(cluster, member) ?? ports.get(member)
+    const own = requestedPorts.get(member) ?? ports.get(member)
     let port = own ?? Math.max(...ports.values())
     for (let hasWarned = false; process.acceptsConnections;) {
       if (own === undefined) port = nextUsablePort(port)
@@ -55,13 +58,19 @@ export function openMemberPorts(
     }
   }
 
-  for (const { name } of cluster.sim.members) {
-    const port = advertisedPort(cluster, name)
+  function onInput({ input }: RecordedInput): void {
+    if (input.kind === 'launch' && input.clientURLs !== undefined)
+      requestedPorts.set(input.member, findUsablePort(input.clientURLs.split(',')))
+  }
+
+  for (const { name, identity } of cluster.sim.members) {
+    const port = findUsablePort(identity.clientURLs)
     if (port !== undefined) ports.set(name, port)
   }
   for (const { name } of cluster.sim.members) onPortState(name, cluster.portState(name))
-  const unsubscribe = cluster.subscribe({ onPortState })
+  const unsubscribe = cluster.subscribe({ onInput, onPortState })
   return {
+    ports,
     close() {
       isClosed = true
       unsubscribe()
@@ -71,11 +80,10 @@ export function openMemberPorts(
   }
 }
 
-/** Returns the port of a member's first client URL on loopback, other than etcd's own. */
-function advertisedPort(cluster: LiveCluster, member: Name): number | undefined {
-  return cluster.sim
-    .member(member)
-    .identity.clientURLs.map((url) => normalizeHostPort(url).split(':'))
+/** Returns the port of the first client URL on loopback, other than etcd's own. */
+function findUsablePort(clientURLs: readonly string[]): number | undefined {
+  return clientURLs
+    .map((url) => normalizeHostPort(url).split(':'))
     .flatMap(([host, port]) => (host === LOOPBACK_HOST ? [Number(port)] : []))
     .find((port) => Number.isInteger(port) && port > 0 && port <= MAX_PORT && port !== ETCD_CLIENT_PORT)
 }

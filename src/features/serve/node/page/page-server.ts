@@ -2,7 +2,7 @@ import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { WebSocketServer, type WebSocket } from 'ws'
 import { execFile } from 'node:child_process'
-import { mkdir, mkdtemp, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, utimes } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
@@ -10,7 +10,7 @@ import { promisify } from 'node:util'
 import { createStaticFileHandler } from '../../../../node/static-files.ts'
 import { formatHashParams } from '../../../../base/hash-params.ts'
 import { ok, type Result, err } from '../../../../base/result.ts'
-import { normalizeHostPort } from '../../../../etcd/etcdctl/peer-urls.ts'
+import type { Name } from '../../../../model/name.ts'
 import { RECORDING_VERSION } from '../../../../model/recording/recording.ts'
 import { LIVE_URL_KEY } from '../../model/constants.ts'
 import {
@@ -36,9 +36,16 @@ const HEADERS = {
   'cross-origin-resource-policy': 'same-origin',
   'x-content-type-options': 'nosniff',
 }
+/**
+ * Makes the bare address open the live page, which then asks for its token. The site would otherwise open its
+ * playground, whose cluster is easily mistaken for the served one.
+ */
+const DEFAULT_TO_LIVE_PAGE = `<script>location.hash || history.replaceState(null, '', '#${LIVE_URL_KEY}=')</script>`
 
 export interface PageServerOptions {
   readonly port: number
+  /** The client port of each member that has one. */
+  readonly memberPorts: ReadonlyMap<Name, number>
   readonly notify: (sentence: string) => void
   readonly logLimits: InputLogLimits
 }
@@ -52,7 +59,7 @@ export interface PageServer {
 /** Serves the built site and the page's socket. Call it before the cluster has had any input. */
 export async function startPageServer(
   cluster: LiveCluster,
-  { port, notify, logLimits }: PageServerOptions,
+  { port, memberPorts, notify, logLimits }: PageServerOptions,
 ): Promise<Result<PageServer>> {
   const token = randomBytes(TOKEN_BYTES).toString('hex')
   const stopped = new AbortController()
@@ -94,8 +101,12 @@ export async function startPageServer(
       throw error
     })
     const root = await site.catch(() => null)
-    if (root === null) fail(500, 'The page is not available. The terminal says why.')
-    else createStaticFileHandler({ root, headers: HEADERS })(request, response)
+    if (root === null) return fail(500, 'The page is not available. The terminal says why.')
+    const isPage = /^\/(index\.html)?(\?|$)/.test(request.url ?? '')
+    const html = isPage ? await readFile(join(root, 'index.html'), 'utf8').catch(() => null) : null
+    if (html === null) return createStaticFileHandler({ root, headers: HEADERS })(request, response)
+    response.writeHead(200, { ...HEADERS, 'content-type': 'text/html; charset=utf-8' })
+    response.end(html.replace('<head>', `<head>${DEFAULT_TO_LIVE_PAGE}`))
   }
 
   function attach(socket: WebSocket, from: number): void {
@@ -111,8 +122,8 @@ export async function startPageServer(
 
   function status(): SessionStatus {
     const endpoints = cluster.sim.members
-      .filter(({ membershipStatus }) => membershipStatus === 'voter')
-      .flatMap(({ identity }) => identity.clientURLs.map(normalizeHostPort))
+      .filter(({ name, membershipStatus }) => membershipStatus === 'voter' && memberPorts.has(name))
+      .map(({ name }) => `${LOOPBACK_HOST}:${memberPorts.get(name)}`)
     return { now: log.latest.at, endpoints, refusedCalls: cluster.refusedCalls, isTooLong: log.isTooLong }
   }
 

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { Rng } from '../../../../base/rng.ts'
 import { FIRST_FUZZ_SEED } from '../../../../../tests/support/seeds.ts'
 import { startServedCluster } from '../served-cluster.ts'
-import { listenOnLoopback, LOOPBACK_HOST } from '../../node/loopback.ts'
+import { findFreePorts, listenOnLoopback, LOOPBACK_HOST } from '../../node/loopback.ts'
 import { until } from '../../../../../tests/support/until.ts'
 
 const HTTP2_PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'
@@ -93,6 +93,21 @@ test('an added member gets a port on loopback, which the member list shows', asy
   expect((await connect(port).call('Cluster/MemberList')).members).toContainEqual(
     expect.objectContaining({ name: 'n4', clientURLs: [`http://127.0.0.1:${port}`] }),
   )
+})
+
+test('an added member’s port follows those of the others, unless its command line names one', async () => {
+  const { client, run, notices } = await startServedCluster()
+  await run('wait 6s')
+  await client.call('Cluster/MemberAdd', { peerURLs: ['http://127.0.0.1:4821'] })
+  await run('start n4', 'wait until healthy')
+  await until(() => notices.length === 1)
+  expect(notices[0]).toMatch(/^n4 serves clients at 127\.0\.0\.1:\d{5}\.$/)
+  const found = await findFreePorts(0, 1)
+  if (!found.ok) throw new Error(found.error)
+  const [free] = found.value
+  await run('crash n4', `etcd --name n4 --advertise-client-urls http://127.0.0.1:${free}`)
+  await until(() => notices.length > 1)
+  expect(notices[1]).toContain(String(free))
 })
 
 test('HTTP/1 gets one sentence, and broken connections do no harm', async () => {

@@ -71,3 +71,15 @@ test('lines on standard input act on the cluster, and a signal ends it', async (
   await expect.poll(() => serve.output(), POLL).toContain('PUT\na\nwatched')
   expect(await serve.stop()).toBe(0)
 })
+
+test('a watch on standard input does not hold up later lines, and "interrupt" ends it', async () => {
+  const serve = await startServeProcess()
+  onTestFinished(async () => {
+    await serve.stop()
+  })
+  for (const line of ['etcdctl watch a --rev=1', 'etcdctl put a watched']) serve.type(line)
+  await expect.poll(() => serve.output(), POLL).toMatch(/in the background.*PUT\na\nwatched/s)
+  for (const line of ['interrupt', 'etcdctl put a unseen', 'crash n1']) serve.type(line)
+  await expect.poll(() => serve.output(), POLL).toContain('crash n1')
+  expect(serve.output()).not.toContain('PUT\na\nunseen')
+})
