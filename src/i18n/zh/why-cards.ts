@@ -253,7 +253,8 @@ export const memberAndClientExplanations = {
   },
   proposed: {
     question: () => p`写入为什么还没有回复？`,
-    answer: (e) => p`${memberTextPart(e.member)} 不知道领导者是谁，无法转发。写入会一直等到选出领导者，或者超时。`,
+    answer: (e) =>
+      p`${memberTextPart(e.member)} 不知道领导者是谁，无法转发。写入会一直等到选出领导者，或者超时。`,
   },
   'client-done': {
     question: (e) => {
