@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { test } from 'vitest'
 
@@ -7,6 +8,7 @@ import { GrpcTestClient, type TestMessage } from '../grpc-client.ts'
 import { runOnBothClusters, type ClusterUnderTest } from '../../../../../tests/conformance/cluster-pair.ts'
 
 const WATCH_TIMEOUT_MS = 60_000
+const FAILOVER_TIMEOUT_MS = 60_000
 const POLL_MS = 100
 const MINUS_ONE = 'ffffffffffffffff'
 const MINUS_TWO = 'fffffffffffffffe'
@@ -96,21 +98,15 @@ const WATCH_MESSAGES: readonly (readonly [message: object, responses: number])[]
 ]
 
 test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
-  'serve responds to unusual gRPC messages as etcd %s does',
+  'serve responds to unusual gRPC messages, and to a read during a failover, as etcd %s does',
   async (release, context) => {
     const build = await installBinaryOrSkip(context, realEtcdBinary(release))
-    const { real, simulated } = await runOnBothClusters(build, sendMessages)
+    const { real, simulated } = await runOnBothClusters(build, async (cluster) => ({
+      transcript: await sendMessages(cluster),
+      failover: await readDuringFailover(cluster),
+    }))
     context.expect(simulated).toEqual(real)
-  },
-)
-
-test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
-  'a read during a failover fails with "leader changed", as on etcd %s',
-  async (release, context) => {
-    const build = await installBinaryOrSkip(context, realEtcdBinary(release))
-    const outcome = 'UNAVAILABLE: etcdserver: leader changed'
-    const outcomes = await runOnBothClusters(build, readDuringFailover)
-    context.expect(outcomes).toEqual({ real: outcome, simulated: outcome })
+    context.expect(simulated.failover).toBe('UNAVAILABLE: etcdserver: leader changed')
   },
 )
 
@@ -120,15 +116,24 @@ test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
  */
 async function readDuringFailover(cluster: ClusterUnderTest): Promise<unknown> {
   const client = new GrpcTestClient(cluster.endpoints[0] ?? '')
+  const signal = AbortSignal.timeout(FAILOVER_TIMEOUT_MS)
+  const expired = once(signal, 'abort')
+  // A real cluster that is stuck then fails and runs again, instead of hanging.
+  const call = async (method: string, message = {}): Promise<TestMessage> => {
+    const response = await Promise.race([client.call(method, message), expired])
+    signal.throwIfAborted()
+    return response as TestMessage
+  }
   try {
     for (;;) {
       for (const member of ['n2', 'n3']) await cluster.inject(`pause ${member}`)
-      while ((await client.call('Maintenance/Status')).leader !== '0') await sleep(POLL_MS)
-      const read = client.call('KV/Range', { key: 'a' })
-      // Calls on one connection arrive in order.
-      await client.call('KV/Range', { key: 'a', serializable: true })
-      for (const member of ['n2', 'n3']) await cluster.inject(`resume ${member}`)
-      const { status } = await read
+      while ((await call('Maintenance/Status')).leader !== '0') await sleep(POLL_MS)
+      const resume = async (): Promise<void> => {
+        // Calls on one connection arrive in order.
+        await call('KV/Range', { key: 'a', serializable: true })
+        for (const member of ['n2', 'n3']) await cluster.inject(`resume ${member}`)
+      }
+      const [{ status }] = await Promise.all([call('KV/Range', { key: 'a' }), resume()])
       // After several split votes, the read times out before there is a leader.
       if (status !== 'UNAVAILABLE: etcdserver: request timed out') return status
     }
