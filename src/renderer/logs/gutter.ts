@@ -102,7 +102,7 @@ function summaryMarks(
 export const legendPass: DrawPass = (context) => {
   const grid = getLogGrid(context)
   if (grid === null || grid.layout.gutter === null) return []
-  const { footer, isNarrow } = grid.layout
+  const { footer, gutter, isNarrow } = grid.layout
   const { t, cards, world } = context
   const size = context.layout.minFontSize + 0.5
   const swatch = boxAround(ORIGIN, 16, 12)
@@ -129,7 +129,10 @@ export const legendPass: DrawPass = (context) => {
     },
   ]
   const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }
-  const end = Math.min(line.x + line.width, ...cards.map(({ box }) => (isNarrow ? Infinity : box.x)))
+  // Beside a table of variables, a decision's card is wider than the gutter.
+  const cardWidth = (MIN_CARD_WIDTH.facts * context.layout.minFontSize) / CARD_MIN_FONT_SIZE
+  const covers = isNarrow ? [] : [gutter.x + gutter.width - cardWidth, ...cards.map(({ box }) => box.x)]
+  const end = Math.min(line.x + line.width, ...covers)
   let x = line.x + 12
   const marks = keys.flatMap(({ text, marks: symbol }, i) => {
     const at = { x, y: line.y + line.height / 2 }

@@ -483,6 +483,6 @@ function overwrittenMarks(
   const isText = ({ kind }: Mark): number => Number(kind === 'text')
   return transformMarks(
     marks.toSorted((a, b) => isText(a) - isText(b)),
-    { ...boxCenter(box), rotate: -4 },
+    { ...boxCenter(box), rotate: -Math.min(4, 120 / box.width) },
   )
 }

@@ -119,7 +119,9 @@ export function transferMarks(flight: Flight, context: DrawContext): readonly Ma
     const exactY = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
     // A picture that is meant to be read has an append next to its receiver's row, where it covers no other.
     const isParked = context.isStill && flight.type === 'MsgApp' && flight.dropped === null
-    const y = isParked ? to.y - (direction * rowPitch) / 2 : exactY
+    // Between the close rows of the paper's notation, it at least leaves the receiver's terms legible.
+    const distance = Math.max(rowPitch, grid.layout.notation ? cellHeight + cargo.height : 0) / 2
+    const y = isParked ? to.y - direction * distance : exactY
     return launched <= 0
       ? []
       : [...trail(y, 0.6 * launched), ...transformMarks(cargo.marks, { x: 0, y, opacity: launched })]
