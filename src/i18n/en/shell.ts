@@ -70,7 +70,7 @@ export const shell = {
   allEvents: 'All events',
   openWhole: 'Open in etcdscope',
 
-  failedTitle: 'The cluster could not start.',
+  failedTitle: 'The cluster could not be opened.',
   reload: 'Reload the page',
   haltedTitle: 'The simulation has stopped.',
   haltedText: (p: { message: string; at: string }) => `At ${p.at}: ${p.message}`,

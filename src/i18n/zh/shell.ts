@@ -66,7 +66,7 @@ export const shell: Catalog<'shell'> = {
   allEvents: '全部事件',
   openWhole: '在 etcdscope 中打开',
 
-  failedTitle: '集群没能启动。',
+  failedTitle: '无法打开集群。',
   reload: '重新加载页面',
   haltedTitle: '模拟已停止。',
   haltedText: (p) => `在 ${p.at}：“${p.message}”`,
