@@ -18,6 +18,7 @@ import { completeWalSync, runReadyLoop } from './ready-loop.ts'
 import { RequestIdGenerator, type ServerOptions, ServerState } from './server-state.ts'
 import { startLeaderTransfer } from './rpc/move-leader.ts'
 import { queueRequestIfStarting, startServingClients } from './rpc/early-requests.ts'
+import { dequeueAppliedTokens } from './rpc/auth.ts'
 import { serveRequest } from './rpc/serve.ts'
 import type { ServerHost, ServerRequest, ServerTimerKind } from './server-host.ts'
 import {
@@ -205,6 +206,6 @@ function serveUnblockedRequests(server: ServerState, host: ServerHost): void {
   const { unblockedRequests, awaitingToken } = server.api
   if (server.exited || unblockedRequests.length + awaitingToken.length === 0) return
   server.api.unblockedRequests = []
-  server.api.awaitingToken = []
-  for (const incoming of [...unblockedRequests, ...awaitingToken]) handleClientRequest(server, incoming, host)
+  for (const incoming of [...unblockedRequests, ...dequeueAppliedTokens(server)])
+    handleClientRequest(server, incoming, host)
 }

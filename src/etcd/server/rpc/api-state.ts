@@ -37,8 +37,8 @@ export class ClientApiState {
   auth: AuthStore = EMPTY_AUTH_STORE
   /** The auth tokens that this process accepts. They are lost when it exits. */
   tokens: ReadonlyMap<string, { readonly username: string; readonly usedAt: SimMicros }> = new Map()
-  /** Requests whose token was issued by an entry that this member has not applied yet. */
-  awaitingToken: readonly ServerRequest[] = []
+  /** Requests whose token was issued by the entry at `index`, which this member has not applied yet. */
+  awaitingToken: readonly { readonly index: number; readonly incoming: ServerRequest }[] = []
   watches = new WatchHub()
   leaderMoves: readonly PendingLeaderMove[] = []
   defrag: DefragInProgress | null = null
@@ -75,7 +75,7 @@ export class ClientApiState {
   cancel(request: number): void {
     const isOther = (one: { readonly request: number }): boolean => one.request !== request
     this.watches.cancel(request)
-    this.awaitingToken = this.awaitingToken.filter(isOther)
+    this.awaitingToken = this.awaitingToken.filter(({ incoming }) => isOther(incoming))
     this.leaderMoves = this.leaderMoves.filter(isOther)
     this.physicalCompactions = this.physicalCompactions.filter(isOther)
     this.pendingForwards = this.pendingForwards.filter(({ incoming }) => isOther(incoming))

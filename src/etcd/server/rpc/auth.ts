@@ -110,14 +110,26 @@ export function afterAuthApplied(
   return response
 }
 
+/** DIFF(etcd): etcd lets any number of requests wait for their tokens. Here, those beyond this many are rejected. */
+const MAX_AWAITING_TOKEN = 100
+
 /**
  * Queues a request if this member has yet to apply the entry that issued its token, and returns whether it did (etcd's
  * `isValidSimpleToken`). A token ends with that entry's index.
  */
 export function queueIfTokenUnapplied({ api, applied }: ServerState, incoming: ServerRequest): boolean {
-  const isUnapplied = api.auth.enabled && Number(incoming.token?.split('.')[1]) > applied
-  if (isUnapplied) api.awaitingToken = [...api.awaitingToken, incoming]
-  return isUnapplied
+  if (!api.auth.enabled || incoming.what.verb === 'authenticate') return false
+  const index = Number(/^[^.]*\.(\d+)$/.exec(incoming.token ?? '')?.[1] ?? 0)
+  if (index <= applied || api.awaitingToken.length >= MAX_AWAITING_TOKEN) return false
+  api.awaitingToken = [...api.awaitingToken, { index, incoming }]
+  return true
+}
+
+/** Removes the requests that no longer have to wait for their tokens from the queue, and returns them. */
+export function dequeueAppliedTokens({ api, applied }: ServerState): readonly ServerRequest[] {
+  const ready = api.awaitingToken.filter(({ index }) => index <= applied || !api.auth.enabled)
+  if (ready.length > 0) api.awaitingToken = api.awaitingToken.filter((one) => !ready.includes(one))
+  return ready.map(({ incoming }) => incoming)
 }
 
 /** etcd's default `--auth-token-ttl`. */

@@ -369,6 +369,14 @@ describe('an auth token', () => {
     expect(outcomes(call)).toEqual(['ok'])
   })
 
+  test('that is malformed, or one of too many that are waiting, is rejected at once', async () => {
+    const { wait, send, follower } = await startWithAuth()
+    const tokens = ['x.1e9', 'a.999999.b', ...Array.from({ length: 101 }, () => 'x.999999')]
+    const calls = tokens.map((token) => send(follower, read, token))
+    await wait(200)
+    expect(calls.flatMap(outcomes)).toEqual(Array.from({ length: 3 }, () => 'etcdserver: invalid auth token'))
+  })
+
   test('expires on each member that has not seen it for five minutes', async () => {
     const { wait, send, authenticate, leader, follower } = await startWithAuth()
     const token = await authenticate()
