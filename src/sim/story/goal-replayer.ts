@@ -23,8 +23,8 @@ export interface GoalEvaluator {
   readonly areReached: boolean
   /** For each part of the goal, whether it has been reached. */
   readonly parts: readonly boolean[]
-  /** For each part, whether it was already true when the exercise began. */
-  readonly initialParts?: readonly boolean[]
+  /** The `parts` that the user has brought about, if some may be true from the start. */
+  readonly earnedParts?: readonly boolean[]
 }
 
 const NO_PAGE = { scheduledActions: [], solvedPlaceholders: new Map() }
@@ -142,11 +142,10 @@ export class ExerciseGoalReplayer {
       typed: (command: string) => this.typed.newest(command),
     }
     this.goal.update(now)
-    const { areReached, initialParts } = this.goal
-    const parts = this.goal.parts.map((holds, i) => holds && (areReached || initialParts?.[i] !== true))
+    const parts = this.goal.earnedParts ?? this.goal.parts
     const met = parts.filter(Boolean).length
     if (met > this.maxPartsMet) [this.maxPartsMet, this.closest] = [met, { pos: sim.pos, parts }]
-    if (!areReached) return
+    if (!this.goal.areReached) return
     this.solved = sim.pos
     this.facts = Object.fromEntries(
       [...this.page.solvedPlaceholders].map(([text, read]) => [text, read(now)]),

@@ -10,7 +10,7 @@ export class ExerciseGoalTracker {
    */
   parts: readonly boolean[] = []
   /** Whether each part of every goal was already true at the first update. */
-  initialParts?: readonly boolean[]
+  private initialParts?: readonly boolean[]
   private readonly goals: readonly StoryCondition[]
   private done = 0
   private armed = false
@@ -26,6 +26,12 @@ export class ExerciseGoalTracker {
 
   get areReached(): boolean {
     return this.done === this.goals.length
+  }
+
+  /** Returns `parts`, less those that were true from the start and whose goal has not been reached. */
+  get earnedParts(): readonly boolean[] {
+    const reachedCount = this.goals.slice(0, this.done).flatMap(splitGoalConjuncts).length
+    return this.parts.map((holds, i) => holds && (i < reachedCount || this.initialParts?.[i] !== true))
   }
 
   /** Re-evaluates the next goal. Call it after every simulation step from the point where the user takes over. */

@@ -188,6 +188,16 @@ test('every suggested condition parses', () => {
   for (const text of suggested) expect(parseStoryCondition(text).text).toBe(text)
 })
 
+test('a goal that was true at the start earns credit once it is reached again', () => {
+  const setup = '# A\n\n~~~lab\nset members=3\nwait 1ms\n'
+  const page = `${setup}goal n2 is down\ngoal not n2 is down\ngoal n3 is down\n~~~\n\nB.`
+  const played = playStoryOrThrow(`${setup}crash n2\nwait 1ms\nrestart n2\nwait 1ms\n~~~\n\nB.`)
+  const { recording } = defined(played.runs[0], 'it has a run')
+  expect(gradeExerciseRun(page, recording, posAtEndOfInstant(1_000_000))).toMatchObject({
+    value: { closest: { parts: [true, true, false] } },
+  })
+})
+
 test.each([
   ['no action', '', [false, false, false]],
   ['one of two crashes', 'crash n2\nrestart n2\nwait 1ms', [false, true, false]],
