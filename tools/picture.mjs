@@ -19,7 +19,7 @@ const FRAME_MS = 100
 const MOVE_FRAMES = 5
 /** The buttons to click, and the seconds to watch after each. `<leader>` and `<follower>` stand for a running member in that role. */
 const CLICKS = [
-  ['Write a key', 3],
+  ['Write a key', 6],
   ['Crash <leader>', 8],
   ['Crash <follower>', 0.5],
   ['Crash <follower>', 1.5],
