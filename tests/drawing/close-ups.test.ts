@@ -128,9 +128,9 @@ const DEMO_RESULTS: readonly (readonly [DemoId, boolean, readonly (string | null
   [
     'snapshot',
     false,
-    ['24', 'over 25: take a snapshot', null, 'Snapshot at 26', '2 entries since the last snapshot'],
+    ['24', 'over 25: take a snapshot', null, 'Snapshot at 26', 'a restart replays 2 entries'],
   ],
-  ['purge', false, ['34', 'purging now · keep 3', 'purge in 30 s', null]],
+  ['purge', false, [null, '34', 'purging now · keep 3', 'purge in 30 s', null]],
 ]
 
 // A script ends its steps at shares of a hold, which must match the close-ups' phases.

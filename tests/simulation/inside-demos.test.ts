@@ -41,6 +41,7 @@ const EVENTS: { readonly [K in StepCaption['kind']]?: TraceEventKind } = {
   'restart-crash': 'memory-lost',
   'restart-replay': 'replayed',
   'restart-rule': 'replayed',
+  'purge-snapshot': 'snapshot-saved',
   'purge-effect': 'purged',
   'recovery-setup': 'applied',
   'recovery-crash': 'memory-lost',

@@ -200,7 +200,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`etcd counts the entries that it applies.`} More than ${limit} trigger a snapshot.`,
   'snapshot-cause': ({ index }) => b`The db already has the result of every entry up to ${index}.`,
   'snapshot-effect': ({ member, index }) =>
-    p`${b`${name(member)} marks entry ${index} with a snapshot.`} The small .snap file holds no keys.`,
+    p`${b`${name(member)} marks entry ${index} with a snapshot.`} It copies no keys, since the db has them.`,
   'snapshot-rule': ({ index }) =>
     p`${b`A snapshot makes old entries unnecessary.`} The db covers those up to ${index}, and the count starts over.`,
   'snapshot-what-if': ({ member }) => p`What if ${name(member)} restarts?`,
@@ -211,6 +211,8 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'restart-rule': ({ replayed, last }) =>
     p`${b`A snapshot keeps a restart short.`} Only ${replayed} of ${last} entries were replayed.`,
   'purge-setup': () => b`First, segments pile up for a purge.`,
+  'purge-snapshot': ({ index }) =>
+    p`${b`A snapshot covers the entries up to ${index}.`} Their segments stay, and more pile up.`,
   'purge-cause': ({ keep }) =>
     p`${b`Every 30 seconds, etcd purges the WAL.`} Here it keeps the newest ${keep} ${keep === 1 ? 'segment' : 'segments'} (default: 5).`,
   'purge-effect': ({ member, count }) =>

@@ -176,7 +176,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'snapshot-due': ({ limit }) => p`${b`etcd 统计已应用的条目数。`}超过 ${limit} 个就生成快照。`,
   'snapshot-cause': ({ index }) => b`db 已包含条目 ${index} 及之前的全部结果。`,
   'snapshot-effect': ({ member, index }) =>
-    p`${b`${name(member)} 用快照标记条目 ${index}。`}.snap 文件很小，里面没有键。`,
+    p`${b`${name(member)} 用快照标记条目 ${index}。`}键已在 db 里，不必复制。`,
   'snapshot-rule': ({ index }) =>
     p`${b`有了快照，旧条目就不再需要。`}条目 ${index} 及之前的都在 db 里，计数重新开始。`,
   'snapshot-what-if': ({ member }) => p`如果 ${name(member)} 重启呢？`,
@@ -186,6 +186,8 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`${name(member)} 重启并重放 WAL。`}它从条目 ${index} 的快照之后开始。`,
   'restart-rule': ({ replayed, last }) => p`${b`快照让重启更快。`}${last} 个条目中只重放了 ${replayed} 个。`,
   'purge-setup': () => b`先积累几个段，等待清理。`,
+  'purge-snapshot': ({ index }) =>
+    p`${b`快照覆盖了条目 ${index} 及之前的条目。`}旧的段还在，新的段继续增加。`,
   'purge-cause': ({ keep }) => p`${b`etcd 每 30 秒清理一次 WAL。`}这里保留最新的 ${keep} 个段（默认 5 个）。`,
   'purge-effect': ({ member, count }) =>
     p`${b`${name(member)} 删除最旧的 ${count} 个段。`}其中的条目都已被快照覆盖。`,

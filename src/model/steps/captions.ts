@@ -149,6 +149,7 @@ export interface StorageCaptionFacts {
   'restart-replay': { readonly member: Name; readonly index: number }
   'restart-rule': { readonly replayed: number; readonly last: number }
   'purge-setup': object
+  'purge-snapshot': { readonly index: number }
   'purge-cause': { readonly keep: number }
   'purge-effect': { readonly member: Name; readonly count: number }
   'purge-rule': object

@@ -19,11 +19,14 @@ import type { Quadrants } from './quadrants.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
 import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { isFeatured } from '../shared/emphasis.ts'
+import { CROSS } from '../shared/glyphs.ts'
 import { keyHue } from '../storage/key-hue.ts'
 
 const COPY_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 8 }
 const COPY_NOTE_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
 const RESTORED_ROW_FADE_IN: Interval = { from: 0, to: 0.25 }
+const LOST_ROW_FADE_OUT: Interval = { from: 0.7, to: 1 }
 const SLOT_FADE_IN: Interval = { from: 2 / 3, to: 1 }
 
 /** The pixels that a row needs for each of its lines. A low row keeps the last ones. */
@@ -39,6 +42,7 @@ export function dbMarks(interior: Interior): readonly Mark[] {
     ...snapshotNoteMarks(interior),
     ...frameMarks(interior),
     ...unflushedMarks(interior),
+    ...missingEntryMarks(interior),
     ...blend.all('older').flatMap((older) => olderMarks(older, interior)),
     ...blend.all('row').flatMap((row) => rowMarks(row, interior)),
   ]
@@ -79,6 +83,23 @@ function unflushedMarks({ blend, quadrants, context }: Interior): readonly Mark[
     weight: WEIGHT.bold,
     fill: 'i1',
     opacity: clamp(row.pose.hatch) * fadeOf(row),
+  })
+}
+
+/** In a featured recovery, says that the db lacks the selected entry, from the crash until it is applied again. */
+function missingEntryMarks({ blend, quadrants, context, selected }: Interior): readonly Mark[] {
+  const { db, memory } = blend.view
+  const hasCrashed = context.storage?.some(({ view }) => view.memory === null) === true
+  if (!isFeatured(context, 'storage') || selected === null || !hasCrashed) return []
+  if ((memory?.applied ?? db?.consistentIndex ?? Infinity) >= selected) return []
+  const { storeX, width, leaves } = quadrants
+  return factLabel('db:missing', [context.t('notInDb', { index: selected })], width, {
+    x: storeX + width,
+    y: leaves.y + leaves.height + 18,
+    anchor: 'end',
+    size: FONT_SIZE.body,
+    weight: WEIGHT.bold,
+    fill: 'bad',
   })
 }
 
@@ -128,12 +149,17 @@ function olderMarks(older: LivePiece<'older'>, { context }: Interior): readonly 
       stroke: 'l2',
       width: STROKE.heavy,
     }),
-    ...fittingLabel(`${id}:label`, [context.t('olderRows', { n: rows }), `+${rows}`], pose.width + 8, {
-      x: pose.width / 2,
-      y: pose.height + 16,
-      anchor: 'middle',
-      size: FONT_SIZE.tiny,
-    }),
+    ...fittingLabel(
+      `${id}:label`,
+      rows > 0 ? [context.t('olderRows', { n: rows }), `+${rows}`] : [],
+      pose.width + 8,
+      {
+        x: pose.width / 2,
+        y: pose.height + 16,
+        anchor: 'middle',
+        size: FONT_SIZE.tiny,
+      },
+    ),
   ]
   return transformMarks(marks, { x: pose.x, y: pose.y, opacity: fadeOf(older) })
 }
@@ -173,6 +199,19 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
     ]
   }
   if (exit?.phase === 'settle') return transformMarks(cell, { ...center, opacity: fadeOf(piece) })
+  // A row that is lost with the memory must not fall into the db, as if it had been flushed.
+  if (exit?.phase === 'crash' && pose.hatch > 0) {
+    const cross = shapeMark(`${id}:lost`, CROSS, {
+      stroke: 'bad',
+      width: 2,
+      round: true,
+      scale: pose.height / 12,
+    })
+    return transformMarks([...cell, cross], {
+      ...center,
+      opacity: opacity * (1 - progressIn(LOST_ROW_FADE_OUT, exit.progress)),
+    })
+  }
   if (exit !== undefined) {
     const fallen = exit.phase === 'sweep' ? sweptShare(pose, exit.transition, interior) : exit.progress
     return [

@@ -4,7 +4,7 @@ import { splitOverlay } from '../storage/overlay.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
 import type { WalSegmentView } from '../../model/frames/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
-import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { shapeMark, termLineColor, transformMarks, type Mark } from '../graphics/mark.ts'
 import { MONO_CHAR_EMS } from '../graphics/text-width.ts'
 import { carry, pieceCellMarks, type Interior } from './overview-marks.ts'
 import {
@@ -17,7 +17,9 @@ import {
   outlineOpacity,
   shortenFileName,
   slotMarks,
+  tokenMarks,
 } from '../storage/piece-marks.ts'
+import { isFeatured } from '../shared/emphasis.ts'
 import { NAME_HEIGHT } from './pieces.ts'
 import { entryLabel, findEntryBox, findRecordBox, replayShare } from './raft-log.ts'
 import { entryLines } from '../shared/entry-text.ts'
@@ -50,6 +52,7 @@ export function walMarks(interior: Interior): readonly Mark[] {
       size: FONT_SIZE.tiny,
     }),
     ...trays.flatMap((tray) => trayMarks(tray, interior)),
+    ...selectedRecordMarks(interior),
     ...readHeadMarks(interior),
   ]
 }
@@ -253,6 +256,23 @@ function entryRecordMarks(
     ...cell.slice(1),
     ...(pose.fill < 0.99 ? [shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: STROKE.regular })] : []),
   ]
+}
+
+/** In a featured recovery, says below the selected entry's record what it holds. */
+function selectedRecordMarks(interior: Interior): readonly Mark[] {
+  const { blend, quadrants, context, selected } = interior
+  const record = blend.view.wal.segments.at(-1)?.records.findLast(({ index }) => index === selected)
+  const box = record && findRecordBox(interior, record.index)
+  const entry = record && context.entryAt(record.index, record.term, blend.view.member)
+  if (!isFeatured(context, 'storage') || box == null || entry === undefined) return []
+  const token = tokenMarks('wal:selected', context.t('entry', entry), termLineColor(entry.term))
+  const { width = 0, height = 0 } = token[0]?.item?.box ?? {}
+  const { x, y, width: room, height: depth } = quadrants.wal
+  const at = {
+    x: clamp(box.x + box.width / 2, x + width / 2, x + room - width / 2),
+    y: box.y + box.height + 5 + height / 2,
+  }
+  return at.y + height / 2 > y + depth + 8 ? [] : transformMarks(token, at)
 }
 
 /** Draws the read head, which sweeps the WAL from the snapshot on during a replay. */

@@ -58,11 +58,14 @@ const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT] = [24, 32, 156]
 const MIN_PITCH_WITH_GUTTER = 40
 /** The width in pixels of the ticks and the bracket on a narrow stage. */
 const NARROW_BRACKET_WIDTH = 38
-/**
- * A table of variables, in pixels: the pitch of a column with a brief heading and with the paper's name, the least width
- * that the rest of the stage needs for the latter.
- */
-const TABLE = { briefPitch: 36, pitch: 92, rest: 720 }
+/** The sizes in pixels of the table of Raft variables beside the logs. */
+const TABLE = {
+  /** The width of a column that is headed by the paper's name, and of one with an abbreviation. */
+  pitch: 92,
+  briefPitch: 36,
+  /** The headings are abbreviated if the full names would leave the logs less than this width. */
+  minLogsWidth: 720,
+}
 /** The largest sizes in pixels of what is beside the cells. They give up room to a table that has to be brief. */
 const LIMITS = {
   usual: { radius: Infinity, arcWidth: 130, gutterWidth: 340 },
@@ -85,7 +88,7 @@ export function layoutLogRows(
   const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : LINE_HEIGHT + 4)
   const { length: slots, centerOf, dividers } = assignSlots(groups)
   const rowPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
-  const isBrief = width - variables.length * TABLE.pitch < TABLE.rest
+  const isBrief = width - variables.length * TABLE.pitch < TABLE.minLogsWidth
   const pitch = isBrief ? TABLE.briefPitch : TABLE.pitch
   const table = isNarrow || variables.length === 0 ? undefined : { variables, pitch, isBrief }
   const limits = LIMITS[table?.isBrief !== true ? 'usual' : notation ? 'notation' : 'labeled']

@@ -193,7 +193,7 @@ export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, conte
 
 /**
  * Draws a vote request around the origin, as a ballot in the color of the candidate's last term. If there is room, it
- * says where the candidate's log ends. Returns null for any other message, in a list of writes, and unless the members stand in a line.
+ * says where the candidate's log ends. Returns null for any other message, in a list of writes, and in the ring.
  */
 export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,

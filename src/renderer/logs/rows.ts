@@ -253,15 +253,15 @@ function entryMarks(
   const arrival = arrivalOf(member, index, context)
   // Until its fsync, the disk still holds the entries that were truncated.
   const isBuffered = index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at)
-  const look = describeCell(term, entry, box, grid, context)
-  if (look === null) return []
+  const appearance = describeCell(term, entry, box, grid, context)
+  if (appearance === null) return []
   const { isWritesOnly = false } = grid.layout
   const isDown = isWritesOnly && member.status === 'down'
   // A crash can move a member's commit index back, which would need explaining until a leader has restored it.
   const commit =
     isDown || (isWritesOnly && member.lead === null) ? trueCommitIndex(member, context.world) : member.commit
   const cell = {
-    ...look,
+    ...appearance,
     ...(isDown && { color: DOWN_COLORS }),
     hatch: Number(
       isBuffered && arrival.y === 0 && (!isWritesOnly || context.has('memory') || context.has('disk')),
@@ -429,9 +429,9 @@ function fallingMarks(member: MemberView, grid: LogGrid, context: DrawContext): 
       fallen: number,
     ): readonly Mark[] => {
       const id = `lost:${name}:${index}-${spanEnd}`
-      const look = describeCell(term, isFold ? undefined : entry, box, grid, context)
-      if (look === null) return []
-      const cell = { ...look, hatch: Number(isHatched), filled: 0 }
+      const appearance = describeCell(term, isFold ? undefined : entry, box, grid, context)
+      if (appearance === null) return []
+      const cell = { ...appearance, hatch: Number(isHatched), filled: 0 }
       const marks = [...logCellMarks(id, box, cell), ...strikeMarks(id, box, strike)]
       const { x, y } = boxCenter(box)
       const drop = easeQuadIn(fallen)
@@ -472,12 +472,12 @@ function overwrittenMarks(
 ): readonly Mark[] {
   const box = placeOverwritten(cell, index > member.last.index, grid.layout, context.layout.minFontSize)
   const entry = event.entries.find((one) => one.index === index)
-  const look = box && describeCell(entry?.term ?? event.oldTerm, entry, box, grid, context)
-  if (box === null || look === null) return []
+  const appearance = box && describeCell(entry?.term ?? event.oldTerm, entry, box, grid, context)
+  if (box === null || appearance === null) return []
   const id = `lost:${member.name}:${index}`
   // The text is painted over the strike, so that it stays legible.
   const marks = [
-    ...logCellMarks(id, box, { ...look, hatch: 0, filled: 0 }),
+    ...logCellMarks(id, box, { ...appearance, hatch: 0, filled: 0 }),
     ...strikeMarks(id, box, 1, STROKE.regular),
   ]
   const isText = ({ kind }: Mark): number => Number(kind === 'text')

@@ -2,6 +2,7 @@
 import { easeCubicInOut } from 'd3'
 
 import { quorumSize } from '../../base/quorum.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { boxPath, circlePath, lerp, type Point } from '../graphics/geometry.ts'
@@ -18,6 +19,7 @@ import { BASELINE_EMS, truncateText } from '../graphics/text-width.ts'
 import { measureGaugeBand } from '../layout/quorum-layout.ts'
 import type { DrawContext, DrawPass, QuorumChange } from '../shared/draw-context.ts'
 import { isFeatured } from '../shared/emphasis.ts'
+import { formatCommand } from '../shared/request-text.ts'
 import { CROSS } from '../shared/glyphs.ts'
 
 /** The parts of a change in which its subject's seat opens or closes, and then the line moves. */
@@ -31,7 +33,8 @@ const MIN_SEATS = 6
 
 interface Seat {
   readonly name: string
-  readonly state: 'up' | 'down' | 'unstarted'
+  /** A `new` member counts toward the quorum, but has no log with which to help commit. */
+  readonly state: 'up' | 'down' | 'new'
   /** How much of its width it has, from 0 to 1. */
   readonly presence: number
 }
@@ -51,6 +54,9 @@ export const quorumGaugePass: DrawPass = (context) => {
   const term = Math.max(...world.members.map((member) => member.term))
   const [ink, fill] = spare > 0 ? (['i1', 'bg1'] as const) : (['bad', 'bad-fill'] as const)
   const verdict = hasFailed ? t('oneMoreFails') : spare < 0 ? t('noMajority') : t('mayFail', { n: spare })
+  const request = world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests.at(-1)
+  const isChange = request?.what.verb === 'member-add' || request?.what.verb === 'member-remove'
+  const title = isPreview ? t('ifAddedFirst') : isChange ? formatCommand(request) : null
   const lineX = left + line * pitch
   const needed = { x: left - 4, y: y - pitch / 2, width: lineX - left + 4, height: pitch }
   const label = { y: y + pitch / 2 + 1.3 * fontSize, size: fontSize, weight: WEIGHT.bold, fill: ink }
@@ -75,9 +81,9 @@ export const quorumGaugePass: DrawPass = (context) => {
           textMark('gauge:needed', t('needed', { n: quorum }), { ...label, x: (left + lineX) / 2 }),
           textMark('gauge:verdict', verdict, { ...label, x: lineX + 12, anchor: 'start' }),
         ]),
-    ...(isPreview
+    ...(title !== null
       ? [
-          textMark('gauge:title', t('ifAddedFirst'), {
+          textMark('gauge:title', title, {
             ...label,
             x: band.width / 2,
             y: needed.y - 0.5 * fontSize,
@@ -91,9 +97,10 @@ export const quorumGaugePass: DrawPass = (context) => {
 /** Returns the seats from left to right, and the number of seats before the line, which has a fraction while it moves. */
 function describeGauge(context: DrawContext) {
   const { world, motion, emphasis, at } = context
-  const toSeat = ({ name, status, unstarted }: MemberView): Seat => ({
+  const toSeat = ({ name, status, unstarted, last }: MemberView): Seat => ({
     name,
-    state: status === 'running' ? 'up' : unstarted ? 'unstarted' : 'down',
+    state:
+      unstarted || (status === 'running' && last.index === 0) ? 'new' : status === 'running' ? 'up' : 'down',
     presence: 1,
   })
   const voters = world.members.filter(({ isVoter }) => isVoter)
@@ -110,8 +117,7 @@ function describeGauge(context: DrawContext) {
         }
   const changed = easeCubicInOut(progressIn(SEAT_CHANGE, progress))
   const member = world.members.find(({ name }) => name === subject)
-  const seat: Seat =
-    member === undefined ? { name: subject, state: 'unstarted', presence: 1 } : toSeat(member)
+  const seat: Seat = member === undefined ? { name: subject, state: 'new', presence: 1 } : toSeat(member)
   const seats = [
     ...voters.filter(({ name }) => name !== subject).map(toSeat),
     { ...seat, presence: from === to ? 0 : to.voters > from.voters ? changed : 1 - changed },
@@ -140,7 +146,7 @@ function seatMarks(
   const paint = {
     up: { fill: termFillColor(term), stroke: termLineColor(term) },
     down: { fill: 'bad-fill', stroke: 'bad', dash: DASH.regular },
-    unstarted: { fill: 'bg0', stroke: 'i3', dash: DASH.regular },
+    new: { fill: 'bg0', stroke: 'i3', dash: DASH.regular },
   } as const
   const isDown = state === 'down'
   const marks = [

@@ -66,6 +66,9 @@ const LESSON_SCALE = { wide: 3, narrow: 1.7 }
 /** How long the acks of an entry stay after its commit. */
 const ACKS_LINGER: Linger = { stayMs: 900, fadeMs: 600 }
 
+/** The playback milliseconds for which a featured election keeps the tally of its pre-vote. */
+const PRE_VOTE_LINGER_MS = 450
+
 /** A leader's acknowledgment count or a candidate's vote count: one bar, or two in a joint configuration. */
 interface Tally {
   readonly member: Name
@@ -301,7 +304,20 @@ function tallyOf(member: MemberView, context: DrawContext): Tally | null {
   }
   if (member.role !== 'leader') {
     if (ballots === null || member.role === 'follower' || !has('votes')) return null
-    return votesTally(ballots.pre, countVotes(member, world))
+    const counts = countVotes(member, world)
+    const trial = events.findLast((event) => event.kind === 'election' && event.member === name)
+    // The winning pre-vote starts the election in the same instant, so a full tally would never be seen.
+    if (
+      isAboutTimers(context) &&
+      trial?.kind === 'election' &&
+      trial.pre &&
+      trial.result === 'won' &&
+      context.age(trial.at) < PRE_VOTE_LINGER_MS
+    ) {
+      const won = createUnnamedCount(counts[0].pips.length, trial.quorum, trial.grants)
+      return { ...votesTally(true, [won]), texts: [t('preVoteWon')] }
+    }
+    return votesTally(ballots.pre, counts)
   }
   const [incoming] = memberVoterSets(member, world)
   if (isAboutTimers(context)) {

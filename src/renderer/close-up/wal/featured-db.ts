@@ -19,9 +19,14 @@ const MAX_SCALE = 1.9
 const SLOT = { width: 96, height: 32 }
 
 /** Returns the box of the cylinder. */
-export function measureFeaturedDb({ geometry: { aside, footer } }: WalPicture): Box {
+export function measureFeaturedDb({ geometry: { aside, footer, isTerse } }: WalPicture): Box {
   if (aside === null)
-    return { ...footer, y: footer.y + 4, width: DB_SHARE * footer.width, height: footer.height - 4 }
+    return {
+      ...footer,
+      y: footer.y + 4,
+      width: (isTerse ? 1 : DB_SHARE) * footer.width,
+      height: footer.height - 4,
+    }
   const width = aside.width - 12
   return {
     x: aside.x + 8,

@@ -93,11 +93,11 @@ function surplusMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const isDoomed = pose.released > 0.5
   const paint = { stroke: 'i1', width: STROKE.heavy, dash: DASH.long } as const
   const texts = isDoomed
-    ? [context.t('notNeeded')]
+    ? [context.t('beforeSnapshot'), context.t('notNeeded')]
     : [context.t('neededForRestart'), context.t('neededBrief')]
   return [
     ...(isDoomed ? [shapeMark(`${id}:doomed`, outlineOf(box), paint)] : []),
-    ...fittingLabel(`${id}:status`, texts, box.width / 2, {
+    ...fittingLabel(`${id}:status`, texts, 0.7 * box.width, {
       x: box.x + box.width,
       y: box.y - 7,
       anchor: 'end',

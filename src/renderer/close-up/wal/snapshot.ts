@@ -242,7 +242,8 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
       ...ORIGIN,
       opacity: clamp(2 * shown - 1),
     }),
-    ...blend.all('snapshot').flatMap(({ id, name, index, enter, exit }) => {
+    // A terse picture has the flag for the snapshot, and no file.
+    ...(geometry.isTerse ? [] : blend.all('snapshot')).flatMap(({ id, name, index, enter, exit }) => {
       const fits = (text: string): boolean => MONO_CHAR_EMS * font.name * text.length < fileBox.width - 40
       const shownName = [name, shortenFileName(name)].find(fits) ?? '.snap'
       const nameMarks = fileNameMarks(`${id}:name`, shownName, font.name)
@@ -251,7 +252,7 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
         context.t('snapFileNote', position),
         context.t('snapFileBrief', position),
         context.t('noKeysBrief'),
-      ].slice(geometry.isTerse ? -1 : 0)
+      ]
       const item = { kind: 'snapshot', member: blend.view.member, text: name, box: fileBox } as const
       // The previous file is gone before the new one appears.
       const presence = clamp(exit === undefined ? 2 * (enter?.progress ?? 1) - 1 : 1 - 2 * exit.progress)

@@ -79,10 +79,15 @@ function counterMarks({ context, geometry, blend }: WalPicture): readonly Mark[]
     (i) => `M${box.x + i * cell} ${box.y}v${box.height}`,
   )
   const style = { y: box.y + box.height / 2 + BASELINE_EMS * font.label, size: font.label }
-  const counts = [context.t('sinceSnapshot', { n }), context.t('sinceSnapshotBrief', { n })]
+  const counts = [
+    context.t(geometry.isTerse ? 'toReplay' : 'sinceSnapshot', { n }),
+    context.t('sinceSnapshotBrief', { n }),
+  ]
   const limits = isDue
     ? [context.t('snapshotDue', { limit }), context.t('snapshotDueBrief')]
-    : [context.t('snapshotLimit', { limit }), context.t('snapshotLimitBrief', { limit })]
+    : [context.t('snapshotLimit', { limit }), context.t('snapshotLimitBrief', { limit })].slice(
+        Number(geometry.isTerse),
+      )
   return [
     shapeMark('wal:counter', boxPath(box), { fill: 'l1' }),
     shapeMark('wal:counter:fill', boxPath({ ...box, width: clamp(entries * cell, 0, box.width) }), {

@@ -22,11 +22,13 @@ export function showSnapshotCatchUp(rehearsal: Rehearsal): PlanResult {
   rehearsal.play(100)
   const firstIndex = (): number => rehearsal.sim.member(leader).server?.node.storage.firstIndex() ?? 0
   // A gap of several entries is wide enough to be labeled.
-  const obstacle = writeUntil(rehearsal, leader, () => firstIndex() > next + FEW_WRITES)
+  const { length: before } = rehearsal.sim.trace
+  const obstacle = writeUntil(rehearsal, leader, () => firstIndex() >= next + FEW_WRITES)
   if (obstacle !== null) return err(obstacle)
-  rehearsal.play(1500, rehearsal.now - 1)
+  const saved = listEvents(rehearsal, 'snapshot-saved', before).findLast((event) => event.member === leader)
+  rehearsal.play(3400, (saved?.at ?? rehearsal.now) - 1)
   rehearsal.wait(2 * rehearsal.heartbeatMicros)
-  rehearsal.play(800)
+  rehearsal.play(2200)
   rehearsal.endStep({ kind: 'catch-up-setup', member })
   const transfer = restart(rehearsal, member)
   if (transfer?.sent.type !== 'MsgSnap') return NOT_FOUND

@@ -32,11 +32,11 @@ export function showElection(from: Rehearsal): PlanResult {
   rehearsal.endStep({ kind: 'election-crash', leader: team.leader })
   rehearsal.view = VOTE_VIEW
   if (timeout !== campaign) {
-    rehearsal.play(3400, campaign.at - 1)
+    rehearsal.play(3000, campaign.at - 1)
     rehearsal.endStep({ kind: 'election-pre-vote', member })
   }
   rehearsal.view = { stage: 'cluster', messages: ['MsgHeartbeat', 'MsgVote', 'MsgVoteResp'] }
-  rehearsal.play(3600, won.at - 1)
+  rehearsal.play(4600, won.at - 1)
   rehearsal.endStep({ kind: 'election-vote', member, term })
   playVictory(rehearsal)
   rehearsal.endStep({ kind: 'election-won', member })

@@ -53,7 +53,7 @@ const SNAPSHOT_SHIFTS = [0, -2, -3, -4, 2, 4, 6]
 /** The value of a write that does not fit, as a share of the segment's size. */
 const OVERSIZE_SHARE = 0.75
 /** Real milliseconds for an fsync, a look at a result, naming a new segment, the purge's countdown, and the db to catch up. */
-const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 900, 2200, 1500]
+const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 900, 1600, 1500]
 /** Real milliseconds for a segment to close, and for a snapshot's write to reach the WAL and then the db file. */
 const [CLOSING_MS, APPEND_MS, STORING_MS] = [2600, 800, 1000]
 /** The most real milliseconds in which a write reaches a member's WAL. */
@@ -360,13 +360,21 @@ function findPurge(find: EventFinder): TraceEventOf<'purged'> | undefined {
 function showPurge(rehearsal: Rehearsal, member: Name): PlanResult {
   const { maxWals: keep } = rehearsal.sim.config
   const hasSurplus = (locks: readonly boolean[]): boolean => locks.length > keep && locks[0] === false
-  const inputs = rehearsal.inputs.length
+  const [inputs, { length: since }] = [rehearsal.inputs.length, rehearsal.sim.trace]
   // A purge may come just after the last write, so a second round can be needed.
   for (let i = 0; i < 2 && !hasSurplus(listLocks(rehearsal, member)); i++) {
     const obstacle = writeUntilLocks(rehearsal, member, hasSurplus)
     if (obstacle !== null) return err(obstacle)
   }
-  if (rehearsal.inputs.length > inputs) endSetup(rehearsal, { kind: 'purge-setup' })
+  const saved = listEvents(rehearsal, 'snapshot-saved', since).findLast((event) => event.member === member)
+  if (rehearsal.inputs.length > inputs)
+    endSetup(rehearsal, { kind: 'purge-setup' }, saved === undefined ? rehearsal.now : saved.at - 1)
+  // The two conditions for a deletion come one after the other: the snapshot, and then one segment too many.
+  if (saved !== undefined) {
+    playHold(rehearsal, saved, SHARES.saved, SWEEP_MS)
+    rehearsal.play(CLOSING_MS)
+    rehearsal.endStep({ kind: 'purge-snapshot', index: saved.index })
+  }
   const [find, count] = [recordEvents(rehearsal, member), listLocks(rehearsal, member).length]
   waitForPurge(rehearsal, member)
   const purged = findPurge(find)
