@@ -245,7 +245,7 @@ function drawPasses(context: DrawContext): readonly Mark[] {
   const ringCardPass = context.motion.callout === null ? quorumChangePass : calloutPass
   const callout = (isLogs ? decisionCardPass : ringCardPass)(context, marks)
   return [
-    ...hideCoveredText(isLogs && context.isStill ? hideTextUnderMessages(marks) : marks, callout),
+    ...hideCoveredText(isLogs && context.isStill ? hideTextUnderMessages(marks) : marks, callout, isLogs),
     ...callout,
   ]
 }

@@ -73,6 +73,18 @@ const LIMITS = {
   notation: { radius: 22, arcWidth: 38, gutterWidth: 208 },
 }
 
+/** The narrowest widths in pixels at which a decision's card is laid out: with a comparison, and with quorum bars. */
+export const MIN_CARD_WIDTH = { facts: 210, quorums: 296 }
+/** The size in pixels of a card's smallest text at scale 1. */
+export const CARD_MIN_FONT_SIZE = 13
+
+/** Returns the x at which a comparison's card begins, or Infinity if it is not beside the rows. It may be wider than the gutter. */
+export function decisionCardLeft({ gutter, isNarrow }: LogsLayout, minFontSize: number): number {
+  if (gutter === null || isNarrow) return Infinity
+  const width = (MIN_CARD_WIDTH.facts * minFontSize) / CARD_MIN_FONT_SIZE
+  return gutter.x + Math.min(0, gutter.width - width)
+}
+
 /** Lays out one row per member. `groups` holds the sides of a partition as indexes into `members`. */
 export function layoutLogRows(
   { members, size, reserved, notation, hasNote, variables = [] }: LogsLayoutParams,

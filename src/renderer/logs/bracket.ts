@@ -192,7 +192,7 @@ function describeCount(
   const { kind, member, counts, outcome } = count
   const headline = counts.map((one) => t('count', { n: countPips(one), of: one.pips.length })).join(', ')
   const needed = counts.map(({ quorum }) => quorum).join(' + ')
-  if ((outcome === 'open' || outcome === 'old-term') && hidesHints)
+  if (outcome !== 'committed' && outcome !== 'lost' && hidesHints)
     return [headline, t(kind === 'ack' ? 'acksAt' : kind === 'vote' ? 'votesFor' : 'preVotesFor', { member })]
   if (outcome === 'open')
     return [

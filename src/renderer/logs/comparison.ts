@@ -17,6 +17,7 @@ import {
 } from '../graphics/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
+import { decisionCardLeft } from '../layout/logs-layout.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { instantOf, phaseOf, isMidInstant } from '../../model/playhead-time.ts'
@@ -150,8 +151,9 @@ function outlineMarks(
   const size = layout.minFontSize + 0.5
   const width = estimateTextWidth(note, size, WEIGHT.bold) + 12
   const isAbove = layout.logs?.isNarrow === true && box.y + box.height + 1.3 * size > layout.logs.footer.y
+  const cardLeft = layout.logs === undefined ? Infinity : decisionCardLeft(layout.logs, layout.minFontSize)
   const center = {
-    x: Math.min(boxCenter(box).x, layout.size.width - width / 2 - 2),
+    x: Math.min(boxCenter(box).x, Math.min(cardLeft, layout.size.width) - width / 2 - 2),
     y: isAbove ? box.y - 0.5 * size : box.y + box.height + 0.5 * size,
   }
   const tag = boxAround(center, width, 1.45 * size)

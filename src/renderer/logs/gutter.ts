@@ -1,4 +1,5 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
+import { termAtIndex } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../shared/callout.ts'
 import type { DrawContext, DrawPass, Motion } from '../shared/draw-context.ts'
@@ -6,7 +7,7 @@ import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../graphics/geometr
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import { votePhase } from './comparison.ts'
-import { LINE_HEIGHT } from '../layout/logs-layout.ts'
+import { CARD_MIN_FONT_SIZE, decisionCardLeft, LINE_HEIGHT, MIN_CARD_WIDTH } from '../layout/logs-layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
 import { getLogGrid, showsProgress, type LogGrid } from './grid.ts'
 import { strikeMarks } from './overwritten.ts'
@@ -15,12 +16,8 @@ import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 type OpenCallout = NonNullable<Motion['callout']>
 
-/** The narrowest widths in pixels at which a card is laid out: with a comparison, and with quorum bars. */
-const MIN_CARD_WIDTH = { facts: 210, quorums: 296 }
 /** The width at which a card beside the rows has scale 1, and its largest scale. */
 const [USUAL_CARD_WIDTH, MAX_CARD_SCALE] = [230, 1.3]
-/** The size in pixels of a card's smallest text at scale 1. */
-const CARD_MIN_FONT_SIZE = 13
 /** The part of a hold in which a voter in the spotlight gives its verdict, after it has scanned its row. */
 const VERDICT_FADE_IN: Interval = { from: 0.47, to: 0.55 }
 
@@ -102,13 +99,15 @@ function summaryMarks(
 export const legendPass: DrawPass = (context) => {
   const grid = getLogGrid(context)
   if (grid === null || grid.layout.gutter === null) return []
-  const { footer, gutter, isNarrow } = grid.layout
+  const { footer, isNarrow } = grid.layout
   const { t, cards, world } = context
   const size = context.layout.minFontSize + 0.5
   const swatch = boxAround(ORIGIN, 16, 12)
-  const term = Math.max(1, world.cluster.term)
-  const cell = (id: string, filled: number, hatch: number) =>
-    logCellMarks(id, swatch, { color: term, filled, hatch })
+  // A swatch has the color of the newest entry that it could stand for.
+  const cell = (id: string, filled: number, hatch: number) => {
+    const terms = world.members.map((one) => (filled === 1 ? termAtIndex(one, one.commit) : one.last.term))
+    return logCellMarks(id, swatch, { color: Math.max(1, ...terms), filled, hatch })
+  }
   const markers = Object.entries(PROGRESS_MARKERS).map(([name, d]) => ({
     text: name,
     marks: [shapeMark(`legend:${name}`, d, { fill: 'i1' })],
@@ -129,9 +128,8 @@ export const legendPass: DrawPass = (context) => {
     },
   ]
   const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }
-  // Beside a table of variables, a decision's card is wider than the gutter.
-  const cardWidth = (MIN_CARD_WIDTH.facts * context.layout.minFontSize) / CARD_MIN_FONT_SIZE
-  const covers = isNarrow ? [] : [gutter.x + gutter.width - cardWidth, ...cards.map(({ box }) => box.x)]
+  const cardLeft = decisionCardLeft(grid.layout, context.layout.minFontSize)
+  const covers = isNarrow ? [] : [cardLeft, ...cards.map(({ box }) => box.x)]
   const end = Math.min(line.x + line.width, ...covers)
   let x = line.x + 12
   const marks = keys.flatMap(({ text, marks: symbol }, i) => {

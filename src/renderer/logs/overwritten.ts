@@ -32,11 +32,14 @@ export function placeOverwritten(
   if (notation && cell.width >= 3 * width)
     return { x: cell.x + 4, y: cell.y + 4, width, height: cell.height - 8 }
   const gap = rowPitch - cell.height
-  const height = clamp(gap - 3, minFontSize, 26)
-  // Between close rows and above the footer, it overlaps the cell that replaced it.
+  // Between close rows and above the footer, it overlaps the cell that replaced it. In the paper's notation, that would
+  // hide the new term, so it gets flatter instead.
+  const height = clamp(gap - 3, notation ? 0 : minFontSize, 26)
   const lowest = footer.y + (isNarrow ? 0 : 4) - height
-  const y = Math.min(lowest, cell.y + cell.height + Math.min(3, gap - height - 1))
-  return gap < minFontSize / 2 ? null : { ...cell, y, height }
+  const y = cell.y + cell.height + Math.min(3, gap - height - 1)
+  const overflow = Math.max(0, y - lowest)
+  if (gap < minFontSize / 2) return null
+  return notation ? { ...cell, y, height: height - overflow } : { ...cell, y: y - overflow, height }
 }
 
 /** Strikes out a cell around the origin. `progress` runs from 0 to 1. */

@@ -475,9 +475,11 @@ function overwrittenMarks(
   const appearance = box && describeCell(entry?.term ?? event.oldTerm, entry, box, grid, context)
   if (box === null || appearance === null) return []
   const id = `lost:${member.name}:${index}`
+  // A cell that is too flat for text shows its term only by its color.
+  const text = box.height < context.layout.minFontSize ? undefined : appearance.text
   // The text is painted over the strike, so that it stays legible.
   const marks = [
-    ...logCellMarks(id, box, { ...appearance, hatch: 0, filled: 0 }),
+    ...logCellMarks(id, box, { color: appearance.color, text, hatch: 0, filled: 0 }),
     ...strikeMarks(id, box, 1, STROKE.regular),
   ]
   const isText = ({ kind }: Mark): number => Number(kind === 'text')

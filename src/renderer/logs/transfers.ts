@@ -119,12 +119,14 @@ export function transferMarks(flight: Flight, context: DrawContext): readonly Ma
     const exactY = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
     // A picture that is meant to be read has an append next to its receiver's row, where it covers no other.
     const isParked = context.isStill && flight.type === 'MsgApp' && flight.dropped === null
-    // Between the close rows of the paper's notation, it at least leaves the receiver's terms legible.
-    const distance = Math.max(rowPitch, grid.layout.notation ? cellHeight + cargo.height : 0) / 2
-    const y = isParked ? to.y - direction * distance : exactY
+    // Between the close rows of the paper's notation, it would pass for a third member's entries. It then covers the
+    // sender's, of which it is a copy, and only its trail leads to the receiver.
+    const isOnSender = isParked && grid.layout.notation && rowPitch - cellHeight < cargo.height
+    const y = isOnSender ? from.y : isParked ? to.y - (direction * rowPitch) / 2 : exactY
+    const trailEnd = isOnSender ? to.y - (direction * cellHeight) / 2 : y
     return launched <= 0
       ? []
-      : [...trail(y, 0.6 * launched), ...transformMarks(cargo.marks, { x: 0, y, opacity: launched })]
+      : [...trail(trailEnd, 0.6 * launched), ...transformMarks(cargo.marks, { x: 0, y, opacity: launched })]
   }
   if (flight.dropped === null) {
     const landed = progressIn(LANDING_FADE_OUT, age(end) / LANDING_MS)
@@ -237,7 +239,13 @@ function appendCargo(
         width: STROKE.strong,
         item: flight.entries === 0 ? item : undefined,
       }),
-      ...caption(`${id}:probe:text`, [question, `${flight.logTerm}?`], box, false, 'i1'),
+      ...caption(
+        `${id}:probe:text`,
+        [question, `${flight.logTerm}?`, String(flight.logTerm)],
+        box,
+        false,
+        'i1',
+      ),
     )
   }
   const [first, last] = [flight.index + 1, flight.index + flight.entries]

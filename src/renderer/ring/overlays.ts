@@ -196,13 +196,22 @@ export const calloutPass: DrawPass = (context) => {
   })
 }
 
-/** Removes the text that an open callout covers, so that no letters peek out from under its edge. */
-export function hideCoveredText(below: readonly Mark[], callout: readonly Mark[]): readonly Mark[] {
+/**
+ * Removes the text that an open callout covers, so that no letters peek out from under its edge. With `hasStrips`, the
+ * clients' cards have one line, and one that loses text goes as a whole, since it would look like an idle client's.
+ */
+export function hideCoveredText(
+  below: readonly Mark[],
+  callout: readonly Mark[],
+  hasStrips: boolean,
+): readonly Mark[] {
   const [cover] = listDrawnItems(callout)
   if (cover === undefined) return below
   const opacity = 1 - progressIn(COVERED_FADE_OUT, callout[0]?.opacity ?? 0)
+  const covered = below.filter((mark) => mark.kind === 'text' && overlapArea(textBox(mark), cover.box) > 0)
+  const cards = hasStrips ? covered.flatMap(({ id }) => /^client:[^:]+:/.exec(id) ?? []) : []
   return below.flatMap((mark) =>
-    mark.kind === 'text' && overlapArea(textBox(mark), cover.box) > 0
+    covered.includes(mark) || cards.some((prefix) => `${mark.id}:`.startsWith(prefix))
       ? transformMarks([mark], { x: 0, y: 0, opacity })
       : mark,
   )

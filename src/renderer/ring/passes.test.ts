@@ -8,7 +8,8 @@ import {
 } from '../../../tests/support/worlds.ts'
 import type { Flight, MemberView, World } from '../../model/frames/world.ts'
 import { arcPath, overlaps } from '../graphics/geometry.ts'
-import { listDrawnItems } from '../graphics/mark.ts'
+import { listDrawnItems, shapeMark, textBox, textMark } from '../graphics/mark.ts'
+import { hideCoveredText } from './overlays.ts'
 
 type Overrides = Parameters<typeof drawTestStage>[1]
 
@@ -101,4 +102,16 @@ test('a timer with one election timeout left is half a circle', () => {
   const arc = drawTestStage(withN1({ timer })).marks.find(({ id }) => id === 'member:n1:timer')
   const d = arc?.kind === 'shape' ? arc.d : ''
   expect(d).toBe(arcPath(Number(/A([\d.]+)/.exec(d)?.[1]), 0, 180))
+})
+
+test('a callout that covers some text of a one-line card hides that whole card, and no other', () => {
+  const command = textMark('client:c1:command:1', 'put x 1', { x: 300, y: 20 })
+  const below = [
+    shapeMark('client:c1', '', {}),
+    textMark('client:c1:name:0', 'c1', { x: 100, y: 20 }),
+    command,
+    shapeMark('client:c10', '', {}),
+  ]
+  const callout = shapeMark('callout', '', { item: { kind: 'callout', text: '', box: textBox(command) } })
+  expect(hideCoveredText(below, [callout], true).map(({ id }) => id)).toEqual(['client:c10'])
 })
