@@ -198,7 +198,7 @@ export function validateClusterConfig(config: ClusterConfig): string | null {
   if (names.size < members.length) return 'two members of initialCluster have the same name'
   const logsError = validateGivenLogs(config)
   if (logsError !== null) return logsError
-  // Figure 7 has a row named "leader".
+  // A table of logs may have a row named "leader".
   const wrong = members.find(({ name }) => !isValidMemberName(name) && config.logs === undefined)
   if (wrong !== undefined) return `"${wrong.name}" is not a valid member name`
   const urls = members.flatMap(({ peerURLs }) => peerURLs)

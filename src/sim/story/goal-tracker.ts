@@ -9,8 +9,8 @@ export class ExerciseGoalTracker {
    * ones.
    */
   parts: readonly boolean[] = []
-  /** Whether each part of every goal was already true at the first update. */
-  private initialParts?: readonly boolean[]
+  /** For each part of every goal, whether it earns nothing by itself. Set by the first update. */
+  private isFree?: readonly boolean[]
   private readonly goals: readonly StoryCondition[]
   private done = 0
   private armed = false
@@ -28,17 +28,22 @@ export class ExerciseGoalTracker {
     return this.done === this.goals.length
   }
 
-  /** Returns `parts`, less those that were true from the start and whose goal has not been reached. */
+  /**
+   * Returns `parts`, less those that earn nothing until their goal is reached: the ones that were true from the start,
+   * and a required term, which only limits the number of elections.
+   */
   get earnedParts(): readonly boolean[] {
     const reachedCount = this.goals.slice(0, this.done).flatMap(splitGoalConjuncts).length
-    return this.parts.map((holds, i) => holds && (i < reachedCount || this.initialParts?.[i] !== true))
+    return this.parts.map((holds, i) => holds && (i < reachedCount || this.isFree?.[i] !== true))
   }
 
   /** Re-evaluates the next goal. Call it after every simulation step from the point where the user takes over. */
   update(context: StoryEvalContext): void {
     const goal = this.goals[this.done]
     if (goal === undefined) return
-    this.initialParts ??= this.goals.flatMap(splitGoalConjuncts).map((part) => part.test(context))
+    this.isFree ??= this.goals
+      .flatMap(splitGoalConjuncts)
+      .map((part) => part.test(context) || /^term = \d+$/.test(part.text))
     const current = splitGoalConjuncts(goal).map((part) => part.test(context))
     this.parts = this.goals.flatMap((one, i) =>
       i === this.done ? current : splitGoalConjuncts(one).map(() => i < this.done),

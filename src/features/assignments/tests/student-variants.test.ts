@@ -42,12 +42,12 @@ async function grade(line: string) {
 test('only the right candidate solves a student’s table, and another student’s table does not count', async () => {
   const table = studentLogTable({ classSeed: 7, student: 'Ada' })
   const right = predictElections(table).find(({ wins, end }) => wins && end.term < 5)?.candidate ?? ''
-  for (const { candidate: name, wins } of predictElections(table))
+  for (const { candidate: name } of predictElections(table))
     expect(await grade(submit('Ada', 'Ada', name))).toEqual({
       name: 'Ada',
       task: 'logs-7',
       solved: name === right,
-      hasCredit: wins,
+      hasCredit: name === right,
       counts: true,
     })
   expect(await grade(submit('Bob', 'Ada', right))).toMatchObject({

@@ -28,7 +28,7 @@ import {
 import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { urlWithHash } from '../../../web/ui/shared/links.ts'
+import { urlWithHash, useCopyLink } from '../../../web/ui/shared/links.ts'
 
 /** The user's own attempt at the assignment `text`, stashed while the author's solution is shown. */
 const useStashedAttempt = create<{
@@ -193,7 +193,34 @@ export function ReceivedAssignmentPanel() {
           </button>
         </p>
       )}
+      {until === null && !isViewingSolution && !resumes && <UnsolvedSubmission recording={recording} />}
     </section>
+  )
+}
+
+/** Lets a student hand in an attempt that has not reached the goal. */
+function UnsolvedSubmission({ recording }: { readonly recording: Recording | null }) {
+  const t = useT('authoring')
+  const story = useStorySelector(({ context }) => context.source?.id ?? null)
+  const [name, setName] = useState(() => readBrowserStorage('name') ?? '')
+  const [isCopied, copy] = useCopyLink(() => writeBrowserStorage('name', name))
+  const params = { ...EMPTY_URL_HASH_PARAMS, story, author: name.trim() || null, recording, play: false }
+  return (
+    <p className={styles.links}>
+      <NameField
+        className={styles.field}
+        maxLength={MAX_STUDENT_NAME_LENGTH}
+        value={name}
+        onChange={({ target }) => setName(target.value)}
+      />
+      <button
+        type="button"
+        className={controls.link}
+        onClick={() => void copy(urlWithHash(formatUrlHash(params)))}
+      >
+        <span aria-live="polite">{t(isCopied ? 'copied' : 'sendUnsolved')}</span>
+      </button>
+    </p>
   )
 }
 

@@ -118,6 +118,7 @@ test('one link gives a student their own table, and the submission is graded', a
   await expect(page.getByText('This assignment is signed “Grace”')).toBeVisible()
   await button(page, 'Begin').click()
   await expectLogs(page, termsByName(table))
+  const unsolved = await copyLink(button(page, 'Copy a link to hand it in unsolved'))
   await act(page, `Campaign ${right}`)
   await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible()
   await act(page, 'Write a key')
@@ -126,10 +127,10 @@ test('one link gives a student their own table, and the submission is graded', a
   await page.goto(`${site}#page=playground`)
   await locatePageLink(page, 'Teach').click()
   await button(page, 'Grade submissions').click()
-  await page.getByLabel(/^Paste the links/).fill(submission)
+  await page.getByLabel(/^Paste the links/).fill(`${submission}\n${unsolved}`)
   await button(page, 'Grade').click()
-  await expect(page.getByTestId('task-status')).toContainText('1 of 1 solved it')
-  await expect(page.getByRole('rowheader')).toHaveText(['Ada'])
+  await expect(page.getByTestId('task-status')).toContainText('1 of 2 solved it')
+  await expect(page.getByRole('rowheader')).toHaveText(['Ada', 'Ada'])
 })
 
 for (const viewport of rotateColumns(1, [

@@ -63,9 +63,9 @@ export function urlValueToText(value: string): string {
 
 const row = (name: string, terms: readonly number[], isDown = false): LogRow => ({ name, terms, isDown })
 
-/** The logs of Figure 7 in the Raft paper, with the leader down. */
+/** The logs of Figure 7 in the Raft paper, with the leader, L, down. */
 export const FIGURE_7: LogTable = [
-  row('leader', [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], true),
+  row('L', [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], true),
   row('a', [1, 1, 1, 4, 4, 5, 5, 6, 6]),
   row('b', [1, 1, 1, 4]),
   row('c', [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6]),

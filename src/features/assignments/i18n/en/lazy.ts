@@ -25,6 +25,7 @@ const authoring = {
   solvedBy: (p: { n: number; s: string }) =>
     `It took ${p.n} ${pluralize(p.n, 'action', 'actions')} and ${p.s} s.`,
   sendBack: 'Copy submission link',
+  sendUnsolved: 'Copy a link to hand it in unsolved',
   sendHint: 'copies a link to your run',
   sendHow: 'Paste the link into your reply to the sender.',
   again: 'Try it again',

@@ -22,6 +22,7 @@ const authoring: Catalog<'authoring'> = {
   solved: '解决了。',
   solvedBy: (p) => `用了 ${p.n} 步操作、${p.s} 秒。`,
   sendBack: '发回我的解法',
+  sendUnsolved: '没做出来也可以交：复制链接',
   sendHint: '复制这次运行的链接',
   sendHow: '把链接粘贴到消息里，发给出题人。',
   again: '再试一次',

@@ -129,7 +129,7 @@ const logTable = {
       ? 'Get a leader elected at the first attempt.'
       : `Get entry ${erases.index} of term ${erases.term} overwritten in every log, with a single election.`,
   taskHow: (erases: LogEnd | null) =>
-    `Choose who campaigns.${erases === null ? '' : ' If some log still has it afterward, write a key to overwrite it.'}`,
+    `Choose who campaigns.${erases === null ? '' : ` If a log still has entry ${erases.index} of term ${erases.term} afterward, write a key.`}`,
   classIntro:
     'You get your own table of logs. It depends on your name, so enter the one that your teacher knows.',
   start: 'Get my table',

@@ -152,7 +152,8 @@ const logTable: Catalog<'logTable'> = {
     erases === null
       ? '只用一次选举，选出领导者。'
       : `只用一次选举，让任期 ${erases.term} 的条目 ${erases.index} 从所有日志里消失。`,
-  taskHow: (erases) => `选一台服务器参选。${erases === null ? '' : '如果该条目还在，就写入任意一个键。'}`,
+  taskHow: (erases) =>
+    `选一台服务器参选。${erases === null ? '' : `如果任期 ${erases.term} 的条目 ${erases.index} 还在，就写入任意一个键。`}`,
   classIntro: '你会拿到一张自己的日志表。它由你的名字决定，请填写老师认得的名字。',
   start: '领取表格',
 }
