@@ -200,7 +200,7 @@ test('a token authenticates later calls', async () => {
   watch.send({ create: { key: 'a' } })
   expect(await watch.next()).toMatchObject({
     canceled: true,
-    cancelReason: expect.stringContaining('invalid auth token'),
+    cancelReason: expect.stringContaining('invalid auth token') as unknown,
   })
 })
 
