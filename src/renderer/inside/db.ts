@@ -5,7 +5,7 @@ import { boxCenter, boxPath, clamp, lerp, lerpPoint, type Point } from '../graph
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { rowLabel, sweptShare } from './key-index.ts'
-import { carry, pieceCellMarks, dotBox, fadeOf, noteMarks, type Interior } from './overview-marks.ts'
+import { carry, pieceCellMarks, recede, dotBox, fadeOf, noteMarks, type Interior } from './overview-marks.ts'
 import {
   elide,
   factLabel,
@@ -86,20 +86,21 @@ function unflushedMarks({ blend, quadrants, context }: Interior): readonly Mark[
   })
 }
 
-/** In a featured recovery, says that the db lacks the selected entry, from the crash until it is applied again. */
+/** In a featured recovery, says that the db lacks the selected entry, while only the WAL has it on disk. */
 function missingEntryMarks({ blend, quadrants, context, selected }: Interior): readonly Mark[] {
-  const { db, memory } = blend.view
-  const hasCrashed = context.storage?.some(({ view }) => view.memory === null) === true
-  if (!isFeatured(context, 'storage') || selected === null || !hasCrashed) return []
-  if ((memory?.applied ?? db?.consistentIndex ?? Infinity) >= selected) return []
+  const { db, wal, member, memory } = blend.view
+  if (!isFeatured(context, 'storage') || selected === null) return []
+  const record = wal.segments.flatMap(({ records }) => records).findLast(({ index }) => index === selected)
+  const entry = record && context.entryAt(selected, record.term, member)
+  if (entry === undefined || db === null || db.consistentIndex >= selected) return []
   const { storeX, width, leaves } = quadrants
-  return factLabel('db:missing', [context.t('notInDb', { index: selected })], width, {
+  return factLabel('db:missing', [context.t('notInDb', { write: context.t('entry', entry) })], width, {
     x: storeX + width,
     y: leaves.y + leaves.height + 18,
     anchor: 'end',
     size: FONT_SIZE.body,
     weight: WEIGHT.bold,
-    fill: 'bad',
+    fill: memory === null ? 'bad' : 'i1',
   })
 }
 
@@ -186,7 +187,11 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
     row.value ?? '×',
   ].slice(-Math.max(1, Math.floor(pose.height / LINE_HEIGHT)))
   const isSelected = entry !== undefined && row.index === selected
-  const cell = pieceCellMarks(id, pose, keyHue(row.key), lines, exit === undefined ? item : null, isSelected)
+  const cell = recede(
+    pieceCellMarks(id, pose, keyHue(row.key), lines, exit === undefined ? item : null, isSelected),
+    row.index,
+    interior,
+  )
   if (piece.isDeleted) {
     const sweep = findPhase(blend, 'sweep')?.transition
     const isFalling = sweep?.before.db?.rows.some(

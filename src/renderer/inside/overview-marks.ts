@@ -19,6 +19,7 @@ import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import { shiftOf } from './subject.ts'
 import type { LivePiece, OverviewBlend, Passage } from './transitions.ts'
+import { isFeatured } from '../shared/emphasis.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { FONT_SIZE, RADIUS, WEIGHT } from '../graphics/measures.ts'
 import { tokenMarks, arrowMarks, fadeInOut } from '../storage/piece-marks.ts'
@@ -27,6 +28,7 @@ const TOKEN_TRAVEL: Interval = { from: 0, to: 0.9 }
 
 const RECEIVER_FADE_IN: Interval = { from: 0.8, to: 1 }
 
+const RECEDED_OPACITY = 0.4
 const ARROW_OPACITY = 0.6
 const TOKEN_START_SCALE = 0.7
 
@@ -60,6 +62,16 @@ export function pieceCellMarks(
       item: item ?? undefined,
     },
   )
+}
+
+/** In a featured recovery, fades the marks of a log entry, or of what it became, unless it is the selected one. */
+export function recede(
+  marks: readonly Mark[],
+  index: number,
+  { context, selected }: Interior,
+): readonly Mark[] {
+  const isAside = isFeatured(context, 'storage') && selected !== null && index !== selected
+  return isAside ? transformMarks(marks, { x: 0, y: 0, opacity: RECEDED_OPACITY }) : marks
 }
 
 /** Draws a note over everything else, with a tip that points down at `at`. It stays within the half that has `at`. */

@@ -8,7 +8,7 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark
 import { quorumBarMarks, quorumBarWidth } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { entryLines } from '../shared/entry-text.ts'
-import { carry, pieceCellMarks, fadeOf, type Interior } from './overview-marks.ts'
+import { carry, pieceCellMarks, recede, fadeOf, type Interior } from './overview-marks.ts'
 import { factLabel, fallMarks, fittingLabel, slotMarks } from '../storage/piece-marks.ts'
 import { logCellBox } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
@@ -106,7 +106,11 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
   } as const
   const style = { y: -pose.height / 2 - 7, size: FONT_SIZE.tiny, mono: true } as const
   const cell = (isListed: boolean): readonly Mark[] => [
-    ...pieceCellMarks(id, pose, term, entryLines(entry, context.t), isListed ? item : null, isSelected),
+    ...recede(
+      pieceCellMarks(id, pose, term, entryLines(entry, context.t), isListed ? item : null, isSelected),
+      index,
+      interior,
+    ),
     textMark(`${id}:index`, String(index), {
       ...style,
       ...(isSelected ? { weight: WEIGHT.bold } : { fill: 'i3' }),

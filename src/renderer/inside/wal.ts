@@ -6,7 +6,7 @@ import type { WalSegmentView } from '../../model/frames/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { shapeMark, termLineColor, transformMarks, type Mark } from '../graphics/mark.ts'
 import { MONO_CHAR_EMS } from '../graphics/text-width.ts'
-import { carry, pieceCellMarks, type Interior } from './overview-marks.ts'
+import { carry, pieceCellMarks, recede, type Interior } from './overview-marks.ts'
 import {
   damagedRecordMarks,
   fadeInOut,
@@ -248,7 +248,7 @@ function entryRecordMarks(
   const gray =
     1 - clamp(Math.min(needed, pose.fill + 0.3, 1 - COVERED_GRAY_SHARE * coveredShare(index, interior)))
   const strike = `M${box.x + 2} ${-box.y - 2}L${lerp(box.x + 2, -box.x - 2, 1 - pose.fill)} ${lerp(-box.y - 2, box.y + 2, 1 - pose.fill)}`
-  return [
+  const marks = [
     ...cell.slice(0, 1),
     ...(gray > 0
       ? [shapeMark(`${id}:gray`, boxPath(box, RADIUS.medium), { fill: 'l1', opacity: gray })]
@@ -256,6 +256,7 @@ function entryRecordMarks(
     ...cell.slice(1),
     ...(pose.fill < 0.99 ? [shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: STROKE.regular })] : []),
   ]
+  return recede(marks, index, interior)
 }
 
 /** In a featured recovery, says below the selected entry's record what it holds. */

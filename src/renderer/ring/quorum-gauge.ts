@@ -63,7 +63,13 @@ export const quorumGaugePass: DrawPass = (context) => {
   const item = { kind: 'annotation', text: `${t('needed', { n: quorum })}, ${verdict}`, box: band } as const
   let x = left
   return [
-    shapeMark('gauge', boxPath(needed, RADIUS.card), { fill, stroke: ink, width: STROKE.regular, item }),
+    shapeMark('gauge', boxPath(needed, RADIUS.card), {
+      fill,
+      stroke: ink,
+      width: STROKE.regular,
+      dash: isPreview ? DASH.long : [],
+      item,
+    }),
     ...seats.flatMap((seat) => {
       x += seat.presence * pitch
       return seatMarks(seat, { x: x - (seat.presence * pitch) / 2, y }, 0.41 * pitch, term)

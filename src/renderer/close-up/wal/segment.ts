@@ -93,7 +93,7 @@ function surplusMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const isDoomed = pose.released > 0.5
   const paint = { stroke: 'i1', width: STROKE.heavy, dash: DASH.long } as const
   const texts = isDoomed
-    ? [context.t('beforeSnapshot'), context.t('notNeeded')]
+    ? [context.t('surplus', { keep: picture.blend.view.wal.maxSegments }), context.t('notNeeded')]
     : [context.t('neededForRestart'), context.t('neededBrief')]
   return [
     ...(isDoomed ? [shapeMark(`${id}:doomed`, outlineOf(box), paint)] : []),

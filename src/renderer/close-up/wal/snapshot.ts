@@ -1,7 +1,7 @@
 import { easeBounceOut, easeSinInOut } from 'd3'
 
 import { MIN_OPACITY } from '../../graphics/animation.ts'
-import { clamp, lerp, ORIGIN, type Box, type Point } from '../../graphics/geometry.ts'
+import { boxCenter, clamp, lerp, lerpPoint, ORIGIN, type Box, type Point } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import {
   factLabel,
@@ -49,6 +49,9 @@ export function flagMarks(picture: WalPicture): readonly Mark[] {
   const planting = findPhase(blend, 'flag')
   const planted = planting?.progress ?? 1
   const left = 1 - (findPhase(blend, 'db')?.progress ?? 1)
+  const flag = plantedFlagMarks(wal, true, picture)
+  // A featured db sends the flag, since the flag stands for what the db holds.
+  const [{ x, y } = ORIGIN, db] = [flag[0], boxCenter(measureFeaturedDb(picture))]
   return [
     ...(planting === null
       ? []
@@ -58,9 +61,10 @@ export function flagMarks(picture: WalPicture): readonly Mark[] {
         })),
     ...coverMarks(picture),
     ...sweepMarks(picture),
-    ...transformMarks(plantedFlagMarks(wal, true, picture), {
-      x: 0,
-      y: -FLAG_DROP * (1 - easeBounceOut(planted)),
+    ...transformMarks(flag, {
+      ...(picture.geometry.hasCounter
+        ? lerpPoint({ x: db.x - x, y: db.y - y }, ORIGIN, easeSinInOut(planted))
+        : { x: 0, y: -FLAG_DROP * (1 - easeBounceOut(planted)) }),
       opacity: Math.max(MIN_OPACITY, clamp(4 * planted)),
     }),
   ]

@@ -34,6 +34,7 @@ const SHARES = {
   synced: shareWhenSettled('wal', 'synced'),
   due: shareAfter('wal', 'snapshot-saved', ['db']),
   swept: shareAfter('wal', 'snapshot-saved', ['db', 'sweep']),
+  planted: shareAfter('wal', 'snapshot-saved', ['db', 'sweep', 'flag']),
   saved: shareWhenSettled('wal', 'snapshot-saved'),
   fired: shareAfter('wal', 'purged', ['timer']),
   purged: shareWhenSettled('wal', 'purged'),
@@ -290,6 +291,7 @@ function showSnapshot(run: SnapshotRun, member: Name): PlanResult {
   rehearsal.endStep({ kind: 'snapshot-due', limit })
   playHold(rehearsal, saved, SHARES.swept, SWEEP_MS)
   rehearsal.endStep({ kind: 'snapshot-cause', index })
+  playHold(rehearsal, saved, SHARES.planted, CATCH_UP_MS)
   playHold(rehearsal, saved, SHARES.saved)
   rehearsal.endStep({ kind: 'snapshot-effect', member, index })
   for (const appended of later) playIntoDb(rehearsal, appended)
