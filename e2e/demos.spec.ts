@@ -168,7 +168,7 @@ const DISPLAYS = [
 const HELD_MARKS: Partial<Record<DemoId, readonly [string, string]>> = {
   'revision-history': ['db-row', 'delhi'],
   'wal-rotation': ['wal-segment', '0000000000000002-'],
-  snapshot: ['snapshot', '.snap'],
+  snapshot: ['snapshot', '26'],
 }
 
 /** Steps through the open demo or what-if to its held frame. The menus are the same at every step, so they are opened only there. */

@@ -137,7 +137,7 @@ function describeGauge(context: DrawContext) {
   return {
     seats: seats.map((one, i): Seat => (hasFailed && i === up - 1 ? { ...one, state: 'down' } : one)),
     line: lerp(from.quorum, to.quorum, easeCubicInOut(progressIn(LINE_MOVE, progress))),
-    isPreview: previewed !== null,
+    isPreview: previewed !== null && previewed < UNDO.from,
     hasFailed,
   }
 }

@@ -59,6 +59,8 @@ const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 90
 const [CLOSING_MS, APPEND_MS, STORING_MS] = [2600, 800, 1000]
 /** The most real milliseconds in which a write reaches a member's WAL. */
 const ARRIVAL_MS = 1200
+/** Real milliseconds in which a restart rebuilds the key index and the log. */
+const REPLAY_MS = 5800
 /** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
 const [CRASH_TRIES, CRASH_DELAY_MICROS]: readonly [number, SimMicros] = [8, 30_000]
 /** A faster disk leaves no moment between a write and its fsync. */
@@ -454,7 +456,7 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.endStep({ kind: 'recovery-setup', member })
   playHold(rehearsal, lost, shareWhenSettled('overview', 'memory-lost'))
   rehearsal.endStep({ kind: 'recovery-crash', member, index })
-  playHold(rehearsal, replayed, shareWhenSettled('overview', 'replayed'))
+  playHold(rehearsal, replayed, shareWhenSettled('overview', 'replayed', ['rebuild', 'replay']), REPLAY_MS)
   rehearsal.endStep({ kind: 'recovery-restart', member })
   // If the WAL also has the commit index, the restart itself applies the entry.
   if (applied.at > replayed.at) {
