@@ -8,20 +8,26 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 /** The dependencies of the command line, which the page never bundles. */
 const NODE_ONLY = ['@grpc/grpc-js', 'commander', 'mrmime', 'protobufjs', 'sirv', 'ws']
 const COPYRIGHT_LINE = /^ *Copyright (?:\(c\)|©|\d{4}).*\n/gim
+const TITLE_LINE = /^\s*(?:The )?(?:MIT|ISC) Licen[cs]e.*/i
 
 /** Returns the licenses of etcdscope and of every package that may be bundled in the page. */
 export function collectLicenses(): string {
   // Each license's terms are printed once, below the packages that use them and their copyright lines.
-  const packagesByTerms = new Map<string, readonly string[]>()
+  const packagesByTerms = new Map<string, { terms: string; headings: readonly string[] }>()
   for (const folder of listPackageFolders()) {
     const { name, version, license } = JSON.parse(read(folder, 'package.json')) as Record<string, string>
     const file = readdirSync(join(ROOT, folder)).find((entry) => /^(licen[cs]e|copying)/i.test(entry))
     const text = file === undefined ? `Licence: ${license}` : read(folder, file)
     const terms = text.replaceAll(COPYRIGHT_LINE, '')
     const heading = `${name} ${version}\n${(text.match(COPYRIGHT_LINE) ?? []).join('')}`
-    packagesByTerms.set(terms, [...(packagesByTerms.get(terms) ?? []), heading])
+    // The same terms come with different titles, quotation marks and line breaks.
+    const key = terms.replace(TITLE_LINE, '').replaceAll(/[\s"'“”]/g, '')
+    const same = packagesByTerms.get(key) ?? { terms, headings: [] }
+    packagesByTerms.set(key, { ...same, headings: [...same.headings, heading] })
   }
-  const texts = [...packagesByTerms].map(([terms, headings]) => [...headings, terms.trim()].join('\n'))
+  const texts = [...packagesByTerms.values()].map(({ terms, headings }) =>
+    [...headings, terms.trim()].join('\n'),
+  )
   return `${[`${read('NOTICE')}\n\n${read('LICENSE')}`, ...texts].join(`\n\n${'-'.repeat(80)}\n\n`)}\n`
 }
 
