@@ -212,7 +212,7 @@ export function voteRequestGlyph(
   const noteWidth = estimateTextWidth(note, layout.minFontSize, WEIGHT.medium)
   const hasNote = layout.logs !== undefined && noteWidth <= layout.lineup.arcRoom
   const width = Math.max(estimateTextWidth(text, size, WEIGHT.bold), hasNote ? noteWidth : 0)
-  const box = boxAround(ORIGIN, width + 0.8 * size, (hasNote ? 2.8 : 1.9) * size)
+  const box = boxAround(ORIGIN, width + 0.8 * size, (hasNote ? 3.3 : 1.9) * size)
   const item = {
     kind: 'message',
     text: `${text} ${t('logEndsAt', { index })}`,
@@ -230,14 +230,14 @@ export function voteRequestGlyph(
     marks: [
       shapeMark(`message:${id}`, ballotPath(box, 7), paint),
       textMark(`message:${id}:text`, text, {
-        y: (BASELINE_EMS - (hasNote ? 0.5 : 0)) * size,
+        y: (BASELINE_EMS - (hasNote ? 0.8 : 0)) * size,
         size,
         weight: WEIGHT.bold,
       }),
       ...(hasNote
         ? [
             textMark(`message:${id}:note`, note, {
-              y: 0.95 * size,
+              y: 0.85 * size + BASELINE_EMS * layout.minFontSize,
               size: layout.minFontSize,
               weight: WEIGHT.medium,
             }),
