@@ -12,7 +12,7 @@ export interface WalGeometry {
   readonly isBare: boolean
   /**
    * Whether this is a spotlight on the snapshot or the purge. It says only which entries a restart needs, and leaves out
-   * what they hold and the segments' statuses.
+   * what they hold, the other records and the segments' statuses.
    */
   readonly isTerse: boolean
   /** Closed segments that end before this entry are only counted. */

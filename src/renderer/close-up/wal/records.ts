@@ -196,7 +196,7 @@ function recordMarks(
       center,
     )
   const opacity = clamp(pose.opacity)
-  if (exit !== undefined && exit.phase !== 'settle') {
+  if (exit !== undefined && exit.phase !== 'settle' && cell.length > 0) {
     const fallen = exit.phase === 'repair' ? progressIn(TORN_RECORD_FALL, exit.progress) : exit.progress
     return [
       ...slotMarks(`${id}:slot`, slot, outlineOpacity(exit)),
@@ -232,8 +232,8 @@ function heightShareOf(record: PlacedRecord['record'], picture: WalPicture): num
   if (record.type === 'entry')
     return isTerse ? lerp(1, COVERED_HEIGHT_SHARE, coveredShare(record.index, picture)) : 1
   if (record.type === 'torn' || record.type === 'corrupt') return 1
-  if (changeOf(record) !== undefined && !isTerse) return 1
-  return OTHER_HEIGHT_SHARE[isBare || isTerse ? 'bare' : 'regular']
+  if (changeOf(record) !== undefined) return 1
+  return OTHER_HEIGHT_SHARE[isBare ? 'bare' : 'regular']
 }
 
 /** Names the damage beside a record that is drawn around the origin. */
@@ -264,16 +264,17 @@ function otherRecordMarks(
   place: Place | null,
   { context, geometry }: WalPicture,
 ): readonly Mark[] {
+  if (geometry.isTerse) return []
   const item =
     place === null ? undefined : ({ kind: 'wal-other-record', text: record.type, ...place } as const)
   const d = boxPath(box, RADIUS.small)
   const isSnapshot = record.type === 'snapshot' && 'index' in record
   const size = geometry.font.small
   const style = { y: BASELINE_EMS * size, anchor: 'middle', size, fill: 'i1' } as const
-  const change = geometry.isTerse ? undefined : changeOf(record)
+  const change = changeOf(record)
   const color = change && termLineColor(change.term)
   if (pose.hatch < 0.5 && color !== undefined) return [shapeMark(id, d, { fill: color, item })]
-  if (pose.hatch < 0.5 || geometry.isBare || geometry.isTerse)
+  if (pose.hatch < 0.5 || geometry.isBare)
     return [
       shapeMark(id, d, { fill: isSnapshot ? 'l2' : 'l1', opacity: isSnapshot ? 1 : OTHER_OPACITY, item }),
       ...fittingLabel(
