@@ -72,7 +72,7 @@ export type FeaturedPart =
   | 'db-file'
   /** The WAL close-up shows only the open segment and its successor, with the bytes beyond the limit. */
   | 'open-segment'
-  /** The WAL close-up shows the snapshot counter, the db and the snapshot file. */
+  /** The WAL close-up shows the snapshot counter and the db, and outside a spotlight the snapshot file. */
   | 'snapshot'
   /** The WAL close-up shows the purge's timer and bracket. */
   | 'purge'
