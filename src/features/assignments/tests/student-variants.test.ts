@@ -42,7 +42,7 @@ async function grade(line: string) {
 test('only the right candidate solves a student’s table, and another student’s table does not count', async () => {
   const table = studentLogTable({ classSeed: 7, student: 'Ada' })
   const right = predictElections(table).find(({ wins, end }) => wins && end.term < 5)?.candidate ?? ''
-  for (const { candidate: name } of predictElections(table))
+  for (const { name } of table)
     expect(await grade(submit('Ada', 'Ada', name))).toEqual({
       name: 'Ada',
       task: 'logs-7',
