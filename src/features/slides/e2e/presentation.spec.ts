@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
+import { holdHttpRequests } from '../../../../e2e/hold-requests.ts'
 import { stopClock } from '../../../../e2e/page-clock.ts'
 import { chooseFromMenu, locatePowerButton, waitForIdle } from '../../../../e2e/user-actions.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
@@ -140,11 +141,13 @@ test.describe('in presentation mode', () => {
       await expect(caption(page)).toContainText('The server loses power')
       await expect(page).toHaveURL(/scene=single-server&step=2&present=1$/)
     })
-    await test.step('a reload stays in presentation mode, and stepping back enters the previous story', async () => {
+    await test.step('a reload stays in presentation mode, and stepping back enters the previous story even before the guide has loaded', async () => {
       await page.evaluate(() => (location.hash = '#playlist=raft-lecture&scene=two-replicas&present=1'))
+      const releaseGuide = await holdHttpRequests(page, /build-guide/)
       await page.reload()
       await expect(caption(page)).toContainText('Two servers store the same data')
       await page.keyboard.press('PageUp')
+      releaseGuide()
       await expect(caption(page)).toContainText('no such key')
       await expect(here).toContainText('we need a second one')
     })

@@ -17,14 +17,16 @@ export async function loadGlossary(lang: Lang): Promise<Glossary> {
   return { lang, terms: getLanguagePack(lang).glossary }
 }
 
+export async function loadGuide(lang: Lang): Promise<Guide> {
+  return (await import('../../../story/guide/load-guide.ts')).loadGuide(lang)
+}
+
 /**
  * Hooks that load the glossary and the guide on first use. They return null until loaded and keep the previous language
  * during a switch. Pass a null `lang` to defer loading.
  */
 export const useGlossary = createLoaderHook(loadGlossary)
-export const useGuide = createLoaderHook(async (lang) =>
-  (await import('../../../story/guide/load-guide.ts')).loadGuide(lang),
-)
+export const useGuide = createLoaderHook(loadGuide)
 
 function createLoaderHook<T>(load: (lang: Lang) => Promise<T>): (lang: Lang | null) => T | null {
   const loaded = new Map<Lang, T>()

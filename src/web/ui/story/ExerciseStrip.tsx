@@ -17,7 +17,7 @@ import controls from '../kit/controls.module.css'
 import { RichText } from '../shared/RichText.tsx'
 import { useIsTermsExercise } from '../shared/use-side-view.ts'
 import styles from './ExerciseStrip.module.css'
-import { findNextStory, openNextStory } from './story-navigation.ts'
+import { findNextStory, goToNextStory } from './story-navigation.ts'
 
 interface ExerciseProps {
   readonly now: StoryMachineState
@@ -196,7 +196,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
         <button
           type="button"
           className={`${controls.button} ${isSolved ? controls.solid : ''} ${styles.next}`}
-          onClick={() => openNextStory(session, next)}
+          onClick={() => goToNextStory(session, guide)}
         >
           {t(next === null ? 'toGuide' : 'nextExercise')}
         </button>

@@ -12,7 +12,7 @@ import controls from '../kit/controls.module.css'
 import { Dialog } from '../shared/Dialog.tsx'
 import { RichText } from '../shared/RichText.tsx'
 import styles from './LessonSummary.module.css'
-import { findNextStory, formatLessonPosition, openNextStory } from './story-navigation.ts'
+import { findNextStory, formatLessonPosition, goToNextStory } from './story-navigation.ts'
 
 /** Shows the open story's summary once the user has pressed Next at its last step. */
 export function LessonSummary({ guide }: { readonly guide: Guide | null }) {
@@ -37,7 +37,7 @@ function SummaryDialog({
   useEffect(() => nextButton.current?.focus({ preventScroll: true }), [])
   const next = findNextStory(source, guide)
   const close = (): void => session.setView({ isSummaryOpen: false })
-  const goOn = (): void => openNextStory(session, next)
+  const goOn = (): void => goToNextStory(session, guide)
   // The keys that step through a story, including those of a presentation remote, also work here.
   const onKeyDown = (event: KeyboardEvent): void => {
     const action = { ArrowRight: goOn, PageDown: goOn, ArrowLeft: close, PageUp: close }[event.key]

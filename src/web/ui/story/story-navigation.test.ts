@@ -1,19 +1,19 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 
 import type { Guide } from '../../../story/guide/guide.ts'
 import { pageNameToStoryRef as ref } from '../../../story/story-ref.ts'
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
-import { storyMachine } from '../../session/story/story-machine.ts'
+import { storyMachine, type StoryMachineState } from '../../session/story/story-machine.ts'
 import { CLOSED_STORY_CONTEXT, type StoryMachineContext } from '../../session/story/story-state.ts'
 import type { Session } from '../../session/session.ts'
+import { loadGuide } from '../shared/use-guide.ts'
 import {
   buildStoryNavItems,
   findNextStory,
   formatLessonPosition,
   goToNextStep,
   goToPreviousStep,
-  isAtEndOfLastStory,
 } from './story-navigation.ts'
 
 const CHAPTERS = [
@@ -42,6 +42,14 @@ const here = (name: string, changes: Partial<StoryMachineContext>) =>
     value: 'here',
     context: { ...CLOSED_STORY_CONTEXT, source: ref(name), story, ...changes },
   })
+
+/** Returns a session that stays in the state `getState` returns, and the arguments of the calls that it receives. */
+function createRecordingSession(getState: () => StoryMachineState) {
+  const calls: unknown[] = []
+  const record = (...args: unknown[]) => calls.push(...args)
+  const session = { story: { send: record, getSnapshot: getState }, openStory: record } as unknown as Session
+  return { session, calls }
+}
 
 test.each([
   [ref('lesson-a'), ref('lesson-b'), 'Lesson 1 of 2'],
@@ -73,16 +81,42 @@ test.each([
   ['Back goes back a step', goToPreviousStep, here('lesson-b', { step: 1 }), [{ type: 'BACK' }]],
   ['Back takes back an answer', goToPreviousStep, here('lesson-b', { answer: 0 }), [{ type: 'BACK' }]],
 ])('%s', (_, go, now, expected) => {
-  const calls: unknown[] = []
-  const record = (...args: unknown[]) => calls.push(...args)
-  go({ story: { send: record }, openStory: record } as unknown as Session, now, guide)
+  const { session, calls } = createRecordingSession(() => now)
+  go(session, now, guide)
   expect(calls).toEqual(expected)
 })
 
 test('only the last step of the last lesson is the end', () => {
   const states = [here('lesson-a', { step: 2 }), here('lesson-b', { step: 1 }), here('lesson-b', { step: 2 })]
-  expect(states.map((now) => isAtEndOfLastStory(now, guide))).toEqual([false, false, true])
+  const endCounts = states.map((now) => {
+    const onEnd = vi.fn()
+    goToNextStep(createRecordingSession(() => now).session, now, guide, onEnd)
+    return onEnd.mock.calls.length
+  })
+  expect(endCounts).toEqual([0, 0, 1])
 })
+
+const inPlaylist = (name: string) => ({ ...ref(name), list: 'single-server,two-replicas' })
+
+test.each([
+  ['Next', goToNextStep, 'single-server', 2, [inPlaylist('two-replicas')]],
+  ['Back', goToPreviousStep, 'two-replicas', 0, [inPlaylist('single-server'), Infinity]],
+])(
+  '%s waits for a guide that is still loading, unless the user moves',
+  async (_, go, name, step, expected) => {
+    const source = inPlaylist(name)
+    const pressed = here(name, { source, step })
+    let current = pressed
+    const moving = createRecordingSession(() => current)
+    const staying = createRecordingSession(() => pressed)
+    go(moving.session, pressed, null)
+    go(staying.session, pressed, null)
+    current = here(name, { source, step: 1 })
+    await loadGuide('en')
+    await expect.poll(() => staying.calls).toEqual(expected)
+    expect(moving.calls).toEqual([])
+  },
+)
 
 test.each([
   [{ step: 1, furthest: 1 }, ['Time passes', `${'waiting '.repeat(6)}waiting…`, null], 1],

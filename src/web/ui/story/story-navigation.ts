@@ -8,15 +8,20 @@ import type { Session } from '../../session/session.ts'
 import { setPresentationMode } from '../shared/session-actions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
-import { useGuide } from '../shared/use-guide.ts'
+import { loadGuide, useGuide } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { useStorySelector } from '../../session/session-context.tsx'
 
 /**
- * Handles Next: advances to the next caption, returns to the story, shows its summary, or opens the following story. `guide` is null if
- * there is no other story.
+ * Handles Next: advances to the next caption, returns to the story, shows its summary, or opens the following story.
+ * `guide` and `onEnd` are those of `goToNextStory`.
  */
-export function goToNextStep(session: Session, now: StoryMachineState, guide: Guide | null): void {
+export function goToNextStep(
+  session: Session,
+  now: StoryMachineState,
+  guide: Guide | null,
+  onEnd?: () => void,
+): void {
   const { story } = session
   const { source, story: loaded } = now.context
   if (source === null) return
@@ -25,14 +30,51 @@ export function goToNextStep(session: Session, now: StoryMachineState, guide: Gu
   if (!isAtStoryEnd(now)) return story.send({ type: 'NEXT' })
   if (loaded.beforeTask === true) return session.openStory(source, Infinity)
   if (loaded.summary.length > 0) return session.setView({ isSummaryOpen: true })
-  openNextStory(session, findNextStory(source, guide))
+  goToNextStory(session, guide, onEnd)
 }
 
-/** Opens the story that `findNextStory` returned, or the Learn page if there is none. */
-export function openNextStory(session: Session, next: StoryUrlRef | null): void {
-  if (next !== null) return session.openStory(next)
+/**
+ * Opens the story that follows the open one.
+ * @param guide The result of `useGuideForNavigation`. If it is still loading, this waits for it.
+ * @param onEnd Called if no story follows. By default, the story is closed.
+ */
+export function goToNextStory(
+  session: Session,
+  guide: Guide | null,
+  onEnd = () => closeStory(session),
+): void {
+  withGuide(session, guide, (loaded, { source }) => {
+    const next = source === null ? null : findNextStory(source, loaded)
+    if (next === null) onEnd()
+    else session.openStory(next)
+  })
+}
+
+function closeStory(session: Session): void {
   setPresentationMode(session, false)
   session.closeStory(session.storyParent() ? undefined : LEARN_ROUTE)
+}
+
+/**
+ * Calls `navigate` with the guide, or with null for a user-written story, which leads to no other. A story appears before
+ * the guide has loaded, so a key press may have to wait. It is dropped if the user moves meanwhile, or if loading fails.
+ */
+function withGuide(
+  session: Session,
+  guide: Guide | null,
+  navigate: (guide: Guide | null, context: StoryMachineContext) => void,
+): void {
+  const { context } = session.story.getSnapshot()
+  if (guide !== null || context.story === null || context.source?.kind === 'story')
+    return navigate(guide, context)
+  void loadGuide(context.story.lang).then(
+    (loaded) => {
+      const { source, step, answer } = session.story.getSnapshot().context
+      if (source === context.source && step === context.step && answer === context.answer)
+        navigate(loaded, context)
+    },
+    () => undefined,
+  )
 }
 
 /** Formats a lesson's position in the course, such as `Lesson 3 of 12`. Null for other stories and within a playlist. */
@@ -48,35 +90,28 @@ export function formatLessonPosition(
 
 /** Handles Back: goes to the previous caption, which may be the last one of the previous story. */
 export function goToPreviousStep(session: Session, now: StoryMachineState, guide: Guide | null): void {
-  const before = findPreviousStory(now.context, guide)
-  if (before === null) session.story.send({ type: 'BACK' })
-  else session.openStory(before, Infinity)
+  if (!isAtStoryStart(now.context)) return session.story.send({ type: 'BACK' })
+  withGuide(session, guide, (loaded, context) => {
+    const before = findPreviousStory(context, loaded)
+    if (before !== null) session.openStory(before, Infinity)
+  })
 }
 
 /** Returns the previous story in the sequence if the user is at the first caption of this one, or else null. */
-export function findPreviousStory(
-  { source, story, step, answer }: StoryMachineContext,
-  guide: Guide | null,
-): StoryUrlRef | null {
-  const isFirst = step === 0 && answer === null && story !== null
-  return isFirst && source !== null && guide !== null ? neighborInSequence(source, guide, -1) : null
+export function findPreviousStory(context: StoryMachineContext, guide: Guide | null): StoryUrlRef | null {
+  const { source } = context
+  return isAtStoryStart(context) && source !== null && guide !== null
+    ? neighborInSequence(source, guide, -1)
+    : null
+}
+
+function isAtStoryStart({ story, step, answer }: StoryMachineContext): boolean {
+  return story !== null && step === 0 && answer === null
 }
 
 /** Returns whether the story's last caption has been shown long enough to be seen. */
 function isAtStoryEnd(now: StoryMachineState): boolean {
   return now.matches('here') && !now.context.fresh && computeNextStoryPosition(now.context) === null
-}
-
-/** Returns whether the user is at the end of a story and neither a summary nor another story follows. */
-export function isAtEndOfLastStory(now: StoryMachineState, guide: Guide | null): boolean {
-  const { source, story } = now.context
-  return (
-    source !== null &&
-    story?.summary.length === 0 &&
-    story.beforeTask !== true &&
-    isAtStoryEnd(now) &&
-    findNextStory(source, guide) === null
-  )
 }
 
 /**

@@ -20,7 +20,6 @@ import { LessonSummary } from '../../../../web/ui/story/LessonSummary.tsx'
 import {
   goToPreviousStep,
   goToNextStep,
-  isAtEndOfLastStory,
   buildStoryNavItems,
   useGuideForNavigation,
 } from '../../../../web/ui/story/story-navigation.ts'
@@ -95,8 +94,7 @@ export function PresentationView({
     if (areToolsOpen) closeTools()
     if (now.matches('diverged')) session.story.send({ type: 'NEXT' })
     else if (!isNarrating) narration.next()
-    else if (isAtEndOfLastStory(now, guide)) setBlank('end')
-    else goToNextStep(session, now, guide)
+    else goToNextStep(session, now, guide, () => setBlank('end'))
   }
   const back = (): void => {
     if (!isNarrating) narration.back()
