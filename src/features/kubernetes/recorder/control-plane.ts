@@ -113,6 +113,11 @@ export class ControlPlane {
     return this.waitFor(command, () => this.startControllers())
   }
 
+  /** Returns the components that have exited by themselves. */
+  listExited(): readonly Component[] {
+    return [...this.running.keys()].filter((component) => !this.isRunning(component))
+  }
+
   async close(): Promise<void> {
     await Promise.all([...this.running.keys()].map((component) => this.stop(component)))
     await rm(this.folder, { recursive: true, force: true })

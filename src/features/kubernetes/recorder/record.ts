@@ -45,25 +45,30 @@ async function main(): Promise<void> {
   }
 }
 
-/** Records a scenario until its story holds. A real control plane is not deterministic, and a race may not happen. */
-async function recordForStory(
-  name: string,
-  recordOnce: () => Promise<RecordedSession>,
-): Promise<RecordedSession> {
+interface Attempt {
+  readonly session: RecordedSession
+  /** The components that exited although no command shows it. The picture would draw them as running. */
+  readonly unseenExits: readonly string[]
+}
+
+/**
+ * Records a scenario until its story holds. A real control plane is not deterministic: a race may not happen, and on a
+ * busy machine the controllers lose their Leases.
+ */
+async function recordForStory(name: string, recordOnce: () => Promise<Attempt>): Promise<RecordedSession> {
   const story = readFileSync(new URL(`../../../../guide/en/${name}.md`, import.meta.url), 'utf8')
   for (let attempt = 1; ; attempt++) {
-    const session = await recordOnce()
+    const { session, unseenExits } = await recordOnce()
     const { fault } = checkStory(story, { seed: 1, readSession: () => session })
-    if (fault === null) return session
-    console.log(`guide/en/${name}.md, ${formatStoryError(fault)}`)
+    if (fault !== null) console.log(`guide/en/${name}.md, ${formatStoryError(fault)}`)
+    else if (unseenExits.length > 0)
+      console.log(`${unseenExits.join(' and ')} exited, and no command shows it`)
+    else return session
     if (attempt === MAX_ATTEMPTS) throw new Error(`The story held in none of ${MAX_ATTEMPTS} recordings.`)
   }
 }
 
-async function record(
-  programs: string,
-  scenario: (terminal: Terminal) => Promise<void>,
-): Promise<RecordedSession> {
+async function record(programs: string, scenario: (terminal: Terminal) => Promise<void>): Promise<Attempt> {
   const serve = spawnTracked(process.execPath, [CLI_PATH, 'serve', '--port', '0', '--json'], {
     stdio: ['pipe', 'pipe', 'ignore'],
   })
@@ -85,7 +90,11 @@ async function record(
         return result
       }),
     )
-    return { programs: `Kubernetes ${KUBERNETES_VERSION}`, commands, ...(await live.finish()) }
+    const session = { programs: `Kubernetes ${KUBERNETES_VERSION}`, commands, ...(await live.finish()) }
+    const unseenExits = plane
+      .listExited()
+      .filter((component) => !commands.some(({ output }) => output.includes(`${component}.log:`)))
+    return { session, unseenExits }
   } finally {
     await plane.close()
     serve.kill('SIGINT')
