@@ -30,7 +30,7 @@ export class ExerciseGoalTracker {
 
   /**
    * Returns `parts`, less those that earn nothing until their goal is reached: the ones that were true from the start,
-   * and a required term, which only limits the number of elections.
+   * and a limit on the term.
    */
   get earnedParts(): readonly boolean[] {
     const reachedCount = this.goals.slice(0, this.done).flatMap(splitGoalConjuncts).length
@@ -43,7 +43,7 @@ export class ExerciseGoalTracker {
     if (goal === undefined) return
     this.isFree ??= this.goals
       .flatMap(splitGoalConjuncts)
-      .map((part) => part.test(context) || /^term = \d+$/.test(part.text))
+      .map((part) => part.test(context) || limitsTerm(part))
     const current = splitGoalConjuncts(goal).map((part) => part.test(context))
     this.parts = this.goals.flatMap((one, i) =>
       i === this.done ? current : splitGoalConjuncts(one).map(() => i < this.done),
@@ -58,6 +58,12 @@ export class ExerciseGoalTracker {
 
 export function goalConditions({ goals }: Pick<StoryOutline, 'goals'>): readonly StoryCondition[] {
   return goals.flatMap(({ action }) => (action.kind === 'goal' ? [action.condition] : []))
+}
+
+/** Returns whether a condition fixes or caps the leader's term. Any won election satisfies it, so it is a rule and not an achievement. */
+function limitsTerm({ syntax }: StoryCondition): boolean {
+  if (syntax.kind !== 'comparison' || syntax.operator.startsWith('>')) return false
+  return syntax.left.kind === 'metric' && syntax.left.pattern === 'term'
 }
 
 /** Returns the conditions that must all hold at once for a goal to be reached. */

@@ -91,3 +91,17 @@ test('goals are reached in order, each only by turning from false to true', () =
   })
   expect(progress).toEqual(['0 100', '0 000', '1 100', '1 110', '2 111'])
 })
+
+test.each([
+  ['term = 2', false],
+  ['term < 3', false],
+  ['term <= 2', false],
+  ['term > 1', true],
+  ['somebody leads', true],
+])('while the rest of its goal is open, "%s" earns credit: %s', (part, isEarned) => {
+  const goal = parseStoryLine({ text: `goal ${part} and revision = 99`, line: 1 })
+  const tracker = new ExerciseGoalTracker({ goals: goal === null ? [] : [goal] })
+  tracker.update(contextAfter('crash n1\ncrash n2'))
+  tracker.update(NOW)
+  expect([tracker.parts[0], tracker.earnedParts[0]]).toEqual([true, isEarned])
+})
