@@ -87,10 +87,13 @@ export const clientClaimCheckers = {
     const hasNoLeader = seen.sim.member(from).server?.nodeLead === ID_NONE
     // Distinguish a server-side timeout, which fires exactly at the deadline, from a broken connection.
     const isTimeout = seen.deadlineOf(request) === seen.sim.pos.at
+    // A leader change fails only reads, and leaves the connection open.
+    const isReadOnSameMember = to === from && (what.verb === 'get' || what.verb === 'member-list')
     return (
       sent?.client === client &&
       isSame(sent.what, what) &&
       isThere &&
+      (why !== 'leader-changed' || isReadOnSameMember) &&
       seen.requestHandler(request) === from &&
       (why === 'no-leader') === (isTimeout && hasNoLeader)
     )
