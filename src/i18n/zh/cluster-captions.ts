@@ -66,9 +66,9 @@ export const clientCaptions = {
     if (e.why === 'leader-changed')
       return p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。领导者变了，刚才的读请求因此失败。`
     if (e.why === 'no-leader')
-      return p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。刚才它找不到领导者，无法转发。`
+      return p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。刚才没有领导者，无法转发。`
     return e.to === e.from
-      ? p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。它已恢复运行。`
+      ? p`${b`${who}向 ${memberTextPart(e.to)} 重试`}：${request}。连接已恢复。`
       : p`${b`${who}改向 ${memberTextPart(e.to)} 重试`}：${request}。它和 ${memberTextPart(e.from)} 的连接断了。`
   },
   /** Caption for a proposal that Raft dropped. */
@@ -95,7 +95,7 @@ export const clientCaptions = {
   },
   'read-index': (e) =>
     e.stage === 'confirmed'
-      ? p`${b`${memberTextPart(e.member)} 应用到条目 ${e.index}，就可以回复读请求`}：${e.unconfirmed === true ? '领导者没有核实自己是否仍然在任' : e.byHalf === true ? '不用过半成员确认，领导者就认定自己仍然在任' : '过半成员刚刚确认，领导者仍然在任（read index）'}。`
+      ? p`${b`${memberTextPart(e.member)} 应用到条目 ${e.index}，就可以回复读请求`}：${e.unconfirmed === true ? '领导者没有核实自己是否仍然在任' : e.byHalf === true ? '不用过半成员确认，领导者就认定自己仍然在任' : '过半成员刚刚确认，领导者仍然在任（ReadIndex）'}。`
       : null,
 } satisfies EventCaptionTable
 
@@ -109,13 +109,13 @@ export const keySpaceCaptions = {
   alarm: (e) => {
     if (e.subject === '')
       return e.raised
-        ? p`${b`告警：成员之间数据不一样。`}有人解除之前，什么也写不进去。`
+        ? p`${b`告警：成员之间数据不一样。`}告警解除之前，什么也写不进去。`
         : p`${b`告警已解除`}${e.left === 0 ? '：又可以写入新值了' : '，还有别的告警没有解除'}。`
     if (!e.raised)
       return p`${b`${memberTextPart(e.subject)} 的告警已解除`}${e.left === 0 ? '：又可以写入新值了' : '，还有别的告警没有解除'}。`
     return e.alarm === 'NOSPACE'
-      ? p`${b`告警：${memberTextPart(e.subject)} 的 db 文件到了配额上限。`}有人解除之前，所有成员都拒绝写入新值。`
-      : p`${b`告警：${memberTextPart(e.subject)} 的数据和别的成员不一样。`}有人解除之前，什么也写不进去。`
+      ? p`${b`告警：${memberTextPart(e.subject)} 的 db 文件到了配额上限。`}告警解除之前，所有成员都拒绝写入新值。`
+      : p`${b`告警：${memberTextPart(e.subject)} 的数据和别的成员不一样。`}告警解除之前，什么也写不进去。`
   },
   defragmented: (e) =>
     e.stage === 'begun'
@@ -135,7 +135,7 @@ export const diskCaptions = {
   'snapshot-restored': (e) =>
     p`${b`${memberTextPart(e.member)} 安装了条目 ${entryTextPart(e.index, e.term)} 处的快照。`}快照替换了它的日志和键值存储，现在的修订号是 ${e.revision}。`,
   'wal-cut': (e) =>
-    p`${b`${memberTextPart(e.member)} 写满了一个 WAL 文件，新开了下一个。`}每个成员各自切分自己的日志文件。`,
+    p`${b`${memberTextPart(e.member)} 写满了一个 WAL 文件，新开了下一个。`}每个成员各自切分自己的 WAL。`,
   purged: (e) =>
     p`${b`${memberTextPart(e.member)} 清理了 ${codeTextPart(pathBaseName(e.path))}。`}有了更新的文件，它已经没用了。`,
 } satisfies EventCaptionTable
@@ -158,7 +158,7 @@ export const networkCaptions = {
       : e.why === 'cluster-mismatch'
         ? p`${b`${memberTextPart(e.to)} 不理会 ${memberTextPart(e.from)} 发来的消息`}：它们不属于同一个集群。`
         : e.why === 'address'
-          ? p`${b`${memberTextPart(e.from)} 连不上 ${memberTextPart(e.to)}。`}双方连的都是成员名单里的地址，而对方已经不在那里监听了。`
+          ? p`${b`${memberTextPart(e.from)} 连不上 ${memberTextPart(e.to)}。`}双方连的都是成员列表里的地址，而对方已经不在那里监听了。`
           : null,
 } satisfies EventCaptionTable
 
@@ -169,7 +169,7 @@ function formatPartitionSides(
 }
 
 const REPAIR_NOTES = {
-  log: '日志末尾有一条没写完，已经截掉。',
+  log: 'WAL 末尾的残缺记录已截掉。',
   snapshot: '有个快照文件坏了，启动时没有用它。',
 } as const
 
@@ -220,9 +220,9 @@ function involvedMembers(names: BrandedCaptionData<readonly string[]>): readonly
 export const INVARIANT_DESCRIPTIONS: Readonly<Record<string, string>> = {
   'election-safety': '一个任期最多一个领导者',
   'leader-append-only': '领导者不会截掉自己的日志',
-  'log-matching': '两份日志有一条相同，它前面的就都相同',
+  'log-matching': '两份日志有一个条目相同，之前的就都相同',
   'leader-completeness': '提交过的条目，以后每个领导者的日志里都有',
-  'state-machine-safety': '同一个位置，每个成员应用的都是同一条',
+  'state-machine-safety': '同一个索引上，每个成员应用的都是同一个条目',
   'durability-of-acknowledged-writes': '回复过成功的写入，不会丢',
   linearizability: '读到的值，不会比这次读取开始前别人见到的更旧',
   'revision-monotonicity': '修订号只增不减',

@@ -31,7 +31,7 @@ export const transferProgressFact: StateClaimTemplate<ClaimOfKind<'handover'>> =
   p`${f.last} 个条目里，${memberTextPart(f.to)} 现在有了 ${f.match} 个。`
 
 export const readAppliedIndexFact: StateClaimTemplate<ClaimOfKind<'read-waits'>> = (f) =>
-  p`它应用到了 ${f.applied}。`
+  p`它已应用到条目 ${f.applied}。`
 
 export const blockedOnDiskFact: StateClaimTemplate<ClaimOfKind<'blocked-on-disk'>> = (f) =>
   p`${memberTextPart(f.member)} 正在等磁盘。不管等多久，这期间它的计时器都不走。`
@@ -80,7 +80,7 @@ export const writeOutcomeFact: StateClaimTemplate<ClaimOfKind<'write-outcome'>> 
     return f.revision === 0
       ? p`${b`后来：`}还是提交了，哪个键也没改。`
       : p`${b`后来：`}还是提交了，修订号 ${f.revision}。`
-  return p`${b`后来：`}作废了，${leader} 的${termPart(f.leaderTerm)}在 ${f.index} 记的是别的条目。`
+  return p`${b`后来：`}被覆盖了，索引 ${f.index} 上是 ${leader} 在${termPart(f.leaderTerm)}写的条目。`
 }
 
 /** Describes whether a log entry is committed, on how many disks it is stored and what it still needs. */
@@ -133,7 +133,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   'one-vote': {
     rule: '每个任期只有一票，先到先得，而且只投给日志不比自己旧的。回复发出之前票已经落盘，所以重启也不会投两次。',
   },
-  'pre-vote': { rule: '预投票谁也不约束：过半的成员说愿意投，新任期才开始。' },
+  'pre-vote': { rule: '预投票没有约束力：过半成员表示愿意投票，新任期才开始。' },
   'up-to-date': {
     rule: '候选人的日志比自己旧，就不投给它：先比最后条目的任期，再比索引。这样，领导者不会缺少已经提交的条目。',
   },
@@ -144,7 +144,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   'old-term': { rule: '旧任期的请求，不起作用。' },
   'leaders-lease': {
     rule: '领导者自己，还有刚收到过它消息的成员，都不理会投票请求。这样，断开过的成员推翻不了正常工作的领导者。',
-    etcdDifference: 'etcd 只在开启过半检查（check-quorum）时这样做，这里开着。',
+    etcdDifference: 'etcd 只在开启过半检查（CheckQuorum）时这样做，这里开着。',
   },
   'majority-wins': {
     rule: '得票过半，就是这个任期的领导者。任意两组过半的成员，总有一个两边都在，而它每个任期只投一票：不会有第二个赢家。',
@@ -161,7 +161,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   'only-conflicts': { rule: '只有已有条目和新条目冲突（索引相同、任期不同），跟随者才会从那里截掉日志。' },
   'leaders-log': { rule: '两份日志不一样，以领导者的为准。已经提交的不会被截掉，因为领导者都有。' },
   commit: {
-    rule: '自己任期的条目过半的成员都存下了，而且领导者知道了，才算提交，之前的也一起提交。从此，没有它的成员选不上。',
+    rule: '领导者得知过半成员存下了本任期的条目，就提交它，之前的条目也一起提交。从此，没有它的成员选不上。',
     etcdDifference: '领导者自己还没落盘就把条目发出去，自己的那份要等 fsync 之后才算（博士论文 §10.2.1）。',
   },
   'own-term': {
@@ -169,9 +169,9 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     etcdDifference: '所以 etcd 的领导者一上任就先追加一个空条目。',
   },
   'check-quorum': {
-    rule: '响应它的没有过半，就不再领导：另一边可能已经选出了新的领导者。',
+    rule: '响应的成员不过半，领导者就不再领导：另一边可能已经选出了新的领导者。',
     etcdDifference:
-      '论文里的领导者会独自领导下去，直到得知有更高的任期；etcd 开启了过半检查（check-quorum）。',
+      '论文里的领导者会独自领导下去，直到得知有更高的任期；etcd 开启了过半检查（CheckQuorum）。',
   },
   'later-term': {
     rule: '谁得知有更高的任期，谁就跟过去，变回跟随者。所以可能有一阵子两个成员都在领导，但不会在同一个任期。',
@@ -224,14 +224,14 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   },
   'valid-change': { rule: '变更到了应用的时候，还要再查一遍：ID、地址和学习者的个数。' },
   joint: {
-    rule: '用联合配置的时候，什么事都要新的过半，旧的也过半。',
+    rule: '在联合配置下，任何决定都要新旧两组投票成员分别过半同意。',
     etcdDifference: 'raft 库支持它；etcd 的接口一次只变更一个成员，它的服务器遇到这样的条目会停下。',
   },
   handover: {
     rule: '只有拿到领导者全部日志的成员，才会被叫去参选。超过一个选举超时还没成，领导者就作罢，继续领导。',
   },
   'transfer-campaign': {
-    rule: '领导者叫谁参选，投票请求上会注明：别的成员就算还收得到领导者的消息，也会回复，而且没有预投票。',
+    rule: '应领导者要求发起的选举，会在投票请求里注明：别的成员就算还收得到领导者的消息，也会回复，而且没有预投票。',
   },
   probe: {
     rule: '跟随者收下一条追加之前，一次只发给它一条。',
@@ -250,10 +250,10 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   },
   purge: { rule: '一段里的条目全部被快照覆盖，这一段才能删除。即便如此，etcd 默认也保留最新的五段。' },
   'backend-batch': {
-    rule: '后端成批写入改动，默认每 100 毫秒一次，同时记下一致索引，也就是 db 已包含的最后一个条目。',
+    rule: '后端成批写入改动，默认每 100 毫秒一次，同时记下 consistent index，也就是 db 已包含的最后一个条目。',
   },
   recovery: {
-    rule: '内存从磁盘重建：键索引来自 db，Raft 日志来自 WAL。db 的一致索引及之前的条目不会再次改动键。',
+    rule: '内存从磁盘重建：键索引来自 db，Raft 日志来自 WAL。db 的 consistent index 及之前的条目不会再次改动键。',
   },
   revisions: {
     rule: '值从不被覆盖。改动了键的条目产生一个修订号；读取看到的，是每个键在所读修订号及之前的最后一次改动。',
@@ -268,8 +268,8 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   },
   'no-room': { rule: '写不进磁盘，就不能确认。腾出空间，再启动它。' },
   'only-copy': { rule: '有了快照以后，db 就是这个成员唯一的一份键空间：日志已经不从头开始了。' },
-  'hard-state': { rule: '提交位置不会超过磁盘上的最后一个条目。' },
+  'hard-state': { rule: '提交索引不会超过磁盘上的最后一个条目。' },
   'torn-end': {
-    rule: '每条记录都带着校验和，管到它为止的全部记录。只有最后一段写坏的末尾会被切掉修好；别处有坏记录，就启动不了。',
+    rule: '每条记录都带着校验和，覆盖到它为止的全部记录。只有最后一段末尾的残缺记录可以截掉修复；别处有坏记录，就启动不了。',
   },
 }

@@ -9,42 +9,42 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   leader: {
     term: '领导者（leader）',
-    definition: '由它给写入排好先后，其他成员照着复制。',
+    definition: '给写入排定顺序，并把它们复制给跟随者的成员。',
     forms: ['领导者'],
   },
   follower: {
     term: '跟随者（follower）',
-    definition: '复制领导者的日志；收不到领导者的消息了，就可能自己接班。',
+    definition: '复制领导者日志的成员；收不到心跳，就发起选举。',
     forms: ['跟随者'],
   },
   candidate: {
     term: '候选人（candidate）',
-    definition: '想当领导者，正在向别的成员拉票。',
+    definition: '发起了选举、正在请求投票的成员。',
     forms: ['候选人'],
   },
   vote: {
     term: '票（vote）',
-    definition: '成员对候选人说一声“选你”；每次选举只该投一票，免得选出两个。',
+    definition: '成员对候选人的支持。每个任期最多投一票，所以不会有两个候选人同时当选。',
     forms: ['投票', '票'],
   },
   heartbeat: {
     term: '心跳（heartbeat）',
-    definition: '领导者隔一会儿报一声“我在”，免得大家另选一个。',
+    definition: '领导者定期发出的消息，跟随者收到它就不会发起选举。',
     forms: ['心跳'],
   },
   'election-timeout': {
     term: '选举超时（election timeout）',
-    definition: '跟随者多久收不到领导者的消息，就自己出来参选。',
+    definition: '跟随者多久收不到领导者的消息，就发起选举。',
     forms: ['选举超时'],
   },
   'pre-vote': {
     term: '预投票（pre-vote）',
-    definition: '参选前先问一声“会选我吗？”，选不上就不惊动大家。',
+    definition: '正式选举前的一轮试探，免得选不上的成员干扰集群。',
     forms: ['预投票'],
   },
   'check-quorum': {
-    term: '过半检查（check-quorum）',
-    definition: '响应它的成员太少，领导者就不再领导，免得客户端白等。',
+    term: '过半检查（CheckQuorum）',
+    definition: '一个选举超时内收不到过半成员的响应，领导者就不再领导。',
     forms: ['过半检查'],
   },
   majority: {
@@ -59,58 +59,58 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   term: {
     term: '任期（term）',
-    definition: '给选举编号，好分清新旧领导者；写入不会改变它。',
+    definition: '编了号的一段时间，从一次选举开始，最多有一个领导者。任期高的取代任期低的。',
     forms: ['任期'],
   },
   revision: {
     term: '修订号（revision）',
-    definition: '给改动编号，不管改的是哪个键，好找回从前的值；选举不会改变它。',
+    definition: '整个集群共用的计数器，键每改动一次就加一，用来标识历史上的某一刻。',
     forms: ['修订号'],
   },
   version: {
     term: '版本（version）',
-    definition: '只数一个键：从创建算起写过几次，别的键怎么改都不算。',
+    definition: '一个键从创建起写入过几次，与其他键无关。',
     forms: ['版本'],
   },
   'raft-index': {
-    term: 'raft 索引（raft index）',
+    term: 'Raft 索引（Raft index）',
     definition: '条目在日志里排第几；有的条目不改任何键，也照样占一个号。',
-    forms: ['raft 索引'],
+    forms: ['Raft 索引'],
   },
-  log: { term: '日志（log）', definition: '按先后记下发生的事，好让每个成员都照做一遍。', forms: ['日志'] },
+  log: { term: '日志（log）', definition: '按顺序排列的操作，每个成员都依次应用。', forms: ['日志'] },
   entry: {
     term: '条目（entry）',
-    definition: '日志里的一条，比如一次写入，或者来了个新成员。',
+    definition: '日志里的一项，比如一次写入或一次成员变更。',
     forms: ['条目'],
   },
   committed: {
     term: '已提交（committed）',
-    definition: '过半成员都存下了，领导者也确认了：不会再丢。不过成员可能还没应用它。',
+    definition: '以后的每个领导者都一定会有这个条目。提交之后，条目才能应用。',
     forms: ['提交'],
   },
   applied: {
     term: '已应用（applied）',
-    definition: '定下来以后，这个成员已经照做了；别的成员可能还没有。',
+    definition: '成员已在自己的状态机（键值存储）上执行了这个已提交的条目。',
     forms: ['应用'],
   },
   truncated: {
     term: '截掉（truncate）',
-    definition: '从日志末尾去掉，因为新领导者在那个位置记的是别的。',
+    definition: '去掉日志末尾未提交的条目，因为它们和领导者的冲突。',
     forms: ['截掉'],
   },
   'data-dir': {
     term: '数据目录（data dir）',
-    definition: '成员重启后还记得的东西：wal/ 里是日志，snap/ 里是键。',
+    definition: '成员保存状态的目录：wal/ 里是 WAL，snap/ 里是 db 和快照。',
     forms: ['数据目录'],
   },
   fsync: {
     term: 'fsync（真正写到磁盘上）',
-    definition: '等到数据真正写上磁盘，而不是还停在半路的内存里。',
+    definition: '一个系统调用，等到数据真正写上磁盘才返回，而不只是写进缓存。',
     forms: ['fsync'],
   },
   snapshot: {
     term: '快照（snapshot）',
-    definition: '所有条目到此为止的结果；存下结果，旧条目就可以扔了。',
+    definition: '应用到某个索引为止的状态；有了它，旧条目就可以丢弃。',
     forms: ['快照'],
   },
   backup: {
@@ -120,22 +120,22 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   voter: {
     term: '投票成员（voter）',
-    definition: '做决定要过半同意，它就算其中一票，还没启动也算。',
+    definition: '计算法定人数时要算上的成员，还没启动也算。',
     forms: ['投票成员'],
   },
   learner: {
     term: '学习者（learner）',
-    definition: '只复制数据、不投票的成员，所以谁也不用等它。',
+    definition: '只复制数据、不投票的成员，所以写入不用等它。',
     forms: ['学习者'],
   },
   'joint-configuration': {
-    term: '联合配置（joint consensus）',
-    definition: '一次换几个投票成员时，旧的要过半，新的也要过半，才算数。',
+    term: '联合配置（joint configuration）',
+    definition: '一次变更多个投票成员时的过渡状态，任何决定都要新旧两组分别过半。',
     forms: ['联合配置'],
   },
   tombstone: {
     term: '墓碑（tombstone）',
-    definition: '删除时写下的一笔：“从这里起没有了”；旧值并没有动。',
+    definition: '删除时写下的标记。从这个修订号起键不存在，但旧值还在。',
     forms: ['墓碑'],
   },
   'b-tree': {
@@ -155,7 +155,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   compaction: {
     term: '压缩历史（compact）',
-    definition: '忘掉某个修订号以前的旧值，每个键到那时最新的值留着；文件里腾出空位，文件本身不会变小。',
+    definition: '丢弃某个修订号以前的旧值，每个键到那时最新的值留着；文件里腾出空位，文件本身不会变小。',
     forms: ['压缩历史', '压缩了历史'],
   },
   defragmentation: {
@@ -165,7 +165,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   quota: {
     term: '配额（quota）',
-    definition: '文件最多能长到多大；再写就要超出时，会触发告警。',
+    definition: 'db 文件的大小上限；写入将要超出它时，会触发告警。',
     forms: ['配额'],
   },
   alarm: {
@@ -175,7 +175,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   lease: {
     term: '租约（lease）',
-    definition: '键的期限：程序在运行就一直续；程序没了，键也跟着消失。',
+    definition: '键的有效期。客户端不断续约；一旦停止续约，绑定的键就会被删除。',
     forms: ['租约'],
   },
   'write-ahead-log': {
@@ -185,12 +185,12 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   segment: {
     term: '段（segment）',
-    definition: '日志分成一个个文件；写满一个再开下一个，旧的才好删。',
+    definition: 'WAL 的一个文件。写满一段就新开一段，旧的段才能删除。',
     forms: ['日志段'],
   },
   hexadecimal: {
     term: '十六进制文件名',
-    definition: '文件名里的数字是十六进制：…29.wal 里的 29，就是第 41 条。',
+    definition: '文件名里的数字是十六进制：…29.wal 里的 29，就是条目 41。',
     forms: ['十六进制'],
   },
   'crc-chain': {
@@ -199,12 +199,12 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
     forms: ['CRC'],
   },
   'consistent-index': {
-    term: 'db 的进度（consistent_index）',
-    definition: 'db 已经做到日志的哪一条；记着它，重启后就不会重做一遍。',
-    forms: ['consistent_index'],
+    term: 'consistent index（db 的进度）',
+    definition: 'db 已应用的最后一个条目的索引；有了它，重启后就不会重复应用。',
+    forms: ['consistent index', 'consistent_index'],
   },
   'create-mod': {
-    term: '创建 · 改动',
+    term: '创建修订号、修改修订号',
     definition: '这个键在哪个修订号创建，又在哪个修订号最后改过。',
     forms: ['create_revision', 'mod_revision'],
   },
@@ -225,7 +225,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   'tree-index': {
     term: '键索引（treeIndex）',
-    definition: '知道键名，就能查到它在文件里的位置；只在内存里，压缩历史时也跟着清理。',
+    definition: '内存里的索引，记录每个键在 db 里有哪些修订号；压缩历史时也跟着清理。',
     forms: ['键索引', 'treeIndex'],
   },
   'request-vote': {
@@ -259,12 +259,12 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
     forms: ['matchIndex'],
   },
   'commit-index': {
-    term: 'commitIndex（提交位置）',
+    term: 'commitIndex（提交索引）',
     definition: '成员所知的最后一个已提交条目的索引。跟随者从领导者那里得知它。',
     forms: ['commitIndex'],
   },
   'last-applied': {
-    term: 'lastApplied（应用位置）',
+    term: 'lastApplied（已应用索引）',
     definition: '成员已经应用的最后一个条目的索引，不会超过 commitIndex。etcd 里叫 applied index。',
     forms: ['lastApplied'],
   },

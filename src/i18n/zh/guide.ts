@@ -90,7 +90,7 @@ export const guide: Catalog<'guide'> = {
   present: '开讲',
   otherwise: '这次运行的开头和练习不一样。点“重新开始”就回到练习的开头。',
   asides: '相关问题',
-  unverifiedAuthor: '我们不知道这个故事是谁写的。',
+  unverifiedAuthor: '这个故事的作者未经验证。',
   story: '讲解',
 
   exercise: '练习',

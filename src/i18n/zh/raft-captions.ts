@@ -48,7 +48,7 @@ export const electionCaptions = {
       : p`${b`${memberTextPart(e.member)} 在${termPart(e.term)}落选。`}拒绝它的成员太多，它变回跟随者。`
   },
   'quorum-lost': (e) =>
-    p`${b`${memberTextPart(e.member)} 不再是${termPart(e.term)}的领导者。`}CheckQuorum：${e.joint ? '新旧两个配置中，至少有一个没有过半成员响应' : p`活跃的投票成员连它自己只有 ${e.active} 个，需要 ${e.quorum} 个`}。`,
+    p`${b`${memberTextPart(e.member)} 不再是${termPart(e.term)}的领导者。`}过半检查：${e.joint ? '新旧两个配置中，至少有一个没有过半成员响应' : p`活跃的投票成员连它自己只有 ${e.active} 个，需要 ${e.quorum} 个`}。`,
   /** Only a leader stepping down gets a caption here. Campaigns and election wins have their own events. */
   role: (e) =>
     e.from === 'leader' && e.to === 'follower'
@@ -205,16 +205,16 @@ function formatChangeReason(
   switch (e.reason) {
     case 'not-enough-started':
       if (e.voters === 0) return p`它还不知道有哪些投票成员`
-      if (e.after === 0) return p`它是最后一个成员`
+      if (e.after === 0) return p`这是最后一个成员`
       return p`${e.after} 个投票成员里要有 ${e.quorum} 个启动过，现在只有 ${e.started} 个`
     case 'unhealthy':
       return e.what.verb === 'member-remove'
         ? p`${e.voters} 个投票成员里只有 ${e.connected.length} 个连得上，再少一个就不到法定人数 ${e.quorum}`
-        : p`${memberListParts(e.missing)} 连上它还不到 5 秒，而${e.needs === e.voters ? '每个投票成员都要连满 5 秒' : p`${e.voters} 个投票成员里要有 ${e.needs} 个连满 5 秒`}`
+        : p`${memberListParts(e.missing)} 没有和它连满 5 秒，而${e.needs === e.voters ? '每个投票成员都要连满 5 秒' : p`${e.voters} 个投票成员里要有 ${e.needs} 个连满 5 秒`}`
     case 'learner-not-ready':
-      return p`它确认到条目 ${e.match}，领导者的到 ${e.last}，进度只有 ${e.percent}%，至少要 90%`
+      return p`学习者确认到条目 ${e.match}，领导者的到 ${e.last}，进度只有 ${e.percent}%，至少要 90%`
     case 'not-a-learner':
-      return p`它本来就能投票`
+      return p`对方已经是投票成员`
     case 'not-found':
       return p`没有这个 ID 的成员`
     case 'id-exists':
@@ -224,7 +224,7 @@ function formatChangeReason(
     case 'too-many-learners':
       return p`已经有一个学习者了，最多一个`
     case 'removed-all':
-      return p`它是最后一个投票成员`
+      return p`这是最后一个投票成员`
   }
 }
 
@@ -246,10 +246,10 @@ export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
     case 'isolated-leader':
       return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者，但跟随它的成员不过半。`}连它自己，${c.voters} 个投票成员中只有 ${c.followers} 个，法定人数是 ${c.quorum}。`
     case 'asked':
-      return p`${b`${memberListParts(c.candidates)} 正在请求投票。`}有候选人获得过半选票之前，集群没有领导者。`
+      return p`${b`${memberListParts(c.candidates)} 正在请求投票。`}在候选人得票过半之前，集群没有领导者。`
     case 'waiting':
       return c.stuck.length > 0
         ? p`${b`集群没有领导者。`}${memberListParts(c.stuck)} 正在等待磁盘，这期间选举计时器不走。`
-        : p`${b`集群没有领导者。`}哪个跟随者的选举计时器先到期，它就成为候选人。`
+        : p`${b`集群没有领导者。`}谁的选举计时器先到期，谁就成为候选人。`
   }
 }

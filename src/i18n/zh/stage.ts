@@ -25,9 +25,9 @@ export const stage: Catalog<'stage'> = {
   readAsked: '读：仍在任吗？',
   readConfirmed: '读：仍在任',
   timeoutNow: '立即参选',
-  proposal: '转交的写入',
+  proposal: '转发的写入',
   heartbeat: '心跳',
-  heartbeatAnswer: '确认心跳',
+  heartbeatAnswer: '心跳响应',
   clientRequest: '请求',
   clientReply: '回复',
   client: '客户端',
@@ -161,7 +161,7 @@ export const logsView: Catalog<'logsView'> = {
 }
 
 export const why: Catalog<'why'> = {
-  narration: '旁白',
+  narration: '解说',
   why: '为什么？',
   close: '关闭',
   escape: 'Esc',

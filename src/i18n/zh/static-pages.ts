@@ -21,7 +21,7 @@ export const poster: Catalog<'poster'> = {
       isDown && '它未运行，内存是空的。',
       log?.lastIndex != null && `Raft 日志到条目 ${log.lastIndex}。`,
       log !== null &&
-        `WAL 有 ${log.segments} 个段${log.segments > log.files.length ? '，最新的是' : '：'} ${formatList(log.files)}。`,
+        `WAL 有 ${log.segments} 个段${log.segments > log.files.length ? '，最新的是 ' : '：'}${formatList(log.files)}。`,
       log !== null && log.snapshotIndex > 0 && `最新的快照在条目 ${log.snapshotIndex} 处。`,
       store?.revision != null && `键索引到修订号 ${store.revision}。`,
       store !== null && store.compacted > 0 && `历史压缩到了修订号 ${store.compacted}。`,
@@ -54,7 +54,7 @@ export const poster: Catalog<'poster'> = {
         ? `${p.members} 个成员的 etcd 集群，没有领导者。`
         : `${p.members} 个成员的 etcd 集群，${p.leader} 是任期 ${p.term} 的领导者${p.alone ? '，但跟随它的成员不过半' : ''}。`,
       p.down.length > 0 && `${formatList(p.down)} 未运行。`,
-      p.sides.length > 1 && `网络分区把 ${p.sides.map(formatList).join('同 ')} 隔开。`,
+      p.sides.length > 1 && `网络分区把 ${p.sides.map(formatList).join(' 与 ')} 隔开。`,
     ]
       .filter((sentence) => sentence !== false)
       .join(''),

@@ -35,9 +35,9 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'heartbeats-sent': ({ leader, ms }) =>
     p`${b`领导者${name(leader)}每${ms}毫秒发一次心跳。`}每次心跳都会重置跟随者的计时器。`,
   'heartbeats-missed': ({ member }) => p`${b`现在心跳到不了${name(member)}。`}它的选举计时器一直在走。`,
-  'heartbeats-resumed': ({ member }) => p`${b`一次心跳及时赶到。`}${name(member)}的计时器又满了。`,
+  'heartbeats-resumed': ({ member }) => p`${b`一次心跳及时赶到。`}${name(member)}的计时器被重置。`,
   'heartbeats-rule': ({ leader }) =>
-    p`${b`心跳阻止选举。`}只要心跳不断，计时器就不会走完，${name(leader)}就一直是领导者。`,
+    p`${b`有心跳，就不会有选举。`}计时器总也走不完，${name(leader)}就一直是领导者。`,
   'heartbeats-what-if': () => p`如果心跳一直到不了呢？`,
   'heartbeats-timeout': ({ member }) => p`${b`${name(member)}超时了。`}它认为领导者已经不在，于是请求投票。`,
   'heartbeats-timeout-rule': ({ leader, isIgnored }) =>
@@ -45,7 +45,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'election-crash': ({ leader }) => p`${b`领导者${name(leader)}宕机。`}没有了心跳，选举计时器一直在走。`,
   'election-pre-vote': ({ member }) => p`${b`${name(member)}超时了。`}它先用预投票确认自己能够当选。`,
   'election-vote': ({ member, term }) =>
-    p`${b`${name(member)}开启任期${term}，请求投票。`}每个成员在一个任期里只有一票。`,
+    p`${b`${name(member)}进入任期${term}，请求投票。`}每个成员在一个任期里只有一票。`,
   'election-won': ({ member }) =>
     p`${b`${name(member)}得票过半，当选领导者。`}有了它的心跳，计时器就不会走完。`,
   'election-rule': ({ member, term }) =>
@@ -54,9 +54,9 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'split-crash': ({ leader }) => p`${b`${name(leader)}宕机。`}这一次，两个选举计时器同时走完。`,
   'split-votes': ({ first, second }) =>
     p`${b`${name(first)}和${name(second)}都在请求投票。`}谁先来问，成员就投给谁。`,
-  'split-tie': ({ term }) => p`${b`选票被瓜分，任期${term}没有领导者。`}计时器以随机的时长重新开始。`,
-  'split-retry': ({ member, term }) => p`${b`${name(member)}超时，再次发起选举。`}它赢得了任期${term}。`,
-  'split-rule': () => p`${b`随机超时打破平局。`}选票被瓜分只会耽误一点时间，而且很少连续发生。`,
+  'split-tie': ({ term }) => p`${b`出现平票，任期${term}没有领导者。`}计时器重新随机计时。`,
+  'split-retry': ({ member, term }) => p`${b`${name(member)}超时，再次发起选举。`}它在任期${term}当选。`,
+  'split-rule': () => p`${b`随机超时打破平局。`}平票只会耽误一点时间，而且很少连续发生。`,
   'vote-setup': ({ stale }) => p`${b`先让${name(stale)}错过两次写入。`}它还能得到选票吗？`,
   'vote-cause': ({ leader, candidate, last, isPre }) =>
     p`${b`${name(leader)}宕机，${name(candidate)}请求投票。`}${isPre ? p`预投票请求里写着：我的日志到${last}为止。` : p`请求里写着：我的日志到${last}为止。`}`,
@@ -69,7 +69,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'granted-setup': ({ member }) => p`${b`这次${name(member)}收到了两次写入。`}它能得到选票吗？`,
   'granted-effect': ({ voter, member }) => p`${b`${name(voter)}同意了。`}${name(member)}的日志不比它的旧。`,
   'granted-won': ({ member, term }) =>
-    p`${b`选票飞向${name(member)}。`}票数一过半，它就成为任期${term}的领导者。`,
+    p`${b`${name(member)}陆续收到选票。`}票数一过半，它就成为任期${term}的领导者。`,
   'granted-rule': () => p`${b`日志足够新才能当选。`}所以新领导者一定拥有所有已提交的条目。`,
   'commit-append': ({ leader, index }) =>
     p`${b`${name(leader)}把你的写入追加为条目${index}。`}它还没有提交。`,
@@ -132,7 +132,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'history-other-key': ({ key, revision }) =>
     p`${b`写入${quote(key)}，得到修订号 ${revision}。`}所有键共用一个计数器。`,
   'history-put-again': ({ key, old, revision }) =>
-    p`${b`${quote(key)}在修订号 ${revision} 再次改变。`}${quote(old)}到此为止，但它的行还在。`,
+    p`${b`${quote(key)}在修订号 ${revision} 再次改变。`}${quote(old)}成了旧值，但那一行还在。`,
   'history-read': ({ key, value, revision }) =>
     p`${b`你读取${quote(key)}在修订号 ${revision} 时的值。`}读到的仍是${quote(value)}。`,
   'history-rule': ({ key }) =>
@@ -157,7 +157,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'compaction-setup': () => b`先积累一些旧值，等待压缩。`,
   'compaction-cause': ({ revision }) => b`客户端把历史压缩到修订号 ${revision}。`,
   'compaction-effect': ({ revision }) =>
-    p`${b`到修订号 ${revision} 已被取代的值都被删除。`}跨过这条线的值保留。`,
+    p`${b`修订号 ${revision} 时已被取代的值都被删除。`}跨过这条线的值保留。`,
   'compaction-rule': () => p`${b`压缩只删除历史，不删除当前值。`}db 文件的大小不变。`,
   'compaction-what-if': () => p`如果再整理碎片呢？`,
   'defrag-setup': () => b`先写入几个很大的值，让 db 文件变大。`,
@@ -168,7 +168,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'rotation-setup': () => b`先不断写入，直到 WAL 需要切分。`,
   'rotation-cause': () => b`条目不断追加，当前段超过了大小上限。`,
   'rotation-effect': ({ member }) => b`${name(member)} 关闭这一段，新开一段。`,
-  'rotation-rule': () => p`${b`新条目写入新的段。`}切分之后，旧条目就能按整个文件删除。`,
+  'rotation-rule': () => p`${b`新条目写入新的段。`}有了切分，旧条目才能整段删除。`,
   'rotation-what-if': () => p`如果一次写入装不下呢？`,
   'oversize-cause': ({ member }) => p`${b`这次写入太大，装不下。`}${name(member)} 照样追加，远远超出上限。`,
   'oversize-rule': () => p`${b`一条记录从不跨段存放。`}etcd 写完之后才检查大小。`,

@@ -67,7 +67,7 @@ export const storageTexts: StorageTexts = {
         case 'recreated':
           return p`${b`${it} 应用条目 ${index}：${key}在修订号 ${revision} 重新创建。`}它开始了新的生命周期，版本从 1 重新数。`
         case 'put':
-          return p`${b`条目 ${index} 已提交，${it} 应用它：${key}得到修订号 ${revision}。`}索引记下修订号，值等着 db 下一次落盘。`
+          return p`${b`条目 ${index} 已提交，${it} 应用它：${key}得到修订号 ${revision}。`}键索引记下修订号，值随 db 稍后落盘。`
       }
     },
     question: (e) => p`条目 ${e.index} 为什么对应修订号 ${e.revision}？`,
@@ -76,7 +76,7 @@ export const storageTexts: StorageTexts = {
   },
   'db-committed': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} 的 db 文件追到了条目 ${e.index}。`}db 是成批落盘的，所以总比 WAL 落后一点。`,
+      p`${b`${memberTextPart(e.member)} 的 db 文件已写到条目 ${e.index}。`}db 是成批落盘的，所以总比 WAL 落后一点。`,
     question: () => p`db 为什么可以落后于 WAL？`,
     answer: (e) =>
       p`每次写入都重写 B+ 树的页太慢，客户端也不必等它。万一宕机，${memberTextPart(e.member)} 会从 db 里读到它已包含条目 ${e.index}，再从 WAL 应用之后的条目。`,
@@ -84,7 +84,7 @@ export const storageTexts: StorageTexts = {
   'wal-cut': {
     caption: (e) => {
       const { seq, index, hex } = parseSegmentPath(e.path)
-      return p`${b`这一段写满了，${memberTextPart(e.member)} 切分 WAL，新开一段。`}文件名是序号 ${seq} 加上第一个条目 ${index}，十六进制写作 ${hex}。`
+      return p`${b`这一段写满了，${memberTextPart(e.member)} 切分 WAL，新开一段。`}文件名是序号 ${seq} 和起始索引 ${index}（十六进制 ${hex}）。`
     },
     question: (e) => p`文件为什么叫 ${codeTextPart(parseSegmentPath(e.path).name)}？`,
     answer: (e) =>
@@ -92,7 +92,7 @@ export const storageTexts: StorageTexts = {
   },
   'snapshot-saved': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} 生成快照：重启时可以跳过条目 ${e.index} 及之前的日志。`}${e.compacted === 0 ? 'db 已包含这些条目的结果' : p`随后条目 ${e.compacted} 及之前的移出内存`}${e.released === 0 ? '' : p`，WAL 里有 ${e.released} 段不再需要`}。`,
+      p`${b`${memberTextPart(e.member)} 生成快照：重启时可以跳过条目 ${e.index} 及之前的日志。`}${e.compacted === 0 ? 'db 已包含这些条目的结果' : p`内存里只留 ${e.compacted} 之后的条目`}${e.released === 0 ? '' : p`，WAL 里有 ${e.released} 段不再需要`}。`,
     question: (e) => p`${memberTextPart(e.member)} 为什么要生成快照？`,
     answer: (e) =>
       p`否则日志会无限增长。db 文件已包含条目 ${e.index} 及之前的全部结果，所以 .snap 文件很小，只记录这个位置和成员列表。最后几个条目留在内存里，供落后的跟随者追赶。`,
@@ -138,12 +138,12 @@ export const storageTexts: StorageTexts = {
           ? p`db 已包含条目 ${e.last}，不需要重新应用。`
           : p`db 还缺${range(e.next, e.last)}，确认已提交后就会应用。`
       return e.isRepaired
-        ? p`${b`${memberTextPart(e.member)} 重启，切掉了 WAL 末尾残缺的记录。`}记录不完整，说明它没有 fsync 过。日志从条目 ${e.last} 之后继续。`
+        ? p`${b`${memberTextPart(e.member)} 重启，截掉了 WAL 末尾残缺的记录。`}记录不完整，说明它没有 fsync 过。日志从条目 ${e.last} 之后继续。`
         : p`${b`${memberTextPart(e.member)} 重启：从 db 重建索引，从 WAL 重建日志。`}${rest}`
     },
     question: (e) => p`${memberTextPart(e.member)} 怎样恢复内存？`,
     answer: (e) =>
-      p`它先扫描 db 的每一行，重建键索引；再从${e.snapshot === 0 ? '头' : p`条目 ${e.snapshot} 的快照`}开始读 WAL，一直读到条目 ${e.last}。${e.isRepaired ? '末尾不完整的记录是断电留下的，etcd 把它切掉，并留一份 .broken 副本。' : ''}WAL 末尾可能有未提交的条目，所以它只应用确认已提交的那些。`,
+      p`它先扫描 db 的每一行，重建键索引；再从${e.snapshot === 0 ? '头' : p`条目 ${e.snapshot} 的快照`}开始读 WAL，一直读到条目 ${e.last}。${e.isRepaired ? '末尾不完整的记录是断电留下的，etcd 把它截掉，并留一份 .broken 副本。' : ''}WAL 末尾可能有未提交的条目，所以它只应用确认已提交的那些。`,
   },
   'read-served': {
     caption: (e) => {

@@ -67,7 +67,7 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 }
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
-  if (c.cause === 'second-leader') return p`旧领导者 ${name(c.rival)} 没收到消息，但它无法提交任何写入。`
+  if (c.cause === 'second-leader') return p`旧领导者 ${name(c.rival)} 还不知道，但它无法提交任何写入。`
   switch (c.state) {
     case 'no-quorum':
       if (c.cause === 'write') return p`它需要过半成员确认，只能等到超时。`

@@ -27,7 +27,7 @@ export const selectionCard: Catalog<'selectionCard'> = {
     'pre-vote-granted': (p) =>
       `${p.to} 愿意在任期 ${p.m.term} 投给 ${p.from}：它自己的日志${logEnd(p.before.last)}。预投票不改变 currentTerm 和 votedFor。`,
     'vote-stale-log': (p) =>
-      `${p.to} 拒绝了：它自己的日志更新。它的日志${logEnd(p.before.last)}，${p.from} 的${logEnd({ index: p.m.index, term: p.m.logTerm })}。`,
+      `${p.to} 拒绝了：它的日志比较新。它的日志${logEnd(p.before.last)}，${p.from} 的${logEnd({ index: p.m.index, term: p.m.logTerm })}。`,
     'vote-already-voted': (p) =>
       `${p.to} 拒绝了：它在任期 ${p.m.term} 已经投给了${p.before.votedFor === p.to ? '自己' : ` ${p.before.votedFor}`}。`,
     'vote-has-leader': (p) => `${p.to} 拒绝了：它知道任期 ${p.m.term} 的领导者是 ${p.before.leader}。`,
@@ -177,7 +177,7 @@ export const sequence: Catalog<'sequence'> = {
   forward: '转发提案',
   request: '请求',
   ok: '成功',
-  readAt: (p) => `读到条目 ${p.index}`,
+  readAt: (p) => `在条目 ${p.index} 处读`,
   error: '错误',
   noSuchKey: '没有这个键',
   conditionFailed: '条件不成立',
@@ -230,11 +230,11 @@ export const storyFigure: Catalog<'storyFigure'> = {
   notCounting: '不计时',
   leaseOf: (p) => `${p.keys} · 租约 ${p.ttl} 秒`,
 
-  listOf: (p) => `${p.names} 手里的名单`,
-  listOfAll: '成员名单',
+  listOf: (p) => `${p.names} 的成员列表`,
+  listOfAll: '成员列表',
   needs: (p) => `${p.of} 台里要 ${p.n} 台同意`,
-  newNeeds: (p) => `新名单：${p.of} 台里要 ${p.n} 台`,
-  oldNeeds: (p) => `旧名单：${p.of} 台里要 ${p.n} 台`,
+  newNeeds: (p) => `新配置：${p.of} 台里要 ${p.n} 台`,
+  oldNeeds: (p) => `旧配置：${p.of} 台里要 ${p.n} 台`,
   leader: '领导者',
   up: '运行中',
   learner: '学习者，不投票',

@@ -109,13 +109,13 @@ export const logExplanations = {
     question: (e) => p`${memberTextPart(e.member)} 为什么截掉条目 ${formatTruncatedRange(e)}？`,
     answer: (e) =>
       e.entries.some(({ committed }) => committed === true)
-        ? p`${termPart(e.newTerm)}的领导者在那里记的是别的，日志以领导者为准。可截掉的里面有已经提交过的：要么这个领导者本不该当选，要么它当初就不该算作已提交。`
-        : p`那是${termListParts(truncatedEntryTerms(e))}的，而${termPart(e.newTerm)}的领导者在那里记的是别的。截掉的没有提交过，所以也没有向哪个客户端返回过成功。`,
+        ? p`${termPart(e.newTerm)}的领导者在那里有别的条目，日志以领导者为准。可截掉的里面有已经提交过的：要么这个领导者本不该当选，要么它当初就不该算作已提交。`
+        : p`截掉的条目属于${termListParts(truncatedEntryTerms(e))}，而${termPart(e.newTerm)}的领导者在那里有别的条目。截掉的没有提交过，所以没有客户端收到过成功的回复。`,
   },
   committed: {
     question: (e) => p`条目 ${formatCommittedRange(e)} 为什么已提交？`,
     answer: (e) =>
-      p`${memberTextPart(e.member)} 得知过半的磁盘上都有了。别的成员要等它的下一条消息，才知道已经提交。`,
+      p`${memberTextPart(e.member)} 得知条目已在过半成员上落盘。别的成员要等它的下一条消息，才知道已经提交。`,
   },
   entry: {
     question: (s) =>
@@ -138,13 +138,13 @@ export const logExplanations = {
         case 'lost':
           return p`提交过，本该永远算数。后来 ${other} 成为${otherTerm}的领导者，提交的日志里却没有它。`
         case 'counting':
-          return p`${disks}${s.joint === null ? p`${leader} 收到了 ${s.counted.length} 个确认，需要 ${s.quorum} 个。` : ''}在那之前客户端等不到回复：回复就是承诺。`
+          return p`${disks}${s.joint === null ? p`${leader} 收到了 ${s.counted.length} 个确认，需要 ${s.quorum} 个。` : ''}提交之前，客户端等不到回复：回复就是承诺。`
         case 'awaiting-acks':
           return p`${disks}光存下还不够：得 ${leader} 知道才行。`
         case 'match-beyond-log':
           return p`${disks}有跟随者提交得比 ${leader} 的日志还远，确认的也是那个位置。自己没有的条目，${leader} 提交不了。`
         case 'old-term':
-          return p`${disks}它仍可能被截掉，只要最后条目任期更高的成员当选（图 8）。${termPart(s.leaderTerm)}的第一个条目过半存下时，它才一起提交。`
+          return p`${disks}如果当选的成员最后一个条目任期更高，它仍可能被截掉（图 8）。${termPart(s.leaderTerm)}的第一个条目过半存下时，它才一起提交。`
         case 'contested':
           return p`${disks}${other} 是${otherTerm}的领导者，没有这个条目，联系到谁就会从谁的日志里截掉它。要是有它的成员又当选了，它仍可能提交。`
         case 'leaderless':
@@ -182,10 +182,10 @@ export const logExplanations = {
     question: (e) => p`${memberTextPart(e.member)} 为什么什么也不写，就能回复读请求？`,
     answer: (e) =>
       e.unconfirmed === true
-        ? p`领导者直接给出了自己知道的提交位置 ${e.index}，没有问谁自己还是不是领导者：也许已经有更新的领导者提交了更多。`
+        ? p`领导者直接给出了自己知道的提交索引 ${e.index}，没有问谁自己还是不是领导者：也许已经有更新的领导者提交了更多。`
         : e.byHalf === true
-          ? p`领导者给出了自己的提交位置 ${e.index}。它不用过半成员确认，就认定自己还在领导：也许别的领导者已经提交了更多。`
-          : p`读请求到的时候，领导者记下了提交位置 ${e.index}；从那以后，过半的成员确认了它的心跳：那一刻不可能有更新的领导者在工作。${memberTextPart(e.member)} 应用到 ${e.index} 就回复。`,
+          ? p`领导者给出了自己的提交索引 ${e.index}。它不用过半成员确认，就认定自己还在领导：也许别的领导者已经提交了更多。`
+          : p`读请求到的时候，领导者记下了提交索引 ${e.index}；从那以后，过半的成员确认了它的心跳：那一刻不可能有更新的领导者在工作。${memberTextPart(e.member)} 应用到 ${e.index} 就回复。`,
   },
   'lease-expired': {
     question: (e) => p`租约 ${codeTextPart(e.lease)} 为什么现在到期？`,
@@ -195,7 +195,7 @@ export const logExplanations = {
   compacted: {
     question: (e) => p`在修订号 ${e.revision} 压缩历史，会失去什么？`,
     answer: (e) =>
-      p`到 ${e.revision} 为止，每个键只留最后一次改动，更早的样子都没了；那时已经删掉的键，什么也不留。从 ${e.revision} 开始往后读，结果不变；更早的读不到了。`,
+      p`到 ${e.revision} 为止，每个键只留最后一次改动，更早的值都被删除；那时已经删掉的键，什么也不留。从 ${e.revision} 开始往后读，结果不变；更早的读不到了。`,
   },
   /** Explains why a new leader resets every lease to its full TTL. */
   'leases-restarted': {
@@ -205,9 +205,9 @@ export const logExplanations = {
   },
   /** Explains why one member exceeding its quota blocks writes on all members. */
   alarm: {
-    question: (e) => p`${memberTextPart(e.subject)} 到了配额上限，为什么所有成员都停下？`,
+    question: (e) => p`${memberTextPart(e.subject)} 到了配额上限，为什么所有成员都拒绝写入？`,
     answer: () =>
-      p`再写一次，它的 db 文件就要超出配额。磁盘真的写满，成员就会停掉，所以 etcd 提前停手：告警经过日志，告诉每个成员。读取和删除照常。`,
+      p`再写一次，它的 db 文件就要超出配额。磁盘真的写满，成员就会停掉，所以 etcd 提前拦住写入：告警通过日志复制给每个成员。读取和删除照常。`,
   },
   /** Explains the purpose of defragmentation and that it blocks reads on the member. */
   defragmented: {
@@ -244,10 +244,10 @@ export const memberAndClientExplanations = {
         case 'only-copy':
           return p`${it} 的 db 文件里的键空间读不出来，或者缺了快照说它有的内容。`
         case 'hard-state':
-          return p`${it} 磁盘上的硬状态里，提交位置超过了日志的末尾。`
+          return p`${it} 磁盘上的硬状态里，提交索引超过了日志的末尾。`
         case 'torn-end':
         case null:
-          return p`${it} 的日志里有一条记录和当初写下的不一样，而每条都带着校验和（CRC）：这不是写了一半就断电，而是损坏。`
+          return p`${it} 的 WAL 里有一条记录和当初写下的不一样，而每条都带着校验和（CRC）：这不是写了一半就断电，而是损坏。`
       }
     },
   },
@@ -302,8 +302,8 @@ export const memberAndClientExplanations = {
     question: (e) => (e.stage === 'entered' ? p`为什么现在要两边都过半？` : p`为什么又只要一边过半？`),
     answer: (e) =>
       e.stage === 'entered'
-        ? p`一次换了几个投票成员，${memberListParts(e.voters)} 的过半和 ${memberListParts(e.outgoing)} 的过半可能没有共同的成员。从条目 ${e.index} 开始。${e.auto ? '领导者会自己提议结束。' : '要等有人下令，领导者才会退出联合配置。'}`
-        : p`结束也是一个条目：${e.index}。${memberListParts(e.voters)} 以外的成员不再算数。`,
+        ? p`一次换了几个投票成员，${memberListParts(e.voters)} 中的过半成员，与 ${memberListParts(e.outgoing)} 中的过半成员可能没有交集。联合配置从条目 ${e.index} 开始。${e.auto ? '领导者会自己提议结束。' : '要等有人下令，领导者才会退出联合配置。'}`
+        : p`条目 ${e.index} 结束了联合配置。${memberListParts(e.voters)} 以外的成员不再算数。`,
   },
   'member-change-rejected': {
     question: (e) =>
@@ -320,14 +320,14 @@ function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
   const learner = e.what.verb === 'member-add' && e.what.learner
   switch (e.reason) {
     case 'not-enough-started':
-      if (e.voters === 0) return p`${memberTextPart(e.member)} 还不知道有哪些投票成员，谁也不移除。`
+      if (e.voters === 0) return p`${memberTextPart(e.member)} 还不知道有哪些投票成员，所以无法移除成员。`
       return e.after === 0
         ? p`它是最后一个投票成员：没有它就没有集群了。`
         : p`改完剩下 ${e.after} 个投票成员，法定人数 ${e.quorum}，启动过的却只有 ${e.started} 个：${b`${e.started} < ${e.quorum}`}。`
     case 'unhealthy':
       return e.what.verb === 'member-remove'
         ? p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒。再少一个，就不到 ${e.after} 个投票成员的法定人数 ${e.quorum}。该移除的是已经宕机的那个。`
-        : p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒，而${e.needs === e.voters ? '必须全部都是' : p`至少要 ${e.needs} 个`}：没连满的是 ${memberListParts(e.missing)}。${learner ? '' : p`${subject} 一加进来就算数：${e.after} 个投票成员，法定人数 ${e.quorum}。`}`
+        : p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒，而${e.needs === e.voters ? '要求是全部' : p`至少要 ${e.needs} 个`}：没连满的是 ${memberListParts(e.missing)}。${learner ? '' : p`${subject} 一加进来就算数：${e.after} 个投票成员，法定人数 ${e.quorum}。`}`
     case 'learner-not-ready':
       return p`已知它的日志到 ${e.match}，领导者的到 ${e.last}：${b`${e.percent}% < 90%`}。`
     case 'not-a-learner':
@@ -341,6 +341,6 @@ function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
     case 'too-many-learners':
       return p`已经有一个学习者了，etcd 一次只收一个。`
     case 'removed-all':
-      return p`它是最后一个投票成员。etcd 自己在这里什么也不拦：哪个成员应用它，哪个就 panic。这里早一步停下。`
+      return p`它是最后一个投票成员。etcd 本身不会拒绝，应用这次变更的成员都会 panic，所以模拟器提前拦下了它。`
   }
 }

@@ -25,7 +25,7 @@ export const METRIC_NAMES: Readonly<Record<string, string>> = {
   'revision under KEY': '前缀 KEY 下最新的修订号',
   'compaction revision': '压缩修订号',
   'failed compares': '比较失败的次数',
-  'version of KEY': 'KEY 的版本号',
+  'version of KEY': 'KEY 的版本',
   'revision of KEY': 'KEY 的修订号',
   'first revision of KEY': 'KEY 的创建修订号',
 }

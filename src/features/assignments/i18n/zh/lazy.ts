@@ -78,7 +78,7 @@ const authoring: Catalog<'authoring'> = {
   at: '用时',
   changed: (p) => `不计：${p.why}`,
   'broke-start': '开头与题目不一致',
-  'broke-after': '漏掉了别人的操作',
+  'broke-after': '漏掉了题目预设的操作',
   met: '达成',
   unmet: '未达成',
   row: (p) => `第 ${p.n} 行`,

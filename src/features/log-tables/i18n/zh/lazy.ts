@@ -38,7 +38,7 @@ const logTable: Catalog<'logTable'> = {
       case 'term-too-low':
         return `${row}有任期 ${error.limit} 的条目，当前任期不能比它小。`
       case 'commit-too-high':
-        return `${row}的日志只到 ${error.limit}，提交位置不能超过它。`
+        return `${row}的日志只到 ${error.limit}，提交索引不能超过它。`
     }
   },
 
@@ -105,7 +105,7 @@ const logTable: Catalog<'logTable'> = {
       }
       case 'election-safety': {
         const [a, b] = violation.cells
-        return `选举安全（Election Safety）：任期 ${a.term} 只有一个领导者，但这个任期在 ${a.name} 上从条目 ${a.index} 开始，在 ${b.name} 上从条目 ${b.index} 开始。`
+        return `选举安全性（Election Safety）：任期 ${a.term} 只有一个领导者，但这个任期在 ${a.name} 上从条目 ${a.index} 开始，在 ${b.name} 上从条目 ${b.index} 开始。`
       }
       case 'election-restriction':
         return violation.term === null
