@@ -32,7 +32,7 @@ export function measureFeaturedDb({ geometry: { aside, footer, isTerse } }: WalP
     x: aside.x + 8,
     y: aside.y + 8,
     width,
-    height: Math.min(aside.height - FILE_HEIGHT - 12, MAX_ASPECT * width),
+    height: Math.min(aside.height - (isTerse ? 0 : FILE_HEIGHT) - 12, MAX_ASPECT * width),
   }
 }
 
@@ -44,7 +44,7 @@ export function featuredDbMarks(notes: readonly string[], picture: WalPicture): 
   const [middle, rim] = [x + width / 2, Math.min(0.1 * width, 0.17 * height)]
   const arc = (by: number): string => `a${width / 2} ${rim} 0 0 0 ${by} 0`
   const paint = { fill: DB_HUE.fill, stroke: DB_HUE.line, width: STROKE.strong } as const
-  const inner = { y: y + 2 * rim + 2, height: height - 3 * rim - font.label }
+  const inner = { y: y + 2 * rim + 2, height: height - 3 * rim - (notes.length > 0 ? font.label : 0) }
   // The values are stacked in the aside, and side by side in the footer.
   const [columns, rows] = aside === null ? [3, 1] : [1, 3]
   const scale = clamp(Math.min(width / columns / SLOT.width, inner.height / rows / SLOT.height), 1, MAX_SCALE)

@@ -22,6 +22,8 @@ export interface WalGeometry {
   readonly hasFiles: boolean
   /** Whether the heading counts the entries toward the next snapshot, in place of the size limit. */
   readonly hasCounter: boolean
+  /** Whether the purge's timer is in the heading, for lack of room in the footer. */
+  readonly hasTimerInHeading: boolean
   /** Whether to draw the size limit. */
   readonly hasLimit: boolean
   /** Whether there is a line below the open segment for its latest term and vote. */
@@ -38,7 +40,7 @@ export interface WalGeometry {
   readonly rows: Box
   /** The purge's timer, the db and the snapshot file. */
   readonly footer: Box
-  /** The room of a featured db or purge, to the right of the rows. Null if it has to share the footer or the heading. */
+  /** The room of a featured db or purge, to the right of the rows. Null if it has to share the footer. */
   readonly aside: Box | null
   readonly font: {
     readonly small: number
@@ -49,36 +51,41 @@ export interface WalGeometry {
 }
 
 /** The width in pixels to the right of the segments, for the bracket and its label. */
-const GUTTER = { wide: 116, narrow: 14 }
+const GUTTER = { wide: 116, terse: 96, narrow: 14 }
+/** A terse picture has so few words that it keeps its aside down to this width in pixels. */
+const MIN_TERSE_WIDTH = 540
 /** A lower area, in pixels, gets thinner bands and smaller text. */
 const MIN_ROOMY_HEIGHT = 380
 const MIN_VOTE_LABEL_HEIGHT = 300
-/** The height in pixels of an empty footer, and of one that holds the featured db. */
-const [EMPTY_FOOTER_HEIGHT, DB_FOOTER_HEIGHT] = [8, 88]
+/** The height in pixels of an empty footer, and of one that holds the featured db or bin. */
+const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_HEIGHT] = [8, 88]
 /** The width of the aside: its share of the area, and its bounds in pixels. */
 const ASIDE = { share: 0.24, min: 150, max: 300 }
 
-export function measureWal(
-  { area, isNarrow, minFontSize }: CloseUpSpace,
-  emphasis: Emphasis,
-  firstIndex = 0,
-): WalGeometry {
+export function measureWal(space: CloseUpSpace, emphasis: Emphasis, firstIndex = 0): WalGeometry {
+  const { area, minFontSize } = space
   const { mode, parts } = emphasis
   const isBare = emphasis.isBare === true
   const showsAll = mode !== 'spotlight' && !isBare
   const shows = (part: FeaturedPart): boolean => showsAll || parts.includes(part)
-  const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
+  const isSmall = space.isNarrow || area.height < MIN_ROOMY_HEIGHT
   const [hasPurge, hasFiles] = [shows('purge'), shows('snapshot')]
   // The counter and the purge's timer would share the heading.
   const hasCounter = parts.includes('snapshot') && !parts.includes('purge')
   const isTerse = mode === 'spotlight' && (hasPurge || hasFiles)
+  const isNarrow = space.isNarrow && !(isTerse && area.width >= MIN_TERSE_WIDTH)
+  const hasTimerInHeading = isNarrow && !isTerse
   const hasLimit = !hasCounter && !isTerse && (!isBare || shows('open-segment'))
   const asideWidth =
     !isNarrow && (isTerse || hasCounter) ? clamp(ASIDE.share * area.width, ASIDE.min, ASIDE.max) : 0
-  const hasHeading = hasLimit || hasCounter || isNarrow
+  const hasHeading = hasLimit || hasCounter || hasTimerInHeading
   const [headingHeight, filesHeight] = [hasHeading ? (isSmall ? 30 : 36) : 0, isSmall ? 36 : 50]
-  const hasFooter = asideWidth === 0 && (hasFiles || (isBare && hasPurge && !isNarrow))
-  const footerHeight = hasFooter ? (hasCounter ? DB_FOOTER_HEIGHT : filesHeight) : EMPTY_FOOTER_HEIGHT
+  const hasFooter = asideWidth === 0 && (hasFiles || isTerse || (isBare && hasPurge && !isNarrow))
+  const footerHeight = hasFooter
+    ? hasCounter || isTerse
+      ? FEATURED_FOOTER_HEIGHT
+      : filesHeight
+    : EMPTY_FOOTER_HEIGHT
   const hasVoteLabel = showsAll && area.height >= MIN_VOTE_LABEL_HEIGHT
   const label = Math.max(minFontSize, isSmall ? 12 : 15)
   return {
@@ -89,6 +96,7 @@ export function measureWal(
     hasPurge,
     hasFiles,
     hasCounter,
+    hasTimerInHeading,
     hasLimit,
     hasVoteLabel,
     hasFullNames: isBare ? hasLimit : !isNarrow && !isTerse,
@@ -98,7 +106,10 @@ export function measureWal(
     rows: {
       x: area.x,
       y: area.y + headingHeight,
-      width: area.width - asideWidth - (isNarrow || isBare || !hasPurge ? GUTTER.narrow : GUTTER.wide),
+      width:
+        area.width -
+        asideWidth -
+        GUTTER[isNarrow || isBare || !hasPurge ? 'narrow' : isTerse ? 'terse' : 'wide'],
       height: area.height - headingHeight - footerHeight - (hasVoteLabel ? label + 4 : 0),
     },
     footer: { ...area, y: area.y + area.height - footerHeight, height: footerHeight },

@@ -53,20 +53,21 @@ export function bracketMarks({ context, geometry, blend }: WalPicture): readonly
 
 /** Returns the center and the radius of the purge's timer, which surrounds the bin. In a spotlight, it is large. */
 export function measureBin({ geometry }: WalPicture): Point & { readonly radius: number } {
-  const { heading, footer, aside, isNarrow } = geometry
+  const { heading, footer, aside, isTerse, hasTimerInHeading } = geometry
   if (aside !== null) {
     const radius = 0.38 * aside.width
     return { x: aside.x + aside.width / 2, y: aside.y + 0.42 * aside.height, radius }
   }
-  return isNarrow
+  const radius = isTerse ? 0.42 * footer.height : 16
+  return hasTimerInHeading
     ? { x: heading.x + 13, y: heading.y + heading.height / 2 - 3, radius: 12 }
-    : { x: footer.x + 18, y: footer.y + footer.height / 2 + 3, radius: 16 }
+    : { x: footer.x + radius + 2, y: footer.y + footer.height / 2 + 3, radius }
 }
 
 /** Draws the purge's timer as a ring that fills up around a bin. When it fires, the bin opens for the segments that go. */
 export function purgeTimerMarks(picture: WalPicture): readonly Mark[] {
   const { context, geometry, blend } = picture
-  const { footer, aside, font, isNarrow, isBare } = geometry
+  const { footer, aside, font, isNarrow, isBare, isTerse } = geometry
   const purgeAt = blend.view.memory?.purgeAt
   if (purgeAt == null) return []
   const { radius, ...center } = measureBin(picture)
@@ -85,11 +86,12 @@ export function purgeTimerMarks(picture: WalPicture): readonly Mark[] {
     isNarrow && !isBare
       ? [`${when} · ${context.t('keepNewest', { keep: blend.view.wal.maxSegments })}`, when]
       : [when]
-  const room = aside?.width ?? (isNarrow ? NARROW_TIMER_WIDTH : 0.3 * footer.width) - 2 * radius - 12
+  const span = isTerse ? footer.width : isNarrow ? NARROW_TIMER_WIDTH : 0.3 * footer.width
+  const room = aside?.width ?? span - 2 * radius - 12
   const width = Math.max(2.5, radius / 9)
   const place =
     aside === null
-      ? { x: radius + 9, y: BASELINE_EMS * font.label, size: font.label }
+      ? { x: radius + 9, y: BASELINE_EMS * font.label, size: isTerse ? font.title : font.label }
       : ({ x: 0, y: radius + font.title + 16, anchor: 'middle', size: font.title } as const)
   const closed = firing?.transition.phases.get('closeUp') ?? 1
   const opened = easeCubicInOut(clamp(2 * (firing?.progress ?? 0)) * (1 - closed))

@@ -85,27 +85,26 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   })
 }
 
-/** Says whether a restart needs a segment that lies outside the purge's bracket, and outlines it if not. */
+/** Outlines a segment that the next purge will delete, or says that a restart needs it although it is outside the bracket. */
 function surplusMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const { context, geometry } = picture
   const { id, box, pose, exit } = tray
   if (!geometry.hasPurge || (exit === undefined && isAmongNewest(tray, picture))) return []
-  const isDoomed = pose.released > 0.5
-  const paint = { stroke: 'i1', width: STROKE.heavy, dash: DASH.long } as const
-  const texts = isDoomed
-    ? [context.t('surplus', { keep: picture.blend.view.wal.maxSegments }), context.t('notNeeded')]
-    : [context.t('neededForRestart'), context.t('neededBrief')]
-  return [
-    ...(isDoomed ? [shapeMark(`${id}:doomed`, outlineOf(box), paint)] : []),
-    ...fittingLabel(`${id}:status`, texts, 0.7 * box.width, {
+  if (pose.released > 0.5)
+    return [shapeMark(`${id}:doomed`, outlineOf(box), { stroke: 'i1', width: STROKE.heavy, dash: DASH.long })]
+  return fittingLabel(
+    `${id}:status`,
+    [context.t('neededForRestart'), context.t('neededBrief')],
+    0.7 * box.width,
+    {
       x: box.x + box.width,
       y: box.y - 7,
       anchor: 'end',
       size: geometry.font.label,
       weight: WEIGHT.bold,
       fill: 'i1',
-    }),
-  ]
+    },
+  )
 }
 
 function outlineOf(box: Box): string {

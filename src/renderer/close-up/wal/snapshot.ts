@@ -1,7 +1,17 @@
 import { easeBounceOut, easeSinInOut } from 'd3'
 
+import type { WalView } from '../../../model/frames/storage.ts'
 import { MIN_OPACITY } from '../../graphics/animation.ts'
-import { boxCenter, clamp, lerp, lerpPoint, ORIGIN, type Box, type Point } from '../../graphics/geometry.ts'
+import {
+  boxAround,
+  boxCenter,
+  clamp,
+  lerp,
+  lerpPoint,
+  ORIGIN,
+  type Box,
+  type Point,
+} from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import {
   factLabel,
@@ -11,19 +21,21 @@ import {
   shortenFileName,
   tokenMarks,
 } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { MONO_CHAR_EMS } from '../../graphics/text-width.ts'
 import { listEntries, type WalPicture } from './picture.ts'
-import { findFlaggedRecord, FLAG_LABEL_HEIGHT } from './pieces.ts'
+import { findFlaggedRecord, FLAG_LABEL_HEIGHT, NAME_HEIGHT } from './pieces.ts'
 import { raftLogPresence } from './replay.ts'
 import { DB_HUE, DB_SHARE, FILE_HEIGHT, featuredDbMarks, measureFeaturedDb } from './featured-db.ts'
-import { STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { FONT_SIZE, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** Icons around the origin, 24 units high: a cylinder for the db, and a sheet for a file. */
 const DB_ICON = 'M-10-8a10 4 0 0 1 20 0v16a10 4 0 0 1-20 0zM-10-8a10 4 0 0 0 20 0M-10 0a10 4 0 0 0 20 0'
 const FILE_ICON = 'M-9-12H3L9-6V12H-9ZM3-12V-6H9'
+/** A sheet with a folded corner around the origin, its size in pixels, and the most that it is enlarged. */
+const SHEET = { outline: 'M-105-40H85L105-20V40H-105ZM85-40V-20H105Z', width: 210, height: 80, maxScale: 2.2 }
 /** The opacity of the db's color over the entries that it covers. */
-const COVER_OPACITY = 0.55
+const COVER_OPACITY = 0.4
 /** How far above its place a new flag appears, in pixels. */
 const FLAG_DROP = 36
 
@@ -49,9 +61,6 @@ export function flagMarks(picture: WalPicture): readonly Mark[] {
   const planting = findPhase(blend, 'flag')
   const planted = planting?.progress ?? 1
   const left = 1 - (findPhase(blend, 'db')?.progress ?? 1)
-  const flag = plantedFlagMarks(wal, true, picture)
-  // A featured db sends the flag, since the flag stands for what the db holds.
-  const [{ x, y } = ORIGIN, db] = [flag[0], boxCenter(measureFeaturedDb(picture))]
   return [
     ...(planting === null
       ? []
@@ -61,29 +70,84 @@ export function flagMarks(picture: WalPicture): readonly Mark[] {
         })),
     ...coverMarks(picture),
     ...sweepMarks(picture),
-    ...transformMarks(flag, {
-      ...(picture.geometry.hasCounter
-        ? lerpPoint({ x: db.x - x, y: db.y - y }, ORIGIN, easeSinInOut(planted))
-        : { x: 0, y: -FLAG_DROP * (1 - easeBounceOut(planted)) }),
+    ...transformMarks(plantedFlagMarks(wal, true, picture), {
+      x: 0,
+      y: -FLAG_DROP * (1 - easeBounceOut(planted)),
       opacity: Math.max(MIN_OPACITY, clamp(4 * planted)),
     }),
+    ...(planting === null || left <= 0
+      ? []
+      : transformMarks(sheetMarks(planting.transition.before.wal, 1, picture), { ...ORIGIN, opacity: left })),
+    ...sheetMarks(wal, planted, picture),
   ]
 }
 
-function plantedFlagMarks(
-  wal: WalPicture['blend']['view']['wal'],
-  isNewest: boolean,
-  picture: WalPicture,
-): readonly Mark[] {
-  const { context, geometry, blend, trays } = picture
+/** Finds the last entry of a WAL's newest snapshot, if it is visible. */
+function findFlagSlot(wal: WalView, { trays }: WalPicture) {
   const flagged = findFlaggedRecord(wal)
   const tray = trays.find(({ segment }) => segment.name === flagged?.name)
   const slot = tray?.records.find(
     ({ record, pose }) => record.offset === flagged?.record.offset && pose.opacity > 0.5,
   )?.box
-  if (flagged === undefined || tray === undefined || slot === undefined) return []
-  const { rows, font } = geometry
-  const { index } = flagged.record
+  return flagged && tray && slot && { index: flagged.record.index, tray, slot }
+}
+
+/**
+ * Draws a spotlight's snapshot as a large sheet. It grows out of the db as `progress` runs from 0 to 1, and comes to lie on
+ * the entries that it covers. A line then ties it to its flag.
+ */
+function sheetMarks(wal: WalView, progress: number, picture: WalPicture): readonly Mark[] {
+  const { context, geometry, blend, trays } = picture
+  const place = findFlagSlot(wal, picture)
+  if (!geometry.isTerse || !geometry.hasCounter || place === undefined || progress <= 0) return []
+  const { index, tray, slot } = place
+  const [id, { rows }, flagX] = [`wal:sheet:${index}`, geometry, slot.x + slot.width]
+  const top = (trays[0] ?? tray).box.y
+  const room =
+    top < slot.y
+      ? { ...rows, y: top, height: slot.y - NAME_HEIGHT - top }
+      : { ...slot, x: rows.x, width: flagX - rows.x }
+  const scale = clamp(0.8 * Math.min(room.width / SHEET.width, room.height / SHEET.height), 1, SHEET.maxScale)
+  const center = boxCenter(room)
+  const to = { ...center, x: Math.max(center.x, rows.x + SHEET.width / 2) }
+  const tip = lerpPoint(to, { x: flagX, y: slot.y - 3 }, findPhase(blend, 'file')?.progress ?? 1)
+  const moved = easeSinInOut(progress)
+  const [title, note] = [context.t('snapshotTitle'), context.t('snapshotReplaces', { index })]
+  const item = {
+    kind: 'label',
+    text: `${title} ${note}`,
+    box: boxAround(ORIGIN, SHEET.width, SHEET.height),
+  } as const
+  const sheet = [
+    shapeMark(id, SHEET.outline, {
+      fill: DB_HUE.line,
+      stroke: 'bg0',
+      width: STROKE.regular,
+      round: true,
+      item,
+    }),
+    textMark(`${id}:title`, title, { size: 26, weight: WEIGHT.bold, fill: 'on-term' }),
+    textMark(`${id}:note`, note, { y: 24, size: FONT_SIZE.body, fill: 'on-term' }),
+  ]
+  return [
+    shapeMark(`${id}:tie`, `M${to.x} ${to.y}L${tip.x} ${tip.y}`, {
+      stroke: DB_HUE.line,
+      width: STROKE.heavy,
+    }),
+    ...transformMarks(sheet, {
+      ...lerpPoint(boxCenter(measureFeaturedDb(picture)), to, moved),
+      scale: scale * lerp(0.3, 1, moved),
+      opacity: clamp(8 * progress),
+    }),
+  ]
+}
+
+function plantedFlagMarks(wal: WalView, isNewest: boolean, picture: WalPicture): readonly Mark[] {
+  const { context, geometry, blend } = picture
+  const place = findFlagSlot(wal, picture)
+  if (place === undefined) return []
+  const { index, tray, slot } = place
+  const { rows, font, isTerse, hasCounter } = geometry
   const [id, x] = [`wal:flag:${index}`, slot.x + slot.width]
   const height = slot.height + FLAG_LABEL_HEIGHT + 2
   const pennant = clamp(0.26 * slot.height, 9, 18)
@@ -96,12 +160,10 @@ function plantedFlagMarks(
     fill: 'i1',
     opacity: isNewest ? (findPhase(blend, 'file')?.progress ?? 1) : 1,
   } as const
-  const covered = [context.t('snapshotCovers', { index }), context.t('snapshotBrief', { index })].slice(
-    Number(geometry.isTerse),
-  )
+  const covered = [context.t('snapshotCovers', { index }), context.t('snapshotBrief', { index })]
   const before = factLabel(`${id}:before`, covered, x - 9 - rows.x, { ...style, x: x - 9, anchor: 'end' })
-  // A story's featured snapshot mentions a restart only while one is shown.
-  const mentionsRestart = !geometry.hasCounter || geometry.isTerse || raftLogPresence(picture) > 0
+  // A featured snapshot or purge mentions a restart only while one is shown.
+  const mentionsRestart = (!hasCounter && !isTerse) || raftLogPresence(picture) > 0
   const replayed =
     before.length > 0
       ? mentionsRestart
@@ -114,8 +176,13 @@ function plantedFlagMarks(
   const flag = `M-1.2 0V${height}H1.2V${pennant}L${1.3 * pennant} ${pennant / 2}L1.2 0Z`
   const marks = [
     shapeMark(id, flag, { x, y: slot.y - 3, fill: 'i1', item: isNewest ? item : undefined }),
-    ...before,
-    ...factLabel(`${id}:after`, replayed, rows.x + rows.width - x - 9, { ...style, x: x + 9 }),
+    // The sheet of a spotlight's snapshot names the flag.
+    ...(isTerse && hasCounter
+      ? []
+      : [
+          ...before,
+          ...factLabel(`${id}:after`, replayed, rows.x + rows.width - x - 9, { ...style, x: x + 9 }),
+        ]),
   ]
   return transformMarks(marks, { ...ORIGIN, opacity: clamp(tray.pose.opacity) * tray.presence })
 }
@@ -233,7 +300,7 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
         ]
   const pulse = appearing === null ? 0 : Math.sin(Math.PI * appearing.progress)
   const dbMarks = geometry.hasCounter
-    ? featuredDbMarks(dbTexts, picture)
+    ? featuredDbMarks(geometry.isTerse ? [] : dbTexts, picture)
     : fileMarks('wal:db', dbBox, DB_ICON, dbName, dbTexts, pulse, picture)
   return [
     ...fittingLabel(
@@ -246,7 +313,7 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
       ...ORIGIN,
       opacity: clamp(2 * shown - 1),
     }),
-    // A terse picture has the flag for the snapshot, and no file.
+    // A terse picture has the sheet in place of the file.
     ...(geometry.isTerse ? [] : blend.all('snapshot')).flatMap(({ id, name, index, enter, exit }) => {
       const fits = (text: string): boolean => MONO_CHAR_EMS * font.name * text.length < fileBox.width - 40
       const shownName = [name, shortenFileName(name)].find(fits) ?? '.snap'

@@ -1,11 +1,11 @@
 import { range } from 'd3'
 
-import { ORIGIN, boxPath, clamp } from '../../graphics/geometry.ts'
+import { ORIGIN, boxPath, clamp, overlaps } from '../../graphics/geometry.ts'
 import { fittingLabel, factLabel } from '../../storage/piece-marks.ts'
-import { transformMarks, type Mark, shapeMark } from '../../graphics/mark.ts'
+import { listDrawnItems, textBox, transformMarks, type Mark, shapeMark } from '../../graphics/mark.ts'
 import type { CloseUpInput } from '../input.ts'
 import { limitLabelMarks, limitLineMarks, scaleNoteMarks } from './limit.ts'
-import { composeWalPicture, type WalPicture } from './picture.ts'
+import { composeWalPicture, type Tray, type WalPicture } from './picture.ts'
 import { bracketMarks, olderSegmentsMarks, purgeTimerMarks } from './purge.ts'
 import { tokenFlightMarks } from './records.ts'
 import { raftLogMarks, raftLogPresence } from './replay.ts'
@@ -36,17 +36,27 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
       : geometry.hasLimit
         ? [...scaleNoteMarks(picture), ...limitLabelMarks(picture)]
         : []),
-    ...(geometry.isNarrow ? purgeTimerMarks(picture) : []),
+    ...(geometry.hasTimerInHeading ? purgeTimerMarks(picture) : []),
   ]
+  // A purged segment passes in front of the others.
+  const isPurged = ({ exit }: Tray): number => Number(exit?.phase === 'purge')
+  const segments = trays
+    .toSorted((a, b) => isPurged(a) - isPurged(b))
+    .flatMap((tray) => segmentMarks(tray, picture))
+  const flags = flagMarks(picture)
+  // A text that the snapshot's sheet would cut in half is left out.
+  const sheet = listDrawnItems(flags).find(({ id }) => id.startsWith('wal:sheet'))?.box
   return [
     ...transformMarks(heading, { ...ORIGIN, opacity: headingOpacity }),
     ...olderSegmentsMarks(picture),
     ...(geometry.isBare ? [] : [...preallocatedFileMarks(picture), ...bracketMarks(picture)]),
-    ...trays.flatMap((tray) => segmentMarks(tray, picture)),
+    ...segments.filter(
+      (mark) => mark.kind !== 'text' || sheet === undefined || !overlaps(textBox(mark), sheet),
+    ),
     ...(geometry.hasLimit ? limitLineMarks(picture) : []),
-    ...(geometry.isNarrow ? [] : purgeTimerMarks(picture)),
+    ...(geometry.hasTimerInHeading ? [] : purgeTimerMarks(picture)),
     ...snapshotFilesMarks(picture),
-    ...flagMarks(picture),
+    ...flags,
     ...raftLogMarks(picture),
     ...tokenFlightMarks(picture),
     ...nameFlightMarks(picture),
