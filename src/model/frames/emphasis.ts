@@ -25,6 +25,8 @@ export interface Emphasis extends StageDetailLevel {
   readonly subject?: Name
   /** The index of the log entry that is outlined inside a member. */
   readonly entry?: number
+  /** The revisions close-up keeps slots free up to this revision, so that no column moves when those arrive. */
+  readonly lastRevision?: number
   readonly preview?: AdditionPreview
   /** The members that the caption names. */
   readonly members: readonly Name[]
@@ -72,7 +74,7 @@ export type FeaturedPart =
   | 'db-file'
   /** The WAL close-up shows only the open segment and its successor, with the bytes beyond the limit. */
   | 'open-segment'
-  /** The WAL close-up shows the snapshot counter and the db, and outside a spotlight the snapshot file. */
+  /** The WAL close-up shows the snapshot counter and the db, and the snapshot as a file or, in a spotlight, as a large sheet. */
   | 'snapshot'
   /** The WAL close-up shows the purge's timer and bracket. */
   | 'purge'

@@ -39,7 +39,9 @@ export interface Beat {
 export const VOTE_MESSAGES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVoteResp'] as const
 
 /** The view of a step, and what it emphasizes. */
-export type StepView = Partial<Pick<Emphasis, 'parts' | 'messages' | 'subject' | 'entry' | 'preview'>> &
+export type StepView = Partial<
+  Pick<Emphasis, 'parts' | 'messages' | 'subject' | 'entry' | 'lastRevision' | 'preview'>
+> &
   (
     | { readonly stage: 'cluster' | 'logs' }
     /** A member's overview or close-up. The revisions close-up always lists `key`. */

@@ -12,6 +12,8 @@ export interface Viewpoint {
   /** The selected key, which keeps its lane. */
   readonly key: string | null
   readonly line: RevisionLine | null
+  /** The revision up to which slots are kept free. */
+  readonly lastRevision?: number | undefined
   /** Set if an application's picture lays out the lanes and columns. */
   readonly measureGrid?: ((view: RevisionsView, viewpoint: Viewpoint) => Grid) | undefined
 }
@@ -71,7 +73,8 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   )
   const labelWidth = isLong ? sizes.longLabelShare * box.width : sizes.label
   const most = clamp(Math.floor((box.width - labelWidth) / sizes.column), SLOTS.min, SLOTS.max)
-  const slots = Math.min(most, Math.max(SLOTS.short, view.columns.length + Number(view.compacted > 0)))
+  const free = Math.max(0, (viewpoint.lastRevision ?? 0) - view.revision)
+  const slots = Math.min(most, Math.max(SLOTS.short, view.columns.length + free + Number(view.compacted > 0)))
   const [left, pitch] = [box.x + labelWidth, (box.width - labelWidth) / slots]
   return {
     lanes: shown
@@ -83,7 +86,7 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
     left,
     pitch,
     slots,
-    ...placeColumns(view, viewpoint.line, { left, pitch, slots }),
+    ...placeColumns(view, viewpoint.line, { left, pitch, slots }, free),
   }
 }
 
@@ -99,21 +102,26 @@ export function pickLanes(
   return ranked.slice(0, view.keyCount > room ? room - 1 : room)
 }
 
-/** Shows the newest revisions, unless the one that is being read or compacted at is older. */
+/** Shows the newest revisions before `free` empty slots, unless the one that is being read or compacted at is older. */
 export function placeColumns(
   { columns, rows, olderRows, newerRows, compacted, request }: RevisionsView,
   line: RevisionLine | null,
   { left, pitch, slots }: Pick<Grid, 'left' | 'pitch' | 'slots'>,
+  free = 0,
 ): Pick<Grid, 'columns' | 'olderRows' | 'newerRows' | 'head'> {
   const read = line === null && request?.error === null ? request : null
   const indexOf = (revision = Infinity): number => columns.findLastIndex(({ main }) => main <= revision)
-  const wanted = indexOf(Math.max(compacted, (line ?? read)?.revision ?? Infinity))
+  const target = (line ?? read)?.revision
+  const wanted = target === undefined ? columns.length : indexOf(Math.max(compacted, target))
   // A read also shows the row that it finds, if both fit.
-  const found = indexOf(rows.findLast(({ key, main }) => key === read?.key && main <= read.revision)?.main)
+  const found =
+    read === null
+      ? -1
+      : indexOf(rows.findLast(({ key, main }) => key === read.key && main <= read.revision)?.main)
   const anchor = found >= 0 && wanted - found < slots - 1 ? Math.min(found, wanted) : wanted
-  const hasFold = olderRows > 0 || compacted > 0 || (columns.length > slots && anchor > 0)
+  const hasFold = olderRows > 0 || compacted > 0 || (columns.length + free > slots && anchor > 0)
   const count = slots - Number(hasFold)
-  const start = Math.max(0, Math.min(columns.length - count, anchor))
+  const start = Math.max(0, Math.min(columns.length + free - count, anchor))
   const shown = columns.slice(start, start + count)
   const countRows = (some: typeof columns): number => some.reduce((sum, { rowCount }) => sum + rowCount, 0)
   const first = left + Number(hasFold) * pitch

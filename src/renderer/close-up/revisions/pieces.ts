@@ -107,7 +107,7 @@ function findShownRequest(view: RevisionsView, { line }: Viewpoint): ShownReques
 
 /** Returns the left edge of a revision's column. One that is out of view lies in the fold, or just after the last column. */
 function slotX({ columns, left, head }: Grid, revision: number): number {
-  const isNewer = revision > (columns.at(-1)?.main ?? 0)
+  const isNewer = revision > (columns.at(-1)?.main ?? Infinity)
   return columns.find(({ main }) => main === revision)?.x ?? (isNewer ? head : left)
 }
 
@@ -163,7 +163,7 @@ function rowPieces(values: readonly Value[], grid: Grid, { regions }: Viewpoint)
 /** Gives each value a bar from its own column to that of its key's next change. One that is older starts in the fold. */
 function lanePieces(values: readonly Value[], grid: Grid, hasObjects: boolean): readonly Piece[] {
   const { lanes, others, columns, left, pitch, barHeight, lanePitch } = grid
-  const [first, last] = [columns[0]?.main ?? 0, columns.at(-1)?.main ?? 0]
+  const [first, last] = [columns[0]?.main ?? Infinity, columns.at(-1)?.main ?? Infinity]
   const lanePiece = ({
     key,
     y,

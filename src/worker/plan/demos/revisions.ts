@@ -56,15 +56,21 @@ export const REVISION_DEMOS: Readonly<Record<DemoId<'revisions'>, DemoScript>> =
   },
 }
 
+/** Makes room for a demo's writes in advance. Old revisions that scrolled away for them would look evicted. */
+function reserveColumns(rehearsal: Rehearsal, lastRevision: number): void {
+  rehearsal.view &&= { ...rehearsal.view, lastRevision }
+}
+
 /** Plays each write as a step, whose caption states its revision. Returns the obstacle if one fails. */
 function playWrites(
   rehearsal: Rehearsal,
   member: Name,
   writes: readonly (readonly [ClientRequest, (revision: number) => StepCaption])[],
 ): PlanObstacle | null {
-  for (const [request, caption] of writes) {
+  for (const [i, [request, caption]] of writes.entries()) {
     const write = followWrite(rehearsal, member, request)
     if (!write.ok) return write.error
+    reserveColumns(rehearsal, write.value.applied.revision + writes.length - 1 - i)
     playHold(rehearsal, write.value.applied, SHARES.stored, WRITE_MS)
     rehearsal.wait(QUIET_MICROS)
     rehearsal.play(COMMIT_MS)
@@ -117,6 +123,7 @@ function setUpHistory(
     revisions.push(write.value.applied.revision)
     rehearsal.wait(QUIET_MICROS)
   }
+  reserveColumns(rehearsal, revisions.at(-1) ?? 0)
   endSetup(rehearsal, caption)
   return ok(revisions)
 }
