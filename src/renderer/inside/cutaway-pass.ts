@@ -21,6 +21,7 @@ import { blendStates, findPhase } from '../storage/choreography.ts'
 import { OVERVIEW_CHOREOGRAPHY, type OverviewBlend } from './transitions.ts'
 import { walMarks } from './wal.ts'
 import { DASH, FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { isSpotlight } from '../shared/emphasis.ts'
 import { powerButtonMarks } from '../ring/power-button.ts'
 
 const CONTENT_FADE_IN: Interval = { from: 0.6, to: 1 }
@@ -57,7 +58,7 @@ export function findCutawayPoint(
   const cutaway = context.layout.cutaways?.find(({ member, openness }) => member === name && openness === 1)
   const last = context.world.members.find((member) => member.name === name)?.last.index
   if (cutaway === undefined || last === undefined) return null
-  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context))
+  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context), isSpotlight(context))
   const { x, y } =
     what === 'ack'
       ? ackBarEnd(quadrants)
@@ -71,7 +72,7 @@ function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
   const { member: name, openness } = cutaway
   const id = `cutaway:${name}`
   const box = currentCutawayBox(cutaway)
-  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context))
+  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context), isSpotlight(context))
   const steps = context.storage?.at(-1)?.view.member === name ? context.storage : []
   const blend = blendStates(steps, layoutPieces(quadrants), OVERVIEW_CHOREOGRAPHY, context)
   const member = context.world.members.find((one) => one.name === name)
@@ -127,17 +128,21 @@ function contentMarks(
       ...(dimming > 0 ? [veil] : []),
     ]
   })
+  // A spotlight is about the loss itself.
+  const isLoud = isSpotlight(context)
   const empty = {
     x: box.x + box.width / 2,
     y: (quadrants.memoryTitleY + dividerY) / 2,
     anchor: 'middle',
-    size: 20,
+    ...(isLoud ? ({ size: 40, weight: WEIGHT.bold, fill: 'bad' } as const) : { size: 20 }),
     opacity: progressIn(EMPTY_LABEL_FADE_IN, dark),
   } as const
   const { content, overlay } = splitOverlay([...parts, ...applyArrowMarks(interior, 1 - dark)])
   return [
     shapeMark('memory', memory, { fill: 'bg2' }),
-    ...(dark > 0 ? [shapeMark('memory:dark', memory, { fill: 'bg3', opacity: dark })] : []),
+    ...(dark > 0
+      ? [shapeMark('memory:dark', memory, { fill: isLoud ? 'bad-fill' : 'bg3', opacity: dark })]
+      : []),
     shapeMark('memory:line', `M${box.x} ${dividerY}h${box.width}`, { stroke: 'i1', width: STROKE.regular }),
     ...fittingLabel('memory:empty', [context.t('memoryEmpty')], box.width, empty),
     ...transformMarks(content, { x: -shift, y: 0 }),
@@ -157,7 +162,7 @@ function darknessOf(blend: OverviewBlend): number {
 function headingMarks(part: StoragePart, { context, quadrants }: Interior): readonly Mark[] {
   const { logX, storeX, memoryTitleY, diskTitleY, width, isCompact, isNarrow } = quadrants
   const left = part === 'log' || part === 'wal' ? logX : storeX
-  const directory = isNarrow && isCompact ? undefined : DIRECTORIES[part]
+  const directory = (isNarrow && isCompact) || isSpotlight(context) ? undefined : DIRECTORIES[part]
   const style = {
     y: part === 'log' || part === 'index' ? memoryTitleY : diskTitleY,
     anchor: 'start',
@@ -187,19 +192,23 @@ function headingMarks(part: StoragePart, { context, quadrants }: Interior): read
           }),
         ]),
     textMark(`${part}:title`, title, { ...style, x, weight: WEIGHT.bold }),
-    ...fittingLabel(`${part}:subtitle`, [context.t(`${part}Subtitle`)], room, { ...style, x: after }),
+    ...fittingLabel(`${part}:subtitle`, isSpotlight(context) ? [] : [context.t(`${part}Subtitle`)], room, {
+      ...style,
+      x: after,
+    }),
   ]
 }
 
 /** Says which side of the line survives a crash. */
 function mediumMarks({ context, quadrants, blend }: Interior): readonly Mark[] {
   const { box, logX, dividerY, memoryTitleY, diskTitleY, footerY, isCompact, isBare } = quadrants
+  const size = isSpotlight(context) && !isCompact ? 17 : FONT_SIZE.tiny
   // The headings of a bare cutaway leave no room beside them.
   const [memoryY, diskY] = isBare
     ? [box.y + 24, footerY]
     : isCompact
       ? [memoryTitleY, diskTitleY]
-      : [dividerY - 9, dividerY + 19]
+      : [dividerY - 9, dividerY + 7 + size]
   const end = 2 * box.x + box.width - logX - (context.reserved.length > 0 ? ZOOM_ICON_WIDTH : 0)
   return (['memory', 'disk'] as const).flatMap((medium) => {
     const [name, note] = [
@@ -207,12 +216,12 @@ function mediumMarks({ context, quadrants, blend }: Interior): readonly Mark[] {
       context.t(medium === 'disk' && blend.view.ignoresFsync ? 'fsyncOff' : `${medium}Note`),
     ]
     const widths = [
-      estimateTextWidth(name, FONT_SIZE.tiny, WEIGHT.bold) + 5,
-      estimateTextWidth(note, FONT_SIZE.tiny, WEIGHT.regular),
+      estimateTextWidth(name, size, WEIGHT.bold) + 5,
+      estimateTextWidth(note, size, WEIGHT.regular),
     ] as const
     const x = isCompact || isBare ? end - widths[0] - widths[1] : logX
     const y = medium === 'memory' ? memoryY : diskY
-    const style = { y, anchor: 'start', size: FONT_SIZE.tiny } as const
+    const style = { y, anchor: 'start', size } as const
     return [
       textMark(`${medium}:name`, name, { ...style, x, weight: WEIGHT.bold }),
       textMark(`${medium}:note`, note, { ...style, x: x + widths[0], weight: WEIGHT.regular, fill: 'i3' }),

@@ -1,5 +1,6 @@
 /** The parts that the overview's four quadrants share. */
 import { easeCubicInOut } from 'd3'
+import { findPhase } from '../storage/choreography.ts'
 import { asOverlay } from '../storage/overlay.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
@@ -13,7 +14,14 @@ import {
   type Box,
   type Point,
 } from '../graphics/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark, type MarkItem } from '../graphics/mark.ts'
+import {
+  shapeMark,
+  textMark,
+  transformMarks,
+  type ColorToken,
+  type Mark,
+  type MarkItem,
+} from '../graphics/mark.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
@@ -64,14 +72,22 @@ export function pieceCellMarks(
   )
 }
 
-/** In a featured recovery, fades the marks of a log entry, or of what it became, unless it is the selected one. */
+/**
+ * In a featured recovery, fades the marks of a log entry, or of what it became, unless it is the selected one. From the
+ * crash until the end of the replay, all entries matter, so none is faded.
+ */
 export function recede(
   marks: readonly Mark[],
   index: number,
-  { context, selected }: Interior,
+  { context, selected, blend }: Interior,
 ): readonly Mark[] {
   const isAside = isFeatured(context, 'storage') && selected !== null && index !== selected
-  return isAside ? transformMarks(marks, { x: 0, y: 0, opacity: RECEDED_OPACITY }) : marks
+  if (!isAside) return marks
+  const recovering =
+    blend.view.memory === null
+      ? (findPhase(blend, 'crash')?.progress ?? 1)
+      : 1 - (findPhase(blend, 'replay')?.transition.phases.get('settle') ?? 1)
+  return transformMarks(marks, { x: 0, y: 0, opacity: lerp(RECEDED_OPACITY, 1, recovering) })
 }
 
 /** Draws a note over everything else, with a tip that points down at `at`. It stays within the half that has `at`. */
@@ -110,6 +126,7 @@ export function carry(
   from: Box,
   to: Box,
   { progress, transition }: Passage,
+  color?: ColorToken,
 ): { readonly marks: readonly Mark[]; readonly shown: number } {
   // A narrow overview has no room for the tokens of a burst, so its pieces only fade in.
   if (quadrants.isNarrow && !transition.isHeld && !transition.isStill) return { marks: [], shown: progress }
@@ -137,7 +154,7 @@ export function carry(
     transition.isStill ? 1 : ARROW_OPACITY * visible,
   )
   const at = pointOnCurve(start, control, end, easeCubicInOut(progressIn(TOKEN_TRAVEL, progress)))
-  const token = tokenMarks(`${id}:token`, label)
+  const token = tokenMarks(`${id}:token`, label, color)
   const half = (token[0]?.item?.box.width ?? 0) / 2
   // The token stays in the part that a narrow overview has panned to.
   const cutaway = context.layout.cutaways?.at(-1)

@@ -44,18 +44,21 @@ const NARROW_HEADER = 44
 
 /** The height in pixels of a bare cutaway's WAL and db. */
 const BARE_ROW_HEIGHT = 70
+/** The height in pixels that two tall trays leave for their names, their gaps and a token below them. */
+const TRAY_MARGINS = 110
 /** The height in pixels of a row that is not flushed. */
 const UNFLUSHED_HEIGHT = { bare: 52, regular: 34, compact: 20 }
 
 const cache = new MemoCache<Quadrants>(8)
 
-/** Lays out a cutaway. Equal boxes give the same object, as long as it is cached. */
+/** Lays out a cutaway. With `hasTallTrays`, two segments fill the WAL's quadrant. Equal boxes give the same object, as long as it is cached. */
 export function measureQuadrants(
   cutaway: Pick<Cutaway, 'box' | 'isNarrow' | 'isBare'>,
   firstIndex = 0,
+  hasTallTrays = false,
 ): Quadrants {
   const { box, isNarrow, isBare = false } = cutaway
-  return cache.getOrCompute(JSON.stringify([box, isNarrow, isBare, firstIndex]), () => {
+  return cache.getOrCompute(JSON.stringify([box, isNarrow, isBare, firstIndex, hasTallTrays]), () => {
     const [pad, gutter, keyWidth] = isBare
       ? [10, 0.04 * box.width, 38]
       : isNarrow
@@ -76,6 +79,11 @@ export function measureQuadrants(
     const lanesY = memoryTitleY + (isCompact ? 8 : 18)
     const waitingHeight = UNFLUSHED_HEIGHT[isBare ? 'bare' : isCompact ? 'compact' : 'regular']
     const walY = diskTitleY + (isCompact ? 4 : 12)
+    const trayHeight = hasTallTrays
+      ? clamp((bottom - walY - TRAY_MARGINS) / 2, 30, BARE_ROW_HEIGHT)
+      : bottom - dividerY < 330
+        ? 30
+        : 38
     return {
       box,
       isNarrow,
@@ -101,7 +109,7 @@ export function measureQuadrants(
         y: walY,
         width,
         height: bottom - 10 - walY,
-        trayHeight: isBare ? BARE_ROW_HEIGHT : bottom - dividerY < 330 ? 30 : 38,
+        trayHeight: isBare ? BARE_ROW_HEIGHT : trayHeight,
       },
       lanes: { ...columns, y: lanesY, height: dividerY - (isCompact ? 26 : 42) - lanesY },
       leaves: {

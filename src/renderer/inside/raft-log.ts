@@ -2,9 +2,9 @@ import { easeCubicOut } from 'd3'
 
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { StorageView } from '../../model/frames/storage.ts'
-import { boxCenter, clamp, type Box, type Point } from '../graphics/geometry.ts'
+import { boxCenter, clamp, lerp, type Box, type Point } from '../graphics/geometry.ts'
 import { ackTally } from '../ring/tallies.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { quorumBarMarks, quorumBarWidth } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { entryLines } from '../shared/entry-text.ts'
@@ -14,7 +14,7 @@ import { logCellBox } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
-import { isOutlining } from '../shared/emphasis.ts'
+import { isOutlining, isSpotlight } from '../shared/emphasis.ts'
 import { FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.3 }
@@ -23,6 +23,8 @@ const ENTRY_FADE_IN: Interval = { from: 0.5, to: 1 }
 
 /** The share of a replay over which the entries set off. Each takes the remaining share to arrive. */
 const REPLAY_STAGGER = 0.72
+/** The most of that time that goes to entries without a cell. */
+const SKIM_SHARE = 0.25
 const EXIT_SLIDE_PX = 26
 const EXIT_SHRINK = 0.5
 
@@ -84,10 +86,28 @@ export function findEntryBox({ blend, quadrants }: Interior, index: number): Box
   return piece?.pose ?? logCellBox(0, Infinity, quadrants)
 }
 
-/** Returns the share of a replay, from 0 to 1, after which the read head reaches an entry. */
-export function replayShare({ memory, snapshot }: StorageView, index: number): number {
-  const from = snapshot?.index ?? 0
-  return (REPLAY_STAGGER * (index - 1 - from)) / Math.max(1, (memory?.lastIndex ?? 0) - from)
+/**
+ * Maps a log index to the share of a replay, from 0 to 1, after which the read head reaches it. The head skims the entries
+ * for which the log has no cell, so that most of the time goes to those that are seen to arrive.
+ */
+export function measureReplay({ memory, snapshot }: StorageView, { log }: Quadrants) {
+  const [first, end] = [(snapshot?.index ?? 0) + 1, (memory?.lastIndex ?? 0) + 1]
+  const shown = Math.max(first, end - log.cells)
+  const skimmed = REPLAY_STAGGER * Math.min(SKIM_SHARE, (shown - first) / Math.max(1, end - first))
+  const [skimming, reading] = [
+    { from: 0, to: skimmed },
+    { from: skimmed, to: REPLAY_STAGGER },
+  ]
+  return {
+    shareAt: (index: number): number =>
+      index < shown
+        ? skimmed * progressIn({ from: first, to: shown }, index)
+        : lerp(skimmed, REPLAY_STAGGER, (index - shown) / Math.max(1, end - shown)),
+    indexAt: (share: number): number =>
+      share < skimmed
+        ? lerp(first, shown, progressIn(skimming, share))
+        : lerp(shown, end - 0.001, progressIn(reading, share)),
+  }
 }
 
 function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mark[] {
@@ -140,10 +160,13 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
   let shown = enter === undefined ? 1 : easeCubicOut(progressIn(ENTRY_FADE_IN, enter.progress))
   let carried: ReturnType<typeof carry> | null = null
   if (enter?.phase === 'replay') {
-    const replayed = (enter.transition.phases.get('replay') ?? 1) - replayShare(enter.transition.after, index)
+    const replayed =
+      (enter.transition.phases.get('replay') ?? 1) -
+      measureReplay(enter.transition.after, interior.quadrants).shareAt(index)
     const from = findRecordBox(interior, index)
     const passage = { ...enter, progress: clamp(replayed / (1 - REPLAY_STAGGER)) }
-    if (from !== null) carried = carry(interior, id, String(index), from, pose, passage)
+    const label = isSelected ? entryLabel(interior, index) : String(index)
+    if (from !== null) carried = carry(interior, id, label, from, pose, passage, termLineColor(term))
     shown = carried?.shown ?? passage.progress
   }
   return [
@@ -186,7 +209,7 @@ function countdownMarks({ context, blend, quadrants }: Interior): readonly Mark[
   // The count stays at zero while the snapshot is being saved.
   const isSaving = blend.transitions.some(({ phases }) => phases.has('snapshot'))
   const n = isSaving ? 0 : Math.max(0, memory.snapshotDueAt - memory.applied)
-  if (isOutlining(context) && n > MAX_STORY_COUNTDOWN) return []
+  if (isSpotlight(context) || (isOutlining(context) && n > MAX_STORY_COUNTDOWN)) return []
   const texts =
     n === 0
       ? [context.t('snapshotNow')]

@@ -19,9 +19,9 @@ import {
   slotMarks,
   tokenMarks,
 } from '../storage/piece-marks.ts'
-import { isFeatured } from '../shared/emphasis.ts'
+import { isFeatured, isSpotlight } from '../shared/emphasis.ts'
 import { NAME_HEIGHT } from './pieces.ts'
-import { entryLabel, findEntryBox, findRecordBox, replayShare } from './raft-log.ts'
+import { entryLabel, findEntryBox, findRecordBox, measureReplay } from './raft-log.ts'
 import { entryLines } from '../shared/entry-text.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
@@ -83,7 +83,9 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const states =
     isPurged || damage !== undefined
       ? [context.t(isPurged ? 'deleted' : damage === 'torn' ? 'torn' : 'corrupt')]
-      : [stateText(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', interior)]
+      : isSpotlight(context)
+        ? []
+        : [stateText(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', interior)]
   const records = splitOverlay(opened > 0 ? recordsMarks(tray, box, interior) : [])
   const marks = [
     shapeMark(id, boxPath(box, RADIUS.medium), {
@@ -280,13 +282,7 @@ function selectedRecordMarks(interior: Interior): readonly Mark[] {
 function readHeadMarks(interior: Interior): readonly Mark[] {
   const replay = findPhase(interior.blend, 'replay')
   if (replay === null || replay.progress <= 0 || replay.progress >= 1) return []
-  const { after } = replay.transition
-  const [from, last] = [(after.snapshot?.index ?? 0) + 1, after.memory?.lastIndex ?? 0]
-  const reached = lerp(
-    from,
-    last + 0.999,
-    clamp(replay.progress / Math.max(0.01, replayShare(after, last + 1))),
-  )
+  const reached = measureReplay(replay.transition.after, interior.quadrants).indexAt(replay.progress)
   const box = findRecordBox(interior, Math.floor(reached))
   if (box === null) return []
   const at = { x: box.x + (reached % 1) * box.width, y: box.y - 4 }

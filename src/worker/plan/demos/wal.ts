@@ -45,6 +45,8 @@ const SHARES = {
 const NO_SNAPSHOTS = 100_000
 /** Real milliseconds for the db's sweep over the entries that a snapshot covers. */
 const SWEEP_MS = 3600
+/** Real milliseconds in which the snapshot comes out of the db. */
+const SHEET_MS = 2600
 /** Real milliseconds in which the purged segments go, and the others close up. */
 const PURGE_MS = 4500
 /** The writes that are shown before a snapshot, and also after it. */
@@ -59,6 +61,8 @@ const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 90
 const [CLOSING_MS, APPEND_MS, STORING_MS] = [2600, 800, 1000]
 /** The most real milliseconds in which a write reaches a member's WAL. */
 const ARRIVAL_MS = 1200
+/** Real milliseconds for a look at the empty memory above the intact disk. */
+const DOWN_MS = 2200
 /** Real milliseconds in which a restart rebuilds the key index and the log. */
 const REPLAY_MS = 5800
 /** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
@@ -293,7 +297,7 @@ function showSnapshot(run: SnapshotRun, member: Name): PlanResult {
   rehearsal.endStep({ kind: 'snapshot-due', limit })
   playHold(rehearsal, saved, SHARES.swept, SWEEP_MS)
   rehearsal.endStep({ kind: 'snapshot-cause', index })
-  playHold(rehearsal, saved, SHARES.planted, CATCH_UP_MS)
+  playHold(rehearsal, saved, SHARES.planted, SHEET_MS)
   playHold(rehearsal, saved, SHARES.saved)
   rehearsal.endStep({ kind: 'snapshot-effect', member, index })
   for (const appended of later) playIntoDb(rehearsal, appended)
@@ -454,7 +458,9 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
   playHold(rehearsal, first.value.applied, shareWhenSettled('overview', 'applied'), LOOK_MS + CATCH_UP_MS)
   rehearsal.play([0, FSYNC_MS], lost.at - 1)
   rehearsal.endStep({ kind: 'recovery-setup', member })
-  playHold(rehearsal, lost, shareWhenSettled('overview', 'memory-lost'))
+  const crashed = shareWhenSettled('overview', 'memory-lost')
+  playHold(rehearsal, lost, crashed)
+  playHold(rehearsal, lost, (crashed + 1) / 2, DOWN_MS)
   rehearsal.endStep({ kind: 'recovery-crash', member, index })
   playHold(rehearsal, replayed, shareWhenSettled('overview', 'replayed', ['rebuild', 'replay']), REPLAY_MS)
   rehearsal.endStep({ kind: 'recovery-restart', member })

@@ -1,0 +1,89 @@
+/** The storage demos must explain themselves with their captions hidden. */
+import { expect, test } from 'vitest'
+
+import type { DemoId } from '../../src/model/steps/demos.ts'
+import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
+import { listDrawnItems, type Mark } from '../../src/renderer/graphics/mark.ts'
+import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
+import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
+import { findTextProblems, STAGES } from '../support/close-up-drawing.ts'
+import { playDemoFigure } from '../support/figure-playback.ts'
+import { playStoryOrThrow } from '../support/play-story.ts'
+
+const STEP_MS = 400
+const SIZES = [STAGES.desktop, { width: 688, height: 412 }, STAGES.phone]
+
+/** Returns a demo's frames for each of `sizes`. */
+async function film(id: DemoId, sizes = SIZES): Promise<readonly (readonly Mark[])[][]> {
+  const films = sizes.map((): (readonly Mark[])[] => [])
+  await playDemoFigure(id, STEP_MS, ({ draw }) => {
+    for (const [i, size] of sizes.entries()) films[i]!.push(draw(size, 'en', false).marks)
+  })
+  return films
+}
+
+function textsOf(marks: readonly Mark[], id: RegExp): readonly string[] {
+  return marks.flatMap((mark) =>
+    mark.kind === 'text' && mark.opacity > 0.5 && id.test(mark.id) ? mark.text : [],
+  )
+}
+
+/** The texts of the WAL close-up, other than the names of files, the entries, and the db with its values. */
+const LABEL = /^wal:(counter|flag|sweep|sheet:\d+:note|bracket|timer|db:note|.*:status$)/
+
+test('the snapshot comes out of the db, and says which entries it replaces', async () => {
+  for (const frames of await film('snapshot')) {
+    const sheets = frames.flatMap((marks) => marks.filter(({ id }) => id === 'wal:sheet:26'))
+    expect(sheets[0]!.scale).toBeLessThan(sheets.at(-1)!.scale / 2)
+    expect(textsOf(frames.at(-1)!, /^wal:sheet/)).toEqual(['Snapshot', 'replaces entries 1–26'])
+    expect(Math.max(...frames.map((marks) => textsOf(marks, LABEL).length))).toBe(3)
+  }
+})
+
+test('the purge has at most three labels, and a bin that is larger than an icon', async () => {
+  for (const frames of await film('purge')) {
+    expect(Math.max(...frames.map((marks) => textsOf(marks, LABEL).length))).toBeLessThanOrEqual(3)
+    expect(frames.at(-1)!.find(({ id }) => id === 'wal:bin')!.scale).toBeGreaterThan(1.5)
+  }
+})
+
+test.each([
+  ['revision-history', SIZES],
+  // A phone has one slot too few for the four writes of the set-up.
+  ['compaction', SIZES.slice(0, 2)],
+] as const)('in the %s demo, no revision moves or leaves when a new one arrives', async (id, sizes) => {
+  for (const frames of await film(id, [...sizes])) {
+    const places = frames
+      .filter((marks) => !marks.some(({ id }) => id === 'line:compact:shade'))
+      .map((marks) =>
+        listDrawnItems(marks).flatMap(({ kind, text, box }) =>
+          kind === 'revision' ? `${text} at ${Math.round(box.x)}` : [],
+        ),
+      )
+    expect(places.at(-1)).toEqual(expect.arrayContaining(places[0]!))
+    expect(places.at(-1)!.length).toBeGreaterThanOrEqual(places[0]!.length + 3)
+  }
+})
+
+test('a recovery rests on the empty memory, and then takes its time to carry the entries out of the WAL', async () => {
+  const [frames = []] = await film('crash-recovery', [STAGES.desktop])
+  const measureMs = (isShown: (marks: readonly Mark[]) => boolean): number =>
+    STEP_MS * frames.filter(isShown).length
+  expect(measureMs((marks) => textsOf(marks, /^memory:empty$/).length > 0)).toBeGreaterThan(2500)
+  const isReplaying = (marks: readonly Mark[]): boolean =>
+    marks.some(({ id }) => id === 'wal:head') && textsOf(marks, /^log:.*:token:text$/).length > 0
+  expect(measureMs(isReplaying)).toBeGreaterThan(2000)
+})
+
+test('no texts overlap in a story that shows the WAL with its snapshot', () => {
+  const text = readGuide('en').cards.get('article-snapshot')!.text
+  const story = playStoryOrThrow(text.replace('with purge', 'with snapshot'))
+  for (const [i, still] of buildStoryStillFrames(story).entries())
+    for (const size of SIZES) {
+      const emphasis = buildCaptionEmphasis(story.steps[i]!, [])
+      const marks = buildStillFrameDrawing(still, 'en', { size, emphasis })
+      expect(textsOf(marks, /^wal:db:name$/)).toEqual(['db'])
+      expect(findTextProblems(marks, { x: 0, y: 0, ...size })).toEqual([])
+    }
+})
