@@ -15,7 +15,7 @@ import { Slides, StepImage } from './Slides.tsx'
 import { useHandoutStories, type HandoutStory } from './use-handout-stories.ts'
 
 /** The stage's size in a handout. It uses the presentation layout, whose few, large labels match the text beside it. */
-const STAGE_SIZE = { width: 470, height: 300, isPresenting: true }
+const STAGE_SIZE = { width: 500, height: 300, isPresenting: true }
 
 export interface HandoutRequest {
   /** The playlist to print, or null for the open story. */

@@ -74,8 +74,10 @@ export function Slides({ story, stills, isUnverified }: HandoutStory & { readonl
   })
 }
 
-/** A figure or a second run shares the image with the stage, so the image is laid out this much larger. */
-const SHARED_SCALE = 1.4
+/** If a second run shares the image with the stage, the image is laid out this much larger. */
+const TWO_RUNS_SCALE = 1.4
+/** The least width in pixels that holds both the stage and a figure. */
+const MIN_WIDTH_WITH_FIGURE = 660
 
 /** Draws a story's step as an SVG for print. `size` is in the renderer's pixels, and the image scales to its box. */
 export function StepImage({
@@ -90,8 +92,9 @@ export function StepImage({
   readonly size: StageSize
 }) {
   const { wide, alt, width, height } = useMemo(() => {
-    const isShared = step.beside !== null || buildStepFigure(story, step, still) !== undefined
-    const box = isShared ? { width: SHARED_SCALE * size.width, height: SHARED_SCALE * size.height } : size
+    const least = buildStepFigure(story, step, still) === undefined ? 0 : MIN_WIDTH_WITH_FIGURE
+    const scale = step.beside === null ? least / size.width : TWO_RUNS_SCALE
+    const box = scale > 1 ? { width: scale * size.width, height: scale * size.height } : size
     return { ...drawStepPoster(story, step, still, box), ...box }
   }, [story, step, still, size])
   return (
