@@ -24,6 +24,7 @@ export function buildCaptionEmphasis(
     entries: highlights.flatMap((one) => (one.kind === 'entry' && isAlone ? [one] : [])),
     writes: text.flatMap((part) => (part.kind === 'write' && isAlone ? [part] : [])),
     truncations: highlights.flatMap((one) => (one.kind === 'truncated' && isAlone ? [one] : [])),
+    appends: highlights.flatMap((one) => (one.kind === 'message' && isAlone ? (one.append ?? []) : [])),
     targets: highlights.flatMap((one) =>
       one.kind === 'link' ||
       one.kind === 'partition' ||

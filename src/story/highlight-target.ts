@@ -20,7 +20,12 @@ export type HighlightTarget =
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
   | { readonly kind: 'partition' }
   | { readonly kind: 'client'; readonly client: Name }
-  | { readonly kind: 'message'; readonly id: number }
+  /** `append` is the route of an AppendEntries message. */
+  | {
+      readonly kind: 'message'
+      readonly id: number
+      readonly append?: { readonly from: Name; readonly to: Name }
+    }
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'lease'; readonly member: Name }
   /** The quorum indicator: how many members must agree, and how many are up. */

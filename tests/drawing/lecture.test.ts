@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 
 import { readGuide } from '../../src/node/read-guide.ts'
+import { overlapArea } from '../../src/renderer/graphics/geometry.ts'
+import { listDrawnItems } from '../../src/renderer/graphics/mark.ts'
+import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
 import { drawStepPoster } from '../../src/renderer/poster/step-poster.ts'
 import { getPlaylistLinks } from '../../src/story/guide/guide.ts'
 import { proseToText } from '../../src/story/page/page.ts'
@@ -9,16 +12,23 @@ import { getStoryStills } from '../support/story-stills.ts'
 
 const LECTURE = getPlaylistLinks(readGuide('en'), 'raft-lecture').map(({ name }) => name)
 const PROJECTOR = { width: 709, height: 309, isPresenting: true }
+/** The stage on a projector of 1366 × 768, on a slide, in a handout and on a phone. */
+const SIZES: readonly StageSize[] = [
+  { ...PROJECTOR, height: 266 },
+  { width: 800, height: 294, isPresenting: true },
+  { width: 500, height: 300, isPresenting: true },
+  { width: 390, height: 445 },
+]
 
 /** Returns the marks of a step's picture whose IDs match, in paint order. `step` counts from 1. */
-function readMarks(name: string, step: number, id: RegExp) {
+function readMarks(name: string, step: number, id: RegExp, size: StageSize = PROJECTOR) {
   const story = playBuiltInStory(name)
-  const { wide } = drawStepPoster(story, story.steps[step - 1]!, getStoryStills(name)[step - 1]!, PROJECTOR)
+  const { wide } = drawStepPoster(story, story.steps[step - 1]!, getStoryStills(name)[step - 1]!, size)
   return wide.filter((mark) => id.test(mark.id))
 }
 
-function readTexts(name: string, step: number, id: RegExp): string {
-  return readMarks(name, step, id)
+function readTexts(name: string, step: number, id: RegExp, size?: StageSize): string {
+  return readMarks(name, step, id, size)
     .flatMap((mark) => (mark.kind === 'text' ? mark.text : []))
     .join(' ')
 }
@@ -50,7 +60,7 @@ test.each([
   ['figure-7', 1, /^index:/, '13 12 11 10 9 8 7 6 5 4 3 2 1'],
   ['figure-7', 2, /^nextIndex:f/, '11'],
   ['figure-7', 3, /^nextIndex:f/, '4'],
-  ['figure-7', 3, /^message:/, '4 4 5 5 6 6 6'],
+  ['figure-7', 3, /^message:/, '1 4 4 5 5 6 6 6'],
   ['up-to-date-log', 4, /^compared:/, 'older term newer term'],
   ['figure-8', 4, /^lost:S1/, '2 4'],
   ['up-to-date-log', 5, /^lost:.*label/, 'x=1 x=2 x=3'],
@@ -67,8 +77,44 @@ test.each([
   expect(struck.join(' ')).toBe(entries)
 })
 
-test('an append that has no room between the rows rests on its sender’s', () => {
-  const [token] = readMarks('figure-7', 3, /^message:\d+:4$/)
-  const [entry] = readMarks('figure-7', 3, /^entry:L:4$/)
-  expect(token!.y).toBeCloseTo(entry!.y)
+test.each([
+  [4, 'f', '2 2 2 3 3 3 3 3'],
+  [5, 'e', '4 4'],
+  [6, '[cd]', '6 7 7'],
+])('figure-7, step %i, numbers the entries that %s lost', (step, member, terms) => {
+  for (const size of SIZES) expect(readTexts('figure-7', step, RegExp(`^lost:${member}:`), size)).toBe(terms)
+})
+
+test.each([
+  ['write-path', 2],
+  ['write-path', 3],
+  ['write-path', 4],
+  ['log-truncation', 2],
+  ['log-truncation', 4],
+  ['figure-7', 3],
+  ['snapshot-transfer', 4],
+])('in %s, step %i, what is in flight is framed and covers no entry', (name, step) => {
+  for (const size of SIZES) {
+    const items = listDrawnItems(readMarks(name, step, /./, size))
+    const framed = readMarks(name, step, /:frame$/, size).map(({ id }) => id.replace(':frame', ''))
+    const messages = items.filter(({ id }) => framed.includes(id))
+    const covered = items.filter(
+      ({ kind, box }) => kind === 'entry' && messages.some((one) => overlapArea(one.box, box) > 0),
+    )
+    expect(messages).not.toEqual([])
+    expect(covered).toEqual([])
+  }
+})
+
+test('figure-8 shows what is committed only after its question', () => {
+  const fillsAt = (step: number) =>
+    new Set(readMarks('figure-8', step, /^entry:S1:\d$/).map(({ fill }) => fill))
+  expect(fillsAt(3).size).toBe(1)
+  expect(readMarks('figure-8', 3, /^(legend:)?commit/)).toEqual([])
+  expect(fillsAt(4).size).toBe(2)
+})
+
+test.each(SIZES)('figure-7 has its variables and all of its entries at $width px', (size) => {
+  expect(readTexts('figure-7', 3, /^\w+:f:value$/, size)).toBe('8 L 4')
+  expect(readTexts('figure-7', 3, /^entry:d:/, size)).toBe('1 1 1 4 4 5 5 6 6 6 7 7')
 })

@@ -38,6 +38,8 @@ export interface Emphasis extends StageDetailLevel {
   readonly writes: readonly TermAndIndex[]
   /** Truncations whose entries the Logs view keeps showing, struck out. */
   readonly truncations: readonly TraceEventOf<'truncated'>[]
+  /** The routes of the outlined AppendEntries messages, for which the Logs view makes room. */
+  readonly appends: readonly { readonly from: Name; readonly to: Name }[]
   /** Other things that are outlined. */
   readonly targets: readonly SelectableStageItem[]
 }
@@ -113,6 +115,7 @@ export const NO_EMPHASIS: Emphasis = {
   entries: [],
   writes: [],
   truncations: [],
+  appends: [],
   targets: [],
 }
 

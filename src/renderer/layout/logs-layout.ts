@@ -14,7 +14,7 @@ export interface LogsLayout {
   readonly cellHeight: number
   /** The distance between a disc and its row. */
   readonly discGap: number
-  /** The columns of Raft's variables, which end where the cells begin. A narrow stage has none. */
+  /** The columns of Raft's variables, which end where the cells begin. Omitted if the logs would be left too little room. */
   readonly table?: {
     readonly variables: readonly RaftVariable[]
     readonly pitch: number
@@ -39,6 +39,8 @@ export interface LogsLayoutParams extends StageLayoutParams {
   readonly notation: boolean
   readonly hasNote: boolean
   readonly variables?: readonly RaftVariable[]
+  /** The gaps that must hold a line of text: beside a member's row, on the side of the row `toward`, or else below. */
+  readonly lanes?: readonly { readonly member: Name; readonly toward?: Name }[]
   /** Set to list only clients' entries. With `hasCount`, the rows leave room for ticks and their label. */
   readonly writes?: { readonly hasCount: boolean }
 }
@@ -63,11 +65,20 @@ const TABLE = {
   /** The width of a column that is headed by the paper's name, and of one with an abbreviation. */
   pitch: 92,
   briefPitch: 36,
+  /** The width of a column on a phone, whose type is smaller than a projector's. */
+  narrowPitch: 28,
   /** The headings are abbreviated if the full names would leave the logs less than this width. */
   minLogsWidth: 720,
+  /** On a narrow stage, the least width that the table must leave for everything else. */
+  minNarrowRest: 260,
 }
+/** A lane's height in pixels, and the least share of their pitch that the rows keep when they make room for lanes. */
+const LANE = { height: 26, minPitchShare: 0.8 }
+/** A cell's height as a share of the row pitch. Close rows of labeled cells need more of it. */
+const CELL_SHARE = { usual: 0.64, close: 0.74 }
 /** The largest sizes in pixels of what is beside the cells. They give up room to a table that has to be brief. */
 const LIMITS = {
+  narrow: { radius: 14, arcWidth: 16, gutterWidth: NARROW_BRACKET_WIDTH },
   usual: { radius: Infinity, arcWidth: 130, gutterWidth: 340 },
   labeled: { radius: 22, arcWidth: 48, gutterWidth: 238 },
   notation: { radius: 22, arcWidth: 38, gutterWidth: 208 },
@@ -87,7 +98,7 @@ export function decisionCardLeft({ gutter, isNarrow }: LogsLayout, minFontSize: 
 
 /** Lays out one row per member. `groups` holds the sides of a partition as indexes into `members`. */
 export function layoutLogRows(
-  { members, size, reserved, notation, hasNote, variables = [] }: LogsLayoutParams,
+  { members, size, reserved, notation, hasNote, variables = [], lanes = [] }: LogsLayoutParams,
   groups: readonly (readonly number[])[],
 ): LogRows {
   const { width, height } = size
@@ -99,23 +110,37 @@ export function layoutLogRows(
   const hasGutterBelow = isNarrow && height - top - CARD_HEIGHT >= count * MIN_PITCH_WITH_GUTTER
   const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : LINE_HEIGHT + 4)
   const { length: slots, centerOf, dividers } = assignSlots(groups)
-  const rowPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
+  const evenPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
+  const slotOf = (name: Name): number => centerOf(members.indexOf(name))
+  const laneSlots = new Set(
+    lanes.map(
+      ({ member, toward = member }) => slotOf(member) + (slotOf(toward) < slotOf(member) ? -0.5 : 0.5),
+    ),
+  )
+  const { rowPitch, widening } = fitLanes(evenPitch, room, slots, laneSlots.size)
+  /** Returns the distance in pixels from the top of the cells to a position in slots. */
+  const offsetOf = (slot: number): number =>
+    slot * rowPitch + widening * [...laneSlots].filter((lane) => lane <= slot).length
   const isBrief = width - variables.length * TABLE.pitch < TABLE.minLogsWidth
-  const pitch = isBrief ? TABLE.briefPitch : TABLE.pitch
-  const table = isNarrow || variables.length === 0 ? undefined : { variables, pitch, isBrief }
-  const limits = LIMITS[table?.isBrief !== true ? 'usual' : notation ? 'notation' : 'labeled']
+  const pitch =
+    TABLE[isNarrow && size.isPresenting !== true ? 'narrowPitch' : isBrief ? 'briefPitch' : 'pitch']
+  const hasTable = variables.length > 0 && width - variables.length * pitch >= TABLE.minNarrowRest
+  const table = hasTable ? { variables, pitch, isBrief } : undefined
+  const limits =
+    LIMITS[table?.isBrief !== true ? 'usual' : isNarrow ? 'narrow' : notation ? 'notation' : 'labeled']
   const radius = Math.min(fitDiscRadius(rowPitch), isNarrow ? 24 : 0.04 * width + 4, limits.radius)
   // Just above the narrow layout, the arcs give up room so that the cells keep their labels.
-  const arcWidth = isNarrow
-    ? clamp(0.08 * width, 26, 48)
-    : Math.min(0.3 * width - 140, 0.1 * width, limits.arcWidth)
+  const arcWidth = Math.min(
+    isNarrow ? clamp(0.08 * width, 26, 48) : Math.min(0.3 * width - 140, 0.1 * width),
+    limits.arcWidth,
+  )
   const gutterWidth = isNarrow
     ? NARROW_BRACKET_WIDTH
     : Math.min(Math.max(0.225 * width, size.isPresenting === true ? 254 : 214), limits.gutterWidth)
-  const discGap = isNarrow ? 6 : table === undefined ? 16 : 4 + variables.length * pitch
+  const discGap = hasTable ? 4 + variables.length * pitch : isNarrow ? 6 : 16
   const left = arcWidth + 2 * radius + discGap
-  const y = top + (isNarrow ? 0 : Math.max(0, room - slots * rowPitch) / 2)
-  const cells = { x: left, y, width: width - left - gutterWidth, height: slots * rowPitch }
+  const y = top + (isNarrow ? 0 : Math.max(0, room - offsetOf(slots)) / 2)
+  const cells = { x: left, y, width: width - left - gutterWidth, height: offsetOf(slots) }
   const bottom = y + cells.height
   const below = { x: 8, y: bottom + 2, width: width - 16, height: hasGutterBelow ? CARD_HEIGHT : LINE_HEIGHT }
   const beside = {
@@ -128,20 +153,20 @@ export function layoutLogRows(
   return {
     k: radius / DISC_RADIUS,
     positions: new Map(
-      members.map((name, i) => [name, { x: arcWidth + radius, y: y + centerOf(i) * rowPitch }]),
+      members.map((name, i) => [name, { x: arcWidth + radius, y: y + offsetOf(centerOf(i)) }]),
     ),
     partitionLines: dividers.map((at) => ({
       x1: 0,
-      y1: y + at * rowPitch,
+      y1: y + offsetOf(at),
       x2: lineEnd,
-      y2: y + at * rowPitch,
+      y2: y + offsetOf(at),
     })),
     lineup: { isRow: false, arcRoom: arcWidth, length: cells.height },
     logs: {
       cells,
       rowPitch,
       cellHeight: Math.round(
-        Math.min(isNarrow ? 50 : 76, rowPitch * (rowPitch < 60 && !notation ? 0.74 : 0.64)),
+        Math.min(isNarrow ? 50 : 76, rowPitch * CELL_SHARE[rowPitch < 60 && !notation ? 'close' : 'usual']),
       ),
       discGap,
       ...(table && { table }),
@@ -153,6 +178,18 @@ export function layoutLogRows(
       openness: 1,
     },
   }
+}
+
+/**
+ * Returns the row pitch that leaves room for `count` lanes, and the pixels by which each widens its gap. `pitch` is the
+ * one without lanes, and `room` the height for all `slots`.
+ */
+function fitLanes(pitch: number, room: number, slots: number, count: number) {
+  const gapShare = 1 - CELL_SHARE.usual
+  const fitting = (room - count * LANE.height) / (slots - count * gapShare)
+  const rowPitch = clamp(fitting, LANE.minPitchShare * pitch, pitch)
+  const spare = (room - slots * rowPitch) / Math.max(1, count)
+  return { rowPitch, widening: Math.max(0, Math.min(spare, LANE.height - gapShare * rowPitch)) }
 }
 
 /** The largest sizes of a list of writes, and the room on both sides of its rows, in pixels. */

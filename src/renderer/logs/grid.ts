@@ -54,7 +54,7 @@ export interface VisibleSpan extends Pick<Span, 'first' | 'last' | 'isFold'> {
 }
 
 /** The preferred and minimum widths of a column, in multiples of the minimum font size. */
-const PITCH = { labeled: 8, notation: 5.4, narrow: 5.6, narrowNotation: 3, min: 1.7 }
+const PITCH = { labeled: 8, notation: 5.4, narrow: 5.6, narrowNotation: 3, min: 1.7, minNotation: 1.25 }
 /** The most columns of full width that the rows are divided into. */
 const MAX_COLUMNS = {
   labeled: { wide: 7, narrow: Infinity },
@@ -79,10 +79,23 @@ export function showsProgress({ layout, has }: DrawContext): boolean {
   return layout.logs?.notation === true && has('index')
 }
 
+/** Returns whether committed entries are set apart. A story in the paper's notation can leave that out, as the paper does. */
+export function showsCommits({ layout, has }: DrawContext): boolean {
+  return layout.logs?.notation !== true || has('commit')
+}
+
 /** Returns the y of the headings above the rows. */
 export function headingBaseline({ cells, rowPitch, cellHeight }: LogsLayout): number {
   const margin = (rowPitch - cellHeight) / 2
   return cells.y + margin - Math.min(16, margin + 4)
+}
+
+/** Returns the pixels between the cells of the row at `y` and those of the next one above (-1) or below (1), or else the footer. */
+export function measureGap({ rows, layout }: LogGrid, y: number, direction: number): number {
+  const distances = rows.map((row) => (row.y - y) * direction).filter((distance) => distance > 0)
+  return distances.length > 0
+    ? Math.min(...distances) - layout.cellHeight
+    : layout.footer.y + (layout.isNarrow ? 0 : 4) - y - layout.cellHeight / 2
 }
 
 /** Returns the frame's grid, or null if it does not show the Logs view. */
@@ -237,7 +250,7 @@ function describeColumns(
     width: cells.width,
     pitch: Math.max(pitch * minFontSize, cells.width / maxColumns),
     ...(maxColumns < MIN_COLUMNS && { minColumns: Math.ceil(maxColumns) }),
-    minPitch: PITCH.min * minFontSize,
+    minPitch: PITCH[notation && isNarrow ? 'minNotation' : 'min'] * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
     // A projector's large type would leave a lecture too few entries to compare.
     ...(!notation && context.size.isPresenting !== true && { labelWidth }),

@@ -9,7 +9,7 @@ import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-
 import { votePhase } from './comparison.ts'
 import { CARD_MIN_FONT_SIZE, decisionCardLeft, LINE_HEIGHT, MIN_CARD_WIDTH } from '../layout/logs-layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
-import { getLogGrid, showsProgress, type LogGrid } from './grid.ts'
+import { getLogGrid, showsCommits, showsProgress, type LogGrid } from './grid.ts'
 import { strikeMarks } from './overwritten.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
@@ -116,16 +116,14 @@ export const legendPass: DrawPass = (context) => {
     ...cell('legend:overwritten', 0, 0),
     ...strikeMarks('legend:overwritten', swatch, 1, STROKE.regular),
   ]
+  const bar = shapeMark('legend:commit', 'M3-7V7', { stroke: 'i1', width: STROKE.heavy, round: true })
   const keys = [
     ...(context.emphasis.truncations.length > 0 ? [{ text: t('legendOverwritten'), marks: struck }] : []),
     ...(showsProgress(context) ? markers : []),
-    { text: t('legendCommitted'), marks: cell('legend:committed', 1, 0) },
+    ...(showsCommits(context) ? [{ text: t('legendCommitted'), marks: cell('legend:committed', 1, 0) }] : []),
     { text: t('legendDurable'), marks: cell('legend:durable', 0, 0) },
     { text: t('legendBuffered'), marks: cell('legend:buffered', 0, 1) },
-    {
-      text: t('legendCommitIndex'),
-      marks: [shapeMark('legend:commit', 'M3-7V7', { stroke: 'i1', width: STROKE.heavy, round: true })],
-    },
+    ...(showsCommits(context) ? [{ text: t('legendCommitIndex'), marks: [bar] }] : []),
   ]
   const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }
   const cardLeft = decisionCardLeft(grid.layout, context.layout.minFontSize)

@@ -17,7 +17,14 @@ import {
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../graphics/text-width.ts'
 import { hatchMark, logCellMarks, logCellRadius, type LogCell } from '../shared/log-cell.ts'
-import { getLogGrid, headingBaseline, type LogGridRow, type LogGrid, type VisibleSpan } from './grid.ts'
+import {
+  getLogGrid,
+  headingBaseline,
+  showsCommits,
+  type LogGridRow,
+  type LogGrid,
+  type VisibleSpan,
+} from './grid.ts'
 import { trueCommitIndex } from '../../model/frames/entry-status.ts'
 import { findOverwritten, placeOverwritten, strikeMarks } from './overwritten.ts'
 import { findSnapshotTransfers } from './transfers.ts'
@@ -99,10 +106,10 @@ function indexMarks(
       const id = `index:${first}${isFold ? `-${last}` : ''}`
       return textMark(id, text, { ...paint, x, mono: true, opacity: 2 * presence - 1 })
     })
+  const crownLeft = layout.cells.x - layout.discGap - disc.radius - Math.max(0.5 * disc.radius, 10)
   const title = textMark('index', t('index'), {
     ...paint,
-    // The first row's crown rises to the right of it.
-    x: Math.min(free - 6, layout.cells.x - layout.discGap - 1.5 * disc.radius - 4),
+    x: Math.min(free - 6, crownLeft - 4),
     anchor: 'end',
     size: minFontSize + 0.5,
   })
@@ -266,7 +273,7 @@ function entryMarks(
     hatch: Number(
       isBuffered && arrival.y === 0 && (!isWritesOnly || context.has('memory') || context.has('disk')),
     ),
-    filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
+    filled: index <= commit && showsCommits(context) ? easeCubicInOut(progressOf(commits, index)) : 0,
   }
   const text = `${index} ${entryLabels(entry, context)[0] ?? ''}`.trim()
   const item = span.isCurrent
@@ -307,7 +314,9 @@ function foldMarks(
       shapeMark(
         `${id}:${start}`,
         boxPath(piece, 2),
-        start <= commit ? { fill: termFillColor(term) } : { fill: 'bg2', ...outline },
+        start <= commit && showsCommits(context)
+          ? { fill: termFillColor(term) }
+          : { fill: 'bg2', ...outline },
       ),
       ...(start > durable ? [hatchMark(`${id}:${start}`, piece, outline.stroke)] : []),
     ]
@@ -381,7 +390,7 @@ function commitBarMarks(
   context: DrawContext,
 ): readonly Mark[] {
   const box = boxOf(name, commit)
-  if (commit === 0 || box === null) return []
+  if (commit === 0 || box === null || !showsCommits(context)) return []
   const { commits, truncation } = context.motion.of(name)
   const advanced = commits.reduce(
     (at, { first, last, progress }) => at - (edge(last + 1) - edge(first)) * (1 - easeCubicInOut(progress)),
@@ -470,7 +479,7 @@ function overwrittenMarks(
   grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const box = placeOverwritten(cell, index > member.last.index, grid.layout, context.layout.minFontSize)
+  const box = placeOverwritten(cell, index > member.last.index, grid, context.layout.minFontSize)
   const entry = event.entries.find((one) => one.index === index)
   const appearance = box && describeCell(entry?.term ?? event.oldTerm, entry, box, grid, context)
   if (box === null || appearance === null) return []

@@ -14,6 +14,7 @@ import {
   boxPath,
   clamp,
   formatCoord,
+  inflateBox,
   lerp,
   ORIGIN,
   overlapArea,
@@ -33,7 +34,7 @@ import {
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
 import { findCutWall } from './cut-walls.ts'
-import { getLogGrid, type LogGrid } from './grid.ts'
+import { getLogGrid, measureGap, type LogGrid, type LogGridRow } from './grid.ts'
 import { isFeatured } from '../shared/emphasis.ts'
 import { afterHold } from '../../model/playhead-time.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
@@ -44,6 +45,8 @@ const SNAPSHOT_SPREAD: Interval = { from: 0.8, to: 1 }
 const LAUNCH_MS = 200
 /** The distance in pixels between a dropped message and the cross ahead of it. */
 const CROSS_GAP = 8
+/** The pixels between a resting message and its frame, and the length of the frame's pointer. */
+const [FRAME_MARGIN, POINTER] = [2, 5]
 /** The most entries to examine for keys that have changed since a snapshot was sent. */
 const MAX_SCAN = 50
 
@@ -96,37 +99,19 @@ export function transferMarks(flight: Flight, context: DrawContext): readonly Ma
   const direction = Math.sign(to.y - from.y)
   const startY = from.y + (direction * Math.min(rowPitch, cellHeight + cargo.height)) / 2
   const endY = findStop(flight, startY, to.y, cargo.height, context)
-  const trail = (y: number, opacity: number): readonly Mark[] =>
-    cargo.trailX === null
-      ? []
-      : [
-          shapeMark(
-            `message:${flight.id}:trail`,
-            `M0 ${formatCoord(from.y + (direction * cellHeight) / 2)}V${formatCoord(y)}`,
-            {
-              x: cargo.trailX,
-              stroke: 'i2',
-              width: STROKE.regular,
-              dash: DASH.dotted,
-              opacity,
-            },
-          ),
-        ]
+  if (isParked(flight, context)) return parkedMarks(flight, cargo, from.y, to, grid)
   if (at < end) {
     // A message sent at a held instant leaves when the hold ends.
     const launched =
       flight.sent.at === context.restedAt ? 1 : clamp(age(afterHold(flight.sent.at)) / LAUNCH_MS)
-    const exactY = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
-    // A picture that is meant to be read has an append next to its receiver's row, where it covers no other.
-    const isParked = context.isStill && flight.type === 'MsgApp' && flight.dropped === null
-    // Between the close rows of the paper's notation, it would pass for a third member's entries. It then covers the
-    // sender's, of which it is a copy, and only its trail leads to the receiver.
-    const isOnSender = isParked && grid.layout.notation && rowPitch - cellHeight < cargo.height
-    const y = isOnSender ? from.y : isParked ? to.y - (direction * rowPitch) / 2 : exactY
-    const trailEnd = isOnSender ? to.y - (direction * cellHeight) / 2 : y
+    const y = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
+    const trail = trailMarks(flight, cargo, [[from.y + (direction * cellHeight) / 2, y]])
     return launched <= 0
       ? []
-      : [...trail(trailEnd, 0.6 * launched), ...transformMarks(cargo.marks, { x: 0, y, opacity: launched })]
+      : transformMarks([...trail, ...transformMarks(cargo.marks, { x: 0, y })], {
+          ...ORIGIN,
+          opacity: launched,
+        })
   }
   if (flight.dropped === null) {
     const landed = progressIn(LANDING_FADE_OUT, age(end) / LANDING_MS)
@@ -148,6 +133,67 @@ export function transferMarks(flight: Flight, context: DrawContext): readonly Ma
       opacity: 1 - fallen,
     }),
   ]
+}
+
+/** Returns whether a message rests beside its receiver's row, as it does in a still picture, so that it covers no entries. */
+function isParked({ type, dropped, arrivesAt }: Flight, { isStill, emphasis, at }: DrawContext): boolean {
+  const rests = type === 'MsgApp' ? isStill : isStill && emphasis.mode === 'outline' && !emphasis.isWritesOnly
+  return rests && dropped === null && at < arrivesAt
+}
+
+/** Draws a message that rests, in a frame that points at its receiver, so that it cannot pass for part of a log. */
+function parkedMarks(
+  flight: Flight,
+  cargo: Cargo,
+  fromY: number,
+  to: LogGridRow,
+  grid: LogGrid,
+): readonly Mark[] {
+  const { cellHeight } = grid.layout
+  const direction = Math.sign(to.y - fromY)
+  const gap = measureGap(grid, to.y, -direction)
+  const half = cargo.height / 2 + FRAME_MARGIN
+  // If the gap is too narrow, it reaches into the cells that it will fill, provided that they are empty.
+  const isEmpty = flight.index >= to.member.last.index
+  const y = to.y - direction * (cellHeight / 2 + Math.min(half + POINTER, isEmpty ? gap - half - 2 : gap / 2))
+  const box = listDrawnItems(cargo.marks).at(-1)?.box
+  const id = `message:${flight.id}`
+  const frame =
+    box === undefined || cargo.trailX === null
+      ? []
+      : [
+          shapeMark(`${id}:pointer`, `M-7 0H7L0 ${direction * (POINTER + 1)}Z`, {
+            x: cargo.trailX,
+            y: direction * half,
+            fill: 'i1',
+          }),
+          shapeMark(`${id}:frame`, boxPath(inflateBox(box, FRAME_MARGIN), RADIUS.large), {
+            fill: 'bg2',
+            stroke: 'i1',
+            width: STROKE.regular,
+          }),
+        ]
+  // The trail skips the rows that it crosses, whose text it would strike through.
+  const stretches = grid.rows
+    .filter((row) => (row.y - fromY) * direction >= 0 && (to.y - row.y) * direction > 0)
+    .map((row) => {
+      const start = row.y + (direction * cellHeight) / 2
+      const length = Math.min(measureGap(grid, row.y, direction), (y - start) * direction)
+      return [start, start + direction * length] as const
+    })
+  return [...trailMarks(flight, cargo, stretches), ...transformMarks([...frame, ...cargo.marks], { x: 0, y })]
+}
+
+/** Draws a message's dotted trail. Each stretch is a pair of y coordinates. */
+function trailMarks(
+  { id }: Flight,
+  { trailX }: Cargo,
+  stretches: readonly (readonly [number, number])[],
+): readonly Mark[] {
+  if (trailX === null) return []
+  const d = stretches.map(([from, to]) => `M0 ${formatCoord(from)}V${formatCoord(to)}`).join('')
+  const paint = { stroke: 'i2', width: STROKE.regular, dash: DASH.dotted, opacity: 0.6 } as const
+  return [shapeMark(`message:${id}:trail`, d, { ...paint, x: trailX })]
 }
 
 /** Removes the text that messages cover in a still picture, so that no letters peek out from under them. */
@@ -197,7 +243,7 @@ function appendCargo(
   const id = `message:${flight.id}`
   const { minFontSize } = context.layout
   const size = Math.max(minFontSize, 0.88 * grid.fontSize)
-  const height = Math.round(1.75 * size)
+  const height = Math.round((isParked(flight, context) ? 1.2 : 1.75) * size)
   const pill = (first: number, last: number): Box => {
     const { x = 0, width = 0 } = grid.boxOf(leader.name, first, last) ?? {}
     const inset = Math.min(3, width / 14)
@@ -382,13 +428,13 @@ function snapshotCargo(
   const width = Math.min(cells.width, 17 * size)
   const title = sent === undefined ? t('snapshot') : t('dbUpTo', { name: leader.name, index: sent.index })
   const keys = sent === undefined ? [] : listKeysAt(leader, sent.index, context)
-  const lines = keys.length === 0 ? [] : wrapText(keys.join('  '), width - 20, size, 2, true)
-  const natural = { ...boxAround(ORIGIN, width, (1.5 * lines.length + 2.5) * size), x: 0 }
+  const isFlat = isParked(flight, context)
+  const lines = keys.length === 0 || isFlat ? [] : wrapText(keys.join('  '), width - 20, size, 2, true)
+  const natural = { ...boxAround(ORIGIN, width, (isFlat ? 1.3 : 1.5 * lines.length + 2.5) * size), x: 0 }
   const replaced = grid.boxOf(follower.name, 1, sent?.index ?? leader.firstIndex - 1) ?? natural
   const x = clamp(boxCenter(replaced).x - width / 2, cells.x, cells.x + cells.width - width)
-  const spread = easeCubicInOut(
-    progressIn(SNAPSHOT_SPREAD, (at - flight.sent.at) / (flight.arrivesAt - flight.sent.at)),
-  )
+  const traveled = isFlat ? 0 : (at - flight.sent.at) / (flight.arrivesAt - flight.sent.at)
+  const spread = easeCubicInOut(progressIn(SNAPSHOT_SPREAD, traveled))
   const height = lerp(natural.height, cellHeight, spread)
   const box = {
     x: lerp(x, replaced.x, spread),
@@ -397,7 +443,7 @@ function snapshotCargo(
     height,
   }
   const center = boxCenter(box).x
-  const titleY = lerp(natural.y + 1.6 * size, BASELINE_EMS * size, spread)
+  const titleY = lerp(natural.y + 1.6 * size, BASELINE_EMS * size, isFlat ? 1 : spread)
   const marks = [
     shapeMark(id, boxPath(box, RADIUS.large + 2), {
       fill: termLineColor(flight.term),

@@ -122,10 +122,15 @@ export const selectionPass: DrawPass = (
       ...brackets(id, findTargetBox(target, items, layout), width),
     ]
   }
+  // A message that rests between the logs has a frame already.
+  const isFramed = (target: SelectableStageItem): boolean =>
+    target.kind === 'message' && below.some(({ id }) => id === `message:${target.id}:frame`)
   return [
     ...emphasize('selection', selection, 2),
     ...(JSON.stringify(hover) === JSON.stringify(selection) ? [] : emphasize('hover', hover, 1)),
-    ...emphasis.targets.flatMap((target, i) => emphasize(`highlight:${i}`, target, 2)),
+    ...emphasis.targets.flatMap((target, i) =>
+      isFramed(target) ? [] : emphasize(`highlight:${i}`, target, 2),
+    ),
     ...findHighlightedEntries(emphasis, world).flatMap(({ member, index }) => {
       const row = items.find(({ id }) => id === `entry:${member}:${index}`)
       // The Logs view has outlined a compared entry already, under its tag.

@@ -258,7 +258,7 @@ function wrapWrite(label: string, { width, height }: Box, size: number): readonl
   if (height < MIN_THREE_LINE_EMS * size || fits(label, LABEL_MARGIN)) return null
   const split = label.indexOf('=') + 1
   const lines = [label.slice(0, split), label.slice(split)] as const
-  return lines.every((line) => fits(line, 2 * LABEL_MARGIN)) ? lines : null
+  return lines.every((line) => fits(line, 1.5 * LABEL_MARGIN)) ? lines : null
 }
 
 /** Returns the pixels that the term takes from the label in a cell of one line. */

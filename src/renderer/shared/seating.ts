@@ -65,7 +65,7 @@ export function layoutSeating(
   {
     size,
     reserved,
-    emphasis: { arrangement, isWritesOnly, isBare, layers, parts },
+    emphasis: { arrangement, isWritesOnly, isBare, layers, parts, truncations, appends },
     inside,
     logs,
     rulesOff,
@@ -85,6 +85,13 @@ export function layoutSeating(
       reserved,
       notation: logs.notation,
       variables: RAFT_VARIABLES.filter((one) => parts.includes(one)),
+      // The paper's notation has too many rows for anything to fit between them.
+      ...(logs.notation && {
+        lanes: [
+          ...truncations.map(({ member }) => ({ member })),
+          ...appends.map(({ from, to }) => ({ member: to, toward: from })),
+        ].filter(({ member }) => members.includes(member)),
+      }),
       hasNote: rulesOff.length > 0,
       ...(isWritesOnly && { writes: { hasCount: COUNTING_LAYERS.some((layer) => layers.includes(layer)) } }),
     }

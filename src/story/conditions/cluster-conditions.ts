@@ -138,7 +138,11 @@ const MESSAGES: readonly StoryClusterCondition[] = [
       highlights: ({ moment }, slots) =>
         moment.inFlight
           .filter((message) => is(message, slots))
-          .map(({ msg }) => ({ kind: 'message', id: msg })),
+          .map(({ msg, type, from, to }) => ({
+            kind: 'message',
+            id: msg,
+            ...(type === 'MsgApp' && { append: { from, to } }),
+          })),
     },
     {
       pattern: `MESSAGE${between} is lost`,

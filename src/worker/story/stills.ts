@@ -18,6 +18,14 @@ import { buildWorldFromSim } from '../frames/world.ts'
 /** The number of a server's log messages that a still frame keeps. */
 const SERVER_LOG_LINES = 4
 
+/** The events that a picture needs after their instant: an election's votes, and what explains a message in flight. */
+const LASTING_EVENTS: ReadonlySet<TraceEvent['kind']> = new Set([
+  'campaign',
+  'tally',
+  'append-rejected',
+  'snapshot-sent',
+])
+
 interface Moments extends Pick<PlayedStory, 'session'> {
   readonly runs: readonly { readonly recording: Recording }[]
   readonly steps: readonly ({ readonly run: number; readonly pos: Pos } & Partial<
@@ -38,9 +46,7 @@ export function buildStoryStillFrames({ runs, steps, session }: Moments): readon
     let traced = 0
     let events: TraceEvent[] = []
     for (const { step, pos, sideView, beside } of own) {
-      // The votes that won an election arrived before its last instant.
-      const isKept = ({ at, kind }: TraceEvent): boolean =>
-        at === pos.at || kind === 'campaign' || kind === 'tally'
+      const isKept = ({ at, kind }: TraceEvent): boolean => at === pos.at || LASTING_EVENTS.has(kind)
       events = events.filter(isKept)
       player.runTo(pos, (sim) => {
         for (const event of sim.trace.since(traced)) {

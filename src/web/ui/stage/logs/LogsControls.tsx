@@ -15,6 +15,8 @@ import { LogsTable } from './LogsTable.tsx'
 const TABLE_REFRESH_MS = 2000
 /** The height of a button in the row of indexes, in pixels. */
 const HEADING_HEIGHT = 24
+/** In pixels, as in the style sheet. */
+const MIN_BUTTON_WIDTH = 28
 
 /** Makes the Logs view scrollable, and readable by keyboard and screen reader. `items` are drawn from `world`. */
 export function LogsControls({
@@ -51,13 +53,19 @@ export function LogsControls({
   const firstCell = items.find(({ kind, entry }) => kind === 'entry' && entry?.index === firstIndex)
   const hasOlder = isInteractive && firstCell !== undefined && firstIndex > getIndexBounds(world).first
   const headingTop = layout.cells.y - HEADING_HEIGHT + (layout.rowPitch - layout.cellHeight) / 4
+  // The button may be wider than the fold, and must not cover the variables' headings.
+  const minOlderRight = layout.table === undefined ? 0 : layout.cells.x + MIN_BUTTON_WIDTH
   return (
     <div className={styles.controls} role="group">
       {hasOlder && (
         <button
           type="button"
           className={`${controls.button} ${styles.heading} ${styles.older}`}
-          style={{ top: headingTop, left: firstCell.box.x, width: firstCell.box.x - layout.cells.x }}
+          style={{
+            top: headingTop,
+            left: Math.max(firstCell.box.x, minOlderRight),
+            width: firstCell.box.x - layout.cells.x,
+          }}
           aria-label={texts.older}
           onClick={() => session.setView({ logsEnd: firstIndex - 1 })}
         >
