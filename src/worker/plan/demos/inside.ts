@@ -1,7 +1,7 @@
 /** Helpers for the demos that play inside one member. */
 import { err, ok, type Result } from '../../../base/result.ts'
 import type { TraceEvent, TraceEventOf } from '../../../model/events/trace.ts'
-import type { ClientRequest } from '../../../model/input/client-request.ts'
+import type { ClientPutRequest, ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import { atPhase } from '../../../model/playhead-time.ts'
 import type { SimMicros } from '../../../model/position.ts'
@@ -10,7 +10,7 @@ import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { StepView } from '../../../model/steps/step.ts'
 import type { StepCaption } from '../../../model/steps/captions.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal, recordEvents, type Attempt } from '../rehearsal.ts'
-import { call, obstacleOf } from '../writes.ts'
+import { call, obstacleOf, sampleWrite } from '../writes.ts'
 
 /** Long enough for a write to reach the db file, and for the next one not to count as part of a burst. */
 export const QUIET_MICROS: SimMicros = 160_000
@@ -18,6 +18,7 @@ export const QUIET_MICROS: SimMicros = 160_000
 const [SETUP_MS, OPENING_MS] = [2600, 700]
 /** Real milliseconds for a wait between two motions. */
 export const GAP_MS = 200
+export const CITY_WRITE: ClientPutRequest = { verb: 'put', key: 'city', value: 'paris' }
 
 interface Place extends Pick<StepView, 'messages'> {
   readonly focus: CloseUp | null
@@ -93,4 +94,29 @@ export function followWrite(
   rehearsal.waitUntil(() => collect() !== undefined, rehearsal.electionMicros)
   const write = collect()
   return write === undefined ? err({ why: 'not-found' }) : ok(write)
+}
+
+/** Follows a write, and waits until the member is quiet again. */
+export function writeAndSettle(
+  rehearsal: Rehearsal,
+  member: Name,
+  request: ClientRequest = sampleWrite(rehearsal),
+) {
+  const result = followWrite(rehearsal, member, request)
+  rehearsal.wait(QUIET_MICROS)
+  return result
+}
+
+/** Crashes a member just after now, and restarts it. Returns both events, and a search of those from the restart on. */
+export function crashAndRestart(rehearsal: Rehearsal, member: Name) {
+  const findBefore = recordEvents(rehearsal, member)
+  // An input at the instant of another event would end that event's hold.
+  rehearsal.wait(2)
+  rehearsal.act({ kind: 'crash', member })
+  rehearsal.wait(QUIET_MICROS)
+  const find = recordEvents(rehearsal, member)
+  rehearsal.act({ kind: 'restart', member })
+  rehearsal.waitUntil(() => find('replayed') !== undefined, rehearsal.electionMicros)
+  rehearsal.wait(1)
+  return { lost: findBefore('memory-lost'), replayed: find('replayed'), find }
 }

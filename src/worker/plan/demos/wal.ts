@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../../base/result.ts'
 import { listWalSegments } from '../../../etcd/wal/segments.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
-import type { ClientPutRequest, ClientRequest } from '../../../model/input/client-request.ts'
+import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { PlanObstacle } from '../../../model/steps/plan.ts'
@@ -18,14 +18,17 @@ import {
 } from '../rehearsal.ts'
 import { MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
 import {
+  CITY_WRITE,
+  crashAndRestart,
   endSetup,
-  followWrite,
   GAP_MS,
   insideMember,
   playHold,
   QUIET_MICROS,
+  writeAndSettle,
   type FollowedWrite,
 } from './inside.ts'
+import { RECOVERY_DEMO } from './recovery.ts'
 import { shareAfter, shareWhenSettled } from '../../../playback/motions.ts'
 
 /** The points within a hold at which the steps end. */
@@ -55,25 +58,13 @@ const SNAPSHOT_WRITES = 2
 const SNAPSHOT_SHIFTS = [0, -2, -3, -4, 2, 4, 6]
 /** The value of a write that does not fit, as a share of the segment's size. */
 const OVERSIZE_SHARE = 0.75
-/** Real milliseconds for an fsync, a look at a result, naming a new segment, the purge's countdown, and the db to catch up. */
-const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 900, 1600, 1500]
+/** Real milliseconds for an fsync, a look at a result, naming a new segment, and the purge's countdown. */
+const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS] = [300, 1000, 900, 1600]
 /** Real milliseconds for a segment to close, and for a snapshot's write to reach the WAL and then the db file. */
 const [CLOSING_MS, APPEND_MS, STORING_MS] = [2600, 800, 1000]
-/** The most real milliseconds in which a write reaches a member's WAL. */
-const ARRIVAL_MS = 1200
-/** Real milliseconds for a look at the empty memory above the intact disk. */
-const DOWN_MS = 2200
-/** Real milliseconds in which a restart rebuilds the key index and the log. */
-const REPLAY_MS = 5800
-/** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
-const [CRASH_TRIES, CRASH_DELAY_MICROS]: readonly [number, SimMicros] = [8, 30_000]
-/** A faster disk leaves no moment between a write and its fsync. */
-const MIN_FSYNC_MICROS: SimMicros = 1000
-const CITY_WRITE: ClientPutRequest = { verb: 'put', key: 'city', value: 'paris' }
 
-const WAL = { focus: 'wal' } as const
 /** The messages between the members would only distract from the files. */
-const QUIET_WAL = { ...WAL, messages: [] } as const
+const QUIET_WAL = { focus: 'wal', messages: [] } as const
 
 export const WAL_DEMOS: Readonly<Record<DemoId<'wal'>, DemoScript>> = {
   'wal-rotation': {
@@ -96,22 +87,11 @@ export const WAL_DEMOS: Readonly<Record<DemoId<'wal'>, DemoScript>> = {
     attempt: insideMember(QUIET_WAL, showPurge),
     whatIf: insideMember(QUIET_WAL, showPurgeWithoutSnapshot),
   },
-  'crash-recovery': {
-    parts: ['storage'],
-    attempt: insideMember({ focus: null, prefersFollower: true }, retrying(showRecovery)),
-    whatIf: insideMember({ ...WAL, prefersFollower: true }, retrying(showCrashBeforeFsync)),
-  },
+  'crash-recovery': RECOVERY_DEMO,
 }
 
 function setSnapshotCount(rehearsal: Rehearsal, value: number): void {
   rehearsal.act({ kind: 'limit', setting: 'snapshotCount', value })
-}
-
-/** Follows a write, and waits until the member is quiet again. */
-function write(rehearsal: Rehearsal, member: Name, request: ClientRequest = sampleWrite(rehearsal)) {
-  const result = followWrite(rehearsal, member, request)
-  rehearsal.wait(QUIET_MICROS)
-  return result
 }
 
 /** Plays a write's record and its fsync, as far as they come before the instant `until`. */
@@ -133,12 +113,12 @@ function writeUntilBefore(
   let count = 0
   for (let isDone = false; !isDone; count++) {
     const find = recordEvents(ahead, member)
-    const result = count < MAX_WRITES ? write(ahead, member) : NOT_FOUND
+    const result = count < MAX_WRITES ? writeAndSettle(ahead, member) : NOT_FOUND
     if (!result.ok) return result
     isDone = find(kind) !== undefined
   }
   // The simulation is deterministic, so the same writes succeed again.
-  for (let i = lead; i < count; i++) write(from, member)
+  for (let i = lead; i < count; i++) writeAndSettle(from, member)
   return ok(from)
 }
 
@@ -152,7 +132,7 @@ function showRotation(rehearsal: Rehearsal, member: Name): PlanResult {
   if (cut === undefined) return NOT_FOUND
   rehearsal.endStep({ kind: 'rotation-cause' })
   playRotation(rehearsal, member, cut)
-  const next = write(rehearsal, member)
+  const next = writeAndSettle(rehearsal, member)
   if (!next.ok) return next
   playAppend(rehearsal, next.value)
   rehearsal.endStep({ kind: 'rotation-rule' }, cut.event)
@@ -190,7 +170,7 @@ function playUntilFull(
 ): Cut | undefined {
   const find = recordEvents(rehearsal, member)
   for (let i = 0; i < most; i++) {
-    const result = write(rehearsal, member, nextWrite(rehearsal))
+    const result = writeAndSettle(rehearsal, member, nextWrite(rehearsal))
     if (!result.ok) return undefined
     const event = find('wal-cut')
     playAppend(rehearsal, result.value, event?.at)
@@ -214,7 +194,7 @@ function showOversizedWrite(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.endStep({ kind: 'oversize-cause', member })
   playRotation(rehearsal, member, cut)
   // The key gets a short value again.
-  const next = write(rehearsal, member, CITY_WRITE)
+  const next = writeAndSettle(rehearsal, member, CITY_WRITE)
   if (!next.ok) return next
   playAppend(rehearsal, next.value)
   rehearsal.endStep({ kind: 'oversize-rule' })
@@ -264,9 +244,9 @@ function writeThroughSnapshot(rehearsal: Rehearsal, member: Name): Result<Snapsh
   const [limit, filledAt] = [rehearsal.sim.config.snapshotCount, rehearsal.now > start ? rehearsal.now : null]
   const find = recordEvents(rehearsal, member)
   const writeWhile = (isWanted: () => boolean): readonly FollowedWrite[] =>
-    Array.from({ length: SNAPSHOT_WRITES }, () => (isWanted() ? write(rehearsal, member) : null)).flatMap(
-      (one) => (one?.ok === true ? one.value : []),
-    )
+    Array.from({ length: SNAPSHOT_WRITES }, () =>
+      isWanted() ? writeAndSettle(rehearsal, member) : null,
+    ).flatMap((one) => (one?.ok === true ? one.value : []))
   const earlier = writeWhile(() => find('snapshot-saved') === undefined)
   // The later writes and a restart's entries must not trigger another snapshot.
   if (limit <= 2 * SNAPSHOT_WRITES) setSnapshotCount(rehearsal, NO_SNAPSHOTS)
@@ -319,20 +299,6 @@ function showRestartFromSnapshot({ rehearsal }: SnapshotRun, member: Name): Plan
   return ok(rehearsal)
 }
 
-/** Crashes a member just after now, and restarts it. Returns both events, and a search of those from the restart on. */
-function crashAndRestart(rehearsal: Rehearsal, member: Name) {
-  const findBefore = recordEvents(rehearsal, member)
-  // An input at the instant of another event would end that event's hold.
-  rehearsal.wait(2)
-  rehearsal.act({ kind: 'crash', member })
-  rehearsal.wait(QUIET_MICROS)
-  const find = recordEvents(rehearsal, member)
-  rehearsal.act({ kind: 'restart', member })
-  rehearsal.waitUntil(() => find('replayed') !== undefined, rehearsal.electionMicros)
-  rehearsal.wait(1)
-  return { lost: findBefore('memory-lost'), replayed: find('replayed'), find }
-}
-
 /** Returns whether each of a member's segments is still needed, oldest first. */
 function listLocks({ sim }: Rehearsal, member: Name): readonly boolean[] {
   const { disk, server } = sim.member(member)
@@ -350,7 +316,7 @@ function writeUntilLocks(
   if (obstacle !== null && rehearsal.inputs.length - before === MAX_WRITES)
     return { why: 'maxWals', limit: rehearsal.sim.config.maxWals }
   // A segment that has just been opened gets an entry, which ends the explanation of its name.
-  if (obstacle === null) write(rehearsal, member)
+  if (obstacle === null) writeAndSettle(rehearsal, member)
   return obstacle
 }
 
@@ -413,89 +379,5 @@ function showPurgeWithoutSnapshot(rehearsal: Rehearsal, member: Name): PlanResul
   rehearsal.play()
   rehearsal.endStep({ kind: 'no-snapshot-effect', count: listLocks(rehearsal, member).length })
   rehearsal.endStep({ kind: 'no-snapshot-rule' })
-  return ok(rehearsal)
-}
-
-/** Repeats a crash, each time after one more write, until it comes at the right moment and with no rotation or snapshot. */
-function retrying(script: (rehearsal: Rehearsal, member: Name) => PlanResult): typeof script {
-  return (from, member) => {
-    for (let i = 0; i < CRASH_TRIES; i++) {
-      const rehearsal = from.clone()
-      const find = recordEvents(rehearsal, member)
-      const result = script(rehearsal, member)
-      const isCrowded = (find('wal-cut') ?? find('snapshot-saved')) !== undefined
-      if (result.ok && (!isCrowded || i >= CRASH_TRIES / 2)) return result
-      if (isCrowded || i % 2 === 1) {
-        const extra = write(from, member)
-        if (!extra.ok) return extra
-      }
-      from.wait(CRASH_DELAY_MICROS)
-    }
-    return NOT_FOUND
-  }
-}
-
-/** Crashes a member after a write has succeeded, but before the backend commit that would put it in the db file. */
-function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
-  const first = followWrite(rehearsal, member, CITY_WRITE)
-  if (!first.ok) return first
-  const { index } = first.value.applied
-  const { lost, replayed, find } = crashAndRestart(rehearsal, member)
-  const findApplied = () => find('applied', (event) => event.index === index)
-  if (lost === undefined || replayed === undefined || lost.consistentIndex >= index) return NOT_FOUND
-  rehearsal.waitUntil(() => findApplied() !== undefined, 5 * rehearsal.electionMicros)
-  rehearsal.wait(2 * QUIET_MICROS)
-  const applied = findApplied()
-  if (applied === undefined || lost.last < index) return NOT_FOUND
-  rehearsal.view = {
-    inside: member,
-    focus: null,
-    entry: index,
-    subject: member,
-    messages: ['ClientRequest', 'ClientReply', 'MsgProp', 'MsgApp'],
-  }
-  rehearsal.play([0, ARRIVAL_MS], first.value.applied.at - 1)
-  playHold(rehearsal, first.value.applied, shareWhenSettled('overview', 'applied'), LOOK_MS + CATCH_UP_MS)
-  rehearsal.play([0, FSYNC_MS], lost.at - 1)
-  rehearsal.endStep({ kind: 'recovery-setup', member })
-  const crashed = shareWhenSettled('overview', 'memory-lost')
-  playHold(rehearsal, lost, crashed)
-  playHold(rehearsal, lost, (crashed + 1) / 2, DOWN_MS)
-  rehearsal.endStep({ kind: 'recovery-crash', member, index })
-  playHold(rehearsal, replayed, shareWhenSettled('overview', 'replayed', ['rebuild', 'replay']), REPLAY_MS)
-  rehearsal.endStep({ kind: 'recovery-restart', member })
-  // If the WAL also has the commit index, the restart itself applies the entry.
-  if (applied.at > replayed.at) {
-    playHold(rehearsal, applied, shareWhenSettled('overview', 'applied'))
-    rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CITY_WRITE.key, value: CITY_WRITE.value })
-  }
-  // The row reaches the db file. The demo ends before the unrelated entry in which the member publishes its URLs.
-  const unrelated = find('written', ({ last }) => last > index)
-  rehearsal.view = { ...rehearsal.view, messages: [] }
-  rehearsal.play(CATCH_UP_MS, unrelated === undefined ? rehearsal.now : unrelated.at - 1)
-  rehearsal.endStep({ kind: 'recovery-rule' }, replayed)
-  rehearsal.whatIf = { kind: 'recovery-what-if' }
-  return ok(rehearsal)
-}
-
-function showCrashBeforeFsync(rehearsal: Rehearsal, member: Name): PlanResult {
-  const isEntry = ({ last }: TraceEventOf<'written'>): boolean => last > 0
-  if (rehearsal.sim.member(member).fsyncMicros < MIN_FSYNC_MICROS)
-    rehearsal.act({ kind: 'slow-disk', member, micros: MIN_FSYNC_MICROS })
-  const findBefore = recordEvents(rehearsal, member)
-  rehearsal.send(CITY_WRITE, rehearsal.sim.leader()?.name ?? member)
-  rehearsal.waitUntil(() => findBefore('written', isEntry) !== undefined, rehearsal.electionMicros)
-  const written = findBefore('written', isEntry)
-  const { lost, replayed } = crashAndRestart(rehearsal, member)
-  if (written === undefined || lost === undefined || replayed === undefined) return NOT_FOUND
-  const index = written.last
-  if (replayed.last >= index) return NOT_FOUND
-  playHold(rehearsal, written, SHARES.written)
-  rehearsal.endStep({ kind: 'unsynced-append', member, index })
-  playHold(rehearsal, lost, SHARES.crashed)
-  rehearsal.endStep({ kind: 'unsynced-crash', index })
-  playHold(rehearsal, replayed, SHARES.replayed)
-  rehearsal.endStep({ kind: 'unsynced-restart', member, last: replayed.last })
-  rehearsal.endStep({ kind: 'unsynced-rule', member, index }, lost)
   return ok(rehearsal)
 }
