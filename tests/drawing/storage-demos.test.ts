@@ -76,6 +76,13 @@ test('a recovery rests on the empty memory, and then takes its time to carry the
   expect(measureMs(isReplaying)).toBeGreaterThan(2000)
 })
 
+test('a follower that has caught up keeps the snapshot that it received, in color', async () => {
+  const [frames = []] = await film('catch-up', [STAGES.desktop])
+  const blocks = frames.at(-1)!.filter(({ id }) => /^snapshot:n\d$/.test(id))
+  expect(blocks.filter(({ fill }) => fill !== 'l1').map(({ id }) => id)).toEqual(['snapshot:n5'])
+  expect(textsOf(frames.at(-1)!, /^snapshot:n5:text$/)).toEqual(['Snapshot at 26'])
+})
+
 test('no texts overlap in a story that shows the WAL with its snapshot', () => {
   const text = readGuide('en').cards.get('article-snapshot')!.text
   const story = playStoryOrThrow(text.replace('with purge', 'with snapshot'))

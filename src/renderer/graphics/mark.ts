@@ -243,3 +243,10 @@ export function termFillColor(term: number): ColorToken {
 function hueOf(term: number): (typeof HUES)[number] {
   return HUES[(term - 1) % HUES.length] ?? 1
 }
+
+/** Multiplies the opacity of the text marks, and leaves the shapes as they are. */
+export function fadeText(marks: readonly Mark[], opacity: number): readonly Mark[] {
+  return opacity === 1
+    ? marks
+    : marks.flatMap((mark) => (mark.kind === 'text' ? transformMarks([mark], { x: 0, y: 0, opacity }) : mark))
+}

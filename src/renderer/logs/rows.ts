@@ -8,6 +8,7 @@ import type { EntryTransition, DrawContext, DrawPass } from '../shared/draw-cont
 import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { entryLabels, isClientEntry, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
+  fadeText,
   shapeMark,
   termFillColor,
   termLineColor,
@@ -16,7 +17,7 @@ import {
   type Mark,
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../graphics/text-width.ts'
-import { hatchMark, logCellMarks, logCellRadius, type LogCell } from '../shared/log-cell.ts'
+import { hatchMark, logCellMarks, type LogCell } from '../shared/log-cell.ts'
 import {
   getLogGrid,
   headingBaseline,
@@ -28,7 +29,7 @@ import {
 import { trueCommitIndex } from '../../model/frames/entry-status.ts'
 import { findOverwritten, placeOverwritten, strikeMarks } from './overwritten.ts'
 import { findSnapshotTransfers } from './transfers.ts'
-import { coveredByNeed } from './unmet-need.ts'
+import { snapshotMarks } from './snapshot-block.ts'
 import { isFeatured } from '../shared/emphasis.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
@@ -41,7 +42,6 @@ const TRUNCATION = {
 } as const satisfies Record<string, Interval>
 const CELL_FADE_IN: Interval = { from: 0.3, to: 0.9 }
 const FALL_FADE_OUT: Interval = { from: 0.5, to: 1 }
-const SNAPSHOT_TEXT_FADE_IN: Interval = { from: 0.4, to: 0.8 }
 /** A column or fold gets its text only once it has mostly replaced what was there. */
 const SPAN_TEXT_FADE_IN: Interval = { from: 0.6, to: 1 }
 
@@ -163,12 +163,6 @@ function rowMarks({ member, y }: LogGridRow, grid: LogGrid, context: DrawContext
       opacity: lerp(1, OPACITY.down, out) * Math.min(1, 3 * openness + MIN_OPACITY),
     }),
   ]
-}
-
-function fadeText(marks: readonly Mark[], opacity: number): readonly Mark[] {
-  return opacity === 1
-    ? marks
-    : marks.flatMap((mark) => (mark.kind === 'text' ? transformMarks([mark], { ...ORIGIN, opacity }) : mark))
 }
 
 /** Returns the color and text of an entry's cell. One that etcd wrote for its own bookkeeping stays blank. Null if it is hidden. */
@@ -344,43 +338,6 @@ function foldMarks(
   const emphasis = span.first === 1 ? OPACITY.history : 1
   const opacity = arrival.opacity * span.opacity * emphasis * grid.opacity
   return transformMarks(marks, { x: 0, y: arrival.y, opacity: Math.max(MIN_OPACITY, opacity) })
-}
-
-/** Draws the entries that a member has dropped from its log as one gray block. */
-function snapshotMarks(
-  { name, firstIndex, status }: MemberView,
-  grid: LogGrid,
-  context: DrawContext,
-): readonly Mark[] {
-  const last = firstIndex - 1
-  const box = grid.boxOf(name, 1, last)
-  if (last < 1 || box === null) return []
-  const { t } = context
-  const size = Math.max(context.layout.minFontSize, 0.95 * grid.fontSize)
-  // A member that is down has only its disk, whose log starts after its latest snapshot.
-  const texts =
-    status === 'down'
-      ? [t('inSnapshot'), t('snapshot')]
-      : [t('compactedLog'), t('compactedBrief'), t('compacted')]
-  const text = texts.find((one) => estimateTextWidth(one, size) <= box.width - 10)
-  const id = `snapshot:${name}`
-  const { x, y } = boxCenter(box)
-  const item = {
-    kind: 'snapshot',
-    member: name,
-    text: `≤${last} ${t('snapshot')}`,
-    range: { first: 1, last },
-    box,
-  } as const
-  const marks = [
-    shapeMark(id, boxPath(box, logCellRadius(box)), { fill: 'l1', item }),
-    ...(text === undefined
-      ? []
-      : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
-  ]
-  const restored = progressIn(SNAPSHOT_TEXT_FADE_IN, context.motion.of(name).restoring ?? 1)
-  const faded = fadeText(marks, restored * (1 - coveredByNeed(name, grid, context)))
-  return transformMarks(faded, { ...ORIGIN, opacity: Math.max(MIN_OPACITY, grid.opacity) })
 }
 
 /** Draws a bar after the last entry that a member knows to be committed. */
