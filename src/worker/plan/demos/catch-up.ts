@@ -30,7 +30,7 @@ export function showSnapshotCatchUp(rehearsal: Rehearsal): PlanResult {
   rehearsal.wait(2 * rehearsal.heartbeatMicros)
   rehearsal.play(2200)
   rehearsal.endStep({ kind: 'catch-up-setup', member })
-  const transfer = restart(rehearsal, member)
+  const transfer = restart(rehearsal, member, CATCH_UP_MESSAGES)
   if (transfer?.sent.type !== 'MsgSnap') return NOT_FOUND
   const { sent, since } = transfer
   const snapshot = listEvents(rehearsal, 'snapshot-sent', since).findLast(({ to }) => to === member)
@@ -58,7 +58,7 @@ export function showAppendCatchUp(rehearsal: Rehearsal): PlanResult {
   rehearsal.wait(rehearsal.heartbeatMicros)
   rehearsal.play(2000)
   rehearsal.endStep({ kind: 'few-setup', member })
-  const sent = restart(rehearsal, member)?.sent
+  const sent = restart(rehearsal, member, ['MsgApp'])?.sent
   if (sent?.type !== 'MsgApp') return NOT_FOUND
   rehearsal.play(2000, sent.at - 1)
   rehearsal.endStep({ kind: 'few-restart', member, leader, next })
@@ -106,8 +106,8 @@ function crashFollower(rehearsal: Rehearsal) {
   return { leader: team.leader, member, next }
 }
 
-function restart(rehearsal: Rehearsal, member: Name) {
-  rehearsal.view = { stage: 'logs', messages: CATCH_UP_MESSAGES, subject: member }
+function restart(rehearsal: Rehearsal, member: Name, messages: readonly ('MsgApp' | 'MsgSnap')[]) {
+  rehearsal.view = { stage: 'logs', messages, subject: member }
   rehearsal.wait(STEP_GAP_MICROS)
   return rehearsal.act({ kind: 'restart', member }) ? awaitCatchUp(rehearsal, member) : null
 }

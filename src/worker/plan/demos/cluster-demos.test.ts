@@ -139,6 +139,11 @@ describe('the demos about Raft and membership', () => {
     expect(kindsIn('catch-up')).not.toContain('snapshot-sent')
   })
 
+  it('a short gap features no snapshot, so the follower’s own is not drawn as one that it received', () => {
+    const { steps } = performPlan(openPlayground(), demoGoal('catch-up', { isWhatIf: true }))
+    expect(new Set(steps.flatMap(({ view }) => view?.messages ?? []))).toEqual(new Set(['MsgApp']))
+  })
+
   it('a member that is added first starts after the held frame', () => {
     const { player } = performPlan(openPlayground(), demoGoal('replace-member', { isWhatIf: true }))
     expect(player.sim.member('n6').status).toBe('running')
