@@ -25,8 +25,8 @@ export interface Emphasis extends StageDetailLevel {
   readonly subject?: Name
   /** The index of the log entry that is outlined inside a member. */
   readonly entry?: number
-  /** The revisions close-up keeps slots free up to this revision, so that no column moves when those arrive. */
-  readonly lastRevision?: number
+  /** The revisions close-up keeps slots free for these revisions, so that no column moves when they arrive. */
+  readonly upcomingRevisions?: { readonly first: number; readonly last: number }
   readonly preview?: AdditionPreview
   /** The members that the caption names. */
   readonly members: readonly Name[]

@@ -40,7 +40,7 @@ export const VOTE_MESSAGES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVot
 
 /** The view of a step, and what it emphasizes. */
 export type StepView = Partial<
-  Pick<Emphasis, 'parts' | 'messages' | 'subject' | 'entry' | 'lastRevision' | 'preview'>
+  Pick<Emphasis, 'parts' | 'messages' | 'subject' | 'entry' | 'upcomingRevisions' | 'preview'>
 > &
   (
     | { readonly stage: 'cluster' | 'logs' }

@@ -1,3 +1,4 @@
+import type { Emphasis } from '../../../model/frames/emphasis.ts'
 import type { KeyLane, RevisionsView } from '../../../model/frames/revisions.ts'
 import { clamp } from '../../graphics/geometry.ts'
 import type { RevisionLine } from '../../shared/input.ts'
@@ -12,8 +13,8 @@ export interface Viewpoint {
   /** The selected key, which keeps its lane. */
   readonly key: string | null
   readonly line: RevisionLine | null
-  /** The revision up to which slots are kept free. */
-  readonly lastRevision?: number | undefined
+  /** The revisions for which slots are kept free. */
+  readonly upcomingRevisions?: Emphasis['upcomingRevisions']
   /** Set if an application's picture lays out the lanes and columns. */
   readonly measureGrid?: ((view: RevisionsView, viewpoint: Viewpoint) => Grid) | undefined
 }
@@ -73,7 +74,7 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   )
   const labelWidth = isLong ? sizes.longLabelShare * box.width : sizes.label
   const most = clamp(Math.floor((box.width - labelWidth) / sizes.column), SLOTS.min, SLOTS.max)
-  const free = Math.max(0, (viewpoint.lastRevision ?? 0) - view.revision)
+  const free = countFreeSlots(view, viewpoint, most - 1)
   const slots = Math.min(most, Math.max(SLOTS.short, view.columns.length + free + Number(view.compacted > 0)))
   const [left, pitch] = [box.x + labelWidth, (box.width - labelWidth) / slots]
   return {
@@ -100,6 +101,14 @@ export function pickLanes(
   const isSelected = ({ key }: KeyLane): number => Number(key === selected)
   const ranked = view.lanes.toSorted((a, b) => isSelected(b) - isSelected(a))
   return ranked.slice(0, view.keyCount > room ? room - 1 : room)
+}
+
+/** Returns how many of `room` slots to keep free. The upcoming revisions that have already arrived go first. */
+function countFreeSlots({ revision }: RevisionsView, { upcomingRevisions }: Viewpoint, room: number): number {
+  if (upcomingRevisions === undefined) return 0
+  const { first, last } = upcomingRevisions
+  const taken = Math.max(0, revision - first + 1)
+  return Math.max(0, Math.min(last - revision, room - taken))
 }
 
 /** Shows the newest revisions before `free` empty slots, unless the one that is being read or compacted at is older. */

@@ -196,7 +196,7 @@ function buildPicture(input: CloseUpInput): RevisionsPicture | null {
     measureGrid: application?.measureGrid,
     key: context.inside?.key ?? null,
     line: context.inside?.line ?? null,
-    lastRevision: context.emphasis.lastRevision,
+    upcomingRevisions: context.emphasis.upcomingRevisions,
   }
   const blend = blendStates(steps, layoutPieces(viewpoint), REVISIONS_CHOREOGRAPHY, context)
   if (blend === null) return null

@@ -23,14 +23,14 @@ export function stepToViewState({ sequence, step: { view } }: ActiveStep): Parti
 
 /** Returns the emphasis of a demo's step. */
 export function spotlightOf(view: StepView | null): Partial<Emphasis> {
-  const { parts = [], messages = null, entry, subject, lastRevision, preview } = view ?? {}
+  const { parts = [], messages = null, entry, subject, upcomingRevisions, preview } = view ?? {}
   return {
     mode: 'spotlight',
     parts,
     messages,
     ...(entry && { entry }),
     ...(subject && { subject }),
-    ...(lastRevision !== undefined && { lastRevision }),
+    ...(upcomingRevisions && { upcomingRevisions }),
     ...(preview && { preview }),
   }
 }

@@ -57,8 +57,8 @@ export const REVISION_DEMOS: Readonly<Record<DemoId<'revisions'>, DemoScript>> =
 }
 
 /** Makes room for a demo's writes in advance. Old revisions that scrolled away for them would look evicted. */
-function reserveColumns(rehearsal: Rehearsal, lastRevision: number): void {
-  rehearsal.view &&= { ...rehearsal.view, lastRevision }
+function reserveColumns(rehearsal: Rehearsal, first: number, count: number): void {
+  rehearsal.view &&= { ...rehearsal.view, upcomingRevisions: { first, last: first + count - 1 } }
 }
 
 /** Plays each write as a step, whose caption states its revision. Returns the obstacle if one fails. */
@@ -70,7 +70,7 @@ function playWrites(
   for (const [i, [request, caption]] of writes.entries()) {
     const write = followWrite(rehearsal, member, request)
     if (!write.ok) return write.error
-    reserveColumns(rehearsal, write.value.applied.revision + writes.length - 1 - i)
+    reserveColumns(rehearsal, write.value.applied.revision - i, writes.length)
     playHold(rehearsal, write.value.applied, SHARES.stored, WRITE_MS)
     rehearsal.wait(QUIET_MICROS)
     rehearsal.play(COMMIT_MS)
@@ -123,7 +123,7 @@ function setUpHistory(
     revisions.push(write.value.applied.revision)
     rehearsal.wait(QUIET_MICROS)
   }
-  reserveColumns(rehearsal, revisions.at(-1) ?? 0)
+  reserveColumns(rehearsal, revisions[0] ?? 0, revisions.length)
   endSetup(rehearsal, caption)
   return ok(revisions)
 }
