@@ -22,7 +22,7 @@ import { listFeatures, type WebFeature } from '../session/pages/features.ts'
 import { getPage, routeToStoryPage } from '../session/pages/pages.ts'
 import type { Route } from '../session/pages/route.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/url/format-url.ts'
-import { trackProgress, syncStageLayersToStory } from '../session/story/story-sync.ts'
+import { trackProgress, syncStageLayersToStory, syncTempoToStory } from '../session/story/story-sync.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 
 const boot = globalThis.etcdscopeBoot
@@ -56,6 +56,7 @@ export function createSessionFromUrl(createElementCalls?: (session: Session) => 
   if (boot !== undefined) boot.retry = () => retryLoading(session)
   trackProgress(session)
   syncStageLayersToStory(session)
+  syncTempoToStory(session)
   if (location.hash.length < 2 && hasStartedCourse())
     import('./offer-to-continue.ts')
       .then(({ offerToContinue }) => offerToContinue(session))

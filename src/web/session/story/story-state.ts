@@ -244,3 +244,8 @@ function matchingPos(one: PlayedStoryRun, pos: Pos, other: PlayedStoryRun): Pos 
   const isSame = same.length === before.length && same.every(({ text }, i) => text === before[i]?.text)
   return isSame ? (same.at(-1)?.to ?? null) : null
 }
+
+/** Returns whether the open story is an exercise about whole logs, which has Campaign buttons. */
+export function isTermsExercise({ story }: StoryMachineContext): boolean {
+  return story?.task != null && story.steps[0]?.sideView.view === 'terms'
+}

@@ -1,7 +1,10 @@
 import { getCaptionDetailLevel } from '../../../story/page/story-layers.ts'
 import type { Session } from '../session.ts'
 import { saveGuideProgress } from '../store/progress.ts'
-import { getStoryCaptionAt } from './story-state.ts'
+import { getStoryCaptionAt, isTermsExercise } from './story-state.ts'
+
+/** The factor on the automatic pace in an exercise about whole logs, whose election and repairs take 25 s at the usual one. */
+const TERMS_EXERCISE_TEMPO = 2
 
 /** Saves how far the user has come in each story of the guide. */
 export function trackProgress(session: Session): void {
@@ -10,6 +13,17 @@ export function trackProgress(session: Session): void {
     // A figure in someone's page is not a place to come back to.
     if (session.store.getState().view.embed !== null) return
     saveGuideProgress(source, step, story.task === null ? step === story.steps.length - 1 : solved !== null)
+  })
+}
+
+/** Speeds playback up when an exercise about whole logs opens, and resets it afterward. In between, the user's choice holds. */
+export function syncTempoToStory(session: Session): void {
+  let wasFast = false
+  session.story.subscribe(({ context }) => {
+    const isFast = isTermsExercise(context)
+    if (isFast === wasFast) return
+    wasFast = isFast
+    session.setTempo(isFast ? TERMS_EXERCISE_TEMPO : 1)
   })
 }
 

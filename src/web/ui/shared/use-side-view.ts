@@ -1,5 +1,5 @@
 import { isStoryNarrating, type StoryMachineState } from '../../session/story/story-machine.ts'
-import { getStoryCaptionAt } from '../../session/story/story-state.ts'
+import { isTermsExercise, getStoryCaptionAt } from '../../session/story/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import { hasStoryFigure, type StorySideViewSpec } from '../../../story/page/side-view.ts'
@@ -11,9 +11,7 @@ export function useStorySideView(): StorySideViewSpec | null {
 
 /** Returns whether the open story is an exercise that is solved on whole logs (`show terms`). */
 export function useIsTermsExercise(): boolean {
-  return useStorySelector(
-    ({ context: { story } }) => story?.task != null && story.steps[0]?.sideView.view === 'terms',
-  )
+  return useStorySelector(({ context }) => isTermsExercise(context))
 }
 
 /** Returns the time that the narrating story's sequence diagram spans, or null if it shows none. */

@@ -1,5 +1,3 @@
-import { useEffect } from 'react'
-
 import { isRemovedMember } from '../../../model/frames/world.ts'
 import { useT } from '../kit/use-t.ts'
 import {
@@ -12,9 +10,6 @@ import controls from '../kit/controls.module.css'
 import { useIsTermsExercise } from '../shared/use-side-view.ts'
 import { StorySlider } from './StorySlider.tsx'
 import styles from './StoryStageActions.module.css'
-
-/** The factor on the automatic pace in an exercise about whole logs, whose election and repairs take 25 s at the usual one. */
-const CAMPAIGN_TEMPO = 2
 
 /**
  * The row under the stage in a story about whole logs: an exercise's Campaign buttons, or else the link back to the
@@ -46,11 +41,6 @@ function CampaignButtons() {
   const session = useSession()
   const members = useWorldWithoutTimers()?.members.filter((one) => !isRemovedMember(one)) ?? []
   const isAttempting = useStorySelector((now) => now.matches('attempting'))
-  useEffect(() => {
-    const { tempo } = session.clock()
-    session.setTempo(CAMPAIGN_TEMPO)
-    return () => session.setTempo(tempo)
-  }, [session])
   const campaign = (member: string): void => {
     session.play()
     void session.act({ kind: 'campaign', member })
