@@ -56,8 +56,8 @@ function closeStory(session: Session): void {
 }
 
 /**
- * Calls `navigate` with the guide, or with null for a user-written story, which leads to no other. A story appears before
- * the guide has loaded, so a key press may have to wait. It is dropped if the user moves meanwhile, or if loading fails.
+ * Calls `navigate` with the guide, or with null if the story is user-written or the guide fails to load. A story appears
+ * before the guide has loaded, so a key press may have to wait. It is dropped if the user moves to another step meanwhile.
  */
 function withGuide(
   session: Session,
@@ -67,14 +67,13 @@ function withGuide(
   const { context } = session.story.getSnapshot()
   if (guide !== null || context.story === null || context.source?.kind === 'story')
     return navigate(guide, context)
-  void loadGuide(context.story.lang).then(
-    (loaded) => {
+  void loadGuide(context.story.lang)
+    .catch(() => null)
+    .then((loaded) => {
       const { source, step, answer } = session.story.getSnapshot().context
       if (source === context.source && step === context.step && answer === context.answer)
         navigate(loaded, context)
-    },
-    () => undefined,
-  )
+    })
 }
 
 /** Formats a lesson's position in the course, such as `Lesson 3 of 12`. Null for other stories and within a playlist. */
