@@ -197,6 +197,9 @@ function SubmissionRow({
     const last = actions > 0 && closest !== null && !closest.parts.includes(true) ? run.until : null
     change({ shown: row })
     session.pause()
+    // A run that starts from a table of logs is shown as its student saw it.
+    const hasTable = run.recording.config.logs !== undefined
+    session.setView({ stage: hasTable ? 'logs' : 'cluster', showsNotation: hasTable })
     void session.load(
       run.recording,
       at ?? last ?? closest?.pos ?? (grade.value.differs.length > 0 ? null : begins),

@@ -127,7 +127,7 @@ const logTable = {
   task: (erases: LogEnd | null) =>
     erases === null
       ? 'Get a leader elected at the first attempt.'
-      : `Get entry ${erases.index} of term ${erases.term} overwritten in every log, with a single election.`,
+      : `Get entry ${erases.index} of term ${erases.term} overwritten in every log, with a single election and, if needed, a write.`,
   taskHow: (erases: LogEnd | null) =>
     `Choose who campaigns.${erases === null ? '' : ` If a log still has entry ${erases.index} of term ${erases.term} afterward, write a key.`}`,
   classIntro:

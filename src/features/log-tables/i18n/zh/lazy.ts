@@ -151,7 +151,7 @@ const logTable: Catalog<'logTable'> = {
   task: (erases) =>
     erases === null
       ? '只用一次选举，选出领导者。'
-      : `只用一次选举，让任期 ${erases.term} 的条目 ${erases.index} 从所有日志里消失。`,
+      : `只用一次选举（必要时再写入一次），让任期 ${erases.term} 的条目 ${erases.index} 从所有日志里消失。`,
   taskHow: (erases) =>
     `选一台服务器参选。${erases === null ? '' : `如果任期 ${erases.term} 的条目 ${erases.index} 还在，就写入任意一个键。`}`,
   classIntro: '你会拿到一张自己的日志表。它由你的名字决定，请填写老师认得的名字。',
