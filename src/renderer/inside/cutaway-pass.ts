@@ -128,20 +128,20 @@ function contentMarks(
       ...(dimming > 0 ? [veil] : []),
     ]
   })
-  // A spotlight is about the loss itself.
-  const isLoud = isSpotlight(context)
+  // In a demo, the empty memory is drawn large and red.
+  const isDemo = isSpotlight(context)
   const empty = {
     x: box.x + box.width / 2,
     y: (quadrants.memoryTitleY + dividerY) / 2,
     anchor: 'middle',
-    ...(isLoud ? ({ size: 40, weight: WEIGHT.bold, fill: 'bad' } as const) : { size: 20 }),
+    ...(isDemo ? ({ size: 40, weight: WEIGHT.bold, fill: 'bad' } as const) : { size: 20 }),
     opacity: progressIn(EMPTY_LABEL_FADE_IN, dark),
   } as const
   const { content, overlay } = splitOverlay([...parts, ...applyArrowMarks(interior, 1 - dark)])
   return [
     shapeMark('memory', memory, { fill: 'bg2' }),
     ...(dark > 0
-      ? [shapeMark('memory:dark', memory, { fill: isLoud ? 'bad-fill' : 'bg3', opacity: dark })]
+      ? [shapeMark('memory:dark', memory, { fill: isDemo ? 'bad-fill' : 'bg3', opacity: dark })]
       : []),
     shapeMark('memory:line', `M${box.x} ${dividerY}h${box.width}`, { stroke: 'i1', width: STROKE.regular }),
     ...fittingLabel('memory:empty', [context.t('memoryEmpty')], box.width, empty),

@@ -69,8 +69,8 @@ const TABLE = {
   narrowPitch: 28,
   /** The headings are abbreviated if the full names would leave the logs less than this width. */
   minLogsWidth: 720,
-  /** On a narrow stage, the least width that the table must leave for everything else. */
-  minNarrowRest: 260,
+  /** The least width that the table must leave for everything else. */
+  minRestWidth: 260,
 }
 /** A lane's height in pixels, and the least share of their pitch that the rows keep when they make room for lanes. */
 const LANE = { height: 26, minPitchShare: 0.8 }
@@ -124,7 +124,7 @@ export function layoutLogRows(
   const isBrief = width - variables.length * TABLE.pitch < TABLE.minLogsWidth
   const pitch =
     TABLE[isNarrow && size.isPresenting !== true ? 'narrowPitch' : isBrief ? 'briefPitch' : 'pitch']
-  const hasTable = variables.length > 0 && width - variables.length * pitch >= TABLE.minNarrowRest
+  const hasTable = variables.length > 0 && width - variables.length * pitch >= TABLE.minRestWidth
   const table = hasTable ? { variables, pitch, isBrief } : undefined
   const limits =
     LIMITS[table?.isBrief !== true ? 'usual' : isNarrow ? 'narrow' : notation ? 'notation' : 'labeled']
