@@ -1,7 +1,7 @@
 import * as features from '../../src/features/worker.ts'
 import type { MessageFromWorker, MessageToWorker } from '../../src/model/protocol/messages.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
-import { collectChunkLoaders } from '../../src/worker/chunks.ts'
+import { collectChunkLoaders, type ChunkLoaders } from '../../src/worker/chunks.ts'
 import type { WorkerFeature } from '../../src/worker/query-handler.ts'
 
 type Listener = (event: { readonly data: unknown; preventDefault(): void; readonly message: string }) => void
@@ -11,6 +11,22 @@ export interface InProcessWorker {
   readonly worker: Worker
   /** Simulates a crash of the worker thread. */
   crash(message: string): void
+}
+
+const chunkLoads = new Set<Promise<unknown>>()
+
+/** Returns the imports of chunks that any in-process worker is waiting for. They are the only work that takes it real time. */
+export function listChunkLoads(): readonly Promise<unknown>[] {
+  return [...chunkLoads]
+}
+
+function trackLoads(loaders: ChunkLoaders): ChunkLoaders {
+  const track = (load: () => Promise<unknown>) => () => {
+    const loading = load().finally(() => chunkLoads.delete(loading))
+    chunkLoads.add(loading)
+    return loading
+  }
+  return Object.fromEntries(Object.entries(loaders).map(([name, load]) => [name, track(load)]))
 }
 
 /** Spawns an in-process worker. Pass it to `createSession` as `spawn`. */
@@ -32,7 +48,7 @@ export function createInProcessWorker(): InProcessWorker {
       defer(() => dispatch('message', copy))
     },
     defer,
-    chunks: collectChunkLoaders(Object.values<WorkerFeature>(features)),
+    chunks: trackLoads(collectChunkLoaders(Object.values<WorkerFeature>(features))),
   })
   const worker = {
     postMessage: (message: MessageToWorker) => {

@@ -4,7 +4,7 @@ import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recordi
 import { createSession, type SessionOptions } from '../../src/web/session/create-session.ts'
 import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import type { Session } from '../../src/web/session/session.ts'
-import { spawnInProcessWorker } from './in-process-worker.ts'
+import { listChunkLoads, spawnInProcessWorker } from './in-process-worker.ts'
 
 export const FRAME_MS = 40
 const TIMEOUT_MS = 150_000
@@ -49,8 +49,14 @@ export async function driveSession(options: Partial<SessionOptions> = {}): Promi
 async function settle(session: Session): Promise<void> {
   // The in-process worker runs on microtasks.
   await new Promise((resolve) => setImmediate(resolve))
-  if (!session.modes.getSnapshot().hasTag('changing')) return
-  // Importing one of its chunks takes real time, which is no part of the playback.
-  await waitFor(session.modes, (now) => !now.hasTag('changing'))
+  // Importing a chunk of the worker or the story loader takes real time, which is no part of the playback.
+  const { modes, story } = session
+  const pending = [
+    ...listChunkLoads(),
+    ...(modes.getSnapshot().hasTag('changing') ? [waitFor(modes, (now) => !now.hasTag('changing'))] : []),
+    ...(story.getSnapshot().matches('loading') ? [waitFor(story, (now) => !now.matches('loading'))] : []),
+  ]
+  if (pending.length === 0) return
+  await Promise.all(pending)
   await settle(session)
 }
