@@ -9,7 +9,7 @@ import sharp, { type Region } from 'sharp'
 import { vi } from 'vitest'
 
 import { aptInstall } from '../../tools/find-browser.mjs'
-import { findFreePorts } from '../../tests/conformance/free-ports.mjs'
+import { reserveTestPorts } from '../../tests/support/ports.ts'
 import { runExclusively, type ExternalBinary } from '../../tests/conformance/install.ts'
 import { installCondaProgram } from '../../tests/conformance/programs.ts'
 
@@ -90,7 +90,7 @@ export async function startBrowser({ server, capabilities }: InstalledBrowser): 
     const xvfb = spawn('Xvfb', ['-displayfd', '1', ...screen], { stdio: ['ignore', 'pipe', 'ignore'] })
     children.push(xvfb)
     const [display] = (await once(xvfb.stdout, 'data', { signal: AbortSignal.timeout(60_000) })) as [Buffer]
-    const [port] = await findFreePorts(1)
+    const [port] = await reserveTestPorts(1)
     const env = {
       PATH: process.env.PATH,
       HOME: home,

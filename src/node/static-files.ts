@@ -5,6 +5,8 @@ import { createServer, type RequestListener, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import sirv from 'sirv'
 
+import { LOOPBACK_HOST } from './loopback.ts'
+
 export type FileContent = string | Uint8Array
 
 export interface StaticFileOptions {
@@ -29,13 +31,13 @@ export interface StaticFileServer {
 export async function serveStaticFiles(options: StaticFileOptions, port = 0): Promise<StaticFileServer> {
   const server = createServer(createStaticFileHandler(options))
   try {
-    await once(server.listen(port, '127.0.0.1'), 'listening')
+    await once(server.listen(port, LOOPBACK_HOST), 'listening')
   } catch (error) {
     if (port === 0 || (error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error
     return serveStaticFiles(options, port + 1)
   }
   return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${options.prefix ?? '/'}`,
+    url: `http://${LOOPBACK_HOST}:${(server.address() as AddressInfo).port}${options.prefix ?? '/'}`,
     close: async () => {
       server.close().closeAllConnections()
       await once(server, 'close')

@@ -7,7 +7,7 @@ import { etcdctlTranscriptCommand } from '../support/etcdctl-transcript/etcdctl-
 import { formatEtcdctlTranscript } from '../support/etcdctl-transcript/session-file.ts'
 import { spawnTracked } from './child-processes.mjs'
 import { randomEtcdctlCommand } from './command-lines.mjs'
-import { findFreePorts } from './free-ports.mjs'
+import { reserveTestPorts } from '../support/ports.ts'
 import {
   createEtcdEnv,
   retryEtcdctlUntilSuccess,
@@ -26,7 +26,7 @@ const SETTLE_SECONDS = 7
  * simulated ones. `exit` is 0 if all outputs agree; `report` lists the differences.
  */
 export async function compareWithRealEtcdctl(build, scratch, count, seed) {
-  const ports = await findFreePorts(NAMES.length * 2)
+  const ports = await reserveTestPorts(NAMES.length * 2)
   const members = NAMES.map((name, i) => ({ name, client: ports[2 * i], peer: ports[2 * i + 1] }))
   const shape = { release: build.version, token: 'sessions', members }
   const url = (port) => `http://127.0.0.1:${port}`

@@ -9,7 +9,7 @@ import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 import { spawnTracked } from '../../../../tests/conformance/child-processes.mjs'
-import { findFreePorts } from '../../../../tests/conformance/free-ports.mjs'
+import { reserveTestPorts } from '../../../../tests/support/ports.ts'
 
 const HOST = '127.0.0.1'
 const POLL_MILLIS = 500
@@ -43,7 +43,7 @@ export class ControlPlane {
 
   /** Resolves once Pods can be scheduled. The caller must call `close`, also if this rejects. */
   async start(): Promise<void> {
-    this.port = (await findFreePorts(1))[0] ?? 0
+    this.port = (await reserveTestPorts(1))[0] ?? 0
     this.writeFiles()
     await this.restartApiServer()
     // A write that times out may still be stored.

@@ -15,8 +15,9 @@ import {
   type CommandIo,
 } from '../../../node/cli/args.ts'
 import { parseCliRunPlan } from '../../../node/cli/run.ts'
+import { LOOPBACK_HOST } from '../../../node/loopback.ts'
 import { type RunningLine, LiveCluster } from './live-cluster.ts'
-import { MAX_PORT, findFreePorts, LOOPBACK_HOST } from './loopback.ts'
+import { chooseSessionPorts, MAX_PORT } from './session-ports.ts'
 import type { ClusterConfig } from '../../../model/recording/config.ts'
 import { openMemberPorts } from './grpc/member-ports.ts'
 import { startPageServer } from './page/page-server.ts'
@@ -62,7 +63,7 @@ export async function serveCommand(args: ParsedArgs, rawIo: CommandIo): Promise<
       io.err(`etcdscope: the cluster stopped because of a bug (${String(error)}). Please report it.\n`),
   })
   const signal = new Promise((resolve) => process.once('SIGINT', resolve).once('SIGTERM', resolve))
-  const serving = waitUntilServing(cluster).then(() => {
+  const serving = waitUntilServing(session).then(() => {
     if (isJson) io.out(`${JSON.stringify({ endpoints, url })}\n`)
   })
   void Promise.race([serving, sleep(STARTUP_MILLIS, null, { ref: false })]).then(() => {
@@ -86,14 +87,8 @@ function parseServeOptions(args: ParsedArgs): Result<Omit<ServeOptions, 'notify'
   return ok({ seed, config, port: port.value ?? DEFAULT_PORT })
 }
 
-/** Waits until every running member serves clients and the cluster has a version, which takes a leader. */
-async function waitUntilServing(cluster: LiveCluster): Promise<void> {
-  const isServing = (): boolean =>
-    cluster.sim.members.every(
-      ({ name, server }) =>
-        server === null || (cluster.portState(name) === 'open' && server.clusterVersion !== null),
-    )
-  while (!isServing()) await sleep(READY_POLL_MILLIS, null, { ref: false })
+async function waitUntilServing(session: ServeSession): Promise<void> {
+  while (!session.isServing()) await sleep(READY_POLL_MILLIS, null, { ref: false })
 }
 
 function formatGreeting({ cluster, endpoints, url }: ServeSession): string {
@@ -175,6 +170,8 @@ export interface ServeSession {
   readonly endpoints: readonly string[]
   /** The page's URL, which includes its secret token. */
   readonly url: string
+  /** Returns whether every running member serves clients on its port and the cluster has a version, which takes a leader. */
+  isServing(): boolean
   close(): Promise<void>
 }
 
@@ -187,7 +184,7 @@ export async function startServeSession({
   logLimits = INPUT_LOG_LIMITS,
 }: ServeOptions): Promise<Result<ServeSession>> {
   const { initialCluster: members } = config
-  const ports = await findFreePorts(port, members.length + 1)
+  const ports = await chooseSessionPorts(port, members.length + 1)
   if (!ports.ok) return ports
   const endpoints = ports.value.slice(0, -1).map((one) => `${LOOPBACK_HOST}:${one}`)
   const initialCluster = members.map((member, i) => ({ ...member, clientURLs: [`http://${endpoints[i]}`] }))
@@ -200,9 +197,17 @@ export async function startServeSession({
     await memberPorts.close()
     return page
   }
+  const isServing = (): boolean =>
+    cluster.sim.members.every(
+      ({ name, server }) =>
+        server === null ||
+        (memberPorts.isListening(name) &&
+          cluster.portState(name) === 'open' &&
+          server.clusterVersion !== null),
+    )
   const close = async (): Promise<void> => {
     cluster.stop()
     await Promise.all([memberPorts.close(), page.value.close()])
   }
-  return ok({ cluster, endpoints, url: page.value.url, close })
+  return ok({ cluster, endpoints, url: page.value.url, isServing, close })
 }

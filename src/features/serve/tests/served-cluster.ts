@@ -6,8 +6,9 @@ import type { RecordedInput } from '../../../model/recording/recording.ts'
 import { parseLabLine } from '../../../story/script/lab-script.ts'
 import { openMemberPorts } from '../node/grpc/member-ports.ts'
 import { LiveCluster } from '../node/live-cluster.ts'
-import { findFreePorts, LOOPBACK_HOST } from '../node/loopback.ts'
+import { LOOPBACK_HOST } from '../../../node/loopback.ts'
 import { GrpcTestClient } from './grpc-client.ts'
+import { reserveTestPorts } from '../../../../tests/support/ports.ts'
 import { until } from '../../../../tests/support/until.ts'
 
 /** Simulated seconds per real second. */
@@ -15,9 +16,7 @@ const SPEED = 10
 
 /** Starts three members with gRPC ports on a fast clock, for the length of a test. `client` is connected to n1. */
 export async function startServedCluster() {
-  const found = await findFreePorts(0, 3)
-  if (!found.ok) throw new Error(found.error)
-  const ports = found.value
+  const ports = await reserveTestPorts(3)
   const config = defaultClusterConfig(3, '3.7')
   const initialCluster = config.initialCluster.map((member, i) => ({
     ...member,

@@ -3,7 +3,7 @@ import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import type { ApiResponse, MembersResponse } from '../../../../etcd/pb/rpcpb.ts'
 import { nextMemberName } from '../../../../model/recording/default-members.ts'
-import { LOOPBACK_HOST } from '../loopback.ts'
+import { LOOPBACK_HOST } from '../../../../node/loopback.ts'
 import { unaryMethod, type MemberCall, type RpcMethod } from './member-call.ts'
 import { notSimulatedError, RpcError } from './rpc-error.ts'
 

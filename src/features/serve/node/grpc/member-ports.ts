@@ -6,17 +6,23 @@ import { ServerCredentials, type ConnectionInjector } from '@grpc/grpc-js'
 import { normalizeHostPort } from '../../../../etcd/etcdctl/peer-urls.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { RecordedInput } from '../../../../model/recording/recording.ts'
+import { listenOnLoopback, LOOPBACK_HOST } from '../../../../node/loopback.ts'
 import type { LiveCluster, PortState } from '../live-cluster.ts'
-import { ETCD_CLIENT_PORT, listenOnLoopback, LOOPBACK_HOST, MAX_PORT } from '../loopback.ts'
+import { ETCD_CLIENT_PORT, MAX_PORT } from '../session-ports.ts'
 import { GrpcServerFactory } from './grpc-server.ts'
 
 const RETRY_MILLIS = 500
 
+export interface MemberPorts {
+  /** The port of each member that has had one. */
+  readonly ports: ReadonlyMap<Name, number>
+  /** Returns whether the member holds its port now. If it does not, another program may. */
+  readonly isListening: (member: Name) => boolean
+  close(): Promise<void>
+}
+
 /** Keeps one gRPC port per member in the state that `cluster` reports for it. */
-export function openMemberPorts(
-  cluster: LiveCluster,
-  notify: (sentence: string) => void,
-): { readonly ports: ReadonlyMap<Name, number>; close(): Promise<void> } {
+export function openMemberPorts(cluster: LiveCluster, notify: (sentence: string) => void): MemberPorts {
   const processes = new Map<Name, ProcessPort>()
   /** The port that each member last listened on, or was given at the start. */
   const ports = new Map<Name, number>()
@@ -71,6 +77,7 @@ export function openMemberPorts(
   const unsubscribe = cluster.subscribe({ onInput, onPortState })
   return {
     ports,
+    isListening: (member) => processes.get(member)?.listener.listening === true,
     close() {
       isClosed = true
       unsubscribe()

@@ -20,7 +20,7 @@ import {
   type MessageToPage,
 } from '../../model/socket-messages.ts'
 import type { LiveCluster } from '../live-cluster.ts'
-import { listenOnLoopback, LOOPBACK_HOST } from '../loopback.ts'
+import { listenOnLoopback, LOOPBACK_HOST } from '../../../../node/loopback.ts'
 import { InputLog, type InputLogLimits } from './input-log.ts'
 import { PageActions, parsePageMessage } from './page-actions.ts'
 

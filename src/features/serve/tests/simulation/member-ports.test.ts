@@ -6,7 +6,8 @@ import { expect, onTestFinished, test } from 'vitest'
 import { Rng } from '../../../../base/rng.ts'
 import { FIRST_FUZZ_SEED } from '../../../../../tests/support/seeds.ts'
 import { startServedCluster } from '../served-cluster.ts'
-import { findFreePorts, listenOnLoopback, LOOPBACK_HOST } from '../../node/loopback.ts'
+import { listenOnLoopback, LOOPBACK_HOST } from '../../../../node/loopback.ts'
+import { reserveTestPorts } from '../../../../../tests/support/ports.ts'
 import { until } from '../../../../../tests/support/until.ts'
 
 const HTTP2_PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'
@@ -102,9 +103,7 @@ test('an added member’s port follows those of the others, unless its command l
   await run('start n4', 'wait until healthy')
   await until(() => notices.length === 1)
   expect(notices[0]).toMatch(/^n4 serves clients at 127\.0\.0\.1:\d{5}\.$/)
-  const found = await findFreePorts(0, 1)
-  if (!found.ok) throw new Error(found.error)
-  const [free] = found.value
+  const [free] = await reserveTestPorts(1)
   await run('crash n4', `etcd --name n4 --advertise-client-urls http://127.0.0.1:${free}`)
   await until(() => notices.length > 1)
   expect(notices[1]).toContain(String(free))

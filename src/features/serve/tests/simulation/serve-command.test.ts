@@ -5,7 +5,9 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { main } from '../../../../node/cli/main.ts'
 import { startServeProcess } from '../../../../../tests/support/serve-process.ts'
-import { listenOnLoopback, LOOPBACK_HOST } from '../../node/loopback.ts'
+import { listenOnLoopback, LOOPBACK_HOST } from '../../../../node/loopback.ts'
+import { until } from '../../../../../tests/support/until.ts'
+import { startPageTestSession } from '../page-session.ts'
 
 const POLL = { timeout: 60_000 }
 
@@ -47,6 +49,24 @@ test('a busy port gives one sentence', async () => {
   const port = await listenOnLoopback(server, 0)
   if (!port.ok) throw new Error(port.error)
   expect(await serveWithBadFlags(['--port', String(port.value)])).toContain(`port ${port.value} is in use`)
+})
+
+test('a session does not count as serving while another program has one of its ports', async () => {
+  const session = await startPageTestSession()
+  const squatter = createServer()
+  onTestFinished(() => {
+    squatter.close()
+    return session.close()
+  })
+  const { cluster, endpoints } = session
+  await until(() => session.isServing())
+  cluster.apply({ kind: 'crash', member: 'n1' })
+  await until(async () => (await listenOnLoopback(squatter, Number(endpoints[0]?.split(':')[1]))).ok)
+  cluster.apply({ kind: 'restart', member: 'n1' })
+  await until(() => cluster.portState('n1') === 'open')
+  expect(session.isServing()).toBe(false)
+  squatter.close()
+  await until(() => session.isServing())
 })
 
 test('lines on standard input act on the cluster, and a signal ends it', async () => {

@@ -1,0 +1,29 @@
+import { createServer } from 'node:net'
+import { expect, onTestFinished, test } from 'vitest'
+
+import { reserveTestPorts } from '../../tests/support/ports.ts'
+import { err } from '../base/result.ts'
+import { checkPortsFree, listenOnLoopback, reservePorts } from './loopback.ts'
+
+/** On Linux. It is higher on macOS and Windows. */
+const FIRST_EPHEMERAL_PORT = 32_768
+
+test('reserved ports go to no other caller and to no ephemeral socket, although nothing listens on them', async () => {
+  // Without the locks, 50 random blocks would almost certainly include one twice.
+  const ports: number[] = []
+  for (let i = 0; i < 50; i++) ports.push(...(await reserveTestPorts(2)))
+  expect(new Set(ports).size).toBe(100)
+  expect(Math.max(...ports)).toBeLessThan(FIRST_EPHEMERAL_PORT)
+})
+
+test('a reserved port can be used, and is then reported as busy', async () => {
+  const [first = 0] = await reserveTestPorts(3)
+  const server = createServer()
+  onTestFinished(() => void server.close())
+  expect((await listenOnLoopback(server, first + 1)).ok).toBe(true)
+  expect(await checkPortsFree(first, 3)).toEqual(err(`port ${first + 1} is in use`))
+})
+
+test('a reservation never reaches into the next block', async () => {
+  expect(await reservePorts(32)).toEqual(err('no 32 consecutive ports are free'))
+})
