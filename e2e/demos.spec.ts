@@ -209,9 +209,12 @@ test('an impossible event is explained, and Reset brings back a cluster that can
   page,
   site,
 }) => {
+  await page.clock.install()
   await open(page, `${site}${STILL}&members=1&t=6s`)
   await showMe(page, 'An election').click()
   await expect(page.getByText('This takes at least two voting members')).toBeVisible()
+  // The offer waits for a slow reader.
+  await page.clock.fastForward('01:00')
   await page.getByRole('status').getByRole('button', { name: 'Reset' }).click()
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await showMe(page, 'An election').click()

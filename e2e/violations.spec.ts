@@ -16,8 +16,10 @@ forEachInputDevice(2, ({ press }) => {
     await expect(narration).toContainText('Invariant violated')
     await expect(narration).toContainText('n3 leads term 5 without entry 9 of term 2, which was committed')
     await press(narration.getByRole('button', { name: 'Rewind to the cause' }))
-    await expect(page.getByText('This is where the disabled rule first matters')).toBeVisible()
-    await press(page.getByRole('button', { name: 'Dismiss' }))
+    const notice = page.getByText('This is where the disabled rule first matters')
+    await expect(notice).toBeVisible()
+    // It closes by itself, so a click on Dismiss could come too late.
+    await expect(notice).toBeHidden()
     await expect(narration).not.toContainText('Invariant violated')
     await press(narration.getByRole('button', { name: /^Why/ }))
     await expect(page.getByRole('article', { name: 'Why is entry 9 committed?' })).toBeVisible()

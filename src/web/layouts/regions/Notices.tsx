@@ -148,8 +148,8 @@ const MS_PER_CHARACTER = 100
 
 /**
  * Dismisses the notice after a timeout or once the user has moved to another moment. Returns event handlers that pause
- * the timeout on hover or focus. An offer to continue or to crash the leader, and notices about an invalid URL or a replay mismatch, stay until the user's first action
- * or until dismissed, and those about the end of the run until the user rewinds.
+ * the timeout on hover or focus. Notices that offer a button, or report an invalid URL or a replay mismatch, stay until
+ * the user's first action or until dismissed, and those about the end of the run until the user rewinds.
  */
 function useNoticeAutoDismiss() {
   const session = useSession()
@@ -170,14 +170,7 @@ function useNoticeAutoDismiss() {
     })
   }, [notice, session])
   useEffect(() => {
-    if (
-      notice === null ||
-      isHeld ||
-      notice.continues !== undefined ||
-      notice.candidate !== undefined ||
-      isUrlNotice(notice) ||
-      isEndOfRunNotice(notice)
-    )
+    if (notice === null || isHeld || hasOffer(notice) || isUrlNotice(notice) || isEndOfRunNotice(notice))
       return
     const timer = setTimeout(() => session.dismissNotice(), displayDurationMs(notice))
     return () => clearTimeout(timer)
@@ -209,6 +202,10 @@ function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot
   if (isEndOfRunNotice(notice)) return (now.moment?.pos.at ?? 0) < (before.moment?.pos.at ?? 0)
   if (now.run.recording !== before.run.recording || now.mode === 'scrubbing') return true
   return before.mode === 'paused' && now.mode === 'paused' && comparePos(before.pos, now.pos) !== 0
+}
+
+function hasOffer({ continues, candidate, offersReset }: Notice): boolean {
+  return continues !== undefined || candidate !== undefined || offersReset === true
 }
 
 function isUrlNotice({ error }: Notice): boolean {
