@@ -49,23 +49,22 @@ test('the purge has at most three labels, and a bin that is larger than an icon'
   }
 })
 
-test.each([
-  ['revision-history', SIZES],
-  // A phone has one slot too few for the four writes of the set-up.
-  ['compaction', SIZES.slice(0, 2)],
-] as const)('in the %s demo, no revision moves or leaves when a new one arrives', async (id, sizes) => {
-  for (const frames of await film(id, [...sizes])) {
-    const places = frames
-      .filter((marks) => !marks.some(({ id }) => id === 'line:compact:shade'))
-      .map((marks) =>
-        listDrawnItems(marks).flatMap(({ kind, text, box }) =>
-          kind === 'revision' ? `${text} at ${Math.round(box.x)}` : [],
-        ),
-      )
-    expect(places.at(-1)).toEqual(expect.arrayContaining(places[0]!))
-    expect(places.at(-1)!.length).toBeGreaterThanOrEqual(places[0]!.length + 3)
-  }
-})
+test.each(['revision-history', 'compaction'] as const)(
+  'in the %s demo, no revision moves or leaves when a new one arrives',
+  async (id) => {
+    for (const frames of await film(id)) {
+      const places = frames
+        .filter((marks) => !marks.some(({ id }) => id === 'line:compact:shade'))
+        .map((marks) =>
+          listDrawnItems(marks).flatMap(({ kind, text, box }) =>
+            kind === 'revision' ? `${text} at ${Math.round(box.x)}` : [],
+          ),
+        )
+      expect(places.at(-1)).toEqual(expect.arrayContaining(places.flat()))
+      expect(places.at(-1)!.length).toBeGreaterThanOrEqual(places[0]!.length + 3)
+    }
+  },
+)
 
 test.each(['revision-history', 'read-the-past', 'compaction'] as const)(
   'in the %s demo on a small phone, every new revision gets a column',

@@ -45,6 +45,8 @@ export interface Grid {
 /** The width in pixels of a lease's countdown, after its key. */
 export const LEASE_WIDTH = 20
 const MAX_LANES = 7
+/** The least width in pixels of a column whose db row still shows a demo's whole value. */
+const MIN_COLUMN_WIDTH = 54
 /** The distance in pixels between the read line and the end of its column. */
 const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
 /** Sizes in pixels. A label is the room for the keys, which has two widths so that it rarely changes. */
@@ -73,7 +75,11 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
       sizes.label - (lease === null ? 4 : LEASE_WIDTH + 6),
   )
   const labelWidth = isLong ? sizes.longLabelShare * box.width : sizes.label
-  const most = clamp(Math.floor((box.width - labelWidth) / sizes.column), SLOTS.min, SLOTS.max)
+  const countFitting = (column: number): number => Math.floor((box.width - labelWidth) / column)
+  const { first = 0, last = 0 } = viewpoint.upcomingRevisions ?? {}
+  // Columns get narrower if that makes room for all upcoming revisions beside the fold.
+  const reserved = Math.min(last - first + 2, countFitting(MIN_COLUMN_WIDTH))
+  const most = clamp(Math.max(reserved, countFitting(sizes.column)), SLOTS.min, SLOTS.max)
   const free = countFreeSlots(view, viewpoint, most - 1)
   const slots = Math.min(most, Math.max(SLOTS.short, view.columns.length + free + Number(view.compacted > 0)))
   const [left, pitch] = [box.x + labelWidth, (box.width - labelWidth) / slots]
