@@ -128,7 +128,7 @@ const DEMO_RESULTS: readonly (readonly [DemoId, boolean, readonly (string | null
   [
     'snapshot',
     false,
-    ['24', 'over 25: take a snapshot', null, 'replaces entries 1–26', 'a restart replays 2 entries'],
+    ['24', 'over 25: take a snapshot', null, '1–26 are already in the db', 'a restart replays 2 entries'],
   ],
   ['purge', false, [null, '34', 'purging now · keep 3', 'purge in 30 s', null]],
 ]

@@ -16,9 +16,9 @@ const STEP_MS = 400
 const SIZES = [STAGES.desktop, { width: 688, height: 412 }, STAGES.phone]
 
 /** Returns a demo's frames for each of `sizes`. */
-async function film(id: DemoId, sizes = SIZES): Promise<readonly (readonly Mark[])[][]> {
+async function film(id: DemoId, sizes = SIZES, stepMs = STEP_MS): Promise<readonly (readonly Mark[])[][]> {
   const films = sizes.map((): (readonly Mark[])[] => [])
-  await playDemoFigure(id, STEP_MS, ({ draw }) => {
+  await playDemoFigure(id, stepMs, ({ draw }) => {
     for (const [i, size] of sizes.entries()) films[i]!.push(draw(size, 'en', false).marks)
   })
   return films
@@ -31,13 +31,20 @@ function textsOf(marks: readonly Mark[], id: RegExp): readonly string[] {
 }
 
 /** The texts of the WAL close-up, other than the names of files, the entries, and the db with its values. */
-const LABEL = /^wal:(counter|flag|sweep|sheet:\d+:note|bracket|timer|db:note|.*:status$)/
+const LABEL = /^wal:(counter|flag|sweep|banner:\d+:note|bracket|timer|db:note|.*:status$)/
 
-test('the snapshot comes out of the db, and says which entries it replaces', async () => {
+test('the snapshot rises from its last entry, and takes nothing out of the db', async () => {
   for (const frames of await film('snapshot')) {
-    const sheets = frames.flatMap((marks) => marks.filter(({ id }) => id === 'wal:sheet:26'))
-    expect(sheets[0]!.scale).toBeLessThan(sheets.at(-1)!.scale / 2)
-    expect(textsOf(frames.at(-1)!, /^wal:sheet/)).toEqual(['Snapshot', 'replaces entries 1–26'])
+    const banners = frames.flatMap((marks) => marks.filter(({ id }) => id === 'wal:banner:26'))
+    expect(banners[0]!.scale).toBeLessThan(banners.at(-1)!.scale / 2)
+    expect(textsOf(frames.at(-1)!, /^wal:banner/)).toEqual(['Snapshot at 26', '1–26 are already in the db'])
+    for (const marks of frames) {
+      const items = listDrawnItems(marks)
+      const banner = items.find(({ id }) => id === 'wal:banner:26')?.box
+      if (banner === undefined) continue
+      const last = items.find(({ kind, text }) => kind === 'wal-record' && text === '26')!.box
+      expect(Math.abs(banner.x - last.x - last.width)).toBeLessThan(banner.width / 4 + 2)
+    }
     expect(Math.max(...frames.map((marks) => textsOf(marks, LABEL).length))).toBe(3)
   }
 })
@@ -47,6 +54,37 @@ test('the purge has at most three labels, and a bin that is larger than an icon'
     expect(Math.max(...frames.map((marks) => textsOf(marks, LABEL).length))).toBeLessThanOrEqual(3)
     expect(frames.at(-1)!.find(({ id }) => id === 'wal:bin')!.scale).toBeGreaterThan(1.5)
   }
+})
+
+test('a purged segment is large and opaque when it reaches the bin', async () => {
+  for (const frames of await film('purge', SIZES, 200)) {
+    const arrivals = frames.flatMap((marks) => {
+      const bin = marks.find(({ id }) => id === 'wal:bin')
+      const file = marks.find(({ id, x }) => id.endsWith('.wal:file') && Math.abs(x - bin!.x) < 1)
+      // Its outline begins at its top left corner. The bin is 17 units wide.
+      return file?.kind === 'shape'
+        ? { opacity: file.opacity, share: (-2 * Number.parseFloat(file.d.slice(1))) / (17 * bin!.scale) }
+        : []
+    })
+    expect(arrivals[0]!.share).toBeGreaterThan(1)
+    expect(arrivals.filter(({ opacity, share }) => opacity < 1 || share < 0.6)).toEqual([])
+  }
+})
+
+test('no segment is dashed while it is inside the bracket of those that a purge keeps', async () => {
+  const [frames = []] = await film('purge', [STAGES.desktop], 20)
+  const clearances = frames.flatMap((marks) => {
+    const shapes = marks.filter((mark) => mark.kind === 'shape')
+    const top = shapes.find(({ id }) => id === 'wal:bracket')?.d.split(' ')[1] ?? '0'
+    return listDrawnItems(marks)
+      .filter(
+        ({ kind, id }) =>
+          kind === 'wal-segment' && shapes.some((one) => one.id.startsWith(id) && one.dash.length > 0),
+      )
+      .map(({ box }) => Number.parseFloat(top) - box.y - box.height)
+  })
+  expect(clearances).not.toEqual([])
+  expect(Math.min(...clearances)).toBeGreaterThanOrEqual(0)
 })
 
 test.each(['revision-history', 'compaction'] as const)(

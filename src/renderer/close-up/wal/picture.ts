@@ -88,7 +88,7 @@ export function composeWalPicture({ context, space, steps }: CloseUpInput): WalP
         box: slot(rows.x, toX(extent.end)),
         headX: toX(extent.head),
         provisional,
-        presence: presenceOf(segment.seq, blend),
+        presence: geometry.isTerse ? 1 : presenceOf(segment.seq, blend),
         records,
       },
     ]

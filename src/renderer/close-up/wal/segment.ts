@@ -26,9 +26,12 @@ const SLIDE_IN: Interval = { from: 0.3, to: 1 }
 /** The parts of a rotation in which the lid slides over the full segment, and its lock drops. */
 const LID_SLIDE: Interval = { from: 0, to: 0.5 }
 const LOCK_DROP: Interval = { from: 0.4, to: 1 }
-/** The parts of a purge in which a segment shrinks on its way to the bin, and drops into it. */
-const TOSS: Interval = { from: 0, to: 0.75 }
-const DROP: Interval = { from: 0.75, to: 1 }
+/** The parts of a purge in which a segment folds into a file, flies to the bin, and drops into it. */
+const FOLD: Interval = { from: 0, to: 0.35 }
+const TOSS: Interval = { from: 0.25, to: 0.7 }
+const DROP: Interval = { from: 0.72, to: 1 }
+/** The width of that file in the air and in the bin, in radii of the bin's timer, and its height in widths. */
+const FILE = { flying: 1.2, binned: 0.55, aspect: 1.2 }
 const FALL_FADE_OUT: Interval = { from: 0.45, to: 1 }
 
 /** How far a lost segment drifts to the right as a share of its width, drops in pixels, and tilts in degrees. */
@@ -55,16 +58,7 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
     ...nameNotesMarks(tray, picture),
   ]
   const center = boxCenter(box)
-  if (exit?.phase === 'purge') {
-    const bin = measureBin(picture)
-    const [tossed, dropped] = [easeSinInOut(progressIn(TOSS, exit.progress)), progressIn(DROP, exit.progress)]
-    const above = { x: bin.x, y: bin.y - 0.7 * bin.radius * (1 - dropped) }
-    return transformMarks(transformMarks(marks, { x: -center.x, y: -center.y }), {
-      ...lerpPoint(center, above, tossed),
-      scale: lerp(1, (0.8 * bin.radius) / box.width, tossed),
-      opacity: 1 - dropped,
-    })
-  }
+  if (exit?.phase === 'purge') return purgedMarks(marks, tray, exit.progress, picture)
   if (exit?.phase === 'crash') {
     const fallen = easeQuadIn(exit.progress)
     return transformMarks(transformMarks(marks, { x: -center.x, y: -center.y }), {
@@ -83,6 +77,43 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
     opacity:
       clamp(pose.opacity) * Math.max(MIN_OPACITY, arrived) * (1 - (exit?.progress ?? 0)) * tray.presence,
   })
+}
+
+/** Folds a purged segment's `marks` into a solid file, which keeps its size until it drops behind the front of the bin. */
+function purgedMarks(
+  marks: readonly Mark[],
+  { id, box }: Tray,
+  progress: number,
+  picture: WalPicture,
+): readonly Mark[] {
+  if (progress >= 1) return []
+  const [bin, center] = [measureBin(picture), boxCenter(box)]
+  const ease = (part: Interval): number => easeSinInOut(progressIn(part, progress))
+  const [folded, dropped] = [ease(FOLD), ease(DROP)]
+  const side = bin.radius * lerp(FILE.flying, FILE.binned, clamp(1.5 * dropped))
+  const [width, height] = [lerp(box.width, side, folded), lerp(box.height, FILE.aspect * side, folded)]
+  const at = lerpPoint(center, { x: bin.x, y: bin.y + bin.radius * lerp(-1.3, 0.1, dropped) }, ease(TOSS))
+  const corner = 0.28 * side * folded
+  const outline = `M${-width / 2} ${-height / 2}h${width - corner}l${corner} ${corner}V${height / 2}h${-width}Z`
+  const file = [
+    shapeMark(`${id}:file`, outline, { fill: 'i2' }),
+    ...fittingLabel(`${id}:file:type`, picture.geometry.isTerse ? ['.wal'] : [], Infinity, {
+      y: 0.15 * side,
+      scale: side / 40,
+      anchor: 'middle',
+      weight: WEIGHT.bold,
+      fill: 'bg0',
+      opacity: clamp(2 * folded - 1),
+    }),
+  ]
+  return [
+    ...transformMarks(transformMarks(marks, { x: -center.x, y: -center.y }), {
+      ...at,
+      scale: width / box.width,
+      opacity: clamp(2 - 4 * folded),
+    }),
+    ...transformMarks(file, { ...at, opacity: clamp(2 * folded) }),
+  ]
 }
 
 /** Outlines a segment that the next purge will delete, or says that a restart needs it although it is outside the bracket. */
@@ -111,9 +142,9 @@ function outlineOf(box: Box): string {
   return boxPath({ ...inflateBox(box, PADDING - 1), y: box.y, height: box.height }, RADIUS.large)
 }
 
-/** Returns whether a segment is inside the bracket of those that a purge always keeps. */
+/** Returns whether any part of a segment is inside the bracket of those that a purge always keeps. */
 function isAmongNewest({ box }: Tray, { blend }: WalPicture): boolean {
-  return blend.view.wal.maxSegments === 0 || box.y > (blend.all('bracket')[0]?.pose.top ?? 0)
+  return blend.view.wal.maxSegments === 0 || box.y + box.height > (blend.all('bracket')[0]?.pose.top ?? 0)
 }
 
 /** When the rotation is featured, slides a lid over a full segment, and locks it. */
@@ -143,7 +174,7 @@ function lidMarks({ id, segment, box }: Tray, { geometry, blend }: WalPicture): 
   ]
 }
 
-function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[] {
+function trayMarks(tray: Tray, { geometry, blend, windowed }: WalPicture): readonly Mark[] {
   const { id, segment, box, pose, exit, headX, provisional } = tray
   const outline = outlineOf(box)
   const open = clamp(pose.open)
@@ -153,7 +184,8 @@ function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[]
     text: segment.name,
     box: { ...box, y: box.y - NAME_HEIGHT, height: box.height + NAME_HEIGHT },
   } as const
-  const dash = provisional > 0.5 ? DASH.long : []
+  // In a terse picture, dashes mean that the segment will be purged.
+  const dash = provisional > 0.5 && !geometry.isTerse ? DASH.long : []
   const [breakX, tooth] = [box.x + 0.93 * box.width, (box.height + 8) / 4]
   const zigzag = `M${breakX} ${box.y - 4}l6 ${tooth}l-6 ${tooth}l6 ${tooth}l-6 ${tooth}`
   return [

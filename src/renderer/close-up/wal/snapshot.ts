@@ -2,16 +2,7 @@ import { easeBounceOut, easeSinInOut } from 'd3'
 
 import type { WalView } from '../../../model/frames/storage.ts'
 import { MIN_OPACITY } from '../../graphics/animation.ts'
-import {
-  boxAround,
-  boxCenter,
-  clamp,
-  lerp,
-  lerpPoint,
-  ORIGIN,
-  type Box,
-  type Point,
-} from '../../graphics/geometry.ts'
+import { boxAround, clamp, lerp, lerpPoint, ORIGIN, type Box, type Point } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import {
   factLabel,
@@ -32,8 +23,8 @@ import { FONT_SIZE, STROKE, WEIGHT } from '../../graphics/measures.ts'
 /** Icons around the origin, 24 units high: a cylinder for the db, and a sheet for a file. */
 const DB_ICON = 'M-10-8a10 4 0 0 1 20 0v16a10 4 0 0 1-20 0zM-10-8a10 4 0 0 0 20 0M-10 0a10 4 0 0 0 20 0'
 const FILE_ICON = 'M-9-12H3L9-6V12H-9ZM3-12V-6H9'
-/** A sheet with a folded corner around the origin, its size in pixels, and the most that it is enlarged. */
-const SHEET = { outline: 'M-105-40H85L105-20V40H-105ZM85-40V-20H105Z', width: 210, height: 80, maxScale: 2.2 }
+/** A swallow-tailed flag around the origin, its size in pixels, and the most that it is enlarged. */
+const BANNER = { outline: 'M-110-32H110L94 0L110 32H-110Z', width: 220, height: 64, maxScale: 2 }
 /** The opacity of the db's color over the entries that it covers. */
 const COVER_OPACITY = 0.4
 /** How far above its place a new flag appears, in pixels. */
@@ -77,8 +68,11 @@ export function flagMarks(picture: WalPicture): readonly Mark[] {
     }),
     ...(planting === null || left <= 0
       ? []
-      : transformMarks(sheetMarks(planting.transition.before.wal, 1, picture), { ...ORIGIN, opacity: left })),
-    ...sheetMarks(wal, planted, picture),
+      : transformMarks(bannerMarks(planting.transition.before.wal, 1, picture), {
+          ...ORIGIN,
+          opacity: left,
+        })),
+    ...bannerMarks(wal, planted, picture),
   ]
 }
 
@@ -93,52 +87,44 @@ function findFlagSlot(wal: WalView, { trays }: WalPicture) {
 }
 
 /**
- * Draws a spotlight's snapshot as a large sheet. It grows out of the db as `progress` runs from 0 to 1, and comes to lie on
- * the entries that it covers. A line then ties it to its flag.
+ * Draws a spotlight's snapshot as a large flag, which rises from its last entry as `progress` runs from 0 to 1. It marks a
+ * position in the log and holds no keys, so it neither touches the db nor has its color.
  */
-function sheetMarks(wal: WalView, progress: number, picture: WalPicture): readonly Mark[] {
-  const { context, geometry, blend, trays } = picture
+function bannerMarks(wal: WalView, progress: number, picture: WalPicture): readonly Mark[] {
+  const { context, geometry } = picture
   const place = findFlagSlot(wal, picture)
   if (!geometry.isTerse || !geometry.hasCounter || place === undefined || progress <= 0) return []
-  const { index, tray, slot } = place
-  const [id, { rows }, flagX] = [`wal:sheet:${index}`, geometry, slot.x + slot.width]
-  const top = (trays[0] ?? tray).box.y
-  const room =
-    top < slot.y
-      ? { ...rows, y: top, height: slot.y - NAME_HEIGHT - top }
-      : { ...slot, x: rows.x, width: flagX - rows.x }
-  const scale = clamp(0.8 * Math.min(room.width / SHEET.width, room.height / SHEET.height), 1, SHEET.maxScale)
-  const center = boxCenter(room)
-  const to = { ...center, x: Math.max(center.x, rows.x + SHEET.width / 2) }
-  const tip = lerpPoint(to, { x: flagX, y: slot.y - 3 }, findPhase(blend, 'file')?.progress ?? 1)
-  const moved = easeSinInOut(progress)
-  const [title, note] = [context.t('snapshotTitle'), context.t('snapshotReplaces', { index })]
+  const { index, slot } = place
+  const [id, { rows }] = [`wal:banner:${index}`, geometry]
+  const foot = { x: slot.x + slot.width, y: slot.y }
+  const [above, right] = [slot.y - NAME_HEIGHT - rows.y, rows.x + rows.width - foot.x]
+  // Without room above its row, it must not hide the entries that follow.
+  const side = above >= BANNER.height && right > rows.width / 2 ? 1 : -1
+  const room = side > 0 ? right : rows.width - right
+  const scale = clamp(Math.min(room / BANNER.width, above / BANNER.height), 1, BANNER.maxScale)
+  const [halfWidth, halfHeight] = [(scale * BANNER.width) / 2, (scale * BANNER.height) / 2]
+  const to = {
+    x: clamp(foot.x + side * halfWidth, rows.x + halfWidth, rows.x + rows.width - halfWidth),
+    y: rows.y + Math.max(halfHeight, above - 1.4 * halfHeight),
+  }
+  const raised = easeSinInOut(progress)
+  const [title, note] = [context.t('snapshotBrief', { index }), context.t('snapshotNote', { index })]
   const item = {
     kind: 'label',
     text: `${title} ${note}`,
-    box: boxAround(ORIGIN, SHEET.width, SHEET.height),
+    box: boxAround(ORIGIN, BANNER.width, BANNER.height),
   } as const
-  const sheet = [
-    shapeMark(id, SHEET.outline, {
-      fill: DB_HUE.line,
-      stroke: 'bg0',
-      width: STROKE.regular,
-      round: true,
-      item,
-    }),
-    textMark(`${id}:title`, title, { size: 26, weight: WEIGHT.bold, fill: 'on-term' }),
-    textMark(`${id}:note`, note, { y: 24, size: FONT_SIZE.body, fill: 'on-term' }),
+  const style = { x: -7 * side, fill: 'bg0' } as const
+  const banner = [
+    shapeMark(id, BANNER.outline, { fill: 'i1', rotate: side > 0 ? 0 : 180, item }),
+    textMark(`${id}:title`, title, { ...style, y: -3, size: 22, weight: WEIGHT.bold }),
+    textMark(`${id}:note`, note, { ...style, y: 19, size: FONT_SIZE.note }),
   ]
+  const opacity = clamp(8 * progress)
+  const pole = `M${foot.x} ${foot.y + slot.height}V${lerp(foot.y, to.y - halfHeight, raised)}`
   return [
-    shapeMark(`${id}:tie`, `M${to.x} ${to.y}L${tip.x} ${tip.y}`, {
-      stroke: DB_HUE.line,
-      width: STROKE.heavy,
-    }),
-    ...transformMarks(sheet, {
-      ...lerpPoint(boxCenter(measureFeaturedDb(picture)), to, moved),
-      scale: scale * lerp(0.3, 1, moved),
-      opacity: clamp(8 * progress),
-    }),
+    shapeMark(`${id}:pole`, pole, { stroke: 'i1', width: scale * STROKE.heavy, round: true, opacity }),
+    ...transformMarks(banner, { ...lerpPoint(foot, to, raised), scale: scale * raised, opacity }),
   ]
 }
 
@@ -173,11 +159,11 @@ function plantedFlagMarks(wal: WalView, isNewest: boolean, picture: WalPicture):
           ...(mentionsRestart ? [context.t('replayStartsHere', { index })] : []),
           context.t('snapshotBrief', { index }),
         ]
+  const hasBanner = isTerse && hasCounter
   const flag = `M-1.2 0V${height}H1.2V${pennant}L${1.3 * pennant} ${pennant / 2}L1.2 0Z`
   const marks = [
-    shapeMark(id, flag, { x, y: slot.y - 3, fill: 'i1', item: isNewest ? item : undefined }),
-    // The sheet of a spotlight's snapshot names the flag.
-    ...(isTerse && hasCounter
+    shapeMark(id, hasBanner ? '' : flag, { x, y: slot.y - 3, fill: 'i1', item: isNewest ? item : undefined }),
+    ...(hasBanner
       ? []
       : [
           ...before,
@@ -313,7 +299,7 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
       ...ORIGIN,
       opacity: clamp(2 * shown - 1),
     }),
-    // A terse picture has the sheet in place of the file.
+    // A terse picture has the banner in place of the file.
     ...(geometry.isTerse ? [] : blend.all('snapshot')).flatMap(({ id, name, index, enter, exit }) => {
       const fits = (text: string): boolean => MONO_CHAR_EMS * font.name * text.length < fileBox.width - 40
       const shownName = [name, shortenFileName(name)].find(fits) ?? '.snap'

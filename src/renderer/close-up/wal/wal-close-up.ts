@@ -44,19 +44,19 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
     .toSorted((a, b) => isPurged(a) - isPurged(b))
     .flatMap((tray) => segmentMarks(tray, picture))
   const flags = flagMarks(picture)
-  // A text that the snapshot's sheet would cut in half is left out.
-  const sheet = listDrawnItems(flags).find(({ id }) => id.startsWith('wal:sheet'))?.box
+  // A text that the snapshot's banner would cut in half is left out.
+  const banner = listDrawnItems(flags).find(({ id }) => id.startsWith('wal:banner'))?.box
   return [
     ...transformMarks(heading, { ...ORIGIN, opacity: headingOpacity }),
     ...olderSegmentsMarks(picture),
     ...(geometry.isBare ? [] : [...preallocatedFileMarks(picture), ...bracketMarks(picture)]),
     ...segments.filter(
-      (mark) => mark.kind !== 'text' || sheet === undefined || !overlaps(textBox(mark), sheet),
+      (mark) => mark.kind !== 'text' || banner === undefined || !overlaps(textBox(mark), banner),
     ),
     ...(geometry.hasLimit ? limitLineMarks(picture) : []),
     ...(geometry.hasTimerInHeading ? [] : purgeTimerMarks(picture)),
-    ...snapshotFilesMarks(picture),
     ...flags,
+    ...snapshotFilesMarks(picture),
     ...raftLogMarks(picture),
     ...tokenFlightMarks(picture),
     ...nameFlightMarks(picture),

@@ -48,8 +48,8 @@ const SHARES = {
 const NO_SNAPSHOTS = 100_000
 /** Real milliseconds for the db's sweep over the entries that a snapshot covers. */
 const SWEEP_MS = 3600
-/** Real milliseconds in which the snapshot comes out of the db. */
-const SHEET_MS = 2600
+/** Real milliseconds in which the snapshot's flag rises. */
+const FLAG_MS = 2600
 /** Real milliseconds in which the purged segments go, and the others close up. */
 const PURGE_MS = 4500
 /** The writes that are shown before a snapshot, and also after it. */
@@ -277,7 +277,7 @@ function showSnapshot(run: SnapshotRun, member: Name): PlanResult {
   rehearsal.endStep({ kind: 'snapshot-due', limit })
   playHold(rehearsal, saved, SHARES.swept, SWEEP_MS)
   rehearsal.endStep({ kind: 'snapshot-cause', index })
-  playHold(rehearsal, saved, SHARES.planted, SHEET_MS)
+  playHold(rehearsal, saved, SHARES.planted, FLAG_MS)
   playHold(rehearsal, saved, SHARES.saved)
   rehearsal.endStep({ kind: 'snapshot-effect', member, index })
   for (const appended of later) playIntoDb(rehearsal, appended)
