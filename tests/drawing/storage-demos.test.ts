@@ -124,9 +124,27 @@ test('a recovery rests on the empty memory, and then takes its time to carry the
   const measureMs = (isShown: (marks: readonly Mark[]) => boolean): number =>
     STEP_MS * frames.filter(isShown).length
   expect(measureMs((marks) => textsOf(marks, /^memory:empty$/).length > 0)).toBeGreaterThan(2500)
-  const isReplaying = (marks: readonly Mark[]): boolean =>
-    marks.some(({ id }) => id === 'wal:head') && textsOf(marks, /^log:.*:token:text$/).length > 0
-  expect(measureMs(isReplaying)).toBeGreaterThan(2000)
+  expect(measureMs((marks) => textsOf(marks, /^wal:replay/).length > 0)).toBeGreaterThan(2000)
+})
+
+test('a recovery has at most three labels, and one large entry that returns from the WAL to memory', async () => {
+  for (const frames of await film('crash-recovery')) {
+    const labels = frames.map((marks) => textsOf(marks, /^(memory|disk|index|db|apply|log|wal):[a-z]/))
+    expect(Math.max(...labels.map(({ length }) => length))).toBe(3)
+    const places = frames.map((marks) => {
+      const line = marks.find(({ id }) => id === 'memory:name')?.y ?? 0
+      const sides = listDrawnItems(marks)
+        .filter(({ entry, box }) => entry?.index === 20 && box.width > 90)
+        .map(({ kind, box }) => `${kind} ${box.y + box.height / 2 < line ? 'in memory' : 'on disk'}`)
+      return sides.join(', ')
+    })
+    expect(places.filter((place, i) => place !== places[i - 1]).slice(-4)).toEqual([
+      'wal-record on disk, entry in memory',
+      'wal-record on disk',
+      'wal-record on disk, entry on disk',
+      'wal-record on disk, entry in memory',
+    ])
+  }
 })
 
 test('a follower that has caught up keeps the snapshot that it received, in color', async () => {

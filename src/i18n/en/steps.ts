@@ -227,13 +227,12 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`Without snapshots, the WAL only grows.`} A purge can delete only what a snapshot covers.`,
   'recovery-setup': ({ member }) => p`${b`First, ${name(member)} stores a write.`} Will it survive a crash?`,
   'recovery-crash': ({ member, index }) =>
-    p`${b`${name(member)} crashes and loses its memory.`} Entry ${index} is in the WAL, but not in the db.`,
+    p`${b`${name(member)} crashes and loses its memory.`} Entry ${index} is still on disk, in the WAL.`,
   'recovery-restart': ({ member }) =>
-    p`${b`${name(member)} restarts.`} The db rebuilds the index, and the WAL rebuilds the log.`,
+    p`${b`${name(member)} restarts.`} It replays the WAL to rebuild its log in memory.`,
   'recovery-apply': ({ member, index, key, value }) =>
     p`${b`${name(member)} applies entry ${index} again.`} ${code(key)} is ${code(value)} once more.`,
-  'recovery-rule': () =>
-    p`${b`A synced write survives a crash.`} The WAL has it, so the db can catch up later.`,
+  'recovery-rule': () => p`${b`A synced write survives a crash.`} A restart reads it back from the WAL.`,
   'recovery-what-if': () => p`What if the fsync is not done?`,
   'unsynced-append': ({ member, index }) =>
     p`${b`${name(member)} appends entry ${index} to its WAL.`} The fsync is not done yet.`,

@@ -198,11 +198,11 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'no-snapshot-rule': () => p`${b`没有快照，WAL 只增不减。`}清理只能删除快照覆盖的段。`,
   'recovery-setup': ({ member }) => p`${b`${name(member)} 先存下一次写入。`}宕机后它还在吗？`,
   'recovery-crash': ({ member, index }) =>
-    p`${b`${name(member)} 宕机，内存清空。`}条目 ${index} 在 WAL 里，却还没进 db。`,
-  'recovery-restart': ({ member }) => p`${b`${name(member)} 重启。`}从 db 重建索引，从 WAL 重建日志。`,
+    p`${b`${name(member)} 宕机，内存清空。`}条目 ${index} 仍在磁盘上的 WAL 里。`,
+  'recovery-restart': ({ member }) => p`${b`${name(member)} 重启。`}它重放 WAL，在内存中重建日志。`,
   'recovery-apply': ({ member, index, key, value }) =>
     p`${b`${name(member)} 重新应用条目 ${index}。`}${quote(key)}又是${quote(value)}了。`,
-  'recovery-rule': () => p`${b`写入只要在 WAL 落盘，宕机也不会丢。`}db 可以之后再追上。`,
+  'recovery-rule': () => p`${b`写入只要在 WAL 落盘，宕机也不会丢。`}重启时会从 WAL 读回来。`,
   'recovery-what-if': () => p`如果 fsync 还没完成呢？`,
   'unsynced-append': ({ member, index }) =>
     p`${b`${name(member)} 把条目 ${index} 追加到 WAL。`}fsync 还没完成。`,

@@ -66,6 +66,8 @@ export type FeaturedPart =
   | 'internal-entries'
   /** A member's overview shows its four structures at once, without dimming any. */
   | 'storage'
+  /** A member's overview shows only `entry` and the few before it, in memory and in the WAL. */
+  | 'recovery'
   /** The read line shows the current revision. */
   | 'current-revision'
   /** Even a bare revisions close-up has the db's rows. */
@@ -76,7 +78,7 @@ export type FeaturedPart =
   | 'db-file'
   /** The WAL close-up shows only the open segment and its successor, with the bytes beyond the limit. */
   | 'open-segment'
-  /** The WAL close-up shows the snapshot counter and the db, and the snapshot as a file or, in a spotlight, as a large sheet. */
+  /** The WAL close-up shows the snapshot counter and the db, and the snapshot as a file or, in a spotlight, as a large flag. */
   | 'snapshot'
   /** The WAL close-up shows the purge's timer and bracket. */
   | 'purge'

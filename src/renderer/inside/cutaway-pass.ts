@@ -16,12 +16,13 @@ import { layoutPieces, logCellBox } from './pieces.ts'
 import { findFirstShownIndex } from '../storage/first-shown-index.ts'
 import { measureQuadrants, quadrantBox } from './quadrants.ts'
 import { ackBarEnd, raftLogMarks } from './raft-log.ts'
+import { recoveryMarks } from './recovery.ts'
 import { dimmingOf, shiftOf } from './subject.ts'
 import { blendStates, findPhase } from '../storage/choreography.ts'
 import { OVERVIEW_CHOREOGRAPHY, type OverviewBlend } from './transitions.ts'
 import { walMarks } from './wal.ts'
 import { DASH, FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
-import { isSpotlight } from '../shared/emphasis.ts'
+import { isFeatured } from '../shared/emphasis.ts'
 import { powerButtonMarks } from '../ring/power-button.ts'
 
 const CONTENT_FADE_IN: Interval = { from: 0.6, to: 1 }
@@ -58,7 +59,7 @@ export function findCutawayPoint(
   const cutaway = context.layout.cutaways?.find(({ member, openness }) => member === name && openness === 1)
   const last = context.world.members.find((member) => member.name === name)?.last.index
   if (cutaway === undefined || last === undefined) return null
-  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context), isSpotlight(context))
+  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context))
   const { x, y } =
     what === 'ack'
       ? ackBarEnd(quadrants)
@@ -72,7 +73,7 @@ function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
   const { member: name, openness } = cutaway
   const id = `cutaway:${name}`
   const box = currentCutawayBox(cutaway)
-  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context), isSpotlight(context))
+  const quadrants = measureQuadrants(cutaway, findFirstShownIndex(context), isFeatured(context, 'recovery'))
   const steps = context.storage?.at(-1)?.view.member === name ? context.storage : []
   const blend = blendStates(steps, layoutPieces(quadrants), OVERVIEW_CHOREOGRAPHY, context)
   const member = context.world.members.find((one) => one.name === name)
@@ -113,6 +114,15 @@ function contentMarks(
   const shift = shiftOf(cutaway, context)
   const dark = darknessOf(blend)
   const memory = `M${box.x} ${dividerY}V${box.y + CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER}-${CORNER}h${box.width - 2 * CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER} ${CORNER}V${dividerY}Z`
+  const isRecovery = isFeatured(context, 'recovery')
+  const background = [
+    shapeMark('memory', memory, { fill: 'bg2' }),
+    ...(dark > 0
+      ? [shapeMark('memory:dark', memory, { fill: isRecovery ? 'bad-fill' : 'bg3', opacity: dark })]
+      : []),
+    shapeMark('memory:line', `M${box.x} ${dividerY}h${box.width}`, { stroke: 'i1', width: STROKE.regular }),
+  ]
+  if (isRecovery) return [...background, ...recoveryMarks(interior, dark)]
   const parts = (['log', 'index', 'wal', 'db'] as const).flatMap((part) => {
     const isLog = part === 'log' || part === 'wal'
     if (isNarrow && !quadrants.isBare && shift === (isLog ? box.width : 0)) return []
@@ -128,22 +138,16 @@ function contentMarks(
       ...(dimming > 0 ? [veil] : []),
     ]
   })
-  // In a demo, the empty memory is drawn large and red.
-  const isDemo = isSpotlight(context)
   const empty = {
     x: box.x + box.width / 2,
     y: (quadrants.memoryTitleY + dividerY) / 2,
     anchor: 'middle',
-    ...(isDemo ? ({ size: 40, weight: WEIGHT.bold, fill: 'bad' } as const) : { size: 20 }),
+    size: 20,
     opacity: progressIn(EMPTY_LABEL_FADE_IN, dark),
   } as const
   const { content, overlay } = splitOverlay([...parts, ...applyArrowMarks(interior, 1 - dark)])
   return [
-    shapeMark('memory', memory, { fill: 'bg2' }),
-    ...(dark > 0
-      ? [shapeMark('memory:dark', memory, { fill: isDemo ? 'bad-fill' : 'bg3', opacity: dark })]
-      : []),
-    shapeMark('memory:line', `M${box.x} ${dividerY}h${box.width}`, { stroke: 'i1', width: STROKE.regular }),
+    ...background,
     ...fittingLabel('memory:empty', [context.t('memoryEmpty')], box.width, empty),
     ...transformMarks(content, { x: -shift, y: 0 }),
     ...mediumMarks(interior),
@@ -162,7 +166,7 @@ function darknessOf(blend: OverviewBlend): number {
 function headingMarks(part: StoragePart, { context, quadrants }: Interior): readonly Mark[] {
   const { logX, storeX, memoryTitleY, diskTitleY, width, isCompact, isNarrow } = quadrants
   const left = part === 'log' || part === 'wal' ? logX : storeX
-  const directory = (isNarrow && isCompact) || isSpotlight(context) ? undefined : DIRECTORIES[part]
+  const directory = isNarrow && isCompact ? undefined : DIRECTORIES[part]
   const style = {
     y: part === 'log' || part === 'index' ? memoryTitleY : diskTitleY,
     anchor: 'start',
@@ -192,7 +196,7 @@ function headingMarks(part: StoragePart, { context, quadrants }: Interior): read
           }),
         ]),
     textMark(`${part}:title`, title, { ...style, x, weight: WEIGHT.bold }),
-    ...fittingLabel(`${part}:subtitle`, isSpotlight(context) ? [] : [context.t(`${part}Subtitle`)], room, {
+    ...fittingLabel(`${part}:subtitle`, [context.t(`${part}Subtitle`)], room, {
       ...style,
       x: after,
     }),
@@ -202,7 +206,7 @@ function headingMarks(part: StoragePart, { context, quadrants }: Interior): read
 /** Says which side of the line survives a crash. */
 function mediumMarks({ context, quadrants, blend }: Interior): readonly Mark[] {
   const { box, logX, dividerY, memoryTitleY, diskTitleY, footerY, isCompact, isBare } = quadrants
-  const size = isSpotlight(context) && !isCompact ? 17 : FONT_SIZE.tiny
+  const size = FONT_SIZE.tiny
   // The headings of a bare cutaway leave no room beside them.
   const [memoryY, diskY] = isBare
     ? [box.y + 24, footerY]

@@ -5,7 +5,7 @@ import { boxCenter, boxPath, clamp, lerp, lerpPoint, type Point } from '../graph
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { rowLabel, sweptShare } from './key-index.ts'
-import { carry, pieceCellMarks, recede, dotBox, fadeOf, noteMarks, type Interior } from './overview-marks.ts'
+import { carry, pieceCellMarks, dotBox, fadeOf, noteMarks, type Interior } from './overview-marks.ts'
 import {
   elide,
   factLabel,
@@ -19,7 +19,6 @@ import type { Quadrants } from './quadrants.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
 import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
-import { isFeatured } from '../shared/emphasis.ts'
 import { CROSS } from '../shared/glyphs.ts'
 import { keyHue } from '../storage/key-hue.ts'
 
@@ -42,7 +41,6 @@ export function dbMarks(interior: Interior): readonly Mark[] {
     ...snapshotNoteMarks(interior),
     ...frameMarks(interior),
     ...unflushedMarks(interior),
-    ...missingEntryMarks(interior),
     ...blend.all('older').flatMap((older) => olderMarks(older, interior)),
     ...blend.all('row').flatMap((row) => rowMarks(row, interior)),
   ]
@@ -83,24 +81,6 @@ function unflushedMarks({ blend, quadrants, context }: Interior): readonly Mark[
     weight: WEIGHT.bold,
     fill: 'i1',
     opacity: clamp(row.pose.hatch) * fadeOf(row),
-  })
-}
-
-/** In a featured recovery, says that the db lacks the selected entry, while only the WAL has it on disk. */
-function missingEntryMarks({ blend, quadrants, context, selected }: Interior): readonly Mark[] {
-  const { db, wal, member, memory } = blend.view
-  if (!isFeatured(context, 'storage') || selected === null) return []
-  const record = wal.segments.flatMap(({ records }) => records).findLast(({ index }) => index === selected)
-  const entry = record && context.entryAt(selected, record.term, member)
-  if (entry === undefined || db === null || db.consistentIndex >= selected) return []
-  const { storeX, width, leaves } = quadrants
-  return factLabel('db:missing', [context.t('notInDb', { write: context.t('entry', entry) })], width, {
-    x: storeX + width,
-    y: leaves.y + leaves.height + 18,
-    anchor: 'end',
-    size: FONT_SIZE.body,
-    weight: WEIGHT.bold,
-    fill: memory === null ? 'bad' : 'i1',
   })
 }
 
@@ -187,11 +167,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
     row.value ?? '×',
   ].slice(-Math.max(1, Math.floor(pose.height / LINE_HEIGHT)))
   const isSelected = entry !== undefined && row.index === selected
-  const cell = recede(
-    pieceCellMarks(id, pose, keyHue(row.key), lines, exit === undefined ? item : null, isSelected),
-    row.index,
-    interior,
-  )
+  const cell = pieceCellMarks(id, pose, keyHue(row.key), lines, exit === undefined ? item : null, isSelected)
   if (piece.isDeleted) {
     const sweep = findPhase(blend, 'sweep')?.transition
     const isFalling = sweep?.before.db?.rows.some(

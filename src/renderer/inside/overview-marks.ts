@@ -1,6 +1,5 @@
 /** The parts that the overview's four quadrants share. */
 import { easeCubicInOut } from 'd3'
-import { findPhase } from '../storage/choreography.ts'
 import { asOverlay } from '../storage/overlay.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
@@ -27,7 +26,6 @@ import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import { shiftOf } from './subject.ts'
 import type { LivePiece, OverviewBlend, Passage } from './transitions.ts'
-import { isFeatured } from '../shared/emphasis.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { FONT_SIZE, RADIUS, WEIGHT } from '../graphics/measures.ts'
 import { tokenMarks, arrowMarks, fadeInOut } from '../storage/piece-marks.ts'
@@ -36,7 +34,6 @@ const TOKEN_TRAVEL: Interval = { from: 0, to: 0.9 }
 
 const RECEIVER_FADE_IN: Interval = { from: 0.8, to: 1 }
 
-const RECEDED_OPACITY = 0.4
 const ARROW_OPACITY = 0.6
 const TOKEN_START_SCALE = 0.7
 
@@ -70,24 +67,6 @@ export function pieceCellMarks(
       item: item ?? undefined,
     },
   )
-}
-
-/**
- * In a featured recovery, fades the marks of a log entry, or of what it became, unless it is the selected one. From the
- * crash until the end of the replay, all entries matter, so none is faded.
- */
-export function recede(
-  marks: readonly Mark[],
-  index: number,
-  { context, selected, blend }: Interior,
-): readonly Mark[] {
-  const isAside = isFeatured(context, 'storage') && selected !== null && index !== selected
-  if (!isAside) return marks
-  const recovering =
-    blend.view.memory === null
-      ? (findPhase(blend, 'crash')?.progress ?? 1)
-      : 1 - (findPhase(blend, 'replay')?.transition.phases.get('settle') ?? 1)
-  return transformMarks(marks, { x: 0, y: 0, opacity: lerp(RECEDED_OPACITY, 1, recovering) })
 }
 
 /** Draws a note over everything else, with a tip that points down at `at`. It stays within the half that has `at`. */

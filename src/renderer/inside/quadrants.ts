@@ -44,21 +44,19 @@ const NARROW_HEADER = 44
 
 /** The height in pixels of a bare cutaway's WAL and db. */
 const BARE_ROW_HEIGHT = 70
-/** The height in pixels that two tall trays leave for their names, their gaps and a token below them. */
-const TRAY_MARGINS = 110
 /** The height in pixels of a row that is not flushed. */
 const UNFLUSHED_HEIGHT = { bare: 52, regular: 34, compact: 20 }
 
 const cache = new MemoCache<Quadrants>(8)
 
-/** Lays out a cutaway. With `hasTallTrays`, two segments fill the WAL's quadrant. Equal boxes give the same object, as long as it is cached. */
+/** Lays out a cutaway. With `isHalved`, memory and disk are equally high. Equal boxes give the same object, as long as it is cached. */
 export function measureQuadrants(
   cutaway: Pick<Cutaway, 'box' | 'isNarrow' | 'isBare'>,
   firstIndex = 0,
-  hasTallTrays = false,
+  isHalved = false,
 ): Quadrants {
   const { box, isNarrow, isBare = false } = cutaway
-  return cache.getOrCompute(JSON.stringify([box, isNarrow, isBare, firstIndex, hasTallTrays]), () => {
+  return cache.getOrCompute(JSON.stringify([box, isNarrow, isBare, firstIndex, isHalved]), () => {
     const [pad, gutter, keyWidth] = isBare
       ? [10, 0.04 * box.width, 38]
       : isNarrow
@@ -68,7 +66,7 @@ export function measureQuadrants(
     const width = pans ? box.width - 2 * pad : (box.width - 2 * pad - gutter) / 2
     const [top, bottom] = [box.y + (isNarrow ? NARROW_HEADER - 8 : 0), box.y + box.height]
     const isCompact = bottom - top < 470
-    const dividerY = Math.round(top + clamp(0.41 * (bottom - top), 124, 290))
+    const dividerY = Math.round(isHalved ? (top + bottom) / 2 : top + clamp(0.41 * (bottom - top), 124, 290))
     const logX = box.x + pad
     const storeX = logX + (pans ? box.width : width + gutter)
     const memoryTitleY = top + (isCompact ? 21 : 36)
@@ -79,11 +77,7 @@ export function measureQuadrants(
     const lanesY = memoryTitleY + (isCompact ? 8 : 18)
     const waitingHeight = UNFLUSHED_HEIGHT[isBare ? 'bare' : isCompact ? 'compact' : 'regular']
     const walY = diskTitleY + (isCompact ? 4 : 12)
-    const trayHeight = hasTallTrays
-      ? clamp((bottom - walY - TRAY_MARGINS) / 2, 30, BARE_ROW_HEIGHT)
-      : bottom - dividerY < 330
-        ? 30
-        : 38
+    const trayHeight = bottom - dividerY < 330 ? 30 : 38
     return {
       box,
       isNarrow,

@@ -8,13 +8,13 @@ import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from '.
 import { quorumBarMarks, quorumBarWidth } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { entryLines } from '../shared/entry-text.ts'
-import { carry, pieceCellMarks, recede, fadeOf, type Interior } from './overview-marks.ts'
+import { carry, pieceCellMarks, fadeOf, type Interior } from './overview-marks.ts'
 import { factLabel, fallMarks, fittingLabel, slotMarks } from '../storage/piece-marks.ts'
 import { logCellBox } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
-import { isOutlining, isSpotlight } from '../shared/emphasis.ts'
+import { isOutlining } from '../shared/emphasis.ts'
 import { FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.3 }
@@ -126,11 +126,7 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
   } as const
   const style = { y: -pose.height / 2 - 7, size: FONT_SIZE.tiny, mono: true } as const
   const cell = (isListed: boolean): readonly Mark[] => [
-    ...recede(
-      pieceCellMarks(id, pose, term, entryLines(entry, context.t), isListed ? item : null, isSelected),
-      index,
-      interior,
-    ),
+    ...pieceCellMarks(id, pose, term, entryLines(entry, context.t), isListed ? item : null, isSelected),
     textMark(`${id}:index`, String(index), {
       ...style,
       ...(isSelected ? { weight: WEIGHT.bold } : { fill: 'i3' }),
@@ -209,7 +205,7 @@ function countdownMarks({ context, blend, quadrants }: Interior): readonly Mark[
   // The count stays at zero while the snapshot is being saved.
   const isSaving = blend.transitions.some(({ phases }) => phases.has('snapshot'))
   const n = isSaving ? 0 : Math.max(0, memory.snapshotDueAt - memory.applied)
-  if (isSpotlight(context) || (isOutlining(context) && n > MAX_STORY_COUNTDOWN)) return []
+  if (isOutlining(context) && n > MAX_STORY_COUNTDOWN) return []
   const texts =
     n === 0
       ? [context.t('snapshotNow')]

@@ -34,7 +34,7 @@ export function dimmingOf(
   part: StoragePart,
   { subjects = [], age, at, viewMs, emphasis }: DrawInputs,
 ): number {
-  // A story's step has its own caption, which need not be about the last event. Those of a recovery span all quadrants.
+  // A story's step has its own caption, which need not be about the last event.
   if (emphasis.mode === 'outline' || emphasis.parts.includes('storage')) return 0
   return subjects.reduce((before, subject) => {
     const isOver =

@@ -4,9 +4,9 @@ import { splitOverlay } from '../storage/overlay.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
 import type { WalSegmentView } from '../../model/frames/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
-import { shapeMark, termLineColor, transformMarks, type Mark } from '../graphics/mark.ts'
+import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { MONO_CHAR_EMS } from '../graphics/text-width.ts'
-import { carry, pieceCellMarks, recede, type Interior } from './overview-marks.ts'
+import { carry, pieceCellMarks, type Interior } from './overview-marks.ts'
 import {
   damagedRecordMarks,
   fadeInOut,
@@ -17,9 +17,7 @@ import {
   outlineOpacity,
   shortenFileName,
   slotMarks,
-  tokenMarks,
 } from '../storage/piece-marks.ts'
-import { isFeatured, isSpotlight } from '../shared/emphasis.ts'
 import { NAME_HEIGHT } from './pieces.ts'
 import { entryLabel, findEntryBox, findRecordBox, measureReplay } from './raft-log.ts'
 import { entryLines } from '../shared/entry-text.ts'
@@ -52,7 +50,6 @@ export function walMarks(interior: Interior): readonly Mark[] {
       size: FONT_SIZE.tiny,
     }),
     ...trays.flatMap((tray) => trayMarks(tray, interior)),
-    ...selectedRecordMarks(interior),
     ...readHeadMarks(interior),
   ]
 }
@@ -83,9 +80,7 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const states =
     isPurged || damage !== undefined
       ? [context.t(isPurged ? 'deleted' : damage === 'torn' ? 'torn' : 'corrupt')]
-      : isSpotlight(context)
-        ? []
-        : [stateText(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', interior)]
+      : [stateText(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', interior)]
   const records = splitOverlay(opened > 0 ? recordsMarks(tray, box, interior) : [])
   const marks = [
     shapeMark(id, boxPath(box, RADIUS.medium), {
@@ -250,7 +245,7 @@ function entryRecordMarks(
   const gray =
     1 - clamp(Math.min(needed, pose.fill + 0.3, 1 - COVERED_GRAY_SHARE * coveredShare(index, interior)))
   const strike = `M${box.x + 2} ${-box.y - 2}L${lerp(box.x + 2, -box.x - 2, 1 - pose.fill)} ${lerp(-box.y - 2, box.y + 2, 1 - pose.fill)}`
-  const marks = [
+  return [
     ...cell.slice(0, 1),
     ...(gray > 0
       ? [shapeMark(`${id}:gray`, boxPath(box, RADIUS.medium), { fill: 'l1', opacity: gray })]
@@ -258,24 +253,6 @@ function entryRecordMarks(
     ...cell.slice(1),
     ...(pose.fill < 0.99 ? [shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: STROKE.regular })] : []),
   ]
-  return recede(marks, index, interior)
-}
-
-/** In a featured recovery, says below the selected entry's record what it holds. */
-function selectedRecordMarks(interior: Interior): readonly Mark[] {
-  const { blend, quadrants, context, selected } = interior
-  const record = blend.view.wal.segments.at(-1)?.records.findLast(({ index }) => index === selected)
-  const box = record && findRecordBox(interior, record.index)
-  const entry = record && context.entryAt(record.index, record.term, blend.view.member)
-  if (!isFeatured(context, 'storage') || box == null || entry === undefined) return []
-  const token = tokenMarks('wal:selected', context.t('entry', entry), termLineColor(entry.term))
-  const { width = 0, height = 0 } = token[0]?.item?.box ?? {}
-  const { x, y, width: room, height: depth } = quadrants.wal
-  const at = {
-    x: clamp(box.x + box.width / 2, x + width / 2, x + room - width / 2),
-    y: box.y + box.height + 5 + height / 2,
-  }
-  return at.y + height / 2 > y + depth + 8 ? [] : transformMarks(token, at)
 }
 
 /** Draws the read head, which sweeps the WAL from the snapshot on during a replay. */

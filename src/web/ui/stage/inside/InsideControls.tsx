@@ -41,12 +41,14 @@ export function InsideControls({
 }) {
   const line = useApp(({ view }) => view.line)
   const canAct = useCanDragLines()
+  // A featured recovery has no quadrants to open, and no halves to choose from.
+  const hasQuadrants = useApp(({ view }) => view.emphasis?.parts?.includes('recovery') !== true)
   const [cutaway, closeUp] = [layout.cutaways?.at(-1), layout.closeUps?.at(-1)]
   const Handles = closeUp && CLOSE_UP_HANDLES[closeUp.focus]
   return (
     <>
       {closeUp !== undefined && canAct && <CloseUpActions closeUp={closeUp} />}
-      {cutaway !== undefined && <OverviewControls cutaway={cutaway} />}
+      {cutaway !== undefined && hasQuadrants && <OverviewControls cutaway={cutaway} />}
       {!isPlaying && line === null && (
         <div role="group">
           <Parts member={member} items={items} />
