@@ -45,8 +45,8 @@ export interface Grid {
 /** The width in pixels of a lease's countdown, after its key. */
 export const LEASE_WIDTH = 20
 const MAX_LANES = 7
-/** The least width in pixels of a column whose db row still shows a demo's whole value. */
-const MIN_COLUMN_WIDTH = 54
+/** The least width in pixels of a column whose bar still shows a demo's whole value. */
+const MIN_COLUMN_WIDTH = 63
 /** The distance in pixels between the read line and the end of its column. */
 const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
 /** Sizes in pixels. A label is the room for the keys, which has two widths so that it rarely changes. */
