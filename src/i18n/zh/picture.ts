@@ -244,7 +244,7 @@ export const picture: Catalog<'picture'> = {
   memoryName: '内存',
   memoryNote: '宕机即丢失',
   memoryEmpty: '已清空',
-  memoryLost: '宕机，全部丢失',
+  memoryLost: '宕机，内存清空',
   walOnDisk: '磁盘：预写式日志 WAL',
   walOnDiskBrief: '磁盘：WAL',
   replay: '重放',

@@ -85,7 +85,7 @@ export function recoveryMarks(interior: Interior, darkness: number): readonly Ma
   const written = records.find(({ record }) => record.index === featured)
   const syncing = written === undefined || written.exit ? 0 : clamp(20 * (1 - depthOf(written)))
   const { x, scale } = placeCard(0)
-  const style = { x: tray.x, size, weight: WEIGHT.bold, fill: 'i1' } as const
+  const style = { x: quadrants.logX, size, weight: WEIGHT.bold, fill: 'i1' } as const
   return [
     shapeMark('wal:tray', boxPath(tray, RADIUS.large), { fill: 'bg2', stroke: 'i1', width: STROKE.regular }),
     ...slotMarks('wal:slot', boxAround({ x, y: diskY }, scale * CARD.width, scale * CARD.height), 1),
