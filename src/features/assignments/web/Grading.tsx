@@ -162,6 +162,9 @@ function AssignmentResults({
           )}
         </tbody>
       </table>
+      {rows.some((row) => ['partly', 'not'].includes(getGradeOutcome(row))) && (
+        <p className={results.creditNote}>{t('creditNote')}</p>
+      )}
     </div>
   )
 }

@@ -134,6 +134,7 @@ test('one link gives a student their own table, and the submission is graded', a
   await button(page, 'Grade').click()
   await expect(page.getByTestId('task-status')).toContainText('1 of 2 solved it')
   await expect(page.getByRole('rowheader')).toHaveText(['Ada', 'Ada'])
+  await expect(page.getByText(/means no credit.*only limits the term/)).toBeVisible()
   await button(page, 'Ada').last().click()
   await expectLogs(page, termsByName(table))
 })

@@ -83,7 +83,9 @@ const authoring = {
   'broke-start': 'its start differs from the assignment',
   'broke-after': 'scripted actions were left out',
   met: 'met',
-  unmet: 'not met',
+  unmet: 'no credit',
+  creditNote:
+    '“–” means no credit. A condition that only limits the term, or that was true at the start, earns nothing by itself, even if the student saw a ✓.',
   row: (p: { n: number }) => `line ${p.n}`,
   close: 'Close',
   copied: 'Copied',
