@@ -315,6 +315,7 @@ function ghostMarks(name: string, { disc, t, events, joining }: DrawContext): re
 /** Returns the texts for a member's role and term, longest first. Empty if the layers show neither. */
 export function statusTexts(member: MemberView, { t, has, world, disc }: DrawContext): readonly string[] {
   if (isRemovedMember(member)) return [t('removed')]
+  if (member.unstarted && member.isLearner) return [`${t('learner')} · ${t('notStarted')}`, t('learner')]
   if (member.unstarted) return [t('notStarted'), t('new')]
   if (member.status === 'down') return [t('down')]
   const { term } = member

@@ -31,6 +31,11 @@ test.each<[Partial<MemberView>, string[], string[]]>([
   [{ isVoter: false }, ['n1 removed'], ['strike']],
   [{ status: 'down', unstarted: true }, ['n1 not started yet'], []],
   [
+    { status: 'down', unstarted: true, isVoter: false, isLearner: true },
+    ['n1 learner · not started yet'],
+    [],
+  ],
+  [
     { disk: { ...HEALTHY.members[0]!.disk, fsyncMicros: 50_000 } },
     ['n1 follower · term 4', 'slow disk: 50 ms'],
     [],
