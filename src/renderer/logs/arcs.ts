@@ -7,6 +7,7 @@ import {
   boxPath,
   clamp,
   curvePath,
+  distance,
   lerpPoint,
   linePath,
   ORIGIN,
@@ -189,6 +190,15 @@ export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, conte
     end,
     control: { x: Math.max(start.x, end.x), y: flight.type === 'MsgProp' ? (start.y + end.y) / 2 : member.y },
   }
+}
+
+/** Returns whether a box touches a member's disc in the Logs view, where a message can be wider than the room for the arcs. */
+export function coversRowDisc({ x, y, width, height }: Box, { layout, disc }: DrawContext): boolean {
+  if (layout.logs === undefined) return false
+  return [...layout.positions.values()].some((center) => {
+    const nearest = { x: clamp(center.x, x, x + width), y: clamp(center.y, y, y + height) }
+    return distance(center, nearest) < disc.radius + STROKE.highlight
+  })
 }
 
 /**

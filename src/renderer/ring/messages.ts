@@ -24,7 +24,7 @@ import {
 } from '../graphics/geometry.ts'
 import { isFlightRelevantToCaption, isFeatured, isOutlining, showsWritesOnly } from '../shared/emphasis.ts'
 import { findEntrySlot } from './log-tail.ts'
-import { findLineupPath, voteRequestGlyph } from '../logs/arcs.ts'
+import { coversRowDisc, findLineupPath, voteRequestGlyph } from '../logs/arcs.ts'
 import { getLogGrid } from '../logs/grid.ts'
 import { findSnapshotTransfers, transferMarks } from '../logs/transfers.ts'
 import {
@@ -180,15 +180,17 @@ function stillMessageMarks(context: DrawContext, below: readonly Mark[]): readon
       if (track === null) break
       const { start, end, destination } = track
       const heading = pointToward(start, destination, 1)
-      for (const { along, across } of NUDGES) {
+      const spots = NUDGES.flatMap(({ along, across }) => {
         const on = pointOnCurve(start, track.control, end, clamp(shareOf(flight, track, context) + along))
         const at = { x: on.x - (heading.y - start.y) * across, y: on.y + (heading.x - start.x) * across }
         const covered = { ...box, x: at.x + box.x, y: at.y + box.y }
         const isInside = overlapArea(covered, { ...context.size, x: 0, y: 0 }) > 0.99 * box.width * box.height
-        if (!isInside || taken.some((other) => overlapArea(covered, other) > 0)) continue
-        taken.push(covered)
-        return transformMarks(marks, at)
-      }
+        return isInside && taken.every((other) => overlapArea(covered, other) === 0) ? { at, covered } : []
+      })
+      const spot = spots.find(({ covered }) => !coversRowDisc(covered, context)) ?? spots[0]
+      if (spot === undefined) continue
+      taken.push(spot.covered)
+      return transformMarks(marks, spot.at)
     }
     return []
   })
