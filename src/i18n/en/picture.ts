@@ -198,6 +198,7 @@ export const picture = {
   legendCommitIndex: 'commit index',
   legendDurable: 'on disk',
   legendBuffered: 'only in memory',
+  legendInternal: 'internal',
   legendOverwritten: 'overwritten',
   currentTermBrief: 'term',
   votedForBrief: 'vote',

@@ -175,6 +175,7 @@ export const picture: Catalog<'picture'> = {
   legendCommitIndex: '提交索引',
   legendDurable: '已落盘',
   legendBuffered: '只在内存里',
+  legendInternal: '内部条目',
   legendOverwritten: '被覆盖',
   currentTermBrief: '任期',
   votedForBrief: '投给',

@@ -84,15 +84,19 @@ const LIMITS = {
   notation: { radius: 22, arcWidth: 38, gutterWidth: 208 },
 }
 
-/** The narrowest widths in pixels at which a decision's card is laid out: with a comparison, and with quorum bars. */
-export const MIN_CARD_WIDTH = { facts: 210, quorums: 296 }
+/** The narrowest widths in pixels at which a decision's card is laid out: with only numbers, with facts, and with quorum bars. */
+export const MIN_CARD_WIDTH = { numbers: 198, facts: 210, quorums: 296 }
 /** The size in pixels of a card's smallest text at scale 1. */
 export const CARD_MIN_FONT_SIZE = 13
 
-/** Returns the x at which a comparison's card begins, or Infinity if it is not beside the rows. It may be wider than the gutter. */
-export function decisionCardLeft({ gutter, isNarrow }: LogsLayout, minFontSize: number): number {
+/** Returns the x at which a decision's card begins, or Infinity if it is not beside the rows. It may be wider than the gutter. */
+export function decisionCardLeft(
+  { gutter, isNarrow }: LogsLayout,
+  minFontSize: number,
+  kind: keyof typeof MIN_CARD_WIDTH = 'facts',
+): number {
   if (gutter === null || isNarrow) return Infinity
-  const width = (MIN_CARD_WIDTH.facts * minFontSize) / CARD_MIN_FONT_SIZE
+  const width = (MIN_CARD_WIDTH[kind] * minFontSize) / CARD_MIN_FONT_SIZE
   return gutter.x + Math.min(0, gutter.width - width)
 }
 

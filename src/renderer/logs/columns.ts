@@ -169,5 +169,13 @@ function findContext(logs: readonly LogShape[], total: number): readonly number[
   const resumes = logs
     .map(({ firstIndex }) => firstIndex)
     .filter((first) => ends.some((end) => end + 1 < first))
-  return [...ends.map((end) => end + 1), Math.min(...resumes), total - 1, ...ends.map((end) => end - 1)]
+  const next = ends.map((end) => end + 1)
+  // The first entry that an empty log lacks matters less than the newest ones, which added its member.
+  return [
+    ...next.filter((index) => index > 1),
+    Math.min(...resumes),
+    total - 1,
+    ...next,
+    ...ends.map((end) => end - 1),
+  ]
 }

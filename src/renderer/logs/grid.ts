@@ -1,12 +1,12 @@
 import { easeCubicInOut } from 'd3'
 
-import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
+import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { type DrawContext, oncePerDrawing } from '../shared/draw-context.ts'
 import { lerp, type Box } from '../graphics/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
-import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
+import { entryLabels, isClientEntry, isHousekeepingEntry } from '../shared/entry-text.ts'
 import { measureLabeledCell } from '../shared/log-cell.ts'
 import {
   chooseColumns,
@@ -16,7 +16,7 @@ import {
   type LogShape,
   type Span,
 } from './columns.ts'
-import type { LogsLayout } from '../layout/logs-layout.ts'
+import { decisionCardLeft, type LogsLayout } from '../layout/logs-layout.ts'
 import { layoutWrites } from './writes.ts'
 
 /** The grid of the Logs view in one frame. All rows share `edge`, so equal indexes have equal x, also in motion. */
@@ -67,6 +67,8 @@ const MAX_COLUMNS = {
 const MAX_WHOLE_LABEL = 12
 /** The pixels between two cells. */
 const CELL_GAP = { wide: 7, narrow: 3 }
+/** The pixels between the last column and a card. */
+const CARD_MARGIN = 12
 /** In the paper's notation, logs of up to this length are shown whole, as in its Figure 7. */
 const UNFOLDED_LENGTH = 16
 /** The window glides through this many of the latest changes. Only fast playback has more under way. */
@@ -82,6 +84,15 @@ export function showsProgress({ layout, has }: DrawContext): boolean {
 /** Returns whether committed entries are set apart. A story in the paper's notation can leave that out, as the paper does. */
 export function showsCommits({ layout, has }: DrawContext): boolean {
   return layout.logs?.notation !== true || has('commit')
+}
+
+/** Returns whether an entry's cell has no text, because etcd wrote it for its own bookkeeping. */
+export function isBlankEntry(entry: EntryView | undefined, context: DrawContext): boolean {
+  return (
+    isHousekeepingEntry(entry) &&
+    !isFeatured(context, 'internal-entries') &&
+    context.layout.logs?.notation !== true
+  )
 }
 
 /** Returns the y of the headings above the rows. */
@@ -181,6 +192,14 @@ function blendWindows(
     pins = [...indexes, ...pins]
     if (share > 0) steps.push({ request: { ...request, pins }, share: easeCubicInOut(share) })
   }
+  const { callout } = context.motion
+  // A card with quorum bars can be wider than the gutter, so the columns make room for it.
+  if (callout?.blocks.some(({ kind }) => kind === 'quorum') === true) {
+    const width =
+      decisionCardLeft(layout, context.layout.minFontSize, 'quorums') - layout.cells.x - CARD_MARGIN
+    if (width < request.width)
+      steps.push({ request: { ...request, pins, width }, share: easeCubicInOut(callout.presence) })
+  }
   return steps.reduce(
     (soFar, step) => [
       ...soFar.map(({ spans, weight }) => ({ spans, weight: lerp(weight, 0, step.share) })),
@@ -212,9 +231,16 @@ function describeColumns(
     const widths = [...new Map(logs.map((log) => [termAtIndex(log, index), log.name]))].map(
       ([term, name]) => {
         const entry = entryAt(index, term, name)
-        if (entry?.kind !== 'put') return 0
+        const isMemberChange = entry?.kind === 'conf-change' && isClientEntry(entry)
+        if (entry?.kind !== 'put' && !isMemberChange) return 0
         const [label = ''] = entryLabels(entry, context)
-        return measureLabeledCell(label.slice(0, MAX_WHOLE_LABEL), term, cellHeight, minFontSize)
+        return measureLabeledCell(
+          label.slice(0, MAX_WHOLE_LABEL),
+          term,
+          cellHeight,
+          minFontSize,
+          !isMemberChange,
+        )
       },
     )
     return Math.max(...widths) + CELL_GAP[isNarrow ? 'narrow' : 'wide']
@@ -252,8 +278,7 @@ function describeColumns(
     ...(maxColumns < MIN_COLUMNS && { minColumns: Math.ceil(maxColumns) }),
     minPitch: PITCH[notation && isNarrow ? 'minNotation' : 'min'] * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
-    // A projector's large type would leave a lecture too few entries to compare.
-    ...(!notation && context.size.isPresenting !== true && { labelWidth }),
+    ...(!notation && { labelWidth }),
     isThin: (index) => {
       if (!thin.has(index)) thin.set(index, !notation && isThin(index))
       return thin.get(index) === true

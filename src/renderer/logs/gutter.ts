@@ -9,7 +9,7 @@ import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-
 import { votePhase } from './comparison.ts'
 import { CARD_MIN_FONT_SIZE, decisionCardLeft, LINE_HEIGHT, MIN_CARD_WIDTH } from '../layout/logs-layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
-import { getLogGrid, showsCommits, showsProgress, type LogGrid } from './grid.ts'
+import { getLogGrid, isBlankEntry, showsCommits, showsProgress, type LogGrid } from './grid.ts'
 import { strikeMarks } from './overwritten.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
@@ -47,13 +47,14 @@ function cardMarks(callout: OpenCallout, { layout }: LogGrid, context: DrawConte
   }
   const gutter = layout.isWritesOnly && hasQuorums ? overRows : layout.gutter
   if (gutter === null) return null
-  const least = MIN_CARD_WIDTH[hasQuorums ? 'quorums' : 'facts']
+  const hasFacts = callout.blocks.some(({ kind }) => kind === 'fact')
+  const least = MIN_CARD_WIDTH[hasQuorums ? 'quorums' : hasFacts ? 'facts' : 'numbers']
   const fitting = isNarrow ? 1 : gutter.width / Math.max(least, USUAL_CARD_WIDTH)
   const scale = clamp(fitting, context.layout.minFontSize / CARD_MIN_FONT_SIZE, MAX_CARD_SCALE)
   const { marks, box: natural } = calloutMarks(callout, Math.max(least, gutter.width / scale))
   const [width, height] = [natural.width * scale, natural.height * scale]
   const bottom = isNarrow ? context.size.height - 2 : gutter.y + gutter.height
-  // A refused membership change compares no rows, so its larger card may cover them.
+  // A refused membership change compares no rows, so on a narrow stage its larger card may cover them.
   if (height > (hasQuorums ? bottom : bottom - gutter.y)) return null
   const level = isNarrow
     ? gutter.y
@@ -95,6 +96,16 @@ function summaryMarks(
   ]
 }
 
+function hasBlankCell({ rows, spans }: LogGrid, context: DrawContext): boolean {
+  return spans.some(
+    ({ first, isFold }) =>
+      !isFold &&
+      rows.some(({ member }) =>
+        isBlankEntry(context.entryAt(first, termAtIndex(member, first), member.name), context),
+      ),
+  )
+}
+
 /** Explains the cells' states and the paper's markers, as far as there is room beside the clients' cards. */
 export const legendPass: DrawPass = (context) => {
   const grid = getLogGrid(context)
@@ -104,9 +115,9 @@ export const legendPass: DrawPass = (context) => {
   const size = context.layout.minFontSize + 0.5
   const swatch = boxAround(ORIGIN, 16, 12)
   // A swatch has the color of the newest entry that it could stand for.
-  const cell = (id: string, filled: number, hatch: number) => {
+  const cell = (id: string, filled: number, hatch: number, width = swatch.width) => {
     const terms = world.members.map((one) => (filled === 1 ? termAtIndex(one, one.commit) : one.last.term))
-    return logCellMarks(id, swatch, { color: Math.max(1, ...terms), filled, hatch })
+    return logCellMarks(id, { ...swatch, width }, { color: Math.max(1, ...terms), filled, hatch })
   }
   const markers = Object.entries(PROGRESS_MARKERS).map(([name, d]) => ({
     text: name,
@@ -122,6 +133,9 @@ export const legendPass: DrawPass = (context) => {
     ...(showsProgress(context) ? markers : []),
     ...(showsCommits(context) ? [{ text: t('legendCommitted'), marks: cell('legend:committed', 1, 0) }] : []),
     { text: t('legendDurable'), marks: cell('legend:durable', 0, 0) },
+    ...(context.isStill && hasBlankCell(grid, context)
+      ? [{ text: t('legendInternal'), marks: cell('legend:internal', 1, 0, 6) }]
+      : []),
     { text: t('legendBuffered'), marks: cell('legend:buffered', 0, 1) },
     ...(showsCommits(context) ? [{ text: t('legendCommitIndex'), marks: [bar] }] : []),
   ]

@@ -21,6 +21,7 @@ import { hatchMark, logCellMarks, type LogCell } from '../shared/log-cell.ts'
 import {
   getLogGrid,
   headingBaseline,
+  isBlankEntry,
   showsCommits,
   type LogGridRow,
   type LogGrid,
@@ -47,6 +48,8 @@ const SPAN_TEXT_FADE_IN: Interval = { from: 0.6, to: 1 }
 
 /** The opacity of a row that a decision is not about, of the cells of a member that is down, and of the oldest fold. */
 const OPACITY = { bystander: 0.3, down: 0.8, downWrite: 0.6, history: 0.55 }
+/** Indexes that are closer than this read as one number. */
+const MIN_INDEX_GAP_EMS = 0.4
 const FALL_DEGREES = 14
 /** In characters. */
 const USUAL_LABEL_LENGTH = 8
@@ -102,6 +105,9 @@ function indexMarks(
       const x = (left + right) / 2
       const text = texts.find((one) => x + half(one) + 3 <= free && (!isFold || half(one) <= x - left))
       if (text === undefined || presence <= 0.5) return []
+      // Equally narrow columns are labeled like an axis, at every second index.
+      const isCrowded = layout.notation && !isFold && right - left - 2 * half(text) < MIN_INDEX_GAP_EMS * size
+      if (isCrowded && first % 2 === 1) return []
       free = x - half(text)
       const id = `index:${first}${isFold ? `-${last}` : ''}`
       return textMark(id, text, { ...paint, x, mono: true, opacity: 2 * presence - 1 })
@@ -175,8 +181,8 @@ function describeCell(
 ): Pick<LogCell, 'color' | 'text'> | null {
   const { fontSize, layout } = grid
   if (layout.isWritesOnly) return isClientEntry(entry) ? describeWrite(term, entry, box, grid, context) : null
+  if (isBlankEntry(entry, context)) return { color: term }
   const isHousekeeping = isHousekeepingEntry(entry) && !isFeatured(context, 'internal-entries')
-  if (isHousekeeping && !layout.notation) return { color: term }
   const labels = entryLabels(entry, context).slice(0, 1)
   // A write that only stands for an entry of a table of logs would repeat the term.
   const standIn = entryOfTerm(term)

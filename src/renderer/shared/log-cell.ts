@@ -266,10 +266,20 @@ function measureTermIndent(term: number, fontSize: number): number {
   return estimateTextWidth(`t${term}`, fontSize, WEIGHT.bold) + 5
 }
 
-/** Returns the least width in pixels at which a cell of this `height` shows a term and a write's whole `label`. */
-export function measureLabeledCell(label: string, term: number, height: number, minFontSize: number): number {
+/** Returns the least width in pixels at which a cell of this `height` shows a term and a whole `label`. */
+export function measureLabeledCell(
+  label: string,
+  term: number,
+  height: number,
+  minFontSize: number,
+  isData: boolean,
+): number {
   const indent = height >= MIN_TWO_LINE_EMS * minFontSize ? 0 : measureTermIndent(term, minFontSize)
-  return indent + estimateTextWidth(label, minFontSize, WEIGHT.bold, true) + LABEL_MARGIN
+  return (
+    indent +
+    estimateTextWidth(label, minFontSize, isData ? WEIGHT.bold : WEIGHT.regular, isData) +
+    LABEL_MARGIN
+  )
 }
 
 /** Shortens `key=value` to `room` pixels of monospace text, at the key's expense first, since values tell writes apart. */
