@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { readGuide } from '../../src/node/read-guide.ts'
-import { overlapArea } from '../../src/renderer/graphics/geometry.ts'
+import { boxCenter, clamp, distance, overlapArea } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems } from '../../src/renderer/graphics/mark.ts'
 import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
 import { drawStepPoster } from '../../src/renderer/poster/step-poster.ts'
@@ -59,8 +59,12 @@ test.each([
   ['figure-7', 1, /^votedFor/, 'vote L L L – – L L'],
   ['figure-7', 1, /^index:/, '13 12 11 10 9 8 7 6 5 4 3 2 1'],
   ['figure-7', 2, /^nextIndex:f/, '11'],
-  ['figure-7', 3, /^nextIndex:f/, '4'],
-  ['figure-7', 3, /^message:/, '1 4 4 5 5 6 6 6'],
+  ['figure-7', 4, /^nextIndex:f/, '4'],
+  ['figure-7', 4, /^message:/, '1 4 4 5 5 6 6 6'],
+  ['figure-7', 2, /^message:/, '6'],
+  ['figure-7', 6, /^nextIndex:f/, '11'],
+  ['learner', 1, /^member:n4/, 'n4 learner'],
+  ['replace-member', 4, /^entry:n1:.*label/, 'remove n3 add n4 color=red'],
   ['up-to-date-log', 4, /^compared:/, 'older term newer term'],
   ['figure-8', 4, /^lost:S1/, '2 4'],
   ['up-to-date-log', 5, /^lost:.*label/, 'x=1 x=2 x=3'],
@@ -69,18 +73,18 @@ test.each([
 })
 
 test.each([
-  [4, 'f:4 f:5 f:6 f:7 f:8 f:9 f:10 f:11'],
-  [5, 'e:6 e:7'],
-  [6, 'c:11 d:11 d:12'],
+  [5, 'f:4 f:5 f:6 f:7 f:8 f:9 f:10 f:11'],
+  [7, 'e:6 e:7'],
+  [8, 'c:11 d:11 d:12'],
 ])('figure-7, step %i, strikes out %s', (step, entries) => {
   const struck = readMarks('figure-7', step, /^lost:\w+:\d+$/).map(({ id }) => id.replace('lost:', ''))
   expect(struck.join(' ')).toBe(entries)
 })
 
 test.each([
-  [4, 'f', '2 2 2 3 3 3 3 3'],
-  [5, 'e', '4 4'],
-  [6, '[cd]', '6 7 7'],
+  [5, 'f', '2 2 2 3 3 3 3 3'],
+  [7, 'e', '4 4'],
+  [8, '[cd]', '6 7 7'],
 ])('figure-7, step %i, numbers the entries that %s lost', (step, member, terms) => {
   for (const size of SIZES) expect(readTexts('figure-7', step, RegExp(`^lost:${member}:`), size)).toBe(terms)
 })
@@ -91,7 +95,7 @@ test.each([
   ['write-path', 4],
   ['log-truncation', 2],
   ['log-truncation', 4],
-  ['figure-7', 3],
+  ['figure-7', 4],
   ['snapshot-transfer', 4],
 ])('in %s, step %i, what is in flight is framed and covers no entry', (name, step) => {
   for (const size of SIZES) {
@@ -115,6 +119,47 @@ test('figure-8 shows what is committed only after its question', () => {
 })
 
 test.each(SIZES)('figure-7 has its variables and all of its entries at $width px', (size) => {
-  expect(readTexts('figure-7', 3, /^\w+:f:value$/, size)).toBe('8 L 4')
-  expect(readTexts('figure-7', 3, /^entry:d:/, size)).toBe('1 1 1 4 4 5 5 6 6 6 7 7')
+  expect(readTexts('figure-7', 4, /^\w+:f:value$/, size)).toBe('8 L 4')
+  expect(readTexts('figure-7', 4, /^entry:d:/, size)).toBe('1 1 1 4 4 5 5 6 6 6 7 7')
+})
+
+test('figure-7 asks about the extra entries one step before they are deleted', () => {
+  const step = playBuiltInStory('figure-7').steps.findIndex(({ answers }) => answers.length > 0) + 1
+  expect(readTexts('figure-7', step, /^entry:d:1[12]:/)).toBe('7 7')
+  expect(readTexts('figure-7', step + 1, /^lost:d:/)).toBe('7 7')
+})
+
+test('on a phone, figure-7 labels every second index of two digits', () => {
+  expect(readTexts('figure-7', 1, /^index:/, SIZES[3])).toBe('12 10 9 8 7 6 5 4 3 2 1')
+})
+
+test.each(LECTURE)('on a projector, %s has no entry that is shortened or under a card', (name) => {
+  for (const i of playBuiltInStory(name).steps.keys()) {
+    const marks = readMarks(name, i + 1, /./, SIZES[0])
+    const items = listDrawnItems(marks)
+    const cards = items.filter(({ kind }) => kind === 'callout')
+    expect(
+      items.filter(
+        ({ kind, box }) => kind === 'entry' && cards.some((card) => overlapArea(card.box, box) > 0),
+      ),
+    ).toEqual([])
+    expect(
+      marks.filter((mark) => mark.kind === 'text' && mark.id.startsWith('entry:') && mark.text.includes('…')),
+    ).toEqual([])
+  }
+})
+
+test('the legend explains blank cells where there are some', () => {
+  expect(readTexts('replace-member', 1, /^legend:/)).toContain('internal')
+  expect(readTexts('up-to-date-log', 3, /^legend:/)).not.toContain('internal')
+})
+
+test.each(SIZES)('a resting vote request covers no member at $width px', (size) => {
+  const items = listDrawnItems(readMarks('up-to-date-log', 3, /^(member|message):/, size))
+  const { x, y, width, height } = items.find(({ text }) => text?.startsWith('vote?') === true)!.box
+  for (const { box } of items.filter(({ kind }) => kind === 'member')) {
+    const center = boxCenter(box)
+    const nearest = { x: clamp(center.x, x, x + width), y: clamp(center.y, y, y + height) }
+    expect(distance(center, nearest)).toBeGreaterThan(box.width / 2)
+  }
 })
