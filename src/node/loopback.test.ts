@@ -1,5 +1,5 @@
 import { createServer } from 'node:net'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 
 import { reserveTestPorts } from '../../tests/support/ports.ts'
 import { err } from '../base/result.ts'
@@ -9,10 +9,11 @@ import { checkPortsFree, listenOnLoopback, reservePorts } from './loopback.ts'
 const FIRST_EPHEMERAL_PORT = 32_768
 
 test('reserved ports go to no other caller and to no ephemeral socket, although nothing listens on them', async () => {
-  // Without the locks, 50 random blocks would almost certainly include one twice.
-  const ports: number[] = []
-  for (let i = 0; i < 50; i++) ports.push(...(await reserveTestPorts(2)))
-  expect(new Set(ports).size).toBe(100)
+  // Both searches begin at the same block.
+  const random = vi.spyOn(Math, 'random').mockReturnValue(0.999)
+  onTestFinished(() => random.mockRestore())
+  const ports = [...(await reserveTestPorts(2)), ...(await reserveTestPorts(2))]
+  expect(new Set(ports).size).toBe(4)
   expect(Math.max(...ports)).toBeLessThan(FIRST_EPHEMERAL_PORT)
 })
 

@@ -1,4 +1,3 @@
-import { randomInt } from 'node:crypto'
 import { createServer, type AddressInfo, type Server } from 'node:net'
 
 import { err, ok, type Result } from '../base/result.ts'
@@ -43,7 +42,7 @@ export async function checkPortsFree(first: number, count: number): Promise<Resu
  */
 export async function reservePorts(count: number): Promise<Result<readonly number[]>> {
   // With a random start, a leftover client of the last server is unlikely to reach the next one.
-  const start = randomInt(PORT_BLOCKS.count)
+  const start = Math.floor(Math.random() * PORT_BLOCKS.count)
   for (let i = 0; i < PORT_BLOCKS.count && count < PORT_BLOCKS.size; i++) {
     const lockPort = PORT_BLOCKS.first + ((start + i) % PORT_BLOCKS.count) * PORT_BLOCKS.size
     const lock = createPlaceholderServer()
