@@ -21,6 +21,7 @@ export const PHASE_MS = {
     append: 450,
     write: 900,
     rotate: 1300,
+    sync: 900,
     commit: 350,
     apply: 850,
     store: 650,

@@ -2,6 +2,8 @@
 import { range } from 'd3'
 import { expect, test } from 'vitest'
 
+import { defaultAppClusterConfig } from '../../src/model/recording/config.ts'
+import { createPlaygroundRecording, DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { DemoId } from '../../src/model/steps/demos.ts'
 import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { listDrawnItems, type Mark } from '../../src/renderer/graphics/mark.ts'
@@ -16,11 +18,21 @@ const STEP_MS = 400
 const SIZES = [STAGES.desktop, { width: 688, height: 412 }, STAGES.phone]
 
 /** Returns a demo's frames for each of `sizes`. */
-async function film(id: DemoId, sizes = SIZES, stepMs = STEP_MS): Promise<readonly (readonly Mark[])[][]> {
+async function film(
+  id: DemoId,
+  sizes = SIZES,
+  stepMs = STEP_MS,
+  recording = DEFAULT_RECORDING,
+): Promise<readonly (readonly Mark[])[][]> {
   const films = sizes.map((): (readonly Mark[])[] => [])
-  await playDemoFigure(id, stepMs, ({ draw }) => {
-    for (const [i, size] of sizes.entries()) films[i]!.push(draw(size, 'en', false).marks)
-  })
+  await playDemoFigure(
+    id,
+    stepMs,
+    ({ draw }) => {
+      for (const [i, size] of sizes.entries()) films[i]!.push(draw(size, 'en', false).marks)
+    },
+    recording,
+  )
   return films
 }
 
@@ -125,6 +137,26 @@ test('a recovery rests on the empty memory, and then takes its time to carry the
     STEP_MS * frames.filter(isShown).length
   expect(measureMs((marks) => textsOf(marks, /^memory:empty$/).length > 0)).toBeGreaterThan(2500)
   expect(measureMs((marks) => textsOf(marks, /^wal:replay/).length > 0)).toBeGreaterThan(2000)
+})
+
+test('a sole member’s entry reaches the disk before it is drawn as committed', async () => {
+  const recording = createPlaygroundRecording(12, defaultAppClusterConfig(1))
+  const [frames = []] = await film('crash-recovery', [STAGES.desktop], 100, recording)
+  const lastSyncing = frames.findLastIndex((marks) => textsOf(marks, /^wal:fsync/).length > 0)
+  const card = listDrawnItems(frames[lastSyncing]!).findLast(({ kind }) => kind === 'entry')!
+  const firstFilling = frames.findIndex((marks) => marks.some(({ id }) => id === `${card.id}:fill`))
+  expect(firstFilling).toBeGreaterThan(lastSyncing)
+})
+
+test('after a snapshot, a recovery shows only the entries that a restart replays', async () => {
+  const recording = createPlaygroundRecording(12, { ...DEFAULT_RECORDING.config, snapshotCount: 16 })
+  const [frames = []] = await film('crash-recovery', [STAGES.desktop], STEP_MS, recording)
+  const listCards = (kind: string) =>
+    listDrawnItems(frames.at(-1)!).flatMap((item) =>
+      item.kind === kind && item.box.width > 90 ? item.text : [],
+    )
+  expect(listCards('entry')).toEqual(['18', '19', '20'])
+  expect(listCards('wal-record')).toEqual(listCards('entry'))
 })
 
 test('a recovery has at most three labels, and one large entry that returns from the WAL to memory', async () => {

@@ -4,6 +4,7 @@ import type { PlaygroundView } from '../../src/embed/frame-url.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
 import { createEmphasis, listFreePlayParts } from '../../src/model/frames/emphasis.ts'
 import { isCloseUp } from '../../src/model/frames/storage.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { DemoId } from '../../src/model/steps/demos.ts'
 import type { Mark } from '../../src/renderer/graphics/mark.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
@@ -41,8 +42,9 @@ export async function playDemoFigure(
   id: DemoId,
   stepMs: number,
   visit: (frame: FigureFrame) => void,
+  recording = DEFAULT_RECORDING,
 ): Promise<void> {
-  const driver = await driveSession()
+  const driver = await driveSession({ recording })
   const { session } = driver
   await session.playDemo(id)
   let ms = 0

@@ -230,12 +230,12 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`${name(member)} crashes and loses its memory.`} Entry ${index} is still on disk, in the WAL.`,
   'recovery-restart': ({ member }) =>
     p`${b`${name(member)} restarts.`} It replays the WAL to rebuild its log in memory.`,
-  'recovery-apply': ({ member, index, key, value }) =>
-    p`${b`${name(member)} applies entry ${index} again.`} ${code(key)} is ${code(value)} once more.`,
+  'recovery-apply': ({ member, index }) =>
+    p`${b`${name(member)} learns that entry ${index} is committed.`} It applies the write again.`,
   'recovery-rule': () => p`${b`A synced write survives a crash.`} A restart reads it back from the WAL.`,
   'recovery-what-if': () => p`What if the fsync is not done?`,
   'unsynced-append': ({ member, index }) =>
-    p`${b`${name(member)} appends entry ${index} to its WAL.`} The fsync is not done yet.`,
+    p`${b`${name(member)} appends entry ${index} in memory.`} The fsync is not done yet.`,
   'unsynced-crash': ({ index }) =>
     p`${b`The power fails, and entry ${index} vanishes.`} It never reached the disk.`,
   'unsynced-restart': ({ member, last }) =>

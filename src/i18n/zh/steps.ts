@@ -200,12 +200,12 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'recovery-crash': ({ member, index }) =>
     p`${b`${name(member)} 宕机，内存清空。`}条目 ${index} 仍在磁盘上的 WAL 里。`,
   'recovery-restart': ({ member }) => p`${b`${name(member)} 重启。`}它重放 WAL，在内存中重建日志。`,
-  'recovery-apply': ({ member, index, key, value }) =>
-    p`${b`${name(member)} 重新应用条目 ${index}。`}${quote(key)}又是${quote(value)}了。`,
+  'recovery-apply': ({ member, index }) =>
+    p`${b`${name(member)} 得知条目 ${index} 已提交。`}它重新应用这次写入。`,
   'recovery-rule': () => p`${b`写入只要在 WAL 落盘，宕机也不会丢。`}重启时会从 WAL 读回来。`,
   'recovery-what-if': () => p`如果 fsync 还没完成呢？`,
   'unsynced-append': ({ member, index }) =>
-    p`${b`${name(member)} 把条目 ${index} 追加到 WAL。`}fsync 还没完成。`,
+    p`${b`${name(member)} 在内存中追加条目 ${index}。`}fsync 还没完成。`,
   'unsynced-crash': ({ index }) => p`${b`断电了，条目 ${index} 随之消失。`}它还没写上磁盘。`,
   'unsynced-restart': ({ member, last }) => p`${b`${name(member)} 重启并重放 WAL。`}日志只到条目 ${last}。`,
   'unsynced-rule': ({ member, index }) =>

@@ -160,12 +160,7 @@ export interface StorageCaptionFacts {
   'recovery-setup': { readonly member: Name }
   'recovery-crash': { readonly member: Name; readonly index: number }
   'recovery-restart': { readonly member: Name }
-  'recovery-apply': {
-    readonly member: Name
-    readonly index: number
-    readonly key: string
-    readonly value: string
-  }
+  'recovery-apply': { readonly member: Name; readonly index: number }
   'recovery-rule': object
   'recovery-what-if': object
   'unsynced-append': { readonly member: Name; readonly index: number }

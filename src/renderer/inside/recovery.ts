@@ -58,7 +58,9 @@ export function recoveryMarks(interior: Interior, darkness: number): readonly Ma
   const { context, quadrants, blend } = interior
   const { count, size, memoryY, diskY, tray, placeCard } = measureRecovery(quadrants)
   const featured = context.emphasis.entry ?? 0
-  const isShown = ({ index }: TermAndIndex): boolean => index <= featured && index >= featured - count
+  // A restart does not replay what a snapshot covers, so those entries would look lost.
+  const first = Math.max(featured - count, (blend.view.wal.snapshot?.index ?? 0) + 1)
+  const isShown = ({ index }: TermAndIndex): boolean => index <= featured && index >= first
   const replayed = findPhase(blend, 'replay')?.progress ?? 1
   /** Draws a card at a `depth` from 0 in memory to 1 on disk. */
   const place = (piece: LivePiece<'entry' | 'record'>, back: number, depth: number, shown: number) => {

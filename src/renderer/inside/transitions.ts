@@ -19,6 +19,7 @@ export type OverviewBlend = Blend<Piece, Phase>
 function listPhases(change: StorageChange) {
   const { before, after, causes, runs, starts, restores, rotates, applies, compacts } = change
   const saves = causes.includes('snapshot-saved')
+  const commits = (after.memory?.commit ?? 0) > (before.memory?.commit ?? Infinity)
   const ms = PHASE_MS.overview
   return {
     crash: change.crashes && ms.crash,
@@ -31,7 +32,9 @@ function listPhases(change: StorageChange) {
     append: runs && causes.includes('appended') && ms.append,
     write: change.writes && ms.write,
     rotate: rotates && ms.rotate,
-    commit: (after.memory?.commit ?? 0) > (before.memory?.commit ?? Infinity) && ms.commit,
+    // An fsync that completes the quorum, as a sole voter's does, must be seen before its commit.
+    sync: commits && causes.includes('synced') && ms.sync,
+    commit: commits && ms.commit,
     apply: applies && ms.apply,
     store: applies && ms.store,
     sweep: compacts && ms.sweep,
@@ -51,7 +54,11 @@ const TIMING: Readonly<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>
   },
   marker: { move: ['commit', 'append'], exit: ['crash'] },
   tray: { enter: ['rotate'], move: ['rotate', 'release'], exit: ['purge', 'rotate'] },
-  record: { enter: ['crash', 'write', 'snapshot'], move: ['write', 'snapshot'], exit: ['crash', 'repair'] },
+  record: {
+    enter: ['crash', 'write', 'snapshot'],
+    move: ['write', 'snapshot', 'sync'],
+    exit: ['crash', 'repair'],
+  },
   lane: { enter: ['rebuild', 'apply'], move: ['apply'], exit: ['crash', 'apply'] },
   bar: {
     enter: ['store', 'rebuild'],

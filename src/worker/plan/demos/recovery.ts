@@ -88,7 +88,7 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
   // If the WAL also has the commit index, the restart itself applies the entry.
   if (applied.at > replayed.at) {
     playHold(rehearsal, applied, shareWhenSettled('overview', 'applied'))
-    rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CITY_WRITE.key, value: CITY_WRITE.value })
+    rehearsal.endStep({ kind: 'recovery-apply', member, index })
   }
   rehearsal.endStep({ kind: 'recovery-rule' }, replayed)
   rehearsal.whatIf = { kind: 'recovery-what-if' }
