@@ -50,6 +50,7 @@ test('the snapshot rises from its last entry, and takes nothing out of the db', 
     const banners = frames.flatMap((marks) => marks.filter(({ id }) => id === 'wal:banner:26'))
     expect(banners[0]!.scale).toBeLessThan(banners.at(-1)!.scale / 2)
     expect(textsOf(frames.at(-1)!, /^wal:banner/)).toEqual(['Snapshot at 26', '1–26 are already in the db'])
+    expect(textsOf(frames.at(-1)!, /^wal:counter/).join()).toContain('replay')
     for (const marks of frames) {
       const items = listDrawnItems(marks)
       const banner = items.find(({ id }) => id === 'wal:banner:26')?.box

@@ -264,6 +264,7 @@ export const picture = {
   snapFileBrief: (p: { index: number; hex: string }) => `0x${p.hex} = ${p.index}, no keys`,
   noKeysBrief: 'no keys',
   toReplay: (p: { n: number }) => `a restart replays ${p.n} ${pluralize(p.n, 'entry', 'entries')}`,
+  toReplayBrief: (p: { n: number }) => `${p.n} to replay`,
   snapshotNote: (p: { index: number }) => `1–${p.index} are already in the db`,
   noSnapshotYet: 'No snapshot yet, so a restart replays every segment.',
   noSnapshotBrief: 'No snapshot yet',

@@ -140,7 +140,7 @@ export const storageTexts: StorageTexts = {
       const rest =
         e.next > e.last
           ? p`The db already includes entry ${e.last}, so nothing is applied again.`
-          : p`The db lacks ${range(e.next, e.last)}, which it will apply once committed.`
+          : p`The db lacks ${range(e.next, e.last)}, and will catch up to the commit index.`
       return e.isRepaired
         ? p`${b`${memberTextPart(e.member)} restarts, and cuts the torn record off its WAL.`} No fsync had covered that record. The log resumes after entry ${e.last}.`
         : p`${b`${memberTextPart(e.member)} restarts: it rebuilds its index from the db, and its log from the WAL.`} ${rest}`

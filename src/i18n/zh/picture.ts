@@ -237,6 +237,7 @@ export const picture: Catalog<'picture'> = {
   snapFileBrief: (p) => `0x${p.hex} = ${p.index}，不含键`,
   noKeysBrief: '不含键',
   toReplay: (p) => `重启要重放 ${p.n} 个条目`,
+  toReplayBrief: (p) => `要重放 ${p.n} 条`,
   snapshotNote: (p) => `条目 1–${p.index} 已在 db 里`,
   noSnapshotYet: '还没有快照，重启时要重放所有的段。',
   noSnapshotBrief: '还没有快照',

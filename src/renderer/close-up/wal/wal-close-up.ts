@@ -91,7 +91,7 @@ function counterMarks({ context, geometry, blend }: WalPicture): readonly Mark[]
   const style = { y: box.y + box.height / 2 + BASELINE_EMS * font.label, size: font.label }
   const counts = [
     context.t(geometry.isTerse ? 'toReplay' : 'sinceSnapshot', { n }),
-    context.t('sinceSnapshotBrief', { n }),
+    context.t(geometry.isTerse ? 'toReplayBrief' : 'sinceSnapshotBrief', { n }),
   ]
   const limits = isDue
     ? [context.t('snapshotDue', { limit }), context.t('snapshotDueBrief')]
