@@ -278,7 +278,8 @@ function describeColumns(
     ...(maxColumns < MIN_COLUMNS && { minColumns: Math.ceil(maxColumns) }),
     minPitch: PITCH[notation && isNarrow ? 'minNotation' : 'min'] * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
-    ...(!notation && { labelWidth }),
+    // In a projector's large type, whole labels leave few entries. Only a story says which of them matter.
+    ...(!notation && (context.size.isPresenting !== true || !context.isFreePlay) && { labelWidth }),
     isThin: (index) => {
       if (!thin.has(index)) thin.set(index, !notation && isThin(index))
       return thin.get(index) === true
