@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 
+import { driveSession } from '../../../../tests/support/session-driver.ts'
 import { ScrubSeekQueue } from './playhead-methods.ts'
 
 test('a drag seeks one position at a time, and skips those that it has passed or canceled', async () => {
@@ -12,4 +13,17 @@ test('a drag seeks one position at a time, and skips those that it has passed or
   await Promise.resolve()
   queue.seekTo(5)
   expect(sought).toEqual([1, 3, 5])
+})
+
+test('each step starts where the previous one ends, even before the worker has answered', async () => {
+  const { session } = await driveSession({ play: false })
+  onTestFinished(() => session.dispose())
+  const start = session.currentPos()
+  const stepBack = () => session.step(-1, 'message')
+  await Promise.all([stepBack(), stepBack(), stepBack()])
+  const afterQuickSteps = session.currentPos()
+
+  await session.seek(start)
+  for (let i = 0; i < 3; i++) await stepBack()
+  expect(afterQuickSteps).toEqual(session.currentPos())
 })

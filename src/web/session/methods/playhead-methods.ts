@@ -65,8 +65,20 @@ export function createPlayheadMethods(
   player: StepActor,
 ): PlayheadMethods {
   const seekPos = (pos: Pos): Promise<unknown> => run.seek({ kind: 'pos', pos })
-  /** Settles after all seeks so far. A relative move waits for it, so that it starts where they end. */
-  let lastSeek = Promise.resolve()
+  let lastMove: Promise<unknown> = Promise.resolve()
+  /**
+   * Runs a move after all earlier moves and changes. A relative move must start where they end, and a jump within the
+   * loaded frames must not overtake a seek that the worker is still answering.
+   */
+  const queueMove = async (move: () => Promise<unknown>): Promise<void> => {
+    const moving = lastMove.then(() => run.settled()).then(move)
+    lastMove = moving.catch(() => undefined)
+    await moving
+  }
+  /** The pause does not wait for earlier moves, or it could override a later press of Play. */
+  const pauseAndMove = async (move: () => Promise<unknown>): Promise<void> => {
+    await Promise.all([run.settled().then(() => modes.send({ type: 'PAUSE' })), queueMove(move)])
+  }
   const scrubber = new ScrubSeekQueue(async (at) => {
     await seekPos(posAtEndOfInstant(instantOf(at)))
     frames.seekPhase(at)
@@ -94,36 +106,21 @@ export function createPlayheadMethods(
         isHeld = false
       }
     },
-    step: async (n, unit) => {
-      await lastSeek
-      await run.settled()
-      modes.send({ type: 'PAUSE' })
-      if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.currentPos(), n, unit })
-    },
+    step: (n, unit) =>
+      pauseAndMove(async () => {
+        if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.currentPos(), n, unit })
+      }),
     currentPos: () => frames.currentPos(),
-    seek: (to) => {
-      // A jump within the loaded frames must not overtake an earlier seek that the worker is still answering.
-      const seeking = lastSeek.then(async () => {
-        await run.settled()
+    seek: (to) =>
+      queueMove(async () => {
         const pos =
           comparePos(to, START_POS) === 0 || isMidInstant(to.at) ? posAtEndOfInstant(instantOf(to.at)) : to
         if (!frames.jump(pos)) await seekPos(pos)
         frames.seekPhase(to.at)
-      })
-      lastSeek = seeking.catch(() => undefined)
-      return seeking
-    },
-    pickRequest: async (span) => {
-      await lastSeek
-      await run.settled()
-      await run.pick(span)
-    },
-    seekLandmark: async (direction, what) => {
-      await lastSeek
-      await run.settled()
-      modes.send({ type: 'PAUSE' })
-      await run.seek({ kind: 'landmark', from: frames.currentPos(), direction, what })
-    },
+      }),
+    pickRequest: (span) => queueMove(() => run.pick(span)),
+    seekLandmark: (direction, what) =>
+      pauseAndMove(() => run.seek({ kind: 'landmark', from: frames.currentPos(), direction, what })),
     scrubStart: () => modes.send({ type: 'SCRUB_START' }),
     scrub: (at) => {
       const to = Math.max(0, at)
