@@ -60,3 +60,17 @@ test('the arrow keys step through a followed write, and each storage stage has a
   await page.getByRole('button', { name: 'Why?' }).click()
   await expect(page.getByRole('heading', { name: 'What does fsync do?' })).toBeVisible()
 })
+
+test('a control that loads on demand takes its keys from the moment it appears', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&motion=reduced`)
+  await page.getByRole('button', { name: 'Write a key', exact: true }).click()
+  await page.evaluate(() => {
+    new MutationObserver((_, observer) => {
+      if (document.querySelector('[aria-label="Next stage"]') === null) return
+      observer.disconnect()
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))
+    }).observe(document.body, { subtree: true, childList: true })
+  })
+  await page.getByRole('button', { name: 'Follow this write' }).click()
+  await expect(stage(page)).toHaveText(/^2 of 8/)
+})

@@ -1,4 +1,4 @@
-import { type CSSProperties, use, useCallback, useState, useEffect } from 'react'
+import { use, useCallback, useLayoutEffect, useState, type CSSProperties } from 'react'
 
 import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useIsLive, useStorySelector } from '../session/session-context.tsx'
@@ -146,7 +146,7 @@ const MIN_KEYBOARD_HEIGHT = 150
  */
 function useAreaAboveKeyboard(): VisibleArea | null {
   const [area, setArea] = useState<VisibleArea | null>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const viewport = window.visualViewport
     if (viewport === null) return
     let fullSize = { width: innerWidth, height: innerHeight }

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react'
+import { useLayoutEffect, useRef } from 'react'
 
 import { START_POS } from '../../model/position.ts'
 import { KEYMAP } from '../session/keymap.ts'
@@ -127,7 +127,7 @@ function press(key: string): void {
  */
 function useTakesSpace(): (target: EventTarget | null) => boolean {
   const clickedControl = useRef<Element | null>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const touch = (event: Event): void => void (clickedControl.current = closestControl(event.target))
     const leave = (event: FocusEvent): void => {
       if (closestControl(event.target) === clickedControl.current) clickedControl.current = null

@@ -1,5 +1,5 @@
 import { Delete, Plus, X } from 'lucide-react'
-import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react'
 
 import { MAX_ENTRIES, MAX_NAME_LENGTH, type LogRow, type LogTable } from '../../../model/raft-logs/table.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
@@ -57,7 +57,7 @@ export function LogGrid({
     takesFocus.current = false
   })
   // Close on a click, not on blur: the keypad's removal moves what is below it, and the click would then miss.
-  useEffect(() => {
+  useLayoutEffect(() => {
     const onClick = (event: MouseEvent): void => {
       if (editor.current !== null && !event.composedPath().includes(editor.current)) setEditing(false)
     }

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useLayoutEffect, useState } from 'react'
 
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { useT } from '../../ui/kit/use-t.ts'
@@ -15,7 +15,7 @@ export function DropTarget() {
   const isLive = useIsLive()
   const [isDragging, setDragging] = useState(false)
   const [dropped, setDropped] = useState<readonly DroppedItem[] | null>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const over = (event: DragEvent): void => {
       if (!isFileDrag(event)) return
       // Otherwise the browser would navigate to the dropped file.

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useState } from 'react'
+import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react'
 
 import type { DataDirProblem } from '../../../model/recording/data-dirs.ts'
 import { OPENED_FILES_SEED, type OpenFilesResponse } from '../../../model/protocol/queries.ts'
@@ -49,7 +49,7 @@ export function OpenFilesDialog({
   }, [session, items])
 
   // While it is open, the dialog takes drops before the page does.
-  useEffect(() => {
+  useLayoutEffect(() => {
     const drop = (event: DragEvent): void => {
       if (!isFileDrag(event)) return
       event.preventDefault()

@@ -1,6 +1,6 @@
 import {
-  useEffect,
   useEffectEvent,
+  useLayoutEffect,
   useRef,
   type KeyboardEvent,
   type PointerEvent,
@@ -49,7 +49,7 @@ export function useSequenceGestures(ref: RefObject<HTMLElement | null>, target: 
     if (isZoom) target.move(0, Math.exp(-clamp(deltaY, -30, 30) / 100), toLocalPoint(event, element).x)
     else target.move(-event.deltaX - deltaY)
   })
-  useEffect(() => {
+  useLayoutEffect(() => {
     const element = ref.current
     if (element === null) return
     const listener = (event: WheelEvent): void => handleWheel(event, element)

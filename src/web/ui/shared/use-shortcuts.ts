@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent } from 'react'
+import { useEffectEvent, useLayoutEffect } from 'react'
 
 import { matchBindings, OVERRIDING_SCOPES, type KeyBinding, type Keymap } from '../../session/keymap.ts'
 import { readBrowserStorage, writeBrowserStorage } from '../../session/store/browser-storage.ts'
@@ -39,7 +39,8 @@ export function useShortcuts<K extends Keymap>(
       return action ? [{ binding, action }] : []
     })
   })
-  useEffect(() => {
+  // A passive effect could run after the component is painted, and a key pressed in between would go to another scope.
+  useLayoutEffect(() => {
     const source = (event: KeyboardEvent) => listShortcuts(event)
     sources.add(source)
     // Adding a listener again has no effect.

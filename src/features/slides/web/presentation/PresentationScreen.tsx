@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useLayoutEffect, useState } from 'react'
 
 import { useSession } from '../../../../web/session/session-context.tsx'
 import { LazyHelpDialog } from '../../../../web/layouts/regions/lazy-help-dialog.ts'
@@ -15,7 +15,7 @@ export function PresentationScreen() {
   const session = useSession()
   const [help, setHelp] = useState(false)
   useKeyboardShortcuts(() => setHelp(true))
-  useEffect(() => {
+  useLayoutEffect(() => {
     // Escape exits fullscreen without firing a key event, so listen for the exit itself.
     const onFullscreenChange = (): void => {
       if (document.fullscreenElement !== null) return

@@ -1,4 +1,12 @@
-import { useEffect, useMemo, useRef, useState, type PointerEvent, type ReactNode } from 'react'
+import {
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type PointerEvent,
+  type ReactNode,
+} from 'react'
 
 import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 import { useActionsLocked, useUiModeSelector } from '../../../session/session-context.tsx'
@@ -144,7 +152,7 @@ function useStableView(consoleView: ConsoleView | null): ConsoleView | null {
 function useStickToBottom(content: string) {
   const body = useRef<HTMLDivElement>(null)
   const atEnd = useRef(true)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const element = body.current
     if (element === null) return
     const handleScroll = (): void => {

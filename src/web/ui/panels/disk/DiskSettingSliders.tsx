@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
 import { useSession, useActionsLocked } from '../../../session/session-context.tsx'
@@ -85,7 +85,7 @@ function StepSlider({ name, hint, values, value, format, onChange }: StepSliderP
   useEffect(() => {
     latest.current = { steps, value, onChange }
   })
-  useEffect(() => {
+  useLayoutEffect(() => {
     const input = ref.current
     if (input === null) return
     // React's onChange fires throughout a drag, while the native `change` event fires on release.

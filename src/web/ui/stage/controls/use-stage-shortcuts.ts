@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react'
+import { useLayoutEffect, useRef } from 'react'
 
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { isInFlight, type World } from '../../../../model/frames/world.ts'
@@ -109,7 +109,7 @@ export function useStageShortcuts(
     if (member !== undefined) playAction(session, () => session.act(createPowerInput(member)))
   }
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     const moved = (): void => {
       dismissed.current = null
     }

@@ -264,7 +264,7 @@ function useFocusReturn(table: RefObject<HTMLElement | null>, hasCard: boolean):
       table.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true })
   }, [table, hasCard, hasWhyCard])
   // A focused cell holds playback, which would surprise a user who has switched to the pointer.
-  useEffect(() => {
+  useLayoutEffect(() => {
     const forget = (): void => {
       isOpener.current = false
     }
