@@ -1,5 +1,6 @@
 import { test as base, expect, type BrowserContext, type Page } from '@playwright/test'
 
+import { addLag } from './lag.ts'
 import { serveSite } from './servers.ts'
 import { openVisualTestPage } from './visual-page.ts'
 
@@ -32,6 +33,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   visits: ['again', { option: true }],
   context: async ({ context, visits }, use) => {
     if (visits === 'again') await context.addInitScript(RETURNING_VISITOR_SCRIPT)
+    if (process.env.TEST_LAG_MS) await addLag(context, Number(process.env.TEST_LAG_MS))
     await use(context)
     // The context is reused, and a page that still plays would slow down the next test.
     const [first, ...others] = context.pages()

@@ -106,18 +106,25 @@ async function runStage(stage) {
   return { stage, passed, failures, skipped, seconds: Math.round((Date.now() - started) / 1000) }
 }
 
-/** Reads a JUnit report. A failure is the test's name, followed by the start of its error. */
+/** Reads a JUnit report. A failure is the test's name, followed by a summary of its error. */
 function readReport(file) {
   const document = new DOMParser().parseFromString(readFileSync(file, 'utf8'), 'text/xml')
   const report = { passed: 0, failures: /** @type {string[]} */ ([]), skipped: /** @type {string[]} */ ([]) }
   for (const test of document.querySelectorAll('testcase')) {
     const name = `${test.getAttribute('classname')} › ${test.getAttribute('name')}`
     const error = test.querySelector('failure, error')
-    if (error !== null) report.failures.push([name, ...error.textContent.trim().split('\n', 15)].join('\n'))
+    if (error !== null) report.failures.push([name, ...summarizeError(error.textContent)].join('\n'))
     else if (test.querySelector('skipped') !== null) report.skipped.push(name)
     else report.passed++
   }
   return report
+}
+
+/** Returns the first lines of an error, and its first stack frames, which say which assertion failed. */
+function summarizeError(text) {
+  const lines = text.trim().split('\n')
+  const frames = lines.splice(15).filter((line) => /^\s*(at|❯) /.test(line))
+  return [...lines, ...frames.slice(0, 3)]
 }
 
 function formatCounts(results) {
