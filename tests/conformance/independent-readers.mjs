@@ -4,7 +4,8 @@ import { fileURLToPath } from 'node:url'
 
 import { openDataDirs } from '../../src/etcd/datadir/open-data-dirs.ts'
 import { readDataFiles } from '../../src/node/cli/data-dir-run.ts'
-import { countByName, describeDataDir, unwrap } from '../support/real-files.ts'
+import { countByName, describeDataDir } from '../support/real-files.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 /**
  * Folder of `waldump.py` and `boltdump.py`, which parse WAL and bbolt files and share no code with the engine. Their

@@ -15,8 +15,8 @@ import {
   describeServedState,
   readFixtureArchive,
   startFromFiles,
-  unwrap,
 } from '../support/real-files.ts'
+import { unwrap } from '../support/unwrap.ts'
 import { runSimFor } from '../support/runs.ts'
 import { IS_NIGHTLY_SCALE } from '../support/scale.ts'
 

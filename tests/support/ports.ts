@@ -1,8 +1,7 @@
 import { reservePorts } from '../../src/node/loopback.ts'
+import { unwrap } from './unwrap.ts'
 
 /** Reserves `count` loopback ports for servers that start later. Throws if none are free. */
 export async function reserveTestPorts(count: number): Promise<readonly number[]> {
-  const ports = await reservePorts(count)
-  if (!ports.ok) throw new Error(ports.error)
-  return ports.value
+  return unwrap(await reservePorts(count))
 }

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { byteSourceFromArray } from '../../src/base/byte-source.ts'
 import { decodeUtf8, EMPTY_BYTES, encodeUtf8, equalBytes, isAllZeros } from '../../src/base/bytes.ts'
 import { ID_NONE, idToHex } from '../../src/base/id64.ts'
-import type { Result } from '../../src/base/result.ts'
 import { openBolt } from '../../src/etcd/backend/bolt-reader.ts'
 import { decodeKeyBucketRow } from '../../src/etcd/backend/key-rows.ts'
 import { extractIfArchive } from '../../src/etcd/datadir/archive.ts'
@@ -21,11 +20,7 @@ import type { ReleaseName } from '../../src/model/releases/releases.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { parseJsonWith64BitIds } from './json-ids.ts'
 import { runSimTo } from './runs.ts'
-
-export function unwrap<T>(result: Result<T>): T {
-  if (!result.ok) throw new Error(result.error)
-  return result.value
-}
+import { unwrap } from './unwrap.ts'
 
 const ARCHIVES = new Map<string, readonly DataDirFile[]>()
 

@@ -28,7 +28,7 @@ export async function startPageTestSession(limits: Partial<InputLogLimits> = {})
   })
   if (!started.ok) throw new Error(started.error)
   const { cluster } = started.value
-  while (cluster.sim.members.some(({ name }) => cluster.portState(name) !== 'open')) await sleep(20)
+  while (!started.value.isServing()) await sleep(20)
   const leader = (): string => cluster.sim.leader()?.name ?? ''
   const send = (request: ClientRequest): Promise<ServerResponse> =>
     new Promise(
