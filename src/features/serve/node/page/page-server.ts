@@ -1,11 +1,8 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { WebSocketServer, type WebSocket } from 'ws'
-import { execFile } from 'node:child_process'
-import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, utimes } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { promisify } from 'node:util'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
 
 import { createStaticFileHandler } from '../../../../node/static-files.ts'
 import { formatHashParams } from '../../../../base/hash-params.ts'
@@ -23,6 +20,7 @@ import type { LiveCluster } from '../live-cluster.ts'
 import { listenOnLoopback, LOOPBACK_HOST } from '../../../../node/loopback.ts'
 import { InputLog, type InputLogLimits } from './input-log.ts'
 import { PageActions, parsePageMessage } from './page-actions.ts'
+import { findSiteFolder } from './site-folder.ts'
 
 export const MAX_PAGES = 8
 export const MAX_MESSAGE_BYTES = 512 * 1024
@@ -165,55 +163,6 @@ function authorizeSocket(request: IncomingMessage, token: string): number | null
   return hasToken && hasOwnHost(request) && origin === `http://${host}` && path === SOCKET_PATH
     ? Number(from)
     : null
-}
-
-const VITE_CONFIG = 'vite.config.ts'
-/** The folder for builds. It is not `dist`, which another process may be serving. */
-const CACHE = 'node_modules/.cache/etcdscope'
-const SOURCE_FOLDERS = ['src', 'guide']
-/** Matches the paths in those folders that are not part of the site. */
-const NOT_IN_SITE = /\.test\.|README|(^|[/\\])(node|tests|e2e|bench)[/\\]/
-
-/**
- * Returns the folder of the built site. If `dist` is missing or older than the sources, first builds
- * one in a child process. Rejects if that fails.
- */
-async function findSiteFolder(notify: (sentence: string) => void, signal: AbortSignal): Promise<string> {
-  const root = fileURLToPath(new URL('../../../../..', import.meta.url))
-  const startedAt = new Date()
-  const changedAt = await findLatestChange(root)
-  const cached = join(root, CACHE, 'site')
-  for (const folder of [join(root, 'dist'), cached])
-    if ((await modifiedAt(join(folder, 'index.html'))) >= changedAt) return folder
-
-  notify('Building the page, which takes a few seconds.')
-  await mkdir(dirname(cached), { recursive: true })
-  const built = await mkdtemp(`${cached}-`)
-  try {
-    const args = ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error', '--outDir', built]
-    const env = { ...process.env, NODE_ENV: 'production' }
-    await promisify(execFile)(process.execPath, args, { cwd: root, env, signal })
-    // A file that changed during the build makes it stale.
-    await utimes(join(built, 'index.html'), startedAt, startedAt)
-    await rm(cached, { recursive: true, force: true })
-    await rename(built, cached)
-    return cached
-  } finally {
-    await rm(built, { recursive: true, force: true })
-  }
-}
-
-async function findLatestChange(root: string): Promise<number> {
-  const paths = [VITE_CONFIG, 'index.html']
-  for (const folder of SOURCE_FOLDERS)
-    for (const path of await readdir(join(root, folder), { recursive: true }))
-      if (/\.\w+$/.test(path) && !NOT_IN_SITE.test(path)) paths.push(join(folder, path))
-  return Math.max(...(await Promise.all(paths.map((path) => modifiedAt(join(root, path))))))
-}
-
-/** Returns a file's modification time in milliseconds, or 0 if it does not exist. */
-async function modifiedAt(path: string): Promise<number> {
-  return (await stat(path).catch(() => null))?.mtimeMs ?? 0
 }
 
 /** A page may send this many messages at once, and regains this many per second. */

@@ -1,0 +1,28 @@
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+
+import { buildCached } from './site-folder.ts'
+
+let cache = ''
+beforeEach(async () => void (cache = await mkdtemp(join(tmpdir(), 'etcdscope-cache-'))))
+afterEach(() => rm(cache, { recursive: true }))
+
+const buildFile = (name: string) => (outDir: string) => writeFile(join(outDir, name), '')
+
+test('a slower build leaves the folder that another process is serving', async () => {
+  const folder = await buildCached(cache, 1, async (outDir) => {
+    await buildCached(cache, 1, buildFile('fast'))
+    await buildFile('slow')(outDir)
+  })
+  expect(await readdir(folder)).toEqual(['fast'])
+})
+
+test('a build of newer sources replaces the old one, unless it fails', async () => {
+  await buildCached(cache, 1, buildFile('old'))
+  await expect(buildCached(cache, 2, () => Promise.reject(new Error('broken')))).rejects.toThrow('broken')
+  expect(await readdir(cache)).toEqual(['1'])
+  await buildCached(cache, 2, buildFile('new'))
+  expect(await readdir(cache)).toEqual(['2'])
+})
