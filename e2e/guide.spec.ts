@@ -69,7 +69,10 @@ test('search loads on the first keystroke, and finds glossary terms and error me
   })
   await test.step('an error message opens its scene, whose URL follows the step', async () => {
     await page.getByRole('searchbox').fill('database space exceeded')
-    await guide.getByRole('listitem').getByRole('button').first().click()
+    const firstHit = guide.getByRole('listitem').getByRole('button').first()
+    // The previous results stay until the new ones are ready.
+    await expect(firstHit).toContainText('database space exceeded')
+    await firstHit.click()
     await waitForStep(page)
     await expect(page).toHaveURL(/#scene=space-quota$/)
     await locateNextButton(page).click()

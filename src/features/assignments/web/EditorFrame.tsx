@@ -1,5 +1,5 @@
 import { Check, Copy, X } from 'lucide-react'
-import { useEffect, useRef, type ReactNode, type RefObject } from 'react'
+import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react'
 
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useApp, useSession } from '../../../web/session/session-context.tsx'
@@ -30,7 +30,7 @@ export function EditorPanelFrame({
   const session = useSession()
   // Focus the heading so that keyboard users continue from here.
   const heading = useRef<HTMLHeadingElement>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (document.activeElement?.role !== 'tab') heading.current?.focus()
   }, [])
   return (
@@ -103,7 +103,7 @@ export function PrimaryButton({
   const localRef = useRef<HTMLButtonElement>(null)
   const button = ref ?? localRef
   const takesFocus = autoFocus && onClick !== null
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (takesFocus && hasKeyboard()) button.current?.focus()
   }, [takesFocus, button])
   return (

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useState, type PointerEvent } from 'react'
+import { flushSync } from 'react-dom'
 
 import { useT } from '../../ui/kit/use-t.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
@@ -178,7 +179,8 @@ function useNoticeAutoDismiss() {
   return {
     // A notice that appears under a resting pointer does not count as hovered.
     onPointerMove: ({ movementX, movementY }: PointerEvent) => {
-      if (movementX !== 0 || movementY !== 0) hold(notice?.id ?? null)
+      // React would defer this update, and the timeout could expire first.
+      if (movementX !== 0 || movementY !== 0) flushSync(() => hold(notice?.id ?? null))
     },
     onPointerLeave: () => hold(null),
     onFocus: () => hold(notice?.id ?? null),

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useEffectEvent, useRef } from 'react'
+import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react'
 
 import { findDemoSceneForEvent } from '../../../model/events/event-display.ts'
 import { pageNameToStoryRef } from '../../../story/story-ref.ts'
@@ -53,7 +53,7 @@ export function WhyCard() {
   useShortcuts(KEYMAP, () => ({ closeWhyCard: target !== null && close }))
   useCloseOnPlay(close)
   usePlaybackHold(target !== null)
-  useEffect(() => card.current?.focus({ preventScroll: true }), [why])
+  useLayoutEffect(() => card.current?.focus({ preventScroll: true }), [why])
   if (why === null) return null
   const { title, text } = formatWhyCard(why, t.lang)
   return (

@@ -1,5 +1,5 @@
 import { ArrowLeft, ArrowRight, Check } from 'lucide-react'
-import { useEffect, useRef, type KeyboardEvent } from 'react'
+import { useLayoutEffect, useRef, type KeyboardEvent } from 'react'
 
 import type { Guide } from '../../../story/guide/guide.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
@@ -34,7 +34,7 @@ function SummaryDialog({
   const t = useT('guide')
   const session = useSession()
   const nextButton = useRef<HTMLButtonElement>(null)
-  useEffect(() => nextButton.current?.focus({ preventScroll: true }), [])
+  useLayoutEffect(() => nextButton.current?.focus({ preventScroll: true }), [])
   const next = findNextStory(source, guide)
   const close = (): void => session.setView({ isSummaryOpen: false })
   const goOn = (): void => goToNextStory(session, guide)

@@ -1,4 +1,4 @@
-import { useEffect, useRef, type KeyboardEvent } from 'react'
+import { useLayoutEffect, useRef, type KeyboardEvent } from 'react'
 
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { useSession } from '../../../../web/session/session-context.tsx'
@@ -20,7 +20,7 @@ export function SceneListDialog({
   const t = useT('presentation')
   const session = useSession()
   const list = useRef<HTMLOListElement>(null)
-  useEffect(() => list.current?.querySelector<HTMLElement>('[aria-current]')?.focus(), [])
+  useLayoutEffect(() => list.current?.querySelector<HTMLElement>('[aria-current]')?.focus(), [])
   const move = (event: KeyboardEvent): void => {
     const offset = KEY_OFFSETS[event.key]
     if (offset === undefined) return

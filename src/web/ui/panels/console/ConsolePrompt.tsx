@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
+import { useLayoutEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
@@ -39,7 +39,7 @@ export function ConsolePrompt({
   const showsEndpoints = endpoints.length > 0 && (endpointsToggle ?? mentionsEndpoints(consoleView, draft))
   const open = consoleView.lines.some(({ startedAt, endedAt }) => startedAt !== null && endedAt === null)
   usePlaybackHold(typing && draft !== '' && next === 'command')
-  useEffect(() => onConsoleFocusRequest(() => field.current?.focus()), [])
+  useLayoutEffect(() => onConsoleFocusRequest(() => field.current?.focus()), [])
 
   const write = (text: string): void => {
     setDraft(text)

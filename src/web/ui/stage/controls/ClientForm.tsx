@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { useEffect, useId, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useId, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 
 import { clientDisplayName } from '../../../../i18n/translator.ts'
 import { useT } from '../../kit/use-t.ts'
@@ -102,7 +102,7 @@ function Fields({ world }: { readonly world: World }) {
   const session = useSession()
   const form = useApp((state) => state.view.clientForm)
   const first = useRef<HTMLInputElement>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     first.current?.focus({ preventScroll: true })
     first.current?.select()
   }, [])
