@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { driveSession } from '../../../../tests/support/session-driver.ts'
+import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
+import type { Session } from '../session.ts'
 import { ScrubSeekQueue } from './playhead-methods.ts'
 
 test('a drag seeks one position at a time, and skips those that it has passed or canceled', async () => {
@@ -15,15 +17,39 @@ test('a drag seeks one position at a time, and skips those that it has passed or
   expect(sought).toEqual([1, 3, 5])
 })
 
-test('each step starts where the previous one ends, even before the worker has answered', async () => {
+const stepBack = (session: Session) => session.step(-1, 'message')
+
+/** Steps back in a new playground, and calls `next` before that step has finished. Resolves when both are done. */
+async function stepBackAnd(next: (session: Session) => unknown): Promise<Session> {
   const { session } = await driveSession({ play: false })
   onTestFinished(() => session.dispose())
-  const start = session.currentPos()
-  const stepBack = () => session.step(-1, 'message')
-  await Promise.all([stepBack(), stepBack(), stepBack()])
-  const afterQuickSteps = session.currentPos()
+  const answered = new Promise((resolve) => {
+    const unsubscribe = session.store.subscribe(({ run }, before) => {
+      if (run.epoch === before.run.epoch) return
+      unsubscribe()
+      resolve(next(session))
+    })
+  })
+  await Promise.all([stepBack(session), answered])
+  return session
+}
 
-  await session.seek(start)
-  for (let i = 0; i < 3; i++) await stepBack()
-  expect(afterQuickSteps).toEqual(session.currentPos())
+test('quick steps all count, and those that wait take one request', async () => {
+  const session = await stepBackAnd((one) => Promise.all([stepBack(one), stepBack(one), stepBack(one)]))
+  const end = session.currentPos()
+  expect(end.at).toBeLessThan(PLAYGROUND_START_POS.at)
+  // The load and each seek start an epoch.
+  expect(session.store.getState().run.epoch).toBe(3)
+
+  await session.seek(PLAYGROUND_START_POS)
+  for (let i = 0; i < 4; i++) await stepBack(session)
+  expect(session.currentPos()).toEqual(end)
+})
+
+test.each<[string, (session: Session) => unknown]>([
+  ['an action', (session) => session.act({ kind: 'crash', member: 'n1' })],
+  ['a drag', (session) => session.scrubStart()],
+])('%s drops the steps that still wait', async (_, interrupt) => {
+  const withStep = await stepBackAnd((session) => Promise.all([stepBack(session), interrupt(session)]))
+  expect(withStep.currentPos()).toEqual((await stepBackAnd(interrupt)).currentPos())
 })

@@ -39,7 +39,10 @@ export interface PlayheadMethods {
   hurry(factor: number): void
   /** Suspends playback while the user reads something. Returns a function that releases the hold. */
   hold(): () => void
-  /** Pauses playback and moves `n` steps of the given unit, backward if negative. */
+  /**
+   * Pauses playback and moves `n` steps of the given unit, backward if negative. Steps that still wait for an earlier move
+   * are dropped if the user seeks, steps by another unit or changes the run.
+   */
   step(n: number, unit: PlaybackStepUnit): Promise<void>
   /**
    * Moves the playhead to a position. Seeking to the very start shows the members already started, as after loading.
@@ -79,6 +82,21 @@ export function createPlayheadMethods(
   const pauseAndMove = async (move: () => Promise<unknown>): Promise<void> => {
     await Promise.all([run.settled().then(() => modes.send({ type: 'PAUSE' })), queueMove(move)])
   }
+  /** The steps that wait for their turn. Further ones join them, so that a held key builds no backlog. */
+  let waiting: { readonly n: number; readonly unit: PlaybackStepUnit; readonly changeCount: number } | null =
+    null
+  const step: PlayheadMethods['step'] = (n, unit) => {
+    const { changeCount } = run
+    const earlier = waiting?.unit === unit && waiting.changeCount === changeCount ? waiting.n : 0
+    const steps = { n: earlier + n, unit, changeCount }
+    waiting = steps
+    return pauseAndMove(async () => {
+      if (waiting !== steps || run.changeCount !== changeCount) return
+      waiting = null
+      if (!frames.step(steps.n, unit))
+        await run.seek({ kind: 'step', from: frames.currentPos(), n: steps.n, unit })
+    })
+  }
   const scrubber = new ScrubSeekQueue(async (at) => {
     await seekPos(posAtEndOfInstant(instantOf(at)))
     frames.seekPhase(at)
@@ -106,22 +124,24 @@ export function createPlayheadMethods(
         isHeld = false
       }
     },
-    step: (n, unit) =>
-      pauseAndMove(async () => {
-        if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.currentPos(), n, unit })
-      }),
+    step,
     currentPos: () => frames.currentPos(),
-    seek: (to) =>
-      queueMove(async () => {
+    seek: (to) => {
+      waiting = null
+      return queueMove(async () => {
         const pos =
           comparePos(to, START_POS) === 0 || isMidInstant(to.at) ? posAtEndOfInstant(instantOf(to.at)) : to
         if (!frames.jump(pos)) await seekPos(pos)
         frames.seekPhase(to.at)
-      }),
+      })
+    },
     pickRequest: (span) => queueMove(() => run.pick(span)),
     seekLandmark: (direction, what) =>
       pauseAndMove(() => run.seek({ kind: 'landmark', from: frames.currentPos(), direction, what })),
-    scrubStart: () => modes.send({ type: 'SCRUB_START' }),
+    scrubStart: () => {
+      waiting = null
+      modes.send({ type: 'SCRUB_START' })
+    },
     scrub: (at) => {
       const to = Math.max(0, at)
       if (!frames.jump(posAtEndOfInstant(instantOf(to)))) return scrubber.seekTo(to)

@@ -45,6 +45,8 @@ export interface LiveRunSource {
 export class WorkerRunManager {
   /** The owner of the run, once a live run has been opened. */
   source: LiveRunSource | null = null
+  /** The number of loads and changes requested so far. */
+  changeCount = 0
   private opening: Promise<void> = Promise.resolve()
   private lastChange: Promise<unknown> = Promise.resolve()
 
@@ -77,6 +79,7 @@ export class WorkerRunManager {
   /** Loads another run in the same worker. If it is rejected, the current run stays. */
   async load(recording: unknown, at: Pos | null, options: LoadRecordingOptions = {}): Promise<void> {
     if (this.isLive) return this.notices.showError({ why: 'live-run' })
+    this.changeCount++
     // Like a change, it takes its turn, so that it neither overtakes one nor is overtaken.
     const loaded = Promise.all([this.opening, this.lastChange]).then(() =>
       this.replaceRun(recording, at, options),
@@ -105,6 +108,7 @@ export class WorkerRunManager {
   change<R extends WorkerRequest<keyof RunCommands>>(
     buildRequest: () => R,
   ): Promise<WorkerResult<R['kind']>> {
+    this.changeCount++
     this.modes.send({ type: 'CHANGE' })
     const turn = Promise.all([this.opening, this.lastChange])
     const response = turn
