@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readdir, rm, utimes, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -19,10 +19,10 @@ test('a slower build leaves the folder that another process is serving', async (
   expect(await readdir(folder)).toEqual(['fast'])
 })
 
-test('a build of newer sources replaces the old one, unless it fails', async () => {
-  await buildCached(cache, 1, buildFile('old'))
-  await expect(buildCached(cache, 2, () => Promise.reject(new Error('broken')))).rejects.toThrow('broken')
-  expect(await readdir(cache)).toEqual(['1'])
-  await buildCached(cache, 2, buildFile('new'))
-  expect(await readdir(cache)).toEqual(['2'])
+test('the cache keeps recent builds, but no expired or failed ones', async () => {
+  await utimes(await buildCached(cache, 1, buildFile('expired')), 1, 1)
+  await buildCached(cache, 2, buildFile('recent'))
+  await buildCached(cache, 3, buildFile('new'))
+  await expect(buildCached(cache, 4, () => Promise.reject(new Error('broken')))).rejects.toThrow('broken')
+  expect(await readdir(cache)).toEqual(['2', '3'])
 })

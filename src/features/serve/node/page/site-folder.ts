@@ -8,6 +8,8 @@ import { promisify } from 'node:util'
 const VITE_CONFIG = 'vite.config.ts'
 /** The folder for builds. It is not `dist`, which another process may be serving. */
 const CACHE = 'node_modules/.cache/etcdscope'
+/** A build of older sources is kept this long, because another session may still be serving it. */
+const MAX_BUILD_AGE_MS = 7 * 24 * 60 * 60 * 1000
 const SOURCE_FOLDERS = ['src', 'guide']
 /** Matches the paths in those folders that are not part of the site. */
 const NOT_IN_SITE = /\.test\.|README|(^|[/\\])(node|tests|e2e|bench)[/\\]/
@@ -33,7 +35,7 @@ export async function findSiteFolder(
 
 /**
  * Returns the folder in `cache` for the sources that last changed at `changedAt`. If it is missing, builds it and deletes
- * older ones. Of two concurrent builds the first is kept, because its process is already serving it.
+ * expired ones. Of two concurrent builds the first is kept, because its process is already serving it.
  */
 export async function buildCached(
   cache: string,
@@ -43,6 +45,9 @@ export async function buildCached(
   const folder = join(cache, String(changedAt))
   if (existsSync(folder)) return folder
   await mkdir(cache, { recursive: true })
+  for (const name of await readdir(cache))
+    if (Date.now() - (await modifiedAt(join(cache, name))) > MAX_BUILD_AGE_MS)
+      await rm(join(cache, name), { recursive: true, force: true })
   const outDir = await mkdtemp(join(cache, 'building-'))
   try {
     await build(outDir)
@@ -52,8 +57,6 @@ export async function buildCached(
   } finally {
     await rm(outDir, { recursive: true, force: true })
   }
-  for (const name of await readdir(cache))
-    if (Number(name) < changedAt) await rm(join(cache, name), { recursive: true, force: true })
   return folder
 }
 
