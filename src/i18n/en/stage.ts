@@ -106,9 +106,9 @@ export const stage = {
   messages: 'Messages in flight',
   /** Accessible name of a member that is drawn only as a key list. */
   crashServer: (p: { name: string; words: readonly string[] }) =>
-    `Crash ${p.name}, which has ${p.words.length === 0 ? 'an empty list' : p.words.join(', ')}`,
+    `Crash ${p.name}, which has ${p.words.length === 0 ? 'no keys' : p.words.join(', ')}`,
   startServer: (p: { name: string; words: readonly string[] }) =>
-    `Start ${p.name}, which had ${p.words.length === 0 ? 'an empty list' : p.words.join(', ')}`,
+    `Start ${p.name}, which had ${p.words.length === 0 ? 'no keys' : p.words.join(', ')}`,
   // Tools and actions
   actionsOf: (p: { what: string }) => `Actions: ${p.what}`,
   pause: 'Pause',

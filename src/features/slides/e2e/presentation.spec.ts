@@ -184,6 +184,8 @@ test.describe('in presentation mode', () => {
     await expect.poll(() => findSmallText(page)).toEqual([])
     await page.keyboard.press('v')
     await expect.poll(countEntries).toBe(inRing)
+    await page.locator('[aria-keyshortcuts=v]').click()
+    await expect(page).toHaveURL(/view=logs/)
   })
 
   test('a playground run advances one caption at a time and pauses at each', async ({ page, site }) => {

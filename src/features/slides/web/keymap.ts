@@ -20,9 +20,9 @@ export const PRESENTATION_KEYMAP = {
     help: [scope, (lang) => getLanguagePack(lang).slideLabels.keyBlack],
   },
   unblank: { keys: ['Any'], scope },
-  showQrCode: { keys: ['q'], scope },
-  toggleLogs: { keys: ['v'], scope },
-  toggleTools: { keys: ['x'], scope },
+  showQrCode: { keys: ['q'], scope, help: [scope, (lang) => getLanguagePack(lang).slideLabels.keyQrCode] },
+  toggleLogs: { keys: ['v'], scope, help: [scope, (lang) => getLanguagePack(lang).slideLabels.keyLogs] },
+  toggleTools: { keys: ['x'], scope, help: [scope, (lang) => getLanguagePack(lang).slideLabels.keyTools] },
   cancel: { keys: ['Escape'], scope },
   leave: { keys: ['l'], scope },
 } as const satisfies Keymap

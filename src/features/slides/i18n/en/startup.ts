@@ -13,6 +13,9 @@ const slideLabels = {
   keyNext: 'previous, next caption; a click also advances',
   keyStories: 'list all stories',
   keyHide: 'hide, show captions',
+  keyQrCode: 'show a QR code',
+  keyLogs: 'switch between cluster and logs',
+  keyTools: 'inject a failure',
   keyBlack: 'black screen',
 }
 

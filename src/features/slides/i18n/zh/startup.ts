@@ -14,6 +14,9 @@ const slideLabels: Catalog<'slideLabels'> = {
   keyNext: '上一句、下一句；点一下画面也是下一句',
   keyStories: '列出所有故事',
   keyHide: '隐藏、显示解说',
+  keyQrCode: '显示二维码',
+  keyLogs: '切换集群和日志视图',
+  keyTools: '注入故障',
   keyBlack: '黑屏',
 }
 

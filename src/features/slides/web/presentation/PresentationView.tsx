@@ -177,7 +177,7 @@ export function PresentationView({
   )
 }
 
-/** Shows a scene's title and the presenter's shortcuts on its first step. */
+/** Shows a scene's title and the presenter's shortcuts on its first step, and in free play only the shortcuts. */
 function SceneHeading({
   now,
   onList,
@@ -193,10 +193,11 @@ function SceneHeading({
   const t = useT('presentation')
   const logsToggle = useLogsToggle()
   const { story, step, answer } = now.context
-  if (story === null || step > 0 || answer !== null || !isStoryNarrating(now)) return null
+  const isAtStart = story !== null && step === 0 && answer === null && isStoryNarrating(now)
+  if (!isAtStart && !now.matches('closed')) return null
   return (
     <p className={`${styles.task} ${styles.question}`}>
-      <b>{story.title}</b>
+      {isAtStart && <b>{story.title}</b>}
       <span>
         {onList !== null && (
           <>
