@@ -9,7 +9,7 @@ import { useStorySideView } from '../ui/shared/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { useWhyCard } from '../ui/shared/why-context.tsx'
-import { LazyClientForm } from '../ui/stage/controls/lazy-controls.ts'
+import { ClientForm } from '../ui/stage/controls/ClientForm.tsx'
 import { useHasActionBar } from '../ui/stage/controls/use-stage-controls.ts'
 import { ShowMe } from '../ui/show-me/ShowMe.tsx'
 import { Header } from './regions/Header.tsx'
@@ -72,7 +72,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
           <CaptionArea />
           {isPlayground && isClientSelected && (
             <div className={styles.form}>
-              <LazyClientForm onSent={() => session.select(null)} />
+              <ClientForm onSent={() => session.select(null)} />
             </div>
           )}
         </section>

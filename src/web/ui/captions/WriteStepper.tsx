@@ -14,14 +14,15 @@ export function WriteStepper() {
   const { player } = useSession()
   const { sequence, index: current } = useStepSelector(({ context }) => context)
   const stages = sequence?.kind === 'write' ? sequence.stages : []
-  const goTo = (index: number): void => player.send({ type: 'GO', index })
+  const move = (by: number): void =>
+    player.send({ type: 'GO', index: player.getSnapshot().context.index + by })
   const close = (): void => player.send({ type: 'CLOSE' })
   const next = useRef<HTMLButtonElement>(null)
   useBorrowedFocus(next)
   useShortcuts(KEYMAP, (event) =>
     isTargetIn(event, '[role=tablist], [role=slider], [role=toolbar]')
       ? {}
-      : { stepWrite: (key) => goTo(current + (key === 'ArrowLeft' ? -1 : 1)), closeWrite: close },
+      : { stepWrite: (key) => move(key === 'ArrowLeft' ? -1 : 1), closeWrite: close },
   )
   const step = stages[current]
   if (step === undefined) return null
@@ -35,7 +36,7 @@ export function WriteStepper() {
         className={button}
         aria-label={t('previousStage')}
         aria-disabled={current === 0}
-        onClick={() => goTo(current - 1)}
+        onClick={() => move(-1)}
       >
         ←
       </button>
@@ -45,7 +46,7 @@ export function WriteStepper() {
         className={button}
         aria-label={t('nextStage')}
         aria-disabled={current === stages.length - 1}
-        onClick={() => goTo(current + 1)}
+        onClick={() => move(1)}
       >
         →
       </button>

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { useEffect, useId, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react'
 
 import { clientDisplayName } from '../../../../i18n/translator.ts'
 import { useT } from '../../kit/use-t.ts'
@@ -19,6 +19,7 @@ const MAX_LISTED_REQUESTS = 40
 /**
  * The request form of the selected client, or nothing if none is selected. Playback is held while it is open, and Enter
  * sends the request and calls `onSent`. It is placed beside the stage, never over it, and fills its container's width.
+ * It does not load on demand, because whatever the user typed meanwhile would act as shortcuts.
  */
 export function ClientForm({ onSent }: { readonly onSent?: () => void }) {
   const [world, selection, locked] = useApp(({ moment, view }) => [
@@ -102,7 +103,7 @@ function Fields({ world }: { readonly world: World }) {
   const session = useSession()
   const form = useApp((state) => state.view.clientForm)
   const first = useRef<HTMLInputElement>(null)
-  useLayoutEffect(() => {
+  useEffect(() => {
     first.current?.focus({ preventScroll: true })
     first.current?.select()
   }, [])

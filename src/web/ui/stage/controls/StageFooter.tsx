@@ -5,12 +5,8 @@ import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.t
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { CardDock } from './CardDock.tsx'
 import { useIsSequenceShown } from './use-stage-controls.ts'
-import {
-  LazyClientForm,
-  LazyDockedSelectionToolbar,
-  LazyEntryCard,
-  LazyWalRecordCard,
-} from './lazy-controls.ts'
+import { LazyDockedSelectionToolbar, LazyEntryCard, LazyWalRecordCard } from './lazy-controls.ts'
+import { ClientForm } from './ClientForm.tsx'
 
 /**
  * Holds the controls that must not cover a member: the client form, a card or the selection toolbar. It sits
@@ -39,11 +35,7 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   if (target?.kind === 'client') {
     // The desktop playground shows the form in place of the caption.
     if (isPlayground && !phone) return null
-    return isHandheld && embed === null ? (
-      <LazyClientForm onSent={() => session.select(null)} />
-    ) : (
-      <LazyClientForm />
-    )
+    return isHandheld && embed === null ? <ClientForm onSent={() => session.select(null)} /> : <ClientForm />
   }
   const hasEntryCard =
     selection?.kind === 'entry' && (stage === 'logs' || (stage === 'cluster' && selection.showsCard === true))

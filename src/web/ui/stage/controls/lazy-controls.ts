@@ -1,7 +1,6 @@
 import { lazyComponent } from '../../kit/lazy-component.tsx'
 
 // These controls load the first time the user selects something on the stage.
-export const LazyClientForm = lazyComponent(async () => (await import('./ClientForm.tsx')).ClientForm)
 export const LazyEntryCard = lazyComponent(
   async () => (await import('../../selection-card/EntryCard.tsx')).EntryCard,
 )

@@ -110,6 +110,7 @@ function useLogGestures(stage: RefObject<HTMLElement | null>, items: readonly Dr
     const logsEnd = end < last ? end : null
     if (logsEnd !== view.logsEnd) session.setView({ logsEnd })
   })
+  // An ancestor's ref is not yet set in a layout effect.
   useEffect(() => {
     const element = stage.current
     if (element === null) return
