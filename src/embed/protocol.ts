@@ -13,7 +13,7 @@ export interface ElementCalls {
   light(name: string | null): void
   /** Tells the reader why a line of lab script failed. */
   showFailure(line: string, stderr: string): void
-  save(): SavedFigure
+  save(): Promise<SavedFigure>
   /** Resumes from the `state` of a saved figure. */
   restore(state: unknown): Promise<void>
 }

@@ -70,7 +70,6 @@ export class WorkerHost {
   /** The member that the inside view shows, or null. */
   private opened: OpenedMember | null = null
   private epoch = 0
-  private resetPos: Pos = { at: 0, seq: 0 }
   private dead = false
   private chunks: Partial<WorkerChunks>
   /** Messages queued while a chunk is loading, or null if none is loading. */
@@ -175,10 +174,7 @@ export class WorkerHost {
         return this.postReset('seek')
       case 'open-member':
         this.opened = message.opened
-        return this.seek(run, {
-          kind: 'pos',
-          pos: message.epoch === this.epoch ? message.at : this.resetPos,
-        })
+        return this.seek(run, { kind: 'pos', pos: message.at })
       case 'act':
       case 'plan':
       case 'run-line':
@@ -237,8 +233,8 @@ export class WorkerHost {
     const here = run.sim.pos
     const resolved = resolveSeekTarget(run, target, this.opened?.member ?? null)
     if (!resolved.ok) {
-      // The search moved the run, so restore the page's position.
-      run.moveTo(target.kind === 'pos' ? here : target.from)
+      // The search moved the run. Without a reset, the frames continue from where they were.
+      run.moveTo(here)
       return resolved
     }
     run.moveWithinMemory(resolved.value)
@@ -312,7 +308,6 @@ export class WorkerHost {
     const storage = this.opened === null || Recorder === undefined ? null : new Recorder(run, this.opened)
     const reset = buildRunResetMessage(this.epoch, reason, run, undoHistory, storage)
     this.readAhead.reset(run, new SimFrameBuilder(this.epoch, run, reset.world, storage))
-    this.resetPos = reset.pos
     this.options.post(reset)
     return ok(reset.pos)
   }

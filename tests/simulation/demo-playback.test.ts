@@ -73,16 +73,16 @@ describe('navigation', () => {
     const { session } = driver
     await session.playDemo('rejected-vote')
     await driver.playUntil(() => index() === 1)
-    session.player.send({ type: 'BACK' })
+    session.sendToPlayer({ type: 'BACK' })
     expect(await rest()).toBe(0)
     expect([index(), isPlaying()]).toEqual([0, false])
-    session.player.send({ type: 'NEXT' })
+    session.sendToPlayer({ type: 'NEXT' })
     expect(await rest()).toBeGreaterThan(1000)
     expect(index()).toBe(1)
     session.play()
     await driver.playUntil(() => driver.isDemoHeld())
     const [held, recording] = [session.clock().at, session.recording()]
-    session.player.send({ type: 'REPLAY' })
+    session.sendToPlayer({ type: 'REPLAY' })
     expect(await driver.playUntil(() => driver.isDemoHeld())).toBeGreaterThan(5000)
     expect([session.clock().at, session.recording()]).toEqual([held, recording])
   })
@@ -119,7 +119,7 @@ describe('navigation', () => {
     await driver.session.playDemo('rejected-vote')
     for (await rest(); !driver.isDemoHeld(); await rest()) {
       expect(isPlaying()).toBe(false)
-      driver.session.player.send({ type: 'NEXT' })
+      driver.session.sendToPlayer({ type: 'NEXT' })
     }
     expect(state().moment?.events).toContainEqual(
       expect.objectContaining({ kind: 'vote', reason: 'stale-log' }),

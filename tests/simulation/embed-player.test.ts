@@ -8,7 +8,6 @@ import { pageNameToStoryRef } from '../../src/story/story-ref.ts'
 import type { SessionOptions } from '../../src/web/session/create-session.ts'
 import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import type { EmbedSettings } from '../../src/web/session/store/app-state.ts'
-import { waitForStoryLoaded } from '../../src/web/session/story/story-machine.ts'
 import { syncStageLayersToStory } from '../../src/web/session/story/story-sync.ts'
 import { selectHasStar } from '../../src/web/ui/stage/stage-moment.ts'
 import { showLineFailure } from '../../src/web/ui/shared/line-failure.ts'
@@ -30,7 +29,7 @@ async function openEmbed(settings: Partial<EmbedSettings>, view: View = {}, scen
   drivers.push(driver)
   const { session } = driver
   if (scene !== undefined) session.openStory({ kind: 'scene', id: scene }, settings.clip?.first)
-  await waitForStoryLoaded(session.story)
+  await session.settled()
   if (settings.demo !== undefined) await session.playDemo(settings.demo)
   session.pause()
   await driver.playFor(100)
@@ -196,7 +195,8 @@ describe.each([
 
 test('Play works while a demo is still opening its member', async () => {
   const { session, embed, playFor } = await openEmbed({})
-  await session.playDemo('wal-rotation')
+  void session.playDemo('wal-rotation')
+  await waitFor(session.player, (now) => now.matches('rewinding'))
   session.pause()
   expect(session.player.getSnapshot().value).toBe('rewinding')
   embed.play()
@@ -212,7 +212,7 @@ test('a story waits at its question, and plays on after the answer', async () =>
     'paused',
     2,
   ])
-  session.story.send({ type: 'ANSWER', answer: 0 })
+  session.sendToStory({ type: 'ANSWER', answer: 0 })
   await playUntil(() => status().step > step)
   expect(status().playback).toBe('playing')
 })
@@ -250,7 +250,7 @@ test.each(fuzzSeeds(4))('no series of presses leaves an embed stuck (seed %i)', 
     () => embed.step(random.pick([1, -1])),
     () => void (status().stepCount > 0 ? embed.takeOver() : embed.startOver()),
     () => void (selectDemo(session.player.getSnapshot())?.held === true && embed.playWhatIf()),
-    () => session.story.send({ type: 'ANSWER', answer: 0 }),
+    () => session.sendToStory({ type: 'ANSWER', answer: 0 }),
     () => void session.act({ kind: 'crash', member: session.recording().config.initialCluster[0]!.name }),
   ]
   for (let i = 0; i < 40; i++) {
@@ -281,7 +281,7 @@ test('after Take over, the reader’s write gets the star, and the demo’s does
 async function openText(text: string) {
   const figure = await openEmbed({})
   figure.session.openStory({ kind: 'story', id: compressTextForUrl(text) })
-  await waitForStoryLoaded(figure.session.story)
+  await figure.session.settled()
   await figure.playFor(100)
   return figure
 }
@@ -338,7 +338,7 @@ describe('a story’s slider', () => {
     expect([countMembers(second), second.status().slider?.index]).toEqual([5, 2])
     await second.embed.takeOver()
     second.embed.slide(0)
-    await waitForStoryLoaded(second.session.story)
+    await second.session.settled()
     await second.playFor(200)
     expect([countMembers(second), second.status().stepCount]).toEqual([1, 2])
     expect(second.view().embed?.playground).toBeUndefined()
@@ -353,7 +353,7 @@ test.each(FIGURE_TASKS)('Show me solves $name, and Start over undoes that', asyn
   const figure = await openEmbed({})
   const { session, embed } = figure
   session.openStory(pageNameToStoryRef(name))
-  await waitForStoryLoaded(session.story)
+  await session.settled()
   const start = session.recording()
   await embed.playSolution()
   await figure.playUntil(() => session.player.getSnapshot().matches('closed'))
@@ -367,7 +367,7 @@ test.each(FIGURE_TASKS)('Show me solves $name, and Start over undoes that', asyn
 async function openTask(id: string) {
   const figure = await openEmbed({})
   figure.session.openStory({ kind: 'exercise', id })
-  await waitForStoryLoaded(figure.session.story)
+  await figure.session.settled()
   figure.embed.play()
   await figure.playFor(1000)
   return figure

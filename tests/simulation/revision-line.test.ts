@@ -47,7 +47,7 @@ async function openAfter(lines: readonly string[]): Promise<void> {
     view: { inside: 'n1', focus: 'revisions' },
     play: false,
   })
-  await session.loaded()
+  await session.settled()
   await settle()
 }
 

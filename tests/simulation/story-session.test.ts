@@ -42,15 +42,15 @@ async function startSession(): Promise<Session> {
 
 async function openStory(source: StoryUrlRef): Promise<Session> {
   const session = await startSession()
-  session.story.send({ type: 'OPEN', source })
+  session.sendToStory({ type: 'OPEN', source })
   await (source.kind === 'exercise' ? waitForState(session, 'attempting') : waitForStep(session))
   return session
 }
 
-const waitForState = (session: Session, state: 'attempting' | 'solved') =>
-  waitFor(session.story, (now) => now.matches(state))
+const waitForState = (session: Session, state: 'here' | 'diverged' | 'attempting' | 'solved') =>
+  session.settled().then(() => waitFor(session.story, (now) => now.matches(state)))
 
-const waitForStep = (session: Session) => waitFor(session.story, (now) => now.matches('here'))
+const waitForStep = (session: Session) => waitForState(session, 'here')
 const now = (session: Session) => session.story.getSnapshot()
 
 /** Asserts that the session displays exactly the moment that the current caption describes. */
@@ -65,11 +65,11 @@ test('a scene opens at its first step, moves with Next and Back, and its link fo
   const session = await openStory({ kind: 'scene', id: 'majority-overlap' })
   expectShown(session)
   expect(session.link()).toBe('https://example.org/#scene=majority-overlap')
-  session.story.send({ type: 'NEXT' })
+  session.sendToStory({ type: 'NEXT' })
   await waitForStep(session)
   expectShown(session)
   expect(session.link()).toBe('https://example.org/#scene=majority-overlap&step=2')
-  session.story.send({ type: 'BACK' })
+  session.sendToStory({ type: 'BACK' })
   await waitForStep(session)
   expect(now(session).context.step).toBe(0)
   expectShown(session)
@@ -79,15 +79,15 @@ test('Replay goes back to the previous step and plays to the same moment again',
   const driver = await driveSession({ play: false })
   const { session } = driver
   open.push(session)
-  session.story.send({ type: 'OPEN', source: { kind: 'scene', id: 'leader-failover' } })
+  session.sendToStory({ type: 'OPEN', source: { kind: 'scene', id: 'leader-failover' } })
   await waitForStep(session)
   const start = session.playhead()
-  session.story.send({ type: 'GO', step: 1 })
+  session.sendToStory({ type: 'GO', step: 1 })
   await waitForStep(session)
   const [end, hash] = [session.playhead(), session.traceHash()]
   expect(end).toBeGreaterThan(start)
 
-  session.story.send({ type: 'REPLAY' })
+  session.sendToStory({ type: 'REPLAY' })
   await driver.playUntil(() => session.player.getSnapshot().matches('playing'))
   expect(session.playhead()).toBe(start)
   await driver.playUntil(() => now(session).matches('here'))
@@ -97,17 +97,17 @@ test('Replay goes back to the previous step and plays to the same moment again',
 test('a quiz question waits, its answer plays the deciding moment, and Back asks it again', async () => {
   const session = await openStory({ kind: 'lesson', id: 'why-a-majority' })
   while (!isAwaitingQuizAnswer(now(session))) {
-    session.story.send({ type: 'NEXT' })
+    session.sendToStory({ type: 'NEXT' })
     await waitForStep(session)
   }
   const questionStep = now(session).context.step
   const before = session.store.getState().moment?.pos
-  session.story.send({ type: 'ANSWER', answer: 0 })
+  session.sendToStory({ type: 'ANSWER', answer: 0 })
   await waitForStep(session)
   expect(isAwaitingQuizAnswer(now(session))).toBe(false)
   expectShown(session)
   expect(session.store.getState().moment?.pos).not.toEqual(before)
-  session.story.send({ type: 'BACK' })
+  session.sendToStory({ type: 'BACK' })
   await waitForStep(session)
   expect(now(session).context.step).toBe(questionStep)
   expect(isAwaitingQuizAnswer(now(session))).toBe(true)
@@ -118,11 +118,11 @@ test('a user action leaves the story, Next restores the step, and closing the st
   const session = await openStory({ kind: 'scene', id: 'leader-failover' })
   const shown = session.traceHash()
   await session.act({ kind: 'crash', member: 'n5' })
-  await waitFor(session.story, (state) => state.matches('diverged'))
-  session.story.send({ type: 'NEXT' })
+  await waitForState(session, 'diverged')
+  session.sendToStory({ type: 'NEXT' })
   await waitForStep(session)
   expect(session.traceHash()).toBe(shown)
-  session.story.send({ type: 'LEAVE' })
+  session.sendToStory({ type: 'LEAVE' })
   expect(now(session).matches('closed')).toBe(true)
   expect(session.traceHash()).toBe(shown)
   expect(session.link()).toContain('&r=')
@@ -155,7 +155,7 @@ test('an exercise is solved when its goal is reached, its link grades as solved,
   await session.undo()
   await waitForState(session, 'attempting')
   expect(now(session).context.solved).toBeNull()
-  session.story.send({ type: 'AGAIN' })
+  session.sendToStory({ type: 'AGAIN' })
   await waitForState(session, 'attempting')
   expect(session.traceHash()).toBe(start)
 })
@@ -163,12 +163,12 @@ test('an exercise is solved when its goal is reached, its link grades as solved,
 test('hints are revealed one at a time, and only an adjustable setting restarts the exercise', async () => {
   const session = await openStory({ kind: 'exercise', id: 'pre-vote' })
   for (const hints of [1, 2, 3, 3]) {
-    session.story.send({ type: 'HINT' })
+    session.sendToStory({ type: 'HINT' })
     expect(now(session).context.hints).toBe(hints)
   }
-  session.story.send({ type: 'SET', key: 'checkQuorum', value: 'false' })
+  session.sendToStory({ type: 'SET', key: 'checkQuorum', value: 'false' })
   expect(now(session).matches('attempting')).toBe(true)
-  session.story.send({ type: 'SET', key: 'preVote', value: 'true' })
+  session.sendToStory({ type: 'SET', key: 'preVote', value: 'true' })
   await waitForState(session, 'attempting')
   expect(session.recording().config).toMatchObject({ preVote: true, checkQuorum: true })
   await session.act({ kind: 'heal' })
@@ -178,13 +178,13 @@ test('hints are revealed one at a time, and only an adjustable setting restarts 
   // Opening the link resumes the same attempt.
   const { state } = parseUrlHash(session.link().split('#')[1] ?? '')
   await session.load(state.recording, state.at)
-  session.story.send({ type: 'OPEN', source: { kind: 'exercise', id: 'pre-vote' }, resumes: true })
+  session.sendToStory({ type: 'OPEN', source: { kind: 'exercise', id: 'pre-vote' }, resumes: true })
   await waitForState(session, 'solved')
 })
 
 test('switching language keeps the step and the run', async () => {
   const session = await openStory({ kind: 'scene', id: 'two-leaders' })
-  session.story.send({ type: 'NEXT' })
+  session.sendToStory({ type: 'NEXT' })
   await waitForStep(session)
   const hash = session.traceHash()
   session.setView({ lang: 'zh' })
@@ -195,7 +195,7 @@ test('switching language keeps the step and the run', async () => {
 test('a playlist opens its first story, and a mistyped name gets a suggestion', async () => {
   const session = await openStory({ kind: 'scene', id: '', list: 'raft-lecture' })
   expect(session.link()).toBe('https://example.org/#playlist=raft-lecture&scene=single-server')
-  session.story.send({ type: 'OPEN', source: { kind: 'scene', id: 'two-laeders' } })
+  session.sendToStory({ type: 'OPEN', source: { kind: 'scene', id: 'two-laeders' } })
   const { context } = await waitFor(session.story, (state) => state.matches('failed'))
   expect(context.problem).toBe('there is no scene "two-laeders". Did you mean "two-leaders"?')
 })
@@ -204,7 +204,7 @@ test('a user-written page with a goal is an assignment with scripted actions, an
   const task =
     '# Wait\n\n~~~lab\nwait until everybody is up\nafter 1s crash n3\ngoal n3 is down\n~~~\n\nWait.'
   const session = await openStory({ kind: 'scene', id: 'single-server' })
-  session.story.send({ type: 'OPEN', source: { kind: 'story', id: compressTextForUrl(task) } })
+  session.sendToStory({ type: 'OPEN', source: { kind: 'story', id: compressTextForUrl(task) } })
   await waitForState(session, 'attempting')
   await session.seek(posAtEndOfInstant(session.playhead() + 2_000_000))
   const later = async (): Promise<boolean> => {
@@ -221,10 +221,10 @@ test('steps before an assignment are narrated first, and the assignment uses the
   const source = { kind: 'story', id: compressTextForUrl(`# Two parts\n\n${first}\n\n${task}`) } as const
   const session = await openStory(source)
   await session.act({ kind: 'crash', member: 'n1' })
-  await waitFor(session.story, (state) => state.matches('diverged'))
-  session.story.send({ type: 'GO', step: 98 })
+  await waitForState(session, 'diverged')
+  session.sendToStory({ type: 'GO', step: 98 })
   expect(now(session).context.story?.beforeTask).toBe(true)
-  session.story.send({ type: 'OPEN', source, step: Infinity })
+  session.sendToStory({ type: 'OPEN', source, step: Infinity })
   await waitForState(session, 'attempting')
   await session.act({ kind: 'crash', member: 'n5' })
   await session.seek(posAtEndOfInstant(session.playhead() + 100_000))
@@ -270,7 +270,7 @@ wait until somebody leads
 test('a user-written page plays from its link: a correct answer advances, while wrong answers and follow-ups return', async () => {
   const session = await openStory({ kind: 'story', id: compressTextForUrl(PAGE) })
   expect(now(session).context.story?.title).toBe('Who leads?')
-  session.story.send({ type: 'NEXT' })
+  session.sendToStory({ type: 'NEXT' })
   await waitForStep(session)
   expect(isAwaitingQuizAnswer(now(session))).toBe(true)
   const link = session.link()
@@ -279,15 +279,15 @@ test('a user-written page plays from its link: a correct answer advances, while 
     step: 2,
   })
   for (const answer of [2, 0]) {
-    session.story.send({ type: 'ANSWER', answer })
+    session.sendToStory({ type: 'ANSWER', answer })
     await waitForStep(session)
     expect(now(session).context).toMatchObject({ step: 1, answer })
     expectShown(session)
-    session.story.send({ type: 'BACK' })
+    session.sendToStory({ type: 'BACK' })
     await waitForStep(session)
     expect(isAwaitingQuizAnswer(now(session))).toBe(true)
   }
-  session.story.send({ type: 'ANSWER', answer: 1 })
+  session.sendToStory({ type: 'ANSWER', answer: 1 })
   await waitForStep(session)
   expect(now(session).context).toMatchObject({ step: 2, answer: null, replied: { step: 1, answer: 1 } })
   expectShown(session)
@@ -295,7 +295,7 @@ test('a user-written page plays from its link: a correct answer advances, while 
 
 test('an invalid page reports the line of the error', async () => {
   const session = await openStory({ kind: 'scene', id: 'single-server' })
-  session.story.send({
+  session.sendToStory({
     type: 'OPEN',
     source: { kind: 'story', id: compressTextForUrl(PAGE.replace('{leader}', '{laeder}')) },
   })
@@ -315,7 +315,7 @@ const WAYS_OUT: Readonly<Record<string, (session: Session) => unknown>> = {
     session.closeStory()
   },
   'while it is seeking': (session) => {
-    session.story.send({ type: 'GO', step: 1 })
+    session.sendToStory({ type: 'GO', step: 1 })
     session.closeStory()
   },
   'for another one before the run is restored': async (session) => {

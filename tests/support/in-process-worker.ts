@@ -20,11 +20,14 @@ export function listChunkLoads(): readonly Promise<unknown>[] {
   return [...chunkLoads]
 }
 
-function trackLoads(loaders: ChunkLoaders): ChunkLoaders {
+/** Calls `deliver` later. The calls for one channel must stay in order. */
+export type Delay = (channel: 'to-worker' | 'to-page' | 'slices' | 'chunks', deliver: () => void) => void
+
+function trackLoads(loaders: ChunkLoaders, delay: Delay): ChunkLoaders {
   const track = (load: () => Promise<unknown>) => () => {
     const loading = load().finally(() => chunkLoads.delete(loading))
     chunkLoads.add(loading)
-    return loading
+    return loading.finally(() => new Promise<void>((resolve) => delay('chunks', resolve)))
   }
   return Object.fromEntries(Object.entries(loaders).map(([name, load]) => [name, track(load)]))
 }
@@ -34,26 +37,28 @@ export function spawnInProcessWorker(): Promise<Worker> {
   return Promise.resolve(createInProcessWorker().worker)
 }
 
-export function createInProcessWorker(): InProcessWorker {
+export function createInProcessWorker(
+  delay: Delay = (_, deliver) => void Promise.resolve().then(deliver),
+): InProcessWorker {
   const listeners = new Map<string, Set<Listener>>()
   let alive = true
   const dispatch = (kind: string, data: unknown, message = ''): void => {
     for (const listener of listeners.get(kind) ?? [])
       listener({ data, message, preventDefault: () => undefined })
   }
-  const defer = (go: () => void): void => void Promise.resolve().then(() => (alive ? go() : undefined))
+  const defer: Delay = (channel, deliver) => delay(channel, () => alive && deliver())
   const host = new WorkerHost({
     post: (report: MessageFromWorker) => {
       const copy = structuredClone(report)
-      defer(() => dispatch('message', copy))
+      defer('to-page', () => dispatch('message', copy))
     },
-    defer,
-    chunks: trackLoads(collectChunkLoaders(Object.values<WorkerFeature>(features))),
+    defer: (slice) => defer('slices', slice),
+    chunks: trackLoads(collectChunkLoaders(Object.values<WorkerFeature>(features)), delay),
   })
   const worker = {
     postMessage: (message: MessageToWorker) => {
       const copy = structuredClone(message)
-      defer(() => host.handleMessage(copy))
+      defer('to-worker', () => host.handleMessage(copy))
     },
     addEventListener: (kind: string, listener: Listener) => {
       listeners.set(kind, (listeners.get(kind) ?? new Set()).add(listener))

@@ -1,5 +1,3 @@
-import { waitFor } from 'xstate'
-
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import { createSession, type SessionOptions } from '../../src/web/session/create-session.ts'
 import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
@@ -23,7 +21,7 @@ export async function driveSession(options: Partial<SessionOptions> = {}): Promi
   const defaults = { recording: DEFAULT_RECORDING, at: PLAYGROUND_START_POS, view: {}, play: true }
   const session = createSession({ spawn: spawnInProcessWorker, ...defaults, ...options })
   let nowMs = 0
-  await session.loaded()
+  await session.settled()
   session.frame(nowMs)
   const playUntil = async (isDone: () => boolean): Promise<number> => {
     const start = nowMs
@@ -50,12 +48,8 @@ async function settle(session: Session): Promise<void> {
   // The in-process worker runs on microtasks.
   await new Promise((resolve) => setImmediate(resolve))
   // Importing a chunk of the worker or the story loader takes real time, which is no part of the playback.
-  const { modes, story } = session
-  const pending = [
-    ...listChunkLoads(),
-    ...(modes.getSnapshot().hasTag('changing') ? [waitFor(modes, (now) => !now.hasTag('changing'))] : []),
-    ...(story.getSnapshot().matches('loading') ? [waitFor(story, (now) => !now.matches('loading'))] : []),
-  ]
+  const isIdle = session.commands.getSnapshot().matches('idle')
+  const pending = [...listChunkLoads(), ...(isIdle ? [] : [session.settled()])]
   if (pending.length === 0) return
   await Promise.all(pending)
   await settle(session)

@@ -103,10 +103,9 @@ export interface RunCommands {
     response: Pos
   }
   /**
-   * Reports the storage of the `opened` member from now on, or of none, and paces playback for that view. The worker resets to `at`, or to the position of its
-   * last reset if that is newer than the page's `epoch`, as when another run is being loaded.
+   * Reports the storage of the `opened` member from now on, or of none, and paces playback for that view. The worker resets to `at`.
    */
-  'open-member': { request: { epoch: number; at: Pos; opened: OpenedMember | null }; response: Pos }
+  'open-member': { request: { at: Pos; opened: OpenedMember | null }; response: Pos }
   seek: { request: { to: SeekTarget; grain: SimMicros }; response: Pos }
   /**
    * Seeks to just before a remote client's request, and paces and draws it as if it were isolated. That lasts until the

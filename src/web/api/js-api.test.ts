@@ -10,7 +10,7 @@ import { until } from '../../../tests/support/until.ts'
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import { driveSession } from '../../../tests/support/session-driver.ts'
 import { parseUrlHash } from '../session/url/parse-url.ts'
-import { verifyLinkFingerprint } from '../app/apply-url.ts'
+import { findReplayMismatch } from '../session/url/apply-url.ts'
 
 let session: Session | null = null
 afterEach(() => session?.dispose())
@@ -125,9 +125,9 @@ test('lessonStep fires for newly entered steps, not for the step that was open o
   await page.load({ lesson: 'why-a-majority' })
   const steps = vi.fn()
   page.on('lessonStep', steps)
-  session?.story.send({ type: 'BACK' })
+  session?.sendToStory({ type: 'BACK' })
   expect(steps).not.toHaveBeenCalled()
-  session?.story.send({ type: 'NEXT' })
+  session?.sendToStory({ type: 'NEXT' })
   await until(() => steps.mock.calls.length > 0)
   expect(steps).toHaveBeenCalledExactlyOnceWith({
     event: 'lessonStep',
@@ -163,8 +163,10 @@ test('after a crash, the state shows the member as down, and an earlier link’s
   onTestFinished(() => session.dispose())
   const { state: link } = parseUrlHash(new URL(session.link()).hash)
   const observe = () => {
-    verifyLinkFingerprint(session, link)
-    return { ...buildApiStateSnapshot(session, []), error: session.store.getState().notice?.error?.why }
+    return {
+      ...buildApiStateSnapshot(session, []),
+      error: findReplayMismatch(session.store.getState(), link)?.why,
+    }
   }
   const n1 = { name: 'n1', term: 2, lastIndex: 4 }
   expect(observe()).toMatchObject({

@@ -21,7 +21,6 @@ import { formatUrlError } from '../../model/errors/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { JumpToEventKind } from '../../model/protocol/messages.ts'
 import type { Session } from '../session/session.ts'
-import { waitForStoryLoaded, isStoryLoading } from '../session/story/story-machine.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import type { AppState, Notice } from '../session/store/app-state.ts'
 import { formatSelectionParam } from '../session/url/format-url.ts'
@@ -31,7 +30,7 @@ import { formatEventCaption } from '../../i18n/captions.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { selectPlaybackMode } from '../session/modes/modes.ts'
 import type { MemberView, InvariantViolationView } from '../../model/frames/world.ts'
-import { isCloseUp } from '../../model/frames/storage.ts'
+import type { Command, CommandOutcome } from '../session/commands/command.ts'
 
 export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
   'ready',
@@ -50,48 +49,31 @@ export function createPublicApi(
   drawn: Etcdscope['drawn'] = () => ({ caption: '', stage: null, marks: [], status: null, demo: null }),
 ): Etcdscope {
   const lines: ClientLine[] = []
-  /** Settles when the lines that are running or waiting have ended. Null if there are none. */
-  let busy: Promise<unknown> | null = null
-  const calls = createCallQueue(session)
-  const runLine: Etcdscope['act'] = (line, how = {}) => {
-    const start = async () => {
-      const result = await session.runLine(expectString(line, 'a line'), how.watch === true)
-      lines.push({ line, ...result })
-      return result
-    }
-    // Another story may have been opened while the previous line was running.
-    const run = busy === null ? start() : busy.then(() => calls.run(start))
-    const release = (): void => {
-      if (busy === ended) busy = null
-    }
-    const ended: Promise<void> = run.then(release, release)
-    busy = ended
-    return run
-  }
   return {
     version: ETCDSCOPE_VERSION,
-    ready: () => calls.run(() => session.settled().then(() => throwIfFailed(session))),
+    ready: () => session.settled().then(() => throwIfFailed(session)),
     state: () => buildApiStateSnapshot(session, lines),
     drawn,
-    act: (line, how) => calls.run(() => runLine(line, how)),
-    play(speed) {
-      const chosen = speed === undefined ? undefined : parseSpeedChoice(speed)
-      calls.post(() => {
-        if (chosen !== undefined) session.chooseSpeed(chosen)
-        getTransport(session).play()
-      })
+    act: async (line, how = {}) => {
+      const output = await session.runLine(expectString(line, 'a line'), how.watch === true)
+      lines.push({ line, ...output })
+      return output
     },
-    pause: () => calls.post(() => getTransport(session).pause()),
+    play(speed) {
+      if (speed !== undefined) session.chooseSpeed(parseSpeedChoice(speed))
+      getTransport(session).play()
+    },
+    pause: () => getTransport(session).pause(),
     step: (n = 1, unit = 'event') => {
       if (!Number.isInteger(n) || Math.abs(n) > 1000) return reject('The step must be an integer up to 1000.')
       if (!PLAYBACK_STEP_UNITS.includes(unit))
         return reject('The step unit must be "caption", "event" or "message".')
-      return calls.run(() => runOrThrow(session, () => session.step(n, unit)))
+      return runOrThrow(session, { type: 'step', n, unit })
     },
-    undo: () => calls.run(() => runOrThrow(session, () => session.undo())),
-    show: (view) => calls.post(prepareShow(session, view)),
-    seek: (at) => calls.run(() => seek(session, at)),
-    load: (source) => calls.run(() => load(session, source, lines, runLine)),
+    undo: () => runOrThrow(session, { type: 'undo' }),
+    show: (view) => show(session, view),
+    seek: (at) => seek(session, at),
+    load: (source) => load(session, source, lines),
     recording: () => session.recording(),
     traceHash: () => session.traceHash(),
     link: () => session.link(),
@@ -127,14 +109,16 @@ function parseSpeedChoice(speed: unknown): PlaybackSpeed {
   throw new Error('The speed must be "auto" or a number from 0.001 to 100.')
 }
 
-/** Runs a session call and throws if it posts an error notice or the simulation halts or fails. */
-async function runOrThrow(session: Session, call: () => Promise<void>): Promise<void> {
-  const before = session.store.getState().notice?.id ?? 0
-  await call()
-  const { notice, status } = session.store.getState()
+async function runOrThrow(session: Session, command: Command): Promise<void> {
+  throwIfRefused(session, await session.dispatch(command))
+}
+
+/** Throws if a command has posted an error notice, or the simulation has halted or failed. */
+function throwIfRefused({ store }: Session, { notice }: CommandOutcome): void {
+  const { status } = store.getState()
   if (status.kind === 'halted') throw new Error(`The simulation stopped: ${status.message}.`)
   if (status.kind === 'failed') throw new Error(status.reason)
-  if (notice !== null && notice.id > before && isErrorNotice(notice)) throw new Error(notice.text)
+  if (notice !== undefined && isErrorNotice(notice)) throw new Error(notice.text)
 }
 
 /**
@@ -162,24 +146,19 @@ function seek(session: Session, at: unknown): Promise<void> {
   const what = LANDMARKS.find((known) => known === mark?.[2])
   if (mark !== null && what !== undefined) {
     const direction = mark[1] === 'next' ? 'next' : 'previous'
-    return runOrThrow(session, () => session.seekLandmark(direction, what))
+    return runOrThrow(session, { type: 'seekLandmark', direction, what })
   }
   // Digits beyond the microsecond are the phase of a hold.
   const phased = /^(\d+)\.(\d{6})(\d+)s$/.exec(at.trim())
   if (phased !== null) {
     const time = atPhase(Number(`${phased[1]}${phased[2]}`), Number(`0.${phased[3]}`))
-    return runOrThrow(session, () => session.seek(posAtEndOfInstant(time)))
+    return runOrThrow(session, { type: 'seek', to: posAtEndOfInstant(time) })
   }
   const pos = parsePos(at)
-  return pos.ok ? runOrThrow(session, () => session.seek(pos.value)) : reject(pos.error)
+  return pos.ok ? runOrThrow(session, { type: 'seek', to: pos.value }) : reject(pos.error)
 }
 
-async function load(
-  session: Session,
-  source: LoadSource,
-  lines: ClientLine[],
-  act: Etcdscope['act'],
-): Promise<void> {
+async function load(session: Session, source: LoadSource, lines: ClientLine[]): Promise<void> {
   if (typeof source !== 'object' || source === null)
     throw new Error('The argument of load must be an object.')
   const { step = 1, recording, seed, script } = source
@@ -199,9 +178,16 @@ async function load(
   if (!header.ok) throw new Error(`The script is invalid: ${header.error}.`)
   const { config, lines: done } = header.value
   const plainRun = { version: RECORDING_VERSION, seed: seed ?? 1, config, inputs: [] }
-  await runOrThrow(session, () => session.load(recording ?? plainRun, null))
-  lines.length = 0
-  for (const line of scriptText.split('\n').slice(recording === undefined ? done : 0)) await act(line)
+  const texts = script === undefined ? [] : scriptText.split('\n').slice(recording === undefined ? done : 0)
+  const outcome = await session.dispatch({
+    type: 'load',
+    recording: recording ?? plainRun,
+    at: null,
+    lines: texts,
+  })
+  throwIfRefused(session, outcome)
+  const outputs = await Promise.all(outcome.outputs ?? [])
+  lines.splice(0, Infinity, ...outputs.map((output, i) => ({ line: texts[i] ?? '', ...output })))
 }
 
 /** Opens a scene, lesson or exercise at a 1-based step. Resolves once that step is displayed. */
@@ -213,13 +199,12 @@ async function openStory(
 ): Promise<void> {
   const source = { kind, id: expectString(id, `A ${kind}`) }
   if (!Number.isSafeInteger(step) || step < 1) throw new Error('The step must be a positive integer.')
-  session.openStory(source, step - 1)
-  await waitForStoryLoaded(session.story)
+  await session.dispatch({ type: 'openStory', source, step: step - 1 })
   throwIfFailed(session)
 }
 
-/** Validates a view at once, and returns the function that shows it. */
-function prepareShow(session: Session, view: ShowView): () => void {
+/** Validates a view at once, and shows it after the earlier calls. */
+function show(session: Session, view: ShowView): void {
   if (typeof view !== 'object' || view === null) throw new Error('The view must be an object.')
   if (Object.keys(view).length === 0)
     throw new Error('Specify what to show: view, notation, panel, select, theme, lang or present.')
@@ -232,22 +217,20 @@ function prepareShow(session: Session, view: ShowView): () => void {
     throw new Error(`The view has an invalid field ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
   if (warnings[0] !== undefined) throw new Error(warnings[0])
   const { panel, theme, lang } = viewStateFromUrlHash(state)
-  return () => {
-    const shown = state.view
-    if (shown !== null) {
-      const named = state.selection !== null && 'member' in state.selection ? state.selection.member : null
-      session.switchView(isCloseUp(shown) ? 'inside' : shown, named)
-      session.lookInside(session.store.getState().view.inside, isCloseUp(shown) ? shown : null)
-    }
-    session.setView({
+  const { selection } = state
+  if (state.view !== null)
+    session.switchView(state.view, selection !== null && 'member' in selection ? selection.member : null)
+  void session.dispatch({
+    type: 'setView',
+    view: {
       ...(view.notation !== undefined && { showsNotation: state.notation }),
       ...(panel !== undefined && { panel }),
       ...(theme !== undefined && { theme }),
       ...(lang !== undefined && { lang }),
       ...(view.present !== undefined && { present: state.present }),
-    })
-    if (state.selection !== null) session.select(state.selection)
-  }
+      ...(selection !== null && { selection }),
+    },
+  })
 }
 
 function listen<K extends ApiEvent['event']>(
@@ -402,40 +385,6 @@ function latestCaptionText({ moment, view }: AppState): string {
     if (captionParts !== null) return partsToPlainText(captionParts)
   }
   return ''
-}
-
-/** Holds API calls back while the page is opening a run or a story, which would otherwise overwrite their effect. */
-interface CallQueue {
-  /** Runs `call` as soon as the page is ready, after every earlier call. If it is ready now, runs it synchronously. */
-  run<T>(call: () => T | Promise<T>): Promise<T>
-  /** Like `run`, for a call that returns nothing and cannot fail. */
-  post(call: () => void): void
-}
-
-function createCallQueue({ store, story }: Session): CallQueue {
-  const waiting: (() => void)[] = []
-  const isReady = (): boolean => {
-    const state = store.getState()
-    if (state.status.kind === 'failed' || state.status.kind === 'halted') return true
-    return selectIsReady(state) && !isStoryLoading(story.getSnapshot())
-  }
-  // A call may open another story, so readiness is checked again before each one.
-  const flush = (): void => {
-    while (waiting.length > 0 && isReady()) waiting.shift()?.()
-  }
-  const flushSoon = (): void => {
-    if (waiting.length > 0) queueMicrotask(flush)
-  }
-  store.subscribe(flushSoon)
-  story.subscribe(flushSoon)
-  const post = (call: () => void): void => {
-    waiting.push(call)
-    flush()
-  }
-  return {
-    post,
-    run: (call) => new Promise((resolve) => post(() => resolve((async () => call())()))),
-  }
 }
 
 /** Returns whether the cluster has started and the page shows everything that its URL names. */

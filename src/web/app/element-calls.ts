@@ -4,7 +4,7 @@ import * as v from 'valibot'
 import type { ElementCalls, LastPicture, PageStyle } from '../../embed/protocol.ts'
 import { getLight } from '../../renderer/light.ts'
 import { keepAwake } from '../session/activity.ts'
-import type { SavedEmbed } from '../session/embed/embed-player.ts'
+import type { SavedEmbed } from '../session/embed/saved-embed.ts'
 import type { Session } from '../session/session.ts'
 import { showLineFailure } from '../ui/shared/line-failure.ts'
 import { captureStageDrawing } from '../ui/stage/drawing-capture.ts'
@@ -49,7 +49,10 @@ export function createElementCalls(session: Session): ElementCalls {
     },
     showFailure: (line, stderr) =>
       showLineFailure(session, v.parse(v.string(), line), v.parse(v.string(), stderr)),
-    save: () => ({ state: session.embed.save(), picture: captureLastPicture() }),
+    save: async () => {
+      await session.settled()
+      return { state: session.embed.save(), picture: captureLastPicture() }
+    },
     // The element restores a figure before it scrolls into view.
     restore: (state) => session.embed.restore(state as SavedEmbed).finally(keepAwake()),
   }

@@ -1,7 +1,8 @@
 import { PUBLIC_API_EVENT_NAMES, installPublicApi } from '../api/js-api.ts'
 import { servePostMessageApi } from '../api/post-message.ts'
 import { createSession } from '../session/create-session.ts'
-import { withEmbedLocks } from '../session/methods/embed-locks.ts'
+import { createCommandMethods, withSender } from '../session/commands/command-methods.ts'
+import type { Dispatch } from '../session/commands/command.ts'
 import { selectDemo } from '../session/steps/step-machine.ts'
 import { isRunPrivate } from '../session/store/app-state.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE } from '../session/url/session-link.ts'
@@ -9,8 +10,7 @@ import type { Session } from '../session/session.ts'
 import { hasStartedCourse } from '../session/store/progress.ts'
 import { readBrowserStorage } from '../session/store/browser-storage.ts'
 import { urlHashToDestination } from './page-url.ts'
-import { undoStackFromHistoryState } from './apply-url.ts'
-import { startRouter } from './router.ts'
+import { startRouter, undoStackFromHistoryState } from './router.ts'
 import { waitForWorker } from '../boot/handoff.ts'
 import type { PostedMessage } from '../../model/protocol/messages.ts'
 import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
@@ -52,7 +52,7 @@ export function createSessionFromUrl(createElementCalls?: (session: Session) => 
     speed: first.url.speed ?? 'auto',
   })
   const session = liveRun ? withLivePage(created) : created
-  const api = installPublicApi(withEmbedLocks(session, true), window, () => drawn(session))
+  const api = installPublicApi(withSender(session, 'host'), window, () => drawn(session))
   if (boot !== undefined) boot.retry = () => retryLoading(session)
   trackProgress(session)
   syncStageLayersToStory(session)
@@ -146,10 +146,12 @@ function withLivePage(session: Session): Session {
     const hash = formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...getPage(route.page).print(route), lang })
     open(`#${hash}`, '_blank', 'noopener')
   }
-  return {
-    ...session,
-    navigate,
-    openStory: (source, step) => navigate(routeToStoryPage(source, step)),
-    restart: () => Promise.resolve(location.reload()),
+  const dispatch: Dispatch = (command, sender) => {
+    if (command.type === 'navigate') navigate(command.route)
+    else if (command.type === 'openStory') navigate(routeToStoryPage(command.source, command.step))
+    else if (command.type === 'restart') location.reload()
+    else return session.dispatch(command, sender)
+    return Promise.resolve({})
   }
+  return { ...session, ...createCommandMethods(session.store, dispatch) }
 }

@@ -20,17 +20,14 @@ import {
 } from '../session/url/format-url.ts'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
 import { getPage, parseRoute } from '../session/pages/pages.ts'
+import type { UrlDestination } from '../session/url/url-destination.ts'
 
 /** The number of errors that one notice has room for. */
 const MAX_ERRORS = 3
 
-/** Everything that a URL asks the page to show. */
-export type UrlDestination = ReturnType<typeof urlHashToDestination>
-
 /** Parses a URL hash, with or without `#`. Every setting that it omits gets its default, so the result never depends on the previous page. */
-export function urlHashToDestination(hash: string) {
+export function urlHashToDestination(hash: string): UrlDestination {
   const { state: url, warnings, errors } = parseUrlHash(hash)
-  const isEmpty = hash.length < 2
   const route = parseRoute(url)
   const isInTour = (startsTour(hash) || url.tour) && route.page === 'playground' && url.embed === null
   const run = resolveRunFromUrlHash(url)
@@ -56,7 +53,6 @@ export function urlHashToDestination(hash: string) {
   } satisfies Partial<UiViewState>
   return {
     url,
-    isEmpty,
     route,
     recording: run.recording,
     at: run.at,

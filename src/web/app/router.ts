@@ -1,17 +1,12 @@
 import { shallow } from 'zustand/shallow'
 
 import { parseHashParams } from '../../base/hash-params.ts'
-import type { Route } from '../session/pages/route.ts'
 import type { Session } from '../session/session.ts'
 import { type AppState, isRunPrivate } from '../session/store/app-state.ts'
-import {
-  screenStateToUrlHash,
-  urlHashToDestination,
-  type UrlDestination,
-  type UrlScreenState,
-} from './page-url.ts'
+import { screenStateToUrlHash, urlHashToDestination, type UrlScreenState } from './page-url.ts'
 import { viewToUrlFields } from '../session/url/format-url.ts'
-import { undoStackFromHistoryState, applyUrl } from './apply-url.ts'
+import type { UrlDestination } from '../session/url/url-destination.ts'
+import type { UndoPoint } from '../../model/protocol/messages.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
 const RATE_LIMIT = { updates: 60, perMs: 10_000 }
@@ -25,7 +20,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
   const { store, story, modes, tour } = session
   /** The URL that was applied last, even if the user has left its page since. */
   let latest = first
-  /** The same, until the user leaves its page. That cancels whatever part of it is still to be applied. */
+  /** The same, until the user leaves its page. */
   let current: UrlDestination | null = first
   /** The hash that was last read or written. If `location.hash` differs, a `hashchange` event is on its way. */
   let knownHash = location.hash
@@ -47,12 +42,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
     current = latest = to
     synced = null
     store.setState({ isOpeningUrl: true })
-    const navigate = (route: Route): void => {
-      session.navigate(route)
-      // The browser has already made this history entry.
-      visit = store.getState().visit
-    }
-    const isReady = applyUrl({ ...session, navigate }, to, isFirst, () => current === to)
+    const isReady = session.dispatch({ type: 'openUrl', to, undo: undoStackFromHistoryState(), isFirst })
     const isUntouched = watchUserInput()
     await isReady.finally(() => {
       if (latest === to) store.setState({ isOpeningUrl: false })
@@ -125,6 +115,11 @@ export function startRouter(session: Session, first: UrlDestination): void {
     else location.reload()
   })
   void show(first, true)
+}
+
+/** Returns the undo stack saved with the current history entry. It survives a reload, but is not part of a shared link. */
+export function undoStackFromHistoryState(): readonly UndoPoint[] {
+  return (history.state as { undo?: readonly UndoPoint[] } | null)?.undo ?? []
 }
 
 /** Returns the values that `screenStateToUrlHash` depends on. The playhead counts only while it rests. */

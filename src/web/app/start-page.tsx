@@ -5,9 +5,10 @@ import { defined } from '../../base/assert.ts'
 import type { ElementCalls } from '../../embed/protocol.ts'
 import { loadFirstLanguage } from '../../i18n/translator.ts'
 import { sleepWhileOffScreen } from '../session/activity.ts'
-import { withEmbedLocks } from '../session/methods/embed-locks.ts'
+import { withSender } from '../session/commands/command-methods.ts'
 import type { Session } from '../session/session.ts'
 import { App } from './App.tsx'
+import { markPendingPresses } from './pending-presses.ts'
 import { createSessionFromUrl } from './open-page.ts'
 import './tokens.css'
 import './page.css'
@@ -18,7 +19,8 @@ export function startPage(
   createElementCalls?: (session: Session) => ElementCalls,
 ): Session {
   const root = createRoot(defined(document.getElementById('root'), 'the page has a #root'))
-  const session = withEmbedLocks(createSessionFromUrl(createElementCalls))
+  const session = withSender(createSessionFromUrl(createElementCalls), 'reader')
+  markPendingPresses(session)
   const render = (): void => root.render(<App session={session}>{screen}</App>)
   const { lang, embed } = session.store.getState().view
   // Without any language there is nothing to render. The boot script reports the failure.

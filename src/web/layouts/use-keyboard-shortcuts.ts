@@ -44,10 +44,10 @@ function getEmbedActions(session: Session, isSpaceFree: boolean): Actions {
   }
 }
 
-function getQuizAction({ story }: Session): NonNullable<Actions['answerQuiz']> {
+function getQuizAction(session: Session): NonNullable<Actions['answerQuiz']> {
   return (
-    isAwaitingQuizAnswer(story.getSnapshot()) &&
-    ((digit) => story.send({ type: 'ANSWER', answer: Number(digit) - 1 }))
+    isAwaitingQuizAnswer(session.story.getSnapshot()) &&
+    ((digit) => session.sendToStory({ type: 'ANSWER', answer: Number(digit) - 1 }))
   )
 }
 

@@ -2,7 +2,6 @@ import { createActor } from 'xstate'
 import { createStore } from 'zustand/vanilla'
 
 import { WorkerClient } from './run/worker-client.ts'
-import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { AppState, UiViewState } from './store/app-state.ts'
 import { createInitialAppState } from './store/initial-state.ts'
@@ -10,32 +9,35 @@ import { FramePlayer } from './run/frame-player.ts'
 import { SideFramePlayer } from './run/side-frame-player.ts'
 import { uiModesMachine } from './modes/modes.ts'
 import { NoticePublisher } from './notice-publisher.ts'
-import { createPlannedActionMethods, createPlanRequester } from './methods/planned-action-methods.ts'
 import { createStepPlayer } from './steps/step-player.ts'
-import { createRunMutationMethods } from './methods/run-methods.ts'
 import { WorkerRunManager } from './run/run-manager.ts'
 import { formatSessionLink } from './url/session-link.ts'
 import type { Session } from './session.ts'
 import { createStoryActor } from './story/story-actor.ts'
 import { createTourMethods, type TourState } from './tour.ts'
 import { createPlayheadMethods } from './methods/playhead-methods.ts'
-import { createViewStateMethods } from './methods/view-methods.ts'
+import { createViewHandlers, createViewStateMethods } from './methods/view-methods.ts'
 import { createPageNavigator } from './pages/navigation.ts'
 import type { StoryActor } from './story/story-machine.ts'
 import { syncOpenedMember } from './run/open-member.ts'
-import type { UndoPoint } from '../../model/protocol/messages.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import { createLiveRunControls } from './run/live-run.ts'
 import { pauseAtRunEnd, startModes, syncFramesWithMode } from './modes/mode-effects.ts'
 import { createWorkerMethods } from './methods/worker-methods.ts'
 import { createEmbedPlayer } from './embed/embed-player.ts'
+import { createCommandMethods } from './commands/command-methods.ts'
+import { CommandQueue } from './commands/command-queue.ts'
+import type { CommandHandlers } from './commands/command.ts'
+import { handleCommand } from './commands/handle-command.ts'
+import { createPlanHandlers } from './commands/plan-handlers.ts'
+import { createPlayheadHandlers } from './commands/playhead-handlers.ts'
+import { createRunHandlers } from './commands/run-handlers.ts'
+import type { FirstRun, SessionParts } from './session-parts.ts'
+import { followWrite } from './steps/followed-write.ts'
+import { applyUrl } from './url/apply-url.ts'
 
-export interface SessionOptions {
+export interface SessionOptions extends FirstRun {
   readonly spawn: () => Promise<Worker>
-  readonly recording: Recording
-  readonly at: Pos | null
-  /** The user actions in `recording` that can be undone. */
-  readonly undo?: readonly UndoPoint[]
   readonly view: Partial<UiViewState>
   readonly tour?: Partial<TourState>
   /** If true, `recording` is not opened. A feature opens the run with `session.live`. */
@@ -57,66 +59,91 @@ export function createSession(options: SessionOptions): Session {
   const { mainSession, isLive = false } = options
   const modes = mainSession?.modes ?? createActor(uiModesMachine)
   const client = new WorkerClient({
-    onReset: (reset) => framePlayer.receiveReset(reset),
-    onFrames: (batch) => framePlayer.receiveFrames(batch),
+    onReset: (reset) => frames.receiveReset(reset),
+    onFrames: (batch) => frames.receiveFrames(batch),
     onCrash: (crash) => {
-      run.halt(crash, framePlayer.micros())
+      run.halt(crash, frames.micros())
       if (mainSession === undefined) modes.send({ type: 'HALT' })
     },
   })
-  const framePlayer: FramePlayer =
+  let isLoading = true
+  const commands: CommandQueue = new CommandQueue({
+    handle: (command, sender) => handleCommand(parts, handlers, command, sender),
+    isLoading: () => isLoading,
+  })
+  const frames: FramePlayer =
     mainSession === undefined
-      ? new FramePlayer(store, modes, client, (why) => pauseAtRunEnd(modes, story, notices, why))
-      : new SideFramePlayer(store, client, mainSession, (pos) => run.seek({ kind: 'pos', pos }))
+      ? new FramePlayer(store, modes, client, commands, (why) => pauseAtRunEnd(modes, story, notices, why))
+      : new SideFramePlayer(store, client, commands, mainSession)
   const notices = new NoticePublisher(store)
-  const run: WorkerRunManager = new WorkerRunManager(client, options.spawn, store, modes, notices, isLive)
+  const run: WorkerRunManager = new WorkerRunManager(client, options.spawn, store, notices, isLive)
   const recording = (): Recording => store.getState().run.recording ?? options.recording
+  const core = { store, modes, commands, client, run, frames, notices }
+  const player = createStepPlayer(core)
+  const story: StoryActor = createStoryActor({ ...core, player })
+  const parts: SessionParts = { ...core, player, story }
 
-  const stopFollowingModes = syncFramesWithMode(framePlayer, run, modes)
+  const stopFollowingModes = syncFramesWithMode(parts)
   const stopActivityTracking = mainSession === undefined ? startModes(modes, options.play) : () => undefined
-  const viewMethods = createViewStateMethods(store, modes)
-  const player = createStepPlayer(store, framePlayer, run, modes, notices)
-  const story: StoryActor = createStoryActor(store, framePlayer, run, modes, client, player)
-  const stopFollowingView = syncOpenedMember(store, framePlayer, run, story, () =>
-    viewMethods.lookInside(null),
-  )
-  const navigation = createPageNavigator(store, framePlayer, run, modes, story, player)
-  const requestPlan = createPlanRequester(store, framePlayer, run, notices, player)
-  const methods = {
-    ...createPlayheadMethods(framePlayer, run, modes, player),
-    ...createPlannedActionMethods(store, modes, notices, player, requestPlan),
-    ...navigation,
+  const stopFollowingView = syncOpenedMember(parts)
+  const methods = createCommandMethods(store, commands.dispatch)
+  const tourMethods = createTourMethods(store, isLive, () => methods.resetRun(), options.tour)
+  const navigation = createPageNavigator(parts, options)
+  const { embed, handlers: embedHandlers } = createEmbedPlayer(parts, options)
+  const handlers: CommandHandlers = {
+    ...createRunHandlers(parts, options),
+    ...createPlanHandlers(parts),
+    ...createPlayheadHandlers(parts),
+    ...createViewHandlers(store),
+    ...navigation.handlers,
+    ...embedHandlers,
+    sendToStory: ({ event }) => story.send(event),
+    sendToPlayer: ({ event }) => player.send(event),
+    followWrite: ({ request }) => followWrite(parts, request),
+    openUrl: (fields) =>
+      applyUrl({ ...parts, tour: tourMethods.tour, navigate: navigation.navigateToUrl }, fields),
   }
-  const embed = createEmbedPlayer({ store, modes, run, frames: framePlayer, player, story, methods }, options)
+  const updateLoading = (): void => {
+    const wasLoading = isLoading
+    isLoading = store.getState().status.kind === 'loading' || story.getSnapshot().value === 'loading'
+    if (isLoading !== wasLoading) commands.wake()
+  }
+  store.subscribe(updateLoading)
+  story.subscribe(updateLoading)
+  commands.actor.start()
   player.start()
   story.start()
   if (!isLive) void run.open(options.recording, options.at, options.undo)
 
   const session: Session = {
     store,
+    commands: commands.actor,
     modes,
     story,
     player,
     isLive,
-    live: createLiveRunControls(framePlayer, run, client),
+    live: createLiveRunControls(parts),
     embed,
     ...methods,
+    ...tourMethods,
+    ...createPlayheadMethods(parts),
+    ...createViewStateMethods(parts),
+    ...createWorkerMethods(parts),
+    settled: () => commands.whenIdle(),
+    storyParent: navigation.storyParent,
     frame: (nowMs) => {
-      framePlayer.frame(nowMs)
+      frames.frame(nowMs)
       if (store.getState().view.embed !== null && mainSession === undefined) embed.frame(nowMs)
     },
-    ...createRunMutationMethods(store, framePlayer, run, modes, notices),
-    ...createTourMethods(store, isLive, () => navigation.resetRun(), options.tour),
-    ...viewMethods,
-    ...createWorkerMethods(store, framePlayer, run, modes, client, options),
     spawnWorker: () => options.spawn(),
     showNotice: (tone, text, more) => notices.show(tone, text, more),
     showError: (error) => notices.showError(error),
     dismissNotice: () => notices.dismiss(),
-    link: (at) => formatSessionLink(session, options.pageUrl, framePlayer.currentPos(), at),
+    link: (at) => formatSessionLink(session, options.pageUrl, frames.currentPos(), at),
     recording,
     traceHash: () => store.getState().moment?.hash ?? '',
     dispose: () => {
+      commands.stop()
       stopActivityTracking()
       stopFollowingView()
       stopFollowingModes()

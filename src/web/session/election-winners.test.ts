@@ -9,7 +9,7 @@ import { watchElectionWinners, type ElectionWinner } from './election-winners.ts
 test.each(['auto', 1, 100] as const)('each winner is reported once at speed %s', async (speed) => {
   const options = { recording: DEFAULT_RECORDING, at: posAtEndOfInstant(3_000_000), view: {}, play: false }
   const session = createSession({ spawn: spawnInProcessWorker, ...options })
-  await session.loaded()
+  await session.settled()
   const reported: (ElectionWinner | null)[] = []
   watchElectionWinners(session, (winner) => reported.push(winner))
   const leader = () => session.store.getState().moment!.world.cluster.leader

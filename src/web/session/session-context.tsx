@@ -6,10 +6,12 @@ import { useShallow } from 'zustand/react/shallow'
 import type { World } from '../../model/frames/world.ts'
 import type { AppState } from './store/app-state.ts'
 import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './store/stable-world.ts'
-import type { UiModesSnapshot } from './modes/modes.ts'
+import { selectPlaybackMode, type UiModesSnapshot } from './modes/modes.ts'
 import type { StepMachineState } from './steps/step-machine.ts'
 import type { Session } from './session.ts'
 import { isStoryRecorded, type StoryMachineState } from './story/story-machine.ts'
+import { listPendingCommands } from './commands/command-machine.ts'
+import type { Command } from './commands/command.ts'
 
 const SessionContext = createContext<Session | null>(null)
 
@@ -62,6 +64,20 @@ export function useStorySelector<T>(selector: (snapshot: StoryMachineState) => T
 /** Subscribes to a value of the step machine, which plays demos and the steps of stories. */
 export function useStepSelector<T>(selector: (snapshot: StepMachineState) => T): T {
   return useSelector(useSession().player, selector)
+}
+
+/** Subscribes to a value of the commands that have been given and have not finished, so that a control can show a press at once. */
+export function usePendingCommands<T>(selector: (commands: readonly Command[]) => T): T {
+  return useSelector(useSession().commands, (now) => selector(listPendingCommands(now)))
+}
+
+/** Returns whether the run plays, or will once a pending Play or Pause has had its turn. */
+export function useIsPlaying(): boolean {
+  const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
+  const pending = usePendingCommands(
+    (all) => all.findLast(({ type }) => ['play', 'playFreely', 'pause'].includes(type))?.type,
+  )
+  return pending === undefined ? isPlaying : pending !== 'pause'
 }
 
 /** Returns true if the embed's `lock` or a recorded story forbids changing the run. */

@@ -5,32 +5,27 @@ import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/errors/user-error.ts'
 import type { AppState, Notice } from './store/app-state.ts'
 import type { UiModesActor } from './modes/modes.ts'
-import type { PlannedActionMethods } from './methods/planned-action-methods.ts'
 import type { StepActor } from './steps/step-machine.ts'
-import type { RunMutationMethods } from './methods/run-methods.ts'
 import type { StoryActor } from './story/story-machine.ts'
 import type { PlayheadMethods } from './methods/playhead-methods.ts'
 import type { TourMethods } from './tour.ts'
 import type { ViewStateMethods } from './methods/view-methods.ts'
-import type { PageNavigator } from './pages/navigation.ts'
 import type { LiveRunControls } from './run/live-run.ts'
 import type { WorkerMethods } from './methods/worker-methods.ts'
 import type { EmbedPlayer } from './embed/embed-player.ts'
+import type { CommandActor } from './commands/command-machine.ts'
+import type { CommandMethods } from './commands/command-methods.ts'
+import type { PageSpec } from './pages/pages.ts'
 
 /**
  * The single interface through which pointer, keyboard, URL and scripts control playback and the worker. Components
- * call its methods and read `store` and `modes`, but never write to them directly.
+ * call its methods and read its store and its machines, but never write to them directly.
  */
 export interface Session
-  extends
-    PageNavigator,
-    PlannedActionMethods,
-    PlayheadMethods,
-    RunMutationMethods,
-    TourMethods,
-    ViewStateMethods,
-    WorkerMethods {
+  extends CommandMethods, PlayheadMethods, TourMethods, ViewStateMethods, WorkerMethods {
   readonly store: StoreApi<AppState>
+  /** The state machine that orders the commands. Components read it with `usePendingCommands`. */
+  readonly commands: CommandActor
   /** The modes state machine. Components read it with `useUiModeSelector`. */
   readonly modes: UiModesActor
   /**
@@ -46,6 +41,11 @@ export interface Session
   readonly isLive: boolean
   /** For use only if `isLive`. */
   readonly live: LiveRunControls
+
+  /** Resolves once no command is queued or in flight, and the page has loaded or has failed to. */
+  settled(): Promise<void>
+  /** Returns the labels of the page that generated the open story, which `closeStory` returns to, if one did. */
+  storyParent(): PageSpec['storyParent']
 
   /** Advances playback. Called once per animation frame with a monotonic time in milliseconds. */
   frame(nowMs: number): void

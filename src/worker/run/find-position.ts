@@ -70,7 +70,8 @@ function findAfter(run: SeekableRun, from: Pos, n: number, matches: EventPredica
       if (--left === 0) return last
     }
   }
-  return null
+  // Steps that were added up must go as far as they would have gone one by one.
+  return left < n ? last : null
 }
 
 /** Returns the position of the next or previous invariant violation, or null. */

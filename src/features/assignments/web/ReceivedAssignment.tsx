@@ -273,7 +273,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   const again = (): void => {
     useStashedAttempt.setState({ ends: null })
     setCopied(false)
-    session.story.send({ type: 'AGAIN' })
+    session.sendToStory({ type: 'AGAIN' })
   }
   return withNotices(
     <EditorStatusStrip

@@ -254,10 +254,11 @@ async function playRequest(
   session.pause()
   const isStream = state === 'listening' || state === 'canceled'
   const endsAt = doneAt === null || isStream ? Math.min(doneAt ?? Infinity, sentAt + MAX_OPEN_MICROS) : doneAt
-  await session.pickRequest({ request, sentAt, endsAt })
+  void session.pickRequest({ request, sentAt, endsAt })
   session.chooseSpeed('auto')
   if (store.getState().view.motion === 'reduced') return
-  session.play()
+  await session.dispatch({ type: 'play' })
+  stopWatching()
   const { epoch } = store.getState().run
   const timer = setInterval(() => {
     if (store.getState().run.epoch !== epoch || selectPlaybackMode(modes.getSnapshot()) !== 'playing')

@@ -1,10 +1,11 @@
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../model/position.ts'
 import type { LiveRunExtension } from '../../../model/protocol/messages.ts'
-import { isPlayheadAdvancing, selectPlaybackMode } from '../../../web/session/modes/modes.ts'
+import { isPlayheadAdvancing } from '../../../web/session/modes/modes.ts'
 import type { Session } from '../../../web/session/session.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import { useLiveStore } from './live-store.ts'
 import { RecentTraffic } from './recent-traffic.ts'
+import type { LiveMove } from '../../../web/session/run/run-manager.ts'
 
 const SECOND = 1_000_000
 const UPDATE_MILLIS = 50
@@ -43,9 +44,6 @@ export class LiveFollower {
   private now: SimMicros = 0
   private readonly traffic = new RecentTraffic()
   private isFollowing = false
-  /** The number of seeks that are running or queued. */
-  private seeks = 0
-  private lastSeek: Promise<unknown> = Promise.resolve()
   private speed: PlaybackSpeed = 'auto'
   private lastAt: SimMicros = 0
   /** Earlier episodes were skipped on purpose. */
@@ -72,16 +70,26 @@ export class LiveFollower {
     this.now = now
   }
 
-  /** Goes to the present, or to the position of an action that has just been applied, and follows from there. */
-  goLive(action?: Pos): Promise<void> {
-    return this.seek(async () => {
-      const at = await this.catchUp(action?.at)
-      if (at === null) return
-      await this.resetTo(action?.at === at ? action : posAtEndOfInstant(at))
-      this.isFollowing = true
-      this.setSpeed(1)
-      this.session.play()
-    })
+  /** Queues a move behind the user's commands. */
+  request(move: LiveMove): void {
+    void this.session.dispatch({ type: 'moveLive', move })
+  }
+
+  /** Makes a move whose turn has come. */
+  async move(move: LiveMove): Promise<void> {
+    if (move === 'go-live') await this.followFrom()
+    else if (move === 'jump') await this.jump()
+    else await this.session.live.reset(posAtEndOfInstant(this.session.playhead()))
+  }
+
+  /** Goes to the present, or to the position of an action that is being handled, and follows from there. */
+  async followFrom(action?: Pos): Promise<void> {
+    const at = await this.catchUp(action?.at)
+    if (at === null) return
+    await this.resetTo(action?.at === at ? action : posAtEndOfInstant(at))
+    this.isFollowing = true
+    this.speed = 1
+    this.session.live.play(this.speed)
   }
 
   /** Stops following, and leaves playback to automatic pacing unless the user has chosen a speed. */
@@ -94,12 +102,12 @@ export class LiveFollower {
     if (store.getState().playback.speed === this.speed) this.setSpeed('auto')
   }
 
-  /** Jumps to the present, unless the user stops following before the worker gets there. */
+  /** Jumps to the present, unless the user gives a command, which is meant for the moment on screen, before the worker gets there. */
   private async jump(): Promise<void> {
     const { session } = this
     const at = await this.catchUp()
     if (at === null) return
-    const isWanted = this.isFollowing && selectPlaybackMode(session.modes.getSnapshot()) === 'playing'
+    const isWanted = this.isFollowing && session.commands.getSnapshot().context.waiting.length === 0
     await (isWanted ? this.resetTo(posAtEndOfInstant(at)) : session.live.reset(session.currentPos()))
   }
 
@@ -107,7 +115,7 @@ export class LiveFollower {
     const { live } = this.session
     live.setMinGrain(this.traffic.isHeavy(pos.at) ? HEAVY_GRAIN_MICROS : 0)
     await live.reset(pos)
-    this.since = pos.at
+    this.since = this.lastAt = pos.at
     this.lingersUntilMs = 0
     this.jumpedAtMs = performance.now()
   }
@@ -138,18 +146,6 @@ export class LiveFollower {
     }
   }
 
-  private seek(move: () => Promise<unknown>): Promise<void> {
-    this.seeks++
-    const moved = this.lastSeek.then(move).then(() => {
-      this.seeks--
-      this.lastAt = this.session.playhead()
-      useLiveStore.setState({ percent: null })
-      this.update()
-    })
-    this.lastSeek = moved
-    return moved
-  }
-
   private update(): void {
     const { session } = this
     if (this.isUpdating || session.store.getState().status.kind !== 'ready') return
@@ -158,16 +154,17 @@ export class LiveFollower {
     const { playback: mode } = session.modes.getSnapshot().value
     const { speed } = session.store.getState().playback
     const isPlaying = mode === 'playing' || mode === 'hidden'
-    if (this.seeks === 0) {
+    if (session.commands.getSnapshot().matches('idle')) {
+      if (useLiveStore.getState().percent !== null) useLiveStore.setState({ percent: null })
       if (!isPlaying || speed !== this.speed || at < this.lastAt - REWIND_MICROS) this.leave()
       this.lastAt = at
       if (mode === 'playing' && at >= this.until && useLiveStore.getState().connection === 'ended')
         session.pause()
-      else if (this.until - at > MAX_PAUSED_LAG_MICROS && !this.isStuck) void this.goLive()
+      else if (this.until - at > MAX_PAUSED_LAG_MICROS && !this.isStuck) this.request('go-live')
       else if (this.isFollowing) this.follow(at)
       // Fast playback has reached the present.
       else if (isPlaying && speed !== 'auto' && speed > 1 && this.until - at < BUFFER_MICROS)
-        void this.goLive()
+        this.request('go-live')
       const lag = this.now - at
       const secondsBehind = this.isFollowing && lag < LIVE_MICROS ? 0 : Math.max(1, Math.round(lag / SECOND))
       if (secondsBehind !== useLiveStore.getState().secondsBehind) useLiveStore.setState({ secondsBehind })
@@ -191,10 +188,9 @@ export class LiveFollower {
     const lag = this.until - at
     const isHeavy = traffic.isHeavy(at)
     const mayJump = isHeavy && nowMs - this.jumpedAtMs > JUMP_MILLIS
-    if (lag > (mayJump ? LIVE_MICROS - BUFFER_MICROS : MAX_LAG_MICROS))
-      return void this.seek(() => this.jump())
+    if (lag > (mayJump ? LIVE_MICROS - BUFFER_MICROS : MAX_LAG_MICROS)) return this.request('jump')
     live.setMinGrain(isHeavy ? HEAVY_GRAIN_MICROS : 0)
-    if (!isHeavy && live.isCoarse()) return void this.seek(() => live.reset(posAtEndOfInstant(at)))
+    if (!isHeavy && live.isCoarse()) return this.request('refresh')
 
     const span = traffic.findSlowSpan(segments, at, this.since)
     const slowFrom = (span?.from ?? Infinity) - LEAD_IN_MICROS
@@ -205,7 +201,7 @@ export class LiveFollower {
     live.stopAt(isSlow || span === null ? null : slowFrom)
     const skipTo = Math.min(slowFrom, simulatedTo, this.until - BUFFER_MICROS)
     if (!isSlow && !isHeavy && lag > SKIP_MICROS && skipTo > at + BUFFER_MICROS)
-      void this.seek(() => session.seek(posAtEndOfInstant(skipTo)))
+      void session.seek(posAtEndOfInstant(skipTo))
   }
 
   private setSpeed(speed: PlaybackSpeed): void {

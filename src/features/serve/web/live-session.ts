@@ -4,7 +4,7 @@ import type { WorkerRequest, WorkerResult } from '../../../model/protocol/messag
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import type { LiveActionKind, LiveRunSource } from '../../../web/session/run/run-manager.ts'
+import type { LiveActionKind, LiveMove, LiveRunSource } from '../../../web/session/run/run-manager.ts'
 import type { Session } from '../../../web/session/session.ts'
 import { LIVE_URL_KEY } from '../model/constants.ts'
 import {
@@ -80,6 +80,10 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
     else session.showNotice(why === 'ended' ? 'info' : 'error', text)
   }
 
+  move(move: LiveMove): Promise<void> {
+    return this.follower.move(move)
+  }
+
   readConsole() {
     return this.console.read()
   }
@@ -114,9 +118,9 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
     for (const extension of early) this.extend(extension)
     useLiveStore.setState({
       percent: 0,
-      controls: { goLive: () => void follower.goLive(), leave: () => follower.leave() },
+      controls: { goLive: () => follower.request('go-live'), leave: () => follower.leave() },
     })
-    await follower.goLive()
+    follower.request('go-live')
   }
 
   private extend(extension: Extension): void {
@@ -139,7 +143,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   private async apply(action: PageAction): Promise<ActionOutcome> {
     const outcome = await this.socket.request(action)
     if (outcome === null) return err({ why: 'message', text: this.texts.notConnected })
-    if (outcome.ok && outcome.value.obstacle === undefined) await this.follower.goLive(outcome.value.pos)
+    if (outcome.ok && outcome.value.obstacle === undefined) await this.follower.followFrom(outcome.value.pos)
     return outcome
   }
 

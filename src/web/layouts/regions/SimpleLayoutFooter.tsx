@@ -1,8 +1,7 @@
 import { formatSeconds } from '../../../base/text.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { buildTimelineLaneSpans } from '../../../renderer/sequence/lanes.ts'
-import { selectPlaybackMode } from '../../session/modes/modes.ts'
-import { useApp, useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { useApp, useIsPlaying, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { useExerciseButtons } from '../../ui/story/use-exercise-buttons.ts'
 import controls from '../../ui/kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../../ui/kit/Toolbar.tsx'
@@ -23,7 +22,7 @@ function ExerciseToolbar() {
   const buttons = useExerciseButtons()
   const t = useT('guide')
   const session = useSession()
-  const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
+  const isPlaying = useIsPlaying()
   return (
     <Toolbar className={styles.tools} aria-label={t('fewTools')}>
       <p>{t('pressServer')}</p>
@@ -32,7 +31,10 @@ function ExerciseToolbar() {
           {label}
         </ToolbarButton>
       ))}
-      <ToolbarButton className={controls.button} onClick={() => session.toggle()}>
+      <ToolbarButton
+        className={controls.button}
+        onClick={() => (isPlaying ? session.pause() : session.play())}
+      >
         {t(isPlaying ? 'stopTime' : 'letTimeRun')}
       </ToolbarButton>
     </Toolbar>

@@ -1,24 +1,21 @@
-import { waitFor } from 'xstate'
 import { shallow } from 'zustand/shallow'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { comparePos, type Pos } from '../../../model/position.ts'
-import type { UndoPoint } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL, hasLayer } from '../../../model/frames/layers.ts'
 import type { StorySlider } from '../../../story/story.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { isAsleep } from '../activity.ts'
-import { selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
 import { routeToStoryPage } from '../pages/pages.ts'
 import { PLAYGROUND_ROUTE } from '../pages/route.ts'
-import type { AppState, UiViewState } from '../store/app-state.ts'
-import type { PageNavigator } from '../pages/navigation.ts'
-import type { PlannedActionMethods } from '../methods/planned-action-methods.ts'
-import type { PlayheadMethods } from '../methods/playhead-methods.ts'
-import type { WorkerRunManager } from '../run/run-manager.ts'
-import { isFigureTask, waitForStoryLoaded } from '../story/story-machine.ts'
-import { readScript, type Script, type ScriptSources } from './script.ts'
+import type { UiViewState } from '../store/app-state.ts'
+import { isFigureTask } from '../story/story-machine.ts'
+import { readScript, type Script } from './script.ts'
+import type { SessionParts } from '../session-parts.ts'
+import type { Command, CommandHandlers } from '../commands/command.ts'
+import { listPendingCommands } from '../commands/command-machine.ts'
+import type { SavedEmbed } from './saved-embed.ts'
 
 /**
  * The model of an embed's control bar. It plays a demo or a story from its first step to its last, and free play once the
@@ -67,35 +64,6 @@ interface EmbedStatus {
   readonly slider: StorySlider | null
 }
 
-export interface SavedEmbed {
-  /** The story that was opened last. A script of the host page may have replaced the one in the URL. */
-  readonly story: StoryUrlRef | null
-  readonly sliderIndex: number | null
-  readonly isPlaying: boolean
-  /** The progress in the demo or story, or the one at which the reader left it. */
-  readonly progress: number
-  readonly isWhatIf: boolean
-  /** The reader's own run. Null while a demo or a story plays. */
-  readonly run: {
-    readonly recording: Recording
-    readonly at: Pos
-    readonly undo: readonly UndoPoint[]
-    readonly view: StageView
-    /** The simulated time at which the slider starts. */
-    readonly since: number
-    readonly isTakenOver: boolean
-  } | null
-}
-
-type StageView = Pick<UiViewState, 'stage' | 'inside' | 'focus'>
-
-interface EmbedPlayerDeps extends ScriptSources {
-  readonly store: StoreApi<AppState>
-  readonly modes: UiModesActor
-  readonly run: WorkerRunManager
-  readonly methods: PageNavigator & PlannedActionMethods & PlayheadMethods
-}
-
 /** The slider of free play spans at least this much playback, so that its thumb moves. */
 const MIN_FREE_PLAY_MS = 30_000
 /** A longer time between two frames, as after a sleep, does not count toward reading a caption. */
@@ -107,12 +75,15 @@ const MAX_SOLUTION_MS = 12_000
 /** A progress this close to a dot is at that dot. */
 const EPSILON = 1e-6
 
-/** @param start The run that the embed's URL names, and whether it plays at once. */
+/**
+ * Creates the player, and the handlers of the commands that its methods send.
+ * @param start The run that the embed's URL names, and whether it plays at once.
+ */
 export function createEmbedPlayer(
-  deps: EmbedPlayerDeps,
+  deps: SessionParts,
   start: { readonly recording: Recording; readonly at: Pos | null; readonly play: boolean },
-): EmbedPlayer {
-  const { store, modes, run, frames, player, story, methods } = deps
+) {
+  const { store, modes, frames, player, story, commands } = deps
   const startView = store.getState().view
   const status = createStore<EmbedStatus>(() => ({
     playback: 'paused',
@@ -126,17 +97,20 @@ export function createEmbedPlayer(
   let wantsPlayback = start.play
   /** The share of the current rest that has passed. */
   let restShare = 0
-  /** The progress that the reader has scrubbed to, until playback resumes. The worker may not be there yet. */
+  /** The progress that the reader has scrubbed to, until playback resumes. */
   let scrubbed: number | null = null
   /** The progress in the last frame that had a script, or null before any. */
   let scriptProgress: number | null = null
   let storySource: StoryUrlRef | null = null
-  let [isWhatIf, isTakenOver, isBusy] = [false, false, false]
+  let [isWhatIf, isTakenOver] = [false, false]
+  /** The real milliseconds for which playback is still held before a solution. */
+  let solutionDelayMs = 0
   /** The simulated time at which the slider of free play starts. A shared moment can be rewound to its beginning. */
   const startSince = startView.embed?.playground === undefined ? 0 : (start.at?.at ?? 0)
   let since = startSince
   let lastFrameMs = 0
 
+  const send = async (command: Command): Promise<void> => void (await commands.dispatch(command))
   const changeView = (change: Partial<UiViewState>): void =>
     store.setState(({ view }) => ({ view: { ...view, ...change } }))
 
@@ -178,7 +152,6 @@ export function createEmbedPlayer(
   }
 
   const publish = (): void => {
-    if (isBusy) return
     const [script, before] = [findScript(), status.getState()]
     const dots = listDots(script)
     const next: EmbedStatus = {
@@ -201,7 +174,6 @@ export function createEmbedPlayer(
   /** Notices that the reader has left the script by acting or seeking. */
   const followScript = (): Script | null => {
     const script = findScript()
-    if (isBusy) return null
     // A story that is still loading may turn out to be an exercise.
     if (script?.count === 0) return script
     if (script !== null) scriptProgress = progress(script)
@@ -210,43 +182,37 @@ export function createEmbedPlayer(
     return script
   }
 
-  /** Runs a change of script, during which none may be open. */
-  const whileBusy = async (change: () => Promise<void>): Promise<void> => {
-    isBusy = true
+  const resetProgress = (): void => {
     scrubbed = null
     restShare = 0
-    await change().finally(() => (isBusy = false))
-    publish()
   }
 
-  const advance = (script: Script): void => {
+  const advance = (): void => {
     restShare = 0
-    script.next()
+    findScript()?.next()
   }
 
-  const play = (): void => {
+  const play = (): Promise<void> | void => {
     const script = findScript()
-    if (script !== null && hasEnded(script)) return void startOver()
+    if (script !== null && hasEnded(script)) return startOver()
     wantsPlayback = true
     scrubbed = null
-    if (script?.isAsking === true && isRestOver(script)) advance(script)
-    // At a rest, the step player would take Play for the reader leaving the story.
-    else if (script === null || player.getSnapshot().hasTag('moving')) methods.play()
-    publish()
+    if (script?.isAsking === true && isRestOver(script)) advance()
+    // At a rest, the run stays paused while the caption is read.
+    else if (script === null || player.getSnapshot().hasTag('moving')) modes.send({ type: 'PLAY' })
   }
 
   const pause = (): void => {
     wantsPlayback = false
-    methods.pause()
-    publish()
+    modes.send({ type: 'PAUSE' })
   }
 
-  const scrub = (to: number): void => {
+  const scrub = async (to: number): Promise<void> => {
     const script = findScript()
     pause()
     if (script === null) {
       const [fromMs, spanMs] = measureFreePlay()
-      return methods.scrub(frames.atViewMs(fromMs + to * spanMs))
+      return void (await commands.perform({ type: 'scrub', at: frames.atViewMs(fromMs + to * spanMs) }))
     }
     if (script.count === 0) return
     scrubbed = Math.min(1, Math.max(0, to))
@@ -254,59 +220,50 @@ export function createEmbedPlayer(
     const [share, part] = [scrubbed * script.count - index + EPSILON, script.motionPart(index)]
     script.show(index, share < part ? share / part : null)
     restShare = share < part ? 0 : part === 1 ? 1 : (share - part) / (1 - part)
-    publish()
   }
 
-  const skipToEnd = async (): Promise<void> => {
-    if (findScript() === null) return
-    scrub(1)
-    await waitForStoryLoaded(story)
-    await waitFor(player, (now) => !now.matches('seeking'))
-  }
-
-  const step = (direction: 1 | -1): void => {
+  const step = async (direction: 1 | -1): Promise<void> => {
     const script = findScript()
-    if (script === null) return void methods.step(direction, 'caption')
+    if (script === null) return void (await commands.perform({ type: 'step', n: direction, unit: 'caption' }))
     const hasArrived = script.phase !== 'moving'
-    scrub(Math.max(1, script.index + 1 + (direction < 0 ? -1 : Number(hasArrived))) / script.count)
+    await scrub(Math.max(1, script.index + 1 + (direction < 0 ? -1 : Number(hasArrived))) / script.count)
   }
 
-  const slide = (index: number): void => {
+  const slide = async (index: number): Promise<void> => {
     const { slider } = status.getState()
     if (slider === null) return
     status.setState({ slider: { ...slider, index } })
-    if (findScript() === null) return void startOver()
+    if (findScript() === null) return startOver()
     scrubbed = null
     story.send({ type: 'SLIDE', index })
     const script = findScript()
     // The start of a paused motion would not show what the value changes.
-    if (script?.phase === 'moving' && !wantsPlayback) scrub((script.index + 1) / script.count)
+    if (script?.phase === 'moving' && !wantsPlayback) await scrub((script.index + 1) / script.count)
   }
 
-  const leaveScript = (): void => {
+  const leaveScript = async (): Promise<void> => {
     isTakenOver = true
     story.send({ type: 'DIVERGE' })
     const { detail } = store.getState().view
-    methods.navigate(PLAYGROUND_ROUTE)
+    await commands.perform({ type: 'navigate', route: PLAYGROUND_ROUTE })
     // The story's layers stay, without the annotation of its step, unless they would not show the reader's writes.
     changeView({ detail: hasLayer(detail, 'value') || hasLayer(detail, 'log') ? detail : FULL_DETAIL_LEVEL })
   }
 
-  const takeOver = (): Promise<void> =>
-    whileBusy(async () => {
-      pause()
-      await run.settled()
-      const [at, { recording }] = [frames.currentPos(), store.getState().run]
-      if (recording === null) return
-      leaveScript()
-      becomePlayground()
-      await run.load(truncateRecording(recording, at), at)
-      if (store.getState().view.motion === 'full') methods.play()
-    })
+  const takeOver = async (): Promise<void> => {
+    resetProgress()
+    pause()
+    const [at, { recording }] = [frames.currentPos(), store.getState().run]
+    if (recording === null) return
+    await leaveScript()
+    becomePlayground()
+    await commands.perform({ type: 'load', recording: truncateRecording(recording, at), at })
+    if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })
+  }
 
   const restartExercise = async (): Promise<void> => {
     story.send({ type: 'AGAIN' })
-    await waitForStoryLoaded(story)
+    await commands.settle()
   }
 
   const playSolution = async (): Promise<void> => {
@@ -315,47 +272,51 @@ export function createEmbedPlayer(
     const { begins, solution } = task
     const hasActed = store.getState().run.recording?.inputs.length !== runs?.[0]?.recording.inputs.length
     await restartExercise()
-    await run.load(solution.recording, begins)
-    const { recording } = store.getState().run
-    if (hasActed) await new Promise((resolve) => setTimeout(resolve, SOLUTION_DELAY_MS))
-    if (store.getState().run.recording !== recording) return
+    await commands.perform({ type: 'load', recording: solution.recording, at: begins })
+    if (hasActed) {
+      if (solutionDelayMs <= 0) modes.send({ type: 'HOLD' })
+      solutionDelayMs = SOLUTION_DELAY_MS
+    }
     const beats = [{ until: solution.ends.at, minMs: 0, maxMs: MAX_SOLUTION_MS }]
     const steps = [{ recording: null, from: begins, to: solution.ends, beats, caption: null, view: null }]
-    play()
+    await play()
     player.send({ type: 'OPEN', sequence: { kind: 'action', steps } })
   }
 
-  const startOver = (): Promise<void> =>
-    whileBusy(async () => {
-      if (story.getSnapshot().hasTag('attempting')) {
-        await restartExercise()
-        if (store.getState().view.motion === 'full') play()
-        return
-      }
-      const { embed, stage, inside, focus } = startView
-      ;[isWhatIf, isTakenOver, scriptProgress, since] = [false, false, null, startSince]
-      methods.pause()
-      if (storySource !== null) {
-        changeView({ embed, selection: null })
-        methods.navigate(routeToStoryPage(storySource, embed?.clip?.first ?? 0))
-        const { slider } = status.getState()
-        if (slider !== null) story.send({ type: 'SLIDE', index: slider.index })
-        wantsPlayback = true
-        return
-      }
-      player.send({ type: 'CLOSE' })
-      changeView({ embed, stage, inside, focus, selection: null, line: null })
-      await run.load(start.recording, start.at, { undo: [] })
+  const startOver = async (): Promise<void> => {
+    resetProgress()
+    if (story.getSnapshot().hasTag('attempting')) {
+      await restartExercise()
+      if (store.getState().view.motion === 'full') await play()
+      return
+    }
+    const { embed, stage, inside, focus } = startView
+    ;[isWhatIf, isTakenOver, scriptProgress, since] = [false, false, null, startSince]
+    modes.send({ type: 'PAUSE' })
+    if (storySource !== null) {
+      const { slider } = status.getState()
+      changeView({ embed, selection: null })
+      await commands.perform({
+        type: 'navigate',
+        route: routeToStoryPage(storySource, embed?.clip?.first ?? 0),
+      })
+      if (slider !== null) story.send({ type: 'SLIDE', index: slider.index })
       wantsPlayback = true
-      if (embed?.demo === undefined) methods.play()
-      else await methods.playDemo(embed.demo)
-    })
+      return
+    }
+    player.send({ type: 'CLOSE' })
+    changeView({ embed, stage, inside, focus, selection: null, line: null })
+    await commands.perform({ type: 'load', recording: start.recording, at: start.at, options: { undo: [] } })
+    wantsPlayback = true
+    if (embed?.demo === undefined) modes.send({ type: 'PLAY' })
+    else await commands.perform({ type: 'playDemo', id: embed.demo })
+  }
 
-  const playWhatIf = (): Promise<void> =>
-    whileBusy(async () => {
-      isWhatIf = wantsPlayback = true
-      await methods.playWhatIf()
-    })
+  const playWhatIf = async (): Promise<void> => {
+    resetProgress()
+    isWhatIf = wantsPlayback = true
+    await commands.perform({ type: 'playWhatIf' })
+  }
 
   const save = (): SavedEmbed => {
     const script = followScript()
@@ -375,45 +336,42 @@ export function createEmbedPlayer(
     }
   }
 
-  const restore = (saved: SavedEmbed): Promise<void> =>
-    whileBusy(async () => {
-      if (saved.story !== null && !shallow(saved.story, storySource)) {
-        methods.navigate(routeToStoryPage(saved.story, 0))
-        await waitForStoryLoaded(story)
-      }
-      if (saved.sliderIndex !== null) story.send({ type: 'SLIDE', index: saved.sliderIndex })
-      isWhatIf = saved.isWhatIf
-      if (isWhatIf && saved.run === null) await methods.playWhatIf()
-      // A story that the reader has left still decides which layers are drawn.
-      const hasScript = findScript() !== null
-      if (hasScript) scrub(saved.progress)
-      scriptProgress = hasScript ? saved.progress : null
-      await waitForStoryLoaded(story)
-      if (saved.run !== null) {
-        if (saved.run.isTakenOver) leaveScript()
-        else player.send({ type: 'CLOSE' })
-        if (hasScript || isTakenOver) becomePlayground()
-        since = saved.run.since
-        // Any site can frame an embed and send this, so it must not reach the other settings.
-        const { stage, inside, focus } = saved.run.view
-        changeView({ stage, inside, focus })
-        await run.load(saved.run.recording, saved.run.at, { undo: saved.run.undo })
-      }
-      await run.settled()
-      if (saved.isPlaying) play()
-    })
+  const restore = async (saved: SavedEmbed): Promise<void> => {
+    resetProgress()
+    if (saved.story !== null && !shallow(saved.story, storySource)) {
+      await commands.perform({ type: 'navigate', route: routeToStoryPage(saved.story, 0) })
+    }
+    if (saved.sliderIndex !== null) story.send({ type: 'SLIDE', index: saved.sliderIndex })
+    isWhatIf = saved.isWhatIf
+    if (isWhatIf && saved.run === null) await commands.perform({ type: 'playWhatIf' })
+    // A story that the reader has left still decides which layers are drawn.
+    const hasScript = findScript() !== null
+    if (hasScript) await scrub(saved.progress)
+    scriptProgress = hasScript ? saved.progress : null
+    await commands.settle()
+    if (saved.run !== null) {
+      if (saved.run.isTakenOver) await leaveScript()
+      else player.send({ type: 'CLOSE' })
+      if (hasScript || isTakenOver) becomePlayground()
+      since = saved.run.since
+      // Any site can frame an embed and send this, so it must not reach the other settings.
+      const { stage, inside, focus } = saved.run.view
+      changeView({ stage, inside, focus })
+      const { recording, at, undo } = saved.run
+      await commands.perform({ type: 'load', recording, at, options: { undo } })
+    }
+    if (saved.isPlaying) await play()
+  }
 
   const frame = (nowMs: number): void => {
     const ms = Math.min(MAX_FRAME_MS, nowMs - lastFrameMs)
     lastFrameMs = nowMs
+    if (!commands.isIdle()) return
+    if (solutionDelayMs > 0 && (solutionDelayMs -= ms) <= 0) modes.send({ type: 'LEAVE' })
     const script = followScript()
-    const mode = modes.getSnapshot()
-    // A step starts to play by itself, even if Pause was pressed on the way to it. An action may play, as it ends the script.
-    const isUnwanted = !wantsPlayback && selectPlaybackMode(mode) === 'playing' && !mode.hasTag('changing')
-    if (script?.phase === 'moving' && isUnwanted) methods.pause()
-    if (script?.phase === 'resting' && wantsPlayback && !mode.hasTag('held')) {
+    if (script?.phase === 'resting' && wantsPlayback && !modes.getSnapshot().hasTag('held')) {
       restShare = Math.min(1, restShare + ms / (script.restMs() || 1))
-      if (isRestOver(script) && !script.isAsking && !script.isLast) advance(script)
+      if (isRestOver(script) && !script.isAsking && !script.isLast) void send({ type: 'embed.advance' })
     }
     publish()
   }
@@ -426,7 +384,7 @@ export function createEmbedPlayer(
     const hasAnswered =
       chosen &&
       ((answer !== null && answer !== previous.answer) || (replied !== null && replied !== previous.replied))
-    if (hasAnswered || source !== previous.source) [scrubbed, restShare] = [null, 0]
+    if (hasAnswered || source !== previous.source) resetProgress()
     // The reader's answer plays its consequence.
     if (hasAnswered) wantsPlayback = true
     storySource = source ?? storySource
@@ -435,25 +393,50 @@ export function createEmbedPlayer(
     previous = context
   })
 
-  return {
+  commands.actor.subscribe(() => {
+    if (!commands.isIdle() || store.getState().view.embed === null) return
+    followScript()
+    publish()
+  })
+
+  const handlers = {
+    'embed.play': play,
+    'embed.pause': pause,
+    'embed.toggle': () => (isRunning(findScript()) ? pause() : play()),
+    'embed.scrub': (to) => scrub(to.progress),
+    'embed.skipToEnd': () => (findScript() === null ? undefined : scrub(1)),
+    'embed.step': ({ direction }) => step(direction),
+    'embed.slide': ({ index }) => slide(index),
+    'embed.advance': advance,
+    'embed.takeOver': takeOver,
+    'embed.startOver': startOver,
+    'embed.playWhatIf': playWhatIf,
+    'embed.playSolution': playSolution,
+    'embed.restore': ({ saved }) => restore(saved),
+  } satisfies Partial<CommandHandlers>
+  const embed: EmbedPlayer = {
     status,
-    progress: () => progress(),
+    // The thumb follows the pointer, even while the picture is on its way.
+    progress: () =>
+      listPendingCommands(commands.actor.getSnapshot()).findLast((one) => one.type === 'embed.scrub')
+        ?.progress ?? progress(),
     isPlaying: () => isRunning(findScript()) && !isAsleep(),
-    play,
-    pause,
-    toggle: () => (isRunning(findScript()) ? pause() : play()),
-    scrub,
-    skipToEnd,
-    step,
-    slide,
-    takeOver,
-    startOver,
-    playWhatIf,
-    playSolution,
+    play: () => void send({ type: 'embed.play' }),
+    pause: () => void send({ type: 'embed.pause' }),
+    toggle: () => void send({ type: 'embed.toggle' }),
+    scrub: (to) => void send({ type: 'embed.scrub', progress: Math.min(1, Math.max(0, to)) }),
+    skipToEnd: () => send({ type: 'embed.skipToEnd' }),
+    step: (direction) => void send({ type: 'embed.step', direction }),
+    slide: (index) => void send({ type: 'embed.slide', index }),
+    takeOver: () => send({ type: 'embed.takeOver' }),
+    startOver: () => send({ type: 'embed.startOver' }),
+    playWhatIf: () => send({ type: 'embed.playWhatIf' }),
+    playSolution: () => send({ type: 'embed.playSolution' }),
     save,
-    restore,
+    restore: (saved) => send({ type: 'embed.restore', saved }),
     frame,
   }
+  return { embed, handlers }
 }
 
 /** Returns the index of the step at a progress. A dot belongs to the step that ends there. */

@@ -1,31 +1,71 @@
 import { expect, test } from 'vitest'
-import { createActor } from 'xstate'
 import { createStore } from 'zustand/vanilla'
 
 import { createHealthyTestWorld } from '../../../../tests/support/worlds.ts'
 import { START_POS } from '../../../model/position.ts'
 import { followInsideMember } from '../run/open-member.ts'
-import { uiModesMachine } from '../modes/modes.ts'
 import type { AppState, UiViewState } from '../store/app-state.ts'
 import { createInitialAppState } from '../store/initial-state.ts'
-import { createViewStateMethods, type ViewStateMethods } from './view-methods.ts'
+import { createViewHandlers } from './view-methods.ts'
 
 const N1 = { kind: 'member', member: 'n1' } as const
 const N3 = { kind: 'member', member: 'n3' } as const
 const WAL = { inside: 'n1', focus: 'wal', selection: N1 } as const
 
-test.each<[string, Partial<UiViewState>, (methods: ViewStateMethods) => void, Partial<UiViewState>]>([
-  ['Inside opens the leader', {}, (m) => m.switchView('inside'), { inside: 'n2' }],
-  ['Inside prefers the selection', { selection: N3 }, (m) => m.switchView('inside'), { inside: 'n3' }],
-  ['another member keeps the close-up', WAL, (m) => m.lookInside('n3'), { focus: 'wal', selection: null }],
-  ['the same member keeps the selection', WAL, (m) => m.lookInside('n1'), WAL],
-  ['the overview can be asked for', WAL, (m) => m.lookInside('n1', null), { inside: 'n1', focus: null }],
-  ['a missing member gives way to the leader', {}, (m) => m.lookInside('n9'), { inside: 'n2' }],
-  ['closing returns to Logs', { ...WAL, stage: 'logs' }, (m) => m.lookInside(null), { stage: 'logs' }],
-  ['Logs closes the member', WAL, (m) => m.switchView('logs'), { inside: null, focus: null, stage: 'logs' }],
-  ['Logs follows the newest entries', { logsEnd: 4 }, (m) => m.switchView('logs'), { logsEnd: null }],
-  ['a panel opens Details', {}, (m) => m.setView({ panel: 'disk' }), { isDetailsOpen: true }],
-  ['a theme does not', {}, (m) => m.setView({ theme: 'dark' }), { theme: 'dark', isDetailsOpen: false }],
+test.each<
+  [
+    string,
+    Partial<UiViewState>,
+    (handlers: ReturnType<typeof createViewHandlers>) => void,
+    Partial<UiViewState>,
+  ]
+>([
+  ['Inside opens the leader', {}, (m) => m.switchView({ view: 'inside' }), { inside: 'n2' }],
+  [
+    'Inside prefers the selection',
+    { selection: N3 },
+    (m) => m.switchView({ view: 'inside' }),
+    { inside: 'n3' },
+  ],
+  [
+    'another member keeps the close-up',
+    WAL,
+    (m) => m.lookInside({ member: 'n3' }),
+    { focus: 'wal', selection: null },
+  ],
+  ['the same member keeps the selection', WAL, (m) => m.lookInside({ member: 'n1' }), WAL],
+  [
+    'the overview can be asked for',
+    WAL,
+    (m) => m.lookInside({ member: 'n1', focus: null }),
+    { inside: 'n1', focus: null },
+  ],
+  ['a missing member gives way to the leader', {}, (m) => m.lookInside({ member: 'n9' }), { inside: 'n2' }],
+  [
+    'closing returns to Logs',
+    { ...WAL, stage: 'logs' },
+    (m) => m.lookInside({ member: null }),
+    { stage: 'logs' },
+  ],
+  [
+    'Logs closes the member',
+    WAL,
+    (m) => m.switchView({ view: 'logs' }),
+    { inside: null, focus: null, stage: 'logs' },
+  ],
+  [
+    'Logs follows the newest entries',
+    { logsEnd: 4 },
+    (m) => m.switchView({ view: 'logs' }),
+    { logsEnd: null },
+  ],
+  ['a panel opens Details', {}, (m) => m.setView({ view: { panel: 'disk' } }), { isDetailsOpen: true }],
+  [
+    'a theme does not',
+    {},
+    (m) => m.setView({ view: { theme: 'dark' } }),
+    { theme: 'dark', isDetailsOpen: false },
+  ],
 ])('%s', (_, view, act, expected) => {
   const moment = { pos: START_POS, hash: '', world: createHealthyTestWorld(3), events: [] }
   const store = createStore<AppState>(() => ({ ...createInitialAppState(view), moment }))
@@ -34,6 +74,6 @@ test.each<[string, Partial<UiViewState>, (methods: ViewStateMethods) => void, Pa
     () => false,
     () => undefined,
   )
-  act(createViewStateMethods(store, createActor(uiModesMachine)))
+  act(createViewHandlers(store))
   expect(store.getState().view).toMatchObject(expected)
 })

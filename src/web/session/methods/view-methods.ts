@@ -6,24 +6,19 @@ import type {
   ClientFormFields,
   UiViewState,
   AppSelection,
-  StageView,
   ThemeSetting,
   PanelId,
 } from '../store/app-state.ts'
 import { selectInsideMember } from '../inside-member.ts'
-import type { UiModesActor } from '../modes/modes.ts'
+import type { SessionParts } from '../session-parts.ts'
+import type { CommandHandlers } from '../commands/command.ts'
+import { findLock } from '../commands/locks.ts'
+import { isCloseUp } from '../../../model/frames/storage.ts'
 
 /** Session methods that change the view and the interaction mode. None of them changes the run. */
 export interface ViewStateMethods {
   select(selection: AppSelection | null): void
   hover(selection: AppSelection | null): void
-  /**
-   * Switches to the inside of a member, or with null back to the cluster view or the Logs view. `focus` is a close-up, or null
-   * for the overview. Without it, the close-up stays as it is. A switch clears the selection.
-   */
-  readonly lookInside: (member: UiViewState['inside'], focus?: UiViewState['focus']) => void
-  /** Switches the stage to one of its four views. `inside` opens `member`, by default the one that its tab names. */
-  switchView(view: StageView | 'inside', member?: UiViewState['inside']): void
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
     inside?: UiViewState['inside']
@@ -53,16 +48,28 @@ export interface ViewStateMethods {
   updateForm(change: Partial<ClientFormFields>): void
 }
 
-export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModesActor): ViewStateMethods {
-  const change = (part: Partial<UiViewState>): void => {
-    store.setState((state) => ({ view: { ...state.view, ...part } }))
+export function createViewStateMethods({ store, modes, story }: SessionParts): ViewStateMethods {
+  const change = (part: Partial<UiViewState>): void => changeView(store, part)
+  return {
+    select: (selection) => change({ selection }),
+    hover: (hover) => change({ hover }),
+    setView: (view) => setView(store, view),
+    setFormOpen: (isOpen) => {
+      const canSend = findLock('sendForm', 'reader', store.getState(), story.getSnapshot()) === null
+      modes.send({ type: isOpen && canSend ? 'OPEN_FORM' : 'CLOSE_FORM' })
+    },
+    updateForm: (fields) => change({ clientForm: { ...store.getState().view.clientForm, ...fields } }),
   }
-  const lookInside: ViewStateMethods['lookInside'] = (inside, wanted) => {
+}
+
+/** Creates the handlers of the commands that switch views. They take their turn because steps and actions depend on the view. */
+export function createViewHandlers(store: StoreApi<AppState>) {
+  const lookInside = (inside: UiViewState['inside'], wanted?: UiViewState['focus']): void => {
     const { view } = store.getState()
     const focus = inside === null ? null : wanted === undefined ? view.focus : wanted
     if (inside === view.inside && focus === view.focus) return
     const stage = view.stage === 'logs' ? 'logs' : 'cluster'
-    change({
+    changeView(store, {
       inside,
       focus,
       stage,
@@ -75,20 +82,24 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
     })
   }
   return {
-    select: (selection) => change({ selection }),
-    hover: (hover) => change({ hover }),
-    lookInside,
-    switchView: (view, member) => {
-      if (view === 'inside') return lookInside(member ?? selectInsideMember(store.getState()))
+    lookInside: ({ member, focus }) => lookInside(member, focus),
+    switchView: ({ view, member }) => {
+      if (view === 'inside' || isCloseUp(view))
+        return lookInside(member ?? selectInsideMember(store.getState()), view === 'inside' ? null : view)
       lookInside(null)
-      change({ stage: view, stretch: null, logsEnd: null })
+      changeView(store, { stage: view, stretch: null, logsEnd: null })
     },
-    setView: (view) => {
-      if (view.panel === undefined) return change(view)
-      const isPlayground = store.getState().route.page === 'playground'
-      change({ showsSideView: false, ...(isPlayground && { isDetailsOpen: true }), ...view })
-    },
-    setFormOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_FORM' : 'CLOSE_FORM' }),
-    updateForm: (fields) => change({ clientForm: { ...store.getState().view.clientForm, ...fields } }),
-  }
+    setView: ({ view }) => setView(store, view),
+  } satisfies Partial<CommandHandlers>
+}
+
+/** Implements `ViewStateMethods.setView`. */
+export function setView(store: StoreApi<AppState>, view: Partial<UiViewState>): void {
+  if (view.panel === undefined) return changeView(store, view)
+  const isPlayground = store.getState().route.page === 'playground'
+  changeView(store, { showsSideView: false, ...(isPlayground && { isDetailsOpen: true }), ...view })
+}
+
+function changeView(store: StoreApi<AppState>, part: Partial<UiViewState>): void {
+  store.setState(({ view }) => ({ view: { ...view, ...part } }))
 }

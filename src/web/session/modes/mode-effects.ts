@@ -1,10 +1,9 @@
 /** Connects the modes machine to the browser and to playback. */
 import { watchUserActivity } from '../activity.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
-import type { FramePlayer } from '../run/frame-player.ts'
-import type { WorkerRunManager } from '../run/run-manager.ts'
 import { isStoryNarrating, isStoryRecorded, type StoryActor } from '../story/story-machine.ts'
 import { selectPlaybackMode, type UiModesActor } from './modes.ts'
+import type { SessionParts } from '../session-parts.ts'
 
 /**
  * Starts the machine and sends it the user's activity. Returns a function that stops the latter. Of two side-by-side
@@ -21,19 +20,18 @@ export function startModes(modes: UiModesActor, play: boolean): () => void {
 }
 
 /** Notifies the frame player of every change of mode. Returns a function that stops this. */
-export function syncFramesWithMode(
-  frames: FramePlayer,
-  run: WorkerRunManager,
-  modes: UiModesActor,
-): () => void {
+export function syncFramesWithMode({ store, frames, run, modes, commands }: SessionParts): () => void {
   let mode = selectPlaybackMode(modes.getSnapshot())
   const subscription = modes.subscribe((now) => {
     const before = mode
     mode = selectPlaybackMode(now)
     frames.handleModeChange()
-    // Fast playback batches steps, so reload them at full resolution on pause.
-    if (mode === 'paused' && before === 'playing' && frames.isCoarse())
-      void run.seek({ kind: 'pos', pos: frames.currentPos() })
+    if (mode !== 'paused' || before !== 'playing' || !frames.isCoarse()) return
+    // Fast playback batches steps, so reload them at full resolution, unless the command that paused does so itself.
+    const { epoch } = store.getState().run
+    commands.followUp(async () => {
+      if (store.getState().run.epoch === epoch) await run.seek({ kind: 'pos', pos: frames.currentPos() })
+    })
   })
   return () => subscription.unsubscribe()
 }

@@ -2,7 +2,9 @@ import { assign, setup } from 'xstate'
 
 /** Events of the modes state machine. See the diagram in `docs/modes.md`. */
 export type UiModeEvent =
-  | { readonly type: 'PLAY' | 'PAUSE' | 'TOGGLE' }
+  /** `isTemporary` plays a paused run only to show a line of script. */
+  | { readonly type: 'PLAY'; readonly isTemporary?: true }
+  | { readonly type: 'PAUSE' }
   /** The user starts or stops dragging the playhead. */
   | { readonly type: 'SCRUB_START' | 'SCRUB_END' }
   /** The tab was hidden or became visible again. */
@@ -18,31 +20,29 @@ export type UiModeEvent =
    * `LEAVE`.
    */
   | { readonly type: 'HOLD' | 'LEAVE' }
-  /** A change to the run has started or finished. Each `CHANGE` needs a matching `CHANGED`. */
-  | { readonly type: 'CHANGE' | 'CHANGED' }
 
 interface UiModesMachineContext {
   readonly holds: number
-  readonly changes: number
+  /** Whether the last `PLAY` was temporary. */
+  readonly isPlayTemporary: boolean
 }
 
 /** Type-only placeholder for XState. */
-const TYPES = {} as { context: UiModesMachineContext; events: UiModeEvent; tags: 'held' | 'changing' }
+const TYPES = {} as { context: UiModesMachineContext; events: UiModeEvent; tags: 'held' }
 
 /**
  * Shared XState setup for the regions of the modes machine. The `held` tag suspends playback while the user is busy.
- * The `changing` tag suspends it while the run is being replaced.
  */
 export const uiModesMachineSetup = setup({
   types: TYPES,
   guards: {
     isLastReader: ({ context }) => context.holds === 1,
-    isLastChange: ({ context }) => context.changes === 1,
   },
   actions: {
     addReader: assign({ holds: ({ context }) => context.holds + 1 }),
     dropReader: assign({ holds: ({ context }) => context.holds - 1 }),
-    addChange: assign({ changes: ({ context }) => context.changes + 1 }),
-    dropChange: assign({ changes: ({ context }) => context.changes - 1 }),
+    recordPlay: assign({
+      isPlayTemporary: ({ event }) => event.type === 'PLAY' && event.isTemporary === true,
+    }),
   },
 })

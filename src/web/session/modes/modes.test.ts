@@ -73,7 +73,6 @@ test('only a worker restart leaves the halted state', () => {
 test.each([
   ['OPEN_FORM', 'CLOSE_FORM'],
   ['HOLD', 'LEAVE'],
-  ['CHANGE', 'CHANGED'],
 ] as const)('playback is suspended from %s to %s', (begins, ends) => {
   const { send, mode, moves: isAdvancing } = started('PLAY', begins)
   expect([mode(), isAdvancing()]).toEqual(['playing', false])

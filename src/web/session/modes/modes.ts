@@ -29,23 +29,7 @@ const playbackHoldStateNode = uiModesMachineSetup.createStateConfig({
   },
 })
 
-/** Counts pending changes to the run, and suspends playback while there are any. */
-const pendingRunChangeStateNode = uiModesMachineSetup.createStateConfig({
-  initial: 'standing',
-  states: {
-    standing: { on: { CHANGE: { target: 'changing', actions: 'addChange' } } },
-    changing: {
-      tags: 'changing',
-      on: {
-        CHANGE: { actions: 'addChange' },
-        CHANGED: [
-          { guard: 'isLastChange', target: 'standing', actions: 'dropChange' },
-          { actions: 'dropChange' },
-        ],
-      },
-    },
-  },
-})
+const PLAY = { target: 'playing', actions: 'recordPlay' } as const
 
 /** Playback pauses after this many milliseconds without user activity. */
 export const PAUSE_WHEN_IDLE_MS = 180_000
@@ -56,29 +40,28 @@ export const PAUSE_WHEN_IDLE_MS = 180_000
  */
 const playbackStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'paused',
-  on: { HALT: '.halted' },
+  on: { HALT: '.halted', PLAY: { actions: 'recordPlay' } },
   states: {
     paused: {
-      on: { PLAY: 'playing', TOGGLE: 'playing', SCRUB_START: 'scrubbing' },
+      on: { PLAY, SCRUB_START: 'scrubbing' },
     },
     playing: {
       after: { [PAUSE_WHEN_IDLE_MS]: 'idle' },
       on: {
         PAUSE: 'paused',
-        TOGGLE: 'paused',
         SCRUB_START: 'scrubbingWhilePlaying',
         HIDE: 'hidden',
         ACTIVITY: { target: 'playing', reenter: true },
       },
     },
     idle: {
-      on: { ACTIVITY: 'paused', PLAY: 'playing', TOGGLE: 'playing', SCRUB_START: 'scrubbing' },
+      on: { ACTIVITY: 'paused', PLAY, SCRUB_START: 'scrubbing' },
     },
     hidden: {
-      on: { SHOW: 'playing', PLAY: 'playing', TOGGLE: 'playing', PAUSE: 'paused' },
+      on: { SHOW: 'playing', PLAY, PAUSE: 'paused' },
     },
     scrubbing: {
-      on: { SCRUB_END: 'paused', PLAY: 'scrubbingWhilePlaying' },
+      on: { SCRUB_END: 'paused', PLAY: { ...PLAY, target: 'scrubbingWhilePlaying' } },
     },
     scrubbingWhilePlaying: {
       on: { SCRUB_END: 'playing', PAUSE: 'scrubbing' },
@@ -94,12 +77,11 @@ const playbackStateNode = uiModesMachineSetup.createStateConfig({
 export const uiModesMachine = uiModesMachineSetup.createMachine({
   id: 'modes',
   type: 'parallel',
-  context: { holds: 0, changes: 0 },
+  context: { holds: 0, isPlayTemporary: false },
   states: {
     playback: playbackStateNode,
     form: clientFormStateNode,
     hold: playbackHoldStateNode,
-    run: pendingRunChangeStateNode,
   },
 })
 
@@ -124,7 +106,7 @@ export function selectPlaybackMode(snapshot: UiModesSnapshot): PlaybackMode {
   }
 }
 
-/** Returns whether the playhead is advancing: playing, and neither held nor waiting for a run change. */
+/** Returns whether playback is running and not held. The playhead also waits for pending commands. */
 export function isPlayheadAdvancing(snapshot: UiModesSnapshot): boolean {
-  return snapshot.value.playback === 'playing' && !snapshot.hasTag('held') && !snapshot.hasTag('changing')
+  return snapshot.value.playback === 'playing' && !snapshot.hasTag('held')
 }

@@ -27,6 +27,7 @@ test('another page closes the opened member, and Reset keeps only the seed and t
   await session.seek({ at: 2_001_000, seq: 0 })
   expect(selectIsTrafficOn(state())).toBe(true)
   for (const page of ['learn', 'learn', 'playground'] as const) session.navigate({ page })
+  await session.settled()
   expect([state().visit, state().view.inside]).toEqual([2, null])
   await session.resetRun()
   expect([state().visit, selectIsTrafficOn(state()), driver.session.canStartTour()]).toEqual([

@@ -1,5 +1,3 @@
-import type { StoreApi } from 'zustand'
-
 import type { Pos } from '../../../model/position.ts'
 import {
   DEFAULT_RECORDING,
@@ -9,40 +7,12 @@ import {
 } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
-import type { StoryUrlRef } from '../../../story/story-ref.ts'
-import type { StoryActor } from '../story/story-machine.ts'
-import type { StepActor } from '../steps/step-machine.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
 import { type AppState, type UiViewState, isRunPrivate } from '../store/app-state.ts'
 import { routeToStoryPage, type PageSpec, getPage } from './pages.ts'
-import { selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
-import type { FramePlayer } from '../run/frame-player.ts'
-import type { WorkerRunManager } from '../run/run-manager.ts'
-
-/** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
-export interface PageNavigator {
-  /**
-   * Shows a page. The current run stays, except that a story loads its own, and leaving a story for a page without a run
-   * restores the run that the story replaced. So does leaving a recorded story for any page.
-   */
-  navigate(route: Route): void
-  /**
-   * Opens a guide page at a zero-based step, and remembers the current screen for `closeStory`.
-   * @param onReturn Called once the user is back on this page with this run, by `closeStory` or the Back button.
-   */
-  openStory(source: StoryUrlRef, step?: number, onReturn?: () => void): void
-  /**
-   * Leaves the story and restores the run that it replaced.
-   * @param to Defaults to the page that the story was opened from, or to Learn if it was opened by its URL.
-   */
-  closeStory(to?: Route): void
-  /** Returns the labels of the page that generated the open story, which `closeStory` returns to, if one did. */
-  storyParent(): PageSpec['storyParent']
-  /** Plays a new run in the playground from `at`, as a new history entry. Resolves when the run is shown. */
-  startRun(recording: Recording, at?: Pos): Promise<void>
-  /** Starts over with the current seed and settings, or with the default run after a private run. Back undoes it. */
-  resetRun(): Promise<void>
-}
+import { selectPlaybackMode } from '../modes/modes.ts'
+import type { FirstRun, SessionParts } from '../session-parts.ts'
+import type { CommandHandlers } from '../commands/command.ts'
 
 /** The screen from which the user opened a story. */
 interface StoryOrigin {
@@ -54,17 +24,12 @@ interface StoryOrigin {
   readonly storyId?: string
 }
 
+/** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
 export function createPageNavigator(
-  store: StoreApi<AppState>,
-  frames: FramePlayer,
-  manager: WorkerRunManager,
-  modes: UiModesActor,
-  story: StoryActor,
-  player: StepActor,
-): PageNavigator {
+  { store, frames, run: manager, modes, story, player }: SessionParts,
+  first: FirstRun,
+) {
   let origin: StoryOrigin | null = null
-  /** The origin whose run is being restored. Until it arrives, the store still holds the story's run. */
-  let restoring: StoryOrigin | null = null
 
   /** Whether the run is that of a recorded story. It must not outlive the story, outside of which nothing locks it. */
   let hasRecordedRun = false
@@ -82,37 +47,33 @@ export function createPageNavigator(
     const at = frames.currentPos()
     const wasPlaying = selectPlaybackMode(modes.getSnapshot()) === 'playing'
     return async () => {
-      if (recording === null) return
       modes.send({ type: wasPlaying ? 'PLAY' : 'PAUSE' })
-      await manager.load(recording, at, { undo: userActions })
+      if (recording === null) await manager.load(first.recording, first.at, { undo: first.undo ?? [] })
+      else await manager.load(recording, at, { undo: userActions })
     }
   }
 
   const saveOrigin = (route: Route, onReturn?: () => void): StoryOrigin => {
-    const { view, run } = restoring?.state ?? store.getState()
-    return { state: { route, view, run }, restoreRun: restoring?.restoreRun ?? saveRun(), onReturn }
-  }
-
-  const restore = async (from: StoryOrigin): Promise<void> => {
-    restoring = from
-    await from.restoreRun()
-    if (restoring === from) restoring = null
+    const { view, run } = store.getState()
+    return { state: { route, view, run }, restoreRun: saveRun(), onReturn }
   }
 
   /** Brings back the run that a story replaced. Without one, a recorded run gives way to the default run. */
   const leaveStoryRun = async (): Promise<void> => {
     const isRecorded = hasRecordedRun
     hasRecordedRun = false
-    if (origin !== null) await restore(origin)
+    if (origin !== null) await origin.restoreRun()
     else if (isRecorded) await play(DEFAULT_RECORDING, PLAYGROUND_START_POS)
   }
 
-  const showPage = (route: Route, isNewRun = false): void => {
+  /** The browser has already made the history entry of a `url`. A `new-run` always gets one. */
+  const showPage = (route: Route, cause?: 'url' | 'new-run'): void => {
+    const isNewRun = cause === 'new-run'
     if (isNewRun) hasRecordedRun = false
     player.send({ type: 'CLOSE' })
     store.setState(({ route: from, visit, view }) => ({
       route,
-      visit: isNewRun || !isSameHistoryEntry(from, route) ? visit + 1 : visit,
+      visit: isNewRun || (cause !== 'url' && !isSameHistoryEntry(from, route)) ? visit + 1 : visit,
       view: {
         ...view,
         isSummaryOpen: false,
@@ -125,14 +86,14 @@ export function createPageNavigator(
     story.send({ type: 'OPEN', source: route.source, step: route.step, resumes: route.resumes })
   }
 
-  const navigate = (route: Route): void => {
+  const navigate = async (route: Route, cause?: 'url'): Promise<void> => {
     const { route: from, run } = store.getState()
     // An attempt has replaced the user's run before its story opens.
     if (from.page !== 'story' && route.page === 'story')
       origin = route.resumes || run.recording === null ? null : saveOrigin(LEARN_ROUTE)
-    showPage(route)
+    showPage(route, cause)
     if (from.page !== 'story' || route.page === 'story') return
-    if (hasRecordedRun || getPage(route.page).run === 'none') void leaveStoryRun()
+    if (hasRecordedRun || getPage(route.page).run === 'none') await leaveStoryRun()
   }
 
   // The story machine moves between steps, and resolves a playlist to its first story.
@@ -158,10 +119,9 @@ export function createPageNavigator(
     return getPage(origin.state.route.page).storyParent
   }
 
-  return {
-    navigate,
-    storyParent,
-    openStory: (source, step, onReturn) => {
+  const handlers = {
+    navigate: ({ route }) => navigate(route),
+    openStory: async ({ source, step, onReturn }) => {
       const from = store.getState().route
       const route = routeToStoryPage(source, step)
       if (from.page === 'story') return navigate(route)
@@ -169,48 +129,36 @@ export function createPageNavigator(
       origin = { ...saveOrigin(from, onReturn), storyId: source.id }
       showPage(route)
     },
-    closeStory: (to) => {
+    closeStory: async ({ to }) => {
       // Other embeds have no page to return to.
       if (store.getState().view.embed !== null && storyParent() === undefined)
         return navigate(PLAYGROUND_ROUTE)
       const from = origin
       showPage(to ?? from?.state.route ?? LEARN_ROUTE)
-      const { visit } = store.getState()
-      void leaveStoryRun().then(() => {
-        if (from === null || to !== undefined || store.getState().visit !== visit) return
-        const { inside, focus, stage, showsNotation, half, panel, isDetailsOpen, selection, detail } =
-          from.state.view
-        store.setState(({ view }) => ({
-          view: {
-            ...view,
-            inside,
-            focus,
-            stage,
-            showsNotation,
-            half,
-            panel,
-            isDetailsOpen,
-            selection,
-            detail,
-          },
-        }))
-      })
+      await leaveStoryRun()
+      if (from === null || to !== undefined) return
+      const { inside, focus, stage, showsNotation, half, panel, isDetailsOpen, selection, detail } =
+        from.state.view
+      store.setState(({ view }) => ({
+        view: { ...view, inside, focus, stage, showsNotation, half, panel, isDetailsOpen, selection, detail },
+      }))
     },
-    startRun: (recording, at) => {
-      showPage(PLAYGROUND_ROUTE, true)
+    startRun: ({ recording, at }) => {
+      showPage(PLAYGROUND_ROUTE, 'new-run')
       return play(recording, at)
     },
     resetRun: async () => {
       const { run } = store.getState()
       const { recording } = run
       if (recording === null) return
-      showPage(PLAYGROUND_ROUTE, true)
+      showPage(PLAYGROUND_ROUTE, 'new-run')
       const fresh = isRunPrivate({ run })
         ? DEFAULT_RECORDING
         : createPlaygroundRecording(recording.seed, recording.config)
       await play(fresh, PLAYGROUND_START_POS)
     },
-  }
+  } satisfies Partial<CommandHandlers>
+  return { handlers, storyParent, navigateToUrl: (route: Route) => navigate(route, 'url') }
 }
 
 function isSameRun(a: Recording | null, b: Recording | null): boolean {

@@ -16,6 +16,7 @@ import {
   type PlaybackPace,
 } from '../../../playback/playhead.ts'
 import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-frames.ts'
+import type { CommandQueue } from '../commands/command-queue.ts'
 
 /**
  * Cap in milliseconds on the time between two animation frames, so that playback does not jump after the tab has slept.
@@ -54,7 +55,7 @@ export class FramePlayer {
   private lastFrameMs: number | null = null
   private lastPaceMs = -Infinity
   private direction: PlaybackDirection | null = null
-  private readonly moveListeners = new Set<() => void>()
+  private readonly advanceListeners = new Set<() => void>()
   private memoryFullAt: SimMicros | null = null
   private isTask = false
 
@@ -62,6 +63,8 @@ export class FramePlayer {
     protected readonly store: StoreApi<AppState>,
     private readonly modes: UiModesActor,
     client: WorkerClient,
+    /** The playhead advances only while this is idle. */
+    protected readonly commands: CommandQueue,
     /** Called when the playhead reaches the maximum run length, or the time at which the run's memory is full. */
     private readonly onRunEnd: (why: 'run-ends' | 'memory-full') => void,
   ) {
@@ -105,8 +108,8 @@ export class FramePlayer {
     const { playback, run } = this.store.getState()
     if (run.recording === null || selectPlaybackMode(this.modes.getSnapshot()) === 'halted') return
     this.updatePacing()
-    this.advance(ms)
-    for (const listener of this.moveListeners) listener()
+    if (this.commands.isIdle()) this.advance(ms)
+    for (const listener of this.advanceListeners) if (this.commands.isIdle()) listener()
     this.keepAhead()
     const isHolding = this.runningPace().reason === 'event-hold'
     if (nowMs - this.lastPaceMs >= PACE_EVERY_MS || isHolding !== (playback.pace.reason === 'event-hold')) {
@@ -155,10 +158,10 @@ export class FramePlayer {
     if (this.direction !== null) this.direction = { ...this.direction, until }
   }
 
-  /** Calls `listener` after every animation frame and every reset. Returns a function that stops that. */
-  onMove(listener: () => void): () => void {
-    this.moveListeners.add(listener)
-    return () => this.moveListeners.delete(listener)
+  /** Calls `listener` after every animation frame in which no command is pending. Returns a function that stops that. */
+  onAdvance(listener: () => void): () => void {
+    this.advanceListeners.add(listener)
+    return () => this.advanceListeners.delete(listener)
   }
 
   /** Moves to `at` if the playhead is already at the start of that instant. */
@@ -183,7 +186,7 @@ export class FramePlayer {
     const { moment } = this.store.getState()
     const pos = this.head.pos()
     if (moment === null) return pos
-    // The step player would take a move back to the last batch for a seek by the user.
+    // A move back to the last batch could leave the step that is playing.
     return (this.ahead.coarse && this.direction === null) || moment.pos.at === pos.at
       ? moment.pos
       : { at: pos.at, seq: END_OF_INSTANT_SEQ }
@@ -227,7 +230,6 @@ export class FramePlayer {
     this.ahead.restart(reset.pos, false)
     this.memoryFullAt = null
     this.store.setState((state) => applyRunReset(state, reset))
-    for (const listener of this.moveListeners) listener()
     this.keepAhead()
     this.publishPace()
   }

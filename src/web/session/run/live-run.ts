@@ -1,11 +1,14 @@
 import type { LiveRunExtension, WorkerResult } from '../../../model/protocol/messages.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { LiveRunSource, WorkerRunManager } from './run-manager.ts'
-import type { FramePlayer } from './frame-player.ts'
-import type { WorkerClient } from './worker-client.ts'
+import type { LiveRunSource } from './run-manager.ts'
+import type { SessionParts } from '../session-parts.ts'
+import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 
-/** The session methods with which a feature feeds and plays a live run. */
+/**
+ * The session methods with which a feature feeds and plays a live run.
+ * `catchUp`, `reset` and `play` take effect at once, so they are only for the `perform` and `move` of its source.
+ */
 export interface LiveRunControls {
   /** Starts the worker with a recording that has no inputs yet. The store's `status` reports success or failure. */
   open(recording: Recording, source: LiveRunSource): Promise<void>
@@ -16,6 +19,7 @@ export interface LiveRunControls {
   catchUp(to: SimMicros): Promise<WorkerResult<'catch-up'>>
   /** Seeks in the worker, which replaces the loaded frames. */
   reset(pos: Pos): Promise<unknown>
+  play(speed: PlaybackSpeed): void
   /** Keeps the playhead from passing a time, or with null releases it. */
   stopAt(until: SimMicros | null): void
   /** Has each further frame batch at least `grain` simulated microseconds. */
@@ -24,11 +28,7 @@ export interface LiveRunControls {
   isCoarse(): boolean
 }
 
-export function createLiveRunControls(
-  frames: FramePlayer,
-  run: WorkerRunManager,
-  client: WorkerClient,
-): LiveRunControls {
+export function createLiveRunControls({ frames, run, client, modes, player }: SessionParts): LiveRunControls {
   return {
     open: (start, source) => {
       run.source = source
@@ -38,6 +38,11 @@ export function createLiveRunControls(
     extend: (extension) => client.extend(extension),
     catchUp: (to) => client.request({ kind: 'catch-up', to }),
     reset: (pos) => run.seek({ kind: 'pos', pos }),
+    play: (speed) => {
+      player.send({ type: 'SPEED', speed })
+      modes.send({ type: 'PLAY' })
+      player.send({ type: 'RESUME' })
+    },
     stopAt: (until) => frames.direct(until === null ? null : { until, holds: 'motion' }),
     setMinGrain: (grain) => frames.setMinGrain(grain),
     isCoarse: () => frames.isCoarse(),

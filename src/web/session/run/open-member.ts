@@ -3,40 +3,19 @@ import type { StoreApi } from 'zustand/vanilla'
 import { isRevisionListed } from '../../../model/frames/revisions.ts'
 import { getOpenedMember, selectInsideMember, selectStorage } from '../inside-member.ts'
 import type { AppState } from '../store/app-state.ts'
-import { isStoryMoving, isStoryNarrating, type StoryActor } from '../story/story-machine.ts'
-import type { FramePlayer } from './frame-player.ts'
-import type { WorkerRunManager } from './run-manager.ts'
+import { isStoryMoving, isStoryNarrating } from '../story/story-machine.ts'
+import type { SessionParts } from '../session-parts.ts'
 
 /**
  * Keeps the worker informed of the member that the view has opened, so that frames include its storage. Returns a
  * function that stops this.
- * @param close Returns to the cluster view. Called if the code for the inside view fails to load.
  */
-export function syncOpenedMember(
-  store: StoreApi<AppState>,
-  frames: FramePlayer,
-  run: WorkerRunManager,
-  story: StoryActor,
-  close: () => void,
-): () => void {
-  let isQueued = false
-  const requestOpening = async (): Promise<void> => {
-    // A queued request reads the view when its turn comes, so it covers this change too.
-    if (isQueued) return
-    isQueued = true
-    const response = await run.change(() => {
-      isQueued = false
-      const state = store.getState()
-      // A story's step may rest just before an input of the same instant, which must not happen yet.
-      const at = isStoryNarrating(story.getSnapshot()) ? frames.pos() : frames.currentPos()
-      return { kind: 'open-member', epoch: state.run.epoch, at, opened: getOpenedMember(state) }
-    })
-    if (response.ok || response.error.why !== 'not-loaded') return
-    close()
-    run.reportIfError(response)
-  }
+export function syncOpenedMember({ store, frames, run, story, commands }: SessionParts): () => void {
+  // A story's step may rest just before an input of the same instant, which must not happen yet.
+  const open = (): Promise<void> =>
+    run.syncOpenedMember(isStoryNarrating(story.getSnapshot()) ? frames.pos() : frames.currentPos())
   const isMomentPending = (): boolean => isStoryMoving(story.getSnapshot())
-  return followInsideMember(store, isMomentPending, () => void requestOpening())
+  return followInsideMember(store, isMomentPending, () => commands.followUp(open))
 }
 
 /**

@@ -3,7 +3,6 @@ import type { StoreApi } from 'zustand/vanilla'
 import { err, type Result } from '../../../base/result.ts'
 import type { WorkerClient } from './worker-client.ts'
 import type {
-  RequestSpan,
   RunCommands,
   UndoPoint,
   WorkerRequest,
@@ -17,9 +16,9 @@ import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import { getOpenedMember, getInsideView, loadInsideView } from '../inside-member.ts'
 import { type AppState, isRunPrivate } from '../store/app-state.ts'
-import type { UiModesActor } from '../modes/modes.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
 import type { ConsoleView } from '../../../model/panels/console.ts'
+import type { OpenedMember } from '../../../model/frames/storage.ts'
 
 export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */
@@ -32,29 +31,35 @@ export interface LoadRecordingOptions {
 export type LiveActionKind = 'act' | 'plan' | 'run-line'
 
 /**
+ * A move with which the page keeps up with a live run. `go-live` starts following at the present, `jump` returns there after
+ * falling behind, and `refresh` reloads the frames at the playhead.
+ */
+export type LiveMove = 'go-live' | 'jump' | 'refresh'
+
+/**
  * The owner of a **live run**: one that happens outside this page, which only replays it. It cannot be forked or replaced,
  * and has no future. `WorkerRunManager` refuses such requests, and `useIsLive` hides their controls.
  */
 export interface LiveRunSource {
   perform(request: WorkerRequest<LiveActionKind>): Promise<WorkerResult<LiveActionKind>>
+  /** Handles the `moveLive` command. */
+  move(move: LiveMove): Promise<void>
   /** Returns the console's lines, which are not part of a live run's recording. */
   readConsole(): Pick<ConsoleView, 'lines' | 'foreground'>
 }
 
-/** Manages the run in the worker: opens it before any other request and applies changes one at a time. */
+/** Manages the run in the worker: opens it, and sends the requests of the command whose turn it is. */
 export class WorkerRunManager {
   /** The owner of the run, once a live run has been opened. */
   source: LiveRunSource | null = null
-  /** The number of loads and changes requested so far. */
-  changeCount = 0
   private opening: Promise<void> = Promise.resolve()
-  private lastChange: Promise<unknown> = Promise.resolve()
+  /** The member whose storage the worker was last asked to report. */
+  private openedMember: OpenedMember | null = null
 
   constructor(
     private readonly client: WorkerClient,
     private readonly spawn: () => Promise<Worker>,
     private readonly store: StoreApi<AppState>,
-    private readonly modes: UiModesActor,
     private readonly notices: NoticePublisher,
     /** Whether the run is live, even before its `source` has connected. */
     readonly isLive: boolean,
@@ -66,29 +71,16 @@ export class WorkerRunManager {
     return this.opening
   }
 
-  /** Resolves once the run has opened or failed to open. Requests wait for this. */
+  /** Resolves once the run has opened or failed to open. Queries wait for this. */
   opened(): Promise<void> {
     return this.opening
-  }
-
-  /** Resolves when the run is open and every change requested so far is applied. A change moves the playhead, so seeks wait for this. */
-  async settled(): Promise<void> {
-    await Promise.all([this.opening, this.lastChange])
   }
 
   /** Loads another run in the same worker. If it is rejected, the current run stays. */
   async load(recording: unknown, at: Pos | null, options: LoadRecordingOptions = {}): Promise<void> {
     if (this.isLive) return this.notices.showError({ why: 'live-run' })
-    this.changeCount++
-    // Like a change, it takes its turn, so that it neither overtakes one nor is overtaken.
-    const loaded = Promise.all([this.opening, this.lastChange]).then(() =>
-      this.replaceRun(recording, at, options),
-    )
-    this.lastChange = loaded.catch(() => undefined)
-    await loaded
-  }
-
-  private async replaceRun(recording: unknown, at: Pos | null, options: LoadRecordingOptions): Promise<void> {
+    // A change of page does not wait for the worker to start, but its run has to.
+    await this.opening
     // The selection can name a private key or member, so it must not outlive the run.
     if (isRunPrivate(this.store.getState()))
       this.store.setState(({ view }) => ({ view: { ...view, selection: null } }))
@@ -100,22 +92,17 @@ export class WorkerRunManager {
     return this.reportIfError(await this.client.request({ kind: 'seek', to, grain: 0 }))
   }
 
-  async pick(span: RequestSpan): Promise<WorkerResult<'pick-request'>> {
-    return this.reportIfError(await this.client.request({ kind: 'pick-request', span }))
-  }
-
-  /** Queues a change to the run. `buildRequest` is called only after all earlier changes have been applied. */
-  change<R extends WorkerRequest<keyof RunCommands>>(
-    buildRequest: () => R,
-  ): Promise<WorkerResult<R['kind']>> {
-    this.changeCount++
-    this.modes.send({ type: 'CHANGE' })
-    const turn = Promise.all([this.opening, this.lastChange])
-    const response = turn
-      .then(() => this.send(buildRequest()))
-      .finally(() => this.modes.send({ type: 'CHANGED' }))
-    this.lastChange = response.catch(() => undefined)
-    return response
+  /**
+   * Has the worker report the storage of the member that the view has opened, from `at` on, unless it already does. If the code
+   * for that view fails to load, returns to the cluster view.
+   */
+  async syncOpenedMember(at: Pos): Promise<void> {
+    const opened = getOpenedMember(this.store.getState())
+    if (JSON.stringify(opened) === JSON.stringify(this.openedMember)) return
+    const response = await this.request({ kind: 'open-member', at, opened })
+    if (response.ok || response.error.why !== 'not-loaded') return
+    this.store.setState(({ view }) => ({ view: { ...view, inside: null, focus: null } }))
+    this.reportIfError(response)
   }
 
   /**
@@ -127,7 +114,7 @@ export class WorkerRunManager {
   }
 
   /** Sends an action on a live run to its source, and any other request to the worker, which refuses to change a live run. */
-  private send<R extends WorkerRequest<keyof RunCommands>>(request: R): Promise<WorkerResult<R['kind']>> {
+  request<R extends WorkerRequest<keyof RunCommands>>(request: R): Promise<WorkerResult<R['kind']>> {
     const { source } = this
     const action: WorkerRequest<keyof RunCommands> = request
     return source !== null && (action.kind === 'act' || action.kind === 'plan' || action.kind === 'run-line')
@@ -142,7 +129,11 @@ export class WorkerRunManager {
     const opensMember = 'opened' in request && request.opened != null
     if (opensMember && getInsideView() === null && !(await loadInsideView()))
       return err({ why: 'not-loaded' })
-    return this.client.request(request)
+    const before = this.openedMember
+    if ('opened' in request) this.openedMember = request.opened ?? null
+    const response = await this.client.request(request)
+    if (!response.ok) this.openedMember = before
+    return response
   }
 
   private async startAndLoad(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {

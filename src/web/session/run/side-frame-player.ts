@@ -1,12 +1,13 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import { instantOf, type PlayheadTime } from '../../../model/playhead-time.ts'
-import { posAtEndOfInstant, type Pos } from '../../../model/position.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { PlayheadClock } from '../../../playback/playhead.ts'
 import type { Session } from '../session.ts'
 import type { AppState } from '../store/app-state.ts'
 import type { WorkerClient } from './worker-client.ts'
 import { FramePlayer } from './frame-player.ts'
+import type { CommandQueue } from '../commands/command-queue.ts'
 
 /** If the main playhead is further than this beyond the simulated time, seek instead of playing to catch up. */
 const MAX_CATCH_UP_MICROS = 2_000_000
@@ -15,17 +16,14 @@ const IDLE_SPEED = 0.1
 
 /** Plays the second of two side-by-side runs. It has no pace of its own, and follows the main run in simulated time. */
 export class SideFramePlayer extends FramePlayer {
-  private isSeeking = false
-
   constructor(
     store: StoreApi<AppState>,
     client: WorkerClient,
+    commands: CommandQueue,
     private readonly main: Session,
-    /** Asks the worker for a position outside the loaded frames. */
-    private readonly seek: (pos: Pos) => Promise<unknown>,
   ) {
     // Only the main run ends playback.
-    super(store, main.modes, client, () => undefined)
+    super(store, main.modes, client, commands, () => undefined)
   }
 
   override clock(): PlayheadClock {
@@ -54,7 +52,7 @@ export class SideFramePlayer extends FramePlayer {
     const [from, to] = [this.head.exact(), this.main.clock().at]
     const { simulatedTo } = this.store.getState().run
     if (to < from || to > simulatedTo + MAX_CATCH_UP_MICROS)
-      return this.catchUp(posAtEndOfInstant(instantOf(to)))
+      return void this.commands.dispatch({ type: 'seek', to: posAtEndOfInstant(instantOf(to)) })
     const next = Math.min(to, simulatedTo)
     if (next <= from) return
     this.head.setTime(next)
@@ -64,12 +62,5 @@ export class SideFramePlayer extends FramePlayer {
   protected override speed(): number {
     const { speed, reason } = this.main.store.getState().playback.pace
     return reason === 'event-hold' ? 0 : speed || IDLE_SPEED
-  }
-
-  /** Jumps to a position, or else seeks it, one request at a time. */
-  private catchUp(pos: Pos): void {
-    if (this.jump(pos) || this.isSeeking || this.store.getState().status.kind !== 'ready') return
-    this.isSeeking = true
-    void this.seek(pos).finally(() => (this.isSeeking = false))
   }
 }

@@ -1,12 +1,4 @@
-import {
-  assertEvent,
-  assign,
-  fromCallback,
-  fromPromise,
-  setup,
-  type ActorRefFrom,
-  type SnapshotFrom,
-} from 'xstate'
+import { and, assertEvent, assign, fromCallback, setup, type ActorRefFrom, type SnapshotFrom } from 'xstate'
 
 import type { Pos } from '../../../model/position.ts'
 import type { StepCaption } from '../../../model/steps/captions.ts'
@@ -54,8 +46,8 @@ export type StepMachineEvent =
       readonly index: number
       readonly share: number
     }
-  /** Keeps the current step on screen while the worker plans the next sequence. `OPEN` or `CLOSE` follows. */
-  | { readonly type: 'PLAN' }
+  /** The playhead has reached the start or the end of the step. */
+  | { readonly type: 'ARRIVED' }
   /** Plays the next step. During playback, skips the rest of the current one. */
   | { readonly type: 'NEXT' }
   /** Shows the end of the previous or the given step, and stays there. */
@@ -101,16 +93,14 @@ const NAVIGATION = {
 
 /**
  * State machine that plays the steps of stories, demos, planned actions and followed writes. `step-player.ts` provides the side
- * effects: `seek` shows the end of a step, `rewind` its start, `play` resolves to whether it reached the end, and `watch`
- * reports what the user does while a step rests.
+ * effects: `seek` shows the end of a step, `rewind` its start, and `play` plays it. Each ends with `ARRIVED`.
  */
 export const stepMachine = setup({
   types: TYPES,
   actors: {
-    seek: fromPromise<unknown, ActiveStep>(() => Promise.resolve()),
-    rewind: fromPromise<unknown, ActiveStep>(() => Promise.resolve()),
-    play: fromPromise<boolean, ActiveStep>(() => Promise.resolve(true)),
-    watch: fromCallback<StepMachineEvent, ActiveStep>(() => undefined),
+    seek: fromCallback<StepMachineEvent, ActiveStep>(() => undefined),
+    rewind: fromCallback<StepMachineEvent, ActiveStep>(() => undefined),
+    play: fromCallback<StepMachineEvent, ActiveStep>(() => undefined),
   },
   guards: {
     hasNext: ({ context }) => !isAtLastStep(context),
@@ -154,19 +144,17 @@ export const stepMachine = setup({
     ],
     SHOW: { target: '.seeking', actions: 'open' },
     SCRUB: { target: '.playing', actions: 'open' },
-    PLAN: '.planning',
     CLOSE: '.closed',
     SPEED: [{ guard: 'overridesDemo', target: '.closed', actions: 'applySpeed' }, { actions: 'applySpeed' }],
   },
   states: {
     closed: { entry: ['close', 'release'], on: { HURRY: { actions: 'applySpeed' } } },
-    planning: {},
     /** Going to the start of the step. */
     rewinding: {
       tags: 'moving',
       always: { guard: 'isMotionReduced', target: 'seeking' },
-      invoke: { src: 'rewind', input: ({ context }) => getActiveStep(context), onDone: 'playing' },
-      on: NAVIGATION,
+      invoke: { src: 'rewind', input: ({ context }) => getActiveStep(context) },
+      on: { ARRIVED: 'playing' },
     },
     playing: {
       tags: 'moving',
@@ -176,34 +164,30 @@ export const stepMachine = setup({
           ...getActiveStep(context),
           ...(event.type === 'SCRUB' && { share: event.share }),
         }),
-        onDone: [
-          { guard: ({ event }) => !event.output, target: 'closed' },
+      },
+      on: {
+        ...NAVIGATION,
+        ARRIVED: [
           { guard: 'continues', target: 'playing', reenter: true, actions: 'advance' },
           { guard: 'endsInFreePlay', target: 'closed' },
           { target: 'seeking' },
         ],
-      },
-      on: {
-        ...NAVIGATION,
         NEXT: [{ guard: 'continues', target: 'rewinding', actions: 'advance' }, { target: 'seeking' }],
       },
     },
     /** Going to the end of the step. */
     seeking: {
-      invoke: { src: 'seek', input: ({ context }) => getActiveStep(context), onDone: 'resting' },
-      on: {
-        BACK: { ...NAVIGATION.BACK, reenter: true },
-        GO: { ...NAVIGATION.GO, reenter: true },
-        REPLAY: NAVIGATION.REPLAY,
-        NEXT: { guard: 'hasNext', target: 'rewinding', actions: 'advance' },
-      },
+      invoke: { src: 'seek', input: ({ context }) => getActiveStep(context) },
+      on: { ARRIVED: 'resting' },
     },
     /** Paused at the end of the step. After the last one, this is the held frame. */
     resting: {
-      invoke: { src: 'watch', input: ({ context }) => getActiveStep(context) },
       on: {
         ...NAVIGATION,
-        NEXT: { guard: 'hasNext', target: 'rewinding', actions: 'advance' },
+        NEXT: [
+          { guard: and(['isWrite', 'hasNext']), target: 'seeking', actions: 'advance' },
+          { guard: 'hasNext', target: 'rewinding', actions: 'advance' },
+        ],
         RESUME: [
           { guard: 'isWrite', target: 'closed' },
           { guard: 'hasNext', target: 'rewinding', actions: 'resume' },

@@ -7,7 +7,6 @@ import type { Step } from '../../../model/steps/step.ts'
 import { selectPlaybackMode } from '../modes/modes.ts'
 import { selectDemo, type StepMachineEvent } from './step-machine.ts'
 import { timeBeats } from './step-timing.ts'
-import { followWrite } from './followed-write.ts'
 
 /** Three steps of 1000 simulated microseconds and 200 real milliseconds each. */
 const STEPS = [1000, 2000, 3000].map((until): Step => ({
@@ -26,7 +25,7 @@ test('a demo plays to its last step, and Back, Next, Go, Play and Replay move be
   driver = await driveSession({ recording: createTestRecording([], 1), at: null })
   const { session } = driver
   const restAfter = async (event: StepMachineEvent) => {
-    session.player.send(event)
+    session.sendToPlayer(event)
     await driver?.playUntil(() => session.player.getSnapshot().matches('resting'))
     expect(selectPlaybackMode(session.modes.getSnapshot())).toBe('paused')
     return [session.playhead(), session.store.getState().view.stage, driver?.isDemoHeld()]
@@ -64,20 +63,20 @@ test('a followed write shows each stage in its view, survives a seek, and ends o
   driver = await driveSession({ recording, at })
   const { session } = driver
   const { player, store } = session
-  const rest = () => waitFor(player, (now) => now.matches('resting'))
+  const rest = () => session.settled().then(() => waitFor(player, (now) => now.matches('resting')))
 
-  await followWrite(session, 1)
+  await session.followWrite(1)
   const { sequence } = (await rest()).context
   expect([store.getState().view.inside, store.getState().view.selection]).toEqual([null, null])
   await session.seek({ at: 2_000_000, seq: 0 })
-  player.send({ type: 'GO', index: 1 })
+  session.sendToPlayer({ type: 'GO', index: 1 })
   await rest()
   expect(store.getState().view).toMatchObject({ inside: 'n1', selection: { kind: 'entry' } })
   expect(store.getState().moment?.pos).toEqual(sequence?.steps[1]?.to)
   session.play()
   expect(player.getSnapshot().value).toBe('closed')
 
-  await followWrite(session, 1)
+  await session.followWrite(1)
   await rest()
   await session.act({ kind: 'crash', member: 'n1' })
   expect(player.getSnapshot().value).toBe('closed')

@@ -44,6 +44,8 @@ export interface AppState {
 
 export interface RunState {
   readonly epoch: number
+  /** Counts the loads, actions, undos and redos. Unlike `epoch`, it does not change with a seek. */
+  readonly version: number
   readonly recording: Recording | null
   /** Number of recorded inputs at or before the position of the latest reset. */
   readonly done: number

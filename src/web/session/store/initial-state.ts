@@ -30,6 +30,7 @@ export function createInitialAppState(
 
 const EMPTY_RUN_STATE: RunState = {
   epoch: -1,
+  version: 0,
   recording: null,
   done: 0,
   maxMicros: MAX_RUN_MICROS,

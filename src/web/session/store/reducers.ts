@@ -44,6 +44,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
   const seenTo = Math.max(reset.pos.at, playedExtentOf(before, reset))
   const run: RunState = {
     epoch: reset.epoch,
+    version: reset.reason === 'seek' ? before.version : before.version + 1,
     recording: reset.recording,
     done: reset.done,
     maxMicros: reset.maxMicros,

@@ -1,26 +1,22 @@
-import { createActor, fromCallback, fromPromise, waitFor } from 'xstate'
+import { createActor, fromCallback, fromPromise } from 'xstate'
 import type { StoreApi } from 'zustand/vanilla'
 
 import { comparePos } from '../../../model/position.ts'
 import type { PlayedStoryCaption } from '../../../story/story.ts'
-import type { WorkerClient } from '../run/worker-client.ts'
-import type { UiModesActor } from '../modes/modes.ts'
 import {
   toStoryLoadRequest,
   storyMachine,
   type StoryLoadRequest,
   type StoryActor,
   type StoryMachineEvent,
-  type StoryAdvanceResult,
   type StoryPlayRequest,
 } from './story-machine.ts'
 import { getStoryCaptionAt, type LoadedStory, type StoryMoment } from './story-state.ts'
-import type { FramePlayer } from '../run/frame-player.ts'
-import type { StepActor, StepMachineState } from '../steps/step-machine.ts'
-import type { WorkerRunManager } from '../run/run-manager.ts'
+import type { StepSequence } from '../steps/step-machine.ts'
 import type { AppState } from '../store/app-state.ts'
 import { sideViewToViewState } from '../store/side-view-state.ts'
 import type { StoryLoaderDeps } from './story-loader.ts'
+import type { SessionParts } from '../session-parts.ts'
 
 /** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
 const MAX_STEP_PLAYBACK_MS = { cluster: 7000, inside: 11_000 }
@@ -35,23 +31,16 @@ const NARRATED_STATES = ['seeking', 'here', 'playing'] as const
  * Creates the story actor with its side effects: simulating pages in the worker, and handing each step to the step
  * player.
  */
-export function createStoryActor(
-  store: StoreApi<AppState>,
-  frames: FramePlayer,
-  run: WorkerRunManager,
-  modes: UiModesActor,
-  client: WorkerClient,
-  player: StepActor,
-): StoryActor {
-  /** Has the player show a moment, or play the way to it: from the playhead, again, or from a share of it. Resolves to whether it rests there. */
-  const goTo = async (
-    how: 'show' | 'play' | 'replay' | { readonly share: number },
-    { run: { recording }, pos, from, idle = [] }: StoryMoment,
-    signal: AbortSignal,
-  ): Promise<boolean> => {
-    // The view follows the story only after the story has started this move.
-    await Promise.resolve()
-    if (signal.aborted) return false
+export function createStoryActor({
+  store,
+  frames,
+  run,
+  modes,
+  client,
+  player,
+  commands,
+}: Omit<SessionParts, 'story'>): StoryActor {
+  const toSequence = ({ run: { recording }, pos, from, idle = [] }: StoryMoment): StepSequence => {
     const { embed, detail, inside } = store.getState().view
     const isFigure = embed !== null && detail.arrangement !== undefined
     const maxMs = (isFigure ? MAX_FIGURE_STEP_PLAYBACK_MS : MAX_STEP_PLAYBACK_MS)[
@@ -64,38 +53,51 @@ export function createStoryActor(
       ]),
       { until: pos.at, minMs: 0, maxMs },
     ].filter(({ until }, i, all) => until > (from ?? pos).at || i === all.length - 1)
-    const sequence = {
+    return {
       kind: 'story',
       steps: [{ recording, from: from ?? pos, to: pos, beats, caption: null, view: null }],
-    } as const
-    if (typeof how === 'object') player.send({ type: 'SCRUB', sequence, index: 0, ...how })
-    else if (how === 'show') player.send({ type: 'SHOW', sequence })
-    else player.send({ type: 'OPEN', sequence, rewinds: how === 'replay' })
-    const isOver = (now: StepMachineState): boolean =>
-      now.context.sequence !== sequence || now.matches('resting')
-    return (await waitFor(player, isOver, { signal })).context.sequence === sequence
+    }
   }
 
-  const playTo = async (moment: StoryPlayRequest, signal: AbortSignal): Promise<StoryAdvanceResult> => {
+  /**
+   * Has the player show a moment, or play the way to it: from the playhead, again, or from a share of it. This is a follow-up, so
+   * the view has followed the story by then. Returns a function that cancels it.
+   * @param onEnd Called with whether the player rests at that moment.
+   */
+  const goTo = (
+    how: 'show' | 'play' | 'replay' | { readonly share: number },
+    moment: StoryMoment,
+    onEnd: (hasArrived: boolean) => void,
+  ): (() => void) => {
+    let cancel = commands.followUp(() => {
+      const sequence = toSequence(moment)
+      if (typeof how === 'object') player.send({ type: 'SCRUB', sequence, index: 0, ...how })
+      else if (how === 'show') player.send({ type: 'SHOW', sequence })
+      else player.send({ type: 'OPEN', sequence, rewinds: how === 'replay' })
+      const subscription = player.subscribe((now) => {
+        const isOpen = now.context.sequence === sequence
+        if (!isOpen || now.matches('resting')) onEnd(isOpen)
+      })
+      cancel = () => subscription.unsubscribe()
+    })
+    return () => cancel()
+  }
+
+  const playTo = fromCallback<StoryMachineEvent, StoryPlayRequest>(({ input: moment, sendBack }) => {
     const { pos, from, isReplay, share } = moment
     const { motion, embed } = store.getState().view
     const isStill = from === null || comparePos(from, pos) >= 0 || motion === 'reduced'
     const how = isStill ? 'show' : isReplay ? 'replay' : share === null ? 'play' : { share }
-    if (!(await goTo(how, moment, signal))) return 'left'
     // In an embed, Next comes from its player, and is never a late attempt to skip.
-    return isStill || embed !== null ? 'shown' : 'played'
-  }
+    const arrival = isStill || embed !== null ? 'shown' : 'played'
+    return goTo(how, moment, (hasArrived) =>
+      sendBack({ type: 'ARRIVED', how: hasArrived ? arrival : 'left' }),
+    )
+  })
 
   /** The Markdown parser and the guide's pages are loaded with the first story. */
   const importLoader = () => import('./story-loader.ts')
-  const runScriptedLine: StoryLoaderDeps['runScriptedLine'] = ({ pos, text }) =>
-    run.change(() => ({ kind: 'run-line', at: pos, line: text, watch: true, typed: false }))
-  const staging: StoryLoaderDeps = {
-    store,
-    client,
-    currentPos: () => frames.currentPos(),
-    runScriptedLine,
-  }
+  const staging: StoryLoaderDeps = { store, client, commands, currentPos: () => frames.currentPos() }
   const stage = async (request: StoryLoadRequest): Promise<LoadedStory> => {
     const [loaded] = await Promise.all([importLoader(), run.opened()])
     return loaded.loadAndSimulateStory(staging, request)
@@ -112,10 +114,10 @@ export function createStoryActor(
       },
       actors: {
         load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
-        seek: fromPromise<unknown, StoryMoment>(({ input, signal }) => goTo('show', input, signal)),
-        playTo: fromPromise<StoryAdvanceResult, StoryPlayRequest>(({ input, signal }) =>
-          playTo(input, signal),
+        seek: fromCallback<StoryMachineEvent, StoryMoment>(({ input, sendBack }) =>
+          goTo('show', input, () => sendBack({ type: 'ARRIVED', how: 'shown' })),
         ),
+        playTo,
         watchPlayhead: fromCallback<StoryMachineEvent, StoryMoment>(({ sendBack }) => {
           const subscription = player.subscribe((now) => {
             if (!now.matches('resting')) sendBack({ type: 'DIVERGE' })

@@ -20,6 +20,7 @@ import { tryLoadTranslations } from '../../../i18n/translator.ts'
 import type { Result } from '../../../base/result.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import { loadPictures } from '../pages/features.ts'
+import type { CommandQueue } from '../commands/command-queue.ts'
 
 /**
  * Default seed for stories, which their texts were proofread with. Another seed gives the same story with different
@@ -36,8 +37,7 @@ export interface StoryLoaderDeps {
   readonly store: StoreApi<AppState>
   readonly client: WorkerClient
   readonly currentPos: () => Pos
-  /** Runs a scripted line on behalf of another operator at its position, discarding the run after it. */
-  readonly runScriptedLine: (due: DueScriptLine) => Promise<unknown>
+  readonly commands: CommandQueue
 }
 
 /** Loads a story's page in the user's language and has the worker simulate it unless the build has. Rejects with an English message. */
@@ -93,7 +93,7 @@ async function findStory(
  * function that stops checking.
  */
 export function monitorExerciseGoal(
-  { store, client, currentPos, runScriptedLine }: StoryLoaderDeps,
+  { store, client, currentPos, commands }: StoryLoaderDeps,
   { text, story: { task, runs } }: LoadedStory,
   onResult: (status: ExerciseGoalStatus) => void,
 ): () => void {
@@ -148,8 +148,9 @@ export function monitorExerciseGoal(
     if (found !== null) onResult(found)
     // If the user undid the scripted line, it runs again as soon as time advances.
     due = recording === afterScriptedLine ? null : (found?.due ?? null)
-    if (due !== null && isDue() && store.getState().run.recording === recording) {
-      await runScriptedLine(due)
+    // Another operator's line discards the run after it, so it must not follow a command that the check has not seen.
+    if (due !== null && isDue() && commands.isIdle() && store.getState().run.recording === recording) {
+      await commands.dispatch({ type: 'runLine', text: due.text, at: due.pos, watch: true, typed: false })
       afterScriptedLine = store.getState().run.recording
     }
     await new Promise((resolve) => setTimeout(resolve, GOAL_CHECK_INTERVAL_MS))

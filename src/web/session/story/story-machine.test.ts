@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest'
-import { createActor, fromPromise, SimulatedClock, waitFor } from 'xstate'
+import { createActor, fromCallback, fromPromise, SimulatedClock, waitFor } from 'xstate'
 
 import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
 import {
   storyMachine,
+  type StoryMachineEvent,
   type StoryLoadRequest,
   type StoryAdvanceResult,
   type StoryPlayRequest,
 } from './story-machine.ts'
-import type { LoadedStory } from './story-state.ts'
+import type { LoadedStory, StoryMoment } from './story-state.ts'
 
 const SCENE: LoadedStory = {
   source: { kind: 'scene', id: 'single-server' },
@@ -23,7 +24,12 @@ async function startAtSecondStep(how: StoryAdvanceResult) {
     storyMachine.provide({
       actors: {
         load: fromPromise<LoadedStory, StoryLoadRequest>(() => Promise.resolve(SCENE)),
-        playTo: fromPromise<StoryAdvanceResult, StoryPlayRequest>(() => Promise.resolve(how)),
+        seek: fromCallback<StoryMachineEvent, StoryMoment>(({ sendBack }) =>
+          sendBack({ type: 'ARRIVED', how: 'shown' }),
+        ),
+        playTo: fromCallback<StoryMachineEvent, StoryPlayRequest>(({ sendBack }) =>
+          sendBack({ type: 'ARRIVED', how }),
+        ),
       },
     }),
     { clock },

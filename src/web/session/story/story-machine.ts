@@ -4,7 +4,6 @@ import {
   fromCallback,
   fromPromise,
   setup,
-  waitFor,
   type ActorRefFrom,
   type SnapshotFrom,
 } from 'xstate'
@@ -57,6 +56,8 @@ export type StoryMachineEvent =
   | { readonly type: 'ANSWER'; readonly answer: number }
   /** The user moved the playhead or changed the cluster, so the caption no longer matches the stage. */
   | { readonly type: 'DIVERGE' }
+  /** The step player has finished going to the current step's moment. */
+  | { readonly type: 'ARRIVED'; readonly how: StoryAdvanceResult }
   /** Replaces the story with its translation into another language. */
   | { readonly type: 'TRANSLATE'; readonly staged: LoadedStory }
   /** Exercise events: reveal the next hint, restart, or restart with an adjustable setting changed. */
@@ -135,8 +136,8 @@ export const storyMachine = setup({
     load: fromPromise<LoadedStory, StoryLoadRequest>(() =>
       Promise.reject(new Error('the story actor must provide this actor')),
     ),
-    seek: fromPromise<unknown, StoryMoment>(() => Promise.resolve()),
-    playTo: fromPromise<StoryAdvanceResult, StoryPlayRequest>(() => Promise.resolve('shown')),
+    seek: fromCallback<StoryMachineEvent, StoryMoment>(() => undefined),
+    playTo: fromCallback<StoryMachineEvent, StoryPlayRequest>(() => undefined),
     watchPlayhead: fromCallback<StoryMachineEvent, StoryMoment>(() => undefined),
     checkGoal: fromCallback<StoryMachineEvent, LoadedStory>(() => undefined),
   },
@@ -271,9 +272,12 @@ export const storyMachine = setup({
       invoke: {
         src: 'seek',
         input: ({ context }) => getStoryMoment(context),
-        onDone: [{ guard: 'isTask', target: 'attempting', actions: 'play' }, { target: 'here' }],
       },
-      on: { SCRUB, SLIDE },
+      on: {
+        SCRUB,
+        SLIDE,
+        ARRIVED: [{ guard: 'isTask', target: 'attempting', actions: 'play' }, { target: 'here' }],
+      },
     },
     here: {
       tags: 'narrating',
@@ -301,17 +305,17 @@ export const storyMachine = setup({
           isReplay: event.type === 'REPLAY',
           share: event.type === 'SCRUB' ? event.share : event.type === 'SLIDE' ? 0 : null,
         }),
-        onDone: [
-          {
-            guard: ({ event }) => event.output !== 'left',
-            target: 'here',
-            actions: assign({ fresh: ({ event }) => event.output === 'played' }),
-          },
-          { target: 'diverged' },
-        ],
       },
       on: {
         ...NAVIGATION_TRANSITIONS,
+        ARRIVED: [
+          {
+            guard: ({ event }) => event.how !== 'left',
+            target: 'here',
+            actions: assign({ fresh: ({ event }) => event.how === 'played' }),
+          },
+          { target: 'diverged' },
+        ],
         SLIDE: { ...SLIDE, target: 'playing', actions: 'slideWhileMoving' },
         NEXT: 'seeking',
         DIVERGE: { target: 'diverged', actions: 'pause' },
@@ -361,11 +365,6 @@ export function isStoryLoading(snapshot: StoryMachineState): boolean {
 /** Returns whether a story is on its way to a step, so the displayed moment may still be from another run. */
 export function isStoryMoving(snapshot: StoryMachineState): boolean {
   return isStoryLoading(snapshot) || snapshot.matches('playing')
-}
-
-/** Resolves once the opened story is displayed or has failed. */
-export function waitForStoryLoaded(story: StoryActor): Promise<StoryMachineState> {
-  return waitFor(story, (snapshot) => !isStoryLoading(snapshot))
 }
 
 /** Returns whether a story provides the captions. False during an assignment and while the user explores freely. */

@@ -26,10 +26,9 @@ export function ActionBar({
   readonly isCompact?: boolean
 }) {
   const t = useT('actions')
-  const isReady = useApp(({ moment }) => moment !== null)
   const { write, addMember, partition, undo, redo, reset } = useBarActions()
   return (
-    <section id="actions" className={styles.bar} aria-label={t('title')} inert={!isReady}>
+    <section id="actions" className={styles.bar} aria-label={t('title')}>
       <BarButton
         className={controls.solid}
         title={`${write.hint} ( N )`}

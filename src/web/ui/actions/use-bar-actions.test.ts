@@ -2,6 +2,11 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 
 import { createStaticSession, renderHook } from '../../../../tests/support/static-session.tsx'
 import { createHealthyTestWorld } from '../../../../tests/support/worlds.ts'
+import { spawnInProcessWorker } from '../../../../tests/support/in-process-worker.ts'
+import { createTestRecording } from '../../../../tests/support/runs.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
+import { createSession } from '../../session/create-session.ts'
+import type { UiViewState } from '../../session/store/app-state.ts'
 import { useBarActions } from './use-bar-actions.ts'
 
 test.each([
@@ -14,17 +19,22 @@ test.each([
   expect(renderHook(useBarActions, session).partition.label).toBe(label)
 })
 
-test('Partition cuts off the selected member, or else the leader, in one press', () => {
-  const session = createStaticSession(createHealthyTestWorld(3))
-  const press = () => renderHook(useBarActions, session).partition.run()
-  press()
-  session.select({ kind: 'member', member: 'n3' })
-  press()
-  const { leader } = createHealthyTestWorld(3).cluster
-  expect(session.sent.map((input) => input.kind === 'partition' && input.groups[1])).toEqual([
-    [leader],
-    ['n3'],
-  ])
+/** Presses Partition twice before a cluster has loaded, and returns the side that each recorded partition cuts off. */
+async function pressPartition(members: number, view: Partial<UiViewState>) {
+  const recording = createTestRecording([], members)
+  const at = posAtEndOfInstant(2_000_000)
+  const session = createSession({ spawn: spawnInProcessWorker, recording, at, view, play: false })
+  onTestFinished(() => session.dispose())
+  const { run } = renderHook(useBarActions, session).partition
+  run()
+  run()
+  await session.settled()
+  const sides = session.recording().inputs.map(({ input }) => input.kind === 'partition' && input.groups[1])
+  return { sides, leader: session.store.getState().moment?.world.cluster.leader }
+}
+
+test.each(['n1', 'n3'])('Partition cuts off the selected member, %s, once', async (member) => {
+  expect((await pressPartition(3, { selection: { kind: 'member', member } })).sides).toEqual([[member]])
 })
 
 test('Undo and Redo are enabled separately, and a live run has neither, nor Reset', () => {
@@ -39,18 +49,15 @@ test('Undo and Redo are enabled separately, and a live run has neither, nor Rese
   expect(renderHook(useBarActions, live)).toMatchObject({ undo: [], redo: [], reset: [] })
 })
 
-test('in a close-up, Partition still cuts off the leader', () => {
-  const world = createHealthyTestWorld(3)
-  const session = createStaticSession(world, { inside: 'n3' })
-  renderHook(useBarActions, session).partition.run()
-  expect(session.sent).toMatchObject([{ groups: [['n1', 'n3'], [world.cluster.leader]] }])
+test.each([null, 'n1', 'n3'])('otherwise it cuts off the leader, with %s opened', async (inside) => {
+  const { sides, leader } = await pressPartition(3, { inside })
+  expect(sides).toEqual([[leader]])
 })
 
-test('a single member cannot be partitioned', () => {
+test('a single member cannot be partitioned', async () => {
   const session = createStaticSession(createHealthyTestWorld(1))
-  const { isDisabled, run } = renderHook(useBarActions, session).partition
-  run()
-  expect([isDisabled, session.sent]).toEqual([true, []])
+  expect(renderHook(useBarActions, session).partition.isDisabled).toBe(true)
+  expect((await pressPartition(1, {})).sides).toEqual([])
 })
 
 test.each([true, false])('an action closes a member’s card only on a phone (%s)', (matches) => {

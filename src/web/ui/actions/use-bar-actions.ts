@@ -1,7 +1,8 @@
 import { useT } from '../kit/use-t.ts'
-import { useApp, useIsLive, useSession } from '../../session/session-context.tsx'
-import { playAction } from '../shared/session-actions.ts'
-import { isNetworkFaulty, togglePartition, canPartition } from '../shared/fault-inputs.ts'
+import { useApp, useIsLive, usePendingCommands, useSession } from '../../session/session-context.tsx'
+import { playAction, togglePartition } from '../shared/session-actions.ts'
+import { isNetworkFaulty, canPartition } from '../../session/fault-inputs.ts'
+import { COMMAND_EFFECTS } from '../../session/commands/command.ts'
 
 /** An action that the bar shows as a button or as a menu item. */
 export interface BarAction {
@@ -28,6 +29,10 @@ export function useBarActions() {
     run.undoable,
     run.redoable,
   ])
+  const willChange = usePendingCommands((all) =>
+    all.some(({ type }) => COMMAND_EFFECTS[type] === 'change' && type !== 'undo'),
+  )
+  const willUndo = usePendingCommands((all) => all.some(({ type }) => type === 'undo'))
   const isLive = useIsLive()
   const act = (id: string, label: string, change: () => Promise<void>): BarAction => ({
     id,
@@ -42,7 +47,7 @@ export function useBarActions() {
     id: 'partition',
     label: t(isFaulty ? 'stage.heal' : 'stage.partition'),
     isDisabled: isAlone && !isFaulty,
-    run: () => togglePartition(session),
+    run: () => togglePartition(session, isFaulty),
   }
   const reset: BarAction = {
     id: 'reset',
@@ -54,8 +59,8 @@ export function useBarActions() {
     write: { ...act('write', t('actions.write'), () => session.writeSample()), hint: t('actions.writeHint') },
     addMember: act('add', t('actions.addMember'), () => session.addMember()),
     partition,
-    undo: travel('undo', 'Ctrl+Z', canUndo),
-    redo: travel('redo', 'Ctrl+Shift+Z', canRedo),
+    undo: travel('undo', 'Ctrl+Z', canUndo || willChange),
+    redo: travel('redo', 'Ctrl+Shift+Z', canRedo || willUndo),
     reset: canReset && !isLive ? [reset] : [],
   }
 }

@@ -13,10 +13,9 @@ import type { Session } from '../../session/session.ts'
 import { termAtIndex, type MemberView } from '../../../model/frames/world.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
-import { followWrite } from '../../session/steps/followed-write.ts'
 import { useHidesHints } from '../shared/session-hooks.ts'
 import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
-import { createPowerInput, isNetworkFaulty } from '../shared/fault-inputs.ts'
+import { createPowerInput, isNetworkFaulty } from '../../session/fault-inputs.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { findReplayView, replayEvent, type ReplayView } from '../../session/steps/replay-event.ts'
 import { findFurthestBehind } from '../../../model/frames/reachability.ts'
@@ -219,7 +218,7 @@ function useFollowLink(event: TraceEvent | null): CaptionLink | null {
   const t = useT('why')
   const session = useSession()
   const request = useApp((state) => (selectCanSeek(state) ? selectWriteRequest(state, event) : null))
-  return request === null ? null : { label: t('follow'), onClick: () => void followWrite(session, request) }
+  return request === null ? null : { label: t('follow'), onClick: () => void session.followWrite(request) }
 }
 
 /** Only the playground lets the user seek freely. */

@@ -11,12 +11,11 @@ import { useSession, useStepSelector } from '../../session/session-context.tsx'
 /** Moves the step player through the stages of a followed write, with buttons or the arrow keys. Escape closes it. */
 export function WriteStepper() {
   const t = useT('why')
-  const { player } = useSession()
+  const session = useSession()
   const { sequence, index: current } = useStepSelector(({ context }) => context)
   const stages = sequence?.kind === 'write' ? sequence.stages : []
-  const move = (by: number): void =>
-    player.send({ type: 'GO', index: player.getSnapshot().context.index + by })
-  const close = (): void => player.send({ type: 'CLOSE' })
+  const move = (by: number): void => session.sendToPlayer({ type: by < 0 ? 'BACK' : 'NEXT' })
+  const close = (): void => session.sendToPlayer({ type: 'CLOSE' })
   const next = useRef<HTMLButtonElement>(null)
   useBorrowedFocus(next)
   useShortcuts(KEYMAP, (event) =>

@@ -54,7 +54,7 @@ function PlayButton() {
       data-embed-play=""
       aria-label={label}
       title={label}
-      onClick={() => embed.toggle()}
+      onClick={() => (playback === 'playing' ? embed.pause() : embed.play())}
     >
       <span>
         <Icon size={15} strokeWidth={2.6} fill={playback === 'ended' ? 'none' : 'currentColor'} aria-hidden />

@@ -85,7 +85,8 @@ export function EmbedTaskCaption() {
 /** The task's part of the control bar: the story's own buttons, and then *Start over*, *Hint* and *Show me*. */
 export function EmbedTaskControls() {
   const t = useT()
-  const { embed, story: actor } = useSession()
+  const session = useSession()
+  const { embed } = session
   const { story, hints: opened } = useStorySelector(({ context }) => context)
   const isSolved = useStorySelector((now) => now.matches('solved'))
   const buttons = useExerciseButtons()
@@ -126,7 +127,7 @@ export function EmbedTaskControls() {
           type="button"
           className={quiet}
           aria-disabled={isSolved || opened === hints.length}
-          onClick={() => actor.send({ type: 'HINT' })}
+          onClick={() => session.sendToStory({ type: 'HINT' })}
         >
           {t('guide.hint')}
         </button>

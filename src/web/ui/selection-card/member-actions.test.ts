@@ -8,7 +8,7 @@ import {
 } from '../../../../tests/support/worlds.ts'
 import { getTranslator } from '../../../i18n/translator.ts'
 import type { MemberView, NetworkLinksView } from '../../../model/frames/world.ts'
-import { SLOW_FSYNC_MICROS } from '../shared/fault-inputs.ts'
+import { SLOW_FSYNC_MICROS } from '../../session/fault-inputs.ts'
 import { listMemberFaults, listRoleActions } from './member-actions.ts'
 
 const t = getTranslator('en')

@@ -10,7 +10,7 @@ import {
   createSlowDiskFault,
   SLOW_FSYNC_MICROS,
   canPartition,
-} from '../shared/fault-inputs.ts'
+} from '../../session/fault-inputs.ts'
 import { createSideChange } from '../../../model/input/side-change.ts'
 
 /** A button of a member's card that changes the run. */

@@ -7,12 +7,21 @@ import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
  * embedded playground, which has no buttons for that, and on the tour, which waits for the outcome.
  */
 export function playAction(session: Session, start: () => Promise<unknown>): void {
-  // Not awaited: playback must resume first, because an instant at which it stands paused is drawn already finished.
-  void start()
   const { motion, embed, selection } = session.store.getState().view
   // On a phone, a member's card holds playback.
   if (selection?.kind === 'member' && matchMedia(HANDHELD_MEDIA_QUERY).matches) session.select(null)
-  if (motion === 'full' || embed?.playground !== undefined || session.tour.getState().isActive) session.play()
+  // Playback resumes first, because an instant at which it stands paused is drawn already finished.
+  if (motion === 'full' || embed?.playground !== undefined || session.tour.getState().isActive)
+    session.playFreely()
+  void start()
+}
+
+/** Heals the network if it `isFaulty`. Otherwise, cuts off the selected member or the leader. */
+export function togglePartition(session: Session, isFaulty: boolean): void {
+  const { selection } = session.store.getState().view
+  const member = selection?.kind === 'member' ? selection.member : null
+  session.select(null)
+  playAction(session, () => (isFaulty ? session.act({ kind: 'heal' }) : session.isolate(member)))
 }
 
 /** Enters or leaves presentation mode, including browser fullscreen where allowed. Does nothing if no feature provides it. */

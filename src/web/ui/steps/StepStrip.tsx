@@ -22,7 +22,7 @@ export function StepStrip({
   readonly children: ReactNode
 }) {
   const t = useT('guide')
-  const { player } = useSession()
+  const session = useSession()
   const { context, value } = useStepSelector((now) => now)
   const { sequence, index } = context
   const caption = sequence?.steps[index]?.caption
@@ -49,12 +49,12 @@ export function StepStrip({
         <BackButton
           className={styles.arrow}
           aria-disabled={index === 0}
-          onClick={() => player.send({ type: 'BACK' })}
+          onClick={() => session.sendToPlayer({ type: 'BACK' })}
         />
         <StepDots
           steps={sequence.steps.map((_, i) => ({
             name: null,
-            go: () => player.send({ type: 'GO', index: i }),
+            go: () => session.sendToPlayer({ type: 'GO', index: i }),
           }))}
           current={index}
         />
@@ -63,11 +63,11 @@ export function StepStrip({
           aria-label={t('next')}
           title={t('next')}
           aria-disabled={isLast}
-          onClick={() => !isLast && player.send({ type: 'NEXT' })}
+          onClick={() => !isLast && session.sendToPlayer({ type: 'NEXT' })}
         >
           <ArrowRight size="1.2em" aria-hidden />
         </NextButton>
-        <ReplayButton className={styles.replay} onClick={() => player.send({ type: 'REPLAY' })} />
+        <ReplayButton className={styles.replay} onClick={() => session.sendToPlayer({ type: 'REPLAY' })} />
         {children}
       </div>
     </section>

@@ -178,7 +178,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
         aria-label={t('startAgain')}
         title={t('startAgain')}
         disabled={!now.hasTag('attempting')}
-        onClick={() => session.story.send({ type: 'AGAIN' })}
+        onClick={() => session.sendToStory({ type: 'AGAIN' })}
       >
         <RotateCcw size={22} aria-hidden="true" />
         {isAlone && t('startAgain')}
@@ -188,7 +188,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
           type="button"
           className={`${controls.button} ${styles.next}`}
           disabled={!now.matches('attempting')}
-          onClick={() => session.story.send({ type: 'HINT' })}
+          onClick={() => session.sendToStory({ type: 'HINT' })}
         >
           {t(opened === 0 ? 'hint' : 'nextHint')}
         </button>
@@ -254,7 +254,7 @@ function AdjustableSetting({ name }: { readonly name: string }) {
     run.recording === null ? '' : formatClusterSetting(run.recording.config, name),
   )
   const set = (to: string): void => {
-    if (to !== value) session.story.send({ type: 'SET', key: name, value: to })
+    if (to !== value) session.sendToStory({ type: 'SET', key: name, value: to })
   }
   const choices: readonly (readonly [value: string, words: string])[] =
     name === 'rulesOff'

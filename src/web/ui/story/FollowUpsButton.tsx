@@ -34,7 +34,7 @@ export function FollowUpQuestionsButton({ context }: { readonly context: StoryMa
   const label = t(followUps.length === 0 ? 'reasoning' : more.length === 0 ? 'whatIf' : 'readOn')
   const ask = (index: number): void => {
     open(false)
-    session.story.send({ type: 'ANSWER', answer: storyStep.answers.length + index })
+    session.sendToStory({ type: 'ANSWER', answer: storyStep.answers.length + index })
   }
   return (
     <>

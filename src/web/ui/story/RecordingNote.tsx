@@ -1,6 +1,6 @@
 import { formatRecordingNote } from '../../../i18n/captions.ts'
 import { useT } from '../kit/use-t.ts'
-import { RECORDED_RUN_ERROR } from '../../session/methods/embed-locks.ts'
+import { RECORDED_RUN_ERROR } from '../../session/commands/locks.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import styles from './RecordingNote.module.css'
 
@@ -26,7 +26,7 @@ export function RecordingNote() {
         <button
           type="button"
           className={styles.explore}
-          onClick={() => session.story.send({ type: 'DIVERGE' })}
+          onClick={() => session.sendToStory({ type: 'DIVERGE' })}
         >
           <u>{t('otherViews')}</u>
         </button>

@@ -78,7 +78,7 @@ export function StoryStepNav({
       <ReplayButton
         className={styles.replay}
         aria-disabled={!canReplay}
-        onClick={() => canReplay && session.story.send({ type: 'REPLAY' })}
+        onClick={() => canReplay && session.sendToStory({ type: 'REPLAY' })}
       />
       {(isAwaitingQuizAnswer(now) || (isLast && after !== null)) && (
         <small className={styles.under}>

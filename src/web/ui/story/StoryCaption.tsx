@@ -120,7 +120,7 @@ function QuizAnswers({ choices }: { readonly choices: readonly (readonly RichTex
           type="button"
           className={styles.choice}
           aria-keyshortcuts={String(answer + 1)}
-          onClick={() => session.story.send({ type: 'ANSWER', answer })}
+          onClick={() => session.sendToStory({ type: 'ANSWER', answer })}
         >
           <kbd>{answer + 1}</kbd>
           <span>

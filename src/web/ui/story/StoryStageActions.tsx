@@ -24,7 +24,7 @@ export function StoryStageActions() {
   const isEmbedded = useApp(({ view }) => view.embed !== null)
   if (useIsTermsExercise()) return <CampaignButtons />
   if (slider !== undefined && !isEmbedded)
-    return <StorySlider slider={slider} onSlide={(index) => session.story.send({ type: 'SLIDE', index })} />
+    return <StorySlider slider={slider} onSlide={(index) => session.sendToStory({ type: 'SLIDE', index })} />
   if (parent === undefined) return null
   return (
     <div className={styles.row}>

@@ -35,7 +35,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const explore = (): void =>
     story?.session === undefined
       ? session.navigate(PLAYGROUND_ROUTE)
-      : session.story.send({ type: 'DIVERGE' })
+      : session.sendToStory({ type: 'DIVERGE' })
   const navItems = buildStoryNavItems(context, guide)
   const title = story?.title ?? ''
   const isNarrated = story !== null && story.task === null

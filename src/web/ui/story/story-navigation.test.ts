@@ -47,7 +47,11 @@ const here = (name: string, changes: Partial<StoryMachineContext>) =>
 function createRecordingSession(getState: () => StoryMachineState) {
   const calls: unknown[] = []
   const record = (...args: unknown[]) => calls.push(...args)
-  const session = { story: { send: record, getSnapshot: getState }, openStory: record } as unknown as Session
+  const session = {
+    story: { getSnapshot: getState },
+    sendToStory: record,
+    openStory: record,
+  } as unknown as Session
   return { session, calls }
 }
 

@@ -22,12 +22,11 @@ export function goToNextStep(
   guide: Guide | null,
   onEnd?: () => void,
 ): void {
-  const { story } = session
   const { source, story: loaded } = now.context
   if (source === null) return
   if (now.matches('failed')) return session.openStory(source)
   if (loaded === null) return
-  if (!isAtStoryEnd(now)) return story.send({ type: 'NEXT' })
+  if (!isAtStoryEnd(now)) return session.sendToStory({ type: 'NEXT' })
   if (loaded.beforeTask === true) return session.openStory(source, Infinity)
   if (loaded.summary.length > 0) return session.setView({ isSummaryOpen: true })
   goToNextStory(session, guide, onEnd)
@@ -89,7 +88,7 @@ export function formatLessonPosition(
 
 /** Handles Back: goes to the previous caption, which may be the last one of the previous story. */
 export function goToPreviousStep(session: Session, now: StoryMachineState, guide: Guide | null): void {
-  if (!isAtStoryStart(now.context)) return session.story.send({ type: 'BACK' })
+  if (!isAtStoryStart(now.context)) return session.sendToStory({ type: 'BACK' })
   withGuide(session, guide, (loaded, context) => {
     const before = findPreviousStory(context, loaded)
     if (before !== null) session.openStory(before, Infinity)
@@ -179,7 +178,7 @@ export function buildStoryNavItems(
         ? null
         : shortened(partsToPlainText(proseToTextParts(chapter ?? headline, values, story.lang))),
     isCurrent: index === step,
-    event: (session) => session.story.send({ type: 'GO', step: index }),
+    event: (session) => session.sendToStory({ type: 'GO', step: index }),
   }))
 }
 

@@ -33,12 +33,12 @@ export function useExerciseButtons(): readonly { readonly label: string; readonl
     if (exit !== 0 && stderr !== '') showLineFailure(session, label, stderr)
   }
   const press = (button: ExerciseButton): void => {
+    if (session.store.getState().view.motion === 'full') session.play()
     if (button.verb === 'run') void runLine(button.label, button.line)
     else {
       session.updateForm({ ...button, to: null })
       void session.sendForm()
     }
-    if (session.store.getState().view.motion === 'full') session.play()
   }
   return buttons.map((button) => ({
     label: button.verb === 'run' ? button.label : t(button.verb === 'put' ? 'writeIt' : 'readIt', button),

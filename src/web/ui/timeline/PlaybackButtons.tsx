@@ -2,8 +2,7 @@ import { Pause, Play, StepBack, StepForward } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { selectPlaybackMode } from '../../session/modes/modes.ts'
-import { useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { useIsPlaying, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import styles from './PlaybackControls.module.css'
@@ -14,7 +13,7 @@ export const PLAYBACK_ICON_PROPS = { size: 16, fill: 'currentColor', 'aria-hidde
 export function PlaybackButtons({ stepUnit }: { readonly stepUnit?: PlaybackStepUnit | undefined }) {
   const t = useT()
   const session = useSession()
-  const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
+  const isPlaying = useIsPlaying()
   // Disabled while a story asks a question, because moving the playhead would reveal the answer.
   const isQuestionOpen = useStorySelector(isAwaitingQuizAnswer)
   return (
@@ -24,7 +23,7 @@ export function PlaybackButtons({ stepUnit }: { readonly stepUnit?: PlaybackStep
         name={t(isPlaying ? 'timeline.pause' : 'timeline.play')}
         plays
         disabled={isQuestionOpen}
-        onClick={() => session.toggle()}
+        onClick={() => (isPlaying ? session.pause() : session.play())}
       >
         {isPlaying ? <Pause {...PLAYBACK_ICON_PROPS} /> : <Play {...PLAYBACK_ICON_PROPS} />}
       </TransportButton>

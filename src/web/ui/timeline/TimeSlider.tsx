@@ -3,7 +3,6 @@ import type { KeyboardEvent, RefObject, PointerEvent } from 'react'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { usePlayheadEffect } from '../shared/frame-loop.ts'
-import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { toLocalPoint } from '../kit/use-size.ts'
 import type { Session } from '../../session/session.ts'
 import { formatSeconds } from '../../../base/text.ts'
@@ -57,8 +56,7 @@ export function TimeSlider({
 export interface ScrubHandlers {
   readonly onPointerDown: (event: PointerEvent<HTMLDivElement>) => void
   readonly onPointerMove: (event: PointerEvent<HTMLDivElement>) => void
-  readonly onPointerUp: (event: PointerEvent<HTMLDivElement>) => void
-  readonly onPointerCancel: (event: PointerEvent<HTMLDivElement>) => void
+  readonly onLostPointerCapture: () => void
   readonly onKeyDown: (event: KeyboardEvent<HTMLDivElement>) => void
 }
 
@@ -81,7 +79,7 @@ export function useTimelineScrub(
   msAt: (x: number) => number,
 ): ScrubHandlers {
   const session = useSession()
-  const isScrubbing = (): boolean => selectPlaybackMode(session.modes.getSnapshot()) === 'scrubbing'
+  const isScrubbing = (event: PointerEvent): boolean => event.currentTarget.hasPointerCapture(event.pointerId)
   const seenTo = (): number => furthestPlayedTime(session, session.clock().at)
   const to = (event: PointerEvent): void => {
     if (ref.current === null) return
@@ -93,38 +91,22 @@ export function useTimelineScrub(
     session.scrubStart()
     to(event)
   }
-  const end = (event: PointerEvent<HTMLDivElement>): void => {
-    if (!isScrubbing()) return
-    event.currentTarget.releasePointerCapture(event.pointerId)
-    session.scrubEnd()
-  }
   return {
     onPointerDown: (event) => {
       if (event.button === 0) start(event)
     },
     onPointerMove: (event) => {
-      if (isScrubbing()) to(event)
+      if (isScrubbing(event)) to(event)
     },
-    onPointerUp: end,
-    onPointerCancel: end,
+    onLostPointerCapture: () => session.scrubEnd(),
     onKeyDown: (event) => {
       if (event.ctrlKey || event.metaKey || event.altKey) return
-      const now = session.clock().at
       const by = KEY_MS[event.key]
-      const target =
-        event.key === 'Home'
-          ? 0
-          : event.key === 'End'
-            ? seenTo()
-            : by === undefined
-              ? null
-              : session.atViewMs(Math.max(0, session.viewMs(now) + by))
-      if (target === null) return
+      if (by === undefined && event.key !== 'Home' && event.key !== 'End') return
       event.preventDefault()
       event.stopPropagation()
-      session.scrubStart()
-      session.scrub(Math.max(0, Math.min(seenTo(), target)))
-      session.scrubEnd()
+      if (by === undefined) session.scrub(event.key === 'Home' ? 0 : seenTo())
+      else session.scrubBy(by)
     },
   }
 }

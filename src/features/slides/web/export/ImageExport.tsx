@@ -155,7 +155,7 @@ function useStill(from: number | null, at: number | null): { still: Still | null
         )
       }
       const session = (second.current ??= createExportSession(page, at, lang))
-      await session.loaded()
+      await session.settled()
       const picture =
         from === null ? undefined : await captureStageDrawing()?.drawStretch?.({ from, to: at }, PICTURE_SIZE)
       const slide = await drawSlide(page, session, at, lang, picture)

@@ -9,7 +9,7 @@ test('a slide hides the hints that its page hides', async () => {
   const at = page.playhead()
   const session = createExportSession(page, at, 'en')
   onTestFinished(() => [page, session].forEach((one) => one.dispose()))
-  await session.loaded()
+  await session.settled()
   const listHints = async () => {
     const { marks } = await drawSlide(page, session, at, 'en')
     return marks.flatMap((mark) => (mark.kind === 'text' && mark.text.match(/3 needed|survivable/g)) || [])

@@ -92,7 +92,7 @@ export function PresentationView({
   const logsToggle = useLogsToggle()
   const next = (): void => {
     if (areToolsOpen) closeTools()
-    if (now.matches('diverged')) session.story.send({ type: 'NEXT' })
+    if (now.matches('diverged')) session.sendToStory({ type: 'NEXT' })
     else if (!isNarrating) narration.next()
     else goToNextStep(session, now, guide, () => setBlank('end'))
   }

@@ -8,6 +8,7 @@ import type { PanelQueryResult } from '../use-panel-query.ts'
 import { ok, err, type Result } from '../../../../base/result.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
 import { applyKeyValueSetting, validateClusterConfig } from '../../../../model/recording/settings.ts'
+import { listPendingCommands } from '../../../session/commands/command-machine.ts'
 
 /**
  * Simulated time for which a command plays at normal auto speed, so that a put can be watched. After that, playback
@@ -29,7 +30,6 @@ export function useSubmitConsoleInput(
 ): (text: string) => void {
   const t = useT('consolePanel')
   const session = useSession()
-  const queue = useRef<Promise<unknown>>(Promise.resolve())
   /** Epoch of the run after the last command, if that command was entered while paused. Otherwise null. */
   const pauseAfterEpoch = useRef<number | null>(null)
 
@@ -45,6 +45,8 @@ export function useSubmitConsoleInput(
     const isIdle = response.view.console.lines.every(({ state }) => state === 'ended' || state === 'reads')
     // Ignore responses from an earlier epoch, which do not include the new command.
     if (!isIdle || pauseAfterEpoch.current === null || response.epoch < pauseAfterEpoch.current) return
+    // A line that is still queued has yet to play.
+    if (listPendingCommands(session.commands.getSnapshot()).some(({ type }) => type === 'runLine')) return
     pauseAfterEpoch.current = null
     session.pause()
   }, [response, session])
@@ -68,16 +70,13 @@ export function useSubmitConsoleInput(
         const message = t('newCluster', { setting: text.replace(/^\s*set\s+/gm, '').trim() })
         return void session.startRun(restarted.value).then(() => session.showNotice('info', message))
       }
-      const type = async (): Promise<void> => {
-        const { stderr, exit } = await session.runLine(text, true, true)
-        if (exit !== 0) return stderr === '' ? undefined : session.showNotice('error', stderr)
-        const { run } = session.store.getState()
-        const isPlaying = selectPlaybackMode(session.modes.getSnapshot()) === 'playing'
-        if (isPlaying && pauseAfterEpoch.current === null) return
-        pauseAfterEpoch.current = run.epoch
-        if (!isPlaying) session.play()
-      }
-      queue.current = queue.current.then(type, type)
+      const isPlaying = selectPlaybackMode(session.modes.getSnapshot()) === 'playing'
+      const pausesAfter = !isPlaying || pauseAfterEpoch.current !== null
+      void session.runLine(text, true, true).then(({ stderr }) => {
+        if (stderr !== '') session.showNotice('error', stderr)
+        if (pausesAfter) pauseAfterEpoch.current = session.store.getState().run.epoch
+      })
+      session.playFreely()
     },
     [session, t],
   )

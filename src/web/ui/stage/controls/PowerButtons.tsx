@@ -7,7 +7,7 @@ import { hasPowerButton, findTitleButton } from '../../../../renderer/ring/power
 import { useSession } from '../../../session/session-context.tsx'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { useT } from '../../kit/use-t.ts'
-import { createPowerInput } from '../../shared/fault-inputs.ts'
+import { createPowerInput } from '../../../session/fault-inputs.ts'
 import { playAction } from '../../shared/session-actions.ts'
 import styles from '../Stage.module.css'
 import { boxStyle } from './StageHitTargets.tsx'

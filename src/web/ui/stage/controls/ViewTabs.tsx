@@ -3,8 +3,7 @@ import * as Tabs from 'radix-ui/tabs'
 import { useEffect } from 'react'
 
 import { comparePos } from '../../../../model/position.ts'
-import { selectInsideMember } from '../../../session/inside-member.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, usePendingCommands, useSession } from '../../../session/session-context.tsx'
 import type { AppState } from '../../../session/store/app-state.ts'
 import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../../kit/Menu.tsx'
 import { Tab } from '../../kit/Toolbar.tsx'
@@ -23,7 +22,9 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
   const t = useT()
   const session = useSession()
   const { hasDetails } = useStageControls()
-  const shown = useApp(selectView)
+  const current = useApp(selectView)
+  const pending = usePendingCommands((all) => all.findLast((one) => one.type === 'switchView')?.view)
+  const shown = pending === 'inside' ? 'overview' : (pending ?? current)
   const [isDetailsOpen, term] = useApp(
     ({ view, moment }) => [view.isDetailsOpen, moment?.world.cluster.term ?? 0] as const,
   )
@@ -31,10 +32,7 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
     wal: useHasNews('wal', selectLatestWalFile),
     revisions: useHasNews('revisions', ({ moment }) => moment?.world.cluster.revision ?? 0),
   }
-  const show = (view: View): void => {
-    if (view === 'cluster' || view === 'logs' || view === 'sequence') session.switchView(view)
-    else session.lookInside(selectInsideMember(session.store.getState()), view === 'overview' ? null : view)
-  }
+  const show = (view: View): void => session.switchView(view === 'overview' ? 'inside' : view)
   const shownInMenu = MENU_VIEWS.find((view) => view === shown)
   const menuLabel = t(`stage.${shownInMenu ?? 'more'}View`)
   const trigger = (

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { getTranslator } from '../../../../i18n/translator.ts'
 import { createTestWorld, createHealthyTestWorld } from '../../../../../tests/support/worlds.ts'
 import { getLinkActions, getMessageActions } from './stage-actions.ts'
-import { createPartitionFault } from '../../shared/fault-inputs.ts'
+import { createPartitionFault } from '../../../session/fault-inputs.ts'
 
 const t = getTranslator('en')
 

@@ -3,7 +3,7 @@ import type { World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { Input } from '../../../../model/input/input.ts'
 import { isNetworkLinkUp } from '../../../../model/frames/reachability.ts'
-import { createLinkCutFaults } from '../../shared/fault-inputs.ts'
+import { createLinkCutFaults } from '../../../session/fault-inputs.ts'
 
 /** An action on a link or a message: a label, and the inputs to send. */
 export interface StageAction {

@@ -9,8 +9,8 @@ import { useWhyCard } from '../../shared/why-context.tsx'
 import { useCanLookInside } from './use-stage-controls.ts'
 import { KEYMAP } from '../../../session/keymap.ts'
 import { useShortcuts } from '../../shared/use-shortcuts.ts'
-import { togglePartition, selectFaultTarget, createPowerInput } from '../../shared/fault-inputs.ts'
-import { playAction } from '../../shared/session-actions.ts'
+import { findFaultTarget, isNetworkFaulty, createPowerInput } from '../../../session/fault-inputs.ts'
+import { playAction, togglePartition } from '../../shared/session-actions.ts'
 import { focusMember } from '../../kit/focus.ts'
 
 /** Supplies the actions of the shortcuts in the `stage` scope. */
@@ -40,7 +40,7 @@ export function useStageShortcuts(
         toggleState: () => toggleState(target),
         openNextMessage,
         crash: () => crash(target),
-        partition: () => togglePartition(session),
+        partition: () => togglePartition(session, isNetworkFaulty(world)),
         confirm: () => confirm(target),
       }),
     }
@@ -103,9 +103,7 @@ export function useStageShortcuts(
   }
 
   const crash = (target: EventTarget | null): void => {
-    const name = currentMember(target)
-    const member =
-      world.members.find((one) => one.name === name) ?? selectFaultTarget(session.store.getState())
+    const member = findFaultTarget(world, currentMember(target))
     if (member !== undefined) playAction(session, () => session.act(createPowerInput(member)))
   }
 

@@ -3,18 +3,17 @@ import { expect, onTestFinished, test } from 'vitest'
 import { driveSession } from '../../../../tests/support/session-driver.ts'
 import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
 import type { Session } from '../session.ts'
-import { ScrubSeekQueue } from './playhead-methods.ts'
 
-test('a drag seeks one position at a time, and skips those that it has passed or canceled', async () => {
-  const sought: number[] = []
-  const queue = new ScrubSeekQueue((at) => Promise.resolve(sought.push(at)))
-  for (const at of [1, 2, 3]) queue.seekTo(at)
-  await Promise.resolve()
-  queue.seekTo(4)
-  queue.cancelQueued()
-  await Promise.resolve()
-  queue.seekTo(5)
-  expect(sought).toEqual([1, 3, 5])
+test('a drag seeks one position at a time, and skips those that it has passed', async () => {
+  const { session } = await driveSession({ play: false })
+  onTestFinished(() => session.dispose())
+  const shown = new Set<number>()
+  session.store.subscribe(
+    ({ run }, before) => run.epoch !== before.run.epoch && shown.add(session.playhead()),
+  )
+  for (const at of [3_000_000, 2_000_000, 1_000_000]) session.scrub(at)
+  await session.settled()
+  expect([...shown]).toEqual([3_000_000, 1_000_000])
 })
 
 const stepBack = (session: Session) => session.step(-1, 'message')
@@ -49,7 +48,8 @@ test('quick steps all count, and those that wait take one request', async () => 
 test.each<[string, (session: Session) => unknown]>([
   ['an action', (session) => session.act({ kind: 'crash', member: 'n1' })],
   ['a drag', (session) => session.scrubStart()],
-])('%s drops the steps that still wait', async (_, interrupt) => {
-  const withStep = await stepBackAnd((session) => Promise.all([stepBack(session), interrupt(session)]))
-  expect(withStep.currentPos()).toEqual((await stepBackAnd(interrupt)).currentPos())
+])('%s comes after the steps that still wait', async (_, next) => {
+  const quick = await stepBackAnd((session) => Promise.all([stepBack(session), next(session)]))
+  const patient = await stepBackAnd((session) => stepBack(session).then(() => next(session)))
+  expect([quick.currentPos(), quick.recording()]).toEqual([patient.currentPos(), patient.recording()])
 })

@@ -6,7 +6,7 @@ import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { EmbedSettings } from '../store/app-state.ts'
 import { spawnInProcessWorker } from '../../../../tests/support/in-process-worker.ts'
 import { createSession } from '../create-session.ts'
-import { withEmbedLocks } from './embed-locks.ts'
+import { withSender } from './command-methods.ts'
 import type { Session } from '../session.ts'
 
 let session: Session | null = null
@@ -23,7 +23,7 @@ async function locked(lock: EmbedSettings['lock']): Promise<{ inner: Session; gu
   })
   session = inner
   await createPublicApi(inner).ready()
-  return { inner, guarded: withEmbedLocks(inner) }
+  return { inner, guarded: withSender(inner, 'reader') }
 }
 
 test.each(['act', 'all'] as const)('lock=%s blocks every user action that changes the run', async (lock) => {

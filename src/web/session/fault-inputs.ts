@@ -1,10 +1,7 @@
 /** Builds the inputs with which the user breaks and repairs the cluster. */
-import type { Session } from '../../session/session.ts'
-import { isRemovedMember, type World, type MemberView } from '../../../model/frames/world.ts'
-import type { Name } from '../../../model/name.ts'
-import type { Input } from '../../../model/input/input.ts'
-import { playAction } from './session-actions.ts'
-import type { AppState } from '../../session/store/app-state.ts'
+import { isRemovedMember, type World, type MemberView } from '../../model/frames/world.ts'
+import type { Name } from '../../model/name.ts'
+import type { Input } from '../../model/input/input.ts'
 
 /** Duration of an fsync on a disk made slow from the stage, in simulated microseconds. */
 export const SLOW_FSYNC_MICROS = 100_000
@@ -32,22 +29,10 @@ export function createPowerInput({ name, status, unstarted }: MemberView): Input
   return { kind: status !== 'down' ? 'crash' : unstarted ? 'start' : 'restart', member: name }
 }
 
-/** Returns the member that a one-press fault is about: the selected one, or else the leader or any that runs. */
-export function selectFaultTarget({ view: { selection }, moment }: AppState): MemberView | undefined {
-  const { members = [], cluster } = moment?.world ?? {}
-  const name = selection?.kind === 'member' ? selection.member : cluster?.leader
+/** Returns the member that a one-press fault is about: the chosen one, or else the leader or any that runs. */
+export function findFaultTarget({ members, cluster }: World, chosen: Name | null): MemberView | undefined {
+  const name = chosen ?? cluster.leader
   return members.find((one) => one.name === name) ?? members.find(({ status }) => status === 'running')
-}
-
-/** Heals the network if it is partitioned or has cut links. Otherwise, cuts off the `selectFaultTarget`. */
-export function togglePartition(session: Session): void {
-  const state = session.store.getState()
-  const [world, target] = [state.moment?.world, selectFaultTarget(state)]
-  if (world === undefined) return
-  const isolate = target && canPartition(world) ? createPartitionFault(world, [target.name]) : undefined
-  const input = isNetworkFaulty(world) ? ({ kind: 'heal' } as const) : isolate
-  session.select(null)
-  if (input !== undefined) playAction(session, () => session.act(input))
 }
 
 export function canPartition({ members }: World): boolean {

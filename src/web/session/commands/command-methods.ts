@@ -1,0 +1,213 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
+import type { CloseUp } from '../../../model/frames/storage.ts'
+import type { Input } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
+import type { PlayheadTime } from '../../../model/playhead-time.ts'
+import type { Pos } from '../../../model/position.ts'
+import type { JumpToEventKind, RequestSpan } from '../../../model/protocol/messages.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import type { DemoId } from '../../../model/steps/demos.ts'
+import type { StorageAction } from '../../../model/steps/plan.ts'
+import type { PlaybackSpeed } from '../../../playback/playhead.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
+import type { Route } from '../pages/route.ts'
+import type { LoadRecordingOptions } from '../run/run-manager.ts'
+import type { StepMachineEvent } from '../steps/step-machine.ts'
+import type { AppState, StageView, UiViewState } from '../store/app-state.ts'
+import type { StoryMachineEvent } from '../story/story-machine.ts'
+import type { Command, Dispatch, LineOutput, Sender } from './command.ts'
+import { toFailedOutput } from './run-handlers.ts'
+
+/**
+ * The session's `dispatch`, and shorthands for it. They take effect in the order of the calls, whether or not each is awaited. Errors
+ * and obstacles are reported as a `notice` in the store.
+ */
+export interface CommandMethods {
+  readonly dispatch: Dispatch
+
+  /** Applies user inputs at the playhead, as one undo step. */
+  act(...inputs: readonly Input[]): Promise<void>
+  /** Puts a value that no key holds. */
+  writeSample(): Promise<void>
+  /** Partitions a member, by default the leader, from the others. Does nothing if there already is a partition. */
+  isolate(member: Name | null): Promise<void>
+  /** Turns background traffic on or off at the playhead. `selectIsTrafficOn` returns its state. */
+  setTraffic(on: boolean): Promise<void>
+  /** Sends the request entered in the client form. */
+  sendForm(): Promise<void>
+  /**
+   * Runs a line of lab script or, if `typed`, console input: a command, a control key or input for the previous
+   * command. With `watch`, it plays out on the stage.
+   */
+  runLine(text: string, watch: boolean, typed?: boolean): Promise<LineOutput>
+  undo(): Promise<void>
+  redo(): Promise<void>
+  load(recording: unknown, at: Pos | null, options?: LoadRecordingOptions): Promise<void>
+  /** Starts a new worker with the same recording after a crash. */
+  restart(): Promise<void>
+
+  /**
+   * Sends `member add` and, unless `start` is false, starts the new member once etcd accepts it. If etcd would refuse
+   * only because of an election or connections younger than 5 s, fast-forwards past that first. `restarts` is a member to bring
+   * back before all that.
+   */
+  addMember(options?: {
+    readonly learner?: boolean
+    readonly start?: boolean
+    readonly restarts?: Name
+  }): Promise<void>
+  /** Sends `member remove` for a running or dead member, and with `replace` adds a new one. Waits like `addMember`. */
+  removeMember(member: Name, options?: { readonly replace?: boolean }): Promise<void>
+  /**
+   * Restarts or reconnects a member that is behind, and has it campaign when the others will reject it. If there is a
+   * leader, this only offers to crash it, unless `crashesLeader` is set.
+   */
+  askForVotes(member: Name, options?: { readonly crashesLeader?: boolean }): Promise<void>
+  /** Performs an action on a member's storage. */
+  actOnStorage(action: StorageAction, member: Name): Promise<void>
+  /**
+   * Plays a demo on the user's cluster, repairing it first if necessary. With reduced motion, shows its first step and
+   * waits for Next. Resolves when it has started.
+   */
+  playDemo(id: DemoId): Promise<void>
+  /** Replaces the current demo with its contrasting case. */
+  playWhatIf(): Promise<void>
+  /** Ends the current demo, removes its faults and returns to free play. */
+  endDemo(): Promise<void>
+
+  play(speed?: PlaybackSpeed): void
+  /** Plays, for an action that follows. A demo that rests between two steps ends instead of going on. */
+  playFreely(): void
+  pause(): void
+  toggle(): void
+  /** Applies the speed that the user has chosen. */
+  chooseSpeed(speed: PlaybackSpeed): void
+  /** Pauses playback and moves `n` steps of the given unit, backward if negative. */
+  step(n: number, unit: PlaybackStepUnit): Promise<void>
+  /**
+   * Moves the playhead to a position. Seeking to the very start shows the members already started, as after loading.
+   * `to.at` may be a `PlayheadTime` within a hold.
+   */
+  seek(to: Pos): Promise<void>
+  /** Moves to just before a remote client's request, which then plays as if no other were under way. */
+  pickRequest(span: RequestSpan): Promise<void>
+  /** Pauses playback and moves to the next or previous landmark, such as an election. */
+  seekLandmark(direction: 'next' | 'previous', what: JumpToEventKind): Promise<void>
+  scrubStart(): void
+  /** Moves the playhead to a time, which may be within a hold. */
+  scrub(at: PlayheadTime): void
+  scrubEnd(): void
+  /** Moves the playhead by `ms` of playback, within the part of the run that has been played. */
+  scrubBy(ms: number): void
+
+  /**
+   * Switches to the inside of a member, or with null back to the cluster view or the Logs view. `focus` is a close-up, or null
+   * for the overview. Without it, the close-up stays as it is. A switch clears the selection.
+   */
+  lookInside(member: UiViewState['inside'], focus?: UiViewState['focus']): void
+  /** Switches the stage to a view. A close-up or the overview (`inside`) opens `member`, by default the one that its tab names. */
+  switchView(view: StageView | CloseUp | 'inside', member?: UiViewState['inside']): void
+
+  sendToStory(event: StoryMachineEvent): void
+  sendToPlayer(event: StepMachineEvent): void
+  /**
+   * Shows the first stage of a client's write. Each stage opens the view that shows it best, and selects the write's entry.
+   * Playing or changing the run ends the sequence. Only pauses if the request is unknown.
+   */
+  followWrite(request: number): Promise<void>
+
+  /**
+   * Shows a page. The current run stays, except that a story loads its own, and leaving a story for a page without a run
+   * restores the run that the story replaced. So does leaving a recorded story for any page.
+   */
+  navigate(route: Route): void
+  /**
+   * Opens a guide page at a zero-based step, and remembers the current screen for `closeStory`.
+   * @param onReturn Called once the user is back on this page with this run, by `closeStory` or the Back button.
+   */
+  openStory(source: StoryUrlRef, step?: number, onReturn?: () => void): void
+  /**
+   * Leaves the story and restores the run that it replaced.
+   * @param to Defaults to the page that the story was opened from, or to Learn if it was opened by its URL.
+   */
+  closeStory(to?: Route): void
+  /** Plays a new run in the playground from `at`, as a new history entry. Resolves when the run is shown. */
+  startRun(recording: Recording, at?: Pos): Promise<void>
+  /** Starts over with the current seed and settings, or with the default run after a private run. Back undoes it. */
+  resetRun(): Promise<void>
+}
+
+export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispatch): CommandMethods {
+  const send = async (command: Command): Promise<void> => void (await dispatch(command))
+  const post = (command: Command): void => void dispatch(command)
+  const plan = (goal: Command<'plan'>['goal']): Promise<void> => send({ type: 'plan', goal })
+  return {
+    dispatch,
+
+    act: (...inputs) => send({ type: 'act', inputs }),
+    writeSample: () => send({ type: 'writeSample' }),
+    isolate: (member) => send({ type: 'isolate', member }),
+    setTraffic: (on) => send({ type: 'act', inputs: [{ kind: 'traffic', on }] }),
+    sendForm: () => send({ type: 'sendForm', form: store.getState().view.clientForm }),
+    runLine: async (text, watch, typed = false) => {
+      const { outputs, notice } = await dispatch({ type: 'runLine', text, watch, typed })
+      return outputs?.[0] ?? toFailedOutput(notice?.error ?? { why: 'no-worker' })
+    },
+    undo: () => send({ type: 'undo' }),
+    redo: () => send({ type: 'redo' }),
+    load: (recording, at, options) => send({ type: 'load', recording, at, options }),
+    restart: () => send({ type: 'restart' }),
+
+    addMember: (options) => plan({ kind: 'add-member', learner: false, start: true, ...options }),
+    removeMember: (member, options) => plan({ kind: 'remove-member', member, ...options }),
+    askForVotes: (member, { crashesLeader = false } = {}) =>
+      plan({ kind: 'ask-for-votes', member, crashesLeader }),
+    actOnStorage: (action, member) => plan({ kind: 'storage', action, member }),
+    playDemo: (id) => send({ type: 'playDemo', id }),
+    playWhatIf: () => send({ type: 'playWhatIf' }),
+    endDemo: () => send({ type: 'endDemo' }),
+
+    play: (speed) => {
+      if (speed !== undefined) post({ type: 'chooseSpeed', speed })
+      post({ type: 'play' })
+    },
+    playFreely: () => post({ type: 'playFreely' }),
+    pause: () => post({ type: 'pause' }),
+    toggle: () => post({ type: 'toggle' }),
+    chooseSpeed: (speed) => post({ type: 'chooseSpeed', speed }),
+    step: (n, unit) => send({ type: 'step', n, unit }),
+    seek: (to) => send({ type: 'seek', to }),
+    pickRequest: (span) => send({ type: 'pickRequest', span }),
+    seekLandmark: (direction, what) => send({ type: 'seekLandmark', direction, what }),
+    scrubStart: () => post({ type: 'scrubStart' }),
+    scrub: (at) => post({ type: 'scrub', at }),
+    scrubEnd: () => post({ type: 'scrubEnd' }),
+    scrubBy: (ms) => post({ type: 'scrubBy', ms }),
+
+    lookInside: (member, focus) => post({ type: 'lookInside', member, focus }),
+    switchView: (view, member) => post({ type: 'switchView', view, member }),
+
+    sendToStory: (event) => post({ type: 'sendToStory', event }),
+    sendToPlayer: (event) => post({ type: 'sendToPlayer', event }),
+    followWrite: (request) => send({ type: 'followWrite', request }),
+
+    navigate: (route) => post({ type: 'navigate', route }),
+    openStory: (source, step, onReturn) => post({ type: 'openStory', source, step, onReturn }),
+    closeStory: (to) => post({ type: 'closeStory', to }),
+    startRun: (recording, at) => send({ type: 'startRun', recording, at }),
+    resetRun: () => send({ type: 'resetRun' }),
+  }
+}
+
+/** Returns the same session for another sender, whose locks then apply to its commands. */
+export function withSender<S extends CommandMethods & { readonly store: StoreApi<AppState> }>(
+  session: S,
+  sender: Sender,
+): S {
+  return {
+    ...session,
+    ...createCommandMethods(session.store, (command) => session.dispatch(command, sender)),
+  }
+}

@@ -1,0 +1,203 @@
+/** The commands of a session. `docs/modes.md` has the rules by which they are handled. */
+import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
+import type { CloseUp } from '../../../model/frames/storage.ts'
+import type { Input } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
+import type { PlayheadTime } from '../../../model/playhead-time.ts'
+import type { Pos } from '../../../model/position.ts'
+import type { JumpToEventKind, RequestSpan, UndoPoint } from '../../../model/protocol/messages.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import type { DemoId } from '../../../model/steps/demos.ts'
+import type { DemoGoal, PlanGoal } from '../../../model/steps/plan.ts'
+import type { PlaybackSpeed } from '../../../playback/playhead.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
+import type { SavedEmbed } from '../embed/saved-embed.ts'
+import type { Route } from '../pages/route.ts'
+import type { LiveMove, LoadRecordingOptions } from '../run/run-manager.ts'
+import type { StepMachineEvent } from '../steps/step-machine.ts'
+import type { ClientFormFields, Notice, StageView, UiViewState } from '../store/app-state.ts'
+import type { StoryMachineEvent } from '../story/story-machine.ts'
+import type { UrlDestination } from '../url/url-destination.ts'
+
+/** The fields of each command. Most have a method of the same name in `CommandMethods` or `EmbedPlayer`, which describes them. */
+interface CommandFields {
+  act: { inputs: readonly Input[] }
+  writeSample: object
+  isolate: { member: Name | null }
+  sendForm: { form: ClientFormFields }
+  /** `at` is the position of an exercise's scripted line, which leaves playback as it is. */
+  runLine: { text: string; watch: boolean; typed: boolean; at?: Pos }
+  plan: { goal: Exclude<PlanGoal, DemoGoal> }
+  playDemo: { id: DemoId }
+  playWhatIf: object
+  endDemo: object
+  undo: object
+  redo: object
+  /** `lines` of lab script run after the recording has loaded, and only then. */
+  load: {
+    recording: unknown
+    at: Pos | null
+    options?: LoadRecordingOptions | undefined
+    lines?: readonly string[]
+  }
+  startRun: { recording: Recording; at?: Pos | undefined }
+  resetRun: object
+  restart: object
+
+  step: { n: number; unit: PlaybackStepUnit }
+  seek: { to: Pos }
+  seekLandmark: { direction: 'next' | 'previous'; what: JumpToEventKind }
+  pickRequest: { span: RequestSpan }
+  scrub: { at: PlayheadTime }
+  scrubBy: { ms: number }
+  /** Has the source of a live run move the playhead. */
+  moveLive: { move: LiveMove }
+
+  play: object
+  playFreely: object
+  pause: object
+  toggle: object
+  chooseSpeed: { speed: PlaybackSpeed }
+  scrubStart: object
+  scrubEnd: object
+  lookInside: { member: Name | null; focus?: CloseUp | null | undefined }
+  switchView: { view: StageView | CloseUp | 'inside'; member?: Name | null | undefined }
+  /** Like the session's `setView`, for a change that must follow earlier commands. */
+  setView: { view: Partial<UiViewState> }
+
+  sendToStory: { event: StoryMachineEvent }
+  sendToPlayer: { event: StepMachineEvent }
+  followWrite: { request: number }
+
+  navigate: { route: Route }
+  openStory: { source: StoryUrlRef; step: number | undefined; onReturn?: (() => void) | undefined }
+  closeStory: { to: Route | undefined }
+  /** `isFirst` is true at page load, when the session already has the URL's run. */
+  openUrl: { to: UrlDestination; undo: readonly UndoPoint[]; isFirst: boolean }
+
+  'embed.play': object
+  'embed.pause': object
+  'embed.toggle': object
+  'embed.scrub': { progress: number }
+  'embed.skipToEnd': object
+  'embed.step': { direction: 1 | -1 }
+  'embed.slide': { index: number }
+  /** Goes on from a rest whose caption has been read. */
+  'embed.advance': object
+  'embed.takeOver': object
+  'embed.startOver': object
+  'embed.playWhatIf': object
+  'embed.playSolution': object
+  'embed.restore': { saved: SavedEmbed }
+}
+
+export type CommandType = keyof CommandFields
+
+/** A command, optionally narrowed to the types `T`. */
+export type Command<T extends CommandType = CommandType> = {
+  [Type in T]: { readonly type: Type } & Readonly<CommandFields[Type]>
+}[T]
+
+/**
+ * The effect of each command, from which locks, interruptions and waiting follow.
+ *
+ * - `change`: changes or replaces the run.
+ * - `move`: moves the playhead.
+ * - `script`: drives a story, a demo or a figure, which may do both.
+ * - `setting`: changes only how the run is played or shown.
+ * - `page`: goes to another page, so it need not wait for this one to load.
+ * - `worker`: replaces the worker.
+ */
+export const COMMAND_EFFECTS: Readonly<
+  Record<CommandType, 'change' | 'move' | 'script' | 'setting' | 'page' | 'worker'>
+> = {
+  act: 'change',
+  writeSample: 'change',
+  isolate: 'change',
+  sendForm: 'change',
+  runLine: 'change',
+  plan: 'change',
+  playDemo: 'change',
+  playWhatIf: 'change',
+  endDemo: 'change',
+  undo: 'change',
+  redo: 'change',
+  load: 'change',
+  startRun: 'change',
+  resetRun: 'change',
+  restart: 'worker',
+  step: 'move',
+  seek: 'move',
+  seekLandmark: 'move',
+  pickRequest: 'move',
+  scrub: 'move',
+  scrubBy: 'move',
+  moveLive: 'move',
+  play: 'setting',
+  playFreely: 'setting',
+  pause: 'setting',
+  toggle: 'setting',
+  chooseSpeed: 'setting',
+  scrubStart: 'setting',
+  scrubEnd: 'setting',
+  lookInside: 'setting',
+  switchView: 'setting',
+  setView: 'setting',
+  sendToStory: 'script',
+  sendToPlayer: 'script',
+  followWrite: 'script',
+  navigate: 'page',
+  openStory: 'page',
+  closeStory: 'page',
+  openUrl: 'page',
+  'embed.play': 'script',
+  'embed.pause': 'script',
+  'embed.toggle': 'script',
+  'embed.scrub': 'script',
+  'embed.skipToEnd': 'script',
+  'embed.step': 'script',
+  'embed.slide': 'script',
+  'embed.advance': 'script',
+  'embed.takeOver': 'script',
+  'embed.startOver': 'script',
+  'embed.playWhatIf': 'script',
+  'embed.playSolution': 'script',
+  'embed.restore': 'script',
+}
+
+/** The origin of a command: the page's controls, a script that calls the public API, or the page's own code. */
+export type Sender = 'reader' | 'host' | 'page'
+
+export interface LineOutput {
+  readonly stdout: string
+  readonly stderr: string
+  readonly exit: number
+}
+
+export interface CommandOutcome {
+  /** The notice that the command has posted, such as its error. */
+  readonly notice?: Notice
+  /** The output of each line that it has run. That of a watched line resolves once playback has shown it. */
+  readonly outputs?: readonly Promise<LineOutput>[]
+}
+
+/** Queues a command, by default as the page's own. Resolves when it has been handled. */
+export type Dispatch = (command: Command, sender?: Sender) => Promise<CommandOutcome>
+
+/** The functions that handle commands. Only one runs at a time, and the playhead stands still until it has finished. */
+export type CommandHandlers<T extends CommandType = CommandType> = {
+  readonly [Type in T]: (fields: Readonly<CommandFields[Type]>) => void | Promise<CommandOutcome | void>
+}
+
+/** Returns one command with the effect of two adjacent ones, or null. It keeps a drag or a held key from building a backlog. */
+export function mergeCommands(first: Command, second: Command): Command | null {
+  if (first.type === 'step' && second.type === 'step')
+    return first.unit === second.unit && first.n * second.n > 0 ? { ...first, n: first.n + second.n } : null
+  if (first.type === 'scrubBy' && second.type === 'scrubBy')
+    return first.ms * second.ms > 0 ? { ...first, ms: first.ms + second.ms } : null
+  if (first.type === 'sendToStory' && second.type === 'sendToStory')
+    return first.event.type === 'SLIDE' && second.event.type === 'SLIDE' ? second : null
+  return first.type === second.type && ['scrub', 'embed.scrub', 'embed.slide'].includes(first.type)
+    ? second
+    : null
+}

@@ -1,0 +1,60 @@
+import { instantOf } from '../../../model/playhead-time.ts'
+import { comparePos } from '../../../model/position.ts'
+import type { SessionParts } from '../session-parts.ts'
+import {
+  COMMAND_EFFECTS,
+  type Command,
+  type CommandHandlers,
+  type CommandOutcome,
+  type CommandType,
+  type Sender,
+} from './command.ts'
+import { findLock } from './locks.ts'
+
+/** Handles a command whose turn has come: checks that it is allowed, runs its handler, and ends the script that it interrupts. */
+export function handleCommand<T extends CommandType>(
+  parts: SessionParts,
+  handlers: CommandHandlers,
+  command: Command<T>,
+  sender: Sender,
+): CommandOutcome | Promise<CommandOutcome> {
+  const { store, story, player, notices } = parts
+  const type: T = command.type
+  const before = store.getState()
+  // The page says that the worker has stopped, and offers a restart.
+  if (before.status.kind === 'halted' && ['change', 'move', 'script'].includes(COMMAND_EFFECTS[type]))
+    return {}
+  const hasInterrupted = watchForInterruption(parts, type)
+  const finish = (outcome: CommandOutcome | void): CommandOutcome => {
+    if (hasInterrupted()) player.send({ type: 'CLOSE' })
+    const { notice } = store.getState()
+    return { ...outcome, ...(notice !== null && notice !== before.notice && { notice }) }
+  }
+  const lock = findLock(type, sender, before, story.getSnapshot())
+  const handled = lock === null ? handlers[type](command) : notices.showError(lock)
+  return handled instanceof Promise ? handled.then(finish) : finish()
+}
+
+/**
+ * Returns a function that says, after a command, whether it has interrupted the steps that were open before it. A story
+ * notices that through the step player.
+ */
+function watchForInterruption({ store, frames, player }: SessionParts, type: CommandType): () => boolean {
+  const before = player.getSnapshot()
+  const { sequence, index } = before.context
+  const step = sequence?.steps[index]
+  const [{ version }, from] = [store.getState().run, frames.currentPos()]
+  return () => {
+    if (step === undefined || player.getSnapshot().context.sequence !== sequence) return false
+    const effect = COMMAND_EFFECTS[type]
+    if (effect !== 'change' && effect !== 'move') return false
+    if (store.getState().run.version !== version) return true
+    // The user may look around a stage of a write, and then go on to the next.
+    if (sequence?.kind === 'write') return false
+    // Merged scrubs do not show whether the drag has left the step on its way.
+    if (type === 'scrub') return true
+    const to = frames.currentPos()
+    if (before.matches('playing')) return to.at < from.at || to.at > instantOf(step.to.at)
+    return comparePos(to, from) !== 0
+  }
+}

@@ -1,0 +1,136 @@
+import { ok, err, type Result } from '../../../base/result.ts'
+import type { World } from '../../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { KeyRequest } from '../../../model/input/client-request.ts'
+import { type Pos, posAtEndOfInstant } from '../../../model/position.ts'
+import type { Input } from '../../../model/input/input.ts'
+import { formatUserError } from '../../../model/errors/user-error-text.ts'
+import type { UserError } from '../../../model/errors/user-error.ts'
+import type { AppState, ClientFormFields } from '../store/app-state.ts'
+import { chooseContact, nextSampleWrite } from '../sample-write.ts'
+import type { FirstRun, SessionParts } from '../session-parts.ts'
+import { canPartition, createPartitionFault, findFaultTarget } from '../fault-inputs.ts'
+import type { Command, CommandHandlers, LineOutput } from './command.ts'
+import { createLineWatcher } from './watched-lines.ts'
+
+/** Creates the handlers of the commands that change the run. They report errors as a notice. */
+export function createRunHandlers(parts: SessionParts, first: FirstRun) {
+  const { store, frames, run, modes, notices } = parts
+  const watchLine = createLineWatcher(parts)
+  /** Hides the invitation to act once the user has done so. */
+  const dismissInvitation = (): void => {
+    if (store.getState().view.showsFirstActionHint)
+      store.setState(({ view }) => ({ view: { ...view, showsFirstActionHint: false } }))
+  }
+  const act = async (...inputs: readonly Input[]): Promise<void> => {
+    const at = separatePuts(frames.actionPos(), inputs, store.getState())
+    run.reportIfError(await run.request({ kind: 'act', at, inputs }))
+    dismissInvitation()
+  }
+  const runLine = async ({ text, typed, at, watch: wantsWatch }: Omit<Command<'runLine'>, 'type'>) => {
+    const isAwaited = !typed && at === undefined
+    // A hidden tab plays nothing, so its caller would wait forever.
+    const watch = wantsWatch && !(isAwaited && typeof document !== 'undefined' && document.hidden)
+    const response = await run.request({
+      kind: 'run-line',
+      at: at ?? frames.currentPos(),
+      line: text,
+      watch,
+      typed,
+    })
+    if (!response.ok) return { outputs: [Promise.resolve(toFailedOutput(response.error))] }
+    dismissInvitation()
+    const { stdout, stderr, exit } = response.value
+    return {
+      outputs: [watch && isAwaited ? watchLine(response.value) : Promise.resolve({ stdout, stderr, exit })],
+    }
+  }
+  return {
+    act: ({ inputs }) => act(...inputs),
+    writeSample: () => {
+      const state = store.getState()
+      const to = chooseContact(state.view.inside, state.moment?.world)
+      if (to === undefined) return notices.showError({ why: 'nobody-runs' })
+      return act({ kind: 'client', client: USER_CLIENT_NAME, request: nextSampleWrite(state), to: [to] })
+    },
+    isolate: async ({ member }) => {
+      const world = store.getState().moment?.world
+      if (world === undefined || !canPartition(world) || world.links.groups !== null) return
+      const target = findFaultTarget(world, member)
+      if (target === undefined) return notices.showError({ why: 'nobody-runs' })
+      await act(createPartitionFault(world, [target.name]))
+    },
+    sendForm: ({ form }) => {
+      const input = formToInput(form, store.getState().moment?.world)
+      if (!input.ok) return notices.showError(input.error)
+      // Clear the form for the next request, unless the user is already typing it. The sent one appears in the request list.
+      if (store.getState().view.clientForm === form) {
+        modes.send({ type: 'CLOSE_FORM' })
+        store.setState(({ view }) => ({ view: { ...view, clientForm: { ...form, key: '', value: '' } } }))
+      }
+      return act(input.value)
+    },
+    runLine,
+    undo: async () =>
+      void run.reportIfError(await run.request({ kind: 'undo', at: frames.currentPos(), input: null })),
+    redo: async () => void run.reportIfError(await run.request({ kind: 'redo' })),
+    load: async ({ recording, at, options, lines = [] }) => {
+      const { version } = store.getState().run
+      await run.load(recording, at, options)
+      const outputs: Promise<LineOutput>[] = []
+      if (store.getState().run.version !== version)
+        for (const text of lines)
+          outputs.push(...(await runLine({ text, watch: false, typed: false })).outputs)
+      return { outputs }
+    },
+    restart: async () => {
+      const { status, run: shown } = store.getState()
+      const died = status.kind === 'halted' ? status.recording : null
+      await run.open(
+        died ?? shown.recording ?? first.recording,
+        shown.recording === null ? first.at : frames.currentPos(),
+        shown.userActions,
+      )
+      if (store.getState().status.kind === 'ready') modes.send({ type: 'RESTART' })
+    },
+  } satisfies Partial<CommandHandlers>
+}
+
+/** Returns the output of a line that could not be run. */
+export function toFailedOutput(error: UserError): LineOutput {
+  return { stdout: '', stderr: formatUserError(error), exit: 2 }
+}
+
+/**
+ * Converts the client form into an input for the chosen member, else the leader, else any running member. Fails if the
+ * key is empty or no member is running.
+ */
+function formToInput(form: ClientFormFields, world: World | undefined): Result<Input, UserError> {
+  if (form.key === '') return err({ why: 'no-key' })
+  const to = form.to ?? chooseContact(null, world)
+  if (to === undefined) return err({ why: 'nobody-runs' })
+  return ok({ kind: 'client', client: USER_CLIENT_NAME, request: requestOf(form), to: [to] })
+}
+
+function requestOf({ verb, key, value }: ClientFormFields): KeyRequest {
+  switch (verb) {
+    case 'put':
+      return { verb, key, value }
+    case 'get':
+      return { verb, key, serializable: false }
+    case 'del':
+      return { verb, key }
+  }
+}
+
+/**
+ * Returns `at`, or the next microsecond if a put would share its instant with the latest one, as it does on a paused page.
+ * Playback takes simultaneous puts for a planned burst, which has no captions (docs/pacing.md).
+ */
+function separatePuts(at: Pos, [next]: readonly Input[], { run }: AppState): Pos {
+  const last = run.recording?.inputs.at(-1)
+  const arePuts = [last?.input, next].every(
+    (input) => input?.kind === 'client' && input.request.verb === 'put',
+  )
+  return arePuts && last?.pos.at === at.at ? posAtEndOfInstant(at.at + 1) : at
+}

@@ -1,0 +1,28 @@
+import type { Pos } from '../../../model/position.ts'
+import type { UndoPoint } from '../../../model/protocol/messages.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
+import type { UiViewState } from '../store/app-state.ts'
+
+/** The reader's place in an embed, from which another session with the same URL can continue. */
+export interface SavedEmbed {
+  /** The story that was opened last. A script of the host page may have replaced the one in the URL. */
+  readonly story: StoryUrlRef | null
+  readonly sliderIndex: number | null
+  readonly isPlaying: boolean
+  /** The progress in the demo or story, or the one at which the reader left it. */
+  readonly progress: number
+  readonly isWhatIf: boolean
+  /** The reader's own run. Null while a demo or a story plays. */
+  readonly run: {
+    readonly recording: Recording
+    readonly at: Pos
+    readonly undo: readonly UndoPoint[]
+    readonly view: StageView
+    /** The simulated time at which the slider starts. */
+    readonly since: number
+    readonly isTakenOver: boolean
+  } | null
+}
+
+type StageView = Pick<UiViewState, 'stage' | 'inside' | 'focus'>

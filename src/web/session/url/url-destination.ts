@@ -1,0 +1,20 @@
+import type { UserError } from '../../../model/errors/user-error.ts'
+import type { Pos } from '../../../model/position.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import type { Route } from '../pages/route.ts'
+import type { UiViewState } from '../store/app-state.ts'
+import type { UrlHashParams } from './format-url.ts'
+
+/** Everything that a URL asks the page to show. */
+export interface UrlDestination {
+  readonly url: UrlHashParams
+  readonly route: Route
+  readonly recording: Recording
+  readonly at: Pos | null
+  readonly view: Partial<UiViewState> &
+    Pick<UiViewState, 'lang' | 'theme' | 'motion' | 'present' | 'selection' | 'inside'>
+  readonly isInTour: boolean
+  readonly play: boolean
+  readonly warnings: readonly string[]
+  readonly errors: readonly UserError[]
+}
