@@ -2,7 +2,9 @@ import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Lang } from '../base/lang.ts'
 import type { MemberView, World } from '../model/frames/world.ts'
 import type { Mark } from './graphics/mark.ts'
-import { buildStillFrameDrawing } from './still-drawing.ts'
+import { createCatalogTranslator } from '../i18n/translator.ts'
+import { STILL_OPTIONS } from './shared/input.ts'
+import { buildStageDrawing } from './stage-drawing.ts'
 
 export const LEGEND_SIZE = { width: 220, height: 220 }
 
@@ -31,7 +33,19 @@ export function buildLegendMember(world: World, lang: Lang): readonly Mark[] {
       ({ index: 7 + i, term, kind: 'put', key, value: String(i + 1), subject: '', bytes: 0 }) as const,
   )
   const sample = { ...world, members, clients: [], violations: [], links: { ...world.links, groups: null } }
-  return buildStillFrameDrawing({ world: sample, flights: [], entries, at: 0, electionMs }, lang, {
-    size: LEGEND_SIZE,
-  })
+  // `buildStillFrameDrawing` would add the inside and sequence views to the page's first chunk.
+  return buildStageDrawing(
+    { ...STILL_OPTIONS, size: LEGEND_SIZE, electionMicros: electionMs * 1000 },
+    {
+      world: sample,
+      flights: [],
+      events: [],
+      entryAt: (index) => entries.find((entry) => entry.index === index),
+      at: 0,
+      restedAt: 0,
+      viewMs: (time) => time,
+    },
+    createCatalogTranslator('picture', lang),
+    null,
+  ).marks
 }

@@ -2,7 +2,7 @@ import type { Lang } from '../base/lang.ts'
 import type { StillFrame } from '../story/queries.ts'
 import type { EntryLookup } from '../model/frames/world.ts'
 import { createCatalogTranslator, getLanguagePack } from '../i18n/translator.ts'
-import type { StageMoment, StageOptions } from './shared/input.ts'
+import { STILL_OPTIONS, type StageMoment, type StageOptions } from './shared/input.ts'
 import { minInsideHeight } from './layout/cutaway.ts'
 import { textMark, transformMarks, type Mark } from './graphics/mark.ts'
 import { buildStageDrawing } from './stage-drawing.ts'
@@ -10,7 +10,6 @@ import { wrapText } from './graphics/text-width.ts'
 import { buildSequenceDrawing } from './sequence/sequence-drawing.ts'
 import { defaultSequenceScale, layoutSequence } from './sequence/sequence-frame.ts'
 import { buildSequenceModel } from './sequence/sequence-model.ts'
-import { NO_EMPHASIS } from '../model/frames/emphasis.ts'
 import { FONT_SIZE } from './graphics/measures.ts'
 import { INSIDE_VIEW } from './inside-view.ts'
 
@@ -22,17 +21,6 @@ const MIN_INSIDE_WIDTH = 360
 
 /** The font size, line height and margin of a note, in pixels, and its maximum number of lines. */
 const NOTE = { size: FONT_SIZE.tiny, line: 15, margin: 6, lines: 3 }
-
-/** The options of a picture that stands still and has no controls. */
-export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
-  reserved: [],
-  emphasis: NO_EMPHASIS,
-  selection: null,
-  hover: null,
-  rulesOff: [],
-  isStill: true,
-  isFreePlay: false,
-}
 
 /** Builds the marks of a still frame for print and static pages. `entryAt` replaces the frame's own entries,
  * and `events` add the callout of a decision at this instant. */

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
 
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
-import type { StageOptions } from '../../src/renderer/shared/input.ts'
+import { STILL_OPTIONS, type StageOptions } from '../../src/renderer/shared/input.ts'
 import { buildStageDrawing } from '../../src/renderer/stage-drawing.ts'
-import { STILL_OPTIONS } from '../../src/renderer/still-drawing.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'

@@ -2,9 +2,8 @@ import type { Lang } from '../../src/base/lang.ts'
 import { quorumSize } from '../../src/base/quorum.ts'
 import type { Flight, MemberView, World } from '../../src/model/frames/world.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
-import type { StageMoment, StageOptions } from '../../src/renderer/shared/input.ts'
+import { STILL_OPTIONS, type StageMoment, type StageOptions } from '../../src/renderer/shared/input.ts'
 import { buildStageDrawing, type LayoutTween, type StageDrawing } from '../../src/renderer/stage-drawing.ts'
-import { STILL_OPTIONS } from '../../src/renderer/still-drawing.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 
 /** Simulated time of the hand-built fixtures that the renderer tests use. */

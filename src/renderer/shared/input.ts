@@ -11,7 +11,7 @@ import type { StageSize } from '../layout/layout-constraints.ts'
 import type { WalRecordPlace } from '../graphics/mark.ts'
 import type { OpenedMember, StoragePart, StorageStep } from '../../model/frames/storage.ts'
 import type { CutawayHalf } from '../layout/cutaway.ts'
-import type { SelectableStageItem, Emphasis } from '../../model/frames/emphasis.ts'
+import { NO_EMPHASIS, type SelectableStageItem, type Emphasis } from '../../model/frames/emphasis.ts'
 
 /** How to draw the stage. It does not change with the playhead. Pass the same object in each frame, so that what stands still is reused. */
 export interface StageOptions {
@@ -42,6 +42,17 @@ export interface StageOptions {
   readonly inside?: InsideOptions | undefined
   /** Set to show the Logs view. Never set together with `inside`. */
   readonly logs?: LogsOptions | undefined
+}
+
+/** The options of a picture that stands still and has no controls. */
+export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
+  reserved: [],
+  emphasis: NO_EMPHASIS,
+  selection: null,
+  hover: null,
+  rulesOff: [],
+  isStill: true,
+  isFreePlay: false,
 }
 
 interface PowerButtonOptions {
