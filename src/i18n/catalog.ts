@@ -29,8 +29,15 @@ import type {
 } from './text-part.ts'
 import type { LocaleConventions, PhraseFormatters } from './phrases.ts'
 
-export type StartupCatalogs = typeof guide & typeof picture & typeof shell & typeof stage & typeof standalone
-type LazyCatalogs = typeof dialogs & typeof panels & typeof staticPages & typeof views
+export type StartupCatalogs = typeof guide &
+  typeof picture &
+  typeof shell &
+  typeof stage &
+  typeof standalone &
+  typeof dialogs &
+  typeof panels &
+  typeof views
+type LazyCatalogs = typeof staticPages
 
 /** The English catalogs by name. A feature adds its own with `declare module`. */
 export interface Catalogs extends StartupCatalogs, LazyCatalogs {}
@@ -67,10 +74,6 @@ export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
   readonly storage: StorageTexts
   readonly summaries: SummaryTexts
   readonly idleStatus: ClaimTemplates['idle']
-}
-
-/** The texts that load with the first lazy component, which a language folder exports from `lazy.ts`. */
-export interface LazyTexts extends CatalogsNamed<keyof LazyCatalogs> {
   readonly glossary: Readonly<Record<GlossaryTermId, GlossaryEntry>>
   readonly explanations: { readonly [K in ExplainedClaimKind]: WhyCardTemplate<K> }
   readonly citedRules: Readonly<Record<WhyCardRuleId, WhyCardRuleText>>
@@ -78,6 +81,9 @@ export interface LazyTexts extends CatalogsNamed<keyof LazyCatalogs> {
   /** Words the goal of an exercise. */
   readonly formatGoal: (goal: GoalText) => string
 }
+
+/** The texts that load with the first lazy component, which a language folder exports from `lazy.ts`. */
+export type LazyTexts = CatalogsNamed<keyof LazyCatalogs>
 
 /** All texts and conventions of a language, including the features' catalogs. */
 export type LanguagePack = StartupTexts & LazyTexts & CatalogsNamed<CatalogName>

@@ -30,6 +30,30 @@ import * as shell from './shell.ts'
 import * as stage from './stage.ts'
 import * as standalone from './standalone.ts'
 import { summaryTexts } from './summary-captions.ts'
+import {
+  entryStatusCaption,
+  matchIndexFact,
+  timerRestartedFact,
+  uncommittedEntriesFact,
+  clientWaitFact,
+  runningVotersFact,
+  transferProgressFact,
+  readAppliedIndexFact,
+  blockedOnDiskFact,
+  deposedLeaderFact,
+  clockSkewFact,
+  forwardedProposalFact,
+  writeStatusFact,
+  droppedWriteFact,
+  writeOutcomeFact,
+  CITED_RULE_TEXTS,
+} from './facts.ts'
+import { electionExplanations, logExplanations, memberAndClientExplanations } from './why-cards.ts'
+import { glossaryEntries } from './glossary.ts'
+import { translateCondition } from './from-model/conditions.ts'
+import * as dialogs from './dialogs.ts'
+import * as panels from './panels.ts'
+import * as views from './views.ts'
 
 export const texts: StartupTexts = {
   ...guide,
@@ -37,6 +61,9 @@ export const texts: StartupTexts = {
   ...shell,
   ...stage,
   ...standalone,
+  ...dialogs,
+  ...panels,
+  ...views,
   locale,
   phrases,
   captions: {
@@ -62,4 +89,29 @@ export const texts: StartupTexts = {
   storage: storageTexts,
   summaries: summaryTexts,
   idleStatus: idleCaption,
+  glossary: glossaryEntries,
+  explanations: { ...electionExplanations, ...logExplanations, ...memberAndClientExplanations },
+  citedRules: CITED_RULE_TEXTS,
+  facts: {
+    entry: entryStatusCaption,
+    idle: idleCaption,
+    sends: logExplanations.sends.answer,
+    /** A tally is drawn as a graphic and has no text. */
+    count: () => [],
+    reached: matchIndexFact,
+    'timer-restarted': timerRestartedFact,
+    'uncommitted-entries': uncommittedEntriesFact,
+    waited: clientWaitFact,
+    running: runningVotersFact,
+    handover: transferProgressFact,
+    'read-waits': readAppliedIndexFact,
+    'blocked-on-disk': blockedOnDiskFact,
+    replaced: deposedLeaderFact,
+    'clock-skew': clockSkewFact,
+    'forwarded-write': forwardedProposalFact,
+    write: writeStatusFact,
+    'dropped-write': droppedWriteFact,
+    'write-outcome': writeOutcomeFact,
+  },
+  formatGoal: ({ syntax }) => translateCondition(syntax),
 }
