@@ -22,8 +22,7 @@ const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
  * the rest. A chunk also takes its modules' imports, unless an earlier one has them.
  */
 const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
-  { name: 'story', test: /(story-loader[.]ts|(StoryCaption|EmbedTask)[.]tsx)$/ },
-  { name: 'actions', test: /(ActionBar|ViewTabs|SelectionToolbar|MemberCard)[.]tsx$/ },
+  { name: 'story', test: /story-loader[.]ts$/ },
   { name: 'inside', test: /(inside-view[.]ts|features.pictures[.]ts)$/ },
   { name: 'more' },
 ]
@@ -41,7 +40,7 @@ const WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
 /** The modules that `embed.html` replaces, each with a lighter one in the same folder. */
 const EMBED_REPLACEMENTS = new Map([
   ['load-guide.ts', 'no-guide.ts'],
-  ['ViewTabs.tsx', 'lazy-view-tabs.ts'],
+  ['NewClusterDialog.tsx', 'no-dialog.ts'],
 ])
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url))
@@ -127,14 +126,14 @@ function embedBuildPlugin(): Plugin {
   }
 }
 
-/** Applies `EMBED_REPLACEMENTS`. A replacement can still import its original. */
+/** Applies `EMBED_REPLACEMENTS`. */
 function replacementsPlugin(): Plugin {
   return {
     name: 'embed-replacements',
     enforce: 'pre',
-    resolveId(source, importer = '') {
+    resolveId(source, importer) {
       const replacement = EMBED_REPLACEMENTS.get(basename(source))
-      if (replacement === undefined || basename(importer) === replacement) return null
+      if (replacement === undefined) return null
       return this.resolve(`${dirname(source)}/${replacement}`, importer)
     },
   }

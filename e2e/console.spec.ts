@@ -160,19 +160,3 @@ test.describe('by touch on a phone', () => {
     expect(await axeViolations(page)).toEqual([])
   })
 })
-
-test('text typed before the console has loaded reaches its prompt, and triggers no shortcut', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}${RUN}&t=3s&play=0`)
-  await waitForLeader(page)
-  await page.evaluate(() => {
-    for (const key of ['/', 'p', 'i', 'x', 'Backspace', 'n', 'k'])
-      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
-  })
-  await expect(prompt(page)).toBeFocused()
-  await page.keyboard.type('!')
-  await expect(prompt(page)).toHaveValue('pink!')
-  await expect(page.getByText('5 of 5 up')).toBeVisible()
-})

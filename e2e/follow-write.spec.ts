@@ -61,7 +61,7 @@ test('the arrow keys step through a followed write, and each storage stage has a
   await expect(page.getByRole('heading', { name: 'What does fsync do?' })).toBeVisible()
 })
 
-test('a control that loads on demand takes its keys from the moment it appears', async ({ page, site }) => {
+test('the stepper takes its keys from the moment it appears', async ({ page, site }) => {
   await page.goto(`${site}#v=1&motion=reduced`)
   await page.getByRole('button', { name: 'Write a key', exact: true }).click()
   await page.evaluate(() => {

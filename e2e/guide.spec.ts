@@ -42,20 +42,12 @@ test('the user’s run survives a reload and a visit to a lesson', async ({ page
   await expect(written).toBeVisible()
 })
 
-test('search loads on the first keystroke, and finds glossary terms and error messages', async ({
-  page,
-  site,
-}) => {
-  const scripts: string[] = []
-  page.on('request', (request) => scripts.push(request.url()))
+test('search finds glossary terms and error messages', async ({ page, site }) => {
   await page.goto(`${site}#page=learn`)
   const guide = page.getByRole('main')
   await expect(guide.getByRole('heading', { name: 'Leader election' })).toBeVisible()
-  const isSearchLoaded = (): boolean => scripts.some((url) => url.includes('GuideSearchResults-'))
-  expect(isSearchLoaded()).toBe(false)
   await page.getByRole('searchbox').fill('tombstone')
   await expect(guide.getByRole('button', { name: /^tombstone glossary/ })).toBeVisible()
-  expect(isSearchLoaded()).toBe(true)
 
   await test.step('it says that it found nothing', async () => {
     await page.getByRole('searchbox').fill('zookeeper')

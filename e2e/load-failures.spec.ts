@@ -5,7 +5,7 @@ import { extname, join, posix } from 'node:path'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { DIST_DIR, serveEmbedHostPage, serveSite } from './servers.ts'
 import { expect, test } from './site.ts'
-import { crashLeader, openPanel, chooseFromMenu } from './user-actions.ts'
+import { crashLeader, chooseFromMenu } from './user-actions.ts'
 
 const FAILED = /could not be loaded, because a file is missing or the connection failed|加载失败/
 const locateNotice = (page: Page) => page.getByRole('alert').filter({ hasText: FAILED })
@@ -119,30 +119,42 @@ test('the page continues without a chunk, and a retry keeps what the user did', 
   await locateNotice(page).getByRole('button', { name: 'Dismiss' }).click()
   await expect(locateNotice(page)).toHaveCount(0)
 
-  await openPanel(page, 'Server log')
+  await chooseFromMenu(page, 'More views', 'Sequence')
   await expect(locateNotice(page)).toBeVisible()
   await page.context().unroute('**/assets/**')
   await locateNotice(page).getByRole('button', { name: 'Try again' }).click()
-  await expect(page.getByRole('tabpanel').getByRole('list')).toBeVisible()
+  await expect(page.getByRole('application', { name: 'Sequence diagram' })).toBeVisible()
   expect(await readInputs(page)).toEqual(inputs)
 })
 
-for (const chunk of ['inside-view', 'lang/en-lazy'])
-  test(`opening a member without ${chunk} gives the notice, and the cluster stays on the stage`, async ({
-    page,
-    site,
-  }) => {
-    await page.context().route(`**/assets/${chunk}-*.js`, abort)
-    await page.goto(`${site}#t=2s&play=0`)
-    await chooseFromMenu(page, 'More views', 'Overview')
-    await expect(locateNotice(page)).toBeVisible()
-    await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
-    await page.context().unroute(`**/assets/${chunk}-*.js`)
-    await page.goto('about:blank')
-    await page.goto(`${site}#t=2s&play=0`)
-    await chooseFromMenu(page, 'More views', 'Overview')
-    await expect(page.getByRole('toolbar', { name: /^Inside n\d/ })).toBeAttached()
-  })
+test('opening a member without its chunk gives the notice, and the cluster stays on the stage', async ({
+  page,
+  site,
+}) => {
+  await page.context().route('**/assets/inside-view-*.js', abort)
+  await page.goto(`${site}#t=2s&play=0`)
+  await chooseFromMenu(page, 'More views', 'Overview')
+  await expect(locateNotice(page)).toBeVisible()
+  await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
+  await page.context().unroute('**/assets/inside-view-*.js')
+  await page.goto('about:blank')
+  await page.goto(`${site}#t=2s&play=0`)
+  await chooseFromMenu(page, 'More views', 'Overview')
+  await expect(page.getByRole('toolbar', { name: /^Inside n\d/ })).toBeAttached()
+})
+
+test('opening a feature without the lazy texts gives the notice, and the cluster stays on the stage', async ({
+  page,
+  site,
+}) => {
+  await page.context().route('**/assets/lang/en-lazy-*.js', abort)
+  await page.goto(`${site}#create=grades&t=2s&play=0`)
+  await expect(locateNotice(page)).toBeVisible()
+  await expect(page.getByRole('button', { name: /^n1, / })).toBeVisible()
+  await page.context().unroute('**/assets/lang/en-lazy-*.js')
+  await locateNotice(page).getByRole('button', { name: 'Try again' }).click()
+  await expect(page.getByLabel(/^Paste the links/)).toBeVisible()
+})
 
 test('a running embed shows the notice, and once it has been changed, retries its run in a new tab', async ({
   page,

@@ -13,14 +13,7 @@ import { readFixtureArchive } from '../tests/support/real-files.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, readLeaderName, readTraceHash, test } from './site.ts'
-import {
-  advanceTime,
-  chooseFromMenu,
-  locateMemberButton,
-  openPanel,
-  pressUntilFocused,
-  tap,
-} from './user-actions.ts'
+import { advanceTime, chooseFromMenu, locateMemberButton, pressUntilFocused, tap } from './user-actions.ts'
 
 const FIXTURES = fileURLToPath(new URL('../tests/fixtures/', import.meta.url))
 const CLI_PATH = fileURLToPath(new URL('../bin/etcdscope.js', import.meta.url))
@@ -218,7 +211,7 @@ test('retrying a file of the site that failed to load keeps the opened files', a
   await drop(page, `${FIXTURES}datadir/a-single.tar.gz`)
   await expect(locateMemberButton(page, 'solo')).toBeVisible()
   await page.route('**/assets/**', (route) => route.abort())
-  await openPanel(page, 'Server log')
+  await chooseFromMenu(page, 'More views', 'Overview')
   const opened = page.context().waitForEvent('page')
   await page.getByRole('button', { name: 'Try again' }).click()
   await readLeaderName(await opened)

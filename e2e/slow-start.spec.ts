@@ -1,5 +1,5 @@
 import { holdHttpRequests } from './hold-requests.ts'
-import { chooseFromMenu } from './user-actions.ts'
+import { chooseFromMenu, locateMemberCard } from './user-actions.ts'
 import { expect, readLeaderName, test } from './site.ts'
 
 const WORKER_SCRIPT = '**/assets/worker-main-*.js'
@@ -24,16 +24,45 @@ for (const [lang, notice] of [
     await expect(page.getByText(notice)).toHaveCount(0)
   })
 
-test('a lazy dialog appears as soon as its chunk arrives, without waiting for a timer', async ({
+test('a lazy view appears as soon as its chunk arrives, without waiting for a timer', async ({
   page,
   site,
 }) => {
   await page.clock.install({ time: 0 })
-  const release = await holdHttpRequests(page, /OpenFilesDialog/)
+  const release = await holdHttpRequests(page, /SequenceView/)
   await page.goto(`${site}#t=2s&play=0`)
   await readLeaderName(page)
   await page.clock.pauseAt(3_600_000)
-  await chooseFromMenu(page, 'More', 'Open real files…')
+  await chooseFromMenu(page, 'More views', 'Sequence')
   release()
-  await expect(page.getByRole('dialog', { name: 'Open real files' })).toBeVisible()
+  await expect(page.getByRole('application', { name: 'Sequence diagram' })).toBeVisible()
+})
+
+test('the controls of the playground open and take keys without any further file', async ({ page, site }) => {
+  await page.goto(`${site}#t=2s&play=0`)
+  await readLeaderName(page)
+  await holdHttpRequests(page, '**/assets/**')
+
+  await page.keyboard.press('1')
+  await expect(locateMemberCard(page, 'n1')).toBeVisible()
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('Enter')
+  await expect(page.locator('[data-actions] button').first()).toBeFocused()
+  await page.keyboard.press('Escape')
+
+  for (const [menu, name] of [
+    ['More', /^Shortcuts and legend/],
+    ['More', /^Open real files/],
+    ['More actions', /^New cluster/],
+  ] as const) {
+    await chooseFromMenu(page, menu, name)
+    await expect(page.getByRole('dialog', { name })).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+  }
+
+  // As shortcuts, these letters would partition and crash the leader.
+  await page.keyboard.type('/pink')
+  await expect(page.getByRole('textbox', { name: 'Command line' })).toHaveValue('pink')
+  await expect(page.getByText('5 of 5 up')).toBeVisible()
 })

@@ -20,9 +20,7 @@ declare module '../../web/session/pages/route.ts' {
   }
 }
 
-const BriefScreen = lazyComponent(
-  async () => (await import('./web/AssignmentBriefScreen.tsx')).AssignmentBriefScreen,
-)
+const BriefScreen = lazyComponent(async () => (await import('./web/Authoring.tsx')).AssignmentBriefScreen)
 const Panel = lazyComponent(async () => (await import('./web/Authoring.tsx')).AuthoringPanel)
 const Strip = lazyComponent(async () => (await import('./web/Authoring.tsx')).AuthoringStrip)
 

@@ -4,7 +4,7 @@ import { useApp } from '../session/session-context.tsx'
 import { usePlaybackHold } from '../ui/shared/session-hooks.ts'
 import styles from './ContentPage.module.css'
 import { Header } from './regions/Header.tsx'
-import { LazyHelpDialog } from './regions/lazy-help-dialog.ts'
+import { HelpDialog } from './regions/HelpDialog.tsx'
 import { Notices } from './regions/Notices.tsx'
 
 /** Layout of a page without a cluster. The user's run is held until they return to it. */
@@ -28,7 +28,7 @@ export function ContentPage({
       <div className={styles.notices}>
         <Notices />
       </div>
-      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
+      {help && <HelpDialog onClose={() => setHelp(false)} />}
     </div>
   )
 }

@@ -6,7 +6,7 @@ import { getStoryMode } from '../session/story/story-state.ts'
 import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
 import { EmbedBar } from '../ui/embed/EmbedBar.tsx'
 import { EmbedDemoCaption, EmbedStoryCaption } from '../ui/embed/EmbedCaption.tsx'
-import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
+import { WhyCard } from '../ui/explain/WhyCard.tsx'
 import { NARROW_MEDIA_QUERY, WIDE_EMBED_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
@@ -26,14 +26,12 @@ import { Notices } from './regions/Notices.tsx'
 import { StageBody } from './regions/StageBody.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 import { useIsSimpleLayout } from './use-simple-layout.ts'
+import { ActionBar } from '../ui/actions/ActionBar.tsx'
+import { ExerciseStrip } from '../ui/story/ExerciseStrip.tsx'
+import { EmbedTaskCaption, EmbedTaskControls } from '../ui/embed/EmbedTask.tsx'
 
-// A demo or a story needs none of these, nor the menu library that they bring along.
+// Few figures have panels. The tabs and their contents appear together.
 const PanelTabs = lazyComponent(async () => (await import('../ui/panels/PanelTabs.tsx')).PanelTabs)
-const ActionBar = lazyComponent(async () => (await import('../ui/actions/ActionBar.tsx')).ActionBar)
-const ExerciseStrip = lazyComponent(async () => (await import('../ui/story/ExerciseStrip.tsx')).ExerciseStrip)
-// A demo needs no task.
-const TaskCaption = lazyComponent(async () => (await import('../ui/embed/EmbedTask.tsx')).EmbedTaskCaption)
-const TaskControls = lazyComponent(async () => (await import('../ui/embed/EmbedTask.tsx')).EmbedTaskControls)
 
 /** Lays out an embed: the picture, its caption, a playground's actions and the control bar, plus any panel that the URL names. */
 export function EmbedScreen() {
@@ -65,7 +63,7 @@ export function EmbedScreen() {
         {(controls !== 'none' || parts.includes('timeline')) && (
           <Footer className={styles.bar}>
             {slider !== null && <StorySlider slider={slider} onSlide={(index) => embed.slide(index)} />}
-            <EmbedBar>{isTask ? <TaskControls /> : null}</EmbedBar>
+            <EmbedBar>{isTask ? <EmbedTaskControls /> : null}</EmbedBar>
           </Footer>
         )}
         {hasActions && (
@@ -89,7 +87,7 @@ export function EmbedScreen() {
         </Main>
         {why.target !== null && (
           <div className={styles.whyCard}>
-            <LazyWhyCard />
+            <WhyCard />
           </div>
         )}
         {(hasPanel || isFigureBeside) && (
@@ -121,7 +119,7 @@ function Caption() {
   if (isFigureTask(story))
     return (
       <Notices>
-        <TaskCaption />
+        <EmbedTaskCaption />
       </Notices>
     )
   if (getStoryMode(story.context) === 'exercise')

@@ -7,7 +7,7 @@ import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { ContentPage } from './ContentPage.tsx'
 import { DesktopLayout } from './DesktopLayout.tsx'
 import { DropTarget } from './regions/DropTarget.tsx'
-import { LazyHelpDialog } from './regions/lazy-help-dialog.ts'
+import { HelpDialog } from './regions/HelpDialog.tsx'
 import { PanelPortalHost } from './regions/SidePanelBody.tsx'
 import { PhoneLayout } from './PhoneLayout.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
@@ -33,7 +33,7 @@ export function MainLayout() {
         )}
       </PanelPortalHost>
       <DropTarget />
-      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
+      {help && <HelpDialog onClose={() => setHelp(false)} />}
     </>
   )
 }

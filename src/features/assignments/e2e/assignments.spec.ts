@@ -203,12 +203,12 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await expect(button(student, 'Begin')).toBeFocused()
   await student.keyboard.press('Enter')
   await expect(student.getByRole('button', { name: /^n1, / }).first()).toBeFocused()
-  // Simulate a slow network, on which the member's card loads late.
-  const release = await holdHttpRequests(student, /MemberCard/)
+  // The member's card needs no further file.
+  const release = await holdHttpRequests(student, '**/assets/**')
   await student.keyboard.press('Enter')
   await expect(student.getByRole('button', { name: /^n1, / }).first()).toHaveAttribute('aria-pressed', 'true')
-  release()
   await expect(student.locator('[data-actions] button').first()).toBeFocused()
+  release()
   await actAndSkip(student, () => student.keyboard.press('k'), 3)
   await expect(student.getByLabel('Your name')).toBeFocused()
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])

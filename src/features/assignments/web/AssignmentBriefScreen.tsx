@@ -1,10 +1,10 @@
 import { useRef, useState } from 'react'
 
 import { useSession, useStorySelector } from '../../../web/session/session-context.tsx'
-import { LazyAssignmentBrief, LazyAssignmentBriefStrip } from './Authoring.tsx'
+import { AssignmentBrief, AssignmentBriefStrip } from './ReceivedAssignment.tsx'
 import { useIsTermsExercise } from '../../../web/ui/shared/use-side-view.ts'
 import { Header } from '../../../web/layouts/regions/Header.tsx'
-import { LazyHelpDialog } from '../../../web/layouts/regions/lazy-help-dialog.ts'
+import { HelpDialog } from '../../../web/layouts/regions/HelpDialog.tsx'
 import { StageBody } from '../../../web/layouts/regions/StageBody.tsx'
 import styles from './Authoring.module.css'
 
@@ -40,11 +40,11 @@ export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => voi
     <div className={styles.briefScreen}>
       <Header onHelp={() => setHelp(true)} />
       <div inert>{isReady && <StageBody />}</div>
-      <LazyAssignmentBrief />
+      <AssignmentBrief />
       <footer onPointerDown={() => (usedPointer.current = true)}>
-        <LazyAssignmentBriefStrip onBegin={begin} />
+        <AssignmentBriefStrip onBegin={begin} />
       </footer>
-      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
+      {help && <HelpDialog onClose={() => setHelp(false)} />}
     </div>
   )
 }

@@ -3,7 +3,6 @@ import { type ReactNode, use } from 'react'
 import { useStepSelector, useStorySelector } from '../../session/session-context.tsx'
 import type { StoryMachineState } from '../../session/story/story-machine.ts'
 import { getStoryMode } from '../../session/story/story-state.ts'
-import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
 import { CaptionBar } from '../../ui/captions/CaptionBar.tsx'
 import { DemoStrip } from '../../ui/show-me/DemoStrip.tsx'
 import { useWhyCard } from '../../ui/shared/why-context.tsx'
@@ -13,8 +12,7 @@ import { LinePrompt } from '../../ui/stage/inside/LinePrompt.tsx'
 import { TaskPanelContext } from '../../ui/shared/task-panel-context.ts'
 import { TourGuide, useTourStep } from '../../ui/tour/TourGuide.tsx'
 import { SlashPrompt } from '../../ui/stage/controls/Slash.tsx'
-
-const StoryStrip = lazyComponent(async () => (await import('../../ui/story/StoryStrip.tsx')).StoryStrip)
+import { StoryStrip } from '../../ui/story/StoryStrip.tsx'
 
 /**
  * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither.

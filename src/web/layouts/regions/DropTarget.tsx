@@ -5,7 +5,7 @@ import { useT } from '../../ui/kit/use-t.ts'
 import { useIsLive, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { type DroppedItem, getDroppedItems, isFileDrag } from '../../ui/kit/files.ts'
-import { LazyOpenFilesDialog } from '../../ui/open-files/lazy-dialog.ts'
+import { OpenFilesDialog } from '../../ui/open-files/OpenFilesDialog.tsx'
 import styles from './DropTarget.module.css'
 
 /** Handles drop and paste on the whole page. A Markdown story is played, and other files are opened as a real etcd's. */
@@ -57,7 +57,7 @@ export function DropTarget() {
           <p>{t('shell.dropFiles')}</p>
         </div>
       )}
-      {dropped !== null && <LazyOpenFilesDialog dropped={dropped} onClose={() => setDropped(null)} />}
+      {dropped !== null && <OpenFilesDialog dropped={dropped} onClose={() => setDropped(null)} />}
     </>
   )
 }

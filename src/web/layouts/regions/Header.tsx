@@ -6,7 +6,6 @@ import { formatHashParams } from '../../../base/hash-params.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../../session/session-context.tsx'
 import kit from '../../ui/kit/controls.module.css'
-import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
 import { Menu, MenuItem, MenuSeparator, MenuCheckboxItem } from '../../ui/kit/Menu.tsx'
 import { PHONE_MEDIA_QUERY } from '../../ui/kit/breakpoints.ts'
 import { useMediaQuery } from '../../ui/kit/use-media.ts'
@@ -21,10 +20,9 @@ import { useSetPreference } from './use-set-preference.ts'
 import { LANGUAGES, otherLangs } from '../../../base/lang.ts'
 import { writeBrowserStorage } from '../../session/store/browser-storage.ts'
 import type { ThemeSetting } from '../../session/store/app-state.ts'
-import { LazyOpenFilesDialog } from '../../ui/open-files/lazy-dialog.ts'
+import { OpenFilesDialog } from '../../ui/open-files/OpenFilesDialog.tsx'
 import { ShowMeMenu } from '../../ui/show-me/ShowMe.tsx'
-
-const StoryTitle = lazyComponent(async () => (await import('../../ui/story/StoryTitle.tsx')).StoryTitle)
+import { StoryTitle } from '../../ui/story/StoryTitle.tsx'
 
 /** Page header: the logo, the main pages or the open story's title, Share, the language and a menu for the rest. */
 export function Header({
@@ -241,8 +239,7 @@ function HeaderMenu({ onHelp, hasShare }: { readonly onHelp: () => void; readonl
         <PreferenceItems />
         <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
       </Menu>
-      {isDialogOpen &&
-        createPortal(<LazyOpenFilesDialog onClose={() => setDialogOpen(false)} />, document.body)}
+      {isDialogOpen && createPortal(<OpenFilesDialog onClose={() => setDialogOpen(false)} />, document.body)}
     </>
   )
 }

@@ -2,13 +2,11 @@ import { createContext, use, type ReactNode, useState } from 'react'
 import { createPortal } from 'react-dom'
 
 import { useApp } from '../../session/session-context.tsx'
-import { LazyWhyCard } from '../../ui/explain/LazyWhyCard.tsx'
-import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
+import { WhyCard } from '../../ui/explain/WhyCard.tsx'
 import { EventsDrawer } from './EventsDrawer.tsx'
 import styles from '../MainLayout.module.css'
 import { PanelTabs } from '../../ui/panels/PanelTabs.tsx'
-
-const ClusterSummary = lazyComponent(async () => (await import('./ClusterSummary.tsx')).ClusterSummary)
+import { ClusterSummary } from './ClusterSummary.tsx'
 
 /** Content of the side panel: the cluster summary, the panel tabs and the event log, or a why-card in their place. */
 export function SidePanelBody({
@@ -26,7 +24,7 @@ export function SidePanelBody({
     <div className={styles.panel}>
       {showsWhyCard ? (
         <div className={styles.why}>
-          <LazyWhyCard />
+          <WhyCard />
         </div>
       ) : (
         <>

@@ -17,10 +17,8 @@ import { RecordingNote } from '../../ui/story/RecordingNote.tsx'
 import { StoryStageActions } from '../../ui/story/StoryStageActions.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
 import { useIsSimpleLayout } from '../use-simple-layout.ts'
+import { SimpleLayoutFooter } from './SimpleLayoutFooter.tsx'
 
-const SimpleLayoutFooter = lazyComponent(
-  async () => (await import('./SimpleLayoutFooter.tsx')).SimpleLayoutFooter,
-)
 const SequenceView = lazyComponent(
   async () => (await import('../../ui/sequence/SequenceView.tsx')).SequenceView,
 )

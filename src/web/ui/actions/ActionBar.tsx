@@ -7,16 +7,12 @@ import { nextSampleWrite } from '../../session/sample-write.ts'
 import { useApp, useIsLive, useSession } from '../../session/session-context.tsx'
 import { selectIsTrafficOn } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
-import { lazyComponent } from '../kit/lazy-component.tsx'
 import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../kit/Menu.tsx'
 import { useT } from '../kit/use-t.ts'
 import { playAction } from '../shared/session-actions.ts'
 import styles from './ActionBar.module.css'
 import { useBarActions, type BarAction } from './use-bar-actions.ts'
-
-const NewClusterDialog = lazyComponent(
-  async () => (await import('../new-cluster/NewClusterDialog.tsx')).NewClusterDialog,
-)
+import { NewClusterDialog } from '../new-cluster/NewClusterDialog.tsx'
 
 /** The one row of actions on the cluster, which is the same in every view. */
 export function ActionBar({

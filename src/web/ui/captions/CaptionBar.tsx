@@ -10,8 +10,7 @@ import { RichText } from '../shared/RichText.tsx'
 import { SHORT_SCREEN_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
-import { LazyWhyCard } from '../explain/LazyWhyCard.tsx'
-import { lazyComponent } from '../kit/lazy-component.tsx'
+import { WhyCard } from '../explain/WhyCard.tsx'
 import { CaptionLinks } from './CaptionLinks.tsx'
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
@@ -20,11 +19,10 @@ import { KEYMAP } from '../../session/keymap.ts'
 import { useShortcuts } from '../shared/use-shortcuts.ts'
 import { p } from '../../../i18n/text-part.ts'
 import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
+import { ViolationActions } from './ViolationActions.tsx'
+import { WriteStepper } from './WriteStepper.tsx'
 
 const MAX_LINKS = 2
-
-const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
-const WriteStepper = lazyComponent(async () => (await import('./WriteStepper.tsx')).WriteStepper)
 
 /**
  * Shows the current caption, its links and an invitation for new users, and announces the caption through
@@ -69,7 +67,7 @@ export function CaptionBar() {
       {/* Keyed by language, so that no text in the previous language remains. */}
       <CaptionAnnouncer key={t.lang} text={caption.text} />
       {showsCardInline ? (
-        <LazyWhyCard />
+        <WhyCard />
       ) : (
         <div className={styles.row} inert={covered}>
           <p className={styles.caption} data-narration="" data-long={isLong(caption.text) || undefined}>

@@ -12,14 +12,12 @@ import {
 } from '../../session/session-context.tsx'
 import { selectDemo } from '../../session/steps/step-machine.ts'
 import controls from '../kit/controls.module.css'
-import { lazyComponent } from '../kit/lazy-component.tsx'
 import { useT } from '../kit/use-t.ts'
 import { RichText } from '../shared/RichText.tsx'
 import { useWhyCard } from '../shared/why-context.tsx'
 import { focusControlBar } from './EmbedBar.tsx'
 import styles from './EmbedCaption.module.css'
-
-const StoryCaption = lazyComponent(async () => (await import('../story/StoryCaption.tsx')).StoryCaption)
+import { StoryCaption } from '../story/StoryCaption.tsx'
 
 /** The caption of an embedded demo. Its last frame offers the what-if. */
 export function EmbedDemoCaption() {

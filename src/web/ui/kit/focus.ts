@@ -41,40 +41,20 @@ export function passFocusToMember(name: string | null): void {
 }
 
 const FOCUS_EVENT = 'etcdscope-console'
-/** The longest time for which keys are collected, in case no prompt appears. */
-const MAX_TYPE_AHEAD_MS = 5000
-/** The focus request that no prompt has handled yet, with the text typed since. */
-let pending: { text: string; readonly listeners: AbortController } | null = null
+let isPending = false
 
-/**
- * Requests focus for the console prompt. The request stays pending if the console panel has not loaded yet. Text typed
- * in the meantime is kept for the prompt, and does not act as shortcuts.
- */
+/** Requests focus for the console prompt. The request stays pending until the prompt is mounted. */
 export function requestConsoleFocus(): void {
-  const request = { text: '', listeners: new AbortController() }
-  pending = request
-  const stop = (): void => request.listeners.abort()
-  const collect = (event: KeyboardEvent): void => {
-    if (event.key === 'Shift') return
-    if (event.ctrlKey || event.metaKey || !/^(.|Backspace)$/.test(event.key)) return stop()
-    request.text = event.key === 'Backspace' ? request.text.slice(0, -1) : request.text + event.key
-    event.preventDefault()
-  }
-  const options = { capture: true, signal: request.listeners.signal }
-  addEventListener('keydown', collect, options)
-  addEventListener('pointerdown', stop, options)
-  setTimeout(stop, MAX_TYPE_AHEAD_MS)
+  isPending = true
   dispatchEvent(new Event(FOCUS_EVENT))
 }
 
 /** Calls `focus` for any pending and all future console focus requests. Returns an unsubscribe function. */
-export function onConsoleFocusRequest(focus: (typedAhead: string) => void): () => void {
+export function onConsoleFocusRequest(focus: () => void): () => void {
   const handleRequest = (): void => {
-    if (pending === null) return
-    const { text, listeners } = pending
-    pending = null
-    listeners.abort()
-    focus(text)
+    if (!isPending) return
+    isPending = false
+    focus()
   }
   handleRequest()
   addEventListener(FOCUS_EVENT, handleRequest)

@@ -2,7 +2,7 @@ import { useDeferredValue, useMemo } from 'react'
 
 import { createGuideSearch, type SearchHit } from './search-guide.ts'
 import { detectLang } from '../../../base/lang.ts'
-import { useGlossary, useGuide, getStoryTitle } from '../shared/use-guide.ts'
+import { useLoadedLang, useGuide, getStoryTitle } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import type { Guide } from '../../../story/guide/guide.ts'
 import styles from './StoryRow.module.css'
@@ -12,15 +12,15 @@ import { useSession } from '../../session/session-context.tsx'
 import { StoryRow } from './StoryRow.tsx'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 
-/** Results of a guide search. This chunk includes the search engine, and loads when the user starts typing. */
+/** Results of a guide search. */
 export function GuideSearchResults({ query, guide }: { readonly query: string; readonly guide: Guide }) {
   const t = useT('search')
   // The first query builds the search index. Defer it, so that typing stays responsive.
   const deferredQuery = useDeferredValue(query)
   const lang = detectLang(deferredQuery)
   const queryGuide = useGuide(lang)
-  // Loading the glossary loads all texts of its language. Until then, search in the page's language.
-  const searched = useGlossary(lang)?.lang === lang && queryGuide?.lang === lang ? queryGuide : guide
+  // Until the query's language has loaded, search in the page's language.
+  const searched = useLoadedLang(lang) === lang && queryGuide?.lang === lang ? queryGuide : guide
   const search = useMemo(
     () => createGuideSearch(searched, getLanguagePack(searched.lang).glossary),
     [searched],

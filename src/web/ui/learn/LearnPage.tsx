@@ -14,16 +14,12 @@ import { getStoryTitle, useGuide } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { loadGuideProgress } from '../../session/store/progress.ts'
-import { lazyComponent } from '../kit/lazy-component.tsx'
 import { useRetainedState } from '../shared/session-hooks.ts'
 import { ChapterCard } from './ChapterCard.tsx'
 import { Tile, useAccordion } from './Disclosure.tsx'
 import styles from './LearnPage.module.css'
 import { StoryList } from './StoryRow.tsx'
-
-const GuideSearchResults = lazyComponent(
-  async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
-)
+import { GuideSearchResults } from './GuideSearchResults.tsx'
 
 /** The content of the Learn page: the article and the sections of `guide/<lang>/index.md`, or the results of a search. */
 export function LearnPage() {

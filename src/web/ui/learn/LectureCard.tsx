@@ -8,13 +8,11 @@ import { listSlotComponents } from '../../session/pages/features.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { CommandButtons } from '../shared/commands.tsx'
 import controls from '../kit/controls.module.css'
-import { lazyComponent } from '../kit/lazy-component.tsx'
 import { setPresentationMode } from '../shared/session-actions.ts'
 import { useAccordion } from './Disclosure.tsx'
 import styles from './LectureCard.module.css'
 import { StoryList } from './StoryRow.tsx'
-
-const PlaylistEditor = lazyComponent(async () => (await import('./PlaylistEditor.tsx')).PlaylistEditor)
+import { PlaylistEditor } from './PlaylistEditor.tsx'
 
 /** The lecture, a playlist in which *Next* leads from one story to the next, with the teacher's tools for it. */
 export function LectureCard({ guide }: { readonly guide: Guide }) {

@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest'
 import type { Lang } from '../../../base/lang.ts'
 import { readGuide } from '../../../node/read-guide.ts'
 import { isArticleFigure } from '../../../story/story-ref.ts'
-import { loadGlossary } from '../shared/use-guide.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 import { createGuideSearch } from './search-guide.ts'
 
-async function searchIn(lang: Lang): Promise<(query: string) => readonly string[]> {
-  const search = createGuideSearch(readGuide(lang), (await loadGlossary(lang)).terms)
+function searchIn(lang: Lang): (query: string) => readonly string[] {
+  const search = createGuideSearch(readGuide(lang), getLanguagePack(lang).glossary)
   return (query) => search(query).map(({ kind, id }) => `${kind} ${id}`)
 }
 
-const [en, zh] = [await searchIn('en'), await searchIn('zh')]
+const [en, zh] = [searchIn('en'), searchIn('zh')]
 
 test('a word finds both stories and glossary entries, at most ten', () => {
   expect(en('learner')).toEqual(expect.arrayContaining(['page learner', 'term learner']))

@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
-import { useState, type ComponentType, type ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { isClusterHiddenByQuiz } from '../../session/story/story-machine.ts'
@@ -23,12 +23,12 @@ import { formatFlightLabel } from '../shared/flight-label.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { SvgMarks } from '../shared/SvgMarks.tsx'
+import { sideViewToViewState } from '../../session/store/side-view-state.ts'
+import { PanelBody } from './index.ts'
 import { usePanelQuery } from './use-panel-query.ts'
 
-export interface StoryFigureProps {
+interface StoryFigureProps {
   readonly shown: StorySideViewSpec
-  /** The panel to show for a view that has no figure of its own. */
-  readonly Panel: ComponentType
   /**
    * The stage, when there is no room for both. A button in the member row then switches between the figure and the
    * stage.
@@ -37,7 +37,7 @@ export interface StoryFigureProps {
 }
 
 /** The read-only illustration of a story step: one figure, with the latest client responses under it. */
-export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
+export function StoryFigure({ shown, children }: StoryFigureProps) {
   const t = useT('storyFigure')
   const world = useWorldWithoutTimers()
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
@@ -78,7 +78,7 @@ export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
         children
       ) : build === undefined ? (
         <div className={styles.panel} data-drawn="figure">
-          <Panel />
+          <PanelBody id={sideViewToViewState(shown).panel} />
         </div>
       ) : (
         <FigureView build={build} world={world} replacesStage={children !== undefined} />

@@ -13,7 +13,7 @@ import { describeFate, describeMessage } from './message-fields.ts'
 
 /**
  * Shows any message of the run: its fields, and what has become of it by the playhead. It fills its parent's width, and
- * needs 300 px. Load it with `lazyComponent`.
+ * needs 300 px.
  */
 export function MessageCard({ id }: { readonly id: number }) {
   const texts = useTexts('selectionCard')

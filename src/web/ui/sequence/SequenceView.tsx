@@ -26,7 +26,7 @@ import {
   type SequenceModel,
 } from '../../../renderer/sequence/sequence-model.ts'
 import { useTexts } from '../kit/use-t.ts'
-import { LazyMemberCard } from '../stage/controls/lazy-controls.ts'
+import { MemberCard } from '../selection-card/MemberCard.tsx'
 
 /** From this width in pixels, a message's card is beside the diagram, and takes `CARD_WIDTH` of it. */
 const MIN_WIDE_WIDTH = CONTAINER_WIDTHS.xl
@@ -118,7 +118,7 @@ export function SequenceView() {
         )}
       </div>
       {selection?.kind === 'member' && !isLocked && (
-        <LazyMemberCard key={selection.member} name={selection.member} />
+        <MemberCard key={selection.member} name={selection.member} />
       )}
       {!isHandheld && <StageFooter docked />}
     </div>

@@ -3,7 +3,8 @@ import { useMemo, useState } from 'react'
 
 import { storyKey } from '../../../story/story-ref.ts'
 import { GLOSSARY_TERMS, type GlossaryTermId } from '../../../story/guide/terms.ts'
-import { getStoryTitle, useGlossary, useGuide, type Glossary } from './use-guide.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
+import { getStoryTitle, useGuide } from './use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
@@ -23,22 +24,10 @@ interface CardProps {
   readonly onClose: () => void
 }
 
-/**
- * Popover with a glossary term's definition and a link to a story that demonstrates it. Renders once the glossary has
- * loaded.
- */
-export function GlossaryCard(props: CardProps) {
+/** Popover with a glossary term's definition and a link to a story that demonstrates it. */
+export function GlossaryCard({ openTerm: { term, button }, onClose }: CardProps) {
   const t = useT()
-  const glossary = useGlossary(t.lang)
-  return glossary?.lang === t.lang ? <Card {...props} glossary={glossary} /> : null
-}
-
-function Card({
-  openTerm: { term, button },
-  glossary,
-  onClose,
-}: CardProps & { readonly glossary: Glossary }) {
-  const t = useT()
+  const entry = getLanguagePack(t.lang).glossary[term]
   const session = useSession()
   const { close: closeWhy } = useWhyCard()
   const [card, setCard] = useState<HTMLElement | null>(null)
@@ -57,7 +46,7 @@ function Card({
       <PopoverContent
         ref={setCard}
         opener={button}
-        aria-label={glossary.terms[term].term}
+        aria-label={entry.term}
         side={top > innerHeight - bottom ? 'top' : 'bottom'}
         align="start"
         className={styles.card}
@@ -66,8 +55,8 @@ function Card({
           event.target instanceof Node && button.contains(event.target) && event.preventDefault()
         }
       >
-        <b>{glossary.terms[term].term}</b>
-        <span>{glossary.terms[term].definition}</span>
+        <b>{entry.term}</b>
+        <span>{entry.definition}</span>
         {demo !== null && isFullPage && !isHere && (
           <button
             type="button"

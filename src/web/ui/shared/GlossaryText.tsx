@@ -2,18 +2,14 @@ import { useState, type MouseEvent, type ReactNode } from 'react'
 
 import { markGlossaryTerms } from '../../../i18n/mark-glossary-terms.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
-import { useGlossary } from './use-guide.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 import { useT } from '../kit/use-t.ts'
 import { RichText } from './RichText.tsx'
-import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
+import { GlossaryCard, type ActiveGlossaryTerm } from './GlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
 import type { GlossaryTermId } from '../../../story/guide/terms.ts'
-import { lazyComponent } from '../kit/lazy-component.tsx'
 
-/**
- * Renders a caption in which glossary terms are buttons that open their definition. Plain until the glossary has
- * loaded.
- */
+/** Renders a caption in which glossary terms are buttons that open their definition. */
 export function GlossaryText({
   parts,
   skipped,
@@ -22,10 +18,8 @@ export function GlossaryText({
   readonly skipped?: readonly GlossaryTermId[]
 }) {
   const t = useT()
-  const glossary = useGlossary(t.lang)
   const [openTerm, setOpenTerm] = useState<ActiveGlossaryTerm | null>(null)
-  if (glossary === null || glossary.lang !== t.lang) return <RichText parts={parts} />
-  const marked = markGlossaryTerms(parts, glossary.terms, t.lang, skipped)
+  const marked = markGlossaryTerms(parts, getLanguagePack(t.lang).glossary, t.lang, skipped)
   const press = (event: MouseEvent<HTMLElement>): void => {
     const button = nearestTermButton(event)
     const term = marked[Number(button.dataset.part)]?.about ?? null
@@ -66,7 +60,7 @@ export function GlossaryText({
         )
       })}
       {openTerm !== null && (
-        <LazyGlossaryCard key={openTerm.term} openTerm={openTerm} onClose={() => setOpenTerm(null)} />
+        <GlossaryCard key={openTerm.term} openTerm={openTerm} onClose={() => setOpenTerm(null)} />
       )}
     </>
   )
@@ -95,9 +89,6 @@ function nearestTermButton({
   return [...words].reduce((best, word) => (distanceTo(word) < distanceTo(best) ? word : best), currentTarget)
 }
 
-/** Lazy, because an embed otherwise needs no popover library. */
-const LazyGlossaryCard = lazyComponent(async () => (await import('./GlossaryCard.tsx')).GlossaryCard)
-
 /** A glossary term in a panel, rendered as a button that opens its definition. */
 export function GlossaryTerm({
   about,
@@ -121,7 +112,7 @@ export function GlossaryTerm({
       >
         {children}
       </button>
-      {openTerm !== null && <LazyGlossaryCard openTerm={openTerm} onClose={() => setOpenTerm(null)} />}
+      {openTerm !== null && <GlossaryCard openTerm={openTerm} onClose={() => setOpenTerm(null)} />}
     </>
   )
 }

@@ -3,30 +3,20 @@ import { useEffect, useState } from 'react'
 import type { Lang } from '../../../base/lang.ts'
 import type { Guide } from '../../../story/guide/guide.ts'
 import { storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.ts'
-import type { GlossaryTermId } from '../../../story/guide/terms.ts'
-import type { GlossaryEntry } from '../../../i18n/en/glossary.ts'
-import { loadTranslations, loadLazyTexts, getLanguagePack } from '../../../i18n/translator.ts'
-
-export interface Glossary {
-  readonly lang: Lang
-  readonly terms: Readonly<Record<GlossaryTermId, GlossaryEntry>>
-}
-
-export async function loadGlossary(lang: Lang): Promise<Glossary> {
-  await Promise.all([loadLazyTexts(), loadTranslations(lang)])
-  return { lang, terms: getLanguagePack(lang).glossary }
-}
+import { loadTranslations } from '../../../i18n/translator.ts'
 
 export async function loadGuide(lang: Lang): Promise<Guide> {
   return (await import('../../../story/guide/load-guide.ts')).loadGuide(lang)
 }
 
 /**
- * Hooks that load the glossary and the guide on first use. They return null until loaded and keep the previous language
- * during a switch. Pass a null `lang` to defer loading.
+ * Loads the guide on first use. Returns null until it has loaded, and keeps the previous language during a switch. Pass
+ * a null `lang` to defer loading.
  */
-export const useGlossary = createLoaderHook(loadGlossary)
 export const useGuide = createLoaderHook(loadGuide)
+
+/** Loads the texts of a language other than the page's. Returns the language that has loaded, as `useGuide` does its guide. */
+export const useLoadedLang = createLoaderHook((lang) => loadTranslations(lang).then(() => lang))
 
 function createLoaderHook<T>(load: (lang: Lang) => Promise<T>): (lang: Lang | null) => T | null {
   const loaded = new Map<Lang, T>()

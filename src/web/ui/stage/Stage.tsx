@@ -29,7 +29,9 @@ import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { LazySelectionToolbar, LazyInsideControls, LazyMemberCard } from './controls/lazy-controls.ts'
+import { SelectionToolbar } from './controls/SelectionToolbar.tsx'
+import { InsideControls } from './inside/InsideControls.tsx'
+import { MemberCard } from '../selection-card/MemberCard.tsx'
 import { InFlightMessageButtons, StageHitTargets, HealButton } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
@@ -119,7 +121,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
         </div>
       </div>
       {selected?.kind === 'member' && !isLocked && (
-        <LazyMemberCard key={selected.member} name={selected.member} />
+        <MemberCard key={selected.member} name={selected.member} />
       )}
       {!isHandheld && <StageFooter docked={shouldDock} />}
     </div>
@@ -229,12 +231,7 @@ function StageDrawing({
       {canAct && <HealButton {...targets} onClick={pressHeal} />}
       {canAct && <AskForVotesButton layout={layout} items={items} />}
       {options.inside !== undefined && hasMenu && !isEmbeddedDemo && (
-        <LazyInsideControls
-          member={options.inside.member}
-          layout={layout}
-          items={items}
-          isPlaying={isPlaying}
-        />
+        <InsideControls member={options.inside.member} layout={layout} items={items} isPlaying={isPlaying} />
       )}
       {hasMenu && !isPlaying && <InFlightMessageButtons {...targets} />}
       {/* Last in tab order, so that an entry's card follows its cell. */}
@@ -249,7 +246,7 @@ function StageDrawing({
         />
       )}
       {selection !== null && selection.kind !== 'member' && !locked && !docked && (
-        <LazySelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
+        <SelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
       )}
     </section>
   )

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'react'
 
 import { useSession } from '../../../../web/session/session-context.tsx'
-import { LazyHelpDialog } from '../../../../web/layouts/regions/lazy-help-dialog.ts'
+import { HelpDialog } from '../../../../web/layouts/regions/HelpDialog.tsx'
 import { Notices } from '../../../../web/layouts/regions/Notices.tsx'
 import { setPresentationMode } from '../../../../web/ui/shared/session-actions.ts'
 import styles from './PresentationScreen.module.css'
@@ -35,7 +35,7 @@ export function PresentationScreen() {
       <div className={styles.notices}>
         <Notices />
       </div>
-      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
+      {help && <HelpDialog onClose={() => setHelp(false)} />}
     </>
   )
 }

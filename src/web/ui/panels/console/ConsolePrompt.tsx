@@ -39,14 +39,7 @@ export function ConsolePrompt({
   const showsEndpoints = endpoints.length > 0 && (endpointsToggle ?? mentionsEndpoints(consoleView, draft))
   const open = consoleView.lines.some(({ startedAt, endedAt }) => startedAt !== null && endedAt === null)
   usePlaybackHold(typing && draft !== '' && next === 'command')
-  useLayoutEffect(
-    () =>
-      onConsoleFocusRequest((typedAhead) => {
-        setDraft((text) => text + typedAhead)
-        field.current?.focus()
-      }),
-    [],
-  )
+  useLayoutEffect(() => onConsoleFocusRequest(() => field.current?.focus()), [])
 
   const write = (text: string): void => {
     setDraft(text)

@@ -19,7 +19,6 @@ const MAX_LISTED_REQUESTS = 40
 /**
  * The request form of the selected client, or nothing if none is selected. Playback is held while it is open, and Enter
  * sends the request and calls `onSent`. It is placed beside the stage, never over it, and fills its container's width.
- * It does not load on demand, because whatever the user typed meanwhile would act as shortcuts.
  */
 export function ClientForm({ onSent }: { readonly onSent?: () => void }) {
   const [world, selection, locked] = useApp(({ moment, view }) => [

@@ -9,7 +9,6 @@ import { estimateTextWidth } from '../../../../renderer/graphics/text-width.ts'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import { HANDHELD_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
-import { lazyComponent } from '../../kit/lazy-component.tsx'
 import { Toolbar, ToolbarButton } from '../../kit/Toolbar.tsx'
 import { CardDock } from './CardDock.tsx'
 import { getLinkActions } from './stage-actions.ts'
@@ -22,13 +21,11 @@ import { placeBoxCached } from '../../../../renderer/shared/placement.ts'
 import type { SelectableStageItem } from '../../../../model/frames/emphasis.ts'
 import { findTargetBox } from '../../../../renderer/shared/selection.ts'
 import { FONT_SIZE, WEIGHT } from '../../../../renderer/graphics/measures.ts'
+import { MessageCard } from '../../selection-card/MessageCard.tsx'
 
 /** Toolbar height for touch input, in pixels. It is shorter with a mouse. */
 const TOOLBAR_HEIGHT = 46
 
-const MessageCard = lazyComponent(
-  async () => (await import('../../selection-card/MessageCard.tsx')).MessageCard,
-)
 interface ToolbarProps {
   readonly world: World
   readonly target: SelectableStageItem

@@ -5,7 +5,9 @@ import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.t
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { CardDock } from './CardDock.tsx'
 import { useIsSequenceShown } from './use-stage-controls.ts'
-import { LazyDockedSelectionToolbar, LazyEntryCard, LazyWalRecordCard } from './lazy-controls.ts'
+import { DockedSelectionToolbar } from './SelectionToolbar.tsx'
+import { EntryCard } from '../../selection-card/EntryCard.tsx'
+import { WalRecordCard } from '../../selection-card/WalRecordCard.tsx'
 import { ClientForm } from './ClientForm.tsx'
 
 /**
@@ -42,18 +44,18 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   if (hasEntryCard)
     return (
       <CardDock staysBelow={stage === 'logs'}>
-        <LazyEntryCard selected={selection} />
+        <EntryCard selected={selection} />
       </CardDock>
     )
   if (hasRecordCard && selection?.kind === 'file' && selection.offset !== null)
     return (
       <CardDock>
-        <LazyWalRecordCard selected={selection} />
+        <WalRecordCard selected={selection} />
       </CardDock>
     )
   if (locked || !docked) return null
   return target === null || target.kind === 'member' ? null : (
-    <LazyDockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
+    <DockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
   )
 }
 

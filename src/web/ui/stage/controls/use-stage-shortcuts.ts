@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'react'
+import { flushSync } from 'react-dom'
 
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { isInFlight, type World } from '../../../../model/frames/world.ts'
@@ -41,7 +42,7 @@ export function useStageShortcuts(
         openNextMessage,
         crash: () => crash(target),
         partition: () => togglePartition(session),
-        confirm: () => confirm(target),
+        confirm: () => openMemberCard(target),
       }),
     }
   })
@@ -53,12 +54,6 @@ export function useStageShortcuts(
     else session.select({ kind: 'member', member: member.name })
     focusMember(member.name)
     return true
-  }
-
-  const confirm = (target: EventTarget | null): boolean => {
-    // Enter goes on to select the focused member. Its actions are many tab stops away, so the focus jumps to them.
-    if (focusedMember(target) !== null) focusActions(target)
-    return false
   }
 
   const cancel = (): boolean => {
@@ -119,17 +114,14 @@ export function useStageShortcuts(
 }
 
 /**
- * Focuses the first action of the member's card. The card loads lazily, so this polls for as long as the
- * selected member keeps the focus.
+ * Presses the focused member's button and focuses the first action of its card, which is many tab stops away. Returns
+ * false if `target` is not such a button.
  */
-function focusActions(member: EventTarget | null): void {
-  setTimeout(() => {
-    const { activeElement } = document
-    if (activeElement !== member || activeElement?.ariaPressed !== 'true') return
-    const first = document.querySelector<HTMLElement>('[data-actions] button')
-    if (first === null) focusActions(member)
-    else first.focus()
-  }, 50)
+function openMemberCard(target: EventTarget | null): boolean {
+  if (!(target instanceof HTMLElement) || focusedMember(target) === null) return false
+  flushSync(() => target.click())
+  if (target.ariaPressed === 'true') document.querySelector<HTMLElement>('[data-actions] button')?.focus()
+  return true
 }
 
 /** Returns the member whose button has visible keyboard focus, or null. Focus from a click does not count. */
