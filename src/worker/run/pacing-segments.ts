@@ -3,9 +3,12 @@ import type { SlowMotionEpisodeBuilder } from '../../playback/episodes/episodes.
 import { type Pos, comparePos, START_POS, type SimMicros } from '../../model/position.ts'
 import { selectKeyEvents } from '../../playback/episodes/select-key-events.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
+import type { RecordedInput } from '../../model/recording/recording.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 
 const SECOND = 1_000_000
+/** More requests in this time than any single action sends. */
+const FLOOD = { requests: 12, micros: 80_000 }
 
 /** A run's pacing segments. Each user action closes one, and the last is open-ended (docs/pacing.md). */
 export class PacingSegments {
@@ -23,6 +26,11 @@ export class PacingSegments {
   /** Closes the open segment at `to`. */
   close(episodes: SlowMotionEpisodeBuilder, to: Pos): void {
     this.closed.push(buildPacingSegment(episodes, this.openFrom, to))
+  }
+
+  /** Returns whether the segments up to `pos` are closed, as they are while a fork replays from a checkpoint. */
+  isClosedAt(pos: Pos): boolean {
+    return this.closed.length > 0 && comparePos(pos, this.openFrom) <= 0
   }
 
   /** Drops the segments that end at or after `pos`. */
@@ -52,6 +60,15 @@ export function forecastEpisodes(
     for (const event of ahead.trace.since(traced)) forecast.observe(event)
   }
   return forecast
+}
+
+/** Returns whether the input at `index` follows a flood of requests, whose segments are too short to be worth a forecast each. */
+export function followsFlood(inputs: readonly RecordedInput[], index: number): boolean {
+  const since = (inputs[index]?.pos.at ?? Infinity) - FLOOD.micros
+  let requests = 0
+  for (let i = index - 1; requests < FLOOD.requests && (inputs[i]?.pos.at ?? -Infinity) >= since; i--)
+    if (inputs[i]?.input.kind === 'client') requests++
+  return requests === FLOOD.requests
 }
 
 /** Builds the pacing segment for [from, to), with the episodes and leader periods that may overlap it. */

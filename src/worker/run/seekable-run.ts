@@ -21,7 +21,7 @@ import { PickedRequest } from './picked-request.ts'
 import { RunAnalyzer, type FoundViolation } from './run-analyzer.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
 import { type RunLimits, RUN_LIMITS, findLiveCutoff, isMemoryFull } from './run-limits.ts'
-import { adaptSegmentToView, forecastEpisodes, PacingSegments } from './pacing-segments.ts'
+import { adaptSegmentToView, followsFlood, forecastEpisodes, PacingSegments } from './pacing-segments.ts'
 
 const SECOND = 1_000_000
 /** If a panel query jumps further ahead than this, its player is recreated. */
@@ -281,7 +281,9 @@ export class SeekableRun {
     const { sim } = this
     const { episodes } = this.analyzer
     const to = sim.pos.at < next.pos.at ? { at: next.pos.at, seq: 0 } : sim.pos
-    this.pacing.close(this.live === null ? forecastEpisodes(episodes, sim, to.at) : episodes.clone(), to)
+    if (this.pacing.isClosedAt(to)) return
+    const isForecast = this.live === null && !followsFlood(this.recording.inputs, this.player.inputsDone)
+    this.pacing.close(isForecast ? forecastEpisodes(episodes, sim, to.at) : episodes.clone(), to)
   }
 
   /** Drops the oldest inputs, keyframes and history of a live run that is over its limits, but never the current position. */
@@ -300,7 +302,7 @@ export class SeekableRun {
   private forgetAfter(pos: Pos): void {
     this.analyzer.rewind(pos)
     this.history.truncateFrom(this.reachTraced)
-    this.pacing.truncateFrom(this.reach)
+    this.pacing.truncateFrom(pos)
     if (this.reach.at < (this.memoryFullAt ?? 0)) this.memoryFullAt = null
   }
 }
