@@ -1,7 +1,8 @@
 import type { validateDataDirs } from '../etcd/datadir/parse-data-dirs.ts'
 import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
 import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
-import { type RunBeforeAction, interruptsPlan } from './actions/undo-history.ts'
+import { isMembershipInput } from './actions/backlog.ts'
+import { type RunBeforeAction, findDemoAt } from './actions/undo-history.ts'
 import type { Pos } from '../model/position.ts'
 import type { planDemo } from './plan/demos/plan-demo.ts'
 import type * as planner from './plan/planner.ts'
@@ -70,10 +71,13 @@ const COMMAND_CHUNKS: {
   seek: () => [],
   'pick-request': () => [],
   'catch-up': () => [],
-  act: ({ at }, current) => [hasConsoleInput(current) && 'line', needsPlanner(current, at) && 'plan'],
+  act: ({ at, inputs }, current) => [
+    hasConsoleInput(current) && 'line',
+    (needsPlanner(current, at) || inputs.some(isMembershipInput)) && 'plan',
+  ],
   plan: ({ goal }, current) => ['plan', goal.kind === 'demo' && 'demo', hasConsoleInput(current) && 'line'],
   'run-line': ({ at }, current) => ['line', needsPlanner(current, at) && 'plan'],
-  undo: (_, current) => [hasConsoleInput(current) && 'line'],
+  undo: (_, current) => [hasConsoleInput(current) && 'line', hasMembershipTasks(current) && 'plan'],
   redo: () => [],
 }
 
@@ -83,7 +87,15 @@ function hasConsoleInput(current: CurrentRun | null): boolean {
 }
 
 function needsPlanner(current: CurrentRun | null, at: Pos): boolean {
-  return current !== null && interruptsPlan(current.recording, current.undoPoints, at)
+  if (current === null) return false
+  return hasMembershipTasks(current) || findDemoAt(current.recording, current.undoPoints, at) !== undefined
+}
+
+/** Returns true if the planner may have to choose the time of a membership request again. */
+function hasMembershipTasks(current: CurrentRun | null): boolean {
+  return (current?.undoPoints ?? []).some(({ tasks = [] }) =>
+    tasks.some((task) => 'input' in task && isMembershipInput(task.input)),
+  )
 }
 
 type CurrentRun = Pick<RunBeforeAction, 'recording' | 'undoPoints'>

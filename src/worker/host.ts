@@ -15,7 +15,8 @@ import { MAX_RUN_MICROS, comparePos, posAtEndOfInstant, type Pos, type SimMicros
 import type { Recording } from '../model/recording/recording.ts'
 import type { UserError } from '../model/errors/user-error.ts'
 import { UserAction, type ActionKind } from './actions/user-action.ts'
-import { UndoHistory } from './actions/undo-history.ts'
+import { createBacklog, simulateBacklog } from './actions/branching.ts'
+import { listUnfinishedTasks, UndoHistory } from './actions/undo-history.ts'
 import type { RunLimits } from './run/run-limits.ts'
 import { SeekableRun } from './run/seekable-run.ts'
 import { SimFrameBuilder } from './frames/frame-builder.ts'
@@ -275,11 +276,13 @@ export class WorkerHost {
     const undone = undoHistory.undo(run.recording, input, run.reach.at)
     if (undone === null) return err({ why: 'nothing-to-undo' })
     const { recording, pos, reach } = undone
+    const unfinished = listUnfinishedTasks(run.recording, undoHistory.undoPoints, pos)
     run.fork(pos, recording)
     if (reach !== undefined) this.restoreReach(run, reach, pos)
-    else if (recording.typed !== undefined) {
-      const lines = defined(this.chunks.line, 'lines are loaded')
-      run.fork(pos, lines.continueRunningCommands(run, recording, pos, null))
+    else if (recording.typed !== undefined || unfinished.length > 0) {
+      const backlog = createBacklog(unfinished, pos, this.chunks)
+      run.fork(pos, simulateBacklog(run, pos, backlog, this.chunks.line).recording)
+      undoHistory.moveTasks(backlog.positions)
     }
     if (comparePos(at, pos) < 0) run.moveTo(at)
     return this.postReset('undo')

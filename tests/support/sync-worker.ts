@@ -7,6 +7,7 @@ import type {
   WorkerRequest,
 } from '../../src/model/protocol/messages.ts'
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
+import type { WorkerChunks } from '../../src/worker/chunks.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
 import { handlePanel } from '../../src/worker/panels/handle-panel-query.ts'
 import { RUN_LIMITS, type RunLimits } from '../../src/worker/run/run-limits.ts'
@@ -15,14 +16,14 @@ import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 type Message = WorkerRequest | Exclude<MessageToWorker, { kind: 'request' }>
 
 /** Starts a worker host that runs its slices synchronously. Its functions throw if it crashes. */
-export function startSyncWorker(limits: RunLimits = RUN_LIMITS) {
+export function startSyncWorker(limits: RunLimits = RUN_LIMITS, chunks: Partial<WorkerChunks> = {}) {
   const reports: MessageFromWorker[] = []
   const deferred: (() => void)[] = []
   const host = new WorkerHost({
     post: (report) => reports.push(report),
     defer: (callback) => deferred.push(callback),
     chunks: {},
-    preloaded: { checkers: INVARIANT_CHECKERS, panel: handlePanel, storage: StorageRecorder },
+    preloaded: { checkers: INVARIANT_CHECKERS, panel: handlePanel, storage: StorageRecorder, ...chunks },
     limits,
   })
   /** Returns the reports that a message causes. */

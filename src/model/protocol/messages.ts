@@ -118,7 +118,7 @@ export interface RunCommands {
    * has been simulated. Repeat it while that is less than `to`, to show progress, and never ask for more than `extend` has sent. Frames resume only after a `seek`.
    */
   'catch-up': { request: { to: SimMicros }; response: SimMicros }
-  /** Applies a user action at `at`. Later inputs are displaced, and an undo restores them. */
+  /** Applies a user action at `at`. Actions that have not begun are displaced, and an undo restores them. */
   act: { request: { at: Pos; inputs: readonly Input[] }; response: Pos }
   /**
    * Like `act`, for an action made of several timed inputs. They count as one undo step. With `skipsSteps`, the
@@ -136,6 +136,8 @@ export interface RunCommands {
       watch: boolean
       /** Whether this is console input (commands, control keys or stdin) rather than a script line. */
       typed?: boolean
+      /** Whether the line runs exactly at `at` instead of waiting its turn, as an exercise's `after` line must. */
+      isScheduled?: boolean
     }
     response: {
       stdout: string
@@ -161,6 +163,31 @@ export interface UndoPoint {
   readonly pos: Pos
   /** Set if the action is a demo. Its faults are removed by this position. */
   readonly demoEnd?: Pos
+  /** The parts of the action that a later one must not erase, including those that have run. */
+  readonly tasks?: readonly ActionTask[]
+}
+
+/** A part of an action that may lie in the simulated future. */
+export type ActionTask = InputTask | LineTask
+
+interface TaskTiming {
+  readonly notBefore: SimMicros
+  /** The position at which the task runs in the current recording, or is given up. */
+  readonly pos: Pos
+}
+
+export interface InputTask extends TaskTiming {
+  readonly input: Input
+  /** For a `member add`: the ID of a member that must have been removed first. */
+  readonly replaces?: string
+}
+
+export interface LineTask extends TaskTiming {
+  readonly line: string
+  /** The lines that it waits for: the console's, the watched script lines, or none. */
+  readonly queue: 'console' | 'script' | null
+  /** Whether it also waits for the membership change before it. */
+  readonly isMembership: boolean
 }
 
 export type SeekTarget =

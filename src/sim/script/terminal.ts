@@ -6,7 +6,12 @@ import type { Pos, SimMicros } from '../../model/position.ts'
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../model/panels/console.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import type { RequestSendRecord, TerminalChunk } from './etcdctl-jobs.ts'
-import { LabLineExecutor, type RunningCommandPhase, type StartedLabLine } from './lab-line-executor.ts'
+import {
+  LabLineExecutor,
+  MAX_LAB_WAIT_MICROS,
+  type RunningCommandPhase,
+  type StartedLabLine,
+} from './lab-line-executor.ts'
 
 const EXIT_BAD_LINE = 2
 
@@ -129,6 +134,20 @@ export class SimTerminal {
       const started = this.started(one)
       if (started === null) return !isBlocked
       return started.endedAt === null && !started.streaming && !started.reads
+    })
+  }
+
+  /**
+   * Returns whether the console, or else a script, has a command in the foreground. A script has no Ctrl-C, so its
+   * streams and its lines that have timed out do not count.
+   */
+  hasForeground(isConsole: boolean): boolean {
+    if (isConsole) return this.foreground !== null
+    return this.typed.some((one) => {
+      const line = one.apart && !one.ampersand ? this.started(one) : null
+      return (
+        line?.endedAt === null && !line.streaming && this.sim.pos.at < line.startedAt.at + MAX_LAB_WAIT_MICROS
+      )
     })
   }
 

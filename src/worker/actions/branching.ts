@@ -2,6 +2,9 @@ import type { Pos } from '../../model/position.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
 import { defined } from '../../base/assert.ts'
 import type * as runLine from './run-line.ts'
+import type { ActionTask } from '../../model/protocol/messages.ts'
+import type { WorkerChunks } from '../chunks.ts'
+import { Backlog, runWithoutTerminal } from './backlog.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import { truncateRecording } from './undo-history.ts'
 
@@ -11,6 +14,34 @@ export function truncateRunAt(run: SeekableRun, at: Pos): { readonly prefix: Rec
   run.sim.advanceTo(at.at)
   const { pos } = run.sim
   return { prefix: truncateRecording(run.recording, run.player.inputsDone, pos), pos }
+}
+
+/** Returns a backlog with the tasks that earlier actions have left at `at`. */
+export function createBacklog(
+  tasks: readonly ActionTask[],
+  at: Pos,
+  { plan }: Partial<WorkerChunks>,
+): Backlog {
+  return new Backlog(tasks, at.at, (sim, request) =>
+    defined(plan, 'the planner is loaded').chooseSendTime(sim, request),
+  )
+}
+
+/**
+ * Returns the recording with a new future from `at`, made of a backlog and the commands still running, and the position
+ * after the tasks that did not wait. Moves the run to `at`, but does not change it.
+ */
+export function simulateBacklog(
+  run: SeekableRun,
+  at: Pos,
+  backlog: Backlog,
+  lines: typeof runLine | undefined,
+): { readonly recording: Recording; readonly pos: Pos } {
+  const { prefix, pos: from } = truncateRunAt(run, at)
+  if (prefix.typed !== undefined || backlog.hasLines)
+    return defined(lines, 'lines are loaded').continueWithBacklog(run, prefix, from, backlog)
+  const { inputs, pos } = runWithoutTerminal(backlog, run.sim.clone())
+  return { recording: { ...prefix, inputs: [...prefix.inputs, ...inputs] }, pos }
 }
 
 /**

@@ -1,17 +1,21 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { EXIT_TIMED_OUT } from '../../sim/script/lab-runner.ts'
 import { MAX_LAB_WAIT_MICROS } from '../../sim/script/lab-line-executor.ts'
-import type { TerminalLine } from '../../sim/script/terminal.ts'
+import { parseTerminalLine, type TerminalLine } from '../../sim/script/terminal.ts'
 import type { Input } from '../../model/input/input.ts'
-import { parseLabLine } from '../../story/script/lab-script.ts'
+import { type LabScriptAction, parseLabLine } from '../../story/script/lab-script.ts'
 import { comparePos, posAtEndOfInstant, type Pos, formatSimTime } from '../../model/position.ts'
 import { type Recording, MAX_COMMAND_LENGTH } from '../../model/recording/recording.ts'
 import { ConsoleTranscript, type ConsoleContinueResult } from '../console/console-timeline.ts'
+import type { LineTask } from '../../model/protocol/messages.ts'
+import type { Backlog } from './backlog.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 
 export interface CommandLineOutcome {
   /** The recording with the line's effects, or null if it had none on the run. */
   readonly recording: Recording | null
+  /** The lines that wait their turn beyond `endedAt`. */
+  readonly waiting: readonly LineTask[]
   /** Position of the playhead afterward. */
   readonly endedAt: Pos
   /** Position at which a user watching the playback sees the line finish or time out. */
@@ -24,56 +28,107 @@ export interface CommandLineOutcome {
 /**
  * `watch`: the playhead stays where the line was typed, and playback shows its effects. `typed`: the text comes from
  * the console and may be several lines, control keys or stdin; otherwise it is one lab-script line that runs alongside
- * the console.
+ * the console. `isScheduled`: the line does not wait its turn.
  */
 export interface RunConsoleLineOptions {
   readonly watch: boolean
   readonly typed?: boolean
+  readonly isScheduled?: boolean
 }
 
 /**
- * Runs command lines at position `at`, where the recording is `prefix`, and returns the new recording. Does not move
- * the run.
+ * Runs command lines at position `at`, where the recording is `prefix`, along with `backlog`, and returns the new
+ * recording. Does not move the run.
  */
 export function runConsoleLine(
   run: SeekableRun,
   prefix: Recording,
   at: Pos,
+  backlog: Backlog,
   text: string,
   options: RunConsoleLineOptions,
 ): Result<CommandLineOutcome> {
-  const { watch, typed = false } = options
+  const { watch, typed = false, isScheduled = false } = options
   const texts = text.split('\n')
   if (texts.some(({ length }) => length > MAX_COMMAND_LENGTH))
     return err(`a line has at most ${MAX_COMMAND_LENGTH} characters`)
+  const transcript = ConsoleTranscript.of(run)
+  const timing = { pos: at, notBefore: 0 }
+  const listWaiting = (tasks: readonly LineTask[], pos: Pos): readonly LineTask[] =>
+    tasks.filter((task) => comparePos(backlog.positions.get(task) ?? pos, pos) > 0)
   if (typed) {
-    const { recording, pos } = ConsoleTranscript.of(run).continueFrom(prefix, at, { texts })
-    return ok({ recording, endedAt: pos, seenAt: pos, stdout: '', stderr: '', exit: 0 })
+    const tasks = texts.map((line): LineTask => {
+      const parsed = parseTerminalLine(line)
+      return {
+        ...timing,
+        line,
+        queue: 'console',
+        isMembership: parsed.ok && isMembershipLine(parsed.value.action),
+      }
+    })
+    backlog.add(tasks)
+    const { recording, pos } = transcript.continueWithBacklog(prefix, at, backlog)
+    return ok({
+      ...outputOf(null, false),
+      recording,
+      waiting: listWaiting(tasks, pos),
+      endedAt: pos,
+      seenAt: pos,
+    })
   }
-  const line = parseLabLine(text, 1)
-  if (!line.ok) return err(line.error)
-  if (line.value.action.kind === 'nothing')
-    return ok({ ...outputOf(null, false), recording: null, endedAt: at, seenAt: at })
-  const result = ConsoleTranscript.of(run).continueFrom(prefix, at, {
-    texts: [text],
-    apart: true,
-    toEnd: !watch,
-  })
-  const { pos, line: typedLine } = result
-  const seenAt = watch ? endOfWatch(pos, typedLine) : pos
+  const parsed = parseLabLine(text, 1)
+  if (!parsed.ok) return err(parsed.error)
+  const { action } = parsed.value
+  if (action.kind === 'nothing')
+    return ok({ ...outputOf(null, false), recording: null, waiting: [], endedAt: at, seenAt: at })
+  const task: LineTask = {
+    ...timing,
+    line: text,
+    queue: watch && !isScheduled && !isFault(action) ? 'script' : null,
+    isMembership: !isScheduled && isMembershipLine(action),
+  }
+  backlog.add([task])
+  const result = transcript.continueWithBacklog(prefix, at, backlog, { task, toEnd: !watch })
+  const { pos, line } = result
+  if (line === null) return err('the run ends before the line can start')
+  const waiting = listWaiting([task], pos)
+  const start = waiting.length > 0 ? line.typedAt : pos
+  const seenAt = watch ? endOfWatch(start, line) : pos
   const timedOut = watch ? seenAt === null : result.timedOut === true
+  const hasEffect =
+    line.endedAt === null || (!isWait(action) && (result.hasCommandInputs === true || waiting.length > 0))
   return ok({
-    ...outputOf(typedLine, timedOut),
-    recording: hadEffect(prefix, result) ? result.recording : null,
+    ...outputOf(line, timedOut),
+    recording: hasEffect ? result.recording : null,
+    waiting,
     endedAt: pos,
-    seenAt: seenAt ?? posAtEndOfInstant(pos.at + MAX_LAB_WAIT_MICROS),
+    seenAt: seenAt ?? posAtEndOfInstant(start.at + MAX_LAB_WAIT_MICROS),
   })
 }
 
+/** Returns whether a line starts a member or changes the membership. With `&`, the user asks for concurrent changes. */
+function isMembershipLine(action: LabScriptAction): boolean {
+  if (action.kind === 'input') return action.input.kind === 'start'
+  if (action.kind !== 'etcdctl') return action.kind === 'etcd'
+  const words = action.argv.map(([first]) => first)
+  const verb = words.includes('member') ? words[words.indexOf('member') + 1] : undefined
+  return !action.background && ['add', 'remove', 'promote', 'update'].some((change) => change === verb)
+}
+
+/** Returns whether a line injects or removes a fault, which happens at once. */
+function isFault(action: LabScriptAction): boolean {
+  return action.kind === 'input'
+    ? !isMembershipLine(action)
+    : action.kind === 'set' || action.kind === 'interrupt'
+}
+
+function isWait({ kind }: LabScriptAction): boolean {
+  return kind === 'wait' || kind === 'wait-until' || kind === 'wait-for-entry'
+}
+
 /** Returns where a watched line finishes, or null if that is too far ahead. A background line is not awaited. */
-function endOfWatch(from: Pos, line: TerminalLine | null): Pos | null {
-  if (line === null || line.ampersand) return from
-  const { endedAt } = line
+function endOfWatch(from: Pos, { ampersand, endedAt }: TerminalLine): Pos | null {
+  if (ampersand) return from
   return endedAt !== null && comparePos(endedAt, posAtEndOfInstant(from.at + MAX_LAB_WAIT_MICROS)) <= 0
     ? endedAt
     : null
@@ -86,11 +141,17 @@ export function continueRunningCommands(
   at: Pos,
   act: Input | null,
 ): Recording {
-  return ConsoleTranscript.of(run).continueFrom(prefix, at, act === null ? {} : { act }).recording
+  return ConsoleTranscript.of(run).continueWithInput(prefix, at, act)
 }
 
-function hadEffect(prefix: Recording, { recording, line }: ConsoleContinueResult): boolean {
-  return recording.inputs.length > prefix.inputs.length || (line !== null && line.endedAt === null)
+/** Like `continueRunningCommands`, with the tasks of a backlog. */
+export function continueWithBacklog(
+  run: SeekableRun,
+  prefix: Recording,
+  at: Pos,
+  backlog: Backlog,
+): ConsoleContinueResult {
+  return ConsoleTranscript.of(run).continueWithBacklog(prefix, at, backlog)
 }
 
 function outputOf(

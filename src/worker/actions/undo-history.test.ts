@@ -2,7 +2,14 @@ import { expect, test } from 'vitest'
 
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import type { Input } from '../../model/input/input.ts'
-import { truncateRecording, UndoHistory, findDemoAt, findFollowUps } from './undo-history.ts'
+import { isMembershipTask, toTasks } from './backlog.ts'
+import {
+  truncateRecording,
+  UndoHistory,
+  findDemoAt,
+  listBegunActions,
+  listUnfinishedTasks,
+} from './undo-history.ts'
 
 const pos = (at: number) => ({ at, seq: 0 })
 const recordingOf = (...inputs: readonly (readonly [number, Input])[]) =>
@@ -43,7 +50,11 @@ test.each([
   { at: 31, isDemo: true, owed: [], interrupts: false },
 ])('an action at $at keeps the rest of a membership change that has begun (demo: $isDemo)', (row) => {
   const recording = recordingOf([10, CRASH], [20, ADD], [25, CRASH], [30, START])
-  const undoPoints = [{ inputs: 0, typed: 0, pos: pos(10), ...(row.isDemo && { demoEnd: pos(40) }) }]
-  expect(findFollowUps(recording, undoPoints, pos(row.at))).toEqual(row.owed)
+  const tasks = toTasks(recording.inputs).filter(isMembershipTask)
+  const undoPoints = [{ tasks, inputs: 0, typed: 0, pos: pos(10), ...(row.isDemo && { demoEnd: pos(40) }) }]
+  const begun = listBegunActions({ recording, undoPoints, reach: 0 }, pos(row.at))
+  expect(listUnfinishedTasks(recording, begun, pos(row.at))).toMatchObject(
+    row.owed.map((input) => ({ input })),
+  )
   expect(findDemoAt(recording, undoPoints, pos(row.at)) !== undefined).toBe(row.interrupts)
 })

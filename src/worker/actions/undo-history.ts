@@ -1,4 +1,4 @@
-import type { UndoPoint } from '../../model/protocol/messages.ts'
+import type { ActionTask, UndoPoint } from '../../model/protocol/messages.ts'
 import type { Input } from '../../model/input/input.ts'
 import { comparePos, type Pos, type SimMicros, START_POS } from '../../model/position.ts'
 import {
@@ -6,7 +6,6 @@ import {
   type Recording,
   type RecordedInput,
 } from '../../model/recording/recording.ts'
-import { isMemberChange } from '../../model/input/client-request.ts'
 
 interface UndoneAction {
   readonly recording: Recording
@@ -60,26 +59,55 @@ export class UndoHistory {
     const act = this.undoPoints.at(-1)
     const before = act && this.displaced.get(act)
     const isWhatIf = (old: UndoPoint): boolean => old.demoEnd !== undefined && old.inputs === act?.inputs
-    // An action at the same position is a plan that has not begun, which the new one takes over.
     const isLater = (old: UndoPoint): boolean => act !== undefined && comparePos(old.pos, act.pos) > 0
     return before?.undoPoints.some((old) => isLater(old) && !isWhatIf(old)) === true
   }
 
-  /** Records a user action at `pos`. `prefix` is the recording up to it. */
-  recordAction(prefix: Recording, pos: Pos, before: RunBeforeAction, demoEnd?: Pos): void {
-    const act = { ...actAt(prefix, pos), ...(demoEnd && { demoEnd }) }
-    const isEarlier = (old: UndoPoint): boolean =>
-      comparePos(old.pos, pos) < 0 || old.inputs < act.inputs || old.typed < act.typed
-    const kept = this.undoPoints.filter((old) => comparePos(old.pos, pos) <= 0 && isEarlier(old))
+  /**
+   * Records a user action at `pos`, where the recording is `prefix`. Drops the actions that had not begun at `givenAt`,
+   * which is earlier if the action first had to end a demo or let other actions finish.
+   */
+  recordAction(
+    prefix: Recording,
+    pos: Pos,
+    before: RunBeforeAction,
+    details: Pick<UndoPoint, 'demoEnd' | 'tasks'> = {},
+    givenAt: Pos = pos,
+  ): void {
+    const act = { ...actAt(prefix, pos), ...details }
+    const kept = listBegunActions(before, givenAt)
     this.undoPoints = [...kept, act]
     if (kept.length < before.undoPoints.length || findRecordingDivergence(prefix, before.recording) !== null)
       this.displaced.set(act, before)
     this.undone = []
+    const isPast = pastChecker(before.recording, givenAt)
+    this.updateTasks((point) => (point === act || keepsTasks(point, isPast) ? null : []))
+  }
+
+  /** Stores the positions that tasks have in a new recording. */
+  moveTasks(positions: ReadonlyMap<ActionTask, Pos>): void {
+    this.updateTasks(({ tasks = [] }) =>
+      tasks.some((task) => positions.has(task))
+        ? tasks.map((task) => ({ ...task, pos: positions.get(task) ?? task.pos }))
+        : null,
+    )
+  }
+
+  /** Replaces the tasks of the actions for which `getTasks` does not return null. */
+  private updateTasks(getTasks: (point: UndoPoint) => readonly ActionTask[] | null): void {
+    this.undoPoints = this.undoPoints.map((point) => {
+      const tasks = point.tasks === undefined ? null : getTasks(point)
+      if (tasks === null) return point
+      const [updated, before] = [{ ...point, tasks }, this.displaced.get(point)]
+      if (before !== undefined) this.displaced.set(updated, before)
+      return updated
+    })
   }
 
   /**
    * Returns the run without the user's last action, and the position from which it differs, or null if there is none. With
-   * `n`, the run is truncated before that input instead. `reach` is set if displaced inputs are back.
+   * `n`, the run is truncated before that input instead. `reach` is set if displaced inputs are back. Otherwise the
+   * caller must run the unfinished tasks of the remaining actions again.
    */
   undo(
     recording: Recording,
@@ -92,7 +120,7 @@ export class UndoHistory {
         ? this.undoPoints.at(-1)
         : input && actAt(truncateRecording(recording, n, input.pos), input.pos)
     if (act === undefined) return null
-    const first = recording.inputs[act.inputs]?.input ?? null
+    const first = findFirstInput(recording, act)
     const before = this.displaced.get(act)
     // An interrupted demo's faults were removed just before the action.
     const fork = before && findRecordingDivergence(recording, before.recording)
@@ -102,7 +130,13 @@ export class UndoHistory {
       this.undoPoints = before.undoPoints
       return { recording: before.recording, pos, reach: before.reach }
     }
-    this.undoPoints = this.undoPoints.filter(({ inputs, typed }) => inputs < act.inputs || typed < act.typed)
+    if (n === null) this.undoPoints = this.undoPoints.slice(0, -1)
+    else {
+      this.undoPoints = this.undoPoints.filter(
+        ({ inputs, typed }) => inputs < act.inputs || typed < act.typed,
+      )
+      this.updateTasks(({ tasks = [] }) => tasks.filter((task) => comparePos(task.pos, act.pos) < 0))
+    }
     return { recording: sliceRecording(recording, act.inputs, act.typed), pos: act.pos }
   }
 
@@ -145,33 +179,46 @@ function sliceRecording(recording: Recording, inputs: number, lines: number): Re
   }
 }
 
-/**
- * Returns the inputs at or after `at` that finish a membership change which the user's last action before it has begun.
- * They must survive when another action discards the inputs after `at`. A demo owes them only once it has sent a request.
- */
-export function findFollowUps(
-  { inputs }: Recording,
-  undoPoints: readonly UndoPoint[],
-  at: Pos,
-): readonly Input[] {
-  const index = findActionAt(inputs, undoPoints, at)
-  const act = undoPoints[index]
-  if (act === undefined) return []
-  const changes = inputs
-    .slice(act.inputs, undoPoints[index + 1]?.inputs)
-    .filter(
-      ({ input }) => input.kind === 'start' || (input.kind === 'client' && isMemberChange(input.request)),
-    )
-  const owed = changes.filter(({ pos }) => comparePos(pos, at) >= 0)
-  const hasBegun =
-    act.demoEnd === undefined || changes.some((one) => one.input.kind === 'client' && !owed.includes(one))
-  return hasBegun ? owed.map(({ input }) => input) : []
+/** Returns an action's own first input, which may follow inputs of earlier actions if it has waited its turn. */
+function findFirstInput({ inputs }: Recording, act: UndoPoint): Input | null {
+  const task = act.demoEnd === undefined ? act.tasks?.[0] : undefined
+  return (
+    (task ? inputs.find(({ pos }) => comparePos(pos, task.pos) === 0) : inputs[act.inputs])?.input ?? null
+  )
 }
 
-/** Returns whether an action at `at` would interrupt a demo or a membership change, and so needs the planner. */
-export function interruptsPlan(recording: Recording, undoPoints: readonly UndoPoint[], at: Pos): boolean {
+/** Returns a check for whether something at a position has happened by `at`. An input right at `at` has not. */
+function pastChecker({ inputs }: Recording, at: Pos): (one: { readonly pos: Pos }) => boolean {
+  const limit = inputs.some(({ pos }) => comparePos(pos, at) === 0) ? 0 : 1
+  return ({ pos }) => comparePos(pos, at) < limit
+}
+
+/** Returns the actions that have begun by `at`. One that is given right there counts if it has a line or a task waiting. */
+export function listBegunActions({ recording, undoPoints }: RunBeforeAction, at: Pos): readonly UndoPoint[] {
+  const isPast = pastChecker(recording, at)
+  const typed = recording.typed?.filter(isPast).length ?? 0
+  const isWaiting = (point: UndoPoint): boolean =>
+    point.typed < typed || (point.demoEnd === undefined && (point.tasks ?? []).length > 0)
+  return undoPoints.filter((point) => comparePos(point.pos, at) < 0 || (isPast(point) && isWaiting(point)))
+}
+
+/** Returns the tasks of `actions` that have not run by `at`, in the order given. */
+export function listUnfinishedTasks(
+  recording: Recording,
+  actions: readonly UndoPoint[],
+  at: Pos,
+): readonly ActionTask[] {
+  const isPast = pastChecker(recording, at)
+  return actions
+    .filter((point) => keepsTasks(point, isPast))
+    .flatMap(({ tasks = [] }) => tasks.filter((task) => !isPast(task)))
+}
+
+/** Returns whether an action's tasks outlast an interruption. A demo only completes a change that it has requested. */
+function keepsTasks({ demoEnd, tasks = [] }: UndoPoint, isPast: (task: ActionTask) => boolean): boolean {
   return (
-    findDemoAt(recording, undoPoints, at) !== undefined || findFollowUps(recording, undoPoints, at).length > 0
+    demoEnd === undefined ||
+    tasks.some((task) => isPast(task) && 'input' in task && task.input.kind === 'client')
   )
 }
 

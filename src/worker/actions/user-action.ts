@@ -2,14 +2,36 @@ import { assertNever, defined } from '../../base/assert.ts'
 import { err, ok } from '../../base/result.ts'
 import type { UserError } from '../../model/errors/user-error.ts'
 import type { Input } from '../../model/input/input.ts'
-import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
-import type { WorkerRequest, WorkerResult } from '../../model/protocol/messages.ts'
+import { posAtEndOfInstant, type Pos, START_POS } from '../../model/position.ts'
+import type { ActionTask, UndoPoint, WorkerRequest, WorkerResult } from '../../model/protocol/messages.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { appendInputs, truncateRunAt } from './branching.ts'
+import type { PlanGoal } from '../../model/steps/plan.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type { PlanResult, Rehearsal } from '../plan/rehearsal.ts'
+import {
+  type Backlog,
+  isChangingMembers,
+  isMembershipInput,
+  isMembershipTask,
+  listOpenRequests,
+  requestOf,
+  toTasks,
+} from './backlog.ts'
+import { appendInputs, createBacklog, simulateBacklog, truncateRunAt } from './branching.ts'
+import { isRedundantGoal, isRedundantInput } from './redundancy.ts'
 import type { WorkerChunks } from '../chunks.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
-import { type RunBeforeAction, type UndoHistory, findDemoAt, findFollowUps } from './undo-history.ts'
+import {
+  type RunBeforeAction,
+  type UndoHistory,
+  findDemoAt,
+  listBegunActions,
+  listUnfinishedTasks,
+} from './undo-history.ts'
 import { PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
+
+/** The most inputs whose pacing is computed before an action's response. Each takes a forecast of the run. */
+const MAX_PACED_INPUTS = 10
 
 /** The requests that change the run as one undo step. */
 export type ActionKind = 'act' | 'plan' | 'run-line'
@@ -22,11 +44,15 @@ interface ActionOutcome {
 
 /**
  * Applies one user action to a run. If it interrupts a demo, the demo's faults are removed first, so that they never
- * replace one of the user's. If it interrupts a membership change, the rest of that is planned again after it.
+ * replace one of the user's. The unfinished tasks of earlier actions are simulated again along with it.
  */
 export class UserAction {
   private readonly before: RunBeforeAction
-  private followUps: readonly Input[] = []
+  private givenAt = START_POS
+  /** The tasks that earlier actions have left. */
+  private unfinished: readonly ActionTask[] = []
+  /** The backlog that has made the run's new future, if any. */
+  private backlog: Backlog | null = null
   private isRecorded = false
 
   constructor(
@@ -44,9 +70,13 @@ export class UserAction {
     if (error !== null) return { result: err(error), reason: null }
     const sentTo = run.sim.pos
     const { pos } = truncateRunAt(run, request.at)
-    this.followUps = findFollowUps(before.recording, before.undoPoints, pos)
-    const result = this.apply(this.endDemo(pos), request)
-    if (this.isRecorded) return { result, reason: 'act' }
+    this.givenAt = pos
+    this.unfinished = listUnfinishedTasks(before.recording, listBegunActions(before, pos), pos)
+    const result = this.apply(pos, request)
+    if (this.isRecorded) {
+      if (this.backlog !== null) this.history.moveTasks(this.backlog.positions)
+      return { result, reason: 'act' }
+    }
     if (!result.ok || 'obstacle' in result.value) {
       // Without a reset, the frames continue from where they were.
       this.rollBack(pos, sentTo)
@@ -62,10 +92,7 @@ export class UserAction {
   private validate(request: WorkerRequest<ActionKind>): UserError | null {
     const { run } = this
     if (request.at.at >= (run.memoryFullAt ?? Infinity)) return { why: 'memory-full' }
-    if (run.isTooLate(request.at)) return { why: 'too-late' }
-    if (request.kind !== 'act') return null
-    const sim = run.peek(request.at)
-    return request.inputs.map((input) => sim.validate(input)).find((error) => error !== null) ?? null
+    return run.isTooLate(request.at) ? { why: 'too-late' } : null
   }
 
   private apply(at: Pos, request: WorkerRequest<ActionKind>): WorkerResult<ActionKind> {
@@ -73,9 +100,9 @@ export class UserAction {
       case 'act':
         return this.act(at, request.inputs)
       case 'plan':
-        return this.plan(at, request)
+        return this.plan(this.endDemo(at), request)
       case 'run-line':
-        return this.runLine(at, request)
+        return this.runLine(this.endDemo(at), request)
       default:
         return assertNever(request)
     }
@@ -102,56 +129,105 @@ export class UserAction {
 
   private act(at: Pos, inputs: readonly Input[]): WorkerResult<'act'> {
     const { run } = this
-    const { prefix, pos } = truncateRunAt(run, at)
-    this.record(prefix, pos)
-    // Ending a demo may have done the same already, such as restarting the member that it crashed.
+    const turn = inputs.some(isMembershipInput) ? this.forecastMemberChanges(at) : null
+    const mustWait = (input: Input): boolean => turn !== null && isMembershipInput(input)
+    const stateFor = (input: Input): Simulation => (mustWait(input) ? turn : null) ?? run.sim
+    const isNeeded = (input: Input): boolean =>
+      !isRedundantInput(run.sim, input, this.unfinished) && !isRedundantInput(stateFor(input), input)
+    const needed = inputs.filter(isNeeded)
+    const error = needed.map((input) => stateFor(input).validate(input)).find((one) => one !== null)
+    if (error !== undefined) return err(error)
+    const { prefix, pos } = truncateRunAt(run, this.endDemo(at))
+    // Ending a demo removes its faults, which can make an input necessary after all, or redundant.
+    if (needed.length === 0 && !inputs.some(isNeeded)) return ok(at)
+    const tasks = toTasks(needed.filter(mustWait).map((input) => ({ pos, input })))
+    this.record(prefix, pos, tasks.length > 0 ? { tasks } : {})
     for (const input of inputs)
-      if (run.sim.validate(input) === null) appendInputs(run, [{ pos: run.sim.pos, input }], this.chunks.line)
-    this.resumeMemberChanges()
+      if (!mustWait(input) && isNeeded(input) && run.sim.validate(input) === null)
+        appendInputs(run, [{ pos: run.sim.pos, input }], this.chunks.line)
+    if (this.unfinished.length + tasks.length > 0) run.moveTo(this.runTasks(run.sim.pos, tasks))
     return ok(run.sim.pos)
   }
 
   /** Plans a goal and records its inputs. Playback then shows them. */
   private plan(at: Pos, { goal, skipsSteps = false }: WorkerRequest<'plan'>): WorkerResult<'plan'> {
     const { run } = this
-    const { prefix, pos } = truncateRunAt(run, goal.kind === 'demo' ? this.finishMemberChanges(at) : at)
-    if ('member' in goal && run.sim.findMember(goal.member) === undefined)
-      return err({ why: 'no-member', member: goal.member })
-    const plan =
-      goal.kind === 'demo'
-        ? defined(this.chunks.demo, 'the demos are loaded')(run.sim.clone(), goal)
-        : this.planner.planGoal(run.sim.clone(), goal, this.followUps)
+    // These depend on exact timing, so they cannot share the cluster with other actions.
+    const isExclusive = goal.kind === 'demo' || goal.kind === 'ask-for-votes'
+    const { prefix, pos } = truncateRunAt(run, isExclusive ? this.finishEarlierActions(at) : at)
+    const error = this.planner.validateGoal(run.sim, goal)
+    if (error !== null) return err(error)
+    const plan = this.rehearse(pos, goal)
+    if (plan === null) return ok({ kind: 'planned', start: pos, steps: [], whatIf: null })
     if (!plan.ok) return ok({ kind: 'impossible', obstacle: plan.error })
     const { inputs, steps, whatIf, sim } = plan.value
     if (run.isTooLate(sim.pos)) return err({ why: 'too-late' })
-    if (inputs.length > 0 || this.hasChangedRecording(prefix)) {
-      this.record(prefix, pos, goal.kind === 'demo' ? sim.pos : undefined)
-      run.fork(
-        pos,
-        prefix.typed === undefined ? prefix : this.lines.continueRunningCommands(run, prefix, pos, null),
-      )
-      appendInputs(run, inputs, this.chunks.line)
-    }
+    let start = pos
+    if (inputs.length > 0 || this.hasChangedRecording(prefix))
+      start = isExclusive
+        ? this.recordExactly(prefix, pos, goal, plan.value)
+        : this.recordAsTasks(prefix, pos, plan.value)
     // The page needs the pacing of the whole plan to decide how fast to play it.
-    run.moveTo(posAtEndOfInstant(sim.pos.at + PACING_HORIZON_MICROS))
-    const start = { at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length }
+    const unpaced = isExclusive ? undefined : run.recording.inputs[prefix.inputs.length + MAX_PACED_INPUTS]
+    const horizon = posAtEndOfInstant(sim.pos.at + PACING_HORIZON_MICROS)
+    run.moveTo(unpaced !== undefined && unpaced.pos.at < horizon.at ? unpaced.pos : horizon)
     run.moveTo((skipsSteps ? steps.at(-1)?.to : undefined) ?? start)
     return ok({ kind: 'planned', start: pos, steps, whatIf })
+  }
+
+  /** Plans a goal on a copy of the run, which is at `at`. Returns null if there is nothing to do. */
+  private rehearse(at: Pos, goal: PlanGoal): PlanResult | null {
+    const { run, unfinished, before } = this
+    if (goal.kind === 'demo') return defined(this.chunks.demo, 'the demos are loaded')(run.sim.clone(), goal)
+    if (
+      goal.kind === 'end-demo' &&
+      unfinished.length > 0 &&
+      !findDemoAt(before.recording, before.undoPoints, this.givenAt)
+    )
+      return null
+    if (goal.kind !== 'add-member' && goal.kind !== 'remove-member')
+      return this.planner.planGoal(run.sim.clone(), goal)
+    if (isRedundantGoal(run.sim, goal, unfinished)) return null
+    const joining = [...listOpenRequests(run.sim), ...unfinished.map(requestOf)].flatMap((request) =>
+      request?.verb === 'member-add' ? request.name : [],
+    )
+    const sim = this.forecastMemberChanges(at) ?? run.sim.clone()
+    return isRedundantGoal(sim, goal) ? null : this.planner.planGoal(sim, goal, { since: at.at, joining })
+  }
+
+  /** Records a plan that a later action interrupts. Returns the position after the inputs of its first instant. */
+  private recordExactly(prefix: Recording, pos: Pos, goal: PlanGoal, { inputs, sim }: Rehearsal): Pos {
+    const { run } = this
+    const tasks = toTasks(inputs).filter(isMembershipTask)
+    this.record(prefix, pos, goal.kind === 'demo' ? { demoEnd: sim.pos, tasks } : {})
+    run.fork(
+      pos,
+      prefix.typed === undefined ? prefix : this.lines.continueRunningCommands(run, prefix, pos, null),
+    )
+    appendInputs(run, inputs, this.chunks.line)
+    return { at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length }
+  }
+
+  /** Records a plan that finishes whatever follows. Returns the position after the inputs that did not wait. */
+  private recordAsTasks(prefix: Recording, pos: Pos, { inputs, unsent }: Rehearsal): Pos {
+    const tasks = toTasks([...inputs, ...unsent.map((input) => ({ pos, input }))])
+    this.record(prefix, pos, { tasks })
+    return this.runTasks(pos, tasks)
   }
 
   private runLine(at: Pos, request: WorkerRequest<'run-line'>): WorkerResult<'run-line'> {
     const { run } = this
     const { prefix, pos } = truncateRunAt(run, at)
-    const outcome = this.lines.runConsoleLine(run, prefix, pos, request.line, request)
+    this.backlog = createBacklog(this.unfinished, pos, this.chunks)
+    const outcome = this.lines.runConsoleLine(run, prefix, pos, this.backlog, request.line, request)
     if (!outcome.ok) return err({ why: 'message', text: outcome.error })
-    const { recording, endedAt, ...output } = outcome.value
+    const { recording, waiting, ...response } = outcome.value
     if (recording !== null) {
-      this.record(prefix, pos)
+      this.record(prefix, pos, waiting.length > 0 ? { tasks: waiting } : {})
       run.fork(pos, recording)
     }
-    run.moveWithinMemory(endedAt)
-    if (recording !== null) this.resumeMemberChanges()
-    return ok({ ...output, endedAt })
+    run.moveWithinMemory(response.endedAt)
+    return ok(response)
   }
 
   /** Returns true if the action has already added inputs, or if continuing from `prefix` discards some. */
@@ -160,31 +236,32 @@ export class UserAction {
     return this.run.recording !== recording || prefix.inputs.length < recording.inputs.length
   }
 
-  private record(prefix: Recording, pos: Pos, demoEnd?: Pos): void {
-    this.history.recordAction(prefix, pos, this.before, demoEnd)
+  private record(prefix: Recording, pos: Pos, details: Pick<UndoPoint, 'demoEnd' | 'tasks'>): void {
+    this.history.recordAction(prefix, pos, this.before, details, this.givenAt)
     this.isRecorded = true
   }
 
-  /**
-   * Records the follow-ups as part of the action that owes them, so that a demo's cleanup or what-if cannot drop them.
-   * Returns the position after them.
-   */
-  private finishMemberChanges(at: Pos): Pos {
-    const { run, followUps } = this
-    if (followUps.length === 0) return at
-    this.followUps = []
-    run.fork(at, truncateRunAt(run, at).prefix)
-    appendInputs(run, this.planner.planFollowUps(run.sim.clone(), followUps), this.chunks.line)
-    return run.sim.pos
+  /** Replaces the run after `at` with the unfinished tasks and new ones. Returns the position after those that did not wait. */
+  private runTasks(at: Pos, tasks: readonly ActionTask[]): Pos {
+    this.backlog = createBacklog(this.unfinished, at, this.chunks)
+    this.backlog.add(tasks)
+    const { recording, pos } = simulateBacklog(this.run, at, this.backlog, this.chunks.line)
+    this.run.fork(at, recording)
+    return pos
   }
 
-  /** Records the follow-ups again after they were discarded. Does not move the run. */
-  private resumeMemberChanges(): void {
-    const { run, followUps } = this
-    if (followUps.length === 0) return
-    const { pos } = run.sim
-    appendInputs(run, this.planner.planFollowUps(run.sim.clone(), followUps), this.chunks.line)
-    run.moveTo(pos)
+  /** Runs the unfinished tasks, and returns the position after them. */
+  private finishEarlierActions(at: Pos): Pos {
+    if (this.unfinished.length > 0) this.runTasks(at, [])
+    return this.backlog?.end ?? at
+  }
+
+  /** Returns the simulation as it will be after the membership changes that are unfinished at `at`, or null if none is. */
+  private forecastMemberChanges(at: Pos): Simulation | null {
+    if (!this.unfinished.some(isMembershipTask) && !isChangingMembers(this.run.sim)) return null
+    const backlog = createBacklog(this.unfinished, at, this.chunks)
+    simulateBacklog(this.run, at, backlog, this.chunks.line)
+    return backlog.afterMemberChanges
   }
 
   private get planner(): WorkerChunks['plan'] {

@@ -21,7 +21,7 @@ export class TerminalSimulation {
   /** Inputs created since `goLive`. */
   readonly newInputs: RecordedInput[] = []
   private readonly terminal: SimTerminal
-  private readonly sim: Simulation
+  readonly sim: Simulation
   private live = false
 
   /**
@@ -51,6 +51,14 @@ export class TerminalSimulation {
 
   isBusy(): boolean {
     return this.terminal.isBusy()
+  }
+
+  line(index: number): TerminalLine | null {
+    return this.terminal.line(index) ?? null
+  }
+
+  hasForeground(isConsole: boolean): boolean {
+    return this.terminal.hasForeground(isConsole)
   }
 
   goLive(): void {

@@ -6,28 +6,32 @@ import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
 import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { RecordedInput, Recording, TypedTerminalLine } from '../../model/recording/recording.ts'
+import type { LineTask } from '../../model/protocol/messages.ts'
+import { type Backlog, runWithoutTerminal, type TaskRunner } from '../actions/backlog.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import { TerminalSimulation } from './console-run.ts'
 import { deepEqual } from '../../base/deep-equal.ts'
 
-/** How far ahead of the displayed position new commands are simulated. */
+/** How far running commands are simulated beyond the last task. */
 const MAX_LOOKAHEAD: SimMicros = 120_000_000
 
 export interface ConsoleContinueOptions {
-  readonly act?: Input
-  readonly texts?: readonly string[]
-  readonly apart?: boolean
+  /** The task of the backlog whose outcome is wanted. */
+  readonly task?: LineTask
+  /** Whether to wait for that line, and interrupt it if it does not finish. */
   readonly toEnd?: boolean
 }
 
 export interface ConsoleContinueResult {
   readonly recording: Recording
-  /** Position after all lines were typed and, if requested, the last one finished. */
+  /** Position after the tasks that did not wait or, with `toEnd`, after the line. */
   readonly pos: Pos
-  /** The last line. If it was awaited, its state at that point; otherwise including its simulated future. */
+  /** The wanted line. If it was awaited, its state at that point; otherwise including its simulated future. */
   readonly line: TerminalLine | null
   /** True if the awaited line did not finish in time. */
   readonly timedOut?: boolean
+  /** Whether a command has created an input. */
+  readonly hasCommandInputs?: boolean
 }
 
 /** A period of the run during which the terminal was active. */
@@ -71,52 +75,98 @@ export class ConsoleTranscript {
     return this.periods.flatMap(({ lines }) => lines)
   }
 
-  /**
-   * Continues the run from `at`, where the recording is `prefix`, with a new action or typed lines. Returns the new
-   * recording, including the inputs of lines still running. With `toEnd`, waits for the last line and interrupts it if
-   * it does not finish.
-   */
-  continueFrom(prefix: Recording, at: Pos, options: ConsoleContinueOptions): ConsoleContinueResult {
-    this.adopt(prefix)
-    this.periods = this.periods.filter(({ reached }) => comparePos(reached, at) <= 0)
-    this.runTo(at)
-    const { act, texts = [], apart = false, toEnd = false } = options
-    const period = this.open() ?? (texts.length > 0 ? this.begin(at, (prefix.typed ?? []).length) : null)
+  /** Returns `prefix` continued from `at` with an optional input, and with the inputs of the lines still running. */
+  continueWithInput(prefix: Recording, at: Pos, input: Input | null): Recording {
+    const period = this.rewind(prefix, at)
+    if (period === null) return withInputs(prefix, input === null ? [] : [{ pos: at, input }])
+    const made = goLive(period.run, at)
+    if (input !== null) period.run.act(input)
+    return this.finish(period, prefix, made, prefix.typed ?? [])
+  }
+
+  /** Continues the run from `at`, where the recording is `prefix`, with a backlog and the lines still running. */
+  continueWithBacklog(
+    prefix: Recording,
+    at: Pos,
+    backlog: Backlog,
+    { task, toEnd = false }: ConsoleContinueOptions = {},
+  ): ConsoleContinueResult {
+    const typed: TypedTerminalLine[] = [...(prefix.typed ?? [])]
+    const period = this.rewind(prefix, at) ?? (backlog.hasLines ? this.begin(at, typed.length) : null)
     if (period === null) {
-      return {
-        recording: withInputs(prefix, act === undefined ? [] : [{ pos: at, input: act }]),
-        pos: at,
-        line: null,
-      }
+      const { inputs, pos } = runWithoutTerminal(backlog, this.run.peek(at))
+      return { recording: withInputs(prefix, inputs), pos, line: null }
     }
     const { run } = period
-    run.goLive()
-    run.runTo({ at: at.at, seq: 0 })
-    const made = run.newInputs.length
-    if (act !== undefined) run.act(act)
-    const typed: TypedTerminalLine[] = [...(prefix.typed ?? [])]
-    const type = (text: string): void => {
-      const line = { pos: run.pos, text, ...(apart ? { apart } : { client: USER_CLIENT_NAME }) }
+    const made = goLive(run, at)
+    const type = (text: string, isConsole: boolean): void => {
+      const line = {
+        pos: run.pos,
+        text,
+        ...(isConsole ? { client: USER_CLIENT_NAME } : { apart: true as const }),
+      }
       typed.push(line)
       run.type(line)
     }
-    for (const text of texts) type(text)
-    const index = run.lines.length - 1
+    let [index, taskInputs] = [-1, 0]
+    const runner: TaskRunner = {
+      sim: run.sim,
+      act: (input) => {
+        taskInputs++
+        run.act(input)
+      },
+      runTo: (to, keepGoing) => run.runTo(to, keepGoing),
+      terminal: {
+        isIdle: () => run.isIdle(),
+        hasForeground: (isConsole) => run.hasForeground(isConsole),
+        type: (next) => {
+          if (next === task) index = run.lines.length
+          type(next.line, next.queue === 'console')
+        },
+      },
+    }
     const isAwaited = (): boolean => {
-      const line = run.lines[index]
+      const line = run.line(index)
       return toEnd && line?.endedAt === null && !line.ampersand
     }
-    run.runTo(posAtEndOfInstant(at.at + MAX_LAB_WAIT_MICROS), isAwaited)
+    backlog.runReady(runner)
+    if (toEnd) {
+      backlog.run(runner, () => index < 0)
+      const deadline = run.pos.at + MAX_LAB_WAIT_MICROS
+      backlog.run(runner, isAwaited, deadline)
+      run.runTo(posAtEndOfInstant(deadline), isAwaited)
+    }
     const { pos } = run
     const timedOut = isAwaited()
-    if (timedOut) type(`${CTRL_C}${period.first + index}`)
-    const awaited = run.lines[index] ?? null
-    run.runTo(posAtEndOfInstant(at.at + MAX_LOOKAHEAD), () => run.isBusy())
-    const line = toEnd ? awaited : (run.lines[index] ?? null)
+    if (timedOut) type(`${CTRL_C}${period.first + index}`, false)
+    const awaited = run.line(index)
+    backlog.run(runner)
+    const recording = withInputs(this.finish(period, prefix, made, typed), backlog.unsimulated)
+    const hasCommandInputs = run.newInputs.length > made + taskInputs
+    return { recording, pos, line: toEnd ? awaited : run.line(index), timedOut, hasCommandInputs }
+  }
+
+  /** Goes to `at`, where the recording is `prefix`, and returns the period that is open there. */
+  private rewind(prefix: Recording, at: Pos): OpenPeriod | null {
+    this.adopt(prefix)
+    this.periods = this.periods.filter(({ reached }) => comparePos(reached, at) <= 0)
+    this.runTo(at)
+    return this.open()
+  }
+
+  /** Lets the running commands end, and returns `prefix` with the period's new inputs after the first `made`. */
+  private finish(
+    period: OpenPeriod,
+    prefix: Recording,
+    made: number,
+    typed: readonly TypedTerminalLine[],
+  ): Recording {
+    const { run } = period
+    run.runTo(posAtEndOfInstant(run.pos.at + MAX_LOOKAHEAD), () => run.isBusy())
     period.typedTo = typed.length
     this.syncPeriod(period)
     this.recording = { ...withInputs(prefix, run.newInputs.slice(made)), ...(typed.length > 0 && { typed }) }
-    return { recording: this.recording, pos, line, timedOut }
+    return this.recording
   }
 
   private get count(): number {
@@ -193,6 +243,13 @@ export class ConsoleTranscript {
     period.reached = run.pos
     if (run.isIdle()) period.run = null
   }
+}
+
+/** Makes `run` create new inputs from `at` on. Returns how many it had created before. */
+function goLive(run: TerminalSimulation, at: Pos): number {
+  run.goLive()
+  run.runTo({ at: at.at, seq: 0 })
+  return run.newInputs.length
 }
 
 function withInputs(recording: Recording, more: readonly RecordedInput[]): Recording {

@@ -4,7 +4,7 @@ import { eventsOfKind } from '../../../tests/support/play.ts'
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import { CTRL_C, CTRL_D, CTRL_Z } from '../../model/panels/console.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
-import { truncateRunAt } from '../actions/branching.ts'
+import { createBacklog, truncateRunAt } from '../actions/branching.ts'
 import { runConsoleLine } from '../actions/run-line.ts'
 import { SeekableRun } from '../run/seekable-run.ts'
 import { buildConsoleView, buildRequestLifecycle } from './console.ts'
@@ -23,7 +23,10 @@ function typeLines(texts: readonly string[], members: number): SeekableRun {
   })
   for (const [i, text] of texts.entries()) {
     const { prefix, pos } = truncateRunAt(run, at(i + 1))
-    const outcome = runConsoleLine(run, prefix, pos, text, { watch: true, typed: true })
+    const outcome = runConsoleLine(run, prefix, pos, createBacklog([], pos, {}), text, {
+      watch: true,
+      typed: true,
+    })
     if (!outcome.ok) throw new Error(outcome.error)
     run.fork(pos, outcome.value.recording ?? prefix)
   }

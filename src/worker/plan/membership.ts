@@ -1,6 +1,5 @@
 import { err, ok } from '../../base/result.ts'
-import { isMemberChange, type MembershipRequest } from '../../model/input/client-request.ts'
-import type { Input } from '../../model/input/input.ts'
+import type { MembershipRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { PlanGoal } from '../../model/steps/plan.ts'
@@ -10,7 +9,8 @@ import {
   nextMemberName,
 } from '../../model/recording/default-members.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
-import { IDLE_MS, type PlanResult, type Rehearsal } from './rehearsal.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { IDLE_MS, type PlanResult, Rehearsal, userRequest } from './rehearsal.ts'
 
 /** The time after which the user's client has given up on a request. */
 const REQUEST_LIMIT: SimMicros = 5_100_000
@@ -21,26 +21,36 @@ const WAIT_MS = 2000
 /** The real time of a wait that cannot prevent a rejection. It is too short to be seen as a wait. */
 const SKIP_MS = 100
 
-/** Plans `member add`, followed by the new member's start if etcd accepts it and `start` is set. */
+/**
+ * Plans `member add`, followed by the new member's start if etcd accepts it and `start` is set. `joining` are the members
+ * that earlier actions may still add.
+ */
 export function planAddMember(
   from: Rehearsal,
   { learner, start, restarts }: Extract<PlanGoal, { readonly kind: 'add-member' }>,
+  joining: readonly Name[] = [],
 ): PlanResult {
   awaitMemberChanges(from)
-  if (from.members.length >= MAX_PLAYGROUND_MEMBERS) return err({ why: 'member-limit' })
+  const missing = joining.filter((name) => from.sim.findMember(name) === undefined)
+  if (from.members.length + missing.length >= MAX_PLAYGROUND_MEMBERS) return err({ why: 'member-limit' })
   if (restarts !== undefined && from.act({ kind: 'restart', member: restarts })) {
     from.wait(3 * from.heartbeatMicros)
     from.play([0, IDLE_MS])
     from.endStep(null)
   }
-  const name = nextMemberName(from.sim.members.map((member) => member.name))
-  const taken = from.sim.members.flatMap(
+  const request = buildAddRequest(from, learner, joining)
+  const { rehearsal } = requestChange(from, request)
+  const input = { kind: 'start', member: request.name } as const
+  if (start && !rehearsal.act(input)) rehearsal.unsent = [input]
+  return ok(rehearsal)
+}
+
+function buildAddRequest({ sim }: Rehearsal, learner: boolean, joining: readonly Name[]) {
+  const name = nextMemberName([...new Set([...sim.members.map((member) => member.name), ...joining])])
+  const taken = sim.members.flatMap(
     ({ server }) => server?.membership.members.flatMap(({ peerURLs }) => peerURLs) ?? [],
   )
-  const peerURLs = [newMemberPeerUrl(name, taken)]
-  const { rehearsal } = requestChange(from, { verb: 'member-add', name, peerURLs, learner })
-  if (start) startIfAdded(rehearsal, name)
-  return ok(rehearsal)
+  return { verb: 'member-add', name, peerURLs: [newMemberPeerUrl(name, taken)], learner } as const
 }
 
 /**
@@ -50,6 +60,7 @@ export function planAddMember(
 export function planRemoveMember(
   from: Rehearsal,
   { member, replace = false }: Extract<PlanGoal, { readonly kind: 'remove-member' }>,
+  joining: readonly Name[] = [],
 ): PlanResult {
   awaitMemberChanges(from)
   const learner = from.sim.member(member).membershipStatus === 'learner'
@@ -57,35 +68,24 @@ export function planRemoveMember(
     verb: 'member-remove',
     id: from.sim.member(member).id,
   })
-  if (!replace || state !== 'ok') return ok(rehearsal)
+  if (!replace) return ok(rehearsal)
+  if (state !== 'ok') {
+    const request = buildAddRequest(rehearsal, learner, joining)
+    rehearsal.unsent = [
+      userRequest(request, contactMember(rehearsal)),
+      { kind: 'start', member: request.name },
+    ]
+    return ok(rehearsal)
+  }
   rehearsal.wait(rehearsal.heartbeatMicros)
   rehearsal.play()
   rehearsal.endStep(null)
-  return planAddMember(rehearsal, { kind: 'add-member', learner, start: true })
+  return planAddMember(rehearsal, { kind: 'add-member', learner, start: true }, joining)
 }
 
-/** Sends the requests that an interrupted membership change still owes, and starts the members that etcd has added. */
-export function finishMemberChanges(from: Rehearsal, followUps: readonly Input[]): Rehearsal {
-  let rehearsal = from
-  for (const input of followUps) {
-    if (input.kind === 'start') {
-      awaitMemberChanges(rehearsal)
-      startIfAdded(rehearsal, input.member)
-    } else if (input.kind === 'client' && isMemberChange(input.request)) {
-      awaitMemberChanges(rehearsal)
-      const last = rehearsal.requests.findLast(({ what }) => isMemberChange(what))
-      // A replacement is added only if the removal has succeeded.
-      if (last?.what.verb === 'member-remove' && last.state !== 'ok' && input.request.verb === 'member-add')
-        break
-      rehearsal = requestChange(rehearsal, input.request).rehearsal
-    }
-  }
-  return rehearsal
-}
-
-function startIfAdded(rehearsal: Rehearsal, member: Name): void {
-  if (rehearsal.members.some(({ name, unstarted }) => name === member && unstarted))
-    rehearsal.act({ kind: 'start', member })
+/** Returns the time at which `requestChange` would send a request. Does not change `sim`. */
+export function chooseSendTime(sim: Simulation, request: MembershipRequest): SimMicros {
+  return requestChange(new Rehearsal(sim), request).rehearsal.inputs[0]?.pos.at ?? sim.pos.at
 }
 
 /**

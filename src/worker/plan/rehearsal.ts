@@ -30,6 +30,8 @@ export const NOT_FOUND: PlanResult = err({ why: 'not-found' })
  */
 export class Rehearsal {
   inputs: readonly RecordedInput[] = []
+  /** Inputs that were left out because a request before them failed. A later action may still make it succeed. */
+  unsent: readonly Input[] = []
   steps: readonly Step[] = []
   /** The view of the steps that end from now on. */
   view: StepView | null = null
@@ -39,15 +41,19 @@ export class Rehearsal {
   private beats: readonly Beat[] = []
   private stepStart: number
 
-  /** Takes ownership of `sim`. */
-  constructor(readonly sim: Simulation) {
-    this.stepStart = sim.pos.at
+  /** Takes ownership of `sim`. The first step begins at `since`. */
+  constructor(
+    readonly sim: Simulation,
+    since: SimMicros = sim.pos.at,
+  ) {
+    this.stepStart = since
   }
 
   clone(): Rehearsal {
-    const { sim, inputs, steps, view, whatIf, beats, stepStart } = this
+    const { sim, inputs, unsent, steps, view, whatIf, beats, stepStart } = this
     return Object.assign(new Rehearsal(sim.clone()), {
       inputs,
+      unsent,
       steps,
       view,
       whatIf,
@@ -93,7 +99,7 @@ export class Rehearsal {
 
   /** Sends a request from the user's client, and returns a function that looks up its current state. */
   send(request: ClientRequest, to: Name): () => SimRequest | undefined {
-    const isSent = this.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
+    const isSent = this.act(userRequest(request, to))
     const number = isSent ? this.requests.at(-1)?.request : undefined
     return () => this.requests.find((one) => one.request === number)
   }
@@ -154,6 +160,10 @@ export class Rehearsal {
     const [from, to] = [posAtEndOfInstant(stepStart), posAtEndOfInstant(this.stepStart)]
     this.steps = [...this.steps, { recording: null, from, to, beats, caption, view, explains }]
   }
+}
+
+export function userRequest(request: ClientRequest, to: Name): Input {
+  return { kind: 'client', client: USER_CLIENT_NAME, request, to: [to] }
 }
 
 /** Returns the events of one kind so far, starting at the event with the ID `since`. */

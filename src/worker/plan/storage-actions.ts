@@ -4,15 +4,9 @@ import type { SimMicros } from '../../model/position.ts'
 import type { StorageAction } from '../../model/steps/plan.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
-import {
-  IDLE_MS,
-  NOT_FOUND,
-  type PlanResult,
-  type Rehearsal,
-  recordEvents,
-  type Script,
-} from './rehearsal.ts'
-import { BURST_MICROS, call, contactFor, gapAfter, obstacleOf, sampleWrite } from './writes.ts'
+import { IDLE_MS, type PlanResult, type Rehearsal, recordEvents, userRequest } from './rehearsal.ts'
+import { contactFor } from './contact.ts'
+import { BURST_MICROS, call, gapAfter, obstacleOf, sampleWrite } from './writes.ts'
 
 /** The time that an event's consequences get at the automatic pace, or its lead-in after fast-forwarding. */
 const MARGIN_MICROS: SimMicros = 60_000
@@ -21,30 +15,28 @@ const LARGE_VALUE_BYTES = 700
 /** etcd's shortest lease at the default election timeout, in seconds. */
 const LEASE_TTL = 2
 
-export const STORAGE_ACTIONS: Readonly<Record<StorageAction, Script>> = {
-  'write-ten': { attempt: writeTen },
+type PlanAction = (rehearsal: Rehearsal, member: Name) => PlanResult
+
+/** Unlike demos, these never repair the cluster. Without a quorum, their requests are sent and time out. */
+export const STORAGE_ACTIONS: Readonly<Record<StorageAction, PlanAction>> = {
+  'write-ten': writeTen,
   lease: inOpenedMember('revisions', showLease),
   'fill-page': inOpenedMember('db', fillPage),
   'torn-write': inOpenedMember('wal', showTornWrite),
 }
 
-/** Makes a script that needs the opened member to be running, and plays in one of its close-ups. */
-function inOpenedMember(focus: CloseUp, attempt: (rehearsal: Rehearsal, member: Name) => PlanResult): Script {
-  return {
-    attempt: (rehearsal, inside) => {
-      if (inside === null || rehearsal.sim.member(inside).status !== 'running') return NOT_FOUND
-      rehearsal.view = { inside, focus }
-      return attempt(rehearsal, inside)
-    },
+/** Makes an action play in one of the opened member's close-ups. */
+function inOpenedMember(focus: CloseUp, plan: PlanAction): PlanAction {
+  return (rehearsal, inside) => {
+    rehearsal.view = { inside, focus }
+    return plan(rehearsal, inside)
   }
 }
 
 /** Sends ten writes, whatever becomes of them, so that a member that is down falls behind. */
-function writeTen(rehearsal: Rehearsal, inside: Name | null): PlanResult {
+function writeTen(rehearsal: Rehearsal, member: Name): PlanResult {
   for (let i = 0; i < 10; i++) {
-    const contact = contactFor(rehearsal, inside)
-    if (contact === undefined) return NOT_FOUND
-    rehearsal.send(sampleWrite(rehearsal), contact)
+    rehearsal.send(sampleWrite(rehearsal), contactFor(rehearsal, member) ?? member)
     rehearsal.wait(gapAfter(i))
   }
   return end(rehearsal)
@@ -53,12 +45,13 @@ function writeTen(rehearsal: Rehearsal, inside: Name | null): PlanResult {
 /** Writes a key with a short lease, and fast-forwards to its expiry. */
 function showLease(rehearsal: Rehearsal, member: Name): PlanResult {
   const lease = (0x1000 + rehearsal.sim.requestCount).toString(16)
-  for (const request of [
-    { verb: 'lease-grant', ttl: LEASE_TTL, id: lease },
-    { verb: 'put', key: 'lock', value: 'you', lease },
-  ] as const) {
+  const put = { verb: 'put', key: 'lock', value: 'you', lease } as const
+  for (const request of [{ verb: 'lease-grant', ttl: LEASE_TTL, id: lease } as const, put]) {
     const done = call(rehearsal, member, request)
-    if (done?.state !== 'ok') return err(obstacleOf(done))
+    if (done?.state === 'ok') continue
+    if (done?.state === 'error') return err(obstacleOf(done))
+    if (request !== put) rehearsal.unsent = [userRequest(put, member)]
+    return end(rehearsal)
   }
   rehearsal.wait(2 * BURST_MICROS)
   rehearsal.play([2500, 5000])
@@ -67,7 +60,7 @@ function showLease(rehearsal: Rehearsal, member: Name): PlanResult {
     (event) => event.kind === 'lease-expired' && event.lease.endsWith(lease),
     LEASE_TTL * 1_000_000 + 4 * rehearsal.electionMicros,
   )
-  if (expired === null) return NOT_FOUND
+  if (expired === null) return end(rehearsal)
   rehearsal.play(3000, expired.at - MARGIN_MICROS)
   rehearsal.endStep({ kind: 'wait-expiry' })
   const revision = (): number | undefined => rehearsal.sim.member(member).server?.kv.rev
@@ -93,11 +86,11 @@ function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   )
   const last = (): SimRequest | undefined => sent.at(-1)?.()
   rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
-  if (last()?.state !== 'ok') return err(obstacleOf(last()))
+  if (last()?.state === 'error') return err(obstacleOf(last()))
   const replied = rehearsal.now
   rehearsal.waitUntil(() => find('leaf-split') !== undefined, rehearsal.electionMicros)
   const split = find('leaf-split')
-  if (split === undefined) return NOT_FOUND
+  if (split === undefined) return end(rehearsal)
   // The close-up has nothing to show while the writes replicate. A snapshot may commit them before the last reply.
   rehearsal.play([0, IDLE_MS], Math.min(replied, split.at - 1))
   return end(rehearsal)
@@ -105,13 +98,12 @@ function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
 
 /** Cuts `member`'s power halfway through the fsync of a write. */
 function showTornWrite(rehearsal: Rehearsal, member: Name): PlanResult {
-  const leader = rehearsal.sim.leader()?.name
-  if (leader === undefined) return NOT_FOUND
   rehearsal.act({ kind: 'torn-write', member })
   rehearsal.wait(MARGIN_MICROS / 10)
-  rehearsal.send(sampleWrite(rehearsal), leader)
+  rehearsal.send(sampleWrite(rehearsal), contactFor(rehearsal, null) ?? member)
   const hasCrashed = (): boolean => rehearsal.sim.member(member).status === 'down'
-  return rehearsal.waitUntil(hasCrashed, rehearsal.electionMicros) ? end(rehearsal) : NOT_FOUND
+  rehearsal.waitUntil(hasCrashed, rehearsal.electionMicros)
+  return end(rehearsal)
 }
 
 /** Ends an action with a step that plays up to now, with live narration. */

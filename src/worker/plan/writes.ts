@@ -3,6 +3,7 @@ import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { PlanObstacle } from '../../model/steps/plan.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
+import { contactFor } from './contact.ts'
 import type { Rehearsal } from './rehearsal.ts'
 
 /** The time between two writes of a burst. Pacing treats writes up to 100 ms apart as one burst. */
@@ -18,12 +19,6 @@ export function requireSmallLimits(
 ): PlanObstacle | null {
   const why = limits.find((limit) => config[limit] > MAX_LIMITS[limit])
   return why === undefined ? null : { why, limit: config[why] }
-}
-
-/** Returns the member that takes writes: `member` if it is a running voter, or else the leader or any running voter. */
-export function contactFor({ sim, voters }: Rehearsal, member: Name | null): Name | undefined {
-  const running = voters.filter(({ status }) => status === 'running').map(({ name }) => name)
-  return running.find((name) => name === member) ?? sim.leader()?.name ?? running[0]
 }
 
 /** Returns the pause after write `i` of a burst. The first two go together, so that playback follows neither in detail. */

@@ -20,7 +20,7 @@ const DEMOS: Readonly<Record<DemoId, DemoScript>> = {
 /** The time between a demo's held frame and the removal of its faults. */
 const CLEANUP_DELAY_MICROS: SimMicros = 1000
 
-/** Plans a demo from the state of `sim`, which it consumes. Deterministic. No membership change may owe follow-ups. */
+/** Plans a demo from the state of `sim`, which it consumes. Deterministic. Earlier actions must have finished. */
 export function planDemo(sim: Simulation, { id, isWhatIf, inside }: DemoGoal): PlanResult {
   const original = sim.clone()
   const from = new Rehearsal(sim)

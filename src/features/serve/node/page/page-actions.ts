@@ -16,7 +16,8 @@ import {
 } from '../../../../model/input/schema.ts'
 import { type RecordedInput, MAX_COMMAND_LENGTH } from '../../../../model/recording/recording.ts'
 import { parseTerminalLine } from '../../../../sim/script/terminal.ts'
-import { planGoal } from '../../../../worker/plan/planner.ts'
+import { isRedundantGoal, isRedundantInput } from '../../../../worker/actions/redundancy.ts'
+import { planGoal, validateGoal } from '../../../../worker/plan/planner.ts'
 import type {
   ActionOutcome,
   LineOutput,
@@ -123,6 +124,7 @@ export class PageActions {
     const input = parseRecordedInput(value, 'input', members)
     if (!input.ok) return failure(input.error)
     if (namesRemoteClient(input.value)) return failure('the page cannot act for a remote client')
+    if (isRedundantInput(sim, input.value)) return ok({})
     // Unlike the sentence from `apply`, this error can be translated.
     const rejection = sim.validate(input.value)
     if (rejection !== null) return err(rejection)
@@ -142,8 +144,9 @@ export class PageActions {
   private plan(goal: LivePlanGoal) {
     const { sim } = this.cluster
     if (this.runningPlans >= MAX_RUNNING_ACTIONS) return failure(BUSY)
-    if ('member' in goal && !sim.members.some(({ name }) => name === goal.member))
-      return err({ why: 'no-member', member: goal.member } as const)
+    const error = validateGoal(sim, goal)
+    if (error !== null) return err(error)
+    if (isRedundantGoal(sim, goal)) return ok({})
     const plan = planGoal(sim.clone(), goal)
     if (!plan.ok) return ok({ obstacle: plan.error })
     this.runningPlans++
