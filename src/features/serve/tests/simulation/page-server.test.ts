@@ -108,7 +108,7 @@ describe('actions', () => {
     for (const input of [
       { kind: 'crash', member: 'n9' },
       { kind: 'crash', member: 'n1', extra: true },
-      { kind: 'restart', member: 'n1' },
+      { kind: 'wipe', member: 'n1' },
       { ...put, client: '@test' },
       { kind: 'interrupt', client: '@test', request: 1 },
       null,
@@ -116,6 +116,7 @@ describe('actions', () => {
       expect(await act(input), JSON.stringify(input)).toMatchObject({ ok: false })
     const line = { kind: 'line', line: 0, text: 'as @test etcdctl put a 1' }
     expect(await page.request(line)).toMatchObject({ ok: false })
+    expect(await act({ kind: 'restart', member: 'n1' })).toMatchObject({ ok: true })
     expect(await act({ kind: 'crash', member: 'n1' })).toMatchObject({ ok: true })
     await until(() => page.inputs().length > 0)
     expect(page.inputs().map(({ input }) => input)).toEqual([{ kind: 'crash', member: 'n1' }])
