@@ -42,10 +42,12 @@ export class Playhead {
   private userTempo = 1
   /** A temporary factor on the automatic pace, to reach an awaited position sooner. */
   boost = 1
+  /** Another such factor, for the idle time before an unfinished action goes on. */
+  waitBoost = 1
 
   /** The combined factor on the automatic pace. */
   get tempo(): number {
-    return this.userTempo * this.boost
+    return this.userTempo * this.boost * this.waitBoost
   }
 
   /** See `PlayheadClock.restedAt`. */

@@ -39,6 +39,7 @@ const CORE_LOADERS: ChunkLoaders = {
   checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
   dirs: async () => (await import('../etcd/datadir/parse-data-dirs.ts')).validateDataDirs,
   panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanel,
+  'forecast-line': async () => (await import('./actions/run-line.ts')).handleForecastLine,
   'open-files': async () => (await import('./open-files.ts')).handleOpenFiles,
   'play-story': async () => (await import('./story/story-queries.ts')).handlePlayStory,
   'grade-run': async () => (await import('./story/story-queries.ts')).handleGradeRun,

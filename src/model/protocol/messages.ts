@@ -6,7 +6,7 @@ import type { UserError } from '../errors/user-error.ts'
 import type { PlaybackStepUnit } from '../events/event-display.ts'
 import type { TraceEvent } from '../events/trace.ts'
 import type { EventLogEntry, TimelineMarker } from '../frames/event-log.ts'
-import type { WorkerQueries } from './queries.ts'
+import type { LineForecast, WorkerQueries } from './queries.ts'
 import type { PlanGoal, PlanOutcome } from '../steps/plan.ts'
 import type {
   ClientRequestView,
@@ -138,14 +138,7 @@ export interface RunCommands {
       /** Whether the line runs exactly at `at` instead of waiting its turn, as an exercise's `after` line must. */
       isScheduled?: boolean
     }
-    response: {
-      stdout: string
-      stderr: string
-      exit: number
-      endedAt: Pos
-      /** The position by which playback has shown the end of the command. */
-      seenAt: Pos
-    }
+    response: LineForecast & { endedAt: Pos }
   }
   /**
    * Undoes the last action and restores any inputs that it displaced, or undoes the input with index `input` and

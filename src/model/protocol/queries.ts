@@ -13,12 +13,26 @@ import type { ClusterConfig } from '../recording/config.ts'
 export interface WorkerQueries {
   /** Builds a panel's view of the run at position `at`. */
   panel: { request: { at: Pos; query: PanelQuery }; response: PanelResponse }
+  /**
+   * Forecasts a recorded script line again, after a later action. `occurrence` counts from 0 among the script lines with the same
+   * text. The response is null if the run no longer has that line.
+   */
+  'forecast-line': { request: { line: string; occurrence: number }; response: LineForecast | null }
   /** Builds a cluster from real files. They may be malicious, so the page sends this to a worker of its own. */
   'open-files': { request: { files: readonly UserFile[] }; response: OpenFilesResponse }
 }
 
 /** A query of one of the kinds `K`. */
 export type WorkerQuery<K extends keyof WorkerQueries = keyof WorkerQueries> = RequestOf<WorkerQueries, K>
+
+/** The output that a line of script will have. */
+export interface LineForecast {
+  readonly stdout: string
+  readonly stderr: string
+  readonly exit: number
+  /** The position by which playback has shown the end of the command. */
+  readonly seenAt: Pos
+}
 
 /** A file that the user chose or dropped. */
 export interface UserFile {

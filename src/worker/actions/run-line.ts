@@ -10,6 +10,7 @@ import { ConsoleTranscript, type ConsoleContinueResult } from '../console/consol
 import type { LineTask } from '../../model/protocol/messages.ts'
 import type { Backlog } from './backlog.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
+import type { QueryHandler } from '../query-handler.ts'
 
 export interface CommandLineOutcome {
   /** The recording with the line's effects, or null if it had none on the run. */
@@ -104,6 +105,18 @@ export function runConsoleLine(
     endedAt: pos,
     seenAt: seenAt ?? posAtEndOfInstant(start.at + MAX_LAB_WAIT_MICROS),
   })
+}
+
+export const handleForecastLine: QueryHandler<'forecast-line'> = ({ line: text, occurrence }, run) => {
+  const isSame = (one: { readonly text: string; readonly apart?: boolean }): boolean =>
+    one.apart === true && one.text === text
+  const typed = run?.recording.typed?.filter(isSame)[occurrence]
+  if (run === null || typed === undefined) return ok(null)
+  const deadline = posAtEndOfInstant(typed.pos.at + MAX_LAB_WAIT_MICROS)
+  const line = ConsoleTranscript.of(run).linesUpTo(deadline).filter(isSame)[occurrence]
+  if (line === undefined) return ok(null)
+  const seenAt = endOfWatch(typed.pos, line)
+  return ok({ ...outputOf(line, seenAt === null), seenAt: seenAt ?? deadline })
 }
 
 /** Returns whether a line starts a member or changes the membership. With `&`, the user asks for concurrent changes. */

@@ -53,3 +53,35 @@ test.each<[string, (session: Session) => unknown]>([
   const patient = await stepBackAnd((session) => stepBack(session).then(() => next(session)))
   expect([quick.currentPos(), quick.recording()]).toEqual([patient.currentPos(), patient.recording()])
 })
+
+async function openPlayground(play: boolean) {
+  const driver = await driveSession({ play })
+  onTestFinished(() => driver.session.dispose())
+  return driver
+}
+
+test('watched lines that overlap each get their own output, and the run pauses after the last', async () => {
+  const { session, playUntil } = await openPlayground(false)
+  const outputs = Promise.all(['etcdctl put a 1', 'etcdctl get a'].map((line) => session.runLine(line, true)))
+  await playUntil(() => !session.clock().isAdvancing)
+  expect((await outputs).map(({ stdout }) => stdout)).toEqual(['OK\n', 'a\n1\n'])
+})
+
+test('a watched line reports what a later fault has made of it, and a later Play outlasts it', async () => {
+  const { session, playUntil } = await openPlayground(false)
+  let exit: number | undefined
+  void session.runLine('etcdctl put a 1', true).then((output) => (exit = output.exit))
+  for (const member of ['n3', 'n4', 'n5']) void session.act({ kind: 'crash', member })
+  session.play(2)
+  await playUntil(() => exit !== undefined)
+  expect([exit, session.clock().isAdvancing]).toEqual([1, true])
+})
+
+test('the wait of an action is still skipped after a later action', async () => {
+  const { session, playUntil } = await openPlayground(true)
+  // The second member has to wait until the first has been connected for five seconds.
+  await Promise.all([session.addMember(), session.addMember(), session.writeSample()])
+  expect(await playUntil(() => session.store.getState().moment?.world.members.length === 7)).toBeLessThan(
+    30_000,
+  )
+})

@@ -6,6 +6,7 @@ import type { Name } from '../../../model/name.ts'
 import type { PlayheadTime } from '../../../model/playhead-time.ts'
 import type { Pos } from '../../../model/position.ts'
 import type { JumpToEventKind, RequestSpan, UndoPoint } from '../../../model/protocol/messages.ts'
+import type { LineForecast } from '../../../model/protocol/queries.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import type { DemoGoal, PlanGoal } from '../../../model/steps/plan.ts'
@@ -168,11 +169,7 @@ export const COMMAND_EFFECTS: Readonly<
 /** The origin of a command: the page's controls, a script that calls the public API, or the page's own code. */
 export type Sender = 'reader' | 'host' | 'page'
 
-export interface LineOutput {
-  readonly stdout: string
-  readonly stderr: string
-  readonly exit: number
-}
+export type LineOutput = Omit<LineForecast, 'seenAt'>
 
 export interface CommandOutcome {
   /** The notice that the command has posted, such as its error. */

@@ -37,12 +37,15 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
       line: text,
       watch,
       typed,
+      isScheduled: at !== undefined,
     })
     if (!response.ok) return { outputs: [Promise.resolve(toFailedOutput(response.error))] }
     dismissInvitation()
     const { stdout, stderr, exit } = response.value
     return {
-      outputs: [watch && isAwaited ? watchLine(response.value) : Promise.resolve({ stdout, stderr, exit })],
+      outputs: [
+        watch && isAwaited ? watchLine(text, response.value) : Promise.resolve({ stdout, stderr, exit }),
+      ],
     }
   }
   return {

@@ -36,6 +36,9 @@ const TASK_TEMPOS: Partial<Record<PlaybackPace['reason'], number>> = {
 }
 const DEFAULT_TASK_TEMPO = 2
 
+/** The factor on the idle pace while an action waits for its turn, until `leadMicros` before it goes on. */
+const WAIT = { tempo: 15, leadMicros: 300_000 }
+
 /** The limits within which the step player lets the playhead move. */
 export interface PlaybackDirection {
   /** The time at which the playhead stops. */
@@ -263,9 +266,20 @@ export class FramePlayer {
   private updatePacing(): void {
     const { run, view } = this.store.getState()
     this.head.updatePacing(run.segments, this.holds())
+    this.head.waitBoost = this.isWaitingForAction() ? WAIT.tempo : 1
     // Inside a member, the holds are the motions to watch.
     if (this.isTask && view.inside === null)
       this.head.setTempo(TASK_TEMPOS[this.runningPace().reason] ?? DEFAULT_TASK_TEMPO)
+  }
+
+  /** Returns whether free play shows only heartbeats until an unfinished action goes on. Its own steps would skip that, but a later action ends them. */
+  private isWaitingForAction(): boolean {
+    if (this.direction !== null || this.head.boost !== 1 || this.runningPace().reason !== 'idle') return false
+    const now = this.head.micros()
+    let next = Infinity
+    for (const { pos, tasks = [] } of this.store.getState().run.userActions)
+      for (const task of tasks) if (pos.at <= now && task.pos.at > now) next = Math.min(next, task.pos.at)
+    return next < Infinity && next - now > WAIT.leadMicros
   }
 
   private holds(): HoldKinds {
