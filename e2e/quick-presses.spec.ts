@@ -63,7 +63,9 @@ for (const [row, [name, view, inputs]] of ACTIONS.entries())
           // The rest depended on a membership change that has failed.
           expect(sent).toEqual(inputs.slice(0, Math.max(1, sent.length)).toSorted())
           await page.evaluate('etcdscope.act("wait 5.1s")')
-          await expect(page.locator('main')).toContainText(/timed out|failed|rejected|unhealthy/)
+          await expect(page.locator('main')).toContainText(
+            /member (add|remove) n\d.{0,20}(outcome unknown|no reply|timed out|unhealthy)/,
+          )
         }
         await page.keyboard.press('Escape')
         await page.evaluate(`etcdscope.show({ view: '${view}' }), etcdscope.undo(), etcdscope.undo()`)

@@ -20,7 +20,14 @@ const FRAME_MS = 40
 const TIMEOUT_MS = 100_000
 
 const START = posAtEndOfInstant(2_000_000)
-const createRun = (seed: number) => createTestRecording([], 3, seed, { workload: 0 })
+/** Heartbeats are most of the cost of a run, so these clusters send few, and elect a leader on request. */
+const createRun = (seed: number) =>
+  createTestRecording(
+    [{ pos: { at: 100_000, seq: 0 }, input: { kind: 'campaign', member: 'n1' } }],
+    3,
+    seed,
+    { workload: 0, heartbeatMs: 1000, electionMs: 5000 },
+  )
 /** The worker crashes when it is asked to write this key. */
 const FATAL_KEY = 'fatal'
 
@@ -28,6 +35,9 @@ const STORY = compressTextForUrl(`# Three steps
 
 ~~~lab
 set members=3
+set heartbeatMs=1000
+set electionMs=5000
+campaign n1
 wait until leader
 ~~~
 
@@ -72,7 +82,7 @@ const ADDITIVE = {
   play: (s) => s.play(),
   pause: (s) => s.pause(),
   toggle: (s) => s.toggle(),
-  chooseSpeed: (s, n) => s.chooseSpeed(pick(n, 'auto', 1, 5)),
+  chooseSpeed: (s, n) => s.chooseSpeed(pick<'auto' | number>(n, 'auto', 1, 5)),
   stepForward: (s, n) => s.step(1, pick(n, 'event', 'message')),
   lookInside: (s, n) => s.lookInside(pickMember(n), pick(n, 'wal', 'revisions', 'db', null)),
   switchView: (s, n) => s.switchView(pick(n, 'cluster', 'logs')),
@@ -143,6 +153,9 @@ function openSession(scheduler?: fc.Scheduler): Session {
 
 function observe(session: Session) {
   const { status, view, run, playback } = session.store.getState()
+  // Two runs that break in the same way would still be equal.
+  if (status.kind === 'halted') expect(status.message).toContain(FATAL_KEY)
+  expect(session.story.getSnapshot().context.problem ?? 'worker').toMatch(/worker|simulation/i)
   return {
     recording: session.recording(),
     actions: run.userActions,
