@@ -137,6 +137,8 @@ export interface RunCommands {
       typed?: boolean
       /** Whether the line runs exactly at `at` instead of waiting its turn, as an exercise's `after` line must. */
       isScheduled?: boolean
+      /** The end of a `wait` line that is still playing. It is not in the recording, but a script line waits for it too. */
+      notBefore?: SimMicros
     }
     response: LineForecast & { endedAt: Pos }
   }

@@ -25,11 +25,14 @@ export interface WorkerQueries {
 /** A query of one of the kinds `K`. */
 export type WorkerQuery<K extends keyof WorkerQueries = keyof WorkerQueries> = RequestOf<WorkerQueries, K>
 
-/** The output that a line of script will have. */
-export interface LineForecast {
+export interface LineOutput {
   readonly stdout: string
   readonly stderr: string
   readonly exit: number
+}
+
+/** The output that a line of script will have. */
+export interface LineForecast extends LineOutput {
   /** The position by which playback has shown the end of the command. */
   readonly seenAt: Pos
 }

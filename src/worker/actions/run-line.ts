@@ -4,7 +4,13 @@ import { MAX_LAB_WAIT_MICROS } from '../../sim/script/lab-line-executor.ts'
 import { parseTerminalLine, type TerminalLine } from '../../sim/script/terminal.ts'
 import type { Input } from '../../model/input/input.ts'
 import { type LabScriptAction, parseLabLine } from '../../story/script/lab-script.ts'
-import { comparePos, posAtEndOfInstant, type Pos, formatSimTime } from '../../model/position.ts'
+import {
+  comparePos,
+  posAtEndOfInstant,
+  type Pos,
+  type SimMicros,
+  formatSimTime,
+} from '../../model/position.ts'
 import { type Recording, MAX_COMMAND_LENGTH } from '../../model/recording/recording.ts'
 import { ConsoleTranscript, type ConsoleContinueResult } from '../console/console-timeline.ts'
 import type { LineTask } from '../../model/protocol/messages.ts'
@@ -35,6 +41,8 @@ export interface RunConsoleLineOptions {
   readonly watch: boolean
   readonly typed?: boolean
   readonly isScheduled?: boolean
+  /** The earliest time for a script line that waits its turn. */
+  readonly notBefore?: SimMicros
 }
 
 /**
@@ -82,10 +90,12 @@ export function runConsoleLine(
   const { action } = parsed.value
   if (action.kind === 'nothing')
     return ok({ ...outputOf(null, false), recording: null, waiting: [], endedAt: at, seenAt: at })
+  const waitsItsTurn = !isScheduled && (watch ? !isFault(action) : action.kind === 'etcdctl')
   const task: LineTask = {
     ...timing,
     line: text,
-    queue: watch && !isScheduled && !isFault(action) ? 'script' : null,
+    queue: waitsItsTurn ? 'script' : null,
+    notBefore: waitsItsTurn ? (options.notBefore ?? 0) : 0,
     isMembership: !isScheduled && isMembershipLine(action),
   }
   backlog.add([task])

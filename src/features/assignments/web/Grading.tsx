@@ -277,8 +277,9 @@ export function GradingStrip() {
   const done = shown === null ? [] : actionsOf(shown).map((one) => t('actionAt', one))
   const watch = async ({ attempt: { run }, grade }: GradedSubmission): Promise<void> => {
     if (!run.ok || run.value === null || !grade.ok) return
-    await session.load(run.value.recording, grade.value.begins)
+    const loaded = session.load(run.value.recording, grade.value.begins)
     session.play(1)
+    await loaded
   }
   const actions =
     [...done.slice(0, MAX_LISTED_ACTIONS), ...(done.length > MAX_LISTED_ACTIONS ? ['…'] : [])].join(', ') ||

@@ -155,8 +155,9 @@ export function ReceivedAssignmentPanel() {
       at: posAtEndOfInstant(session.playhead()),
       ends: until,
     })
-    await session.load(run, story?.task?.begins ?? null)
+    const loaded = session.load(run, story?.task?.begins ?? null)
     session.play(1)
+    await loaded
   }
   const solutions = [
     ...(summary === null ? [] : [{ name: resumes ? (author ?? t('thisRun')) : t('mine'), summary }]),

@@ -38,6 +38,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   private readonly socket: LiveSocket
   private readonly follower: LiveFollower
   private readonly console = new LiveConsole()
+  private lastScriptOutput: Promise<unknown> | null = null
   private hasClient = false
   private start: Recording | null = null
   /** The extensions that wait for the worker to start, or null once it has. */
@@ -89,7 +90,6 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   }
 
   async perform(request: WorkerRequest<LiveActionKind>): Promise<WorkerResult<LiveActionKind>> {
-    if (request.kind === 'run-line') return this.runLines(request)
     if (request.kind === 'act') {
       let pos = request.at
       for (const input of request.inputs) {
@@ -147,28 +147,27 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
     return outcome
   }
 
-  /** Runs console input, whose output goes to the console, or a script's line, whose output is the response. */
-  private async runLines({
-    line: lines,
-    at,
-    typed = false,
-  }: WorkerRequest<'run-line'>): Promise<WorkerResult<'run-line'>> {
-    let output = { stdout: '', stderr: '', exit: 0 }
+  /** Runs console input, whose output goes to the console, or a script's line, which waits for the one before. */
+  async runLines(lines: string, typed: boolean): ReturnType<LiveRunSource['runLines']> {
+    let output = Promise.resolve({ stdout: '', stderr: '', exit: 0 })
     for (const text of lines.split('\n')) {
       if (text.startsWith(CTRL_C)) {
         const line = text === CTRL_C ? this.console.newestRunning() : Number(text.slice(1))
         if (line !== undefined) await this.socket.request({ kind: 'interrupt', line })
       } else if (![CTRL_D, CTRL_Z, ''].includes(text.trim())) {
-        const { line, ended } = this.console.add(text, at)
+        if (!typed) await this.lastScriptOutput
+        const { line, ended } = this.console.add(text, this.session.currentPos())
         const outcome = await this.apply({ kind: 'line', line, text })
         if (!outcome.ok) this.console.fail(formatUserError(outcome.error), [line])
-        if (typed) continue
-        const { stdout, stderr, exit } = await ended
-        output = { stdout, stderr, exit: exit ?? 0 }
+        if (!typed)
+          output = this.lastScriptOutput = ended.then(({ stdout, stderr, exit }) => ({
+            stdout,
+            stderr,
+            exit: exit ?? 0,
+          }))
       }
     }
-    const pos = this.session.currentPos()
-    return ok({ ...output, endedAt: pos, seenAt: pos })
+    return { outputs: [output] }
   }
 
   private get texts() {

@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { driveSession } from '../../../../tests/support/session-driver.ts'
+import { createStaticSession } from '../../../../tests/support/static-session.tsx'
+import { until } from '../../../../tests/support/until.ts'
 import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
 import type { Session } from '../session.ts'
 
@@ -84,4 +86,33 @@ test('the wait of an action is still skipped after a later action', async () => 
   expect(await playUntil(() => session.store.getState().moment?.world.members.length === 7)).toBeLessThan(
     30_000,
   )
+})
+
+test('a script line waits for a `wait` that is still playing', async () => {
+  const { session, playUntil } = await openPlayground(false)
+  session.chooseSpeed(2)
+  const lines = ['crash leader', 'wait until leader', 'etcdctl put a 1']
+  const outputs = Promise.all(lines.map((line) => session.runLine(line, true)))
+  await playUntil(() => !session.clock().isAdvancing)
+  expect((await outputs).map(({ exit }) => exit)).toEqual([0, 0, 0])
+})
+
+test('a second press of Send or of a story’s Close does nothing', async () => {
+  const { session } = await openPlayground(false)
+  session.updateForm({ key: 'a' })
+  session.openStory({ kind: 'scene', id: 'single-server' })
+  session.closeStory()
+  session.closeStory()
+  await Promise.all([session.sendForm(), session.sendForm()])
+  const { route, run } = session.store.getState()
+  expect([route.page, run.userActions.length]).toEqual(['playground', 1])
+})
+
+test('pages change even if the worker never starts', async () => {
+  const session = createStaticSession()
+  session.openStory({ kind: 'scene', id: 'single-server' })
+  session.closeStory()
+  session.navigate({ page: 'teach' })
+  await until(() => session.store.getState().route.page === 'teach')
+  expect(session.story.getSnapshot().value).toBe('closed')
 })

@@ -6,7 +6,7 @@ import type { Name } from '../../../model/name.ts'
 import type { PlayheadTime } from '../../../model/playhead-time.ts'
 import type { Pos } from '../../../model/position.ts'
 import type { JumpToEventKind, RequestSpan, UndoPoint } from '../../../model/protocol/messages.ts'
-import type { LineForecast } from '../../../model/protocol/queries.ts'
+import type { LineOutput } from '../../../model/protocol/queries.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import type { DemoGoal, PlanGoal } from '../../../model/steps/plan.ts'
@@ -131,6 +131,7 @@ export const COMMAND_EFFECTS: Readonly<
   seek: 'move',
   seekLandmark: 'move',
   pickRequest: 'move',
+  scrubStart: 'move',
   scrub: 'move',
   scrubBy: 'move',
   moveLive: 'move',
@@ -139,7 +140,6 @@ export const COMMAND_EFFECTS: Readonly<
   pause: 'setting',
   toggle: 'setting',
   chooseSpeed: 'setting',
-  scrubStart: 'setting',
   scrubEnd: 'setting',
   lookInside: 'setting',
   switchView: 'setting',
@@ -168,8 +168,6 @@ export const COMMAND_EFFECTS: Readonly<
 
 /** The origin of a command: the page's controls, a script that calls the public API, or the page's own code. */
 export type Sender = 'reader' | 'host' | 'page'
-
-export type LineOutput = Omit<LineForecast, 'seenAt'>
 
 export interface CommandOutcome {
   /** The notice that the command has posted, such as its error. */

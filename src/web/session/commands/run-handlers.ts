@@ -4,19 +4,22 @@ import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
 import { type Pos, posAtEndOfInstant } from '../../../model/position.ts'
 import type { Input } from '../../../model/input/input.ts'
+import type { LineOutput } from '../../../model/protocol/queries.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import type { AppState, ClientFormFields } from '../store/app-state.ts'
 import { chooseContact, nextSampleWrite } from '../sample-write.ts'
 import type { FirstRun, SessionParts } from '../session-parts.ts'
 import { canPartition, createPartitionFault, findFaultTarget } from '../fault-inputs.ts'
-import type { Command, CommandHandlers, LineOutput } from './command.ts'
-import { createLineWatcher } from './watched-lines.ts'
+import type { Command, CommandHandlers } from './command.ts'
+import { WatchedLines } from './watched-lines.ts'
+import { selectPlaybackMode } from '../modes/modes.ts'
 
 /** Creates the handlers of the commands that change the run. They report errors as a notice. */
 export function createRunHandlers(parts: SessionParts, first: FirstRun) {
   const { store, frames, run, modes, notices } = parts
-  const watchLine = createLineWatcher(parts)
+  const watchedLines = new WatchedLines(parts)
+  let sentForm: ClientFormFields | null = null
   /** Hides the invitation to act once the user has done so. */
   const dismissInvitation = (): void => {
     if (store.getState().view.showsFirstActionHint)
@@ -28,6 +31,8 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
     dismissInvitation()
   }
   const runLine = async ({ text, typed, at, watch: wantsWatch }: Omit<Command<'runLine'>, 'type'>) => {
+    if (run.source !== null) return run.source.runLines(text, typed).finally(dismissInvitation)
+    const { version } = store.getState().run
     const isAwaited = !typed && at === undefined
     // A hidden tab plays nothing, so its caller would wait forever.
     const watch = wantsWatch && !(isAwaited && typeof document !== 'undefined' && document.hidden)
@@ -38,15 +43,16 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
       watch,
       typed,
       isScheduled: at !== undefined,
+      notBefore: watchedLines.waitsUntil,
     })
     if (!response.ok) return { outputs: [Promise.resolve(toFailedOutput(response.error))] }
     dismissInvitation()
+    if (typed && selectPlaybackMode(modes.getSnapshot()) !== 'playing')
+      modes.send({ type: 'PLAY', onlyFor: 'console' })
+    if (watch && isAwaited)
+      return { outputs: [watchedLines.watch(text, response.value, store.getState().run.version !== version)] }
     const { stdout, stderr, exit } = response.value
-    return {
-      outputs: [
-        watch && isAwaited ? watchLine(text, response.value) : Promise.resolve({ stdout, stderr, exit }),
-      ],
-    }
+    return { outputs: [Promise.resolve({ stdout, stderr, exit })] }
   }
   return {
     act: ({ inputs }) => act(...inputs),
@@ -64,8 +70,11 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
       await act(createPartitionFault(world, [target.name]))
     },
     sendForm: ({ form }) => {
+      // The form was submitted twice before it had been cleared.
+      if (form === sentForm) return
       const input = formToInput(form, store.getState().moment?.world)
       if (!input.ok) return notices.showError(input.error)
+      sentForm = form
       // Clear the form for the next request, unless the user is already typing it. The sent one appears in the request list.
       if (store.getState().view.clientForm === form) {
         modes.send({ type: 'CLOSE_FORM' })

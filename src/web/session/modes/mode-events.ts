@@ -2,8 +2,8 @@ import { assign, setup } from 'xstate'
 
 /** Events of the modes state machine. See the diagram in `docs/modes.md`. */
 export type UiModeEvent =
-  /** `isTemporary` plays a paused run only to show a line of script. */
-  | { readonly type: 'PLAY'; readonly isTemporary?: true }
+  /** With `onlyFor`, a paused run plays only until those lines have ended. */
+  | { readonly type: 'PLAY'; readonly onlyFor?: 'console' | 'script' }
   | { readonly type: 'PAUSE' }
   /** The user starts or stops dragging the playhead. */
   | { readonly type: 'SCRUB_START' | 'SCRUB_END' }
@@ -23,8 +23,8 @@ export type UiModeEvent =
 
 interface UiModesMachineContext {
   readonly holds: number
-  /** Whether the last `PLAY` was temporary. */
-  readonly isPlayTemporary: boolean
+  /** The `onlyFor` of the last `PLAY`. */
+  readonly playsOnlyFor: 'console' | 'script' | null
 }
 
 /** Type-only placeholder for XState. */
@@ -42,7 +42,7 @@ export const uiModesMachineSetup = setup({
     addReader: assign({ holds: ({ context }) => context.holds + 1 }),
     dropReader: assign({ holds: ({ context }) => context.holds - 1 }),
     recordPlay: assign({
-      isPlayTemporary: ({ event }) => event.type === 'PLAY' && event.isTemporary === true,
+      playsOnlyFor: ({ event }) => (event.type === 'PLAY' ? (event.onlyFor ?? null) : null),
     }),
   },
 })

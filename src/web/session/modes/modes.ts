@@ -77,7 +77,7 @@ const playbackStateNode = uiModesMachineSetup.createStateConfig({
 export const uiModesMachine = uiModesMachineSetup.createMachine({
   id: 'modes',
   type: 'parallel',
-  context: { holds: 0, isPlayTemporary: false },
+  context: { holds: 0, playsOnlyFor: null },
   states: {
     playback: playbackStateNode,
     form: clientFormStateNode,

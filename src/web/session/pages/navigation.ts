@@ -48,6 +48,8 @@ export function createPageNavigator(
     const wasPlaying = selectPlaybackMode(modes.getSnapshot()) === 'playing'
     return async () => {
       modes.send({ type: wasPlaying ? 'PLAY' : 'PAUSE' })
+      // A run that has yet to load cannot have been replaced.
+      if (store.getState().run.recording === null) return
       if (recording === null) await manager.load(first.recording, first.at, { undo: first.undo ?? [] })
       else await manager.load(recording, at, { undo: userActions })
     }
@@ -130,6 +132,7 @@ export function createPageNavigator(
       showPage(route)
     },
     closeStory: async ({ to }) => {
+      if (store.getState().route.page !== 'story' && story.getSnapshot().matches('closed')) return
       // Other embeds have no page to return to.
       if (store.getState().view.embed !== null && storyParent() === undefined)
         return navigate(PLAYGROUND_ROUTE)

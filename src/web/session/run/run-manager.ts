@@ -10,6 +10,7 @@ import type {
   SeekTarget,
   WorkerCrash,
 } from '../../../model/protocol/messages.ts'
+import type { LineOutput } from '../../../model/protocol/queries.ts'
 import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
@@ -28,7 +29,7 @@ export interface LoadRecordingOptions {
 }
 
 /** The requests that a live run's source applies at its own present, whatever their position says. */
-export type LiveActionKind = 'act' | 'plan' | 'run-line'
+export type LiveActionKind = 'act' | 'plan'
 
 /**
  * A move with which the page keeps up with a live run. `go-live` starts following at the present, `jump` returns there after
@@ -42,6 +43,8 @@ export type LiveMove = 'go-live' | 'jump' | 'refresh'
  */
 export interface LiveRunSource {
   perform(request: WorkerRequest<LiveActionKind>): Promise<WorkerResult<LiveActionKind>>
+  /** Resolves once the lines have started. They end in real time, which must not hold up other commands. */
+  runLines(lines: string, typed: boolean): Promise<{ readonly outputs: readonly Promise<LineOutput>[] }>
   /** Handles the `moveLive` command. */
   move(move: LiveMove): Promise<void>
   /** Returns the console's lines, which are not part of a live run's recording. */
@@ -117,7 +120,7 @@ export class WorkerRunManager {
   request<R extends WorkerRequest<keyof RunCommands>>(request: R): Promise<WorkerResult<R['kind']>> {
     const { source } = this
     const action: WorkerRequest<keyof RunCommands> = request
-    return source !== null && (action.kind === 'act' || action.kind === 'plan' || action.kind === 'run-line')
+    return source !== null && (action.kind === 'act' || action.kind === 'plan')
       ? source.perform(action)
       : this.requestDrawable(request)
   }

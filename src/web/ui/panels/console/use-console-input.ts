@@ -1,14 +1,12 @@
-import { useCallback, useEffect, useRef } from 'react'
+import { useCallback, useEffect } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
-import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { SimMicros } from '../../../../model/position.ts'
 import type { PanelQueryResult } from '../use-panel-query.ts'
 import { ok, err, type Result } from '../../../../base/result.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
 import { applyKeyValueSetting, validateClusterConfig } from '../../../../model/recording/settings.ts'
-import { listPendingCommands } from '../../../session/commands/command-machine.ts'
 
 /**
  * Simulated time for which a command plays at normal auto speed, so that a put can be watched. After that, playback
@@ -30,25 +28,23 @@ export function useSubmitConsoleInput(
 ): (text: string) => void {
   const t = useT('consolePanel')
   const session = useSession()
-  /** Epoch of the run after the last command, if that command was entered while paused. Otherwise null. */
-  const pauseAfterEpoch = useRef<number | null>(null)
 
   useEffect(() => {
-    const subscription = session.modes.subscribe((now) => {
-      // A manual pause cancels the pending automatic one.
-      if (selectPlaybackMode(now) !== 'playing') pauseAfterEpoch.current = null
-    })
-    return () => subscription.unsubscribe()
-  }, [session])
-  useEffect(() => {
     if (response === null || typeof response === 'string') return
-    const isIdle = response.view.console.lines.every(({ state }) => state === 'ended' || state === 'reads')
-    // Ignore responses from an earlier epoch, which do not include the new command.
-    if (!isIdle || pauseAfterEpoch.current === null || response.epoch < pauseAfterEpoch.current) return
-    // A line that is still queued has yet to play.
-    if (listPendingCommands(session.commands.getSnapshot()).some(({ type }) => type === 'runLine')) return
-    pauseAfterEpoch.current = null
-    session.pause()
+    const { run } = session.store.getState()
+    // A response from an earlier epoch does not include the new command, and none includes a line that waits its turn.
+    const isCurrent = response.epoch === run.epoch && session.commands.getSnapshot().matches('idle')
+    const isWaiting = run.userActions.some(({ tasks }) =>
+      tasks?.some((task) => 'line' in task && task.pos.at >= response.at.at),
+    )
+    const haveEnded = response.view.console.lines.every(({ state }) => state === 'ended' || state === 'reads')
+    if (
+      isCurrent &&
+      !isWaiting &&
+      haveEnded &&
+      session.modes.getSnapshot().context.playsOnlyFor === 'console'
+    )
+      session.pause()
   }, [response, session])
 
   const pendingSince = oldestPendingStart(response)
@@ -70,13 +66,9 @@ export function useSubmitConsoleInput(
         const message = t('newCluster', { setting: text.replace(/^\s*set\s+/gm, '').trim() })
         return void session.startRun(restarted.value).then(() => session.showNotice('info', message))
       }
-      const isPlaying = selectPlaybackMode(session.modes.getSnapshot()) === 'playing'
-      const pausesAfter = !isPlaying || pauseAfterEpoch.current !== null
       void session.runLine(text, true, true).then(({ stderr }) => {
         if (stderr !== '') session.showNotice('error', stderr)
-        if (pausesAfter) pauseAfterEpoch.current = session.store.getState().run.epoch
       })
-      session.playFreely()
     },
     [session, t],
   )
