@@ -40,6 +40,7 @@ test('a lesson can be resumed, ends with its summary and the next lesson, and is
   await locateNextButton(page).click()
   await expect(page).toHaveURL(/step=2/)
   await closeStory(page)
+  await expect(page).toHaveURL(/page=learn/)
   await page.reload()
   await expect(resume).toHaveText(`Continue ${storyTitle(first)} step 2`)
   await resume.click()

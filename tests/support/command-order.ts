@@ -121,8 +121,10 @@ function arbitraryPresses(gestures: Partial<typeof GESTURES>): fc.Arbitrary<read
     fc.noBias(fc.constantFrom(...names)),
     fc.oneof(fc.tuple(variant), fc.array(variant, { minLength: 1, maxLength: 3 })),
   )
+  // A race takes only two or three commands, and long sequences cost far more.
+  const short = { arbitrary: fc.array(burst, { minLength: 2, maxLength: 5 }), weight: 5 }
   return fc
-    .array(burst, { minLength: 1, maxLength: 20, size: 'max' })
+    .oneof(short, fc.array(burst, { minLength: 6, maxLength: 24, size: 'max' }))
     .map((bursts) =>
       bursts.flatMap(([name, all]) => all.map((one): Press => [name, ...one])).slice(0, MAX_COMMANDS),
     )

@@ -4,14 +4,16 @@ import { useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
 
 import type { World } from '../../model/frames/world.ts'
-import type { AppState } from './store/app-state.ts'
+import type { AppState, UiViewState } from './store/app-state.ts'
 import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './store/stable-world.ts'
 import { selectPlaybackMode, type UiModesSnapshot } from './modes/modes.ts'
 import type { StepMachineState } from './steps/step-machine.ts'
 import type { Session } from './session.ts'
 import { isStoryRecorded, type StoryMachineState } from './story/story-machine.ts'
 import { listPendingCommands } from './commands/command-machine.ts'
-import type { Command } from './commands/command.ts'
+import { isViewSwitch, type Command } from './commands/command.ts'
+import { DEFAULT_MEMBER } from './inside-member.ts'
+import { isCloseUp } from '../../model/frames/storage.ts'
 
 const SessionContext = createContext<Session | null>(null)
 
@@ -69,6 +71,25 @@ export function useStepSelector<T>(selector: (snapshot: StepMachineState) => T):
 /** Subscribes to a value of the commands that have been given and have not finished, so that a control can show a press at once. */
 export function usePendingCommands<T>(selector: (commands: readonly Command[]) => T): T {
   return useSelector(useSession().commands, (now) => selector(listPendingCommands(now)))
+}
+
+/** Returns the opened member and the view of the cluster as they will be once a pending switch has had its turn. */
+export function useRequestedView(): Pick<UiViewState, 'inside' | 'focus' | 'stage'> {
+  const view = useApp(({ view: { inside, focus, stage } }) => ({ inside, focus, stage }))
+  const pending = useSelector(useSession().commands, ({ context }) =>
+    context.waiting.map(({ command }) => command).findLast(isViewSwitch),
+  )
+  if (pending === undefined) return view
+  if (pending.type === 'lookInside')
+    return {
+      ...view,
+      inside: pending.member,
+      focus: pending.focus === undefined ? view.focus : pending.focus,
+    }
+  if (pending.view !== 'inside' && !isCloseUp(pending.view))
+    return { inside: null, focus: null, stage: pending.view }
+  const inside = pending.member ?? view.inside ?? DEFAULT_MEMBER
+  return { ...view, inside, focus: pending.view === 'inside' ? null : pending.view }
 }
 
 /** Returns whether the run plays, or will once a pending Play or Pause has had its turn. */

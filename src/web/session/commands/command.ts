@@ -184,6 +184,10 @@ export type CommandHandlers<T extends CommandType = CommandType> = {
   readonly [Type in T]: (fields: Readonly<CommandFields[Type]>) => void | Promise<CommandOutcome | void>
 }
 
+export function isViewSwitch(command: Command): command is Command<'lookInside' | 'switchView'> {
+  return command.type === 'lookInside' || command.type === 'switchView'
+}
+
 /** Returns one command with the effect of two adjacent ones, or null. It keeps a drag or a held key from building a backlog. */
 export function mergeCommands(first: Command, second: Command): Command | null {
   if (first.type === 'step' && second.type === 'step')

@@ -11,7 +11,7 @@ import type {
 } from '../store/app-state.ts'
 import { selectInsideMember } from '../inside-member.ts'
 import type { SessionParts } from '../session-parts.ts'
-import type { CommandHandlers } from '../commands/command.ts'
+import { isViewSwitch, type CommandHandlers } from '../commands/command.ts'
 import { findLock } from '../commands/locks.ts'
 import { isCloseUp } from '../../../model/frames/storage.ts'
 
@@ -48,10 +48,15 @@ export interface ViewStateMethods {
   updateForm(change: Partial<ClientFormFields>): void
 }
 
-export function createViewStateMethods({ store, modes, story }: SessionParts): ViewStateMethods {
+export function createViewStateMethods({ store, modes, story, commands }: SessionParts): ViewStateMethods {
   const change = (part: Partial<UiViewState>): void => changeView(store, part)
   return {
-    select: (selection) => change({ selection }),
+    select: (selection) => {
+      change({ selection })
+      // An earlier switch of view would clear it when its turn comes.
+      if (commands.actor.getSnapshot().context.waiting.some(({ command }) => isViewSwitch(command)))
+        void commands.dispatch({ type: 'setView', view: { selection } })
+    },
     hover: (hover) => change({ hover }),
     setView: (view) => setView(store, view),
     setFormOpen: (isOpen) => {

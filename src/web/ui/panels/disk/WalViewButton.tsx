@@ -13,7 +13,7 @@ export function WalViewButton({ member }: { readonly member: string }) {
     const { selection } = session.store.getState().view
     session.lookInside(isShown ? null : member, 'wal')
     // Switching clears the selection, but the panel should keep showing its record.
-    if (selection?.kind === 'file') void session.dispatch({ type: 'setView', view: { selection } })
+    if (selection?.kind === 'file') session.select(selection)
   }
   return (
     <button

@@ -3,7 +3,7 @@ import * as Tabs from 'radix-ui/tabs'
 import { useEffect } from 'react'
 
 import { comparePos } from '../../../../model/position.ts'
-import { useApp, usePendingCommands, useSession } from '../../../session/session-context.tsx'
+import { useApp, useRequestedView, useSession } from '../../../session/session-context.tsx'
 import type { AppState } from '../../../session/store/app-state.ts'
 import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../../kit/Menu.tsx'
 import { Tab } from '../../kit/Toolbar.tsx'
@@ -22,9 +22,7 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
   const t = useT()
   const session = useSession()
   const { hasDetails } = useStageControls()
-  const current = useApp(selectView)
-  const pending = usePendingCommands((all) => all.findLast((one) => one.type === 'switchView')?.view)
-  const shown = pending === 'inside' ? 'overview' : (pending ?? current)
+  const shown = toView(useRequestedView())
   const [isDetailsOpen, term] = useApp(
     ({ view, moment }) => [view.isDetailsOpen, moment?.world.cluster.term ?? 0] as const,
   )
@@ -103,7 +101,7 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
   )
 }
 
-function selectView({ view: { inside, focus, stage } }: AppState): View {
+function toView({ inside, focus, stage }: ReturnType<typeof useRequestedView>): View {
   return inside === null ? stage : (focus ?? 'overview')
 }
 
@@ -119,7 +117,7 @@ function selectLatestWalFile({ run, moment }: AppState): number {
  */
 function useHasNews(view: View, selectLatest: (state: AppState) => number): boolean {
   const latest = useApp(selectLatest)
-  const isSeen = useApp((state) => selectView(state) === view || state.run.userActions.length === 0)
+  const isSeen = useApp((state) => toView(state.view) === view || state.run.userActions.length === 0)
   const [seen, setSeen] = useRetainedState(`seen in ${view}`, latest)
   useEffect(() => {
     if (latest !== seen && (isSeen || latest < seen)) setSeen(latest)

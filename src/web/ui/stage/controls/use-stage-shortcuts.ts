@@ -1,11 +1,10 @@
 import { useLayoutEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useRequestedView, useSession } from '../../../session/session-context.tsx'
 import { isInFlight, type World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
-import { selectInsideMember } from '../../../session/inside-member.ts'
 import { useWhyCard } from '../../shared/why-context.tsx'
 import { useCanLookInside } from './use-stage-controls.ts'
 import { KEYMAP } from '../../../session/keymap.ts'
@@ -24,7 +23,8 @@ export function useStageShortcuts(
 ): void {
   const session = useSession()
   const canLookInside = useCanLookInside()
-  const [inside, isPresenting] = useApp(({ view }) => [view.inside, view.present] as const)
+  const { inside, stage } = useRequestedView()
+  const isPresenting = useApp(({ view }) => view.present)
   const why = useWhyCard()
   /** The element that still has focus after Escape. It no longer counts as the current member. */
   const dismissed = useRef<Element | null>(null)
@@ -35,8 +35,7 @@ export function useStageShortcuts(
       cancel,
       selectMember,
       toggleInside:
-        canLookInside &&
-        (() => session.lookInside(inside === null ? selectInsideMember(session.store.getState()) : null)),
+        canLookInside && (() => (inside === null ? session.switchView('inside') : session.lookInside(null))),
       ...(!locked && {
         toggleState: () => toggleState(target),
         openNextMessage,
@@ -58,7 +57,7 @@ export function useStageShortcuts(
 
   const cancel = (): boolean => {
     // In a presentation, Escape exits. Otherwise it closes an open why-card, and then goes back to the cluster view.
-    const { stage, slash } = session.store.getState().view
+    const { slash } = session.store.getState().view
     const leavesView =
       (inside !== null || (stage === 'logs' && canLookInside)) && !isPresenting && why.target === null
     if (slash !== null) session.setView({ slash: null })
@@ -70,7 +69,7 @@ export function useStageShortcuts(
 
   const currentMember = (target: EventTarget | null): Name | null =>
     (target === dismissed.current ? null : focusedMember(target)) ??
-    (selection?.kind === 'member' ? selection.member : inside)
+    (selection?.kind === 'member' ? selection.member : inside || null)
 
   const toggleState = (target: EventTarget | null): boolean => {
     const member = currentMember(target) ?? world.cluster.leader ?? world.members[0]?.name
