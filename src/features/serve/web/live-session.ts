@@ -159,12 +159,9 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
         const { line, ended } = this.console.add(text, this.session.currentPos())
         const outcome = await this.apply({ kind: 'line', line, text })
         if (!outcome.ok) this.console.fail(formatUserError(outcome.error), [line])
-        if (!typed)
-          output = this.lastScriptOutput = ended.then(({ stdout, stderr, exit }) => ({
-            stdout,
-            stderr,
-            exit: exit ?? 0,
-          }))
+        if (typed) continue
+        this.lastScriptOutput = ended
+        output = ended.then(({ stdout, stderr, exit }) => ({ stdout, stderr, exit: exit ?? 0 }))
       }
     }
     return { outputs: [output] }

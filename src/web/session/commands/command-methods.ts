@@ -141,7 +141,9 @@ export interface CommandMethods {
 }
 
 export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispatch): CommandMethods {
-  const send = async (command: Command): Promise<void> => void (await dispatch(command))
+  const send = async (command: Command): Promise<void> => {
+    await dispatch(command)
+  }
   const post = (command: Command): void => void dispatch(command)
   const plan = (goal: Command<'plan'>['goal']): Promise<void> => send({ type: 'plan', goal })
   return {

@@ -23,7 +23,7 @@ interface CommandQueueDeps {
  */
 export class CommandQueue {
   readonly actor: CommandActor
-  private readonly followUps = new Set<() => Promise<unknown> | void>()
+  private readonly followUps = new Set<() => Promise<void> | void>()
   private isStopped = false
 
   constructor(private readonly deps: CommandQueueDeps) {
@@ -60,7 +60,7 @@ export class CommandQueue {
   }
 
   /** Requests a follow-up, unless the same function is already waiting. Returns a function that cancels it if it has not started. */
-  followUp(work: () => Promise<unknown> | void): () => void {
+  followUp(work: () => Promise<void> | void): () => void {
     this.followUps.add(work)
     this.wake()
     return () => void this.followUps.delete(work)

@@ -181,8 +181,12 @@ export type Dispatch = (command: Command, sender?: Sender) => Promise<CommandOut
 
 /** The functions that handle commands. Only one runs at a time, and the playhead stands still until it has finished. */
 export type CommandHandlers<T extends CommandType = CommandType> = {
-  readonly [Type in T]: (fields: Readonly<CommandFields[Type]>) => void | Promise<CommandOutcome | void>
+  readonly [Type in T]: Handler<Readonly<CommandFields[Type]>>
 }
+
+type Handler<Fields> =
+  | ((fields: Fields) => void | Promise<void>)
+  | ((fields: Fields) => Promise<CommandOutcome>)
 
 export function isViewSwitch(command: Command): command is Command<'lookInside' | 'switchView'> {
   return command.type === 'lookInside' || command.type === 'switchView'

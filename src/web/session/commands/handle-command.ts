@@ -25,14 +25,14 @@ export function handleCommand<T extends CommandType>(
   if (before.status.kind === 'halted' && ['change', 'move', 'script'].includes(COMMAND_EFFECTS[type]))
     return {}
   const hasInterrupted = watchForInterruption(parts, type)
-  const finish = (outcome: CommandOutcome | void): CommandOutcome => {
+  const finish = (outcome?: CommandOutcome): CommandOutcome => {
     if (hasInterrupted()) player.send({ type: 'CLOSE' })
     const { notice } = store.getState()
     return { ...outcome, ...(notice !== null && notice !== before.notice && { notice }) }
   }
   const lock = findLock(type, sender, before, story.getSnapshot())
   const handled = lock === null ? handlers[type](command) : notices.showError(lock)
-  return handled instanceof Promise ? handled.then(finish) : finish()
+  return handled instanceof Promise ? handled.then((outcome) => finish(outcome ?? undefined)) : finish()
 }
 
 /**

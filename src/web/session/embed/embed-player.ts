@@ -110,7 +110,9 @@ export function createEmbedPlayer(
   let since = startSince
   let lastFrameMs = 0
 
-  const send = async (command: Command): Promise<void> => void (await commands.dispatch(command))
+  const send = async (command: Command): Promise<void> => {
+    await commands.dispatch(command)
+  }
   const changeView = (change: Partial<UiViewState>): void =>
     store.setState(({ view }) => ({ view: { ...view, ...change } }))
 
@@ -212,7 +214,8 @@ export function createEmbedPlayer(
     pause()
     if (script === null) {
       const [fromMs, spanMs] = measureFreePlay()
-      return void (await commands.perform({ type: 'scrub', at: frames.atViewMs(fromMs + to * spanMs) }))
+      await commands.perform({ type: 'scrub', at: frames.atViewMs(fromMs + to * spanMs) })
+      return
     }
     if (script.count === 0) return
     scrubbed = Math.min(1, Math.max(0, to))
@@ -224,7 +227,10 @@ export function createEmbedPlayer(
 
   const step = async (direction: 1 | -1): Promise<void> => {
     const script = findScript()
-    if (script === null) return void (await commands.perform({ type: 'step', n: direction, unit: 'caption' }))
+    if (script === null) {
+      await commands.perform({ type: 'step', n: direction, unit: 'caption' })
+      return
+    }
     const hasArrived = script.phase !== 'moving'
     await scrub(Math.max(1, script.index + 1 + (direction < 0 ? -1 : Number(hasArrived))) / script.count)
   }
