@@ -237,7 +237,10 @@ export const NOTHING_LOST = fc.asyncProperty(
       )
       .map(Number)
     expect(written).toEqual([...new Set(written)].toSorted((a, b) => a - b))
-    if (status === 'halted') return expect(presses.map(([name]) => name)).toContain('crashWorker')
+    if (status === 'halted') {
+      expect(presses.map(([name]) => name)).toContain('crashWorker')
+      return
+    }
     const since = presses.findLastIndex(([name]) => !(name in ADDITIVE))
     const given = presses.flatMap(([name], i) => (i > since && ['put', 'typePut'].includes(name) ? i : []))
     expect(written.filter((i) => i > since)).toEqual(given)

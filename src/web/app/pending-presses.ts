@@ -6,14 +6,18 @@ export function markPendingPresses({ commands }: Session): void {
   const listPending = () => listPendingCommands(commands.getSnapshot())
   let earlier = listPending()
   const pressed = new Map<Element, (typeof earlier)[number]>()
-  addEventListener('click', () => (earlier = listPending()), { capture: true })
-  addEventListener('click', (event) => {
+  const mark = (event: Event): void => {
     const button = event.composedPath().find((target) => target instanceof HTMLButtonElement)
     const command = listPending().at(-1)
     if (button === undefined || command === undefined || earlier.includes(command)) return
     pressed.set(button, command)
     button.toggleAttribute('data-pending', true)
-  })
+  }
+  // A tab acts as soon as the mouse button goes down.
+  for (const type of ['mousedown', 'click']) {
+    addEventListener(type, () => (earlier = listPending()), { capture: true })
+    addEventListener(type, mark)
+  }
   commands.subscribe(() => {
     for (const [button, command] of pressed) {
       if (listPending().includes(command)) continue

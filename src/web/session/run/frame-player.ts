@@ -353,6 +353,8 @@ export class FramePlayer {
   }
 
   private keepAhead(): void {
+    // The next command would wait for these frames, and then discard them.
+    if (this.commands.actor.getSnapshot().context.waiting.length > 0) return
     const { run, status } = this.store.getState()
     if (status.kind === 'ready' && run.recording !== null)
       this.ahead.ensureAhead(this.head.pos(), this.speed())
