@@ -116,3 +116,12 @@ test('pages change even if the worker never starts', async () => {
   await until(() => session.store.getState().route.page === 'teach')
   expect(session.story.getSnapshot().value).toBe('closed')
 })
+
+test('a press that has nothing left to do does not interrupt a step', async () => {
+  const { session, playFor } = await openPlayground(true)
+  await session.actOnStorage('write-ten', 'n1')
+  await playFor(80)
+  session.sendToPlayer({ type: 'NEXT' })
+  await session.act({ kind: 'restart', member: 'n1' })
+  expect(session.player.getSnapshot().value).toBe('resting')
+})

@@ -1,5 +1,4 @@
 import { instantOf } from '../../../model/playhead-time.ts'
-import { comparePos } from '../../../model/position.ts'
 import type { SessionParts } from '../session-parts.ts'
 import {
   COMMAND_EFFECTS,
@@ -43,18 +42,19 @@ function watchForInterruption({ store, frames, player }: SessionParts, type: Com
   const before = player.getSnapshot()
   const { sequence, index } = before.context
   const step = sequence?.steps[index]
-  const [{ version }, from] = [store.getState().run, frames.currentPos()]
+  const [{ run, moment }, from] = [store.getState(), frames.currentPos()]
   return () => {
     if (step === undefined || player.getSnapshot().context.sequence !== sequence) return false
     const effect = COMMAND_EFFECTS[type]
     if (effect !== 'change' && effect !== 'move') return false
-    if (store.getState().run.version !== version) return true
+    if (store.getState().run.version !== run.version) return true
     // The user may look around a stage of a write, and then go on to the next.
     if (sequence?.kind === 'write') return false
     // Merged scrubs do not show whether the drag has left the step on its way.
     if (type === 'scrub') return true
     const to = frames.currentPos()
     if (before.matches('playing')) return to.at < from.at || to.at > instantOf(step.to.at)
-    return comparePos(to, from) !== 0
+    // The end of an instant has one `seq` after a reset from the worker, and another after a jump within the frames.
+    return to.at !== from.at || store.getState().moment?.eventCount !== moment?.eventCount
   }
 }
