@@ -125,3 +125,13 @@ test('a press that has nothing left to do does not interrupt a step', async () =
   await session.act({ kind: 'restart', member: 'n1' })
   expect(session.player.getSnapshot().value).toBe('resting')
 })
+
+test('choosing a high speed does not move the position at which the next action happens', async () => {
+  const { session, playFor } = await openPlayground(false)
+  await playFor(40)
+  const at = PLAYGROUND_START_POS.at + 123_456
+  await session.seek({ at, seq: 0 })
+  session.chooseSpeed(20)
+  await session.act({ kind: 'crash', member: 'n1' })
+  expect(session.recording().inputs.at(-1)?.pos.at).toBe(at)
+})

@@ -61,6 +61,8 @@ export class FramePlayer {
   private readonly advanceListeners = new Set<() => void>()
   private memoryFullAt: SimMicros | null = null
   private isTask = false
+  /** Whether the playhead has played on through batched frames since its last jump, so that the picture may lag behind it. */
+  private isBetweenBatches = false
 
   constructor(
     protected readonly store: StoreApi<AppState>,
@@ -190,7 +192,7 @@ export class FramePlayer {
     const pos = this.head.pos()
     if (moment === null) return pos
     // A move back to the last batch could leave the step that is playing.
-    return (this.ahead.coarse && this.direction === null) || moment.pos.at === pos.at
+    return (this.isBetweenBatches && this.direction === null) || moment.pos.at === pos.at
       ? moment.pos
       : { at: pos.at, seq: END_OF_INSTANT_SEQ }
   }
@@ -296,6 +298,7 @@ export class FramePlayer {
 
   private jumpHead(to: Pos): void {
     this.head.jump(to)
+    this.isBetweenBatches = false
     if (!this.isPlaying()) this.head.rest()
   }
 
@@ -318,6 +321,7 @@ export class FramePlayer {
 
   /** Publishes the moment that the playhead has reached, pausing at any invariant violation on the way. */
   protected publishMoment(): void {
+    this.isBetweenBatches = this.ahead.coarse
     const before = this.store.getState()
     const after = applyPlayheadPos(before, this.head.pos())
     // Between two steps, only `publishPosition` updates the store.
