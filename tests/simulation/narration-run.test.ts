@@ -129,7 +129,8 @@ test('a hold can be sought by its phase, and resuming from its rested instant sk
 
   session.pause()
   session.scrub(at)
-  await until(() => session.clock().restedAt === at)
+  await session.settled()
+  expect(session.clock().restedAt).toBe(at)
   session.play()
   await until(() => session.clock().limit > at + 1)
   session.frame(416)
