@@ -15,3 +15,9 @@ export const lazy: readonly TextImporter[] = [
   (lang) => import(`./serve/i18n/${lang}/lazy.ts`),
   (lang) => import(`./slides/i18n/${lang}/lazy.ts`),
 ]
+
+/** The part of `lazy` that a figure needs: the texts of the features in `pictures.ts`. */
+export const figure: readonly TextImporter[] = [
+  // One per line, as above.
+  (lang) => import(`./kubernetes/i18n/${lang}/lazy.ts`),
+]

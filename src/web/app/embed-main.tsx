@@ -13,8 +13,8 @@ import { startPage } from './start-page.tsx'
 if (canRunHere()) {
   if (!parseHashParams(location.hash).has('embed'))
     history.replaceState(null, '', withHashParams(location.hash, { embed: DEFAULT_EMBED_PARTS }))
-  // The features' startup texts are for their pages and commands, which a figure lacks.
-  installFeatureTexts({ startup: [], lazy: featureTexts.lazy })
+  // The features' other texts are for their pages and commands, which a figure lacks.
+  installFeatureTexts({ startup: [], lazy: featureTexts.figure })
   setPictureImporter(() => import('../../features/pictures.ts'))
   startPage(<EmbedScreen />, createElementCalls)
   parent.postMessage(FRAME_STARTED, '*')
