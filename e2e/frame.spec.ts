@@ -17,6 +17,7 @@ import {
   locateMemberCard,
   chooseMemberAction,
   actAndSkip,
+  waitForIdle,
 } from './user-actions.ts'
 
 /** Tests the frame around the stage: the header and its pages, the tabs, Details, the status pill and the action bar. */
@@ -163,6 +164,7 @@ test('every view has the same actions, and at most 30 controls besides the membe
   await page.goto(site + '#motion=full&play=0&t=8s')
   for (const view of ['Cluster', 'Logs', 'WAL', 'Revisions']) {
     await page.getByRole('tab', { name: view }).click()
+    await waitForIdle(page)
     await expect(bar(page).getByRole('button')).toHaveText([
       'Write a key',
       'Add member',
@@ -174,6 +176,7 @@ test('every view has the same actions, and at most 30 controls besides the membe
     await expect(quorum(page)).toBeVisible()
   }
   await page.getByRole('tab', { name: 'Cluster' }).click()
+  await waitForIdle(page)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const names = await page.locator('a, button, input, select, [role=slider]').evaluateAll((controls) =>
     controls
