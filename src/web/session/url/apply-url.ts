@@ -32,7 +32,9 @@ export async function applyUrl(
     route.page === 'story' &&
     isSameHistoryEntry(from, route) &&
     !hasRun &&
-    story.getSnapshot().hasTag('narrating')
+    story.getSnapshot().hasTag('narrating') &&
+    // Beyond the loaded steps, only opening the story again finds its last step or its task.
+    story.getSnapshot().context.story?.steps[route.step] !== undefined
 
   if (isNextStep) {
     const { lang, theme, motion, present, selection } = view
