@@ -199,8 +199,9 @@ type PlaybackSnapshot = Pick<AppState, 'run' | 'moment' | 'route' | 'view'> & {
  */
 function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot): boolean {
   if (notice.continues !== undefined && (now.route !== before.route || now.view.demo !== null)) return true
+  // Loading the URL's own run clears the last action.
   if (notice.continues !== undefined || isUrlNotice(notice))
-    return now.run.lastAction !== before.run.lastAction
+    return now.run.lastAction !== null && now.run.lastAction !== before.run.lastAction
   if (isEndOfRunNotice(notice)) return (now.moment?.pos.at ?? 0) < (before.moment?.pos.at ?? 0)
   if (now.run.recording !== before.run.recording || now.mode === 'scrubbing') return true
   return before.mode === 'paused' && now.mode === 'paused' && comparePos(before.pos, now.pos) !== 0
