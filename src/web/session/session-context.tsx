@@ -1,6 +1,7 @@
 import { useSelector } from '@xstate/react'
 import { createContext, use, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
+import { shallow } from 'zustand/shallow'
 import { useShallow } from 'zustand/react/shallow'
 
 import type { World } from '../../model/frames/world.ts'
@@ -73,13 +74,20 @@ export function usePendingCommands<T>(selector: (commands: readonly Command[]) =
   return useSelector(useSession().commands, (now) => selector(listPendingCommands(now)))
 }
 
-/** Returns the opened member and the view of the cluster as they will be once a pending switch has had its turn. */
-export function useRequestedView(): Pick<UiViewState, 'inside' | 'focus' | 'stage'> {
+type RequestedView = Pick<UiViewState, 'inside' | 'focus' | 'stage'>
+
+/** Returns the opened member and the view of the cluster as they will be once the pending switches have had their turn. */
+export function useRequestedView(): RequestedView {
   const view = useApp(({ view: { inside, focus, stage } }) => ({ inside, focus, stage }))
-  const pending = useSelector(useSession().commands, ({ context }) =>
-    context.waiting.map(({ command }) => command).findLast(isViewSwitch),
+  const pending = useSelector(
+    useSession().commands,
+    ({ context }) => context.waiting.map(({ command }) => command).filter(isViewSwitch),
+    shallow,
   )
-  if (pending === undefined) return view
+  return pending.reduce(applySwitch, view)
+}
+
+function applySwitch(view: RequestedView, pending: Command<'lookInside' | 'switchView'>): RequestedView {
   if (pending.type === 'lookInside')
     return {
       ...view,

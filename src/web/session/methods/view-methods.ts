@@ -53,8 +53,9 @@ export function createViewStateMethods({ store, modes, story, commands }: Sessio
   return {
     select: (selection) => {
       change({ selection })
-      // An earlier switch of view would clear it when its turn comes.
-      if (commands.actor.getSnapshot().context.waiting.some(({ command }) => isViewSwitch(command)))
+      // An earlier switch of view or selection would overwrite it when its turn comes.
+      const { waiting } = commands.actor.getSnapshot().context
+      if (waiting.some(({ command }) => isViewSwitch(command) || command.type === 'setView'))
         void commands.dispatch({ type: 'setView', view: { selection } })
     },
     hover: (hover) => change({ hover }),
