@@ -10,6 +10,7 @@ const NODE_NATIVE_MODULES =
 
 /** The files of each kind. Any other test file is a unit test, so none can be left out. */
 const FILES = {
+  component: '**/tests/component/**/*.test.{ts,tsx}',
   simulation: '**/tests/simulation/**/*.test.{ts,tsx}',
   drawing: '**/tests/drawing/**/*.test.{ts,tsx}',
   project: 'tests/project/**/*.test.{ts,tsx}',
@@ -37,6 +38,11 @@ export default defineConfig({
         exclude: Object.values(FILES),
         ...CPU_BOUND,
         testTimeout: 120_000,
+      }),
+      defineKind('component', 0, {
+        include: [FILES.component],
+        ...CPU_BOUND,
+        globalSetup: 'tests/component/build-page.ts',
       }),
       defineKind('simulation', 0, { include: [FILES.simulation], ...CPU_BOUND }),
       defineKind('drawing', 0, { include: [FILES.drawing], ...CPU_BOUND }),

@@ -1,6 +1,7 @@
 import * as features from '../../src/features/worker.ts'
-import type { MessageFromWorker, MessageToWorker } from '../../src/model/protocol/messages.ts'
+import type { MessageToWorker } from '../../src/model/protocol/messages.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
+import { omitRepeatedRecordings } from '../../src/worker/omit-recording.ts'
 import { collectChunkLoaders, type ChunkLoaders } from '../../src/worker/chunks.ts'
 import type { WorkerFeature } from '../../src/worker/query-handler.ts'
 
@@ -9,26 +10,32 @@ type Listener = (event: { readonly data: unknown; preventDefault(): void; readon
 /** A worker that runs on the current thread, for tests in Node. Messages are cloned, as they are for a real worker. */
 export interface InProcessWorker {
   readonly worker: Worker
+  /** Reports that the worker is ready, which only a whole page waits for. */
+  start(): void
   /** Simulates a crash of the worker thread. */
   crash(message: string): void
 }
 
-const chunkLoads = new Set<Promise<unknown>>()
+const pendingLoads = new Set<Promise<unknown>>()
 
-/** Returns the imports of chunks that any in-process worker is waiting for. They are the only work that takes it real time. */
-export function listChunkLoads(): readonly Promise<unknown>[] {
-  return [...chunkLoads]
+/** Returns the loads that are under way, of a worker's chunks or a page's files. They are the only work that takes real time. */
+export function listPendingLoads(): readonly Promise<unknown>[] {
+  return [...pendingLoads]
+}
+
+/** Includes `work` in `listPendingLoads` until it has settled. */
+export function trackLoad<T>(work: Promise<T>): Promise<T> {
+  const tracked = work.finally(() => pendingLoads.delete(tracked))
+  pendingLoads.add(tracked)
+  return tracked
 }
 
 /** Calls `deliver` later. The calls for one channel must stay in order. */
 export type Delay = (channel: 'to-worker' | 'to-page' | 'slices' | 'chunks', deliver: () => void) => void
 
-function trackLoads(loaders: ChunkLoaders, delay: Delay): ChunkLoaders {
-  const track = (load: () => Promise<unknown>) => () => {
-    const loading = load().finally(() => chunkLoads.delete(loading))
-    chunkLoads.add(loading)
-    return loading.finally(() => new Promise<void>((resolve) => delay('chunks', resolve)))
-  }
+function delayLoaders(loaders: ChunkLoaders, delay: Delay): ChunkLoaders {
+  const track = (load: () => Promise<unknown>) => () =>
+    trackLoad(load()).finally(() => new Promise<void>((resolve) => delay('chunks', resolve)))
   return Object.fromEntries(Object.entries(loaders).map(([name, load]) => [name, track(load)]))
 }
 
@@ -48,19 +55,20 @@ export function createInProcessWorker(
   }
   const defer: Delay = (channel, deliver) => delay(channel, () => alive && deliver())
   const host = new WorkerHost({
-    post: (report: MessageFromWorker) => {
+    post: omitRepeatedRecordings((report) => {
       const copy = structuredClone(report)
       defer('to-page', () => dispatch('message', copy))
-    },
+    }),
     defer: (slice) => defer('slices', slice),
-    chunks: trackLoads(collectChunkLoaders(Object.values<WorkerFeature>(features)), delay),
+    chunks: delayLoaders(collectChunkLoaders(Object.values<WorkerFeature>(features)), delay),
   })
   const worker = {
     postMessage: (message: MessageToWorker) => {
       const copy = structuredClone(message)
       defer('to-worker', () => host.handleMessage(copy))
     },
-    addEventListener: (kind: string, listener: Listener) => {
+    addEventListener: (kind: string, listener: Listener, options?: AddEventListenerOptions) => {
+      options?.signal?.addEventListener('abort', () => worker.removeEventListener(kind, listener))
       listeners.set(kind, (listeners.get(kind) ?? new Set()).add(listener))
     },
     removeEventListener: (kind: string, listener: Listener) => {
@@ -72,6 +80,7 @@ export function createInProcessWorker(
   }
   return {
     worker: worker as unknown as Worker,
+    start: () => host.start(),
     crash: (message) => {
       dispatch('error', null, message)
       alive = false

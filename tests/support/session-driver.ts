@@ -2,7 +2,7 @@ import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recordi
 import { createSession, type SessionOptions } from '../../src/web/session/create-session.ts'
 import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import type { Session } from '../../src/web/session/session.ts'
-import { listChunkLoads, spawnInProcessWorker } from './in-process-worker.ts'
+import { listPendingLoads, spawnInProcessWorker } from './in-process-worker.ts'
 
 export const FRAME_MS = 40
 const TIMEOUT_MS = 150_000
@@ -49,7 +49,7 @@ async function settle(session: Session): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve))
   // Importing a chunk of the worker or the story loader takes real time, which is no part of the playback.
   const isIdle = session.commands.getSnapshot().matches('idle')
-  const pending = [...listChunkLoads(), ...(isIdle ? [] : [session.settled()])]
+  const pending = [...listPendingLoads(), ...(isIdle ? [] : [session.settled()])]
   if (pending.length === 0) return
   await Promise.all(pending)
   await settle(session)

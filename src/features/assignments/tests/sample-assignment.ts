@@ -59,3 +59,9 @@ export function sampleSubmissionLinks(students: number): readonly string[] {
     return `student ${i + 1} ${i % 40 === 12 ? link.slice(0, -40) : link}`
   })
 }
+
+/** An assignment that one restart solves, with markup in its title. */
+export const ONE_RESTART_ASSIGNMENT = SAMPLE_ASSIGNMENT.replace(
+  'Three are gone',
+  'Three are <b>gone</b>',
+).replace(' and everybody is up to date', '')

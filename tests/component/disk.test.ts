@@ -1,0 +1,164 @@
+/** The Disk panel: WAL rotation, limits, corrupted bytes, the errors that etcd then reports, and *Show the bytes*. */
+import { within } from '@testing-library/dom'
+import { expect, test } from 'vitest'
+
+import { defaultAppClusterConfig } from '../../src/model/recording/config.ts'
+import { openPage, type Page } from '../support/page/open-page.ts'
+import {
+  advanceTime,
+  chooseFromMenu,
+  clickButton,
+  clickTab,
+  moveSlider,
+  readInputs,
+  readMemberInRole,
+  readShownView,
+  readStatuses,
+  runLine,
+} from '../support/page/user-actions.ts'
+
+const SMALL_WAL =
+  '#seed=7&members=3&set.walSegmentBytes=2048&set.snapshotCount=20&set.maxWals=2&panel=disk&motion=reduced&t=4s'
+
+const getPanel = (page: Page) => page.getByRole('tabpanel', { name: 'Disk' })
+const getSelect = (page: Page, name: 'File' | 'Record') =>
+  page.getByRole<HTMLSelectElement>('combobox', { name })
+const countRecords = (page: Page) => page.queryAllByRole('option', { name: / · / }).length
+
+async function showDiskOf(page: Page, name: string): Promise<void> {
+  await clickButton(page, name, page.getByRole('group', { name: 'Disk to show' }))
+  expect(getPanel(page)).toHaveTextContent(`${name} only`)
+}
+
+test('a smaller segment size applies from now on, can be undone, and each file can be opened', async () => {
+  const page = await openPage(SMALL_WAL)
+  const getSlider = (name: RegExp) => page.getByRole('slider', { name })
+  const first = 'member/wal/0000000000000000-0000000000000000.wal'
+  expect(getSelect(page, 'File')).toHaveValue(first)
+  expect(getPanel(page)).toHaveTextContent(' of 2,048 B · being written')
+  const count = countRecords(page)
+  await moveSlider(page, getSlider(/segment size/), -1)
+  expect(getSlider(/segment size/)).toHaveAttribute('aria-valuetext', '1,024 B')
+  expect(page.getByRole('region', { name: 'Narration' })).toHaveTextContent('Real etcd would need a rebuild')
+  expect(getSelect(page, 'File')).toHaveValue(first)
+  expect(countRecords(page)).toBe(count)
+  await clickButton(page, 'Undo')
+  expect(getSlider(/segment size/)).toHaveAttribute('aria-valuetext', '2,048 B')
+
+  for (const [name, setting, value] of [
+    [/snapshot-count/, 'snapshotCount', 10],
+    [/max-wals/, 'maxWals', 1],
+    [/segment size/, 'walSegmentBytes', 1024],
+  ] as const) {
+    await moveSlider(page, getSlider(name), -1)
+    expect(readInputs(page).at(-1)).toEqual({ kind: 'limit', setting, value })
+  }
+  await advanceTime(page, 3)
+  expect(getSelect(page, 'File').value).toMatch(/0{15}1-0{14}[0-9a-f]{2}\.wal$/)
+  await page.user.selectOptions(getSelect(page, 'File'), first)
+  expect(countRecords(page)).toBeGreaterThan(0)
+  await page.user.selectOptions(getSelect(page, 'File'), 'member/snap/db')
+  expect(page.getByRole('region', { name: 'The key space, a bbolt file' })).toBeVisible()
+  expect(countRecords(page)).toBe(0)
+})
+
+test('Show the bytes opens the newest record or the selection, and the panels follow the opened member', async () => {
+  const page = await openPage('#seed=7&members=3&set.workload=0&t=9s&motion=reduced')
+  expect(page.queryByRole('button', { name: 'Show the bytes' })).toBeNull()
+  const releaseStorage = page.holdWorker()
+  await chooseFromMenu(page, 'More views', 'Overview')
+  // The picture and the link both wait until the worker has reported the member's storage.
+  expect(readShownView(page)).toBe('Overview')
+  expect(page.queryByRole('button', { name: /^Raft log entry 8 |Show the bytes/ })).toBeNull()
+  await releaseStorage()
+  await clickButton(page, 'Show the bytes')
+  expect(within(getPanel(page)).getByRole('region', { name: /^Entry 8, / })).toBeVisible()
+
+  await showDiskOf(page, 'n1')
+  await showDiskOf(page, 'n2')
+  expect(page.getByRole('toolbar', { name: /^Inside n2/ })).toBeInTheDocument()
+  await clickButton(page, 'Close Details')
+  await runLine(page, 'etcdctl put 颜色 red')
+  await advanceTime(page, 1)
+  await clickButton(page, /^Key 颜色/)
+  await clickButton(page, 'Show the bytes')
+  expect(page.getByRole('region', { name: 'The key space, a bbolt file' })).toBeVisible()
+})
+
+test('after one flipped byte, the restart fails with etcd’s CRC error, and the why-card explains it', async () => {
+  const page = await openPage(SMALL_WAL)
+  await showDiskOf(page, readMemberInRole(page, 'follower').name)
+  await page.user.selectOptions(getSelect(page, 'Record'), 'Entry 5, term 2 · committed and applied')
+  const getCard = () => within(getPanel(page)).getByRole('region', { name: /^Entry 5, term 2/ })
+  expect(getCard()).toHaveTextContent('the chain is valid')
+  await clickButton(page, 'Flip a byte of entry 5', getPanel(page))
+  expect(getCard()).toHaveTextContent('does not follow')
+  expect(getPanel(page)).toHaveTextContent(/reading ends at byte \d+: walpb: crc mismatch/)
+  await clickButton(page, 'Crash', getPanel(page))
+  await clickButton(page, 'Restart', getPanel(page))
+  expect(readStatuses(page)).toMatch(/exited with this error.*walpb: crc mismatch/)
+  expect(page.getByRole('region', { name: 'Narration' })).toHaveTextContent('walpb: crc mismatch')
+  await clickButton(page, /^why\?/i, getPanel(page))
+  expect(page.getByRole('article')).toHaveTextContent('CRC')
+})
+
+test('restoring a backup on every crashed member brings back the old value', async () => {
+  const page = await openPage(SMALL_WAL)
+  const click = (name: string) => clickButton(page, name, getPanel(page))
+  await runLine(page, 'etcdctl put color red')
+  await click('Save a backup')
+  expect(page.getByText(/saved in backup\.db/)).toBeVisible()
+  await runLine(page, 'etcdctl put color blue')
+  for (const name of ['n1', 'n2', 'n3']) {
+    await showDiskOf(page, name)
+    await click('Crash')
+    await click('Restore from a backup')
+    expect(within(getSelect(page, 'File')).getAllByRole('option', { name: 'db' })).toHaveLength(1)
+  }
+  for (const name of ['n1', 'n2', 'n3']) {
+    await showDiskOf(page, name)
+    await click('Restart')
+  }
+  await runLine(page, 'wait until leader')
+  expect((await runLine(page, 'etcdctl get color')).stdout).toBe('color\nred\n')
+})
+
+test('every fault button sends its fault, and each toggle can be switched off again', async () => {
+  const page = await openPage(SMALL_WAL)
+  await showDiskOf(page, 'n1')
+  for (const [name, input] of [
+    ['Disk full', { kind: 'disk-full', full: true }],
+    ['Free space', { kind: 'disk-full', full: false }],
+    ['Let fsync lie', { kind: 'fsync-lies', lies: true }],
+    ['Honest fsync', { kind: 'fsync-lies', lies: false }],
+    ['Slow disk', { kind: 'slow-disk', micros: 200_000 }],
+    ['Normal disk', { kind: 'slow-disk', micros: defaultAppClusterConfig(3).fsyncMs * 1000 }],
+    ['Keep a copy', { kind: 'copy-dir', as: 'A' }],
+    ['Torn write', { kind: 'torn-write' }],
+    ['Stop cleanly', { kind: 'stop' }],
+    ['Wipe data dir', { kind: 'wipe' }],
+    ['Restore copy A', { kind: 'restore-dir', copy: 'A' }],
+    ['Restart', { kind: 'restart' }],
+  ] as const) {
+    await clickButton(page, name, page.getByRole('group', { name: 'Faults' }))
+    expect(readInputs(page).at(-1), name).toMatchObject({ ...input, member: 'n1' })
+    if (input.kind === 'stop') await advanceTime(page, 2)
+  }
+})
+
+test('in an exercise without view tabs, the panel opens the WAL, and the button or a tab leads back', async () => {
+  const page = await openPage('#exercise=dead-member&motion=reduced')
+  await clickTab(page, 'Disk')
+  const name = 'Show the WAL on the stage'
+  const expectCluster = (): void => {
+    expect(page.getByRole('button', { name })).toHaveAttribute('aria-pressed', 'false')
+    expect(readShownView(page)).toBeNull()
+  }
+  expectCluster()
+  for (const goBack of [() => clickButton(page, name), () => clickTab(page, 'Cluster')]) {
+    await clickButton(page, name)
+    expect(readShownView(page)).toBe('WAL')
+    await goBack()
+    expectCluster()
+  }
+})

@@ -1,0 +1,99 @@
+import { within } from '@testing-library/dom'
+import { expect, test } from 'vitest'
+
+import { main } from '../../src/node/cli/main.ts'
+import { openPage, PHONE } from '../support/page/open-page.ts'
+import {
+  advanceTime,
+  chooseFromMenu,
+  chooseMemberAction,
+  clickButton,
+  clickPowerButton,
+  fill,
+  getMemberButton,
+  putKey,
+  readStatuses,
+  readStoryState,
+  readTexts,
+} from '../support/page/user-actions.ts'
+
+test('an exercise is found by search and solved by pointer, and the CLI grades its link', async () => {
+  const page = await openPage('#page=learn', { reducedMotion: true })
+  const getExercise = () => page.getByRole('region', { name: 'Exercise' })
+  await fill(page, page.getByRole('searchbox'), 'n3 the leader')
+  await clickButton(page, /^Make n3 the leader/)
+  expect(getExercise()).toHaveTextContent('all five members running')
+  expect(page.hash).toBe('#exercise=n3-leads')
+  await clickButton(page, /Hint/)
+  expect(getExercise()).toHaveTextContent('ignore vote requests')
+  await chooseMemberAction(page, 'n3', 'Transfer leadership')
+  await advanceTime(page, 2)
+  expect(getExercise()).toHaveTextContent('Solved.')
+  await clickButton(page, 'Copy my solution')
+  expect(readStatuses(page)).toMatch(/copied/i)
+  let output = ''
+  await main(['grade', `Ada ${await page.readClipboard()}`], {
+    out: (text) => (output += text),
+    err: () => undefined,
+  })
+  expect(output).toMatch(/^Ada +n3-leads +solved after \S+ s in 1 action\n$/)
+
+  // A reload keeps the progress, and the guide marks the exercise as solved.
+  await page.reload()
+  expect(getExercise()).toHaveTextContent('Solved.')
+  await clickButton(page, 'Learn', page.getByRole('banner'))
+  expect(readStoryState(page)).toBeNull()
+  await fill(page, page.getByRole('searchbox'), 'n3 the leader')
+  expect(page.getByRole('button', { name: /Make n3 the leader ?solved/ })).toBeVisible()
+})
+
+test('an introductory exercise shows only the tools that it needs', async () => {
+  const page = await openPage('#exercise=fault-tolerance')
+  expect(readStoryState(page)).toBe('attempting')
+  expect(page.queryAllByRole('tab')).toEqual([])
+  expect(readTexts(within(page.getByRole('toolbar')).getAllByRole('button'))).toEqual([
+    'Write color red',
+    'Pause time',
+  ])
+  for (const name of ['n1', 'n2'])
+    await page.user.click(page.document.querySelector(`button[data-member=${name}]`)!)
+  await clickButton(page, 'Write color red')
+  await page.runUntil(() => readStoryState(page) === 'solved')
+})
+
+test('the hints solve the exercises on replacing a member and on learners', async () => {
+  const page = await openPage('#exercise=dead-member', { reducedMotion: true })
+  await chooseMemberAction(page, 'n2', 'Remove')
+  await advanceTime(page, 1)
+  expect(readStoryState(page)).toBe('attempting')
+  await clickButton(page, 'Add member')
+  await advanceTime(page, 1)
+  expect(readStoryState(page)).toBe('solved')
+
+  await page.goto('#exercise=learner-first')
+  await chooseFromMenu(page, 'More actions', 'Add a learner')
+  await advanceTime(page, 1)
+  expect(getMemberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
+  expect(readStoryState(page)).toBe('attempting')
+  await chooseMemberAction(page, 'n4', 'Promote')
+  await advanceTime(page, 1)
+  expect(readStoryState(page)).toBe('solved')
+})
+
+test('playback waits while a member’s card is open, for a time-critical action', async () => {
+  const page = await openPage('#exercise=uncommitted-entry', PHONE)
+  await page.user.click(page.document.querySelector('[aria-keyshortcuts=e]')!)
+  await putKey(page, 'color', 'red')
+  // n3 has appended the write, and the followers' responses are still in flight.
+  await page.user.click(
+    await page.runUntil(() => page.queryByRole('button', { name: /^n3, leader, .*log to 13/ })),
+  )
+  expect(page.getByRole('region', { name: 'Actions: n3' })).toBeInTheDocument()
+  const heldAt = page.api.state().at
+  await page.runFor(3000)
+  expect(page.api.state().at).toBe(heldAt)
+  await clickPowerButton(page, 'n3')
+  expect(getMemberButton(page, 'n3')).toHaveAccessibleName(/, down/)
+  await advanceTime(page, 8)
+  expect(readStoryState(page)).toBe('solved')
+})

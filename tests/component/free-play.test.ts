@@ -1,0 +1,180 @@
+/** The action bar, the members' cards and the offers under a caption. */
+import { expect, test } from 'vitest'
+
+import { openPage, type Page } from '../support/page/open-page.ts'
+import {
+  advanceTime,
+  chooseFromMenu,
+  chooseMemberAction,
+  clickButton,
+  clickPowerButton,
+  clickTab,
+  getMemberButton,
+  getNarration,
+  putKey,
+  readClusterStatus,
+  readDrawnTexts,
+  readInputs,
+  readMemberInRole,
+  readMembers,
+  readShownView,
+  readTexts,
+  runLine,
+} from '../support/page/user-actions.ts'
+
+/** With reduced motion, acting does not resume playback, so the tests move the playhead themselves. */
+const DEFAULT_RUN = '#motion=reduced'
+const IDLE_RUN = '#seed=7&set.workload=0&t=3s&motion=reduced'
+
+async function writeKeys(page: Page, secondsAfterEach: readonly number[]): Promise<void> {
+  for (const seconds of secondsAfterEach) {
+    await clickButton(page, 'Write a key')
+    await advanceTime(page, seconds)
+  }
+}
+
+test('the caption of a lost quorum offers to bring a member back', async () => {
+  const page = await openPage(DEFAULT_RUN)
+  for (const name of ['n1', 'n2', 'n4']) await clickPowerButton(page, name)
+  expect(page.api.drawn().status).toBe('no-quorum')
+  await clickButton(page, 'Bring n4 back')
+  expect(page.api.drawn().status).toBe('healthy')
+  expect(readInputs(page).at(-1)).toMatchObject({ kind: 'restart', member: 'n4' })
+})
+
+test('a rotation can be replayed after its caption has gone', async () => {
+  const page = await openPage(DEFAULT_RUN)
+  await writeKeys(page, [0.3, 0.3, 1.5])
+  await clickButton(page, 'Replay the WAL rotation')
+  expect(page.api.drawn().caption).toContain('The WAL segment is full')
+})
+
+test('Watch it in the WAL shows a rotation there, and leaves the run as it is', async () => {
+  const page = await openPage(DEFAULT_RUN)
+  await writeKeys(page, [0.3, 0.3, 0.001])
+  const before = readInputs(page)
+  for (let i = 0; i < 20 && !page.api.drawn().caption.includes('filled a WAL file'); i++)
+    await page.call((api) => api.step(1, 'caption'))
+  await clickButton(page, 'Watch it in the WAL')
+  expect(readShownView(page)).toBe('WAL')
+  expect(page.api.drawn().caption).toContain('The WAL segment is full')
+  expect(page.queryByRole('button', { name: 'Watch it in the WAL' })).toBeNull()
+  expect(readInputs(page)).toEqual(before)
+})
+
+test('a tab has a dot from a new revision or WAL file until the user has looked there', async () => {
+  const page = await openPage(IDLE_RUN)
+  const readMarked = () => readTexts(page.queryAllByTitle(/Something new has happened here/))
+  expect(readMarked()).toEqual([])
+  await writeKeys(page, [1])
+  expect(readMarked()).toContain('Revisions')
+  await runLine(page, `etcdctl put big ${'x'.repeat(4200)}`)
+  expect(readMarked()).toEqual(['WAL', 'Revisions'])
+  await clickTab(page, 'WAL')
+  await clickTab(page, 'Cluster')
+  expect(readMarked()).toEqual(['Revisions'])
+})
+
+test('a member’s faults, the traffic switch, Undo, Redo and Reset all work', async () => {
+  const page = await openPage(IDLE_RUN)
+  for (const [member, action, input] of [
+    ['n1', 'Pause', { kind: 'pause', member: 'n1' }],
+    ['n2', 'Slow disk', { kind: 'slow-disk', member: 'n2' }],
+    ['n2', 'Cut the link to n3', { kind: 'cut', from: 'n3', to: 'n2' }],
+    ['n2', 'Restore the link to n3', { kind: 'restore-link', from: 'n3', to: 'n2' }],
+  ] as const) {
+    await chooseMemberAction(page, member, action)
+    expect(readInputs(page).at(-1), action).toMatchObject(input)
+  }
+  await chooseFromMenu(page, 'More actions', 'Background traffic')
+  expect(readInputs(page).at(-1)).toEqual({ kind: 'traffic', on: true })
+  await clickButton(page, 'Undo')
+  expect(readInputs(page).at(-1)).toMatchObject({ kind: 'restore-link' })
+  await chooseFromMenu(page, 'More actions', 'Redo')
+  expect(readInputs(page).at(-1)).toEqual({ kind: 'traffic', on: true })
+  await clickButton(page, 'Reset')
+  expect(readInputs(page).at(-1)).toMatchObject({ client: 'app' })
+  expect(readClusterStatus(page)).toBe('5 of 5 up, 3 needed')
+})
+
+test('speed, theme and help are two clicks away, and acting resumes playback unless motion is reduced', async () => {
+  const page = await openPage('#seed=7&set.workload=0&t=3s', { reducedMotion: true })
+  await clickButton(page, 'Write a key')
+  expect(readInputs(page).at(-1)).toMatchObject({ kind: 'client' })
+  expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
+  await clickButton(page, 'Speed: auto')
+  await page.user.selectOptions(page.getByRole('combobox', { name: 'Speed' }), '1/10×')
+  expect(page.hash).toContain('speed=0.1')
+  await page.user.keyboard('{Escape}')
+  await chooseFromMenu(page, 'More', /^Theme/)
+  expect(page.document.documentElement).toHaveAttribute('data-theme', 'dark')
+  await chooseFromMenu(page, 'More', 'Shortcuts and legend')
+  await clickButton(page, 'Close', page.getByRole('dialog'))
+  await chooseFromMenu(page, 'More', 'Reduce motion')
+  await clickButton(page, 'Write a key')
+  expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
+})
+
+test('the action bar is hidden in presentation mode and in a story', async () => {
+  const page = await openPage(`${IDLE_RUN}&present=1`)
+  for (const [hash, count] of [
+    [page.hash, 0],
+    [`${IDLE_RUN}&present=0`, 1],
+    ['#scene=up-to-date-log&step=3', 0],
+  ] as const) {
+    await page.goto(hash)
+    expect(readMembers(page), hash).not.toEqual([])
+    expect(page.queryAllByRole('region', { name: 'Cluster actions' }), hash).toHaveLength(count)
+    expect(page.queryAllByRole('button', { name: 'Add member' }), hash).toHaveLength(count)
+  }
+})
+
+test('a locked embed does not offer actions', async () => {
+  const page = await openPage('#t=3s&embed=stage+narration+timeline&lock=act', { width: 720, height: 480 })
+  await page.user.click(getMemberButton(page, 'n1'))
+  expect(page.queryAllByRole('button', { name: /^(Crash|Write|Add member|Take over)/ })).toEqual([])
+  expect(page.queryByRole('region', { name: /Cluster actions|Show me/ })).toBeNull()
+  await page.goto('#t=3s&embed=stage&lock=seek')
+  expect(page.getByRole('slider', { name: 'Progress' })).toBeDisabled()
+})
+
+test('an isolated leader can be written to from its card, and undo reports what it removed', async () => {
+  const page = await openPage(`${IDLE_RUN}&speed=1`)
+  const leader = readMemberInRole(page, 'leader').name
+  await chooseMemberAction(page, leader, 'Isolate')
+  await chooseMemberAction(page, leader, 'Write…')
+  expect(page.getByRole('combobox', { name: 'To' })).toHaveValue(leader)
+  await putKey(page, 'fruit', 'mango')
+  expect(getNarration(page)).toHaveTextContent(`Your write cannot commit. ${leader} does not know yet`)
+  expect(readInputs(page).at(-1)).toMatchObject({ request: { key: 'fruit' }, to: [leader] })
+  await page.user.keyboard('{Escape}{Control>}z{/Control}')
+  expect(getNarration(page)).toHaveTextContent(/Undone: .*put fruit mango/)
+})
+
+test('S opens the leader’s state, and M cycles through the messages in flight', async () => {
+  const page = await openPage('#t=3s&play=0')
+  await runLine(page, 'etcdctl put a 1 &')
+  await page.call((api) => api.seek('3050ms'))
+  await page.user.keyboard('s')
+  expect(page.getByRole('region', { name: 'State of n3' })).toHaveTextContent(
+    'advances nextIndex when it sends',
+  )
+  await page.user.keyboard('m')
+  const first = page.hash
+  expect(first).toContain('select=msg:')
+  await page.user.keyboard('m')
+  expect(page.hash).not.toBe(first)
+  expect(page.getByRole('button', { name: 'Drop' })).toBeInTheDocument()
+})
+
+test('during playback, a write is a token that becomes a row of every log', async () => {
+  const page = await openPage('#seed=12&members=5&set.workload=0&t=6.5s&play=0')
+  const count = (kind: string) => readDrawnTexts(page, kind).match(/size=M$/gm)?.length ?? 0
+  await runLine(page, 'as you etcdctl put size M')
+  await page.call((api) => api.seek('6.501s'))
+  await page.call((api) => api.play(0.01))
+  await page.runUntil(() => count('token') > 0)
+  expect(count('entry')).toBe(0)
+  await page.call((api) => api.play(0.1))
+  await page.runUntil(() => count('entry') === 5)
+})

@@ -1,0 +1,220 @@
+/** The Learn and Teach pages, and the ways into and out of a story. */
+import { within } from '@testing-library/dom'
+import { expect, test } from 'vitest'
+
+import { readGuide } from '../../src/node/read-guide.ts'
+import { listLessons } from '../../src/story/guide/guide.ts'
+import { openPage, type Page } from '../support/page/open-page.ts'
+import {
+  advanceTime,
+  clickButton,
+  clickPowerButton,
+  clickStory,
+  clickTab,
+  fill,
+  getMemberButton,
+  getNextButton,
+  goToPage,
+  putKey,
+  readStatuses,
+  readStoryState,
+  readTexts,
+  runLine,
+} from '../support/page/user-actions.ts'
+import { rotateColumns } from '../support/scale.ts'
+import { storyTitle } from '../support/story-title.ts'
+
+const STILL = { reducedMotion: true }
+const LESSONS = listLessons(readGuide('en')).map(({ name }) => name)
+
+const closeStory = (page: Page) => clickButton(page, 'Close the story')
+const search = (page: Page, text: string) => fill(page, page.getByRole('searchbox'), text)
+
+const WAYS_OUT = Object.entries({
+  'the close button': closeStory,
+  Escape: (page: Page) => page.user.keyboard('{Escape}'),
+  Back: (page: Page) => page.goBack(),
+})
+
+test('a second visit offers to continue the last lesson, and then the next one', async () => {
+  const [first = '', second = ''] = LESSONS
+  let page = await openPage('#page=learn', STILL)
+  for (const [step, name, opens] of [
+    [3, first, /step=3/],
+    [99, second, /#lesson=heartbeats$/],
+  ] as const) {
+    await page.goto(`#lesson=why-a-majority&step=${step}`)
+    expect(page.getByRole('banner')).toHaveTextContent(step === 3 ? 'Step 3 of' : /Step (\d+) of \1/)
+    await page.goto('#scene=faq-lease-reads')
+    expect(page.getByRole('banner')).toHaveTextContent(storyTitle('faq-lease-reads'))
+    page = await openPage('', { ...STILL, localStorage: page.localStorage })
+    expect(page.getByText(/Welcome back/)).toHaveTextContent(storyTitle(name))
+    await clickButton(page, 'Continue')
+    expect(page.hash).toMatch(opens)
+    expect(page.queryByText(/Welcome back/)).toBeNull()
+  }
+})
+
+test('the last lesson leads back to Learn', async () => {
+  const page = await openPage(`#scene=${LESSONS.at(-1)}&step=99`, STILL)
+  expect(page.getByRole('heading', { name: /Lesson 12 of 12/ })).toBeVisible()
+  await page.user.click(getNextButton(page))
+  await clickButton(page, 'Back to Learn')
+  expect(page.hash).toBe('#page=learn')
+})
+
+test.each(rotateColumns(1, WAYS_OUT))(
+  'a why-card shows the deciding code and opens a scene, which %s leaves for the same run and card',
+  async (_, leave) => {
+    const page = await openPage('#seed=12&t=1.4s&play=0', STILL)
+    const card = () => within(page.getByRole('article'))
+    const readCardAndRun = () => [card().getByRole('heading').textContent, page.api.traceHash()]
+    await page.call((api) => api.seek('previous commit'))
+    await page.user.keyboard('w')
+    const before = readCardAndRun()
+    await clickButton(page, /The code that decided/)
+    expect(card().getByRole('figure')).toHaveTextContent('this.matchTerm(at)true')
+    await clickButton(page, /^See it happen/)
+    expect(readStoryState(page)).toBe('here')
+    expect(page.hash).toMatch(/#scene=[\w-]+$/)
+    expect(page.queryByRole('article')).toBeNull()
+    await leave(page)
+    expect(readCardAndRun()).toEqual(before)
+    expect(page.hash).toContain('seed=12')
+  },
+)
+
+test.each(rotateColumns(2, WAYS_OUT))(
+  'leaving a story by %s keeps the user’s cluster and its undo stack',
+  async (_, leave) => {
+    const page = await openPage('#seed=12&t=3s&play=0', STILL)
+    await clickPowerButton(page, 'n2')
+    await goToPage(page, 'Learn')
+    await clickStory(page, 'lesson-votes')
+    // Visit another story and come back.
+    await page.call((api) => api.load({ lesson: 'heartbeats' }))
+    expect(page.hash).toContain('heartbeats')
+    await page.goBack()
+    expect(page.getByRole('banner')).toHaveTextContent(storyTitle('lesson-votes'))
+    await leave(page)
+    expect(page.hash).toBe('#page=learn')
+    await goToPage(page, 'Playground')
+    expect(getMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
+    await page.user.keyboard('{Control>}z{/Control}')
+    expect(getMemberButton(page, 'n2')).not.toHaveAccessibleName(/, down/)
+  },
+)
+
+test('the user’s run survives a reload and a visit to a lesson', async () => {
+  const page = await openPage('', STILL)
+  const countCopies = () => page.queryAllByRole('button', { name: /hello=1/ }).length
+  await putKey(page, 'hello', '1')
+  await advanceTime(page, 1)
+  await clickTab(page, 'Logs')
+  expect(countCopies()).toBe(5)
+  await page.reload()
+  expect(countCopies()).toBe(5)
+  await goToPage(page, 'Learn')
+  await clickStory(page, 'lesson-why-a-majority')
+  expect([page.hash, readStoryState(page)]).toEqual(['#lesson=why-a-majority', 'here'])
+  await page.goBack()
+  expect(page.getByRole('searchbox')).toBeVisible()
+  await page.goBack()
+  expect(countCopies()).toBe(5)
+})
+
+test('a story opened by its URL closes to Learn, but not by Escape once the user has changed it', async () => {
+  const page = await openPage('#scene=two-leaders', STILL)
+  await runLine(page, 'crash n2')
+  expect(readStoryState(page)).toBe('diverged')
+  await page.user.keyboard('{Escape}')
+  expect(readStoryState(page)).toBe('diverged')
+  expect(getMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
+  await closeStory(page)
+  expect(page.hash).toBe('#page=learn')
+})
+
+test('a story without a figure shows the panels only on request', async () => {
+  const page = await openPage('#scene=two-leaders&panel=log', STILL)
+  expect(page.getByRole('tab', { name: 'Server log', selected: true })).toBeVisible()
+  await page.user.click(getNextButton(page))
+  expect(page.queryByRole('tabpanel')).toBeNull()
+  await page.user.keyboard('/')
+  expect(page.getByRole('tab', { name: 'Console', selected: true })).toBeVisible()
+})
+
+test('a scene and an exercise with the same id have separate URLs', async () => {
+  const page = await openPage('#scene=two-leaders', STILL)
+  expect(readStoryState(page)).toBe('here')
+  await page.goto('#exercise=two-leaders')
+  expect(readStoryState(page)).toBe('attempting')
+})
+
+test('the first screen links to Learn, which leads to the first lesson', async () => {
+  const page = await openPage('', { isFirstVisit: true })
+  await goToPage(page, 'Learn')
+  expect(page.hash).toBe('#page=learn')
+  await clickStory(page, 'lesson-why-a-majority')
+  expect(page.document.querySelector('[data-story=here]')).toHaveTextContent('One server')
+  expect(page.hash).toContain('#lesson=why-a-majority')
+  expect(page.queryAllByRole('tab')).toEqual([])
+})
+
+test('Learn leads with the article, and lists the FAQ', async () => {
+  const page = await openPage('#page=learn', STILL)
+  await clickButton(page, /^FAQ/)
+  await clickStory(page, 'faq-lease-reads')
+  expect(readStoryState(page)).toBe('here')
+  await closeStory(page)
+  await page.user.click(within(page.getByRole('main')).getAllByRole('link')[0]!)
+  expect(page.openedUrls).toEqual([expect.stringMatching(/guide\/en\/how-etcd-works\.html$/)])
+})
+
+test('search finds glossary terms and error messages', async () => {
+  const page = await openPage('#page=learn', STILL)
+  expect(page.getByRole('heading', { name: /Leader election/ })).toBeVisible()
+  await search(page, 'tombstone')
+  expect(page.getByRole('button', { name: /^tombstone ?glossary/ })).toBeVisible()
+  await search(page, 'zookeeper')
+  expect(readStatuses(page)).toContain('No results')
+
+  // A glossary term opens the step that shows it.
+  await search(page, 'heartbeat')
+  await clickButton(page, /^heartbeat ?glossary/)
+  expect(page.hash).toBe('#lesson=heartbeats&step=4')
+  await page.goBack()
+
+  // An error message opens its scene, whose URL follows the step.
+  await search(page, 'database space exceeded')
+  await page.user.click(page.getByRole('main').querySelector('li button')!)
+  expect(page.hash).toBe('#scene=space-quota')
+  await page.user.click(getNextButton(page))
+  expect(page.hash).toBe('#scene=space-quota&step=2')
+})
+
+test('Teach leads with the lecture, and a copy of it can be edited and presented', async () => {
+  const page = await openPage('#page=teach', STILL)
+  expect(readTexts(page.getAllByRole('heading', { level: 3 }))).toEqual([storyTitle('raft-lecture')])
+  await clickButton(page, /Custom playlist/)
+  const editor = within(page.getByRole('dialog'))
+  await page.user.selectOptions(editor.getByRole('combobox'), 'stale-reads')
+  const titles = readTexts(editor.getAllByRole('listitem'))
+  await page.user.click(editor.getAllByRole('button', { name: /^Remove: / })[1]!)
+  expect(readTexts(editor.getAllByRole('listitem'))).toEqual(titles.toSpliced(1, 1))
+  await clickButton(page, 'Present', page.getByRole('dialog'))
+  expect(page.hash).toMatch(/#playlist=.*stale-reads&.*present=1/)
+})
+
+test('a playlist advances from one scene to the next', async () => {
+  const page = await openPage('#page=teach&motion=reduced')
+  await clickButton(page, /16 stories/)
+  await clickStory(page, 'majority-overlap')
+  for (let step = 1; step <= 4; step++) await page.user.click(getNextButton(page))
+  expect(page.hash).toBe('#playlist=raft-lecture&scene=leader-election&motion=reduced')
+
+  // A playlist URL without a scene starts at the first one.
+  await page.goto('#playlist=two-replicas,majority-overlap&motion=reduced')
+  expect(page.getByRole('banner')).toHaveTextContent('Why not two replicas?')
+  await page.user.click(getNextButton(page))
+  expect(page.hash).toMatch(/#playlist=two-replicas(,|%2C)majority-overlap&scene=two-replicas&/)
+})

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest'
+
+import { encodeRecording } from '../../src/model/recording/recording-link.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
+import { openPage } from '../support/page/open-page.ts'
+import { clickButton, getNarration, readStatuses } from '../support/page/user-actions.ts'
+import { playStoryOrThrow } from '../support/play-story.ts'
+
+test('Figure 8 with its safety rule off: the invariant violation is shown, explained and rewound to its cause', async () => {
+  const page = await openPage(`#t=3.4s&speed=1&play=1&r=${encodeRecording(figure8())}`, {
+    reducedMotion: true,
+  })
+  await page.runUntil(() => getNarration(page).textContent.includes('Invariant violated'))
+  expect(getNarration(page)).toHaveTextContent(
+    'n3 leads term 5 without entry 9 of term 2, which was committed',
+  )
+  await clickButton(page, 'Rewind to the cause')
+  expect(readStatuses(page)).toContain('This is where the disabled rule first matters')
+  await page.runFor(6000)
+  expect(readStatuses(page)).not.toContain('This is where')
+  expect(getNarration(page)).not.toHaveTextContent('Invariant violated')
+  await clickButton(page, /^Why/, getNarration(page))
+  expect(page.getByRole('article', { name: 'Why is entry 9 committed?' })).toBeVisible()
+})
+
+/**
+ * Builds the run from Figure 8 of the Raft paper, in which a leader wrongly commits an entry of an earlier term by
+ * counting replicas.
+ */
+function figure8(): Recording {
+  const [run] = playStoryOrThrow(`# Figure 8
+
+~~~lab
+set rulesOff=commit-own-term
+set checkQuorum=false
+set maxSizePerMsg=1
+set latencyMs=100
+campaign n1
+wait 1s
+partition n1 | n2 n3
+etcdctl put color red --endpoints=127.0.0.1:2379 &
+wait 200ms
+campaign n3
+wait 450ms
+partition n1 n2 | n3
+wait 400ms
+campaign n1
+wait 850ms
+partition n1 | n2 n3
+wait 400ms
+campaign n3
+wait 1s
+~~~`).runs
+  if (run === undefined) throw new Error('a story has a run')
+  return run.recording
+}
