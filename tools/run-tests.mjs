@@ -1,4 +1,5 @@
 import { DOMParser } from 'linkedom'
+import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -26,24 +27,37 @@ const STAGES = {
   unused: 'knip --no-progress',
   // In one run, the long files of one kind overlap with the short files of another.
   integration: vitest('drawing', 'project', 'simulation'),
+  component: vitest('component'),
   conformance: vitest('conformance', 'conformance-realtime'),
   e2e: playwright('e2e'),
   webdriver: vitest('webdriver'),
-  // The other stages render the site's static files on request. This builds them all, and checks the site's size.
+  // After `build`, the site's static files are rendered on request. This builds them too, and checks the site's size.
   release: 'npm run --silent release',
 }
 const STATIC_CHECKS = ['lint', 'format', 'layers', 'unused']
 
 /**
  * A suite is a list of phases. A phase is a list of sequences of stages, and its sequences run side by side. That saves
- * time because `types` and the static checks leave a core idle, and the demos of `smoke` play in real time on any load.
+ * time because the builds, `types` and the static checks leave a core idle, and the demos of `smoke` play in real time on any load.
  */
-const QUICK_PHASE = [['types'], ['unit'], ['build', 'smoke']]
 const SUITES = {
-  test: [QUICK_PHASE],
+  test: [[['types'], ['unit'], ['build', 'smoke']]],
   check: [[['types'], STATIC_CHECKS]],
-  all: withRemainingStages([QUICK_PHASE, [['integration'], STATIC_CHECKS]]),
+  all: [
+    [
+      ['unit', 'component'],
+      ['release', 'smoke'],
+    ],
+    [['integration'], ['types', ...STATIC_CHECKS]],
+    // Each kind of browser test keeps two cores busy by itself, and real servers need a quiet machine.
+    [['e2e', 'webdriver', 'conformance']],
+  ],
 }
+assert.deepEqual(
+  [...SUITES.all.flat(2), 'build'].toSorted(),
+  Object.keys(STAGES).toSorted(),
+  '`all` must run every stage except `build`, which is part of `release`',
+)
 
 const [suite, ...extra] = process.argv.slice(2)
 if (!Object.hasOwn(SUITES, suite) || extra.length > 0) {
@@ -68,11 +82,6 @@ console.log(`${'total'.padEnd(12)}${process.uptime().toFixed(0).padStart(5)} s  
 if (suite !== 'all') console.log('`npm run test:all` runs the remaining tests and checks.')
 console.log(formatCounts(results))
 process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0
-
-/** Adds a last phase that runs all other stages in order, so that none can be left out. */
-function withRemainingStages(phases) {
-  return [...phases, [Object.keys(STAGES).filter((stage) => !phases.flat(2).includes(stage))]]
-}
 
 async function runInOrder(stages) {
   const results = []
