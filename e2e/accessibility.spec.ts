@@ -2,6 +2,7 @@ import type { Etcdscope } from '../src/embed/api.d.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { locateMemberButton, locateMemberButtons, locateShownView } from './user-actions.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import { overlapArea } from '../src/renderer/graphics/geometry.ts'
 
@@ -71,20 +72,19 @@ test('at 200% zoom, the status pill is clear of the view tabs, and the inside vi
     [960, 540],
   ] as const) {
     await page.setViewportSize({ width, height })
-    await expect(async () => {
-      const [tab, pill, main] = [
-        await box('button', 'More views: Overview'),
-        await box('status', 'Cluster status'),
-        await box('main', 'Stage'),
-      ]
-      expect(overlapArea(tab, pill)).toBe(0)
-      const marks = await page.evaluate(() => etcdscope.drawn().marks)
-      expect(marks.map(({ kind }) => kind)).toContain('wal-segment')
-      expect(
-        marks.filter(({ box: [, y, , h] }) => y + h > main.y + main.height + 1),
-        `${width} px`,
-      ).toEqual([])
-    }).toPass()
+    await waitForQuiet(page)
+    const [tab, pill, main] = [
+      await box('button', 'More views: Overview'),
+      await box('status', 'Cluster status'),
+      await box('main', 'Stage'),
+    ]
+    expect(overlapArea(tab, pill)).toBe(0)
+    const marks = await page.evaluate(() => etcdscope.drawn().marks)
+    expect(marks.map(({ kind }) => kind)).toContain('wal-segment')
+    expect(
+      marks.filter(({ box: [, y, , h] }) => y + h > main.y + main.height + 1),
+      `${width} px`,
+    ).toEqual([])
   }
 })
 

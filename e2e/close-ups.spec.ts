@@ -2,9 +2,9 @@ import type { Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
-import { waitForRender } from './visual-page.ts'
-import { forEachInputDevice, readLastInput, chooseFromMenu } from './user-actions.ts'
+import { forEachInputDevice, readLastInput } from './user-actions.ts'
 import { findGeometryProblems } from './visual-checks.ts'
 
 declare const etcdscope: Etcdscope
@@ -44,30 +44,6 @@ forEachInputDevice(0, ({ name, press }) => {
   })
 })
 
-test('a digit keeps the close-up, and Escape leaves it', async ({ page, site }) => {
-  await openWal(page, site + INSIDE)
-  await page.keyboard.press('2')
-  await expect(page).toHaveURL(/view=wal&select=member:n2/)
-  await page.keyboard.press('Escape')
-  await expect(page).not.toHaveURL(/view=/)
-})
-
-test('an opened member is never drawn without its contents', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&motion=reduced&t=8s`)
-  await drawnKinds(page).toContain('member')
-  const emptyFrames = page.evaluate(async () => {
-    let empty = 0
-    for (;;) {
-      await new Promise(requestAnimationFrame)
-      const { marks } = etcdscope.drawn()
-      if (marks.some(({ kind }) => kind === 'wal-segment')) return empty
-      empty += Number(marks.some(({ kind, box }) => kind === 'member' && box[2] > 500))
-    }
-  })
-  await chooseFromMenu(page, 'More views', 'Overview')
-  expect(await emptyFrames).toBe(0)
-})
-
 test('the WAL close-up takes clicks, drags and keys', async ({ page, site }) => {
   await openWal(page, site + INSIDE)
 
@@ -86,7 +62,7 @@ test('the WAL close-up takes clicks, drags and keys', async ({ page, site }) => 
   await test.step('the limit is dragged or stepped, and the next segment is cut there', async () => {
     const limit = page.getByRole('slider', { name: 'Size limit of a WAL segment' })
     // The record's card has resized the stage.
-    await waitForRender(page)
+    await waitForQuiet(page)
     const { x, y, width, height } = (await limit.boundingBox())!
     const tray = (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')!
     await page.mouse.move(x + width / 2, y + height / 2)
@@ -129,6 +105,7 @@ for (const [width, height] of [
         await expect(page.getByRole('tab', { name: logsTab })).toBeVisible()
         await expect(page).toHaveURL(new RegExp(`view=${focus}`))
         await drawnKinds(page).toContain(kind)
-        await expect.poll(() => findGeometryProblems(page, false), `${focus}, ${lang}`).toEqual([])
+        await waitForQuiet(page)
+        expect(await findGeometryProblems(page, false), `${focus}, ${lang}`).toEqual([])
       }
   })

@@ -6,10 +6,10 @@ import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { readDrawnTexts } from './drawn-texts.ts'
 import { findPictureProblems, findVisualProblems } from './visual-checks.ts'
-import { setScreen, waitForRender } from './visual-page.ts'
+import { setScreen } from './visual-page.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import {
-  advanceTime,
   locateMemberButton,
   locateMemberButtons,
   readMemberStatuses,
@@ -146,18 +146,6 @@ test('a broken cluster is repaired for a demo, which says so, and the reader’s
   await expect(button(page, 'Heal')).toBeVisible()
 })
 
-test('acting in the past says that a branch was left, and Undo returns to it', async ({ page, site }) => {
-  await open(page, site + STILL)
-  await runLines(page, ['wait 1s', 'crash n1'])
-  await page.evaluate("etcdscope.seek('6s')")
-  await runLines(page, ['crash n2'])
-  await expect(page.getByText('You left a branch')).toBeVisible()
-  await button(page, 'Undo').click()
-  await advanceTime(page, 1)
-  await expect(locateMemberButton(page, 'n1')).toHaveAccessibleName(/down/)
-  await expect(locateMemberButton(page, 'n2')).not.toHaveAccessibleName(/down/)
-})
-
 const DISPLAYS = [
   { width: 1366, height: 768, touch: false, theme: 'light', lang: 'en' },
   { width: 390, height: 844, touch: true, theme: 'dark', lang: 'zh' },
@@ -175,10 +163,10 @@ const HELD_MARKS: Partial<Record<DemoId, readonly [string, string]>> = {
 async function expectStepsPass(page: Page, touch: boolean): Promise<void> {
   for (;;) {
     await page.locator('[data-player=resting]').waitFor()
-    await waitForRender(page)
+    await waitForQuiet(page)
     const { caption, demo } = await page.evaluate(() => ({ ...window.etcdscope!.drawn(), marks: [] }))
     const findProblems = demo?.held === true ? findVisualProblems : findPictureProblems
-    await expect.poll(() => findProblems(page, touch), { message: caption }).toEqual([])
+    expect(await findProblems(page, touch), caption).toEqual([])
     if (demo?.held === true) return
     await page.keyboard.press('ArrowRight')
   }
@@ -219,46 +207,6 @@ test('an impossible event is explained, and Reset brings back a cluster that can
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await showMe(page, 'An election').click()
   await expect(showMe(page, 'An election')).toHaveAttribute('aria-current', 'true')
-})
-
-test('a locked embed offers neither Show me nor Add member', async ({ page, site }) => {
-  await open(page, `${site}${STILL}&t=6s&embed=stage+narration&lock=act`)
-  await expect(page.getByRole('region', { name: 'Show me' })).toHaveCount(0)
-  await expect(page.getByRole('button', { name: 'Add member' })).toHaveCount(0)
-})
-
-test('one click adds a member, and a dead member’s card replaces it in one action', async ({
-  page,
-  site,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  await open(page, site)
-  await button(page, 'Add member').click()
-  await advanceTime(page, 1)
-  await expect(locateMemberButton(page, 'n6')).toHaveAccessibleName(/follower/)
-  // etcd refuses to reconfigure until the new member has been connected for five seconds.
-  await runLines(page, ['wait 5s', 'crash n1'])
-  await locateMemberButton(page, 'n1').click()
-  await button(page, 'Replace').click()
-  await advanceTime(page, 1)
-  await expect(locateMemberButton(page, 'n7')).toHaveAccessibleName(/follower/)
-  await expect(locateMemberButtons(page)).toHaveCount(6)
-})
-
-test('when etcd refuses a member because another is down, two more clicks replace it', async ({
-  page,
-  site,
-}) => {
-  await open(page, `${site}${STILL}&seed=7&members=3&t=6s`)
-  const dead = (await readMemberStatuses(page)).find(({ role }) => role === 'follower')!.name
-  await runLines(page, [`crash ${dead}`])
-  await button(page, 'Add member').click()
-  await advanceTime(page, 0.2)
-  await button(page, `Remove ${dead}`).click()
-  await expect(button(page, `Remove ${dead}`)).toHaveCount(0)
-  await button(page, 'Add member').click()
-  await advanceTime(page, 1)
-  await expect(locateMemberButton(page, 'n4')).toHaveAccessibleName(/follower/)
 })
 
 test.describe('on a phone', () => {

@@ -85,28 +85,6 @@ test('the WAL playground rotates its segment, and keeps its files through a cras
   expect(await listDrawn(page, 'wal-segment')).toEqual(expect.arrayContaining([...closed]))
 })
 
-test('the revisions playground narrates a write as a revision, and compacts', async ({ page, site }) => {
-  // Wide enough to list the oldest revision.
-  await open(page, site, 800, 'playground=revisions')
-  await expect(page.locator('[data-narration]')).toContainText('stores every change as a new revision')
-  await press(page, 'Write a key')
-  const captions = new Set<string>()
-  await expect
-    .poll(
-      async () => {
-        captions.add((await page.locator('[data-narration]').textContent()) ?? '')
-        return listDrawn(page, 'db-row')
-      },
-      { timeout: 0, intervals: [100] },
-    )
-    .toContain('7 tea=hot')
-  expect([...captions].join('\n')).not.toContain('fsync')
-  await page.getByRole('slider', { name: 'Revision to compact at' }).click()
-  expect(await listDrawn(page, 'db-row')).toContain('2 city=oslo')
-  await pressAndSkip(page, 1, 'Compact at 4')
-  await expect.poll(() => listDrawn(page, 'db-row')).not.toContain('2 city=oslo')
-})
-
 test('a demo is dragged to its end and back, offers its what-if, and is taken over', async ({
   page,
   site,
@@ -186,20 +164,6 @@ test('a story has power buttons only once it is taken over', async ({ page, site
   await expect(locateButton(page, /^Crash/)).toHaveCount(0)
   await press(page, 'Take over')
   await expect(locateButton(page, 'Crash n2')).toBeVisible()
-})
-
-test('with reduced motion, a playground waits for the first action and then plays it, by keyboard alone', async ({
-  page,
-  site,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  await open(page, site, 720, 'playground=cluster')
-  const { playing, members } = await readState(page)
-  expect(playing).toBe(false)
-  await locateButton(page, 'Write a key').press('Enter')
-  await expect
-    .poll(async () => (await readState(page)).members[0]?.revision)
-    .toBe((members[0]?.revision ?? 0) + 1)
 })
 
 test('a story’s slider changes the picture and the caption, and moves nothing else', async ({

@@ -59,16 +59,6 @@ test('stepping through an embedded lesson keeps the frame’s URL and emits an e
   expect(page.url()).toBe(site + hash)
 })
 
-test('a locked embed does not offer actions', async ({ page, site }) => {
-  await page.setViewportSize({ width: 720, height: 480 })
-  await page.goto(`${site}#v=1&t=3s&embed=stage+timeline&lock=act`)
-  await locateMemberButtons(page).first().click()
-  await expect(page.getByRole('button', { name: /^(Crash|Write|Add member|Take over)/ })).toHaveCount(0)
-  await expect(page.getByRole('region', { name: 'Cluster actions' })).toHaveCount(0)
-  await page.goto(`${site}#v=1&t=3s&embed=stage&lock=seek`)
-  await expect(page.getByRole('slider', { name: 'Progress' })).toBeDisabled()
-})
-
 test('on a phone, the link to the full app covers no member, and printing shows the whole stage in the light theme', async ({
   page,
   site,

@@ -3,20 +3,23 @@ import type { Page } from '@playwright/test'
 import { LANGS, type Lang } from '../src/base/lang.ts'
 import { DEFAULT_HEIGHT, EXERCISE_HEIGHT, WIDE_PAGE } from '../src/embed/heights.ts'
 import { getPlaylistLinks } from '../src/story/guide/guide.ts'
+import { findRecordingName } from '../src/story/recorded-session.ts'
 import { pageNameToStoryRef } from '../src/story/story-ref.ts'
 import { readGuide } from '../src/node/read-guide.ts'
 import { parseStory } from '../src/sim/story/play-story.ts'
 import { IS_NIGHTLY_SCALE, rotateColumns } from '../tests/support/scale.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import { findStoryLayoutProblems, findUndrawnSubjects } from './story-checks.ts'
 import { findGeometryProblems } from './visual-checks.ts'
-import { setScreen, waitForRender } from './visual-page.ts'
+import { setScreen } from './visual-page.ts'
 
 /**
- * Plays every step of every story, and checks that the picture shows what the caption names, and that it all fits.
+ * Plays every step of a story, and checks that the picture shows what the caption names, and that it all fits.
  *
- * CI opens each story once, and the stories take turns with the screens and languages. The nightly job opens every
- * combination, and `tests/drawing/drawing-matrix.test.ts` checks their marks in Node.
+ * CI opens one story of each kind, and they take turns with the screens and languages. The nightly job opens every story in
+ * every combination. In Node, `tests/component/every-story.test.ts` steps through them all, and
+ * `tests/drawing/drawing-matrix.test.ts` checks their marks.
  */
 
 const SCREENS = [
@@ -35,11 +38,26 @@ const LAYOUTS = {
 }
 type Layout = keyof typeof LAYOUTS
 
-const LECTURE = getPlaylistLinks(readGuide('en'), 'raft-lecture').map(({ name }) => name)
-// The lecture is made for a projector, so that is where CI opens its stories.
-const STORIES = [...readGuide('en').cards.values()]
-  .filter(({ name, links }) => links === null && (IS_NIGHTLY_SCALE || !LECTURE.includes(name)))
-  .map(({ name }) => name)
+const ALL_STORIES = [...readGuide('en').cards.values()].filter(({ links }) => links === null)
+
+/** One story for each layout of the page. */
+const SAMPLE = Object.values({
+  'a lesson with few layers and a question': 'lesson-why-a-majority',
+  'a figure beside the stage': 'lease-keepalive',
+  'a view inside a member': 'wal-rotation',
+  'an exercise': 'exercise-pre-vote',
+  'two runs side by side': 'bug-stale-read',
+  'a recorded session, if a feature has one': ALL_STORIES.find(({ text }) => findRecordingName(text) !== null)
+    ?.name,
+  'a figure of the article, with a slider': 'article-compaction',
+  'an entry of the FAQ': 'faq-lease-reads',
+}).filter((name) => name !== undefined)
+const LECTURE_SAMPLE = Object.values({ 'the ring': 'leader-election', 'the logs': 'figure-7' })
+
+const STORIES = IS_NIGHTLY_SCALE ? ALL_STORIES.map(({ name }) => name) : SAMPLE
+const LECTURE = IS_NIGHTLY_SCALE
+  ? getPlaylistLinks(readGuide('en'), 'raft-lecture').map(({ name }) => name)
+  : LECTURE_SAMPLE
 
 function listVisits<Screen>(names: readonly string[], screens: readonly Screen[]) {
   const displays = screens.flatMap((screen) => LANGS.map((lang) => ({ screen, lang })))
@@ -115,18 +133,15 @@ function isAtLastStep(layout: Layout): boolean {
   return laterStep === null
 }
 
-/**
- * Waits until the step shows its subjects and fits. A figure or a second run arrives after the caption.
- * `source` is the story's Markdown.
- */
+/** Asserts that the step shows its subjects and fits. `source` is the story's Markdown. */
 async function expectNoProblems(page: Page, source: string, touch: boolean, message: string): Promise<void> {
-  await waitForRender(page)
-  const findProblems = async (): Promise<readonly string[]> => [
+  await waitForQuiet(page)
+  const problems = [
     ...(await findUndrawnSubjects(page, source)),
     ...(await findStoryLayoutProblems(page)),
     ...(await findGeometryProblems(page, touch)),
   ]
-  await expect.poll(findProblems, { message }).toEqual([])
+  expect(problems, message).toEqual([])
 }
 
 async function goToNextStep(page: Page): Promise<void> {

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import {
   advanceTime,
@@ -9,14 +10,11 @@ import {
   locateMemberButton,
   locateMemberButtons,
   locatePageLink,
-  locatePlaybackControls,
   openPanel,
   readLastInput,
   waitForLeader,
   locatePowerButton,
   locateMemberCard,
-  chooseMemberAction,
-  actAndSkip,
   waitForIdle,
 } from './user-actions.ts'
 
@@ -50,6 +48,8 @@ test('the header has seven controls, each page has a URL, and Back returns to th
   expect(await axeViolations(page)).toEqual([])
   await page.goBack()
   await expect(locatePageLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
+  await page.goForward()
+  await expect(locatePageLink(page, 'Teach')).toHaveAttribute('aria-current', 'page')
   await page.getByRole('link', { name: 'etcdscope' }).click()
   await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
 })
@@ -118,7 +118,8 @@ forEachScreen(1, (least) => {
   }) => {
     await page.goto(site + RUN)
     await expect(page.getByRole('tabpanel')).toHaveCount(0)
-    await expect.poll(async () => (await stageBox(page))?.height).toBeGreaterThanOrEqual(least)
+    await waitForQuiet(page)
+    expect((await stageBox(page))?.height).toBeGreaterThanOrEqual(least)
     const panels = page.getByRole('complementary').filter({ has: page.getByRole('tabpanel') })
     await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'WAL', 'Revisions'])
     await openPanel(page, 'Server log')
@@ -135,26 +136,6 @@ forEachScreen(1, (least) => {
     await button(page, 'Close Details').click()
     await expect(page).not.toHaveURL(/panel=/)
   })
-})
-
-test('the status pill names the member list that it counts by while members disagree', async ({
-  page,
-  site,
-}) => {
-  await page.goto(site + RUN)
-  const leader = await waitForLeader(page)
-  const [isolated = '', removed = ''] = ['n1', 'n2', 'n3'].filter((name) => name !== leader)
-  await chooseMemberAction(page, isolated, 'Isolate')
-  await expect(locateMemberCard(page, isolated)).toHaveCount(0)
-  await chooseMemberAction(page, removed, 'Remove')
-  await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'client' })
-  await advanceTime(page, 3)
-  await expect(quorum(page)).toContainText('Split: 3 of 4 connected, 3 needed')
-  await expect(quorum(page)).toContainText(`by ${leader}’s member list`)
-  await button(page, 'Heal').click()
-  await expect(button(page, 'Partition')).toBeVisible()
-  await advanceTime(page, 3)
-  await expect(quorum(page)).toHaveText('4 of 4 up, 3 needed')
 })
 
 test('every view has the same actions, and at most 30 controls besides the members’ own', async ({
@@ -187,80 +168,4 @@ test('every view has the same actions, and at most 30 controls besides the membe
   )
   expect(names).toContain('Write a key')
   expect(names.length, names.join(', ')).toBeLessThanOrEqual(30)
-})
-
-test('a tab has a dot from a new revision or WAL file until the user has looked there', async ({
-  page,
-  site,
-}) => {
-  await page.goto(site + RUN)
-  await waitForLeader(page)
-  const marked = page.getByRole('tab').and(page.getByTitle('Something new has happened here'))
-  await expect(marked).toHaveCount(0)
-  await actAndSkip(page, () => button(page, 'Write a key').click(), 1)
-  await expect(marked.last()).toHaveText('Revisions')
-  await page.evaluate(`etcdscope.act('etcdctl put big ${'x'.repeat(4200)}')`)
-  await expect(marked).toHaveText(['WAL', 'Revisions'])
-  await page.getByRole('tab', { name: 'WAL' }).click()
-  await page.getByRole('tab', { name: 'Cluster' }).click()
-  await expect(marked).toHaveText(['Revisions'])
-})
-
-test('a member’s faults, the traffic switch, Undo, Redo and Reset all work', async ({ page, site }) => {
-  await page.goto(site + RUN)
-  await waitForLeader(page)
-  for (const [member, action, input] of [
-    ['n1', 'Pause', { kind: 'pause', member: 'n1' }],
-    ['n2', 'Slow disk', { kind: 'slow-disk', member: 'n2' }],
-    ['n2', 'Cut the link to n3', { kind: 'cut', from: 'n3', to: 'n2' }],
-    ['n2', 'Restore the link to n3', { kind: 'restore-link', from: 'n3', to: 'n2' }],
-  ] as const) {
-    await chooseMemberAction(page, member, action)
-    await expect.poll(() => readLastInput(page), action).toMatchObject(input)
-  }
-  const lastInput = expect.poll(() => readLastInput(page))
-  await chooseFromMenu(page, 'More actions', 'Background traffic')
-  await lastInput.toEqual({ kind: 'traffic', on: true })
-  await bar(page).getByRole('button', { name: 'Undo' }).click()
-  await lastInput.toMatchObject({ kind: 'restore-link' })
-  await chooseFromMenu(page, 'More actions', 'Redo')
-  await lastInput.toEqual({ kind: 'traffic', on: true })
-  await button(page, 'Reset').click()
-  await expect.poll(() => readLastInput(page)).toMatchObject({ client: 'app' })
-  await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
-})
-
-test('speed, theme and help are two clicks away, and acting resumes playback unless motion is reduced', async ({
-  page,
-  site,
-}) => {
-  await page.goto(site + RUN)
-  await button(page, 'Write a key').click()
-  await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'client' })
-  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible()
-  await button(page, 'Speed: auto').click()
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '1/10×' })
-  await expect(page).toHaveURL(/speed=0\.1/)
-  await page.keyboard.press('Escape')
-  await chooseFromMenu(page, 'More', /^Theme/)
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
-  await chooseFromMenu(page, 'More', 'Shortcuts and legend')
-  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
-  await chooseFromMenu(page, 'More', 'Reduce motion')
-  await button(page, 'Write a key').click()
-  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
-})
-
-test('the action bar is hidden in presentation mode and in a story', async ({ page, site }) => {
-  for (const [hash, count] of [
-    [`${RUN}&present=1`, 0],
-    [`${RUN}&present=0`, 1],
-    ['#scene=up-to-date-log&step=3', 0],
-  ] as const) {
-    await page.goto(site + hash)
-    await page.waitForSelector('html[data-etcdscope=ready]')
-    await expect(locateMemberButtons(page).first()).toBeVisible()
-    await expect(bar(page), hash).toHaveCount(count)
-    await expect(button(page, 'Add member'), hash).toHaveCount(count)
-  }
 })

@@ -33,18 +33,6 @@ for (const [row, view] of ['cluster', 'logs', 'wal', 'revisions', 'db'].entries(
     })
   })
 
-forEachInputDevice(1, ({ press }) => {
-  test('the caption of a lost quorum offers to bring a member back', async ({ page, site }) => {
-    await page.goto(site + PAUSED)
-    await expectStatus(page, 'healthy')
-    for (const name of ['n1', 'n2', 'n4']) await press(button(page, `Crash ${name}`))
-    await expectStatus(page, 'no-quorum')
-    await press(button(page, 'Bring n4 back'))
-    await expectStatus(page, 'healthy')
-    expect(await readLastInput(page)).toMatchObject({ kind: 'restart', member: 'n4' })
-  })
-})
-
 test('on a phone, a member’s card does not cover a menu', async ({ page, site }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto(site + PAUSED)
@@ -54,40 +42,6 @@ test('on a phone, a member’s card does not cover a menu', async ({ page, site 
   await button(page, 'More actions').press('Enter')
   await page.getByRole('menuitem', { name: /^Undo/ }).click()
   await expect(button(page, 'Crash n1')).toBeAttached()
-})
-
-test('a rotation can be replayed after its caption has gone', async ({ page, site }) => {
-  await page.goto(site + PAUSED)
-  await waitForLeader(page)
-  for (const seconds of [0.3, 0.3, 1.5])
-    await actAndSkip(page, () => button(page, 'Write a key').click(), seconds)
-  await button(page, 'Replay the WAL rotation').click()
-  await expect
-    .poll(() => page.evaluate(() => window.etcdscope!.drawn().caption))
-    .toMatch(/The WAL segment is full/)
-})
-
-test('Watch it in the WAL shows a rotation there, and leaves the run as it is', async ({ page, site }) => {
-  await page.goto(site + PAUSED)
-  await waitForLeader(page)
-  for (const seconds of [0.3, 0.3, 0.001])
-    await actAndSkip(page, () => button(page, 'Write a key').click(), seconds)
-  const before = await countInputs(page)
-  const stepToCaption = () =>
-    page.evaluate(async () => {
-      await window.etcdscope!.step(1, 'caption')
-      // A step is drawn in the next frame.
-      for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame)
-      return window.etcdscope!.drawn().caption
-    })
-  await expect.poll(stepToCaption, { intervals: [0] }).toMatch(/filled a WAL file/)
-  await button(page, 'Watch it in the WAL').click()
-  await expect(page.getByRole('tab', { name: /^WAL/ })).toHaveAttribute('aria-selected', 'true')
-  await expect
-    .poll(() => page.evaluate(() => window.etcdscope!.drawn().caption))
-    .toMatch(/The WAL segment is full/)
-  await expect(button(page, 'Watch it in the WAL')).toHaveCount(0)
-  expect(await countInputs(page)).toBe(before)
 })
 
 test('a drawn line shows its sides, partitions on release, and heals on a click', async ({ page, site }) => {

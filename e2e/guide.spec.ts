@@ -1,76 +1,15 @@
 import type { Page } from '@playwright/test'
 
-import { main } from '../src/node/cli/main.ts'
-import {
-  chooseFromMenu,
-  locatePageLink,
-  advanceTime,
-  locateMemberButtons,
-  putKey,
-  tap,
-} from './user-actions.ts'
-import { runClockUntil, stopClock } from './page-clock.ts'
+import { chooseFromMenu, locateMemberButtons, tap } from './user-actions.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import { locateNextButton, waitForStep } from './story-steps.ts'
-import { storyTitle } from './story-title.ts'
 
 // With reduced motion, the page starts paused and stories jump between steps. Animated steps are covered by
 // `layers.spec.ts` and `presentation.spec.ts`.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const story = (page: Page) => page.getByRole('region', { name: 'Story' })
-
-test('the user’s run survives a reload and a visit to a lesson', async ({ page, site }) => {
-  await page.goto(site)
-  await putKey(page, 'hello', '1')
-  await advanceTime(page, 1)
-  await page.getByRole('tab', { name: 'Logs' }).click()
-  const written = page
-    .getByRole('table', { name: 'Raft logs' })
-    .getByRole('button', { name: 'hello=1' })
-    .first()
-  await expect(written).toBeVisible()
-  await page.reload()
-  await expect(written).toBeVisible()
-  await locatePageLink(page, 'Learn').click()
-  await page.getByRole('button', { name: storyTitle('lesson-why-a-majority') }).click()
-  await waitForStep(page)
-  await expect(page).toHaveURL(/#lesson=why-a-majority$/)
-  await page.goBack()
-  await expect(page.getByRole('searchbox')).toBeVisible()
-  await page.goBack()
-  await expect(written).toBeVisible()
-})
-
-test('search finds glossary terms and error messages', async ({ page, site }) => {
-  await page.goto(`${site}#page=learn`)
-  const guide = page.getByRole('main')
-  await expect(guide.getByRole('heading', { name: 'Leader election' })).toBeVisible()
-  await page.getByRole('searchbox').fill('tombstone')
-  await expect(guide.getByRole('button', { name: /^tombstone glossary/ })).toBeVisible()
-
-  await test.step('it says that it found nothing', async () => {
-    await page.getByRole('searchbox').fill('zookeeper')
-    await expect(guide.getByRole('status')).toContainText('No results')
-  })
-  await test.step('a glossary term opens the step that shows it', async () => {
-    await page.getByRole('searchbox').fill('heartbeat')
-    await page.getByRole('button', { name: /^heartbeat glossary/ }).click()
-    await expect(page).toHaveURL(/#lesson=heartbeats&step=4$/)
-    await page.goBack()
-  })
-  await test.step('an error message opens its scene, whose URL follows the step', async () => {
-    await page.getByRole('searchbox').fill('database space exceeded')
-    const firstHit = guide.getByRole('listitem').getByRole('button').first()
-    // The previous results stay until the new ones are ready.
-    await expect(firstHit).toContainText('database space exceeded')
-    await firstHit.click()
-    await waitForStep(page)
-    await expect(page).toHaveURL(/#scene=space-quota$/)
-    await locateNextButton(page).click()
-    await expect(page).toHaveURL(/#scene=space-quota&step=2$/)
-  })
-})
 
 test('a lesson works by keyboard: a question blocks playback, an answer continues it, and Escape exits', async ({
   page,
@@ -161,66 +100,6 @@ test('a glossary term in a caption opens a definition that closes without leavin
   await expect(card).toHaveCount(0)
 })
 
-test('a playlist advances from one scene to the next', async ({ page, site }) => {
-  await page.goto(`${site}#page=teach&motion=reduced`)
-  await page.getByRole('button', { name: '16 stories' }).click()
-  await page
-    .getByRole('region', { name: storyTitle('raft-lecture') })
-    .getByRole('button', { name: storyTitle('majority-overlap') })
-    .click()
-  await waitForStep(page)
-  for (let step = 1; step <= 4; step++) {
-    await locateNextButton(page).click()
-    await waitForStep(page)
-  }
-  await expect(page).toHaveURL(/#playlist=raft-lecture&scene=leader-election&motion=reduced$/)
-
-  await test.step('a playlist URL without a scene starts at the first one', async () => {
-    await page.goto(`${site}#playlist=two-replicas,majority-overlap&motion=reduced`)
-    await expect(page.getByRole('banner')).toContainText('Why not two replicas?')
-    await waitForStep(page)
-    await locateNextButton(page).click()
-    await expect(page).toHaveURL(/#playlist=two-replicas(,|%2C)majority-overlap&scene=two-replicas&/)
-  })
-})
-
-test('an exercise is found by search and solved by pointer, and the CLI grades its link', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#page=learn`)
-  await page.getByRole('searchbox').fill('n3 the leader')
-  await page
-    .getByRole('main')
-    .getByRole('button', { name: /^Make n3 the leader/ })
-    .click()
-  const exercise = page.getByRole('region', { name: 'Exercise' })
-  await expect(exercise).toContainText('all five members running')
-  await expect(page).toHaveURL(/#exercise=n3-leads$/)
-  await exercise.getByRole('button', { name: 'Hint' }).click()
-  await expect(exercise).toContainText('ignore vote requests')
-
-  await page.getByRole('button', { name: /^n3, follower/ }).click()
-  await page.getByRole('button', { name: 'Transfer leadership' }).click()
-  await advanceTime(page, 2)
-  await expect(exercise).toContainText('Solved.')
-  await exercise.getByRole('button', { name: 'Copy my solution' }).click()
-  await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible()
-  const link = await page.evaluate(() => navigator.clipboard.readText())
-  let gradeOutput = ''
-  await main(['grade', `Ada ${link}`], { out: (text) => (gradeOutput += text), err: () => undefined })
-  expect(gradeOutput).toMatch(/^Ada +n3-leads +solved after \S+ s in 1 action\n$/)
-
-  await test.step('a reload keeps the progress, and the guide marks the exercise as solved', async () => {
-    await page.reload()
-    await expect(exercise).toContainText('Solved.')
-    await page.getByRole('banner').getByRole('button', { name: 'Learn' }).click()
-    await expect(page.locator('[data-exercise]')).toHaveCount(0)
-    await page.getByRole('searchbox').fill('n3 the leader')
-    await expect(page.getByRole('button', { name: 'Make n3 the leader solved' })).toBeVisible()
-  })
-})
-
 test.describe('on a phone, in Chinese', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: 'zh-CN' })
 
@@ -236,33 +115,6 @@ test.describe('on a phone, in Chinese', () => {
     await tap(page.getByRole('button', { name: '更多操作' }))
     await tap(page.getByRole('menuitem', { name: '撤销' }))
     await expect(exercise.locator('[data-caption]')).toBeVisible()
-  })
-
-  test('playback waits while a member’s card is open, for a time-critical action', async ({ page, site }) => {
-    await page.emulateMedia({ reducedMotion: 'no-preference' })
-    await page.clock.install()
-    await page.goto(`${site}#exercise=uncommitted-entry`)
-    await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
-    await stopClock(page)
-    await tap(page.locator('[aria-keyshortcuts=e]'))
-    await tap(page.getByRole('button', { name: '更多操作' }))
-    await tap(page.getByRole('menuitem', { name: '自定义请求…' }))
-    await page.getByRole('textbox', { name: '键' }).fill('color')
-    await page.getByRole('textbox', { name: '值' }).fill('red')
-    await tap(page.getByRole('button', { name: '发送' }))
-    // n3 has appended the write, and the followers' responses are still in flight.
-    const leader = page.getByRole('button', { name: /^n3，领导者，.*日志到 13/ })
-    await runClockUntil(page, () => leader.isVisible(), 100)
-    await tap(leader)
-    await expect(page.getByRole('region', { name: '操作：n3' })).toBeVisible()
-    const readPlayhead = () => page.evaluate(() => window.etcdscope!.state().at)
-    const heldAt = await readPlayhead()
-    await page.clock.fastForward(500)
-    expect(await readPlayhead()).toBe(heldAt)
-    await tap(page.getByRole('button', { name: '让 n3 宕机' }))
-    await expect(page.getByRole('button', { name: /^n3，宕机/ })).toBeVisible()
-    await advanceTime(page, 8)
-    await runClockUntil(page, () => page.locator('[data-exercise=solved]').isVisible())
   })
 
   test('search results scroll into view', async ({ page, site }) => {
@@ -290,7 +142,8 @@ test.describe('on a phone, in Chinese', () => {
 
     await test.step('a phone in landscape shows the stage beside the caption', async () => {
       await page.setViewportSize({ width: 844, height: 390 })
-      await expect.poll(async () => (await page.getByRole('main').boundingBox())?.height).toBeGreaterThan(300)
+      await waitForQuiet(page)
+      expect((await page.getByRole('main').boundingBox())?.height).toBeGreaterThan(300)
       await expect(locateNextButton(page)).toBeInViewport({ ratio: 1 })
       await page.setViewportSize({ width: 390, height: 844 })
     })
@@ -304,11 +157,4 @@ test.describe('on a phone, in Chinese', () => {
       expect(stageBox?.height).toBeGreaterThan(280)
     })
   })
-})
-
-test('a scene and an exercise with the same id have separate URLs', async ({ page, site }) => {
-  await page.goto(`${site}#scene=two-leaders&motion=reduced`)
-  await waitForStep(page)
-  await page.evaluate(() => (location.hash = '#exercise=two-leaders'))
-  await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
 })

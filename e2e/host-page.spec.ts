@@ -6,6 +6,7 @@ import { formatSnippet } from '../src/embed/snippet.ts'
 import { expectLive, locateFrame, openHostPage } from './host-page.ts'
 import { measureLayoutShift } from './layout-shift.ts'
 import { serveEmbedHostPage } from './servers.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 
 test.use({ visits: 'first', contextOptions: { reducedMotion: 'reduce' } })
@@ -116,6 +117,8 @@ test('at 640 px with a timeline, members stay legible and messages are not tab s
   )
   const frame = page.locator('iframe').first().contentFrame()
   await expect(frame.locator('[data-story=here]')).toBeVisible()
+  await waitForQuiet(page, page.frames()[1])
+  expect((await frame.locator('[data-member=n1]').boundingBox())?.width).toBeGreaterThan(90)
   // Only the second embed's caption refers to messages.
   await page.locator('etcd-scope').last().scrollIntoViewIfNeeded()
   const messages = page
@@ -125,9 +128,6 @@ test('at 640 px with a timeline, members stay legible and messages are not tab s
     .getByRole('group', { name: /messages/i })
     .getByRole('button')
   await expect.soft(messages.first()).toHaveAttribute('tabindex', '-1')
-  await expect
-    .poll(async () => (await frame.locator('[data-member=n1]').boundingBox())?.width)
-    .toBeGreaterThan(90)
 })
 
 test('a cluster without a client is centered', async ({ page, site }) => {
@@ -145,7 +145,8 @@ test('a cluster without a client is centered', async ({ page, site }) => {
         ) / 2
       )
     })
-  await expect.poll(offsetFromCenter).toBeLessThan(10)
+  await waitForQuiet(page, page.frames()[1])
+  expect(await offsetFromCenter()).toBeLessThan(10)
 })
 
 test('user-supplied markup cannot make the embed load a foreign file', async ({

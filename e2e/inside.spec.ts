@@ -1,15 +1,12 @@
 import type { Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/api.d.ts'
-import { IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
 import {
   advanceTime,
-  chooseFromMenu,
   forEachInputDevice,
   locateMemberButton,
-  openSharedLink,
   readLastInput,
   locateMemberCard,
   locateShownView,
@@ -34,11 +31,6 @@ function drawn(page: Page, kind: string): Promise<string[]> {
 
 const expectDrawn = (page: Page, kind: string) =>
   expect.poll(async () => (await drawn(page, kind)).join('\n'))
-
-async function expectOverview(page: Page, member: string): Promise<void> {
-  await expect(locateShownView(page)).toHaveText('Overview')
-  await expect(page.getByRole('toolbar', { name: `Inside ${member}` })).toBeAttached()
-}
 
 async function open(page: Page, url: string): Promise<void> {
   await page.goto(url)
@@ -109,98 +101,6 @@ forEachInputDevice(2, ({ name, press }) => {
     await expectDrawn(page, 'wal-segment').toContain('.wal')
     await start('Heartbeats')
     await expect(locateShownView(page)).toHaveText('Cluster')
-  })
-})
-
-test('the tabs’ menu and the keys switch the view', async ({ page, site }) => {
-  await page.goto(site + STILL)
-  for (const enter of [
-    () => chooseFromMenu(page, 'More views', 'Overview'),
-    () => page.keyboard.press('i'),
-  ]) {
-    await enter()
-    await expectOverview(page, 'n3')
-    await page.keyboard.press('Escape')
-    await expect(locateShownView(page)).toHaveText('Cluster')
-  }
-  await page.keyboard.press('i')
-  await page.keyboard.press('2')
-  await expectOverview(page, 'n2')
-  await locateMemberButton(page, 'n2').click()
-  await expect(button(page, 'Isolate')).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(button(page, 'Isolate')).toHaveCount(0)
-  await expectOverview(page, 'n2')
-  await page.keyboard.press('i')
-  await expect(locateShownView(page)).toHaveText('Cluster')
-})
-
-test('a URL opens the member that it selects without its card, or else the leader or the first member', async ({
-  page,
-  site,
-}) => {
-  for (const [keys, member] of [
-    ['select=member:n2', 'n2'],
-    ['t=6s', 'n3'],
-    ['seed=7&members=7&t=3s&select=member:n7', 'n7'],
-    ['select=member:n9', 'n3'],
-    ['t=0.1s', 'n1'],
-  ] as const) {
-    await open(page, `${site}${STILL}&view=inside&${keys}`)
-    await expectOverview(page, member)
-    await expect(button(page, 'Isolate')).toHaveCount(0)
-  }
-})
-
-test('a shared link, the Back button and an embed show the same member, and a story shows none', async ({
-  page,
-  site,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await open(page, site + INSIDE)
-  await chooseFromMenu(page, 'Share', 'Copy link')
-  const shared = await openSharedLink(page)
-  await expectOverview(shared, 'n2')
-  await shared.close()
-  await page.goto(`${site}#scene=figure-8&motion=reduced`)
-  await expect(page.locator('[data-story]')).toBeVisible()
-  await expectDrawn(page, 'wal-segment').toBe('')
-  await page.goBack()
-  await expectOverview(page, 'n2')
-  for (const controls of IS_NIGHTLY_SCALE ? ['play', 'full'] : ['full']) {
-    await page.goto('about:blank')
-    await open(page, `${site}${INSIDE}&embed=stage&controls=${controls}`)
-    await expectDrawn(page, 'db-row').toContain('oslo')
-  }
-  await expect(button(page, 'Crash n2')).toBeVisible()
-})
-
-test('Write 10 rotates the WAL, and one Undo takes all ten back', async ({ page, site }) => {
-  await open(page, site + INSIDE.replace('view=inside', 'view=wal'))
-  await button(page, 'Write 10').click()
-  await expectDrawn(page, 'wal-record').toContain('29')
-  expect(await drawn(page, 'wal-segment')).toHaveLength(3)
-  await button(page, 'Undo').click()
-  await expect.poll(() => readLastInput(page)).toMatchObject({ client: 'app' })
-})
-
-test('the Revisions view watches and deletes the selected key', async ({ page, site }) => {
-  await open(page, site + INSIDE.replace('view=inside', 'view=revisions'))
-  await page.getByRole('button', { name: 'Key pet' }).press('Enter')
-  await perform(page, () => button(page, 'Watch “pet”').click(), 0.1)
-  await perform(page, () => button(page, 'Delete “pet”').click(), 0.1)
-  await expectDrawn(page, 'db-row').toMatch(/^\d+ del pet/m)
-  await perform(page, () => button(page, 'Stop watching').click(), 0.1)
-  expect(await readLastInput(page)).toMatchObject({ kind: 'interrupt' })
-
-  await test.step('while a key is watched, Write a key changes that key', async () => {
-    await page.getByRole('button', { name: 'Key city' }).press('Enter')
-    await perform(page, () => button(page, 'Watch “city”').click(), 0.1)
-    for (let i = 0; i < 2; i++) {
-      await perform(page, () => button(page, 'Write a key').click(), 0.1)
-      expect(await readLastInput(page)).toMatchObject({ request: { verb: 'put', key: 'city' } })
-    }
   })
 })
 

@@ -20,7 +20,10 @@ export async function addLag(context: BrowserContext, maxMs: number): Promise<vo
           if (!isDelayed(args[0])) return send()
           const queue = [send]
           queues.set(target, queue)
+          workerActivity.pending++
           setRealTimeout(() => {
+            workerActivity.pending--
+            workerActivity.finished++
             queues.delete(target)
             for (const sendQueued of queue) sendQueued()
           }, Math.random() * max)

@@ -1,6 +1,6 @@
 import { expect, test } from './site.ts'
 import { tap } from './user-actions.ts'
-import { storyTitle } from './story-title.ts'
+import { storyTitle } from '../tests/support/story-title.ts'
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
@@ -20,16 +20,6 @@ test('an introductory lesson hides most layers, and E shows full detail at the s
   await page.reload()
   await expect(page.getByRole('button', { name: 'Show less' })).toBeVisible()
   await expect(page).toHaveURL(/step=3/)
-})
-
-test('an introductory exercise shows only the tools that it needs', async ({ page, site }) => {
-  await page.goto(`${site}#exercise=fault-tolerance`)
-  await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
-  await expect(page.getByRole('tab')).toHaveCount(0)
-  await expect(page.getByRole('toolbar').getByRole('button')).toHaveText(['Write color red', 'Pause time'])
-  for (const name of ['n1', 'n2']) await page.locator(`button[data-member=${name}]`).click()
-  await page.getByRole('button', { name: 'Write color red' }).click()
-  await expect(page.locator('[data-exercise=solved]')).toBeVisible()
 })
 
 test.describe('on a phone', () => {

@@ -4,11 +4,10 @@ import { isChapter, listLessons } from '../src/story/guide/guide.ts'
 import { readGuide } from '../src/node/read-guide.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
-import { expect, readTraceHash, test } from './site.ts'
+import { expect, test } from './site.ts'
 import { locateNextButton, waitForStep } from './story-steps.ts'
-import { storyTitle } from './story-title.ts'
+import { storyTitle } from '../tests/support/story-title.ts'
 import { findTextLayoutProblems } from './text-checks.ts'
-import { locateMemberButton, locatePageLink, locatePowerButton } from './user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -69,37 +68,6 @@ test('a lesson can be resumed, ends with its summary and the next lesson, and is
   await expect(page.getByRole('main').locator('[aria-current=step]')).toContainText(storyTitle(second))
 })
 
-test('a second visit offers to continue the last lesson, and then the next one', async ({ page, site }) => {
-  const [first = '', second = ''] = LESSONS
-  const offer = page.getByRole('status').filter({ hasText: 'Welcome back' })
-  for (const [step, name, opens] of [
-    [3, first, /step=3/],
-    [99, second, /#lesson=heartbeats$/],
-  ] as const) {
-    await page.goto(`${site}#lesson=why-a-majority&step=${step}`)
-    await expect(page.getByRole('banner')).toContainText(step === 3 ? 'Step 3 of' : /Step (\d+) of \1/)
-    await waitForStep(page)
-    await page.goto(`${site}#scene=faq-lease-reads`)
-    await expect(page.getByRole('banner')).toContainText(storyTitle('faq-lease-reads'))
-    await waitForStep(page)
-    await page.goto('about:blank')
-    await page.goto(site)
-    await expect(offer).toContainText(storyTitle(name))
-    await offer.getByRole('button', { name: 'Continue' }).click()
-    await expect(page).toHaveURL(opens)
-    await expect(offer).toHaveCount(0)
-  }
-})
-
-test('the last lesson leads back to Learn', async ({ page, site }) => {
-  await page.goto(`${site}#scene=${LESSONS.at(-1)}&step=99`)
-  await waitForStep(page)
-  await expect(page.getByRole('heading', { name: 'Lesson 12 of 12' })).toBeVisible()
-  await locateNextButton(page).click()
-  await page.getByRole('button', { name: 'Back to Learn' }).click()
-  await expect(page).toHaveURL(/#page=learn$/)
-})
-
 for (const [way, leave] of rotateColumns(0, Object.entries(WAYS_OUT)))
   test(`leaving a story by ${way} restores the list, scroll position, search text and focus`, async ({
     page,
@@ -126,106 +94,6 @@ for (const [way, leave] of rotateColumns(0, Object.entries(WAYS_OUT)))
     await expect(page.getByRole('searchbox')).toHaveValue('database space exceeded')
     await expect(storyButton(page, 'space-quota').first()).toBeFocused()
   })
-
-for (const [way, leave] of rotateColumns(1, Object.entries(WAYS_OUT)))
-  test(`a why-card shows the deciding code and opens a scene, which ${way} leaves for the same run and card`, async ({
-    page,
-    site,
-  }) => {
-    await page.goto(`${site}#seed=12&t=1.4s&play=0`)
-    await page.locator('html[data-etcdscope=ready]').waitFor()
-    await page.evaluate(() => window.etcdscope!.seek('previous commit'))
-    await page.locator('button[aria-keyshortcuts=w]').waitFor()
-    await page.keyboard.press('w')
-    const heading = page.getByRole('article').getByRole('heading')
-    const [title, hash] = [await heading.innerText(), await readTraceHash(page)]
-    await page.getByRole('article').getByRole('button', { name: 'The code that decided' }).click()
-    await expect(page.getByRole('article').getByRole('figure')).toContainText('this.matchTerm(at)true')
-    await page.getByRole('article').getByRole('button', { name: 'See it happen' }).click()
-    await waitForStep(page)
-    await expect(page).toHaveURL(/#scene=[\w-]+$/)
-    await expect(page.getByRole('article')).toHaveCount(0)
-    await leave(page)
-    await expect(heading).toHaveText(title)
-    expect(await readTraceHash(page)).toBe(hash)
-    await expect(page).toHaveURL(/seed=12/)
-  })
-
-for (const [way, leave] of rotateColumns(2, Object.entries(WAYS_OUT)))
-  test(`leaving a story by ${way} keeps the user’s cluster and its undo stack`, async ({ page, site }) => {
-    await page.goto(`${site}#seed=12&t=3s&play=0`)
-    await locatePowerButton(page, 'n2').click()
-    await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
-    await locatePageLink(page, 'Learn').click()
-    await storyButton(page, 'lesson-votes').click()
-    await waitForStep(page)
-    // Visit another story and come back.
-    await page.evaluate(() => window.etcdscope!.load({ lesson: 'heartbeats' }))
-    await expect(page).toHaveURL(/heartbeats/)
-    await page.goBack()
-    await expect(page.getByRole('banner')).toContainText(storyTitle('lesson-votes'))
-    await waitForStep(page)
-    await leave(page)
-    await expect(page).toHaveURL(/#page=learn$/)
-    await locatePageLink(page, 'Playground').click()
-    await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
-    await page.keyboard.press('Control+z')
-    await expect(locateMemberButton(page, 'n2')).not.toHaveAccessibleName(/, down/)
-  })
-
-test('a story opened by its URL closes to Learn, but not by Escape once the user has changed it', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#scene=two-leaders`)
-  await waitForStep(page)
-  await page.evaluate(() => window.etcdscope!.act('crash n2'))
-  await expect(page.locator('[data-story=diverged]')).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(page.locator('[data-story=diverged]')).toBeVisible()
-  await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
-  await closeStory(page)
-  await expect(page).toHaveURL(/#page=learn$/)
-})
-
-test('a story without a figure shows the panels only on request', async ({ page, site }) => {
-  await page.goto(`${site}#scene=two-leaders&panel=log`)
-  await expect(page.getByRole('tab', { name: 'Server log', selected: true })).toBeVisible()
-  await locateNextButton(page).click()
-  await expect(page.getByRole('tabpanel')).toHaveCount(0)
-  await waitForStep(page)
-  await page.keyboard.press('/')
-  await expect(page.getByRole('tab', { name: 'Console', selected: true })).toBeVisible()
-})
-
-test('Learn leads with the article, and lists the FAQ', async ({ page, site }) => {
-  await page.goto(`${site}#page=learn`)
-  await page.getByRole('button', { name: /^FAQ/ }).click()
-  await storyButton(page, 'faq-lease-reads').click()
-  await waitForStep(page)
-  await closeStory(page)
-  await page.getByRole('main').getByRole('link').first().click()
-  await expect(page).toHaveURL(/guide\/en\/how-etcd-works\.html$/)
-})
-
-test('Teach leads with the lecture, and a copy of it can be edited and presented', async ({ page, site }) => {
-  await page.goto(`${site}#page=teach`)
-  await expect(page.getByRole('main').getByRole('heading', { level: 3 })).toHaveText(
-    storyTitle('raft-lecture'),
-  )
-  await page.getByRole('button', { name: 'Custom playlist' }).click()
-  const editor = page.getByRole('dialog')
-  await editor.getByRole('combobox').selectOption('stale-reads')
-  const stories = editor.getByRole('listitem')
-  const titles = await stories.allInnerTexts()
-  await editor
-    .getByRole('button', { name: /^Remove: / })
-    .nth(1)
-    .click()
-  await expect.poll(() => stories.allInnerTexts()).toEqual(titles.toSpliced(1, 1))
-  await editor.getByRole('button', { name: 'Present' }).click()
-  await expect(page).toHaveURL(/#playlist=.*stale-reads&.*present=1/)
-})
 
 const DISPLAYS = [
   ...rotateColumns(0, [

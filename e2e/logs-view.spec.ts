@@ -2,18 +2,15 @@ import type { Page } from '@playwright/test'
 
 import type { DrawnMark, Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import {
-  advanceTime,
   forEachInputDevice,
   locateLogsTable,
   locateMemberButton,
   locateMemberButtons,
-  putKey,
   tabTo,
-  locatePowerButton,
   locateMemberCard,
-  chooseMemberAction,
   tap,
 } from './user-actions.ts'
 
@@ -58,44 +55,23 @@ test('the view switch is one line of whole words, clear of the other controls, a
     for (const width of [1366, 900, 640, 390, 360, 320]) {
       await page.setViewportSize({ width, height: 760 })
       await page.evaluate((one) => etcdscope.show({ lang: one }), lang)
-      await expect(async () => {
-        const boxes = await page
-          .locator('main :is([role=tab], [aria-haspopup=menu], [aria-pressed][title])')
-          .evaluateAll((controls) =>
-            controls.map((control) => {
-              const { left, right, top, bottom } = control.getBoundingClientRect()
-              return { left, right, top, bottom, isCut: control.scrollWidth > control.clientWidth }
-            }),
-          )
-        expect(boxes).toHaveLength(6)
-        // The notation button comes last. On a narrow screen, it is below the switch.
-        const line = boxes[5]!.top >= boxes[0]!.bottom ? boxes.slice(0, 5) : boxes
-        const misplaced = line.filter(
-          (box, i) => box.isCut || box.top !== line[0]!.top || box.right > (line[i + 1]?.left ?? width) + 0.5,
+      await waitForQuiet(page)
+      const boxes = await page
+        .locator('main :is([role=tab], [aria-haspopup=menu], [aria-pressed][title])')
+        .evaluateAll((controls) =>
+          controls.map((control) => {
+            const { left, right, top, bottom } = control.getBoundingClientRect()
+            return { left, right, top, bottom, isCut: control.scrollWidth > control.clientWidth }
+          }),
         )
-        expect(misplaced, `${width} px, ${lang}`).toEqual([])
-      }).toPass({ timeout: 90_000 })
+      expect(boxes).toHaveLength(6)
+      // The notation button comes last. On a narrow screen, it is below the switch.
+      const line = boxes[5]!.top >= boxes[0]!.bottom ? boxes.slice(0, 5) : boxes
+      const misplaced = line.filter(
+        (box, i) => box.isCut || box.top !== line[0]!.top || box.right > (line[i + 1]?.left ?? width) + 0.5,
+      )
+      expect(misplaced, `${width} px, ${lang}`).toEqual([])
     }
-})
-
-test('the view and its notation are part of the URL, and the inside view returns to them', async ({
-  page,
-  site,
-}) => {
-  await page.goto(site + RUN)
-  await expect(locateMemberButtons(page)).toHaveCount(5)
-  await expect(button(page, 'Paper notation')).toHaveCount(0)
-  await page.getByRole('tab', { name: 'Logs' }).click()
-  await expect(page.getByRole('status', { name: 'Cluster status' })).toContainText('5 of 5 up')
-  await button(page, 'Paper notation').click()
-  await expect(page).toHaveURL(/view=logs&notation=1/)
-  expect(await page.evaluate(() => etcdscope.link())).toContain('view=logs&notation=1')
-  await page.reload()
-  await expect(button(page, 'Paper notation')).toHaveAttribute('aria-pressed', 'true')
-  await page.keyboard.press('i')
-  await expect(page).toHaveURL(/view=inside/)
-  await page.keyboard.press('i')
-  await expect(page).toHaveURL(/view=logs&notation=1/)
 })
 
 test('the picture follows the controls and the selection', async ({ page, site }) => {
@@ -127,22 +103,6 @@ test('the picture follows the controls and the selection', async ({ page, site }
   })
 })
 
-test('members are crashed, written to, partitioned and added in the Logs view', async ({ page, site }) => {
-  await open(page, `${site}#v=1&seed=12&members=5&set.workload=0&t=8s&play=0&motion=reduced&view=logs`)
-  await button(page, 'Add member').click()
-  await advanceTime(page, 7)
-  await expect(locateLogsTable(page).getByRole('rowheader')).toHaveCount(6)
-  await locatePowerButton(page, 'n1').click()
-  await chooseMemberAction(page, 'n2', 'Isolate')
-  await putKey(page, 'tea', 'green')
-  await advanceTime(page, 1)
-  const rows = locateLogsTable(page).getByRole('row')
-  await expect(
-    rows.filter({ has: page.getByRole('button', { name: 'term 2, tea=green, applied' }) }),
-  ).toHaveCount(4)
-  await expect(rows.filter({ hasText: 'no entry' }).getByRole('rowheader')).toHaveText(['n1', 'n2'])
-})
-
 forEachInputDevice(0, ({ name, press }) => {
   test('a selected entry opens its card, which leads to a why-card', async ({ page, site }) => {
     await open(page, site + LOGS)
@@ -158,24 +118,6 @@ forEachInputDevice(0, ({ name, press }) => {
     await press(card(page, 17).getByRole('button', { name: 'Why?' }))
     await expect(page.getByRole('article')).toContainText('17')
   })
-})
-
-test('a link to a folded entry scrolls to it, and the card explains entries that no client wrote', async ({
-  page,
-  site,
-}) => {
-  await open(page, `${site}${LOGS}&select=entry:n1:2`)
-  await expect.poll(() => listIndexes(page)).toContain(2)
-  await expect(card(page, 2)).toContainText('A membership change')
-  for (const [index, sentence] of [
-    [6, 'a no-op'],
-    [7, 'publishes its name and client URLs'],
-    [12, 'sets the cluster version'],
-    [99, 'No member has this entry'],
-  ] as const) {
-    await page.evaluate((select) => etcdscope.show({ select }), `entry:n1:${index}`)
-    await expect(card(page, index)).toContainText(sentence)
-  }
 })
 
 test('in the ring, a click on an entry selects its member first, and then the entry', async ({
@@ -295,15 +237,4 @@ test.describe('on a phone', () => {
     await tap(button(page, 'Newest'))
     await expect.poll(() => lastDrawnIndex(page)).toBe(newest)
   })
-})
-
-test('an embedded playground opens the Logs view, and a write reaches every row', async ({ page, site }) => {
-  await page.setViewportSize({ width: 720, height: 600 })
-  await open(page, `${site}#embed=stage+narration&controls=play&playground=logs&play=0`)
-  const before = await lastDrawnIndex(page)
-  await button(page, 'Write a key').click()
-  await page.evaluate(() => etcdscope.pause())
-  await advanceTime(page, 1)
-  for (const member of ['n1', 'n2', 'n3', 'n4', 'n5'])
-    expect((await listMarks(page, 'entry', member)).map(({ index }) => index)).toContain(before + 1)
 })

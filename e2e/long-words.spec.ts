@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
 
 import { compressTextForUrl } from '../src/model/recording/text-link.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import { goToStep, locateNextButton } from './story-steps.ts'
-import { waitForRender } from './visual-page.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -41,10 +41,8 @@ async function expectWordsFit(page: Page, screen: string): Promise<void> {
   // Starting with the current width saves a resize.
   for (const width of page.viewportSize()?.width === 360 ? [360, 1280] : [1280, 360]) {
     await page.setViewportSize({ width, height: 800 })
-    await waitForRender(page)
-    await expect
-      .poll(() => page.evaluate(findOverflowingWords), { message: `${screen} at ${width} px` })
-      .toEqual([])
+    await waitForQuiet(page)
+    expect(await page.evaluate(findOverflowingWords), `${screen} at ${width} px`).toEqual([])
   }
 }
 
@@ -109,6 +107,7 @@ test('long words in an assignment and in errors fit the page', async ({ page, si
   await expectWordsFit(page, 'brief')
   await page.getByRole('button', { name: 'Begin' }).click()
   await expect(page.getByTestId('stage')).toBeVisible()
+  await page.evaluate('etcdscope.pause()')
   await expectWordsFit(page, 'assignment')
   await open(page, `${site}#${storyHash(lab(WORD), 'Text.')}`)
   await expect(page.getByText(/line \d/).first()).toBeVisible()

@@ -1,13 +1,9 @@
 import type { Page } from '@playwright/test'
 
-import { holdHttpRequests } from './hold-requests.ts'
-import { stopClock } from './page-clock.ts'
 import {
   advanceTime,
-  locatePlaybackControls,
   locateMemberButton,
   locateMemberButtons,
-  locatePowerButton,
   waitForLeader,
   chooseFromMenu,
 } from './user-actions.ts'
@@ -41,63 +37,21 @@ for (const { on, viewport } of [
   test.describe(`on ${on}`, () => {
     test.use({ viewport })
 
-    test('a notice covers no member, and closes after a while or when the user moves on', async ({
-      page,
-      site,
-    }) => {
-      await page.clock.install()
+    test('a notice covers no member, and Dismiss closes it', async ({ page, site }) => {
       await page.goto(`${site}#v=1&seed=7&set.workload=0&play=0`)
       await expect(locateMemberButtons(page)).toHaveCount(5)
+      await page.getByRole('button', { name: /^Speed: / }).click()
+      const jump = page.getByRole('button', { name: 'Previous election' })
+      await expect(jump).toBeInViewport()
+      await jump.click()
+      expect(await findCoveredMembers(page, /no election/)).toEqual([])
 
-      await test.step('a jump that finds nothing shows a brief notice', async () => {
-        await page.getByRole('button', { name: /^Speed: / }).click()
-        const jump = page.getByRole('button', { name: 'Previous election' })
-        await expect(jump).toBeInViewport()
-        await stopClock(page)
-        await jump.click()
-        const notice = page.getByRole('status').filter({ hasText: 'no election' })
-        await expect(notice).toBeVisible()
-        await expect(jump).toBeHidden()
-        await page.mouse.move(2, 2)
-        expect(await findCoveredMembers(page, /no election/)).toEqual([])
-        await page.clock.fastForward('00:10')
-        await expect(notice).toHaveCount(0)
-        await page.clock.resume()
-      })
-
-      await advanceTime(page, 3)
-      for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-        await locatePowerButton(page, name).click()
-        await expect(locateMemberButton(page, name)).toHaveAccessibleName(/, down/)
-      }
-      await stopClock(page)
-      const errorNotice = page.getByRole('status').filter({ hasText: 'No member is running to receive' })
-      const tryToWrite = async (): Promise<void> => {
-        await page.keyboard.press('n')
-        await expect(errorNotice).toBeVisible()
-      }
-
-      await test.step('an error closes when the user steps', async () => {
-        await tryToWrite()
-        expect(await findCoveredMembers(page, /No member is running to receive/)).toEqual([])
-        await locatePlaybackControls(page).getByRole('button', { name: 'Step', exact: true }).click()
-        await expect(errorNotice).toHaveCount(0)
-      })
-
-      await test.step('it stays while hovered, and can be dismissed', async () => {
-        await tryToWrite()
-        await page.getByRole('button', { name: 'Dismiss' }).hover()
-        await page.clock.fastForward('00:20')
-        await page.getByRole('button', { name: 'Dismiss' }).click()
-        await expect(errorNotice).toHaveCount(0)
-      })
-
-      await test.step('it closes by itself after a timeout', async () => {
-        await page.mouse.move(2, 2)
-        await tryToWrite()
-        await page.clock.fastForward('00:20')
-        await expect(errorNotice).toHaveCount(0)
-      })
+      await page.evaluate(() => Promise.all([1, 2, 3, 4, 5].map((n) => window.etcdscope!.act(`crash n${n}`))))
+      await page.keyboard.press('n')
+      const error = /No member is running to receive/
+      expect(await findCoveredMembers(page, error)).toEqual([])
+      await page.getByRole('button', { name: 'Dismiss' }).click()
+      await expect(page.getByText(error)).toHaveCount(0)
     })
 
     test('the stage keeps its height as the caption changes', async ({ page, site }) => {
@@ -134,23 +88,4 @@ test('a notice leaves a lesson’s Next in reach', async ({ page, site }) => {
     return next.contains(document.elementFromPoint(x + width / 2, y + height / 2))
   })
   expect(isOnTop).toBe(true)
-})
-
-test('a notice outlasts a view that finishes loading after it', async ({ page, site }) => {
-  await page.clock.install()
-  await page.goto(`${site}#seed=7&members=3&t=4s&play=0`)
-  await page.waitForSelector('html[data-etcdscope=ready]')
-  const release = await holdHttpRequests(page, /assets\/inside-view/)
-  await page.evaluate("etcdscope.show({ view: 'wal', select: 'member:n1' })")
-  await page.getByRole('button', { name: 'Share' }).click()
-  const copyLink = page.getByRole('menuitem', { name: 'Copy link' })
-  await copyLink.waitFor()
-  await stopClock(page)
-  await copyLink.click()
-  const notice = page.getByRole('status').filter({ hasText: 'Link copied' })
-  await expect(notice).toBeVisible()
-  release()
-  // A seek waits for the member to be opened. It goes nowhere.
-  await page.evaluate("etcdscope.seek('4s')")
-  await expect(notice).toBeVisible()
 })

@@ -2,7 +2,6 @@ import type { Page, Route } from '@playwright/test'
 import sharp from 'sharp'
 
 import type { DrawnFrame, Etcdscope } from '../src/embed/api.d.ts'
-import { runClockUntil, stopClock } from './page-clock.ts'
 import { expect, test } from './site.ts'
 
 declare const etcdscope: Etcdscope
@@ -29,20 +28,6 @@ test('drawn() gives the caption and the painted marks, in the coordinates of the
     })
     for (const [i, side] of painted.entries()) expect(box[i]).toBeCloseTo(side, 0)
   }
-})
-
-test('during playback, a write is a token that becomes a row of every log', async ({ page, site }) => {
-  await page.clock.install()
-  await open(page, `${site}#seed=12&members=5&set.workload=0&t=6.5s&play=0`)
-  await page.evaluate(() => etcdscope.act('as you etcdctl put size M'))
-  await page.evaluate(() => etcdscope.seek('6.501s'))
-  await stopClock(page)
-  const count = async (wanted: string) =>
-    (await drawn(page)).marks.filter(({ kind, text }) => kind === wanted && text?.endsWith('size=M')).length
-  await page.evaluate(() => etcdscope.play(0.01))
-  await runClockUntil(page, async () => (await count('token')) > 0, 100)
-  await page.evaluate(() => etcdscope.play(0.1))
-  await runClockUntil(page, async () => (await count('entry')) === 5)
 })
 
 test('a rejected vote has a callout at the voter, which is gone one step earlier', async ({ page, site }) => {

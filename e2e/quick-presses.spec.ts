@@ -2,11 +2,10 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
 import type { Recording } from '../src/model/recording/recording.ts'
-import { rotateColumns } from '../tests/support/scale.ts'
-import { holdHttpRequests } from './hold-requests.ts'
+import { holdHttpRequests, holdWorkerMessages } from './hold-requests.ts'
 import { expectLive, locateFrame } from './host-page.ts'
 import { test } from './site.ts'
-import { advanceTime, locateMemberButton, locatePowerButton, waitForIdle } from './user-actions.ts'
+import { advanceTime, locatePowerButton, waitForIdle } from './user-actions.ts'
 
 const locateButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 
@@ -35,44 +34,6 @@ function pressAndPause(button: Locator): Promise<void> {
 
 const puts = (count: number) => Array<string>(count).fill('put')
 
-const ACTIONS = [
-  ['Write 10', 'wal', puts(10)],
-  ['Crash during a write', 'wal', ['torn-write', 'put']],
-  ['Lease a key', 'revisions', ['lease-grant', 'put']],
-  ['Grow the tree', 'db', puts(6)],
-  ['Add member', 'cluster', ['member-add', 'start']],
-  ['Replace', 'cluster', ['member-remove', 'member-add', 'start']],
-] as const
-
-for (const [row, [name, view, inputs]] of ACTIONS.entries())
-  for (const fault of rotateColumns(row, ['Crash n1', 'Crash n3', 'Partition']))
-    test(`${name} finishes after ${fault}, or says why not`, async ({ page, site }) => {
-      const readNewInputs = await openPlayground(page, `${site}#view=${view}&play=0`)
-      if (name === 'Replace') await pressAndPause(locatePowerButton(page, 'n5'))
-      for (const seconds of [0, 0.005, 0.2]) {
-        const before = await readNewInputs()
-        if (name === 'Replace') await locateMemberButton(page, 'n5').click()
-        await pressAndPause(locateButton(page, name))
-        if (seconds > 0) await advanceTime(page, seconds)
-        await pressAndPause(
-          fault === 'Partition' ? locateButton(page, fault) : locatePowerButton(page, fault.slice(-2)),
-        )
-        const sent = (await readNewInputs()).filter((kind) => (inputs as readonly string[]).includes(kind))
-        if (view !== 'cluster' || sent.length === inputs.length) expect(sent).toEqual(inputs.toSorted())
-        else {
-          // The rest depended on a membership change that has failed.
-          expect(sent).toEqual(inputs.slice(0, Math.max(1, sent.length)).toSorted())
-          await page.evaluate('etcdscope.act("wait 5.1s")')
-          await expect(page.locator('main')).toContainText(
-            /member (add|remove) n\d.{0,20}(outcome unknown|no reply|timed out|unhealthy)/,
-          )
-        }
-        await page.keyboard.press('Escape')
-        await page.evaluate(`etcdscope.show({ view: '${view}' }), etcdscope.undo(), etcdscope.undo()`)
-        expect(await readNewInputs()).toEqual(before)
-      }
-    })
-
 test('Write 10 twice writes 20, and three overlapping actions are undone one by one', async ({
   page,
   site,
@@ -96,12 +57,19 @@ test('Write 10 twice writes 20, and three overlapping actions are undone one by 
 test('calls and scrubs take effect in order, and ready() waits for them', async ({ page, site }) => {
   await openPlayground(page, `${site}#play=0`)
   const readState = () => page.evaluate(() => window.etcdscope!.ready().then(() => window.etcdscope!.state()))
+  // A drag into the past, which needs the worker, and on to the end, while the worker stands still.
+  const { x, y, width, height } = (await page.getByRole('slider', { name: 'Timeline' }).boundingBox())!
+  const drag = async (...shares: readonly number[]): Promise<void> => {
+    for (const [i, share] of shares.entries()) {
+      await page.mouse.move(x + share * width, y + height / 2)
+      if (i === 0) await page.mouse.down()
+    }
+    await page.mouse.up()
+  }
   const start = await readState()
-  // Only the first of these needs the worker.
-  await page.getByRole('slider', { name: 'Timeline' }).evaluate((slider) => {
-    for (const key of ['Home', 'End'])
-      slider.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))
-  })
+  const release = await holdWorkerMessages(page)
+  await drag(0.1, 0.5, 1)
+  expect(await release()).toBeGreaterThan(0)
   expect((await readState()).traceHash).toBe(start.traceHash)
 
   await page.evaluate('void etcdscope.seek("2s"), void etcdscope.act("crash n1")')

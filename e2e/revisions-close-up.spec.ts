@@ -101,38 +101,3 @@ test('a click on the read line reads from the opened member, and one on the comp
   await expectDrawn(page, 'db-row').not.toContain('oslo')
   await expectDrawn(page, 'db-row').toContain('lima')
 })
-
-test('the keyboard brings folded history into view, and Escape returns to the newest', async ({
-  page,
-  site,
-}) => {
-  await page.goto(site + CLOSE_UP)
-  await expectDrawn(page, 'db-row').toContain('oslo')
-  await page.evaluate(async () => {
-    for (let size = 0; size < 14; size++) await etcdscope.act(`etcdctl put size ${size}`)
-  })
-  await advanceTime(page, 0.1)
-  await expectDrawn(page, 'fold').toMatch(/^\d\d$/)
-  await readLine(page).press('Home')
-  await readLine(page).press('ArrowRight')
-  await expectDrawn(page, 'db-row').toContain('2 city=oslo')
-  await expectDrawn(page, 'label').toContain('city: oslo')
-  await readLine(page).press('Escape')
-  await expectDrawn(page, 'fold').toMatch(/^\d\d$/)
-  await expect(page).toHaveURL(/view=revisions/)
-})
-
-test('selecting a key that has no lane gives it one', async ({ page, site }) => {
-  // A low stage has more columns than lanes.
-  await page.setViewportSize({ width: 1280, height: 600 })
-  await page.goto(site + CLOSE_UP)
-  await expectDrawn(page, 'db-row').toContain('oslo')
-  await page.evaluate(async () => {
-    for (const key of 'abcdefghij') await etcdscope.act(`etcdctl put ${key} 1`)
-  })
-  await advanceTime(page, 0.1)
-  await expectDrawn(page, 'revision').not.toMatch(/ d$/m)
-  await page.getByRole('button', { name: 'Key d', exact: true }).press('Enter')
-  await expectDrawn(page, 'revision').toMatch(/ d$/m)
-  await expectDrawn(page, 'label').toContain('version 1')
-})

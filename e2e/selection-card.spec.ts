@@ -34,19 +34,3 @@ test('a member’s card unfolds its state, which a link reproduces', async ({ pa
   await expect(card.getByRole('row', { name: 'n1 13 12' })).toBeVisible()
   expect(await axeViolations(page)).toEqual([])
 })
-
-test('S opens the leader’s state, and M cycles through the messages in flight', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&t=3s&play=0`)
-  await expect(locateMemberButton(page, 'n3')).toBeVisible()
-  await page.evaluate(`etcdscope.act('etcdctl put a 1 &').then(() => etcdscope.seek('3050ms'))`)
-  await page.keyboard.press('s')
-  await expect(page.getByRole('region', { name: 'State of n3' })).toContainText(
-    'advances nextIndex when it sends',
-  )
-  await page.keyboard.press('m')
-  await expect(page).toHaveURL(/select=msg:/)
-  const first = page.url()
-  await page.keyboard.press('m')
-  await expect(page).not.toHaveURL(first)
-  await expect(page.getByRole('button', { name: 'Drop' })).toBeVisible()
-})

@@ -1,6 +1,8 @@
 import { test as base, expect, type BrowserContext, type Page } from '@playwright/test'
 
+import { keepNoticesOpen } from './brief-state.ts'
 import { addLag } from './lag.ts'
+import { trackActivity } from './quiet-page.ts'
 import { serveSite } from './servers.ts'
 import { openVisualTestPage } from './visual-page.ts'
 
@@ -33,6 +35,8 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   visits: ['again', { option: true }],
   context: async ({ context, visits }, use) => {
     if (visits === 'again') await context.addInitScript(RETURNING_VISITOR_SCRIPT)
+    await context.addInitScript(keepNoticesOpen)
+    await trackActivity(context)
     if (process.env.TEST_LAG_MS) await addLag(context, Number(process.env.TEST_LAG_MS))
     await use(context)
     // The context is reused, and a page that still plays would slow down the next test.

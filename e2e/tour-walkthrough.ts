@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { TOUR_STEPS } from '../src/web/session/tour.ts'
-import { actAndSkip, drawPartition } from './user-actions.ts'
+import { drawPartition } from './user-actions.ts'
 import { applyDisplaySettings, type DisplaySettings } from './visual-page.ts'
 
 /** Viewports for the tour: a laptop, a phone, a small window, a small phone, and a phone in landscape. */
@@ -32,6 +32,10 @@ export async function* walkTour(page: Page, site: string, display: DisplaySettin
     await page.mouse.move(0, 0)
     yield step
     const gesture = GESTURES[step]
-    if (gesture !== undefined) await actAndSkip(page, () => gesture(page), 3)
+    if (gesture === undefined) continue
+    const seconds = await page.evaluate(() => Number.parseFloat(window.etcdscope!.state().at))
+    await gesture(page)
+    // In the tour, an action starts playback even with reduced motion.
+    await page.evaluate(`etcdscope.pause(), etcdscope.seek('${(seconds + 3).toFixed(3)}s')`)
   }
 }

@@ -4,8 +4,8 @@ import { TOUR_VIEWPORTS, walkTour } from './tour-walkthrough.ts'
 import { locateMemberButtons } from './user-actions.ts'
 import { findVisualProblems } from './visual-checks.ts'
 import { openVisualTestPage, applyDisplaySettings } from './visual-page.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
-import { storyTitle } from './story-title.ts'
 
 test.use({ visits: 'first' })
 
@@ -29,16 +29,6 @@ test('the tour moves from the start, and E ends it for later visits too, and res
   await expect(guide).toBeVisible()
 })
 
-test('the first screen links to Learn, which leads to the first lesson', async ({ page, site }) => {
-  await page.goto(site)
-  await page.getByRole('link', { name: 'Learn' }).click()
-  await expect(page).toHaveURL(/#page=learn$/)
-  await page.getByRole('button', { name: storyTitle('lesson-why-a-majority') }).click()
-  await expect(page.locator('[data-story=here]')).toContainText('One server')
-  await expect(page).toHaveURL(/#lesson=why-a-majority/)
-  await expect(page.getByRole('tab')).toHaveCount(0)
-})
-
 const FIRST_DISPLAY = { ...TOUR_VIEWPORTS[0]!, theme: 'light', lang: 'en' } as const
 const DISPLAYS = TOUR_VIEWPORTS.flatMap((screen) => [
   { ...FIRST_DISPLAY, ...screen },
@@ -57,7 +47,8 @@ test('each step points at a visible control and passes the visual checks, and th
       // Another layout shows the step only after the outcome's caption.
       await page.locator(`[data-tour-step=${step}]`).waitFor()
       const message = `${step}, ${display.width}×${display.height} ${display.lang}`
-      await expect.poll(() => findVisualProblems(page, display.touch), { message }).toEqual([])
+      await waitForQuiet(page)
+      expect(await findVisualProblems(page, display.touch), message).toEqual([])
     }
     await applyDisplaySettings(page, FIRST_DISPLAY)
   }

@@ -1,22 +1,17 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/api.d.ts'
+import {
+  MEMBER_ROLE_PATTERN,
+  parseMemberStatus,
+  type DisplayedMemberStatus,
+} from '../tests/support/member-status.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { readTraceHash, test } from './site.ts'
 import { watchForText } from './brief-state.ts'
 import { lerpPoint, type Point } from '../src/renderer/graphics/geometry.ts'
 
 /** Helpers that operate and read the page as a user would, through ARIA roles and accessible names only. */
-
-export interface DisplayedMemberStatus {
-  readonly name: string
-  readonly role: string
-  readonly term: number
-  readonly log: number
-  readonly commit: number
-}
-
-const ROLE_PATTERN = '(leader|follower|candidate|pre-candidate|learner|down|removed|not started)'
 
 /**
  * Waits until the page has loaded and applied every action so far. The worker answers an action some time after its click,
@@ -54,11 +49,11 @@ async function click(target: Locator): Promise<void> {
 }
 
 export function locateMemberButton(page: Page, name: string): Locator {
-  return page.getByRole('button', { name: new RegExp(`^${name}, ${ROLE_PATTERN}`) })
+  return page.getByRole('button', { name: new RegExp(`^${name}, ${MEMBER_ROLE_PATTERN}`) })
 }
 
 export function locateMemberButtons(page: Page): Locator {
-  return page.getByRole('button', { name: new RegExp(`^n\\d, ${ROLE_PATTERN}`) })
+  return page.getByRole('button', { name: new RegExp(`^n\\d, ${MEMBER_ROLE_PATTERN}`) })
 }
 
 /** Parses the status of every member from the accessible name of its button, in DOM order. */
@@ -66,13 +61,7 @@ export async function readMemberStatuses(page: Page): Promise<readonly Displayed
   const names = await locateMemberButtons(page).evaluateAll((buttons) =>
     buttons.map((button) => button.getAttribute('aria-label') ?? ''),
   )
-  return names.map((text) => ({
-    name: text.slice(0, text.indexOf(',')),
-    role: new RegExp(`${ROLE_PATTERN}(, paused)?`).exec(text)?.[0] ?? '',
-    term: Number(/term (\d+)/.exec(text)?.[1] ?? Number.NaN),
-    log: Number(/log to (\d+)/.exec(text)?.[1] ?? Number.NaN),
-    commit: Number(/commit (\d+)/.exec(text)?.[1] ?? Number.NaN),
-  }))
+  return names.map(parseMemberStatus)
 }
 
 /** Returns the running members that consider themselves leader, highest term first. */

@@ -1,6 +1,8 @@
 import type { Browser, CDPSession, Page } from '@playwright/test'
 
 import { recordingToJson } from '../src/model/recording/recording.ts'
+import { keepNoticesOpen } from './brief-state.ts'
+import { trackActivity, waitForQuiet } from './quiet-page.ts'
 import type { ResolvedVisualScenario } from './resolve-scenario.ts'
 import type { VisualScenario } from './visual-scenarios.ts'
 
@@ -33,6 +35,8 @@ const cdpSessions = new WeakMap<Page, CDPSession>()
 /** Opens a page whose screen size and input type `applyDisplaySettings` and `showVisualScenario` can change later. */
 export async function openVisualTestPage(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ locale: 'en-US', viewport: null })
+  await context.addInitScript(keepNoticesOpen)
+  await trackActivity(context)
   const page = await context.newPage()
   cdpSessions.set(page, await context.newCDPSession(page))
   return page
@@ -90,14 +94,11 @@ export async function showVisualScenario(
     },
     [resolved.traceHash, scenario.select ?? null] as const,
   )
-  // The console fetches its output with a separate query, so wait for it.
-  if (scenario.panel === 'console' && extraParams === '')
-    await page.locator('[role=log] li').first().waitFor()
   if (scenario.view === 'logs') await page.locator('[data-logs] table').waitFor({ state: 'attached' })
   if (scenario.press !== undefined) await openWhyCard(page)
   if (scenario.crashesWorker === true) await killWorker(page)
   await waitForLanguage(page, lang)
-  await waitForRender(page)
+  await waitForQuiet(page)
 }
 
 /** Applies a screen size, theme and language to an open page, and waits for the redraw. */
@@ -107,7 +108,7 @@ export async function applyDisplaySettings(page: Page, display: DisplaySettings)
     ;(window as unknown as PageWindow).etcdscope.show({ theme, lang, present })
   }, display)
   await waitForLanguage(page, display.lang)
-  await waitForRender(page)
+  await waitForQuiet(page)
 }
 
 async function openRecording(
@@ -151,14 +152,4 @@ async function killWorker(page: Page): Promise<void> {
 
 async function waitForLanguage(page: Page, lang: DisplaySettings['lang']): Promise<void> {
   await page.waitForFunction((tag) => document.documentElement.lang.startsWith(tag), lang)
-}
-
-/** Waits for the fonts, for a frame in which elements learn their sizes, and for the rendering that follows from it. */
-export async function waitForRender(page: Page): Promise<void> {
-  await page.evaluate(async () => {
-    await document.fonts.ready
-    await new Promise(requestAnimationFrame)
-    // Background tasks run only after React's.
-    await scheduler.postTask(() => undefined, { priority: 'background' })
-  })
 }

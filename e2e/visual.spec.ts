@@ -12,6 +12,7 @@ import {
   applyDisplaySettings,
   type DisplaySettings,
 } from './visual-page.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 
 type Screen = Pick<DisplaySettings, 'width' | 'height' | 'touch' | 'present'>
@@ -120,7 +121,6 @@ async function expectNoProblemsOnAll(
   }
 }
 
-/** Waits until the page passes the checks. A panel's contents arrive after the stage's. */
 async function expectNoProblems(
   page: Page,
   { lines }: VisualScenario,
@@ -128,12 +128,12 @@ async function expectNoProblems(
 ): Promise<void> {
   // `demos.spec.ts` opens the menus on a laptop.
   const opensMenus = touch || present || IS_NIGHTLY_SCALE
-  const findProblems = async (): Promise<readonly string[]> => [
+  const problems = [
     ...(await (opensMenus ? findVisualProblems : findPictureProblems)(page, touch)),
     ...(await findUntranslatedText(page, lines)),
   ]
   const message = `${width}×${height} ${theme} ${lang}${present ? ' on a projector' : ''}`
-  await expect.poll(findProblems, { message }).toEqual([])
+  expect(problems, message).toEqual([])
 }
 
 test('an embed shows the logs of all five members', async ({ site, browser }) => {
@@ -148,7 +148,7 @@ test('an embed shows the logs of all five members', async ({ site, browser }) =>
       theme: 'light',
       lang: 'en',
     })
-    await expect.poll(() => findVisualProblems(page, false), { message: `${width} px` }).toEqual([])
+    expect(await findVisualProblems(page, false), `${width} px`).toEqual([])
   }
   await page.context().close()
 })
@@ -160,7 +160,8 @@ test('the visual checks detect a covered entry, an unlisted one and an off-scree
   const page = await openVisualTestPage(browser)
   await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=console&view=logs`)
   await page.locator('[data-row=n1][data-index="13"]').waitFor()
-  await expect.poll(() => findVisualProblems(page, false)).toEqual([])
+  await waitForQuiet(page)
+  expect(await findVisualProblems(page, false)).toEqual([])
   await page.evaluate(() => {
     document.querySelector('[data-row=n1][data-index="13"]')!.remove()
     document.querySelector<HTMLElement>('main [role=tablist]')!.style.translate = '0 170px'

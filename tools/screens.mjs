@@ -82,7 +82,7 @@ async function captureAll() {
     const page = await openVisualTestPage(browser)
     let index = 0
     for await (const step of walkTour(page, site.url, { ...SIZES[0], ...LOOKS[0] }))
-      await shoot(page, `tour-${index++}-${step}`, TOUR_VIEWPORTS)
+      await shoot(page, `tour-${index++}-${step}`, TOUR_VIEWPORTS, `[data-tour-step=${step}]`)
     await page.context().close()
   }
   await writeContactSheet()
@@ -105,10 +105,11 @@ async function captureMoment(moment, sizes, more = '') {
 }
 
 /** Takes screenshots of the current page in each size, theme and language. */
-async function shoot(page, name, sizes) {
+async function shoot(page, name, sizes, selector = 'html') {
   for (const [i, size] of sizes.entries())
     for (const look of values.quick ? [LOOKS[i % LOOKS.length]] : LOOKS) {
       await applyDisplaySettings(page, { ...size, ...look })
+      await page.waitForSelector(selector)
       const file = `${name}-${size.width}-${look.theme}-${look.lang}.png`
       await page.screenshot({ path: `${out}${file}` })
       shots.push({ file, ...size })

@@ -2,15 +2,14 @@ import type { Browser, Page } from '@playwright/test'
 import { gzipSync } from 'node:zlib'
 
 import type { Etcdscope } from '../../../embed/api.d.ts'
-import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
-import { decodeSessionRecording, findRecordingName } from '../../../story/recorded-session.ts'
+import { findRecordingName } from '../../../story/recorded-session.ts'
 import { readGuide, readSession } from '../../../node/read-guide.ts'
 import { IS_NIGHTLY_SCALE } from '../../../../tests/support/scale.ts'
 import { serveSite } from '../../../../e2e/servers.ts'
+import { waitForQuiet } from '../../../../e2e/quiet-page.ts'
 import { expect, test } from '../../../../e2e/site.ts'
-import { waitForRender } from '../../../../e2e/visual-page.ts'
 import { goToStep, locateNextButton, waitForStep } from '../../../../e2e/story-steps.ts'
-import { storyTitle } from '../../../../e2e/story-title.ts'
+import { storyTitle } from '../../../../tests/support/story-title.ts'
 
 declare const etcdscope: Etcdscope
 
@@ -27,9 +26,6 @@ const PHONE = { width: 390, height: 844 }
 const RECORDING_FILE = /\/kubernetes-[\w-]+\.(bin|js)$/
 /** The most that a story may download beyond a lesson, in gzipped bytes. */
 const MAX_EXTRA_BYTES = 300_000
-
-const countInputs = (page: Page) =>
-  page.evaluate(() => (etcdscope.recording() as { inputs: readonly unknown[] }).inputs.length)
 
 test('a story loads its recording only when opened, plays to its summary and leads to the next', async ({
   page,
@@ -69,39 +65,6 @@ test('a story loads its recording only when opened, plays to its summary and lea
   await expect(chapter.getByRole('listitem').first().getByRole('img', { name: 'done' })).toBeVisible()
 })
 
-test('the reader can seek to the end of the recording, but cannot change it, share it or take it to the playground', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#scene=${APPLY}&step=3`)
-  await waitForStep(page)
-  const inputs = await countInputs(page)
-  await page.evaluate(() => etcdscope.seek('3000s'))
-  await expect(page.locator('[data-story=diverged]')).toBeVisible()
-  await page.evaluate(() => etcdscope.play())
-  await expect(page.getByRole('contentinfo').getByRole('button', { name: 'Play', exact: true })).toBeVisible()
-  const { end } = decodeSessionRecording(readSession(APPLY)!)
-  expect(parseFloat(await page.evaluate(() => etcdscope.state().at))).toBeCloseTo(end!.at / 1e6, 2)
-
-  await page
-    .getByRole('tab', { name: 'Cluster' })
-    .or(page.getByRole('button', { name: 'Cluster', exact: true }))
-    .click()
-  await page.locator('[data-member=n2]').first().click()
-  for (const key of ['k', 'p', 'n', 'Control+z']) await page.keyboard.press(key)
-  await expect(page.getByRole('button', { name: /^(Crash|Write)/ })).toHaveCount(0)
-  expect(await page.evaluate(() => etcdscope.act('crash n1'))).toMatchObject({ exit: 2, stderr: REFUSAL })
-  await expect(page.getByText(REFUSAL)).toBeVisible()
-  expect(await countInputs(page)).toBe(inputs)
-  expect(await page.evaluate(() => etcdscope.link())).toBe(`${site}#scene=${APPLY}&step=3`)
-  expect(page.url()).not.toMatch(/[#&]r=/)
-
-  await page.getByRole('link', { name: 'etcdscope' }).click()
-  await expect.poll(() => countInputs(page)).toBe(DEFAULT_RECORDING.inputs.length)
-  expect(await page.evaluate(() => etcdscope.act('crash n1'))).toMatchObject({ exit: 0 })
-  await expect(page.getByText(SOURCE)).toHaveCount(0)
-})
-
 async function expectReadOnlyOnPhone(page: Page): Promise<void> {
   await page.setViewportSize(PHONE)
   await expect(page.locator('#root').getByText(SOURCE)).toBeInViewport({ ratio: 1 })
@@ -129,7 +92,7 @@ test('the reader can explore a recording and return to its story', async ({ page
     const findRevision = () =>
       page.evaluate(() => etcdscope.drawn().marks.find(({ kind }) => kind === 'revision'))
     await expect.poll(findRevision).toBeDefined()
-    await waitForRender(page)
+    await waitForQuiet(page)
     const [x, y, , height] = (await findRevision())!.box
     await page.mouse.click(x + height / 2, y + height / 2)
     const details = page.getByRole('main').getByText(/^resourceVersion \d+ · created/)

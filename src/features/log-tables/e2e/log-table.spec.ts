@@ -5,14 +5,12 @@ import { studentLogTable } from '../../../model/raft-logs/exercise.ts'
 import type { LogTable } from '../../../model/raft-logs/table.ts'
 import { rotateColumns } from '../../../../tests/support/scale.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
-import { stopClock } from '../../../../e2e/page-clock.ts'
 import { expect, test } from '../../../../e2e/site.ts'
 import { actAndSkip, locatePageLink, copyLink } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const textField = (page: Page) => page.getByRole('textbox', { name: 'The table as text' })
 const caption = (page: Page) => page.locator('[data-story=here]')
 
 const termsByName = (table: LogTable) => Object.fromEntries(table.map(({ name, terms }) => [name, terms]))
@@ -21,59 +19,6 @@ const expectLogs = (page: Page, logs: Readonly<Record<string, readonly number[]>
 
 /** Presses a button that acts on the cluster, and skips the second in which that takes effect. */
 const act = (page: Page, name: string) => actAndSkip(page, () => button(page, name).click(), 1)
-
-test('a lecturer types an exam question, fixes a typo, and gets a link with the answers hidden', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#page=teach`)
-  await button(page, 'Start from these logs').click()
-  await button(page, 'Type or paste').click()
-  await page.keyboard.type('a: 1 1 2 2\nb: 1 x')
-  await expect(page.getByRole('alert')).toContainText('Row 2 (b) has "x"')
-  await page.reload()
-  await expect(textField(page)).toHaveValue('a: 1 1 2 2\nb: 1 x')
-  await textField(page).fill('a: 1 1 2 2\nb: 1 1\nc (down): 1 1 2 4\nd: 1 1 3\ne: 1')
-  await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible()
-  await button(page, 'Make it an exercise').click()
-  const link = await copyLink(button(page, 'Copy link'))
-
-  await page.goto('about:blank')
-  await page.goto(link)
-  await expect(button(page, 'd, entry 3, term 3')).toBeVisible()
-  await expect(button(page, 'Let a run')).toBeHidden()
-  await button(page, 'Show the answers').click()
-  await expect(page.getByRole('group', { name: 'a', exact: true })).toContainText('Yes, 3 votes')
-  await button(page, 'd rejects a: a’s last term is 2, lower than d’s 3.').hover()
-  await expect(page.getByText('d rejects a: a’s last term is 2')).toBeVisible()
-})
-
-test('cells are edited by keyboard and keypad, and a violation marks its cells', async ({ page, site }) => {
-  await page.goto(`${site}#page=logs&logs=a:1/b:1`)
-  await button(page, 'Append to a').click()
-  await page.keyboard.type('23')
-  await page.keyboard.press('ArrowDown')
-  await button(page, 'Term 1').click()
-  await button(page, 'Term 3').click()
-  await expect(page).toHaveURL(/logs=a:1\+2\+3\/b:1\+1\+3$/)
-  await expect(page.getByRole('status').filter({ hasText: 'cannot happen' })).toContainText('Log Matching')
-  await expect(page.getByRole('button', { name: /part of the violation/ })).toHaveCount(4)
-  await button(page, 'Figure 8').click()
-  await button(page, 'Restore my table').click()
-  await expect(page).toHaveURL(/logs=a:1\+2\+3\/b:1\+1\+3$/)
-})
-
-test('a search can be canceled and restarted', async ({ page, site }) => {
-  await page.goto(`${site}#page=logs&answers=0`)
-  await button(page, 'Show the answers').waitFor()
-  await page.clock.install()
-  await stopClock(page)
-  await button(page, 'Show the answers').click()
-  await button(page, 'Cancel').click()
-  await page.clock.resume()
-  await button(page, 'Search again').click()
-  await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible()
-})
 
 for (const embed of rotateColumns(1, ['', '&embed=stage+narration&controls=play']))
   test(`an election and a history play with whole logs, and lead back to the table${embed && ' in an embed'}`, async ({

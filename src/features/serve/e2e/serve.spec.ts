@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { connect } from 'node:net'
 
+import { watchForElement, watchForText } from '../../../../e2e/brief-state.ts'
 import { axeViolations } from '../../../../e2e/axe.ts'
 import { expect, test as base } from '../../../../e2e/site.ts'
 import {
@@ -9,6 +10,7 @@ import {
   openPanel,
   pausePlayback,
   readLeaders,
+  waitForIdle,
   waitForLeader,
   locatePowerButton,
 } from '../../../../e2e/user-actions.ts'
@@ -29,7 +31,6 @@ const test = base.extend<{ limits: Partial<InputLogLimits>; serve: PageTestSessi
 })
 
 const header = (page: Page) => page.getByRole('banner')
-const caption = (page: Page) => page.locator('[data-narration]')
 const requestRow = (page: Page, command: string) => page.getByRole('row').filter({ hasText: command })
 const expectLive = (page: Page) => expect(header(page).getByText('Live', { exact: true })).toBeVisible(SLOW)
 
@@ -54,9 +55,11 @@ test('a remote put plays in slow motion, the page catches up, and a reload loses
   await expect(page.getByText(`etcdctl --endpoints=${serve.endpoints.join(',')} put color red`)).toBeVisible()
   await expect(page.getByRole('button', { name: /^(Share|Undo|Reset|Heartbeats)$/ })).toHaveCount(0)
   expect(await axeViolations(page)).toEqual([])
+  const waitForCaption = await watchForText(page.locator('body'), 'put color red', '[data-narration]')
+  const waitForLag = await watchForText(header(page), /\d s behind/)
   await serve.put('color', 'red')
-  await expect(caption(page)).toContainText('put color red', SLOW)
-  await expect(header(page)).toContainText(/\d s behind/, SLOW)
+  await waitForCaption()
+  await waitForLag()
   await expectLive(page)
 
   await page.reload()
@@ -134,16 +137,19 @@ test('a picked request plays while clients carry on, and binary values are harml
 }) => {
   await Promise.all([serve.put('size', 'big'), serve.put('color', 'red')])
   await openLive(page, serve)
+  const waitForCaption = await watchForText(page.locator('body'), 'put color red', '[data-narration]')
   await requestRow(page, 'put color red').getByRole('button').press('Enter')
-  await expect(caption(page)).toContainText('put color red', SLOW)
+  await waitForCaption()
   await serve.put('bin\udcff', `\0\udc80${'v'.repeat(1_000_000)}`)
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
   // The list holds still while it has the focus.
   await expect(page.getByRole('row')).toHaveCount(3)
   await header(page).getByRole('button', { name: 'Go live' }).click()
   await expectLive(page)
+  const waitForPlayback = await watchForElement(locatePlaybackControls(page), '[aria-label=Pause]')
   await requestRow(page, 'put bin· ··vvv').click()
-  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
+  await waitForIdle(page)
+  await waitForPlayback()
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
   await expect(page.getByRole('main')).toContainText('bin·')
   // A pointer that rests on the list does not hold it.
@@ -200,8 +206,9 @@ test('after serve exits, the page says so and still plays the session’s reques
   await serve.close()
   await expect(header(page)).toContainText('Session ended')
   expect(await axeViolations(page)).toEqual([])
+  const waitForCaption = await watchForText(page.locator('body'), 'put color', '[data-narration]')
   await requestRow(page, 'put color red').click()
-  await expect(caption(page)).toContainText('put color', SLOW)
+  await waitForCaption()
   expect(page.url()).not.toContain('r=')
 })
 

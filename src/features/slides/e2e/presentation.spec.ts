@@ -5,9 +5,10 @@ import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { holdHttpRequests } from '../../../../e2e/hold-requests.ts'
 import { stopClock } from '../../../../e2e/page-clock.ts'
 import { chooseFromMenu, locatePowerButton, waitForIdle } from '../../../../e2e/user-actions.ts'
+import { waitForQuiet } from '../../../../e2e/quiet-page.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
 import { goToStep, waitForStep } from '../../../../e2e/story-steps.ts'
-import { storyTitle } from '../../../../e2e/story-title.ts'
+import { storyTitle } from '../../../../tests/support/story-title.ts'
 
 /** Tests presentation mode, and the layout and focus behavior that only the assembled page can show. */
 
@@ -92,7 +93,8 @@ test.describe('in presentation mode', () => {
     await expect(page.locator('[data-story=here]')).toBeVisible()
     await chooseFromMenu(page, 'More', 'Present')
     await expect(caption(page)).toContainText('for its vote')
-    await expect.poll(() => findSmallText(page)).toEqual([])
+    await waitForQuiet(page)
+    expect(await findSmallText(page)).toEqual([])
 
     await caption(page).getByRole('button', { name: 'vote' }).click()
     await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
@@ -101,7 +103,8 @@ test.describe('in presentation mode', () => {
     await page.keyboard.press('PageDown')
     await expect(caption(page)).not.toHaveText(previousCaption)
     await expect(page).toHaveURL(/#scene=up-to-date-log&step=4&motion=reduced&present=1$/)
-    await expect.poll(() => findSmallText(page)).toEqual([])
+    await waitForQuiet(page)
+    expect(await findSmallText(page)).toEqual([])
     await page.keyboard.press('PageUp')
     await expect(caption(page)).toHaveText(previousCaption)
 
@@ -181,7 +184,8 @@ test.describe('in presentation mode', () => {
     await page.keyboard.press('v')
     await expect(page).toHaveURL(/view=logs/)
     await expect.poll(countEntries).toBeGreaterThan(inRing)
-    await expect.poll(() => findSmallText(page)).toEqual([])
+    await waitForQuiet(page)
+    expect(await findSmallText(page)).toEqual([])
     await page.keyboard.press('v')
     await expect.poll(countEntries).toBe(inRing)
     await page.locator('[aria-keyshortcuts=v]').click()
@@ -232,5 +236,6 @@ async function expectOnScreen(box: Locator): Promise<void> {
       const { left, right, top, bottom } = element.getBoundingClientRect()
       return Math.min(left, top, innerWidth - right, innerHeight - bottom)
     })
-  await expect.poll(measureLeastMargin).toBeGreaterThanOrEqual(0)
+  await waitForQuiet(box.page())
+  expect(await measureLeastMargin()).toBeGreaterThanOrEqual(0)
 }
