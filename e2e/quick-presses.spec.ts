@@ -59,16 +59,14 @@ test('calls and scrubs take effect in order, and ready() waits for them', async 
   const readState = () => page.evaluate(() => window.etcdscope!.ready().then(() => window.etcdscope!.state()))
   // A drag into the past, which needs the worker, and on to the end, while the worker stands still.
   const { x, y, width, height } = (await page.getByRole('slider', { name: 'Timeline' }).boundingBox())!
-  const drag = async (...shares: readonly number[]): Promise<void> => {
-    for (const [i, share] of shares.entries()) {
-      await page.mouse.move(x + share * width, y + height / 2)
-      if (i === 0) await page.mouse.down()
-    }
-    await page.mouse.up()
-  }
+  const moveTo = (share: number) => page.mouse.move(x + share * width, y + height / 2)
   const start = await readState()
   const release = await holdWorkerMessages(page)
-  await drag(0.1, 0.5, 1)
+  await moveTo(0.1)
+  await page.mouse.down()
+  await moveTo(0.5)
+  await moveTo(1)
+  await page.mouse.up()
   expect(await release()).toBeGreaterThan(0)
   expect((await readState()).traceHash).toBe(start.traceHash)
 

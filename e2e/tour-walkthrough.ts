@@ -31,6 +31,8 @@ export async function* walkTour(page: Page, site: string, display: DisplaySettin
     await page.locator(`[data-tour-step=${step}]`).waitFor()
     await page.mouse.move(0, 0)
     yield step
+    // The caller may have changed the screen, and the gestures are made for this one.
+    await applyDisplaySettings(page, display)
     const gesture = GESTURES[step]
     if (gesture === undefined) continue
     const seconds = await page.evaluate(() => Number.parseFloat(window.etcdscope!.state().at))

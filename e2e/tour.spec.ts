@@ -50,7 +50,6 @@ test('each step points at a visible control and passes the visual checks, and th
       await waitForQuiet(page)
       expect(await findVisualProblems(page, display.touch), message).toEqual([])
     }
-    await applyDisplaySettings(page, FIRST_DISPLAY)
   }
   await page.getByRole('tab', { name: 'WAL' }).click()
   await expect(page.locator('[data-tour-step]')).toHaveCount(0)
