@@ -136,10 +136,8 @@ export function allStoryCaptions({ steps }: PlayedStory): readonly PlayedStoryCa
 export const VERIFIED_RELEASES_BY_STORY: Readonly<Record<string, readonly string[]>> = {
   learner: ['3.7.4'],
   'lease-failover': ['3.7.4'],
-  'stale-reads': ['3.7.4'],
   'replace-member': ['3.7.4'],
   'single-server': ['3.7.4'],
-  'second-member': ['3.7.4'],
   'two-data-centers': ['3.7.4'],
   'stale-data-dir': ['3.7.4'],
 }

@@ -64,7 +64,7 @@ test('the last lesson leads back to Learn', async () => {
 })
 
 test.each(rotateColumns(1, WAYS_OUT))(
-  'a why-card shows the deciding code and opens a scene, which %s leaves for the same run and card',
+  'a why-card shows the deciding code and opens a story, which %s leaves for the same run and card',
   async (_, leave) => {
     const page = await openPage('#seed=12&t=1.4s&play=0', STILL)
     const card = () => within(page.getByRole('article'))
@@ -76,7 +76,7 @@ test.each(rotateColumns(1, WAYS_OUT))(
     expect(card().getByRole('figure')).toHaveTextContent('this.matchTerm(at)true')
     await clickButton(page, /^See it happen/)
     expect(readStoryState(page)).toBe('here')
-    expect(page.hash).toMatch(/#scene=[\w-]+$/)
+    expect(page.hash).toBe('#lesson=log-replication')
     expect(page.queryByRole('article')).toBeNull()
     await leave(page)
     expect(readCardAndRun()).toEqual(before)
@@ -197,12 +197,12 @@ test('Teach leads with the lecture, and a copy of it can be edited and presented
   expect(readTexts(page.getAllByRole('heading', { level: 3 }))).toEqual([storyTitle('raft-lecture')])
   await clickButton(page, /Custom playlist/)
   const editor = within(page.getByRole('dialog'))
-  await page.user.selectOptions(editor.getByRole('combobox'), 'stale-reads')
+  await page.user.selectOptions(editor.getByRole('combobox'), 'watch-compacted')
   const titles = readTexts(editor.getAllByRole('listitem'))
   await page.user.click(editor.getAllByRole('button', { name: /^Remove: / })[1]!)
   expect(readTexts(editor.getAllByRole('listitem'))).toEqual(titles.toSpliced(1, 1))
   await clickButton(page, 'Present', page.getByRole('dialog'))
-  expect(page.hash).toMatch(/#playlist=.*stale-reads&.*present=1/)
+  expect(page.hash).toMatch(/#playlist=.*watch-compacted&.*present=1/)
 })
 
 test('a playlist advances from one scene to the next', async () => {

@@ -111,7 +111,7 @@ export const CLIENT_EVENT_SPECS = {
     hashed: null,
     display: 'captioned',
     priority: ({ stage }) => (stage === 'confirmed' ? 'other' : null),
-    why: { when: ({ stage }) => stage === 'confirmed', scene: 'linearizable-reads' },
+    why: { when: ({ stage }) => stage === 'confirmed', scene: 'lesson-client-guarantees' },
   },
   'client-sent': {
     hashed: ['client', 'request', 'to', 'deadline'],

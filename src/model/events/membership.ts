@@ -66,7 +66,7 @@ export type MembershipEvent =
     }
 
 const SCENE_BY_CHANGE: Readonly<Record<MemberChangeKind, string | null>> = {
-  added: 'second-member',
+  added: 'lesson-membership',
   'learner-added': 'learner',
   promoted: 'learner',
   removed: 'replace-member',

@@ -133,14 +133,14 @@ export const REPLICATION_EVENT_SPECS = {
     isListed: changesState,
     why: {
       when: changesState,
-      scene: ({ state }) => (state === 'StateSnapshot' ? 'snapshot-transfer' : 'commit-index'),
+      scene: ({ state }) => (state === 'StateSnapshot' ? 'snapshot-transfer' : 'figure-7'),
     },
   },
   committed: {
     hashed: ['member', 'to'],
     display: 'captioned',
     priority: ({ leads }) => (leads ? 'commit' : null),
-    why: { when: ({ leads }) => leads, scene: 'commit-index' },
+    why: { when: ({ leads }) => leads, scene: 'lesson-log-replication' },
   },
   applied: { hashed: ['member', 'index', 'term', 'revision'], display: 'drawn' },
 } satisfies TraceEventSpecTable<ReplicationEvent>
