@@ -1,9 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 
 import type { Lang } from '../base/lang.ts'
 import type { Guide } from '../story/guide/guide.ts'
 import type { RecordedSession } from '../story/recorded-session.ts'
 import { buildGuide } from '../story/guide/build-guide.ts'
+import { listGuidePages } from './list-guide-pages.ts'
 
 const GUIDE_CACHE = new Map<Lang, Guide>()
 
@@ -11,10 +14,11 @@ const GUIDE_CACHE = new Map<Lang, Guide>()
 export function readGuide(lang: Lang): Guide {
   const known = GUIDE_CACHE.get(lang)
   if (known !== undefined) return known
-  const pages = Object.entries(readGuideFiles(lang))
-    .filter(([file]) => file.endsWith('.md'))
-    .map(([file, text]) => [file.slice(0, -3), text] as const)
-  const sessions = Object.keys(readGuideFiles('recordings')).map((file) => file.slice(0, -'.json'.length))
+  const folder = fileURLToPath(new URL(`../../guide/${lang}/`, import.meta.url))
+  const pages = [...listGuidePages(folder)].map(
+    ([name, path]) => [name, readFileSync(join(folder, path), 'utf8')] as const,
+  )
+  const sessions = Object.keys(readSessionFiles()).map((file) => file.slice(0, -'.json'.length))
   const guide = buildGuide(lang, new Map(pages), sessions)
   GUIDE_CACHE.set(lang, guide)
   return guide
@@ -22,17 +26,14 @@ export function readGuide(lang: Lang): Guide {
 
 /** Reads a session from a feature's `recordings` folder. Returns undefined if there is none of that name. */
 export function readSession(name: string): RecordedSession | undefined {
-  const json = readGuideFiles('recordings')[`${name}.json`]
+  const json = readSessionFiles()[`${name}.json`]
   return json === undefined ? undefined : (JSON.parse(json) as RecordedSession)
 }
 
-/** Returns the text of each file by its name, in sorted order. */
-function readGuideFiles(name: Lang | 'recordings'): Readonly<Record<string, string>> {
+/** Returns the text of each recorded session by its file name, in sorted order. */
+function readSessionFiles(): Readonly<Record<string, string>> {
   const features = new URL('../features/', import.meta.url)
-  const folders =
-    name === 'recordings'
-      ? readdirSync(features).map((feature) => new URL(`${feature}/recordings/`, features))
-      : [new URL(`../../guide/${name}/`, import.meta.url)]
+  const folders = readdirSync(features).map((feature) => new URL(`${feature}/recordings/`, features))
   return Object.fromEntries(
     folders.filter(existsSync).flatMap((folder) =>
       readdirSync(folder)

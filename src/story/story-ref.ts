@@ -52,7 +52,7 @@ export function articlePath(name: string, lang: Lang): string {
   return `guide/${lang}/${name}.html`
 }
 
-/** Returns a story's file name in `guide/en`, without `.md`. Empty for a user-written story. */
+/** Returns a story's file name in `guide/en`, without its folder and `.md`. Empty for a user-written story. */
 export function storyRefToPageName({ kind, id }: StoryUrlRef): string {
   return kind === 'story' ? '' : PREFIXES[kind] + id
 }
@@ -64,9 +64,9 @@ export function pageNameToStoryRef(name: string): StoryUrlRef {
   return { kind, id: name.slice(PREFIXES[kind].length) }
 }
 
-/** Returns the name of the guide page that a link such as `up-to-date-log.md` points to, or null for an external link. */
+/** Returns the name of the guide page that a link such as `../scenes/learner.md` points to, or null for an external link. */
 export function guidePageNameFromHref(href: string): string | null {
-  return /^([\w-]+)\.md(#.*)?$/.exec(href)?.[1] ?? null
+  return /^(?:(?:\.\.?|[\w-]+)\/)*([\w-]+)\.md(#.*)?$/.exec(href)?.[1] ?? null
 }
 
 /** Returns a unique key for a story. It includes the kind, because a scene and an exercise can share an ID. */

@@ -72,7 +72,7 @@ test('Write 10 pressed twelve times writes 120, although its contact crashes bet
 })
 
 test.each([0, 1, 10, 25, 1500])('the article’s buttons replace a member when pressed %i ms apart', (ms) => {
-  const text = readFileSync('guide/en/exercise-article-replace-member.md', 'utf8')
+  const text = readFileSync('guide/en/exercises/exercise-article-replace-member.md', 'utf8')
   const worker = startActingWorker(
     { ...DEFAULT_RECORDING, config: defaultClusterConfig(3), inputs: [] },
     posAtEndOfInstant(0),

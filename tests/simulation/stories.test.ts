@@ -1,7 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
+import { posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
+import { listGuidePages } from '../../src/node/list-guide-pages.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { StoryRunObserver } from '../../src/sim/story/run-observer.ts'
@@ -23,13 +25,15 @@ import { pageNameToStoryRef, storyRefToPageName } from '../../src/story/story-re
 import { GLOSSARY_TERMS } from '../../src/story/guide/terms.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const names = readdirSync(`${root}guide/en`)
+const pages = listGuidePages(`${root}guide/en`)
+const names = [...pages.keys()]
 const textOf = (lang: 'en' | 'zh', name: string): string =>
-  readFileSync(`${root}guide/${lang}/${name}`, 'utf8')
+  readFileSync(`${root}guide/${lang}/${pages.get(name)}`, 'utf8')
 
 function pageOf(lang: 'en' | 'zh', name: string): ParsedStoryPage {
   const opened = parseStoryPage(textOf(lang, name))
-  if (!opened.ok) throw new Error(`guide/${lang}/${name}, line ${opened.error.line}: ${opened.error.text}`)
+  if (!opened.ok)
+    throw new Error(`guide/${lang}/${pages.get(name)}, line ${opened.error.line}: ${opened.error.text}`)
   return opened.value
 }
 
@@ -56,7 +60,7 @@ function scriptOutline(blocks: readonly StoryMarkdownBlock[]): readonly string[]
 
 test('every story exists in both languages, with the same scripts and answers', () => {
   expect(names.length).toBeGreaterThan(80)
-  expect(readdirSync(`${root}guide/zh`)).toEqual(names)
+  expect(listGuidePages(`${root}guide/zh`)).toEqual(pages)
   for (const name of names) {
     const [en, zh] = [pageOf('en', name), pageOf('zh', name)]
     expect([en.lang, zh.lang]).toEqual(['en', 'zh'])
@@ -65,23 +69,24 @@ test('every story exists in both languages, with the same scripts and answers', 
   }
 })
 
-test('every page that a story links to exists', () => {
-  const missing = names.flatMap((name) =>
-    pageOf('en', name).next.filter((next) => !names.includes(`${next}.md`)),
+test('every page that a story links to exists, at that relative path', () => {
+  const missing = names.flatMap((name) => pageOf('en', name).next.filter((next) => !pages.has(next)))
+  const paths = new Set(pages.values())
+  const lost = (['en', 'zh'] as const).flatMap((lang) =>
+    [...pages].flatMap(([name, path]) =>
+      [...textOf(lang, name).matchAll(/\]\(([\w./-]+\.md)/g)]
+        .filter(([, href = '']) => !paths.has(posix.join(posix.dirname(path), href)))
+        .map(([, href]) => `${lang}/${path}: ${href}`),
+    ),
   )
-  const linked = ['en', 'zh'].flatMap((lang) =>
-    names.flatMap((name) => [
-      ...readFileSync(`${root}guide/${lang}/${name}`, 'utf8').matchAll(/\]\(([\w-]+\.md)/g),
-    ]),
-  )
-  const lost = linked.map(([, name = '']) => name).filter((name) => !names.includes(name))
   expect([...missing, ...lost]).toEqual([])
 })
 
 test('both languages have the same steps, so the user can switch language anywhere', () => {
   const stepOutline = (lang: 'en' | 'zh', name: string): unknown => {
     const opened = parseStory(textOf(lang, name))
-    if (!opened.ok) throw new Error(`guide/${lang}/${name}, line ${opened.error.line}: ${opened.error.text}`)
+    if (!opened.ok)
+      throw new Error(`guide/${lang}/${pages.get(name)}, line ${opened.error.line}: ${opened.error.text}`)
     const { steps, hints } = opened.value.outline
     return [
       hints.length,

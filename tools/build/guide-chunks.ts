@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Plugin } from 'vite'
 
+import { listGuidePages } from '../../src/node/list-guide-pages.ts'
 import { isStoryPage } from '../../src/story/guide/guide.ts'
 import { isArticle } from '../../src/story/story-ref.ts'
 
@@ -16,16 +17,16 @@ export function guideChunksPlugin(): Plugin {
     load(id) {
       const [, index, kind] = /^(.*\/index\.md)\?(pages|stories)$/.exec(id) ?? []
       if (index === undefined) return null
-      const names = readdirSync(dirname(index))
-        .filter((file) => file.endsWith('.md'))
-        .map((file) => file.slice(0, -'.md'.length))
-        .sort()
-      const isStory = (name: string): boolean =>
-        !isArticle(name) && isStoryPage(readFileSync(join(dirname(index), `${name}.md`), 'utf8'))
-      if (kind === 'stories')
-        return { code: `export default ${JSON.stringify(names.filter(isStory))}`, moduleType: 'js' }
-      const imports = names.map((name, i) => `import page${i} from './${name}.md?raw'\n`)
-      const entries = names.map((name, i) => `'${name}': page${i}`)
+      const folder = dirname(index)
+      const pages = [...listGuidePages(folder)]
+      if (kind === 'stories') {
+        const names = pages
+          .filter(([name, path]) => !isArticle(name) && isStoryPage(readFileSync(join(folder, path), 'utf8')))
+          .map(([name]) => name)
+        return { code: `export default ${JSON.stringify(names)}`, moduleType: 'js' }
+      }
+      const imports = pages.map(([, path], i) => `import page${i} from './${path}?raw'\n`)
+      const entries = pages.map(([name], i) => `'${name}': page${i}`)
       return { code: `${imports.join('')}export default { ${entries.join(', ')} }`, moduleType: 'js' }
     },
   }

@@ -79,7 +79,7 @@ describe.each(LANGS)('bugs.md (%s)', (lang) => {
   test('lists every bug story, with the releases that have the bug', () => {
     const stories = [...cards.keys()].filter((name) => name.startsWith('bug-'))
     expect(Object.keys(BUG_STORIES).toSorted()).toEqual(stories.toSorted())
-    const rows = [...text.matchAll(/^- \[.+\]\(([\w-]+)\.md\) · (.+)$/gm)]
+    const rows = [...text.matchAll(/^- \[.+\]\(bugs\/([\w-]+)\.md\) · (.+)$/gm)]
     expect(rows.map(([, name, releases]) => [name, releases!.match(/3\.\d(\.\d+)?/g)])).toEqual(
       Object.entries(BUG_STORIES).map(([name, bug]) => [name, expectedVersions(bug)]),
     )

@@ -21,7 +21,7 @@ test.each(LANGS)(
   (lang) => {
     const { cards, groups } = readGuide(lang)
     const index = readFileSync(new URL(`../../../guide/${lang}/index.md`, import.meta.url), 'utf8')
-    const listed = [...index.matchAll(/\]\(([\w-]+)\.md\)/g)].map(([, name = '']) => name)
+    const listed = [...index.matchAll(/\]\((?:[\w-]+\/)*([\w-]+)\.md\)/g)].map(([, name = '']) => name)
     expect([...listed, ARTICLE_PAGE, FAQ_PAGE].sort()).toEqual(
       [...cards.keys()].filter((name) => !isFaqEntry(name) && !isArticleFigure(name)).sort(),
     )

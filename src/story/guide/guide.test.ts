@@ -7,7 +7,7 @@ const STORY = '# A story\n\n```lab\nheal\n```\n'
 const PAGES = {
   index:
     '# Guide\n## One\n- [a](lesson-votes.md) · 12 min\n- [b](figure-8.md)\n## Empty\n## Two\n- [c](lesson-heartbeats.md)',
-  talk: '# Talk\n\nAn hour.\n\n- [b](figure-8.md)\n- [a](lesson-votes.md)\n\nThe end.',
+  talk: '# Talk\n\nAn hour.\n\n- [b](scenes/figure-8.md)\n- [a](../lessons/lesson-votes.md)\n- [c](https://example.com/faq.md)\n\nThe end.',
   'lesson-votes': STORY,
   'lesson-heartbeats': STORY,
   'figure-8': STORY,

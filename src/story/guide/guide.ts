@@ -35,7 +35,7 @@ export interface GuideSection {
   readonly links: readonly GuideLink[]
 }
 
-/** A list item that links to a guide page, such as `[What is a split vote?](split-vote.md) · 2 min`. */
+/** A list item that links to a guide page, such as `[What is a split vote?](scenes/split-vote.md) · 2 min`. */
 export interface GuideLink {
   readonly name: string
   /** The text after the `·` separator. */

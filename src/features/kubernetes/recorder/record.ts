@@ -56,11 +56,11 @@ interface Attempt {
  * busy machine the controllers lose their Leases.
  */
 async function recordForStory(name: string, recordOnce: () => Promise<Attempt>): Promise<RecordedSession> {
-  const story = readFileSync(new URL(`../../../../guide/en/${name}.md`, import.meta.url), 'utf8')
+  const story = readFileSync(new URL(`../../../../guide/en/kubernetes/${name}.md`, import.meta.url), 'utf8')
   for (let attempt = 1; ; attempt++) {
     const { session, unseenExits } = await recordOnce()
     const { fault } = checkStory(story, { seed: 1, readSession: () => session })
-    if (fault !== null) console.log(`guide/en/${name}.md, ${formatStoryError(fault)}`)
+    if (fault !== null) console.log(`guide/en/kubernetes/${name}.md, ${formatStoryError(fault)}`)
     else if (unseenExits.length > 0)
       console.log(`${unseenExits.join(' and ')} exited, and no command shows it`)
     else return session
