@@ -23,7 +23,7 @@ test('a lesson works by keyboard: a question blocks playback, an answer continue
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
   await page.keyboard.press('1')
   await expect(answers).toBeHidden()
-  await expect(story(page)).toContainText('the replicas disagree')
+  await expect(story(page)).toContainText('the replicas diverge')
   await page.keyboard.press('Escape')
   await expect(page).toHaveURL(/#page=learn&/)
   await expect(page.locator('[data-story]')).toHaveCount(0)
