@@ -11,7 +11,7 @@ test('Learn lists the bugs, and a story plays one side by side with its fix', as
   )
   await page.getByRole('button', { name: 'A failed transaction is applied by some members' }).click()
   await page.getByRole('button', { name: /Green on n1/ }).click()
-  await expect(page.locator('[data-caption]').first()).toContainText('c1 gets an error')
+  await expect(page.locator('[data-caption]').first()).toContainText('and gets an error')
   await page.getByRole('button', { name: 'Next', exact: true }).click()
   await expect(page.locator('[data-caption]').first()).toContainText('they still disagree')
   await page.getByRole('button', { name: 'Next', exact: true }).click()
