@@ -33,7 +33,7 @@ export const clientWaitFact: StateClaimTemplate<ClaimOfKind<'waited'>> = (f) =>
   p`${clientPart(f.client, true)} asked ${memberTextPart(f.to)} and ${f.client === USER_CLIENT_NAME ? 'have' : 'has'} waited ${formatLocalizedDuration(f.micros)}.`
 
 export const runningVotersFact: StateClaimTemplate<ClaimOfKind<'running'>> = (f) =>
-  p`${f.running} of ${f.voters} ${pluralize(f.running, 'is running', 'are running')}.`
+  p`At that moment, ${f.running} of ${f.voters} ${pluralize(f.running, 'was', 'were')} running.`
 
 export const transferProgressFact: StateClaimTemplate<ClaimOfKind<'handover'>> = (f) =>
   p`${memberTextPart(f.to)} has ${f.match} of ${f.last} entries now.`

@@ -115,9 +115,9 @@ export const networkInputTexts = {
   },
   latency: {
     done: (i) =>
-      p`${memberTextPart(i.from)} – ${memberTextPart(i.to)} slowed to ${formatLocalizedDuration(i.micros)}`,
+      p`${memberTextPart(i.from)} – ${memberTextPart(i.to)} latency ${formatLocalizedDuration(i.micros)}`,
     caption: (i) =>
-      p`${b`The link between ${memberTextPart(i.from)} and ${memberTextPart(i.to)} is slow:`} ${formatLocalizedDuration(i.micros)} one way.`,
+      p`${b`The link between ${memberTextPart(i.from)} and ${memberTextPart(i.to)} has a new latency:`} ${formatLocalizedDuration(i.micros)} one way.`,
   },
   jitter: {
     done: (i) => p`jitter ${formatLocalizedDuration(i.micros)}`,

@@ -25,7 +25,7 @@ export const clientWaitFact: StateClaimTemplate<ClaimOfKind<'waited'>> = (f) =>
   p`${clientPart(f.client)}问了 ${memberTextPart(f.to)}，等了 ${formatLocalizedDuration(f.micros)}。`
 
 export const runningVotersFact: StateClaimTemplate<ClaimOfKind<'running'>> = (f) =>
-  p`${f.voters} 个里有 ${f.running} 个在运行。`
+  p`当时 ${f.voters} 个里有 ${f.running} 个在运行。`
 
 export const transferProgressFact: StateClaimTemplate<ClaimOfKind<'handover'>> = (f) =>
   p`${f.last} 个条目里，${memberTextPart(f.to)} 现在有了 ${f.match} 个。`

@@ -112,9 +112,9 @@ export const networkInputTexts = {
   },
   latency: {
     done: (i) =>
-      p`${memberTextPart(i.from)} – ${memberTextPart(i.to)} 变慢，单程 ${formatLocalizedDuration(i.micros)}`,
+      p`${memberTextPart(i.from)} – ${memberTextPart(i.to)} 单程延迟 ${formatLocalizedDuration(i.micros)}`,
     caption: (i) =>
-      p`${b`${memberTextPart(i.from)} 和 ${memberTextPart(i.to)} 之间的链路变慢了：`}单程 ${formatLocalizedDuration(i.micros)}。`,
+      p`${b`${memberTextPart(i.from)} 和 ${memberTextPart(i.to)} 之间的链路延迟变了：`}单程 ${formatLocalizedDuration(i.micros)}。`,
   },
   jitter: {
     done: (i) => p`抖动 ${formatLocalizedDuration(i.micros)}`,
