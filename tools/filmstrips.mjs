@@ -2,7 +2,7 @@
  * Shoots filmstrips of eight frames from the built site, for judging motion:
  * `npm run filmstrips -- [--size 1440x900] [--theme light] [--members 5] [--captions off] [--frames 8]
  * [--lang en] [--out DIR] [NAME…]`. The names `demo-ID` and `what-if-ID` cover a whole demo, and print its captions.
- * `story-ID-N` covers the way to step N of a story.
+ * `story-ID-N` covers the way to step N of a story, and `steps-ID` has the middle of each of its steps.
  */
 import { chromium } from '@playwright/test'
 import { mkdirSync } from 'node:fs'
@@ -331,13 +331,15 @@ const browser = await chromium.launch({ executablePath: await findBrowser(consol
 mkdirSync(values.out, { recursive: true })
 for (const name of positionals.length > 0 ? positionals : Object.keys(STRIPS)) {
   const path = join(values.out, `${name}-${values.size}-${values.theme}-${values.members}.png`)
-  const [, kind, id] = /^(demo|what-if|story)-(.+)/.exec(name) ?? []
+  const [, kind, id] = /^(demo|what-if|story|steps)-(.+)/.exec(name) ?? []
   const shooting =
     id === undefined
       ? shoot(STRIPS[name])
       : kind === 'story'
         ? shootStory(id)
-        : shootDemo(id, kind === 'what-if')
+        : kind === 'steps'
+          ? shootSteps(id)
+          : shootDemo(id, kind === 'what-if')
   await saveSheet(await shooting, path)
   console.log(path)
 }
@@ -410,7 +412,7 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
   return frames
 }
 
-/** Plays a demo from a fresh playground, and returns frames at even intervals up to its held frame. */
+/** Plays a demo from a fresh playground, and returns frames at even intervals up to its end. */
 async function shootDemo(id, isWhatIf) {
   const intervalMs = 500
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
@@ -440,25 +442,45 @@ async function shootDemo(id, isWhatIf) {
   return pickEvenly(frames)
 }
 
-/** Pausing would leave the story, so this takes screenshots as fast as it can until the step rests. */
 async function shootStory(idAndStep) {
   const [, id, step] = /^(.+)-(\d+)$/.exec(idAndStep) ?? []
+  const page = await openStory(id, Number(step) - 1)
+  const frames = await shootNextStep(page)
+  await page.close()
+  return pickEvenly(frames)
+}
+
+async function shootSteps(id) {
+  const page = await openStory(id, 1)
+  const middles = [await page.screenshot(await findArea(page))]
+  while ((await page.locator('[data-position=after]').count()) > 0) {
+    const frames = await shootNextStep(page)
+    middles.push(frames[Math.floor((frames.length - 1) / 2)])
+    // An earlier press would count as a late attempt to skip the motion.
+    await page.waitForTimeout(1100)
+  }
+  await page.close()
+  return middles
+}
+
+async function openStory(id, step) {
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
-  await page.goto(
-    `${site.url}#scene=${id}&step=${Number(step) - 1}&theme=${values.theme}&lang=${values.lang}`,
-  )
+  await page.goto(`${site.url}#scene=${id}&step=${step}&theme=${values.theme}&lang=${values.lang}`)
   await page.waitForSelector('html[data-etcdscope=ready]')
+  return page
+}
+
+/** Presses Next, and takes screenshots as fast as it can until the step rests. */
+async function shootNextStep(page) {
   const area = await findArea(page)
   await page.keyboard.press('ArrowRight')
   const frames = []
-  for (let [at, isResting] = ['', false]; !isResting;) {
+  for (let isResting = false; !isResting;) {
     await page.waitForTimeout(150)
+    isResting = await page.locator('[data-story=here]').isVisible()
     frames.push(await page.screenshot(area))
-    const state = await page.evaluate(() => window.etcdscope?.state())
-    ;[at, isResting] = [state?.at ?? '', frames.length > 3 && state?.at === at && !state.playing]
   }
-  await page.close()
-  return pickEvenly(frames)
+  return frames
 }
 
 function pickEvenly(frames) {
