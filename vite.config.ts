@@ -32,7 +32,7 @@ const WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   // Safari runs a worker's entry again when a chunk imports it, so the entry must hold no shared code.
   { ...STARTUP_CHUNK, test: (id) => !id.endsWith('/main.ts') },
   { name: 'checkers', test: /checkers.index[.]ts$/ },
-  { name: 'demo', test: /(planner|plan-demo|storage-steps)[.]ts$/ },
+  { name: 'actions', test: /(planner|storage-steps)[.]ts$/ },
   { name: 'console', test: /(run-line|handle-panel-query)[.]ts$/ },
   { name: 'more', test: (id) => !id.endsWith('/main.ts') },
 ]

@@ -1,22 +1,22 @@
 import type { Locator, Page } from '@playwright/test'
 
-import type { DrawnFrame, Etcdscope } from '../src/embed/api.d.ts'
-import { DEMO_IDS, type DemoId } from '../src/model/steps/demos.ts'
+import type { DrawnFrame } from '../src/embed/api.d.ts'
+import { readGuide } from '../src/node/read-guide.ts'
+import { listDemos } from '../src/story/guide/list-demos.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
+import { storyTitle } from '../tests/support/story-title.ts'
 import { axeViolations } from './axe.ts'
 import { readDrawnTexts } from './drawn-texts.ts'
 import { findPictureProblems, findVisualProblems } from './visual-checks.ts'
 import { setScreen } from './visual-page.ts'
 import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
-import {
-  locateMemberButton,
-  locateMemberButtons,
-  readMemberStatuses,
-  tap,
-  waitForIdle,
-} from './user-actions.ts'
+import { waitForStep } from './story-steps.ts'
+import { locatePageLink, tap, waitForIdle, waitForLeader } from './user-actions.ts'
 
+/** Tests the demos' layout and loading. `tests/component/demos.test.ts` tests their controls. */
+
+const DEMO_IDS = listDemos(readGuide('en').cards.values()).map(({ id }) => id)
 /** With reduced motion, each step is a still frame, so nothing races with playback. */
 const STILL = '#v=1&motion=reduced'
 
@@ -28,122 +28,44 @@ function button(page: Page, name: string): Locator {
   return page.getByRole('button', { name, exact: true }).first()
 }
 
-function narration(page: Page): Locator {
-  return page.locator('[data-narration]')
-}
-
-async function countRole(page: Page, role: string): Promise<number> {
-  return (await readMemberStatuses(page)).filter((member) => member.role === role).length
-}
-
 async function open(page: Page, url: string): Promise<void> {
   await page.goto(url)
-  await expect.poll(() => countRole(page, 'leader')).toBe(1)
-}
-
-async function runLines(page: Page, lines: readonly string[]): Promise<void> {
-  for (const line of lines)
-    await page.evaluate((text) => (window as unknown as { etcdscope: Etcdscope }).etcdscope.act(text), line)
+  await waitForLeader(page)
 }
 
 const drawnDemo = (page: Page) => page.evaluate<DrawnFrame['demo']>('etcdscope.drawn().demo')
-const strip = (page: Page) => page.locator('[data-player]')
+const strip = (page: Page) => page.locator('[data-story]')
 
-/** Goes to the held frame by its dot. */
-async function skipToEnd(page: Page): Promise<void> {
-  // Until a what-if is planned, the dots are those of its demo.
+/** Starts a demo from the rail, and goes to its held frame by the last dot. */
+async function showEnd(page: Page, id: string): Promise<void> {
+  await showMe(page, storyTitle(`demo-${id}`)).click()
+  await expect.poll(() => drawnDemo(page)).toEqual({ id, held: false })
   await waitForIdle(page)
-  await strip(page).locator('[data-position]').last().dispatchEvent('click')
-  await expect.poll(async () => (await drawnDemo(page))?.held).toBe(true)
+  await strip(page).locator('[data-position]').last().click()
+  await expect.poll(() => drawnDemo(page)).toEqual({ id, held: true })
 }
 
-test('a demo opens from its link, holds its last frame and runs its what-if, and Escape returns to free play', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#demo=commit`)
-  await expect(showMe(page, 'A commit')).toHaveAttribute('aria-current', 'true')
-  await expect(page.getByRole('tab', { selected: true })).toHaveText('Logs')
-  await skipToEnd(page)
-  expect(page.url()).toMatch(/#(v=1&)?demo=commit$/)
-  expect(await axeViolations(page)).toEqual([])
-  await page.getByRole('button', { name: /^What if/ }).click()
-  await expect.poll(() => drawnDemo(page)).toEqual({ id: 'commit', held: false })
-  await skipToEnd(page)
-  await expect(page.getByRole('button', { name: /^What if/ })).toHaveCount(0)
-  expect(await countRole(page, 'follower')).toBeLessThan(4)
-  await page.keyboard.press('Escape')
-  await expect(strip(page)).toHaveCount(0)
-  await expect(showMe(page, 'A commit')).not.toHaveAttribute('aria-current')
-  await expect.poll(() => countRole(page, 'follower')).toBe(4)
-})
-
-test('the arrow keys and Replay go through a demo’s steps, and one Undo takes it back', async ({
-  page,
-  site,
-}) => {
-  await open(page, site + STILL)
-  const before = await readMemberStatuses(page)
-  await showMe(page, 'A rejected vote').press('Enter')
-  const expectStep = async (n: number): Promise<void> => {
-    await expect(strip(page).locator('[aria-current=step]')).toHaveAccessibleName(new RegExp(`^${n} of`))
-    await expect(strip(page)).toHaveAttribute('data-player', 'resting')
-  }
-  await expectStep(1)
-  await page.keyboard.press('ArrowRight')
-  await expectStep(2)
-  await expect(locateMemberButton(page, 'n3')).toHaveAccessibleName(/down/)
-  await page.keyboard.press('ArrowLeft')
-  await expectStep(1)
-  await skipToEnd(page)
-  await button(page, 'Replay').click()
-  await expectStep(1)
-  await button(page, 'Undo').click()
-  await expect(strip(page)).toHaveCount(0)
-  await expect.poll(() => readMemberStatuses(page)).toEqual(before)
-})
-
-test('the rail shows six demos and unfolds the rest on a laptop, and keeps the keyboard’s place during a demo', async ({
-  page,
-  site,
-}) => {
+test('the unfolded rail fits a laptop, and a demo’s last frame is accessible', async ({ page, site }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await open(page, site + STILL)
-  const rail = page.getByRole('region', { name: 'Show me' })
-  await expect(rail.getByRole('button')).toHaveCount(7)
-  await showMe(page, '8 more demos').click()
-  await expect(rail.getByRole('button')).toHaveCount(DEMO_IDS.length + 1)
-  await expect(showMe(page, 'Crash recovery')).toBeInViewport({ ratio: 1 })
-  await expect(rail.locator('[aria-current]')).toHaveCount(0)
-  expect(await drawnDemo(page)).toBeNull()
-
-  await showMe(page, 'Heartbeats').focus()
-  await page.keyboard.press('ArrowDown')
-  const chosen = rail.getByRole('button').nth(1)
-  await expect(chosen).toBeFocused()
-  await page.keyboard.press('Enter')
-  await skipToEnd(page)
-  await page.locator('[data-what-if]').press('Enter')
-  await expect(button(page, 'Next')).toBeFocused()
-  await page.keyboard.press('Escape')
-  await expect(chosen).toBeFocused()
+  await page.getByRole('button', { name: 'more demos' }).click()
+  await expect(showMe(page, storyTitle(`demo-${DEMO_IDS.at(-1)}`))).toBeInViewport({ ratio: 1 })
+  await showEnd(page, 'commit')
+  expect(await axeViolations(page)).toEqual([])
 })
 
-test('a broken cluster is repaired for a demo, which says so, and the reader’s faults are back afterward', async ({
-  page,
-  site,
-}) => {
-  await open(page, site + STILL)
-  await runLines(page, ['crash n1', 'crash n2', 'pause n3', 'partition n1 n2 n3 n4 | n5'])
-  await showMe(page, 'A commit').click()
-  await expect(narration(page)).toHaveText(
-    'Repairing the cluster first: bringing back n1, n2, n3 and restoring the network.',
-  )
-  await skipToEnd(page)
-  await expect.poll(() => countRole(page, 'follower')).toBe(4)
-  await button(page, 'End the demo').click()
-  await expect(locateMemberButton(page, 'n1')).toHaveAccessibleName(/down/)
-  await expect(button(page, 'Heal')).toBeVisible()
+test('demos are fetched once, in one file, and without the guide', async ({ page, site }) => {
+  const urls: string[] = []
+  page.on('request', (request) => urls.push(request.url()))
+  const listGuideChunks = () => urls.filter((url) => /assets\/(build-guide|en)-/.test(url))
+  await open(page, `${site}#v=1`)
+  await showEnd(page, 'commit')
+  await showEnd(page, 'wal-rotation')
+  expect(urls.filter((url) => url.includes('/stories/'))).toEqual([`${site}stories/en/demos.bin`])
+  expect(listGuideChunks()).toEqual([])
+  // Learn does need the guide, which proves that the pattern matches its chunks.
+  await locatePageLink(page, 'Learn').click()
+  await expect.poll(listGuideChunks).toHaveLength(2)
 })
 
 const DISPLAYS = [
@@ -153,7 +75,7 @@ const DISPLAYS = [
 ] as const
 
 /** A kind of mark and a part of its text, which the held frame of a demo must show. */
-const HELD_MARKS: Partial<Record<DemoId, readonly [string, string]>> = {
+const HELD_MARKS: Partial<Record<string, readonly [string, string]>> = {
   'revision-history': ['db-row', 'delhi'],
   'wal-rotation': ['wal-segment', '0000000000000002-'],
   snapshot: ['snapshot', '26'],
@@ -162,7 +84,7 @@ const HELD_MARKS: Partial<Record<DemoId, readonly [string, string]>> = {
 /** Steps through the open demo or what-if to its held frame. The menus are the same at every step, so they are opened only there. */
 async function expectStepsPass(page: Page, touch: boolean): Promise<void> {
   for (;;) {
-    await page.locator('[data-player=resting]').waitFor()
+    await waitForStep(page)
     await waitForQuiet(page)
     const { caption, demo } = await page.evaluate(() => ({ ...window.etcdscope!.drawn(), marks: [] }))
     const findProblems = demo?.held === true ? findVisualProblems : findPictureProblems
@@ -193,22 +115,6 @@ test.describe('every step of a demo and of its what-if passes the visual checks'
       })
 })
 
-test('an impossible event is explained, and Reset brings back a cluster that can show it', async ({
-  page,
-  site,
-}) => {
-  await page.clock.install()
-  await open(page, `${site}${STILL}&members=1&t=6s`)
-  await showMe(page, 'An election').click()
-  await expect(page.getByText('This takes at least two voting members')).toBeVisible()
-  // The offer waits for a slow reader.
-  await page.clock.fastForward('01:00')
-  await page.getByRole('status').getByRole('button', { name: 'Reset' }).click()
-  await expect(locateMemberButtons(page)).toHaveCount(5)
-  await showMe(page, 'An election').click()
-  await expect(showMe(page, 'An election')).toHaveAttribute('aria-current', 'true')
-})
-
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
@@ -228,6 +134,8 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('menu')).toHaveCount(0)
     await expect.poll(() => drawnDemo(page)).toMatchObject({ id: 'commit' })
     expect((await page.getByTestId('stage').boundingBox())!.height).toBeGreaterThanOrEqual(0.55 * 844)
+    for (const name of ['Next', 'End the demo', 'Back to my cluster', 'Show me'])
+      await expect(button(page, name)).toBeInViewport({ ratio: 1 })
     await tap(button(page, 'Next'))
     await expect(strip(page).locator('[aria-current=step]')).toHaveAccessibleName(/^2 of/)
   })

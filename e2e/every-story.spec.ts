@@ -4,7 +4,7 @@ import { LANGS, type Lang } from '../src/base/lang.ts'
 import { DEFAULT_HEIGHT, EXERCISE_HEIGHT, WIDE_PAGE } from '../src/embed/heights.ts'
 import { getPlaylistLinks } from '../src/story/guide/guide.ts'
 import { findRecordingName } from '../src/story/recorded-session.ts'
-import { pageNameToStoryRef } from '../src/story/story-ref.ts'
+import { isDemo, pageNameToStoryRef } from '../src/story/story-ref.ts'
 import { readGuide } from '../src/node/read-guide.ts'
 import { parseStory } from '../src/sim/story/play-story.ts'
 import { IS_NIGHTLY_SCALE, rotateColumns } from '../tests/support/scale.ts'
@@ -51,6 +51,7 @@ const SAMPLE = Object.values({
     ?.name,
   'a figure of the article, with a slider': 'article-compaction',
   'an entry of the FAQ': 'faq-lease-reads',
+  'a demo': 'demo-commit',
 }).filter((name) => name !== undefined)
 const LECTURE_SAMPLE = Object.values({ 'the ring': 'leader-election', 'the logs': 'figure-7' })
 
@@ -69,7 +70,18 @@ function listVisits<Screen>(names: readonly string[], screens: readonly Screen[]
   )
 }
 
-const VISITS = [...listVisits(STORIES, SCREENS), ...listVisits(LECTURE, [PROJECTOR])]
+const VISITS = [
+  ...listVisits(
+    STORIES.filter((name) => !isDemo(name)),
+    SCREENS,
+  ),
+  // `demos.spec.ts` checks the demos on the full page.
+  ...listVisits(
+    STORIES.filter(isDemo),
+    SCREENS.filter(({ layout }) => layout === 'embed'),
+  ),
+  ...listVisits(LECTURE, [PROJECTOR]),
+]
 
 for (const layout of ['full page', 'embed', 'presentation'] as const)
   test.describe(layout, () => {

@@ -1,33 +1,12 @@
-import type { Page } from '@playwright/test'
-
+import { storyTitle } from '../tests/support/story-title.ts'
 import { chooseFromMenu, locateMemberButtons, tap } from './user-actions.ts'
 import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import { locateNextButton, waitForStep } from './story-steps.ts'
 
 // With reduced motion, the page starts paused and stories jump between steps. Animated steps are covered by
-// `layers.spec.ts` and `presentation.spec.ts`.
+// `tests/component/lessons.test.ts`.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
-
-const story = (page: Page) => page.getByRole('region', { name: 'Story' })
-
-test('a lesson works by keyboard: a question blocks playback, an answer continues it, and Escape exits', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#lesson=why-a-majority&step=4&motion=reduced`)
-  const answers = page.getByRole('group', { name: 'Answers' })
-  await expect(answers).toBeVisible()
-  // An introductory lesson has no timeline until full detail is turned on.
-  await page.keyboard.press('e')
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
-  await page.keyboard.press('1')
-  await expect(answers).toBeHidden()
-  await expect(story(page)).toContainText('the replicas diverge')
-  await page.keyboard.press('Escape')
-  await expect(page).toHaveURL(/#page=learn&/)
-  await expect(page.locator('[data-story]')).toHaveCount(0)
-})
 
 test('a lesson prints as a handout with an image per step, the questions, the summary and the answers', async ({
   page,
@@ -78,28 +57,6 @@ test('the New cluster dialog validates its settings, starts the cluster and upda
   await expect(locateMemberButtons(page)).toHaveCount(5)
 })
 
-test('a glossary term in a caption opens a definition that closes without leaving the story and links to a demo scene', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#scene=up-to-date-log&step=3&motion=reduced`)
-  await waitForStep(page)
-  const term = page.locator('[data-caption]').getByRole('button', { name: 'vote' })
-  await term.focus()
-  await page.keyboard.press('Enter')
-  const card = page.getByRole('dialog', { name: 'vote' })
-  await expect(card).toContainText('support for a candidate')
-  await page.keyboard.press('Escape')
-  await expect(card).toHaveCount(0)
-  await expect(term).toBeFocused()
-  await expect(page).toHaveURL(/#scene=up-to-date-log/)
-  await page.keyboard.press('Enter')
-  await card.getByRole('button', { name: /^See it happen/ }).click()
-  await waitForStep(page)
-  await expect(page).toHaveURL(/#scene=split-vote&motion=reduced$/)
-  await expect(card).toHaveCount(0)
-})
-
 test.describe('on a phone, in Chinese', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: 'zh-CN' })
 
@@ -120,7 +77,9 @@ test.describe('on a phone, in Chinese', () => {
   test('search results scroll into view', async ({ page, site }) => {
     await page.goto(`${site}#page=learn`)
     await page.getByRole('searchbox').fill('读到旧值')
-    await expect(page.getByRole('button', { name: /^什么时候会读到旧值/ })).toBeInViewport({ ratio: 1 })
+    await expect(page.getByRole('button', { name: storyTitle('bug-stale-read', 'zh') })).toBeInViewport({
+      ratio: 1,
+    })
   })
 
   test('a lesson works by touch', async ({ page, site }) => {

@@ -4,7 +4,6 @@ import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
 import {
-  advanceTime,
   forEachInputDevice,
   locateMemberButton,
   readLastInput,
@@ -34,8 +33,7 @@ const expectDrawn = (page: Page, kind: string) =>
 
 async function open(page: Page, url: string): Promise<void> {
   await page.goto(url)
-  if (url.includes('view=revisions')) await expectDrawn(page, 'revision').toContain('city')
-  else await expectDrawn(page, 'wal-segment').toContain('.wal')
+  await expectDrawn(page, 'wal-segment').toContain('.wal')
 }
 
 /** Performs an action, waits until it is recorded, and lets the cluster finish it. */
@@ -116,37 +114,4 @@ test('on a narrow stage, the keyboard reaches every client that is drawn', async
   await expect(clients).toHaveCount(2)
   await clients.last().press('Enter')
   await expect(clients.last()).toHaveAttribute('aria-expanded', 'true')
-})
-
-test('a lease expires, the purge demo deletes the first segment, and a torn write crashes the member', async ({
-  page,
-  site,
-}) => {
-  await open(page, site + INSIDE.replace('view=inside', 'view=revisions'))
-  await button(page, 'Lease a key').click()
-  await expectDrawn(page, 'db-row').toMatch(/lock.*lock/s)
-  await button(page, '8 more demos').click()
-  await button(page, 'A purge').click()
-  await page.locator('[data-position]').last().click()
-  await expect.poll(() => page.evaluate(() => Number.parseFloat(etcdscope.state().at))).toBe(30)
-  await advanceTime(page, 0.1)
-  await expectDrawn(page, 'wal-segment').not.toContain('0000000000000000-0000000000000000.wal')
-  await page.keyboard.press('Escape')
-  await page.getByRole('tab', { name: 'WAL' }).click()
-  await button(page, 'Crash during a write').click()
-  await expect(page.getByRole('button', { name: /^Restart n\d$/ }).first()).toBeVisible()
-  await expect(button(page, 'Crash during a write')).toHaveAttribute('aria-disabled', 'true')
-})
-
-test('limits that take too many writes are explained, with a way back to the defaults', async ({
-  page,
-  site,
-}) => {
-  await open(page, `${site}${INSIDE}&set.walSegmentBytes=64000000`)
-  await button(page, 'WAL rotation').click()
-  await expect(page.getByText('A WAL segment holds 64,000,000 bytes')).toBeVisible()
-  await button(page, 'Reset to defaults').click()
-  await expect(page).not.toHaveURL(/walSegmentBytes/)
-  await button(page, 'WAL rotation').click()
-  await expect(button(page, 'WAL rotation')).toHaveAttribute('aria-current', 'true')
 })

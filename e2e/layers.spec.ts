@@ -4,24 +4,6 @@ import { storyTitle } from '../tests/support/story-title.ts'
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
-test('an introductory lesson hides most layers, and E shows full detail at the same step', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#lesson=heartbeats&step=3&motion=reduced`)
-  await expect(page.getByTestId('stage')).toContainText('the others follow it')
-  await expect(page.getByRole('tab')).toHaveCount(0)
-  const play = page.getByRole('button', { name: 'Play', exact: true })
-  await expect(play).toHaveCount(0)
-  await expect(page.getByTestId('stage')).not.toContainText('WAL')
-  await page.keyboard.press('e')
-  await expect(play).toBeVisible()
-  await expect(page.getByTestId('stage')).toContainText('WAL')
-  await page.reload()
-  await expect(page.getByRole('button', { name: 'Show less' })).toBeVisible()
-  await expect(page).toHaveURL(/step=3/)
-})
-
 test.describe('on a phone', () => {
   test.use(PHONE)
 

@@ -1,11 +1,10 @@
 import type { DrawnFrame, Etcdscope } from '../../src/embed/api.d.ts'
-import type { DemoId } from '../../src/model/steps/demos.ts'
 import { expect, test } from '../site.ts'
 
 declare const etcdscope: Etcdscope
 
 /** The six animations that the product is for, each with a mark of its last frame as `kind: text`. */
-const OUTCOMES: Partial<Record<DemoId, RegExp>> = {
+const OUTCOMES: Readonly<Record<string, RegExp>> = {
   heartbeats: /^message: heartbeat$/,
   election: /^member: n\d leader · term 3$/,
   'rejected-vote': /^quorum: 1 of 5: lost/,

@@ -219,7 +219,7 @@ export interface DrawnFrame {
   readonly marks: readonly DrawnMark[]
   /** The cluster's status, as the pill on the stage shows it. Null until a run has loaded. */
   readonly status: 'healthy' | 'electing' | 'no-leader' | 'split' | 'no-quorum' | null
-  /** The demo that is playing, or null. `held` is true on its last frame. */
+  /** The demo that is playing, or null. `held` is true once it rests at its last step. */
   readonly demo: { readonly id: string; readonly held: boolean } | null
 }
 

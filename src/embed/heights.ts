@@ -1,5 +1,4 @@
 /** How tall each figure is. `etcd-scope.css` reserves these heights before any script runs, so the page never shifts. */
-import type { DemoId } from '../model/steps/demos.ts'
 import type { PlaygroundView } from './frame-url.ts'
 
 /** A figure's total height in CSS pixels, including its caption and controls, on a wide and on a narrow page. */
@@ -22,7 +21,7 @@ export const PLAYGROUND_HEIGHTS: Readonly<Record<PlaygroundView, FigureHeight>> 
   inside: [570, 610],
 }
 
-export const DEMO_HEIGHTS: Readonly<Record<DemoId, FigureHeight>> = {
+export const DEMO_HEIGHTS: Readonly<Record<string, FigureHeight>> = {
   heartbeats: [500, 540],
   election: [540, 560],
   'rejected-vote': [530, 580],

@@ -110,7 +110,7 @@ export function formatStepCaption<K extends keyof StepCaptionFacts>(
   caption: StepCaption<K>,
   lang: Lang,
 ): readonly RichTextPart[] {
-  const templates: StepCaptionTable<StepCaptionFacts> = getLanguagePack(lang).steps
+  const templates: StepCaptionTable = getLanguagePack(lang).steps
   return templates[caption.kind](asCaptionData<StepCaptionFacts[K]>(caption))
 }
 

@@ -3,7 +3,6 @@ import type { ClusterStateClaim } from '../model/claims/claim.ts'
 import type { WhyCardRuleId } from '../model/claims/why-card.ts'
 import type { Lang } from '../base/lang.ts'
 import type { CaptionedEventKind } from '../model/events/event-specs.ts'
-import type { StepCaptionFacts } from '../model/steps/captions.ts'
 import type { GoalText } from '../story/exercise.ts'
 import type { GlossaryTermId } from '../story/guide/terms.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
@@ -68,8 +67,8 @@ export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
   readonly phrases: PhraseFormatters
   /** Captions for trace events. Those for `input` events are in `inputs`. */
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
-  /** Captions for the steps of demos and planned actions. */
-  readonly steps: StepCaptionTable<StepCaptionFacts>
+  /** Captions for the steps of planned actions. */
+  readonly steps: StepCaptionTable
   readonly inputs: UserActionTextsByKind
   readonly storage: StorageTexts
   readonly summaries: SummaryTexts

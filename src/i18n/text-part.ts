@@ -8,6 +8,7 @@ import type { Claim, ClaimOfKind } from '../model/claims/claim.ts'
 import type { ExplainableEventKind } from '../model/events/event-specs.ts'
 import type { StorageEventKind } from '../model/events/storage-topics.ts'
 import type { Consequence } from '../model/frames/consequence.ts'
+import type { StepCaptionFacts } from '../model/steps/captions.ts'
 
 /**
  * A typed span of a caption, so that one caption can be rendered in color, with links, for screen readers or as plain
@@ -69,7 +70,9 @@ export type EventCaptionTable = { readonly [K in TraceEventKind]?: EventCaptionT
 export type StateClaimTemplate<F> = (fact: BrandedCaptionData<F>) => readonly RichTextPart[]
 
 /** Caption templates for steps, given the facts `F` of each by key. */
-export type StepCaptionTable<F> = { readonly [K in keyof F]: StateClaimTemplate<F[K]> }
+export type StepCaptionTable = {
+  readonly [K in keyof StepCaptionFacts]: StateClaimTemplate<StepCaptionFacts[K]>
+}
 
 type Piece = RichTextPart | readonly RichTextPart[] | string | BrandedCaptionNumber
 

@@ -1,6 +1,6 @@
 /**
  * The length of every motion inside a member. The renderer times its transitions by `PHASE_MS`. The holds, and the points
- * at which a demo stops within one, are derived from it here (docs/pacing.md).
+ * at which a story stops within one, are derived from it here (docs/pacing.md).
  */
 import type { TraceEventKind } from '../model/events/trace.ts'
 import type { CloseUp } from '../model/frames/storage.ts'
@@ -168,30 +168,38 @@ const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?
 }
 
 /** Returns the playback ms for which a view holds at the first occurrence of an event, or 0 if it does not show it. */
-export function holdMsOf<View extends InsideView>(view: View, name: MotionName): number {
+export function holdMsOf(view: InsideView, name: MotionName): number {
   const motion = MOTIONS[view][name]
   if (motion === undefined) return 0
   return Math.max(sumMs(view, motion.phases) + SETTLE_MS + REST_MS, motion.minHoldMs ?? 0)
 }
 
-/** Returns the share of an event's hold in which `phases` play. It ends a millisecond early, so the next has not begun. */
-export function shareAfter<View extends InsideView>(
-  view: View,
-  name: MotionName,
-  phases: readonly PhaseOf<View>[],
+/** The share of a decision's hold at which its callout is complete, and has not begun to fade. */
+const DECIDED_SHARE = 0.8
+
+/**
+ * Returns the share of an event's hold at which a step ends: a millisecond before the end of `phase`, so that the next has not
+ * begun, or else once the picture has settled.
+ * @param view Null for a view of the whole cluster.
+ */
+export function shareAtStop(
+  view: InsideView | null,
+  {
+    kind,
+    phase,
+    hasEntry,
+  }: { readonly kind: TraceEventKind; readonly phase: string | null; readonly hasEntry: boolean },
 ): number {
-  return (sumMs(view, phases) - 1) / holdMsOf(view, name)
+  const phases: readonly string[] | undefined = view === null ? undefined : MOTIONS[view][kind]?.phases
+  if (view === null || phases === undefined) return DECIDED_SHARE
+  const count = phases.findIndex((one) => one === phase) + 1
+  const played = (count === 0 ? phases : phases.slice(0, count)).map((one) =>
+    view === 'wal' && one === 'write' && !hasEntry ? 'writeHardState' : one,
+  )
+  return (sumMs(view, played) + (count === 0 ? SETTLE_MS + 1 : -1)) / holdMsOf(view, kind)
 }
 
-/** Returns the share of an event's hold after which the picture has settled. By default, all of its phases occur. */
-export function shareWhenSettled<View extends InsideView>(
-  view: View,
-  name: MotionName,
-  phases: readonly PhaseOf<View>[] = MOTIONS[view][name]?.phases ?? [],
-): number {
-  return (sumMs(view, phases) + SETTLE_MS + 1) / holdMsOf(view, name)
-}
-
-function sumMs<View extends InsideView>(view: View, phases: readonly PhaseOf<View>[]): number {
-  return phases.reduce((sum, phase) => sum + Number(PHASE_MS[view][phase]), 0)
+function sumMs(view: InsideView, phases: readonly string[]): number {
+  const lengths: Readonly<Record<string, number>> = PHASE_MS[view]
+  return phases.reduce((sum, phase) => sum + (lengths[phase] ?? 0), 0)
 }

@@ -13,11 +13,12 @@ export function buildCaptionEmphasis(
   text: readonly RichTextPart[],
   detail = getCaptionDetailLevel(caption),
 ): Emphasis {
-  const { highlights, beside } = caption
+  const { highlights, beside, emphasis = null } = caption
+  if (emphasis?.mode === 'spotlight') return createEmphasis(detail, emphasis)
   const named = text.flatMap((part) => (part.kind === 'member' ? [part.member] : []))
   // Entries and messages are identified by their numbers, which mean something else in a second run.
   const isAlone = beside === null
-  return createEmphasis(detail, {
+  return createEmphasis(detail, emphasis, {
     mode: 'outline',
     members: [...new Set([...named, ...highlights.flatMap(membersOf)])],
     logEnds: highlights.flatMap((one) => (one.kind === 'log-end' ? [one.member] : [])),

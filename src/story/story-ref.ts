@@ -1,12 +1,12 @@
 import type { Lang } from '../base/lang.ts'
 
 /** The file name prefix of built-in pages, for each URL key. */
-const PREFIXES = { lesson: 'lesson-', exercise: 'exercise-', scene: '' } as const
+const PREFIXES = { lesson: 'lesson-', exercise: 'exercise-', demo: 'demo-', scene: '' } as const
 
 export type StoryKind = keyof typeof PREFIXES | 'story'
 
 /** The URL keys that name a story. If several are present, the first in this list wins. */
-export const STORY_KINDS: readonly StoryKind[] = ['scene', 'lesson', 'story', 'exercise']
+export const STORY_KINDS: readonly StoryKind[] = ['scene', 'lesson', 'story', 'exercise', 'demo']
 
 /**
  * A reference to a story in a URL, such as `#scene=figure-8` or `#lesson=votes`. For the kind `story`, the page is
@@ -29,6 +29,11 @@ export const ARTICLE_PAGE = 'how-etcd-works'
 /** Returns whether a story is made for one figure of that article. Such stories are listed nowhere else. */
 export function isArticleFigure(name: string): boolean {
   return pageNameToStoryRef(name).id.startsWith('article-')
+}
+
+/** Returns whether a story is one of the playground's *Show me* list. The Learn page does not list those. */
+export function isDemo(name: string): boolean {
+  return pageNameToStoryRef(name).kind === 'demo'
 }
 
 /** The name of the only built-in playlist. */

@@ -1,9 +1,12 @@
 import type { Lang } from '../base/lang.ts'
+import type { TraceEvent } from '../model/events/trace.ts'
+import type { Emphasis } from '../model/frames/emphasis.ts'
 import type { Pos } from '../model/position.ts'
 import type { TimeStretch } from '../model/panels/sequence.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { CaptionValues } from './caption-value.ts'
 import type { HighlightTarget } from './highlight-target.ts'
+import type { MotionStop } from './page/motion.ts'
 import type { StoryProse } from './page/page.ts'
 import type { RecordedSession } from './recorded-session.ts'
 import type { StorySideViewSpec } from './page/side-view.ts'
@@ -70,9 +73,15 @@ export interface PlayedStoryCaption extends CaptionLayers {
   readonly values: CaptionValues
   readonly highlights: readonly HighlightTarget[]
   readonly sideView: StorySideViewSpec
-  /** The earliest position on the way here at which the previous caption may be false. Null if this run had none. */
-  readonly previousExpiresAt: Pos | null
-  /** In a recorded session, the stretches of the way here that are fast-forwarded, in order. */
+  /** The result of its `spotlight` and `messages` lines. Absent if it has neither. */
+  readonly emphasis?: Partial<Emphasis>
+  /** Set on the first caption of a `lab playground` run, which plays from this position. */
+  readonly begins?: Pos
+  /** Set if the step ends within the hold at `pos`. */
+  readonly stop?: MotionStop
+  /** The event that *Why?* explains. */
+  readonly why?: TraceEvent
+  /** The stretches of the way here that are fast-forwarded, in order. */
   readonly idle?: readonly TimeStretch[]
   /** The comparison run, present from a `lab beside` block to the end of this run. Otherwise null. */
   readonly beside: SideBySideRun | null
@@ -119,6 +128,12 @@ export function storyAtSliderIndex(story: PlayedStory, index: number | null): Pl
 /** Returns the story of each value of a story's slider, or else the story itself. */
 export function listStoryVariants(story: PlayedStory): readonly PlayedStory[] {
   return story.slider?.options.map((option) => option.story) ?? [story]
+}
+
+/** Returns a story's **what-if**: the only follow-up question of its last step. Null if it has none. */
+export function findWhatIf({ steps }: PlayedStory): StoryBranch | null {
+  const { answers = [], followUps = [] } = steps.at(-1) ?? {}
+  return answers.length === 0 && followUps.length === 1 ? (followUps[0] ?? null) : null
 }
 
 /** Returns all captions of a story in order: each step, followed by those of its answers and follow-up questions. */

@@ -2,9 +2,7 @@ import type { validateDataDirs } from '../etcd/datadir/parse-data-dirs.ts'
 import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
 import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
 import { isMembershipInput } from './actions/backlog.ts'
-import { type RunBeforeAction, findDemoAt } from './actions/undo-history.ts'
-import type { Pos } from '../model/position.ts'
-import type { planDemo } from './plan/demos/plan-demo.ts'
+import type { RunBeforeAction } from './actions/undo-history.ts'
 import type * as planner from './plan/planner.ts'
 import type { QueryHandlers, WorkerFeature } from './query-handler.ts'
 import type * as lines from './actions/run-line.ts'
@@ -16,8 +14,6 @@ export interface WorkerChunks extends QueryHandlers {
   readonly line: typeof lines
   /** Plans the actions that take several inputs. */
   readonly plan: typeof planner
-  /** Plans a demo. */
-  readonly demo: typeof planDemo
   /** Follows the member that the inside view shows. */
   readonly storage: typeof StorageRecorder
   /** The invariant checkers for Raft and etcd. */
@@ -34,7 +30,6 @@ export type ChunkLoaders = { readonly [Name in ChunkName]?: () => Promise<Worker
 const CORE_LOADERS: ChunkLoaders = {
   line: () => import('./actions/run-line.ts'),
   plan: () => import('./plan/planner.ts'),
-  demo: async () => (await import('./plan/demos/plan-demo.ts')).planDemo,
   storage: async () => (await import('./frames/storage-steps.ts')).StorageRecorder,
   checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
   dirs: async () => (await import('../etcd/datadir/parse-data-dirs.ts')).validateDataDirs,
@@ -69,15 +64,16 @@ const COMMAND_CHUNKS: {
     config.dataDirs === undefined && (at !== null || isLive || config.rulesOff.length > 0) && 'checkers',
   ],
   'open-member': ({ opened }) => [opened !== null && 'storage'],
+  park: () => [],
   seek: () => [],
   'pick-request': () => [],
   'catch-up': () => [],
-  act: ({ at, inputs }, current) => [
+  act: ({ inputs }, current) => [
     hasConsoleInput(current) && 'line',
-    (needsPlanner(current, at) || inputs.some(isMembershipInput)) && 'plan',
+    (hasMembershipTasks(current) || inputs.some(isMembershipInput)) && 'plan',
   ],
-  plan: ({ goal }, current) => ['plan', goal.kind === 'demo' && 'demo', hasConsoleInput(current) && 'line'],
-  'run-line': ({ at }, current) => ['line', needsPlanner(current, at) && 'plan'],
+  plan: (_, current) => ['plan', hasConsoleInput(current) && 'line'],
+  'run-line': (_, current) => ['line', hasMembershipTasks(current) && 'plan'],
   undo: (_, current) => [hasConsoleInput(current) && 'line', hasMembershipTasks(current) && 'plan'],
   redo: () => [],
 }
@@ -85,11 +81,6 @@ const COMMAND_CHUNKS: {
 /** Returns true if console commands may still be running. They create inputs, so changing the run must continue them. */
 function hasConsoleInput(current: CurrentRun | null): boolean {
   return current?.recording.typed !== undefined
-}
-
-function needsPlanner(current: CurrentRun | null, at: Pos): boolean {
-  if (current === null) return false
-  return hasMembershipTasks(current) || findDemoAt(current.recording, current.undoPoints, at) !== undefined
 }
 
 /** Returns true if the planner may have to choose the time of a membership request again. */

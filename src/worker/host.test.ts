@@ -22,7 +22,6 @@ import { handlePanel } from './panels/handle-panel-query.ts'
 const PARTS: WorkerHostOptions['chunks'] = {
   line: () => Promise.resolve(runLine),
   plan: () => import('./plan/planner.ts'),
-  demo: async () => (await import('./plan/demos/plan-demo.ts')).planDemo,
   panel: () => Promise.resolve(handlePanel),
   storage: () => Promise.resolve(StorageRecorder),
   checkers: () => Promise.resolve(INVARIANT_CHECKERS),

@@ -67,6 +67,7 @@ export class WorkerHost {
   private readonly options: WorkerHostOptions
   private run: SeekableRun | null = null
   private undoHistory: UndoHistory | null = null
+  private parked: { readonly run: SeekableRun; readonly undoHistory: UndoHistory } | null = null
   private readonly readAhead: ReadAhead
   /** The member that the inside view shows, or null. */
   private opened: OpenedMember | null = null
@@ -166,6 +167,9 @@ export class WorkerHost {
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
     if (run.live !== null && !LIVE_COMMANDS.has(message.kind)) return err({ why: 'live-run' })
     switch (message.kind) {
+      case 'park':
+        this.parked = { run, undoHistory }
+        return ok(null)
       case 'catch-up':
         return this.catchUp(run, message.to)
       case 'seek':
@@ -200,7 +204,16 @@ export class WorkerHost {
     opened = null,
     isLive = false,
     stopsAtEnd = false,
+    isParked = false,
   }: WorkerRequest<'load'>): WorkerResult<'load'> {
+    if (isParked && this.parked !== null) {
+      this.run = this.parked.run
+      this.undoHistory = this.parked.undoHistory
+      this.parked = null
+      this.opened = opened
+      this.run.moveTo(at ?? posAtEndOfInstant(0))
+      return this.postReset('load')
+    }
     if (at !== null && !isLive && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'message', text })

@@ -36,3 +36,16 @@ test('with reduced motion, a playground waits for the first action and then play
   await pressOn(page, page.getByRole('button', { name: 'Write a key' }), '{Enter}')
   await page.runUntil(() => page.api.state().revision === revision + 1)
 })
+
+test('the WAL playground rotates its segment, and keeps its files through a crash', async () => {
+  const page = await openFigure('wal')
+  const listSegments = () => readDrawnTexts(page, 'wal-segment').split('\n')
+  const closed = listSegments()
+  expect(closed).toHaveLength(2)
+  await clickButton(page, 'Write 10')
+  await advanceTime(page, 3)
+  expect(listSegments()).toContainEqual(expect.stringMatching(/^0{15}2-/))
+  await clickButton(page, 'Crash n3')
+  expect(page.getByRole('button', { name: 'Restart n3' })).toBeInTheDocument()
+  expect(listSegments()).toEqual(expect.arrayContaining(closed))
+})

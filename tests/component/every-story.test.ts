@@ -28,7 +28,8 @@ test.each(DISPLAYS)(
       const { kind, id } = pageNameToStoryRef(name)
       const { title, text } = readGuide(lang).cards.get(name)!
       await page.goto(`#${kind}=${id}&lang=${lang}`)
-      expect(page.document.querySelector('header'), name).toHaveTextContent(title)
+      if (kind === 'demo') expect(page.api.drawn().demo?.id).toBe(id)
+      else expect(page.document.querySelector('header'), name).toHaveTextContent(title)
       if (kind === 'exercise') expect(readStoryState(page), name).toBe('attempting')
       else await stepThrough(page, name, text)
     }
@@ -53,8 +54,9 @@ async function stepThrough(page: Page, name: string, source: string): Promise<vo
 
 /** Returns what the caption or subcaption names and the picture lacks. A question may be about the future, so it is exempt. */
 function findUndrawnSubjects(page: Page, story: Element, source: string): readonly string[] {
-  const caption = story.querySelector('[data-caption]')!
-  const note = story.querySelector('[role=group] > button') === null ? caption.nextElementSibling : null
+  const caption = story.querySelector('[data-narration]')!
+  const note =
+    story.querySelector('[role=group] > button') === null ? story.querySelector('[data-caption] + *') : null
   const text = `${caption.textContent}\n${note?.textContent ?? ''}`
   const { marks } = page.api.drawn()
   return [

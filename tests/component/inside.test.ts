@@ -154,3 +154,17 @@ test('selecting a key that has no lane gives it one', async () => {
   expect(readDrawnTexts(page, 'revision')).toMatch(/ d$/m)
   expect(readDrawnTexts(page, 'label')).toContain('version 1')
 })
+
+test('a leased key expires', async () => {
+  const page = await openPage(insideN2('revisions'))
+  await clickButton(page, 'Lease a key')
+  await page.runUntil(() => /lock.*lock/s.test(readDrawnTexts(page, 'db-row')))
+})
+
+test('a torn write crashes the member', async () => {
+  const page = await openPage(insideN2('wal'))
+  const button = page.getByRole('button', { name: 'Crash during a write' })
+  await page.user.click(button)
+  await page.runUntil(() => page.queryAllByRole('button', { name: 'Restart n2' })[0])
+  expect(button).toHaveAttribute('aria-disabled', 'true')
+})

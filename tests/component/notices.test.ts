@@ -116,3 +116,12 @@ test('a link to a moment that is too costly to reach still opens its run', async
   await clickButton(page, 'Open this run at its start')
   expect(readMembers(page)).toHaveLength(7)
 })
+
+test('a rejected storage action offers a reset, which waits for a slow reader', async () => {
+  const page = await openPage('#motion=reduced&t=6s&view=revisions&set.quotaBytes=1')
+  await clickButton(page, 'Lease a key')
+  expect(readStatuses(page)).toContain('database space exceeded')
+  await page.runFor(60_000)
+  await clickButton(page, 'Reset to defaults')
+  expect(page.hash).not.toContain('quotaBytes')
+})

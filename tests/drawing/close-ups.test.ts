@@ -2,12 +2,10 @@ import { beforeAll, describe, expect, test } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
-import type { DemoId } from '../../src/model/steps/demos.ts'
 import { type Box, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
 import { listDrawnItems, type MarkItem } from '../../src/renderer/graphics/mark.ts'
 import { drawCloseUp, findTextProblems, STAGES, TABS } from '../support/close-up-drawing.ts'
-import { demoGoal, openPlayground, performPlan } from '../support/plans.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 import { drawTestStage } from '../support/worlds.ts'
@@ -15,6 +13,9 @@ import { rotateColumns } from '../support/scale.ts'
 import { createEmphasis } from '../../src/model/frames/emphasis.ts'
 import { layoutCloseUp } from '../../src/renderer/layout/close-up-layout.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
+import { playBuiltInStory } from '../support/play-story.ts'
+import { allStoryCaptions } from '../../src/story/story.ts'
+import { compileStory } from '../../src/web/session/story/compile-story.ts'
 
 /** The rules that all close-ups share. Each has a test of its own for what it shows and how it moves. */
 
@@ -117,13 +118,13 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
 })
 
 /** For each step of a demo or its what-if, a text that is fully drawn at its end, and not yet at the previous step's. */
-const DEMO_RESULTS: readonly (readonly [DemoId, boolean, readonly (string | null)[]])[] = [
+const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null)[]])[] = [
   ['revision-history', false, ['rev 9', 'rev 10', 'rev 11', 'get city --rev=9 · paris', null]],
   ['revision-history', true, ['rev 9', '×', 'rev 11', null]],
   ['read-the-past', false, ['revision 12', 'read at 10', 'get city --rev=10 · paris', null]],
   ['read-the-past', true, ['revision 12', 'compacted at 11', 'read at 10', null]],
   ['compaction', false, ['rev 12', 'compacted at 12', null, null]],
-  ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
+  ['compaction', true, ['db file: 61 kB', '12 of 15 pages free', 'db file: 20 kB', null]],
   ['wal-rotation', false, ['20', '22', 'closed at 1,120 B', '23']],
   [
     'snapshot',
@@ -133,15 +134,20 @@ const DEMO_RESULTS: readonly (readonly [DemoId, boolean, readonly (string | null
   ['purge', false, [null, '34', 'purging now · keep 3', 'purge in 30 s', null]],
 ]
 
-// A script ends its steps at shares of a hold, which must match the close-ups' phases.
+// A story ends its steps at shares of a hold, which must match the close-ups' phases.
 test.each(DEMO_RESULTS)(
   'each step of %s (what-if: %s) ends on its legible result',
   (id, isWhatIf, results) => {
-    const { player, steps } = performPlan(openPlayground(), demoGoal(id, { isWhatIf }))
-    const drawn = steps.map(({ to, view }) => {
-      if (view === null || !('inside' in view) || view.focus === null) throw new Error('not a close-up')
-      const { inside, focus, key = null } = view
-      const [sample] = samplePlayback(player.recording, {
+    const story = playBuiltInStory(`demo-${id}`)
+    const captions = allStoryCaptions(story)
+    const steps = compileStory(story, null, true).steps.map((step, i) => ({
+      ...step,
+      emphasis: captions[i]?.emphasis ?? null,
+    }))
+    const own = isWhatIf ? steps.slice(story.steps.length) : steps.slice(0, story.steps.length)
+    const drawn = own.map(({ recording, to, view: { inside, focus, storyKey: key = null }, emphasis }) => {
+      if (inside == null || focus == null) throw new Error('not a close-up')
+      const [sample] = samplePlayback(recording!, {
         from: to.at,
         to: to.at + 1,
         stepMs: 1e6,
@@ -152,7 +158,7 @@ test.each(DEMO_RESULTS)(
         const marks = drawCloseUp(sample!, focus, {
           size,
           key,
-          emphasis: createEmphasis({ mode: 'spotlight', parts: view.parts ?? [] }),
+          emphasis: createEmphasis(emphasis),
         })
         expect(findTextProblems(marks, { x: 0, y: 0, ...size })).toEqual([])
         return marks.flatMap((mark) =>

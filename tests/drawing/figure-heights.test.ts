@@ -3,16 +3,17 @@ import { expect, test } from 'vitest'
 import { LANGS, type Lang } from '../../src/base/lang.ts'
 import { PLAYGROUND_VIEWS } from '../../src/embed/frame-url.ts'
 import {
+  DEFAULT_HEIGHT,
   DEMO_HEIGHTS,
   measureStageHeight,
   PLAYGROUND_HEIGHTS,
   type FigureHeight,
 } from '../../src/embed/heights.ts'
-import { DEMO_IDS } from '../../src/model/steps/demos.ts'
 import { drawPlaygroundPoster } from '../../src/node/prerender/figure-files.ts'
 import { textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
-import { playDemoFigure, playPlaygroundFigure, type FigureFrame } from '../support/figure-playback.ts'
+import { playStoryFigure, playPlaygroundFigure, type FigureFrame } from '../support/figure-playback.ts'
 import { rotateColumns } from '../support/scale.ts'
+import { DEMO_IDS } from '../support/demos.ts'
 
 /** A phone, the narrowest column that keeps every word, and the columns of common documentation themes. */
 const WIDTHS = [360, 600, 688, 900]
@@ -49,10 +50,11 @@ function findProblems(frame: FigureFrame, height: FigureHeight, lang: Lang, hasA
 
 test.each(DEMO_IDS)('the %s demo fits its figure, and keeps its words from 600 px', async (id) => {
   const problems: string[] = []
-  await playDemoFigure(id, STEP_MS, (frame) => {
+  const height = DEMO_HEIGHTS[id] ?? DEFAULT_HEIGHT
+  await playStoryFigure({ kind: 'demo', id }, STEP_MS, (frame) => {
     for (const lang of rotateColumns(DEMO_IDS.indexOf(id), LANGS)) {
-      problems.push(...findProblems(frame, DEMO_HEIGHTS[id], lang, false))
-      if (frame.isLast) problems.push(...findProblems(frame, DEMO_HEIGHTS[id], lang, true))
+      problems.push(...findProblems(frame, height, lang, false))
+      if (frame.isLast) problems.push(...findProblems(frame, height, lang, true))
     }
     if (!frame.isLast) return
     // Reduced motion must not show a reply that has yet to leave, since it would cover its sender.

@@ -2,36 +2,35 @@
 import { range } from 'd3'
 import { expect, test } from 'vitest'
 
-import { defaultAppClusterConfig } from '../../src/model/recording/config.ts'
-import { createPlaygroundRecording, DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
-import type { DemoId } from '../../src/model/steps/demos.ts'
 import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { listDrawnItems, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
 import { findTextProblems, STAGES } from '../support/close-up-drawing.ts'
-import { playDemoFigure } from '../support/figure-playback.ts'
+import { playStoryFigure } from '../support/figure-playback.ts'
 import { playStoryOrThrow } from '../support/play-story.ts'
+import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
 
 const STEP_MS = 400
 const SIZES = [STAGES.desktop, { width: 688, height: 412 }, STAGES.phone]
 
-/** Returns a demo's frames for each of `sizes`. */
+/** Returns a demo's frames for each of `sizes`. A `setting` such as `members=1` changes its cluster. */
 async function film(
-  id: DemoId,
+  id: string,
   sizes = SIZES,
   stepMs = STEP_MS,
-  recording = DEFAULT_RECORDING,
+  setting?: string,
 ): Promise<readonly (readonly Mark[])[][]> {
   const films = sizes.map((): (readonly Mark[])[] => [])
-  await playDemoFigure(
-    id,
+  const [text = ''] = readGuide('en').cards.get(`demo-${id}`)!.text.split('\n- What if')
+  const changed = compressTextForUrl(text.replace('lab playground', `$&\nset ${setting}`))
+  await playStoryFigure(
+    setting === undefined ? { kind: 'demo', id } : { kind: 'story', id: changed },
     stepMs,
     ({ draw }) => {
       for (const [i, size] of sizes.entries()) films[i]!.push(draw(size, 'en', false).marks)
     },
-    recording,
   )
   return films
 }
@@ -141,8 +140,7 @@ test('a recovery rests on the empty memory, and then takes its time to carry the
 })
 
 test('a sole member’s entry reaches the disk before it is drawn as committed', async () => {
-  const recording = createPlaygroundRecording(12, defaultAppClusterConfig(1))
-  const [frames = []] = await film('crash-recovery', [STAGES.desktop], 100, recording)
+  const [frames = []] = await film('crash-recovery', [STAGES.desktop], 100, 'members=1')
   const lastSyncing = frames.findLastIndex((marks) => textsOf(marks, /^wal:fsync/).length > 0)
   const card = listDrawnItems(frames[lastSyncing]!).findLast(({ kind }) => kind === 'entry')!
   const firstFilling = frames.findIndex((marks) => marks.some(({ id }) => id === `${card.id}:fill`))
@@ -150,8 +148,7 @@ test('a sole member’s entry reaches the disk before it is drawn as committed',
 })
 
 test('after a snapshot, a recovery shows only the entries that a restart replays', async () => {
-  const recording = createPlaygroundRecording(12, { ...DEFAULT_RECORDING.config, snapshotCount: 16 })
-  const [frames = []] = await film('crash-recovery', [STAGES.desktop], STEP_MS, recording)
+  const [frames = []] = await film('crash-recovery', [STAGES.desktop], STEP_MS, 'snapshotCount=16')
   const listCards = (kind: string) =>
     listDrawnItems(frames.at(-1)!).flatMap((item) =>
       item.kind === kind && item.box.width > 90 ? item.text : [],

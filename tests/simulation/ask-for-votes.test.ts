@@ -4,7 +4,6 @@ import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recordi
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { planGoal } from '../../src/worker/plan/planner.ts'
 import { listEvents, Rehearsal, type PlanResult } from '../../src/worker/plan/rehearsal.ts'
-import { sampleWrite } from '../../src/worker/plan/writes.ts'
 import { fuzzSeeds, coveringSeeds } from '../support/seeds.ts'
 import {
   CHAOS_WEIGHTS,
@@ -20,6 +19,7 @@ import { summarizeCluster } from '../../src/model/frames/cluster-status.ts'
 import { isLogBehind } from '../../src/model/events/elections.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { isMemberChange } from '../../src/model/input/client-request.ts'
+import { sampleWrite } from '../support/plans.ts'
 
 function openCluster(seed: number): Rehearsal {
   const player = RecordingPlayer.start({ ...DEFAULT_RECORDING, seed })

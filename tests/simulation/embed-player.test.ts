@@ -2,20 +2,19 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { waitFor } from 'xstate'
 
 import { Rng } from '../../src/base/rng.ts'
-import { DEMO_IDS, type DemoId } from '../../src/model/steps/demos.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { pageNameToStoryRef } from '../../src/story/story-ref.ts'
 import type { SessionOptions } from '../../src/web/session/create-session.ts'
-import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import type { EmbedSettings } from '../../src/web/session/store/app-state.ts'
-import { syncStageLayersToStory } from '../../src/web/session/story/story-sync.ts'
 import { selectHasStar } from '../../src/web/ui/stage/stage-moment.ts'
 import { showLineFailure } from '../../src/web/ui/shared/line-failure.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { SLIDER_STORY } from '../support/slider-story.ts'
 import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
-import { driveSession, type SessionDriver } from '../support/session-driver.ts'
+import { driveSession, waitForStory, type SessionDriver } from '../support/session-driver.ts'
+import { DEMO_IDS } from '../support/demos.ts'
+import { getDetailLevel } from '../../src/web/session/story/story-state.ts'
 
 const drivers: SessionDriver[] = []
 afterEach(() => drivers.splice(0).forEach(({ session }) => session.dispose()))
@@ -23,14 +22,13 @@ afterEach(() => drivers.splice(0).forEach(({ session }) => session.dispose()))
 type View = SessionOptions['view']
 
 /** Opens an embed as its URL would, paused. */
-async function openEmbed(settings: Partial<EmbedSettings>, view: View = {}, scene?: string) {
+async function openEmbed(settings: Partial<EmbedSettings>, view: View = {}, name?: string) {
   const embedSettings: EmbedSettings = { parts: ['narration'], controls: 'play', lock: null, ...settings }
   const driver = await driveSession({ play: false, view: { ...view, embed: embedSettings } })
   drivers.push(driver)
   const { session } = driver
-  if (scene !== undefined) session.openStory({ kind: 'scene', id: scene }, settings.clip?.first)
+  if (name !== undefined) session.openStory(pageNameToStoryRef(name), settings.clip?.first)
   await session.settled()
-  if (settings.demo !== undefined) await session.playDemo(settings.demo)
   session.pause()
   await driver.playFor(100)
   const { embed } = session
@@ -59,7 +57,7 @@ async function openEmbed(settings: Partial<EmbedSettings>, view: View = {}, scen
   }
 }
 
-const openDemo = (demo: DemoId, view?: View) => openEmbed({ demo }, view)
+const openDemo = (id: string, view?: View) => openEmbed({}, view, `demo-${id}`)
 const openClip = (view?: View) => openEmbed({ clip: { first: 1, last: 4 } }, view, 'two-leaders')
 
 /** Returns the largest step back in a series. */
@@ -152,7 +150,7 @@ describe.each([
   test('Take over keeps the past and drops the future, and Start over returns', async () => {
     const { session, embed, status, scrub, view, playFor, playUntil } = await open()
     const [start, stepCount] = [session.traceHash(), status().stepCount]
-    await scrub(0.1)
+    await scrub(0.01)
     const [hash, planned] = [session.traceHash(), session.recording().inputs]
     await embed.takeOver()
     expect(session.traceHash()).toBe(hash)
@@ -195,10 +193,10 @@ describe.each([
 
 test('Play works while a demo is still opening its member', async () => {
   const { session, embed, playFor } = await openEmbed({})
-  void session.playDemo('wal-rotation')
-  await waitFor(session.player, (now) => now.matches('rewinding'))
+  session.openStory({ kind: 'demo', id: 'wal-rotation' })
+  await waitFor(session.player, (now) => now.matches('moving'))
   session.pause()
-  expect(session.player.getSnapshot().value).toBe('rewinding')
+  expect(session.player.getSnapshot().context.isShown).toBe(false)
   embed.play()
   await playFor(2000)
   expect(embed.progress()).toBeGreaterThan(0.03)
@@ -212,7 +210,7 @@ test('a story waits at its question, and plays on after the answer', async () =>
     'paused',
     2,
   ])
-  session.sendToStory({ type: 'ANSWER', answer: 0 })
+  session.sendToPlayer({ type: 'CHOOSE', choice: 0 })
   await playUntil(() => status().step > step)
   expect(status().playback).toBe('playing')
 })
@@ -249,8 +247,7 @@ test.each(fuzzSeeds(4))('no series of presses leaves an embed stuck (seed %i)', 
     () => embed.scrub(1),
     () => embed.step(random.pick([1, -1])),
     () => void (status().stepCount > 0 ? embed.takeOver() : embed.startOver()),
-    () => void (selectDemo(session.player.getSnapshot())?.held === true && embed.playWhatIf()),
-    () => session.sendToStory({ type: 'ANSWER', answer: 0 }),
+    () => session.sendToPlayer({ type: 'CHOOSE', choice: 0 }),
     () => void session.act({ kind: 'crash', member: session.recording().config.initialCluster[0]!.name }),
   ]
   for (let i = 0; i < 40; i++) {
@@ -357,10 +354,10 @@ test.each(FIGURE_TASKS)('Show me solves $name, and Start over undoes that', asyn
   const start = session.recording()
   await embed.playSolution()
   await figure.playUntil(() => session.player.getSnapshot().matches('closed'))
-  await waitFor(session.story, (now) => now.matches('solved'))
+  await waitForStory(session, (now) => now.phase === 'solved')
   expect(embed.isPlaying()).toBe(true)
   await embed.startOver()
-  expect([session.story.getSnapshot().value, embed.isPlaying()]).toEqual(['attempting', true])
+  expect([session.story.getSnapshot().phase, embed.isPlaying()]).toEqual(['attempting', true])
   expect(session.recording()).toEqual(start)
 })
 
@@ -416,9 +413,9 @@ test('a phrase can crash the leader at the end of a story that has none yet', as
 test('a simple picture stays after Take over, and when that is restored', async () => {
   const open = () => openEmbed({}, {}, 'article-commit')
   const [first, second] = [await open(), await open()]
-  for (const { session } of [first, second]) syncStageLayersToStory(session)
   await first.scrub(1)
-  const { detail, stage } = first.view()
+  const { stage } = first.view()
+  const detail = getDetailLevel(first.session.story.getSnapshot(), first.view())
   expect(detail.isWritesOnly).toBe(true)
   await first.embed.takeOver()
   await second.embed.restore(first.embed.save())
@@ -426,10 +423,9 @@ test('a simple picture stays after Take over, and when that is restored', async 
 })
 
 test('a picture that shows no writes becomes the full one after Take over', async () => {
-  const { session, embed, scrub, view } = await openText(
+  const { embed, scrub, view } = await openText(
     '# Votes\n\n```lab\nwait until somebody leads\nlayers name crown\n```\n\nOne leads.\n',
   )
-  syncStageLayersToStory(session)
   await scrub(1)
   await embed.takeOver()
   expect(view().detail.layers).toContain('log')

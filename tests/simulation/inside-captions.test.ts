@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 
+import { BURST_MICROS } from '../../src/model/input/burst.ts'
 import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
 import type { MemberView } from '../../src/model/frames/world.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
-import { BURST_MICROS } from '../../src/worker/plan/writes.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'

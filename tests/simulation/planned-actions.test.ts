@@ -106,7 +106,7 @@ test('quick additions leave no branch', async () => {
 
 test('a mistyped line leaves a demo’s inputs as they are', async () => {
   await open({ play: false })
-  await session.playDemo('rejected-vote')
+  session.openStory({ kind: 'demo', id: 'rejected-vote' })
   await playUntil(() => state().moment?.world.links.cuts.length !== 0)
   const recording = session.recording()
   await session.runLine('no-such-line', false)

@@ -6,10 +6,6 @@ import { expect, test } from 'vitest'
 import { listGuidePages } from '../../src/node/list-guide-pages.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
-import { StoryRunObserver } from '../../src/sim/story/run-observer.ts'
-import { comparePos } from '../../src/model/position.ts'
-import type { StoryEvalContext } from '../../src/story/conditions/moment.ts'
-import { parseCaptionPlaceholder } from '../../src/story/page/placeholders.ts'
 import { parseStory } from '../../src/sim/story/play-story.ts'
 import { parseStoryCondition } from '../../src/story/conditions/parse-condition.ts'
 import { STORY_MEMBER_PREDICATES } from '../../src/story/conditions/predicates.ts'
@@ -19,7 +15,7 @@ import { playBuiltInStory } from '../support/play-story.ts'
 import { STORY_CLUSTER_CONDITIONS } from '../../src/story/conditions/cluster-conditions.ts'
 import { SHOW_DIRECTIVE_EXAMPLES } from '../../src/story/page/side-view.ts'
 import { getLanguagePack } from '../../src/i18n/translator.ts'
-import { findDemoSceneForEvent } from '../../src/model/events/event-display.ts'
+import { findSceneForEvent } from '../../src/model/events/event-display.ts'
 import { parseStoryPage } from '../../src/story/page/parse-page.ts'
 import { pageNameToStoryRef, storyRefToPageName } from '../../src/story/story-ref.ts'
 import { GLOSSARY_TERMS } from '../../src/story/guide/terms.ts'
@@ -105,49 +101,6 @@ test.each(stories.map(({ name }) => name))('%s has at least one step', (name) =>
   expect(playBuiltInStory(name).steps).not.toEqual([])
 })
 
-test('between two story steps, the caption stays true until it fades', () => {
-  let walked = 0
-  for (const { name } of stories) {
-    const { steps, runs } = playBuiltInStory(name)
-    for (const [index, { recording }] of runs.entries()) {
-      const player = RecordingPlayer.start(recording)
-      const reader = new StoryRunObserver(player.sim)
-      const read = (since: number): StoryEvalContext => ({
-        moment: reader.read(player.sim),
-        since,
-        leaderless: reader.leaderless,
-        began: () => null,
-        typed: () => null,
-      })
-      for (const [i, stop] of steps.entries()) {
-        const { previousExpiresAt = null, run } = steps[i + 1] ?? {}
-        if (stop.run !== index || run !== index || previousExpiresAt === null) continue
-        player.runTo(stop.pos, () => void read(-1))
-        const here = read(player.sim.trace.length - 1)
-        const conditions = stop.checks
-          .filter((text) => !text.startsWith('beside: '))
-          .map(parseStoryCondition)
-          .filter((one) => one.test(here))
-        const places = stop.headline.flatMap(({ kind, text }) =>
-          kind === 'placeholder' && !/^(seconds since|[a-z]+(=.*)?$)/.test(text)
-            ? [parseCaptionPlaceholder(text, [])]
-            : [],
-        )
-        const caption = places.map((one) => one(here))
-        player.runTo(previousExpiresAt, ({ pos }) => {
-          const now = read(here.since)
-          if (comparePos(pos, previousExpiresAt) >= 0) return
-          walked++
-          const wrong = conditions.filter((one) => !one.test(now)).map(({ text }) => text)
-          if (wrong.length > 0 || places.length > 0)
-            expect([name, i, wrong, places.map((one) => one(now))]).toEqual([name, i, [], caption])
-        })
-      }
-    }
-  }
-  expect(walked).toBeGreaterThan(1000)
-})
-
 test('a caption that says "only n3" comes with a check that says so', () => {
   const unchecked = stories.flatMap(({ name }) =>
     playBuiltInStory(name).steps.flatMap(({ headline, line, checks }) =>
@@ -226,7 +179,7 @@ function linkedScenes(name: string): ReadonlySet<string> {
     player.runTo(last.pos)
     return player.sim.trace.since(player.sim.trace.firstRetainedId)
   })
-  return new Set(events.flatMap((event) => findDemoSceneForEvent(event) ?? []))
+  return new Set(events.flatMap((event) => findSceneForEvent(event) ?? []))
 }
 
 test('every story step that a glossary term links to exists', () => {

@@ -1,7 +1,8 @@
 import { afterEach, expect, test } from 'vitest'
-import { waitFor } from 'xstate'
 
 import { createPublicApi } from '../../src/web/api/js-api.ts'
+import { getStoryCaptionAt } from '../../src/web/session/story/story-position.ts'
+import { isAwaitingQuizAnswer } from '../../src/web/session/story/story-state.ts'
 import { parseUrlHash } from '../../src/web/session/url/parse-url.ts'
 import { gradeExerciseRun } from '../../src/sim/story/grade-run.ts'
 import type { StoryUrlRef } from '../../src/story/story-ref.ts'
@@ -12,12 +13,11 @@ import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
 import { createSession } from '../../src/web/session/create-session.ts'
 import { LEARN_ROUTE } from '../../src/web/session/pages/route.ts'
 import type { Session } from '../../src/web/session/session.ts'
-import { isAwaitingQuizAnswer } from '../../src/web/session/story/story-machine.ts'
-import { getStoryCaptionAt } from '../../src/web/session/story/story-state.ts'
 import { routeToStoryPage } from '../../src/web/session/pages/pages.ts'
 import { until } from '../support/until.ts'
 import { createTestRecording } from '../support/runs.ts'
-import { driveSession } from '../support/session-driver.ts'
+import { driveSession, waitForStory } from '../support/session-driver.ts'
+import { goToNextStep } from '../../src/web/ui/story/story-navigation.ts'
 
 const open: Session[] = []
 afterEach(() => {
@@ -48,7 +48,7 @@ async function openStory(source: StoryUrlRef): Promise<Session> {
 }
 
 const waitForState = (session: Session, state: 'here' | 'diverged' | 'attempting' | 'solved') =>
-  session.settled().then(() => waitFor(session.story, (now) => now.matches(state)))
+  session.settled().then(() => waitForStory(session, (now) => now.phase === state))
 
 const waitForStep = (session: Session) => waitForState(session, 'here')
 const now = (session: Session) => session.story.getSnapshot()
@@ -65,11 +65,11 @@ test('a scene opens at its first step, moves with Next and Back, and its link fo
   const session = await openStory({ kind: 'scene', id: 'majority-overlap' })
   expectShown(session)
   expect(session.link()).toBe('https://example.org/#scene=majority-overlap')
-  session.sendToStory({ type: 'NEXT' })
+  session.sendToPlayer({ type: 'NEXT' })
   await waitForStep(session)
   expectShown(session)
   expect(session.link()).toBe('https://example.org/#scene=majority-overlap&step=2')
-  session.sendToStory({ type: 'BACK' })
+  session.sendToPlayer({ type: 'BACK' })
   await waitForStep(session)
   expect(now(session).context.step).toBe(0)
   expectShown(session)
@@ -87,27 +87,27 @@ test('Replay goes back to the previous step and plays to the same moment again',
   const [end, hash] = [session.playhead(), session.traceHash()]
   expect(end).toBeGreaterThan(start)
 
-  session.sendToStory({ type: 'REPLAY' })
-  await driver.playUntil(() => session.player.getSnapshot().matches('playing'))
+  session.sendToPlayer({ type: 'REPLAY' })
+  await driver.playUntil(() => session.player.getSnapshot().matches('moving'))
   expect(session.playhead()).toBe(start)
-  await driver.playUntil(() => now(session).matches('here'))
+  await driver.playUntil(() => now(session).phase === 'here')
   expect([session.playhead(), session.traceHash()]).toEqual([end, hash])
 })
 
 test('a quiz question waits, its answer plays the deciding moment, and Back asks it again', async () => {
   const session = await openStory({ kind: 'lesson', id: 'why-a-majority' })
   while (!isAwaitingQuizAnswer(now(session))) {
-    session.sendToStory({ type: 'NEXT' })
+    session.sendToPlayer({ type: 'NEXT' })
     await waitForStep(session)
   }
   const questionStep = now(session).context.step
   const before = session.store.getState().moment?.pos
-  session.sendToStory({ type: 'ANSWER', answer: 0 })
+  session.sendToPlayer({ type: 'CHOOSE', choice: 0 })
   await waitForStep(session)
   expect(isAwaitingQuizAnswer(now(session))).toBe(false)
   expectShown(session)
   expect(session.store.getState().moment?.pos).not.toEqual(before)
-  session.sendToStory({ type: 'BACK' })
+  session.sendToPlayer({ type: 'BACK' })
   await waitForStep(session)
   expect(now(session).context.step).toBe(questionStep)
   expect(isAwaitingQuizAnswer(now(session))).toBe(true)
@@ -119,11 +119,11 @@ test('a user action leaves the story, Next restores the step, and closing the st
   const shown = session.traceHash()
   await session.act({ kind: 'crash', member: 'n5' })
   await waitForState(session, 'diverged')
-  session.sendToStory({ type: 'NEXT' })
+  goToNextStep(session, now(session), null)
   await waitForStep(session)
   expect(session.traceHash()).toBe(shown)
   session.sendToStory({ type: 'LEAVE' })
-  expect(now(session).matches('closed')).toBe(true)
+  expect(now(session).phase).toBe('closed')
   expect(session.traceHash()).toBe(shown)
   expect(session.link()).toContain('&r=')
 })
@@ -135,7 +135,7 @@ test('an exercise is solved when its goal is reached, its link grades as solved,
   await session.act({ kind: 'crash', member: 'n1' })
   await session.act({ kind: 'crash', member: 'n2' })
   await on(1)
-  expect(now(session).matches('attempting')).toBe(true)
+  expect(now(session).phase).toBe('attempting')
   await session.act({
     kind: 'client',
     client: USER_CLIENT_NAME,
@@ -167,7 +167,7 @@ test('hints are revealed one at a time, and only an adjustable setting restarts 
     expect(now(session).context.hints).toBe(hints)
   }
   session.sendToStory({ type: 'SET', key: 'checkQuorum', value: 'false' })
-  expect(now(session).matches('attempting')).toBe(true)
+  expect(now(session).phase).toBe('attempting')
   session.sendToStory({ type: 'SET', key: 'preVote', value: 'true' })
   await waitForState(session, 'attempting')
   expect(session.recording().config).toMatchObject({ preVote: true, checkQuorum: true })
@@ -184,19 +184,19 @@ test('hints are revealed one at a time, and only an adjustable setting restarts 
 
 test('switching language keeps the step and the run', async () => {
   const session = await openStory({ kind: 'scene', id: 'two-leaders' })
-  session.sendToStory({ type: 'NEXT' })
+  session.sendToPlayer({ type: 'NEXT' })
   await waitForStep(session)
   const hash = session.traceHash()
   session.setView({ lang: 'zh' })
-  const { context } = await waitFor(session.story, (state) => state.context.story?.lang === 'zh')
-  expect([context.step, session.traceHash(), now(session).value]).toEqual([1, hash, 'here'])
+  const { context } = await waitForStory(session, (state) => state.context.story?.lang === 'zh')
+  expect([context.step, session.traceHash(), now(session).phase]).toEqual([1, hash, 'here'])
 })
 
 test('a playlist opens its first story, and a mistyped name gets a suggestion', async () => {
   const session = await openStory({ kind: 'scene', id: '', list: 'raft-lecture' })
   expect(session.link()).toBe('https://example.org/#playlist=raft-lecture&scene=single-server')
   session.sendToStory({ type: 'OPEN', source: { kind: 'scene', id: 'two-laeders' } })
-  const { context } = await waitFor(session.story, (state) => state.matches('failed'))
+  const { context } = await waitForStory(session, (state) => state.phase === 'failed')
   expect(context.problem).toBe('there is no scene "two-laeders". Did you mean "two-leaders"?')
 })
 
@@ -209,7 +209,7 @@ test('a user-written page with a goal is an assignment with scripted actions, an
   await session.seek(posAtEndOfInstant(session.playhead() + 2_000_000))
   const later = async (): Promise<boolean> => {
     await session.seek(posAtEndOfInstant(session.playhead() + 100_000))
-    return now(session).matches('solved')
+    return now(session).phase === 'solved'
   }
   await until(later)
   expect(session.link()).toMatch(/&story=[\w-]+&.*&r=/)
@@ -270,7 +270,7 @@ wait until somebody leads
 test('a user-written page plays from its link: a correct answer advances, while wrong answers and follow-ups return', async () => {
   const session = await openStory({ kind: 'story', id: compressTextForUrl(PAGE) })
   expect(now(session).context.story?.title).toBe('Who leads?')
-  session.sendToStory({ type: 'NEXT' })
+  session.sendToPlayer({ type: 'NEXT' })
   await waitForStep(session)
   expect(isAwaitingQuizAnswer(now(session))).toBe(true)
   const link = session.link()
@@ -279,17 +279,18 @@ test('a user-written page plays from its link: a correct answer advances, while 
     step: 2,
   })
   for (const answer of [2, 0]) {
-    session.sendToStory({ type: 'ANSWER', answer })
+    session.sendToPlayer({ type: 'CHOOSE', choice: answer })
     await waitForStep(session)
     expect(now(session).context).toMatchObject({ step: 1, answer })
     expectShown(session)
-    session.sendToStory({ type: 'BACK' })
+    session.sendToPlayer({ type: 'BACK' })
     await waitForStep(session)
     expect(isAwaitingQuizAnswer(now(session))).toBe(true)
   }
-  session.sendToStory({ type: 'ANSWER', answer: 1 })
+  session.sendToPlayer({ type: 'CHOOSE', choice: 1 })
   await waitForStep(session)
-  expect(now(session).context).toMatchObject({ step: 2, answer: null, replied: { step: 1, answer: 1 } })
+  expect(now(session).context).toMatchObject({ step: 2, answer: null })
+  expect(session.player.getSnapshot().context.turn).toEqual({ index: 1, choice: 1 })
   expectShown(session)
 })
 
@@ -299,7 +300,7 @@ test('an invalid page reports the line of the error', async () => {
     type: 'OPEN',
     source: { kind: 'story', id: compressTextForUrl(PAGE.replace('{leader}', '{laeder}')) },
   })
-  const { context } = await waitFor(session.story, (state) => state.matches('failed'))
+  const { context } = await waitForStory(session, (state) => state.phase === 'failed')
   expect(context.problem).toContain('line 34: there is no {laeder}. Did you mean {leader}?')
 })
 

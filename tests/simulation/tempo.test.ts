@@ -9,11 +9,11 @@ import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { planAddMember } from '../../src/worker/plan/membership.ts'
 import { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
-import { sampleWrite } from '../../src/worker/plan/writes.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { coveringSeeds } from '../support/seeds.ts'
 import { CLOSE_UPS } from '../../src/model/frames/storage.ts'
 import { afterHold } from '../../src/model/playhead-time.ts'
+import { sampleWrite } from '../support/plans.ts'
 
 /** Measures how long the reader waits after each action at the Auto speed, in seconds of playback (docs/pacing.md). */
 

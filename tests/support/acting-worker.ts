@@ -6,7 +6,6 @@ import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recordi
 import type { PlanGoal, StorageAction } from '../../src/model/steps/plan.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import * as line from '../../src/worker/actions/run-line.ts'
-import { planDemo } from '../../src/worker/plan/demos/plan-demo.ts'
 import * as plan from '../../src/worker/plan/planner.ts'
 import { RUN_LIMITS } from '../../src/worker/run/run-limits.ts'
 import { startSyncWorker } from './sync-worker.ts'
@@ -19,7 +18,7 @@ export function storageGoal(action: StorageAction): PlanGoal {
 
 /** Opens a run in a worker host, and acts at its playhead as a paused page does. Actions return the response or the error. */
 export function startActingWorker(recording = DEFAULT_RECORDING, at = PLAYGROUND_START_POS) {
-  const worker = startSyncWorker(RUN_LIMITS, { line, plan, demo: planDemo })
+  const worker = startSyncWorker(RUN_LIMITS, { line, plan })
   let reset = worker.move({ kind: 'load', recording, at })
   const send = (request: WorkerRequest): unknown => {
     const reports = worker.send(request)

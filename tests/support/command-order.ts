@@ -67,6 +67,8 @@ const put = (session: Session, key: string) =>
 const pick = <const T>(n: number, ...options: readonly T[]): T => options[n % options.length] as T
 const pickMember = (n: number) => pick(n, 'n1', 'n2', 'n3')
 const pickTime = (n: number) => 1_000_000 + n * 300_000
+const openDemo = (session: Session, n: number) =>
+  session.openStory({ kind: 'demo', id: pick(n, 'commit', 'heartbeats', 'election', 'wal-rotation') })
 
 /** Gives a command. `n` varies it, and `key` is unique within the sequence. */
 type Gesture = (session: Session, n: number, key: string) => unknown
@@ -99,11 +101,15 @@ const GESTURES = {
   undo: (s) => s.undo(),
   redo: (s) => s.redo(),
   load: (s, n) => s.load(createRun(n), START),
-  playDemo: (s, n) => s.playDemo(pick(n, 'commit', 'heartbeats', 'election')),
-  stepDemo: (s, n) => s.sendToPlayer({ type: pick(n, 'NEXT', 'NEXT', 'BACK') }),
-  endDemo: (s) => s.endDemo(),
+  openDemo,
+  takeOverDemo: (s, n) => {
+    openDemo(s, n)
+    return ADDITIVE.crash(s, n)
+  },
   openStory: (s, n) => s.openStory({ kind: 'story', id: STORY }, n % 3),
-  stepStory: (s, n) => s.sendToStory({ type: pick(n, 'NEXT', 'NEXT', 'BACK') }),
+  stepStory: (s, n) => s.sendToPlayer({ type: pick(n, 'NEXT', 'NEXT', 'BACK') }),
+  returnToStory: (s) => s.sendToStory({ type: 'GO' }),
+  // This also closes a demo, or leaves one that was taken over.
   closeStory: (s) => s.closeStory(),
   // Commands are refused until the restart, so most crashes get theirs at once.
   crashWorker: (s, n) => Promise.all([put(s, FATAL_KEY), n > 2 && s.restart()]),
@@ -154,7 +160,7 @@ function openSession(scheduler?: fc.Scheduler): Session {
 }
 
 function observe(session: Session) {
-  const { status, view, run, playback } = session.store.getState()
+  const { status, view, run, playback, route, parkedRun } = session.store.getState()
   // Two runs that break in the same way would still be equal.
   if (status.kind === 'halted') expect(status.message).toContain(FATAL_KEY)
   expect(session.story.getSnapshot().context.problem ?? 'worker').toMatch(/worker|simulation/i)
@@ -166,9 +172,11 @@ function observe(session: Session) {
     playback: session.modes.getSnapshot().value.playback,
     speed: playback.speed,
     status: status.kind,
-    view: [view.stage, view.inside, view.focus, view.demo],
+    view: [view.stage, view.inside, view.focus],
+    route,
+    isParked: parkedRun !== null,
     player: [session.player.getSnapshot().value, session.player.getSnapshot().context.index],
-    story: [session.story.getSnapshot().value, session.story.getSnapshot().context.step],
+    story: [session.story.getSnapshot().phase, session.story.getSnapshot().context.step],
   }
 }
 

@@ -4,8 +4,6 @@ import type { PlaygroundView } from '../../src/embed/frame-url.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
 import { createEmphasis, listFreePlayParts } from '../../src/model/frames/emphasis.ts'
 import { isCloseUp } from '../../src/model/frames/storage.ts'
-import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
-import type { DemoId } from '../../src/model/steps/demos.ts'
 import type { Mark } from '../../src/renderer/graphics/mark.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
@@ -18,12 +16,14 @@ import type { Session } from '../../src/web/session/session.ts'
 import { listReservedBoxes } from '../../src/web/ui/stage/controls/reserved-boxes.ts'
 import { currentStageMoment } from '../../src/web/ui/stage/stage-moment.ts'
 import { driveSession, FRAME_MS } from './session-driver.ts'
+import type { StoryUrlRef } from '../../src/story/story-ref.ts'
+import { selectNarratedCaption } from '../../src/web/session/story/story-state.ts'
 
 /** One frame of a figure. It can be drawn only during the call that receives it. */
 export interface FigureFrame {
   /** The step, or the reader's last action. */
   readonly label: string
-  /** Whether a demo holds on this frame. */
+  /** Whether a story ends on this frame. */
   readonly isLast: boolean
   /**
    * Draws the stage, and returns the height in pixels below which it would be scaled down. `hasActions` is for a
@@ -37,20 +37,21 @@ export interface FigureFrame {
   ) => { marks: readonly Mark[]; minHeight: number }
 }
 
-/** Plays a demo to its end, and visits a frame every `stepMs` of playback, and the last one. */
-export async function playDemoFigure(
-  id: DemoId,
+/** Plays a story to its end, and visits a frame every `stepMs` of playback, and the last one. */
+export async function playStoryFigure(
+  source: StoryUrlRef,
   stepMs: number,
   visit: (frame: FigureFrame) => void,
-  recording = DEFAULT_RECORDING,
 ): Promise<void> {
-  const driver = await driveSession({ recording })
+  const driver = await driveSession({
+    view: { embed: { parts: ['narration'], controls: 'play', lock: null } },
+  })
   const { session } = driver
-  await session.playDemo(id)
+  session.openStory(source)
   let ms = 0
   await driver.playUntil(() => {
     ms += FRAME_MS
-    const [label, isLast] = [`step ${session.player.getSnapshot().context.index + 1}`, driver.isDemoHeld()]
+    const [label, isLast] = [`step ${session.player.getSnapshot().context.index + 1}`, driver.hasEnded()]
     if (ms % stepMs < FRAME_MS || isLast) visit(captureFrame(session, label, isLast))
     return isLast
   })
@@ -94,9 +95,10 @@ export async function playPlaygroundFigure(
   session.dispose()
 }
 
-function captureFrame(session: Session, label: string, isLast = false): FigureFrame {
+export function captureFrame(session: Session, label: string, isLast = false): FigureFrame {
   const state = session.store.getState()
-  const { stage, focus, emphasis, storyKey: key } = state.view
+  const { stage, focus, storyKey: key } = state.view
+  const emphasis = selectNarratedCaption(session.story.getSnapshot())?.emphasis ?? null
   const [moment, member] = [currentStageMoment(session)!, selectDrawnMember(state)]
   const draw: FigureFrame['draw'] = (size, lang, hasActions, isStill = false) => {
     const hasStatus = hasActions && member === null

@@ -1,8 +1,9 @@
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import { createSession, type SessionOptions } from '../../src/web/session/create-session.ts'
-import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { listPendingLoads, spawnInProcessWorker } from './in-process-worker.ts'
+import { getStep } from '../../src/web/session/steps/step-machine.ts'
+import type { StoryState } from '../../src/web/session/story/story-state.ts'
 
 export const FRAME_MS = 40
 const TIMEOUT_MS = 150_000
@@ -13,7 +14,10 @@ export interface SessionDriver {
   /** Plays frames until `isDone` holds, which it checks before each. Resolves to the milliseconds that took. */
   readonly playUntil: (isDone: () => boolean) => Promise<number>
   readonly playFor: (ms: number) => Promise<void>
-  isDemoHeld(): boolean
+  /** Resolves once the demo's first frame is on screen. */
+  readonly openDemo: (id: string) => Promise<void>
+  /** Returns whether the player waits at the last step of a story or of its what-if. */
+  readonly hasEnded: () => boolean
 }
 
 /** Opens a session, by default a fresh playground that is playing. */
@@ -39,8 +43,29 @@ export async function driveSession(options: Partial<SessionOptions> = {}): Promi
       const end = nowMs + ms
       await playUntil(() => nowMs >= end)
     },
-    isDemoHeld: () => selectDemo(session.player.getSnapshot())?.held === true,
+    openDemo: (id) => {
+      session.openStory({ kind: 'demo', id })
+      return settle(session)
+    },
+    hasEnded: () => {
+      const now = session.player.getSnapshot()
+      return now.matches('waiting') && getStep(now.context)?.next === null
+    },
   }
+}
+
+/** Resolves to the story's state as soon as it matches, without playing any frames. */
+export function waitForStory(
+  { story }: Session,
+  isWanted: (now: StoryState) => boolean,
+): Promise<StoryState> {
+  return new Promise((resolve) => {
+    const check = (now: StoryState): void => {
+      if (isWanted(now)) resolve(now)
+    }
+    check(story.getSnapshot())
+    story.subscribe(check)
+  })
 }
 
 /** Waits until the session and its worker have nothing left to do, so that every run plays the same frames. */

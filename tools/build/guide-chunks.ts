@@ -4,26 +4,34 @@ import type { Plugin } from 'vite'
 
 import { listGuidePages } from '../../src/node/list-guide-pages.ts'
 import { isStoryPage } from '../../src/story/guide/guide.ts'
+import { listDemos } from '../../src/story/guide/list-demos.ts'
 import { isArticle } from '../../src/story/story-ref.ts'
 
 /**
  * Generates modules from a folder of `guide/`, so that no source file has to name a language. `index.md?pages` holds all
- * pages in one chunk. `index.md?stories` lists the names of those that are stories.
+ * pages in one chunk. `index.md?stories` lists the names of those that are stories, and `index.md?demos` the demos.
  */
 export function guideChunksPlugin(): Plugin {
   return {
     name: 'guide-chunks',
     enforce: 'pre',
+    // The dev server cannot see that these modules depend on every page, including new ones.
+    hotUpdate({ file }) {
+      if (!/\/guide\/.*\.md$/.test(file)) return
+      this.environment.moduleGraph.invalidateAll()
+      this.environment.hot.send({ type: 'full-reload' })
+    },
     load(id) {
-      const [, index, kind] = /^(.*\/index\.md)\?(pages|stories)$/.exec(id) ?? []
+      const [, index, kind] = /^(.*\/index\.md)\?(pages|stories|demos)$/.exec(id) ?? []
       if (index === undefined) return null
       const folder = dirname(index)
       const pages = [...listGuidePages(folder)]
-      if (kind === 'stories') {
-        const names = pages
-          .filter(([name, path]) => !isArticle(name) && isStoryPage(readFileSync(join(folder, path), 'utf8')))
-          .map(([name]) => name)
-        return { code: `export default ${JSON.stringify(names)}`, moduleType: 'js' }
+      if (kind !== 'pages') {
+        const stories = pages
+          .map(([name, path]) => ({ name, text: readFileSync(join(folder, path), 'utf8') }))
+          .filter(({ name, text }) => !isArticle(name) && isStoryPage(text))
+        const list = kind === 'demos' ? listDemos(stories) : stories.map(({ name }) => name)
+        return { code: `export default ${JSON.stringify(list)}`, moduleType: 'js' }
       }
       const imports = pages.map(([, path], i) => `import page${i} from './${path}?raw'\n`)
       const entries = pages.map(([name], i) => `'${name}': page${i}`)

@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util'
 import { build, type Rolldown } from 'vite'
 
 import { isLang, LANGS, type Lang } from '../../src/base/lang.ts'
-import { listBasicFigures, toStillFile } from '../../src/node/prerender/figures.ts'
+import { toStillFile, listPlaygroundFigures, listPrebuiltFiles } from '../../src/node/prerender/figures.ts'
 import { prepareRendering } from '../../src/node/prerender/site-files.ts'
 import { collectLicenses, LICENSES_PATH } from '../build/licenses.ts'
 import { formatInstructions } from './instructions.ts'
@@ -45,13 +45,13 @@ async function embed(args: readonly string[], cwd: string): Promise<string> {
   const langs = values.lang === undefined ? LANGS : [values.lang]
   const translations = langs.map((lang) => {
     const stories = playStories(names, cwd, lang, langs)
-    return { stories, figures: [...listBasicFigures(lang), ...stories] }
+    return { lang, stories, figures: [...listPlaygroundFigures(lang), ...stories] }
   })
   const files = new Map(await bundle(values.lang)).set(LICENSES_PATH, collectLicenses())
-  for (const { stories, figures } of translations)
+  for (const { lang, stories, figures } of translations)
     for (const [path, render] of [
       ...figures.map(({ still }) => toStillFile(still)),
-      ...stories.map(({ prebuilt }) => prebuilt),
+      ...listPrebuiltFiles(stories, lang),
     ])
       files.set(path, render())
   const removed = replaceOwnFiles(folder, files)

@@ -2,15 +2,20 @@ import { greatest } from 'd3'
 import { readFileSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 
-import { LANGUAGES, type Lang } from '../../src/base/lang.ts'
-import { DEMO_IDS } from '../../src/model/steps/demos.ts'
-import { createStoryFigure, listBasicFigures, type StoryFigure } from '../../src/node/prerender/figures.ts'
+import { LANGUAGES, type Lang, DEFAULT_LANG } from '../../src/base/lang.ts'
+import {
+  createStoryFigure,
+  type StoryFigure,
+  listPlaygroundFigures,
+} from '../../src/node/prerender/figures.ts'
 import { listStoryFigures } from '../../src/node/prerender/site-files.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
 import { phraseSimilarity } from '../../src/story/conditions/syntax.ts'
+import { listDemos } from '../../src/story/guide/list-demos.ts'
 import { UsageError } from './usage-error.ts'
 
 /**
- * Plays the stories that the command names, and returns their figures in `lang`. Throws `UsageError` if one does not
+ * Plays the stories that the command names, and returns their figures in `lang`, after the demos. Throws `UsageError` if one does not
  * exist or fails to play.
  * @param names Built-in IDs, and paths of Markdown files relative to `cwd`.
  * @param langs Every language that the site will have.
@@ -21,23 +26,30 @@ export function playStories(
   lang: Lang,
   langs: readonly Lang[],
 ): readonly StoryFigure[] {
-  const taken = new Set(listBasicFigures(lang).map(({ still }) => still.path))
   const builtIn = listStoryFigures(lang)
-  return [...new Set(names)].flatMap((name) => {
+  const demos = listDemos(readGuide(DEFAULT_LANG).cards.values()).flatMap(
+    ({ id }) => builtIn.get(`demo-${id}`) ?? [],
+  )
+  const taken = new Set([...listPlaygroundFigures(lang), ...demos].map(({ still }) => still.path))
+  const named = [...new Set(names)].flatMap((name) => {
     const figure = /[./\\]/.test(name) ? readOwnStory(name, cwd, lang, langs) : findBuiltIn(name, builtIn)
-    if (figure === null) return []
+    if (demos.includes(figure)) return []
     if (taken.has(figure.still.path))
       throw new UsageError(`${name} has the same name as another figure, so rename it or leave one out.`)
     taken.add(figure.still.path)
     return figure
   })
+  return [...demos, ...named]
 }
 
-/** Looks for a scene, then a lesson, then an exercise. Returns null for a demo, which needs no story. */
-function findBuiltIn(id: string, stories: ReadonlyMap<string, StoryFigure>): StoryFigure | null {
-  const figure = stories.get(id) ?? stories.get(`lesson-${id}`) ?? stories.get(`exercise-${id}`)
+/** Looks for a scene, then a lesson, then an exercise, then a demo. */
+function findBuiltIn(id: string, stories: ReadonlyMap<string, StoryFigure>): StoryFigure {
+  const figure =
+    stories.get(id) ??
+    stories.get(`lesson-${id}`) ??
+    stories.get(`exercise-${id}`) ??
+    stories.get(`demo-${id}`)
   if (figure !== undefined) return figure
-  if (DEMO_IDS.some((demo) => demo === id)) return null
   const near = greatest(stories.keys(), (name) => phraseSimilarity([id], name)) ?? ''
   const hint = phraseSimilarity([id], near) >= 0.4 ? `did you mean "${near}"?` : 'the gallery lists them all.'
   throw new UsageError(`There is no built-in story "${id}": ${hint}`)

@@ -1,5 +1,5 @@
 import type { UserError } from '../../model/errors/user-error.ts'
-import { pluralize, formatInteger, formatList } from './phrases.ts'
+import { pluralize } from './phrases.ts'
 import type { SafetyRule } from '../../model/recording/config.ts'
 
 export const shell = {
@@ -251,23 +251,11 @@ export const rules = {
 
 export const showMe = {
   title: 'Show me',
-  heartbeats: 'Heartbeats',
-  election: 'An election',
-  'rejected-vote': 'A rejected vote',
-  commit: 'A commit',
-  'add-member': 'Add a member',
-  'replace-member': 'Replace a member',
-  'catch-up': 'Catch up by snapshot',
-  'revision-history': 'Revision history',
-  'read-the-past': 'Read the past',
-  compaction: 'Compaction',
-  'wal-rotation': 'WAL rotation',
-  snapshot: 'A snapshot',
-  purge: 'A purge',
-  'crash-recovery': 'Crash recovery',
   demo: 'Demo',
   more: (p: { n: number }) => `${p.n} more demos`,
   end: 'End the demo',
+  onDemoCluster: 'This is a demo’s cluster.',
+  back: 'Back to my cluster',
   reset: 'Reset to defaults',
   crashAndAsk: 'Crash the leader and ask',
   'has-leader': (p: { member: string; leader: string; isElected: boolean }) =>
@@ -282,26 +270,10 @@ export const showMe = {
     `The entries that ${p.member} lacks are already on their way to it. Crash it, write a key, and ask again.`,
   'no-answer': (p: { member: string }) =>
     `No member would compare logs with ${p.member} in time. Repair the other faults, and ask again.`,
-  walSegmentBytes: (p: { limit: number }) =>
-    `A WAL segment holds ${formatInteger(p.limit)} bytes in this cluster, so filling one takes too many writes to watch.`,
-  snapshotCount: (p: { limit: number }) =>
-    `This cluster takes a snapshot every ${formatInteger(p.limit)} entries, which is too many writes to watch.`,
-  snapshotCatchUpEntries: (p: { limit: number }) =>
-    `This cluster keeps ${formatInteger(p.limit)} entries for slow followers, so falling further behind takes too many writes to watch.`,
-  maxWals: (p: { limit: number }) =>
-    p.limit === 0
-      ? 'This cluster never deletes WAL segments, because max-wals is 0.'
-      : `With max-wals at ${p.limit}, it takes too many writes until a segment can be deleted.`,
   'member-limit': (p: { max: number }) =>
     `The playground has room for ${p.max} members, so remove one before you add another.`,
-  'one-voter': 'This takes at least two voting members, and this cluster has only one.',
-  'no-spare-voter': 'This takes at least three voting members, so that a majority remains while one is down.',
-  joint: 'The cluster is in a joint configuration, and takes no other membership change until it leaves it.',
   'vote-check-off': 'No vote can be rejected for a stale log, because that rule is turned off in this run.',
-  'majority-lost': (p: { members: readonly string[] }) =>
-    `${formatList(p.members)} cannot start from ${pluralize(p.members.length, 'its', 'their')} data, and too few members are left to form a majority.`,
   'write-rejected': (p: { text: string }) => `etcd rejects your writes: “${p.text}”.`,
-  'not-found': 'This cluster does not get there, even after repairs.',
 }
 
 export const tour = {

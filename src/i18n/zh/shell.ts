@@ -235,23 +235,11 @@ export const rules: Catalog<'rules'> = {
 
 export const showMe: Catalog<'showMe'> = {
   title: '演示',
-  heartbeats: '心跳',
-  election: '选举',
-  'rejected-vote': '拒绝投票',
-  commit: '提交',
-  'add-member': '添加一个成员',
-  'replace-member': '替换一个成员',
-  'catch-up': '用快照追赶',
-  'revision-history': '修订号历史',
-  'read-the-past': '读取历史',
-  compaction: '压缩历史',
-  'wal-rotation': 'WAL 切分',
-  snapshot: '快照',
-  purge: '清理旧段',
-  'crash-recovery': '宕机恢复',
   demo: '当前演示',
   more: (p) => `另外 ${p.n} 个演示`,
   end: '结束演示',
+  onDemoCluster: '这是演示用的集群。',
+  back: '回到我的集群',
   reset: '恢复默认集群',
   crashAndAsk: '让领导者宕机，再请求投票',
   'has-leader': (p) =>
@@ -262,22 +250,9 @@ export const showMe: Catalog<'showMe'> = {
     `${p.leader === null ? `在线投票成员的日志都不比 ${p.member} 新` : `在线的成员中，只有领导者 ${p.leader} 的日志比 ${p.member} 新`}，所以没有成员会拒绝它。请先重启一个条目更多的成员。`,
   'catches-up': (p) => `${p.member} 缺少的条目已经在路上了。请先让它宕机，写入一个键，再试一次。`,
   'no-answer': (p) => `没有成员能及时与 ${p.member} 比较日志。请先修复其他故障，再试一次。`,
-  walSegmentBytes: (p) => `这个集群的 WAL 每段有 ${p.limit} 字节，写满一段需要的写入太多，没法演示。`,
-  snapshotCount: (p) => `这个集群每 ${p.limit} 个条目才做一次快照，需要的写入太多，没法演示。`,
-  snapshotCatchUpEntries: (p) =>
-    `这个集群为落后的跟随者保留 ${p.limit} 个条目，要落后更多需要的写入太多，没法演示。`,
-  maxWals: (p) =>
-    p.limit === 0
-      ? '这个集群的 max-wals 是 0，不会删除任何段。'
-      : `max-wals 是 ${p.limit}，要写入很多次才会有段可以删除，没法演示。`,
   'member-limit': (p) => `这里最多容纳 ${p.max} 个成员，请先移除一个再添加。`,
-  'one-voter': '这个演示至少需要两个投票成员，而这个集群只有一个。',
-  'no-spare-voter': '这个演示至少需要三个投票成员，这样一个宕机后剩下的仍然过半。',
-  joint: '集群正处于联合配置，退出之前不接受其他成员变更。',
   'vote-check-off': '这次运行关闭了投票时的日志检查，日志落后也不会被拒绝。',
-  'majority-lost': (p) => `${p.members.join('、')} 的数据已无法用来启动，剩下的成员不过半。`,
   'write-rejected': (p) => `etcd 拒绝了你的写入：“${p.text}”。`,
-  'not-found': '即使修复了集群，也演示不了这一幕。',
 }
 
 export const tour: Catalog<'tour'> = {

@@ -23,7 +23,7 @@ import {
   raftInputTexts,
 } from './inputs.ts'
 import { locale, phrases } from './phrases.ts'
-import { actionStepCaptions, clusterStepCaptions, storageStepCaptions } from './steps.ts'
+import { stepCaptions } from './steps.ts'
 import * as guide from './guide.ts'
 import * as picture from './picture.ts'
 import * as shell from './shell.ts'
@@ -78,7 +78,7 @@ export const texts: StartupTexts = {
     violation: violationCaption,
     vote: voteCaption,
   },
-  steps: { ...actionStepCaptions, ...clusterStepCaptions, ...storageStepCaptions },
+  steps: stepCaptions,
   inputs: {
     ...processInputTexts,
     ...raftInputTexts,

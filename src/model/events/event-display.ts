@@ -31,7 +31,7 @@ export function hasWhyCard(event: TraceEvent): event is TraceEventOf<Explainable
 }
 
 /** Returns the page name of the story that demonstrates the rule behind an event, for its why-card, or null. */
-export function findDemoSceneForEvent(event: TraceEvent): string | null {
+export function findSceneForEvent(event: TraceEvent): string | null {
   const spec = getTraceEventSpec(event)
   if (spec.display === 'drawn' || spec.why === undefined || !hasWhyCard(event)) return null
   const { scene } = spec.why

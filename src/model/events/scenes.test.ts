@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 
 import type { TraceEvent, TraceEventData } from './trace.ts'
-import { findDemoSceneForEvent } from './event-display.ts'
+import { findSceneForEvent } from './event-display.ts'
 
 const sceneOf = (facts: TraceEventData) => {
   const event: TraceEvent = { id: 10, at: 5_000_000, seq: 1, cause: -1, ...facts }
-  return findDemoSceneForEvent(event)
+  return findSceneForEvent(event)
 }
 
 test('a fatal exit links to the stale-disk scene only if a stale disk caused it', () => {

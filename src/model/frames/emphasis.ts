@@ -1,5 +1,5 @@
 /**
- * The emphasis says what matters in the picture right now. A demo's step or a story's step declares it, and it is all that
+ * The emphasis says what matters in the picture right now. A story's step declares it, and it is all that
  * the renderer knows about them. Free play derives it from the cluster's state.
  */
 import type { FlightMessageType } from '../events/network.ts'
@@ -44,45 +44,50 @@ export interface Emphasis extends StageDetailLevel {
   readonly targets: readonly SelectableStageItem[]
 }
 
-/** A part of the picture that can be featured. A view ignores those that it does not have. */
-export type FeaturedPart =
+/** The parts of the picture that a story's `spotlight` line can name. A view ignores those that it does not have. */
+export const SPOTLIGHT_PARTS = [
   /** The election timers fill the discs in place of the logs, and heartbeats are hearts. */
-  | 'timers'
+  'timers',
   /** Each timer shows the time that is left, and an annotation explains how heartbeats reset it. */
-  | 'timer-resets'
+  'timer-resets',
   /** Above each member that may start an election, the time until it does. */
-  | 'countdowns'
+  'countdowns',
   /** Each member's vote is labeled. With `timers` and MsgVoteResp, a leader keeps the tally of its own election. */
-  | 'votes'
+  'votes',
   /** Broken links stand out. In the Logs view, they are walls. */
-  | 'cuts'
+  'cuts',
   /** The last entries get wider columns in the Logs view. */
-  | 'log-ends'
+  'log-ends',
   /** Acknowledgments fly into the leader's tally, and the messages that carry the commit index or are lost are drawn. */
-  | 'commit'
+  'commit',
   /** Below the ring, a gauge has the voters in a row, and says how many more may fail. The discs show only their logs. */
-  | 'quorum'
+  'quorum',
+  /** During the step, that gauge shows what one more voter would do to the quorum. */
+  'one-more-voter',
   /** The entries that etcd writes for itself are labeled. */
-  | 'internal-entries'
+  'internal-entries',
   /** A member's overview shows its four structures at once, without dimming any. */
-  | 'storage'
+  'storage',
   /** A member's overview shows only `entry` and the few before it, in memory and in the WAL. */
-  | 'recovery'
+  'recovery',
   /** The read line shows the current revision. */
-  | 'current-revision'
+  'current-revision',
   /** Even a bare revisions close-up has the db's rows. */
-  | 'db-rows'
+  'db-rows',
   /** The keys other than the selected one are dimmed. */
-  | 'key'
+  'key',
   /** The db close-up gives its room to the file. */
-  | 'db-file'
+  'db-file',
   /** The WAL close-up shows only the open segment and its successor, with the bytes beyond the limit. */
-  | 'open-segment'
+  'open-segment',
   /** The WAL close-up shows the snapshot counter and the db, and the snapshot as a file or, in a spotlight, as a large flag. */
-  | 'snapshot'
+  'snapshot',
   /** The WAL close-up shows the purge's timer and bracket. */
-  | 'purge'
-  | RaftVariable
+  'purge',
+] as const
+
+/** A part of the picture that can be featured. */
+export type FeaturedPart = (typeof SPOTLIGHT_PARTS)[number] | RaftVariable
 
 /** The variables of the Raft paper's Figure 2 that can be written beside each member. The ring has only the first two. */
 export const RAFT_VARIABLES = ['currentTerm', 'votedFor', 'nextIndex', 'matchIndex'] as const

@@ -99,9 +99,13 @@ export interface RunCommands {
       isLive?: boolean
       /** Whether playback stops at the recording's `end`, to which later positions are clamped. */
       stopsAtEnd?: boolean
+      /** Whether this is the run that `park` has kept. A worker that has been restarted since replays it instead. */
+      isParked?: boolean
     }
     response: Pos
   }
+  /** Keeps the run and its undo history in memory while others are loaded. It replaces the run that was parked before. */
+  park: { request: object; response: null }
   /**
    * Reports the storage of the `opened` member from now on, or of none, and paces playback for that view. The worker resets to `at`.
    */
@@ -155,8 +159,6 @@ export interface UndoPoint {
   readonly inputs: number
   readonly typed: number
   readonly pos: Pos
-  /** Set if the action is a demo. Its faults are removed by this position. */
-  readonly demoEnd?: Pos
   /** The parts of the action that a later one must not erase, including those that have run. */
   readonly tasks?: readonly ActionTask[]
 }

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest'
 
 import { LANGS, type Lang } from '../../base/lang.ts'
-import { decodePrebuiltStory } from '../../web/session/story/prebuilt-story.ts'
 import { readGuide } from '../read-guide.ts'
-import { drawDemoPoster } from './figure-files.ts'
-import { createStoryFigure, findKeyStep } from './figures.ts'
+import { createStoryFigure, findKeyStep, listPrebuiltFiles } from './figures.ts'
+import { decodePrebuiltFile } from '../../web/session/story/prebuilt-story.ts'
 
 const textOf = (name: string, lang: Lang = 'en') => readGuide(lang).cards.get(name)!.text
 const figureOf = (name: string, lang: Lang = 'en') => createStoryFigure(name, textOf(name, lang), lang)
@@ -33,9 +32,13 @@ test.each([
   ['election', '4 votes'],
   ['catch-up', '20 is gone'],
 ] as const)('the still of the %s demo shows its point in both layouts', (id, point) => {
-  const { wide, narrow, alt, caption } = drawDemoPoster(id, 'en')
-  for (const marks of [wide, narrow]) expect(marks).toContainEqual(expect.objectContaining({ text: point }))
-  expect(alt).toContain(caption)
+  const { draw } = figureOf(`demo-${id}`).still
+  const [wide = 0, both] = [false, true].map(
+    (hasNarrow) => draw(hasNarrow).svg.split(`>${point}<`).length - 1,
+  )
+  expect(wide).toBeGreaterThan(0)
+  expect(both).toBeGreaterThan(wide)
+  expect(draw().alt).toContain(draw().caption)
 })
 
 test('the key moment is the last step in the story’s main view that is not a question', () => {
@@ -45,8 +48,15 @@ test('the key moment is the last step in the story’s main view that is not a q
   expect(findKeyStep({ ...story, steps } as unknown as typeof story)).toBe(2)
 })
 
-test('a prebuilt story decodes to its text and the played story, unless it is damaged', () => {
-  const { prebuilt, play } = figureOf('wal-rotation')
-  expect(decodePrebuiltStory(prebuilt[1]())).toStrictEqual({ text: textOf('wal-rotation'), story: play() })
-  for (const damaged of ['', '<!doctype html>']) expect(decodePrebuiltStory(Buffer.from(damaged))).toBeNull()
+test.each([
+  ['wal-rotation.bin', ['wal-rotation']],
+  ['demos.bin', ['demo-commit', 'demo-snapshot']],
+])('%s decodes to the text and the played story of %j, unless it is damaged', (file, names) => {
+  const figures = names.map((name) => figureOf(name))
+  const [path, render] = listPrebuiltFiles(figures, 'en')[0]!
+  expect(path).toBe(`stories/en/${file}`)
+  expect(decodePrebuiltFile(render() as Uint8Array)).toStrictEqual(
+    new Map(figures.map(({ name, play }) => [name, { text: textOf(name), story: play() }])),
+  )
+  for (const damaged of ['', '<!doctype html>']) expect(decodePrebuiltFile(Buffer.from(damaged))).toBeNull()
 })

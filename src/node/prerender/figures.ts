@@ -1,15 +1,15 @@
 /** The figures that a page can embed, and the files that each needs: its still, and for a story its prebuilt copy. */
-import { greatest } from 'd3'
+import { greatest, groups } from 'd3'
 import { readFileSync } from 'node:fs'
 
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
 import { figureName, PLAYGROUND_VIEWS, stillPath } from '../../embed/frame-url.ts'
-import type { FigureHeight } from '../../embed/heights.ts'
+import { type FigureHeight, DEMO_HEIGHTS, DEFAULT_HEIGHT } from '../../embed/heights.ts'
 import { playgroundAttributes, type EmbedAttribute } from '../../embed/snippet.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
-import { DEMO_IDS } from '../../model/steps/demos.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
 import {
   serializePoster,
   type PosterDrawing,
@@ -19,14 +19,19 @@ import {
 import { drawStepPoster } from '../../renderer/poster/step-poster.ts'
 import { playStory } from '../../sim/story/play-story.ts'
 import { formatStoryError } from '../../story/page/page.ts'
+import { parseFrontMatter } from '../../story/page/parse-page.ts'
 import { findRecordingName } from '../../story/recorded-session.ts'
 import { pageNameToStoryRef } from '../../story/story-ref.ts'
 import type { PlayedStory, StoryStep } from '../../story/story.ts'
-import { encodePrebuiltStory, prebuiltStoryPath } from '../../web/session/story/prebuilt-story.ts'
+import {
+  prebuiltStoryPath,
+  type PrebuiltStory,
+  encodePrebuiltFile,
+} from '../../web/session/story/prebuilt-story.ts'
 import { buildStoryStillFrames } from '../../worker/story/stills.ts'
 import { readSession } from '../read-guide.ts'
 import type { FileContent } from '../static-files.ts'
-import { drawDemoPoster, drawPlaygroundPoster, measureStill } from './figure-files.ts'
+import { drawPlaygroundPoster, measureStill } from './figure-files.ts'
 import { buildHexPalettes } from './palette.ts'
 
 /** A generated file: its path relative to the site's root, and a function that renders it. Rendering may play a story. */
@@ -47,9 +52,11 @@ export interface Figure {
 }
 
 export interface StoryFigure extends Figure {
+  /** The name of its Markdown file, without `.md`. */
+  readonly name: string
   /** Plays it on the first call. Throws an error that names the line if it fails. */
   readonly play: () => PlayedStory
-  readonly prebuilt: readonly [path: string, encode: () => Uint8Array]
+  readonly prebuild: () => PrebuiltStory
   /**
    * Returns a picture for a figure of this height, with the subcaption and the path of `still`. It shows a step, counted
    * from 1, or else the key moment.
@@ -61,18 +68,24 @@ export const PALETTES = buildHexPalettes(
   readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8'),
 )
 
-/** Returns the figures that need no story: the playground's views, and then the demos. */
-export function listBasicFigures(lang: Lang): readonly Figure[] {
-  const createFigure = (attributes: readonly EmbedAttribute[], draw: () => PosterDrawing): Figure => {
+/** Returns the figures that need no story: the playground's views. */
+export function listPlaygroundFigures(lang: Lang): readonly Figure[] {
+  return PLAYGROUND_VIEWS.map((view) => {
+    const attributes = playgroundAttributes(view)
     const name = figureName((key) => new Map(attributes).get(key) ?? null)
-    return { attributes, still: createStill(lang, defined(name, 'a figure has a name'), draw) }
-  }
-  return [
-    ...PLAYGROUND_VIEWS.map((view) =>
-      createFigure(playgroundAttributes(view), () => drawPlaygroundPoster(view, lang)),
-    ),
-    ...DEMO_IDS.map((id) => createFigure([['demo', id]], () => drawDemoPoster(id, lang))),
-  ]
+    return {
+      attributes,
+      still: createStill(lang, defined(name, 'a figure has a name'), () => drawPlaygroundPoster(view, lang)),
+    }
+  })
+}
+
+/** Returns the files with the prebuilt copies of stories. */
+export function listPrebuiltFiles(figures: Iterable<StoryFigure>, lang: Lang): readonly SiteFile[] {
+  return groups(figures, ({ name }) => prebuiltStoryPath(lang, name)).map(([path, stories]) => [
+    path,
+    () => encodePrebuiltFile(new Map(stories.map(({ name, prebuild }) => [name, prebuild()]))),
+  ])
 }
 
 /** Returns the figure of a story, without playing it yet. `name` is that of its Markdown file, without `.md`. */
@@ -85,31 +98,30 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
   })
   const draw = (sizes?: PosterSizes, stepNumber?: number): PosterDrawing => {
     const story = play()
-    const index = stepNumber === undefined ? findKeyStep(story) : stepNumber - 1
+    const chosen = stepNumber ?? parseFrontMatter(text).head.still?.[0]
+    const index = chosen === undefined ? findKeyStep(story) : Number(chosen) - 1
     const step = defined(story.steps[index], `${name} has a step ${index + 1}`)
     const frame = buildStoryStillFrames({ ...story, steps: story.steps.slice(0, index + 1) })[index]
     const still = defined(frame, 'every step has a still frame')
     const drawing = drawStepPoster(story, step, still, sizes?.wide, sizes?.narrow)
     if (sizes === undefined) return drawing
     const note = partsToPlainText(proseToTextParts(step.note ?? [], step.values, lang))
-    return { ...drawing, sizes, caption: `${drawing.caption} ${note}`.trim() }
+    const caption = `${drawing.caption} ${note}`.trim()
+    // A demo's caption says what the picture is there to show, which a list of its contents would not.
+    const alt =
+      kind === 'demo'
+        ? createCatalogTranslator('poster', lang)('demo', { title: story.title, caption })
+        : drawing.alt
+    return { ...drawing, sizes, caption, alt }
   }
-  const encode = (): Uint8Array => {
+  const prebuild = (): PrebuiltStory => {
     const recording = findRecordingName(text)
-    return encodePrebuiltStory({
-      text,
-      session: recording === null ? undefined : readSession(recording),
-      story: play(),
-    })
+    return { text, session: recording === null ? undefined : readSession(recording), story: play() }
   }
-  return {
-    attributes: [[kind, id]],
-    still: createStill(lang, name, draw),
-    play,
-    prebuilt: [prebuiltStoryPath(lang, name), encode],
-    fitStill: (height, step) =>
-      createStill(lang, name, () => draw(measureStill(height, play().slider !== undefined), step)),
-  }
+  const fitStill: StoryFigure['fitStill'] = (height, step) =>
+    createStill(lang, name, () => draw(measureStill(height, play().slider !== undefined), step))
+  const still = kind === 'demo' ? fitStill(DEMO_HEIGHTS[id] ?? DEFAULT_HEIGHT) : createStill(lang, name, draw)
+  return { name, attributes: [[kind, id]], still, play, prebuild, fitStill }
 }
 
 /**

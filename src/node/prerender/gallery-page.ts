@@ -8,8 +8,8 @@ import {
   SNIPPET_FORMAT_IDS,
   type EmbedAttribute,
 } from '../../embed/snippet.ts'
-import { DEMO_IDS } from '../../model/steps/demos.ts'
 import type { Guide } from '../../story/guide/guide.ts'
+import { listDemos } from '../../story/guide/list-demos.ts'
 import { pageNameToStoryRef } from '../../story/story-ref.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { html, type SafeHtml, type StaticGuidePage } from './page-template.ts'
@@ -33,8 +33,8 @@ export function buildGalleryPage(guide: Guide): StaticGuidePage {
     title: t(view),
     attributes: playgroundAttributes(view),
   }))
-  const demos = DEMO_IDS.map((id) => ({
-    title: createCatalogTranslator('showMe', lang)(id),
+  const demos = listDemos(guide.cards.values()).map(({ id, title }) => ({
+    title,
     attributes: [['demo', id] as const],
   }))
   const sections = [

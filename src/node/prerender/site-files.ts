@@ -11,6 +11,7 @@ import {
   isArticle,
   isArticleFigure,
   isFaqEntry,
+  isDemo,
 } from '../../story/story-ref.ts'
 import { getLanguagePack, loadAllLanguages, installFeatureTexts } from '../../i18n/translator.ts'
 import type { FileContent } from '../static-files.ts'
@@ -20,12 +21,13 @@ import { buildGalleryPage } from './gallery-page.ts'
 import { renderGuidePage } from './page-template.ts'
 import {
   createStoryFigure,
-  listBasicFigures,
   PALETTES,
   toStillFile,
   type SiteFile,
   type Still,
   type StoryFigure,
+  listPlaygroundFigures,
+  listPrebuiltFiles,
 } from './figures.ts'
 import { installCodecs } from '../../model/application.ts'
 import { installPictures } from '../../renderer/close-up/revisions/application-pictures.ts'
@@ -94,7 +96,7 @@ export function listStoryFigures(lang: Lang): ReadonlyMap<string, StoryFigure> {
 function listLanguageFiles(lang: Lang): readonly SiteFile[] {
   const guide = readGuide(lang)
   const stories = listStoryFigures(lang)
-  const basics = listBasicFigures(lang)
+  const basics = listPlaygroundFigures(lang)
   const findStill = (attributes: FigureAttributes): Still => {
     const name = defined(
       figureName((key) => attributes[key] ?? null),
@@ -118,11 +120,11 @@ function listLanguageFiles(lang: Lang): readonly SiteFile[] {
     ]),
     ...articles.flatMap(({ text }) => listArticleFigures(text).map(findStill).map(toStillFile)),
     ...basics.map(({ still }) => toStillFile(still)),
-    // These are the gallery's previews. A layout for phones would add 1 MB, and so would the entries of the FAQ.
+    // These are the gallery's previews. Only demos get a layout for phones, which would add 1 MB, as would the FAQ.
     ...[...stories]
       .filter(([name]) => !isFaqEntry(name) && !isArticleFigure(name))
-      .map(([, { still }]): SiteFile => [still.path, () => still.draw(false).svg]),
-    ...[...stories.values()].map(({ prebuilt }) => prebuilt),
+      .map(([name, { still }]): SiteFile => [still.path, () => still.draw(isDemo(name)).svg]),
+    ...listPrebuiltFiles(stories.values(), lang),
   ]
 }
 

@@ -32,8 +32,8 @@ import {
   type PlaythroughOptions,
   type PlaythroughResult,
   type EvaluatedCaptionsByIndex,
-  type EvaluatedStoryCaption,
 } from './run-playthrough.ts'
+import type { EvaluatedStoryCaption } from './step-captions.ts'
 
 export interface PlayStoryOptions {
   /**

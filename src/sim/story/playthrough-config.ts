@@ -15,9 +15,14 @@ export function configFromSetLines(
   {
     release = DEFAULT_RELEASE,
     settings = {},
-  }: { readonly release?: ReleaseName; readonly settings?: Readonly<Record<string, string>> },
+    base = defaultClusterConfig(3, release),
+  }: {
+    readonly base?: ClusterConfig | undefined
+    readonly release?: ReleaseName
+    readonly settings?: Readonly<Record<string, string>>
+  },
 ): ClusterConfig {
-  let config = defaultClusterConfig(3, release)
+  let config = base
   for (const { action, line } of sets) {
     if (action.kind !== 'set') continue
     const made = applyKeyValueSetting(config, action.assignment)

@@ -1,8 +1,11 @@
 import { memberNamesAddedByInput } from '../../model/input/input-parse.ts'
 import { formatInputAsCommand } from '../../model/input/input-line.ts'
-import { formatSimTime, type Pos, type SimMicros } from '../../model/position.ts'
+import { formatSimTime, type Pos, type SimMicros, posAtEndOfInstant } from '../../model/position.ts'
+import type { ClusterConfig } from '../../model/recording/config.ts'
+import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
+import type { NamedMotion } from '../../story/page/motion.ts'
 import type { LabScriptLine } from '../../story/script/lab-script.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
 import type { StoryCondition } from '../../story/conditions/parse-condition.ts'
@@ -14,17 +17,25 @@ import {
   type StoryPlaythrough,
   type CaptionOutline,
   type PlaythroughItem,
+  isOnPlayground,
 } from '../../story/page/outline.ts'
 import { StoryError } from '../../story/page/page.ts'
 import { validateRecordedLineInput, type RecordedInputLine } from '../../story/recorded-line.ts'
 import type { ParsedStoryLine } from '../../story/page/script-line.ts'
-import type { PlayedScriptLine, PlayedStoryCaption } from '../../story/story.ts'
+import type { PlayedScriptLine } from '../../story/story.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { verifyCommandsArrived } from './author-mistakes.ts'
 import { WorkBudgetExceededError, type WorkBudget } from './budget.ts'
-import { CaptionRecorder } from './step-captions.ts'
+import {
+  reserveRevisions,
+  playPlaygroundPast,
+  STEP_GAP_MICROS,
+  sendSampleWrites,
+  asReadersLine,
+} from './playground-run.ts'
+import { CaptionRecorder, type EvaluatedStoryCaption } from './step-captions.ts'
 import { ComparisonRun, type OwnRun } from './play-comparison.ts'
 import { SessionReplay } from './session-replay.ts'
 import { StoryRunObserver } from './run-observer.ts'
@@ -35,6 +46,8 @@ import { configFromSetLines, asBackgroundLabLine } from './playthrough-config.ts
 const WAIT_TIMEOUT: SimMicros = 60_000_000
 /** Time after an attempt within which its goal may still be reached. */
 const GOAL_GRACE: SimMicros = 3_000_000
+/** Searching this many trace events costs about as much as one simulation step. */
+const EVENTS_PER_STEP = 50
 const EXIT_BAD_ARGUMENTS = 128
 const RECORDED_ERROR = 'a recorded run cannot be changed: use "replay", "wait" and "check"'
 
@@ -63,11 +76,6 @@ export interface PlaythroughOptions {
  */
 export type EvaluatedCaptionsByIndex = Map<number, EvaluatedStoryCaption>
 
-export type EvaluatedStoryCaption = Pick<
-  PlayedStoryCaption,
-  'pos' | 'values' | 'highlights' | 'checks' | 'beside' | 'previousExpiresAt' | 'idle' | 'sideView'
->
-
 export interface PlaythroughResult {
   readonly recording: Recording
   readonly lines: readonly PlayedScriptLine[]
@@ -90,7 +98,7 @@ export function runStoryPlaythrough(
 
 /** Runs the items of one playthrough in order, and records its lines and captions. */
 class PlaythroughPlayer {
-  private readonly steps: readonly PlaythroughItem[]
+  private readonly items: readonly PlaythroughItem[]
   private readonly setLines: readonly ParsedStoryLine[]
   private readonly sim: Simulation
   private readonly runner: LabScriptRunner
@@ -99,23 +107,23 @@ class PlaythroughPlayer {
   private readonly recording: Recording
   private readonly commands = new StoryCommandHistory()
   private readonly captions = new Map<number, EvaluatedStoryCaption>()
-  private readonly recorder = new CaptionRecorder()
+  private readonly recorder: CaptionRecorder
+  /** The configuration that the `set` lines change, if it is not the default one. */
+  private readonly base: ClusterConfig | undefined
   private readonly lines: PlayedScriptLine[] = []
   private readonly goals: ExerciseGoalTracker
   private now: StoryEvalContext
-  /** The trace ID of the last event before the previous caption. */
-  private since = -1
   /** Set once the playthrough has reached a `lab beside` block. */
   private comparison: ComparisonRun | null = null
   /** Scheduled `after` actions that run while the user works, earliest first. */
   private scheduled: { readonly at: SimMicros; readonly line: LabScriptLine }[] = []
   /** The condition of the next `wait until`, and whether it has been false since the previous one. */
   private nextWait: { readonly condition: StoryCondition; wasFalse: boolean } | null = null
-  /** The position of the previous caption. */
-  private captionPos: Pos
   private begun: PlaythroughResult['begun']
   /** Member names that recorded lines may use: existing members and those requested to be added. */
   private readonly memberNames = new Set<string>()
+  /** The revision at which a `lab playground` run was opened. */
+  private startRevision: number | null = null
   private hasBegun: boolean
   private currentLine = 0
   /** The line since which `options.trackCondition` has been true, or null while it is false. */
@@ -126,47 +134,60 @@ class PlaythroughPlayer {
     private readonly playthrough: StoryPlaythrough,
     private readonly options: PlaythroughOptions,
   ) {
-    this.steps = playthrough.items
-    this.setLines = this.steps.flatMap((step) =>
-      step.kind === 'line' && step.action.kind === 'set' ? [step] : [],
+    this.items = playthrough.items
+    this.setLines = this.items.flatMap((item) =>
+      item.kind === 'line' && item.action.kind === 'set' ? [item] : [],
     )
+    this.base = isOnPlayground(playthrough) ? DEFAULT_RECORDING.config : undefined
     const config = configFromSetLines(
       this.setLines.filter(({ line }) => line !== options.skipLine),
-      options,
+      { ...options, base: this.base },
     )
     const { session, seed } = options
     this.replay = session === undefined ? null : new SessionReplay(session, () => this.afterStep())
     this.recording = this.replay?.recording ?? { version: RECORDING_VERSION, seed, config, inputs: [] }
     const { sim } = this.replay ?? RecordingPlayer.start(this.recording)
     this.sim = sim
+    this.recorder = new CaptionRecorder(sim)
     this.observer = new StoryRunObserver(sim)
     this.runner = new LabScriptRunner(sim, () => this.afterStep())
     this.goals = new ExerciseGoalTracker(outline)
     this.hasBegun = false
     this.now = this.readContext()
-    this.captionPos = sim.pos
     this.begun = { pos: sim.pos, inputs: 0 }
     while (sim.nextAt() === 0) sim.step()
     this.blameLine(lineOf(outline, playthrough.items[playthrough.from]), () => this.afterStep())
   }
 
   play(): PlaythroughResult {
-    const { steps, playthrough } = this
+    const { items, playthrough } = this
     this.trackNextWait(0)
-    for (const [i, step] of steps.entries()) {
-      if (i === playthrough.from) this.blameLine(lineOf(this.outline, step), () => this.beginOwnPart())
-      if (step.kind !== 'caption') this.currentLine = step.line
-      if (step.kind === 'caption') this.blameLine(this.currentLine, () => this.recordCaption(step.caption, i))
-      else if (step.kind === 'beside') {
-        if (i >= playthrough.from) this.blameLine(step.line, () => this.playComparison(step))
-      } else if (step.line !== this.options.skipLine) this.blameLine(step.line, () => this.playLine(step, i))
+    for (const [i, item] of items.entries()) {
+      if (i === playthrough.from) this.blameLine(lineOf(this.outline, item), () => this.beginOwnPart())
+      if (item.kind !== 'caption') this.currentLine = item.line
+      if (item.kind === 'caption') this.blameLine(this.currentLine, () => this.recordCaption(item.caption, i))
+      else if (item.kind === 'playground') this.blameLine(item.line, () => this.openPlayground(item.line))
+      else if (item.kind === 'beside') {
+        if (i >= playthrough.from) this.blameLine(item.line, () => this.playComparison(item))
+      } else if (item.line !== this.options.skipLine) this.blameLine(item.line, () => this.playLine(item, i))
     }
-    this.blameLine(lineOf(this.outline, steps.at(-1)), () => this.finish())
+    this.blameLine(lineOf(this.outline, items.at(-1)), () => this.finish())
     if (this.options.verify === true && this.options.skipLine === undefined)
-      verifyCommandsArrived(steps, this.runner)
+      verifyCommandsArrived(items, this.runner)
     const { recording, lines, captions, runner, begun } = this
+    if (this.startRevision !== null)
+      reserveRevisions(captions, this.startRevision + 1, this.now.moment.leader?.revision ?? 0)
     const inputs = this.replay === null ? runner.inputs : recording.inputs
     return { recording: { ...recording, inputs }, lines, captions, begun, ends: this.sim.pos }
+  }
+
+  private openPlayground(line: number): void {
+    if (this.replay !== null) throw new StoryError(line, RECORDED_ERROR)
+    playPlaygroundPast(this.runner, this.recording)
+    this.recorder.begin()
+    this.now = this.readContext()
+    this.startRevision = this.now.moment.leader?.revision ?? 1
+    this.trackNextWait(1)
   }
 
   /** Marks the start of the part of the playthrough that earlier playthroughs have not played. */
@@ -201,19 +222,23 @@ class PlaythroughPlayer {
     const goal = outline.goals[goals.reached]
     if (role === 'solution' && goal?.action.kind === 'goal')
       throw new StoryError(goal.line, `the solution does not reach ${quoted(goal.action.condition.text)}`)
-    const [first] = this.steps.slice(this.playthrough.from)
+    const [first] = this.items.slice(this.playthrough.from)
     if (role === 'near-miss' && goal === undefined)
       throw new StoryError(first?.kind === 'line' ? first.line : 1, 'this near miss reaches the goal')
   }
 
-  private playLine(step: PlaythroughItem & { readonly kind: 'line' }, i: number): void {
-    const { action, text, line } = step
+  private playLine(item: PlaythroughItem & { readonly kind: 'line' }, i: number): void {
+    const { action, text, line } = item
     while ((this.scheduled[0]?.at ?? Infinity) <= this.sim.pos.at)
       for (const due of this.scheduled.splice(0, 1)) this.runner.runLine(due.line)
+    if (['lab', 'write', 'wait', 'at'].includes(action.kind)) this.recorder.startLine()
+    const isAtStepStart = isOnPlayground(this.playthrough) && this.sim.pos.at === this.recorder.startPos.at
+    if (isAtStepStart && (action.kind === 'lab' || action.kind === 'write'))
+      this.runner.runTo(posAtEndOfInstant(this.sim.pos.at + STEP_GAP_MICROS))
     const from = this.sim.pos
     let printed = ''
     if (this.replay !== null && action.kind !== 'wait' && action.kind !== 'check')
-      return this.replayLine(this.replay, step, i)
+      return this.replayLine(this.replay, item, i)
     switch (action.kind) {
       case 'replay':
         throw new StoryError(line, '"replay" needs a recording in the front matter')
@@ -221,18 +246,27 @@ class PlaythroughPlayer {
         break
       case 'wait':
         this.waitUntil(action.condition, line)
-        this.recorder.addCondition(action.condition)
         this.trackNextWait(i + 1)
         break
       case 'check':
-        this.recorder.addCondition(action.condition)
         if (i >= this.playthrough.from) this.verifyCheck(action.condition, line)
         return
       case 'lab':
         printed = this.runLabLine(action.line, i)
         break
+      case 'write':
+        sendSampleWrites(this.runner, action, line)
+        break
+      case 'play':
+        this.playToMotion(action.motion, action.isThrough, line)
+        break
+      case 'why':
+        this.options.budget.spendLine(this.sim, this.sim.trace.length / EVENTS_PER_STEP)
+        return this.recorder.explain(action.motion, line)
+      case 'fast-forward':
+        return this.recorder.fastForward()
       case 'at':
-        return this.applyRecordedInput(action, step)
+        return this.applyRecordedInput(action, item)
       default:
         return
     }
@@ -250,10 +284,10 @@ class PlaythroughPlayer {
     this.trackNextWait(i + 1)
   }
 
-  /** Returns whether the line after item `i` is `wait until`, so that the item only starts its command. */
+  /** Returns whether the line after item `i` is `wait until` or `play`, so that the item only starts its command. */
   private isWaitedFor(i: number): boolean {
-    const next = this.steps[i + 1]
-    return next?.kind === 'line' && /^wait until /.test(next.text)
+    const next = this.items[i + 1]
+    return next?.kind === 'line' && /^(wait until|play) /.test(next.text)
   }
 
   private applyRecordedInput({ pos, rawInput }: RecordedInputLine, { text, line }: ParsedStoryLine): void {
@@ -298,6 +332,18 @@ class PlaythroughPlayer {
     this.recorder.addCheck(text)
   }
 
+  private playToMotion(motion: NamedMotion, isThrough: boolean, line: number): void {
+    const { sim, runner, recorder } = this
+    this.options.budget.spendLine(sim, sim.trace.length / EVENTS_PER_STEP)
+    runner.runUntil(() => recorder.findMotion(motion) !== undefined, sim.pos.at + WAIT_TIMEOUT)
+    const event = recorder.findMotion(motion)
+    if (event === undefined) throw new StoryError(line, `a minute passed, and there was no ${motion.name}`)
+    // An input at the event's own instant would end its hold.
+    if (sim.pos.at === event.at) runner.runTo(posAtEndOfInstant(event.at + STEP_GAP_MICROS))
+    if (isThrough) recorder.endWithin(event, motion)
+    else recorder.endBefore(event)
+  }
+
   private verifyCheck(condition: StoryCondition, line: number): void {
     const { text } = condition
     if (!condition.test(this.now))
@@ -308,7 +354,8 @@ class PlaythroughPlayer {
   /** Runs a lab-script line and returns its output. */
   private runLabLine(parsed: LabScriptLine, i: number): string {
     const { runner, playthrough, options } = this
-    const line = this.isWaitedFor(i) ? asBackgroundLabLine(parsed) : parsed
+    const own = isOnPlayground(playthrough) ? asReadersLine(parsed, this.sim) : parsed
+    const line = this.isWaitedFor(i) ? asBackgroundLabLine(own) : own
     options.budget.spendLine(this.sim)
     const started = this.commands.start(line, this.sim.pos.at)
     const { refused, redundant, exit, stderr, stdout } = runner.runLine(line)
@@ -336,35 +383,31 @@ class PlaythroughPlayer {
     if (caption.shown.view === 'bytes') this.options.budget.spendLine(this.sim)
     const moment = {
       values,
-      ...this.recorder.evaluate(caption, this.sim, this.now),
+      ...this.recorder.evaluate(caption, this.now),
       beside: this.comparison?.compare(this.captureOwnRun()) ?? null,
-      ...(this.replay && { idle: this.replay.listIdleStretches(this.since, this.captionPos.at) }),
+      ...(this.replay && {
+        idle: this.replay.listIdleStretches(this.recorder.since, this.recorder.startPos.at),
+      }),
     }
     if (i >= this.playthrough.from) {
       this.captions.set(index, moment)
       this.options.captions?.set(index, moment)
     }
-    this.since = this.sim.trace.length - 1
-    this.captionPos = moment.pos
-    this.now = this.readContext()
-    // An answer's feedback without lines of its own refers to the same moment, so the step's caption stays the one
-    // being tracked.
-    if (this.outline.steps.some((storyStep) => storyStep.caption === index) || caption.last !== null)
-      this.recorder.trackExpiry(caption, this.sim, this.now)
     this.recorder.startNextCaption()
+    this.now = this.readContext()
     this.trackNextWait(i + 1)
   }
 
   private captureOwnRun(): OwnRun {
     const recording = { ...this.recording, inputs: [...this.runner.inputs] }
-    return { recording, now: this.now, since: this.captionPos }
+    return { recording, now: this.now, since: this.recorder.startPos }
   }
 
-  private playComparison(step: PlaythroughItem & { readonly kind: 'beside' }): void {
-    if (this.replay !== null) throw new StoryError(step.line, RECORDED_ERROR)
-    this.comparison = new ComparisonRun(this.setLines, step.lines, this.options)
+  private playComparison(item: PlaythroughItem & { readonly kind: 'beside' }): void {
+    if (this.replay !== null) throw new StoryError(item.line, RECORDED_ERROR)
+    this.comparison = new ComparisonRun(this.setLines, item.lines, { ...this.options, base: this.base })
     const now = this.comparison.play(this.captureOwnRun())
-    for (const { action, line } of step.lines) {
+    for (const { action, line } of item.lines) {
       if (action.kind === 'set') continue
       if (action.kind !== 'check')
         throw new StoryError(line, 'a block beside the run has only lines with "set" and "check"')
@@ -381,10 +424,10 @@ class PlaythroughPlayer {
   /** Starts tracking whether the next `wait until` condition is ever false. */
   private trackNextWait(i: number): void {
     this.nextWait = null
-    for (const step of this.steps.slice(i)) {
-      if (step.kind !== 'line') return
-      if (step.action.kind !== 'wait' || step.line === this.options.skipLine) continue
-      const { condition } = step.action
+    for (const item of this.items.slice(i)) {
+      if (item.kind !== 'line') return
+      if (item.action.kind !== 'wait' || item.line === this.options.skipLine) continue
+      const { condition } = item.action
       this.nextWait = { condition, wasFalse: !condition.test(this.now) }
       return
     }
@@ -394,7 +437,6 @@ class PlaythroughPlayer {
   private afterStep(): void {
     this.options.budget.spend(this.sim)
     this.now = this.readContext()
-    this.recorder.update(this.sim, this.now)
     const { nextWait } = this
     if (nextWait !== null && !nextWait.wasFalse) nextWait.wasFalse = !nextWait.condition.test(this.now)
     if (this.hasBegun) this.goals.update(this.now)
@@ -404,11 +446,11 @@ class PlaythroughPlayer {
   }
 
   private readContext(): StoryEvalContext {
-    const { commands, since, observer, replay } = this
+    const { commands, recorder, observer, replay } = this
     const moment = observer.read(this.sim)
     return {
       moment,
-      since,
+      since: recorder.since,
       leaderless: observer.leaderless,
       began: (line) => replay?.findCommand(line)?.from ?? commands.startedAt(line),
       typed: (command) => replay?.findCommand(command) ?? commands.newest(command),
@@ -440,8 +482,8 @@ class PlaythroughPlayer {
   }
 }
 
-function lineOf({ captions }: StoryOutline, step: PlaythroughItem | undefined): number {
-  return (step?.kind === 'caption' ? captions[step.caption] : step)?.line ?? 1
+function lineOf({ captions }: StoryOutline, item: PlaythroughItem | undefined): number {
+  return (item?.kind === 'caption' ? captions[item.caption] : item)?.line ?? 1
 }
 
 /** Quotes a condition, with curly quotes if it contains straight ones. */

@@ -1,9 +1,11 @@
 import { abridgeEvent } from '../../model/events/abridge.ts'
-import { hasCaption } from '../../model/events/event-display.ts'
-import type { Pos } from '../../model/position.ts'
-import type { StoryCondition } from '../../story/conditions/parse-condition.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { Emphasis } from '../../model/frames/emphasis.ts'
+import { isClientName } from '../../model/input/client-name.ts'
+import type { TimeStretch } from '../../model/panels/sequence.ts'
+import { type Pos, START_POS, posAtEndOfInstant } from '../../model/position.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
-import type { CaptionPlaceholderEvaluator } from '../../story/page/placeholders.ts'
+import { type NamedMotion, isMotionEvent } from '../../story/page/motion.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { toBinaryString, encodeUtf8 } from '../../base/bytes.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
@@ -20,47 +22,11 @@ import type { LabScriptAction } from '../../story/script/lab-script.ts'
 import type { HighlightTarget } from '../../story/highlight-target.ts'
 import type { PlayedStoryCaption } from '../../story/story.ts'
 
-/**
- * Tracks how long a story step's caption stays accurate as time passes. Conservative: it expires once a condition turns
- * false, a placeholder's value changes, an input occurs, or an event with its own caption happens.
- */
-class CaptionExpiryTracker {
-  /** The first position at which the caption may be wrong, or null while it is still valid. */
-  expiresAt: Pos | null = null
-  private readonly conditions: readonly StoryCondition[]
-  private readonly facts: string
-  private traced: number
-
-  /**
-   * `reached` lists the conditions waited for or checked before the step. Those no longer true at the step are ignored.
-   */
-  constructor(
-    sim: Simulation,
-    now: StoryEvalContext,
-    reached: readonly StoryCondition[],
-    private readonly placeholders: readonly CaptionPlaceholderEvaluator[],
-  ) {
-    this.conditions = reached.filter((condition) => condition.test(now))
-    this.facts = this.read(now)
-    this.traced = sim.trace.length
-  }
-
-  /** Checks whether the caption has expired. Call it after every simulation step. */
-  update(sim: Simulation, now: StoryEvalContext): void {
-    if (this.expiresAt !== null) return
-    const events = sim.trace.range(this.traced, sim.trace.length)
-    this.traced = sim.trace.length
-    const holds =
-      !events.some((event) => event.kind === 'input' || hasCaption(event)) &&
-      this.conditions.every((condition) => condition.test(now)) &&
-      this.read(now) === this.facts
-    if (!holds) this.expiresAt = sim.pos
-  }
-
-  private read(now: StoryEvalContext): string {
-    return JSON.stringify(this.placeholders.map((read) => read(now)))
-  }
-}
+/** The fields of a caption that come from the run. */
+export type EvaluatedStoryCaption = Omit<
+  PlayedStoryCaption,
+  'line' | 'run' | 'headline' | 'note' | 'more' | 'layers' | 'explains'
+>
 
 /** The bytes that an excerpt has before and after its match. */
 const CONTEXT_BYTES = 480
@@ -149,57 +115,140 @@ function actionHighlights(action: LabScriptAction, { moment }: StoryEvalContext)
     : []
 }
 
-/** Collects what a playthrough verifies on the way to each caption, and tracks how long the previous caption stays true. */
+/** Completes a caption's emphasis with what its parts need from the run. `span` is the time that its step covers. */
+function evaluateEmphasis(
+  emphasis: Partial<Emphasis>,
+  { moment }: StoryEvalContext,
+  span: TimeStretch,
+): Partial<Emphasis> {
+  const { parts = [] } = emphasis
+  const appends = parts.includes('recovery') ? moment.events('appended') : []
+  const write = appends
+    .flatMap(({ own, entries }) => (own ? entries : []))
+    .findLast(({ kind }) => kind === 'put')
+  return {
+    ...emphasis,
+    ...(write && { entry: write.index }),
+    ...(parts.includes('one-more-voter') && { preview: span }),
+  }
+}
+
+/** The end of a step that a `play` line has chosen. The simulation has already passed it. */
+interface StepEnd extends Pick<PlayedStoryCaption, 'pos' | 'stop'> {
+  /** The trace ID of the first event that has not been shown in full. */
+  readonly nextEvent: number
+}
+
+/** Collects what a playthrough's lines say about the next caption. */
 export class CaptionRecorder {
   private checks: string[] = []
-  private conditions: StoryCondition[] = []
-  private expiry: CaptionExpiryTracker | null = null
-  /** The length of the trace at the previous caption. */
-  private traced = 0
+  private details: Pick<PlayedStoryCaption, 'begins' | 'why' | 'idle'> = {}
+  private start: StepEnd = { pos: START_POS, nextEvent: 0 }
+  /** Null if the step ends wherever the simulation is. */
+  private chosenEnd: StepEnd | null = null
+  /** The trace ID from which `play` looks for its motion. */
+  private searchFrom = 0
+
+  constructor(private readonly sim: Simulation) {}
+
+  /** The position of the previous caption. */
+  get startPos(): Pos {
+    return this.start.pos
+  }
+
+  /** The trace ID of the last event before the previous caption. */
+  get since(): number {
+    return this.start.nextEvent - 1
+  }
+
+  private get end(): StepEnd {
+    return this.chosenEnd ?? { pos: this.sim.pos, nextEvent: this.sim.trace.length }
+  }
 
   /** Adds the text of a condition that held, to be listed with the next caption. */
   addCheck(text: string): void {
     this.checks.push(text)
   }
 
-  /** Adds a condition that was waited for or checked, on which the next caption depends. */
-  addCondition(condition: StoryCondition): void {
-    this.conditions.push(condition)
+  /** Makes the run's first step play from the current position. */
+  begin(): void {
+    this.startNextCaption()
+    this.details = { begins: this.sim.pos }
   }
 
-  /** Must be called after every simulation step. */
-  update(sim: Simulation, now: StoryEvalContext): void {
-    this.expiry?.update(sim, now)
+  /** Notes that a line acts or waits. The step then goes on past a `play` line's end, and earlier motions are over. */
+  startLine(): void {
+    this.searchFrom = this.sim.trace.length
+    this.chosenEnd = null
   }
 
-  /** Returns the state of a caption at the run's current position. */
-  evaluate(
-    caption: CaptionOutline,
-    sim: Simulation,
-    now: StoryEvalContext,
-  ): Pick<PlayedStoryCaption, 'pos' | 'highlights' | 'checks' | 'sideView' | 'previousExpiresAt'> {
-    const events = getStoryLogsView(caption.shown) === null ? [] : sim.trace.since(this.traced)
-    const truncations = events.flatMap((event) => (event.kind === 'truncated' ? [abridgeEvent(event)] : []))
-    this.traced = sim.trace.length
-    return {
-      pos: sim.pos,
-      highlights: [...storyStepHighlights(now, caption), ...truncations],
-      checks: this.checks,
-      sideView: evaluateSideView(caption.shown, sim),
-      previousExpiresAt: this.expiry === null ? null : (this.expiry.expiresAt ?? sim.pos),
+  /** Returns the first occurrence of a motion that has not been shown, or undefined. Each event is examined only once. */
+  findMotion(motion: NamedMotion): TraceEvent | undefined {
+    const event = this.listEventsFrom(this.searchFrom).find((one) => isMotionEvent(one, motion))
+    this.searchFrom = event?.id ?? this.sim.trace.length
+    return event
+  }
+
+  /** Ends the step just before an event, unless the step has begun at that instant. */
+  endBefore({ at, id }: TraceEvent): void {
+    this.chosenEnd = at > this.start.pos.at ? { pos: posAtEndOfInstant(at - 1), nextEvent: id } : this.start
+  }
+
+  /** Ends the step within an event's hold. */
+  endWithin({ at, id }: TraceEvent, { kind, phase, member }: NamedMotion): void {
+    const hasEntry = this.listEventsFrom(0).some(
+      (one) => one.at === at && one.kind === 'written' && one.member === member && one.last > 0,
+    )
+    this.searchFrom = phase === null ? id + 1 : id
+    this.chosenEnd = {
+      pos: posAtEndOfInstant(at),
+      stop: { kind, phase, hasEntry },
+      nextEvent: this.searchFrom,
     }
   }
 
-  /** Starts tracking when `caption` stops being true, in place of the previous one. */
-  trackExpiry(caption: CaptionOutline, sim: Simulation, now: StoryEvalContext): void {
-    const placeholders = caption.headline.flatMap(({ kind, text }) =>
-      kind === 'placeholder' ? (caption.placeholders.get(text) ?? []) : [],
-    )
-    this.expiry = new CaptionExpiryTracker(sim, now, this.conditions, placeholders)
+  /** Offers the why-card of a motion's latest occurrence. Throws `StoryError` if there is none. */
+  explain(motion: NamedMotion, line: number): void {
+    const { at } = this.end.pos
+    const event = this.listEventsFrom(0).findLast((one) => one.at <= at && isMotionEvent(one, motion))
+    if (event === undefined) throw new StoryError(line, `there has been no ${motion.name} to explain`)
+    this.details = { ...this.details, why: abridgeEvent(event) }
+  }
+
+  /** Fast-forwards the step up to here. */
+  fastForward(): void {
+    this.details = { ...this.details, idle: [{ from: this.start.pos.at, to: this.end.pos.at }] }
+  }
+
+  /** Returns the state of a caption at the end of its step. */
+  evaluate(caption: CaptionOutline, now: StoryEvalContext): Omit<EvaluatedStoryCaption, 'values' | 'beside'> {
+    const { pos, stop } = this.end
+    const { subject } = caption.emphasis
+    if (subject !== undefined && !isClientName(subject) && this.sim.findMember(subject) === undefined)
+      throw new StoryError(caption.line, `"messages" names ${subject}, which is not a member at this step`)
+    const events = getStoryLogsView(caption.shown) === null ? [] : this.listEventsFrom(this.start.nextEvent)
+    const truncations = events.flatMap((event) => (event.kind === 'truncated' ? [abridgeEvent(event)] : []))
+    const emphasis = evaluateEmphasis(caption.emphasis, now, { from: this.start.pos.at, to: pos.at })
+    return {
+      pos,
+      highlights: [...storyStepHighlights(now, caption), ...truncations],
+      checks: this.checks,
+      sideView: evaluateSideView(caption.shown, this.sim),
+      ...(stop && { stop }),
+      ...(Object.keys(emphasis).length > 0 && { emphasis }),
+      ...this.details,
+    }
   }
 
   startNextCaption(): void {
+    this.start = this.end
+    this.searchFrom = this.start.nextEvent
     this.checks = []
-    this.conditions = []
+    this.details = {}
+  }
+
+  private listEventsFrom(id: number): readonly TraceEvent[] {
+    const { trace } = this.sim
+    return trace.since(Math.max(id, trace.firstRetainedId))
   }
 }

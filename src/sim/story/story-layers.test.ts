@@ -3,9 +3,7 @@ import { expect, test } from 'vitest'
 import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
 import { allStoryCaptions } from '../../story/story.ts'
 import { playStory } from './play-story.ts'
-
-const lab = (...lines: readonly string[]): string => ['```lab', ...lines, '```'].join('\n')
-const page = (...parts: readonly string[]): string => ['# Title', ...parts].join('\n\n')
+import { lab, page } from '../../../tests/support/story-text.ts'
 
 const STORY = page(
   lab('wait 1ms'),

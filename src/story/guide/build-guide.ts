@@ -1,5 +1,5 @@
 import type { Lang } from '../../base/lang.ts'
-import { isStoryPage, type Guide, type GuideLink, type GuidePageInfo } from './guide.ts'
+import { isStoryPage, type Guide, type GuideLink, type GuidePageInfo, findTitle } from './guide.ts'
 import { proseToText, type StoryMarkdownBlock, type StoryListItem } from '../page/page.ts'
 import { parseFrontMatter, parseStoryPage } from '../page/parse-page.ts'
 import { FAQ_PAGE, guidePageNameFromHref, isArticle, FAQ_ENTRY_PREFIX } from '../story-ref.ts'
@@ -52,7 +52,6 @@ function joinParagraphs(blocks: readonly StoryMarkdownBlock[]): string {
 
 function toPageInfo(name: string, text: string): GuidePageInfo {
   const { next = [] } = parseFrontMatter(text).head
-  const [, title = name] = /^# (.+)$/m.exec(text) ?? []
   const blocks = isStoryPage(text) ? null : blocksOf(text)
   const links = blocks === null ? null : isArticle(name) ? [] : linksIn(blocks)
   const before =
@@ -62,7 +61,7 @@ function toPageInfo(name: string, text: string): GuidePageInfo {
     ) ?? []
   return {
     name,
-    title: title.replaceAll('`', ''),
+    title: findTitle(text) ?? name,
     next,
     text,
     links,

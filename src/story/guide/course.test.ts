@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { LANGS, type Lang } from '../../base/lang.ts'
 import { isChapter, listLessons } from './guide.ts'
 import { proseToText } from '../page/page.ts'
-import { ARTICLE_PAGE, FAQ_PAGE, isArticleFigure, isFaqEntry } from '../story-ref.ts'
+import { ARTICLE_PAGE, FAQ_PAGE, isArticleFigure, isDemo, isFaqEntry } from '../story-ref.ts'
 import { readGuide } from '../../node/read-guide.ts'
 import { parseStory } from '../../sim/story/play-story.ts'
 
@@ -17,13 +17,13 @@ function outlineOf(text: string) {
 const sectionsOf = (lang: Lang) => readGuide(lang).groups.map(({ links }) => links.map(({ name }) => name))
 
 test.each(LANGS)(
-  'index.md lists every page but the article and the FAQ once, in the same sections as in English (%s)',
+  'index.md lists every page but the demos, the article and the FAQ once, in the same sections as in English (%s)',
   (lang) => {
     const { cards, groups } = readGuide(lang)
     const index = readFileSync(new URL(`../../../guide/${lang}/index.md`, import.meta.url), 'utf8')
     const listed = [...index.matchAll(/\]\((?:[\w-]+\/)*([\w-]+)\.md\)/g)].map(([, name = '']) => name)
     expect([...listed, ARTICLE_PAGE, FAQ_PAGE].sort()).toEqual(
-      [...cards.keys()].filter((name) => !isFaqEntry(name) && !isArticleFigure(name)).sort(),
+      [...cards.keys()].filter((name) => !isDemo(name) && !isFaqEntry(name) && !isArticleFigure(name)).sort(),
     )
     expect(sectionsOf(lang)).toEqual(sectionsOf('en'))
     expect(groups.filter(isChapter)).toHaveLength(6)

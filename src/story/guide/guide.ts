@@ -54,6 +54,11 @@ export function isStoryPage(text: string): boolean {
   return /^```lab\b/m.test(text)
 }
 
+/** Returns a page's title as plain text, without parsing the page. */
+export function findTitle(text: string): string | undefined {
+  return /^# (.+)$/m.exec(text)?.[1]?.replaceAll('`', '')
+}
+
 /** Returns the stories of a playlist in order, or none if it does not exist. */
 export function getPlaylistLinks(guide: Guide, list: string | undefined): readonly GuideLink[] {
   if (list === undefined) return []

@@ -1,12 +1,14 @@
-import { type Lang, LANGS, pickByLang } from '../../base/lang.ts'
+import { type Lang, LANGS, pickByLang, DEFAULT_LANG } from '../../base/lang.ts'
 import type { Result } from '../../base/result.ts'
 import { findStoryMarkdown, decodeStoryFromUrl, type StoryMarkdownSource, type Guide } from './guide.ts'
 import { findRecordingName, type RecordedSession } from '../recorded-session.ts'
 import type { StoryUrlRef } from '../story-ref.ts'
+import type { DemoListing } from './list-demos.ts'
 
 type Pages<T> = Readonly<Record<string, T>>
 
-// `tools/build/guide-chunks.ts` generates these modules. They have a language's pages by name, and the names of its stories.
+// `tools/build/guide-chunks.ts` generates these modules. They have a language's pages by name, the names of its stories,
+// and the list of its demos.
 const WHOLE_GUIDES = import.meta.glob<Pages<string>>('../../../guide/*/index.md', {
   query: '?pages',
   import: 'default',
@@ -17,6 +19,11 @@ const STORY_NAMES = import.meta.glob<readonly string[]>('../../../guide/*/index.
   eager: true,
 })
 
+const DEMO_LISTS = import.meta.glob<readonly DemoListing[]>('../../../guide/*/index.md', {
+  query: '?demos',
+  import: 'default',
+  eager: true,
+})
 /** The loaders of the features' recorded sessions, by name. */
 const SESSIONS = new Map(
   Object.entries(
@@ -47,7 +54,13 @@ export async function loadGuide(lang: Lang): Promise<Guide> {
 
 /** Returns whether a page is a story with a prebuilt file. A playlist, a FAQ entry and an unknown name need the whole guide. */
 export function isPrebuilt(name: string, lang: Lang): boolean {
-  return pickByLang(STORY_NAMES, lang).includes(name)
+  return [lang, DEFAULT_LANG].some((one) => pickByLang(STORY_NAMES, one).includes(name))
+}
+
+/** Returns the *Show me* list. A demo that is not translated has its title in the default language. */
+export function getDemoList(lang: Lang): readonly DemoListing[] {
+  const own = pickByLang(DEMO_LISTS, lang)
+  return pickByLang(DEMO_LISTS, DEFAULT_LANG).map((demo) => own.find(({ id }) => id === demo.id) ?? demo)
 }
 
 /** Loads the source of the story that a URL names. */

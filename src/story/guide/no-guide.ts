@@ -3,7 +3,12 @@ import { err } from '../../base/result.ts'
 import { decodeStoryFromUrl } from './guide.ts'
 import type * as LoadGuide from './load-guide.ts'
 
-export const { isPrebuilt, loadGuide, loadStoryMarkdown, loadRecordedSession }: typeof LoadGuide = {
+export const {
+  isPrebuilt,
+  loadGuide,
+  loadStoryMarkdown,
+  loadRecordedSession,
+}: Omit<typeof LoadGuide, 'getDemoList'> = {
   isPrebuilt: (name) => name !== '',
   loadGuide: () => Promise.reject(new Error('A figure has no guide.')),
   loadStoryMarkdown: (source) =>

@@ -1,3 +1,5 @@
+import type { Emphasis } from '../../model/frames/emphasis.ts'
+import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { ConditionSyntaxError } from '../conditions/parse-condition.ts'
 import {
   StoryError,
@@ -15,7 +17,12 @@ import {
   type ParsedStoryLine,
   type StoryLineAction,
 } from './script-line.ts'
-import { DEFAULT_STORY_SIDE_VIEW, type HighlightDirective, type StorySideViewSpec } from './side-view.ts'
+import {
+  DEFAULT_STORY_SIDE_VIEW,
+  type HighlightDirective,
+  type StorySideViewSpec,
+  getStoryInsideView,
+} from './side-view.ts'
 import type { CaptionLayers, ExerciseButton } from './story-layers.ts'
 
 /** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
@@ -31,6 +38,8 @@ export interface CaptionOutline extends CaptionLayers {
   /** The `show` line in effect, and its line number. */
   readonly shown: StorySideViewSpec & { readonly line: number }
   readonly highlights: readonly HighlightDirective[]
+  /** The `spotlight` and `messages` lines in effect. */
+  readonly emphasis: Partial<Emphasis>
   /** The last line of the preceding `lab` block, whose subject is highlighted. */
   readonly last: ParsedStoryLine | null
 }
@@ -52,10 +61,11 @@ interface StoryStepOutline {
   readonly followUps: readonly StoryBranchOutline[]
 }
 
-/** One item in a story playthrough: a script line, a caption, or a side-by-side comparison. */
+/** One item in a story playthrough: a script line, a caption, a side-by-side comparison, or the playground's past. */
 export type PlaythroughItem =
   | (ParsedStoryLine & { readonly kind: 'line' })
   | { readonly kind: 'caption'; readonly caption: number }
+  | { readonly kind: 'playground'; readonly line: number }
   | { readonly kind: 'beside'; readonly line: number; readonly lines: readonly ParsedStoryLine[] }
 
 /** One run of a story from its beginning. The items before index `from` are setup, and the rest are presented. */
@@ -66,7 +76,7 @@ export interface StoryPlaythrough {
 }
 
 export interface StoryOutline {
-  /** The seed from `set seed=12`, or null if any seed will do. */
+  /** The seed from `set seed=12` or of the playground, or null if any seed will do. */
   readonly seed: number | null
   readonly captions: readonly CaptionOutline[]
   readonly steps: readonly StoryStepOutline[]
@@ -96,6 +106,11 @@ export function scheduledExerciseActions({
   return scheduledActions
     .flatMap(({ action }) => (action.kind === 'after' ? [action] : []))
     .sort((a, b) => a.after - b.after)
+}
+
+/** Returns whether a run starts with a `lab playground` block. */
+export function isOnPlayground({ items }: StoryPlaythrough): boolean {
+  return items[0]?.kind === 'playground'
 }
 
 /** The maximum number of captions in a story. Built-in stories have at most forty. */
@@ -136,6 +151,10 @@ class Outliner {
   private readonly writes: readonly string[]
   private shown: CaptionOutline['shown'] = { ...DEFAULT_STORY_SIDE_VIEW, line: 0 }
   private layers: CaptionLayers['layers'] = null
+  private emphasis: Readonly<Record<'spotlight' | 'messages', Partial<Emphasis>>> = {
+    spotlight: {},
+    messages: {},
+  }
   private seed: number | null = null
   /** The playthrough to the latest quiz question, or to the start of the exercise. */
   private routeToQuestion: readonly PlaythroughItem[] | null = null
@@ -163,7 +182,7 @@ class Outliner {
       solvedPlaceholders,
     } = this
     this.outline = {
-      seed: this.seed,
+      seed: this.seed ?? (playthroughs.some(isOnPlayground) ? DEFAULT_RECORDING.seed : null),
       captions,
       steps,
       summary,
@@ -230,7 +249,9 @@ class Outliner {
   }
 
   private lab({ modifier, lines, line }: LabBlock, at: WalkState): void {
-    if (modifier === 'new') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'main')
+    if (modifier === 'new' || modifier === 'playground')
+      this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'main')
+    if (modifier === 'playground') at.items.push({ kind: 'playground', line })
     if (modifier === 'again') {
       if (this.routeToQuestion === null)
         throw new StoryError(line, '"again" goes back to the last question, and there is none above')
@@ -268,7 +289,12 @@ class Outliner {
       else if (action.kind === 'explain') at.explains = action.part
       else if (action.kind === 'button') this.buttons.push(action.button)
       else if (action.kind === 'light') at.highlights.push(action.highlight)
-      else {
+      else if (action.kind === 'spotlight' || action.kind === 'messages')
+        this.emphasis = { ...this.emphasis, [action.kind]: action.emphasis }
+      else if (action.kind === 'play' || action.kind === 'why') {
+        const motion = { ...action.motion, member: getStoryInsideView(this.shown)?.member }
+        at.items.push({ ...one, kind: 'line', action: { ...action, motion } })
+      } else {
         at.items.push({ ...one, kind: 'line' })
         at.last = one
       }
@@ -315,7 +341,7 @@ class Outliner {
   ): StoryBranchOutline {
     const asking = this.captions[storyStep.caption]
     if (asking !== undefined) this.parsePlaceholders(prose, line, asking.placeholders)
-    const { shown, layers, routeToQuestion } = this
+    const { shown, layers, emphasis, routeToQuestion } = this
     const hasBlock = blocks.some(({ kind }) => kind === 'lab')
     const captions = hasBlock
       ? this.walk(blocks, here, 'branch').map((one) => one.caption)
@@ -324,6 +350,7 @@ class Outliner {
       throw new StoryError(line, 'this run has no caption: write an indented paragraph after its block')
     this.shown = shown
     this.layers = layers
+    this.emphasis = emphasis
     this.routeToQuestion = routeToQuestion
     return { line, prose, isCorrect, captions }
   }
@@ -384,6 +411,7 @@ class Outliner {
       placeholders,
       shown: this.shown,
       layers: this.layers,
+      emphasis: { ...this.emphasis.spotlight, ...this.emphasis.messages },
       explains,
       highlights,
       last,

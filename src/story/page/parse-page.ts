@@ -19,7 +19,7 @@ import { detectLang } from '../../base/lang.ts'
 export const MAX_PAGE_LENGTH = 200_000
 /** Matches a line that is nested too deeply in lists or quotes. Built-in pages nest two levels deep. */
 const TOO_DEEP = /^[ \t>*+\-\d.)]{80}/
-const FRONT_MATTER_KEYS = ['next', 'recording', 'by', 'variant'] as const
+const FRONT_MATTER_KEYS = ['next', 'recording', 'by', 'variant', 'still', 'order', 'icon'] as const
 type FrontMatter = Readonly<Partial<Record<(typeof FRONT_MATTER_KEYS)[number], readonly string[]>>>
 
 /** Parses a story's Markdown into blocks. It does not validate or play the script lines. */

@@ -1,3 +1,4 @@
+import type { Emphasis } from '../../model/frames/emphasis.ts'
 import { parseDurationToMicros, type SimMicros } from '../../model/position.ts'
 import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
 import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../script/lab-script.ts'
@@ -7,6 +8,7 @@ import {
   ConditionSyntaxError,
   type StoryCondition,
 } from '../conditions/parse-condition.ts'
+import { type NamedMotion, parseMotion } from './motion.ts'
 import { StoryError, type LabBlockLine } from './page.ts'
 import { parseRecordedInputLine, type RecordedInputLine } from '../recorded-line.ts'
 import {
@@ -16,6 +18,7 @@ import {
   type HighlightDirective,
   type StorySideViewSpec,
 } from './side-view.ts'
+import { parseSpotlight, parseMessageFilter } from './story-emphasis.ts'
 import {
   parseAnnotatedPart,
   parseLayers,
@@ -38,6 +41,15 @@ export type StoryLineAction =
   | { readonly kind: 'light'; readonly highlight: HighlightDirective }
   | { readonly kind: 'layers'; readonly layers: CaptionLayers['layers'] }
   | { readonly kind: 'explain'; readonly part: CaptionLayers['explains'] }
+  | { readonly kind: 'spotlight' | 'messages'; readonly emphasis: Partial<Emphasis> }
+  /** Advances to just before the next motion of a kind, or through it. */
+  | { readonly kind: 'play'; readonly motion: NamedMotion; readonly isThrough: boolean }
+  /** Offers the why-card of the latest such motion. */
+  | { readonly kind: 'why'; readonly motion: NamedMotion }
+  /** Speeds up the part of the step that precedes this line. */
+  | { readonly kind: 'fast-forward' }
+  /** Sends a burst of sample writes. `bytes` is the size of their values, or null for words. */
+  | { readonly kind: 'write'; readonly count: number; readonly bytes: number | null }
   | { readonly kind: 'button'; readonly button: ExerciseButton }
   /** Lets the user change a setting in an exercise. */
   | { readonly kind: 'free'; readonly setting: string }
@@ -111,6 +123,12 @@ function actionOf(text: string, line: number): StoryLineAction {
   }
   if (verb === 'layers') return { kind: verb, layers: parseLayers(words, line) }
   if (verb === 'explain') return { kind: verb, part: parseAnnotatedPart(rest, line) }
+  if (verb === 'spotlight') return { kind: verb, emphasis: parseSpotlight(words, line) }
+  if (verb === 'messages') return { kind: verb, emphasis: parseMessageFilter(words, line) }
+  if (verb === 'why') return { kind: verb, motion: parseMotion(words, false, line) }
+  if (verb === 'play') return parsePlay(words, line)
+  if (verb === 'write') return parseWrite(rest, line)
+  if (text === 'fast-forward') return { kind: text }
   if (verb === 'button') {
     const button = parseExerciseButton(text.slice(verb.length).trim(), line)
     // A mistake in its line is reported now, and not when a reader presses it.
@@ -124,6 +142,23 @@ function actionOf(text: string, line: number): StoryLineAction {
     return { kind: 'after', after: after.value, line: labLine(later, line) }
   }
   return { kind: 'lab', line: labLine(text, line) }
+}
+
+function parsePlay([how, ...words]: readonly string[], line: number): StoryLineAction {
+  if (how !== 'until' && how !== 'through')
+    throw new StoryError(line, 'usage: play until vote, or play through vote')
+  const isThrough = how === 'through'
+  return { kind: 'play', motion: parseMotion(words, isThrough, line), isThrough }
+}
+
+function parseWrite(text: string, line: number): StoryLineAction {
+  const [, count, bytes] = /^([1-9]\d?)(?: of ([1-9]\d{0,3}) bytes)?$/.exec(text) ?? []
+  if (count === undefined)
+    throw new StoryError(
+      line,
+      'usage: write 10, or write 2 of 500 bytes, with at most 99 writes of 9999 bytes',
+    )
+  return { kind: 'write', count: Number(count), bytes: bytes === undefined ? null : Number(bytes) }
 }
 
 function labLine(text: string, line: number): LabScriptLine {

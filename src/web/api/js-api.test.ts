@@ -125,9 +125,9 @@ test('lessonStep fires for newly entered steps, not for the step that was open o
   await page.load({ lesson: 'why-a-majority' })
   const steps = vi.fn()
   page.on('lessonStep', steps)
-  session?.sendToStory({ type: 'BACK' })
+  session?.sendToPlayer({ type: 'BACK' })
   expect(steps).not.toHaveBeenCalled()
-  session?.sendToStory({ type: 'NEXT' })
+  session?.sendToPlayer({ type: 'NEXT' })
   await until(() => steps.mock.calls.length > 0)
   expect(steps).toHaveBeenCalledExactlyOnceWith({
     event: 'lessonStep',

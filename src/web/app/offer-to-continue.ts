@@ -18,8 +18,8 @@ export async function offerToContinue(session: Session): Promise<void> {
   const next = lessons[lessons.findLastIndex((lesson) => seen.includes(storyKey(lesson))) + 1]
   const continues = last ?? (next === undefined ? null : { source: next, step: 0 })
   const card = continues === null ? undefined : guide.cards.get(storyRefToPageName(continues.source))
-  const { route, run, view, notice } = session.store.getState()
-  const hasMovedOn = route !== before.route || run.lastAction !== before.run.lastAction || view.demo !== null
+  const { route, run, notice } = session.store.getState()
+  const hasMovedOn = route !== before.route || run.lastAction !== before.run.lastAction
   if (continues === null || card === undefined || hasMovedOn || notice !== null) return
   const lesson = getLessonNumber(guide, card.name)
   const text = getTranslator(lang)('guide.welcomeBack', {

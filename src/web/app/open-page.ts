@@ -3,8 +3,8 @@ import { servePostMessageApi } from '../api/post-message.ts'
 import { createSession } from '../session/create-session.ts'
 import { createCommandMethods, withSender } from '../session/commands/command-methods.ts'
 import type { Dispatch } from '../session/commands/command.ts'
-import { selectDemo } from '../session/steps/step-machine.ts'
 import { isRunPrivate } from '../session/store/app-state.ts'
+import { selectDemoId, isAtLastCaption } from '../session/story/story-state.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE } from '../session/url/session-link.ts'
 import type { Session } from '../session/session.ts'
 import { hasStartedCourse } from '../session/store/progress.ts'
@@ -22,7 +22,7 @@ import { listFeatures, type WebFeature } from '../session/pages/features.ts'
 import { getPage, routeToStoryPage } from '../session/pages/pages.ts'
 import type { Route } from '../session/pages/route.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/url/format-url.ts'
-import { trackProgress, syncStageLayersToStory, syncTempoToStory } from '../session/story/story-sync.ts'
+import { trackProgress, syncTempoToStory } from '../session/story/story-sync.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 
 const boot = globalThis.etcdscopeBoot
@@ -55,7 +55,6 @@ export function createSessionFromUrl(createElementCalls?: (session: Session) => 
   const api = installPublicApi(withSender(session, 'host'), window, () => drawn(session))
   if (boot !== undefined) boot.retry = () => retryLoading(session)
   trackProgress(session)
-  syncStageLayersToStory(session)
   syncTempoToStory(session)
   if (location.hash.length < 2 && hasStartedCourse())
     import('./offer-to-continue.ts')
@@ -104,14 +103,16 @@ async function startSimulationWorker(): Promise<Worker> {
  */
 function retryLoading(session: Session): void {
   const state = session.store.getState()
-  if (isRunPrivate(state)) open(location.href, '_blank', 'noopener')
+  if (isRunPrivate(state.parkedRun ?? state)) open(location.href, '_blank', 'noopener')
   else if (state.view.embed !== null && state.run.userActions.length > 0)
     open(session.link(), '_blank', 'noopener')
   else location.reload()
 }
 
 /** Reads the caption and the picture from the page. */
-function drawn({ player, store }: Session): DrawnFrame {
+function drawn({ story, store }: Session): DrawnFrame {
+  const now = story.getSnapshot()
+  const id = selectDemoId(now)
   const { moment } = store.getState()
   const caption = document.querySelector('[data-narration]')?.textContent?.trim() ?? ''
   return {
@@ -119,7 +120,7 @@ function drawn({ player, store }: Session): DrawnFrame {
     stage: captureStageBox(),
     marks: captureDrawnItems(),
     status: moment && summarizeCluster(moment.world).status,
-    demo: selectDemo(player.getSnapshot()),
+    demo: id === null || !now.context.hasAppeared ? null : { id, held: isAtLastCaption(now) },
   }
 }
 

@@ -4,11 +4,10 @@ import { parseHashParams } from '../../base/hash-params.ts'
 import { START_POS } from '../../model/position.ts'
 import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { createHealthyTestWorld } from '../../../tests/support/worlds.ts'
-import { storyMachine } from '../session/story/story-machine.ts'
-import { CLOSED_STORY_CONTEXT } from '../session/story/story-state.ts'
 import type { UiViewState } from '../session/store/app-state.ts'
 import { createInitialAppState } from '../session/store/initial-state.ts'
 import { screenStateToUrlHash, urlHashToDestination } from './page-url.ts'
+import { CLOSED_STORY } from '../../../tests/support/closed-story.ts'
 
 beforeEach(() => {
   vi.stubGlobal('matchMedia', () => ({ matches: false }))
@@ -58,8 +57,6 @@ test.each([
   expect(urlHashToDestination(hash).errors).toHaveLength(count)
 })
 
-const CLOSED_STORY = storyMachine.resolveState({ value: 'closed', context: CLOSED_STORY_CONTEXT })
-
 /** Opens a URL, changes the view, and returns the keys that the page writes back, without the version. */
 function rewrite(
   hash: string,
@@ -82,6 +79,7 @@ test.each([
   '',
   'tour=1',
   'page=learn&lang=en',
+  'demo=election',
   'lesson=votes&step=3&present=1',
   't=12.480s&panel=disk&speed=0.5&play=0&theme=dark',
   't=12.480s&view=wal&select=member:n2',
@@ -97,9 +95,8 @@ test('the URL follows a changed theme, closed Details and a pause', () => {
 })
 
 test('a story that the user has acted in keeps its step beside the changed run', () => {
-  const context = { ...CLOSED_STORY_CONTEXT, story: playBuiltInStory('lesson-votes'), step: 2 }
-  const diverged = storyMachine.resolveState({ value: 'diverged', context })
-  expect(rewrite('lesson=votes&seed=7', {}, false, diverged)).toMatchObject({
+  const context = { ...CLOSED_STORY.context, story: playBuiltInStory('lesson-votes'), step: 2 }
+  expect(rewrite('lesson=votes&seed=7', {}, false, { phase: 'diverged', context })).toMatchObject({
     step: '3',
     r: expect.any(String) as unknown,
   })

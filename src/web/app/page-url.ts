@@ -2,6 +2,7 @@ import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
 import { isCloseUp } from '../../model/frames/storage.ts'
 import { comparePos } from '../../model/position.ts'
 import { FULL_DETAIL_LEVEL } from '../../model/frames/layers.ts'
+import { isStoryRecorded, type StoryState, isAttemptingTask } from '../session/story/story-state.ts'
 import {
   invalidUrlValue,
   resolveRunFromUrlHash,
@@ -9,7 +10,6 @@ import {
   viewStateFromUrlHash,
 } from '../session/url/parse-url.ts'
 import { loadViewPreferences, startsTour } from '../session/preferences.ts'
-import { isStoryRecorded, type StoryMachineState } from '../session/story/story-machine.ts'
 import { type AppState, type UiViewState, DEFAULT_PANEL, isRunPrivate } from '../session/store/app-state.ts'
 import {
   EMPTY_URL_HASH_PARAMS,
@@ -19,7 +19,7 @@ import {
   runToUrlFields,
 } from '../session/url/format-url.ts'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
-import { getPage, parseRoute } from '../session/pages/pages.ts'
+import { getPage, parseRoute, isDemoRoute } from '../session/pages/pages.ts'
 import type { UrlDestination } from '../session/url/url-destination.ts'
 
 /** The number of errors that one notice has room for. */
@@ -79,7 +79,7 @@ function insideFromUrl(isInside: boolean, { selection }: UrlHashParams) {
 /** The state that the URL has to reproduce. */
 export interface UrlScreenState {
   readonly state: AppState
-  readonly story: StoryMachineState
+  readonly story: StoryState
   readonly isInTour: boolean
   readonly isPlaying: boolean
 }
@@ -103,7 +103,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
     present: view.present,
     allow: opened.allow,
   }
-  if (spec.run !== 'user') {
+  if (spec.run !== 'user' || isDemoRoute(route)) {
     const keys = spec.run === 'story' ? storyRunKeys(screen) : {}
     const params = parseHashParams(formatUrlHash({ ...url, ...keys }))
     // A short story link reads better without the version.
@@ -113,11 +113,6 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   // Until the reader acts, a reload starts the tour over. On a first visit, an empty URL does that too.
   if (screen.isInTour && run.userActions.length === 0)
     return formatUrlHash(url) === 'v=1' && !opened.tour ? '' : formatUrlHash({ ...url, tour: true })
-  // A reload plays a linked demo again, instead of resuming its run without the captions.
-  if (opened.demo !== null && view.demo === opened.demo && run.userActions.length <= 1) {
-    const { lang, theme, motion } = url
-    return formatUrlHash({ ...opened, lang, theme, motion })
-  }
   const hasPanelKey = spec.opensTaskPanel ? view.panel !== 'task' : view.isDetailsOpen
   const panel = hasPanelKey ? view.panel : null
   if (run.recording === null || isRunPrivate(screen.state)) return formatUrlHash({ ...url, panel })
@@ -142,8 +137,8 @@ function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const shown = { panel, option, selection: view.selection }
   if (isStoryRecorded(screen.story)) return shown
   const changed = { recording: run.recording, ...playheadKeys(screen), panel }
-  if (screen.story.matches('diverged')) return { ...changed, option, step: step + 1 }
-  if (story.task === null || !screen.story.hasTag('attempting')) return shown
+  if (screen.story.phase === 'diverged') return { ...changed, option, step: step + 1 }
+  if (story.task === null || !isAttemptingTask(screen.story)) return shown
   const hasWaited = !screen.isPlaying && comparePos(moment.pos, story.task.begins) !== 0
   const isAttempt = resumes || hasWaited || run.userActions.length > 0 || Object.keys(settings).length > 0
   return isAttempt ? { ...changed, step: null } : shown

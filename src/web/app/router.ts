@@ -125,15 +125,15 @@ export function undoStackFromHistoryState(): readonly UndoPoint[] {
 /** Returns the values that `screenStateToUrlHash` depends on. The playhead counts only while it rests. */
 function urlInputs({ state, story, isInTour, isPlaying }: UrlScreenState): readonly unknown[] {
   const { route, view, run, playback, moment }: AppState = state
-  const isResting = !isPlaying && (route.page !== 'story' || !story.matches('playing'))
+  const isResting = !isPlaying && story.phase !== 'playing'
   return [
     view.lang,
     view.theme,
     view.motion,
     view.isDetailsOpen,
     JSON.stringify(viewToUrlFields(view)),
-    ...[route, view.panel, view.showsSideView, view.present, isInTour, view.demo, isRunPrivate(state)],
-    ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
+    ...[route, view.panel, view.showsSideView, view.present, isInTour, isRunPrivate(state)],
+    ...[run.recording, playback.speed, isPlaying, story.phase, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
   ]
 }

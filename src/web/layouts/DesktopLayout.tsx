@@ -1,7 +1,7 @@
 import { type CSSProperties, use } from 'react'
 
+import { isStoryNarrating } from '../session/story/story-state.ts'
 import { useT } from '../ui/kit/use-t.ts'
-import { isStoryNarrating } from '../session/story/story-machine.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
 import { SHORT_SCREEN_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 import { useMediaQuery, useViewport } from '../ui/kit/use-media.ts'

@@ -1,11 +1,15 @@
 import { useStore } from 'zustand'
 
-import { useApp, useSession, useStepSelector, useStorySelector } from '../session/session-context.tsx'
-import { isFigureTask, isStoryNarrating, selectSideBySideRun } from '../session/story/story-machine.ts'
-import { getStoryMode } from '../session/story/story-state.ts'
+import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import {
+  getStoryMode,
+  isFigureTask,
+  isStoryNarrating,
+  selectSideBySideRun,
+} from '../session/story/story-state.ts'
 import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
 import { EmbedBar } from '../ui/embed/EmbedBar.tsx'
-import { EmbedDemoCaption, EmbedStoryCaption } from '../ui/embed/EmbedCaption.tsx'
+import { EmbedStoryCaption } from '../ui/embed/EmbedCaption.tsx'
 import { WhyCard } from '../ui/explain/WhyCard.tsx'
 import { NARROW_MEDIA_QUERY, WIDE_EMBED_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 import kit from '../ui/kit/controls.module.css'
@@ -100,13 +104,9 @@ export function EmbedScreen() {
   )
 }
 
-/** Shows the caption of the demo or the story, an exercise's task, or else the live narration. */
+/** Shows the caption of the story, an exercise's task, or else the live narration. */
 function Caption() {
-  const { embed } = useSession()
   const story = useStorySelector((now) => now)
-  const isInDemo = useStepSelector(({ context }) => context.sequence?.kind === 'demo')
-  // A demo that starts over is gone for a moment.
-  const isScripted = useStore(embed.status, ({ stepCount }) => stepCount > 0)
   // Live narration uses terms that the introductory exercises have not taught yet.
   const isSimple = useIsSimpleLayout()
   const liveNarration = (
@@ -128,15 +128,5 @@ function Caption() {
         <Notices>{!isSimple && liveNarration}</Notices>
       </ExerciseStrip>
     )
-  return (
-    <Notices>
-      {isStoryNarrating(story) ? (
-        <EmbedStoryCaption />
-      ) : isInDemo || isScripted ? (
-        <EmbedDemoCaption />
-      ) : (
-        liveNarration
-      )}
-    </Notices>
-  )
+  return <Notices>{isStoryNarrating(story) ? <EmbedStoryCaption /> : liveNarration}</Notices>
 }

@@ -2,9 +2,9 @@ import { useLayoutEffect, useRef } from 'react'
 
 import { START_POS } from '../../model/position.ts'
 import { KEYMAP } from '../session/keymap.ts'
-import { isAwaitingQuizAnswer } from '../session/story/story-machine.ts'
 import { useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
+import { isAwaitingQuizAnswer, isAttemptingTask, selectDemoId } from '../session/story/story-state.ts'
 import { requestConsoleFocus } from '../ui/kit/focus.ts'
 import { setPresentationMode } from '../ui/shared/session-actions.ts'
 import { useShortcuts, type ShortcutActions } from '../ui/shared/use-shortcuts.ts'
@@ -20,7 +20,6 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     if (session.store.getState().view.embed !== null) return getEmbedActions(session, isSpaceFree)
     return {
       ...getStoryActions(session, isSpaceFree),
-      ...getDemoActions(session),
       ...getPageActions(session, onHelp),
       ...getSeekActions(session),
       togglePlayback: isSpaceFree && (() => session.toggle()),
@@ -47,7 +46,7 @@ function getEmbedActions(session: Session, isSpaceFree: boolean): Actions {
 function getQuizAction(session: Session): NonNullable<Actions['answerQuiz']> {
   return (
     isAwaitingQuizAnswer(session.story.getSnapshot()) &&
-    ((digit) => session.sendToStory({ type: 'ANSWER', answer: Number(digit) - 1 }))
+    ((digit) => session.sendToPlayer({ type: 'CHOOSE', choice: Number(digit) - 1 }))
   )
 }
 
@@ -62,24 +61,17 @@ function toggleGuidance(session: Session): void {
 function getStoryActions(session: Session, isSpaceFree: boolean): Actions {
   const now = session.story.getSnapshot()
   const { selection } = session.store.getState().view
-  if (now.matches('closed') || now.matches('loading') || now.hasTag('attempting')) return {}
+  if (now.phase === 'closed' || now.phase === 'loading' || isAttemptingTask(now)) return {}
   // Only a presentation remote returns to the story. Escape does not close it, because the user's changes would be lost.
-  if (now.matches('diverged')) return { storyNext: (key) => key === 'PageDown' && press('ArrowRight') }
+  if (now.phase === 'diverged') return { storyNext: (key) => key === 'PageDown' && press('ArrowRight') }
+  // A demo plays by itself, so Space pauses it. Its Close button passes the focus on.
+  const isInDemo = selectDemoId(now) !== null
   return {
     storyBack: () => press('ArrowLeft'),
-    storyNext: (key) => (key !== 'Space' || isSpaceFree) && press('ArrowRight'),
+    storyNext: (key) => (key !== 'Space' || (isSpaceFree && !isInDemo)) && press('ArrowRight'),
     answerQuiz: getQuizAction(session),
-    closeStory: () => (selection !== null ? session.select(null) : session.closeStory()),
-  }
-}
-
-function getDemoActions({ player }: Session): Actions {
-  const kind = player.getSnapshot().context.sequence?.kind
-  if (kind !== 'demo') return {}
-  return {
-    demoBack: () => press('ArrowLeft'),
-    demoNext: () => press('ArrowRight'),
-    endDemo: () => press('Escape'),
+    closeStory: () =>
+      selection !== null ? session.select(null) : isInDemo ? press('Escape') : session.closeStory(),
   }
 }
 

@@ -1,5 +1,5 @@
-import { getStoryMode } from '../session/story/story-state.ts'
-import { useApp, useStorySelector } from '../session/session-context.tsx'
+import { useStorySelector, useDetailLevel } from '../session/session-context.tsx'
+import { selectDemoId } from '../session/story/story-state.ts'
 
 /** Returns whether the open story leaves out layers at any step, and so supports the simplified layout. */
 export function useSupportsSimpleLayout(): boolean {
@@ -10,6 +10,6 @@ export function useSupportsSimpleLayout(): boolean {
 
 /** Returns whether the simplified layout (stage, caption and step navigation only) is active. */
 export function useIsSimpleLayout(): boolean {
-  const isStoryOpen = useStorySelector(({ context }) => getStoryMode(context) !== null)
-  return useApp(({ view }) => view.detail.arrangement !== undefined) && isStoryOpen
+  const isStoryOpen = useStorySelector((now) => now.phase !== 'closed' && selectDemoId(now) === null)
+  return useDetailLevel().arrangement !== undefined && isStoryOpen
 }

@@ -11,6 +11,7 @@ import { uiModesMachine } from './modes/modes.ts'
 import { NoticePublisher } from './notice-publisher.ts'
 import { createStepPlayer } from './steps/step-player.ts'
 import { WorkerRunManager } from './run/run-manager.ts'
+import type { StoryActor } from './story/story-state.ts'
 import { formatSessionLink } from './url/session-link.ts'
 import type { Session } from './session.ts'
 import { createStoryActor } from './story/story-actor.ts'
@@ -18,7 +19,6 @@ import { createTourMethods, type TourState } from './tour.ts'
 import { createPlayheadMethods } from './methods/playhead-methods.ts'
 import { createViewHandlers, createViewStateMethods } from './methods/view-methods.ts'
 import { createPageNavigator } from './pages/navigation.ts'
-import type { StoryActor } from './story/story-machine.ts'
 import { syncOpenedMember } from './run/open-member.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import { createLiveRunControls } from './run/live-run.ts'
@@ -101,11 +101,14 @@ export function createSession(options: SessionOptions): Session {
     sendToPlayer: ({ event }) => player.send(event),
     followWrite: ({ request }) => followWrite(parts, request),
     openUrl: (fields) =>
-      applyUrl({ ...parts, tour: tourMethods.tour, navigate: navigation.navigateToUrl }, fields),
+      applyUrl(
+        { ...parts, tour: tourMethods.tour, navigate: navigation.navigateToUrl, unpark: navigation.unpark },
+        fields,
+      ),
   }
   const updateLoading = (): void => {
     const wasLoading = isLoading
-    isLoading = store.getState().status.kind === 'loading' || story.getSnapshot().value === 'loading'
+    isLoading = store.getState().status.kind === 'loading' || story.getSnapshot().phase === 'loading'
     if (isLoading !== wasLoading) commands.wake()
   }
   store.subscribe(updateLoading)

@@ -1,7 +1,7 @@
 import type { Name } from '../../model/name.ts'
 import { comparePos } from '../../model/position.ts'
-import { isClusterHiddenByQuiz, isStoryLoading } from './story/story-machine.ts'
 import type { Session } from './session.ts'
+import { isClusterHiddenByQuiz, isStoryLoading } from './story/story-state.ts'
 
 export interface ElectionWinner {
   readonly name: Name

@@ -7,7 +7,7 @@ import type { Catalog } from '../../i18n/catalog.ts'
  *
  * The focused widget, such as a slider, gets a key after the `OVERRIDING_SCOPES` and before all others.
  */
-const KEY_SCOPES = ['presentation', 'write', 'story', 'demo', 'stage', 'why-card', 'page'] as const
+const KEY_SCOPES = ['presentation', 'write', 'story', 'stage', 'why-card', 'page'] as const
 export type KeyScope = (typeof KEY_SCOPES)[number]
 
 /** The scopes that get a key before the focused widget does. A presentation remote must work wherever the focus is. */
@@ -84,10 +84,6 @@ export const KEYMAP = {
   storyNext: { keys: ['ArrowRight', 'PageDown', 'Space'], scope: 'story' },
   answerQuiz: { keys: DIGITS, scope: 'story' },
   closeStory: { keys: ['Escape'], scope: 'story' },
-
-  demoBack: { keys: ['ArrowLeft', 'PageUp'], scope: 'demo' },
-  demoNext: { keys: ['ArrowRight', 'PageDown'], scope: 'demo' },
-  endDemo: { keys: ['Escape'], scope: 'demo' },
 
   closeWhyCard: { keys: ['Escape'], scope: 'why-card', worksInTextFields: true },
 } as const satisfies Keymap

@@ -4,17 +4,18 @@ import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
 import { useShallow } from 'zustand/react/shallow'
 
+import type { StageDetailLevel } from '../../model/frames/layers.ts'
 import type { World } from '../../model/frames/world.ts'
 import type { AppState, UiViewState } from './store/app-state.ts'
 import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './store/stable-world.ts'
 import { selectPlaybackMode, type UiModesSnapshot } from './modes/modes.ts'
 import type { StepMachineState } from './steps/step-machine.ts'
 import type { Session } from './session.ts'
-import { isStoryRecorded, type StoryMachineState } from './story/story-machine.ts'
 import { listPendingCommands } from './commands/command-machine.ts'
 import { isViewSwitch, type Command } from './commands/command.ts'
 import { DEFAULT_MEMBER } from './inside-member.ts'
 import { isCloseUp } from '../../model/frames/storage.ts'
+import { isStoryRecorded, type StoryState, getDetailLevel } from './story/story-state.ts'
 
 const SessionContext = createContext<Session | null>(null)
 
@@ -59,14 +60,20 @@ export function useUiModeSelector<T>(selector: (snapshot: UiModesSnapshot) => T)
   return useSelector(useSession().modes, selector)
 }
 
-/** Subscribes to a value of the story machine, which tracks the open scene or lesson. */
-export function useStorySelector<T>(selector: (snapshot: StoryMachineState) => T): T {
+/** Subscribes to a value of the open story's state. */
+export function useStorySelector<T>(selector: (snapshot: StoryState) => T): T {
   return useSelector(useSession().story, selector)
 }
 
-/** Subscribes to a value of the step machine, which plays demos and the steps of stories. */
+/** Subscribes to a value of the step machine. */
 export function useStepSelector<T>(selector: (snapshot: StepMachineState) => T): T {
   return useSelector(useSession().player, selector)
+}
+
+/** Returns the layers that the stage draws. The result keeps its identity until they change. */
+export function useDetailLevel(): StageDetailLevel {
+  const view = useApp(({ view: { detail, simplifiesLessons } }) => ({ detail, simplifiesLessons }))
+  return useSelector(useSession().story, (now) => getDetailLevel(now, view), shallow)
 }
 
 /** Subscribes to a value of the commands that have been given and have not finished, so that a control can show a press at once. */

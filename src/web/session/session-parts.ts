@@ -9,9 +9,9 @@ import type { NoticePublisher } from './notice-publisher.ts'
 import type { FramePlayer } from './run/frame-player.ts'
 import type { WorkerRunManager } from './run/run-manager.ts'
 import type { WorkerClient } from './run/worker-client.ts'
-import type { StepActor } from './steps/step-machine.ts'
+import type { StepPlayer } from './steps/step-machine.ts'
 import type { AppState } from './store/app-state.ts'
-import type { StoryActor } from './story/story-machine.ts'
+import type { StoryActor } from './story/story-state.ts'
 
 /** The internals of a session. Only command handlers and follow-ups may use them to move the playhead or change the run. */
 export interface SessionParts {
@@ -22,7 +22,7 @@ export interface SessionParts {
   readonly run: WorkerRunManager
   readonly frames: FramePlayer
   readonly notices: NoticePublisher
-  readonly player: StepActor
+  readonly player: StepPlayer
   readonly story: StoryActor
 }
 

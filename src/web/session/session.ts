@@ -3,11 +3,11 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/errors/user-error.ts'
+import type { StepPlayer } from './steps/step-machine.ts'
 import type { AppState, Notice } from './store/app-state.ts'
 import type { UiModesActor } from './modes/modes.ts'
-import type { StepActor } from './steps/step-machine.ts'
-import type { StoryActor } from './story/story-machine.ts'
 import type { PlayheadMethods } from './methods/playhead-methods.ts'
+import type { StoryActor } from './story/story-state.ts'
 import type { TourMethods } from './tour.ts'
 import type { ViewStateMethods } from './methods/view-methods.ts'
 import type { LiveRunControls } from './run/live-run.ts'
@@ -29,12 +29,12 @@ export interface Session
   /** The modes state machine. Components read it with `useUiModeSelector`. */
   readonly modes: UiModesActor
   /**
-   * The story state machine: the open scene, lesson or exercise and the user's position in it. Components read it with
+   * The open scene, lesson, demo or exercise and the user's position in it. Components read it with
    * `useStorySelector`.
    */
   readonly story: StoryActor
   /** The state machine that plays steps. Components read it with `useStepSelector`. */
-  readonly player: StepActor
+  readonly player: StepPlayer
   /** The player behind an embed's control bar. For use only if `view.embed` is set. */
   readonly embed: EmbedPlayer
   /** Whether the page shows a live run (see `LiveRunSource`). It never changes. */

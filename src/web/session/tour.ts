@@ -9,6 +9,7 @@ import { isRemovedMember } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { Name } from '../../model/name.ts'
+import { isDemoRoute } from './pages/pages.ts'
 import { setTourCompleted } from './preferences.ts'
 import type { AppState } from './store/app-state.ts'
 import { hasSameSetup, DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
@@ -49,7 +50,10 @@ export function createTourMethods(
     setTourCompleted(true)
     tour.setState({ isActive: false })
   }
-  store.subscribe(({ route, view }) => (route.page !== 'playground' || view.demo !== null) && endTour())
+  store.subscribe(
+    ({ route }, before) =>
+      route !== before.route && (route.page !== 'playground' || isDemoRoute(route)) && endTour(),
+  )
   return {
     tour,
     endTour,
@@ -59,6 +63,7 @@ export function createTourMethods(
         !tour.getState().isActive &&
         !isLive &&
         route.page === 'playground' &&
+        !isDemoRoute(route) &&
         view.embed === null &&
         !view.present &&
         run.recording !== null &&

@@ -3,13 +3,7 @@ import { expect, test } from 'vitest'
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import type { Input } from '../../model/input/input.ts'
 import { isMembershipTask, toTasks } from './backlog.ts'
-import {
-  truncateRecording,
-  UndoHistory,
-  findDemoAt,
-  listBegunActions,
-  listUnfinishedTasks,
-} from './undo-history.ts'
+import { truncateRecording, UndoHistory, listBegunActions, listUnfinishedTasks } from './undo-history.ts'
 
 const pos = (at: number) => ({ at, seq: 0 })
 const recordingOf = (...inputs: readonly (readonly [number, Input])[]) =>
@@ -43,18 +37,16 @@ test('truncating drops a typed line together with its input', () => {
 })
 
 test.each([
-  { at: 10, isDemo: false, owed: [], interrupts: false },
-  { at: 15, isDemo: false, owed: [ADD, START], interrupts: false },
-  { at: 15, isDemo: true, owed: [], interrupts: true },
-  { at: 30, isDemo: true, owed: [START], interrupts: true },
-  { at: 31, isDemo: true, owed: [], interrupts: false },
-])('an action at $at keeps the rest of a membership change that has begun (demo: $isDemo)', (row) => {
+  { at: 10, owed: [] },
+  { at: 15, owed: [ADD, START] },
+  { at: 30, owed: [START] },
+  { at: 31, owed: [] },
+])('an action at $at keeps the rest of a membership change that has begun', (row) => {
   const recording = recordingOf([10, CRASH], [20, ADD], [25, CRASH], [30, START])
   const tasks = toTasks(recording.inputs).filter(isMembershipTask)
-  const undoPoints = [{ tasks, inputs: 0, typed: 0, pos: pos(10), ...(row.isDemo && { demoEnd: pos(40) }) }]
+  const undoPoints = [{ tasks, inputs: 0, typed: 0, pos: pos(10) }]
   const begun = listBegunActions({ recording, undoPoints, reach: 0 }, pos(row.at))
   expect(listUnfinishedTasks(recording, begun, pos(row.at))).toMatchObject(
     row.owed.map((input) => ({ input })),
   )
-  expect(findDemoAt(recording, undoPoints, pos(row.at)) !== undefined).toBe(row.interrupts)
 })

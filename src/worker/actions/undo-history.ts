@@ -1,11 +1,7 @@
 import type { ActionTask, UndoPoint } from '../../model/protocol/messages.ts'
 import type { Input } from '../../model/input/input.ts'
-import { comparePos, type Pos, type SimMicros, START_POS } from '../../model/position.ts'
-import {
-  findRecordingDivergence,
-  type Recording,
-  type RecordedInput,
-} from '../../model/recording/recording.ts'
+import { comparePos, type Pos, type SimMicros } from '../../model/position.ts'
+import { findRecordingDivergence, type Recording } from '../../model/recording/recording.ts'
 
 interface UndoneAction {
   readonly recording: Recording
@@ -54,24 +50,23 @@ export class UndoHistory {
     return this.undone.at(-1)?.input ?? null
   }
 
-  /** Whether the last action displaced later actions of the user's, not counting the demo whose what-if it is. */
+  /** Whether the last action displaced later actions of the user's. */
   get hasLeftBranch(): boolean {
     const act = this.undoPoints.at(-1)
     const before = act && this.displaced.get(act)
-    const isWhatIf = (old: UndoPoint): boolean => old.demoEnd !== undefined && old.inputs === act?.inputs
     const isLater = (old: UndoPoint): boolean => act !== undefined && comparePos(old.pos, act.pos) > 0
-    return before?.undoPoints.some((old) => isLater(old) && !isWhatIf(old)) === true
+    return before?.undoPoints.some(isLater) === true
   }
 
   /**
    * Records a user action at `pos`, where the recording is `prefix`. Drops the actions that had not begun at `givenAt`,
-   * which is earlier if the action first had to end a demo or let other actions finish.
+   * which is earlier if the action first had to let other actions finish.
    */
   recordAction(
     prefix: Recording,
     pos: Pos,
     before: RunBeforeAction,
-    details: Pick<UndoPoint, 'demoEnd' | 'tasks'> = {},
+    details: Pick<UndoPoint, 'tasks'> = {},
     givenAt: Pos = pos,
   ): void {
     const act = { ...actAt(prefix, pos), ...details }
@@ -80,8 +75,6 @@ export class UndoHistory {
     if (kept.length < before.undoPoints.length || findRecordingDivergence(prefix, before.recording) !== null)
       this.displaced.set(act, before)
     this.undone = []
-    const isPast = pastChecker(before.recording, givenAt)
-    this.updateTasks((point) => (point === act || keepsTasks(point, isPast) ? null : []))
   }
 
   /** Stores the positions that tasks have in a new recording. */
@@ -122,7 +115,7 @@ export class UndoHistory {
     if (act === undefined) return null
     const first = findFirstInput(recording, act)
     const before = this.displaced.get(act)
-    // An interrupted demo's faults were removed just before the action.
+    // The action may have let earlier ones finish first, which moves their inputs.
     const fork = before && findRecordingDivergence(recording, before.recording)
     const pos = fork != null && comparePos(fork, act.pos) < 0 ? fork : act.pos
     this.undone.push({ recording, undoPoints: this.undoPoints, fork: pos, pos: act.pos, input: first, reach })
@@ -181,7 +174,7 @@ function sliceRecording(recording: Recording, inputs: number, lines: number): Re
 
 /** Returns an action's own first input, which may follow inputs of earlier actions if it has waited its turn. */
 function findFirstInput({ inputs }: Recording, act: UndoPoint): Input | null {
-  const task = act.demoEnd === undefined ? act.tasks?.[0] : undefined
+  const task = act.tasks?.[0]
   return (
     (task ? inputs.find(({ pos }) => comparePos(pos, task.pos) === 0) : inputs[act.inputs])?.input ?? null
   )
@@ -197,8 +190,7 @@ function pastChecker({ inputs }: Recording, at: Pos): (one: { readonly pos: Pos 
 export function listBegunActions({ recording, undoPoints }: RunBeforeAction, at: Pos): readonly UndoPoint[] {
   const isPast = pastChecker(recording, at)
   const typed = recording.typed?.filter(isPast).length ?? 0
-  const isWaiting = (point: UndoPoint): boolean =>
-    point.typed < typed || (point.demoEnd === undefined && (point.tasks ?? []).length > 0)
+  const isWaiting = (point: UndoPoint): boolean => point.typed < typed || (point.tasks ?? []).length > 0
   return undoPoints.filter((point) => comparePos(point.pos, at) < 0 || (isPast(point) && isWaiting(point)))
 }
 
@@ -209,34 +201,5 @@ export function listUnfinishedTasks(
   at: Pos,
 ): readonly ActionTask[] {
   const isPast = pastChecker(recording, at)
-  return actions
-    .filter((point) => keepsTasks(point, isPast))
-    .flatMap(({ tasks = [] }) => tasks.filter((task) => !isPast(task)))
-}
-
-/** Returns whether an action's tasks outlast an interruption. A demo only completes a change that it has requested. */
-function keepsTasks({ demoEnd, tasks = [] }: UndoPoint, isPast: (task: ActionTask) => boolean): boolean {
-  return (
-    demoEnd === undefined ||
-    tasks.some((task) => isPast(task) && 'input' in task && task.input.kind === 'client')
-  )
-}
-
-/** Returns the demo that is playing or held at `at` and has inputs left, or undefined. */
-export function findDemoAt(
-  { inputs }: Recording,
-  undoPoints: readonly UndoPoint[],
-  at: Pos,
-): UndoPoint | undefined {
-  const act = undoPoints[findActionAt(inputs, undoPoints, at)]
-  const hasLaterInputs = comparePos(inputs.at(-1)?.pos ?? START_POS, at) >= 0
-  return act?.demoEnd !== undefined && comparePos(at, act.demoEnd) < 0 && hasLaterInputs ? act : undefined
-}
-
-/** Returns the index of the last action that has begun by `at`, or -1. One that starts with a wait begins at its own position. */
-function findActionAt(inputs: readonly RecordedInput[], undoPoints: readonly UndoPoint[], at: Pos): number {
-  return undoPoints.findLastIndex(({ pos, inputs: first }) => {
-    const order = comparePos(pos, at)
-    return order < 0 || (order === 0 && (inputs[first]?.pos.at ?? 0) > at.at)
-  })
+  return actions.flatMap(({ tasks = [] }) => tasks.filter((task) => !isPast(task)))
 }

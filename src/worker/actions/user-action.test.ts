@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 
 import { ADD_MEMBER, startActingWorker, storageGoal } from '../../../tests/support/acting-worker.ts'
-import { demoGoal } from '../../../tests/support/plans.ts'
 import type { Input } from '../../model/input/input.ts'
 
 const WRITE_TEN = storageGoal('write-ten')
@@ -37,14 +36,6 @@ test('acting after a rewind discards only the actions that had not begun', () =>
   expect(worker.verbs()).toEqual([...puts(3), 'crash', ...puts(7)])
   const later = worker.replay().replies.filter(({ at }) => at > worker.state().pos.at + 30_000)
   expect(later.filter(({ status }) => status === 'ok')).toHaveLength(7)
-})
-
-test('a demo starts after the requests of earlier actions', () => {
-  const worker = startActingWorker()
-  worker.plan(WRITE_TEN)
-  worker.plan(demoGoal('election'))
-  worker.act(crash('n2'))
-  expect(worker.verbs().filter((verb) => verb === 'put')).toEqual(puts(10))
 })
 
 test.each(['write-ten', 'lease', 'fill-page', 'torn-write'] as const)(

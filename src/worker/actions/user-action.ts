@@ -24,7 +24,6 @@ import type { SeekableRun } from '../run/seekable-run.ts'
 import {
   type RunBeforeAction,
   type UndoHistory,
-  findDemoAt,
   listBegunActions,
   listUnfinishedTasks,
 } from './undo-history.ts'
@@ -43,8 +42,7 @@ interface ActionOutcome {
 }
 
 /**
- * Applies one user action to a run. If it interrupts a demo, the demo's faults are removed first, so that they never
- * replace one of the user's. The unfinished tasks of earlier actions are simulated again along with it.
+ * Applies one user action to a run. The unfinished tasks of earlier actions are simulated again along with it.
  */
 export class UserAction {
   private readonly before: RunBeforeAction
@@ -83,8 +81,7 @@ export class UserAction {
       return { result, reason: null }
     }
     // The action recorded nothing, but may have let time pass, as a `wait` line does.
-    const isAtCleanup = run.sim.pos.at <= pos.at && run.recording !== before.recording
-    this.rollBack(pos, isAtCleanup ? pos : run.sim.pos)
+    this.rollBack(pos, run.sim.pos)
     return { result, reason: 'seek' }
   }
 
@@ -100,15 +97,15 @@ export class UserAction {
       case 'act':
         return this.act(at, request.inputs)
       case 'plan':
-        return this.plan(this.endDemo(at), request)
+        return this.plan(at, request)
       case 'run-line':
-        return this.runLine(this.endDemo(at), request)
+        return this.runLine(at, request)
       default:
         return assertNever(request)
     }
   }
 
-  /** Takes back the inputs that prepared for the action at `from`, such as a demo's cleanup, and moves the run to `to`. */
+  /** Takes back the inputs that prepared for the action at `from`, and moves the run to `to`. */
   private rollBack(from: Pos, to: Pos): void {
     const { run, before } = this
     if (run.recording !== before.recording) {
@@ -116,15 +113,6 @@ export class UserAction {
       run.moveTo(posAtEndOfInstant(before.reach))
     }
     run.moveTo(to)
-  }
-
-  /** Removes the faults of the demo that is playing at `at`, if there is one. Returns the position after that. */
-  private endDemo(at: Pos): Pos {
-    const { run, before } = this
-    const demo = findDemoAt(before.recording, before.undoPoints, at)
-    if (demo === undefined) return at
-    appendInputs(run, this.planner.planCleanup(run.sim.clone(), run.peek(demo.pos)), this.chunks.line)
-    return run.sim.pos
   }
 
   private act(at: Pos, inputs: readonly Input[]): WorkerResult<'act'> {
@@ -137,9 +125,8 @@ export class UserAction {
     const needed = inputs.filter(isNeeded)
     const error = needed.map((input) => stateFor(input).validate(input)).find((one) => one !== null)
     if (error !== undefined) return err(error)
-    const { prefix, pos } = truncateRunAt(run, this.endDemo(at))
-    // Ending a demo removes its faults, which can make an input necessary after all, or redundant.
-    if (needed.length === 0 && !inputs.some(isNeeded)) return ok(at)
+    const { prefix, pos } = truncateRunAt(run, at)
+    if (needed.length === 0) return ok(at)
     const tasks = toTasks(needed.filter(mustWait).map((input) => ({ pos, input })))
     this.record(prefix, pos, tasks.length > 0 ? { tasks } : {})
     for (const input of inputs)
@@ -152,39 +139,32 @@ export class UserAction {
   /** Plans a goal and records its inputs. Playback then shows them. */
   private plan(at: Pos, { goal, skipsSteps = false }: WorkerRequest<'plan'>): WorkerResult<'plan'> {
     const { run } = this
-    // These depend on exact timing, so they cannot share the cluster with other actions.
-    const isExclusive = goal.kind === 'demo' || goal.kind === 'ask-for-votes'
+    // It depends on exact timing, so it cannot share the cluster with other actions.
+    const isExclusive = goal.kind === 'ask-for-votes'
     const { prefix, pos } = truncateRunAt(run, isExclusive ? this.finishEarlierActions(at) : at)
     const error = this.planner.validateGoal(run.sim, goal)
     if (error !== null) return err(error)
     const plan = this.rehearse(pos, goal)
-    if (plan === null) return ok({ kind: 'planned', start: pos, steps: [], whatIf: null })
+    if (plan === null) return ok({ kind: 'planned', steps: [] })
     if (!plan.ok) return ok({ kind: 'impossible', obstacle: plan.error })
-    const { inputs, steps, whatIf, sim } = plan.value
+    const { inputs, steps, sim } = plan.value
     if (run.isTooLate(sim.pos)) return err({ why: 'too-late' })
     let start = pos
     if (inputs.length > 0 || this.hasChangedRecording(prefix))
       start = isExclusive
-        ? this.recordExactly(prefix, pos, goal, plan.value)
+        ? this.recordExactly(prefix, pos, plan.value)
         : this.recordAsTasks(prefix, pos, plan.value)
     // The page needs the pacing of the whole plan to decide how fast to play it.
     const unpaced = isExclusive ? undefined : run.recording.inputs[prefix.inputs.length + MAX_PACED_INPUTS]
     const horizon = posAtEndOfInstant(sim.pos.at + PACING_HORIZON_MICROS)
     run.moveTo(unpaced !== undefined && unpaced.pos.at < horizon.at ? unpaced.pos : horizon)
     run.moveTo((skipsSteps ? steps.at(-1)?.to : undefined) ?? start)
-    return ok({ kind: 'planned', start: pos, steps, whatIf })
+    return ok({ kind: 'planned', steps })
   }
 
   /** Plans a goal on a copy of the run, which is at `at`. Returns null if there is nothing to do. */
   private rehearse(at: Pos, goal: PlanGoal): PlanResult | null {
-    const { run, unfinished, before } = this
-    if (goal.kind === 'demo') return defined(this.chunks.demo, 'the demos are loaded')(run.sim.clone(), goal)
-    if (
-      goal.kind === 'end-demo' &&
-      unfinished.length > 0 &&
-      !findDemoAt(before.recording, before.undoPoints, this.givenAt)
-    )
-      return null
+    const { run, unfinished } = this
     if (goal.kind !== 'add-member' && goal.kind !== 'remove-member')
       return this.planner.planGoal(run.sim.clone(), goal)
     if (isRedundantGoal(run.sim, goal, unfinished)) return null
@@ -196,10 +176,9 @@ export class UserAction {
   }
 
   /** Records a plan that a later action interrupts. Returns the position after the inputs of its first instant. */
-  private recordExactly(prefix: Recording, pos: Pos, goal: PlanGoal, { inputs, sim }: Rehearsal): Pos {
+  private recordExactly(prefix: Recording, pos: Pos, { inputs }: Rehearsal): Pos {
     const { run } = this
-    const tasks = toTasks(inputs).filter(isMembershipTask)
-    this.record(prefix, pos, goal.kind === 'demo' ? { demoEnd: sim.pos, tasks } : {})
+    this.record(prefix, pos, {})
     run.fork(
       pos,
       prefix.typed === undefined ? prefix : this.lines.continueRunningCommands(run, prefix, pos, null),
@@ -236,7 +215,7 @@ export class UserAction {
     return this.run.recording !== recording || prefix.inputs.length < recording.inputs.length
   }
 
-  private record(prefix: Recording, pos: Pos, details: Pick<UndoPoint, 'demoEnd' | 'tasks'>): void {
+  private record(prefix: Recording, pos: Pos, details: Pick<UndoPoint, 'tasks'>): void {
     this.history.recordAction(prefix, pos, this.before, details, this.givenAt)
     this.isRecorded = true
   }

@@ -1,13 +1,14 @@
 /** Plans *Ask for votes*: a member that is behind campaigns at a moment when the others compare its log with theirs. */
 import { ID_NONE } from '../../base/id64.ts'
+import { quorumSize } from '../../base/quorum.ts'
 import { err, ok } from '../../base/result.ts'
+import { hasWal } from '../../etcd/server/start/recover.ts'
+import type { Input } from '../../model/input/input.ts'
 import type { Name } from '../../model/name.ts'
 import type { PlanGoal } from '../../model/steps/plan.ts'
 import { isLogBehind } from '../../model/events/elections.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
-import { findTeam } from './raft-moves.ts'
 import { listEvents, type PlanResult, type Rehearsal } from './rehearsal.ts'
-import { revivalOf } from './repair.ts'
 import { createSideChange } from '../../model/input/side-change.ts'
 
 /** Campaigns to try. One from an old term only teaches the member the current term, and a request may be lost. */
@@ -44,8 +45,7 @@ export function planAskForVotes(
   const ahead = listVotersAhead(revived, member)
   if (ahead.length === 0) return err({ why: 'nobody-ahead', member, leader: null })
 
-  const isLed = findTeam(from.clone()) !== null && sim.leader() !== null
-  const direct = isLed ? null : findRejection(from, member, null)
+  const direct = hasWorkingLeader(from) ? null : findRejection(from, member, null)
   if (direct !== null) return ok(direct)
 
   const elected = from.clone()
@@ -60,6 +60,19 @@ export function planAskForVotes(
   return crashesLeader
     ? ok(crashed)
     : err({ why: 'has-leader', member, leader, isElected: sim.leader() !== null })
+}
+
+/** Returns whether there is a leader, and a majority answers its next heartbeats. */
+function hasWorkingLeader(from: Rehearsal): boolean {
+  const [leader, since] = [from.sim.leader()?.name, from.sim.trace.length]
+  const probe = from.clone()
+  probe.wait(3 * probe.heartbeatMicros)
+  if (leader === undefined || probe.sim.leader()?.name !== leader) return false
+  const answers = listEvents(probe, 'received', since).filter(
+    ({ type, to, sent }) => type === 'MsgHeartbeatResp' && to === leader && sent >= since,
+  )
+  const followers = probe.voters.filter(({ name }) => answers.some((answer) => answer.from === name))
+  return followers.length + 1 >= quorumSize(probe.voters.length)
 }
 
 /** A new member does not campaign until it has applied the change that added it. */
@@ -181,4 +194,20 @@ function bringBack(rehearsal: Rehearsal, member: Name) {
   for (const cut of cuts)
     if (cut.from === member || cut.to === member) rehearsal.act({ kind: 'restore-link', ...cut })
   return { revival, reconnects: rehearsal.inputs.length > before } as const
+}
+
+/** Returns the input that gets a stopped member running, or null if it is running or would exit again at once. */
+function revivalOf(
+  rehearsal: Rehearsal,
+  { name, status, disk, unstarted, incarnation }: SimMember,
+): Input | null {
+  if (status === 'running') return null
+  if (status === 'paused') return { kind: 'resume', member: name }
+  const isNew = unstarted || incarnation === 0
+  if (!isNew && !hasWal(disk)) return null
+  const input: Input = { kind: isNew ? 'start' : 'restart', member: name }
+  const probe = rehearsal.clone()
+  if (!probe.act(input)) return null
+  const exits = probe.waitUntil(() => probe.sim.member(name).status === 'down', 2 * probe.heartbeatMicros)
+  return exits ? null : input
 }

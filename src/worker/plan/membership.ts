@@ -115,11 +115,7 @@ function requestChange(from: Rehearsal, request: MembershipRequest) {
     const helps = tryRequest(later, request).state === 'ok'
     const waited = later.clone()
     waited.play(helps ? WAIT_MS : SKIP_MS)
-    // A demo, which sets a view, has a caption for every step.
-    const hasCaption = helps || from.view !== null
-    waited.endStep(
-      hasCaption ? { kind, ...(request.verb === 'member-add' && { joining: request.name }) } : null,
-    )
+    waited.endStep(helps ? { kind, ...(request.verb === 'member-add' && { joining: request.name }) } : null)
     return tryRequest(waited, request)
   }
   if (later.sim.leader() === null) {

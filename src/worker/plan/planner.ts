@@ -1,22 +1,14 @@
-import { quorumSize } from '../../base/quorum.ts'
-import { err, ok } from '../../base/result.ts'
 import type { UserError } from '../../model/errors/user-error.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Name } from '../../model/name.ts'
-import type { DemoGoal, PlanGoal } from '../../model/steps/plan.ts'
-import type { RecordedInput } from '../../model/recording/recording.ts'
+import type { PlanGoal } from '../../model/steps/plan.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { restoreFaults } from './faults.ts'
 import { planAddMember, planRemoveMember } from './membership.ts'
-import { IDLE_MS, Rehearsal, type PlanResult, type Script } from './rehearsal.ts'
-import { repair } from './repair.ts'
+import { IDLE_MS, Rehearsal, type PlanResult } from './rehearsal.ts'
 import { STORAGE_ACTIONS } from './storage-actions.ts'
 import { planAskForVotes } from './ask-for-votes.ts'
 
 export { chooseSendTime } from './membership.ts'
-
-/** Times to try a script after a repair. A retry gets past one-off faults, such as a message that is due to be dropped. */
-const TRIES = 3
 
 /** The earlier membership changes that a plan has waited for. */
 interface EarlierChanges {
@@ -38,13 +30,10 @@ export function validateGoal(sim: Simulation, goal: PlanGoal): UserError | null 
   return goal.action === 'torn-write' && sim.leader() === null ? { why: 'no-leader' } : null
 }
 
-/**
- * Plans the inputs that reach a valid goal from the state of `sim`, which it consumes. Deterministic. Demos are planned by
- * `planDemo`, so that their scripts load only when one is played.
- */
+/** Plans the inputs that reach a valid goal from the state of `sim`, which it consumes. Deterministic. */
 export function planGoal(
   sim: Simulation,
-  goal: Exclude<PlanGoal, DemoGoal>,
+  goal: PlanGoal,
   { since = sim.pos.at, joining = [] }: EarlierChanges = {},
 ): PlanResult {
   const rehearsal = new Rehearsal(sim, since)
@@ -61,41 +50,5 @@ export function planGoal(
       return planAskForVotes(rehearsal, goal)
     case 'storage':
       return STORAGE_ACTIONS[goal.action](rehearsal, goal.member)
-    case 'end-demo':
-      return ok(rehearsal)
   }
-}
-
-/** Plans the inputs that end a demo at the instant of `sim`, which it consumes. The demo began in `original`. */
-export function planCleanup(sim: Simulation, original: Simulation): readonly RecordedInput[] {
-  const rehearsal = new Rehearsal(sim)
-  restoreFaults(rehearsal, original)
-  return rehearsal.inputs
-}
-
-/** Tries a demo's script on the cluster as it is, and then after more and more thorough repairs. */
-export function planScript(from: Rehearsal, script: Script, inside: Name | null): PlanResult {
-  const obstacle = script.obstacle?.(from)
-  if (obstacle != null) return err(obstacle)
-  let result = script.attempt(from.clone(), inside)
-  let repaired = from
-  for (const level of ['outages', 'faults', 'alarms'] as const) {
-    if (result.ok) return result
-    if (level === 'alarms' && result.error.why !== 'write-rejected') break
-    repaired = from.clone()
-    repair(repaired, level)
-    result = script.attempt(repaired.clone(), inside)
-    for (let i = 1; i < TRIES && level !== 'outages' && !result.ok; i++) {
-      repaired.wait(repaired.electionMicros)
-      repaired.play([0, IDLE_MS])
-      repair(repaired, 'outages')
-      result = script.attempt(repaired.clone(), inside)
-    }
-  }
-  if (result.ok) return result
-  const { voters } = repaired
-  const lost = voters.filter(({ status }) => status === 'down').map(({ name }) => name)
-  if (voters.length - lost.length < quorumSize(voters.length))
-    return err({ why: 'majority-lost', members: lost })
-  return err(script.obstacle?.(repaired) ?? result.error)
 }

@@ -8,20 +8,17 @@ import { posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { PlanObstacle } from '../../model/steps/plan.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
 import type { StepCaption } from '../../model/steps/captions.ts'
-import type { Beat, Step, StepView } from '../../model/steps/step.ts'
-import { err, type Result } from '../../base/result.ts'
+import type { Beat, PlannedStep } from '../../model/steps/step.ts'
+import type { Result } from '../../base/result.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { FeaturedPart } from '../../model/frames/emphasis.ts'
 
 /** A rehearsal that has reached its goal, or the reason why it could not. */
 export type PlanResult = Result<Rehearsal, PlanObstacle>
 
 /** The most real time to spend on a wait in which nothing happens. */
 export const IDLE_MS = 900
-
-export const NOT_FOUND: PlanResult = err({ why: 'not-found' })
 
 /**
  * Tries inputs on a private copy of a simulation, and records them with the steps that show them. The simulation is
@@ -32,11 +29,9 @@ export class Rehearsal {
   inputs: readonly RecordedInput[] = []
   /** Inputs that were left out because a request before them failed. A later action may still make it succeed. */
   unsent: readonly Input[] = []
-  steps: readonly Step[] = []
+  steps: readonly PlannedStep[] = []
   /** The view of the steps that end from now on. */
-  view: StepView | null = null
-  /** The label of the button that runs the contrasting case. */
-  whatIf: StepCaption | null = null
+  view: PlannedStep['view'] = null
   /** The beats of the step that has not ended yet, and the time at which it began. */
   private beats: readonly Beat[] = []
   private stepStart: number
@@ -50,13 +45,12 @@ export class Rehearsal {
   }
 
   clone(): Rehearsal {
-    const { sim, inputs, unsent, steps, view, whatIf, beats, stepStart } = this
+    const { sim, inputs, unsent, steps, view, beats, stepStart } = this
     return Object.assign(new Rehearsal(sim.clone()), {
       inputs,
       unsent,
       steps,
       view,
-      whatIf,
       beats,
       stepStart,
     })
@@ -152,13 +146,13 @@ export class Rehearsal {
       this.beats = [...this.beats, { until, minMs, maxMs }]
   }
 
-  /** Ends a step with the beats since the previous one. Without any, it is a still frame, which only the last step may be. */
-  endStep(caption: StepCaption | null, explains?: TraceEvent): void {
+  /** Ends a step with the beats since the previous one. */
+  endStep(caption: StepCaption | null): void {
     const { beats, view, stepStart } = this
     this.stepStart = beats.at(-1)?.until ?? stepStart
     this.beats = []
     const [from, to] = [posAtEndOfInstant(stepStart), posAtEndOfInstant(this.stepStart)]
-    this.steps = [...this.steps, { recording: null, from, to, beats, caption, view, explains }]
+    this.steps = [...this.steps, { from, to, beats, caption, view }]
   }
 }
 
@@ -175,19 +169,8 @@ export function listEvents<K extends TraceEventKind>(
   return sim.trace.since(since).filter((event) => isOfKind(event, kind))
 }
 
-/** Runs until a matching event of one kind occurs and returns it, or returns null after `limit`. */
-export function awaitEvent<K extends TraceEventKind>(
-  rehearsal: Rehearsal,
-  kind: K,
-  limit: SimMicros,
-  matches: (event: TraceEventOf<K>) => boolean = () => true,
-): TraceEventOf<K> | null {
-  const found = rehearsal.waitForEvent((event) => isOfKind(event, kind) && matches(event), limit)
-  return found !== null && isOfKind(found, kind) ? found : null
-}
-
 /** Finds the first event of a kind. */
-export type EventFinder = <K extends TraceEventKind>(
+type EventFinder = <K extends TraceEventKind>(
   kind: K,
   matches?: (event: TraceEventOf<K>) => boolean,
 ) => TraceEventOf<K> | undefined
@@ -202,25 +185,4 @@ export function recordEvents(rehearsal: Rehearsal, member: Name): EventFinder {
 
 function isOfKind<K extends TraceEventKind>(event: TraceEvent, kind: K): event is TraceEventOf<K> {
   return event.kind === kind
-}
-
-/** Tries to bring about an event. It may change `rehearsal`, which is a copy. `inside` is the opened member. */
-export type Attempt = (rehearsal: Rehearsal, inside: Name | null) => PlanResult
-
-/** A way to bring about an event from any state. If an attempt fails, the planner repairs the cluster and tries again. */
-export interface Script {
-  /** Returns why no repair can make the event possible, or null. */
-  readonly obstacle?: (from: Rehearsal) => PlanObstacle | null
-  readonly attempt: Attempt
-}
-
-/**
- * The script of a demo. The planner turns the background traffic off first, and afterward restores every fault to what it
- * was (faults.ts), so a script may end with members down and links cut.
- */
-export interface DemoScript extends Script {
-  /** The parts of the picture that all of its steps feature. */
-  readonly parts: readonly FeaturedPart[]
-  /** Tries the contrasting case, from the state in which the demo began. */
-  readonly whatIf: Attempt
 }

@@ -1,12 +1,13 @@
 import { err, ok } from '../../base/result.ts'
+import { gapAfter, BURST_MICROS } from '../../model/input/burst.ts'
+import { type ClientRequest, samplePair } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { StorageAction } from '../../model/steps/plan.ts'
+import type { StorageAction, PlanObstacle } from '../../model/steps/plan.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import { IDLE_MS, type PlanResult, type Rehearsal, recordEvents, userRequest } from './rehearsal.ts'
 import { contactFor } from './contact.ts'
-import { BURST_MICROS, call, gapAfter, obstacleOf, sampleWrite } from './writes.ts'
 
 /** The time that an event's consequences get at the automatic pace, or its lead-in after fast-forwarding. */
 const MARGIN_MICROS: SimMicros = 60_000
@@ -17,7 +18,7 @@ const LEASE_TTL = 2
 
 type PlanAction = (rehearsal: Rehearsal, member: Name) => PlanResult
 
-/** Unlike demos, these never repair the cluster. Without a quorum, their requests are sent and time out. */
+/** These never repair the cluster. Without a quorum, their requests are sent and time out. */
 export const STORAGE_ACTIONS: Readonly<Record<StorageAction, PlanAction>> = {
   'write-ten': writeTen,
   lease: inOpenedMember('revisions', showLease),
@@ -47,7 +48,7 @@ function showLease(rehearsal: Rehearsal, member: Name): PlanResult {
   const lease = (0x1000 + rehearsal.sim.requestCount).toString(16)
   const put = { verb: 'put', key: 'lock', value: 'you', lease } as const
   for (const request of [{ verb: 'lease-grant', ttl: LEASE_TTL, id: lease } as const, put]) {
-    const done = call(rehearsal, member, request)
+    const done = rehearsal.call(request, contactFor(rehearsal, member) ?? member, rehearsal.electionMicros)
     if (done?.state === 'ok') continue
     if (done?.state === 'error') return err(obstacleOf(done))
     if (request !== put) rehearsal.unsent = [userRequest(put, member)]
@@ -86,7 +87,8 @@ function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   )
   const last = (): SimRequest | undefined => sent.at(-1)?.()
   rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
-  if (last()?.state === 'error') return err(obstacleOf(last()))
+  const result = last()
+  if (result?.state === 'error') return err(obstacleOf(result))
   const replied = rehearsal.now
   rehearsal.waitUntil(() => find('leaf-split') !== undefined, rehearsal.electionMicros)
   const split = find('leaf-split')
@@ -111,4 +113,12 @@ function end(rehearsal: Rehearsal): PlanResult {
   rehearsal.play()
   rehearsal.endStep(null)
   return ok(rehearsal)
+}
+
+function sampleWrite({ sim }: Rehearsal): ClientRequest {
+  return { verb: 'put', ...samplePair(sim.requestCount) }
+}
+
+function obstacleOf({ error, text }: SimRequest): PlanObstacle {
+  return { why: 'write-rejected', text: error ?? text }
 }

@@ -29,7 +29,7 @@ const LASTING_EVENTS: ReadonlySet<TraceEvent['kind']> = new Set([
 interface Moments extends Pick<PlayedStory, 'session'> {
   readonly runs: readonly { readonly recording: Recording }[]
   readonly steps: readonly ({ readonly run: number; readonly pos: Pos } & Partial<
-    Pick<PlayedStoryCaption, 'sideView' | 'beside'>
+    Pick<PlayedStoryCaption, 'sideView' | 'beside' | 'why'>
   >)[]
 }
 
@@ -45,7 +45,7 @@ export function buildStoryStillFrames({ runs, steps, session }: Moments): readon
     const { outcomes, entries } = history
     let traced = 0
     let events: TraceEvent[] = []
-    for (const { step, pos, sideView, beside } of own) {
+    for (const { step, pos, sideView, beside, why } of own) {
       const isKept = ({ at, kind }: TraceEvent): boolean => at === pos.at || LASTING_EVENTS.has(kind)
       events = events.filter(isKept)
       player.runTo(pos, (sim) => {
@@ -74,7 +74,8 @@ export function buildStoryStillFrames({ runs, steps, session }: Moments): readon
         flights: buildRecentFlightViews(sim),
         entries: entries.listFor(sim),
         at: pos.at,
-        events,
+        // The event that a step explains may be long past, but its tally stays in the picture.
+        events: why === undefined || isKept(why) ? events : [why, ...events],
         ...(opened !== null &&
           member !== undefined && {
             inside: {

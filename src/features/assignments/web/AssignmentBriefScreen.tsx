@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react'
 
 import { useSession, useStorySelector } from '../../../web/session/session-context.tsx'
+import { isAttemptingTask } from '../../../web/session/story/story-state.ts'
 import { AssignmentBrief, AssignmentBriefStrip } from './ReceivedAssignment.tsx'
 import { useIsTermsExercise } from '../../../web/ui/shared/use-side-view.ts'
 import { Header } from '../../../web/layouts/regions/Header.tsx'
@@ -26,7 +27,7 @@ function focusWorkspace(): void {
 export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => void }) {
   const session = useSession()
   const [help, setHelp] = useState(false)
-  const isReady = useStorySelector((now) => now.hasTag('attempting'))
+  const isReady = useStorySelector(isAttemptingTask)
   // While the student compares logs, no election timer may run out.
   const staysPaused = useIsTermsExercise()
   const usedPointer = useRef(false)

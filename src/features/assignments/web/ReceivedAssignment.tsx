@@ -6,7 +6,7 @@ import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { StoryMachineContext } from '../../../web/session/story/story-state.ts'
+import { type StoryContext, isAttemptingTask } from '../../../web/session/story/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/url/format-url.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
@@ -75,7 +75,7 @@ function AuthorProse({
   context,
 }: {
   readonly prose: StoryProse | null | undefined
-  readonly context: StoryMachineContext
+  readonly context: StoryContext
 }) {
   const { story, captionValues } = context
   return (
@@ -130,7 +130,7 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
       <PrimaryButton
         autoFocus
         hint={staysPaused ? '' : t('clockStarts')}
-        onClick={now.hasTag('attempting') ? onBegin : null}
+        onClick={isAttemptingTask(now) ? onBegin : null}
       >
         {t('begin')}
       </PrimaryButton>

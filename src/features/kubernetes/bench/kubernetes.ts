@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 
 import { findRecordingName } from '../../../story/recorded-session.ts'
 import { readGuide, readSession } from '../../../node/read-guide.ts'
-import { encodePrebuiltStory, prebuiltStoryPath } from '../../../web/session/story/prebuilt-story.ts'
+import { prebuiltStoryPath, encodePrebuiltFile } from '../../../web/session/story/prebuilt-story.ts'
 import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
 import { BROWSER_ARGS, findBrowser } from '../../../../tools/find-browser.mjs'
 import { serveStaticFiles } from '../../../node/static-files.ts'
@@ -31,11 +31,18 @@ export async function run(): Promise<BenchResult[]> {
   const prebuilt = new Map(
     stories.map(({ name, text }) => [
       prebuiltStoryPath('en', name),
-      encodePrebuiltStory({
-        text,
-        session: readSession(findRecordingName(text) ?? ''),
-        story: playBuiltInStory(name),
-      }),
+      encodePrebuiltFile(
+        new Map([
+          [
+            name,
+            {
+              text,
+              session: readSession(findRecordingName(text) ?? ''),
+              story: playBuiltInStory(name),
+            },
+          ],
+        ]),
+      ),
     ]),
   )
   const site = await serveStaticFiles({

@@ -104,10 +104,8 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
       return err({ why: 'live-run' })
     const outcome = await this.apply({ kind: 'plan', goal })
     if (!outcome.ok) return outcome
-    const { pos, obstacle } = outcome.value
-    return ok(
-      obstacle ? { kind: 'impossible', obstacle } : { kind: 'planned', start: pos, steps: [], whatIf: null },
-    )
+    const { obstacle } = outcome.value
+    return ok(obstacle ? { kind: 'impossible', obstacle } : { kind: 'planned', steps: [] })
   }
 
   private async open(start: Recording): Promise<void> {

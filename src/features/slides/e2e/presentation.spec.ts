@@ -1,16 +1,13 @@
 import type { Locator, Page } from '@playwright/test'
 
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
-import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { holdHttpRequests } from '../../../../e2e/hold-requests.ts'
-import { stopClock } from '../../../../e2e/page-clock.ts'
 import { chooseFromMenu, locatePowerButton, waitForIdle } from '../../../../e2e/user-actions.ts'
 import { waitForQuiet } from '../../../../e2e/quiet-page.ts'
-import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
+import { expect, test } from '../../../../e2e/site.ts'
 import { goToStep, waitForStep } from '../../../../e2e/story-steps.ts'
-import { storyTitle } from '../../../../tests/support/story-title.ts'
 
-/** Tests presentation mode, and the layout and focus behavior that only the assembled page can show. */
+/** Tests the layout of presentation mode. `../tests/component/presentation.test.ts` tests its controls. */
 
 const PAUSED_HASH = 'v=1&t=12s&play=0'
 
@@ -85,10 +82,7 @@ test.describe('in presentation mode', () => {
     expect(question).toBeGreaterThan(1.2 * answer)
   })
 
-  test('a presentation remote steps through a scene, and all text is large enough to read', async ({
-    page,
-    site,
-  }) => {
+  test('all text of a scene is large enough to read', async ({ page, site }) => {
     await page.goto(`${site}#scene=up-to-date-log&step=3&motion=reduced`)
     await expect(page.locator('[data-story=here]')).toBeVisible()
     await chooseFromMenu(page, 'More', 'Present')
@@ -102,112 +96,31 @@ test.describe('in presentation mode', () => {
     const previousCaption = (await caption(page).textContent()) ?? ''
     await page.keyboard.press('PageDown')
     await expect(caption(page)).not.toHaveText(previousCaption)
-    await expect(page).toHaveURL(/#scene=up-to-date-log&step=4&motion=reduced&present=1$/)
     await waitForQuiet(page)
     expect(await findSmallText(page)).toEqual([])
-    await page.keyboard.press('PageUp')
-    await expect(caption(page)).toHaveText(previousCaption)
-
-    await page.keyboard.press('h')
-    await expect(caption(page)).toHaveCount(0)
-    await page.keyboard.press('h')
-    await page.keyboard.press('b')
-    await expect(page.getByRole('button', { name: /^The screen is black/ })).toBeVisible()
-    await page.keyboard.press('PageDown')
-    await expect(caption(page)).toHaveText(previousCaption)
-    await page.keyboard.press('l')
-    await expect(page.locator('[data-presentation]')).toHaveCount(0)
-    await expect(page.getByRole('banner')).toContainText(storyTitle('up-to-date-log'))
-    await expect(page).toHaveURL(/#scene=up-to-date-log&step=3&motion=reduced$/)
   })
 
-  test('a playlist works with a presentation remote: no caption is skipped, injected faults do not block it, and it can go back', async ({
+  test('all text of the Logs view is large enough to read', async ({ page, site }) => {
+    await page.goto(`${site}#${PAUSED_HASH}&present=1`)
+    await page.locator('[aria-keyshortcuts=v]').click()
+    await expect(page).toHaveURL(/view=logs/)
+    await waitForQuiet(page)
+    expect(await findSmallText(page)).toEqual([])
+  })
+
+  test('stepping back enters the previous story even before the guide has loaded, and the tools uncover its stage', async ({
     page,
     site,
   }) => {
-    const here = page.locator('[data-presentation] [data-story=here]')
-    const coming = page.locator('[data-presentation] [data-story=playing]')
-    await page.clock.install()
-    await page.goto(`${site}#page=teach`)
-    await page
-      .getByRole('region', { name: storyTitle('raft-lecture') })
-      .getByRole('button', { name: 'Present' })
-      .click()
-    await expect(caption(page)).toContainText('A single server stores')
-
-    await test.step('a transition shows only the author’s caption, and another key press skips to the next step', async () => {
-      await stopClock(page)
-      await page.keyboard.press('PageDown')
-      await expect(coming.locator('[data-caption]')).toContainText('A single server stores')
-      await page.keyboard.press('PageDown')
-      await page.clock.resume()
-      await expect(caption(page)).toContainText('The server loses power')
-      await expect(page).toHaveURL(/scene=single-server&step=2&present=1$/)
-    })
-    await test.step('a reload stays in presentation mode, and stepping back enters the previous story even before the guide has loaded', async () => {
-      await page.evaluate(() => (location.hash = '#playlist=raft-lecture&scene=two-replicas&present=1'))
-      const releaseGuide = await holdHttpRequests(page, /build-guide/)
-      await page.reload()
-      await expect(caption(page)).toContainText('Two servers store the same data')
-      await page.keyboard.press('PageUp')
-      releaseGuide()
-      await expect(caption(page)).toContainText('no such key')
-      await expect(here).toContainText('we need a second one')
-    })
-    await test.step('the presenter crashes a member, and Escape closes only the toolbar', async () => {
-      await page.keyboard.press('x')
-      await locatePowerButton(page, 'n1').click()
-      await expect(page.getByText('Press PageDown to return')).toBeVisible()
-      await page.keyboard.press('Escape')
-      await expect(page.getByRole('toolbar')).toHaveCount(0)
-      await page.keyboard.press('PageDown')
-      await expect(here).toBeVisible()
-      await page.keyboard.press('q')
-      await expect(
-        page.getByRole('img', { name: /#playlist=raft-lecture&scene=single-server&step=4$/ }),
-      ).toBeVisible()
-      await page.keyboard.press('q')
-    })
-    await test.step('the scene menu jumps to any scene', async () => {
-      await page.keyboard.press('j')
-      await page.keyboard.press('ArrowDown')
-      await page.keyboard.press('Enter')
-      await expect(page).toHaveURL(/scene=two-replicas&present=1$/)
-    })
-  })
-
-  test('the presenter switches to the Logs view and back', async ({ page, site }) => {
-    const countEntries = async () => (await readDrawnLogs(page)).n1?.length ?? 0
-    await page.goto(`${site}#${PAUSED_HASH}&present=1`)
-    await expect.poll(countEntries).toBeGreaterThan(0)
-    const inRing = await countEntries()
-    await page.keyboard.press('v')
-    await expect(page).toHaveURL(/view=logs/)
-    await expect.poll(countEntries).toBeGreaterThan(inRing)
-    await waitForQuiet(page)
-    expect(await findSmallText(page)).toEqual([])
-    await page.keyboard.press('v')
-    await expect.poll(countEntries).toBe(inRing)
-    await page.locator('[aria-keyshortcuts=v]').click()
-    await expect(page).toHaveURL(/view=logs/)
-  })
-
-  test('a playground run advances one caption at a time and pauses at each', async ({ page, site }) => {
-    await page.clock.install()
-    await page.goto(`${site}#seed=12&t=1.2s&play=0&present=1`)
-    await expect(caption(page)).toContainText('n3 is elected leader')
-    const captions: string[] = []
-    for (let i = 0; i < 3; i++) {
-      captions.push((await caption(page).textContent()) ?? '')
-      await page.keyboard.press('PageDown')
-      await expect(caption(page)).not.toHaveText(captions[i] ?? '')
-    }
-    expect(new Set(captions).size).toBe(3)
-    const here = await readTraceHash(page)
-    await page.clock.runFor(400)
-    expect(await readTraceHash(page)).toBe(here)
+    const releaseGuide = await holdHttpRequests(page, /build-guide/)
+    await page.goto(`${site}#playlist=raft-lecture&scene=two-replicas&present=1`)
+    await expect(caption(page)).toContainText('Two servers store the same data')
     await page.keyboard.press('PageUp')
-    await expect(caption(page)).toHaveText(captions[2] ?? '')
+    releaseGuide()
+    await expect(page.locator('[data-story=here]')).toContainText('we need a second one')
+    await page.keyboard.press('x')
+    await locatePowerButton(page, 'n1').click()
+    await expect(page.getByText('Press PageDown to return')).toBeVisible()
   })
 })
 

@@ -1,11 +1,10 @@
 import { type ReactNode, use } from 'react'
 
-import { useStepSelector, useStorySelector } from '../../session/session-context.tsx'
-import type { StoryMachineState } from '../../session/story/story-machine.ts'
-import { getStoryMode } from '../../session/story/story-state.ts'
+import { useStorySelector } from '../../session/session-context.tsx'
+import { getStoryMode, type StoryState, selectDemoId } from '../../session/story/story-state.ts'
 import { CaptionBar } from '../../ui/captions/CaptionBar.tsx'
+import { useIsWhyCardInline } from '../../ui/explain/use-inline-why-card.ts'
 import { DemoStrip } from '../../ui/show-me/DemoStrip.tsx'
-import { useWhyCard } from '../../ui/shared/why-context.tsx'
 import { Notices } from './Notices.tsx'
 import { useIsSimpleLayout } from '../use-simple-layout.ts'
 import { LinePrompt } from '../../ui/stage/inside/LinePrompt.tsx'
@@ -15,10 +14,11 @@ import { SlashPrompt } from '../../ui/stage/controls/Slash.tsx'
 import { StoryStrip } from '../../ui/story/StoryStrip.tsx'
 
 /**
- * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither.
+ * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither, and for a demo.
  */
-export function selectOpenStoryKind({ context }: StoryMachineState): 'story' | 'exercise' | undefined {
-  return getStoryMode(context) ?? undefined
+export function selectOpenStoryKind({ context }: StoryState): 'story' | 'exercise' | undefined {
+  const mode = getStoryMode(context)
+  return mode === 'story' || mode === 'exercise' ? mode : undefined
 }
 
 /** Area below the stage that shows a task panel's strip, the open story's caption or the run's live narration. */
@@ -40,9 +40,9 @@ function DefaultCaption() {
   const tourStep = useTourStep()
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
-  const isInDemo = useStepSelector(({ context }) => context.sequence?.kind === 'demo')
+  const isInDemo = useStorySelector(selectDemoId) !== null
   // The caption bar has room for a why-card.
-  const hasWhyCard = useWhyCard().target !== null
+  const hasWhyCard = useIsWhyCardInline()
   const strip = isInDemo ? <DemoStrip /> : tourStep && <TourGuide step={tourStep} />
   const liveNarration = (
     <>

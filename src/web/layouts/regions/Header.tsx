@@ -21,7 +21,7 @@ import { LANGUAGES, otherLangs } from '../../../base/lang.ts'
 import { writeBrowserStorage } from '../../session/store/browser-storage.ts'
 import type { ThemeSetting } from '../../session/store/app-state.ts'
 import { OpenFilesDialog } from '../../ui/open-files/OpenFilesDialog.tsx'
-import { ShowMeMenu } from '../../ui/show-me/ShowMe.tsx'
+import { ShowMeMenu, BackToMyCluster } from '../../ui/show-me/ShowMe.tsx'
 import { StoryTitle } from '../../ui/story/StoryTitle.tsx'
 
 /** Page header: the logo, the main pages or the open story's title, Share, the language and a menu for the rest. */
@@ -42,8 +42,10 @@ export function Header({
   const isStory = useStorySelector(selectOpenStoryKind) !== undefined
   const isSimple = useIsSimpleLayout()
   const isLive = useIsLive()
+  // On phones, the way back takes the room of the logo and the links.
+  const isOnDemoCluster = useApp(({ route, parkedRun }) => route.page === 'playground' && parkedRun !== null)
   // On phones, the title of a story or a live run needs the logo's room.
-  const hasLogo = !phone || (!isStory && !isLive)
+  const hasLogo = !phone || (!isStory && !isLive && !isOnDemoCluster)
   const canShare = !isSimple && !isLive
   const linkTo = (page: PageName) => ({
     href: `#${formatHashParams({ page })}`,
@@ -72,7 +74,7 @@ export function Header({
           <StoryTitle phone={phone} />
         ) : isLive ? (
           <FeatureSlot name="live-title" />
-        ) : (
+        ) : phone && isOnDemoCluster ? null : (
           <nav className={styles.pages} aria-label={t('shell.pages')}>
             {listPages().map(
               ({ page, headerLabel }) =>
@@ -85,6 +87,7 @@ export function Header({
             )}
           </nav>
         )}
+        {isOnDemoCluster && <BackToMyCluster hasRoom={!phone} />}
         <div className={styles.tools}>
           {hasShowMe && <ShowMeMenu />}
           {canShare && !phone && (

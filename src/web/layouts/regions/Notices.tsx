@@ -198,7 +198,7 @@ type PlaybackSnapshot = Pick<AppState, 'run' | 'moment' | 'route' | 'view'> & {
  * neither: opening a member and pausing fast playback both reload the same moment.
  */
 function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot): boolean {
-  if (notice.continues !== undefined && (now.route !== before.route || now.view.demo !== null)) return true
+  if (notice.continues !== undefined && now.route !== before.route) return true
   // Loading the URL's own run clears the last action.
   if (notice.continues !== undefined || isUrlNotice(notice))
     return now.run.lastAction !== null && now.run.lastAction !== before.run.lastAction

@@ -74,7 +74,7 @@ function RunPane({
 }) {
   const t = useT('sideBySide')
   // The outcome describes the current step, so it is stale while playing toward the next one.
-  const isAtStep = useStorySelector((now) => now.matches('here'))
+  const isAtStep = useStorySelector((now) => now.phase === 'here')
   return (
     <section className={styles.pane} aria-label={name} inert={isHidden}>
       <h2>
@@ -107,12 +107,13 @@ function RunPane({
 function useSideBySideSession({ recording: { config } }: SideBySideRun): Session | null {
   const { story } = useSession()
   const session = useComparisonRun(config)
-  const [detail, present, motion, stage, showsNotation] = useApp(
-    ({ view }) => [view.detail, view.present, view.motion, view.stage, view.showsNotation] as const,
+  const [simplifiesLessons, present, motion, stage, showsNotation] = useApp(
+    ({ view }) =>
+      [view.simplifiesLessons, view.present, view.motion, view.stage, view.showsNotation] as const,
   )
   useEffect(
-    () => session?.setView({ detail, present, motion, stage, showsNotation }),
-    [session, detail, present, motion, stage, showsNotation],
+    () => session?.setView({ simplifiesLessons, present, motion, stage, showsNotation }),
+    [session, simplifiesLessons, present, motion, stage, showsNotation],
   )
   return useMemo(() => (session === null ? null : { ...session, story }), [session, story])
 }

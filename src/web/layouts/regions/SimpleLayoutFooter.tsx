@@ -1,7 +1,14 @@
 import { formatSeconds } from '../../../base/text.ts'
+import { hasLayer } from '../../../model/frames/layers.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { buildTimelineLaneSpans } from '../../../renderer/sequence/lanes.ts'
-import { useApp, useIsPlaying, useSession, useStorySelector } from '../../session/session-context.tsx'
+import {
+  useApp,
+  useIsPlaying,
+  useSession,
+  useStorySelector,
+  useDetailLevel,
+} from '../../session/session-context.tsx'
 import { useExerciseButtons } from '../../ui/story/use-exercise-buttons.ts'
 import controls from '../../ui/kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../../ui/kit/Toolbar.tsx'
@@ -14,7 +21,7 @@ import { WEIGHT } from '../../../renderer/graphics/measures.ts'
  */
 export function SimpleLayoutFooter() {
   const isExercise = useStorySelector(({ context }) => context.story?.task != null)
-  const hasTime = useApp(({ view }) => view.detail.layers.includes('time'))
+  const hasTime = hasLayer(useDetailLevel(), 'time')
   return isExercise ? <ExerciseToolbar /> : hasTime && <LeaderChangeTimeline />
 }
 

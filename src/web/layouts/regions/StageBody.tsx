@@ -6,7 +6,8 @@ import {
   isClusterHiddenByQuiz,
   isFigureTask,
   isStoryLoading,
-} from '../../session/story/story-machine.ts'
+  getStoryMode,
+} from '../../session/story/story-state.ts'
 import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
 import { ClientsOnlyStage } from '../../ui/stage/ClientsOnlyStage.tsx'
 import { Stage } from '../../ui/stage/Stage.tsx'
@@ -32,11 +33,12 @@ export function StageBody() {
   const [hasLoaded, setHasLoaded] = useState(false)
   if (!isLoading && !hasLoaded) setHasLoaded(true)
   const shown = useApp(({ moment, view }) => moment !== null && (hasLoaded || view.embed === null))
-  // Hide the previous run while a story is loading.
+  // Hide the previous run while a story is loading. The playground keeps its stage for a demo.
   const isPreviousRun = useStorySelector(
     (now) =>
       isStoryLoading(now) &&
-      now.context.captionAt === null &&
+      getStoryMode(now.context) !== 'demo' &&
+      !now.context.hasAppeared &&
       now.context.story?.task == null &&
       !now.context.resumes,
   )

@@ -9,7 +9,6 @@ import type { Pos } from '../../../model/position.ts'
 import type { JumpToEventKind, RequestSpan } from '../../../model/protocol/messages.ts'
 import type { LineOutput } from '../../../model/protocol/queries.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { DemoId } from '../../../model/steps/demos.ts'
 import type { StorageAction } from '../../../model/steps/plan.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
@@ -68,18 +67,8 @@ export interface CommandMethods {
   askForVotes(member: Name, options?: { readonly crashesLeader?: boolean }): Promise<void>
   /** Performs an action on a member's storage. */
   actOnStorage(action: StorageAction, member: Name): Promise<void>
-  /**
-   * Plays a demo on the user's cluster, repairing it first if necessary. With reduced motion, shows its first step and
-   * waits for Next. Resolves when it has started.
-   */
-  playDemo(id: DemoId): Promise<void>
-  /** Replaces the current demo with its contrasting case. */
-  playWhatIf(): Promise<void>
-  /** Ends the current demo, removes its faults and returns to free play. */
-  endDemo(): Promise<void>
-
   play(speed?: PlaybackSpeed): void
-  /** Plays, for an action that follows. A demo that rests between two steps ends instead of going on. */
+  /** Plays, for an action that follows. A story that rests between two steps ends instead of going on. */
   playFreely(): void
   pause(): void
   toggle(): void
@@ -130,7 +119,7 @@ export interface CommandMethods {
    */
   openStory(source: StoryUrlRef, step?: number, onReturn?: () => void): void
   /**
-   * Leaves the story and restores the run that it replaced.
+   * Leaves the story, or the cluster of a demo that the user has taken over, and restores the run that it replaced.
    * @param to Defaults to the page that the story was opened from, or to Learn if it was opened by its URL.
    */
   closeStory(to?: Route): void
@@ -168,10 +157,6 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
     askForVotes: (member, { crashesLeader = false } = {}) =>
       plan({ kind: 'ask-for-votes', member, crashesLeader }),
     actOnStorage: (action, member) => plan({ kind: 'storage', action, member }),
-    playDemo: (id) => send({ type: 'playDemo', id }),
-    playWhatIf: () => send({ type: 'playWhatIf' }),
-    endDemo: () => send({ type: 'endDemo' }),
-
     play: (speed) => {
       if (speed !== undefined) post({ type: 'chooseSpeed', speed })
       post({ type: 'play' })

@@ -114,7 +114,7 @@ test('pages change even if the worker never starts', async () => {
   session.closeStory()
   session.navigate({ page: 'teach' })
   await until(() => session.store.getState().route.page === 'teach')
-  expect(session.story.getSnapshot().value).toBe('closed')
+  expect(session.story.getSnapshot().phase).toBe('closed')
 })
 
 test('a press that has nothing left to do does not interrupt a step', async () => {
@@ -123,7 +123,7 @@ test('a press that has nothing left to do does not interrupt a step', async () =
   await playFor(80)
   session.sendToPlayer({ type: 'NEXT' })
   await session.act({ kind: 'restart', member: 'n1' })
-  expect(session.player.getSnapshot().value).toBe('resting')
+  expect(session.player.getSnapshot().value).toBe('waiting')
 })
 
 test('choosing a high speed does not move the position at which the next action happens', async () => {

@@ -8,8 +8,7 @@ import type { Pos } from '../../../model/position.ts'
 import type { JumpToEventKind, RequestSpan, UndoPoint } from '../../../model/protocol/messages.ts'
 import type { LineOutput } from '../../../model/protocol/queries.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { DemoId } from '../../../model/steps/demos.ts'
-import type { DemoGoal, PlanGoal } from '../../../model/steps/plan.ts'
+import type { PlanGoal } from '../../../model/steps/plan.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type { SavedEmbed } from '../embed/saved-embed.ts'
@@ -28,10 +27,7 @@ interface CommandFields {
   sendForm: { form: ClientFormFields }
   /** `at` is the position of an exercise's scripted line, which leaves playback as it is. */
   runLine: { text: string; watch: boolean; typed: boolean; at?: Pos }
-  plan: { goal: Exclude<PlanGoal, DemoGoal> }
-  playDemo: { id: DemoId }
-  playWhatIf: object
-  endDemo: object
+  plan: { goal: PlanGoal }
   undo: object
   redo: object
   /** `lines` of lab script run after the recording has loaded, and only then. */
@@ -83,11 +79,8 @@ interface CommandFields {
   'embed.skipToEnd': object
   'embed.step': { direction: 1 | -1 }
   'embed.slide': { index: number }
-  /** Goes on from a rest whose caption has been read. */
-  'embed.advance': object
   'embed.takeOver': object
   'embed.startOver': object
-  'embed.playWhatIf': object
   'embed.playSolution': object
   'embed.restore': { saved: SavedEmbed }
 }
@@ -104,13 +97,13 @@ export type Command<T extends CommandType = CommandType> = {
  *
  * - `change`: changes or replaces the run.
  * - `move`: moves the playhead.
- * - `script`: drives a story, a demo or a figure, which may do both.
+ * - `steps`: drives the step player, which may do both.
  * - `setting`: changes only how the run is played or shown.
  * - `page`: goes to another page, so it need not wait for this one to load.
  * - `worker`: replaces the worker.
  */
 export const COMMAND_EFFECTS: Readonly<
-  Record<CommandType, 'change' | 'move' | 'script' | 'setting' | 'page' | 'worker'>
+  Record<CommandType, 'change' | 'move' | 'steps' | 'setting' | 'page' | 'worker'>
 > = {
   act: 'change',
   writeSample: 'change',
@@ -118,9 +111,6 @@ export const COMMAND_EFFECTS: Readonly<
   sendForm: 'change',
   runLine: 'change',
   plan: 'change',
-  playDemo: 'change',
-  playWhatIf: 'change',
-  endDemo: 'change',
   undo: 'change',
   redo: 'change',
   load: 'change',
@@ -144,26 +134,24 @@ export const COMMAND_EFFECTS: Readonly<
   lookInside: 'setting',
   switchView: 'setting',
   setView: 'setting',
-  sendToStory: 'script',
-  sendToPlayer: 'script',
-  followWrite: 'script',
+  sendToStory: 'steps',
+  sendToPlayer: 'steps',
+  followWrite: 'steps',
   navigate: 'page',
   openStory: 'page',
   closeStory: 'page',
   openUrl: 'page',
-  'embed.play': 'script',
-  'embed.pause': 'script',
-  'embed.toggle': 'script',
-  'embed.scrub': 'script',
-  'embed.skipToEnd': 'script',
-  'embed.step': 'script',
-  'embed.slide': 'script',
-  'embed.advance': 'script',
-  'embed.takeOver': 'script',
-  'embed.startOver': 'script',
-  'embed.playWhatIf': 'script',
-  'embed.playSolution': 'script',
-  'embed.restore': 'script',
+  'embed.play': 'steps',
+  'embed.pause': 'steps',
+  'embed.toggle': 'steps',
+  'embed.scrub': 'steps',
+  'embed.skipToEnd': 'steps',
+  'embed.step': 'steps',
+  'embed.slide': 'steps',
+  'embed.takeOver': 'steps',
+  'embed.startOver': 'steps',
+  'embed.playSolution': 'steps',
+  'embed.restore': 'steps',
 }
 
 /** The origin of a command: the page's controls, a script that calls the public API, or the page's own code. */

@@ -10,7 +10,7 @@ import {
 } from './command.ts'
 import { findLock } from './locks.ts'
 
-/** Handles a command whose turn has come: checks that it is allowed, runs its handler, and ends the script that it interrupts. */
+/** Handles a command whose turn has come: checks that it is allowed, runs its handler, and ends the steps that it interrupts. */
 export function handleCommand<T extends CommandType>(
   parts: SessionParts,
   handlers: CommandHandlers,
@@ -21,7 +21,7 @@ export function handleCommand<T extends CommandType>(
   const type: T = command.type
   const before = store.getState()
   // The page says that the worker has stopped, and offers a restart.
-  if (before.status.kind === 'halted' && ['change', 'move', 'script'].includes(COMMAND_EFFECTS[type]))
+  if (before.status.kind === 'halted' && ['change', 'move', 'steps'].includes(COMMAND_EFFECTS[type]))
     return {}
   const hasInterrupted = watchForInterruption(parts, type)
   const finish = (outcome?: CommandOutcome): CommandOutcome => {
@@ -53,7 +53,7 @@ function watchForInterruption({ store, frames, player }: SessionParts, type: Com
     // Merged scrubs do not show whether the drag has left the step on its way.
     if (type === 'scrub') return true
     const to = frames.currentPos()
-    if (before.matches('playing')) return to.at < from.at || to.at > instantOf(step.to.at)
+    if (before.matches('moving')) return to.at < from.at || to.at > instantOf(step.to.at)
     // The end of an instant has one `seq` after a reset from the worker, and another after a jump within the frames.
     return to.at !== from.at || store.getState().moment?.eventCount !== moment?.eventCount
   }

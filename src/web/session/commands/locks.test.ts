@@ -35,7 +35,6 @@ test.each(['act', 'all'] as const)('lock=%s blocks every user action that change
   await guarded.act({ kind: 'crash', member: 'n1' })
   await guarded.sendForm()
   await guarded.undo()
-  await guarded.playDemo('election')
   await guarded.addMember()
   await guarded.removeMember('n1')
   await guarded.setTraffic(false)

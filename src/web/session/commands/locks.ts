@@ -1,6 +1,6 @@
 import type { UserError } from '../../../model/errors/user-error.ts'
 import type { AppState } from '../store/app-state.ts'
-import { isStoryRecorded, type StoryMachineState } from '../story/story-machine.ts'
+import { isStoryRecorded, type StoryState } from '../story/story-state.ts'
 import { COMMAND_EFFECTS, type CommandType, type Sender } from './command.ts'
 
 export const RECORDED_RUN_ERROR = { why: 'recorded-run' } as const
@@ -13,7 +13,7 @@ export function findLock(
   type: CommandType,
   sender: Sender,
   { view }: AppState,
-  story: StoryMachineState,
+  story: StoryState,
 ): UserError | null {
   const effect = COMMAND_EFFECTS[type]
   const lock = sender === 'reader' ? view.embed?.lock : null

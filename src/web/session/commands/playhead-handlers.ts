@@ -22,7 +22,7 @@ export function createPlayheadHandlers({ store, frames, run, modes, player }: Se
   return {
     play,
     playFreely: () => {
-      if (player.getSnapshot().matches('resting')) player.send({ type: 'CLOSE' })
+      if (player.getSnapshot().hasTag('at-rest')) player.send({ type: 'CLOSE' })
       play()
     },
     pause,

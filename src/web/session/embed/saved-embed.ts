@@ -10,10 +10,11 @@ export interface SavedEmbed {
   readonly story: StoryUrlRef | null
   readonly sliderIndex: number | null
   readonly isPlaying: boolean
-  /** The progress in the demo or story, or the one at which the reader left it. */
+  /** The progress in the story, or the one at which the reader left it. */
   readonly progress: number
-  readonly isWhatIf: boolean
-  /** The reader's own run. Null while a demo or a story plays. */
+  /** The index of the first step on the slider, which tells a what-if from the story itself. */
+  readonly track: number
+  /** The reader's own run. Null while a story plays. */
   readonly run: {
     readonly recording: Recording
     readonly at: Pos

@@ -37,7 +37,6 @@ export interface ViewStateMethods {
     motion?: 'full' | 'reduced'
     present?: boolean
     isDetailsOpen?: boolean
-    detail?: UiViewState['detail']
     simplifiesLessons?: boolean
     showsSideView?: boolean
     isSummaryOpen?: boolean

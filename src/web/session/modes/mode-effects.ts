@@ -1,7 +1,7 @@
 /** Connects the modes machine to the browser and to playback. */
 import { watchUserActivity } from '../activity.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
-import { isStoryNarrating, isStoryRecorded, type StoryActor } from '../story/story-machine.ts'
+import { isStoryNarrating, isStoryRecorded, type StoryActor } from '../story/story-state.ts'
 import { selectPlaybackMode, type UiModesActor } from './modes.ts'
 import type { SessionParts } from '../session-parts.ts'
 

@@ -7,9 +7,10 @@ import {
 } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
+import { parkRun, unparkRun, pickScreenView } from './parked-run.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
 import { type AppState, type UiViewState, isRunPrivate } from '../store/app-state.ts'
-import { routeToStoryPage, type PageSpec, getPage } from './pages.ts'
+import { routeToStoryPage, type PageSpec, getPage, isDemoRoute } from './pages.ts'
 import { selectPlaybackMode } from '../modes/modes.ts'
 import type { FirstRun, SessionParts } from '../session-parts.ts'
 import type { CommandHandlers } from '../commands/command.ts'
@@ -25,10 +26,8 @@ interface StoryOrigin {
 }
 
 /** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
-export function createPageNavigator(
-  { store, frames, run: manager, modes, story, player }: SessionParts,
-  first: FirstRun,
-) {
+export function createPageNavigator(parts: SessionParts, first: FirstRun) {
+  const { store, frames, run: manager, modes, story, player, commands, notices } = parts
   let origin: StoryOrigin | null = null
 
   /** Whether the run is that of a recorded story. It must not outlive the story, outside of which nothing locks it. */
@@ -84,11 +83,49 @@ export function createPageNavigator(
         ...(isNewRun && { detail: FULL_DETAIL_LEVEL }),
       },
     }))
+    if (route.page === 'playground' && route.demo !== undefined)
+      return story.send({ type: 'OPEN', ...route.demo })
     if (route.page !== 'story') return story.send({ type: 'LEAVE' })
     story.send({ type: 'OPEN', source: route.source, step: route.step, resumes: route.resumes })
   }
 
+  const openDemo = async (route: Route, cause?: 'url'): Promise<void> => {
+    if (store.getState().status.kind === 'halted') return
+    if (store.getState().route.page === 'story') await navigate(LEARN_ROUTE, 'url')
+    const parking = parkRun(parts)
+    showPage(route, cause)
+    notices.dismiss()
+    player.send({ type: 'SPEED', speed: 'auto' })
+    if (cause !== 'url') modes.send({ type: store.getState().view.motion === 'full' ? 'PLAY' : 'PAUSE' })
+    await parking
+  }
+
+  /** Closes a demo, or leaves the cluster of one that the user has taken over. */
+  const closeDemo = async (): Promise<void> => {
+    // A run that the user has taken over keeps its history entry.
+    if (!isDemoRoute(store.getState().route)) store.setState(({ visit }) => ({ visit: visit + 1 }))
+    await unparkRun(parts, first)
+    showPage(PLAYGROUND_ROUTE)
+  }
+
+  /** Turns a demo that the user has interrupted into free play on its cluster, and reports one that has failed to load. */
+  const endStoppedDemo = async (): Promise<void> => {
+    const { phase, context } = story.getSnapshot()
+    if (context.source?.kind !== 'demo') return
+    if (phase === 'diverged') return context.hasAppeared ? showPage(PLAYGROUND_ROUTE) : closeDemo()
+    if (phase !== 'failed' || store.getState().view.embed !== null) return
+    await unparkRun(parts, first)
+    // With a new history entry, Back would open the demo again, and fail again.
+    showPage(PLAYGROUND_ROUTE, 'url')
+    notices.showError({ why: 'message', text: context.problem ?? '' })
+  }
+
   const navigate = async (route: Route, cause?: 'url'): Promise<void> => {
+    if (isDemoRoute(route)) return openDemo(route, cause)
+    // A URL that brings a run replaces the user's, parked or not. The browser's history leads back to it.
+    const bringsRun = getPage(route.page).run === 'user' || (route.page === 'story' && route.resumes)
+    if (cause === 'url' && bringsRun) store.setState({ parkedRun: null })
+    else if (isDemoRoute(store.getState().route)) await unparkRun(parts, first)
     const { route: from, run } = store.getState()
     // An attempt has replaced the user's run before its story opens.
     if (from.page !== 'story' && route.page === 'story')
@@ -98,8 +135,10 @@ export function createPageNavigator(
     if (hasRecordedRun || getPage(route.page).run === 'none') await leaveStoryRun()
   }
 
-  // The story machine moves between steps, and resolves a playlist to its first story.
-  story.subscribe(({ context }) => {
+  // The player moves between steps, and the story machine resolves a playlist to its first story.
+  story.subscribe(({ phase, context }) => {
+    if (context.source?.kind === 'demo' && (phase === 'diverged' || phase === 'failed'))
+      commands.followUp(endStoppedDemo)
     const { route } = store.getState()
     const { source, step } = context
     if (context.story !== null) hasRecordedRun = context.story.session !== undefined
@@ -124,15 +163,18 @@ export function createPageNavigator(
   const handlers = {
     navigate: ({ route }) => navigate(route),
     openStory: async ({ source, step, onReturn }) => {
-      const from = store.getState().route
       const route = routeToStoryPage(source, step)
-      if (from.page === 'story') return navigate(route)
+      if (isDemoRoute(route) || store.getState().route.page === 'story') return navigate(route)
+      if (isDemoRoute(store.getState().route)) await closeDemo()
+      const from = store.getState().route
       player.send({ type: 'CLOSE' })
       origin = { ...saveOrigin(from, onReturn), storyId: source.id }
       showPage(route)
     },
     closeStory: async ({ to }) => {
-      if (store.getState().route.page !== 'story' && story.getSnapshot().matches('closed')) return
+      const { route, parkedRun } = store.getState()
+      if (route.page === 'playground' && parkedRun !== null) return closeDemo()
+      if (route.page !== 'story' && story.getSnapshot().phase === 'closed') return
       // Other embeds have no page to return to.
       if (store.getState().view.embed !== null && storyParent() === undefined)
         return navigate(PLAYGROUND_ROUTE)
@@ -140,13 +182,10 @@ export function createPageNavigator(
       showPage(to ?? from?.state.route ?? LEARN_ROUTE)
       await leaveStoryRun()
       if (from === null || to !== undefined) return
-      const { inside, focus, stage, showsNotation, half, panel, isDetailsOpen, selection, detail } =
-        from.state.view
-      store.setState(({ view }) => ({
-        view: { ...view, inside, focus, stage, showsNotation, half, panel, isDetailsOpen, selection, detail },
-      }))
+      store.setState(({ view }) => ({ view: { ...view, ...pickScreenView(from.state.view) } }))
     },
     startRun: ({ recording, at }) => {
+      store.setState({ parkedRun: null })
       showPage(PLAYGROUND_ROUTE, 'new-run')
       return play(recording, at)
     },
@@ -161,16 +200,21 @@ export function createPageNavigator(
       await play(fresh, PLAYGROUND_START_POS)
     },
   } satisfies Partial<CommandHandlers>
-  return { handlers, storyParent, navigateToUrl: (route: Route) => navigate(route, 'url') }
+  return {
+    handlers,
+    storyParent,
+    unpark: () => unparkRun(parts, first),
+    navigateToUrl: (route: Route) => navigate(route, 'url'),
+  }
 }
 
 function isSameRun(a: Recording | null, b: Recording | null): boolean {
   return a !== null && b !== null && hasSameSetup(a, b) && a.inputs.length === b.inputs.length
 }
 
-/** Returns true if both routes belong to one history entry, such as two steps of a story. */
+/** Returns true if both routes belong to one history entry, such as two steps of a story, or two demos in a row. */
 export function isSameHistoryEntry(a: Route, b: Route): boolean {
-  if (a.page !== 'story' || b.page !== 'story') return a.page === b.page
+  if (a.page !== 'story' || b.page !== 'story') return a.page === b.page && isDemoRoute(a) === isDemoRoute(b)
   return a.source.kind === b.source.kind && a.source.id === b.source.id && a.source.list === b.source.list
 }
 

@@ -47,7 +47,7 @@ const STORY_PAGE: PageSpec<'story'> = {
   run: 'story',
   parse: (url) => {
     const source = storyRefFromUrlHash(url)
-    if (source === null) return null
+    if (source === null || source.kind === 'demo') return null
     // A recording with a step is a changed run of a scene or lesson. Without one, it is an attempt at an exercise.
     const resumes = url.recording !== null && url.step === null
     return { page: 'story', source, step: (url.step ?? 1) - 1, resumes, author: url.author }
@@ -60,19 +60,25 @@ const STORY_PAGE: PageSpec<'story'> = {
   }),
 }
 
+const PLAYGROUND_PAGE: PageSpec<'playground'> = {
+  page: 'playground',
+  section: 'playground',
+  headerLabel: (lang) => getTranslator(lang)('shell.playground'),
+  run: 'user',
+  parse: ({ demo, step }) =>
+    demo === null
+      ? null
+      : { page: 'playground', demo: { source: { kind: 'demo', id: demo }, step: (step ?? 1) - 1 } },
+  print: ({ demo }) => ({ demo: demo?.source.id ?? null }),
+}
+
 const shellText =
-  (key: 'playground' | 'learn' | 'teach'): Texts<string> =>
+  (key: 'learn' | 'teach'): Texts<string> =>
   (lang) =>
     getTranslator(lang)(`shell.${key}`)
 
 const CORE_PAGES: readonly PageSpec[] = [
-  {
-    ...namedPage('playground'),
-    print: () => ({}),
-    section: 'playground',
-    headerLabel: shellText('playground'),
-    run: 'user',
-  },
+  PLAYGROUND_PAGE,
   { ...namedPage('learn'), section: 'learn', headerLabel: shellText('learn'), run: 'none' },
   { ...namedPage('teach'), section: 'teach', headerLabel: shellText('teach'), run: 'none' },
   STORY_PAGE,
@@ -105,8 +111,13 @@ export function parseRoute(keys: Partial<UrlHashParams>): Route {
 }
 
 /** Returns the route that opens a guide page at a zero-based step. */
-export function routeToStoryPage(source: StoryUrlRef, step = 0): Route<'story'> {
+export function routeToStoryPage(source: StoryUrlRef, step = 0): Route {
+  if (source.kind === 'demo') return { page: 'playground', demo: { source, step } }
   return { page: 'story', source, step, resumes: false, author: null }
+}
+
+export function isDemoRoute(route: Route): boolean {
+  return route.page === 'playground' && route.demo !== undefined
 }
 
 /** Returns whether the page shows a cluster. The other pages keep the user's run in the background. */

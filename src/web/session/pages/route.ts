@@ -5,7 +5,8 @@ import type { StoryUrlRef } from '../../../story/story-ref.ts'
  * @public A feature adds its pages with `declare module`.
  */
 export interface RouteParams {
-  playground: object
+  /** `demo` is the demo that plays in it, and the zero-based step at which that opens. */
+  playground: { readonly demo?: { readonly source: StoryUrlRef; readonly step: number } }
   learn: object
   teach: object
   /** A scene, lesson, exercise or user-written story. */

@@ -43,8 +43,9 @@ const WAIT = { tempo: 15, leadMicros: 300_000 }
 export interface PlaybackDirection {
   /** The time at which the playhead stops. */
   readonly until: PlayheadTime
-  /** `inside` holds only while a member is open, for a story, which has its own stops. */
-  readonly holds: 'all' | 'motion' | 'inside'
+  readonly holds: HoldKinds
+  /** Whether the picture rests as if playback were paused. */
+  readonly isResting: boolean
 }
 
 /**
@@ -58,7 +59,7 @@ export class FramePlayer {
   private lastFrameMs: number | null = null
   private lastPaceMs = -Infinity
   private direction: PlaybackDirection | null = null
-  private readonly advanceListeners = new Set<() => void>()
+  private readonly advanceListeners = new Set<(ms: number) => void>()
   private memoryFullAt: SimMicros | null = null
   private isTask = false
   /** Whether the playhead has played on through batched frames since its last jump, so that the picture may lag behind it. */
@@ -114,7 +115,7 @@ export class FramePlayer {
     if (run.recording === null || selectPlaybackMode(this.modes.getSnapshot()) === 'halted') return
     this.updatePacing()
     if (this.commands.isIdle()) this.advance(ms)
-    for (const listener of this.advanceListeners) if (this.commands.isIdle()) listener()
+    for (const listener of this.advanceListeners) if (this.commands.isIdle()) listener(ms)
     this.keepAhead()
     const isHolding = this.runningPace().reason === 'event-hold'
     if (nowMs - this.lastPaceMs >= PACE_EVERY_MS || isHolding !== (playback.pace.reason === 'event-hold')) {
@@ -160,11 +161,11 @@ export class FramePlayer {
 
   /** Lets a directed playhead advance up to `until`. */
   extendTo(until: PlayheadTime): void {
-    if (this.direction !== null) this.direction = { ...this.direction, until }
+    if (this.direction !== null) this.direction = { ...this.direction, until, isResting: false }
   }
 
-  /** Calls `listener` after every animation frame in which no command is pending. Returns a function that stops that. */
-  onAdvance(listener: () => void): () => void {
+  /** Calls `listener` after every animation frame in which no command is pending, with its real milliseconds. Returns a function that stops that. */
+  onAdvance(listener: (ms: number) => void): () => void {
     this.advanceListeners.add(listener)
     return () => this.advanceListeners.delete(listener)
   }
@@ -285,9 +286,7 @@ export class FramePlayer {
   }
 
   private holds(): HoldKinds {
-    const { playback, view } = this.store.getState()
-    if (playback.speed !== 'auto') return 'none'
-    if (this.direction?.holds === 'inside') return view.inside === null ? 'none' : 'all'
+    if (this.store.getState().playback.speed !== 'auto') return 'none'
     return this.direction?.holds ?? (this.isTask ? 'motion' : 'all')
   }
 
@@ -299,16 +298,16 @@ export class FramePlayer {
   private jumpHead(to: Pos): void {
     this.head.jump(to)
     this.isBetweenBatches = false
-    if (!this.isPlaying()) this.head.rest()
+    if (!this.isPlaying() || this.direction?.isResting === true) this.head.rest()
   }
 
   private isPlaying(): boolean {
     return selectPlaybackMode(this.modes.getSnapshot()) === 'playing'
   }
 
-  /** Returns whether playback is running, and not held by the user. */
+  /** Returns whether playback is running, and neither held by the user nor resting at a step. */
   private isAdvancing(): boolean {
-    return isPlayheadAdvancing(this.modes.getSnapshot())
+    return isPlayheadAdvancing(this.modes.getSnapshot()) && this.direction?.isResting !== true
   }
 
   private moveTo(to: Pos): void {

@@ -3,8 +3,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import { isRevisionListed } from '../../../model/frames/revisions.ts'
 import { getOpenedMember, selectInsideMember, selectStorage } from '../inside-member.ts'
 import type { AppState } from '../store/app-state.ts'
-import { isStoryMoving, isStoryNarrating } from '../story/story-machine.ts'
 import type { SessionParts } from '../session-parts.ts'
+import { isStoryMoving, isStoryNarrating } from '../story/story-state.ts'
 
 /**
  * Keeps the worker informed of the member that the view has opened, so that frames include its storage. Returns a

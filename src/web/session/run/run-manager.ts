@@ -26,6 +26,8 @@ export interface LoadRecordingOptions {
   readonly undo?: readonly UndoPoint[]
   /** True if playback must stop at the recording's `end`, if it has one. */
   readonly stopsAtEnd?: boolean
+  /** True for the run that the worker was asked to `park`. */
+  readonly isParked?: boolean
 }
 
 /** The requests that a live run's source applies at its own present, whatever their position says. */

@@ -1,8 +1,9 @@
 import type { WriteStage } from '../../../model/panels/write-stages.ts'
-import type { Step } from '../../../model/steps/step.ts'
+import type { StepSpan } from '../../../model/steps/step.ts'
 import type { SessionParts } from '../session-parts.ts'
-import { createViewHandlers } from '../methods/view-methods.ts'
 import { createWorkerMethods } from '../methods/worker-methods.ts'
+import type { StageView } from '../store/app-state.ts'
+import { type Step, chainSteps, NOTHING_SELECTED } from './step.ts'
 
 /** The stages that the inside view of their member shows best. */
 const STORAGE_STAGES: readonly WriteStage['stage'][] = ['appended', 'synced', 'applied', 'stored']
@@ -14,22 +15,21 @@ export async function followWrite(parts: SessionParts, request: number): Promise
   const response = await createWorkerMethods(parts).queryPanel({ about: 'write', request })
   const stages = response.ok ? response.value.view.stages : []
   if (stages.length === 0) return
-  const sequence = { kind: 'write', stages, steps: stages.map(toStep) } as const
-  const subscription = player.subscribe((now) => {
-    if (now.context.sequence !== sequence) return subscription.unsubscribe()
-    const stage = stages[now.context.index]
-    if (stage !== undefined && now.matches('seeking')) showStage(store, stage)
-  })
-  player.send({ type: 'SHOW', sequence })
+  const steps = chainSteps(stages.map((stage) => toStill(stage, store.getState().view.stage)))
+  player.send({ type: 'SHOW', sequence: { kind: 'write', isAutoplay: false, stages, steps } })
 }
 
-/** Returns a still frame with live narration. */
-function toStep({ pos }: WriteStage): Step {
-  return { recording: null, from: pos, to: pos, beats: [], caption: null, view: null }
-}
-
-function showStage(store: SessionParts['store'], { stage, member, entry }: WriteStage): void {
-  const { lookInside, setView } = createViewHandlers(store)
-  lookInside({ member: STORAGE_STAGES.includes(stage) ? member : null })
-  setView({ view: { selection: entry === null ? null : { kind: 'entry', member, ...entry } } })
+/** Returns a still of a stage, in the view that shows it best and with the write's entry selected. */
+function toStill(
+  { pos, stage, member, entry }: WriteStage,
+  clusterView: StageView,
+): StepSpan & Pick<Step, 'view'> {
+  const view: Step['view'] = {
+    ...NOTHING_SELECTED,
+    ...(STORAGE_STAGES.includes(stage)
+      ? { inside: member, stage: clusterView === 'logs' ? 'logs' : 'cluster' }
+      : { inside: null, focus: null }),
+    selection: entry === null ? null : { kind: 'entry', member, ...entry },
+  }
+  return { from: pos, to: pos, beats: [], view }
 }

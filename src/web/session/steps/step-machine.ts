@@ -1,61 +1,43 @@
-import { and, assertEvent, assign, fromCallback, setup, type ActorRefFrom, type SnapshotFrom } from 'xstate'
+import {
+  and,
+  assertEvent,
+  assign,
+  fromCallback,
+  or,
+  setup,
+  type ActorRefFrom,
+  type SnapshotFrom,
+} from 'xstate'
 
-import type { Pos } from '../../../model/position.ts'
-import type { StepCaption } from '../../../model/steps/captions.ts'
-import type { DemoId } from '../../../model/steps/demos.ts'
-import type { Step } from '../../../model/steps/step.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
-import type { WriteStage } from '../../../model/panels/write-stages.ts'
-
-/** The steps to play, and what they belong to. */
-export type StepSequence = { readonly steps: readonly Step[] } &
-  /** The next step of a story, which the story machine chooses. */
-  (
-    | { readonly kind: 'story' }
-    /** The waits of a planned action, such as adding a member. Playback continues after them. */
-    | { readonly kind: 'action' }
-    /** A followed write. Each of its stages is a still frame, and the steps have the same order. */
-    | { readonly kind: 'write'; readonly stages: readonly WriteStage[] }
-    | {
-        readonly kind: 'demo'
-        readonly id: DemoId
-        /** The position before the demo's first input, from which its what-if starts too. */
-        readonly start: Pos
-        readonly whatIf: StepCaption | null
-      }
-  )
+import { timeRest } from './step-timing.ts'
+import type { Step, StepSequence, CompiledStoryStep } from './step.ts'
 
 /** Events of the step machine. See the diagram in `docs/modes.md`. */
 export type StepMachineEvent =
-  /**
-   * Plays a sequence from step `index`, by default the first. A story or an action plays on from the playhead, unless `rewinds`
-   * is set.
-   */
+  /** Plays a sequence from the start of step `index`, by default the first. */
+  | { readonly type: 'OPEN'; readonly sequence: StepSequence; readonly index?: number }
+  /** The same from that step's rest, of which a `share` has passed. */
   | {
-      readonly type: 'OPEN'
+      readonly type: 'SHOW'
       readonly sequence: StepSequence
       readonly index?: number
-      readonly rewinds?: boolean
+      readonly share?: number
     }
-  /** Goes straight to the end of step `index`, by default the first. */
-  | { readonly type: 'SHOW'; readonly sequence: StepSequence; readonly index?: number }
-  /** Goes to a share of step `index`, from 0 up to 1, and plays the sequence from there once playback is running. */
-  | {
-      readonly type: 'SCRUB'
-      readonly sequence: StepSequence
-      readonly index: number
-      readonly share: number
-    }
-  /** The playhead has reached the start or the end of the step. */
-  | { readonly type: 'ARRIVED' }
-  /** Plays the next step. During playback, skips the rest of the current one. */
-  | { readonly type: 'NEXT' }
-  /** Shows the end of the previous or the given step, and stays there. */
+  /** Swaps in the same steps with other captions. */
+  | { readonly type: 'TRANSLATE'; readonly sequence: StepSequence }
+  /** Goes to a share of a step's motion, from 0 up to 1, and plays from there once playback is running. */
+  | { readonly type: 'SCRUB'; readonly index: number; readonly share: number }
+  /** Goes to a share of a step's rest. By default that is its end, where playback stays. */
+  | { readonly type: 'GO'; readonly index: number; readonly share?: number }
   | { readonly type: 'BACK' }
-  | { readonly type: 'GO'; readonly index: number }
-  /** Plays all steps again. */
-  | { readonly type: 'REPLAY' }
-  /** The user has pressed Play at the end of a step. */
+  /** Plays the next step, which after a question is the right answer. During a motion, skips the rest of it. */
+  | { readonly type: 'NEXT' }
+  /** Plays one of the step's `choices`. */
+  | { readonly type: 'CHOOSE'; readonly choice: number }
+  /** Plays again from step `index`, by default the current one. */
+  | { readonly type: 'REPLAY'; readonly index?: number }
+  /** The user has pressed Play. */
   | { readonly type: 'RESUME' }
   /** Ends the sequence, as when the user moves the playhead or changes the run. */
   | { readonly type: 'CLOSE' }
@@ -63,72 +45,139 @@ export type StepMachineEvent =
   | { readonly type: 'SPEED'; readonly speed: PlaybackSpeed }
   /** Fast-forwards free play by a factor while the user waits for something. 1 ends that. */
   | { readonly type: 'HURRY'; readonly factor: number }
+  /** From the side effects: the step's run is on screen, and the work of the current state is done. */
+  | { readonly type: 'SHOWN' | 'DONE' }
 
 export interface StepMachineContext {
   readonly sequence: StepSequence | null
   /** The index of the current step. */
   readonly index: number
-  /** Whether each step is followed by the next without a press. */
+  /** The share of the motion or the rest at which the current state began. */
+  readonly share: number
+  /** Whether the sequence plays by itself now. Going back to a step suspends that until Play. */
   readonly isAutoplay: boolean
+  /** The last step with choices that was passed, and the reader's choice, or null for Next. */
+  readonly turn: { readonly index: number; readonly choice: number | null } | null
+  /** Whether the step's run is on screen. */
+  readonly isShown: boolean
+  /** Whether a motion has only just ended, so that a press of Next was meant to skip it. */
+  readonly isFresh: boolean
 }
 
-/** A step with the sequence that it belongs to. */
-export interface ActiveStep {
+/** The input of the side effects. */
+export interface ActiveStep extends StepMachineContext {
   readonly sequence: StepSequence
   readonly step: Step
-  /** The share of the step to start at. By default it plays from the playhead. */
-  readonly share?: number
 }
 
 /** Type-only placeholder for XState. */
-const TYPES = {} as { context: StepMachineContext; events: StepMachineEvent; tags: 'moving' }
+const TYPES = {} as { context: StepMachineContext; events: StepMachineEvent; tags: 'at-rest' }
 
-const CLOSED: StepMachineContext = { sequence: null, index: 0, isAutoplay: false }
+const CLOSED: StepMachineContext = {
+  sequence: null,
+  index: 0,
+  share: 0,
+  isAutoplay: false,
+  turn: null,
+  isShown: false,
+  isFresh: false,
+}
 
-const NAVIGATION = {
-  BACK: { guard: 'hasPrevious', target: 'seeking', actions: 'back' },
-  GO: { guard: 'hasStep', target: 'seeking', actions: 'go' },
-  REPLAY: { target: 'rewinding', actions: 'restart' },
+/** The real milliseconds for which a step counts as fresh. */
+const FRESH_MS = 1000
+
+const ADVANCE = { target: 'starting', actions: 'advance' } as const
+
+/** The transitions from a step's rest. */
+const ONWARD = {
+  NEXT: [
+    { guard: 'isFresh', actions: 'settle' },
+    { guard: 'hasNext', target: 'starting', actions: ['advance', 'play'] },
+  ],
+  CHOOSE: { guard: 'hasChoice', target: 'starting', actions: ['advance', 'resume', 'play'] },
 } as const
 
-/**
- * State machine that plays the steps of stories, demos, planned actions and followed writes. `step-player.ts` provides the side
- * effects: `seek` shows the end of a step, `rewind` its start, and `play` plays it. Each ends with `ARRIVED`.
- */
+/** State machine that plays every sequence of steps. `step-player.ts` provides the side effects, which end with `DONE`. */
 export const stepMachine = setup({
   types: TYPES,
   actors: {
+    move: fromCallback<StepMachineEvent, ActiveStep>(() => undefined),
     seek: fromCallback<StepMachineEvent, ActiveStep>(() => undefined),
-    rewind: fromCallback<StepMachineEvent, ActiveStep>(() => undefined),
-    play: fromCallback<StepMachineEvent, ActiveStep>(() => undefined),
+    read: fromCallback<StepMachineEvent, ActiveStep>(() => undefined),
   },
   guards: {
-    hasNext: ({ context }) => !isAtLastStep(context),
-    hasPrevious: ({ context }) => context.index > 0,
-    hasStep: ({ context, event }) =>
-      event.type === 'GO' && context.sequence?.steps[event.index] !== undefined,
-    continues: ({ context }) => context.isAutoplay && !isAtLastStep(context),
-    startsAtPlayhead: ({ event }) =>
-      event.type === 'OPEN' && event.rewinds !== true && ['story', 'action'].includes(event.sequence.kind),
-    endsInFreePlay: ({ context }) => isAtLastStep(context) && context.sequence?.kind === 'action',
-    /** At a fixed speed, a demo's captions could not be read. */
-    overridesDemo: ({ context, event }) =>
-      context.sequence?.kind === 'demo' && event.type === 'SPEED' && event.speed !== 'auto',
-    isWrite: ({ context }) => context.sequence?.kind === 'write',
-    /** With reduced motion, every step is a still frame. */
-    isMotionReduced: () => false,
+    hasNext: ({ context }) => getStep(context)?.next != null,
+    hasPrevious: ({ context }) => getStep(context)?.previous != null,
+    hasStep: ({ context, event }) => getStep({ ...context, ...event }) !== undefined,
+    hasChoice: ({ context, event }) =>
+      event.type === 'CHOOSE' && getStep(context)?.choices[event.choice] !== undefined,
+    isAutoplay: ({ context }) => context.isAutoplay,
+    canAutoplay: ({ context }) => context.sequence?.isAutoplay === true,
+    continues: ({ context }) =>
+      context.isAutoplay && getStep(context)?.next != null && getStep(context)?.isQuestion === false,
+    needsNoRest: ({ context }) => timeRest(getActiveStep(context).step, true) === 0,
+    isAction: ({ context }) => context.sequence?.kind === 'action',
+    isFresh: ({ context }) => context.isFresh,
+    /** At a fixed speed, the caption of a continuous step could not be read. */
+    overridesStory: ({ context, event }) =>
+      context.sequence?.kind === 'story' &&
+      getStep(context)?.isContinuous === true &&
+      event.type === 'SPEED' &&
+      event.speed !== 'auto',
+    hasMotion: ({ context }) => getActiveStep(context).step.beats.length > 0,
   },
   actions: {
-    open: assign(({ event }) => {
-      assertEvent(event, ['OPEN', 'SHOW', 'SCRUB'])
-      return { sequence: event.sequence, index: event.index ?? 0, isAutoplay: true }
+    open: assign(({ context, event }) => {
+      assertEvent(event, ['OPEN', 'SHOW'])
+      const { sequence, index = 0 } = event
+      const share = event.type === 'SHOW' ? (event.share ?? 0) : 0
+      return {
+        ...CLOSED,
+        sequence,
+        index,
+        share,
+        isAutoplay: sequence.isAutoplay && share < 1,
+        isShown: context.isShown && sequence.steps[index]?.recording === getStep(context)?.recording,
+      }
     }),
     close: assign(CLOSED),
-    advance: assign({ index: ({ context }) => context.index + 1 }),
-    back: assign({ index: ({ context }) => context.index - 1, isAutoplay: false }),
-    go: assign(({ event }) => (event.type === 'GO' ? { index: event.index, isAutoplay: false } : {})),
-    restart: assign({ index: 0, isAutoplay: true }),
-    resume: assign({ index: ({ context }) => context.index + 1, isAutoplay: true }),
+    advance: assign(({ context, event }) => {
+      const { step, index, turn } = getActiveStep(context)
+      const choice = event.type === 'CHOOSE' ? event.choice : null
+      return {
+        ...moveToStep(context, step.choices[choice ?? -1] ?? step.next ?? index),
+        share: 0,
+        turn: step.choices.length > 0 ? { index, choice } : turn,
+      }
+    }),
+    back: assign(({ context }) => ({
+      ...moveToStep(context, getStep(context)?.previous ?? 0),
+      isAutoplay: false,
+    })),
+    go: assign(({ context, event }) => {
+      assertEvent(event, ['GO', 'SCRUB'])
+      const { index, share = 1 } = event
+      return {
+        ...moveToStep(context, index),
+        share,
+        turn: null,
+        isAutoplay: context.sequence?.isAutoplay === true && share < 1,
+      }
+    }),
+    rewind: assign(({ context, event }) => {
+      assertEvent(event, 'REPLAY')
+      return { ...moveToStep(context, event.index ?? context.index), share: 0 }
+    }),
+    resume: assign({ isAutoplay: ({ context }) => context.sequence?.isAutoplay === true }),
+    endMotion: assign({
+      share: 0,
+      isFresh: ({ context, event }) => event.type === 'DONE' && context.sequence?.isAutoplay === false,
+    }),
+    settle: assign({ isFresh: false }),
+    play: () => undefined,
+    pause: () => undefined,
+    /** Makes the step open its view again, in case the reader has changed it. */
+    forgetView: () => undefined,
     /** Hands the playhead back to free play. */
     release: () => undefined,
     applySpeed: () => undefined,
@@ -138,59 +187,57 @@ export const stepMachine = setup({
   context: CLOSED,
   initial: 'closed',
   on: {
-    OPEN: [
-      { guard: 'startsAtPlayhead', target: '.playing', actions: 'open' },
-      { target: '.rewinding', actions: 'open' },
-    ],
+    OPEN: { target: '.starting', actions: 'open' },
     SHOW: { target: '.seeking', actions: 'open' },
-    SCRUB: { target: '.playing', actions: 'open' },
+    TRANSLATE: { actions: assign({ sequence: ({ event }) => event.sequence }) },
+    SCRUB: { guard: 'hasStep', target: '.starting', actions: 'go' },
+    GO: { guard: 'hasStep', target: '.seeking', actions: ['go', 'forgetView'] },
+    BACK: { guard: 'hasPrevious', target: '.seeking', actions: 'back' },
+    REPLAY: { guard: 'hasStep', target: '.starting', actions: ['rewind', 'forgetView', 'resume', 'play'] },
+    RESUME: { actions: 'resume' },
+    SHOWN: { actions: assign({ isShown: true }) },
     CLOSE: '.closed',
-    SPEED: [{ guard: 'overridesDemo', target: '.closed', actions: 'applySpeed' }, { actions: 'applySpeed' }],
+    SPEED: [{ guard: 'overridesStory', target: '.closed', actions: 'applySpeed' }, { actions: 'applySpeed' }],
   },
   states: {
-    closed: { entry: ['close', 'release'], on: { HURRY: { actions: 'applySpeed' } } },
-    /** Going to the start of the step. */
-    rewinding: {
-      tags: 'moving',
-      always: { guard: 'isMotionReduced', target: 'seeking' },
-      invoke: { src: 'rewind', input: ({ context }) => getActiveStep(context) },
-      on: { ARRIVED: 'playing' },
-    },
-    playing: {
-      tags: 'moving',
-      invoke: {
-        src: 'play',
-        input: ({ context, event }) => ({
-          ...getActiveStep(context),
-          ...(event.type === 'SCRUB' && { share: event.share }),
-        }),
-      },
+    closed: { entry: ['close', 'forgetView', 'release'], on: { HURRY: { actions: 'applySpeed' } } },
+    starting: { always: [{ guard: or(['isAction', 'hasMotion']), target: 'moving' }, { target: 'seeking' }] },
+    /** Playing the step's motion. */
+    moving: {
+      invoke: { src: 'move', input: ({ context }) => getActiveStep(context) },
       on: {
-        ...NAVIGATION,
-        ARRIVED: [
-          { guard: 'continues', target: 'playing', reenter: true, actions: 'advance' },
-          { guard: 'endsInFreePlay', target: 'closed' },
-          { target: 'seeking' },
+        DONE: [
+          { guard: and(['continues', 'needsNoRest']), ...ADVANCE },
+          { guard: 'isAction', target: 'closed' },
+          { target: 'seeking', actions: 'endMotion' },
         ],
-        NEXT: [{ guard: 'continues', target: 'rewinding', actions: 'advance' }, { target: 'seeking' }],
+        NEXT: [
+          { guard: 'continues', target: 'starting', actions: ['advance', 'play'] },
+          { target: 'seeking', actions: 'endMotion' },
+        ],
       },
     },
     /** Going to the end of the step. */
     seeking: {
       invoke: { src: 'seek', input: ({ context }) => getActiveStep(context) },
-      on: { ARRIVED: 'resting' },
+      on: { DONE: [{ guard: 'isAutoplay', target: 'reading' }, { target: 'waiting' }] },
     },
-    /** Paused at the end of the step. After the last one, this is the held frame. */
-    resting: {
+    /** Resting while the captions are read. Playback counts as running, so Pause stops this clock. */
+    reading: {
+      tags: 'at-rest',
+      invoke: { src: 'read', input: ({ context }) => getActiveStep(context) },
+      on: { ...ONWARD, DONE: [{ guard: 'continues', ...ADVANCE }, { target: 'waiting' }] },
+    },
+    /** Resting until the reader goes on. */
+    waiting: {
+      tags: 'at-rest',
+      entry: 'pause',
+      exit: 'settle',
+      after: { [FRESH_MS]: { guard: 'isFresh', actions: 'settle' } },
       on: {
-        ...NAVIGATION,
-        NEXT: [
-          { guard: and(['isWrite', 'hasNext']), target: 'seeking', actions: 'advance' },
-          { guard: 'hasNext', target: 'rewinding', actions: 'advance' },
-        ],
+        ...ONWARD,
         RESUME: [
-          { guard: 'isWrite', target: 'closed' },
-          { guard: 'hasNext', target: 'rewinding', actions: 'resume' },
+          { guard: and(['canAutoplay', 'hasNext']), target: 'starting', actions: ['advance', 'resume'] },
           { target: 'closed' },
         ],
       },
@@ -198,22 +245,37 @@ export const stepMachine = setup({
   },
 })
 
-export type StepActor = ActorRefFrom<typeof stepMachine>
 export type StepMachineState = SnapshotFrom<typeof stepMachine>
 
-export function isAtLastStep({ sequence, index }: StepMachineContext): boolean {
-  return index + 1 >= (sequence?.steps.length ?? 0)
+/** Returns the current step, or undefined if no sequence is open. */
+export function getStep({ sequence, index }: StepMachineContext): Step | undefined {
+  return sequence?.steps[index]
 }
 
-/** Returns the demo that is playing, and whether it has reached its last frame. Null if there is none. */
-export function selectDemo(state: StepMachineState): { readonly id: DemoId; readonly held: boolean } | null {
-  const { sequence } = state.context
-  if (sequence?.kind !== 'demo') return null
-  return { id: sequence.id, held: state.matches('resting') && isAtLastStep(state.context) }
+/** Returns the current step if it belongs to a story. */
+export function getStoryStep({ sequence, index }: StepMachineContext): CompiledStoryStep | undefined {
+  return sequence?.kind === 'story' ? sequence.steps[index] : undefined
 }
 
-function getActiveStep({ sequence, index }: StepMachineContext): ActiveStep {
-  const step = sequence?.steps[index]
+/** Returns the context update for going to another step of the same sequence. */
+function moveToStep(
+  context: StepMachineContext,
+  index: number,
+): Pick<StepMachineContext, 'index' | 'isShown'> {
+  const isSameRun = getStep({ ...context, index })?.recording === getStep(context)?.recording
+  return { index, isShown: context.isShown && isSameRun }
+}
+
+function getActiveStep(context: StepMachineContext): ActiveStep {
+  const [{ sequence }, step] = [context, getStep(context)]
   if (sequence === null || step === undefined) throw new Error('an open sequence must have a current step')
-  return { sequence, step }
+  return { ...context, sequence, step }
+}
+
+/** The one player of stories, planned actions and followed writes. */
+export interface StepPlayer extends ActorRefFrom<typeof stepMachine> {
+  /** Returns the share of the current motion or rest that has passed. It changes in every animation frame, so it is no state. */
+  playedShare(): number
+  /** Returns whether a step moves. With reduced motion, every step of a story is a still. */
+  hasMotion(step: Step): boolean
 }

@@ -3,45 +3,42 @@ import { waitFor } from 'xstate'
 
 import { createTestRecording } from '../../../../tests/support/runs.ts'
 import { driveSession, type SessionDriver } from '../../../../tests/support/session-driver.ts'
-import type { Step } from '../../../model/steps/step.ts'
 import { selectPlaybackMode } from '../modes/modes.ts'
-import { selectDemo, type StepMachineEvent } from './step-machine.ts'
+import type { StepMachineEvent } from './step-machine.ts'
 import { timeBeats } from './step-timing.ts'
+import { chainSteps } from './step.ts'
+import { formatStepCaption } from '../../../i18n/captions.ts'
 
 /** Three steps of 1000 simulated microseconds and 200 real milliseconds each. */
-const STEPS = [1000, 2000, 3000].map((until): Step => ({
-  recording: null,
-  from: { at: until - 1000, seq: 0 },
-  to: { at: until, seq: 0 },
-  beats: [{ until, minMs: 200, maxMs: 200 }],
-  caption: null,
-  view: { stage: until === 2000 ? 'logs' : 'cluster', messages: [] },
-}))
+const STEPS = chainSteps(
+  [1000, 2000, 3000].map((until) => ({
+    from: { at: until - 1000, seq: 0 },
+    to: { at: until, seq: 0 },
+    beats: [{ until, minMs: 200, maxMs: 200 }],
+    view: { stage: until === 2000 ? 'logs' : 'cluster' },
+    isContinuous: true,
+  })),
+)
 
 let driver: SessionDriver | undefined
 afterEach(() => driver?.session.dispose())
 
-test('a demo plays to its last step, and Back, Next, Go, Play and Replay move between its steps', async () => {
+test('a sequence plays to its last step, and Back, Next, Go, Play and Replay move between its steps', async () => {
   driver = await driveSession({ recording: createTestRecording([], 1), at: null })
   const { session } = driver
   const restAfter = async (event: StepMachineEvent) => {
-    session.sendToPlayer(event)
-    await driver?.playUntil(() => session.player.getSnapshot().matches('resting'))
+    if (event.type === 'RESUME') session.play()
+    else session.sendToPlayer(event)
+    await driver?.playUntil(() => session.player.getSnapshot().matches('waiting'))
     expect(selectPlaybackMode(session.modes.getSnapshot())).toBe('paused')
-    return [session.playhead(), session.store.getState().view.stage, driver?.isDemoHeld()]
+    return [session.playhead(), session.store.getState().view.stage, driver?.hasEnded()]
   }
   const [first, second, last] = [
     [1000, 'cluster', false],
     [2000, 'logs', false],
     [3000, 'cluster', true],
   ]
-  const sequence = {
-    kind: 'demo',
-    id: 'commit',
-    start: { at: 0, seq: 0 },
-    whatIf: null,
-    steps: STEPS,
-  } as const
+  const sequence = { kind: 'write', isAutoplay: true, steps: STEPS, stages: [] } as const
   expect(await restAfter({ type: 'OPEN', sequence })).toEqual(last)
   expect(await restAfter({ type: 'NEXT' })).toEqual(last)
   expect(await restAfter({ type: 'BACK' })).toEqual(second)
@@ -50,9 +47,7 @@ test('a demo plays to its last step, and Back, Next, Go, Play and Replay move be
   expect(await restAfter({ type: 'NEXT' })).toEqual(second)
   expect(await restAfter({ type: 'GO', index: 0 })).toEqual(first)
   expect(await restAfter({ type: 'RESUME' })).toEqual(last)
-  expect(await restAfter({ type: 'REPLAY' })).toEqual(last)
-  session.chooseSpeed(1)
-  expect([selectDemo(session.player.getSnapshot()), session.store.getState().view.demo]).toEqual([null, null])
+  expect(await restAfter({ type: 'REPLAY', index: 0 })).toEqual(last)
 })
 
 test('a followed write shows each stage in its view, survives a seek, and ends on Play or an action', async () => {
@@ -63,7 +58,7 @@ test('a followed write shows each stage in its view, survives a seek, and ends o
   driver = await driveSession({ recording, at })
   const { session } = driver
   const { player, store } = session
-  const rest = () => session.settled().then(() => waitFor(player, (now) => now.matches('resting')))
+  const rest = () => session.settled().then(() => waitFor(player, (now) => now.matches('waiting')))
 
   await session.followWrite(1)
   const { sequence } = (await rest()).context
@@ -85,8 +80,11 @@ test('a followed write shows each stage in its view, survives a seek, and ends o
 test('a beat keeps its pace within its limits, and all beats stretch until the caption can be read', () => {
   const beats = [10, 60, 500].map((until) => ({ until, minMs: 20, maxMs: 100 }))
   const step = { ...STEPS[0]!, beats }
-  expect(timeBeats(step, (at) => at, 'en')).toEqual([20, 50, 100])
-  const [a = 0, b = 0, c = 0] = timeBeats({ ...step, caption: { kind: 'wait-leader' } }, (at) => at, 'en')
+  expect(timeBeats(step, (at) => at)).toEqual([20, 50, 100])
+  const [a = 0, b = 0, c = 0] = timeBeats(
+    { ...step, caption: formatStepCaption({ kind: 'wait-leader' }, 'en') },
+    (at) => at,
+  )
   expect(a + b + c).toBeGreaterThan(1500)
   expect(c / a).toBeCloseTo(5)
 })

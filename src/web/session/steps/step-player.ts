@@ -1,23 +1,27 @@
 import { createActor, fromCallback } from 'xstate'
 
+import { defined } from '../../../base/assert.ts'
 import { instantOf } from '../../../model/playhead-time.ts'
 import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { Step } from '../../../model/steps/step.ts'
-import { formatStepCaption } from '../../../i18n/captions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
-import { stepMachine, type ActiveStep, type StepActor, type StepMachineEvent } from './step-machine.ts'
-import { stepToViewState } from './step-view.ts'
-import { locateShare, timeBeats, type StepOffset } from './step-timing.ts'
+import { getInsideView } from '../inside-member.ts'
+import { isPlayheadAdvancing } from '../modes/modes.ts'
+import {
+  stepMachine,
+  type ActiveStep,
+  type StepMachineEvent,
+  getStep,
+  type StepPlayer,
+} from './step-machine.ts'
+import { locateShare, timeBeats, type StepOffset, timeRest, measureShare } from './step-timing.ts'
 import type { SessionParts } from '../session-parts.ts'
+import type { Step } from './step.ts'
 
 /** The least real time in ms for the rest of a beat that has overrun, because its pacing was not known in advance. */
 const MIN_REMAINING_MS = 900
 /** A smaller relative change of speed is ignored, because each change updates the store. */
 const SPEED_TOLERANCE = 0.05
-
-/** The holds of each kind of sequence. A followed write has those of free play. */
-const HOLDS = { story: 'inside', action: 'motion', demo: 'motion', write: 'all' } as const
 
 /**
  * Creates the step machine with its side effects, which move the playhead in follow-ups of the command queue. This is the only
@@ -30,79 +34,105 @@ export function createStepPlayer({
   modes,
   notices,
   commands,
-}: Omit<SessionParts, 'player' | 'story'>): StepActor {
-  /** The recording of a step that was loaded last, and the one that the store held right after loading it. */
-  let loaded: { readonly wanted: string; readonly stored: string } | null = null
-  const storedRecording = (): string => JSON.stringify(store.getState().run.recording)
+}: Omit<SessionParts, 'player' | 'story'>): StepPlayer {
+  /** The recording of a step that was loaded last, and the run's version right after that. */
+  let loaded: { readonly recording: Recording; readonly version: number } | null = null
+  /** The step whose view was opened last. */
+  let viewed: Step | null = null
+  /** The share of the current motion or rest that has passed. */
+  let passedShare = 0
+
+  const isMotionReduced = (): boolean => store.getState().view.motion === 'reduced'
+  const hasMotion = (step: Step): boolean => step.beats.length > 0 && !isMotionReduced()
+
   /** Returns whether the session shows a step's run, unmodified by the user. */
   const isLoaded = (recording: Recording | null): boolean =>
-    recording === null ||
-    (loaded?.wanted === JSON.stringify(recording) && loaded.stored === storedRecording())
+    recording === null || (loaded?.recording === recording && loaded.version === store.getState().run.version)
 
   /** Stops the playhead and switches to a step's view. Resolves once its member is open, which would move the playhead. */
-  const prepare = async (active: ActiveStep): Promise<void> => {
-    const { kind } = active.sequence
-    frames.direct({ until: frames.clock().at, holds: HOLDS[kind] })
-    // A story has set its own view.
-    if (kind === 'story') return
-    store.setState(({ view }) => ({ view: { ...view, ...stepToViewState(active) } }))
-    await run.syncOpenedMember(frames.currentPos())
+  const prepare = async (step: Step, isResting: boolean): Promise<void> => {
+    frames.direct({ until: frames.clock().at, holds: step.holds, isResting })
+    if (step !== viewed) store.setState(({ view }) => ({ view: { ...view, ...step.view } }))
+    viewed = step
+    // Loading a run opens the member too, but cannot fall back to the cluster if that view fails to load.
+    if (isLoaded(step.recording) || getInsideView() === null) await run.syncOpenedMember(frames.pos())
   }
 
-  const moveTo = async ({ recording }: Step, to: Pos): Promise<void> => {
+  /** Moves to a position. With a `recording`, going back also discards what was played after that point. */
+  const moveTo = async (to: Pos, recording: Recording | null = null): Promise<void> => {
     const pos = { at: instantOf(to.at), seq: to.seq }
-    if (recording !== null && !(isLoaded(recording) && comparePos(frames.currentPos(), pos) <= 0)) {
-      // Reload the run, so that stepping back also discards what was played after that point.
-      await run.load(recording, pos, { stopsAtEnd: true })
-      loaded = { wanted: JSON.stringify(recording), stored: storedRecording() }
+    if (recording !== null && !(isLoaded(recording) && comparePos(frames.pos(), pos) <= 0)) {
+      const before = store.getState().run.version
+      await run.load(recording, pos, { undo: [], stopsAtEnd: true })
+      const { version } = store.getState().run
+      if (version !== before) loaded = { recording, version }
     } else if (!frames.jump(pos)) await run.seek({ kind: 'pos', pos })
     frames.seekPhase(to.at)
   }
 
-  /** Returns the actor that goes to the start or the end of a step. */
-  const show = (end: 'from' | 'to') =>
-    fromCallback<StepMachineEvent, ActiveStep>(({ input: active, sendBack }) =>
-      commands.followUp(async () => {
-        // Playback resumes first, because an instant at which it stands paused is drawn already finished.
-        modes.send({ type: end === 'to' ? 'PAUSE' : 'PLAY' })
-        await prepare(active)
-        await moveTo(active.step, active.step[end])
-        sendBack({ type: 'ARRIVED' })
-      }),
-    )
+  const seek = fromCallback<StepMachineEvent, ActiveStep>(
+    ({ input: { sequence, step, share }, sendBack }) => {
+      passedShare = share
+      return commands.followUp(async () => {
+        frames.setSpeedBoost(1)
+        await prepare(step, true)
+        // Reloading would forget the pace of the later steps, by which a slider finds its places.
+        await moveTo(step.to, sequence.isAutoplay && isLoaded(step.recording) ? null : step.recording)
+        if (!isLoaded(step.recording)) return sendBack({ type: 'CLOSE' })
+        sendBack({ type: 'SHOWN' })
+        sendBack({ type: 'DONE' })
+      })
+    },
+  )
 
-  /** Moves to where a step starts to play: a share of it, or else the playhead if that lies within the step. */
+  const read = fromCallback<StepMachineEvent, ActiveStep>(({ input: { step }, sendBack }) => {
+    // Only a figure has a slider that shows the last rest passing.
+    if (step.next === null && store.getState().view.embed === null) return sendBack({ type: 'DONE' })
+    // A story that plays by itself is being watched, however long it is.
+    modes.send({ type: 'ACTIVITY' })
+    const restMs = timeRest(step, hasMotion(step))
+    return frames.onAdvance((ms) => {
+      if (!isPlayheadAdvancing(modes.getSnapshot())) return
+      passedShare = Math.min(1, passedShare + ms / Math.max(1, restMs))
+      if (passedShare === 1) sendBack({ type: 'DONE' })
+    })
+  })
+
+  /** Moves to where a step starts to play: a share of its motion, or for an action the playhead if that is within it. */
   const enter = async ({ step, share }: ActiveStep): Promise<StepOffset | null> => {
-    // A quiz answer may have switched runs or moved ahead since the previous step.
-    const isPast = step.recording !== null && comparePos(frames.currentPos(), step.to) > 0
-    if (!isLoaded(step.recording) || (isPast && share === undefined)) await moveTo(step, step.from)
-    if (share === undefined) {
-      // Opening a member starts the current hold over.
-      if (frames.clock().at < step.from.at) await moveTo(step, step.from)
-      return null
-    }
-    const offset = locateShare(step, share, frames, store.getState().view.lang)
+    const { from, recording } = step
+    const { at } = frames.clock()
+    const isElsewhere = recording === null ? at < from.at : at !== from.at && share === 0
+    if (isElsewhere || !isLoaded(recording)) await moveTo(from, recording)
+    if (share === 0) return null
+    const offset = locateShare(step, share, frames)
     // The reader is about to move again, so the run is not reloaded on the way back.
-    await moveTo({ ...step, recording: null }, offset.pos)
+    await moveTo(offset.pos)
     return offset
   }
 
-  const play = fromCallback<StepMachineEvent, ActiveStep>(({ input: active, sendBack }) => {
+  const move = fromCallback<StepMachineEvent, ActiveStep>(({ input: active, sendBack }) => {
     const { sequence, step } = active
+    passedShare = active.share
     let dismissNotice = (): void => undefined
     /** Cancels the follow-up or the beat that the step is waiting for. */
     let cancel = commands.followUp(async () => {
-      await prepare(active)
+      // The instant at which the previous step rested is not played again.
+      await prepare(step, !step.isContinuous)
       const offset = await enter(active)
-      if (sequence.kind === 'story' && offset === null) modes.send({ type: 'PLAY' })
+      if (!isLoaded(step.recording)) return sendBack({ type: 'CLOSE' })
+      sendBack({ type: 'SHOWN' })
+      if (!sequence.isAutoplay && offset === null) modes.send({ type: 'PLAY' })
       if (sequence.kind === 'action') dismissNotice = announce(step)
       playFrom(offset?.beat ?? 0, offset?.elapsedMs ?? 0)
     })
     const playFrom = (index: number, startMs: number): void => {
       const until = step.beats[index]?.until
-      if (until === undefined) return sendBack({ type: 'ARRIVED' })
+      if (until === undefined) return sendBack({ type: 'DONE' })
       const adjustSpeed = createBeatPacer(step, index, startMs)
       const update = (): void => {
+        // A hold that the worker has only just reached makes the motion longer, which must not move a slider back.
+        passedShare = Math.max(passedShare, measureShare(step, frames.clock().at, frames))
         if (frames.clock().at < until) return adjustSpeed()
         cancel()
         if (!frames.isCoarse()) return playFrom(index + 1, 0)
@@ -110,7 +140,7 @@ export function createStepPlayer({
         cancel = commands.followUp(async () => {
           // At the beat's speed, the frames that follow would be batched again.
           frames.setSpeedBoost(1)
-          await moveTo({ ...step, recording: null }, posAtEndOfInstant(frames.clock().at))
+          await moveTo(posAtEndOfInstant(frames.clock().at))
           playFrom(index + 1, 0)
         })
       }
@@ -133,7 +163,7 @@ export function createStepPlayer({
       const { at } = frames.clock()
       if (boost > 0) elapsedMs += Math.max(0, viewMs(at) - viewMs(last)) / boost
       last = at
-      const beatMs = timeBeats(step, viewMs, store.getState().view.lang)[index] ?? 0
+      const beatMs = timeBeats(step, viewMs)[index] ?? 0
       const isOverrun = elapsedMs > beatMs - MIN_REMAINING_MS
       const leftMs = Math.max(beatMs - elapsedMs, Math.min(beatMs, MIN_REMAINING_MS))
       const wanted = (viewMs(until) - viewMs(at)) / Math.max(1, leftMs)
@@ -145,30 +175,37 @@ export function createStepPlayer({
 
   /** Shows the caption of an action's step as a notice, since the narration continues. Returns a function that dismisses it. */
   const announce = ({ caption }: Step): (() => void) => {
-    if (caption === null) return () => undefined
-    notices.show('info', partsToPlainText(formatStepCaption(caption, store.getState().view.lang)), {
+    if (caption.length === 0) return () => undefined
+    notices.show('info', partsToPlainText(caption), {
       isCaption: true,
     })
     const { notice } = store.getState()
     return () => store.getState().notice === notice && notices.dismiss()
   }
 
-  return createActor(
+  const actor = createActor(
     stepMachine.provide({
-      guards: { isMotionReduced: () => store.getState().view.motion === 'reduced' },
+      guards: { hasMotion: ({ context }) => hasMotion(defined(getStep(context), 'a sequence is open')) },
       actions: {
+        play: ({ context }) => {
+          if (context.sequence?.isAutoplay === true && !isMotionReduced()) modes.send({ type: 'PLAY' })
+        },
+        pause: () => modes.send({ type: 'PAUSE' }),
+        forgetView: () => void (viewed = null),
         release: () => {
           frames.direct(null)
           frames.setSpeedBoost(1)
-          if (store.getState().view.demo !== null)
-            store.setState(({ view }) => ({ view: { ...view, demo: null, emphasis: null } }))
         },
         applySpeed: ({ event }) => {
           if (event.type === 'SPEED') frames.setSpeed(event.speed)
           if (event.type === 'HURRY') frames.setSpeedBoost(event.factor)
         },
       },
-      actors: { seek: show('to'), rewind: show('from'), play },
+      actors: { move, seek, read },
     }),
   )
+
+  const playedShare = (): number =>
+    ['closed', 'waiting'].includes(actor.getSnapshot().value) ? 1 : passedShare
+  return Object.assign(actor, { playedShare, hasMotion })
 }

@@ -1,10 +1,15 @@
 /** Converts between simulated time and the real time that a step takes to play. */
-import type { Lang } from '../../../base/lang.ts'
-import { formatStepCaption, readingMs } from '../../../i18n/captions.ts'
+import { readingMs } from '../../../i18n/captions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { instantOf, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { posAtEndOfInstant, type Pos } from '../../../model/position.ts'
-import type { Beat, Step } from '../../../model/steps/step.ts'
+import type { Beat } from '../../../model/steps/step.ts'
+import type { Step } from './step.ts'
+
+/** The least time for which a story shows the result of a motion. */
+const MIN_REST_MS = 1500
+/** A brisk motion takes most of the reader's attention, so only this share of its caption counts as read. */
+const SHARE_READ_IN_MOTION = 0.5
 
 /** Converts simulated time to playback milliseconds at the automatic pace, in the step's view, and back. */
 interface Pacing {
@@ -20,27 +25,33 @@ export interface StepOffset {
 }
 
 /**
- * Returns the real milliseconds that each beat of a step takes. If the caption could not be read in that time, all beats
+ * Returns the real milliseconds that each beat of a step takes. If a continuous step's caption could not be read in that time, all beats
  * are stretched alike.
  */
-export function timeBeats(step: Step, viewMs: Pacing['viewMs'], lang: Lang): readonly number[] {
+export function timeBeats(step: Step, viewMs: Pacing['viewMs']): readonly number[] {
   const durations = step.beats.map(({ until, minMs, maxMs }: Beat, i) => {
     const pacedMs = viewMs(until) - viewMs(startOfBeat(step, i))
     return Math.min(maxMs, Math.max(minMs, pacedMs))
   })
   const totalMs = sum(durations)
-  const stretch = totalMs > 0 ? Math.max(1, captionMs(step, lang) / totalMs) : 1
+  const stretch = step.isContinuous && totalMs > 0 ? Math.max(1, timeReading(step.caption) / totalMs) : 1
   return durations.map((ms) => ms * stretch)
 }
 
-/** Returns the real milliseconds needed to read a step's caption, or 0 if it has none. */
-export function captionMs({ caption }: Step, lang: Lang): number {
-  return caption === null ? 0 : readingMs(partsToPlainText(formatStepCaption(caption, lang)))
+/** Returns the real milliseconds for which a step that plays by itself rests, so that its captions can be read. */
+export function timeRest({ caption, subcaption, isContinuous }: Step, hasMoved: boolean): number {
+  const shareRead = !hasMoved ? 0 : isContinuous ? 1 : SHARE_READ_IN_MOTION
+  const ms = (1 - shareRead) * timeReading(caption) + timeReading(subcaption)
+  return ms === 0 ? 0 : Math.max(MIN_REST_MS, ms)
 }
 
-/** Returns the share of a step's real time, from 0 to 1, that has been played at `at`. */
-export function measureShare(step: Step, at: PlayheadTime, pacing: Pacing, lang: Lang): number {
-  const durations = timeBeats(step, (time) => pacing.viewMs(time), lang)
+function timeReading(text: Step['caption']): number {
+  return text.length === 0 ? 0 : readingMs(partsToPlainText(text))
+}
+
+/** Returns the share of a motion's real time, from 0 to 1, that has been played at `at`. */
+export function measureShare(step: Step, at: PlayheadTime, pacing: Pacing): number {
+  const durations = timeBeats(step, (time) => pacing.viewMs(time))
   const playedMs = step.beats.map(({ until }, i) => {
     const from = startOfBeat(step, i)
     if (at <= from || at >= until) return at >= until ? (durations[i] ?? 0) : 0
@@ -50,9 +61,9 @@ export function measureShare(step: Step, at: PlayheadTime, pacing: Pacing, lang:
   return sum(playedMs) / (sum(durations) || 1)
 }
 
-/** Returns the place at which a share of a step has been played. The inverse of `measureShare`. */
-export function locateShare(step: Step, share: number, pacing: Pacing, lang: Lang): StepOffset {
-  const durations = timeBeats(step, (time) => pacing.viewMs(time), lang)
+/** Returns the place at which a share of a motion has been played. The inverse of `measureShare`. */
+export function locateShare(step: Step, share: number, pacing: Pacing): StepOffset {
+  const durations = timeBeats(step, (time) => pacing.viewMs(time))
   let elapsedMs = share * sum(durations)
   for (const [beat, { until }] of step.beats.entries()) {
     const beatMs = durations[beat] ?? 0

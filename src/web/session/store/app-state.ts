@@ -12,7 +12,6 @@ import type { UndoPoint, SimFrame } from '../../../model/protocol/messages.ts'
 import type { EventLogEntry, TimelineMarker } from '../../../model/frames/event-log.ts'
 import type { StageDetailLevel } from '../../../model/frames/layers.ts'
 import type { Flight, World } from '../../../model/frames/world.ts'
-import type { DemoId } from '../../../model/steps/demos.ts'
 import type { PlaygroundView } from '../../../embed/frame-url.ts'
 import type { Route } from '../pages/route.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
@@ -20,7 +19,6 @@ import type { StorageStep } from '../../../model/frames/storage.ts'
 import type { InsideOptions, LogsOptions, Slash } from '../../../renderer/shared/input.ts'
 import type { StoryBookmark } from './progress.ts'
 import type { PlaybackSpeed, PlaybackPace } from '../../../playback/playhead.ts'
-import type { Emphasis } from '../../../model/frames/emphasis.ts'
 
 /**
  * State of the app store: data from the worker and the user's view settings. It holds nothing derived and nothing that
@@ -38,8 +36,17 @@ export interface AppState {
   readonly status: SimulationStatus
   /** Whether the router is still loading the story or the run that the URL names. */
   readonly isOpeningUrl: boolean
+  /** The user's own run while a demo's cluster is on screen, or null. */
+  readonly parkedRun: ParkedRun | null
   /** The error or info notice currently shown, or null. */
   readonly notice: Notice | null
+}
+
+/** A screen that a demo has replaced. The worker keeps its simulation and its undo history. */
+interface ParkedRun extends Pick<AppState, 'run' | 'view' | 'playback'> {
+  /** The playhead, including its phase. */
+  readonly at: Pos
+  readonly isPlaying: boolean
 }
 
 export interface RunState {
@@ -165,12 +172,8 @@ interface StageViewState {
   readonly showsNotation: boolean
   /** The index that the user has scrolled the Logs view back to, or null while it follows the newest entries. */
   readonly logsEnd: LogsOptions['end']
-  /** The layers that the stage draws. */
+  /** The layers that the stage draws while no story is open. `getDetailLevel` returns those in effect. */
   readonly detail: StageDetailLevel
-  /** The demo whose step is on the stage, or null. */
-  readonly demo: DemoId | null
-  /** The emphasis of that step, on top of `detail`. */
-  readonly emphasis: Partial<Emphasis> | null
 }
 
 /** The things that the user is pointing at. Opening or closing a member clears all of it. */
@@ -236,7 +239,6 @@ export interface EmbedSettings {
   readonly lock: 'act' | 'seek' | 'all' | null
   readonly clip?: StoryClip
   readonly playground?: PlaygroundView
-  readonly demo?: DemoId
 }
 
 /** The zero-based steps of a story that an embed plays, without their questions. Both ends are included. */

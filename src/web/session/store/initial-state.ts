@@ -24,6 +24,7 @@ export function createInitialAppState(
     view: { ...DEFAULT_VIEW_STATE, ...view },
     status: { kind: 'loading' },
     isOpeningUrl: false,
+    parkedRun: null,
     notice: null,
   }
 }
@@ -82,8 +83,6 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   showsSideView: false,
   embed: null,
   showsFirstActionHint: true,
-  demo: null,
-  emphasis: null,
   isSummaryOpen: false,
   shortcuts: true,
 }

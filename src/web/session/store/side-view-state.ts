@@ -7,18 +7,7 @@ import { type UiViewState, DEFAULT_PANEL } from './app-state.ts'
 
 type SideViewState = Pick<
   UiViewState,
-  | 'panel'
-  | 'inside'
-  | 'focus'
-  | 'stage'
-  | 'showsNotation'
-  | 'logsEnd'
-  | 'half'
-  | 'line'
-  | 'storyKey'
-  | 'serverLog'
-  | 'selection'
-  | 'showsSideView'
+  'panel' | 'inside' | 'focus' | 'stage' | 'showsNotation' | 'storyKey' | 'serverLog' | 'showsSideView'
 >
 
 const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
@@ -40,12 +29,8 @@ export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
     focus: opened?.focus ?? null,
     stage: view === 'sequence' ? view : logs === null ? 'cluster' : 'logs',
     showsNotation: logs?.notation ?? false,
-    logsEnd: null,
-    half: null,
-    line: null,
     storyKey: opened?.key ?? null,
     serverLog: view === 'logs' ? (args[0] ?? null) : null,
-    selection: null,
     showsSideView: true,
   }
 }

@@ -4,9 +4,11 @@
  */
 import { decodeUtf8 } from '../../../base/bytes.ts'
 import { availableLang, type Lang } from '../../../base/lang.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
 import { ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
 import { deflateText, inflateBounded } from '../../../model/recording/text-link.ts'
 import { decodeSessionRecording, type RecordedSession } from '../../../story/recorded-session.ts'
+import { isDemo } from '../../../story/story-ref.ts'
 import type { PlayedStory } from '../../../story/story.ts'
 
 export interface PrebuiltStory {
@@ -20,36 +22,62 @@ export interface PrebuiltStory {
 
 const MAX_JSON_BYTES = 4_000_000
 
-/** Returns the site-relative path of a prebuilt story. `name` is that of its Markdown file, without `.md`. */
+/** The file that was requested last. It serves one demo after another. */
+let latest: { readonly path: string; readonly stories: Promise<PrebuiltFile | null> } | null = null
+
+/** The stories in one file, by the name of their Markdown file without `.md`. */
+type PrebuiltFile = ReadonlyMap<string, PrebuiltStory>
+
+/** Returns the site-relative path of the file with a prebuilt story. All the demos of a language share one. */
 export function prebuiltStoryPath(lang: Lang, name: string): string {
-  return `stories/${availableLang(lang)}/${name}.bin`
+  return `stories/${availableLang(lang)}/${isDemo(name) ? 'demos' : name}.bin`
 }
 
-/** Returns a story's file, which is deflated JSON. A session's inputs are stored once, and not again in each run. */
-export function encodePrebuiltStory({ text, session, story }: PrebuiltStory): Uint8Array {
-  const runs = story.runs.map((run) => ({ ...run, recording: { ...run.recording, inputs: [] } }))
-  const stored = session === undefined ? story : { ...story, runs }
-  return deflateText(JSON.stringify({ version: ETCDSCOPE_VERSION, text, session, story: stored }))
+/** Encodes a file as deflated JSON. A session's inputs are stored once, and not again in each run. */
+export function encodePrebuiltFile(file: PrebuiltFile): Uint8Array {
+  const stories = [...file].map(([name, one]) => [
+    name,
+    one.session === undefined ? one : mapRecordings(one, (recording) => ({ ...recording, inputs: [] })),
+  ])
+  return deflateText(JSON.stringify({ version: ETCDSCOPE_VERSION, stories }))
 }
 
-/** Decodes a story's file. Returns null if it is damaged or from another version, as a cached copy can be. */
-export function decodePrebuiltStory(encoded: Uint8Array): PrebuiltStory | null {
+/** Decodes a file. Returns null if it is damaged or from another version, as a cached copy can be. */
+export function decodePrebuiltFile(encoded: Uint8Array): PrebuiltFile | null {
   const json = inflateBounded(encoded, MAX_JSON_BYTES)
   if (typeof json === 'string' || json.length === 0) return null
-  const stored = JSON.parse(decodeUtf8(json)) as PrebuiltStory & { readonly version: string }
-  if (stored.version !== ETCDSCOPE_VERSION) return null
-  const { text, session, story } = stored
-  if (session === undefined) return { text, story }
-  const recording = decodeSessionRecording(session)
-  return { text, session, story: { ...story, runs: story.runs.map((run) => ({ ...run, recording })) } }
+  const { version, stories } = JSON.parse(decodeUtf8(json)) as {
+    version: string
+    stories: [string, PrebuiltStory][]
+  }
+  if (version !== ETCDSCOPE_VERSION) return null
+  return new Map(
+    stories.map(([name, one]) => {
+      const recording = one.session && decodeSessionRecording(one.session)
+      return [name, recording === undefined ? one : mapRecordings(one, () => recording)]
+    }),
+  )
 }
 
-/** Loads a story's file. Resolves to null if the site has no current copy, or the request fails. */
+function mapRecordings(prebuilt: PrebuiltStory, change: (recording: Recording) => Recording): PrebuiltStory {
+  const runs = prebuilt.story.runs.map((run) => ({ ...run, recording: change(run.recording) }))
+  return { ...prebuilt, story: { ...prebuilt.story, runs } }
+}
+
+/** Loads a story from its file. Resolves to null if the site has no current copy, or the request fails. */
 export async function loadPrebuiltStory(lang: Lang, name: string): Promise<PrebuiltStory | null> {
+  const path = prebuiltStoryPath(lang, encodeURIComponent(name))
+  if (latest?.path !== path) latest = { path, stories: fetchFile(path) }
+  const stories = await latest.stories
+  if (stories === null) latest = null
+  return stories?.get(name) ?? null
+}
+
+async function fetchFile(path: string): Promise<PrebuiltFile | null> {
   try {
     // The file's name has no hash, so a cached copy must be revalidated.
-    const response = await fetch(prebuiltStoryPath(lang, encodeURIComponent(name)), { cache: 'no-cache' })
-    return response.ok ? decodePrebuiltStory(new Uint8Array(await response.arrayBuffer())) : null
+    const response = await fetch(path, { cache: 'no-cache' })
+    return response.ok ? decodePrebuiltFile(new Uint8Array(await response.arrayBuffer())) : null
   } catch {
     return null
   }

@@ -1,36 +1,39 @@
-import { createActor, fromCallback, fromPromise } from 'xstate'
+import { createActor, fromCallback, fromPromise, toObserver, type ActorRefFrom, type Observer } from 'xstate'
+import { shallow } from 'zustand/shallow'
 import type { StoreApi } from 'zustand/vanilla'
 
-import { comparePos } from '../../../model/position.ts'
-import type { PlayedStoryCaption } from '../../../story/story.ts'
+import { defined } from '../../../base/assert.ts'
+import type { Lang } from '../../../base/lang.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
+import { selectPlaybackMode } from '../modes/modes.ts'
+import { getStoryStep, type StepPlayer } from '../steps/step-machine.ts'
+import type { StepSequence } from '../steps/step.ts'
+import { compileStory, viewOfCaption } from './compile-story.ts'
 import {
   toStoryLoadRequest,
   storyMachine,
   type StoryLoadRequest,
-  type StoryActor,
   type StoryMachineEvent,
-  type StoryPlayRequest,
+  type LoadedStory,
+  type StoryMachineContext,
 } from './story-machine.ts'
-import { getStoryCaptionAt, type LoadedStory, type StoryMoment } from './story-state.ts'
-import type { StepSequence } from '../steps/step-machine.ts'
 import type { AppState } from '../store/app-state.ts'
-import { sideViewToViewState } from '../store/side-view-state.ts'
 import type { StoryLoaderDeps } from './story-loader.ts'
 import type { SessionParts } from '../session-parts.ts'
+import { positionOfStep } from './story-position.ts'
+import { type StoryState, deriveStoryState, type StoryActor } from './story-state.ts'
 
-/** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
-const MAX_STEP_PLAYBACK_MS = { cluster: 7000, inside: 11_000 }
-/** The same for a figure with a simple picture, which has less to follow, and a text that waits for its reader. */
-const MAX_FIGURE_STEP_PLAYBACK_MS = { cluster: 4000, inside: 5000 }
-/** The same for a wait within a step of a recorded session. A shorter one plays in real time. */
-const MAX_IDLE_MS = 3000
-/** The states in which a story is at one of its steps or on the way to one. */
-const NARRATED_STATES = ['seeking', 'here', 'playing'] as const
+/** The Markdown parser and the guide's pages are loaded with the first story. */
+const importLoader = () => import('./story-loader.ts')
 
-/**
- * Creates the story actor with its side effects: simulating pages in the worker, and handing each step to the step
- * player.
- */
+/** Fetches a story that the user is about to open, so that it starts at once. Opening it reports any failure. */
+export function prefetchStory(source: StoryUrlRef, lang: Lang): void {
+  importLoader()
+    .then(({ findStory }) => findStory(source, lang))
+    .catch(() => undefined)
+}
+
+/** Creates the story machine with its side effects: loading a story, handing its steps to the player and checking its goal. */
 export function createStoryActor({
   store,
   frames,
@@ -40,63 +43,29 @@ export function createStoryActor({
   player,
   commands,
 }: Omit<SessionParts, 'story'>): StoryActor {
-  const toSequence = ({ run: { recording }, pos, from, idle = [] }: StoryMoment): StepSequence => {
-    const { embed, detail, inside } = store.getState().view
-    const isFigure = embed !== null && detail.arrangement !== undefined
-    const maxMs = (isFigure ? MAX_FIGURE_STEP_PLAYBACK_MS : MAX_STEP_PLAYBACK_MS)[
-      inside === null ? 'cluster' : 'inside'
-    ]
-    const beats = [
-      ...idle.flatMap((stretch) => [
-        { until: stretch.from, minMs: 0, maxMs },
-        { until: stretch.to, minMs: 0, maxMs: Math.min(MAX_IDLE_MS, (stretch.to - stretch.from) / 1000) },
-      ]),
-      { until: pos.at, minMs: 0, maxMs },
-    ].filter(({ until }, i, all) => until > (from ?? pos).at || i === all.length - 1)
-    return {
-      kind: 'story',
-      steps: [{ recording, from: from ?? pos, to: pos, beats, caption: null, view: null }],
-    }
-  }
-
-  /**
-   * Has the player show a moment, or play the way to it: from the playhead, again, or from a share of it. This is a follow-up, so
-   * the view has followed the story by then. Returns a function that cancels it.
-   * @param onEnd Called with whether the player rests at that moment.
-   */
-  const goTo = (
-    how: 'show' | 'play' | 'replay' | { readonly share: number },
-    moment: StoryMoment,
-    onEnd: (hasArrived: boolean) => void,
-  ): (() => void) => {
-    let cancel = commands.followUp(() => {
-      const sequence = toSequence(moment)
-      if (typeof how === 'object') player.send({ type: 'SCRUB', sequence, index: 0, ...how })
-      else if (how === 'show') player.send({ type: 'SHOW', sequence })
-      else player.send({ type: 'OPEN', sequence, rewinds: how === 'replay' })
-      const subscription = player.subscribe((now) => {
-        const isOpen = now.context.sequence === sequence
-        if (!isOpen || now.matches('resting')) onEnd(isOpen)
-      })
-      cancel = () => subscription.unsubscribe()
-    })
-    return () => cancel()
-  }
-
-  const playTo = fromCallback<StoryMachineEvent, StoryPlayRequest>(({ input: moment, sendBack }) => {
-    const { pos, from, isReplay, share } = moment
-    const { motion, embed } = store.getState().view
-    const isStill = from === null || comparePos(from, pos) >= 0 || motion === 'reduced'
-    const how = isStill ? 'show' : isReplay ? 'replay' : share === null ? 'play' : { share }
-    // In an embed, Next comes from its player, and is never a late attempt to skip.
-    const arrival = isStill || embed !== null ? 'shown' : 'played'
-    return goTo(how, moment, (hasArrived) =>
-      sendBack({ type: 'ARRIVED', how: hasArrived ? arrival : 'left' }),
+  const compile = ({ source, story }: StoryMachineContext): StepSequence => {
+    const { embed } = store.getState().view
+    return compileStory(
+      defined(story, 'the story has loaded'),
+      embed,
+      embed !== null || source?.kind === 'demo',
     )
-  })
+  }
 
-  /** The Markdown parser and the guide's pages are loaded with the first story. */
-  const importLoader = () => import('./story-loader.ts')
+  const present = (context: StoryMachineContext, event: StoryMachineEvent): void => {
+    const wanted =
+      event.type === 'GO' && event.step !== undefined ? positionOfStep(event.step) : context.bookmark
+    const sequence = compile(context)
+    const index = sequence.steps.findIndex((step) => 'position' in step && shallow(step.position, wanted))
+    const show = (share: number): void => player.send({ type: 'SHOW', sequence, index, share })
+    if (event.type === 'GO') return show(1)
+    if (event.type !== 'SLIDE') return index === 0 ? player.send({ type: 'OPEN', sequence }) : show(0)
+    if (!player.getSnapshot().matches('moving')) return show(player.playedShare())
+    // The start of a paused motion would not show what the slider changes.
+    if (selectPlaybackMode(modes.getSnapshot()) !== 'playing') return show(1)
+    player.send({ type: 'OPEN', sequence, index })
+  }
+
   const staging: StoryLoaderDeps = { store, client, commands, currentPos: () => frames.currentPos() }
   const stage = async (request: StoryLoadRequest): Promise<LoadedStory> => {
     const [loaded] = await Promise.all([importLoader(), run.opened()])
@@ -106,24 +75,23 @@ export function createStoryActor({
   const actor = createActor(
     storyMachine.provide({
       actions: {
-        play: () => {
-          const { motion, embed } = store.getState().view
-          if (motion === 'full' && embed === null) modes.send({ type: 'PLAY' })
+        present: ({ context, event }) => present(context, event),
+        updateCaptions: ({ context }) => {
+          if (player.getSnapshot().context.sequence?.kind === 'story')
+            player.send({ type: 'TRANSLATE', sequence: compile(context) })
         },
-        pause: () => modes.send({ type: 'PAUSE' }),
+        openTaskView: ({ context }) => {
+          const caption = defined(context.story?.steps[0], 'a task has a caption')
+          store.setState(({ view }) => ({ view: { ...view, ...viewOfCaption(caption) } }))
+        },
+        startAttempt: () => {
+          player.send({ type: 'CLOSE' })
+          const { motion, embed } = store.getState().view
+          modes.send({ type: motion === 'full' && embed === null ? 'PLAY' : 'PAUSE' })
+        },
       },
       actors: {
         load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
-        seek: fromCallback<StoryMachineEvent, StoryMoment>(({ input, sendBack }) =>
-          goTo('show', input, () => sendBack({ type: 'ARRIVED', how: 'shown' })),
-        ),
-        playTo,
-        watchPlayhead: fromCallback<StoryMachineEvent, StoryMoment>(({ sendBack }) => {
-          const subscription = player.subscribe((now) => {
-            if (!now.matches('resting')) sendBack({ type: 'DIVERGE' })
-          })
-          return () => subscription.unsubscribe()
-        }),
         checkGoal: fromCallback<StoryMachineEvent, LoadedStory>(({ input, sendBack }) => {
           let isOver = false
           let leave = (): void => undefined
@@ -141,37 +109,46 @@ export function createStoryActor({
       },
     }),
   )
-  actor.subscribe((now) => {
-    const isNarrated = NARRATED_STATES.some((state) => now.matches(state))
-    if (!isNarrated && player.getSnapshot().context.sequence?.kind === 'story') player.send({ type: 'CLOSE' })
+  player.subscribe((now) => {
+    const position = getStoryStep(now.context)?.position
+    const isOnScreen = now.context.isShown && !now.matches('seeking')
+    if (position !== undefined && isOnScreen && position !== actor.getSnapshot().context.bookmark)
+      actor.send({ type: 'REACHED', position })
   })
-  syncViewWithStory(actor, store)
   syncStoryLanguage(actor, store, stage)
-  return actor
+  return combineWithPlayer(actor, player)
 }
 
-/** Opens the side view of each caption as the story reaches it. */
-function syncViewWithStory(actor: StoryActor, store: StoreApi<AppState>): void {
-  let shown: PlayedStoryCaption | null = null
-  actor.subscribe(({ context }) => {
-    const caption = getStoryCaptionAt(context.story, context)
-    if (caption === shown) return
-    shown = caption
-    if (caption === null) return
-    store.setState(({ view }) => ({
-      view: {
-        ...view,
-        ...sideViewToViewState(caption.sideView),
-        ...(caption.beside !== null && { inside: null, focus: null }),
-        showsFirstActionHint: false,
-      },
-    }))
-  })
+/** Derives the story's state from both machines. A state keeps its identity until something in it changes. */
+function combineWithPlayer(actor: ActorRefFrom<typeof storyMachine>, player: StepPlayer): StoryActor {
+  let inputs = [actor.getSnapshot(), player.getSnapshot()] as const
+  let state = deriveStoryState(...inputs)
+  const getSnapshot = (): StoryState => {
+    if (inputs[0] === actor.getSnapshot() && inputs[1] === player.getSnapshot()) return state
+    inputs = [actor.getSnapshot(), player.getSnapshot()]
+    const next = deriveStoryState(...inputs)
+    if (next.phase !== state.phase || !shallow(next.context, state.context)) state = next
+    return state
+  }
+  return {
+    getSnapshot,
+    subscribe: (listener: Observer<StoryState> | ((now: StoryState) => void)) => {
+      let seen = getSnapshot()
+      const notify = (): void => {
+        if (seen !== getSnapshot()) toObserver(listener).next?.((seen = getSnapshot()))
+      }
+      const subscriptions = [actor.subscribe(notify), player.subscribe(notify)]
+      return { unsubscribe: () => subscriptions.forEach((one) => one.unsubscribe()) }
+    },
+    send: (event) => actor.send(event),
+    start: () => actor.start(),
+    stop: () => actor.stop(),
+  }
 }
 
 /** Reloads the story when the language changes, keeping the user's position. Both translations have the same blocks. */
 function syncStoryLanguage(
-  actor: StoryActor,
+  actor: ActorRefFrom<typeof storyMachine>,
   store: StoreApi<AppState>,
   stage: (request: StoryLoadRequest) => Promise<LoadedStory>,
 ): void {

@@ -12,8 +12,7 @@ import { storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.t
 import { actedBeforeExerciseStart, recordingStartsWith, type DueScriptLine } from '../../../story/exercise.ts'
 import { storyPartContainingStep, type PlayedStory } from '../../../story/story.ts'
 import type { WorkerClient } from '../run/worker-client.ts'
-import type { StoryLoadRequest } from './story-machine.ts'
-import type { ExerciseGoalStatus, LoadedStory } from './story-state.ts'
+import type { StoryLoadRequest, ExerciseGoalStatus, LoadedStory } from './story-machine.ts'
 import type { AppState } from '../store/app-state.ts'
 import { loadPrebuiltStory, type PrebuiltStory } from './prebuilt-story.ts'
 import { tryLoadTranslations } from '../../../i18n/translator.ts'
@@ -76,7 +75,7 @@ export async function loadAndSimulateStory(
 }
 
 /** Loads a story's prebuilt file, or else its source from the guide or the URL. Rejects if there is no such story. */
-async function findStory(
+export async function findStory(
   source: StoryUrlRef,
   lang: Lang,
 ): Promise<StoryMarkdownSource & { readonly prebuilt: PrebuiltStory | null }> {

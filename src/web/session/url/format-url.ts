@@ -2,7 +2,6 @@ import { formatHashParams } from '../../../base/hash-params.ts'
 import type { Lang } from '../../../base/lang.ts'
 import { toBase64url, fromBinaryString } from '../../../base/bytes.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
-import type { DemoId } from '../../../model/steps/demos.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { type Pos, formatPos } from '../../../model/position.ts'
 import {
@@ -52,8 +51,8 @@ export interface UrlHashParams {
   readonly author: string | null
   /** Whether to start the tour. */
   readonly tour: boolean
-  /** The demo to play on the run. */
-  readonly demo: DemoId | null
+  /** The demo to play. It has a cluster of its own. */
+  readonly demo: string | null
   readonly release: EtcdRelease | null
   readonly seed: number | null
   readonly members: number | null

@@ -26,9 +26,8 @@ import {
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, URL_VIEWS } from './format-url.ts'
 import { MAX_STORY_STEP, PLAYGROUND_VIEWS, type PlaygroundView } from '../../../embed/frame-url.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../../story/guide/embedded-playgrounds.ts'
-import { DEMO_IDS } from '../../../model/steps/demos.ts'
 import { LANGS } from '../../../base/lang.ts'
-import { storyRefFromUrlHash, listPages } from '../pages/pages.ts'
+import { storyRefFromUrlHash, listPages, parseRoute } from '../pages/pages.ts'
 
 export interface ParsedUrlHash {
   readonly state: UrlHashParams
@@ -102,8 +101,7 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
       controls: controls ?? 'full',
       lock,
       ...(hasStory && until !== null && { clip: { first, last: Math.max(first, until - 1) } }),
-      ...(!hasStory && state.demo !== null && { demo: state.demo }),
-      ...(!hasStory && state.demo === null && playground !== null && { playground }),
+      ...(!hasStory && playground !== null && { playground }),
     }
   }
   return { state, warnings, errors }
@@ -150,8 +148,8 @@ export function resolveRunFromUrlHash(state: UrlHashParams): {
     return { recording: state.recording, at: state.at, warnings, errors: [] }
   }
   // Embeds and explicit seeds show the first election, and a story loads its own run.
-  const isPlayground = state.embed === null && storyRefFromUrlHash(state) === null
-  const startsSettled = state.demo !== null || (isPlayground && (!isCustom || state.history))
+  const isPlayground = state.embed === null && parseRoute(state).page !== 'story'
+  const startsSettled = isPlayground && (!isCustom || state.history)
   const playground = state.embed?.playground
   const at = state.at ?? (startsSettled || playground !== undefined ? PLAYGROUND_START_POS : null)
   if (!isCustom) {
@@ -235,7 +233,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   page: keyParser(parseName, (draft, value) => (draft.page = value)),
   by: keyParser(ok, (draft, value) => (draft.author = value)),
   tour: keyParser(ok, (draft, value) => (draft.tour = value !== '0')),
-  demo: keyParser(oneOf(DEMO_IDS), (draft, value) => (draft.demo = value)),
+  demo: keyParser(parseName, (draft, value) => (draft.demo = value)),
   scene: keyParser(parseName, (draft, value) => (draft.scene = value)),
   playlist: keyParser(parseNames, (draft, value) => (draft.playlist = value)),
   lesson: keyParser(parseName, (draft, value) => (draft.lesson = value)),

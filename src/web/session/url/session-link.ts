@@ -2,7 +2,7 @@ import type { Pos } from '../../../model/position.ts'
 import { computeLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import type { Session } from '../session.ts'
 import { isRunPrivate } from '../store/app-state.ts'
-import { isStoryRecorded } from '../story/story-machine.ts'
+import { isStoryRecorded, isAttemptingTask } from '../story/story-state.ts'
 import { formatMomentUrlHash, formatStoryUrlHash } from './format-url.ts'
 
 /** Error message given instead of a link or API reply while the run starts from the user's files. */
@@ -26,10 +26,11 @@ export function formatSessionLink(
   const page = pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
   const story = session.story.getSnapshot()
   const { source, step, sliderIndex } = story.context
-  if (source !== null && (story.hasTag('narrating') || isStoryRecorded(story)))
+  if (source?.kind === 'demo' && at === undefined) return `${page}#${formatStoryUrlHash(source)}`
+  if (source !== null && source.kind !== 'demo' && (story.phase === 'here' || isStoryRecorded(story)))
     return `${page}#${formatStoryUrlHash(source, step, sliderIndex)}`
   const { route, view, moment } = session.store.getState()
-  const exercise = story.hasTag('attempting') ? source : null
+  const exercise = isAttemptingTask(story) ? source : null
   const fingerprint = at === undefined && moment !== null ? computeLinkFingerprint(moment.world) : null
   const hash = formatMomentUrlHash(
     { view, route },

@@ -1,14 +1,13 @@
 import { useEffect, useRef, useState } from 'react'
 
 import { formatCompletedUserAction } from '../../../i18n/captions.ts'
+import { useIsWhyCardInline } from '../explain/use-inline-why-card.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession, useStepSelector } from '../../session/session-context.tsx'
 import { ViolationIcon } from '../shared/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../shared/RichText.tsx'
-import { SHORT_SCREEN_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../kit/breakpoints.ts'
-import { useMediaQuery } from '../kit/use-media.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
 import { WhyCard } from '../explain/WhyCard.tsx'
 import { CaptionLinks } from './CaptionLinks.tsx'
@@ -35,11 +34,10 @@ export function CaptionBar() {
   const t = useT()
   const why = useWhyCard()
   const caption = useCaption(t.lang)
-  const [low, phone] = [useMediaQuery(SHORT_SCREEN_MEDIA_QUERY), useMediaQuery(PHONE_MEDIA_QUERY)]
   const embed = useApp(({ view }) => view.embed !== null)
   // A notice is drawn over the caption.
   const covered = useApp(({ notice }) => notice !== null)
-  const showsCardInline = why.target !== null && !embed && !low && !phone
+  const showsCardInline = useIsWhyCardInline()
   const invitation = useInvitation()
   const split = splitCaption(caption.parts)
   const { headline, detail } =

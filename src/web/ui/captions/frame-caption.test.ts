@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 
 import type { Input } from '../../../model/input/input.ts'
-import type { UndoPoint } from '../../../model/protocol/messages.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { samplePlayback } from '../../../../tests/support/playback-samples.ts'
 import { readingMs } from '../../../i18n/captions.ts'
@@ -45,19 +44,14 @@ test.each<[string, Input, string | null, string[]]>([
   expect(shown.at(-1)).toMatchObject({ kind: undefined, text: expect.stringMatching(/n\d/) as unknown })
 })
 
-test('a setting is announced if the user has changed it, but not if a demo restores it', () => {
+test('a setting is announced if the user has changed it', () => {
   const pos = { at: START, seq: 0 }
   const input: Input = { kind: 'limit', setting: 'snapshotCount', value: 25 }
-  const isAnnounced = (action: UndoPoint): boolean => {
-    const samples = samplePlayback(
-      { ...DEFAULT_RECORDING, inputs: [{ pos, input }] },
-      { from: START - 1000, to: START + 100_000, stepMs: STEP_MS, userActions: [action] },
-    )
-    return Array.from(samples, (sample) => sample.captionIfPaused().text).some((text) => text.includes(' 25'))
-  }
-  const before = { inputs: 0, typed: 0 }
-  expect(isAnnounced({ ...before, pos })).toBe(true)
-  expect(isAnnounced({ ...before, pos: { at: START - 5000, seq: 0 }, demoEnd: pos })).toBe(false)
+  const samples = samplePlayback(
+    { ...DEFAULT_RECORDING, inputs: [{ pos, input }] },
+    { from: START - 1000, to: START + 100_000, stepMs: STEP_MS, userActions: [{ inputs: 0, typed: 0, pos }] },
+  )
+  expect(Array.from(samples, (sample) => sample.captionIfPaused().text).join()).toContain(' 25')
 })
 
 const crash = (member: string): Input => ({ kind: 'crash', member })

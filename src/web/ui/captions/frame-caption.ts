@@ -209,8 +209,7 @@ function listInstants(keyEvents: readonly KeyEvent[], frame: CaptionFrame): read
   const oldAt =
     keyEvents.findLast(({ event }) => realMs(frame, afterHold(event.at)) < nowMs - WINDOW_MS)?.event.at ?? 0
   const keys = keyEvents.filter(
-    ({ event }) =>
-      event.at >= oldAt && (event.at !== pos.at || comparePos(event, pos) <= 0) && !isDemoInput(event, frame),
+    ({ event }) => event.at >= oldAt && (event.at !== pos.at || comparePos(event, pos) <= 0),
   )
   const violation =
     world.violations.length > 0 ? events.findLast(({ kind }) => kind === 'violation') : undefined
@@ -233,22 +232,11 @@ function listInstants(keyEvents: readonly KeyEvent[], frame: CaptionFrame): read
   return groupByInstant(keys)
 }
 
-/**
- * Returns whether an event is an input that a demo has made, such as a setting that it restores at its end. The user
- * never changed that setting, so it gets no caption. Effects that can be seen, such as a restart, are events of their own.
- */
-function isDemoInput(event: TraceEvent, { run }: CaptionFrame): boolean {
-  if (event.kind !== 'input') return false
-  const demoEnd = run.userActions.findLast(({ pos }) => comparePos(pos, event) < 0)?.demoEnd
-  return demoEnd !== undefined && event.at <= demoEnd.at
-}
-
 /** Returns the caption of the step that the user has paused on, or null if there is none. */
 function findSteppedCaption(keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang): EventCaption | null {
   const { moment, at, inside, isPaused } = frame
   if (!isPaused || at !== moment.pos.at) return null
-  const isHere = (event: TraceEvent): boolean =>
-    comparePos(event, moment.pos) === 0 && !isDemoInput(event, frame)
+  const isHere = (event: TraceEvent): boolean => comparePos(event, moment.pos) === 0
   return (
     topCaption(keys.map(({ event }) => event).filter(isHere), lang, inside) ??
     topCaption(moment.events.filter(isHere).filter(getStepPredicate('caption', inside)), lang, inside)

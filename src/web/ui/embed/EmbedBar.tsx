@@ -149,10 +149,10 @@ function TakeOverButton() {
   const { embed } = useSession()
   const hasActions = useHasActionBar()
   const isPlayground = useApp(({ view }) => view.embed?.playground !== undefined) || hasActions
-  const isScripted = useStore(embed.status, ({ stepCount }) => stepCount > 0)
+  const hasSteps = useStore(embed.status, ({ stepCount }) => stepCount > 0)
   // An exercise has its own button to start over.
   const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
-  const canTakeOver = isScripted || !isPlayground
+  const canTakeOver = hasSteps || !isPlayground
   // Even a locked story can be left by seeking, and then needs a way back.
   if ((useActionsLocked() && canTakeOver) || isExercise) return null
   return (

@@ -1,75 +1,13 @@
-import { formatStepCaption } from '../../../i18n/captions.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
 import { listStoryVariants } from '../../../story/story.ts'
-import {
-  useActionsLocked,
-  useApp,
-  useSession,
-  useStepSelector,
-  useStorySelector,
-} from '../../session/session-context.tsx'
-import { selectDemo } from '../../session/steps/step-machine.ts'
-import controls from '../kit/controls.module.css'
+import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import { useT } from '../kit/use-t.ts'
-import { RichText } from '../shared/RichText.tsx'
-import { useWhyCard } from '../shared/why-context.tsx'
+import { WhatIfButton, StoryWhyButton } from '../story/StepOffers.tsx'
 import { focusControlBar } from './EmbedBar.tsx'
 import styles from './EmbedCaption.module.css'
 import { StoryCaption } from '../story/StoryCaption.tsx'
-
-/** The caption of an embedded demo. Its last frame offers the what-if. */
-export function EmbedDemoCaption() {
-  const t = useT()
-  const session = useSession()
-  const why = useWhyCard()
-  const now = useStepSelector((state) => state)
-  const isLocked = useActionsLocked()
-  const { sequence, index } = now.context
-  const step = sequence?.steps[index]
-  if (sequence?.kind !== 'demo' || step?.caption == null) return null
-  const whatIf = selectDemo(now)?.held === true && !isLocked ? sequence.whatIf : null
-  const event = step.explains
-  return (
-    <section
-      className={styles.area}
-      aria-label={t('showMe.demo')}
-      data-embed-caption=""
-      data-player={now.value}
-    >
-      <div>
-        <p className={styles.caption}>
-          <span data-narration="" aria-live="polite">
-            <RichText parts={formatStepCaption(step.caption, t.lang)} />
-          </span>{' '}
-          {event !== undefined && (
-            <button
-              type="button"
-              className={controls.link}
-              onClick={() => why.open({ kind: 'event', event })}
-            >
-              {t('why.why')}
-            </button>
-          )}
-        </p>
-        {whatIf !== null && (
-          <button
-            type="button"
-            className={`${controls.button} ${styles.whatIf}`}
-            data-what-if=""
-            onClick={() => {
-              focusControlBar()
-              void session.embed.playWhatIf()
-            }}
-          >
-            {partsToPlainText(formatStepCaption(whatIf, t.lang))}
-          </button>
-        )}
-      </div>
-    </section>
-  )
-}
 
 /**
  * The caption of an embedded story, or its question. Invisible copies of all its captions lie behind it, so that the
@@ -87,7 +25,7 @@ export function EmbedStoryCaption() {
       className={styles.area}
       aria-label={t('story')}
       data-embed-caption=""
-      data-story={now.value}
+      data-story={now.phase}
       onClick={({ target }) =>
         target instanceof Element && target.closest('[role=group]') && focusControlBar()
       }
@@ -108,7 +46,13 @@ export function EmbedStoryCaption() {
       <div>
         {/* Warn about a user-written story only outside an iframe, where no host page vouches for it. */}
         {source?.kind === 'story' && window.top === window && <small>{t('unverifiedAuthor')}</small>}
-        <StoryCaption now={now} asks={clip === undefined} leads />
+        <StoryCaption now={now} asks={clip === undefined} />
+        {clip === undefined && (
+          <div className={styles.offers}>
+            <WhatIfButton className={styles.whatIf} moveFocus={focusControlBar} />
+            <StoryWhyButton className={styles.why} />
+          </div>
+        )}
       </div>
     </section>
   )

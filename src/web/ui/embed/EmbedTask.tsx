@@ -37,7 +37,7 @@ export function EmbedTaskCaption() {
       className={styles.area}
       aria-label={t('exercise')}
       data-embed-caption=""
-      data-exercise={now.value}
+      data-exercise={now.phase}
     >
       {/* These keep the picture's size when a hint appears or goes. */}
       {[step.note, ...hints].map((prose, i) => (
@@ -50,7 +50,7 @@ export function EmbedTaskCaption() {
       ))}
       <div aria-live="polite">
         {source?.kind === 'story' && window.top === window && <small>{t('unverifiedAuthor')}</small>}
-        {now.matches('solved') ? (
+        {now.phase === 'solved' ? (
           <p key="solved" className={`${styles.caption} ${styles.solved}`} data-narration="">
             <b>
               <CircleCheck size={22} aria-hidden /> {t('solvedCaption')}
@@ -88,7 +88,7 @@ export function EmbedTaskControls() {
   const session = useSession()
   const { embed } = session
   const { story, hints: opened } = useStorySelector(({ context }) => context)
-  const isSolved = useStorySelector((now) => now.matches('solved'))
+  const isSolved = useStorySelector((now) => now.phase === 'solved')
   const buttons = useExerciseButtons()
   const hasActed = useHasActed()
   const isLocked = useActionsLocked()

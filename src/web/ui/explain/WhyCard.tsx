@@ -1,7 +1,8 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react'
 
-import { findDemoSceneForEvent } from '../../../model/events/event-display.ts'
+import { findSceneForEvent } from '../../../model/events/event-display.ts'
 import { pageNameToStoryRef } from '../../../story/story-ref.ts'
+import { useBorrowedFocus } from '../kit/focus.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
@@ -41,7 +42,7 @@ export function WhyCard() {
   const session = useSession()
   // An embed stays on its own run, so it offers no links to other runs.
   const isFullPage = useApp(({ view }) => view.embed === null)
-  const scene = isFullPage && target?.kind === 'event' ? findDemoSceneForEvent(target.event) : null
+  const scene = isFullPage && target?.kind === 'event' ? findSceneForEvent(target.event) : null
   // The explanation depends on the run and the step, so both are part of the query.
   const query = useMemo(() => {
     const { run, moment } = session.store.getState()
@@ -53,6 +54,8 @@ export function WhyCard() {
   useShortcuts(KEYMAP, () => ({ closeWhyCard: target !== null && close }))
   useCloseOnPlay(close)
   usePlaybackHold(target !== null)
+  useBorrowedFocus(card)
+  // The card itself appears only once the worker has answered.
   useLayoutEffect(() => card.current?.focus({ preventScroll: true }), [why])
   if (why === null) return null
   const { title, text } = formatWhyCard(why, t.lang)

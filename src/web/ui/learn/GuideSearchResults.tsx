@@ -73,6 +73,7 @@ function SearchHitRow({ hit, guide }: { readonly hit: SearchHit; readonly guide:
       </DescribedRow>
     )
   const kind = card.links === null ? source.kind : 'playlist'
+  if (kind === 'demo') return <StoryRow source={source} guide={guide} note={t('showMe.title')} />
   const note = kind === 'exercise' || kind === 'playlist' ? t(`search.${kind}`) : t(`guide.${kind}`)
   return <StoryRow source={source} guide={guide} note={note} />
 }

@@ -1,9 +1,10 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useState, type ReactNode } from 'react'
 
+import { findStart } from '../../session/story/compile-story.ts'
+import { getStoryCaptionAt } from '../../session/story/story-position.ts'
+import { isClusterHiddenByQuiz } from '../../session/story/story-state.ts'
 import { useT } from '../kit/use-t.ts'
-import { isClusterHiddenByQuiz } from '../../session/story/story-machine.ts'
-import { getStoryCaptionAt, getStoryMoment } from '../../session/story/story-state.ts'
 import { useApp, useWorldWithoutTimers, useStorySelector } from '../../session/session-context.tsx'
 import type { StorySideViewSpec } from '../../../story/page/side-view.ts'
 import {
@@ -41,7 +42,7 @@ export function StoryFigure({ shown, children }: StoryFigureProps) {
   const t = useT('storyFigure')
   const world = useWorldWithoutTimers()
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
-  const isReady = useStorySelector(({ context }) => context.captionAt !== null || context.story?.task != null)
+  const isReady = useStorySelector(({ context }) => context.hasAppeared || context.story?.task != null)
   const isCovered = useStorySelector(isClusterHiddenByQuiz)
   const isSessionReady = useApp(({ status }) => status.kind === 'ready')
   // The user's choices apply only until the next caption.
@@ -132,10 +133,12 @@ function FigureImage({ drawing: { marks, width, height } }: { readonly drawing: 
 
 function useFigureMoment(world: World): FigureMoment {
   const response = usePanelQuery({ about: 'leases-and-watchers' })
-  const lines = useStorySelector(({ context }) => context.story && getStoryMoment(context).run.lines)
-  const since = useStorySelector(({ context }) => context.story && getStoryMoment(context).from?.at)
+  const lines = useStorySelector(
+    ({ context }) => context.story?.runs[getStoryCaptionAt(context.story, context)?.run ?? -1]?.lines,
+  )
+  const since = useStorySelector(({ context }) => context.story && findStart(context.story, context)?.at)
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
-  const isAtStep = useStorySelector((state) => state.matches('here'))
+  const isAtStep = useStorySelector((state) => state.phase === 'here')
   const [shown, isPresenting] = useApp(
     ({ moment, view }) => [moment?.pos ?? START_POS, view.present] as const,
   )

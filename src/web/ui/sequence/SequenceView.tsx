@@ -7,6 +7,7 @@ import { MessageCard } from '../selection-card/MessageCard.tsx'
 import controls from '../kit/controls.module.css'
 import { HANDHELD_MEDIA_QUERY, CONTAINER_WIDTHS } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
+import { useEmphasis } from '../shared/use-emphasis.ts'
 import { useStoryStretch } from '../shared/use-side-view.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { StageControls } from '../stage/controls/StageControls.tsx'
@@ -39,9 +40,9 @@ export function SequenceView() {
   const world = useCoarseWorld()
   const { ref, size } = useElementSize<HTMLDivElement>()
   const diagram = useRef<SequenceDiagramHandle>(null)
-  const [selection, featuresHeartbeats, isEmbedded, hasStretch, offersTools] = useApp(({ view }) => [
+  const featuresHeartbeats = useEmphasis().parts.includes('timer-resets')
+  const [selection, isEmbedded, hasStretch, offersTools] = useApp(({ view }) => [
     view.selection,
-    view.emphasis?.parts?.includes('timer-resets') === true,
     view.embed !== null,
     view.stretch !== null,
     (view.embed?.controls ?? 'full') === 'full' && !view.present,

@@ -29,7 +29,7 @@ export function toShareUrl(link: string, recording: Recording): string {
 }
 
 /** The URL keys of a built-in story that are also attributes of `<etcd-scope>`. */
-const STORY_KEYS = ['scene', 'lesson', 'exercise', 'step']
+const STORY_KEYS = ['scene', 'lesson', 'exercise', 'demo', 'step']
 
 /**
  * Returns the attributes of an `<etcd-scope>` that shows what a shared link opens. A built-in story is named, so that

@@ -31,6 +31,10 @@ export const PICTOGRAMS = {
 
 export type PictogramName = keyof typeof PICTOGRAMS
 
+export function isPictogramName(name: string | null): name is PictogramName {
+  return name !== null && Object.hasOwn(PICTOGRAMS, name)
+}
+
 /** Draws one of the stage's symbols as an icon. */
 export function Pictogram({ name, color }: { readonly name: PictogramName; readonly color: string }) {
   return (

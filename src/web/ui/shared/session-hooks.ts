@@ -3,8 +3,7 @@ import { useEffect, useState, useRef } from 'react'
 import { useSession, useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import { getStoryMode } from '../../session/story/story-state.ts'
-import { isQuizAhead } from '../../session/story/story-machine.ts'
+import { getStoryMode, isQuizAhead } from '../../session/story/story-state.ts'
 
 /** Suspends playback while `isActive`, so that the cluster does not move on while the user is reading. */
 export function usePlaybackHold(isActive: boolean): void {

@@ -1,5 +1,5 @@
-import { isStoryNarrating, type StoryMachineState } from '../../session/story/story-machine.ts'
-import { isTermsExercise, getStoryCaptionAt } from '../../session/story/story-state.ts'
+import { getStoryCaptionAt } from '../../session/story/story-position.ts'
+import { isTermsExercise, isStoryNarrating, type StoryState } from '../../session/story/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import { hasStoryFigure, type StorySideViewSpec } from '../../../story/page/side-view.ts'
@@ -19,11 +19,11 @@ export function useStoryStretch(): TimeStretch | null {
   return useStorySelector((now) => selectShown(now)?.stretch ?? null)
 }
 
-function selectShown(now: StoryMachineState): StorySideViewSpec | undefined {
+function selectShown(now: StoryState): StorySideViewSpec | undefined {
   return isStoryNarrating(now) ? getStoryCaptionAt(now.context.story, now.context)?.sideView : undefined
 }
 
-function selectSideView(now: StoryMachineState): StorySideViewSpec | null {
+function selectSideView(now: StoryState): StorySideViewSpec | null {
   const shown = selectShown(now)
   return shown !== undefined && hasStoryFigure(shown) ? shown : null
 }

@@ -1,63 +1,96 @@
-import { X } from 'lucide-react'
+import { ArrowRight, X } from 'lucide-react'
+import { useRef } from 'react'
 
-import { formatStepCaption } from '../../../i18n/captions.ts'
-import { partsToPlainText } from '../../../i18n/text-part.ts'
-import { useT } from '../kit/use-t.ts'
-import { isAtLastStep } from '../../session/steps/step-machine.ts'
-import { useSession, useStepSelector } from '../../session/session-context.tsx'
+import { useSession, useStorySelector, useStepSelector } from '../../session/session-context.tsx'
+import { getStoryStep } from '../../session/steps/step-machine.ts'
+import { splitCaption } from '../captions/split-caption.ts'
 import controls from '../kit/controls.module.css'
-import { useWhyCard } from '../shared/why-context.tsx'
-import { StepStrip } from '../steps/StepStrip.tsx'
-import styles from './ShowMe.module.css'
+import { useT } from '../kit/use-t.ts'
+import { RichText } from '../shared/RichText.tsx'
+import { getCurrentStoryCaption } from '../shared/use-emphasis.ts'
+import { BackButton, NextButton, ReplayButton } from '../steps/StepButtons.tsx'
+import { StepDots } from '../steps/StepDots.tsx'
+import { WhatIfButton, StoryWhyButton } from '../story/StepOffers.tsx'
+import styles from './DemoStrip.module.css'
+import { closeDemo } from './close-demo.ts'
 
-/** Shows the caption and the controls of the demo that is playing. Its last frame offers the what-if. */
+/** Shows the caption and the controls of the story that plays in the playground. */
 export function DemoStrip() {
   const t = useT()
   const session = useSession()
-  const why = useWhyCard()
-  const context = useStepSelector((now) => now.context)
-  const { sequence, index } = context
-  if (sequence?.kind !== 'demo') return null
-  const whatIf = isAtLastStep(context) ? sequence.whatIf : null
-  const event = sequence.steps[index]?.explains
+  const next = useRef<HTMLButtonElement>(null)
+  const { phase, context } = useStorySelector((now) => now)
+  const step = useStepSelector((now) => getStoryStep(now.context))
+  const { text = [], note = null, source } = getCurrentStoryCaption(context) ?? {}
+  const { first = 0, count = 0, slot = 0 } = step?.track ?? {}
+  const { headline, detail } = splitCaption(text)
+  const isLast = step?.next === null && phase === 'here'
   return (
-    <StepStrip label={t('showMe.demo')}>
-      {whatIf !== null && (
+    <section
+      className={styles.strip}
+      aria-label={t('showMe.demo')}
+      data-story={phase}
+      data-last={isLast || undefined}
+    >
+      <p className={styles.caption} data-narration="" aria-live="polite">
+        <span key={`${source?.line} headline`} className={styles.headline}>
+          <RichText parts={headline} />
+        </span>
+        <span key={`${source?.line} detail`} className={styles.detail}>
+          {source === undefined && <span className={styles.loading}>{t('guide.staging')}</span>}
+          <RichText parts={detail} />
+          {phase === 'here' && note !== null && (
+            <span className={styles.subcaption}>
+              {' '}
+              <RichText parts={note} />
+            </span>
+          )}
+        </span>
+      </p>
+      <div className={styles.controls}>
+        {/* A disabled button would lose the focus. */}
+        <BackButton
+          className={styles.arrow}
+          aria-disabled={step?.previous == null}
+          onClick={() => session.sendToPlayer({ type: 'BACK' })}
+        />
+        <StepDots
+          steps={Array.from({ length: count }, (_, i) => ({
+            name: null,
+            go: () => session.sendToPlayer({ type: 'GO', index: first + i }),
+          }))}
+          current={slot}
+        />
+        <NextButton
+          ref={next}
+          className={`${styles.arrow} ${styles.next}`}
+          aria-label={t('guide.next')}
+          title={t('guide.next')}
+          aria-disabled={isLast}
+          onClick={() => session.sendToPlayer({ type: 'NEXT' })}
+        >
+          <ArrowRight size="1.2em" aria-hidden />
+        </NextButton>
+        <ReplayButton
+          className={styles.replay}
+          onClick={() => session.sendToPlayer({ type: 'REPLAY', index: first })}
+        />
+        <WhatIfButton
+          className={`${controls.solid} ${styles.whatIf}`}
+          moveFocus={() => next.current?.focus()}
+        />
+        <StoryWhyButton className={styles.why} />
         <button
           type="button"
-          className={`${controls.button} ${controls.solid} ${styles.whatIf}`}
-          data-what-if=""
-          onClick={({ currentTarget }) => {
-            // This button is about to go, and would take the focus with it.
-            currentTarget.parentElement?.querySelector<HTMLElement>('[aria-keyshortcuts=ArrowRight]')?.focus()
-            void session.playWhatIf()
-          }}
+          className={`${controls.quiet} ${styles.end}`}
+          aria-label={t('showMe.end')}
+          aria-keyshortcuts="Escape"
+          title={t('showMe.end')}
+          onClick={() => closeDemo(session)}
         >
-          {partsToPlainText(formatStepCaption(whatIf, t.lang))}
+          <X size={18} aria-hidden />
         </button>
-      )}
-      {event !== undefined && (
-        <button
-          type="button"
-          className={`${controls.link} ${styles.why}`}
-          onClick={() => why.open({ kind: 'event', event })}
-        >
-          {t('why.why')}
-        </button>
-      )}
-      <button
-        type="button"
-        className={`${controls.quiet} ${styles.end}`}
-        aria-label={t('showMe.end')}
-        aria-keyshortcuts="Escape"
-        title={t('showMe.end')}
-        onClick={() => {
-          document.querySelector<HTMLElement>('[data-current-demo]')?.focus()
-          void session.endDemo()
-        }}
-      >
-        <X size={18} aria-hidden />
-      </button>
-    </StepStrip>
+      </div>
+    </section>
   )
 }

@@ -1,64 +1,80 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { useId, useState, type KeyboardEvent } from 'react'
 
-import { DEMO_IDS, type DemoId } from '../../../model/steps/demos.ts'
-import { useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
-import { selectDemo } from '../../session/steps/step-machine.ts'
+import type { DemoListing } from '../../../story/guide/list-demos.ts'
+import { getDemoList } from '../../../story/guide/load-guide.ts'
+import { loadInsideView } from '../../session/inside-member.ts'
+import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { prefetchStory } from '../../session/story/story-actor.ts'
+import { selectDemoId } from '../../session/story/story-state.ts'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuItem, MenuSeparator } from '../kit/Menu.tsx'
 import { useT } from '../kit/use-t.ts'
-import { Pictogram, type PictogramName } from '../shared/Pictogram.tsx'
+import { Pictogram, isPictogramName } from '../shared/Pictogram.tsx'
 import { termLineCssColor } from '../shared/term-colors.ts'
 import styles from './ShowMe.module.css'
+import { closeDemo } from './close-demo.ts'
 
-/** The six main demos, which are listed first. */
-const PICTOGRAM_BY_DEMO: Readonly<Partial<Record<DemoId, PictogramName>>> = {
-  heartbeats: 'heart',
-  election: 'crown',
-  'rejected-vote': 'rejection',
-  commit: 'entries',
-  'revision-history': 'revisions',
-  'wal-rotation': 'rotation',
+/** Returns the demos, of which the main ones have an icon, and the ID of the one that plays. */
+function useDemos() {
+  const { lang } = useT()
+  const demos = getDemoList(lang)
+  const current = useStorySelector(selectDemoId)
+  return {
+    main: demos.filter(({ icon }) => icon !== null),
+    others: demos.filter(({ icon }) => icon === null),
+    current,
+    /** Fetches the file that has all of them, and the code that draws those inside a member. */
+    prefetch: () => {
+      if (demos[0] !== undefined) prefetchStory({ kind: 'demo', id: demos[0].id }, lang)
+      void loadInsideView()
+    },
+  }
 }
-const MAIN_DEMOS = DEMO_IDS.filter((id) => id in PICTOGRAM_BY_DEMO)
-const OTHER_DEMOS = DEMO_IDS.filter((id) => !(id in PICTOGRAM_BY_DEMO))
 
 /** The rail beside the stage: a button for each main demo, and the others folded below. The one that plays is highlighted. */
 export function ShowMe() {
   const t = useT('showMe')
   const session = useSession()
   const titleId = useId()
-  const current = useStepSelector((now) => selectDemo(now)?.id)
+  const { main, others, current, prefetch } = useDemos()
   const [isUnfolded, setUnfolded] = useState(false)
-  const renderButton = (id: DemoId) => (
+  const renderButton = ({ id, title, icon }: DemoListing) => (
     <button
       key={id}
       type="button"
-      className={id in PICTOGRAM_BY_DEMO ? styles.main : styles.other}
+      className={icon !== null ? styles.main : styles.other}
       aria-current={id === current || undefined}
-      data-current-demo={id === current ? '' : undefined}
-      onClick={() => void session.playDemo(id)}
+      data-current-demo={id === (current ?? main[0]?.id) ? '' : undefined}
+      onClick={() => session.openStory({ kind: 'demo', id })}
     >
-      <DemoLabel id={id} />
+      <DemoLabel title={title} icon={icon} />
     </button>
   )
   const Chevron = isUnfolded ? ChevronDown : ChevronRight
   return (
-    <div className={styles.rail} role="region" aria-labelledby={titleId} onKeyDown={focusNeighbor}>
+    <div
+      className={styles.rail}
+      role="region"
+      aria-labelledby={titleId}
+      onKeyDown={focusNeighbor}
+      onPointerEnter={prefetch}
+      onFocus={prefetch}
+    >
       <span id={titleId} className={styles.title}>
         {t('title')}
       </span>
-      {MAIN_DEMOS.map(renderButton)}
+      {main.map(renderButton)}
       <button
         type="button"
         className={`${styles.other} ${styles.unfold}`}
         aria-expanded={isUnfolded}
         onClick={() => setUnfolded(!isUnfolded)}
       >
-        {t('more', { n: OTHER_DEMOS.length })}
+        {t('more', { n: others.length })}
         <Chevron size={15} aria-hidden />
       </button>
-      {OTHER_DEMOS.filter((id) => isUnfolded || id === current).map(renderButton)}
+      {others.filter(({ id }) => isUnfolded || id === current).map(renderButton)}
     </div>
   )
 }
@@ -67,38 +83,59 @@ export function ShowMe() {
 export function ShowMeMenu() {
   const t = useT('showMe')
   const session = useSession()
-  const current = useStepSelector((now) => selectDemo(now)?.id)
-  const renderItem = (id: DemoId) => (
-    <MenuItem key={id} aria-current={id === current || undefined} onSelect={() => void session.playDemo(id)}>
+  const { main, others, current, prefetch } = useDemos()
+  const renderItem = ({ id, title, icon }: DemoListing) => (
+    <MenuItem
+      key={id}
+      aria-current={id === current || undefined}
+      onSelect={() => session.openStory({ kind: 'demo', id })}
+    >
       <span className={styles.item}>
-        <DemoLabel id={id} />
+        <DemoLabel title={title} icon={icon} />
       </span>
     </MenuItem>
   )
   const trigger = (
-    <button type="button" className={`${controls.quiet} ${styles.opener}`} data-current-demo="">
+    <button
+      type="button"
+      className={`${controls.quiet} ${styles.opener}`}
+      data-current-demo=""
+      onPointerDown={prefetch}
+    >
       {t('title')}
       <ChevronDown size={15} aria-hidden />
     </button>
   )
   return (
     <Menu trigger={trigger}>
-      {MAIN_DEMOS.map(renderItem)}
+      {main.map(renderItem)}
       <MenuSeparator />
-      {OTHER_DEMOS.map(renderItem)}
+      {others.map(renderItem)}
     </Menu>
   )
 }
 
-/** A demo's name, after its pictogram in the current term's color if it has one. */
-function DemoLabel({ id }: { readonly id: DemoId }) {
+/** Returns from a demo's cluster to the user's own. With room, it also says which one is on screen. */
+export function BackToMyCluster({ hasRoom }: { readonly hasRoom: boolean }) {
   const t = useT('showMe')
+  const session = useSession()
+  return (
+    <div className={styles.back}>
+      {hasRoom && <span>{t('onDemoCluster')}</span>}
+      <button type="button" className={controls.button} onClick={() => closeDemo(session)}>
+        {t('back')}
+      </button>
+    </div>
+  )
+}
+
+/** A demo's name, after its pictogram in the current term's color if it has one. */
+function DemoLabel({ title, icon }: Omit<DemoListing, 'id'>) {
   const term = useApp(({ moment }) => moment?.world.cluster.term ?? 0)
-  const pictogram = PICTOGRAM_BY_DEMO[id]
   return (
     <>
-      {pictogram !== undefined && <Pictogram name={pictogram} color={termLineCssColor(term)} />}
-      {t(id)}
+      {isPictogramName(icon) && <Pictogram name={icon} color={termLineCssColor(term)} />}
+      {title}
     </>
   )
 }

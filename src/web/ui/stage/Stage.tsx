@@ -9,6 +9,7 @@ import {
   useSyncExternalStore,
 } from 'react'
 
+import { isSpotlight } from '../../../renderer/shared/emphasis.ts'
 import { useT } from '../kit/use-t.ts'
 import {
   useActionsLocked,
@@ -18,7 +19,7 @@ import {
   useStepSelector,
   useStorySelector,
 } from '../../session/session-context.tsx'
-import { getStoryMode } from '../../session/story/story-state.ts'
+import { getStoryMode, isStoryNarrating } from '../../session/story/story-state.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
 import type { World } from '../../../model/frames/world.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
@@ -50,7 +51,6 @@ import { StageDrawer } from './stage-drawer.ts'
 import { StagePicture } from './painter/StagePicture.tsx'
 import { usePlayback } from '../shared/frame-loop.ts'
 import { useLayoutTween } from './use-layout-tween.ts'
-import { isStoryNarrating } from '../../session/story/story-machine.ts'
 import { findItemAt, openLogItem } from './logs/log-navigation.ts'
 import { hitTestInside, useInsideOptions } from './inside/inside-selection.ts'
 import { minInsideHeight } from '../../../renderer/layout/cutaway.ts'
@@ -152,8 +152,6 @@ function StageDrawing({
     ({ view }) => [view.selection, view.motion === 'reduced', view.embed !== null] as const,
   )
   const locked = useActionsLocked()
-  // An embedded demo is only a picture until the reader takes over, so it need not load any controls.
-  const isEmbeddedDemo = useApp(({ view }) => view.embed !== null && view.demo !== null)
   const hasMenu = hasLayer(emphasis, 'menu')
   const layout = layoutSeating(seatMembers(world, joining), options)
   // A story stops at its events, which cuts the renderer's glides short.
@@ -230,7 +228,8 @@ function StageDrawing({
       )}
       {canAct && <HealButton {...targets} onClick={pressHeal} />}
       {canAct && <AskForVotesButton layout={layout} items={items} />}
-      {options.inside !== undefined && hasMenu && !isEmbeddedDemo && (
+      {/* An embedded spotlight is only a picture until the reader takes over, so it need not load any controls. */}
+      {options.inside !== undefined && hasMenu && !(isEmbedded && isSpotlight(options)) && (
         <InsideControls member={options.inside.member} layout={layout} items={items} isPlaying={isPlaying} />
       )}
       {hasMenu && !isPlaying && <InFlightMessageButtons {...targets} />}
@@ -272,9 +271,9 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const joining = useJoiningMember()
   const isCovered = use(StageCoverContext)
   const isNarrating = useStorySelector(isStoryNarrating)
-  const isScriptedEmbed = useApp(({ view }) => view.embed !== null && (view.demo !== null || isNarrating))
-  // A tap that was meant for a member's card must not end a figure's demo or story. A simplified story has no cards.
-  const awaitsTakeOver = isScriptedEmbed && hasLayer(emphasis, 'menu')
+  const isNarratedEmbed = useApp(({ view }) => view.embed !== null && isNarrating)
+  // A tap that was meant for a member's card must not end a figure's story. A simplified story has no cards.
+  const awaitsTakeOver = isNarratedEmbed && hasLayer(emphasis, 'menu')
   const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered && !awaitsTakeOver
   return useMemo(
     () => ({
@@ -290,7 +289,8 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       rulesOff: formatDisabledRules(config === undefined || isHalf ? [] : getDisabledSafetyRules(config), t),
       electionMicros: (config?.electionMs ?? 1000) * 1000,
       isStill: motion === 'reduced' || emphasis.mode === 'outline',
-      isFreePlay: !isInStory && hasLayer(emphasis, 'menu'),
+      // A spotlight is the playground's picture, narrowed to one mechanism.
+      isFreePlay: (!isInStory || isSpotlight({ emphasis })) && hasLayer(emphasis, 'menu'),
       hasStar,
       inside,
       logs,
@@ -324,7 +324,7 @@ const JOINING_MEMORY_MS = 2000
 /** Returns the member that an action is waiting to add. It is remembered for a moment afterward, so that its ghost appears only once. */
 function useJoiningMember(): StageOptions['joining'] {
   const waiting = useStepSelector(({ context: { sequence, index } }) => {
-    const caption = sequence?.kind === 'action' ? sequence.steps[index]?.caption : null
+    const caption = sequence?.kind === 'action' ? sequence.planned[index]?.caption : null
     return caption != null && 'joining' in caption ? caption.joining : undefined
   })
   const [name, setName] = useState(waiting)

@@ -68,9 +68,8 @@ export function currentStageMoment(session: Session): StageMoment | null {
   }
 }
 
-/** Returns whether the latest write gets a star. A demo's writes come from the user's client too, but get none. */
-export function selectHasStar({ view, run, moment }: AppState): boolean {
-  const write = moment && findStarredRequest({ world: moment.world, hasStar: view.demo === null })
-  const action = write && run.userActions.findLast(({ pos }) => pos.at <= write.sentAt)
-  return action != null && action.demoEnd === undefined
+/** Returns whether the latest write gets a star. A story's writes may come from the user's client too, but get none. */
+export function selectHasStar({ run, moment }: AppState): boolean {
+  const write = moment && findStarredRequest({ world: moment.world, hasStar: true })
+  return write != null && run.userActions.some(({ pos }) => pos.at <= write.sentAt)
 }

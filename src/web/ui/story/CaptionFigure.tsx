@@ -2,7 +2,7 @@ import type { TermAndIndex } from '../../../model/raft-state.ts'
 import { formatEntryLabel, getLanguagePack } from '../../../i18n/translator.ts'
 import { useT } from '../kit/use-t.ts'
 import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
-import type { StoryMachineContext } from '../../session/story/story-state.ts'
+import type { StoryContext } from '../../session/story/story-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import type { VoterTally } from '../../../model/claims/claim.ts'
 import { getStoryLogsView } from '../../../story/page/side-view.ts'
@@ -21,7 +21,7 @@ import {
 import { getEntryReplicationStatus } from '../../../model/frames/entry-status.ts'
 
 /** Shows the figure for the current story caption, if it has one. */
-export function CaptionFigure({ context }: { readonly context: StoryMachineContext }) {
+export function CaptionFigure({ context }: { readonly context: StoryContext }) {
   const now = getCurrentStoryCaption(context)
   // The Logs view counts copies and compares log ends itself.
   if (now === null || getStoryLogsView(now.source.sideView) !== null) return null

@@ -8,7 +8,6 @@ export function CaptionLine({
   note = null,
   plainText,
   short = false,
-  isDimmed = false,
   isNoteHidden = false,
 }: {
   readonly children: ReactNode
@@ -17,8 +16,6 @@ export function CaptionLine({
   readonly plainText?: string
   /** Whether there is less room because quiz answers follow. */
   readonly short?: boolean
-  /** Whether the caption describes an earlier moment and is dimmed. */
-  readonly isDimmed?: boolean
   /** Whether the note only reserves its space for now. */
   readonly isNoteHidden?: boolean
 }) {
@@ -28,7 +25,6 @@ export function CaptionLine({
         data-narration=""
         className={styles.caption}
         data-caption=""
-        data-dimmed={isDimmed || undefined}
         data-long={overflowScope(lengthOf(plainText ?? ''), short ? MAX_CHARS_WITH_QUIZ : MAX_CHARS)}
         aria-live="polite"
         key={plainText}
@@ -36,7 +32,7 @@ export function CaptionLine({
         {children}
       </p>
       {note !== null && (
-        <p className={styles.note} data-hidden={isNoteHidden || undefined}>
+        <p className={styles.note} aria-live="polite" data-hidden={isNoteHidden || undefined}>
           {note}
         </p>
       )}

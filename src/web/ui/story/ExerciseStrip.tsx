@@ -3,9 +3,9 @@ import { useState, type ReactNode } from 'react'
 
 import { formatLocalizedDuration, getLanguagePack } from '../../../i18n/translator.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
+import { type StoryState, isAttemptingTask } from '../../session/story/story-state.ts'
 import { useT } from '../kit/use-t.ts'
-import type { StoryMachineState } from '../../session/story/story-machine.ts'
-import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import { useApp, useSession, useWorldWithoutTimers, useDetailLevel } from '../../session/session-context.tsx'
 import { findExerciseDeadEnd, type ExerciseDeadEnd } from './dead-end.ts'
 import type { Guide } from '../../../story/guide/guide.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
@@ -20,7 +20,7 @@ import styles from './ExerciseStrip.module.css'
 import { findNextStory, goToNextStory } from './story-navigation.ts'
 
 interface ExerciseProps {
-  readonly now: StoryMachineState
+  readonly now: StoryState
   readonly guide: Guide | null
 }
 
@@ -30,8 +30,8 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
   const { hints: opened, story, problem, solved: at, goalsReached, captionValues, setupDiffers } = now.context
   const [storyStep] = story?.steps ?? []
   const { goals = [], hints = [], solved = [], free = [] } = story?.task ?? {}
-  const failed = now.matches('failed')
-  const isSolved = now.matches('solved')
+  const failed = now.phase === 'failed'
+  const isSolved = now.phase === 'solved'
   const renderProse = (prose: StoryProse | null | undefined) => (
     <RichText
       parts={proseToTextParts(prose ?? [], { ...storyStep?.values, ...captionValues }, story?.lang ?? t.lang)}
@@ -39,21 +39,21 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
   )
   const isUntouched =
     useApp(({ run }) => run.userActions.length === 0) &&
-    now.matches('attempting') &&
+    now.phase === 'attempting' &&
     now.context.source?.kind === 'story'
   const hasButtons = useIsTermsExercise()
   const hasNotice = useApp(({ notice }) => notice !== null)
   // The simplified layout has no live narration.
-  const isSimple = useApp(({ view }) => view.detail.arrangement !== undefined)
+  const isSimple = useDetailLevel().arrangement !== undefined
   const members = useWorldWithoutTimers()?.members ?? []
   const conditions = goals.map(({ text }) => text)
-  const deadEnd = hasButtons && now.matches('attempting') ? findExerciseDeadEnd(conditions, members) : null
+  const deadEnd = hasButtons && now.phase === 'attempting' ? findExerciseDeadEnd(conditions, members) : null
   const [isFolded, fold] = useCollapsedInstructions(failed || isSolved || isSimple || deadEnd !== null)
   return (
     <section
       className={styles.exercise}
       aria-label={t('exercise')}
-      data-exercise={now.value}
+      data-exercise={now.phase}
       data-folded={isFolded || undefined}
       data-simple={(isSimple && !hasNotice) || undefined}
       data-noticed={hasNotice || undefined}
@@ -71,9 +71,9 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
               renderProse(storyStep?.headline)
             )}
           </p>
-          {!failed && !now.hasTag('attempting') && <p className={styles.hint}>{t('staging')}</p>}
+          {!failed && !isAttemptingTask(now) && <p className={styles.hint}>{t('staging')}</p>}
           {problem !== null && <p className={styles.hint}>{problem}</p>}
-          {now.matches('attempting') && (setupDiffers || opened > 0 || storyStep?.note != null) && (
+          {now.phase === 'attempting' && (setupDiffers || opened > 0 || storyStep?.note != null) && (
             <p className={styles.hint} aria-live="polite">
               {opened > 0 && <small>{t('hintOf', { n: opened, of: hints.length })}</small>}
               {setupDiffers ? t('otherwise') : renderProse(opened > 0 ? hints[opened - 1] : storyStep?.note)}
@@ -163,7 +163,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
   const t = useT('guide')
   const session = useSession()
   const { hints: opened, story, source } = now.context
-  const isSolved = now.matches('solved')
+  const isSolved = now.phase === 'solved'
   const hasHint = !isSolved && opened < (story?.task?.hints.length ?? 0)
   const isEmbedded = useApp(({ view }) => view.embed !== null)
   // A user-written assignment has no next exercise, and an embed has no other page.
@@ -177,7 +177,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
         style={isAlone ? { gridColumn: '1 / 3', width: 'auto' } : undefined}
         aria-label={t('startAgain')}
         title={t('startAgain')}
-        disabled={!now.hasTag('attempting')}
+        disabled={!isAttemptingTask(now)}
         onClick={() => session.sendToStory({ type: 'AGAIN' })}
       >
         <RotateCcw size={22} aria-hidden="true" />
@@ -187,7 +187,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
         <button
           type="button"
           className={`${controls.button} ${styles.next}`}
-          disabled={!now.matches('attempting')}
+          disabled={now.phase !== 'attempting'}
           onClick={() => session.sendToStory({ type: 'HINT' })}
         >
           {t(opened === 0 ? 'hint' : 'nextHint')}

@@ -1,9 +1,10 @@
 import { useState } from 'react'
 
+import { getCurrentStoryStep } from '../../session/story/story-position.ts'
 import { formatStoryUrlHash } from '../../session/url/format-url.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
 import { useT } from '../kit/use-t.ts'
-import { getCurrentStoryStep, type StoryMachineContext } from '../../session/story/story-state.ts'
+import type { StoryContext } from '../../session/story/story-state.ts'
 import { useSession } from '../../session/session-context.tsx'
 import {
   articlePath,
@@ -21,7 +22,7 @@ import styles from './FollowUpsButton.module.css'
  * Button that opens a caption's longer explanation and its follow-up questions, each of which plays from the current
  * step.
  */
-export function FollowUpQuestionsButton({ context }: { readonly context: StoryMachineContext }) {
+export function FollowUpQuestionsButton({ context }: { readonly context: StoryContext }) {
   const t = useT('guide')
   const session = useSession()
   const [isOpen, open] = useState(false)
@@ -34,7 +35,7 @@ export function FollowUpQuestionsButton({ context }: { readonly context: StoryMa
   const label = t(followUps.length === 0 ? 'reasoning' : more.length === 0 ? 'whatIf' : 'readOn')
   const ask = (index: number): void => {
     open(false)
-    session.sendToStory({ type: 'ANSWER', answer: storyStep.answers.length + index })
+    session.sendToPlayer({ type: 'CHOOSE', choice: storyStep.answers.length + index })
   }
   return (
     <>

@@ -1,15 +1,17 @@
 import { formatRecordingNote } from '../../../i18n/captions.ts'
+import { isStoryNarrating } from '../../session/story/story-state.ts'
 import { useT } from '../kit/use-t.ts'
 import { RECORDED_RUN_ERROR } from '../../session/commands/locks.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import styles from './RecordingNote.module.css'
+import { exploreStory } from './explore-story.ts'
 
 /** The row above the stage of a recorded story: it names the source, and a press explains why it is read-only. A link below it reveals the view tabs. */
 export function RecordingNote() {
   const t = useT('guide')
   const session = useSession()
   const note = useStorySelector(({ context }) => formatRecordingNote(context.story, t.lang))
-  const canExplore = useStorySelector((now) => now.can({ type: 'DIVERGE' }))
+  const canExplore = useStorySelector(isStoryNarrating)
   const hasOwnTools = useApp(({ view }) => view.embed !== null || view.present)
   if (note === undefined) return null
   return (
@@ -23,11 +25,7 @@ export function RecordingNote() {
         {note} <u>{t('readOnly')}</u>
       </button>
       {canExplore && !hasOwnTools && (
-        <button
-          type="button"
-          className={styles.explore}
-          onClick={() => session.sendToStory({ type: 'DIVERGE' })}
-        >
+        <button type="button" className={styles.explore} onClick={() => exploreStory(session)}>
           <u>{t('otherViews')}</u>
         </button>
       )}

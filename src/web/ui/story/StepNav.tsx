@@ -1,11 +1,12 @@
 import { ArrowRight } from 'lucide-react'
 import { useEffect, useRef, type ReactNode } from 'react'
 
+import { getStoryStep } from '../../session/steps/step-machine.ts'
+import { positionAfter } from '../../session/story/story-position.ts'
+import { isAwaitingQuizAnswer, type StoryState } from '../../session/story/story-state.ts'
 import { getStoryTitle } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
-import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/story/story-machine.ts'
-import { computeNextStoryPosition } from '../../session/story/story-state.ts'
+import { useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
 import type { Guide } from '../../../story/guide/guide.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import controls from '../kit/controls.module.css'
@@ -21,7 +22,7 @@ export function StoryStepNav({
   guide,
   children,
 }: {
-  readonly now: StoryMachineState
+  readonly now: StoryState
   readonly source: StoryUrlRef
   /** The guide, or null if this story cannot lead to another. */
   readonly guide: Guide | null
@@ -32,33 +33,35 @@ export function StoryStepNav({
   const session = useSession()
   const next = useRef<HTMLButtonElement>(null)
   const { story, step, answer } = now.context
-  const ready = now.context.captionAt !== null || now.matches('failed')
+  const ready = now.context.hasAppeared || now.phase === 'failed'
   const hasSummary = story !== null && story.summary.length > 0
   const after = hasSummary ? null : findNextStory(source, guide)
   const before = findPreviousStory(now.context, guide)
   const isLast =
     story !== null &&
     story.beforeTask !== true &&
-    computeNextStoryPosition(now.context) === null &&
-    !now.matches('diverged')
+    positionAfter(now.context.story, now.context) === null &&
+    now.phase !== 'diverged'
   const parent = session.storyParent()?.(t.lang)
   const isMotionReduced = useApp(({ view }) => view.motion === 'reduced')
-  const canReplay = now.can({ type: 'REPLAY' }) && !isMotionReduced
+  const hasMotion = useStepSelector(({ context }) => (getStoryStep(context)?.beats.length ?? 0) > 0)
+  const canReplay = hasMotion && !isMotionReduced
   // Focus Next from the first step on, for keyboard users. Taking the focus would close an open menu.
   useEffect(() => {
     if (ready && !isOverlayOpen()) next.current?.focus({ preventScroll: true })
   }, [source, ready])
-  const label = now.matches('failed')
-    ? t('again')
-    : now.matches('playing')
-      ? t('showEnd')
-      : now.matches('diverged')
-        ? t(source.kind === 'lesson' ? 'returnLesson' : 'returnScene')
-        : !isLast
-          ? t('next')
-          : hasSummary
-            ? t('summary')
-            : (parent?.back ?? t(nextLabelKey(after)))
+  const label =
+    now.phase === 'failed'
+      ? t('again')
+      : now.phase === 'playing'
+        ? t('showEnd')
+        : now.phase === 'diverged'
+          ? t(source.kind === 'lesson' ? 'returnLesson' : 'returnScene')
+          : !isLast
+            ? t('next')
+            : hasSummary
+              ? t('summary')
+              : (parent?.back ?? t(nextLabelKey(after)))
   return (
     <div className={styles.stepNav}>
       <BackButton
@@ -78,7 +81,7 @@ export function StoryStepNav({
       <ReplayButton
         className={styles.replay}
         aria-disabled={!canReplay}
-        onClick={() => canReplay && session.sendToStory({ type: 'REPLAY' })}
+        onClick={() => canReplay && session.sendToPlayer({ type: 'REPLAY' })}
       />
       {(isAwaitingQuizAnswer(now) || (isLast && after !== null)) && (
         <small className={styles.under}>

@@ -40,7 +40,7 @@ function CampaignButtons() {
   const t = useT('stage')
   const session = useSession()
   const members = useWorldWithoutTimers()?.members.filter((one) => !isRemovedMember(one)) ?? []
-  const isAttempting = useStorySelector((now) => now.matches('attempting'))
+  const isAttempting = useStorySelector((now) => now.phase === 'attempting')
   const campaign = (member: string): void => {
     session.play()
     void session.act({ kind: 'campaign', member })

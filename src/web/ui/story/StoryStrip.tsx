@@ -1,18 +1,20 @@
 import { type ReactNode } from 'react'
 
+import { getCurrentStoryStep, getStoryCaptionAt, positionAfter } from '../../session/story/story-position.ts'
+import { useIsWhyCardInline } from '../explain/use-inline-why-card.ts'
 import { useT } from '../kit/use-t.ts'
-import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/story/story-machine.ts'
 import {
   getStoryMode,
-  getCurrentStoryStep,
-  getStoryCaptionAt,
-  computeNextStoryPosition,
+  isAwaitingQuizAnswer,
+  type StoryState,
+  isQuizAhead,
 } from '../../session/story/story-state.ts'
-import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { useSession, useStorySelector, useDetailLevel } from '../../session/session-context.tsx'
 import { StepDots } from '../steps/StepDots.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'
 import { FollowUpQuestionsButton } from './FollowUpsButton.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
+import { StoryWhyButton } from './StepOffers.tsx'
 import { buildStoryNavItems, type StoryNavItem, useGuideForNavigation } from './story-navigation.ts'
 import { StoryCaption } from './StoryCaption.tsx'
 import styles from './StoryStrip.module.css'
@@ -27,7 +29,7 @@ import { CaptionFigure } from './CaptionFigure.tsx'
 
 /**
  * Strip for the open story, with one caption at a time and navigation in a fixed position. `children` are shown while
- * the user explores freely. `notice` covers the caption, and leaves the navigation in reach.
+ * the user explores freely or reads a why-card. `notice` covers the caption, and leaves the navigation in reach.
  */
 export function StoryStrip({
   notice,
@@ -39,6 +41,7 @@ export function StoryStrip({
   const t = useT('guide')
   const guide = useGuideForNavigation()
   const now = useStorySelector((state) => state)
+  const hasWhyCard = useIsWhyCardInline()
   const { context } = now
   const { source } = context
   if (source === null) return <section className={styles.story} aria-label={t('story')} />
@@ -54,11 +57,11 @@ export function StoryStrip({
     <section
       className={styles.story}
       aria-label={t('story')}
-      data-story={now.value}
-      data-quiz={isQuiz || undefined}
+      data-story={now.phase}
+      data-quiz={isQuizAhead(now) || undefined}
     >
       <div className={styles.content}>
-        {now.matches('diverged') ? children : <StoryCaption now={now} />}
+        {now.phase === 'diverged' || hasWhyCard ? children : <StoryCaption now={now} />}
         <div className={styles.notice}>{notice}</div>
       </div>
       {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}
@@ -86,7 +89,7 @@ function StoryDots({ items }: { readonly items: readonly StoryNavItem[] }) {
  * Returns whether a caption's figure may be shown. It is hidden during a quiz question, which it could give away,
  * unless the question is about acknowledgments or the quorum, which appear nowhere else.
  */
-function canShowCaptionFigure(now: StoryMachineState): boolean {
+function canShowCaptionFigure(now: StoryState): boolean {
   const { checks = [], highlights = [] } = getStoryCaptionAt(now.context.story, now.context) ?? {}
   return (
     !isAwaitingQuizAnswer(now) ||
@@ -96,15 +99,15 @@ function canShowCaptionFigure(now: StoryMachineState): boolean {
 }
 
 /** Content next to a story caption: its figure and the step's extra actions, such as follow-up questions. */
-function CaptionExtras({ now, guide }: { readonly now: StoryMachineState; readonly guide: Guide | null }) {
+function CaptionExtras({ now, guide }: { readonly now: StoryState; readonly guide: Guide | null }) {
   const t = useT('guide')
   const session = useSession()
   // The figure uses colors and terms that the simplified lessons have not introduced.
-  const hasFigure = useApp(({ view }) => hasLayer(view.detail, 'menu'))
+  const hasFigure = hasLayer(useDetailLevel(), 'menu')
   const { context } = now
   const { source, story } = context
-  if (source === null || story === null || !now.matches('here')) return null
-  const isEnd = computeNextStoryPosition(context) === null
+  if (source === null || story === null || now.phase !== 'here') return null
+  const isEnd = positionAfter(context.story, context) === null
   const versions = isEnd ? VERIFIED_RELEASES_BY_STORY[storyRefToPageName(source)] : undefined
   const exercise = isEnd
     ? story.next.map(pageNameToStoryRef).find(({ kind }) => kind === 'exercise')
@@ -115,6 +118,7 @@ function CaptionExtras({ now, guide }: { readonly now: StoryMachineState; readon
       {versions !== undefined && <small className={styles.real}>{t('playedForReal', { versions })}</small>}
       {!isAwaitingQuizAnswer(now) && (
         <div className={styles.more}>
+          <StoryWhyButton />
           <FollowUpQuestionsButton context={context} />
           {exercise !== undefined && (
             <button

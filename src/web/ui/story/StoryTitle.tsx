@@ -2,11 +2,12 @@ import { Check, ChevronDown, X } from 'lucide-react'
 import { useState } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { getStoryMode, type StoryMachineContext } from '../../session/story/story-state.ts'
+import { getStoryMode, type StoryContext } from '../../session/story/story-state.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuGroup, MenuItem } from '../kit/Menu.tsx'
 import { ShareMenuItems } from '../share/ShareMenuItems.tsx'
+import { exploreStory } from './explore-story.ts'
 import {
   buildStoryNavItems,
   type StoryNavItem,
@@ -33,9 +34,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const close = (): void => session.closeStory()
   // A recorded run cannot go on in the playground.
   const explore = (): void =>
-    story?.session === undefined
-      ? session.navigate(PLAYGROUND_ROUTE)
-      : session.sendToStory({ type: 'DIVERGE' })
+    story?.session === undefined ? session.navigate(PLAYGROUND_ROUTE) : exploreStory(session)
   const navItems = buildStoryNavItems(context, guide)
   const title = story?.title ?? ''
   const isNarrated = story !== null && story.task === null
@@ -127,7 +126,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
 
 /** Formats the progress label, such as `4 of 8`. In a playlist, it counts stories instead of steps. */
 function formatProgress(
-  context: StoryMachineContext,
+  context: StoryContext,
   navItems: readonly StoryNavItem[],
   t: CatalogTranslator<'guide'>,
 ): string {

@@ -4,8 +4,7 @@ import type { Guide } from '../../../story/guide/guide.ts'
 import { pageNameToStoryRef as ref } from '../../../story/story-ref.ts'
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
-import { storyMachine, type StoryMachineState } from '../../session/story/story-machine.ts'
-import { CLOSED_STORY_CONTEXT, type StoryMachineContext } from '../../session/story/story-state.ts'
+import type { StoryContext, StoryState } from '../../session/story/story-state.ts'
 import type { Session } from '../../session/session.ts'
 import { loadGuide } from '../shared/use-guide.ts'
 import {
@@ -15,6 +14,7 @@ import {
   goToNextStep,
   goToPreviousStep,
 } from './story-navigation.ts'
+import { CLOSED_STORY } from '../../../../tests/support/closed-story.ts'
 
 const CHAPTERS = [
   ['lesson-a', 'x'],
@@ -37,18 +37,19 @@ const guide: Guide = {
 }
 const CAPTIONS = ['Time passes. Nothing else.', 'waiting '.repeat(9), 'Is it over? Yes.']
 const story = playStoryOrThrow(['# Test', ...CAPTIONS].join('\n\n```lab\nwait 1ms\n```\n\n'))
-const here = (name: string, changes: Partial<StoryMachineContext>) =>
-  storyMachine.resolveState({
-    value: 'here',
-    context: { ...CLOSED_STORY_CONTEXT, source: ref(name), story, ...changes },
-  })
+const here = (name: string, changes: Partial<StoryContext>): StoryState => ({
+  phase: 'here',
+  context: { ...CLOSED_STORY.context, source: ref(name), story, ...changes },
+})
 
 /** Returns a session that stays in the state `getState` returns, and the arguments of the calls that it receives. */
-function createRecordingSession(getState: () => StoryMachineState) {
+function createRecordingSession(getState: () => StoryState, isFresh = false) {
   const calls: unknown[] = []
   const record = (...args: unknown[]) => calls.push(...args)
   const session = {
     story: { getSnapshot: getState },
+    player: { getSnapshot: () => ({ context: { isFresh } }) },
+    sendToPlayer: record,
     sendToStory: record,
     openStory: record,
   } as unknown as Session
@@ -69,12 +70,6 @@ test.each([
 
 test.each([
   ['Next advances a step', goToNextStep, here('lesson-a', { step: 1 }), [{ type: 'NEXT' }]],
-  [
-    'Next does not leave a last step that has just appeared',
-    goToNextStep,
-    here('lesson-a', { step: 2, fresh: true }),
-    [{ type: 'NEXT' }],
-  ],
   ['Next opens the next lesson', goToNextStep, here('lesson-a', { step: 2 }), [ref('lesson-b')]],
   [
     'Back opens the end of the previous lesson',
@@ -88,6 +83,13 @@ test.each([
   const { session, calls } = createRecordingSession(() => now)
   go(session, now, guide)
   expect(calls).toEqual(expected)
+})
+
+test('Next does not leave a last step that has just appeared', () => {
+  const now = here('lesson-a', { step: 2 })
+  const { session, calls } = createRecordingSession(() => now, true)
+  goToNextStep(session, now, guide)
+  expect(calls).toEqual([{ type: 'NEXT' }])
 })
 
 test('only the last step of the last lesson is the end', () => {

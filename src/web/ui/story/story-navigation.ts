@@ -1,5 +1,4 @@
-import type { StoryMachineState } from '../../session/story/story-machine.ts'
-import { computeNextStoryPosition, type StoryMachineContext } from '../../session/story/story-state.ts'
+import { type StoryContext, type StoryState, isAtLastCaption } from '../../session/story/story-state.ts'
 import { getPlaylistLinks, getLessonNumber, listLessons, type Guide } from '../../../story/guide/guide.ts'
 import { storyRefToPageName, pageNameToStoryRef, type StoryUrlRef } from '../../../story/story-ref.ts'
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
@@ -18,15 +17,18 @@ import { useStorySelector } from '../../session/session-context.tsx'
  */
 export function goToNextStep(
   session: Session,
-  now: StoryMachineState,
+  now: StoryState,
   guide: Guide | null,
   onEnd?: () => void,
 ): void {
   const { source, story: loaded } = now.context
   if (source === null) return
-  if (now.matches('failed')) return session.openStory(source)
+  if (now.phase === 'failed') return session.openStory(source)
   if (loaded === null) return
-  if (!isAtStoryEnd(now)) return session.sendToStory({ type: 'NEXT' })
+  if (now.phase === 'diverged') return session.sendToStory({ type: 'GO' })
+  // The last caption must have been shown long enough to be seen.
+  if (!isAtLastCaption(now) || session.player.getSnapshot().context.isFresh)
+    return session.sendToPlayer({ type: 'NEXT' })
   if (loaded.beforeTask === true) return session.openStory(source, Infinity)
   if (loaded.summary.length > 0) return session.setView({ isSummaryOpen: true })
   goToNextStory(session, guide, onEnd)
@@ -61,7 +63,7 @@ function closeStory(session: Session): void {
 function withGuide(
   session: Session,
   guide: Guide | null,
-  navigate: (guide: Guide | null, context: StoryMachineContext) => void,
+  navigate: (guide: Guide | null, context: StoryContext) => void,
 ): void {
   const { context } = session.story.getSnapshot()
   if (guide !== null || context.story === null || context.source?.kind === 'story')
@@ -87,8 +89,9 @@ export function formatLessonPosition(
 }
 
 /** Handles Back: goes to the previous caption, which may be the last one of the previous story. */
-export function goToPreviousStep(session: Session, now: StoryMachineState, guide: Guide | null): void {
-  if (!isAtStoryStart(now.context)) return session.sendToStory({ type: 'BACK' })
+export function goToPreviousStep(session: Session, now: StoryState, guide: Guide | null): void {
+  if (now.phase === 'diverged') return session.sendToStory({ type: 'GO' })
+  if (!isAtStoryStart(now.context)) return session.sendToPlayer({ type: 'BACK' })
   withGuide(session, guide, (loaded, context) => {
     const before = findPreviousStory(context, loaded)
     if (before !== null) session.openStory(before, Infinity)
@@ -96,20 +99,15 @@ export function goToPreviousStep(session: Session, now: StoryMachineState, guide
 }
 
 /** Returns the previous story in the sequence if the user is at the first caption of this one, or else null. */
-export function findPreviousStory(context: StoryMachineContext, guide: Guide | null): StoryUrlRef | null {
+export function findPreviousStory(context: StoryContext, guide: Guide | null): StoryUrlRef | null {
   const { source } = context
   return isAtStoryStart(context) && source !== null && guide !== null
     ? neighborInSequence(source, guide, -1)
     : null
 }
 
-function isAtStoryStart({ story, step, answer }: StoryMachineContext): boolean {
+function isAtStoryStart({ story, step, answer }: StoryContext): boolean {
   return story !== null && step === 0 && answer === null
-}
-
-/** Returns whether the story's last caption has been shown long enough to be seen. */
-function isAtStoryEnd(now: StoryMachineState): boolean {
-  return now.matches('here') && !now.context.fresh && computeNextStoryPosition(now.context) === null
 }
 
 /**
@@ -158,7 +156,7 @@ const MAX_NAME_LENGTH = 60
 
 /** Returns the navigation items: the stories of the current playlist, or else the steps of the open story. */
 export function buildStoryNavItems(
-  { source, story, step, furthest }: StoryMachineContext,
+  { source, story, step, furthest }: StoryContext,
   guide: Guide | null,
 ): readonly StoryNavItem[] {
   if (source?.list !== undefined) {
@@ -195,7 +193,9 @@ function shortened(text: string): string {
  */
 export function useGuideForNavigation(): Guide | null {
   const { lang } = useT()
-  const isBuiltIn = useStorySelector(({ context: { source } }) => source !== null && source.kind !== 'story')
+  const isBuiltIn = useStorySelector(
+    ({ context: { source } }) => source !== null && source.kind !== 'story' && source.kind !== 'demo',
+  )
   // A single scene links onward only at its end, so do not load the guide for its first step.
   const needsGuide = useStorySelector(
     ({ context: { source, story, step } }) =>

@@ -1,9 +1,9 @@
 import { Pause, Play, StepBack, StepForward } from 'lucide-react'
 import type { ReactNode } from 'react'
 
+import { isAwaitingQuizAnswer } from '../../session/story/story-state.ts'
 import { useT } from '../kit/use-t.ts'
 import { useIsPlaying, useSession, useStorySelector } from '../../session/session-context.tsx'
-import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import styles from './PlaybackControls.module.css'
 

@@ -1,9 +1,9 @@
 import { ChevronDown, Gauge, StepBack, StepForward } from 'lucide-react'
 import { useState } from 'react'
 
+import { isAwaitingQuizAnswer } from '../../session/story/story-state.ts'
 import { useT } from '../kit/use-t.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../../session/session-context.tsx'
-import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
 import controls from '../kit/controls.module.css'
 import { Popover } from '../kit/Popover.tsx'
 import styles from './PlaybackControls.module.css'

@@ -80,12 +80,12 @@ describe('access', () => {
 
   test('an invalid or oversized message closes the socket, and there is a limit on pages', async () => {
     const session = await start()
-    const demo = { kind: 'plan', goal: { kind: 'demo', id: 'commit', isWhatIf: false, inside: null } }
+    const unknownGoal = { kind: 'plan', goal: { kind: 'no-such-goal' } }
     for (const [text, code] of [
       ['{', POLICY_VIOLATION],
       ['null', POLICY_VIOLATION],
       [JSON.stringify({ id: 1, action: { kind: 'undo' } }), POLICY_VIOLATION],
-      [JSON.stringify({ id: 1, action: demo }), POLICY_VIOLATION],
+      [JSON.stringify({ id: 1, action: unknownGoal }), POLICY_VIOLATION],
       ['x'.repeat(MAX_MESSAGE_BYTES + 1), MESSAGE_TOO_BIG],
     ] as const) {
       const page = connect(session)

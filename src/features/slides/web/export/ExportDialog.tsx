@@ -3,8 +3,8 @@ import { useState } from 'react'
 
 import { formatSeconds } from '../../../../base/text.ts'
 import type { TimeStretch } from '../../../../model/panels/sequence.ts'
+import { isStoryNarrating } from '../../../../web/session/story/story-state.ts'
 import { useT, useTexts } from '../../../../web/ui/kit/use-t.ts'
-import { isStoryNarrating } from '../../../../web/session/story/story-machine.ts'
 import { useSession } from '../../../../web/session/session-context.tsx'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import dialogStyles from '../../../../web/ui/shared/Dialog.module.css'
@@ -30,9 +30,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const [isOnScreen, setOnScreen] = useState(() => {
     const { selection, inside, stretch } = session.store.getState().view
     const isAnnotated =
-      session.player.getSnapshot().context.sequence?.kind === 'demo' ||
-      (selection !== null && inside === null) ||
-      isStoryNarrating(session.story.getSnapshot())
+      (selection !== null && inside === null) || isStoryNarrating(session.story.getSnapshot())
     return presets.length === 0 || (stretch === null && isAnnotated)
   })
   const choose = (chosen: typeof fields): void => {

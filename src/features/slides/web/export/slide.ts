@@ -1,14 +1,14 @@
 import type { Lang } from '../../../../base/lang.ts'
-import { formatStepCaption, formatDisabledRules } from '../../../../i18n/captions.ts'
+import { formatDisabledRules } from '../../../../i18n/captions.ts'
 import { partsToPlainText, type RichTextPart } from '../../../../i18n/text-part.ts'
 import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
 import { shapeMark, textMark, type Mark } from '../../../../renderer/graphics/mark.ts'
 import { wrapText } from '../../../../renderer/graphics/text-width.ts'
-import { isStoryNarrating } from '../../../../web/session/story/story-machine.ts'
 import type { Session } from '../../../../web/session/session.ts'
+import { getStoryStep } from '../../../../web/session/steps/step-machine.ts'
+import { getDetailLevel, selectNarratedCaption } from '../../../../web/session/story/story-state.ts'
 import { splitCaption } from '../../../../web/ui/captions/split-caption.ts'
 import { computeCaption } from '../../../../web/ui/captions/use-caption.ts'
-import { getCurrentStoryCaption } from '../../../../web/ui/shared/use-emphasis.ts'
 import { shouldHideHints } from '../../../../web/ui/shared/session-hooks.ts'
 import { WEIGHT } from '../../../../renderer/graphics/measures.ts'
 import { defined } from '../../../../base/assert.ts'
@@ -47,12 +47,8 @@ export function readCaption(
   lang: Lang,
   hidesHints = shouldHideHints(session),
 ): readonly RichTextPart[] {
-  const { sequence, index } = session.player.getSnapshot().context
-  const caption = sequence?.kind === 'action' ? null : sequence?.steps[index]?.caption
-  if (caption != null) return formatStepCaption(caption, lang)
-  const story = session.story.getSnapshot()
-  const step = isStoryNarrating(story) ? getCurrentStoryCaption(story.context) : null
-  return step?.text ?? computeCaption(session, lang, { isPaused: true, hidesHints }).parts
+  const step = getStoryStep(session.player.getSnapshot().context)
+  return step?.caption ?? computeCaption(session, lang, { isPaused: true, hidesHints }).parts
 }
 
 /** Puts a caption below a picture. The slide is as high as its caption needs. */
@@ -128,12 +124,12 @@ export const PICTURE_SIZE = { width: 1152, height: 541 }
 
 /** Starts a second session on the page's run, with its own worker. The caller must dispose of it. */
 export function createExportSession(page: Session, at: PlayheadTime, lang: Lang): Session {
-  const { inside, focus, detail } = page.store.getState().view
+  const { inside, focus } = page.store.getState().view
   return createSession({
     spawn: () => page.spawnWorker(),
     recording: page.recording(),
     at: posAtEndOfInstant(instantOf(at)),
-    view: { inside, focus, detail, lang },
+    view: { inside, focus, lang },
     play: false,
     speed: page.clock().speed,
   })
@@ -163,12 +159,13 @@ export async function drawSlide(
 }
 
 function frameOptions(page: Session, lang: Lang): StageOptions {
-  const { inside, focus, detail, stage, showsNotation, emphasis, storyKey } = page.store.getState().view
+  const [story, { view }] = [page.story.getSnapshot(), page.store.getState()]
+  const { inside, focus, stage, showsNotation, storyKey } = view
   const { config } = page.recording()
   return {
     size: PICTURE_SIZE,
     reserved: [],
-    emphasis: createEmphasis(detail, emphasis),
+    emphasis: createEmphasis(getDetailLevel(story, view), selectNarratedCaption(story)?.emphasis ?? null),
     selection: null,
     hover: null,
     rulesOff: formatDisabledRules(getDisabledSafetyRules(config), getTranslator(lang)),

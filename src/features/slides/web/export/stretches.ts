@@ -15,7 +15,7 @@ export function suggestStretches(
 ): readonly (TimeStretch & { readonly preset: StretchPreset })[] {
   const markers = run.markers.filter(({ at }) => at <= now)
   const end = Math.max(now, run.seenTo)
-  // One action may be several inputs, as a demo is.
+  // One action may be several inputs, as adding a member is.
   const actedAt = run.userActions
     .map(({ inputs }) => run.recording?.inputs[inputs]?.pos.at ?? Infinity)
     .findLast((at) => at <= now)

@@ -3,14 +3,15 @@ import { useEffect, useState, type ReactNode } from 'react'
 import { withHashParams } from '../../../../base/hash-params.ts'
 import { partsToPlainText } from '../../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../../i18n/prose-parts.ts'
+import { getStoryCaptionAt, positionAfter } from '../../../../web/session/story/story-position.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
-import { useApp, useSession, useStorySelector } from '../../../../web/session/session-context.tsx'
-import { isStoryNarrating, type StoryMachineState } from '../../../../web/session/story/story-machine.ts'
 import {
-  getStoryMode,
-  computeNextStoryPosition,
-  getStoryCaptionAt,
-} from '../../../../web/session/story/story-state.ts'
+  useApp,
+  useSession,
+  useStorySelector,
+  useDetailLevel,
+} from '../../../../web/session/session-context.tsx'
+import { getStoryMode, isStoryNarrating, type StoryState } from '../../../../web/session/story/story-state.ts'
 import { getPlaylistLinks, type Guide } from '../../../../story/guide/guide.ts'
 import { storyRefToPageName } from '../../../../story/story-ref.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
@@ -66,7 +67,7 @@ export function PresentationView({
   const [blank, setBlank] = useState<'blank' | 'end' | 'qr' | null>(null)
   /** Whether the fault tools are open, so that clicks on the stage go to them instead of advancing. */
   const [areToolsOpen, setToolsOpen] = useState(false)
-  const isAway = now.matches('diverged')
+  const isAway = now.phase === 'diverged'
   // Play out the fault that the lecturer has injected.
   useEffect(() => {
     if (areToolsOpen && isAway) session.play()
@@ -80,7 +81,7 @@ export function PresentationView({
   const isNarrating = isStoryNarrating(now)
   const isCovered = isNarrating && !areToolsOpen
   // The simplified view draws the requests itself, and has a sidebar only for a figure.
-  const isSimple = useApp(({ view }) => view.detail.arrangement !== undefined)
+  const isSimple = useDetailLevel().arrangement !== undefined
   const isInside = useApp(({ view }) => view.inside !== null)
   const { story } = now.context
   const caption = getStoryCaptionAt(story, now.context)
@@ -92,7 +93,7 @@ export function PresentationView({
   const logsToggle = useLogsToggle()
   const next = (): void => {
     if (areToolsOpen) closeTools()
-    if (now.matches('diverged')) session.sendToStory({ type: 'NEXT' })
+    if (now.phase === 'diverged') session.sendToStory({ type: 'GO' })
     else if (!isNarrating) narration.next()
     else goToNextStep(session, now, guide, () => setBlank('end'))
   }
@@ -145,7 +146,7 @@ export function PresentationView({
       </div>
       {areToolsOpen && <FaultTools onDone={closeTools} />}
       {!isHidden && (
-        <CaptionBox label={t('room')} storyState={isNarrating ? now.value : undefined}>
+        <CaptionBox label={t('room')} storyState={isNarrating ? now.phase : undefined}>
           <SceneHeading
             now={now}
             onList={places.length > 1 ? () => setListOpen(true) : null}
@@ -158,7 +159,7 @@ export function PresentationView({
           {!isNarrating && <ExerciseInstructions now={now} />}
           {isNarrating ? <StoryCaption now={now} /> : <LiveCaption narration={narration.narration} />}
           <PlaylistTransition now={now} guide={guide} />
-          {now.matches('diverged') && <p className={styles.task}>{t('away')}</p>}
+          {now.phase === 'diverged' && <p className={styles.task}>{t('away')}</p>}
         </CaptionBox>
       )}
       <Progress now={now} />
@@ -184,7 +185,7 @@ function SceneHeading({
   onBreak,
   onCode,
 }: {
-  readonly now: StoryMachineState
+  readonly now: StoryState
   /** Opens the list of scenes, or null if there is no other scene. */
   readonly onList: (() => void) | null
   readonly onBreak: () => void
@@ -194,7 +195,7 @@ function SceneHeading({
   const logsToggle = useLogsToggle()
   const { story, step, answer } = now.context
   const isAtStart = story !== null && step === 0 && answer === null && isStoryNarrating(now)
-  if (!isAtStart && !now.matches('closed')) return null
+  if (!isAtStart && now.phase !== 'closed') return null
   return (
     <p className={`${styles.task} ${styles.question}`}>
       {isAtStart && <b>{story.title}</b>}
@@ -224,19 +225,13 @@ function SceneHeading({
 }
 
 /** Shows the transition to the next story of a playlist, below a story's last caption. */
-function PlaylistTransition({
-  now,
-  guide,
-}: {
-  readonly now: StoryMachineState
-  readonly guide: Guide | null
-}) {
+function PlaylistTransition({ now, guide }: { readonly now: StoryState; readonly guide: Guide | null }) {
   const { source } = now.context
   if (
     source === null ||
     guide === null ||
-    !now.matches('here') ||
-    computeNextStoryPosition(now.context) !== null
+    now.phase !== 'here' ||
+    positionAfter(now.context.story, now.context) !== null
   )
     return null
   const below = getPlaylistLinks(guide, source.list).find(
@@ -253,7 +248,7 @@ function ExerciseInstructions({
     context: { story },
   },
 }: {
-  readonly now: StoryMachineState
+  readonly now: StoryState
 }) {
   const [storyStep] = story?.steps ?? []
   if (story?.task == null || storyStep === undefined) return null
@@ -266,7 +261,7 @@ function ExerciseInstructions({
 }
 
 /** Story progress bar along the bottom edge of the screen. */
-function Progress({ now }: { readonly now: StoryMachineState }) {
+function Progress({ now }: { readonly now: StoryState }) {
   const t = useT('presentation')
   const { story, step } = now.context
   const of = story?.steps.length ?? 0

@@ -3,9 +3,13 @@ import { useMemo } from 'react'
 import { hasLayer } from '../../../../model/frames/layers.ts'
 import { replacesCluster } from '../../../../story/page/side-view.ts'
 import type { Box } from '../../../../renderer/graphics/geometry.ts'
-import { isStoryNarrating, isStoryRecorded } from '../../../session/story/story-machine.ts'
-import { getStoryMode } from '../../../session/story/story-state.ts'
-import { useActionsLocked, useApp, useStorySelector } from '../../../session/session-context.tsx'
+import { getStoryMode, isStoryNarrating, isStoryRecorded } from '../../../session/story/story-state.ts'
+import {
+  useActionsLocked,
+  useApp,
+  useStorySelector,
+  useDetailLevel,
+} from '../../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import type { LogsOptions } from '../../../../renderer/shared/input.ts'
@@ -14,35 +18,37 @@ import type { AppState } from '../../../session/store/app-state.ts'
 import { listReservedBoxes } from './reserved-boxes.ts'
 
 /**
- * Returns whether the user is offered the action bar: not in a narrated story or a presentation. An embed has it only as a
+ * Returns whether the user is offered the action bar: not in a presentation, or in a narrated story other than a demo. An embed has it only as a
  * playground or an exercise.
  */
 export function useHasActionBar(): boolean {
   const isNarrating = useStorySelector(isStoryNarrating)
   const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
   const isLocked = useActionsLocked()
-  const isOffered = useApp(({ route, view: { detail, present, embed, demo } }) => {
-    // A simple picture has actions only in a figure that the reader has taken over.
-    if ((!hasLayer(detail, 'menu') && route.page !== 'playground') || present) return false
-    if (embed === null) return true
-    const isPlayground = embed.playground !== undefined || (embed.controls === 'full' && !embed.demo)
-    return embed.controls !== 'none' && demo === null && (isPlayground || isExercise)
+  const hasMenu = hasLayer(useDetailLevel(), 'menu')
+  const isOffered = useApp(({ route, view: { present, embed } }) => {
+    const isPlayground = route.page === 'playground'
+    // A simple picture has actions only in the playground, or in a figure that the reader has taken over.
+    if ((!hasMenu && !isPlayground) || present) return false
+    if (embed === null) return isPlayground || !isNarrating
+    const hasControls = embed.playground !== undefined || embed.controls === 'full' || isExercise
+    return embed.controls !== 'none' && hasControls && !isNarrating
   })
-  return isOffered && !isNarrating && !isLocked
+  return isOffered && !isLocked
 }
 
 /** Returns whether the user may drag a close-up's lines. */
 export function useCanDragLines(): boolean {
-  const hasLines = useApp(({ view }) => view.demo === null && hasLayer(view.detail, 'menu'))
-  return useHasActionBar() && hasLines
+  const isNarrating = useStorySelector(isStoryNarrating)
+  const hasMenu = hasLayer(useDetailLevel(), 'menu')
+  return useHasActionBar() && hasMenu && !isNarrating
 }
 
 /** Returns whether the user can switch between the cluster view and the inside view. */
 export function useCanLookInside(): boolean {
   const isInStory = useHasStoryTabs()
-  return useApp(
-    ({ route, view }) => (route.page === 'playground' || isInStory) && hasLayer(view.detail, 'menu'),
-  )
+  const hasMenu = hasLayer(useDetailLevel(), 'menu')
+  return useApp(({ route }) => route.page === 'playground' || isInStory) && hasMenu
 }
 
 /** Returns whether the stage shows the sequence view. */
@@ -77,7 +83,7 @@ export function useStageControls() {
       ] as const,
   )
   const hasActions = useHasActionBar()
-  const hasMenu = useApp(({ view }) => hasLayer(view.detail, 'menu'))
+  const hasMenu = hasLayer(useDetailLevel(), 'menu')
   const isPlayground = hasActions && page === 'playground'
   // A recorded story has no actions, but its views can be explored.
   const isRecorded = useStorySelector(isStoryRecorded)
@@ -86,8 +92,8 @@ export function useStageControls() {
   const hasDetails = isPlayground && embed === null
   // Above a phone's sheet, the ring needs the room.
   const isCramped = hasDetails && phone && isDetailsOpen && !isSequence && !isInside && !isLogs
-  // An embedded playground or demo has the one view that its author chose, and a height that fits it.
-  const hasOneView = (embed?.playground ?? embed?.demo) !== undefined
+  // An embedded playground has the one view that its author chose, and a height that fits it.
+  const hasOneView = embed?.playground !== undefined
   const hasTabs = !hasOneView && (hasStoryTabs || (isPlayground && !isCramped))
   // A figure has a fixed height, all of which an opened member needs.
   const hasRoomForStatus = !isSequence && (embed === null || !isInside)

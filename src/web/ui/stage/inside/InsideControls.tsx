@@ -8,6 +8,7 @@ import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../../kit/Toolbar.tsx'
+import { useEmphasis } from '../../shared/use-emphasis.ts'
 import { selectionOf } from './inside-selection.ts'
 import { OverviewLinks } from './OverviewLinks.tsx'
 import { useStageControls, useCanDragLines } from '../controls/use-stage-controls.ts'
@@ -42,7 +43,7 @@ export function InsideControls({
   const line = useApp(({ view }) => view.line)
   const canAct = useCanDragLines()
   // A featured recovery has no quadrants to open, and no halves to choose from.
-  const hasQuadrants = useApp(({ view }) => view.emphasis?.parts?.includes('recovery') !== true)
+  const hasQuadrants = !useEmphasis().parts.includes('recovery')
   const [cutaway, closeUp] = [layout.cutaways?.at(-1), layout.closeUps?.at(-1)]
   const Handles = closeUp && CLOSE_UP_HANDLES[closeUp.focus]
   return (

@@ -7,9 +7,10 @@ import type { InsideOptions } from '../../../../renderer/shared/input.ts'
 import type { DrawnItem, WalRecordPlace } from '../../../../renderer/graphics/mark.ts'
 import { getStoryInsideView } from '../../../../story/page/side-view.ts'
 import { selectDrawnMember } from '../../../session/inside-member.ts'
-import { getStoryCaptionAt } from '../../../session/story/story-state.ts'
 import { useApp, useStorySelector } from '../../../session/session-context.tsx'
 import type { AppSelection, AppState } from '../../../session/store/app-state.ts'
+import { getStoryCaptionAt } from '../../../session/story/story-position.ts'
+import { selectNarratedCaption } from '../../../session/story/story-state.ts'
 import { useCanDragLines } from '../controls/use-stage-controls.ts'
 import { useApplicationPicture } from '../../shared/use-application-picture.ts'
 
@@ -22,16 +23,15 @@ export function useInsideOptions(): InsideOptions | undefined {
     ({ view }) => [view.focus, view.half, view.line, view.selection] as const,
   )
   const canAct = useCanDragLines()
-  const emphasizedEntry = useApp(({ view }) => view.emphasis?.entry ?? null)
+  const emphasizedEntry = useStorySelector((now) => selectNarratedCaption(now)?.emphasis?.entry ?? null)
   const entry = selection?.kind === 'entry' ? selection.index : emphasizedEntry
   const step = useStorySelector((now) =>
-    now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
+    now.phase === 'diverged' ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
   )
   const storyKey = (step && getStoryInsideView(step))?.key ?? null
   const commands = useStorySelector(({ context }) => context.story?.session?.commands)
   const excerpt = step?.excerpt
-  const demoKey = useApp(({ view }) => (view.demo === null ? null : view.storyKey))
-  const key = selectedKeyText(selection) ?? storyKey ?? demoKey
+  const key = selectedKeyText(selection) ?? storyKey
   const record = useMemo(() => selectedWalRecord(selection), [selection])
   const picture = useApplicationPicture(useApp(selectApplication))
   return useMemo(

@@ -1,0 +1,107 @@
+/** Presentation mode, with the keys of a presentation remote. `../../e2e/presentation.spec.ts` checks its layout. */
+import { expect, test } from 'vitest'
+
+import { openPage, type Page } from '../../../../../tests/support/page/open-page.ts'
+import {
+  expectCaptionsInTime,
+  formatCaptions,
+  readCaptions,
+} from '../../../../../tests/support/page/story-captions.ts'
+import {
+  chooseFromMenu,
+  clickButton,
+  clickPowerButton,
+  readStoryState,
+} from '../../../../../tests/support/page/user-actions.ts'
+import { playBuiltInStory } from '../../../../../tests/support/play-story.ts'
+import { storyTitle } from '../../../../../tests/support/story-title.ts'
+
+const isPresenting = (page: Page) => page.document.querySelector('[data-presentation]') !== null
+
+/** Asserts that the page rests at a step of a story, counted from 1. */
+function expectStep(page: Page, name: string, step: number): void {
+  expect(readStoryState(page)).toBe('here')
+  expect(readCaptions(page)).toEqual(formatCaptions(playBuiltInStory(name).steps[step - 1]!))
+}
+
+test('a step plays under its own caption, and its subcaption or question appears at its end', async () => {
+  const page = await openPage('#scene=figure-8&present=1')
+  await expectCaptionsInTime(page, playBuiltInStory('figure-8'), '{PageDown}')
+})
+
+test('the keys step through a scene, hide its captions, blank the screen and leave', async () => {
+  const page = await openPage('#scene=up-to-date-log&step=3', { reducedMotion: true })
+  await chooseFromMenu(page, 'More', 'Present')
+  await page.user.keyboard('{PageDown}')
+  expectStep(page, 'up-to-date-log', 4)
+  expect(page.hash).toBe('#scene=up-to-date-log&step=4&present=1')
+  await page.user.keyboard('{PageUp}h')
+  expect(readCaptions(page).caption).toBeNull()
+  await page.user.keyboard('hb')
+  expect(page.getByRole('button', { name: /^The screen is black/ })).toBeInTheDocument()
+  await page.user.keyboard('{PageDown}')
+  expectStep(page, 'up-to-date-log', 3)
+  await page.user.keyboard('l')
+  expect(isPresenting(page)).toBe(false)
+  expect(page.document.querySelector('header')).toHaveTextContent(storyTitle('up-to-date-log'))
+  expect(page.hash).toBe('#scene=up-to-date-log&step=3')
+})
+
+test('in the lecture, a second press skips only the motion, the menu jumps to a scene, and a reload stays there', async () => {
+  const page = await openPage('#page=teach')
+  await clickButton(page, 'Present', page.getByRole('region', { name: storyTitle('raft-lecture') }))
+  expectStep(page, 'single-server', 1)
+  await page.user.keyboard('{PageDown}')
+  expect(readStoryState(page)).toBe('playing')
+  await page.user.keyboard('{PageDown}')
+  expectStep(page, 'single-server', 2)
+  expect(page.hash).toMatch(/scene=single-server&step=2&present=1$/)
+  await page.user.keyboard('j{ArrowDown}{Enter}')
+  expect(page.hash).toMatch(/scene=two-replicas&present=1$/)
+  await page.reload()
+  expect(isPresenting(page)).toBe(true)
+  expectStep(page, 'two-replicas', 1)
+})
+
+test('after the presenter crashes a member, Escape closes only the toolbar, and the story continues', async () => {
+  const hash = '#playlist=raft-lecture&scene=single-server&step=4'
+  const page = await openPage(`${hash}&present=1`)
+  await page.user.keyboard('x')
+  await clickPowerButton(page, 'n1')
+  expect(page.document.body).toHaveTextContent('Press PageDown to return')
+  await page.user.keyboard('{Escape}')
+  expect(page.queryByRole('toolbar')).toBeNull()
+  await page.user.keyboard('{PageDown}')
+  expectStep(page, 'single-server', 4)
+  await page.user.keyboard('q')
+  expect(page.getByRole('img', { name: (name) => name.endsWith(hash) })).toBeInTheDocument()
+})
+
+test('V switches to the Logs view and back', async () => {
+  const page = await openPage('#t=12s&play=0&present=1')
+  const countEntries = () => page.api.drawn().marks.filter(({ kind }) => kind === 'entry').length
+  const inRing = countEntries()
+  expect(inRing).toBeGreaterThan(0)
+  await page.user.keyboard('v')
+  expect(page.hash).toContain('view=logs')
+  expect(countEntries()).toBeGreaterThan(inRing)
+  await page.user.keyboard('v')
+  expect(countEntries()).toBe(inRing)
+})
+
+test('a playground run advances one caption at a time and pauses at each', async () => {
+  const page = await openPage('#seed=12&t=1.2s&play=0&present=1')
+  expect(readCaptions(page).caption).toContain('n3 is elected leader')
+  const captions: (string | null)[] = []
+  for (let i = 0; i < 3; i++) {
+    captions.push(readCaptions(page).caption)
+    await page.user.keyboard('{PageDown}')
+    await page.runUntil(() => readCaptions(page).caption !== captions[i])
+  }
+  expect(new Set(captions).size).toBe(3)
+  const { traceHash } = page.api.state()
+  await page.runFor(400)
+  expect(page.api.state().traceHash).toBe(traceHash)
+  await page.user.keyboard('{PageUp}')
+  expect(readCaptions(page).caption).toBe(captions[2])
+})
