@@ -7,6 +7,7 @@ import { openPage, type Page } from '../support/page/open-page.ts'
 import { expectCaptionsInTime, playToRest, readCaptions } from '../support/page/story-captions.ts'
 import {
   clickButton,
+  clickPowerButton,
   getNextButton,
   pressOn,
   readDrawnTexts,
@@ -151,3 +152,14 @@ test.each(['full', 'reduced'])(
     expect(page.hash).toContain('step=3')
   },
 )
+
+test('a wrong answer keeps its verdict after the reader has explored', async () => {
+  const page = await openPage('#scene=figure-8&step=3', STILL)
+  await clickButton(page, /Yes/, queryAnswers(page)!)
+  const readStory = () => page.document.querySelector('[data-story]')?.textContent
+  const before = readStory()
+  await clickPowerButton(page, 'S2')
+  expect(readStoryState(page)).toBe('diverged')
+  await page.user.keyboard('{PageDown}')
+  expect(readStory()).toBe(before)
+})

@@ -43,7 +43,7 @@ async function openReadersRun(recording: Recording): Promise<void> {
   }
   await session.undo()
   session.lookInside(names[2]!, 'db')
-  session.setView({ serverLog: names[2]! })
+  session.setView({ serverLog: names[2]!, logsEnd: 3 })
   session.chooseSpeed(2)
   session.play()
   await driver.playFor(200)
@@ -196,16 +196,19 @@ describe('opened files', () => {
 
   test('come back with their history entry, which names no run', async () => {
     vi.stubGlobal('matchMedia', () => ({ matches: false }))
+    vi.stubGlobal('navigator', { language: 'en' })
     onTestFinished(() => void vi.unstubAllGlobals())
     await openReadersRun(FILES)
     const before = observeScreen()
     await driver.openDemo('commit')
-    await driver.session.dispatch({
-      type: 'openUrl',
-      to: urlHashToDestination('#v=1'),
-      undo: [],
-      isFirst: false,
-    })
+    // Back may pass the entry of a demo that was taken over.
+    for (const hash of ['#seed=5', '#v=1'])
+      await driver.session.dispatch({
+        type: 'openUrl',
+        to: urlHashToDestination(hash),
+        undo: [],
+        isFirst: false,
+      })
     expect(observeScreen()).toEqual(before)
   })
 
@@ -229,4 +232,14 @@ test('the reader’s run outlasts a crash of the worker during a demo', async ()
   await session.restart()
   await session.dispatch({ type: 'closeStory', to: undefined })
   expect(observeScreen().run).toEqual(before)
+})
+
+test('an action that takes a demo over plays its own steps', async () => {
+  driver = await driveSession()
+  await driver.openDemo('wal-rotation')
+  await driver.session.actOnStorage('lease', 'n3')
+  expect([state().route, driver.session.player.getSnapshot().context.sequence?.kind]).toEqual([
+    PLAYGROUND_ROUTE,
+    'action',
+  ])
 })

@@ -10,7 +10,7 @@ import { coveredByNeed } from './unmet-need.ts'
 
 const SNAPSHOT_TEXT_FADE_IN: Interval = { from: 0.4, to: 0.8 }
 
-/** Returns whether a demo sends this member a snapshot, and its log now starts later than the leader's. */
+/** Returns whether a story sends this member a snapshot, and its log now starts later than the leader's. */
 function startsFromSnapshot(
   { name, firstIndex, status }: MemberView,
   { emphasis, world }: DrawContext,

@@ -102,7 +102,12 @@ export function createSession(options: SessionOptions): Session {
     followWrite: ({ request }) => followWrite(parts, request),
     openUrl: (fields) =>
       applyUrl(
-        { ...parts, tour: tourMethods.tour, navigate: navigation.navigateToUrl, unpark: navigation.unpark },
+        {
+          ...parts,
+          tour: tourMethods.tour,
+          navigate: navigation.navigateToUrl,
+          closeDemo: navigation.closeDemoByUrl,
+        },
         fields,
       ),
   }

@@ -45,7 +45,7 @@ export interface Grid {
 /** The width in pixels of a lease's countdown, after its key. */
 export const LEASE_WIDTH = 20
 const MAX_LANES = 7
-/** The least width in pixels of a column whose bar still shows a demo's whole value. */
+/** The least width in pixels of a column whose bar still shows a sample's whole value. */
 const MIN_COLUMN_WIDTH = 63
 /** The distance in pixels between the read line and the end of its column. */
 const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]

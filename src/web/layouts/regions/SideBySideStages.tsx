@@ -73,7 +73,7 @@ function RunPane({
   readonly children: ReactNode
 }) {
   const t = useT('sideBySide')
-  // The outcome describes the current step, so it is stale while playing toward the next one.
+  // The outcome describes the end of the step, so it is hidden until then.
   const isAtStep = useStorySelector((now) => now.phase === 'here')
   return (
     <section className={styles.pane} aria-label={name} inert={isHidden}>
@@ -81,7 +81,7 @@ function RunPane({
         {name} <small>{note}</small>
       </h2>
       <div className={styles.stage}>{children}</div>
-      <div className={styles.outcome} data-past={!isAtStep || undefined}>
+      <div className={styles.outcome} data-pending={!isAtStep || undefined}>
         {hasViolation && (
           <span role="img" aria-label={t('broken')} title={t('broken')}>
             <ViolationIcon size={24} />

@@ -67,11 +67,11 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
     else if (isRecorded) await play(DEFAULT_RECORDING, PLAYGROUND_START_POS)
   }
 
-  /** The browser has already made the history entry of a `url`. A `new-run` always gets one. */
-  const showPage = (route: Route, cause?: 'url' | 'new-run'): void => {
+  /** The browser has already made the history entry of a `url`. A `new-run` always gets one. A `take-over` keeps the steps of the action that caused it. */
+  const showPage = (route: Route, cause?: 'url' | 'new-run' | 'take-over'): void => {
     const isNewRun = cause === 'new-run'
     if (isNewRun) hasRecordedRun = false
-    player.send({ type: 'CLOSE' })
+    if (cause !== 'take-over') player.send({ type: 'CLOSE' })
     store.setState(({ route: from, visit, view }) => ({
       route,
       visit: isNewRun || (cause !== 'url' && !isSameHistoryEntry(from, route)) ? visit + 1 : visit,
@@ -101,30 +101,38 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
   }
 
   /** Closes a demo, or leaves the cluster of one that the user has taken over. */
-  const closeDemo = async (): Promise<void> => {
+  const closeDemo = async (cause?: 'url'): Promise<void> => {
     // A run that the user has taken over keeps its history entry.
-    if (!isDemoRoute(store.getState().route)) store.setState(({ visit }) => ({ visit: visit + 1 }))
+    if (cause !== 'url' && !isDemoRoute(store.getState().route))
+      store.setState(({ visit }) => ({ visit: visit + 1 }))
     await unparkRun(parts, first)
-    showPage(PLAYGROUND_ROUTE)
+    const { logsEnd, line } = store.getState().view
+    showPage(PLAYGROUND_ROUTE, cause)
+    // A page normally opens without these.
+    store.setState(({ view }) => ({ view: { ...view, logsEnd, line } }))
   }
 
   /** Turns a demo that the user has interrupted into free play on its cluster, and reports one that has failed to load. */
   const endStoppedDemo = async (): Promise<void> => {
     const { phase, context } = story.getSnapshot()
     if (context.source?.kind !== 'demo') return
-    if (phase === 'diverged') return context.hasAppeared ? showPage(PLAYGROUND_ROUTE) : closeDemo()
+    if (phase === 'diverged')
+      return context.hasAppeared ? showPage(PLAYGROUND_ROUTE, 'take-over') : closeDemo()
     if (phase !== 'failed' || store.getState().view.embed !== null) return
-    await unparkRun(parts, first)
     // With a new history entry, Back would open the demo again, and fail again.
-    showPage(PLAYGROUND_ROUTE, 'url')
+    await closeDemo('url')
     notices.showError({ why: 'message', text: context.problem ?? '' })
   }
 
   const navigate = async (route: Route, cause?: 'url'): Promise<void> => {
     if (isDemoRoute(route)) return openDemo(route, cause)
-    // A URL that brings a run replaces the user's, parked or not. The browser's history leads back to it.
+    // A URL that brings a run replaces the user's, parked or not. The browser's history leads back to it, unless it is
+    // from the user's files, which therefore stay parked.
     const bringsRun = getPage(route.page).run === 'user' || (route.page === 'story' && route.resumes)
-    if (cause === 'url' && bringsRun) store.setState({ parkedRun: null })
+    if (cause === 'url' && bringsRun)
+      store.setState(({ parkedRun }) => ({
+        parkedRun: parkedRun && isRunPrivate(parkedRun) ? parkedRun : null,
+      }))
     else if (isDemoRoute(store.getState().route)) await unparkRun(parts, first)
     const { route: from, run } = store.getState()
     // An attempt has replaced the user's run before its story opens.
@@ -203,7 +211,7 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
   return {
     handlers,
     storyParent,
-    unpark: () => unparkRun(parts, first),
+    closeDemoByUrl: () => closeDemo('url'),
     navigateToUrl: (route: Route) => navigate(route, 'url'),
   }
 }

@@ -48,8 +48,8 @@ export async function unparkRun(
 
 /** Returns the parts of a view that a story replaces. */
 export function pickScreenView(view: UiViewState): Partial<UiViewState> {
-  const { inside, focus, stage, showsNotation, logsEnd, half, selection, detail } = view
+  const { inside, focus, stage, showsNotation, logsEnd, line, stretch, half, selection, detail } = view
   const { panel, isDetailsOpen, serverLog, showsSideView } = view
   const panels = { panel, isDetailsOpen, serverLog, showsSideView }
-  return { inside, focus, stage, showsNotation, logsEnd, half, selection, detail, ...panels }
+  return { inside, focus, stage, showsNotation, logsEnd, line, stretch, half, selection, detail, ...panels }
 }

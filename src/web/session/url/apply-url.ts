@@ -16,13 +16,13 @@ import type { UrlHashParams } from './format-url.ts'
 
 interface ApplyUrlDeps extends SessionParts {
   readonly tour: StoreApi<TourState>
-  readonly unpark: () => Promise<void>
+  readonly closeDemo: () => Promise<void>
   readonly navigate: (route: Route) => Promise<void>
 }
 
 /** Handles the `openUrl` command. The route changes synchronously, and the promise resolves when the run is on screen too. */
 export async function applyUrl(
-  { store, story, player, modes, notices, commands, run: manager, tour, navigate, unpark }: ApplyUrlDeps,
+  { store, story, player, modes, notices, commands, run: manager, tour, navigate, closeDemo }: ApplyUrlDeps,
   { to, undo, isFirst }: Omit<Command<'openUrl'>, 'type'>,
 ): Promise<void> {
   const { url, route, recording, at, view, isInTour, play, warnings, errors } = to
@@ -33,10 +33,8 @@ export async function applyUrl(
   const load = (): Promise<void> => manager.load(recording, at, { undo })
   const { route: from, parkedRun } = store.getState()
   // The history entry of a run from the user's files names no run, so Back finds it only here.
-  if (isUsersRun && recording === DEFAULT_RECORDING && parkedRun !== null && isRunPrivate(parkedRun)) {
-    await unpark()
-    return navigate(route)
-  }
+  if (isUsersRun && recording === DEFAULT_RECORDING && parkedRun !== null && isRunPrivate(parkedRun))
+    return closeDemo()
   const isNextStep =
     route.page === 'story' &&
     isSameHistoryEntry(from, route) &&
@@ -70,7 +68,8 @@ export async function applyUrl(
   if (isDemoRoute(route) && !isFirst) modes.send({ type: play ? 'PLAY' : 'PAUSE' })
   if (!(await commands.settle())) return
   // The story has just loaded its own run, but the URL has the user's changed copy of it.
-  const hasDiverged = hasRun && story.getSnapshot().phase === 'here' && !isStoryRecorded(story.getSnapshot())
+  const hasDiverged =
+    hasRun && ['here', 'playing'].includes(story.getSnapshot().phase) && !isStoryRecorded(story.getSnapshot())
   if (hasDiverged) {
     player.send({ type: 'CLOSE' })
     await load()

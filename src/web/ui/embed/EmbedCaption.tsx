@@ -11,7 +11,7 @@ import { StoryCaption } from '../story/StoryCaption.tsx'
 
 /**
  * The caption of an embedded story, or its question. Invisible copies of all its captions lie behind it, so that the
- * picture keeps its size from step to step, and for every value of its slider.
+ * picture keeps its size from step to step, and for every value of its slider. Only a what-if or a *Why?* can take more room.
  */
 export function EmbedStoryCaption() {
   const t = useT('guide')

@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
-import { useId, useState, type KeyboardEvent } from 'react'
+import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
 
 import type { DemoListing } from '../../../story/guide/list-demos.ts'
 import { getDemoList } from '../../../story/guide/load-guide.ts'
@@ -39,6 +39,11 @@ export function ShowMe() {
   const titleId = useId()
   const { main, others, current, prefetch } = useDemos()
   const [isUnfolded, setUnfolded] = useState(false)
+  const rail = useRef<HTMLDivElement>(null)
+  // In a short window, the end of the unfolded list would be out of sight.
+  useEffect(() => {
+    if (isUnfolded) rail.current?.lastElementChild?.scrollIntoView({ block: 'nearest' })
+  }, [isUnfolded])
   const renderButton = ({ id, title, icon }: DemoListing) => (
     <button
       key={id}
@@ -54,6 +59,7 @@ export function ShowMe() {
   const Chevron = isUnfolded ? ChevronDown : ChevronRight
   return (
     <div
+      ref={rail}
       className={styles.rail}
       role="region"
       aria-labelledby={titleId}

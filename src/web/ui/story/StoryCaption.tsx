@@ -62,7 +62,6 @@ function ChosenAnswer({ context: { story, step, answer } }: { readonly context: 
   const storyStep = getCurrentStoryStep({ story, step: answer === null ? step - 1 : step })
   const { answers = [], followUps = [] } = storyStep ?? {}
   const right = answers.find((one) => one.isCorrect === true)
-  const chosen = turn?.choice != null
   const passed = turn?.index !== step - 1 ? undefined : turn.choice === null ? right : answers[turn.choice]
   const branch =
     answer !== null ? [...answers, ...followUps][answer] : passed?.captions.length === 0 ? passed : undefined
@@ -71,10 +70,12 @@ function ChosenAnswer({ context: { story, step, answer } }: { readonly context: 
     <RichText parts={proseToTextParts(prose, storyStep.values, story.lang)} />
   )
   if (branch.isCorrect === null) return <p className={styles.chosenAnswer}>{renderBranch(branch)}</p>
+  // Next never picks a wrong answer, even if the player has forgotten the choice while the reader explored.
+  const chosen = turn?.choice != null || !branch.isCorrect
   const gap = getLanguagePack(t.lang).locale.space
   return (
     <p className={styles.chosenAnswer}>
-      <b className={chosen && !branch.isCorrect ? styles.wrong : undefined}>
+      <b className={branch.isCorrect ? undefined : styles.wrong}>
         {t(!chosen ? 'answerIs' : branch.isCorrect ? 'isRight' : 'isWrong')}
       </b>
       {gap}

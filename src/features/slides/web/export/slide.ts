@@ -47,8 +47,13 @@ export function readCaption(
   lang: Lang,
   hidesHints = shouldHideHints(session),
 ): readonly RichTextPart[] {
-  const step = getStoryStep(session.player.getSnapshot().context)
-  return step?.caption ?? computeCaption(session, lang, { isPaused: true, hidesHints }).parts
+  const player = session.player.getSnapshot()
+  const step = getStoryStep(player.context)
+  if (step === undefined) return computeCaption(session, lang, { isPaused: true, hidesHints }).parts
+  const hasOutcome = player.hasTag('at-rest') && !step.isQuestion && step.subcaption.length > 0
+  return hasOutcome
+    ? [...step.caption, { kind: 'text', text: ' ', strong: false }, ...step.subcaption]
+    : step.caption
 }
 
 /** Puts a caption below a picture. The slide is as high as its caption needs. */
