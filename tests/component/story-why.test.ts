@@ -22,6 +22,6 @@ test.each([
   expect(queryCard()).toBeInTheDocument()
   await page.user.keyboard('{Escape}')
   expect(queryCard()).toBeNull()
-  expect(page.document.body).not.toHaveFocus()
+  expect(page.getByRole('button', { name: 'Why?' })).toHaveFocus()
   expect(readStoryState(page)).toBe('here')
 })

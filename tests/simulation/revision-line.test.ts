@@ -9,8 +9,8 @@ import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { createSession } from '../../src/web/session/create-session.ts'
 import { selectStorage } from '../../src/web/session/inside-member.ts'
 import type { Session } from '../../src/web/session/session.ts'
-import { sideViewToViewState } from '../../src/web/session/store/side-view-state.ts'
 import { WorkerClient } from '../../src/web/session/run/worker-client.ts'
+import { viewOfCaption } from '../../src/web/session/story/compile-story.ts'
 import { moveRevisionLine, selectKeyToRead } from '../../src/web/ui/stage/inside/revision-line.ts'
 import { selectedKeyText, selectionOf } from '../../src/web/ui/stage/inside/inside-selection.ts'
 import { spawnInProcessWorker } from '../support/in-process-worker.ts'
@@ -72,7 +72,7 @@ test('the worker is asked for other columns only when the line leaves them, and 
 test('a story’s step drops the line, and its key gets a lane', async () => {
   await openAfter(WRITES)
   moveRevisionLine(session, 'read', 40)
-  const step = sideViewToViewState({ view: 'revisions', args: ['n1', 'key3'] })
+  const step = viewOfCaption({ sideView: { view: 'revisions', args: ['n1', 'key3'] }, beside: null })
   session.store.setState(({ view }) => ({ view: { ...view, ...step } }))
   await settle()
   expect([session.store.getState().view.line, history().lanes[0]!.key]).toEqual([null, 'key3'])

@@ -84,7 +84,10 @@ export function compileStory(
 }
 
 /** Returns the view that a caption opens. */
-export function viewOfCaption({ sideView, beside }: PlayedStoryCaption): Step['view'] {
+export function viewOfCaption({
+  sideView,
+  beside,
+}: Pick<PlayedStoryCaption, 'sideView' | 'beside'>): Step['view'] {
   return {
     ...NOTHING_SELECTED,
     ...sideViewToViewState(sideView),

@@ -2,7 +2,6 @@ import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'rea
 
 import { findSceneForEvent } from '../../../model/events/event-display.ts'
 import { pageNameToStoryRef } from '../../../story/story-ref.ts'
-import { useBorrowedFocus } from '../kit/focus.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
@@ -54,8 +53,6 @@ export function WhyCard() {
   useShortcuts(KEYMAP, () => ({ closeWhyCard: target !== null && close }))
   useCloseOnPlay(close)
   usePlaybackHold(target !== null)
-  useBorrowedFocus(card)
-  // The card itself appears only once the worker has answered.
   useLayoutEffect(() => card.current?.focus({ preventScroll: true }), [why])
   if (why === null) return null
   const { title, text } = formatWhyCard(why, t.lang)
