@@ -36,7 +36,7 @@ async function open(page: Page, url: string): Promise<void> {
 const drawnDemo = (page: Page) => page.evaluate<DrawnFrame['demo']>('etcdscope.drawn().demo')
 const strip = (page: Page) => page.locator('[data-story]')
 
-/** Starts a demo from the rail, and goes to its held frame by the last dot. */
+/** Starts a demo from the rail, and goes to its last step by the last dot. */
 async function showEnd(page: Page, id: string): Promise<void> {
   await showMe(page, storyTitle(`demo-${id}`)).click()
   await expect.poll(() => drawnDemo(page)).toEqual({ id, held: false })
@@ -45,7 +45,7 @@ async function showEnd(page: Page, id: string): Promise<void> {
   await expect.poll(() => drawnDemo(page)).toEqual({ id, held: true })
 }
 
-test('the unfolded rail fits a laptop, and a demo’s last frame is accessible', async ({ page, site }) => {
+test('the unfolded rail fits a laptop, and a demo’s last step is accessible', async ({ page, site }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await open(page, site + STILL)
   await page.getByRole('button', { name: 'more demos' }).click()
@@ -74,14 +74,14 @@ const DISPLAYS = [
   { width: 390, height: 844, touch: true, theme: 'light', lang: 'en' },
 ] as const
 
-/** A kind of mark and a part of its text, which the held frame of a demo must show. */
+/** A kind of mark and a part of its text, which the last step of a demo must show. */
 const HELD_MARKS: Partial<Record<string, readonly [string, string]>> = {
   'revision-history': ['db-row', 'delhi'],
   'wal-rotation': ['wal-segment', '0000000000000002-'],
   snapshot: ['snapshot', '26'],
 }
 
-/** Steps through the open demo or what-if to its held frame. The menus are the same at every step, so they are opened only there. */
+/** Steps through the open demo or what-if to its last step. The menus are the same at every step, so they are opened only there. */
 async function expectStepsPass(page: Page, touch: boolean): Promise<void> {
   for (;;) {
     await waitForStep(page)

@@ -3,7 +3,7 @@ import { expect, test } from '../site.ts'
 
 declare const etcdscope: Etcdscope
 
-/** The six animations that the product is for, each with a mark of its last frame as `kind: text`. */
+/** The six animations that the product is for, each with a mark of its last step as `kind: text`. */
 const OUTCOMES: Readonly<Record<string, RegExp>> = {
   heartbeats: /^message: heartbeat$/,
   election: /^member: n\d leader · term 3$/,

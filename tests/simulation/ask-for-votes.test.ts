@@ -19,7 +19,7 @@ import { summarizeCluster } from '../../src/model/frames/cluster-status.ts'
 import { isLogBehind } from '../../src/model/events/elections.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { isMemberChange } from '../../src/model/input/client-request.ts'
-import { sampleWrite } from '../support/plans.ts'
+import { sampleWrite } from '../../src/worker/plan/storage-actions.ts'
 
 function openCluster(seed: number): Rehearsal {
   const player = RecordingPlayer.start({ ...DEFAULT_RECORDING, seed })

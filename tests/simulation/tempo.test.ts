@@ -13,7 +13,7 @@ import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { coveringSeeds } from '../support/seeds.ts'
 import { CLOSE_UPS } from '../../src/model/frames/storage.ts'
 import { afterHold } from '../../src/model/playhead-time.ts'
-import { sampleWrite } from '../support/plans.ts'
+import { sampleWrite } from '../../src/worker/plan/storage-actions.ts'
 
 /** Measures how long the reader waits after each action at the Auto speed, in seconds of playback (docs/pacing.md). */
 

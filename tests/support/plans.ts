@@ -5,8 +5,6 @@ import type { ClusterConfig } from '../../src/model/recording/config.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { planGoal } from '../../src/worker/plan/planner.ts'
-import type { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
-import { samplePair, type ClientRequest } from '../../src/model/input/client-request.ts'
 
 /** Returns the default run where the playground opens it or, with `config`, another cluster at that time. */
 export function openPlayground(config?: ClusterConfig, inputs: readonly Input[] = []): RecordingPlayer {
@@ -18,10 +16,6 @@ export function openPlayground(config?: ClusterConfig, inputs: readonly Input[] 
   })
   player.runTo(posAtEndOfInstant(pos.at))
   return player
-}
-
-export function sampleWrite({ sim }: Rehearsal): ClientRequest {
-  return { verb: 'put', ...samplePair(sim.requestCount) }
 }
 
 /** Plans a goal that must be possible, and replays its inputs as part of the recording, up to `after` µs past its end. */

@@ -115,7 +115,8 @@ function end(rehearsal: Rehearsal): PlanResult {
   return ok(rehearsal)
 }
 
-function sampleWrite({ sim }: Rehearsal): ClientRequest {
+/** Returns a put of the next sample pair, chosen by the number of requests so far. */
+export function sampleWrite({ sim }: Rehearsal): ClientRequest {
   return { verb: 'put', ...samplePair(sim.requestCount) }
 }
 

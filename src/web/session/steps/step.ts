@@ -1,4 +1,4 @@
-/** What the player plays. Stories, planned actions and followed writes each compile to a sequence of complete steps. */
+/** The player's input. Stories, planned actions and followed writes each compile to a sequence of complete steps. */
 import type { Lang } from '../../../base/lang.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatStepCaption } from '../../../i18n/captions.ts'
