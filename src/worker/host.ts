@@ -4,6 +4,7 @@ import { ok, err, type Result } from '../base/result.ts'
 import {
   WORKER_PROTOCOL_VERSION,
   type MessageToWorker,
+  type ParkingSlot,
   type RunCommands,
   type WorkerResult,
   type MessageFromWorker,
@@ -67,7 +68,7 @@ export class WorkerHost {
   private readonly options: WorkerHostOptions
   private run: SeekableRun | null = null
   private undoHistory: UndoHistory | null = null
-  private parked: { readonly run: SeekableRun; readonly undoHistory: UndoHistory } | null = null
+  private readonly parked = new Map<ParkingSlot, { run: SeekableRun; undoHistory: UndoHistory }>()
   private readonly readAhead: ReadAhead
   /** The member that the inside view shows, or null. */
   private opened: OpenedMember | null = null
@@ -168,7 +169,7 @@ export class WorkerHost {
     if (run.live !== null && !LIVE_COMMANDS.has(message.kind)) return err({ why: 'live-run' })
     switch (message.kind) {
       case 'park':
-        this.parked = { run, undoHistory }
+        this.parked.set(message.slot, { run, undoHistory })
         return ok(null)
       case 'catch-up':
         return this.catchUp(run, message.to)
@@ -204,12 +205,13 @@ export class WorkerHost {
     opened = null,
     isLive = false,
     stopsAtEnd = false,
-    isParked = false,
+    parkedIn,
   }: WorkerRequest<'load'>): WorkerResult<'load'> {
-    if (isParked && this.parked !== null) {
-      this.run = this.parked.run
-      this.undoHistory = this.parked.undoHistory
-      this.parked = null
+    const parked = parkedIn && this.parked.get(parkedIn)
+    if (parkedIn && parked) {
+      this.parked.delete(parkedIn)
+      this.run = parked.run
+      this.undoHistory = parked.undoHistory
       this.opened = opened
       this.run.moveTo(at ?? posAtEndOfInstant(0))
       return this.postReset('load')

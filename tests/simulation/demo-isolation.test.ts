@@ -145,7 +145,19 @@ describe.each([
   })
 })
 
-// A lesson always drops the redo history, and Learn always closes the opened member.
+test('a lesson gives back the reader’s run, with what can be redone', async () => {
+  await openReadersRun(createTestRecording([], 7))
+  const { session } = driver
+  const before = observeScreen()
+  session.openStory(LESSON)
+  await driver.playFor(500)
+  await session.dispatch({ type: 'closeStory', to: undefined })
+  expect(observeScreen()).toEqual(before)
+  await session.redo()
+  expect(session.recording().inputs).toHaveLength(3)
+})
+
+// Learn always closes the opened member.
 test.each<[string, (session: Session) => unknown]>([
   ['a lesson', (s) => [s.openStory(LESSON), s.sendToPlayer({ type: 'NEXT' }), s.closeStory()]],
   ['Learn', (s) => [s.navigate(LEARN_ROUTE), s.navigate(PLAYGROUND_ROUTE)]],
@@ -209,6 +221,15 @@ describe('opened files', () => {
         undo: [],
         isFirst: false,
       })
+    expect(observeScreen()).toEqual(before)
+  })
+
+  test('outlast a new cluster that is started during a demo', async () => {
+    await openReadersRun(FILES)
+    const before = observeScreen()
+    await driver.openDemo('commit')
+    await driver.session.startRun(createTestRecording([], 7))
+    await driver.session.dispatch({ type: 'closeStory', to: undefined })
     expect(observeScreen()).toEqual(before)
   })
 

@@ -77,6 +77,9 @@ export type WorkerRequest<K extends keyof WorkerRequests = keyof WorkerRequests>
 /** The outcome of a request of kind `K`. */
 export type WorkerResult<K extends keyof WorkerRequests> = Result<WorkerRequests[K]['response'], UserError>
 
+/** The kind of story that has replaced a run. Both slots are in use when a lesson opens from a demo's cluster. */
+export type ParkingSlot = 'demo' | 'story'
+
 /**
  * The requests that change the run or the position in it. The worker posts a `reset` before it responds. A response of
  * type `Pos` is the new position.
@@ -99,13 +102,13 @@ export interface RunCommands {
       isLive?: boolean
       /** Whether playback stops at the recording's `end`, to which later positions are clamped. */
       stopsAtEnd?: boolean
-      /** Whether this is the run that `park` has kept. A worker that has been restarted since replays it instead. */
-      isParked?: boolean
+      /** The slot in which `park` has kept this run. A worker that has been restarted since replays it instead. */
+      parkedIn?: ParkingSlot
     }
     response: Pos
   }
-  /** Keeps the run and its undo history in memory while others are loaded. It replaces the run that was parked before. */
-  park: { request: object; response: null }
+  /** Keeps the run and its undo history in memory while others are loaded. It replaces the run in that slot. */
+  park: { request: { slot: ParkingSlot }; response: null }
   /**
    * Reports the storage of the `opened` member from now on, or of none, and paces playback for that view. The worker resets to `at`.
    */

@@ -7,27 +7,23 @@ import {
 } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
-import { parkRun, unparkRun, pickScreenView } from './parked-run.ts'
+import { parkRun, restoreView, unparkRun } from './parked-run.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
-import { type AppState, type UiViewState, isRunPrivate } from '../store/app-state.ts'
+import { type ParkedRun, type UiViewState, isRunPrivate } from '../store/app-state.ts'
 import { routeToStoryPage, type PageSpec, getPage, isDemoRoute } from './pages.ts'
-import { selectPlaybackMode } from '../modes/modes.ts'
 import type { FirstRun, SessionParts } from '../session-parts.ts'
 import type { CommandHandlers } from '../commands/command.ts'
 
 /** The screen from which the user opened a story. */
-interface StoryOrigin {
-  readonly state: Pick<AppState, 'route' | 'view' | 'run'>
-  /** Loads the run that was on screen, at the same position. */
-  readonly restoreRun: () => Promise<void>
-  readonly onReturn: (() => void) | undefined
+interface StoryOrigin extends ParkedRun {
+  readonly onReturn?: (() => void) | undefined
   /** The story that `openStory` opened. A URL may have replaced it since. */
   readonly storyId?: string
 }
 
 /** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
 export function createPageNavigator(parts: SessionParts, first: FirstRun) {
-  const { store, frames, run: manager, modes, story, player, commands, notices } = parts
+  const { store, run: manager, modes, story, player, commands, notices } = parts
   let origin: StoryOrigin | null = null
 
   /** Whether the run is that of a recorded story. It must not outlive the story, outside of which nothing locks it. */
@@ -40,30 +36,26 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
     return loaded
   }
 
-  /** Returns a function that restores the current run, with its playhead, undo stack and playback mode. */
-  const saveRun = (): (() => Promise<void>) => {
-    const { recording, userActions } = store.getState().run
-    const at = frames.currentPos()
-    const wasPlaying = selectPlaybackMode(modes.getSnapshot()) === 'playing'
-    return async () => {
-      modes.send({ type: wasPlaying ? 'PLAY' : 'PAUSE' })
-      // A run that has yet to load cannot have been replaced.
-      if (store.getState().run.recording === null) return
-      if (recording === null) await manager.load(first.recording, first.at, { undo: first.undo ?? [] })
-      else await manager.load(recording, at, { undo: userActions })
-    }
+  /** Brings back the screen that a demo replaced, if any. After a crash, it stays parked until there is a worker again. */
+  const leaveDemoRun = async (): Promise<void> => {
+    const { parkedRun, status } = store.getState()
+    if (parkedRun === null || status.kind === 'halted') return
+    store.setState({ parkedRun: null })
+    await unparkRun(parts, parkedRun, first)
+    await restoreView(parts, parkedRun)
   }
 
-  const saveOrigin = (route: Route, onReturn?: () => void): StoryOrigin => {
-    const { view, run } = store.getState()
-    return { state: { route, view, run }, restoreRun: saveRun(), onReturn }
-  }
+  /** Lets a new run replace the parked one, to which the browser's history leads back. The user's files have no such way back, so they stay. */
+  const replaceParkedRun = (): void =>
+    store.setState(({ parkedRun }) => ({
+      parkedRun: parkedRun && isRunPrivate(parkedRun) ? parkedRun : null,
+    }))
 
   /** Brings back the run that a story replaced. Without one, a recorded run gives way to the default run. */
   const leaveStoryRun = async (): Promise<void> => {
     const isRecorded = hasRecordedRun
     hasRecordedRun = false
-    if (origin !== null) await origin.restoreRun()
+    if (origin !== null) await unparkRun(parts, origin, first)
     else if (isRecorded) await play(DEFAULT_RECORDING, PLAYGROUND_START_POS)
   }
 
@@ -92,12 +84,13 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
   const openDemo = async (route: Route, cause?: 'url'): Promise<void> => {
     if (store.getState().status.kind === 'halted') return
     if (store.getState().route.page === 'story') await navigate(LEARN_ROUTE, 'url')
-    const parking = parkRun(parts)
+    const { parkedRun, view } = store.getState()
+    // An embed has no run to return to.
+    if (parkedRun === null && view.embed === null) store.setState({ parkedRun: parkRun(parts, 'demo') })
     showPage(route, cause)
     notices.dismiss()
     player.send({ type: 'SPEED', speed: 'auto' })
     if (cause !== 'url') modes.send({ type: store.getState().view.motion === 'full' ? 'PLAY' : 'PAUSE' })
-    await parking
   }
 
   /** Closes a demo, or leaves the cluster of one that the user has taken over. */
@@ -105,7 +98,7 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
     // A run that the user has taken over keeps its history entry.
     if (cause !== 'url' && !isDemoRoute(store.getState().route))
       store.setState(({ visit }) => ({ visit: visit + 1 }))
-    await unparkRun(parts, first)
+    await leaveDemoRun()
     const { logsEnd, line } = store.getState().view
     showPage(PLAYGROUND_ROUTE, cause)
     // A page normally opens without these.
@@ -126,18 +119,14 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
 
   const navigate = async (route: Route, cause?: 'url'): Promise<void> => {
     if (isDemoRoute(route)) return openDemo(route, cause)
-    // A URL that brings a run replaces the user's, parked or not. The browser's history leads back to it, unless it is
-    // from the user's files, which therefore stay parked.
     const bringsRun = getPage(route.page).run === 'user' || (route.page === 'story' && route.resumes)
-    if (cause === 'url' && bringsRun)
-      store.setState(({ parkedRun }) => ({
-        parkedRun: parkedRun && isRunPrivate(parkedRun) ? parkedRun : null,
-      }))
-    else if (isDemoRoute(store.getState().route)) await unparkRun(parts, first)
+    if (cause === 'url' && bringsRun) replaceParkedRun()
+    else if (isDemoRoute(store.getState().route)) await leaveDemoRun()
     const { route: from, run } = store.getState()
     // An attempt has replaced the user's run before its story opens.
     if (from.page !== 'story' && route.page === 'story')
-      origin = route.resumes || run.recording === null ? null : saveOrigin(LEARN_ROUTE)
+      origin =
+        route.resumes || run.recording === null ? null : { ...parkRun(parts, 'story'), route: LEARN_ROUTE }
     showPage(route, cause)
     if (from.page !== 'story' || route.page === 'story') return
     if (hasRecordedRun || getPage(route.page).run === 'none') await leaveStoryRun()
@@ -157,15 +146,15 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
   // The first run that is loaded after a story shows whether the user has returned to where they were.
   store.subscribe(({ route, run: { recording } }, before) => {
     if (origin === null || route.page === 'story' || recording === before.run.recording) return
-    const { state, onReturn } = origin
+    const from = origin
     origin = null
-    if (route.page === state.route.page && isSameRun(recording, state.run.recording)) onReturn?.()
+    if (route.page === from.route.page && isSameRun(recording, from.run.recording)) from.onReturn?.()
   })
 
   const storyParent = (): PageSpec['storyParent'] => {
     const { route } = store.getState()
     if (route.page !== 'story' || route.source.id !== origin?.storyId) return undefined
-    return getPage(origin.state.route.page).storyParent
+    return getPage(origin.route.page).storyParent
   }
 
   const handlers = {
@@ -174,9 +163,8 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
       const route = routeToStoryPage(source, step)
       if (isDemoRoute(route) || store.getState().route.page === 'story') return navigate(route)
       if (isDemoRoute(store.getState().route)) await closeDemo()
-      const from = store.getState().route
       player.send({ type: 'CLOSE' })
-      origin = { ...saveOrigin(from, onReturn), storyId: source.id }
+      origin = { ...parkRun(parts, 'story'), onReturn, storyId: source.id }
       showPage(route)
     },
     closeStory: async ({ to }) => {
@@ -187,13 +175,13 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
       if (store.getState().view.embed !== null && storyParent() === undefined)
         return navigate(PLAYGROUND_ROUTE)
       const from = origin
-      showPage(to ?? from?.state.route ?? LEARN_ROUTE)
+      showPage(to ?? from?.route ?? LEARN_ROUTE)
       await leaveStoryRun()
-      if (from === null || to !== undefined) return
-      store.setState(({ view }) => ({ view: { ...view, ...pickScreenView(from.state.view) } }))
+      if (from !== null && to === undefined) await restoreView(parts, from)
     },
     startRun: ({ recording, at }) => {
-      store.setState({ parkedRun: null })
+      if (recording.config.dataDirs === undefined) replaceParkedRun()
+      else store.setState({ parkedRun: null })
       showPage(PLAYGROUND_ROUTE, 'new-run')
       return play(recording, at)
     },

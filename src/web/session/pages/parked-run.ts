@@ -1,53 +1,57 @@
-/** Sets the user's run aside while a demo plays on a cluster of its own, and brings it back. */
+/** Sets the user's run aside while a story plays on a cluster of its own, and brings it back. */
 import { instantOf } from '../../../model/playhead-time.ts'
+import type { ParkingSlot } from '../../../model/protocol/messages.ts'
 import { selectPlaybackMode } from '../modes/modes.ts'
 import type { SessionParts, FirstRun } from '../session-parts.ts'
-import type { UiViewState } from '../store/app-state.ts'
+import type { ParkedRun, UiViewState } from '../store/app-state.ts'
 
-/** Parks the run on screen, unless that is already a demo's. An embed has no run to return to. */
-export async function parkRun({ store, frames, run: manager, modes }: SessionParts): Promise<void> {
-  const { run, view, playback, parkedRun } = store.getState()
-  if (parkedRun !== null || view.embed !== null) return
+/** Parks the run on screen. The worker handles requests in order, so the next one may already replace it. */
+export function parkRun({ store, frames, run: manager, modes }: SessionParts, slot: ParkingSlot): ParkedRun {
+  const { route, run, view, playback } = store.getState()
   const [pos, time] = [frames.currentPos(), frames.clock().at]
   const at = instantOf(time) === pos.at ? { ...pos, at: time } : pos
   const isPlaying = selectPlaybackMode(modes.getSnapshot()) === 'playing'
-  store.setState({ parkedRun: { run, view, playback, at, isPlaying } })
-  if (run.recording !== null) await manager.request({ kind: 'park' })
+  if (run.recording !== null) void manager.request({ kind: 'park', slot })
+  return { slot, route, run, view, playback, at, isPlaying }
 }
 
-/** Brings back the parked run, if there is one. `first` stands in for a run that was parked before it had loaded. */
+/** Brings back a run with its playback and undo history. `first` stands in for one that was parked before it had loaded. */
 export async function unparkRun(
-  { store, frames, run: manager, modes, player }: SessionParts,
+  { store, run: manager, modes, player }: SessionParts,
+  { slot, run, playback, at, isPlaying }: ParkedRun,
   first: FirstRun,
 ): Promise<void> {
-  const { parkedRun, status } = store.getState()
-  // After a crash, it stays parked until there is a worker again.
-  if (parkedRun === null || status.kind === 'halted') return
-  const { run, playback, at, isPlaying } = parkedRun
-  store.setState({ parkedRun: null })
   player.send({ type: 'CLOSE' })
   player.send({ type: 'SPEED', speed: playback.speed })
   modes.send({ type: isPlaying ? 'PLAY' : 'PAUSE' })
-  if (run.recording === null) await manager.load(first.recording, first.at, { undo: first.undo ?? [] })
-  else {
-    await manager.load(
-      run.recording,
-      { ...at, at: instantOf(at.at) },
-      { undo: run.userActions, isParked: true },
-    )
-    const { seenTo, leftRuns, lastAction } = run
-    store.setState((now) => ({
-      run: { ...now.run, seenTo: Math.max(seenTo, now.run.seenTo), leftRuns, lastAction },
-    }))
-  }
-  // The view may name a member that only this run has. Opening it starts the current hold over.
-  store.setState(({ view }) => ({ view: { ...view, ...pickScreenView(parkedRun.view) } }))
+  // A run that has yet to load cannot have been replaced.
+  if (store.getState().run.recording === null) return
+  if (run.recording === null) return manager.load(first.recording, first.at, { undo: first.undo ?? [] })
+  await manager.load(
+    run.recording,
+    { ...at, at: instantOf(at.at) },
+    { undo: run.userActions, parkedIn: slot },
+  )
+  const { seenTo, leftRuns, lastAction } = run
+  store.setState((now) => ({
+    run: { ...now.run, seenTo: Math.max(seenTo, now.run.seenTo), leftRuns, lastAction },
+  }))
+}
+
+/** Brings back the view of a run after `unparkRun`, since it may name a member that only that run has. */
+export async function restoreView(
+  { store, frames, run: manager }: SessionParts,
+  parked: ParkedRun,
+): Promise<void> {
+  store.setState(({ view }) => ({ view: { ...view, ...pickScreenView(parked.view) } }))
+  if (parked.run.recording === null) return
+  // Opening a member starts the current hold over.
   await manager.syncOpenedMember(frames.currentPos())
-  frames.seekPhase(at.at)
+  frames.seekPhase(parked.at.at)
 }
 
 /** Returns the parts of a view that a story replaces. */
-export function pickScreenView(view: UiViewState): Partial<UiViewState> {
+function pickScreenView(view: UiViewState): Partial<UiViewState> {
   const { inside, focus, stage, showsNotation, logsEnd, line, stretch, half, selection, detail } = view
   const { panel, isDetailsOpen, serverLog, showsSideView } = view
   const panels = { panel, isDetailsOpen, serverLog, showsSideView }

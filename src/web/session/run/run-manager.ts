@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { err, type Result } from '../../../base/result.ts'
 import type { WorkerClient } from './worker-client.ts'
 import type {
+  ParkingSlot,
   RunCommands,
   UndoPoint,
   WorkerRequest,
@@ -26,8 +27,8 @@ export interface LoadRecordingOptions {
   readonly undo?: readonly UndoPoint[]
   /** True if playback must stop at the recording's `end`, if it has one. */
   readonly stopsAtEnd?: boolean
-  /** True for the run that the worker was asked to `park`. */
-  readonly isParked?: boolean
+  /** The slot in which the worker was asked to `park` this run. */
+  readonly parkedIn?: ParkingSlot
 }
 
 /** The requests that a live run's source applies at its own present, whatever their position says. */

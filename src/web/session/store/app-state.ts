@@ -8,7 +8,7 @@ import { type Pos, type SimMicros, comparePos } from '../../../model/position.ts
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { UndoPoint, SimFrame } from '../../../model/protocol/messages.ts'
+import type { ParkingSlot, UndoPoint, SimFrame } from '../../../model/protocol/messages.ts'
 import type { EventLogEntry, TimelineMarker } from '../../../model/frames/event-log.ts'
 import type { StageDetailLevel } from '../../../model/frames/layers.ts'
 import type { Flight, World } from '../../../model/frames/world.ts'
@@ -42,8 +42,9 @@ export interface AppState {
   readonly notice: Notice | null
 }
 
-/** A screen that a demo has replaced. The worker keeps its simulation and its undo history. */
-interface ParkedRun extends Pick<AppState, 'run' | 'view' | 'playback'> {
+/** A screen that a story has replaced. The worker keeps its simulation and its undo history. */
+export interface ParkedRun extends Pick<AppState, 'route' | 'run' | 'view' | 'playback'> {
+  readonly slot: ParkingSlot
   /** The playhead, including its phase. */
   readonly at: Pos
   readonly isPlaying: boolean
