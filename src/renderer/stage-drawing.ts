@@ -1,3 +1,4 @@
+import { applyEmphasis } from './shared/apply-emphasis.ts'
 import { easeCubicInOut } from 'd3'
 
 import { flightEnd, resetsTimer } from '../model/frames/world.ts'
@@ -203,7 +204,7 @@ export function buildStageDrawing(
     reuse,
     insideView,
   })
-  const picture = drawPasses(context)
+  const picture = applyEmphasis(drawPasses(context), context)
   const marks = [...picture, ...entryStarMarks(picture, context)]
   const isBusy =
     !isSettled || marks.some(({ id, item }) => item?.kind === 'callout' || id.startsWith('message:'))

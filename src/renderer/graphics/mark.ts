@@ -39,6 +39,27 @@ interface MarkBase {
   readonly opacity: number
   /** Set on the one mark that stands for a whole thing, such as a member or a token. */
   readonly item: MarkItem | undefined
+  readonly roles: readonly MarkRole[]
+}
+
+/** What a mark is part of, or is there for. `applyEmphasis` and the lights select marks by role, and never by ID. */
+export type MarkRole =
+  /** The four structures of a member. */
+  | 'log'
+  | 'wal'
+  | 'index'
+  | 'db'
+  /** The things that trigger a WAL's motions: the size limit, the count toward the next snapshot, and the purge's rule. */
+  | 'rotation'
+  | 'snapshot'
+  | 'purge'
+  /** A label that explains or predicts, and so may give away the answer to a story's question. */
+  | 'hint'
+
+/** Adds a role to marks. */
+export function withRole(role: MarkRole, marks: readonly Mark[]): readonly Mark[] {
+  const alone = [role]
+  return marks.map((mark) => ({ ...mark, roles: mark.roles.length === 0 ? alone : [...mark.roles, role] }))
 }
 
 /** Describes the thing that a mark stands for. `box` is in the mark's own coordinates. */
@@ -135,9 +156,9 @@ export function shapeMark(
   d: string,
   paint: Partial<Omit<ShapeMark, 'kind' | 'id' | 'd'>>,
 ): ShapeMark {
-  const { x = 0, y = 0, rotate = 0, scale = 1, opacity = 1, item } = paint
+  const { x = 0, y = 0, rotate = 0, scale = 1, opacity = 1, item, roles = NO_ROLES } = paint
   const { fill = null, stroke = null, width = 1, dash = SOLID, round = false } = paint
-  return { kind: 'shape', id, x, y, rotate, scale, opacity, item, d, fill, stroke, width, dash, round }
+  return { kind: 'shape', id, x, y, rotate, scale, opacity, item, roles, d, fill, stroke, width, dash, round }
 }
 
 export function textMark(
@@ -145,7 +166,7 @@ export function textMark(
   text: string,
   paint: Partial<Omit<TextMark, 'kind' | 'id' | 'text'>>,
 ): TextMark {
-  const { x = 0, y = 0, rotate = 0, scale = 1, opacity = 1, item } = paint
+  const { x = 0, y = 0, rotate = 0, scale = 1, opacity = 1, item, roles = NO_ROLES } = paint
   const {
     size = FONT_SIZE.body,
     weight = WEIGHT.regular,
@@ -163,6 +184,7 @@ export function textMark(
     scale,
     opacity,
     item,
+    roles,
     text: toPrintableText(text),
     size,
     weight,
@@ -173,6 +195,7 @@ export function textMark(
   }
 }
 
+const NO_ROLES: readonly MarkRole[] = []
 const SOLID: readonly number[] = []
 
 /** Returns the box of an unrotated text's capital letters, in stage pixels. */
