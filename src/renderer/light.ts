@@ -4,7 +4,7 @@ import { trueCommitIndex } from '../model/frames/entry-status.ts'
 import type { EntryView, MemberView } from '../model/frames/world.ts'
 import { boxPath } from './graphics/geometry.ts'
 import { listDrawnItems, shapeMark, textBox } from './graphics/mark.ts'
-import type { ColorToken, Mark, ShapeMark } from './graphics/mark.ts'
+import type { ColorToken, Mark, MarkItem, MarkRole, ShapeMark } from './graphics/mark.ts'
 import type { StageMoment } from './shared/input.ts'
 
 type Moment = Pick<StageMoment, 'world' | 'flights' | 'entryAt'>
@@ -28,19 +28,19 @@ const LIGHTS: Readonly<Record<string, Light>> = {
     matches: isMember(({ role, status }) => role.endsWith('candidate') && status !== 'down'),
   },
   down: { color: 'bad', matches: isMember(({ status }) => status === 'down') },
-  partition: { color: 'bad', matches: hasId(/^partition\b/) },
+  partition: { color: 'bad', matches: hasRoleOrKind('partition', 'partition') },
   client: { color: 'i1', matches: ({ item }) => item?.kind === 'client' },
   heartbeat: { color: 't2', matches: isMessage((type) => type === 'MsgHeartbeat') },
-  timer: { color: 'i1', matches: hasId(/:timer:(track|left)$/) },
+  timer: { color: 'i1', matches: hasRoleOrKind('timer') },
   vote: { color: 't3', matches: isVote },
-  log: { color: 'i1', matches: hasId(/^(entry|fold|log):/) },
+  log: { color: 'i1', matches: hasRoleOrKind('log', 'entry', 'fold') },
   committed: { color: 't2', matches: isCommitted },
-  quorum: { color: 'i1', matches: hasId(/^(quorum|brace|bracket)\b/) },
-  revision: { color: 'i1', matches: hasId(/^(counter:|index:\d+:\d+$)|^member:.*:revision$/) },
+  quorum: { color: 'i1', matches: hasRoleOrKind('quorum', 'quorum') },
+  revision: { color: 'i1', matches: hasRoleOrKind('revision', 'revision') },
   tombstone: { color: 'i1', matches: (mark, moment) => findEntry(mark, moment)?.kind === 'delete' },
-  db: { color: 'i1', matches: hasId(/^(wal:)?db:/) },
-  index: { color: 'i1', matches: hasId(/^(lane:|index:(\D|\d+:))/) },
-  wal: { color: 'i1', matches: hasId(/^wal:(title|.*\.wal)$|^member:.*:wal$/) },
+  db: { color: 'i1', matches: hasRoleOrKind('db', 'db-row', 'db-page') },
+  index: { color: 'i1', matches: hasRoleOrKind('index', 'revision') },
+  wal: { color: 'i1', matches: hasRoleOrKind('wal', 'wal-segment') },
   segment: { color: 'i1', matches: ({ item }) => item?.kind === 'wal-segment' },
   snapshot: { color: 'i1', matches: ({ item }) => item?.kind === 'snapshot' },
 }
@@ -58,12 +58,14 @@ export function getLight(name: string): Light {
   throw new Error(`"${name}" names nothing to light up. Use n2, key=value, or one of ${known}.`)
 }
 
-/** Returns the marks of everything that a light matches. A thing includes the marks whose IDs extend its own. */
+/** Returns the marks that a light matches, and a lit member's ornaments. Their silhouettes cover whatever is drawn on them. */
 export function findLitMarks({ matches }: Light, marks: readonly Mark[], moment: Moment): readonly Mark[] {
-  const prefixes = marks.filter((mark) => matches(mark, moment)).map(({ id }) => `${id}:`)
-  // A line that ties a thing to a member runs on under that member.
-  const parts = marks.filter(({ id }) => !/:(line|tether)$/.test(id))
-  return parts.filter(({ id }) => prefixes.some((prefix) => `${id}:`.startsWith(prefix)))
+  let isMemberLit = false
+  return marks.filter((mark) => {
+    const isLit = matches(mark, moment)
+    if (mark.item?.kind === 'member') isMemberLit = isLit
+    return isLit || (isMemberLit && mark.roles.includes('ornament'))
+  })
 }
 
 /** Returns a solid shape of one color that covers a mark, with a margin in stage pixels. */
@@ -79,8 +81,8 @@ export function silhouetteMark(mark: Mark, margin: number, color: ColorToken): S
   return shapeMark(mark.id, mark.d, { ...paint, x, y, rotate, scale, fill, width })
 }
 
-function hasId(pattern: RegExp): MarkPredicate {
-  return ({ id }) => pattern.test(id)
+function hasRoleOrKind(role: MarkRole, ...kinds: readonly MarkItem['kind'][]): MarkPredicate {
+  return ({ roles, item }) => roles.includes(role) || (item !== undefined && kinds.includes(item.kind))
 }
 
 function isMember(test: (member: MemberView) => boolean): MarkPredicate {
@@ -91,8 +93,8 @@ function isMember(test: (member: MemberView) => boolean): MarkPredicate {
 }
 
 function isMessage(test: (type: FlightMessageType) => boolean): MarkPredicate {
-  return ({ id, item }, { flights }) =>
-    item !== undefined && [...flights].some((flight) => id === `message:${flight.id}` && test(flight.type))
+  return ({ item }, { flights }) =>
+    item?.message !== undefined && [...flights].some(({ id, type }) => id === item.message && test(type))
 }
 
 /** Matches the requests for votes, their responses and a candidate's tally. */

@@ -207,7 +207,7 @@ export function buildStageDrawing(
   const picture = applyEmphasis(drawPasses(context), context)
   const marks = [...picture, ...entryStarMarks(picture, context)]
   const isBusy =
-    !isSettled || marks.some(({ id, item }) => item?.kind === 'callout' || id.startsWith('message:'))
+    !isSettled || marks.some(({ roles, item }) => item?.kind === 'callout' || roles.includes('message'))
   return { marks, layout, isBusy }
 }
 

@@ -34,7 +34,7 @@ test('a role lights up exactly the members that have it, with their parts', () =
   expect(lit('leader')).toContain('member:n1:crown')
 })
 
-// Many lights go by the IDs of marks, so this fails if a view renames them.
+// Many lights go by the roles of marks, so this fails if a view omits one.
 test.each([
   ['partition n1 n2 | n3; wait 1ms', 'partition timer log committed wal revision tea=iced'],
   ['wait until heartbeats go out; wait 2ms', 'heartbeat'],

@@ -44,6 +44,18 @@ interface MarkBase {
 
 /** What a mark is part of, or is there for. `applyEmphasis` and the lights select marks by role, and never by ID. */
 export type MarkRole =
+  /** The parts of the cluster. A `brace` counts one side of a partition. */
+  | 'message'
+  | 'partition'
+  | 'quorum'
+  | 'brace'
+  /** The parts of a disc. An `ornament`, such as a crown, sticks out of the member that was painted last before it. */
+  | 'timer'
+  | 'status'
+  | 'revision'
+  | 'ornament'
+  /** The outcome on a decision's card. */
+  | 'verdict'
   /** The four structures of a member. */
   | 'log'
   | 'wal'
@@ -89,6 +101,13 @@ export interface MarkItem {
     | 'line'
     | 'label'
   readonly member?: Name
+  readonly client?: Name
+  /** The ID of the message that the thing is. */
+  readonly message?: number
+  /** Set if it has a frame, and so needs no other highlight. */
+  readonly isFramed?: true
+  /** Set if it is on the stage only briefly, so that controls need not avoid it. */
+  readonly isTransient?: true
   readonly text?: string
   /** The log entry that the thing is, holds or results from. */
   readonly entry?: { readonly index: number; readonly term: number } | undefined

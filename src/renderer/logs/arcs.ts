@@ -97,7 +97,11 @@ export const partitionLinesPass: DrawPass = (context) => {
     const item = i === 0 && !isHealed ? ({ kind: 'partition', text, box } as const) : undefined
     const { x, y } = boxCenter(box)
     return [
-      shapeMark(`partition:${i}`, linePath(line), { stroke: 'bad', width: STROKE.heavy }),
+      shapeMark(`partition:${i}`, linePath(line), {
+        stroke: 'bad',
+        width: STROKE.heavy,
+        roles: ['partition'],
+      }),
       shapeMark(i === 0 ? 'partition' : `partition:${i}:gap`, boxPath(box), {
         fill: hasLabel ? 'bg0' : null,
         item,
@@ -225,6 +229,7 @@ export function voteRequestGlyph(
   const box = boxAround(ORIGIN, width + 0.8 * size, (hasNote ? 3.3 : 1.9) * size)
   const item = {
     kind: 'message',
+    message: id,
     text: `${text} ${t('logEndsAt', { index })}`,
     box,
   } as const

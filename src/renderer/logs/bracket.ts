@@ -61,6 +61,7 @@ export const bracketPass: DrawPass = (context) => {
     ...(hasBracket
       ? [
           shapeMark('bracket', combPath(teeth, top, bottom), {
+            roles: ['quorum'],
             x,
             stroke: 'l3',
             width: STROKE.thin,
@@ -149,7 +150,9 @@ function closingMarks(
   if (closed === 0) return []
   const reach = (easeCubicInOut(closed) * (bottom - top)) / 2
   const d = combPath(teeth, top, top + reach) + combPath([], bottom - reach, bottom)
-  return [shapeMark('bracket:closed', d, { x, stroke: 'i1', width: STROKE.heavy, round: true })]
+  return [
+    shapeMark('bracket:closed', d, { x, stroke: 'i1', width: STROKE.heavy, round: true, roles: ['quorum'] }),
+  ]
 }
 
 function tickMarks(

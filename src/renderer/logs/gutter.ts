@@ -62,7 +62,7 @@ function cardMarks(callout: OpenCallout, { layout }: LogGrid, context: DrawConte
   const box = { x: gutter.x + gutter.width - width, y: Math.min(level, bottom - height), width, height }
   const opacity = progressIn(VERDICT_FADE_IN, votePhase(context))
   const contents = marks.flatMap((mark) =>
-    mark.id.startsWith('callout:verdict') ? transformMarks([mark], { ...ORIGIN, opacity }) : mark,
+    mark.roles.includes('verdict') ? transformMarks([mark], { ...ORIGIN, opacity }) : mark,
   )
   return calloutCardMarks(callout, contents, box, scale, { fill: 'bg1', stroke: 'l2' })
 }

@@ -181,7 +181,12 @@ function parkedMarks(
       const length = Math.min(measureGap(grid, row.y, direction), (y - start) * direction)
       return [start, start + direction * length] as const
     })
-  return [...trailMarks(flight, cargo, stretches), ...transformMarks([...frame, ...cargo.marks], { x: 0, y })]
+  const contents = cargo.marks.map((mark): Mark =>
+    mark.item === undefined || frame.length === 0
+      ? mark
+      : { ...mark, item: { ...mark.item, isFramed: true } },
+  )
+  return [...trailMarks(flight, cargo, stretches), ...transformMarks([...frame, ...contents], { x: 0, y })]
 }
 
 /** Draws a message's dotted trail. Each stretch is a pair of y coordinates. */
@@ -204,10 +209,8 @@ export function hideTextUnderMessages(marks: readonly Mark[]): readonly Mark[] {
       : [],
   )
   const isCovered = (text: TextMark): boolean =>
-    covers.some(
-      ({ id, box }) =>
-        !text.id.startsWith(`${id}:`) && box.height > 16 && overlapArea(textBox(text), box) > 0,
-    )
+    !text.roles.includes('message') &&
+    covers.some(({ box }) => box.height > 16 && overlapArea(textBox(text), box) > 0)
   return marks.filter((mark) => mark.kind !== 'text' || !isCovered(mark))
 }
 
@@ -277,7 +280,7 @@ function appendCargo(
   if (isProbe) {
     const box = pill(flight.index, flight.index)
     const question = `${t('termNumber', { term: flight.logTerm })}?`
-    const item = { kind: 'message', text: question, box } as const
+    const item = { kind: 'message', message: flight.id, text: question, box } as const
     marks.push(
       shapeMark(flight.entries === 0 ? id : `${id}:probe`, boxPath(box, height), {
         fill: termFillColor(flight.logTerm),
@@ -307,7 +310,7 @@ function appendCargo(
         marks: [
           shapeMark(id, boxPath(box, height), {
             fill: termLineColor(flight.term),
-            item: { kind: 'message', text, box },
+            item: { kind: 'message', message: flight.id, text, box },
           }),
           ...caption(`${id}:text`, [text], box, false, 'on-term'),
         ],
@@ -316,7 +319,12 @@ function appendCargo(
       }
     }
     const box = boxAround({ x: grid.edge(Math.min(flight.commit, flight.index) + 1), y: 0 }, 7, height)
-    const item = { kind: 'message', text: t('commitIndex', { index: flight.commit }), box } as const
+    const item = {
+      kind: 'message',
+      message: flight.id,
+      text: t('commitIndex', { index: flight.commit }),
+      box,
+    } as const
     return {
       marks: [
         shapeMark(id, boxPath(box, RADIUS.small), { fill: 'i1', stroke: 'bg0', width: STROKE.regular, item }),
@@ -348,7 +356,7 @@ function appendCargo(
   const box = pill(isProbe ? flight.index : first, last)
   const text =
     flight.entries > 1 ? t('entries', { n: flight.entries }) : (entryLabels(entryOf(last), context)[0] ?? '')
-  marks.push(shapeMark(id, boxPath(box), { item: { kind: 'token', text, box } }))
+  marks.push(shapeMark(id, boxPath(box), { item: { kind: 'token', message: flight.id, text, box } }))
   return { marks, height, trailX: boxCenter(isProbe ? pill(flight.index, flight.index) : box).x }
 }
 
@@ -447,7 +455,7 @@ function snapshotCargo(
   const marks = [
     shapeMark(id, boxPath(box, RADIUS.large + 2), {
       fill: termLineColor(flight.term),
-      item: { kind: 'message', text: title, box },
+      item: { kind: 'message', message: flight.id, text: title, box },
     }),
     textMark(`${id}:title`, title, { x: center, y: titleY, size, weight: WEIGHT.bold, fill: 'on-term' }),
     ...lines.map((line, i) =>

@@ -125,10 +125,10 @@ function findSubject(
   const onDisc = (box: Box): Box => ({ ...box, x: center.x + box.x, y: center.y + box.y })
   const own = items.filter((item) => item.member === name)
   const lastEntry = (after: number, upTo: number): Box | undefined =>
-    own.findLast(({ kind, id }) => {
-      const index = Number(id.split(':').at(-1))
-      return kind === 'entry' && index > after && index <= upTo
-    })?.box
+    own.findLast(
+      ({ kind, entry }) =>
+        kind === 'entry' && entry !== undefined && entry.index > after && entry.index <= upTo,
+    )?.box
   const ring = onDisc(boxAround(polarToPoint(disc.timer.radius, 50), 4, 4))
   switch (target) {
     case 'list':
@@ -144,7 +144,7 @@ function findSubject(
       return own.find(({ kind }) => kind === 'quorum')?.box
     case 'heartbeat': {
       const heartbeat = flights.findLast(({ type, to }) => type === 'MsgHeartbeat' && to === name)
-      return items.find(({ id }) => id === `message:${heartbeat?.id}`)?.box
+      return heartbeat && items.find(({ message }) => message === heartbeat.id)?.box
     }
     case 'memory':
       return lastEntry(durable, Infinity)
@@ -155,7 +155,9 @@ function findSubject(
     case 'snapshot':
       return own.find(({ kind }) => kind === 'snapshot')?.box
     case 'term': {
-      const status = below.find(({ id }) => id === `member:${name}:status`)
+      const status = below.find(
+        (mark) => mark.roles.includes('status') && distance(mark, center) < disc.radius,
+      )
       return status?.kind === 'text' && (role !== 'follower' || member.lead !== null)
         ? inflateBox(textBox(status), 4)
         : undefined

@@ -168,7 +168,7 @@ function cardMarks(
     width: lerp(estimateTextWidth(all[0]?.text ?? '', size) + 2 * PAD * size, full.width, unfolded),
     height: all[0]?.indent === undefined ? lerp((LEADING + PAD) * size, full.height, unfolded) : full.height,
   }
-  const item = { kind: 'client', text: lines.map(({ text }) => text).join('\n'), box } as const
+  const item = { kind: 'client', client, text: lines.map(({ text }) => text).join('\n'), box } as const
   const marks = [
     shapeMark(id, boxPath(box, RADIUS.large), {
       fill: isQuiet ? 'bg0' : isAlert ? 'bad-fill' : 'bg2',

@@ -12,6 +12,7 @@ import type { DrawContext, DrawPass, MemberMotion, Motion } from '../shared/draw
 import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../graphics/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
 import {
+  withRole,
   shapeMark,
   termLineColor,
   textMark,
@@ -141,14 +142,14 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
     }),
     ...transformMarks(face, { ...ORIGIN, opacity }),
   ]
-  const over = [
-    ...transformMarks(body, { ...ORIGIN, opacity }),
+  const ornaments = [
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
     ...(hasFailed ? crashMarks(id, has('name') ? name : '', easeBackOut(motion.stopping ?? 1), disc) : []),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
     ...flagMarks(member, hue, context),
     ...powerButtonMarks(member, context),
   ]
+  const over = [...transformMarks(body, { ...ORIGIN, opacity }), ...withRole('ornament', ornaments)]
   return { under: transformMarks(under, pose), over: transformMarks(over, pose), opacity }
 }
 
@@ -169,7 +170,8 @@ function faceMarks(
     Math.max(4, HALO_RADII * radius) * (leads ? easeBackOut(crowning) : 1 - easeCubicOut(dethroning))
   const isDashed = isOut || member.isLearner
   const marks: Mark[] = []
-  if (halo > 0 && has('crown')) marks.push(shapeMark(`${id}:halo`, circlePath(radius + halo), { fill: pale }))
+  if (halo > 0 && has('crown'))
+    marks.push(shapeMark(`${id}:halo`, circlePath(radius + halo), { fill: pale, roles: ['ornament'] }))
   marks.push(
     shapeMark(`${id}:face`, circlePath(radius - 0.5), {
       fill: 'bg2',
@@ -195,6 +197,7 @@ function faceMarks(
         stroke: hue,
         width: STROKE.highlight,
         dash: role === 'candidate' ? [] : DASH.long,
+        roles: ['ornament'],
       }),
     )
   return marks
@@ -376,7 +379,7 @@ function labelMarks(
         ]),
     ...(status === undefined
       ? []
-      : [textMark(`${id}:status`, status, { y, size, weight, fill: ink ?? 'i2' })]),
+      : [textMark(`${id}:status`, status, { y, size, weight, fill: ink ?? 'i2', roles: ['status'] })]),
   ]
 }
 

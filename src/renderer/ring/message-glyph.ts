@@ -283,13 +283,17 @@ export function messageGlyph(
     return {
       box,
       marks: [
-        shapeMark(id, circlePath(radius), { ...paint, opacity: 0.8, item: { kind: 'message', text, box } }),
+        shapeMark(id, circlePath(radius), {
+          ...paint,
+          opacity: 0.8,
+          item: { kind: 'message', message: flight.id, text, box },
+        }),
       ],
     }
   }
   if (style.shape === 'heart') {
     const box = boxAround(ORIGIN, HEART_SIZE, HEART_SIZE)
-    const item = { kind: 'message', text: t('heartbeat'), box } as const
+    const item = { kind: 'message', message: flight.id, text: t('heartbeat'), box } as const
     const ems = isAboutTimers(context)
       ? 2
       : layout.logs === undefined && context.inside === undefined
@@ -303,7 +307,7 @@ export function messageGlyph(
   }
   if (style.shape === 'token' && style.isHousekeeping === true) {
     const box = boxAround(ORIGIN, 1.5 * size, 0.4 * size)
-    const item = { kind: 'token', text: style.text, box } as const
+    const item = { kind: 'token', message: flight.id, text: style.text, box } as const
     return {
       box,
       marks: [shapeMark(id, boxPath(box, 2), { fill: 'l3', item }), ...delayMarks(id, flight, box)],
@@ -318,7 +322,12 @@ export function messageGlyph(
     // It already has the shape of the cell that it will fill.
     const side = (ballot === undefined ? 1.5 : 1.9) * size
     const box = boxAround(ORIGIN, side, side)
-    const item = { kind: 'message', text: ballot === undefined ? t('ack', flight) : style.text, box } as const
+    const item = {
+      kind: 'message',
+      message: flight.id,
+      text: ballot === undefined ? t('ack', flight) : style.text,
+      box,
+    } as const
     const marks =
       ballot === undefined
         ? ackMarks(id, true, ORIGIN, side, hue)
@@ -351,7 +360,7 @@ export function messageGlyph(
         dash: ballot === 'pre-vote' ? DASH.short : [],
       } as const)
   const textColor = isSolid ? 'on-term' : 'i1'
-  const item = { kind: mono ? 'token' : 'message', text: style.text, box } as const
+  const item = { kind: mono ? 'token' : 'message', message: flight.id, text: style.text, box } as const
   const outline =
     ballot === undefined
       ? boxPath(box, style.shape === 'answer' ? height : 4)

@@ -28,6 +28,7 @@ import { coversRowDisc, findLineupPath, voteRequestGlyph } from '../logs/arcs.ts
 import { getLogGrid } from '../logs/grid.ts'
 import { findSnapshotTransfers, transferMarks } from '../logs/transfers.ts'
 import {
+  withRole,
   listDrawnItems,
   shapeMark,
   textBox,
@@ -102,7 +103,11 @@ export const routesPass: DrawPass = (context) => {
 
 /** Draws the messages in flight. A token leaves its row, crosses the link and lands as a row of the receiver's log. */
 export const messagesPass: DrawPass = (context, below) => {
-  if (context.isStill && context.at === context.restedAt) return stillMessageMarks(context, below)
+  const isResting = context.isStill && context.at === context.restedAt
+  return withRole('message', (isResting ? stillMessageMarks : movingMessageMarks)(context, below))
+}
+
+function movingMessageMarks(context: DrawContext, below: readonly Mark[]): readonly Mark[] {
   const { callout } = context.motion
   const involved = callout?.others == null ? null : [callout.member, ...callout.others]
   // While a member joins, the background writes recede.
@@ -151,7 +156,7 @@ export const transfersPass: DrawPass = (context) => {
       callout !== null && flight.to !== callout.member ? callout.presence : 0,
       ...(flight.type === 'MsgSnap' ? [] : snapshots.map(({ presence }) => presence)),
     )
-    return transformMarks(marks, { x: 0, y: 0, opacity: 1 - hidden })
+    return transformMarks(withRole('message', marks), { x: 0, y: 0, opacity: 1 - hidden })
   })
 }
 

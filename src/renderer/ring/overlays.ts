@@ -124,7 +124,7 @@ export const selectionPass: DrawPass = (
   }
   // A message that rests between the logs has a frame already.
   const isFramed = (target: SelectableStageItem): boolean =>
-    target.kind === 'message' && below.some(({ id }) => id === `message:${target.id}:frame`)
+    target.kind === 'message' && items.some((item) => item.message === target.id && item.isFramed)
   return [
     ...emphasize('selection', selection, 2),
     ...(JSON.stringify(hover) === JSON.stringify(selection) ? [] : emphasize('hover', hover, 1)),
@@ -132,7 +132,9 @@ export const selectionPass: DrawPass = (
       isFramed(target) ? [] : emphasize(`highlight:${i}`, target, 2),
     ),
     ...findHighlightedEntries(emphasis, world).flatMap(({ member, index }) => {
-      const row = items.find(({ id }) => id === `entry:${member}:${index}`)
+      const row = items.find(
+        (item) => item.kind === 'entry' && item.member === member && item.entry?.index === index,
+      )
       // The Logs view has outlined a compared entry already, under its tag.
       const isTagged =
         layout.logs !== undefined &&
@@ -213,10 +215,15 @@ export function hideCoveredText(
   const [cover] = listDrawnItems(callout)
   if (cover === undefined) return below
   const opacity = 1 - progressIn(COVERED_FADE_OUT, callout[0]?.opacity ?? 0)
-  const covered = below.filter((mark) => mark.kind === 'text' && overlapArea(textBox(mark), cover.box) > 0)
-  const cards = hasStrips ? covered.flatMap(({ id }) => /^client:[^:]+:/.exec(id) ?? []) : []
+  const isTextIn = (box: Box, mark: Mark): boolean =>
+    mark.kind === 'text' && overlapArea(textBox(mark), box) > 0
+  const covered = below.filter((mark) => isTextIn(cover.box, mark))
+  const cards = listDrawnItems(hasStrips ? below : []).filter(
+    ({ kind, box }) => kind === 'client' && covered.some((mark) => isTextIn(box, mark)),
+  )
   return below.flatMap((mark) =>
-    covered.includes(mark) || cards.some((prefix) => `${mark.id}:`.startsWith(prefix))
+    covered.includes(mark) ||
+    cards.some(({ client, box }) => mark.item?.client === client || isTextIn(box, mark))
       ? transformMarks([mark], { x: 0, y: 0, opacity })
       : mark,
   )

@@ -21,6 +21,7 @@ import {
 } from '../graphics/geometry.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import {
+  withRole,
   shapeMark,
   textMark,
   transformMarks,
@@ -59,7 +60,7 @@ export const partitionPass: DrawPass = (context) => {
   const shading = context.has('link') || braces.length > 0 ? minorityShading(context) : []
   return [
     ...transformMarks(shading, { ...ORIGIN, opacity }),
-    ...transformMarks([...lines, ...braces], {
+    ...transformMarks([...withRole('partition', lines), ...withRole('quorum', braces)], {
       ...ORIGIN,
       opacity: isNew && context.isFreePlay ? 1 : opacity,
     }),
@@ -126,7 +127,7 @@ function braceMarks({
         ? { x: (from + to) / 2, y: off + 14 + size }
         : ({ x: off + 18, y: (from + to) / 2 - 3, anchor: 'start' } as const)
     return [
-      shapeMark(`brace:${i}`, d, { stroke: 'i1', width: STROKE.strong }),
+      shapeMark(`brace:${i}`, d, { stroke: 'i1', width: STROKE.strong, roles: ['brace'] }),
       textMark(`brace:${i}:count`, count, { ...at, size, weight: WEIGHT.bold }),
       textMark(`brace:${i}:outcome`, outcome, {
         ...at,
@@ -142,7 +143,12 @@ function braceMarks({
 export const partitionLabelsPass: DrawPass = (context, below) => {
   const { glide, world, slash } = context
   const [line] = glide.to.partitionLines
-  if (line === undefined || glide.share < 1 || slash != null || below.some(({ id }) => id === 'brace:0'))
+  if (
+    line === undefined ||
+    glide.share < 1 ||
+    slash != null ||
+    below.some(({ roles }) => roles.includes('brace'))
+  )
     return []
   const text = formatPartitionLabel(context)
   const [width, height] = [Math.ceil(estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold)) + 20, 24]

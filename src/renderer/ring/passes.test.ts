@@ -111,11 +111,15 @@ test('a timer with one election timeout left is half a circle', () => {
 
 test('a callout that covers some text of a one-line card hides that whole card, and no other', () => {
   const command = textMark('client:c1:command:1', 'put x 1', { x: 300, y: 20 })
+  const card = (client: string, y: number) =>
+    shapeMark(`client:${client}`, '', {
+      item: { kind: 'client', client, box: { x: 80, y, width: 300, height: 22 } },
+    })
   const below = [
-    shapeMark('client:c1', '', {}),
+    card('c1', 4),
     textMark('client:c1:name:0', 'c1', { x: 100, y: 20 }),
     command,
-    shapeMark('client:c10', '', {}),
+    card('c10', 28),
   ]
   const callout = shapeMark('callout', '', { item: { kind: 'callout', text: '', box: textBox(command) } })
   expect(hideCoveredText(below, [callout], true).map(({ id }) => id)).toEqual(['client:c10'])

@@ -19,6 +19,7 @@ import {
   pointToward,
 } from '../graphics/geometry.ts'
 import {
+  withRole,
   shapeMark,
   termFillColor,
   termLineColor,
@@ -53,7 +54,10 @@ const MAX_CELLS = 12
 
 /** Draws a member's WAL and its revision, relative to the center of its disc. */
 export function storageMarks(member: MemberView, context: DrawContext): readonly Mark[] {
-  return [...walMarks(member, context), ...revisionMarks(member, context)]
+  return [
+    ...withRole('wal', walMarks(member, context)),
+    ...withRole('revision', revisionMarks(member, context)),
+  ]
 }
 
 /** Returns where the WAL's files go. `closed` may be fractional, while a file joins them. */
@@ -204,7 +208,7 @@ export const liftPass: DrawPass = (context) => {
       fill: 'bg2',
       stroke: 'i2',
       width: STROKE.regular,
-      item: { kind: 'annotation', member: member.name, text, box: card },
+      item: { kind: 'annotation', member: member.name, text, box: card, isTransient: true },
     }),
     ...(event.kind === 'wal-cut'
       ? entryCellMarks(member, firstIndexIn(full), firstIndexIn(next) - 1, cells)

@@ -62,7 +62,7 @@ export function timerMarks(
   const id = `member:${member.name}:timer`
   const countdown = disc.countdown ?? findCountdownAbove(member, context)
   return [
-    shapeMark(`${id}:track`, circlePath(radius), { stroke: 'bg3', width }),
+    shapeMark(`${id}:track`, circlePath(radius), { stroke: 'bg3', width, roles: ['timer'] }),
     // In a translucent arc, the overlap with the tip would show.
     shapeMark(id, arcPath(radius, 0, isTranslucent ? end : joint), paint),
     ...(isTranslucent
@@ -74,7 +74,7 @@ export function timerMarks(
           textMark(
             `${id}:left`,
             t('secondsLeft', { seconds: (Math.max(0, deadline - at) / 1e6).toFixed(1) }),
-            { ...countdown, weight: WEIGHT.bold },
+            { ...countdown, weight: WEIGHT.bold, roles: ['timer', 'ornament'] },
           ),
         ]),
     ...(refilled < 1

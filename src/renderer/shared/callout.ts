@@ -113,9 +113,10 @@ export function calloutMarks(
   const lines = wrapText(verdict, (inner - 12) / 1.05, FONT, 3)
   const banner = { x: PAD, y: y + 6, width: inner, height: 11 + 18 * lines.length }
   marks.push(
-    shapeMark('callout:verdict', boxPath(banner, RADIUS.medium), { fill: tone }),
+    shapeMark('callout:verdict', boxPath(banner, RADIUS.medium), { fill: tone, roles: ['verdict'] }),
     ...lines.map((line, i) =>
       textMark(`callout:verdict:${i}`, line, {
+        roles: ['verdict'],
         x: width / 2,
         y: y + 25.5 + 18 * i,
         size: FONT,

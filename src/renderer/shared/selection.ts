@@ -23,7 +23,7 @@ export function findTargetBox(
   items: readonly DrawnItem[],
   layout: StageLayout,
 ): Box | null {
-  if (target.kind !== 'link') return items.find(({ id }) => id === markIdOf(target))?.box ?? null
+  if (target.kind !== 'link') return items.find((item) => isTarget(item, target))?.box ?? null
   const [a, b] = [layout.positions.get(target.a), layout.positions.get(target.b)]
   if (a === undefined || b === undefined) return null
   const { start, control, end } = linkBetween(layout, a, b)
@@ -45,15 +45,10 @@ function distanceToLink(point: Point, { start, control, end }: Arc): number {
   )
 }
 
-function markIdOf(target: Exclude<SelectableStageItem, { kind: 'link' }>): string {
-  if (target.kind === 'partition') return 'partition'
-  if (target.kind === 'message') return `message:${target.id}`
-  return target.kind === 'member' ? `member:${target.member}` : `client:${target.client}`
-}
-
-/** Returns the number of the message that an item shows, or null if it is not a message. */
-export function messageNumberOf({ kind, id }: DrawnItem): number | null {
-  return kind === 'message' || kind === 'token' ? Number(id.slice('message:'.length)) : null
+function isTarget(item: DrawnItem, target: Exclude<SelectableStageItem, { kind: 'link' }>): boolean {
+  if (target.kind === 'message') return item.message === target.id
+  if (target.kind === 'client') return item.client === target.client
+  return item.kind === target.kind && (target.kind === 'partition' || item.member === target.member)
 }
 
 /** Maximum distances in pixels at which a click still hits a target. */
@@ -67,9 +62,9 @@ export function hitTestStage(
 ): SelectableStageItem | null {
   const { positions, partitionLines } = layout
   const messages = items.flatMap((item) => {
-    const id = messageNumberOf(item)
+    const id = item.message
     const off = distance(point, boxCenter(item.box)) - Math.max(HIT_PX.message, item.box.width / 2)
-    return id === null ? [] : { target: { kind: 'message', id } as const, off }
+    return id === undefined ? [] : { target: { kind: 'message', id } as const, off }
   })
   const partitions = partitionLines.map((line) => ({
     target: { kind: 'partition' } as const,

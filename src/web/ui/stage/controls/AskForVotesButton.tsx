@@ -114,9 +114,8 @@ function placeButton(
     ...[...positions.values()].map(({ x, y }) =>
       boxAround({ x: x + power.x, y: y - power.x }, 2 * power.radius, 2 * power.radius),
     ),
-    // A lifted file passes, so the button does not move for it.
-    ...items.flatMap(({ id, kind, box }) =>
-      id !== 'lift' && ['annotation', 'partition', 'client', 'quorum'].includes(kind) ? box : [],
+    ...items.flatMap(({ isTransient, kind, box }) =>
+      isTransient !== true && ['annotation', 'partition', 'client', 'quorum'].includes(kind) ? box : [],
     ),
   ]
   const tag = { x: center.x, y: center.y + radius }

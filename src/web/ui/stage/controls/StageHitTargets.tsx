@@ -12,7 +12,7 @@ import type { AppSelection } from '../../../session/store/app-state.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import styles from '../Stage.module.css'
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
-import { findTargetBox, messageNumberOf } from '../../../../renderer/shared/selection.ts'
+import { findTargetBox } from '../../../../renderer/shared/selection.ts'
 import { titleBox } from '../../../../renderer/layout/cutaway.ts'
 import { formatFlightLabel } from '../../shared/flight-label.ts'
 
@@ -171,7 +171,7 @@ export function InFlightMessageButtons({ items, layout, selection }: TargetsProp
   return (
     <div role="group" aria-label={t('stage.messages')}>
       {items.map((item) => {
-        const flight = flights.get(messageNumberOf(item) ?? 0)
+        const flight = flights.get(item.message ?? 0)
         if (flight === undefined || !isInFlight(flight, session.playhead())) return null
         return (
           <button
