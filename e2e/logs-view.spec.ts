@@ -108,12 +108,12 @@ forEachInputDevice(0, ({ name, press }) => {
     await open(page, site + LOGS)
     const cell = (await listMarks(page, 'entry', 'n2')).find(({ index }) => index === 17)!
     if (name === 'by keyboard') {
-      await tabTo(page, /^n1, index 18, term 2, k6=6/)
+      await tabTo(page, /^n1, index 18, term 2, pet=dog/)
       for (const key of ['ArrowLeft', 'ArrowDown', 'Enter']) await page.keyboard.press(key)
     } else if (name === 'by touch') await page.touchscreen.tap(...centerOf(cell))
     else await page.mouse.click(...centerOf(cell))
     await expect(page).toHaveURL(/t=8\.000s.*select=entry:n2:17/)
-    await expect(card(page, 17)).toContainText(/term 2.*k5=5.*Committed/)
+    await expect(card(page, 17)).toContainText(/term 2.*size=XL.*Committed/)
     expect(await axeViolations(page)).toEqual([])
     await press(card(page, 17).getByRole('button', { name: 'Why?' }))
     await expect(page.getByRole('article')).toContainText('17')
@@ -130,7 +130,7 @@ test('in the ring, a click on an entry selects its member first, and then the en
   await page.mouse.click(...point)
   await expect(locateMemberButton(page, 'n1')).toHaveAttribute('aria-pressed', 'true')
   await page.mouse.click(...point)
-  await expect(card(page, 17)).toContainText('k5=5')
+  await expect(card(page, 17)).toContainText('size=XL')
 })
 
 test('a long log scrolls by wheel, fold and keyboard, and its table stays small', async ({ page, site }) => {

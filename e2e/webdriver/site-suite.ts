@@ -81,7 +81,7 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
 
   test('bold monospace text is heavier than regular, in the still picture and on the canvas', async () => {
     await page.open(PLAYGROUND)
-    const entry = await page.find('[data-testid=stage] text', 'k4=4')
+    const entry = await page.find('[data-testid=stage] text', 'size=M')
     const box = await page.evaluate(
       (text) => {
         const { x, y, width } = text.getBoundingClientRect()

@@ -14,7 +14,7 @@ export type CaptionValue =
   | { readonly kind: 'point'; readonly term: number; readonly index: number }
   /** The term and index of a log's last entry, shown as `3·12`. */
   | { readonly kind: 'end'; readonly term: number; readonly index: number }
-  /** A write as it appears in the log: its term and text, such as `color=red`. */
+  /** A write as it appears in the log: its term and text, such as `city=oslo`. */
   | { readonly kind: 'write'; readonly term: number; readonly index: number; readonly text: string }
   /** An entry shown by its index alone. */
   | { readonly kind: 'entry'; readonly term: number; readonly index: number }

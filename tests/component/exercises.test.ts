@@ -52,12 +52,12 @@ test('an introductory exercise shows only the tools that it needs', async () => 
   expect(readStoryState(page)).toBe('attempting')
   expect(page.queryAllByRole('tab')).toEqual([])
   expect(readTexts(within(page.getByRole('toolbar')).getAllByRole('button'))).toEqual([
-    'Write color red',
+    'Write city oslo',
     'Pause time',
   ])
   for (const name of ['n1', 'n2'])
     await page.user.click(page.document.querySelector(`button[data-member=${name}]`)!)
-  await clickButton(page, 'Write color red')
+  await clickButton(page, 'Write city oslo')
   await page.runUntil(() => readStoryState(page) === 'solved')
 })
 
@@ -83,7 +83,7 @@ test('the hints solve the exercises on replacing a member and on learners', asyn
 test('playback waits while a member’s card is open, for a time-critical action', async () => {
   const page = await openPage('#exercise=uncommitted-entry', PHONE)
   await page.user.click(page.document.querySelector('[aria-keyshortcuts=e]')!)
-  await putKey(page, 'color', 'red')
+  await putKey(page, 'city', 'oslo')
   // n3 has appended the write, and the followers' responses are still in flight.
   await page.user.click(
     await page.runUntil(() => page.queryByRole('button', { name: /^n3, leader, .*log to 13/ })),

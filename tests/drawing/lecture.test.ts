@@ -64,10 +64,10 @@ test.each([
   ['figure-7', 2, /^message:/, '6'],
   ['figure-7', 6, /^nextIndex:f/, '11'],
   ['learner', 1, /^member:n4/, 'n4 learner'],
-  ['replace-member', 4, /^entry:n1:.*label/, 'remove n3 add n4 color=red'],
+  ['replace-member', 4, /^entry:n1:.*label/, 'remove n3 add n4 city=oslo'],
   ['up-to-date-log', 4, /^compared:/, 'older term newer term'],
   ['figure-8', 4, /^lost:S1/, '2 4'],
-  ['up-to-date-log', 5, /^lost:.*label/, 'x=1 x=2 x=3'],
+  ['up-to-date-log', 5, /^lost:.*label/, 'pet=cat pet=dog pet=owl'],
 ])('%s, step %i, draws %s as "%s"', (name, step, id, texts) => {
   expect(readTexts(name, step, id)).toBe(texts)
 })

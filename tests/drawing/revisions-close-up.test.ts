@@ -162,10 +162,10 @@ describe('what the revisions close-up shows', () => {
       return new Map(texts('lane:').map((lane) => [lane, colorOf(lane)]))
     }
     const lanes = lanesAfter(12)
-    expect([...lanes.keys()]).toEqual(['k0', 'k1', 'k2', 'zoo'])
+    expect([...lanes.keys()]).toEqual(['city', 'pet', 'size', 'zoo'])
     expect([...lanes.values()]).toEqual([...lanes.keys()].map((key) => termFillColor(keyHue(key))))
     for (const seconds of [13, 17, 31]) expect(lanesAfter(seconds)).toEqual(lanes)
-    expect([...lanesAfter(12, 'k9').keys()]).toContain('k9')
+    expect([...lanesAfter(12, 'zoo').keys()]).toContain('zoo')
   })
 
   test('a delete of 200 keys is one column, and the view stays small', () => {

@@ -96,11 +96,11 @@ test('the text form of a table names the column of each value', () => {
   const table = {
     kind: 'table',
     columns: ['n1', 'n2'],
-    rows: [['color', 'red', '']],
+    rows: [['city', 'oslo', '']],
     footer: ['revision', '2', 'down'],
   } as const
   expect(listFigureLines({ title: 'Keys', blocks: [table] })).toEqual([
-    'color: n1 red',
+    'city: n1 oslo',
     'revision: n1 2, n2 down',
   ])
 })

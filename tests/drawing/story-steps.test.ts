@@ -115,7 +115,7 @@ test("a membership request is labeled with the member's name", () => {
     .world.clients.flatMap((one) => one.requests)
   expect(requests.map((one) => `${formatCommand(one)}: ${formatRequestState(one, 0, t)}`)).toEqual([
     'member add n4 --learner: ok',
-    'put color red: ok · revision 2',
+    'put city oslo: ok · revision 2',
     'member promote n4: ok',
   ])
 })
@@ -123,13 +123,13 @@ test("a membership request is labeled with the member's name", () => {
 test('`show console` lists the commands that the story has run so far, with their output', () => {
   const block = (lines: string): string => `\`\`\`lab\n${lines}\n\`\`\`\n\nSo it is.\n\n`
   const { runs, steps } = playStoryOrThrow(
-    `# Typed\n\n${block('show console\nwait until everybody is up\netcdctl put color red')}${block('etcdctl get color')}`,
+    `# Typed\n\n${block('show console\nwait until everybody is up\netcdctl put city oslo')}${block('etcdctl get city')}`,
   )
   const typed = steps.map(({ line, pos }) =>
     storyCommandsUpTo(runs[0]!.lines, line, pos).map(({ text, printed }) => `${text}: ${printed}`),
   )
   expect(typed).toEqual([
-    ['etcdctl put color red: OK\n'],
-    ['etcdctl put color red: OK\n', 'etcdctl get color: color\nred\n'],
+    ['etcdctl put city oslo: OK\n'],
+    ['etcdctl put city oslo: OK\n', 'etcdctl get city: city\noslo\n'],
   ])
 })

@@ -18,6 +18,6 @@ export interface LeaseView {
 
 export interface WatcherView {
   readonly request: number
-  /** The most recent events received, oldest first, such as `PUT color red` or `DELETE color`. */
+  /** The most recent events received, oldest first, such as `PUT city oslo` or `DELETE city`. */
   readonly changes: readonly string[]
 }

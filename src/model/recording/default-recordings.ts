@@ -2,7 +2,7 @@ import { WORKLOAD_CLIENT_NAME } from '../input/client-name.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from './config.ts'
 import type { Pos } from '../position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
-import { samplePair } from '../input/client-request.ts'
+import { samplePair } from '../input/example-words.ts'
 
 /** Five members, with limits so small that ten writes about fill a WAL segment, and 25 cause a snapshot. */
 const PLAYGROUND_CONFIG: ClusterConfig = {

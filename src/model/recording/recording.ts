@@ -7,7 +7,7 @@ import { type Pos, comparePos, formatPos } from '../position.ts'
  * The recording version that this build writes. Raise it when existing recordings would play differently, and refresh
  * the hashes in `tests/recordings`. Earlier versions have the same format, and play with this version's behavior.
  */
-export const RECORDING_VERSION = 4
+export const RECORDING_VERSION = 5
 
 /** The version of etcdscope. Links record which version created them. */
 export const ETCDSCOPE_VERSION = '1.0.0'

@@ -2,7 +2,7 @@
 import type { Recording } from '../../model/recording/recording.ts'
 import { gapAfter } from '../../model/input/burst.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
-import { samplePair } from '../../model/input/client-request.ts'
+import { samplePair } from '../../model/input/example-words.ts'
 import { type SimMicros, posAtEndOfInstant } from '../../model/position.ts'
 import { createPlaygroundRecording, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import { StoryError } from '../../story/page/page.ts'

@@ -50,7 +50,7 @@ test('an exercise lists its request buttons', () => {
 test.each([
   ['layers name ring', '"ring" is not a layer: write "layers all", or choose from list, value,'],
   ['explain ring', '"ring" cannot be explained: choose one of list, crown,'],
-  ['button put a', 'usage: button put color red'],
+  ['button put a', 'usage: button put city oslo'],
   ['button Stop it: crush n2', 'crush'],
   ['button get a', '"button" belongs to an exercise'],
 ])('%s is an error', (line, message) => {

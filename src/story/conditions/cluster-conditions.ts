@@ -63,25 +63,25 @@ const COMMANDS: readonly StoryClusterCondition[] = [
   {
     pattern: 'TEXT is answered',
     means: 'The request succeeded',
-    example: '"put color red" is answered',
+    example: '"put city oslo" is answered',
     test: (context, [command]) => outcomeOf(context, command)?.status === 'ok',
   },
   {
     pattern: 'TEXT waits',
     means: 'No response has arrived yet',
-    example: '"put color red" waits',
+    example: '"put city oslo" waits',
     test: (context, [command]) => outcomeOf(context, command)?.status === 'waiting',
   },
   {
     pattern: 'TEXT got no answer',
     means: 'The client timed out',
-    example: '"put color red" got no answer',
+    example: '"put city oslo" got no answer',
     test: (context, [command]) => NO_RESPONSE_STATUSES.includes(outcomeOf(context, command)?.status ?? 'ok'),
   },
   {
     pattern: 'TEXT fails with TEXT',
     means: 'It failed with this error text',
-    example: '"put color red" fails with "space exceeded"',
+    example: '"put city oslo" fails with "space exceeded"',
     test: (context, [command, words = '']) => {
       const outcome = outcomeOf(context, command)
       return outcome?.status === 'error' && outcome.text.includes(words)
@@ -90,7 +90,7 @@ const COMMANDS: readonly StoryClusterCondition[] = [
   {
     pattern: 'TEXT says nothing',
     means: 'The result was empty',
-    example: '"get color" says nothing',
+    example: '"get city" says nothing',
     test: (context, [command]) => {
       const outcome = outcomeOf(context, command)
       if (outcome?.status !== 'ok' || outcome.value !== null) return false
@@ -100,7 +100,7 @@ const COMMANDS: readonly StoryClusterCondition[] = [
   ...(['WORD', 'TEXT'] as const).map((what): StoryClusterCondition => ({
     pattern: `TEXT says ${what}`,
     means: 'The output contains this text, including watch output',
-    example: what === 'WORD' ? '"get color" says red' : '"watch color" says "has been compacted"',
+    example: what === 'WORD' ? '"get city" says oslo' : '"watch city" says "has been compacted"',
     test: (context, [command, words = '']) => {
       const outcome = outcomeOf(context, command)
       return outcome !== null && outputContains(outcome, words)

@@ -24,7 +24,7 @@ export interface RunMoment {
   /** Returns all events of a kind so far, oldest first. Heartbeats, their responses and log lines are omitted. */
   events<K extends TraceEventKind>(kind: K): readonly TraceEventOf<K>[]
   /**
-   * Returns the client requests whose command starts with `command`, such as `put color red`, oldest first. An empty
+   * Returns the client requests whose command starts with `command`, such as `put city oslo`, oldest first. An empty
    * string matches all.
    */
   requests(command: string): readonly RequestAtMoment[]
@@ -34,7 +34,7 @@ export interface RunMoment {
   readonly inFlight: readonly TraceEventOf<'sent'>[]
   /** Whether a heartbeat is in flight. */
   readonly heartbeatInFlight: boolean
-  /** Returns the latest entry that a leader appended for a write such as `color=red` or `del color`, or null. */
+  /** Returns the latest entry that a leader appended for a write such as `city=oslo` or `del city`, or null. */
   entry(write: string): TermAndIndex | null
   /** The names of the invariants violated so far. They are checked only in runs where a violation is possible. */
   readonly violations: readonly string[]

@@ -26,16 +26,16 @@ test('every predicate and numeric metric has a Chinese translation', () => {
   expect(numeric.filter(({ example }) => inChinese(`${example} > 0`).includes(example))).toEqual([])
   // The subject is always translated, so look for the English words of the predicate.
   const verbs = STORY_MEMBER_PREDICATES.map(({ example }) =>
-    inChinese(example).replaceAll(/“.*”|color\S*/g, ''),
+    inChinese(example).replaceAll(/“.*”|city\S*/g, ''),
   )
   expect(verbs.filter((text) => /[a-z]{2}/.test(text))).toEqual([])
 })
 
 test.each([
-  ['only n1 n2 have color=red on disk', '只有 n1、n2 的磁盘上有 color=red'],
+  ['only n1 n2 have city=oslo on disk', '只有 n1、n2 的磁盘上有 city=oslo'],
   ['3 are voters and everybody is up to date', '3 个成员是投票成员，并且每个成员已跟上'],
   ['term of n3 > term of n1', 'n3 的任期 > n1 的任期'],
-  ['"put color red" fails with "space exceeded"', '“put color red”被拒绝：“space exceeded”'],
+  ['"put city oslo" fails with "space exceeded"', '“put city oslo”被拒绝：“space exceeded”'],
 ])('translates the goal "%s" to %s', (text, zh) => {
   expect(inChinese(text)).toBe(zh)
 })
@@ -43,10 +43,10 @@ test.each([
 test.each([
   ['n2 is leading', 'there is no condition "n2 is leading". Did you mean "n2 leads"?'],
   ['n2 laeds', 'there is no condition "n2 laeds". Did you mean "n2 leads"?'],
-  ['3 has color=red on disks', 'Did you mean "3 have color=red on disk"?'],
+  ['3 has city=oslo on disks', 'Did you mean "3 have city=oslo on disk"?'],
   ['terms of n3 > 2', 'there is no {terms of n3}. Did you mean {term of n3}?'],
   ['n1 leads and', 'a condition is missing next to "and" or "or"'],
-  ['"get color says red', 'a " is not closed'],
+  ['"get city says oslo', 'a " is not closed'],
 ])('rejects %s with a hint', (text, expectedError) => {
   expect(() => parseStoryCondition(text)).toThrow(ConditionSyntaxError)
   expect(() => parseStoryCondition(text)).toThrow(expectedError)

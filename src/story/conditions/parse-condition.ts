@@ -222,7 +222,7 @@ export function parseStoryMetric(words: readonly string[]): ParsedStoryMetric {
   throw new ConditionSyntaxError(`there is no {${text}}.${near === null ? '' : ` Did you mean {${near}}?`}`)
 }
 
-/** Parses a metric that lists or counts members, such as `who leads` or `how many have color=red on disk`. */
+/** Parses a metric that lists or counts members, such as `who leads` or `how many have city=oslo on disk`. */
 function parseMemberQuery(words: readonly string[]): ParsedStoryMetric {
   const isCount = words[0] === 'how'
   const predicateWords = words.slice(isCount ? 2 : 1)
@@ -268,7 +268,7 @@ interface ParsedMemberPredicate {
   readonly slots: PatternSlotValues
 }
 
-/** Parses the predicate that follows a subject, such as `has color=red on disk`. Returns null if none matches. */
+/** Parses the predicate that follows a subject, such as `has city=oslo on disk`. Returns null if none matches. */
 function parseMemberPredicate(words: readonly string[]): ParsedMemberPredicate | null {
   for (const row of STORY_MEMBER_PREDICATES) {
     const slots = matchConditionPattern(row.singular, words) ?? matchConditionPattern(row.plural, words)
@@ -286,7 +286,7 @@ function membersMatchingPredicate(
   return context.moment.members.filter((member) => test(context, member))
 }
 
-/** Describes which members satisfy a predicate, such as `n1 leads` or `nobody has color=red on disk`. */
+/** Describes which members satisfy a predicate, such as `n1 leads` or `nobody has city=oslo on disk`. */
 function describeMatching(context: StoryEvalContext, predicate: ParsedMemberPredicate): string {
   const names = membersMatchingPredicate(context, predicate).map(({ name }) => name)
   const { singular, plural } = predicate.row
@@ -314,7 +314,7 @@ function throwUnknownCondition(words: readonly string[]): never {
   const suggestion =
     near === null ? '' : ` Did you mean "${subjectText === '' ? '' : `${subjectText} `}${near}"?`
   throw new ConditionSyntaxError(
-    `there is no condition "${text}".${suggestion === '' ? ' Examples: n2 leads · 3 have color=red on disk · "put color red" is answered' : suggestion}`,
+    `there is no condition "${text}".${suggestion === '' ? ' Examples: n2 leads · 3 have city=oslo on disk · "put city oslo" is answered' : suggestion}`,
   )
 }
 

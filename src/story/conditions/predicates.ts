@@ -254,7 +254,7 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
     singular: 'has WRITE in the log',
     plural: 'have WRITE in the log',
     past: 'had WRITE in the log',
-    example: 'only n1 has color=red in the log',
+    example: 'only n1 has city=oslo in the log',
     test:
       ([write = '']) =>
       ({ moment }, one) =>
@@ -266,7 +266,7 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
     means: 'The write would survive a power cut',
     plural: 'have WRITE on disk',
     past: 'had WRITE on disk',
-    example: '3 have color=red on disk',
+    example: '3 have city=oslo on disk',
     test:
       ([write = '']) =>
       ({ moment }, one) =>
@@ -278,7 +278,7 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
     means: 'It knows that the write is committed',
     plural: 'have WRITE committed',
     past: 'had WRITE committed',
-    example: 'only n1 has color=red committed',
+    example: 'only n1 has city=oslo committed',
     test:
       ([write = '']) =>
       ({ moment }, one) => {
@@ -292,7 +292,7 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
     means: 'The leader knows that it persisted the write; the leader counts too',
     plural: 'have confirmed WRITE',
     past: 'had confirmed WRITE',
-    example: '3 have confirmed color=red',
+    example: '3 have confirmed city=oslo',
     test:
       ([write = '']) =>
       ({ moment }, one) => {
@@ -306,7 +306,7 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
     means: 'A local read would return this',
     plural: 'have WRITE',
     past: 'had WRITE',
-    example: 'everybody has color=red',
+    example: 'everybody has city=oslo',
     test: ([write = '']) => {
       const at = write.indexOf('=')
       const [key, value] = [write.slice(0, at), write.slice(at + 1)]
@@ -318,7 +318,7 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
     singular: 'has KEY',
     plural: 'have KEY',
     past: 'had KEY',
-    example: 'nobody has color',
+    example: 'nobody has city',
     test:
       ([key = '']) =>
       (_, one) =>

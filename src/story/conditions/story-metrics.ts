@@ -117,7 +117,7 @@ export const STORY_METRICS: readonly StoryMetric[] = [
   },
   {
     pattern: 'term of WRITE',
-    example: 'term of color=red',
+    example: 'term of city=oslo',
     read: (context, [write]) => termCaptionValue(logEntry(context, write)?.term),
   },
   { pattern: 'seconds of the vote', example: 'seconds of the vote', read: voteSeconds },
@@ -133,7 +133,7 @@ export const STORY_METRICS: readonly StoryMetric[] = [
   },
   ...(['first revision', 'revision', 'version'] as const).map((what): StoryMetric => ({
     pattern: `${what} of KEY`,
-    example: `${what} of color`,
+    example: `${what} of city`,
     read: ({ moment }, [key = '']) => integerValue(moment.leader?.key(key)?.[KEY_FIELDS[what]]),
   })),
   ...(['keys', 'writes', 'revision'] as const).map((what): StoryMetric => ({
@@ -157,7 +157,7 @@ export const STORY_METRICS: readonly StoryMetric[] = [
   },
   {
     pattern: 'entry of WRITE',
-    example: 'entry of color=red',
+    example: 'entry of city=oslo',
     read: (context, [write]) => entryIndexCaptionValue(logEntry(context, write)),
   },
   {

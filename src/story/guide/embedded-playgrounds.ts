@@ -1,4 +1,4 @@
-import { samplePair } from '../../model/input/client-request.ts'
+import { samplePair } from '../../model/input/example-words.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Pos } from '../../model/position.ts'
 import type { StorySideViewSpec } from '../page/side-view.ts'

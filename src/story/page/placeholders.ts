@@ -9,8 +9,8 @@ export type CaptionPlaceholderEvaluator = (context: StoryEvalContext) => Caption
 const MAX_PLACEHOLDER_LENGTH = 200
 
 /**
- * Parses a caption placeholder such as `{leader}`, `{who has color=red}` or `{red}`. `writes` lists the story's writes,
- * as in `color=red`. Throws `ConditionSyntaxError` if it is invalid.
+ * Parses a caption placeholder such as `{leader}`, `{who has city=oslo}` or `{oslo}`. `writes` lists the story's writes,
+ * as in `city=oslo`. Throws `ConditionSyntaxError` if it is invalid.
  */
 export function parseCaptionPlaceholder(
   text: string,

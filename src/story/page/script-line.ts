@@ -180,7 +180,7 @@ function withoutComment(text: string): string {
   return text.trim()
 }
 
-/** Returns the write made by an `etcdctl put` line as the log shows it, such as `color=red`. Null for other lines. */
+/** Returns the write made by an `etcdctl put` line as the log shows it, such as `city=oslo`. Null for other lines. */
 export function extractPutKeyValue({ action }: ParsedStoryLine): string | null {
   if (action.kind !== 'lab' || action.line.action.kind !== 'etcdctl') return null
   const words = action.line.action.argv.map(labWordToLiteral)

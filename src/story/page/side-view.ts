@@ -39,7 +39,7 @@ const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
   revisions: ['current-revision', 'db-rows'],
 }
 
-/** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'color'] }`. */
+/** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'city'] }`. */
 export interface StorySideViewSpec {
   readonly view: string
   /** The view's arguments: a member's name, and then a key. */
@@ -80,7 +80,7 @@ export function parseStorySideView(words: readonly string[]): StorySideViewSpec 
 }
 
 export const SHOW_DIRECTIVE_EXAMPLES: readonly string[] = SIDE_VIEW_PATTERNS.map((one) =>
-  one.replace('KEY', 'color').replace('MEMBER', 'n1'),
+  one.replace('KEY', 'city').replace('MEMBER', 'n1'),
 )
 
 /** A member that a step shows from the inside. */

@@ -55,7 +55,7 @@ export function parseExerciseButton(text: string, line: number): ExerciseButton 
   const [verb, key = '', value = ''] = words
   if ((verb === 'put' && words.length === 3) || (verb === 'get' && words.length === 2))
     return { verb, key, value }
-  throw new StoryError(line, 'usage: button put color red, button get color, or button Crash n1: crash n1')
+  throw new StoryError(line, 'usage: button put city oslo, button get city, or button Crash n1: crash n1')
 }
 
 /** Returns the detail level at which the stage draws a caption. It has an `arrangement` unless all layers are drawn. */

@@ -1,17 +1,10 @@
 /** What *Write a key* writes, and to which member. */
-import { defined } from '../../base/assert.ts'
 import type { World } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import { readerPair } from '../../model/input/example-words.ts'
 import type { Name } from '../../model/name.ts'
 import { selectStorage } from './inside-member.ts'
 import type { AppState } from './store/app-state.ts'
-
-/** Keys and their values, none of which the background traffic writes. Every `key=value` fits a log row on the stage. */
-const SAMPLES = [
-  ['tea', 'hot', 'mint', 'iced', 'chai', 'green', 'lemon', 'black', 'white'],
-  ['pet', 'owl', 'fox', 'hen', 'yak', 'eel', 'elk', 'emu', 'bee'],
-  ['city', 'bern', 'riga', 'doha', 'suva', 'york', 'baku', 'kobe', 'pune'],
-] as const
 
 /**
  * Returns a put of a value that the run has never written. The keys take turns, but in an opened member the put goes to
@@ -26,10 +19,7 @@ export function nextSampleWrite(state: AppState): { verb: 'put'; key: string; va
   const watched = selectStorage(state)?.revisions?.watches.find(({ client }) => client === USER_CLIENT_NAME)
   const wanted = watched?.key ?? (state.view.inside !== null && last?.verb === 'del' ? last.key : undefined)
   for (let n = 0; ; n++) {
-    const [key, ...values] = defined(SAMPLES[n % SAMPLES.length], 'n is a natural number')
-    const turn = Math.floor(n / SAMPLES.length)
-    const round = Math.floor(turn / values.length)
-    const value = `${values[turn % values.length]}${round === 0 ? '' : round + 1}`
+    const { key, value } = readerPair(n)
     if (!used.has(value)) return { verb: 'put', key: wanted ?? key, value }
   }
 }

@@ -10,7 +10,6 @@ import {
 } from '../../model/frames/revisions.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { isWorkloadKey } from '../../sim/cluster/clients/workload.ts'
 import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import type { RunHistory } from './history.ts'
 import { findRevisionRequest, listWatches, type WithRange } from './revision-requests.ts'
@@ -42,8 +41,6 @@ const SCANNED_KEYS = 32
 const SCANNED_ROWS = 16
 /** The number of revisions, and of keys, that are searched for an application's foreground objects. */
 const SCANNED_OBJECT_ROWS = 1000
-/** The keys of the background traffic only fill up the lanes to this number. */
-const FILLED_LANES = 4
 
 /** Builds the window on a member's key history. Returns null if it is down and has no readable db. */
 export function buildRevisionsView(
@@ -72,7 +69,7 @@ export function buildRevisionsView(
   const columns = take(listColumns(kv, end), REVISION_LIMITS.columns).toReversed()
   const changes = columns.flatMap(({ rows }) => rows)
   const ranges = [request, ...watches.toReversed()].flatMap((one) => one?.range ?? [])
-  const keys = pickKeys(kv, changes, ranges, cursor.key, sim.config.workload > 0)
+  const keys = pickKeys(kv, changes, ranges, cursor.key)
   const first = columns[0]?.main ?? 0
   const listed = [
     ...listValuesAt(kv, keys, first - 1),
@@ -163,14 +160,13 @@ function take<T>(items: Iterable<T>, count: number): readonly T[] {
 
 /**
  * Ranks the keys for the lanes: the selected one, those being read or watched, the most recently written, and then the
- * rest in key order. Background traffic does not count as writing, or else every write would replace a lane.
+ * rest in key order.
  */
 function pickKeys(
   kv: KvStore,
   changes: readonly Change[],
   ranges: readonly KeyRange[],
   selected: MvccKeyString | undefined,
-  hasWorkload: boolean,
 ): readonly MvccKeyString[] {
   const listFrom = (start: MvccKeyString, count: number): readonly MvccKeyString[] =>
     take(kv.keyIndexes(start), count).map(([key]) => key)
@@ -178,9 +174,9 @@ function pickKeys(
   const ranked = new Set([
     ...listFrom(selected ?? '', 1).filter((key) => key === selected),
     ...ranges.flatMap((range) => listFrom(range.start, 1).filter((key) => isInRange(key, range))),
-    ...[...changes.map(keyOf).toReversed(), ...first].filter((key) => !hasWorkload || !isWorkloadKey(key)),
+    ...changes.map(keyOf).toReversed(),
+    ...first,
   ])
-  for (const key of first) if (ranked.size < FILLED_LANES) ranked.add(key)
   const keys: MvccKeyString[] = []
   for (const key of ranked) if (listFrom(key, 1)[0] === key && keys.push(key) === REVISION_LIMITS.lanes) break
   return keys

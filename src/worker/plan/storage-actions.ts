@@ -1,6 +1,7 @@
 import { err, ok } from '../../base/result.ts'
 import { gapAfter, BURST_MICROS } from '../../model/input/burst.ts'
-import { type ClientRequest, samplePair } from '../../model/input/client-request.ts'
+import type { ClientRequest } from '../../model/input/client-request.ts'
+import { samplePair } from '../../model/input/example-words.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StorageAction, PlanObstacle } from '../../model/steps/plan.ts'

@@ -48,7 +48,7 @@ export function labLineCompletions(line: string): StoryEditorCompletions | null 
     return completeFrom(line, prefix, listed.length === 0 ? ['all', ...unused] : unused)
   }
   if (verb === 'explain') return completeFrom(line, rest, ANNOTATED_PARTS)
-  if (verb === 'button') return completeFrom(line, rest, ['put color red', 'get color'])
+  if (verb === 'button') return completeFrom(line, rest, ['put city oslo', 'get city'])
   if (verb === 'free') return completeFrom(line, rest, CLUSTER_SETTING_KEYS)
   if (verb === 'set')
     return completeFrom(

@@ -26,7 +26,7 @@ async function grade(...argv: readonly string[]): Promise<{ readonly out: string
 }
 
 test('a solution passes on any seed, but a near miss or a changed setting does not', async () => {
-  const solution = 'crash n1\ncrash n2\netcdctl put color red'
+  const solution = 'crash n1\ncrash n2\netcdctl put city oslo'
   const nearMiss = `crash n4\n${solution}`
   const { out, exit } = await grade(
     `Ada ${submissionLink('fault-tolerance', solution, 7)}`,

@@ -184,7 +184,7 @@ test('every suggested condition parses', () => {
     const { from = 0, words = [] } = labLineCompletions(line) ?? {}
     return words.map((word) => (line.slice(0, from) + word).replace(/^(goal|check|wait until) /, ''))
   })
-  expect(suggested).toContain('3 have color=red on disk')
+  expect(suggested).toContain('3 have city=oslo on disk')
   for (const text of suggested) expect(parseStoryCondition(text).text).toBe(text)
 })
 

@@ -21,10 +21,10 @@ import type { Recording } from '../../../model/recording/recording.ts'
 
 const SAMPLE_SCRIPT = `set members=5
 wait until everybody is up
-etcdctl put color red
+etcdctl put city oslo
 crash leader
 wait until somebody leads
-etcdctl get color
+etcdctl get city
 `
 const MAX_SUGGESTIONS = 8
 const NONE: StoryEditorCompletions = { from: 0, words: [] }

@@ -52,19 +52,19 @@ test('a remote put plays in slow motion, the page catches up, and a reload loses
   serve,
 }) => {
   await openLive(page, serve)
-  await expect(page.getByText(`etcdctl --endpoints=${serve.endpoints.join(',')} put color red`)).toBeVisible()
+  await expect(page.getByText(`etcdctl --endpoints=${serve.endpoints.join(',')} put city oslo`)).toBeVisible()
   await expect(page.getByRole('button', { name: /^(Share|Undo|Reset|Heartbeats)$/ })).toHaveCount(0)
   expect(await axeViolations(page)).toEqual([])
-  const waitForCaption = await watchForText(page.locator('body'), 'put color red', '[data-narration]')
+  const waitForCaption = await watchForText(page.locator('body'), 'put city oslo', '[data-narration]')
   const waitForLag = await watchForText(header(page), /\d s behind/)
-  await serve.put('color', 'red')
+  await serve.put('city', 'oslo')
   await waitForCaption()
   await waitForLag()
   await expectLive(page)
 
   await page.reload()
   await expectLive(page)
-  await expect(requestRow(page, 'put color red')).toContainText(/@test.*ok.*\d+ ms/)
+  await expect(requestRow(page, 'put city oslo')).toContainText(/@test.*ok.*\d+ ms/)
   expect(page.url()).toBe(serve.url)
   await expect(
     page.evaluate(() => (window as unknown as { etcdscope: Etcdscope }).etcdscope.link()),
@@ -135,10 +135,10 @@ test('a picked request plays while clients carry on, and binary values are harml
   page,
   serve,
 }) => {
-  await Promise.all([serve.put('size', 'big'), serve.put('color', 'red')])
+  await Promise.all([serve.put('size', 'big'), serve.put('city', 'oslo')])
   await openLive(page, serve)
-  const waitForCaption = await watchForText(page.locator('body'), 'put color red', '[data-narration]')
-  await requestRow(page, 'put color red').getByRole('button').press('Enter')
+  const waitForCaption = await watchForText(page.locator('body'), 'put city oslo', '[data-narration]')
+  await requestRow(page, 'put city oslo').getByRole('button').press('Enter')
   await waitForCaption()
   await serve.put('bin\udcff', `\0\udc80${'v'.repeat(1_000_000)}`)
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
@@ -170,7 +170,7 @@ test('on a phone, the first client closes the help, and a hidden tab catches up'
   await waitForLeader(page)
   const [before] = await readLeaders(page)
   await setVisibility('hidden')
-  await serve.put('color', 'red')
+  await serve.put('city', 'oslo')
   await expect(header(page)).toContainText('behind')
   await expect(page.getByRole('tabpanel')).toHaveCount(0)
   expect(await axeViolations(page)).toEqual([])
@@ -201,13 +201,13 @@ test('after serve exits, the page says so and still plays the session’s reques
   serve,
 }) => {
   await openLive(page, serve)
-  await serve.put('color', 'red')
-  await expect(requestRow(page, 'put color')).toContainText('ok')
+  await serve.put('city', 'oslo')
+  await expect(requestRow(page, 'put city')).toContainText('ok')
   await serve.close()
   await expect(header(page)).toContainText('Session ended')
   expect(await axeViolations(page)).toEqual([])
-  const waitForCaption = await watchForText(page.locator('body'), 'put color', '[data-narration]')
-  await requestRow(page, 'put color red').click()
+  const waitForCaption = await watchForText(page.locator('body'), 'put city', '[data-narration]')
+  await requestRow(page, 'put city oslo').click()
   await waitForCaption()
   expect(page.url()).not.toContain('r=')
 })

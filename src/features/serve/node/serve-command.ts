@@ -98,7 +98,7 @@ function formatGreeting({ cluster, endpoints, url }: ServeSession): string {
 ${members.map(({ name }, i) => `  ${name}  ${endpoints[i]}`).join('\n')}
 
 Watch it:  ${url}
-Try:       etcdctl --endpoints=${endpoints.join(',')} put color red
+Try:       etcdctl --endpoints=${endpoints.join(',')} put city oslo
 
 To break it, click a member on the page, or type a lab-script line here, such as "crash leader".
 `

@@ -86,7 +86,7 @@ function ConnectHelp() {
   const t = useT('serve')
   const endpoints = useLiveStore((state) => state.endpoints)
   const [isCopied, setCopied] = useState(false)
-  const command = `etcdctl --endpoints=${endpoints} put color red`
+  const command = `etcdctl --endpoints=${endpoints} put city oslo`
   return (
     <div className={styles.help}>
       <h2>{t('connectTitle')}</h2>

@@ -1,13 +1,11 @@
-import { samplePair } from '../../../model/input/client-request.ts'
+import { samplePair } from '../../../model/input/example-words.ts'
 import { beginClientRequest } from './send-requests.ts'
 import type { SimClusterState } from '../cluster-state.ts'
 import { scheduleWorkload } from './workload-schedule.ts'
 
-const WORKLOAD_KEYS = 10
-
 /**
- * Sends one workload put, such as `put k3 13` or, after a `traffic` input, `put city oslo`. Stays with one member
- * until a request to it fails, then moves to the next running one.
+ * Sends one workload put, such as `put city oslo`. Stays with one member until a request to it fails, then moves to the
+ * next running one.
  */
 export function sendNextWorkloadPut(cluster: SimClusterState): void {
   const { members, workload } = cluster
@@ -21,10 +19,7 @@ export function sendNextWorkloadPut(cluster: SimClusterState): void {
   const name = members[to]?.name
   scheduleWorkload(cluster)
   if (name === undefined) return
-  const { key, value } =
-    workload.traffic === null
-      ? { key: `k${sent % WORKLOAD_KEYS}`, value: String(sent) }
-      : samplePair(sent - 1)
+  const { key, value } = samplePair(sent - 1)
   const what = { verb: 'put', key, value: value.padEnd(cluster.config.workloadBytes, '.') } as const
   beginClientRequest(cluster, cluster.config.workloadClient, what, [name], false)
 }
@@ -36,9 +31,4 @@ function pickTargetIndex(cluster: SimClusterState): number {
     if (members[index]?.status !== 'down') return index
   }
   return workload.to
-}
-
-/** Returns whether a key is named like those that the background traffic writes. */
-export function isWorkloadKey(key: string): boolean {
-  return /^k\d$/.test(key)
 }

@@ -103,7 +103,7 @@ test('a story from the script editor opens from its link, saves as Markdown and 
 
 test('the script editor completes words and marks the line with an error, and the console accepts set', async () => {
   const page = await openEditor()
-  expect(page.getByTestId('script-output')).toHaveTextContent('red')
+  expect(page.getByTestId('script-output')).toHaveTextContent('oslo')
   await writeScript(page, 'campaign n1\nwait until n1 le')
   expect(readTexts(page.document.querySelectorAll('li[data-fault]'))).toEqual(['2'])
   await page.user.keyboard('{Tab}')

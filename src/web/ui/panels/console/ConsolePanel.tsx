@@ -117,7 +117,7 @@ function ShowClearedButton({ n, show }: { readonly n: number; readonly show: () 
   )
 }
 
-const SUGGESTED_COMMANDS = ['endpoint status -w table', 'put color red', 'watch color &', 'get color -w json']
+const SUGGESTED_COMMANDS = ['endpoint status -w table', 'put tea hot', 'watch tea &', 'get tea -w json']
 
 function EmptyConsole({ type, locked }: { readonly type: (text: string) => void; readonly locked: boolean }) {
   const t = useT('consolePanel')

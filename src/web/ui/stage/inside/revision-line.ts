@@ -1,4 +1,4 @@
-import { samplePair } from '../../../../model/input/client-request.ts'
+import { samplePair } from '../../../../model/input/example-words.ts'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import type { RevisionsView } from '../../../../model/frames/revisions.ts'
 import { isKeyComplete } from '../../../../model/frames/storage.ts'
