@@ -241,7 +241,7 @@ test.each([
     ['db', 'Key index'],
   ],
   ['revisions n1 tea with db-rows', ['Key index', 'db', 'rev 2', 'rev 6'], ['version 1', 'v1', 'revision']],
-  ['wal n1 with open-segment', ['limit 1,200 B', 'closed'], ['snap/db']],
+  ['wal n1 with rotation', ['limit 1,200 B', 'closed'], ['snap/db']],
   ['inside n1 with storage', ['Raft log', 'Key index', 'Write-ahead log', 'db'], []],
 ])('`show %s` draws only what it names, on a desktop and on a phone', (view, wanted, unwanted) => {
   const commands = [

@@ -111,7 +111,7 @@ function drawBareStorage(show: string, width: number, segmentBytes: number) {
 test.each([688, 358])(
   'a bare WAL labels each write, and only counts etcd’s own segments at %i px',
   (width) => {
-    const { indexes, texts } = drawBareStorage('wal n1 with open-segment', width, 380)
+    const { indexes, texts } = drawBareStorage('wal n1 with rotation', width, 380)
     expect(indexes).toEqual([8, 9, 10, 11])
     expect(texts).toEqual(expect.arrayContaining(['cold', 'warm', 'hot', '2 older segments']))
   },

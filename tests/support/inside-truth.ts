@@ -58,7 +58,8 @@ function expectWalToMatch({ items, count }: Picture, { view }: StorageStep, memb
   const trays = items('wal-segment').toSorted((a, b) => a.box.y - b.box.y)
   expect(trays.map(({ text }) => text)).toEqual(lastOf(names, Math.max(1, trays.length)))
   expect(trays.length + (count('wal:older') ?? 0)).toBe(names.length)
-  for (const { name, records, olderRecords } of view.wal.segments) {
+  for (const { name, records } of view.wal.segments) {
+    const olderRecords = records.reduce((sum, { type, count }) => sum + (type === 'fold' ? count : 0), 0)
     const entries = readWalEntries(files.get(name)!)
     const surviving = readWalEntries(crashed.get(name) ?? new Uint8Array(0)).length
     expect(records.filter(({ type }) => type === 'entry')).toMatchObject(

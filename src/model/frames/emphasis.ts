@@ -78,12 +78,14 @@ export const SPOTLIGHT_PARTS = [
   'key',
   /** The db close-up gives its room to the file. */
   'db-file',
-  /** The WAL close-up shows only the open segment and its successor, with the bytes beyond the limit. */
-  'open-segment',
-  /** The WAL close-up shows the snapshot counter and the db, and the snapshot as a file or, in a spotlight, as a large flag. */
+  /** The WAL's open file has its gauge and size limit. */
+  'rotation',
+  /** The WAL has the count toward the next snapshot, and the db's marker. */
   'snapshot',
-  /** The WAL close-up shows the purge's timer and bracket. */
+  /** The WAL has the purge's timer and rule. */
   'purge',
+  /** The WAL has the Raft log in memory above it, and the db's marker. */
+  'replay',
 ] as const
 
 /** A part of the picture that can be featured. */

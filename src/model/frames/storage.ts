@@ -26,7 +26,7 @@ export interface OpenedMember {
 export const STORAGE_LIMITS = {
   entries: 12,
   segments: 6,
-  records: 56,
+  records: 24,
   rows: 16,
   text: 24,
   key: 256,
@@ -108,6 +108,8 @@ export interface WalView {
   readonly maxSegments: number
   /** The snapshot at which a restart would begin, with the name of its file. A file counts once the WAL has recorded it. */
   readonly snapshot: { readonly name: string; readonly index: number; readonly term: number } | null
+  /** The last index that a restart would read back after a crash now. Null if the WAL is corrupt. */
+  readonly replayEnd: number | null
 }
 
 export interface WalSegmentView {
@@ -121,31 +123,28 @@ export interface WalSegmentView {
   readonly bytes: number
   /** The bytes that would survive a crash now. 0 until the file's name is durable. */
   readonly syncedBytes: number
-  /** The last entry and snapshot records, in file order. The initial snapshot record at index 0 is left out. */
+  /** All of its entries in file order, of which the oldest may be folded, and any damage. */
   readonly records: readonly WalRecordView[]
-  /** The number of entry records before `records`. */
-  readonly olderRecords: number
-  /** The remaining records in file order, from the first of `records` on if there are older ones. */
-  readonly otherRecords: readonly WalOtherRecordView[]
-}
-
-/** A HardState record, or a record of a segment's header. */
-export interface WalOtherRecordView {
-  readonly type: 'state' | 'crc' | 'metadata' | 'snapshot'
-  /** Set for a HardState whose term or vote differs from the previous one's in its segment. */
-  readonly change?: { readonly term: number; readonly vote: Name | null }
-  readonly offset: number
-  readonly bytes: number
 }
 
 export interface WalRecordView {
-  /** `torn` and `corrupt` stand for unreadable bytes, with index and term 0. A restart repairs only a torn write. */
-  readonly type: 'entry' | 'snapshot' | 'torn' | 'corrupt'
-  readonly index: number
-  readonly term: number
-  /** The record's position and size in its file. */
+  /**
+   * - `fold`: several entries in a row.
+   * - `vote`: the HardState record that last changed the term or the vote, until the term has more than its first entry.
+   * - `torn` and `corrupt`: unreadable bytes. A restart repairs only a torn write.
+   */
+  readonly type: 'entry' | 'fold' | 'vote' | 'torn' | 'corrupt'
+  /** The position in its file, in bytes. */
   readonly offset: number
-  readonly bytes: number
+  /** The lowest and the last index of its entries, and their number. All are 0 if it has none. */
+  readonly firstIndex: number
+  readonly index: number
+  readonly count: number
+  readonly term: number
+  /** The contents of an `entry`, unless they cannot be decoded. */
+  readonly entry?: EntrySummary
+  /** The member that a `vote` is for, or null. */
+  readonly vote?: Name | null
   /** Whether the record would survive a crash now. */
   readonly isSynced: boolean
   /** Whether a later record has the same or a lower index, so that a replay discards this entry. */

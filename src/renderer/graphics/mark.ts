@@ -65,6 +65,9 @@ export type MarkRole =
   | 'rotation'
   | 'snapshot'
   | 'purge'
+  /** Above a WAL: the memory that a replay refills, and the marker of how far the db is. */
+  | 'replay'
+  | 'consistent-index'
   /** A label that explains or predicts, and so may give away the answer to a story's question. */
   | 'hint'
 

@@ -149,14 +149,14 @@ function recordPieces(
   room: number,
   minDigits: number,
 ): readonly Piece[] {
-  const cells = records.filter(({ type }) => type !== 'snapshot')
+  const cells = records.filter(({ type }) => type !== 'vote')
   const least = DIGIT_WIDTH * Math.max(minDigits, ...cells.map(({ index }) => String(index).length)) + 7
   const fits = olderRecords === 0 && (cells.length + Math.min(1, spare)) * least <= room
   const width = fits ? Math.max(least, room / Math.max(1, cells.length + spare)) : least + 10
   const hidden = fits ? 0 : Math.max(0, cells.length - Math.floor(room / width) + (spare > 0 ? 2 : 1))
   let seen = 0
   return records.map((record) => {
-    const isCell = record.type !== 'snapshot'
+    const isCell = record.type !== 'vote'
     const box = {
       x: 4 + (Math.max(0, seen - hidden) + Number(!fits)) * width,
       y: 0,

@@ -118,7 +118,7 @@ function stateText(state: WalSegmentView['state'], { context: { t } }: Interior)
 function recordsMarks(tray: LivePiece<'tray'>, box: Box, interior: Interior): readonly Mark[] {
   const records = interior.blend.all('record').filter((piece) => piece.tray === tray.id)
   const folded =
-    tray.segment.olderRecords +
+    tray.0 +
     records.filter(({ pose, record }) => pose.opacity < 0.5 && record.type === 'entry').length
   const start = Math.min(...records.map(({ pose }) => pose.x))
   return [
@@ -129,7 +129,7 @@ function recordsMarks(tray: LivePiece<'tray'>, box: Box, interior: Interior): re
     }),
     // Flags stand in front of the entries.
     ...records
-      .toSorted((a, b) => Number(a.record.type === 'snapshot') - Number(b.record.type === 'snapshot'))
+      .toSorted((a, b) => Number(a.record.type === 'vote') - Number(b.record.type === 'vote'))
       .flatMap((piece) => recordMarks(piece, tray, box, interior)),
   ]
 }
@@ -155,11 +155,11 @@ function recordMarks(
     height: trayBox.height - 8,
   }
   const center = boxCenter(box)
-  if (type === 'snapshot') return flagMarks(piece, tray, trayBox, interior)
+  if (type === 'vote') return flagMarks(piece, tray, trayBox, interior)
   const item = { kind: 'wal-record', member, text: String(index), entry: { index, term } } as const
   const cell =
     type !== 'entry'
-      ? damagedRecordMarks(id, box, type)
+      ? damagedRecordMarks(id, box, type === 'torn' ? 'torn' : 'corrupt')
       : entryRecordMarks(piece, box, tray.pose.fill, isListed ? item : null, interior)
   if (exit !== undefined) {
     const isLost = exit.phase !== 'settle'

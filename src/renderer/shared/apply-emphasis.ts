@@ -8,15 +8,23 @@ import { isFeatured, isOutlining, isSpotlight } from './emphasis.ts'
 type Visibility = (inputs: DrawInputs) => number
 
 /** A spotlight and a bare close-up have only those of the optional parts that they feature. */
-function optional(part: FeaturedPart): Visibility {
-  return (inputs) => Number(isFeatured(inputs, part) || !(isSpotlight(inputs) || inputs.emphasis.isBare))
+function optional(...parts: readonly FeaturedPart[]): Visibility {
+  return (inputs) =>
+    Number(parts.some((part) => isFeatured(inputs, part)) || !(isSpotlight(inputs) || inputs.emphasis.isBare))
 }
 
 const VISIBILITY: Partial<Record<MarkRole, Visibility>> = {
-  rotation: optional('open-segment'),
+  rotation: optional('rotation'),
   snapshot: optional('snapshot'),
   purge: optional('purge'),
+  replay: optional('replay'),
+  'consistent-index': optional('snapshot', 'replay'),
   hint: (inputs) => Number(!isOutlining(inputs) && inputs.hidesHints !== true),
+}
+
+/** Returns whether a role's marks will be seen. A drawing may give the room of a hidden part to the others. */
+export function isRoleShown(role: MarkRole, inputs: DrawInputs): boolean {
+  return (VISIBILITY[role]?.(inputs) ?? 1) > 0
 }
 
 /** Applies the emphasis to a picture. Marks that it leaves alone keep their identity. */

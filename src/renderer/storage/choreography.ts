@@ -38,6 +38,8 @@ export interface Choreography<Piece extends PieceBase, Phase extends string> {
   readonly listPhases: (change: StorageChange) => Readonly<Record<Phase, number | false>>
   /** Returns the phases in which a piece may enter, move or leave. The first that occurs counts. */
   readonly phasesOf: (piece: Piece, way: Way, transition: Transition<Phase>) => readonly Phase[]
+  /** Splits a transition at states in between, so that a piece can move more than once. */
+  readonly split?: (transition: Transition<Phase>) => readonly Transition<Phase>[]
   /** Returns how long a transition takes without a hold, and how long it waits first, in playback milliseconds. */
   readonly timeWithoutHold?: (phases: readonly (Phase | Settle)[]) => { ms: number; delayMs: number }
 }
@@ -118,7 +120,8 @@ export function blendStates<Piece extends PieceBase, Phase extends string>(
   if (view === undefined) return null
   const transitions = findTransitions(steps, choreography, context)
   const live = new Map<string, Live<Piece, Phase>>(layout(transitions[0]?.before ?? view))
-  for (const transition of transitions) applyTransition(live, transition, layout, choreography)
+  for (const transition of transitions.flatMap((one) => choreography.split?.(one) ?? one))
+    applyTransition(live, transition, layout, choreography)
   const byKind = group(live.values(), ({ kind }) => kind)
   return {
     view,

@@ -29,8 +29,8 @@ export function fittingLabel(
   room: number,
   style: Partial<Omit<TextMark, 'kind' | 'id' | 'text'>>,
 ): readonly Mark[] {
-  const { size = FONT_SIZE.note, weight = WEIGHT.regular, opacity = 1 } = style
-  const text = texts.find((one) => estimateTextWidth(one, size, weight) <= room)
+  const { size = FONT_SIZE.note, weight = WEIGHT.regular, opacity = 1, mono = false } = style
+  const text = texts.find((one) => estimateTextWidth(one, size, weight, mono) <= room)
   return text === undefined || opacity <= 0
     ? []
     : [textMark(id, text, { anchor: 'start', fill: 'i3', ...style, size, weight })]

@@ -35,7 +35,7 @@ const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
   log: RAFT_VARIABLES,
   terms: RAFT_VARIABLES,
   inside: ['storage'],
-  wal: ['open-segment', 'snapshot', 'purge'],
+  wal: ['rotation', 'snapshot', 'purge', 'replay'],
   revisions: ['current-revision', 'db-rows'],
 }
 

@@ -29,7 +29,7 @@ export function buildMemoryView(
   const entries: EntrySummary[] = []
   for (let i = Math.max(firstIndex, lastIndex - STORAGE_LIMITS.entries + 1); i <= lastIndex; i++) {
     const entry = node.entry(i)
-    if (entry !== undefined) entries.push(summarize(sim, entry))
+    if (entry !== undefined) entries.push(summarizeStoredEntry(sim, entry))
   }
   return {
     entries,
@@ -51,7 +51,8 @@ export function buildMemoryView(
 
 const SUMMARIES = new WeakMap<Entry, EntrySummary>()
 
-function summarize(sim: Simulation, entry: Entry): EntrySummary {
+/** Describes an entry, with its key and value shortened and masked as in every `StorageView`. */
+export function summarizeStoredEntry(sim: Simulation, entry: Entry): EntrySummary {
   const known = SUMMARIES.get(entry)
   if (known !== undefined) return known
   const full = maskObjectFields(summarizeEntryPayload(entry, (id) => sim.nameOf(id)))

@@ -1,3 +1,8 @@
+import { EMPTY_BYTES } from '../../base/bytes.ts'
+import type { Entry } from '../../etcd/pb/raftpb.ts'
+import { decodeEntry } from '../../etcd/pb/raftpb-codec.ts'
+import { scanWalSegment } from '../../etcd/wal/scan.ts'
+import { foldRecords } from '../../model/frames/fold-records.ts'
 import type { Disk } from '../../etcd/disk/disk.ts'
 import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
 import {
@@ -8,7 +13,6 @@ import {
 import { listWalSegments } from '../../etcd/wal/segments.ts'
 import {
   STORAGE_LIMITS,
-  type WalOtherRecordView,
   type WalRecordView,
   type WalSegmentView,
   type WalView,
@@ -17,6 +21,7 @@ import { resolveServerConfig } from '../../model/recording/server-settings.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
+import { summarizeStoredEntry } from './storage-memory.ts'
 import { nameOf } from './member.ts'
 
 /** Builds successive views of one member's WAL. Reads only the listed segments, and of those only what was appended. */
@@ -26,106 +31,133 @@ export class WalViewBuilder {
 
   build(sim: Simulation, { disk, server, diskState, flags }: SimMember): WalView {
     const all = listWalSegments(disk)
-    const listed = all.slice(-STORAGE_LIMITS.segments)
-    const firstNeeded = all.findLast(({ index }) => index <= (diskState?.snapshot.index ?? 0))?.seq ?? 0
-    const scans = new Map<string, WalSegmentRecordIndex>()
-    const segments: WalSegmentView[] = []
-    let overwrittenFrom = Infinity
-    for (const { path, name, seq, index } of listed.toReversed()) {
+    const listed = all.slice(-STORAGE_LIMITS.segments).flatMap((segment) => {
+      const { path } = segment
       const [file, [info]] = [disk.plainFile(path), disk.list((one) => one === path)]
-      if (file === null || info === undefined) continue
-      const isLast = path === all.at(-1)?.path
-      const known = this.scans.get(path) ?? null
+      if (file === null || info === undefined) return []
+      const [isLast, known] = [segment === all.at(-1), this.scans.get(path) ?? null]
       // A CRC of 0 makes the scan start from the segment's own CRC record.
       const scan = known?.file === file ? known : indexWalSegment(file, 0, isLast, known)
-      scans.set(path, scan)
-      const { lowestIndex, ...listing } = listRecords(sim, scan, info.durableBytes, overwrittenFrom)
+      return { ...segment, isLast, scan, syncedBytes: info.durableBytes }
+    })
+    this.scans = new Map(listed.map(({ path, scan }) => [path, scan]))
+    const snapshot =
+      diskState === null
+        ? findRecordedSnapshot(disk, [...this.scans.values()], listed[0]?.index ?? 0)
+        : (listSnapFiles(disk).findLast(({ index }) => index === diskState.snapshot.index) ?? null)
+    const start = snapshot?.index ?? 0
+    const firstNeeded = all.findLast(({ index }) => index <= start)?.seq ?? 0
+    const segments: WalSegmentView[] = []
+    let overwrittenFrom = Infinity
+    let lastSynced: number | undefined
+    for (const { path, name, seq, index, isLast, scan, syncedBytes } of listed.toReversed()) {
+      const { entries, lowestIndex } = listEntries(scan, syncedBytes, overwrittenFrom)
       overwrittenFrom = lowestIndex
+      lastSynced ??= entries.findLast(({ isSynced }) => isSynced)?.index
+      const other = findDamage(scan) ?? (isLast ? findRecentVote(sim, scan, syncedBytes) : undefined)
+      const records = addContents(sim, scan, foldRecords(entries, STORAGE_LIMITS.records, start))
       const isNeeded = server === null ? seq >= firstNeeded : server.wal.isLocked(path)
       const segment: WalSegmentView = {
         name,
         seq,
         index,
         state: isLast ? 'open' : isNeeded ? 'closed' : 'released',
-        bytes: scan.end.kind === 'clean' ? scan.validBytes : file.length,
-        syncedBytes: info.durableBytes,
-        ...listing,
+        bytes: scan.end.kind === 'clean' ? scan.validBytes : scan.file.length,
+        syncedBytes,
+        records: other === undefined ? records : [...records, other].sort((a, b) => a.offset - b.offset),
       }
       // A segment that keeps its identity is sent to the page only once per batch.
-      segments.unshift(
-        reuseIfEqual(
-          this.segments.find((one) => one.name === name),
-          segment,
-        ),
-      )
+      const before = this.segments.find((one) => one.name === name)
+      segments.unshift(reuseIfEqual(before, segment))
     }
-    this.scans = scans
     this.segments = segments
     const { walSegmentBytes, maxWals } = server?.options.config ?? resolveServerConfig(sim.config, flags)
+    const isCorrupt = listed.some(({ scan }) => scan.end.kind === 'corrupt')
+    const last = diskState === null ? lastSynced : diskState.entries.at(-1)?.index
     return {
       segments,
       olderSegments: all.length - segments.length,
       segmentBytes: walSegmentBytes,
       maxSegments: maxWals,
-      snapshot: findRecordedSnapshot(disk, [...scans.values()], listed[0]?.index ?? 0),
+      snapshot,
+      replayEnd: isCorrupt ? null : Math.max(start, last ?? 0),
     }
   }
 }
 
-/** Lists a segment's last records. `laterIndex` is the lowest entry index in later segments; `lowestIndex` includes this one. */
-function listRecords(
-  sim: Simulation,
-  { file, records: all, end, validBytes }: WalSegmentRecordIndex,
-  durableBytes: number,
-  laterIndex: number,
-): Pick<WalSegmentView, 'records' | 'olderRecords' | 'otherRecords'> & { readonly lowestIndex: number } {
-  const records: WalRecordView[] = []
-  const add = (record: Omit<WalRecordView, 'isSynced'>): number =>
-    records.unshift({ ...record, isSynced: record.offset + record.bytes <= durableBytes })
-  if (end.kind !== 'clean')
-    add({
-      type: end.kind,
-      index: 0,
-      term: 0,
-      offset: validBytes,
-      bytes: file.length - validBytes,
-      isOverwritten: false,
-    })
-  const otherRecords: WalOtherRecordView[] = []
-  const changes = findStateChanges(sim, all)
-  let overwrittenFrom = laterIndex
-  let olderRecords = 0
-  for (const { type, index, term, offset, bytes } of all.toReversed()) {
-    const hasRoom = records.length < STORAGE_LIMITS.records
-    if (typeof type === 'number') continue
-    if (type !== 'entry' && (type !== 'snapshot' || index === 0)) {
-      const change = changes.get(offset)
-      if (hasRoom) otherRecords.unshift({ type, offset, bytes, ...(change && { change }) })
-      continue
-    }
-    const isEntry = type === 'entry'
-    if (hasRoom) add({ type, index, term, offset, bytes, isOverwritten: isEntry && index >= overwrittenFrom })
-    else if (isEntry) olderRecords++
-    if (isEntry) overwrittenFrom = Math.min(overwrittenFrom, index)
+/** Lists a segment's entries. `laterIndex` is the lowest entry index in later segments; `lowestIndex` includes this one. */
+function listEntries({ records }: WalSegmentRecordIndex, syncedBytes: number, laterIndex: number) {
+  const entries: WalRecordView[] = []
+  let lowestIndex = laterIndex
+  for (const { type, index, term, offset, bytes } of records.toReversed()) {
+    if (type !== 'entry') continue
+    const [isSynced, isOverwritten] = [offset + bytes <= syncedBytes, index >= lowestIndex]
+    entries.push({ type, offset, firstIndex: index, index, count: 1, term, isSynced, isOverwritten })
+    lowestIndex = Math.min(lowestIndex, index)
   }
-  return { records, olderRecords, otherRecords, lowestIndex: overwrittenFrom }
+  return { entries: entries.reverse(), lowestIndex }
 }
 
-/** Returns the new term and vote of each HardState record that changes them, by its offset. */
-function findStateChanges(
+const DECODED = new WeakMap<IndexedWalRecord, Entry | null>()
+
+/** Reads what each entry holds from the file, since a member that is down has it nowhere else. */
+function addContents(
   sim: Simulation,
-  records: readonly IndexedWalRecord[],
-): ReadonlyMap<number, WalOtherRecordView['change']> {
-  const changes = new Map<number, WalOtherRecordView['change']>()
-  let previous: IndexedWalRecord['state']
-  for (const { state, offset } of records) {
-    if (state === undefined) continue
-    const { term, vote } = state
-    if (previous !== undefined && (previous.term !== term || previous.vote !== vote))
-      changes.set(offset, { term, vote: nameOf(sim, vote) })
-    previous = state
+  { file, records }: WalSegmentRecordIndex,
+  views: readonly WalRecordView[],
+): readonly WalRecordView[] {
+  let bytes: Uint8Array | undefined
+  return views.map((view) => {
+    const i = view.type === 'entry' ? records.findLastIndex(({ offset }) => offset === view.offset) : -1
+    const record = records[i]
+    if (record === undefined) return view
+    if (!DECODED.has(record)) {
+      bytes ??= file.read()
+      const scan = scanWalSegment(
+        bytes.subarray(0, record.offset + record.bytes),
+        records[i - 1]?.crc ?? 0,
+        false,
+        record.offset,
+      )
+      // A copy, so that the entry does not keep the whole file in memory.
+      const decoded = decodeEntry(scan.records[0]?.record.data?.slice() ?? EMPTY_BYTES)
+      DECODED.set(record, decoded.ok ? decoded.value : null)
+    }
+    const entry = DECODED.get(record)
+    return entry == null ? view : { ...view, entry: summarizeStoredEntry(sim, entry) }
+  })
+}
+
+const NO_ENTRIES = { firstIndex: 0, index: 0, count: 0, isOverwritten: false } as const
+
+function findDamage({ end, validBytes: offset }: WalSegmentRecordIndex): WalRecordView | undefined {
+  return end.kind === 'clean' ? undefined : { ...NO_ENTRIES, type: end.kind, offset, term: 0, isSynced: true }
+}
+
+/** Returns the last change of term or vote, if at most one entry has followed it. */
+function findRecentVote(
+  sim: Simulation,
+  { records }: WalSegmentRecordIndex,
+  syncedBytes: number,
+): WalRecordView | undefined {
+  const state = records.findLast((record) => record.state !== undefined)?.state
+  if (state === undefined) return undefined
+  const { term, vote } = state
+  const previous = records.findLastIndex(
+    ({ state: one }) => one !== undefined && (one.term !== term || one.vote !== vote),
+  )
+  const [change, ...later] =
+    previous < 0 ? [] : records.slice(records.findIndex((one, i) => i > previous && one.state !== undefined))
+  if (change === undefined || later.filter(({ type }) => type === 'entry').length > 1) return undefined
+  const { offset, bytes } = change
+  return {
+    ...NO_ENTRIES,
+    type: 'vote',
+    offset,
+    term,
+    vote: nameOf(sim, vote),
+    isSynced: offset + bytes <= syncedBytes,
   }
-  return changes
 }
 
 /** Returns the newest snapshot file that the scanned segments have recorded, or that is older than their `firstIndex`. */

@@ -1,118 +1,109 @@
-import { group } from 'd3'
-
+/** Orders the WAL's motions, and places its pieces at the playhead. */
 import { defined } from '../../../base/assert.ts'
-import type { WalRecordView } from '../../../model/frames/storage.ts'
+import { holdsEntries } from '../../../model/frames/fold-records.ts'
+import { PHASE_MS } from '../../../playback/motions.ts'
+import { clamp, type Box } from '../../graphics/geometry.ts'
 import type { DrawContext } from '../../shared/draw-context.ts'
-import { clamp, lerp, type Box } from '../../graphics/geometry.ts'
+import { MAX_EFFECT_MS } from '../../shared/effects.ts'
 import {
   blendStates,
-  findPhase,
   type Blend,
-  type Live,
   type Choreography,
+  type Live,
+  type Transition,
   type Way,
 } from '../../storage/choreography.ts'
-import type { CloseUpInput } from '../input.ts'
-import { measureWal, type WalGeometry } from './geometry.ts'
-import { layoutWal, type WalPiece } from './pieces.ts'
-import { MAX_EFFECT_MS } from '../../shared/effects.ts'
 import type { StorageChange } from '../../storage/storage-change.ts'
-import { findFirstShownIndex } from '../../storage/first-shown-index.ts'
-import { PHASE_MS } from '../../../playback/motions.ts'
+import type { CloseUpInput } from '../input.ts'
+import { findSetupEnd } from './flow.ts'
+import { CELL_GAP, layoutWal, measureWal, type Marker, type WalGeometry, type WalPiece } from './pieces.ts'
 
-const DIMMED_OPACITY = 0.4
+export type LivePiece<K extends WalPiece['kind'] = WalPiece['kind']> = Live<
+  Extract<WalPiece, { kind: K }>,
+  WalPhase
+>
 
-type LiveWalPiece<K extends WalPiece['kind']> = Live<Extract<WalPiece, { kind: K }>, WalPhase>
+/** Cells at the playhead, with their boxes in stage pixels. */
+export type Cell = LivePiece<'cell'> & { readonly box: Box; readonly file: LivePiece<'file'> }
+export type LogCell = LivePiece<'logCell'> & { readonly box: Box }
 
-/** A record at the playhead. `box` is its slot in the tray, in stage pixels. */
-export type PlacedRecord = LiveWalPiece<'record'> & { readonly box: Box }
-export type PlacedEntry = PlacedRecord & { readonly record: WalRecordView }
-
-/** A segment at the playhead. `box` is its tray and `headX` its write head, in stage pixels. */
-export type Tray = LiveWalPiece<'segment'> & {
-  readonly box: Box
-  readonly headX: number
-  /** How far it looks provisional, because a crash would take the file away, from 0 to 1. */
-  readonly provisional: number
-  /** The opacity with which it recedes while the picture is about other segments, or else 1. */
-  readonly presence: number
-  /** Its records in file order. */
-  readonly records: readonly PlacedRecord[]
+/** The boxes of the Raft log's row, which may be left out, and of the files. Both have the same width. */
+export interface WalBoxes {
+  readonly log: Box | null
+  readonly files: Box
 }
 
-/** Everything that the parts of the WAL close-up are drawn from. */
-export interface WalPicture {
+/** Everything that the WAL is drawn from. */
+export interface WalPicture extends Blend<WalPiece, WalPhase> {
   readonly context: DrawContext
   readonly geometry: WalGeometry
-  readonly blend: Blend<WalPiece, WalPhase>
-  /** The visible segments, oldest first. */
-  readonly trays: readonly Tray[]
-  /** The position of the limit line in stage pixels, and how far the rows are only windows on their segments, from 0 to 1. */
-  readonly limitX: number
-  readonly windowed: number
+  readonly minFontSize: number
+  /** The visible cells, in the order of the WAL. */
+  readonly cells: readonly Cell[]
+  /** Those of them that the markers can point at. */
+  readonly entries: readonly Cell[]
+  readonly logCells: readonly LogCell[]
+  /** See `findSetupEnd`. */
+  readonly setupEnd: number
+  /** Returns a marker's index, which has a fraction while it moves. */
+  readonly indexOf: (marker: Marker) => number
 }
 
-/** Blends the member's recent states, and converts bytes to pixels. */
-export function composeWalPicture({ context, space, steps }: CloseUpInput): WalPicture {
-  const geometry = measureWal(space, context.emphasis, findFirstShownIndex(context))
-  const { rows } = geometry
+export function composeWalPicture(
+  { context, space, steps }: CloseUpInput,
+  { log, files }: WalBoxes,
+): WalPicture {
+  const geometry = measureWal(files, space.minFontSize, context.inside?.entry ?? null)
+  const { pitch, bandHeight } = geometry
   const blend = defined(
     blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, context),
     'a close-up has steps',
   )
-  const { pixelsPerByte, limit, windowed } = defined(blend.all('scale')[0], 'every state has a scale').pose
-  const recordsByName = group(blend.all('record'), ({ name }) => name)
-  const trays = blend.all('segment').flatMap((piece): Tray[] => {
-    const { segment, pose } = piece
-    const extent = blend.all('extent').find(({ name }) => name === segment.name)?.pose
-    if (extent === undefined || pose.opacity <= 0) return []
-    const toX = (offset: number): number =>
-      rows.x + Math.min(rows.width, (offset - extent.origin) * pixelsPerByte)
-    const slot = (from: number, to: number): Box => ({
-      x: from,
-      y: pose.y,
-      width: to - from,
-      height: pose.height,
-    })
-    const records = (recordsByName.get(segment.name) ?? [])
-      .map((one) => ({
-        ...one,
-        box: slot(toX(one.record.offset), toX(one.record.offset + one.record.bytes)),
-      }))
-      .filter(({ box }) => box.x >= rows.x)
-      .sort((a, b) => a.record.offset - b.record.offset)
-    const { provisional } = extent
-    return [
-      {
-        ...piece,
-        box: slot(rows.x, toX(extent.end)),
-        headX: toX(extent.head),
-        provisional,
-        presence: geometry.isTerse ? 1 : presenceOf(segment.seq, blend),
-        records,
-      },
-    ]
+  const slotIn = (row: Box, slot: number, span = 1): Box => ({
+    x: row.x + CELL_GAP + slot * pitch,
+    y: row.y,
+    width: span * pitch - CELL_GAP,
+    height: row.height,
   })
-  trays.sort((a, b) => a.segment.seq - b.segment.seq)
-  return { context, geometry, blend, trays, limitX: rows.x + limit, windowed }
+  const cells = blend
+    .all('file')
+    .toSorted((a, b) => a.segment.seq - b.segment.seq)
+    .flatMap((file) => {
+      const row = {
+        ...file.pose,
+        y: file.pose.y + CELL_GAP,
+        height: file.pose.height - 2 * CELL_GAP - bandHeight,
+      }
+      return blend
+        .all('cell')
+        .filter(({ name, pose }) => name === file.segment.name && pose.opacity > 0)
+        .sort((a, b) => a.record.offset - b.record.offset)
+        .map((cell) => ({ ...cell, file, box: slotIn(row, cell.pose.slot, cell.pose.span) }))
+    })
+  return {
+    ...blend,
+    context,
+    geometry,
+    minFontSize: space.minFontSize,
+    cells,
+    entries: cells.filter(
+      (cell) => holdsEntries(cell.record) && !cell.record.isOverwritten && presenceOf(cell) > 0,
+    ),
+    logCells:
+      log === null ? [] : blend.all('logCell').map((cell) => ({ ...cell, box: slotIn(log, cell.pose.slot) })),
+    setupEnd: findSetupEnd((blend.transitions[0]?.before ?? blend.view).wal),
+    indexOf: (marker) => blend.all(marker)[0]?.pose.index ?? 0,
+  }
 }
 
-/** Returns a segment's opacity: during a rotation, all but the last two recede. */
-function presenceOf(seq: number, blend: WalPicture['blend']): number {
-  const { phases, after } = findPhase(blend, 'rotate')?.transition ?? {}
-  if (phases === undefined || seq >= (after?.wal.segments.at(-2)?.seq ?? 0)) return 1
-  return lerp(
-    1,
-    DIMMED_OPACITY,
-    Math.min(clamp(2 * (phases.get('full') ?? 0)), 1 - (phases.get('settle') ?? 1)),
-  )
+/** Returns how far a piece is there, from 0 to 1. */
+export function presenceOf({ pose, enter, exit }: LivePiece): number {
+  return clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
 }
 
-/** Returns the visible entry records of some trays, in file order. */
-export function listEntries(trays: readonly Tray[]): readonly PlacedEntry[] {
-  return trays.flatMap(({ records }) =>
-    records.filter((one): one is PlacedEntry => one.record.type === 'entry' && one.pose.opacity > 0.5),
-  )
+/** Returns the share of a cell's entries that lie at or before `index`. */
+export function shareUpTo({ record }: Cell, index: number): number {
+  return clamp((index - record.firstIndex + 1) / (record.index - record.firstIndex + 1))
 }
 
 type WalPhase = keyof ReturnType<typeof listPhases>
@@ -133,41 +124,63 @@ function listPhases({ before, after, causes, crashes, repairs, starts, writes, r
     replay: starts && ms.replay,
     // A HardState record alone can cause the cut.
     write: !starts && (writes ? ms.write : rotates && ms.writeHardState),
-    // Rotation: the overshoot is pointed out, the next file slides in, and it gets its name.
+    // Rotation: the gauge is full, the file is locked, and the next one slides in.
     full: rotates && ms.full,
+    close: rotates && ms.close,
     rotate: rotates && ms.rotate,
-    name: rotates && ms.name,
-    // Snapshot: the db appears and sweeps over its entries, the flag is planted, and the .snap file appears.
+    // Snapshot: the db is flushed, the start of the replay moves up to it, and the files before it are released.
     db: snapshots && ms.db,
     sweep: snapshots && ms.sweep,
     flag: snapshots && ms.flag,
-    file: snapshots && ms.file,
     release: snapshots && ms.release,
-    // Purge: the timer fires, the segments fall, and the rest close up.
+    // Purge: the timer fires, the files drop into the bin, and the rest close up.
     timer: purges && ms.timer,
     purge: purges && ms.purge,
     closeUp: purges && ms.closeUp,
   }
 }
 
+/** The phases in which the files and their cells may flow to new places. */
+const REFLOW = ['rotate', 'write', 'release', 'closeUp'] as const
+
 const TIMING: Readonly<Record<WalPiece['kind'], Partial<Record<Way, readonly WalPhase[]>>>> = {
-  scale: { move: ['write', 'closeUp'] },
-  segment: { enter: ['rotate'], move: ['rotate', 'flag', 'closeUp'], exit: ['purge', 'crash', 'rotate'] },
-  extent: { move: ['write', 'crash', 'repair', 'file'] },
-  record: { enter: ['crash', 'write', 'name', 'file'], move: ['write'], exit: ['crash', 'repair'] },
-  older: { enter: ['rotate', 'closeUp'], exit: ['rotate', 'purge'] },
-  bracket: { move: ['rotate', 'flag', 'closeUp'] },
-  counter: { move: ['flag', 'write'] },
-  snapshot: { enter: ['file'], exit: ['file'] },
-  value: { enter: ['db'], move: ['db'], exit: ['db'] },
+  file: { enter: REFLOW, move: REFLOW, exit: ['purge', 'crash', ...REFLOW] },
+  earlier: { enter: REFLOW, move: REFLOW, exit: REFLOW },
+  cell: { enter: ['crash', ...REFLOW], move: REFLOW, exit: ['crash', 'repair', ...REFLOW] },
+  logCell: {
+    enter: ['replay', 'write', 'release'],
+    move: ['write', 'release'],
+    exit: ['crash', 'write', 'release'],
+  },
+  snapshot: { move: ['sweep'] },
+  durable: { move: ['write', 'sweep'] },
+  db: { move: ['db'] },
+  applied: { move: ['db'] },
 }
 
 export const WAL_CHOREOGRAPHY: Choreography<WalPiece, WalPhase> = {
   listPhases,
-  phasesOf: (piece, way, { before }) => {
-    // A new segment's header is written when the file gets its name.
-    const isHeader = piece.kind === 'record' && !before.wal.segments.some(({ name }) => name === piece.name)
-    return isHeader && way === 'enter' ? ['name'] : (TIMING[piece.kind][way] ?? [])
-  },
+  phasesOf: (piece, way) => TIMING[piece.kind][way] ?? [],
+  split: splitRotation,
   timeWithoutHold: (phases) => ({ ms: phases.length <= 2 ? WRITE_MS : MAX_EFFECT_MS - 50, delayMs: 0 }),
+}
+
+/** The write that causes a rotation lands in the full file first, and only then do the files make room for the next. */
+function splitRotation(transition: Transition<WalPhase>): readonly Transition<WalPhase>[] {
+  const { after, phases } = transition
+  const [written, closed] = [phases.get('write'), after.wal.segments.at(-2)]
+  if (!phases.has('rotate') || written === undefined || closed === undefined) return [transition]
+  const segments = [...after.wal.segments.slice(0, -2), { ...closed, state: 'open' as const }]
+  const full = { ...after, wal: { ...after.wal, segments, snapshot: transition.before.wal.snapshot } }
+  return [
+    {
+      ...transition,
+      after: full,
+      phases: new Map([
+        ['write', written],
+        ['settle', written],
+      ]),
+    },
+    { ...transition, before: full },
+  ]
 }

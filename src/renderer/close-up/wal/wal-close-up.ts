@@ -1,124 +1,107 @@
-import { range } from 'd3'
+import { scaleBand } from 'd3'
 
-import { ORIGIN, boxPath, clamp, overlaps } from '../../graphics/geometry.ts'
-import { fittingLabel, factLabel } from '../../storage/piece-marks.ts'
-import { listDrawnItems, textBox, transformMarks, type Mark, shapeMark } from '../../graphics/mark.ts'
+import { boxCenter, boxPath, clamp, type Box, type Point } from '../../graphics/geometry.ts'
+import { shapeMark, withRole, type Mark } from '../../graphics/mark.ts'
+import { RADIUS, WEIGHT } from '../../graphics/measures.ts'
+import { isRoleShown } from '../../shared/apply-emphasis.ts'
+import { findPhase } from '../../storage/choreography.ts'
+import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
 import type { CloseUpInput } from '../input.ts'
-import { limitLabelMarks, limitLineMarks, scaleNoteMarks } from './limit.ts'
-import { composeWalPicture, type Tray, type WalPicture } from './picture.ts'
-import { bracketMarks, olderSegmentsMarks, purgeTimerMarks } from './purge.ts'
-import { tokenFlightMarks } from './records.ts'
-import { raftLogMarks, raftLogPresence } from './replay.ts'
-import { nameFlightMarks, preallocatedFileMarks } from './rotation.ts'
-import { segmentMarks } from './segment.ts'
-import { flagMarks, snapshotFilesMarks } from './snapshot.ts'
-import { BASELINE_EMS } from '../../graphics/text-width.ts'
-import { STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { memoryCellMarks } from './cells.ts'
+import { earlierFilesMarks, fade, fileMarks } from './files.ts'
+import { dbMarkerMarks, replayMarks } from './markers.ts'
+import { composeWalPicture, type WalBoxes, type WalPicture } from './picture.ts'
+import { locateRing, purgeTriggerMarks, snapshotTriggerMarks } from './triggers.ts'
 
-/** Draws the WAL close-up: the segments on one byte scale, with a line at the size limit (docs/decisions/renderer.md). */
+/** The least heights in pixels of an area with room for the triggers, for the Raft log, and for both. */
+const MIN_HEIGHT = { triggers: 140, log: 200, both: 350 }
+const TITLE_HEIGHT = 22
+const TRIGGERS = { snapshot: snapshotTriggerMarks, purge: purgeTriggerMarks }
+
+/** Draws the WAL's files, with the Raft log above and the triggers below if they are wanted and fit (README.md). */
 export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
-  const picture = composeWalPicture(input)
-  const { context, geometry, trays } = picture
-  const { rows, font } = geometry
-  if (trays.length === 0) {
-    const center = { x: rows.x + rows.width / 2, y: rows.y + rows.height / 2 }
-    return fittingLabel('wal:none', [context.t('noWal')], rows.width, {
-      ...center,
-      anchor: 'middle',
-      size: font.title,
-    })
-  }
-  // The Raft log takes the heading's place. One fades out before the other fades in.
-  const headingOpacity = 1 - Math.min(1, 2 * raftLogPresence(picture))
-  const heading = [
-    ...(geometry.hasCounter
-      ? counterMarks(picture)
-      : geometry.hasLimit
-        ? [...scaleNoteMarks(picture), ...limitLabelMarks(picture)]
-        : []),
-    ...(geometry.hasTimerInHeading ? purgeTimerMarks(picture) : []),
-  ]
-  // A purged segment passes in front of the others.
-  const isPurged = ({ exit }: Tray): number => Number(exit?.phase === 'purge')
-  const segments = trays
-    .toSorted((a, b) => isPurged(a) - isPurged(b))
-    .flatMap((tray) => segmentMarks(tray, picture))
-  const flags = flagMarks(picture)
-  // A text that the snapshot's banner would cut in half is left out.
-  const banner = listDrawnItems(flags).find(({ id }) => id.startsWith('wal:banner'))?.box
+  const { context, space } = input
+  const { area } = space
+  const triggers = (['snapshot', 'purge'] as const).filter(
+    (role) => isRoleShown(role, context) && area.height >= MIN_HEIGHT.triggers,
+  )
+  const footerHeight = triggers.length === 0 ? 0 : clamp((0.17 * area.height) / triggers.length, 30, 72)
+  const height = area.height - footerHeight
+  const hasLog =
+    isRoleShown('replay', context) && area.height >= MIN_HEIGHT[triggers.length > 0 ? 'both' : 'log']
+  const log = { ...area, y: area.y + TITLE_HEIGHT, height: clamp(0.2 * (height - 3 * footerHeight), 44, 84) }
+  const top = hasLog ? log.y + log.height + 6 + TITLE_HEIGHT : area.y
+  const files = { ...area, y: top, height: area.y + height - top - footerHeight / 8 }
+  const picture = composeWalPicture(input, { log: hasLog ? log : null, files })
+  const toX = scaleBand(triggers, [area.x, area.x + area.width])
+  const boxOf = (role: keyof typeof TRIGGERS): Box => ({
+    x: toX(role) ?? 0,
+    y: area.y + height,
+    width: toX.bandwidth(),
+    height: footerHeight,
+  })
   return [
-    ...transformMarks(heading, { ...ORIGIN, opacity: headingOpacity }),
-    ...olderSegmentsMarks(picture),
-    ...(geometry.isBare ? [] : [...preallocatedFileMarks(picture), ...bracketMarks(picture)]),
-    ...segments.filter(
-      (mark) => mark.kind !== 'text' || banner === undefined || !overlaps(textBox(mark), banner),
-    ),
-    ...(geometry.hasLimit ? limitLineMarks(picture) : []),
-    ...(geometry.hasTimerInHeading ? [] : purgeTimerMarks(picture)),
-    ...flags,
-    ...snapshotFilesMarks(picture),
-    ...raftLogMarks(picture),
-    ...tokenFlightMarks(picture),
-    ...nameFlightMarks(picture),
+    ...(hasLog ? memoryMarks(log, picture) : []),
+    ...pictureMarks(picture, triggers.includes('purge') ? locateRing(boxOf('purge')) : null),
+    ...triggers.flatMap((role) => withRole(role, TRIGGERS[role](boxOf(role), picture))),
   ]
 }
 
-/** The shares of the heading's width at which the meter begins and ends. */
-const METER = { wide: [0.3, 0.74], narrow: [0.32, 0.66] } as const
-/** The least width in pixels of one entry's cell. A meter with narrower cells is not divided. */
-const MIN_CELL_WIDTH = 6
-/** The pixels between the meter and its labels. */
-const GAP = 10
+/** Draws only the Raft log's cells and the WAL's files, for a picture that has its own headings. */
+export function logAndWalMarks(input: CloseUpInput, boxes: WalBoxes): readonly Mark[] {
+  return pictureMarks(composeWalPicture(input, boxes), null)
+}
 
-/** Draws the entries since the last snapshot as a meter. The entry that passes `--snapshot-count` fills it, and triggers the next. */
-function counterMarks({ context, geometry, blend }: WalPicture): readonly Mark[] {
-  const { heading, font, isNarrow } = geometry
-  const limit = blend.view.memory?.snapshotCount
-  const entries = blend.all('counter')[0]?.pose.entries
-  if (limit === undefined || entries === undefined) return []
-  const [from, to] = isNarrow ? METER.narrow : METER.wide
-  const box = {
-    x: heading.x + from * heading.width,
-    y: heading.y + 3,
-    width: (to - from) * heading.width,
-    height: heading.height - 16,
-  }
-  const [n, cell, end] = [Math.round(entries), box.width / (limit + 1), box.x + box.width]
-  const isDue = n > limit
-  const dividers = range(1, cell < MIN_CELL_WIDTH ? 0 : limit + 1).map(
-    (i) => `M${box.x + i * cell} ${box.y}v${box.height}`,
-  )
-  const style = { y: box.y + box.height / 2 + BASELINE_EMS * font.label, size: font.label }
-  const counts = [
-    context.t(geometry.isTerse ? 'toReplay' : 'sinceSnapshot', { n }),
-    context.t(geometry.isTerse ? 'toReplayBrief' : 'sinceSnapshotBrief', { n }),
-  ]
-  const limits = isDue
-    ? [context.t('snapshotDue', { limit }), context.t('snapshotDueBrief')]
-    : [context.t('snapshotLimit', { limit }), context.t('snapshotLimitBrief', { limit })].slice(
-        Number(geometry.isTerse),
-      )
+function pictureMarks(picture: WalPicture, bin: Point | null): readonly Mark[] {
+  const { context, geometry, all } = picture
+  const { box, fontSize: size } = geometry
+  if (all('file').length === 0)
+    return fittingLabel('wal:none', [context.t('noWal')], box.width, {
+      ...boxCenter(box),
+      anchor: 'middle',
+      size,
+    })
+  // A file that leaves passes in front of the others.
+  const files = all('file').toSorted((a, b) => Number(a.exit !== undefined) - Number(b.exit !== undefined))
   return [
-    shapeMark('wal:counter', boxPath(box), { fill: 'l1' }),
-    shapeMark('wal:counter:fill', boxPath({ ...box, width: clamp(entries * cell, 0, box.width) }), {
-      fill: isDue ? 'i1' : 'i3',
-    }),
-    shapeMark('wal:counter:cells', dividers.join(''), { stroke: 'bg1', width: STROKE.strong }),
-    shapeMark('wal:counter:limit', `M${end - cell} ${box.y - 4}v${box.height + 8}`, {
-      stroke: 'i1',
-      width: STROKE.highlight,
-    }),
-    ...factLabel('wal:counter:count', counts, box.x - GAP - heading.x, {
-      ...style,
-      x: box.x - GAP,
-      anchor: 'end',
-      weight: WEIGHT.bold,
-      fill: 'i1',
-    }),
-    ...factLabel('wal:counter:note', limits, heading.x + heading.width - end - GAP, {
-      ...style,
-      x: end + GAP,
-      ...(isDue ? { weight: WEIGHT.bold, fill: 'i1' } : { fill: 'i2' }),
-    }),
+    ...withRole('wal', [
+      ...all('earlier').flatMap((piece) => earlierFilesMarks(piece, picture)),
+      ...files.flatMap((file) => fileMarks(file, bin, picture)),
+    ]),
+    ...replayMarks(picture),
+    ...withRole('consistent-index', withRole('db', dbMarkerMarks(picture))),
+    ...withRole(
+      'log',
+      picture.logCells.flatMap((cell) => memoryCellMarks(cell, picture)),
+    ),
+  ]
+}
+
+/** Draws the memory around the Raft log's row. It is red while the member is down. */
+function memoryMarks(log: Box, picture: WalPicture): readonly Mark[] {
+  const { context, geometry, view } = picture
+  const { t } = context
+  const box = { ...log, y: log.y - TITLE_HEIGHT, height: log.height + TITLE_HEIGHT + 5 }
+  const lost =
+    view.memory === null
+      ? (findPhase(picture, 'crash')?.progress ?? 1)
+      : 1 - 10 * (findPhase(picture, 'replay')?.progress ?? 1)
+  const style = { x: box.x + 6, size: geometry.fontSize, weight: WEIGHT.bold, fill: 'i2' } as const
+  const notice = {
+    ...style,
+    ...boxCenter(log),
+    size: 1.4 * style.size,
+    anchor: 'middle',
+    fill: 'bad',
+  } as const
+  return [
+    shapeMark('wal:memory', boxPath(box, RADIUS.large), { fill: 'bg2', stroke: 'l2' }),
+    ...fade(
+      [shapeMark('wal:memory:lost', boxPath(box, RADIUS.large), { fill: 'bad-fill', stroke: 'bad' })],
+      lost,
+    ),
+    ...fade(factLabel('wal:memory:empty', [t('memoryLost')], box.width, notice), 3 * lost - 2),
+    ...factLabel('wal:memory:title', [t('logInMemory')], box.width, { ...style, y: log.y - 6 }),
+    ...factLabel('wal:disk:title', [t('walOnDisk')], box.width, { ...style, y: geometry.box.y - 3 }),
   ]
 }

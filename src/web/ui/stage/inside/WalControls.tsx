@@ -1,13 +1,8 @@
+import { scaleLinear } from 'd3'
 import { useState, type KeyboardEvent, type PointerEvent } from 'react'
 
 import type { WalView } from '../../../../model/frames/storage.ts'
 import { useT } from '../../kit/use-t.ts'
-import {
-  limitShare,
-  measureWal,
-  pickByteScale,
-  type WalGeometry,
-} from '../../../../renderer/close-up/wal/geometry.ts'
 import { boxAround, boxCenter, clamp, type Box } from '../../../../renderer/graphics/geometry.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
@@ -17,47 +12,45 @@ import { boxStyle } from '../controls/StageHitTargets.tsx'
 import { useCanDragLines } from '../controls/use-stage-controls.ts'
 import { type CloseUpControlsProps, getSliderSteps, DRAG_THRESHOLD } from './sliders.ts'
 import styles from './WalControls.module.css'
-import { useEmphasis } from '../../shared/use-emphasis.ts'
 
-/** The limit moves in steps of this share of the scale, rounded to a power of two. */
-const STEP_SHARE = 1 / 20
-/** The smallest limit in bytes, which holds a segment's header and a few entries. */
-const MIN_LIMIT_BYTES = 256
+const STEP_BYTES = 64
+/** The smallest limit holds a segment's header and a few entries. A limit above the largest can only come down. */
+const [MIN_LIMIT_BYTES, MAX_LIMIT_BYTES] = [256, 4096]
 /** The handle's arrows begin at this share of the way from its center to its ends. */
 const ARROWS_FROM = 0.6
 /** The steps that Page Up and Page Down move the limit by. */
 const PAGE_STEPS = 4
 
-/** Lets the user drag the WAL's limit line. */
-export function WalControls({ closeUp, items }: CloseUpControlsProps) {
+/** Lets the user drag the size limit at the end of the open file's gauge. */
+export function WalControls({ items }: CloseUpControlsProps) {
   const wal = useApp((state) => selectStorage(state)?.wal)
-  const handle = items.find(({ id }) => id === 'wal:limit')?.box
-  const emphasis = useEmphasis()
-  if (!useCanDragLines() || wal === undefined || handle === undefined) return null
-  return <LimitSlider wal={wal} handle={handle} geometry={measureWal(closeUp.space, emphasis)} />
+  const handle = items.find(({ kind }) => kind === 'line')?.box
+  const file = items.find(
+    ({ kind, text }) => kind === 'wal-segment' && text === wal?.segments.at(-1)?.name,
+  )?.box
+  if (!useCanDragLines() || wal === undefined || handle === undefined || file === undefined) return null
+  return <LimitSlider wal={wal} handle={handle} file={file} />
 }
 
 /** Previews the limit while it is dragged, and changes it on all members on release or on a key press. */
 function LimitSlider({
   wal,
   handle,
-  geometry,
+  file,
 }: {
   readonly wal: WalView
   readonly handle: Box
-  readonly geometry: WalGeometry
+  readonly file: Box
 }) {
   const t = useT('picture')
   const label = useT('stage')('segmentLimit')
   const session = useSession()
   const [drag, setDrag] = useState<{ readonly startX: number; readonly bytes: number | null } | null>(null)
   usePlaybackHold(drag !== null)
-  const { rows } = geometry
-  const scale = pickByteScale(wal, geometry)
-  const step = 2 ** Math.round(Math.log2(STEP_SHARE * scale.span))
-  const lineX = rows.x + rows.width * limitShare(wal, scale)
+  const limit = Math.min(wal.segmentBytes, MAX_LIMIT_BYTES)
+  const toX = scaleLinear([0, limit], [file.x, file.x + file.width])
   const snap = (bytes: number): number =>
-    clamp(step * Math.round(bytes / step), Math.min(MIN_LIMIT_BYTES, wal.segmentBytes), scale.span)
+    clamp(STEP_BYTES * Math.round(bytes / STEP_BYTES), Math.min(MIN_LIMIT_BYTES, limit), MAX_LIMIT_BYTES)
   const change = (value: number): void => {
     if (value !== wal.segmentBytes) void session.act({ kind: 'limit', setting: 'walSegmentBytes', value })
   }
@@ -65,11 +58,10 @@ function LimitSlider({
     if (drag === null) return
     const moved = toLocalPoint(event, event.currentTarget).x - drag.startX
     if (drag.bytes === null && Math.abs(moved) < DRAG_THRESHOLD) return
-    setDrag({ ...drag, bytes: snap(((lineX + moved - rows.x) / rows.width) * scale.span) })
+    setDrag({ ...drag, bytes: snap(toX.invert(toX(limit) + moved)) })
   }
   const stepBy = (steps: number): void => {
-    // A limit beyond the scale can only come down.
-    if (!scale.isWindowed || steps < 0) change(snap(Math.min(wal.segmentBytes, scale.span) + steps * step))
+    if (limit < MAX_LIMIT_BYTES || steps < 0) change(snap(limit + steps * STEP_BYTES))
   }
   const handlePointerUp = (): void => {
     if (drag === null) return
@@ -95,7 +87,7 @@ function LimitSlider({
         tabIndex={0}
         aria-label={label}
         aria-valuemin={Math.min(MIN_LIMIT_BYTES, wal.segmentBytes)}
-        aria-valuemax={Math.max(scale.span, wal.segmentBytes)}
+        aria-valuemax={Math.max(MAX_LIMIT_BYTES, wal.segmentBytes)}
         aria-valuenow={wal.segmentBytes}
         aria-valuetext={t('segmentLimit', { bytes: wal.segmentBytes })}
         onKeyDown={handleKeyDown}
@@ -106,14 +98,11 @@ function LimitSlider({
         onPointerMove={handlePointerMove}
         onPointerUp={handlePointerUp}
         onLostPointerCapture={() => setDrag(null)}
-      >
-        {/* The line itself can be grabbed too. */}
-        <span style={{ left: lineX - box.x, height: rows.y + rows.height - box.y - box.height }} />
-      </div>
+      />
       {bytes !== null && (
         <div
           className={styles.preview}
-          style={{ left: rows.x + (rows.width * bytes) / scale.span, top: rows.y, height: rows.height }}
+          style={{ left: toX(Math.min(bytes, limit)), top: file.y, height: file.height }}
         >
           <b>{t('segmentLimit', { bytes })}</b>
         </div>

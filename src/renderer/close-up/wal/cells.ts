@@ -1,0 +1,203 @@
+/** Draws the cells of the WAL and of the Raft log, and carries entries from one to the other. */
+import { easeCubicInOut } from 'd3'
+
+import type { WalRecordView } from '../../../model/frames/storage.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../../graphics/animation.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  lerp,
+  lerpPoint,
+  ORIGIN,
+  type Box,
+} from '../../graphics/geometry.ts'
+import { fadeText, shapeMark, transformMarks, type Mark, type MarkItem } from '../../graphics/mark.ts'
+import { STROKE } from '../../graphics/measures.ts'
+import { estimateTextWidth } from '../../graphics/text-width.ts'
+import { entryLines, isWriteEntry } from '../../shared/entry-text.ts'
+import { logCellMarks, logCellRadius } from '../../shared/log-cell.ts'
+import { walCellTextMarks, type WalCellText } from '../../shared/wal-cell.ts'
+import { findPhase } from '../../storage/choreography.ts'
+import { fallMarks, outlineOpacity, slotMarks } from '../../storage/piece-marks.ts'
+import { presenceOf, shareUpTo, type Cell, type LogCell, type WalPicture } from './picture.ts'
+
+/** The part of a write in which the entry travels to its file. Before that, it appears in the Raft log. */
+const WRITE_TRAVEL: Interval = { from: 0.25, to: 1 }
+const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
+/** The part of a replay in which the cells are read, and the share that an entry then takes to reach the Raft log. */
+const READING: Interval = { from: 0.05, to: 0.8 }
+const RISE_SHARE = 0.2
+
+/** Draws a cell in its file. It is hatched until fsync, gray once a snapshot covers it, and struck out once overwritten. */
+export function fileCellMarks(cell: Cell, picture: WalPicture): readonly Mark[] {
+  const { id, record, box, pose, file } = cell
+  // A cell comes and goes with its file.
+  const enter = file.enter?.transition === cell.enter?.transition ? undefined : cell.enter
+  const exit = file.exit?.transition === cell.exit?.transition ? undefined : cell.exit
+  if (record.type !== 'fold' && (exit?.phase === 'crash' || exit?.phase === 'repair')) {
+    const fallen = exit.phase === 'repair' ? progressIn(TORN_RECORD_FALL, exit.progress) : exit.progress
+    return [
+      ...slotMarks(`${id}:slot`, box, outlineOpacity(exit)),
+      ...fallMarks(recordMarks(cell, box, picture), boxCenter(box), fallen, clamp(pose.opacity)),
+    ]
+  }
+  const staying = clamp(pose.opacity) * (1 - (exit?.progress ?? 0))
+  if (record.type !== 'entry' || enter?.phase !== 'write')
+    return placeCell(recordMarks(cell, box, picture), box, staying * (enter?.progress ?? 1))
+  const source = picture.logCells.findLast((one) => one.record.index === record.index)?.box
+  const traveled = progressIn(WRITE_TRAVEL, enter.progress)
+  const at = moveBox(source ?? { ...box, y: box.y - box.height }, box, traveled)
+  return placeCell(recordMarks(cell, at, picture), at, staying * clamp(5 * traveled))
+}
+
+/** Draws a cell of the Raft log. After a restart, it rises from its cell in the WAL as that is read. */
+export function memoryCellMarks(cell: LogCell, picture: WalPicture): readonly Mark[] {
+  const { id, record, box, pose, enter, exit } = cell
+  const { context, view } = picture
+  if (pose.opacity <= 0) return []
+  const text = describeRecord(record, box, picture)
+  const { index, term } = record
+  const item =
+    record.type === 'fold'
+      ? describeFold(record)
+      : ({ kind: 'entry', text: `${index} ${text.label}`, entry: { index, term } } as const)
+  const draw = (size: Box): readonly Mark[] => [
+    ...logCellMarks(id, size, {
+      color: term,
+      // An fsync that completes the quorum, as a sole voter's does, is seen before its commit.
+      hatch: clamp(2 * pose.hatch - 1),
+      filled: clamp(pose.filled) * (record.isSynced ? clamp(1 - 2 * pose.hatch) : 1),
+      isSelected: record.type === 'entry' && index === context.inside?.entry,
+      item: exit === undefined ? { ...item, member: view.member } : undefined,
+    }),
+    ...walCellTextMarks(id, size, text, picture.minFontSize),
+  ]
+  if (enter?.phase !== 'replay' || exit !== undefined) return placeCell(draw(box), box, presenceOf(cell))
+  const replayed = listReplayedCells(picture)
+  const turn = Math.max(
+    0,
+    replayed.findLastIndex((one) => one.record.firstIndex <= index),
+  )
+  const from = lerp(READING.from, READING.to, turn / Math.max(1, replayed.length))
+  const risen = progressIn({ from, to: from + RISE_SHARE }, enter.transition.phases.get('replay') ?? 1)
+  const at = moveBox(replayed[turn]?.box ?? box, box, risen)
+  return placeCell(draw(at), at, clamp(pose.opacity) * clamp(7 * risen))
+}
+
+function listReplayedCells({ entries, indexOf }: WalPicture): readonly Cell[] {
+  return entries.filter(({ record }) => record.index > indexOf('snapshot'))
+}
+
+/** Returns the cell that a restart is reading, if any. */
+export function findReadCell(picture: WalPicture): Cell | undefined {
+  const progress = findPhase(picture, 'replay')?.progress ?? 1
+  if (progress <= 0 || progress >= 1) return undefined
+  const cells = listReplayedCells(picture)
+  return cells[Math.floor(progressIn(READING, progress) * cells.length)] ?? cells.at(-1)
+}
+
+function moveBox(from: Box, to: Box, progress: number): Box {
+  const share = easeCubicInOut(progress)
+  const center = lerpPoint(boxCenter(from), boxCenter(to), share)
+  return boxAround(center, lerp(from.width, to.width, share), lerp(from.height, to.height, share))
+}
+
+/** Moves a cell's marks to its box. Where one cell fades into another, only one of them has text at a time. */
+function placeCell(marks: readonly Mark[], box: Box, presence: number): readonly Mark[] {
+  const opacity = clamp(2 * presence, MIN_OPACITY)
+  return transformMarks(fadeText(marks, clamp(2 * presence - 1)), { ...boxCenter(box), opacity })
+}
+
+/** Draws a record around the origin. */
+function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[] {
+  const { id, name, record, pose, exit } = cell
+  const { context, view, minFontSize } = picture
+  const { type, index, term, offset } = record
+  const box = boxAround(ORIGIN, size.width, size.height)
+  const text = describeRecord(record, box, picture)
+  const item = exit === undefined ? { ...describeItem(cell, text), member: view.member, box } : undefined
+  if (type === 'torn' || type === 'corrupt') {
+    const tooth = box.height / 4
+    const torn = `M${box.x} ${box.y}h${box.width}l-7 ${tooth}l7 ${tooth}l-9 ${tooth}l5 ${tooth}H${box.x}Z`
+    const paint = { fill: 'bad-fill', stroke: 'bad', width: STROKE.strong, item } as const
+    return [
+      shapeMark(id, type === 'torn' ? torn : boxPath(box), paint),
+      ...walCellTextMarks(id, box, text, minFontSize),
+    ]
+  }
+  const selected = context.inside?.record
+  const isSelected =
+    cell === findReadCell(picture) ||
+    (selected?.segment === name && selected.offset === offset) ||
+    (type === 'entry' && index === context.inside?.entry && !record.isOverwritten)
+  const [hatch, strike] = [clamp(pose.hatch), clamp(pose.strike)]
+  const gray = type === 'vote' ? 0 : Math.max(strike, shareUpTo(cell, picture.indexOf('snapshot')))
+  const color = gray >= 1 ? ({ fill: 'l1', line: 'l3' } as const) : term
+  const marks = [
+    ...logCellMarks(id, box, { color, hatch, filled: type === 'vote' ? 0 : 1 - hatch, isSelected, item }),
+  ]
+  if (gray > 0 && gray < 1)
+    marks.push(
+      shapeMark(`${id}:gray`, boxPath({ ...box, width: gray * box.width }, logCellRadius(box)), {
+        fill: 'l1',
+      }),
+    )
+  // A fold looks like a stack of cells.
+  if (type === 'fold')
+    marks.push(
+      shapeMark(`${id}:edges`, [3, 7].map((x) => `M${box.x + x} ${box.y}v${box.height}`).join(''), {
+        stroke: 'bg2',
+        width: STROKE.thin,
+      }),
+    )
+  if (strike > 0) {
+    const line = `M${box.x} ${-box.y}l${box.width * strike} ${-box.height * strike}`
+    marks.push(shapeMark(`${id}:strike`, line, { stroke: 'i1', width: STROKE.regular }))
+  }
+  return [...marks, ...walCellTextMarks(id, box, text, minFontSize, gray > 0.5)]
+}
+
+function describeItem({ name, record }: Cell, { title, label }: WalCellText): Omit<MarkItem, 'box'> {
+  const { type, index, term, offset } = record
+  const place = { segment: name, offset }
+  if (type === 'fold') return describeFold(record)
+  if (type === 'entry') return { kind: 'wal-record', text: title, entry: { index, term }, record: place }
+  if (type === 'vote') return { kind: 'wal-other-record', text: `${title}, ${label}`, record: place }
+  return { kind: 'damaged-record', text: type }
+}
+
+function describeFold({ count, firstIndex, index }: WalRecordView): Omit<MarkItem, 'box'> {
+  return { kind: 'fold', text: String(count), range: { first: firstIndex, last: index } }
+}
+
+function describeRecord(record: WalRecordView, { width }: Box, picture: WalPicture): WalCellText {
+  const { type, firstIndex, index, count: n, entry, vote = null } = record
+  const { t } = picture.context
+  const fits = (text: string, size: number): boolean => estimateTextWidth(text, size) <= width - 8
+  const inWords = (title: string, label: string): WalCellText => {
+    const lines = fits(label, picture.minFontSize) ? [label] : label.split(/ (?=\S+$)/)
+    return { title, label, lines, isData: false }
+  }
+  switch (type) {
+    case 'entry':
+      return entry === undefined
+        ? inWords(String(index), '?')
+        : {
+            title: String(index),
+            label: t('entry', entry),
+            lines: entry.kind === 'put' ? [`${entry.key}=`, entry.value] : entryLines(entry, t),
+            isData: isWriteEntry(entry),
+          }
+    case 'fold': {
+      const range = `${firstIndex}–${index}`
+      const title = fits(range, picture.geometry.fontSize) ? range : `…${index}`
+      return inWords(title, index <= picture.setupEnd ? t('ownEntries') : t('entries', { n }))
+    }
+    case 'vote':
+      return inWords(t('termNumber', record), vote === null ? t('noVote') : t('votedFor', { name: vote }))
+    default:
+      return inWords('!', t(type))
+  }
+}

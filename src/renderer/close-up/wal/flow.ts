@@ -1,0 +1,85 @@
+/** Fits a WAL's files into rows, as words are fitted into lines. The oldest files give up their cells first. */
+import { foldRecords } from '../../../model/frames/fold-records.ts'
+import type { WalRecordView, WalSegmentView, WalView } from '../../../model/frames/storage.ts'
+import { clamp } from '../../graphics/geometry.ts'
+
+/** The cells that fit into a row, and the rows that fit into the box. */
+export interface FlowLimits {
+  readonly columns: number
+  readonly rows: number
+}
+
+export interface FlowedFile {
+  /** Null for the placeholder of the files that are not drawn. */
+  readonly segment: WalSegmentView | null
+  readonly cells: readonly WalRecordView[]
+  /** Its width and its distance from the left edge, in cells. */
+  readonly slots: number
+  readonly column: number
+  readonly row: number
+}
+
+/** In cells: the gap between two files, and the least widths of a closed and the open file. */
+export const FILE_GAP = 0.25
+const MIN_SLOTS = { closed: 2 - FILE_GAP, open: 3 }
+/** The usual bytes of a segment's header, and of a small put with the HardState record that commits it. */
+const [HEADER_BYTES, WRITE_BYTES] = [144, 88]
+
+/** Returns the files that fit, oldest first. The entry with index `spared` keeps its cell if there is any room. */
+export function flowFiles(wal: WalView, limits: FlowLimits, spared: number | null): readonly FlowedFile[] {
+  const snapshot = wal.snapshot?.index ?? 0
+  const setupEnd = findSetupEnd(wal)
+  // The open file has room for the writes that will probably fill it, so that it need not grow with each.
+  const capacity = Math.ceil((wal.segmentBytes - HEADER_BYTES) / WRITE_BYTES) + 1
+  const sizeFile = (segment: WalSegmentView, limit: number) => {
+    const { records, state } = segment
+    const afterSetup = records.filter(({ index }) => index === 0 || index > setupEnd).length
+    const wanted = foldRecords(records, Math.min(limit, afterSetup + 1), snapshot, spared)
+    const cells = foldRecords(wanted, limits.columns, snapshot)
+    const least = state === 'open' ? clamp(capacity, MIN_SLOTS.open, limit) : MIN_SLOTS.closed
+    return { segment, cells, slots: Math.max(least, cells.length) }
+  }
+  for (let dropped = 0; dropped < wal.segments.length; dropped++) {
+    const segments = wal.segments.slice(dropped)
+    const earlier =
+      segments[0]?.seq === 0 ? [] : [{ segment: null, cells: [], slots: Math.min(2, limits.rows) - FILE_GAP }]
+    const files = segments.map((segment) => sizeFile(segment, limits.columns))
+    for (const [i, segment] of segments.entries())
+      for (let limit = limits.columns; limit >= (segment.state === 'open' ? MIN_SLOTS.open : 1); limit--) {
+        files[i] = sizeFile(segment, limit)
+        const flowed = wrap([...earlier, ...files], limits.columns)
+        if (flowed.every(({ row }) => row < limits.rows)) return flowed
+      }
+  }
+  return wrap(
+    wal.segments.slice(-1).map((segment) => sizeFile(segment, limits.columns)),
+    limits.columns,
+  )
+}
+
+function wrap(files: readonly Omit<FlowedFile, 'row' | 'column'>[], columns: number): readonly FlowedFile[] {
+  let [row, column] = [0, 0]
+  return files.map((file) => {
+    if (column > 0 && column + file.slots > columns) [row, column] = [row + 1, 0]
+    const placed = { ...file, row, column }
+    column += file.slots + FILE_GAP
+    return placed
+  })
+}
+
+/** Returns the index of the last of the entries that etcd wrote for itself at the start of the WAL, or 0. */
+export function findSetupEnd({ segments }: WalView): number {
+  const records = segments.flatMap((segment) => segment.records).filter(({ type }) => type !== 'vote')
+  const count = records.findIndex((record) => !isSetup(record))
+  return records.slice(0, count < 0 ? undefined : count).at(-1)?.index ?? 0
+}
+
+/** The largest cluster is set up with this many entries: two per member, a no-op and the version. */
+const MAX_SETUP_INDEX = 20
+
+function isSetup({ entry, index, term }: WalRecordView): boolean {
+  if (index > MAX_SETUP_INDEX) return false
+  // The initial members are added in term 1, before any election.
+  if (entry?.kind === 'conf-change') return term === 1
+  return entry?.kind === 'no-op' || entry?.kind === 'attributes' || entry?.kind === 'version'
+}

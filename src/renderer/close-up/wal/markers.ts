@@ -1,0 +1,207 @@
+/** Draws three positions in the log: the snapshot, the entries that a restart replays, and how far the db is. */
+import { easeBackOut, greatest, groups } from 'd3'
+
+import { MIN_OPACITY } from '../../graphics/animation.ts'
+import { boxAround, boxCenter, boxPath, clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
+import { CYLINDER } from '../../shared/glyphs.ts'
+import { findPhase } from '../../storage/choreography.ts'
+import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
+import { findReadCell } from './cells.ts'
+import { fade, measureNameEnd } from './files.ts'
+import { FILE_GAP } from './flow.ts'
+import { presenceOf, shareUpTo, type Cell, type WalPicture } from './picture.ts'
+import { CELL_GAP } from './pieces.ts'
+
+/** The pixels from a file down to the bracket, and between the labels below that. */
+const [BRACKET_DROP, LABEL_GAP] = [8, 10]
+
+/** Returns the x at which a cell's entries up to `index` end. */
+function locateInCell(cell: Cell, index: number): number {
+  return cell.box.x - CELL_GAP / 2 + shareUpTo(cell, index) * (cell.box.width + CELL_GAP)
+}
+
+/** Returns the place after the entry `index`, or null if that is before the files that are drawn. */
+function locate(index: number, { entries, all }: WalPicture) {
+  const cell = entries.findLast(({ record }) => record.firstIndex - 1 < index)
+  if (cell !== undefined) return { file: cell.file, x: locateInCell(cell, index) }
+  const file = all('file').findLast(({ segment }) => index > 0 && segment.index <= index + 1)
+  return file === undefined ? null : { file, x: file.pose.x + CELL_GAP / 2 }
+}
+
+/** Returns the line of labels below a file, across the whole picture. */
+function measureLabelLine({ y, height }: Box, { geometry: { box, bracketHeight } }: WalPicture): Box {
+  return { ...box, y: y + height + BRACKET_DROP + 2, height: bracketHeight - BRACKET_DROP - 2 }
+}
+
+function baselineIn(line: Box, size: number): number {
+  return boxCenter(line).y + BASELINE_EMS * size
+}
+
+/** Draws the snapshot's flag, and the bracket from there to the last entry that is on disk. */
+export function replayMarks(picture: WalPicture): readonly Mark[] {
+  const flag = measureFlag(picture)
+  const { marks, isBeforeFlag } = bracketMarks(flag?.box, picture)
+  return [...marks, ...(flag === null ? [] : flagMarks(flag, !isBeforeFlag, picture))]
+}
+
+function measureFlag(picture: WalPicture) {
+  const place = locate(picture.indexOf('snapshot'), picture)
+  const sweep = findPhase(picture, 'sweep')
+  const { snapshot } = (sweep?.progress === 0 ? sweep.transition.before : picture.view).wal
+  if (place === null || snapshot === null) return null
+  const line = measureLabelLine(place.file.pose, picture)
+  const { index } = snapshot
+  const text =
+    line.width > 300 ? picture.context.t('snapshotBrief', { index }) : picture.context.t('snapshot')
+  const width = estimateTextWidth(text, picture.geometry.fontSize, WEIGHT.bold) + 14
+  return { ...place, index, text, box: { ...line, x: Math.max(line.x, place.x - width), width } }
+}
+
+/** Draws a line after the snapshot's last entry. For a new snapshot, the line sweeps there, and then gets its label. */
+function flagMarks(
+  { file, x, index, text, box }: NonNullable<ReturnType<typeof measureFlag>>,
+  hasNote: boolean,
+  picture: WalPicture,
+): readonly Mark[] {
+  const { context, geometry, view } = picture
+  const size = geometry.fontSize
+  const raised = Math.max(
+    findPhase(picture, 'flag')?.progress ?? 1,
+    1 - (findPhase(picture, 'db')?.progress ?? 1),
+  )
+  const label = boxAround(ORIGIN, box.width, box.height)
+  const item = { kind: 'snapshot', member: view.member, text: String(index), box: label } as const
+  const flag = [
+    shapeMark('wal:flag', boxPath(label, RADIUS.medium), { fill: 'i1', item }),
+    textMark('wal:flag:text', text, { y: BASELINE_EMS * size, size, weight: WEIGHT.bold, fill: 'bg0' }),
+  ]
+  // The line passes behind the band, which has text.
+  const bottom = file.pose.y + file.pose.height
+  const line = `M0 ${file.pose.y - 2}V${bottom - geometry.bandHeight - 2}M0 ${bottom - 2}V${box.y + box.height * raised}`
+  const notes = hasNote ? [context.t('snapshotCovers'), context.t('snapshotCoversBrief')] : []
+  const noteEnd = box.x - LABEL_GAP
+  return [
+    shapeMark('wal:flag:line', line, { x, stroke: 'i1', width: STROKE.heavy }),
+    ...transformMarks(flag, {
+      ...boxCenter(box),
+      scale: easeBackOut.overshoot(3)(raised),
+      opacity: Math.max(MIN_OPACITY, raised),
+    }),
+    ...fittingLabel('wal:flag:note', notes, noteEnd - geometry.box.x, {
+      x: noteEnd,
+      y: baselineIn(box, size),
+      size,
+      anchor: 'end',
+      fill: 'i2',
+      opacity: raised,
+    }),
+  ]
+}
+
+/** Draws the bracket, which wraps with the files. Its label goes before the flag if there is no room after it. */
+function bracketMarks(
+  flag: Box | undefined,
+  picture: WalPicture,
+): { marks: readonly Mark[]; isBeforeFlag: boolean } {
+  const { context, geometry, view, entries, indexOf } = picture
+  const { box, pitch, fontSize: size } = geometry
+  const [from, to] = [indexOf('snapshot'), indexOf('durable')]
+  const inside = entries.filter((cell) => shareUpTo(cell, to) > shareUpTo(cell, from))
+  const spans = groups(inside, ({ file }) => file).map(([file, cells], i, all) => {
+    const { x, width } = file.pose
+    const begins = i === 0 && cells.some(({ record }) => record.firstIndex <= from + 1)
+    const ends = i === all.length - 1
+    const left = begins ? Math.min(...cells.map((cell) => locateInCell(cell, from))) + 3 : x
+    const right = ends
+      ? Math.max(...cells.map((cell) => locateInCell(cell, to))) - 3
+      : Math.min(box.x + box.width, x + width + FILE_GAP * pitch)
+    return {
+      file,
+      left,
+      right: Math.max(left, right),
+      begins,
+      ends,
+      line: measureLabelLine(file.pose, picture),
+    }
+  })
+  const widest = greatest(spans, ({ left, right }) => Math.round(right - left))
+  const lastFile = picture.all('file').at(-1)?.pose
+  const line = widest?.line ?? flag ?? (lastFile && measureLabelLine(lastFile, picture))
+  if (line === undefined || view.wal.replayEnd === null) return { marks: [], isBeforeFlag: false }
+
+  const [first, last] = [Math.round(from) + 1, Math.round(to)]
+  const n = Math.max(0, last - first + 1)
+  const read = findReadCell(picture)?.record.index
+  const texts =
+    read === undefined
+      ? [context.t('toReplay', { n }), context.t('toReplayBrief', { n })]
+      : [context.t('replaying', { done: Math.min(n, read - first + 1), n })]
+  const isBesideFlag = flag !== undefined && Math.abs(flag.y - line.y) < line.height
+  const rooms = isBesideFlag
+    ? [
+        { start: flag.x + flag.width + LABEL_GAP, end: box.x + box.width },
+        { start: box.x, end: flag.x - LABEL_GAP },
+      ]
+    : [{ start: box.x, end: box.x + box.width }]
+  const label = rooms
+    .flatMap((room) =>
+      texts.map((text) => ({ ...room, text, width: estimateTextWidth(text, size, WEIGHT.bold) })),
+    )
+    .find(({ start, end, width }) => width <= end - start)
+  const middle = widest === undefined ? line.x : (widest.left + widest.right) / 2
+  const marks = [
+    ...spans.flatMap(({ file, left, right, begins, ends, line: { y } }) => {
+      const d = `M${left} ${y - (begins ? BRACKET_DROP : 2)}V${y - 2}H${right}V${y - (ends ? BRACKET_DROP : 2)}`
+      return fade(
+        [shapeMark(`${file.id}:bracket`, d, { stroke: 't2', width: STROKE.heavy, round: true })],
+        presenceOf(file),
+      )
+    }),
+    ...(label === undefined
+      ? []
+      : factLabel('wal:replay', [label.text], Infinity, {
+          x: clamp(middle - label.width / 2, label.start, label.end - label.width),
+          y: baselineIn(line, size),
+          size,
+          weight: WEIGHT.bold,
+          fill: 't2',
+        })),
+  ]
+  return { marks, isBeforeFlag: isBesideFlag && label?.start === box.x }
+}
+
+/** Points at the last entry whose result is in the db file. Only later entries change keys again after a restart. */
+export function dbMarkerMarks(picture: WalPicture): readonly Mark[] {
+  const { context, geometry } = picture
+  const place = locate(picture.indexOf('db'), picture)
+  if (place === null) return []
+  const { file, x } = place
+  const [size, index] = [geometry.fontSize, Math.round(picture.indexOf('db'))]
+  const [start, end] = [measureNameEnd(file, picture) + 6, file.pose.x + file.pose.width]
+  const widthOf = (text: string): number => 1.3 * size + estimateTextWidth(text, size, WEIGHT.bold)
+  const text = [context.t('dbHasUpTo', { index }), 'db'].find((one) => widthOf(one) <= end - start)
+  const pointer = shapeMark('wal:db', 'M-6-4H6L0 5Z', { x, y: file.pose.y, fill: 't4' })
+  if (text === undefined) return [pointer]
+  const left = clamp(x - size / 2, start, end - widthOf(text))
+  const flushing = Math.sin(Math.PI * (findPhase(picture, 'db')?.progress ?? 0))
+  return [
+    pointer,
+    shapeMark('wal:db:icon', CYLINDER, {
+      x: left + size / 2,
+      y: file.pose.y - 6 - 0.4 * size,
+      scale: (size / 19) * (1 + flushing),
+      stroke: 't4',
+      width: STROKE.strong,
+    }),
+    ...factLabel('wal:db:label', [text], Infinity, {
+      x: left + 1.3 * size,
+      y: file.pose.y - 6,
+      size,
+      weight: WEIGHT.bold,
+      fill: 't4',
+    }),
+  ]
+}
