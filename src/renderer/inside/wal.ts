@@ -117,9 +117,7 @@ function stateText(state: WalSegmentView['state'], { context: { t } }: Interior)
 /** Draws the records of a tray that is centered on the origin. */
 function recordsMarks(tray: LivePiece<'tray'>, box: Box, interior: Interior): readonly Mark[] {
   const records = interior.blend.all('record').filter((piece) => piece.tray === tray.id)
-  const folded =
-    tray.0 +
-    records.filter(({ pose, record }) => pose.opacity < 0.5 && record.type === 'entry').length
+  const folded = records.filter(({ pose, record }) => pose.opacity < 0.5 && record.type === 'entry').length
   const start = Math.min(...records.map(({ pose }) => pose.x))
   return [
     ...fittingLabel(`${tray.id}:folded`, folded > 0 ? [`+${folded}`, '…'] : [], start - 6, {
