@@ -62,7 +62,7 @@ for (const isTouch of [false, true])
       const before = await inputs(page)
       await drag(page, readLine(page), -2, isTouch)
       await expect(readLine(page)).toHaveAttribute('aria-valuenow', '3')
-      await expectDrawn(page, 'label').toMatch(/city(: |=)oslo/)
+      await expectDrawn(page, 'label').toContain('city=oslo')
       await button(page, 'Cancel').click()
       await drag(page, compactionLine(page), 2, isTouch)
       await expectDrawn(page, 'line').toContain('compact at 4')
@@ -75,6 +75,17 @@ for (const isTouch of [false, true])
       await expectDrawn(page, 'db-row').toContain('lima')
       await drag(page, readLine(page), -2, isTouch)
       await expectDrawn(page, 'label').toContain('etcdserver: mvcc: required revision has been compacted')
+    })
+
+    test('a selected row shows its key', async ({ page, site }) => {
+      await page.goto(site + CLOSE_UP)
+      await page.getByRole('button', { name: /^Revision 7/ }).press('Enter')
+      await expectDrawn(page, 'label').toContain('00 07 _ 00')
+      await page.keyboard.press('Escape')
+      const box = (await page.getByRole('button', { name: /^Revision 6/ }).boundingBox())!
+      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
+      await (isTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y))
+      await expectDrawn(page, 'label').toContain('00 06 _ 00')
     })
   })
 
@@ -91,7 +102,7 @@ test('a click on the read line reads from the opened member, and one on the comp
     .poll(async () => (await inputs(page)).at(-1))
     .toMatchObject({ request: { verb: 'get', key: 'pet', revision: 6, serializable: true }, to: ['n2'] })
   await advanceTime(page, 0.1)
-  await expectDrawn(page, 'label').toContain('pet: cat')
+  await expectDrawn(page, 'label').toContain('pet=cat')
   await compactionLine(page).click()
   await compactionLine(page).press('Enter')
   await expect

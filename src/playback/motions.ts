@@ -69,7 +69,7 @@ export const PHASE_MS = {
     fall: 1500,
     close: 800,
     read: 1000,
-    pick: 900,
+    pick: 1500,
     answer: 1200,
     cancel: 1200,
   },

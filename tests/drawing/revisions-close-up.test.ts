@@ -27,6 +27,7 @@ import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
 import { keyHue } from '../../src/renderer/storage/key-hue.ts'
 import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
+import { revisionToBytes } from '../../src/etcd/mvcc/revision.ts'
 
 const SECOND = 1_000_000
 const MEMBER = 'n1'
@@ -83,18 +84,65 @@ describe('what the revisions close-up shows', () => {
           revision: rng.between(Math.max(1, compacted), revision),
         } as const
         const old = stepAt(run, { revision: line.revision }, name)
-        expectRevisionsToMatch(drawRevisions(run, old, { line }), rows, line.revision)
+        expectRevisionsToMatch(
+          drawRevisions(run, old, { line, key: old.view.revisions?.lanes[0]?.key ?? null }),
+          rows,
+          line.revision,
+        )
       }
     }
+  })
+
+  test('the drawn rows equal the db in 100 short random runs', () => {
+    let rowCount = 0
+    for (let seed = 1; seed <= 100; seed++) {
+      const run = new SeekableRun(randomRecording(seed, 2 * SECOND, [], null, 60_000), [], { isPaced: false })
+      run.moveTo(posAtEndOfInstant(2.5 * SECOND))
+      const { name } = Rng.fromSeed(seed).pick(run.sim.members)
+      const revision = stepAt(run, {}, name).view.revisions?.revision ?? 1
+      const marks = drawRevisions(run, stepAt(run, { revision }, name), {
+        line: { kind: 'read', key: '', revision },
+      })
+      const rows = readExportedRows(run, name)
+      expectRevisionsToMatch(marks, rows, revision)
+      rowCount += rows.length
+    }
+    expect(rowCount).toBeGreaterThan(300)
+  })
+
+  test('a selected row shows the bytes of its key', () => {
+    const { run, step } = show([...HISTORY, TXN])
+    for (const row of step.view.revisions!.rows) {
+      const items = listDrawnItems(drawRevisions(run, step, { entry: row.index, sub: row.sub }))
+      const words = items
+        .find(({ id }) => id === 'row-key')!
+        .text!.split(': ')[1]!
+        .split(' ')
+      const bytes = words.map((word) => (word.length === 1 ? word.charCodeAt(0) : parseInt(word, 16)))
+      expect(bytes).toEqual([...revisionToBytes(row, row.value === null)])
+    }
+  })
+
+  test('a read brings its row out of the fold, and fetches none for a deleted key', () => {
+    const old = show([
+      ...put('city=oslo', ...Array.from({ length: 20 }, () => 'pet=cat')),
+      'etcdctl get city',
+    ])
+    expect(old.marks).toContainEqual(expect.objectContaining({ text: 'oslo', opacity: 1, roles: ['db'] }))
+    expect(old.texts('row-key')[0]).toContain('00 02 _')
+    expect(show([...HISTORY, 'etcdctl get pet --rev=5']).texts('row-key')).toEqual([])
   })
 
   test('a read lists its results, and lights the rows of the keys that it asked for', () => {
     const highlighted = (marks: readonly Mark[]) =>
       marks.flatMap(({ id }) => /^db:(\d+):0:highlight/.exec(id)?.[1] ?? [])
     const one = show([...HISTORY, 'etcdctl get city --rev=3'])
-    expect([one.texts('result:'), highlighted(one.marks)]).toEqual([['city: oslo', 'pet: cat'], ['2']])
+    expect([one.texts('note'), highlighted(one.marks)]).toEqual([['At revision 3 · city=oslo'], ['2']])
     const all = show([...HISTORY, 'etcdctl get "" --prefix --rev=5'])
-    expect([all.texts('result:'), highlighted(all.marks)]).toEqual([['city: lima', 'pet: not found'], ['4']])
+    expect([all.texts('note'), highlighted(all.marks)]).toEqual([
+      ['At revision 5 · city=lima · pet: not found'],
+      ['4'],
+    ])
   })
 
   test.each([
@@ -109,7 +157,7 @@ describe('what the revisions close-up shows', () => {
     const { texts } = show([...HISTORY, 'etcdctl compact 4'], {
       line: { kind: 'read', key: '', revision: 3 },
     })
-    expect([texts('note')[0], texts('result:')]).toEqual([`Read at 3 fails · ${COMPACTED}`, []])
+    expect(texts('note')).toEqual([`Read at 3 fails · ${COMPACTED}`])
   })
 
   test.each([2, 3, 4, 5, 6, 7])('a compaction at %i deletes what its line has struck out', (revision) => {

@@ -236,11 +236,11 @@ test('`with` takes only the parts of its view', () => {
 
 test.each([
   [
-    'revisions n1 tea with current-revision',
-    ['read at 2', 'tea=cold', 'tombstone', 'iced'],
+    'revisions n1 tea with history',
+    ['History', 'read at 2', '→ tea=cold', 'tombstone', 'iced'],
     ['db', 'Key index'],
   ],
-  ['revisions n1 tea with db-rows', ['Key index', 'db', 'rev 2', 'rev 6'], ['version 1', 'v1', 'revision']],
+  ['revisions n1 with db-rows', ['Key index', 'db', 'rev 2', 'rev 6'], ['version 1', 'v1', 'History']],
   ['wal n1 with rotation', ['limit 1,200 B', 'closed'], ['snap/db']],
   ['inside n1 with storage', ['Raft log', 'Key index', 'Write-ahead log', 'db'], []],
 ])('`show %s` draws only what it names, on a desktop and on a phone', (view, wanted, unwanted) => {

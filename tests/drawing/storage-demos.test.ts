@@ -116,20 +116,20 @@ test.each(['revision-history', 'compaction'] as const)(
   },
 )
 
-test.each(['revision-history', 'read-the-past', 'compaction'] as const)(
-  'in the %s demo on a small phone, every new revision gets a column',
-  async (id) => {
-    const [frames = []] = await film(id, [{ ...STAGES.phone, width: 320 }])
-    const columns = frames.map((marks) =>
-      listDrawnItems(marks).flatMap(({ kind, text }) =>
-        kind === 'revision' ? Number.parseInt(text ?? '') : [],
-      ),
-    )
-    const [before, last] = [Math.max(...columns[0]!), Math.max(...columns.flat())]
-    expect(last - before).toBeGreaterThanOrEqual(3)
-    expect(columns.flat()).toEqual(expect.arrayContaining(range(before, last + 1)))
-  },
-)
+test.each([
+  ['revision-history', 3],
+  ['compaction', 1],
+] as const)('in the %s demo on a small phone, every new revision gets a column', async (id, writes) => {
+  const [frames = []] = await film(id, [{ ...STAGES.phone, width: 320 }])
+  const columns = frames.map((marks) =>
+    listDrawnItems(marks).flatMap(({ kind, text }) =>
+      kind === 'revision' ? Number.parseInt(text ?? '') : [],
+    ),
+  )
+  const [before, last] = [Math.max(...columns[0]!), Math.max(...columns.flat())]
+  expect(last - before).toBe(writes)
+  expect(columns.flat()).toEqual(expect.arrayContaining(range(before, last + 1)))
+})
 
 test('a recovery rests on the empty memory, and then takes its time to carry the entries out of the WAL', async () => {
   const [frames = []] = await film('crash-recovery', [STAGES.desktop])

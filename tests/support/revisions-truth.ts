@@ -8,6 +8,7 @@ import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { readKeyBucket, type ReadRow } from './independent-readers.ts'
 import { exportFiles } from './inside-truth.ts'
 import { drawTestStage } from './worlds.ts'
+import { elide } from '../../src/renderer/storage/piece-marks.ts'
 
 /** Draws the revisions close-up of a step, at the run's position. */
 export function drawRevisions(
@@ -81,13 +82,18 @@ export function expectRevisionsToMatch(
     const bars = items.filter((item) => item.kind === 'revision' && rowOf(item).key === key)
     for (const bar of bars) {
       const { main, value } = rowOf(bar)
-      expect((value ?? String(main)).startsWith(textOf(`${bar.id}:value`).replace('…', ''))).toBe(true)
+      const shown = textOf(`${bar.id}:value`)
+      expect(textOf(`${bar.id}:revision`)).toBe(String(main))
+      if (value !== null && textOf('index:title') === 'Key index') expect(shown).toBe('')
+      else expect((value ?? '×').startsWith(shown.replace('…', ''))).toBe(true)
     }
     const found = rows.findLast((row) => row.key === key && row.main <= revision)
     const crossed = bars.filter(({ box }) => box.x <= lineX && lineX <= box.x + box.width).map(rowOf)
     expect(crossed.filter(({ value }) => value !== null)).toEqual(found?.value == null ? [] : [found])
-    expect(items.map(({ text }) => text)).toContain(
-      `${key}: ${found?.value == null ? 'not found' : shorten(found.value)}`,
-    )
+    const note = items.find(({ id }) => id === 'note')?.text ?? ''
+    if (note.startsWith('At revision'))
+      expect(note).toContain(
+        `${elide(key!, 90, 12)}${found?.value == null ? ': not found' : `=${shorten(found.value)}`}`,
+      )
   }
 }

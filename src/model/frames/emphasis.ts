@@ -70,14 +70,10 @@ export const SPOTLIGHT_PARTS = [
   'storage',
   /** A member's overview shows only `entry` and the few before it, in memory and in the WAL. */
   'recovery',
-  /** The read line shows the current revision. */
-  'current-revision',
-  /** Even a bare revisions close-up has the db's rows. */
+  /** The lanes of the revisions close-up have the values, even if no key is selected. */
+  'history',
+  /** The revisions close-up has the db's rows. Without `history` or a selected key, the lanes above them are the key index. */
   'db-rows',
-  /** The keys other than the selected one are dimmed. */
-  'key',
-  /** The db close-up gives its room to the file. */
-  'db-file',
   /** The WAL's open file has its gauge and size limit. */
   'rotation',
   /** The WAL has the count toward the next snapshot, and the db's marker. */

@@ -238,12 +238,14 @@ export interface RowRevision {
   readonly sub: number
 }
 
-/** One row, or in a crowded leaf several small neighbors. The revision and key are those of the first. */
+/** One row, or in a crowded leaf several small neighbors. The revision, key and value are those of the first. */
 export interface DbSliceView extends RowRevision {
   /** A long key is shortened from the left. */
   readonly key: string
   /** Set if `key` is the label of a stored object, which is shortened from the right. */
   readonly isObject?: true
+  /** Null for a tombstone. */
+  readonly value: string | null
   readonly lastMain: number
   readonly rows: number
   readonly bytes: number

@@ -118,8 +118,9 @@ export interface MarkItem {
   readonly range?: { readonly first: number; readonly last: number }
   /** In the WAL close-up, where a record is. */
   readonly record?: WalRecordPlace
-  /** The revision of a dot or a row. */
+  /** The revision and sub-revision of a dot or a row. */
   readonly revision?: number
+  readonly sub?: number
   readonly box: Box
 }
 

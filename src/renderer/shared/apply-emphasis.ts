@@ -1,16 +1,19 @@
 /** The last pass. A drawing draws all that it has and gives its marks roles, and this pass hides or dims them by role. */
-import type { FeaturedPart } from '../../model/frames/emphasis.ts'
+import type { Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
 import type { Mark, MarkRole } from '../graphics/mark.ts'
 import type { DrawInputs } from './draw-context.ts'
-import { isFeatured, isOutlining, isSpotlight } from './emphasis.ts'
+import { isOutlining } from './emphasis.ts'
 
 /** Returns the factor for the opacity of a role's marks. 0 hides them. */
 type Visibility = (inputs: DrawInputs) => number
 
 /** A spotlight and a bare close-up have only those of the optional parts that they feature. */
+export function showsOptionalPart({ parts, mode, isBare }: Emphasis, part: FeaturedPart): boolean {
+  return parts.includes(part) || !(mode === 'spotlight' || isBare)
+}
+
 function optional(...parts: readonly FeaturedPart[]): Visibility {
-  return (inputs) =>
-    Number(parts.some((part) => isFeatured(inputs, part)) || !(isSpotlight(inputs) || inputs.emphasis.isBare))
+  return ({ emphasis }) => Number(parts.some((part) => showsOptionalPart(emphasis, part)))
 }
 
 const VISIBILITY: Partial<Record<MarkRole, Visibility>> = {

@@ -81,6 +81,8 @@ export interface InsideOptions extends OpenedMember {
   /** The index of the selected log entry, and the selected key. */
   readonly entry: number | null
   readonly key: string | null
+  /** The sub-revision of the selected row, among those that `entry` wrote. */
+  readonly sub?: number | undefined
   readonly line: RevisionLine | null
   /** Whether the user may act on the run, and so drag a close-up's lines. */
   readonly canAct?: boolean

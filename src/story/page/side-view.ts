@@ -36,7 +36,7 @@ const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
   terms: RAFT_VARIABLES,
   inside: ['storage'],
   wal: ['rotation', 'snapshot', 'purge', 'replay'],
-  revisions: ['current-revision', 'db-rows'],
+  revisions: ['history', 'db-rows'],
 }
 
 /** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'city'] }`. */

@@ -21,7 +21,7 @@ import {
 } from '../../model/frames/storage.ts'
 import { shorten } from '../../base/text.ts'
 import { labelObjectKey, maskStoredValue } from '../../model/stored-objects.ts'
-import { formatKey } from './storage-text.ts'
+import { formatKey, formatValue } from './storage-text.ts'
 
 /** A crowded leaf is divided into this many equal parts, and the rows that start in one part share a slice. */
 const PARTS_PER_LEAF = 16
@@ -131,16 +131,17 @@ function describeRow(
   { main, sub }: Revision,
   key: Uint8Array,
   bytes: number,
-  value = EMPTY_BYTES,
+  value: Uint8Array | null,
 ): DbSliceView {
   const text = formatKey(key)
   const end = text.length > KEY_LENGTH ? `…${text.slice(1 - KEY_LENGTH).replace(/^\p{Cs}/u, '')}` : text
-  const label = maskStoredValue(key, value) === null ? text : labelObjectKey(text)
+  const label = maskStoredValue(key, value ?? EMPTY_BYTES) === null ? text : labelObjectKey(text)
   const name = label === text ? { key: end } : ({ key: shorten(label, KEY_LENGTH), isObject: true } as const)
   return {
     main,
     sub,
     ...name,
+    value: value && shorten(formatValue({ key, value }), KEY_LENGTH),
     lastMain: main,
     rows: 1,
     bytes,
@@ -152,7 +153,7 @@ function describePendingRow(revision: Revision, row: MvccRevisionRow): DbSliceVi
   const bytes = BOLT_ELEMENT_HEADER_BYTES + revisionToBytes(revision, row.kind !== 'put').length
   return row.kind === 'put'
     ? describeRow(revision, row.kv.key, bytes + keyValueSize(row.kv), row.kv.value)
-    : describeRow(revision, row.key, bytes + encodeTombstone(row.key).length)
+    : describeRow(revision, row.key, bytes + encodeTombstone(row.key).length, null)
 }
 
 /** The rows of leaves. Successive commits share most of their pages. */
@@ -164,7 +165,9 @@ function listRows(page: BoltTreePage): readonly DbSliceView[] {
     ROWS.get(page) ??
     page.items.flatMap(({ key, value, bytes }) => {
       const [revision, row] = [decodeRevisionBytes(fromBinaryString(key)), readRow(value as BoltLeafValue)]
-      return revision === null || row === null ? [] : describeRow(revision, row.key, bytes, row.value)
+      if (revision === null || row === null) return []
+      const isTombstone = key.length > revisionToBytes(revision, false).length
+      return describeRow(revision, row.key, bytes, isTombstone ? null : (row.value ?? EMPTY_BYTES))
     })
   ROWS.set(page, rows)
   return rows

@@ -31,7 +31,7 @@ import { findCommand, isApiServerRestart } from './terminal.ts'
 import { cacheMarks, findCacheRead, formatCacheResponse } from './watch-cache.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { shortenManager } from './change-text.ts'
-import { CACHE_HEIGHT, MIN_CONTROL_PLANE_WIDTH } from './layout.ts'
+import { CACHE_HEIGHT, MIN_CONTROL_PLANE_WIDTH, measureDensity } from './layout.ts'
 import { DASH, WEIGHT } from '../../../renderer/graphics/measures.ts'
 
 const API_SERVER = 'kube-apiserver'
@@ -68,8 +68,8 @@ interface Places {
 /** Places everything in one row, or on a narrow stage in two, with the texts below them. */
 function measurePlaces({ regions, context }: RevisionsPicture): Places {
   const { x, y, width } = regions.area
-  const isNarrow = regions.density === 'narrow' || width < MIN_CONTROL_PLANE_WIDTH
-  const { box: height, padding, gap, font } = SIZES[isNarrow ? 'narrow' : regions.density]
+  const isNarrow = width < MIN_CONTROL_PLANE_WIDTH
+  const { box: height, padding, gap, font } = SIZES[isNarrow ? 'narrow' : measureDensity(regions.area)]
   let left = x
   const place = (name: string, top: number): Box => {
     const box = { x: left, y: top, width: estimateTextWidth(name, font, WEIGHT.bold) + padding, height }

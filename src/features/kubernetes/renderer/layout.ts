@@ -8,8 +8,8 @@ import {
   type Grid,
   type Viewpoint,
 } from '../../../renderer/close-up/revisions/grid.ts'
-import { HANDLE_HEIGHT, measureRegions, type Regions } from '../../../renderer/close-up/revisions/regions.ts'
-import { clamp } from '../../../renderer/graphics/geometry.ts'
+import { HANDLE_HEIGHT, type Regions } from '../../../renderer/close-up/revisions/regions.ts'
+import { clamp, type Box } from '../../../renderer/graphics/geometry.ts'
 import { estimateTextWidth } from '../../../renderer/graphics/text-width.ts'
 import { measurePanelHeight } from './terminal.ts'
 import { hasCacheReads } from './watch-cache.ts'
@@ -34,11 +34,22 @@ const OBJECT_SIZES = {
 export const OBJECT_LABEL_EMS = 2.25
 const LOW_LANE_EMS = 1.55
 
+/** Picks the set of sizes that suits the close-up's area. */
+export function measureDensity({ width, height }: Box): keyof typeof OBJECT_SIZES {
+  if (width < 660) return 'narrow'
+  return width >= 860 && height >= 380 ? 'roomy' : 'compact'
+}
+
 /** Puts the control plane above the title, and leaves no room for rows. The note is as wide as the stage, and gives way to the lanes, down to its least height. */
 export function measureObjectRegions({ space, context }: CloseUpInput, view: RevisionsView): Regions {
   const [noteHeight, laneCount] = [measurePanelHeight(space, context), view.lanes.length + 1]
   const { area } = space
-  const { density, font } = measureRegions(space)
+  const [density, small] = [measureDensity(area), space.minFontSize]
+  const font = {
+    small,
+    value: small + (density === 'roomy' ? 4 : 1),
+    title: small + (density === 'roomy' ? 4 : 2),
+  }
   const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
   const controlPlaneHeight =
     (isStacked ? 100 : density === 'roomy' ? 68 : 58) + (hasCacheReads(context) ? CACHE_HEIGHT + 4 : 0)
@@ -54,12 +65,13 @@ export function measureObjectRegions({ space, context }: CloseUpInput, view: Rev
   const lanes = { ...area, y: lanesY, height: note.y - 4 - lanesY }
   const rows = { ...lanes, y: lanes.y + lanes.height - 4, height: 0 }
   const y = rows.y - HANDLE_HEIGHT / 2 + 4
-  return { density, font, area, title, lanes, rows, readY: y, compactionY: y, results: null, note }
+  return { isHistory: true, font, area, title, lanes, rows, readY: y, compactionY: y, note }
 }
 
 /** Lays out Kubernetes objects in the order of their creation. Those of one kind share a hue. */
 export function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
-  const { lanes: box, density, font } = viewpoint.regions
+  const { lanes: box, area, font } = viewpoint.regions
+  const density = measureDensity(area)
   const sizes = OBJECT_SIZES[density]
   // Only a wide stage has room for a label on one line.
   const minLane = font.small * (density === 'narrow' ? OBJECT_LABEL_EMS : LOW_LANE_EMS)

@@ -9,7 +9,7 @@ import {
   type RevisionsPicture,
 } from '../../../renderer/close-up/revisions/picture.ts'
 import { OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
-import { OBJECT_LABEL_EMS } from './layout.ts'
+import { measureDensity, OBJECT_LABEL_EMS } from './layout.ts'
 import { STROKE, WEIGHT } from '../../../renderer/graphics/measures.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 
@@ -18,7 +18,8 @@ export function objectLaneMarks(lane: LivePiece<'lane'>, picture: RevisionsPictu
   const { id, key, type, count, pose, exit } = lane
   if (key !== null && type === null) return laneMarks(lane, picture)
   const { regions, context, view } = picture
-  const { font, lanes, density } = regions
+  const { font, lanes, area } = regions
+  const density = measureDensity(area)
   const width = pose.x - lanes.x - 8
   const isStacked = density === 'narrow' || pose.level >= OBJECT_LABEL_EMS * font.small
   const size = density === 'narrow' ? font.small + 1 : clamp(pose.level / 2 - 2, font.small, font.value + 1)

@@ -1,4 +1,6 @@
-import { clamp, lerp, type Box } from '../../graphics/geometry.ts'
+import { scaleLinear } from 'd3'
+
+import type { Box } from '../../graphics/geometry.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 
 /** The rows of the db close-up from top to bottom, in stage pixels. Each spans the whole width. */
@@ -21,23 +23,22 @@ export interface Bands {
   readonly below: Box
 }
 
-/** The area heights in pixels at which the bands have their least and their full height. */
-const [LOW_HEIGHT, FULL_HEIGHT] = [280, 480]
+/** The area heights in pixels for which each band's height is given. A band leaves out the text that it is too low for. */
+const HEIGHTS = [150, 280, 480]
 /** The tallest picture in pixels. It is centered in a taller area. */
 const MAX_HEIGHT = 600
 
-/** With `featuresFile`, the strip takes room from the tree. */
-export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace, featuresFile = false): Bands {
+export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace): Bands {
   const height = Math.min(area.height, MAX_HEIGHT)
-  const size = (low: number, full: number): number =>
-    Math.round(lerp(low, full, clamp((height - LOW_HEIGHT) / (FULL_HEIGHT - LOW_HEIGHT))))
+  const size = (...heights: readonly number[]): number =>
+    Math.round(scaleLinear(HEIGHTS, heights).clamp(true)(height))
   const fixed = {
-    top: size(22, 34),
-    pending: size(20, 28),
-    note: isNarrow ? size(46, 64) : size(40, 52),
-    fileTitle: size(20, 30),
-    strip: featuresFile ? size(34, 80) : size(22, 44),
-    below: featuresFile ? size(42, 86) : size(30, 50),
+    top: size(18, 22, 34),
+    pending: size(0, 20, 28),
+    note: isNarrow ? size(0, 46, 64) : size(0, 40, 52),
+    fileTitle: size(22, 22, 30),
+    strip: size(16, 22, 56),
+    below: size(20, 30, 62),
   }
   const treeHeight = height - Object.values(fixed).reduce((sum, one) => sum + one)
   let y = area.y + (area.height - height) / 2
@@ -50,8 +51,8 @@ export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace, feat
       title: minFontSize + (isNarrow ? 2 : 4),
     },
     top: take(fixed.top),
-    branches: take(Math.round(0.5 * treeHeight)),
-    leaves: take(Math.round(0.5 * treeHeight)),
+    branches: take(Math.round(0.42 * treeHeight)),
+    leaves: take(Math.round(0.58 * treeHeight)),
     pending: take(fixed.pending),
     note: take(fixed.note),
     fileTitle: take(fixed.fileTitle),

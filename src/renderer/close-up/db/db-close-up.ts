@@ -13,7 +13,6 @@ import { choreographyOf, listHeldViews, type DbPicture } from './picture.ts'
 import { rowsMarks } from './rows.ts'
 import { layoutTree } from './tree-layout.ts'
 import { topBoxesOf, treeMarks } from './tree.ts'
-import { isFeatured } from '../../shared/emphasis.ts'
 import { WEIGHT } from '../../graphics/measures.ts'
 import { DB_PAGE_LIMITS, type DbPagesView } from '../../../model/frames/storage.ts'
 import { poseOf, type Piece } from './pieces.ts'
@@ -54,7 +53,7 @@ export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 
 /** Returns null if the member has no readable db file. */
 function buildPicture({ context, space, steps }: CloseUpInput): DbPicture | null {
-  const bands = measureBands(space, isFeatured(context, 'db-file'))
+  const bands = measureBands(space)
   const layout = layoutPieces(bands)
   const held = listHeldViews(steps, context)
   const blend = blendStates(steps, layout, choreographyOf(held), context)
@@ -93,7 +92,7 @@ function treeTitleMarks({ context, bands }: DbPicture): readonly Mark[] {
 }
 
 /** The width in pixels of a page in a file that fits the strip. A longer file is scaled down in steps. */
-const FULL_PITCH = { wide: 56, narrow: 23 }
+const FULL_PITCH = { wide: 64, narrow: 23 }
 const SCALE_STEP = 1.25
 /** A quota is drawn if it is at most this many times the file's size, or fits the strip anyway. */
 const QUOTA_REACH = 4

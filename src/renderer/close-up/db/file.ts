@@ -166,9 +166,11 @@ export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
 /** Draws what is below the strip: the quota with the alarm, and a legend if the cells are too small to name their use. */
 export function fileFooterMarks(picture: DbPicture): readonly Mark[] {
   const [cell] = picture.blend.all('cell')
+  const quotas = picture.blend.all('quota')
+  const hasRoom = quotas.length === 0 || picture.bands.below.height >= 2.5 * picture.bands.font.small
   return [
-    ...picture.blend.all('quota').flatMap((quota) => quotaMarks(quota, picture)),
-    ...(cell === undefined || isNamed(cell.pose) ? [] : legendMarks(picture)),
+    ...quotas.flatMap((quota) => quotaMarks(quota, picture)),
+    ...(cell === undefined || isNamed(cell.pose) || !hasRoom ? [] : legendMarks(picture)),
   ]
 }
 

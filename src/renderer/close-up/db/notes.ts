@@ -21,7 +21,8 @@ export function noteMarks(picture: DbPicture): readonly Mark[] {
   const { text, opacity } = pickNote(picture)
   const [headline = '', detail = ''] = text.split('\n')
   const leading = font.note + 3
-  const lines = [headline, ...wrapText(detail, box.width, font.note, Math.floor(box.height / leading) - 1)]
+  const room = Math.floor(box.height / leading)
+  const lines = [headline, ...wrapText(detail, box.width, font.note, Math.max(1, room - 1))].slice(0, room)
   const { x, y } = boxCenter(box)
   return [
     shapeMark('db:note', '', { item: { kind: 'callout', text: `${headline} ${detail}`, box } }),

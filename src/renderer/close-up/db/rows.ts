@@ -1,16 +1,7 @@
 import { easeCubicOut, max } from 'd3'
 
 import { progressIn, type Interval } from '../../graphics/animation.ts'
-import {
-  boxAround,
-  boxCenter,
-  boxPath,
-  clamp,
-  formatCoord,
-  lerp,
-  ORIGIN,
-  type Box,
-} from '../../graphics/geometry.ts'
+import { boxAround, boxCenter, clamp, formatCoord, lerp, ORIGIN, type Box } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import {
   elide,
@@ -20,29 +11,21 @@ import {
   slotMarks,
   tokenMarks,
 } from '../../storage/piece-marks.ts'
-import {
-  shapeMark,
-  textMark,
-  transformMarks,
-  type Mark,
-  termFillColor,
-  termLineColor,
-} from '../../graphics/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
+import { shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
+import { estimateTextWidth } from '../../graphics/text-width.ts'
 import { opacityOf, type DbPicture, type LivePiece } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { labelObjectKey } from '../../../model/stored-objects.ts'
-import { shorten } from '../../../base/text.ts'
-import { hatchMark } from '../../shared/log-cell.ts'
-import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { keyHue } from '../../storage/key-hue.ts'
+import { dbRowMarks } from '../../storage/db-row.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const ROW_FADE_IN: Interval = { from: 0.65, to: 1 }
 /** The least width in pixels of a row that is told apart from its neighbors in a slice. */
 const MIN_ROW_WIDTH = 3
-/** The least height in pixels of a row that shows its key below its revision. */
-const MIN_TWO_LINE_HEIGHT = 34
+/** The least width and height in pixels of a row that surely shows its key. */
+const MIN_NAMED_ROW = { width: 28, height: 42 }
 /** How many times as wide as a row without room for a label another one must be to get its own. */
 const LABELED_WIDTH_RATIO = 2
 /** The most pixels that the key takes in the label of the newest row. */
@@ -59,7 +42,7 @@ export function rowsMarks(picture: DbPicture): readonly Mark[] {
       .flatMap((hole) => slotMarks(hole.id, shrink(hole.pose), opacityOf(hole), undefined, 3)),
     ...blend.all('pending').flatMap((pending) => pendingMarks(pending, picture)),
     ...rows,
-    ...newestRowMarks(rows, picture),
+    ...newestRowMarks(picture),
     ...tokenOfWrite(picture),
   ]
 }
@@ -100,24 +83,15 @@ function rowMarks(row: LivePiece<'row'>, minLabeledWidth: number, picture: DbPic
   const hatch = hatchOf(row, picture)
   // A slice of several rows has no one key, and is gray.
   const hue = slice.rows === 1 ? keyHue(slice.key) : 0
-  const [fill, line] = [termFillColor(hue), termLineColor(hue)]
   const revision = formatRevision(slice)
   const text = slice.rows === 1 ? `${revision} ${slice.key}` : `${revision}–${slice.lastMain}`
   const item = exit
     ? undefined
     : ({ kind: 'db-row', member: picture.blend.view.member, revision: slice.main, text, box } as const)
-  const d = boxPath(box, RADIUS.small)
+  const content = slice.rows === 1 && box.width >= minLabeledWidth ? { ...slice, revision } : null
   const marks = [
-    shapeMark(id, d, { fill, item }),
-    ...(hatch > 0
-      ? [
-          shapeMark(`${id}:pale`, d, { fill: 'bg2', stroke: line, opacity: hatch }),
-          hatchMark(id, box, line, hatch),
-        ]
-      : []),
-    ...(slice.rows === 1 && box.width >= minLabeledWidth
-      ? rowLabels(row, box, picture)
-      : dividerMarks(row, box)),
+    ...dbRowMarks(id, { box, content, hue, hatch, item }, picture.bands.font.small),
+    ...dividerMarks(row, box),
   ]
   const center = boxCenter(pose)
   if (exit?.phase === 'crash' || exit?.phase === 'sweep')
@@ -125,22 +99,6 @@ function rowMarks(row: LivePiece<'row'>, minLabeledWidth: number, picture: DbPic
   const written =
     enter?.phase === 'write' ? progressIn(ROW_FADE_IN, enter.transition.phases.get('write') ?? 1) : 1
   return transformMarks(marks, { ...center, opacity: Math.min(written, opacityOf(row)) })
-}
-
-/** Labels a row around the origin. */
-function rowLabels({ id, slice }: LivePiece<'row'>, box: Box, { bands }: DbPicture): readonly Mark[] {
-  const size = bands.font.small
-  const style = { size, mono: true, anchor: 'middle', fill: 'i1' } as const
-  const brief = slice.isObject ? shorten(slice.key.replace(/ .*/, ''), 6) : `…${slice.key.slice(-5)}`
-  const keys = box.height < MIN_TWO_LINE_HEIGHT ? [] : [slice.key, brief]
-  const key = keys.find((text) => fitsRow(text, box.width, size))
-  const [y, lift] = [BASELINE_EMS * size, key === undefined ? 0 : Math.min(10, box.height / 4)]
-  return [
-    textMark(`${id}:revision`, formatRevision(slice), { ...style, y: y - lift, weight: WEIGHT.bold }),
-    ...(key === undefined
-      ? []
-      : [textMark(`${id}:key`, key, { ...style, y: y + lift, weight: WEIGHT.regular })]),
-  ]
 }
 
 /** Divides a slice evenly among its rows. */
@@ -159,17 +117,18 @@ function pendingMarks(pending: LivePiece<'pending'>, picture: DbPicture): readon
   return transformMarks(marks, { ...ORIGIN, opacity: clamp(2 * opacityOf(pending) - 1) })
 }
 
-/** Names the last row in the file, unless the `drawn` rows show its key. The open transaction takes the label's place. */
-function newestRowMarks(drawn: readonly Mark[], picture: DbPicture): readonly Mark[] {
+/** Names the last row in the file, unless it shows its key. The open transaction takes the label's place. */
+function newestRowMarks(picture: DbPicture): readonly Mark[] {
   const { blend, bands, context, db } = picture
   const row = db.rows.findLast(({ isCommitted }) => isCommitted)
   const piece = blend
     .all('row')
     .findLast(({ page, slice, exit }) => page !== null && !exit && slice.lastMain === row?.main)
   const opacity = clamp(1 - 2 * (max(blend.all('pending'), opacityOf) ?? 0))
-  if (!piece || !row || opacity === 0 || drawn.some(({ id }) => id === `${piece.id}:key`)) return []
+  if (!piece || !row || opacity === 0) return []
   const { pose, slice } = piece
   const width = pose.width / slice.rows
+  if (slice.rows === 1 && width >= MIN_NAMED_ROW.width && pose.height >= MIN_NAMED_ROW.height) return []
   const key = elide(row.key, MAX_NEWEST_KEY_WIDTH, bands.font.small)
   const text = context.t('newestRow', { key, revision: formatRevision(row) })
   const marks = bracketMarks('db:newest', { x: pose.x + pose.width - width, width }, text, picture)
@@ -183,8 +142,9 @@ function bracketMarks(
   text: string,
   { bands }: DbPicture,
 ): readonly Mark[] {
-  const { x, y, width } = bands.pending
+  const { x, y, width, height } = bands.pending
   const size = bands.font.small
+  if (height < size + 4) return []
   const half = estimateTextWidth(text, size) / 2
   const middle = clamp(span.x + span.width / 2, x + half, x + width - half)
   return [

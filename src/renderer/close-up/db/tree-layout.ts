@@ -169,7 +169,7 @@ function placeBranches({ tree }: DbPagesView, columns: readonly Column[], bands:
     columns.some((column) => column.page !== null && covers(page, column.firstLeaf)),
   )
   const levels = drawn.at(-1)?.level ?? 0
-  const height = Math.min(MAX_BRANCH_HEIGHT, band.height / (levels + 1.4))
+  const height = clamp(band.height / (levels + 1.4), font.small + 3, MAX_BRANCH_HEIGHT)
   const gap = (band.height - levels * height) / (levels + 1)
   const padding = isNarrow ? 10 : 32
   return Array.from({ length: levels }, (_, level) => {

@@ -1,3 +1,5 @@
+import { scaleLinear } from 'd3'
+
 import type { Emphasis } from '../../../model/frames/emphasis.ts'
 import type { KeyLane, RevisionsView } from '../../../model/frames/revisions.ts'
 import { clamp } from '../../graphics/geometry.ts'
@@ -45,43 +47,42 @@ export interface Grid {
 /** The width in pixels of a lease's countdown, after its key. */
 export const LEASE_WIDTH = 20
 const MAX_LANES = 7
-/** The least width in pixels of a column whose bar still shows a sample's whole value. */
-const MIN_COLUMN_WIDTH = 63
 /** The distance in pixels between the read line and the end of its column. */
 const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
-/** Sizes in pixels. A label is the room for the keys, which has two widths so that it rarely changes. */
-const SIZES = {
-  roomy: { column: 96, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
-  compact: { column: 76, minLane: 26, maxLane: 68, maxBar: 38, label: 84, longLabelShare: 0.3 },
-  narrow: { column: 66, minLane: 26, maxLane: 72, maxBar: 30, label: 52, longLabelShare: 0.32 },
-  bare: { column: 76, minLane: 100, maxLane: 160, maxBar: 68, label: 84, longLabelShare: 0.3 },
-  narrowBare: { column: 56, minLane: 100, maxLane: 160, maxBar: 52, label: 44, longLabelShare: 0.32 },
-} as const
+/** Heights in pixels. */
+const [MIN_LANE, MAX_LANE, MIN_BAR, MAX_BAR] = [20, 100, 18, 50]
+/** The width of a column in ems: the least for a row, the least for a bar with a value, and the most. */
+const COLUMN_EMS = { row: 3.1, bar: 4.8, most: 9 }
+/** The room for the keys has two widths, so that it rarely changes: this one by the lanes' width, or for long keys a share of that. */
+const shortLabelWidth = scaleLinear([340, 640], [40, 84]).clamp(true)
+const LONG_LABEL_SHARE = 0.28
 /** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
-export const SLOTS = { min: 3, max: 10, short: 4 }
+export const SLOTS = { min: 3, max: 12, short: 4 }
 
 export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   if (viewpoint.measureGrid !== undefined) return viewpoint.measureGrid(view, viewpoint)
-  const { lanes: box, density, isBare, font } = viewpoint.regions
-  const sizes = SIZES[isBare ? (density === 'narrow' ? 'narrowBare' : 'bare') : density]
-  const shown = pickLanes(view, viewpoint, sizes.minLane)
+  const { lanes: box, isHistory, font } = viewpoint.regions
+  const shown = pickLanes(view, viewpoint, Math.max(MIN_LANE, 1.5 * font.value))
   const otherCount = view.keyCount - shown.length
   const count = Math.max(1, shown.length + Number(otherCount > 0))
-  const lanePitch = Math.min(sizes.maxLane, box.height / count)
+  const lanePitch = Math.min(MAX_LANE, box.height / count)
   const laneY = (i: number): number => box.y + box.height / 2 + (i + 0.5 - count / 2) * lanePitch
   const isLong = shown.some(
     ({ key, lease }) =>
       estimateTextWidth(key, font.value, WEIGHT.bold, true) >
-      sizes.label - (lease === null ? 4 : LEASE_WIDTH + 6),
+      shortLabelWidth(box.width) - (lease === null ? 4 : LEASE_WIDTH + 6),
   )
-  const labelWidth = isLong ? sizes.longLabelShare * box.width : sizes.label
-  const countFitting = (column: number): number => Math.floor((box.width - labelWidth) / column)
-  const { first = 0, last = 0 } = viewpoint.upcomingRevisions ?? {}
-  // Columns get narrower if that makes room for all upcoming revisions beside the fold.
-  const reserved = Math.min(last - first + 2, countFitting(MIN_COLUMN_WIDTH))
-  const most = clamp(Math.max(reserved, countFitting(sizes.column)), SLOTS.min, SLOTS.max)
+  const labelWidth = isLong
+    ? Math.max(shortLabelWidth(box.width), LONG_LABEL_SHARE * box.width)
+    : shortLabelWidth(box.width)
+  const countFitting = (ems: number): number =>
+    clamp(Math.floor((box.width - labelWidth) / (ems * font.value)), SLOTS.min, SLOTS.max)
+  const taken = view.columns.length + Number(view.compacted > 0)
+  // Columns get as narrow as a row if nothing then has to be folded.
+  const fitsWhole = taken + countFreeSlots(view, viewpoint, Infinity) <= countFitting(COLUMN_EMS.row)
+  const most = countFitting(isHistory && !fitsWhole ? COLUMN_EMS.bar : COLUMN_EMS.row)
   const free = countFreeSlots(view, viewpoint, most - 1)
-  const slots = Math.min(most, Math.max(SLOTS.short, view.columns.length + free + Number(view.compacted > 0)))
+  const slots = Math.min(most, Math.max(SLOTS.short, countFitting(COLUMN_EMS.most), taken + free))
   const [left, pitch] = [box.x + labelWidth, (box.width - labelWidth) / slots]
   return {
     lanes: shown
@@ -89,7 +90,11 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
       .map((lane, i) => ({ ...lane, hue: keyHue(lane.key), y: laneY(i), type: null })),
     others: { count: otherCount, y: laneY(count - 1) },
     lanePitch,
-    barHeight: clamp(lanePitch - 8, 22, Math.min(sizes.maxBar, isBare ? lanePitch / 2 : 0.4 * pitch)),
+    barHeight: clamp(
+      Math.min((isHistory ? 0.7 : 0.85) * lanePitch, (isHistory ? 0.42 : 0.7) * pitch),
+      MIN_BAR,
+      MAX_BAR,
+    ),
     left,
     pitch,
     slots,
@@ -156,7 +161,7 @@ export function columnEnd({ columns, pitch, head }: Grid, revision: number): num
 
 /** Returns where a read crosses the values of a revision: within its column, after the text. */
 export function readLineX(grid: Grid, revision: number): number {
-  const inset = clamp((grid.pitch - SIZES.narrow.column) / 4, MIN_READ_INSET, MAX_READ_INSET)
+  const inset = clamp(grid.pitch / 5 - 12, MIN_READ_INSET, MAX_READ_INSET)
   return Math.max(grid.left - MIN_READ_INSET, columnEnd(grid, revision) - inset)
 }
 

@@ -25,7 +25,6 @@ import { measureGrid, LEASE_WIDTH } from './grid.ts'
 import {
   describeItem,
   styleOf,
-  findFeaturedKey,
   findLane,
   presenceOf,
   vacancyOpacity,
@@ -33,9 +32,10 @@ import {
   type RevisionsPicture,
 } from './picture.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { DIMMED_OPACITY } from '../../storage/db-row.ts'
 
-/** The opacity of a bar that a read passes by. */
-export const DIMMED_OPACITY = 0.35
+/** The height of a bar without a value, as a share of one with. */
+const THIN_BAR = 0.22
 /** The least room in pixels between two bars for a label. */
 const MIN_LABEL_GAP = 16
 
@@ -141,12 +141,7 @@ export function barMarks(
         ? easeCubicInOut(clamp((enter.progress - 0.6) / 0.4))
         : 1
   const width = Math.max(height, pose.width * grown)
-  const marks = (part === 'body' ? bodyMarks : picture.regions.isBare ? cardMarks : textMarks)(
-    bar,
-    width,
-    lane,
-    picture,
-  )
+  const marks = (part === 'body' ? bodyMarks : textMarks)(bar, width, lane, picture)
   const entered =
     enter?.phase === 'tick'
       ? 3 * grown - 0.8
@@ -156,14 +151,16 @@ export function barMarks(
   const opacity = clamp(pose.opacity) * clamp(entered) * (enter?.phase === 'rebuild' ? 1 : presenceOf(lane))
   const at = { x: pose.x + scrollOf(bar, picture), y: lerp(picture.regions.rows.y + height / 2, y, risen) }
   if (exit?.phase === 'fall') {
-    const box = { x: at.x, y: y - height / 2, width, height }
+    const box = picture.regions.isHistory
+      ? { x: at.x, y: y - height / 2, width, height }
+      : boxAround({ x: at.x + height / 2, y }, dotHeight(height), dotHeight(height))
     return [
       ...slotMarks(
         `${bar.id}:vacancy`,
         box,
         part === 'body' ? vacancyOpacity(bar) : 0,
         undefined,
-        height / 4,
+        height / 2,
       ),
       ...fallMarks(marks, at, exit.progress, opacity, (12 * height) / width),
     ]
@@ -171,22 +168,21 @@ export function barMarks(
   return transformMarks(marks, { ...at, opacity: opacity * (1 - (exit?.progress ?? 0)) })
 }
 
-/** Links each revision of a featured key or a bare close-up to its row. The link grows as the row drops. */
+/** Links each revision of the index, or of the selected key, to its row. The link grows as the row drops. */
 export function rowLinkMarks(bar: LivePiece<'bar'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, row, hue, pose, enter } = bar
   const lane = findLane(picture, bar.lane)?.pose
-  const { isBare } = picture.regions
-  if (lane === undefined || (!isBare && row.key !== findFeaturedKey(picture))) return []
+  if (lane === undefined || (picture.regions.isHistory && row.key !== picture.key)) return []
   const dropped = easeCubicInOut(enter?.transition.phases.get('store') ?? 1)
   const isInColumn = picture.all('row').find((one) => one.row === row)?.pose.opacity ?? 0
   const link = shapeMark(
     `${id}:link`,
     `M0 ${lane.y}V${formatCoord(lerp(lane.y, picture.regions.rows.y, dropped))}`,
     {
-      x: pose.x + (isBare ? lane.width : lane.height) / 2,
+      x: pose.x + lane.height / 2,
       stroke: termLineColor(hue),
-      width: STROKE.strong,
-      opacity: presenceOf(bar) * clamp(isInColumn),
+      width: STROKE.regular,
+      opacity: 0.6 * presenceOf(bar) * clamp(isInColumn) * (1 - styleOf(bar, picture).dim),
     },
   )
   return dropped > 0 && isInColumn > 0 ? [link] : []
@@ -215,9 +211,14 @@ function bodyMarks(
     text: [label, row.key, ...listChangeTexts(row, picture).slice(0, 1)].join(' '),
     box,
   } as const
-  const { isBare, rows } = picture.regions
-  const card = rows.height > 0 ? '' : boxPath(box, RADIUS.card)
-  const d = isBare ? card : row.value === null ? '' : barPath(width, height)
+  const { isHistory } = picture.regions
+  const thin = {
+    x: height / 2,
+    y: (-THIN_BAR * height) / 2,
+    width: width - height / 2,
+    height: THIN_BAR * height,
+  }
+  const d = row.value === null ? '' : isHistory ? barPath(width, height) : boxPath(thin, RADIUS.pill)
   return [
     shapeMark(id, d, { fill: 'bg0', item: exit === undefined ? item : undefined }),
     isDoomed
@@ -227,15 +228,16 @@ function bodyMarks(
           dash: DASH.regular,
         })
       : shapeMark(`${id}:fill`, d, {
-          fill: row.value === null ? 'l1' : termFillColor(hue),
+          fill: termFillColor(hue),
           opacity: lerp(1, DIMMED_OPACITY, dim),
         }),
-    ...(highlight > 0
+    ...(highlight > 0 && isHistory
       ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.strong, opacity: highlight })]
       : []),
   ]
 }
 
+/** Draws a revision's dot and, in a history, its value. A tombstone is a hollow dot with a cross beside it. */
 function textMarks(
   bar: LivePiece<'bar'>,
   width: number,
@@ -244,93 +246,106 @@ function textMarks(
 ): readonly Mark[] {
   const { id, row, hue } = bar
   const { height } = lane.pose
-  const { font } = picture.regions
+  const { font, isHistory } = picture.regions
   const { dim, highlight, isDoomed } = styleOf(bar, picture)
   const inset = (height - dotHeight(height)) / 2
   const dot = {
     x: inset,
     y: -dotHeight(height) / 2,
-    width: row.value === null ? dotHeight(height) : dotWidth(row.main, height, picture),
+    width: dotWidth(row.main, height, picture),
     height: dotHeight(height),
   }
-  const [center, x] = [dot.x + dot.width / 2, dot.x + dot.width + Math.max(2, inset)]
-  const room = width - x - 1
-  const { text, size, mono } = (row.object === undefined ? fitValue : fitChange)(row, room, height, picture)
-  const isPale = dim > 0.5 || isDoomed || row.value === null
+  const x = dot.x + dot.width + Math.max(2, inset)
+  const fit = row.object === undefined || row.value === null ? fitValue : fitChange
+  const { text, size, mono } = fit(row, isHistory || row.value === null ? width - x - 1 : 0, height, picture)
+  const isPale = dim > 0.5 || isDoomed
+  const isHollow = isPale || row.value === null
+  // A short value that its bar has no room for goes below it.
+  const isBelow =
+    isHistory &&
+    row.object === undefined &&
+    row.value !== null &&
+    text !== row.value &&
+    hasLabelRoom(lane) &&
+    estimateTextWidth(row.value, font.small, WEIGHT.bold, true) <= width
   const end = x + estimateTextWidth(text, size, WEIGHT.bold, mono)
-  const arm = 0.2 * dot.height
+  const digitSize = font.small + Number(dot.height > (row.main < 100 ? 26 : 36) && row.main < 1000) * 2
+  const style = {
+    anchor: 'start',
+    weight: isPale ? WEIGHT.regular : mono || isBelow ? WEIGHT.bold : WEIGHT.medium,
+    fill: isPale ? 'i3' : 'i1',
+  } as const
   return [
-    ...(row.value === null
-      ? [
-          shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
-            fill: 'bg0',
-            stroke: highlight > 0.5 ? 'i1' : termLineColor(hue),
-            width: STROKE.strong,
-            dash: isDoomed ? DASH.short : [],
-          }),
-          shapeMark(`${id}:cross`, `M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`, {
-            x: center,
-            stroke: 'i1',
-            width: STROKE.strong,
-            round: true,
-          }),
-        ]
-      : [
-          shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
-            fill: highlight > 0.5 ? 'i1' : termLineColor(hue),
-          }),
-          textMark(`${id}:revision`, String(row.main), {
-            x: center,
-            y: BASELINE_EMS * font.small,
-            size: font.small + Number(dot.height > (row.main < 100 ? 30 : 36) && row.main < 1000) * 2,
-            mono: true,
-            weight: WEIGHT.bold,
-            fill: highlight > 0.5 ? 'bg0' : 'on-term',
-          }),
-        ]),
-    // A new bar's value appears once the bar has grown enough for it.
-    textMark(`${id}:value`, bar.enter !== undefined && text.endsWith('…') ? '' : text, {
-      x,
-      y: BASELINE_EMS * size,
-      anchor: 'start',
-      size,
-      mono,
-      weight: isPale ? WEIGHT.regular : mono ? WEIGHT.bold : WEIGHT.medium,
-      fill: isPale ? 'i3' : 'i1',
+    shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
+      fill: row.value === null || isDoomed ? 'bg0' : isPale ? termFillColor(hue) : termLineColor(hue),
+      stroke: highlight > 0.4 ? 'i1' : row.value === null || isDoomed ? termLineColor(hue) : null,
+      width: STROKE.strong,
+      dash: isDoomed ? DASH.short : [],
     }),
+    textMark(`${id}:revision`, String(row.main), {
+      x: dot.x + dot.width / 2,
+      y: BASELINE_EMS * digitSize,
+      size: digitSize,
+      mono: true,
+      weight: WEIGHT.bold,
+      fill: isHollow ? 'i2' : 'on-term',
+    }),
+    isBelow && width >= bar.pose.width
+      ? textMark(`${id}:value`, row.value, {
+          ...style,
+          x: 4,
+          y: height / 2 + font.small + 1,
+          size: font.small,
+          mono: true,
+          halo: 'bg1',
+        })
+      : // A new bar's value appears once the bar has grown enough for it.
+        textMark(`${id}:value`, bar.enter !== undefined && text.endsWith('…') ? '' : text, {
+          ...style,
+          x,
+          y: BASELINE_EMS * size,
+          size,
+          mono,
+        }),
     ...(isDoomed
       ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: STROKE.regular })]
       : []),
-    ...versionMarks(bar, { end, width }, lane, picture),
+    ...(isBelow ? [] : versionMarks(bar, { end, width }, lane, picture)),
   ]
 }
 
-/** Draws a bare close-up's dot, above its value and version. If the db's rows are shown, they alone have the values, as in etcd. */
-function cardMarks(bar: LivePiece<'bar'>, width: number, lane: LivePiece<'lane'>, picture: RevisionsPicture) {
-  const { id, row, hue } = bar
-  const { t } = picture.context
-  const { font, rows } = picture.regions
-  const [x, radius, color] = [lane.pose.width / 2, 0.85 * font.value, termLineColor(hue)]
-  const y = rows.height > 0 ? 0 : -lane.pose.height / 2 - radius - 5
-  const [fill, ink] = row.value === null ? (['bg0', 'i1'] as const) : ([color, 'on-term'] as const)
-  const style = { x, y: BASELINE_EMS * font.value, size: font.value, mono: true, weight: WEIGHT.bold }
-  const dot = [
-    shapeMark(`${id}:dot`, circlePath(radius), { x, y, fill, stroke: color }),
-    textMark(`${id}:revision`, String(row.main), { ...style, y: y + style.y, fill: ink }),
-  ]
-  if (rows.height > 0) return dot
-  const value = truncateText(row.value ?? '×', Math.min(width, lane.pose.width), font.value, true)
-  const labels = row.value === null ? [t('tombstone')] : [t('version', { n: row.version }), `v${row.version}`]
-  const below = { x, y: lane.pose.height / 2 + font.small + 5, size: font.small }
-  return [
-    ...dot,
-    textMark(`${id}:value`, value, { ...style, fill: styleOf(bar, picture).dim > 0.5 ? 'i3' : 'i1' }),
-    ...fittingLabel(`${id}:version`, labels, lane.pose.width + 12, {
-      ...below,
-      anchor: 'middle',
-      fill: 'i2',
-    }),
-  ]
+function hasLabelRoom({ pose }: LivePiece<'lane'>): boolean {
+  return pose.level - pose.height >= MIN_LABEL_GAP
+}
+
+/** Brackets the generations of the selected key, once it has been created again. A tombstone ends each but the last. */
+export function generationMarks(lane: LivePiece<'lane'>, picture: RevisionsPicture): readonly Mark[] {
+  if (lane.key !== picture.key || !hasLabelRoom(lane)) return []
+  const bars = picture.all('bar').filter((bar) => bar.lane === lane.id && bar.pose.opacity > 0)
+  const starts = bars.filter(({ isRecreated }, i) => i === 0 || isRecreated)
+  const size = picture.regions.font.small + 1
+  const marks = starts.flatMap(({ id, pose, isRecreated }, i) => {
+    const own = bars.filter(({ row }) => row.main < (starts[i + 1]?.row.main ?? Infinity))
+    const width = Math.max(...own.map((bar) => bar.pose.x + bar.pose.width), pose.x) - pose.x
+    const names = picture.context.t(isRecreated ? 'newGeneration' : 'generation').split('\n')
+    const name = names.find((text) => estimateTextWidth(text, size) < width - 16) ?? ''
+    const arm = formatCoord((width - estimateTextWidth(name, size)) / 2 - 6)
+    return [
+      shapeMark(`${id}:generation`, `M2 6V0h${arm}M${formatCoord(width - 2)} 6V0h${-Number(arm)}`, {
+        x: pose.x,
+        stroke: 'i2',
+        width: STROKE.regular,
+      }),
+      textMark(`${id}:generation:name`, name, {
+        x: pose.x + width / 2,
+        y: BASELINE_EMS * size,
+        size,
+        fill: 'i2',
+      }),
+    ]
+  })
+  const opacity = starts[1] === undefined ? 0 : presenceOf(starts[1])
+  return transformMarks(marks, { x: 0, y: lane.pose.y - lane.pose.height / 2 - 10, opacity })
 }
 
 interface BarText {
@@ -346,10 +361,13 @@ function fitValue(
   height: number,
   { regions: { font } }: RevisionsPicture,
 ): BarText {
-  const value = row.value ?? String(row.main)
+  const value = row.value ?? '×'
   const inset = (height - dotHeight(height)) / 2
   const fits = (size: number): boolean => estimateTextWidth(value, size, WEIGHT.bold, true) <= room - inset
-  const size = [font.value, font.value - 2].find((one) => one >= font.small && fits(one)) ?? font.small
+  const size =
+    [Math.max(font.value, Math.floor(0.42 * height)), font.value, font.value - 2].find(
+      (one) => one >= font.small && fits(one),
+    ) ?? font.small
   const mono = fits(font.small)
   return { text: room < size ? '' : truncateText(value, room, size, mono), size, mono }
 }
@@ -376,26 +394,24 @@ function listChangeTexts(
   return application?.describeRevision(object, context.t.lang).labels ?? []
 }
 
-/** States the version of a selected or re-created key, and names a tombstone: below the bar, or else after its text. */
+/** States the version of the selected key, and names a tombstone: below the bar, or else after its text. */
 function versionMarks(
-  { id, row, isRecreated }: LivePiece<'bar'>,
+  { id, row }: LivePiece<'bar'>,
   { end, width }: { readonly end: number; readonly width: number },
-  { pose }: LivePiece<'lane'>,
+  lane: LivePiece<'lane'>,
   picture: RevisionsPicture,
 ): readonly Mark[] {
   const { context, key } = picture
+  const { pose } = lane
   const { font } = picture.regions
-  if (row.value !== null && (row.object !== undefined || (row.key !== key && !isRecreated))) return []
-  const versions = [
-    ...(isRecreated ? [context.t('newGeneration')] : []),
-    context.t('version', { n: row.version }),
-    `v${row.version}`,
-  ]
+  if (row.value !== null && (row.object !== undefined || row.key !== key || !picture.regions.isHistory))
+    return []
+  const versions = [context.t('version', { n: row.version }), `v${row.version}`]
   const texts = row.value === null ? [context.t('tombstone')] : versions
-  const style = { size: font.small, fill: 'i2' } as const
+  const style = { size: font.small, fill: 'i2', halo: 'bg1' } as const
   // The link to the row runs down from the dot.
-  const indent = row.key === findFeaturedKey(picture) ? pose.height / 2 + 2 : 0
-  return pose.level - pose.height >= MIN_LABEL_GAP
+  const indent = picture.regions.rows.height > 0 ? pose.height / 2 : 0
+  return hasLabelRoom(lane)
     ? fittingLabel(`${id}:version`, texts, width - indent + 1, {
         ...style,
         x: indent + 4,

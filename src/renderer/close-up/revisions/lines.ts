@@ -1,5 +1,5 @@
 /** The two lines that cross the history at a revision: the read line and the compaction line. */
-import { easeCubicInOut, greatest } from 'd3'
+import { easeCubicInOut } from 'd3'
 
 import type { StorageView } from '../../../model/frames/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../graphics/geometry.ts'
@@ -11,8 +11,9 @@ import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { compactionLineX, measureGrid } from './grid.ts'
 import { memoryPresence, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { HANDLE_HEIGHT } from './regions.ts'
-import { isFeatured } from '../../shared/emphasis.ts'
 import { WEIGHT } from '../../graphics/measures.ts'
+
+const TITLE_EMS = 5.5
 
 /** Returns whether a member runs, and has more than one revision that a line can take. */
 export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }: StorageView): boolean {
@@ -21,7 +22,7 @@ export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }:
   return kind === 'read' || revisions.compacted < revisions.revision
 }
 
-/** Draws a line's label, which is solid while the line is in use, and has arrows if it can be dragged. It stays within the lanes' width. */
+/** Draws a line's label, which is solid while the line is in use, and has arrows if it can be dragged. A picture without a note has none. */
 function handleMarks(
   kind: RevisionLine['kind'],
   text: string,
@@ -30,11 +31,14 @@ function handleMarks(
   isActive: boolean,
   { context, regions, view }: RevisionsPicture,
 ): readonly Mark[] {
-  const { lanes, font } = regions
+  const { lanes, title, note, font } = regions
+  if (note.height === 0) return []
   const isHandle = context.inside?.canAct === true && isLineMovable(kind, view)
   const [id, label, size] = [`line:${kind}`, isHandle ? `‹ ${text} ›` : text, font.small + 1]
   const width = estimateTextWidth(label, size, WEIGHT.bold) + 20
-  const center = { x: clamp(x, lanes.x + width / 2, lanes.x + lanes.width + 4 - width / 2), y }
+  // In a low close-up, the title shares the read handle's line.
+  const left = lanes.x + (kind === 'read' && title.height === 0 ? TITLE_EMS * font.title : 0)
+  const center = { x: clamp(x, left + width / 2, lanes.x + lanes.width + 4 - width / 2), y }
   const box = boxAround(center, width, HANDLE_HEIGHT - 2)
   return [
     shapeMark(id, boxPath(box, HANDLE_HEIGHT), {
@@ -52,20 +56,12 @@ function handleMarks(
   ]
 }
 
-/** Returns whether the read line shows the current revision while it rests, so that it is seen to advance. */
-export function isCounterOnLine({ context }: RevisionsPicture): boolean {
-  return isFeatured(context, 'current-revision')
-}
-
 /** Draws the read line. Without a read, it rests on the current revision, for a user who may drag it. */
 export function readLineMarks(line: LivePiece<'readLine'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, pose } = line
   const { context, regions, all } = picture
   const read = all('request').findLast(({ verb }) => verb === 'get')
   const isActive = read !== undefined && pose.level > 0.02
-  const counter = isCounterOnLine(picture) ? greatest(all('counter'), presenceOf) : undefined
-  const resting =
-    counter === undefined ? context.t('readHandle') : `${context.t('revisionCounter')} ${counter.revision}`
   const marks = [
     shapeMark(`${id}:line`, `M0 ${regions.readY}V${regions.lanes.y + regions.lanes.height}`, {
       x: pose.x,
@@ -74,14 +70,14 @@ export function readLineMarks(line: LivePiece<'readLine'>, picture: RevisionsPic
     }),
     ...handleMarks(
       'read',
-      isActive ? context.t('readAt', read) : resting,
+      isActive ? context.t('readAt', read) : context.t('readHandle'),
       pose.x,
       regions.readY,
-      isActive || counter !== undefined,
+      isActive,
       picture,
     ),
   ]
-  const visibility = context.inside?.canAct === true || counter !== undefined ? 1 : clamp(pose.level)
+  const visibility = context.inside?.canAct === true ? 1 : clamp(pose.level)
   return visibility > 0 ? transformMarks(marks, { ...ORIGIN, opacity: visibility * presenceOf(line) }) : []
 }
 
@@ -108,7 +104,7 @@ export function compactedShadeMarks(
   const box = { x, y: lanes.y, width: sweptX(line, picture) - x, height: rows.y + rows.height + 4 - lanes.y }
   return box.width < 1
     ? []
-    : [shapeMark(`${line.id}:shade`, boxPath(box), { fill: 'bg3', opacity: 0.7 * presenceOf(line) })]
+    : [shapeMark(`${line.id}:shade`, boxPath(box), { fill: 'i1', opacity: 0.05 * presenceOf(line) })]
 }
 
 /** Names the shaded slot once a compaction has emptied it. */

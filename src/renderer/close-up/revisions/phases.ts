@@ -96,7 +96,6 @@ const TIMING: Readonly<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>
   readLine: { move: ['read', ...COLUMNS_MOVE], exit: ['crash'] },
   compactionLine: { move: COLUMNS_MOVE },
   request: { enter: ['pick'], move: COLUMNS_MOVE, exit: ['crash', 'read', 'arrive', 'sweep'] },
-  result: { enter: ['answer', 'store'], exit: ['crash', 'read', 'tick', 'fall'] },
   cursor: { move: COLUMNS_MOVE, exit: ['crash', 'cancel'] },
 }
 

@@ -1,3 +1,5 @@
+import { greatest } from 'd3'
+
 import type { RevisionRow, RevisionsView } from '../../../model/frames/revisions.ts'
 import type { DrawContext } from '../../shared/draw-context.ts'
 import { clamp } from '../../graphics/geometry.ts'
@@ -7,10 +9,10 @@ import type { CloseUpInput } from '../input.ts'
 import type { Grid, Viewpoint } from './grid.ts'
 import type { Phase } from './phases.ts'
 import { isCurrentAt, type Piece, type PieceKind, type Value } from './pieces.ts'
-import { isFeatured } from '../../shared/emphasis.ts'
 import type { Regions } from './regions.ts'
 import type { Lang } from '../../../base/lang.ts'
 import type { ObjectRevision } from '../../../model/application.ts'
+import { progressIn } from '../../graphics/animation.ts'
 
 export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
@@ -76,27 +78,59 @@ export interface ValueStyle {
   readonly isDoomed: boolean
 }
 
-/** Returns the key whose history is featured, or null. */
-export function findFeaturedKey({ context, key }: RevisionsPicture): string | null {
-  return isFeatured(context, 'key') ? key : null
+/** Returns the row that the user has selected, or the newest if a story explains it. */
+export function findSelectedRow({
+  context: { emphasis, inside },
+  history,
+}: RevisionsPicture): RevisionRow | undefined {
+  const selected = history?.rows.find(
+    ({ index, sub }) => index > 0 && index === inside?.entry && sub === (inside.sub ?? sub),
+  )
+  return selected ?? (emphasis.explains === 'row' ? history?.rows.at(-1) : undefined)
+}
+
+/** Returns the revision, which may be a tombstone, at which a read of one key ends up. */
+export function findLookedUp(
+  { verb, error, lanes, revision }: LivePiece<'request'>,
+  { all, line }: RevisionsPicture,
+): LivePiece<'bar'> | undefined {
+  const keys = line?.kind === 'read' ? [line.key] : lanes
+  if (verb !== 'get' || error !== null || keys.length !== 1) return undefined
+  return all('bar').find((bar) => bar.row.key === keys[0] && isCurrentAt(bar, revision))
+}
+
+/** The parts of the `pick` phase: back along the lane, down to the row, and the row's opening. */
+export const LOOKUP = {
+  back: { from: 0, to: 0.4 },
+  down: { from: 0.45, to: 0.8 },
+  open: { from: 0.75, to: 1 },
+} as const
+
+/** Returns the row that is selected, or else that a read has fetched, and how far it stands out, from 0 to 1. */
+export function findFocus(
+  picture: RevisionsPicture,
+): { readonly piece: LivePiece<'row'>; readonly presence: number } | null {
+  const [selected, request] = [findSelectedRow(picture), greatest(picture.all('request'), presenceOf)]
+  const wanted = selected ?? (request && findLookedUp(request, picture)?.row)
+  const piece = picture.all('row').find(({ row }) => row.main === wanted?.main && row.sub === wanted.sub)
+  if (piece === undefined) return null
+  if (selected !== undefined || request === undefined) return { piece, presence: piece.enter?.progress ?? 1 }
+  // The index knows a tombstone, so a read does not fetch its row.
+  return piece.row.value === null ? null : { piece, presence: progressIn(LOOKUP.open, presenceOf(request)) }
 }
 
 export function styleOf(value: Value, picture: RevisionsPicture): ValueStyle {
-  const { all, line, context } = picture
+  const { all, line } = picture
   const { row, until } = value
-  // Beside a featured key, only the newest write stands out.
-  const counter = all('counter').find(({ revision }) => revision === row.main)
-  const isAside = (findFeaturedKey(picture) ?? row.key) !== row.key
-  const receded = isAside ? (counter === undefined ? 1 : (counter.exit?.progress ?? 0)) : 0
-  let [dim, highlight] = [receded, Number(row.index > 0 && row.index === context.inside?.entry)]
+  let [dim, highlight] = [0, Number(row === findSelectedRow(picture))]
   for (const request of all('request')) {
     if (request.error !== null) continue
-    if (!isCurrentAt(value, request.revision) || value.hue === 0) dim += presenceOf(request)
-    else if (request.lanes.includes(row.key) && row.value !== null) highlight += presenceOf(request)
+    if (!isCurrentAt(value, request.revision) || !request.lanes.includes(row.key)) dim += presenceOf(request)
+    else if (row.value !== null) highlight += presenceOf(request)
   }
   const isDoomed =
     line?.kind === 'compact' && (until <= line.revision || (row.value === null && row.main < line.revision))
-  return { dim: clamp(dim), highlight: clamp(highlight), isDoomed }
+  return { dim: clamp(dim - highlight), highlight: clamp(highlight), isDoomed }
 }
 
 /** Returns the text of a write, such as `city=oslo`. */
@@ -109,8 +143,8 @@ export function formatWrite(
 
 /** Returns the fields that a revision's dot and its row have in common as drawn items. */
 export function describeItem(
-  { main, index, term }: RevisionRow,
+  { main, sub, index, term }: RevisionRow,
   { view }: RevisionsPicture,
 ): Partial<MarkItem> {
-  return { revision: main, member: view.member, entry: index > 0 ? { index, term } : undefined }
+  return { revision: main, sub, member: view.member, entry: index > 0 ? { index, term } : undefined }
 }

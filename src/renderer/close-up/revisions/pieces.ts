@@ -1,12 +1,11 @@
 import {
   COMPACTED_ERROR,
-  isRevisionListed,
   type RevisionRequest,
   type RevisionRow,
   type RevisionsView,
   type RevisionWatch,
 } from '../../../model/frames/revisions.ts'
-import type { Box } from '../../graphics/geometry.ts'
+import { clamp, type Box } from '../../graphics/geometry.ts'
 import { memoizeLayout } from '../../storage/choreography.ts'
 import { columnEnd, compactionLineX, measureGrid, readLineX, type Grid, type Viewpoint } from './grid.ts'
 import type { PiecePose } from '../../storage/choreography.ts'
@@ -48,7 +47,6 @@ interface PieceData {
   readonly readLine: object
   readonly compactionLine: object
   readonly request: ShownRequest
-  readonly result: { readonly lane: string; readonly key: string; readonly value: string | null }
   readonly cursor: { readonly lane: string; readonly watch: RevisionWatch }
 }
 
@@ -73,15 +71,14 @@ export const layoutPieces = memoizeLayout(({ revisions, memory }, viewpoint: Vie
   )
   return [
     ...rowPieces(values, grid, viewpoint).filter(
-      ({ kind }) =>
-        (revisions.application === undefined && viewpoint.regions.rows.height > 0) || kind === 'fold',
+      ({ kind }) => viewpoint.regions.rows.height > 0 || kind === 'fold',
     ),
     { kind: 'compactionLine', id: 'line:compact', pose: pose({ x }) },
     ...(memory === null
       ? []
       : [
           ...lanePieces(values, grid, revisions.application !== undefined),
-          ...requestPieces(revisions, values, grid, viewpoint),
+          ...requestPieces(revisions, grid, viewpoint),
         ]),
   ]
 })
@@ -127,7 +124,7 @@ function listValues({ rows, columns }: RevisionsView, { lanes }: Grid): readonly
 function rowPieces(values: readonly Value[], grid: Grid, { regions }: Viewpoint): readonly Piece[] {
   const { left, pitch, columns, olderRows } = grid
   const cell = { ...regions.rows, x: left, width: pitch - COLUMN_GAP }
-  const most = Math.min(3, Math.floor(cell.height / MIN_ROW_HEIGHT))
+  const most = clamp(Math.floor(cell.height / MIN_ROW_HEIGHT), 2, 3)
   const rowPiece = (value: Value, box: Partial<LanePose>): Piece => ({
     kind: 'row',
     id: `db:${value.row.main}:${value.row.sub}`,
@@ -224,23 +221,11 @@ function placeBetweenColumns(
   return { x, opacity: Number(place >= 0 && (index >= 0 || columns.length === 0)) }
 }
 
-/** Places the counter, the read line with its results, and the cursors of the watches. */
-function requestPieces(
-  view: RevisionsView,
-  values: readonly Value[],
-  grid: Grid,
-  viewpoint: Viewpoint,
-): readonly Piece[] {
+/** Places the counter, the read line, and the cursors of the watches. */
+function requestPieces(view: RevisionsView, grid: Grid, viewpoint: Viewpoint): readonly Piece[] {
   const request = findShownRequest(view, viewpoint)
   const read = request?.verb === 'get' && request.revision <= view.revision ? request : null
   const revision = read?.revision ?? view.revision
-  // After a jump of the line, its revision may not have arrived from the worker yet.
-  const hasResults = read?.error == null && isRevisionListed(view, revision)
-  const results = (hasResults ? grid.lanes : []).map(({ key }): Piece => {
-    const row = values.find((value) => value.row.key === key && isCurrentAt(value, revision))?.row
-    const id = `result:${key}:${row?.main ?? 0}:${read?.lanes.includes(key) === true ? revision : 0}`
-    return { kind: 'result', id, pose: pose({}), lane: laneId(key), key, value: row?.value ?? null }
-  })
   const cursors = view.watches.flatMap((watch) => {
     const keys = grid.lanes.flatMap(({ key }) => (watch.lanes.includes(key) ? key : []))
     const x = columnEnd(grid, watch.position) - COLUMN_GAP / 2
@@ -271,7 +256,6 @@ function requestPieces(
             ...request,
           },
         ]),
-    ...results,
     ...cursors,
   ]
 }

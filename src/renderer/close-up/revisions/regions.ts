@@ -1,82 +1,67 @@
-import { clamp, type Box } from '../../graphics/geometry.ts'
+import { scaleLinear } from 'd3'
+
+import type { Box } from '../../graphics/geometry.ts'
 import { NARROW_STAGE_WIDTH } from '../../graphics/measures.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
+import { showsOptionalPart } from '../../shared/apply-emphasis.ts'
+import type { Emphasis } from '../../../model/frames/emphasis.ts'
 
-/** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */
+/** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. A part that is left out has no height. */
 export interface Regions {
-  readonly density: 'roomy' | 'compact' | 'narrow'
-  /** Set in a bare close-up, which draws each value as a card below its dot, or leaves it to the db's row. */
-  readonly isBare?: true
+  /** Whether the lanes have the values. Otherwise they are the key index. */
+  readonly isHistory: boolean
   /** The font sizes of details, of keys and values, and of headings. */
   readonly font: { readonly small: number; readonly value: number; readonly title: number }
   /** All of the close-up's room. */
   readonly area: Box
+  readonly note: Box
   readonly title: Box
   /** The lanes and the db's rows, each with their labels. */
   readonly lanes: Box
   readonly rows: Box
+  /** The bytes of a row's key, if there is room for them below the rows. */
+  readonly rowKey?: Box
   /** The centers of the read line's handle, above the lanes, and of the compaction line's, below the rows. */
   readonly readY: number
   readonly compactionY: number
-  /** The list of a read's results, beside the lanes. Null on a narrow stage, where the note has them. */
-  readonly results: Box | null
-  readonly note: Box
 }
 
 export const HANDLE_HEIGHT = 24
-/** A wide area that is lower or narrower than this gets smaller text and rows. */
-const MIN_ROOMY = { width: 860, height: 380 }
+/** Heights of the area in pixels: the least, one with a line for the title, one with a row's key, and one with everything at full size. */
+const HEIGHTS = { least: 150, title: 240, rowKey: 300, full: 440 }
 
-export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSpace): Regions {
-  const isRoomy = area.width >= MIN_ROOMY.width && area.height >= MIN_ROOMY.height
-  const font = { small, value: small + (isRoomy ? 4 : 1), title: small + (isRoomy ? 4 : 2) }
-  const [gutter, gap] = [isNarrow ? 0 : clamp(0.18 * area.width, 160, 240), isRoomy ? 22 : 8]
-  const width = area.width - (isNarrow ? 0 : gutter + 20)
-  const title = { ...area, height: font.title + (isRoomy ? 12 : 3) }
-  const noteHeight = isNarrow ? 3 * (small + 2) + 6 : 0
-  const bottom = area.y + area.height - noteHeight
-  const rowsHeight = isRoomy ? clamp(0.19 * area.height, 72, 120) : 3 * (small + 3) + 6
-  const rows = { x: area.x, y: bottom - HANDLE_HEIGHT - gap / 2 - 1 - rowsHeight, width, height: rowsHeight }
-  const lanesY = title.y + title.height + HANDLE_HEIGHT + 2
-  const lanes = { x: area.x, y: lanesY, width, height: rows.y - gap - lanesY }
-  const side = { x: area.x + area.width - gutter, width: gutter }
-  const resultsY = lanesY - HANDLE_HEIGHT - 2
+/** Divides the close-up's room. The lanes are the history if a key is selected or a story chooses it. */
+export function measureRegions(
+  { area, minFontSize: small }: CloseUpSpace,
+  emphasis: Emphasis,
+  { key, canAct = false }: { readonly key: string | null; readonly canAct?: boolean },
+): Regions {
+  const hasRows = showsOptionalPart(emphasis, 'db-rows')
+  const isHistory = key !== null || !hasRows || emphasis.parts.includes('history')
+  const [isWide, hasTitle] = [area.width >= NARROW_STAGE_WIDTH, area.height >= HEIGHTS.title]
+  // For a user who can select, the room stays, so that no row moves away under the pointer.
+  const hasRowKey = area.height >= HEIGHTS.rowKey && hasRows && (canAct || !isHistory)
+  const size = (least: number, full: number): number =>
+    Math.round(scaleLinear([HEIGHTS.least, HEIGHTS.full], [least, full]).clamp(true)(area.height))
+  const band = (y: number, height: number): Box => ({ ...area, y, height })
+  const bandAbove = (y: number, height: number): Box => band(y - height, height)
+  const isLarge = isWide && hasTitle
+  const font = { small, value: small + (isLarge ? 5 : 1), title: small + (isLarge ? 4 : 2) }
+  const note = band(area.y, isWide ? size(22, 46) : (hasTitle ? 3 : 2) * (small + 2) + 2)
+  const title = band(note.y + note.height + size(1, 10), hasTitle ? font.title + 5 : 0)
+  const rowKey = bandAbove(area.y + area.height, hasRowKey ? size(30, 52) : 0)
+  const rows = bandAbove(rowKey.y - HANDLE_HEIGHT - size(-1, 6), hasRows ? size(30, isWide ? 68 : 62) : 0)
+  const lanesY = title.y + title.height + HANDLE_HEIGHT
   return {
-    density: isNarrow ? 'narrow' : isRoomy ? 'roomy' : 'compact',
+    isHistory,
     font,
     area,
-    title,
-    lanes,
-    rows,
-    readY: lanesY - HANDLE_HEIGHT / 2 - 2,
-    compactionY: rows.y + rows.height + gap / 2 + HANDLE_HEIGHT / 2,
-    results: isNarrow ? null : { ...side, y: resultsY, height: rows.y - gap / 2 - 4 - resultsY },
-    note: isNarrow
-      ? { ...area, y: bottom, height: noteHeight }
-      : { ...side, y: rows.y - gap / 2 + 4, height: bottom - rows.y + gap / 2 - 4 },
-  }
-}
-
-/** Lays out a bare close-up, which has room for a key or two in large type. Without `hasRows`, the rows have no height. */
-export function measureBareRegions({ area, minFontSize }: CloseUpSpace, hasRows: boolean): Regions {
-  const isWide = area.width >= NARROW_STAGE_WIDTH
-  const small = minFontSize + (isWide ? 2 : 0)
-  const font = { small, value: small + (isWide ? 8 : 5), title: small + 2 }
-  const band = (bottom: number, height: number): Box => ({ ...area, y: bottom - height, height })
-  const note = band(area.y + area.height, 2 * (small + 2) + 12)
-  const rows = hasRows ? band(note.y - HANDLE_HEIGHT - 8, 3 * (font.value + 6)) : band(note.y - 12, 0)
-  const lanes = band(rows.y - 6, rows.y - 10 - area.y - HANDLE_HEIGHT)
-  return {
-    density: isWide ? 'roomy' : 'narrow',
-    isBare: true,
-    font,
-    area,
-    title: { ...lanes, y: lanes.y - 6, height: font.title },
-    lanes,
-    rows,
-    readY: lanes.y - HANDLE_HEIGHT / 2 - 2,
-    compactionY: rows.y + rows.height + HANDLE_HEIGHT / 2 + 4,
-    results: null,
     note,
+    title,
+    lanes: band(lanesY, rows.y - size(3, 20) - lanesY),
+    rows,
+    ...(hasRowKey && { rowKey }),
+    readY: lanesY - HANDLE_HEIGHT / 2,
+    compactionY: rowKey.y - HANDLE_HEIGHT / 2 - size(-1, 2),
   }
 }

@@ -1,66 +1,120 @@
 import { easeCubicInOut } from 'd3'
 
-import { boxCenter, clamp } from '../../graphics/geometry.ts'
+import { boxCenter, boxPath, clamp, type Box, type Point } from '../../graphics/geometry.ts'
 import { fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
-import { textMark, type Mark } from '../../graphics/mark.ts'
+import { shapeMark, textMark, withRole, type Mark } from '../../graphics/mark.ts'
 import { estimateTextWidth } from '../../graphics/text-width.ts'
 import type { CloseUpInput } from '../input.ts'
-import { clientMarks, findClientBox } from './client.ts'
+import { rowKeyMarks } from './row-key.ts'
 import { measureGrid } from './grid.ts'
-import { noteMarks, resultsMarks } from './gutter.ts'
-import { barMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
-import {
-  compactedLabelMarks,
-  compactedShadeMarks,
-  compactionLineMarks,
-  isCounterOnLine,
-  readLineMarks,
-} from './lines.ts'
+import { noteMarks } from './note.ts'
+import { barMarks, generationMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
+import { compactedLabelMarks, compactedShadeMarks, compactionLineMarks, readLineMarks } from './lines.ts'
 import { findApplicationPicture } from './application-pictures.ts'
-import { memoryPresence, presenceOf, type RevisionsPicture, type LivePiece } from './picture.ts'
+import {
+  findSelectedRow,
+  memoryPresence,
+  presenceOf,
+  type ApplicationPicture,
+  type RevisionsPicture,
+  type LivePiece,
+} from './picture.ts'
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
-import { canceledWatchMarks, cursorMarks, lookupMarks, readTokenMarks, writeTokenMarks } from './tokens.ts'
-import { WEIGHT } from '../../graphics/measures.ts'
+import { canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
+import { RADIUS, WEIGHT } from '../../graphics/measures.ts'
 import { blendStates, findPhase } from '../../storage/choreography.ts'
 import { REVISIONS_CHOREOGRAPHY } from './phases.ts'
 import { layoutPieces } from './pieces.ts'
-import { measureBareRegions, measureRegions } from './regions.ts'
-import { isFeatured } from '../../shared/emphasis.ts'
+import { measureRegions, type Regions } from './regions.ts'
 
-/** Draws a member's key history: a lane per key, a column per revision, and the db's rows below (README.md). */
+/** Draws a member's key index or history: a lane per key, a column per revision, and the db's rows below (README.md). */
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
-  const picture = buildPicture(input)
+  const { context, space, steps } = input
+  const newest = steps.at(-1)?.view.revisions
+  const application = findApplicationPicture(newest?.application?.name)
+  if (newest?.application !== undefined && application === undefined) return []
+  const regions =
+    (newest && application?.measureRegions(input, newest)) ??
+    measureRegions(space, context.emphasis, context.inside ?? { key: null })
+  const picture = buildPicture(input, regions, application)
   if (picture === null) return []
-  if (picture.application !== undefined)
-    return [...counterMarks(picture), ...emptyMarks(picture), ...picture.application.draw(picture)]
-  const { all } = picture
-  const [hasRows, client] = [picture.regions.rows.height > 0, findClientBox(picture)]
+  if (application !== undefined)
+    return [...counterMarks(picture), ...emptyMarks(picture), ...application.draw(picture)]
+  const { rowKey, note, title, rows } = regions
+  // Without room of its own, a selected row's key takes the note's place.
+  const isKeyInNote = rowKey === undefined && rows.height > 0 && findSelectedRow(picture) !== undefined
   return [
-    ...(isCounterOnLine(picture) || picture.regions.isBare ? [] : counterMarks(picture)),
-    ...(client === null ? [...resultsMarks(picture), ...noteMarks(picture)] : clientMarks(client, picture)),
-    ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
-    ...(hasRows ? headingMarks(picture) : []),
+    ...(isKeyInNote ? rowKeyMarks(note, picture) : noteMarks(picture)),
+    ...(title.height > 0 ? counterMarks(picture) : []),
+    ...withRole('index', lanesHeadingMarks(picture)),
+    ...(rows.height > 0 ? diskMarks(picture) : []),
+    ...(rowKey === undefined ? [] : rowKeyMarks(rowKey, picture)),
     ...emptyMarks(picture),
-    ...all('lane').flatMap((lane) => laneMarks(lane, picture)),
-    ...all('bar').flatMap((bar) => rowLinkMarks(bar, picture)),
-    ...all('speck').flatMap((speck) => speckMarks(speck, picture)),
-    ...all('bar').flatMap((bar) => barMarks(bar, 'body', picture)),
+    ...storeMarks(picture),
+  ]
+}
+
+/**
+ * Draws only the key index and the db's rows, into two boxes of the same `x` and width. A new write sets off from the
+ * point that `findEntry` returns for its log index.
+ */
+export function keyStoreMarks(
+  input: CloseUpInput,
+  { index, rows }: { readonly index: Box; readonly rows: Box },
+  findEntry?: (index: number) => Point | undefined,
+): readonly Mark[] {
+  const { area, minFontSize: small } = input.space
+  const { inside } = input.context
+  const none = { ...index, height: 0 }
+  const regions = {
+    isHistory: false,
+    font: { small, value: small + 1, title: small + 1 },
+    area,
+    note: none,
+    title: none,
+    lanes: index,
+    rows,
+    readY: index.y,
+    compactionY: rows.y + rows.height,
+  }
+  const context = { ...input.context, inside: inside && { ...inside, canAct: false } }
+  const picture = buildPicture({ ...input, context }, regions)
+  return picture === null ? [] : storeMarks(picture, findEntry)
+}
+
+function storeMarks(
+  picture: RevisionsPicture,
+  findEntry?: (index: number) => Point | undefined,
+): readonly Mark[] {
+  const { all, regions } = picture
+  return [
+    ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
+    ...withRole('index', [
+      ...all('lane').flatMap((lane) => [...laneMarks(lane, picture), ...generationMarks(lane, picture)]),
+      ...all('bar').flatMap((bar) => rowLinkMarks(bar, picture)),
+      ...all('speck').flatMap((speck) => speckMarks(speck, picture)),
+      ...all('bar').flatMap((bar) => barMarks(bar, 'body', picture)),
+    ]),
     ...all('compactionLine').flatMap((line) => compactionLineMarks(line, picture)),
     ...all('readLine').flatMap((line) => readLineMarks(line, picture)),
-    ...all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
-    ...all('row').flatMap((row) => rowMarks(row, picture)),
-    ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
-    ...(hasRows ? all('fold') : []).flatMap((fold) => [
-      ...compactedLabelMarks(fold, picture),
-      ...foldMarks(fold, picture),
+    ...withRole(
+      'index',
+      all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
+    ),
+    ...withRole('db', [
+      ...all('row').flatMap((row) => rowMarks(row, picture)),
+      ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
+      ...(regions.rows.height > 0 ? all('fold') : []).flatMap((fold) => [
+        ...compactedLabelMarks(fold, picture),
+        ...foldMarks(fold, picture),
+      ]),
     ]),
     ...all('request').flatMap((request) => [
       ...lookupMarks(request, picture),
       ...canceledWatchMarks(request, picture),
     ]),
     ...all('cursor').flatMap((cursor) => cursorMarks(cursor, picture)),
-    ...all('bar').flatMap((bar) => writeTokenMarks(bar, picture)),
-    ...all('readLine').flatMap((line) => readTokenMarks(line, picture)),
+    ...all('bar').flatMap((bar) => writeTokenMarks(bar, picture, bar.enter && findEntry?.(bar.row.index))),
   ]
 }
 
@@ -76,46 +130,67 @@ function measureCounter({ regions: { font }, all }: RevisionsPicture) {
   return { size, width: Math.max(0, ...widths) }
 }
 
-function headingMarks(picture: RevisionsPicture): readonly Mark[] {
-  const { context, regions, history } = picture
-  const { title, rows, font, density, isBare } = regions
-  const style = { x: title.x, anchor: 'start', size: font.title, weight: WEIGHT.bold } as const
-  const [name, y] = [context.t('lanesTitle'), title.y + font.title]
+function lanesHeadingMarks(picture: RevisionsPicture): readonly Mark[] {
+  const { t } = picture.context
+  const { title, font, isHistory } = picture.regions
+  const [name, y] = [t(isHistory ? 'historyTitle' : 'lanesTitle'), title.y + font.title]
   const after = estimateTextWidth(name, font.title, WEIGHT.bold) + 6
   const room = title.width - after - COUNTER_LABEL_WIDTH - measureCounter(picture).width
-  const subtitle = context
-    .t(density === 'narrow' || isBare ? 'rowsSubtitleBrief' : 'rowsSubtitle')
-    .split('\n')
-  const size = isBare ? font.small : font.value - 1
-  const newerRows = history === null ? 0 : measureGrid(history, picture).newerRows
-  const newer = {
-    x: rows.x + rows.width,
-    y: regions.compactionY + 4,
-    anchor: 'end',
-    size: font.small,
-  } as const
+  const subtitles = title.height > 0 ? t(isHistory ? 'historySubtitle' : 'lanesSubtitle').split('\n') : []
   return [
-    textMark('index:title', name, { ...style, y }),
-    ...fittingLabel('index:subtitle', [context.t(isBare ? 'lanesSubtitleBrief' : 'lanesSubtitle')], room, {
-      ...(isBare ? { x: title.x, y: y + font.title + 2 } : { x: title.x + after, y }),
-      size: font.title - 2,
+    textMark('index:title', name, { x: title.x, y, anchor: 'start', size: font.title, weight: WEIGHT.bold }),
+    ...fittingLabel('index:subtitle', subtitles, room, {
+      x: title.x + after,
+      y,
+      size: font.title - 1,
+      fill: 'i2',
     }),
-    textMark('db:title', context.t('rowsTitle'), { ...style, y: rows.y + font.title }),
-    ...subtitle.map((line, i) =>
-      textMark(`db:subtitle:${i}`, line, {
-        x: title.x,
-        y: rows.y + font.title + (i + 1) * (size + 4),
-        anchor: 'start',
-        size,
-        fill: 'i3',
-      }),
+  ]
+}
+
+/** Draws the disk as a band behind the rows, with the db's heading and the number of rows beyond the last column. */
+function diskMarks(picture: RevisionsPicture): readonly Mark[] {
+  const { context, regions, history } = picture
+  const { area, lanes, rows, font } = regions
+  const { newerRows = 0, left = Infinity } = history === null ? {} : measureGrid(history, picture)
+  const y = (lanes.y + lanes.height + rows.y) / 2
+  const band = { x: area.x - 6, y, width: area.width + 12, height: area.y + area.height + 2 - y }
+  const subtitle = context
+    .t('rowsSubtitle')
+    .split('\n')
+    .slice(0, Math.floor(rows.height / (font.small + 3)) - 1)
+  const newer = newerRows > 0 ? [context.t('newerRows', { n: newerRows }), `+${newerRows} ›`] : []
+  const labels = [
+    textMark('db:title', context.t('rowsTitle'), {
+      x: rows.x,
+      y: rows.y + font.title,
+      anchor: 'start',
+      size: font.title,
+      weight: WEIGHT.bold,
+    }),
+    ...subtitle.flatMap((line, i) =>
+      fittingLabel(
+        `db:subtitle:${i}`,
+        i === 0 ? [line, context.t('rowsSubtitleBrief')] : [line],
+        left - rows.x - 2,
+        {
+          x: rows.x,
+          y: rows.y + font.title + (i + 1) * (font.title + 1),
+          size: font.title - 2,
+          fill: 'i2',
+        },
+      ),
     ),
-    ...fittingLabel(
-      'db:newer',
-      newerRows > 0 ? [context.t('newerRows', { n: newerRows }), `+${newerRows} ›`] : [],
-      rows.width / 4,
-      newer,
-    ),
+    ...fittingLabel('db:newer', newer, rows.width / 4, {
+      x: rows.x + rows.width,
+      y: regions.compactionY + 4,
+      anchor: 'end',
+      size: font.small,
+    }),
+  ]
+  return [
+    shapeMark('disk', boxPath(band, RADIUS.card), { fill: 'bg3', opacity: 0.7 }),
+    ...withRole('db', labels),
   ]
 }
 
@@ -130,7 +205,7 @@ function counterMarks(picture: RevisionsPicture): readonly Mark[] {
   const [x, y] = [title.x + title.width, title.y + font.title]
   const { size, width } = measureCounter(picture)
   const opacity = clamp(counters.reduce((sum, counter) => sum + presenceOf(counter), 0))
-  return [
+  return withRole('revision', [
     ...fittingLabel('counter:label', [context.t('revisionCounter')], Infinity, {
       x: x - width - 6,
       y,
@@ -159,7 +234,7 @@ function counterMarks(picture: RevisionsPicture): readonly Mark[] {
           })
         : []
     }),
-  ]
+  ])
 }
 
 /** Says why there are no lanes: memory is gone, or there are no keys. */
@@ -182,17 +257,13 @@ function emptyMarks(picture: RevisionsPicture): readonly Mark[] {
   ]
 }
 
-function buildPicture(input: CloseUpInput): RevisionsPicture | null {
-  const { context, space, steps } = input
-  const newest = steps.at(-1)?.view.revisions
-  const application = findApplicationPicture(newest?.application?.name)
-  if (newest?.application !== undefined && application === undefined) return null
+function buildPicture(
+  { context, steps }: CloseUpInput,
+  regions: Regions,
+  application?: ApplicationPicture,
+): RevisionsPicture | null {
   const viewpoint = {
-    regions:
-      (newest && application?.measureRegions(input, newest)) ??
-      (context.emphasis.isBare
-        ? measureBareRegions(space, isFeatured(context, 'db-rows'))
-        : measureRegions(space)),
+    regions,
     measureGrid: application?.measureGrid,
     key: context.inside?.key ?? null,
     line: context.inside?.line ?? null,

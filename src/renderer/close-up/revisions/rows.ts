@@ -1,22 +1,16 @@
 import { easeCubicInOut, range } from 'd3'
 
-import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../../graphics/geometry.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
-import { elide, fallMarks, slotMarks } from '../../storage/piece-marks.ts'
-import {
-  shapeMark,
-  termFillColor,
-  termLineColor,
-  textMark,
-  transformMarks,
-  type Mark,
-} from '../../graphics/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../graphics/text-width.ts'
+import { fallMarks, slotMarks } from '../../storage/piece-marks.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS } from '../../graphics/text-width.ts'
 import { measureGrid } from './grid.ts'
-import { DIMMED_OPACITY } from './lanes.ts'
+import { dbRowMarks } from '../../storage/db-row.ts'
 import {
   describeItem,
   styleOf,
+  findFocus,
   findLane,
   formatWrite,
   presenceOf,
@@ -25,8 +19,7 @@ import {
   type RevisionsPicture,
 } from './picture.ts'
 import { laneId } from './pieces.ts'
-import { hatchMark } from '../../shared/log-cell.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { RADIUS, WEIGHT } from '../../graphics/measures.ts'
 
 /** The most rows that are drawn falling out of the fold, and the distance in pixels that a restored row slides. */
 const [MAX_FALLING, RESTORE_SLIDE] = [6, 120]
@@ -69,114 +62,60 @@ function placeMarks(marks: readonly Mark[], piece: LivePiece): readonly Mark[] {
 
 function cellMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, row, label, hue, pose, exit } = piece
-  const { context, history } = picture
-  const { dim, highlight, isDoomed } = styleOf(piece, picture)
-  const isExplained = context.emphasis.explains === 'row' && row === history?.rows.at(-1)
   const box = boxAround(ORIGIN, Math.round(pose.width), Math.round(pose.height))
-  const [d, hatch, outline] = [boxPath(box, RADIUS.large), clamp(pose.level), isExplained ? 1 : highlight]
-  const item = {
-    ...describeItem(row, picture),
-    kind: 'db-row',
-    text: `${label} ${formatWrite(row, picture)}`,
-    box,
-  } as const
-  const fill = isDoomed ? 0 : (1 - hatch) * lerp(1, DIMMED_OPACITY, dim)
-  return [
-    shapeMark(id, d, {
-      fill: 'bg0',
-      stroke: isDoomed || hatch > 0.5 ? termLineColor(hue) : null,
-      dash: isDoomed ? DASH.regular : [],
-      item: exit === undefined ? item : undefined,
-    }),
-    ...(fill > 0 ? [shapeMark(`${id}:fill`, d, { fill: termFillColor(hue), opacity: fill })] : []),
-    ...(hatch > 0 ? [hatchMark(id, box, termLineColor(hue), hatch)] : []),
-    ...(outline > 0
-      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.highlight, opacity: outline })]
-      : []),
-    ...stackMarks(id, listLines(piece, box, picture), box, dim > 0.5 || isDoomed, picture),
-  ]
-}
-
-/** Returns a row's revision, key and value, on as many lines as fit. */
-function listLines(
-  { row, label }: LivePiece<'row'>,
-  { width, height }: Box,
-  picture: RevisionsPicture,
-): readonly string[] {
-  const { small } = picture.regions.font
-  const named = picture.context.t('rowRevision', { label })
-  const revision = estimateTextWidth(named, small, WEIGHT.regular, true) <= width - 2 ? named : label
-  if (height >= 3 * (small + 4)) return [revision, elide(row.key, width - 2, small), row.value ?? '×']
-  return height >= 2 * (small + 2) ? [revision, formatWrite(row, picture)] : [`${label} ${row.value ?? '×'}`]
-}
-
-/** Stacks lines of text in a box around the origin. The last one is bold. */
-function stackMarks(
-  id: string,
-  lines: readonly string[],
-  { width, height }: Box,
-  isPale: boolean,
-  { regions: { font } }: RevisionsPicture,
-): readonly Mark[] {
-  const leading = Math.min(1.6 * font.value, (height - 4) / lines.length)
-  return lines.map((line, i) => {
-    const isLarge =
-      i > 0 &&
-      leading > font.value + 4 &&
-      estimateTextWidth(line, font.value - 1, WEIGHT.bold, true) < width - 4
-    const size = isLarge ? font.value - 1 : font.small
-    return textMark(`${id}:${i}`, truncateText(line, width - 2, size, true), {
-      y: (i - (lines.length - 1) / 2) * leading + BASELINE_EMS * size,
-      size,
-      mono: true,
-      weight: i === lines.length - 1 && !isPale ? WEIGHT.bold : WEIGHT.regular,
-      fill: isPale ? 'i3' : 'i1',
-    })
-  })
+  const text = `${label} ${formatWrite(row, picture)}`
+  const isListed = exit === undefined && pose.opacity > 0
+  const item = isListed ? ({ ...describeItem(row, picture), kind: 'db-row', text, box } as const) : undefined
+  const cell = { box, content: { ...row, revision: label }, hue, hatch: clamp(pose.level), item }
+  return dbRowMarks(id, { ...cell, ...styleOf(piece, picture) }, picture.regions.font.small)
 }
 
 export function overflowMarks(piece: LivePiece<'overflow'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, count, pose } = piece
+  const size = picture.regions.font.small
   const box = boxAround(ORIGIN, pose.width, pose.height)
   const marks = [
     shapeMark(id, boxPath(box, RADIUS.large), { fill: 'bg3' }),
-    ...stackMarks(id, [`+${count}`], box, false, picture),
+    textMark(`${id}:0`, `+${count}`, { y: BASELINE_EMS * size, size, mono: true, weight: WEIGHT.bold }),
   ]
   return placeMarks(marks, piece)
 }
 
-/** Draws the older rows as a stack with their number. It lights up if a read finds one, and a compaction drops some out of it. */
+/** Draws the older rows as a stack with their number. One that is found or selected comes to the top, and a compaction drops some out of it. */
 export function foldMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, pose } = fold
-  const { context, regions, all } = picture
+  const { context, regions } = picture
   const { removed, progress } = findFoldedDeletions(picture)
   const closed = easeCubicInOut(findPhase(picture, 'close')?.progress ?? 1)
   const left = pose.level - removed * progress * (1 - closed)
   const n = Math.round(left)
   const box = { ...boxAround(ORIGIN, pose.width, pose.height), x: 6 - pose.width / 2, width: pose.width - 6 }
   const d = boxPath(box, RADIUS.large)
-  const highlight = Math.max(
-    0,
-    ...all('row').map((row) => (row.pose.opacity < 0.5 ? styleOf(row, picture).highlight : 0)),
-  )
-  const text = [String(n), ...context.t('olderRowsLabel', { n }).split('\n')]
+  const focus = findFocus(picture)
+  const top =
+    focus !== null && focus.piece.pose.opacity <= 0 && focus.piece.pose.x <= pose.x + 1 ? focus : null
+  const words = context.t('olderRowsLabel', { n }).split('\n')
+  const text = pose.height >= 3 * (regions.font.small + 2) ? [String(n), ...words] : [`+${n}`]
   const card = (name: string, x: number): Mark => shapeMark(name, d, { x, fill: 'bg2', stroke: 'l3' })
   const stack = [
     card(`${id}:back`, -6),
     card(`${id}:middle`, -3),
     { ...card(id, 0), item: { kind: 'fold', text: String(n), box } } as const,
-    ...(highlight > 0
-      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.highlight, opacity: highlight })]
-      : []),
     ...text.map((line, i) =>
       textMark(`${id}:${i}`, line, {
         x: 3,
-        y: (i - 1) * Math.min(20, (pose.height - 4) / 3) + BASELINE_EMS * regions.font.small,
+        y:
+          (i - (text.length - 1) / 2) * Math.min(20, (pose.height - 4) / 3) +
+          BASELINE_EMS * regions.font.small,
         size: i === 0 ? regions.font.value : regions.font.small,
         weight: i === 0 ? WEIGHT.bold : WEIGHT.regular,
         fill: i === 0 ? 'i1' : 'i3',
+        opacity: 1 - (top?.presence ?? 0),
       }),
     ),
+    ...(top === null
+      ? []
+      : transformMarks(cellMarks(top.piece, picture), { ...ORIGIN, opacity: top.presence })),
   ]
   const count = Math.min(removed, MAX_FALLING)
   const falling = range(count).flatMap((i) => {

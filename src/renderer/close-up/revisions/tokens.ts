@@ -1,4 +1,4 @@
-/** The things that travel: a write to its column, a value from its row to the results, and a watch's cursor and events. */
+/** The things that travel: a write to its column, a value from its row to the note, and a watch's cursor and events. */
 import { easeCubicInOut } from 'd3'
 
 import type { RevisionWatch } from '../../../model/frames/revisions.ts'
@@ -7,34 +7,50 @@ import {
   boxCenter,
   circlePath,
   clamp,
+  distance,
   lerpPoint,
   ORIGIN,
   type Point,
 } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
-import { arrowMarks, fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
+import { fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
-import { findClientBox } from './client.ts'
+import { progressIn } from '../../graphics/animation.ts'
 import { measureGrid } from './grid.ts'
-import { findLane, formatWrite, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
+import {
+  LOOKUP,
+  findLookedUp,
+  findLane,
+  formatWrite,
+  presenceOf,
+  type LivePiece,
+  type RevisionsPicture,
+} from './picture.ts'
 import { isCurrentAt, laneId } from './pieces.ts'
-import { isSpotlight } from '../../shared/emphasis.ts'
 import { PHASE_MS } from '../../../playback/motions.ts'
-import { STROKE } from '../../graphics/measures.ts'
+import { FONT_SIZE, STROKE } from '../../graphics/measures.ts'
 
 /** The least distance in pixels between a token's center and the edge of the close-up. */
 const TOKEN_MARGIN = 50
-const SPOTLIGHT_TOKEN_SCALE = 1.45
 /** How far a revision's dot is from the end of its column, in columns. */
 const DOT_BEFORE_COLUMN_END = 0.8
 
-/** A spotlight has one token at a time, which can then be as large as a bar. */
-function tokenScale({ context, regions }: RevisionsPicture): number {
-  return isSpotlight(context) && regions.density === 'roomy' ? SPOTLIGHT_TOKEN_SCALE : 1
+/** A token's text is as large as a bar's. */
+function tokenScale({ regions }: RevisionsPicture): number {
+  return regions.font.value / FONT_SIZE.note
 }
 
-/** Draws a write's token, which comes from the client, or else along its lane, to the end of the history, and becomes the new bar there. */
-export function writeTokenMarks(bar: LivePiece<'bar'>, picture: RevisionsPicture): readonly Mark[] {
+/** Returns the point in the note at which requests start and responses arrive. */
+function locateClient({ regions: { note } }: RevisionsPicture): Point {
+  return { x: note.x + 0.3 * note.width, y: boxCenter(note).y }
+}
+
+/** Draws a write's token, which comes from `source` or else from the note, and becomes the new bar at the end of its lane. */
+export function writeTokenMarks(
+  bar: LivePiece<'bar'>,
+  picture: RevisionsPicture,
+  source?: Point,
+): readonly Mark[] {
   const { phases, before } =
     bar.enter?.phase === 'tick' ? bar.enter.transition : { phases: null, before: null }
   const [arrived, ticked] = [phases?.get('arrive') ?? 0, phases?.get('tick') ?? 1]
@@ -45,83 +61,74 @@ export function writeTokenMarks(bar: LivePiece<'bar'>, picture: RevisionsPicture
   const scale = tokenScale(picture)
   const half = ((marks[0]?.item?.box.width ?? 0) * scale) / 2
   const end = Math.min(measureGrid(before.revisions, picture).head + half, lanes.x + lanes.width - half)
-  const client = findClientBox(picture)
-  const from = client === null ? { x: lanes.x + half, y: lane.pose.y } : boxCenter(client)
   return transformMarks(marks, {
-    ...lerpPoint(from, { x: end, y: lane.pose.y }, easeCubicInOut(arrived)),
+    ...lerpPoint(source ?? locateClient(picture), { x: end, y: lane.pose.y }, easeCubicInOut(arrived)),
     scale,
     opacity: Math.min(clamp(6 * arrived), clamp(2 - 2.5 * ticked)),
   })
 }
 
-/** In a spotlight, draws a read as a token, which comes from the client and pushes the read line along its key's lane. */
-export function readTokenMarks(
-  { id, pose }: LivePiece<'readLine'>,
-  picture: RevisionsPicture,
-): readonly Mark[] {
-  const key = picture.all('request').findLast(({ verb }) => verb === 'get')?.lanes[0]
-  const lane = key === undefined ? undefined : findLane(picture, laneId(key))
-  const progress = findPhase(picture, 'read')?.progress ?? 1
-  const [opacity, client] = [fadeInOut(progress, 12), findClientBox(picture)]
-  if (client === null || lane === undefined || opacity <= 0) return []
-  const { lanes } = picture.regions
-  const [marks, scale] = [tokenMarks(`${id}:token`, `get ${key}`), tokenScale(picture)]
-  const half = ((marks[0]?.item?.box.width ?? 0) * scale) / 2
-  const x = Math.min(pose.x + half, lanes.x + lanes.width - half)
-  const at = lerpPoint(boxCenter(client), { x, y: lane.pose.y }, easeCubicInOut(clamp(3 * progress)))
-  return transformMarks(marks, { ...at, scale, opacity })
-}
-
-/** Draws a read's way from the index to the db: a pointer from the picked dot to its row, and the value that comes back. */
+/** Draws a read's way: from its line back to the key's last revision, and down to that row. The values then go to the note. */
 export function lookupMarks(request: LivePiece<'request'>, picture: RevisionsPicture): readonly Mark[] {
-  const { all, regions, line } = picture
+  const { id, pose, enter, exit } = request
+  const { rows, isHistory } = picture.regions
   if (request.verb !== 'get' || request.error !== null) return []
-  const picked = all('bar').filter(
-    (bar) =>
-      request.lanes.includes(bar.row.key) && bar.row.value !== null && isCurrentAt(bar, request.revision),
-  )
-  const answered = request.enter?.transition.phases.get('answer') ?? 1
-  return picked.flatMap((bar) => {
+  const [picked, answered] = [enter?.progress ?? 1, enter?.transition.phases.get('answer') ?? 1]
+  const found = findLookedUp(request, picture)
+  return picture.all('bar').flatMap((bar) => {
     const lane = findLane(picture, bar.lane)?.pose
-    if (lane === undefined) return []
-    const dot = { x: bar.pose.x + lane.height / 2, y: lane.y + lane.height / 2 + 2 }
-    const row = { x: dot.x, y: regions.rows.y - 3 }
-    const tip = lerpPoint({ ...dot, y: dot.y + 1 }, row, easeCubicInOut(request.enter?.progress ?? 1))
-    const hasPointer = picked.length === 1 && line === null && bar.row.key !== picture.key
-    const from = { x: dot.x + 20, y: boxCenter(regions.rows).y }
-    const client = findClientBox(picture)
-    const to =
-      client !== null || regions.results === null
-        ? boxCenter(client ?? regions.note)
-        : { x: regions.results.x + TOKEN_MARGIN, y: lane.y }
-    return [
-      ...arrowMarks(`${request.id}:${bar.id}:pointer`, dot, dot, tip, hasPointer ? presenceOf(request) : 0),
-      ...flyMarks(
-        `${request.id}:${bar.id}:value`,
-        bar.row.value ?? '',
-        from,
-        to,
-        answered,
-        tokenScale(picture),
+    const { key, value } = bar.row
+    if (lane === undefined || !request.lanes.includes(key) || !isCurrentAt(bar, request.revision)) return []
+    const [x, radius] = [bar.pose.x + lane.height / 2, lane.height / 2]
+    // In a history, the bar itself leads back to the dot.
+    const [hasBack, hasDown] = [!isHistory, rows.height > 0 && value !== null]
+    const arrows = [
+      ...pointerMarks(
+        `${id}:back`,
+        { x: pose.x, y: lane.y },
+        { x: Math.min(pose.x, x + radius + 2), y: lane.y },
+        hasBack ? progressIn(LOOKUP.back, picked) : 0,
       ),
+      ...pointerMarks(
+        `${id}:down`,
+        { x, y: lane.y + radius },
+        { x, y: rows.y - 3 },
+        hasDown ? progressIn(LOOKUP.down, picked) : 0,
+      ),
+    ]
+    const from = { x: bar.pose.x + lane.width / 2, y: rows.height > 0 ? boxCenter(rows).y : lane.y }
+    return [
+      ...transformMarks(bar.id === found?.id ? arrows : [], {
+        ...ORIGIN,
+        opacity: 1 - (exit?.progress ?? 0),
+      }),
+      ...(value === null ? [] : flyMarks(`${id}:${bar.id}:value`, value, from, answered, picture)),
     ]
   })
 }
 
+/** Draws a straight arrow that grows with `progress`, once it is longer than its head. */
+function pointerMarks(id: string, from: Point, to: Point, progress: number): readonly Mark[] {
+  const length = Math.round(distance(from, to) * easeCubicInOut(progress))
+  const rotate = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
+  const paint = { ...from, rotate, stroke: 'i1', width: STROKE.highlight, round: true } as const
+  return length < 8 ? [] : [shapeMark(id, `M0 0H${length}m-8-6l8 6l-8 6`, paint)]
+}
+
+/** Draws a response on its way to the note. */
 function flyMarks(
   id: string,
   text: string,
   from: Point,
-  to: Point,
   progress: number,
-  scale = 1,
+  picture: RevisionsPicture,
 ): readonly Mark[] {
   const opacity = fadeInOut(progress)
   return opacity <= 0
     ? []
     : transformMarks(tokenMarks(id, text), {
-        ...lerpPoint(from, to, easeCubicInOut(progress)),
-        scale,
+        ...lerpPoint(from, locateClient(picture), easeCubicInOut(progress)),
+        scale: tokenScale(picture),
         opacity,
       })
 }
@@ -173,13 +180,7 @@ export function cursorMarks(cursor: LivePiece<'cursor'>, picture: RevisionsPictu
     if (laneId(event.key) !== lane.id) return []
     const bar = picture.all('bar').find(({ row }) => row.main === event.main && row.key === event.key)
     const from = { x: (bar?.pose.x ?? lane.pose.x) + TOKEN_MARGIN, y: lane.pose.y }
-    return flyMarks(
-      `${id}:event:${i}`,
-      formatWrite(event, picture),
-      from,
-      boxCenter(picture.regions.note),
-      progress,
-    )
+    return flyMarks(`${id}:event:${i}`, formatWrite(event, picture), from, progress, picture)
   })
   return [...transformMarks(eye, { ...at, opacity: presenceOf(cursor) * presenceOf(lane) }), ...events]
 }

@@ -141,6 +141,7 @@ export type AppSelection =
       readonly index: number
       readonly term: number
       readonly revision?: number
+      readonly sub?: number | undefined
       /** Opens the entry's card in the cluster view. The Logs view always shows it. */
       readonly showsCard?: true
     }

@@ -3,7 +3,12 @@ import { useEffect, useRef, type KeyboardEvent, type PointerEvent } from 'react'
 import type { RevisionsView } from '../../../../model/frames/revisions.ts'
 import { useT } from '../../kit/use-t.ts'
 import type { CloseUpSpace } from '../../../../renderer/layout/close-up-layout.ts'
-import { compactionLineX, measureGrid, readLineX } from '../../../../renderer/close-up/revisions/grid.ts'
+import {
+  compactionLineX,
+  measureGrid,
+  readLineX,
+  type Viewpoint,
+} from '../../../../renderer/close-up/revisions/grid.ts'
 import { isLineMovable } from '../../../../renderer/close-up/revisions/lines.ts'
 import { measureRegions } from '../../../../renderer/close-up/revisions/regions.ts'
 import { boxAround, boxCenter, type Box } from '../../../../renderer/graphics/geometry.ts'
@@ -11,8 +16,9 @@ import type { RevisionLine } from '../../../../renderer/shared/input.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { getCssZoom } from '../../kit/use-size.ts'
+import { useEmphasis } from '../../shared/use-emphasis.ts'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
-import { selectedKeyText } from './inside-selection.ts'
+import { useInsideOptions } from './inside-selection.ts'
 import { boxStyle } from '../controls/StageHitTargets.tsx'
 import { useCanDragLines } from '../controls/use-stage-controls.ts'
 import { type CloseUpControlsProps, getSliderSteps, DRAG_THRESHOLD } from './sliders.ts'
@@ -68,7 +74,8 @@ function LineHandle(props: LineHandleProps) {
   const t = useT('stage')
   const session = useSession()
   const line = useApp(({ view }) => (view.line?.kind === kind ? view.line : null))
-  const key = useApp(({ view }) => selectedKeyText(view.selection))
+  const key = useInsideOptions()?.key ?? null
+  const emphasis = useEmphasis()
   const keyToRead = useApp(selectKeyToRead)
   const handle = useRef<HTMLDivElement>(null)
   const drag = useRef<((clientX: number) => number) | null>(null)
@@ -90,7 +97,11 @@ function LineHandle(props: LineHandleProps) {
   }
   const handlePointerDown = (event: PointerEvent<HTMLDivElement>): void => {
     const { clientX: startX, currentTarget } = event
-    const [revisionAt, zoom] = [measureDrag(props, revision, { key, line }), getCssZoom(currentTarget)]
+    const regions = measureRegions(props.space, emphasis, { key, canAct: true })
+    const [revisionAt, zoom] = [
+      measureDrag(props, revision, { regions, key, line }),
+      getCssZoom(currentTarget),
+    ]
     drag.current = (clientX) => revisionAt((clientX - startX) / zoom)
     currentTarget.setPointerCapture(event.pointerId)
     clickX.current = isMoved ? null : startX
@@ -125,11 +136,11 @@ function LineHandle(props: LineHandleProps) {
  * began, so that they cannot scroll away under the pointer. Beyond them, it moves on in small steps.
  */
 function measureDrag(
-  { kind, history, space }: LineHandleProps,
+  { kind, history }: LineHandleProps,
   start: number,
-  viewpoint: { readonly key: string | null; readonly line: RevisionLine | null },
+  viewpoint: Viewpoint,
 ): (distance: number) => number {
-  const grid = measureGrid(history, { regions: measureRegions(space), ...viewpoint })
+  const grid = measureGrid(history, viewpoint)
   const lineX = (revision: number): number => (kind === 'read' ? readLineX : compactionLineX)(grid, revision)
   const stops = grid.columns.map(({ main }) => main)
   const [first = start, last = start] = [stops[0], stops.at(-1)]

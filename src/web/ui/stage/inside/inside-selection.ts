@@ -25,6 +25,7 @@ export function useInsideOptions(): InsideOptions | undefined {
   const canAct = useCanDragLines()
   const emphasizedEntry = useStorySelector((now) => selectNarratedCaption(now)?.emphasis?.entry ?? null)
   const entry = selection?.kind === 'entry' ? selection.index : emphasizedEntry
+  const sub = selection?.kind === 'entry' ? selection.sub : undefined
   const step = useStorySelector((now) =>
     now.phase === 'diverged' ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
   )
@@ -38,9 +39,9 @@ export function useInsideOptions(): InsideOptions | undefined {
     () =>
       member === null
         ? undefined
-        : { member, half, focus, line, canAct, entry, key, record, commands, excerpt },
+        : { member, half, focus, line, canAct, entry, sub, key, record, commands, excerpt },
     // The stage must be drawn again once the picture has loaded.
-    [member, half, focus, line, canAct, entry, key, record, commands, excerpt, picture],
+    [member, half, focus, line, canAct, entry, sub, key, record, commands, excerpt, picture],
   )
 }
 
@@ -69,13 +70,14 @@ export function selectionOf({
   member = '',
   entry,
   revision,
+  sub,
   record,
   text = '',
 }: DrawnItem): AppSelection | null {
   if (record !== undefined)
     return { kind: 'file', member, path: WAL_DIR + record.segment, offset: record.offset }
   if (entry !== undefined)
-    return { kind: 'entry', member, ...entry, ...(revision !== undefined && { revision }) }
+    return { kind: 'entry', member, ...entry, ...(revision !== undefined && { revision, sub }) }
   if (kind === 'wal-segment') return { kind: 'file', member, path: WAL_DIR + text, offset: null }
   return kind === 'key' && isKeyComplete(text) ? { kind: 'key', key: toBinaryString(encodeUtf8(text)) } : null
 }
