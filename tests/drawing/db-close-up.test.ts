@@ -285,7 +285,7 @@ test('at every width, rows of similar size are all labeled, or none is', () => {
   const run = runTo(record([puts]), START + GAP)
   const counts = Array.from({ length: 40 }, (_, i) => {
     const marks = drawAtRest(run, { size: { width: 318 + 5 * i, height: 460 } })
-    return marks.filter(({ id }) => /^db:row:\d+:revision$/.test(id)).length
+    return marks.filter(({ id }) => /^db:row:\d+:0$/.test(id)).length
   })
   expect(new Set(counts)).toEqual(new Set([0, puts.length]))
 })

@@ -60,7 +60,7 @@ test.each(pagesMatching(/^(layers|explain) /m))(
       const added = step.layers?.filter((layer) => story.steps[i - 1]?.layers?.includes(layer) !== true) ?? []
       const ids = [
         ...added.flatMap((layer) => LABELS[layer] ?? []),
-        ...(step.explains === null ? [] : [/^(annotation:title|note:row-key:0)$/]),
+        ...(step.explains === null ? [] : [/^(annotation:title|row-key:main:7)$/]),
       ]
       return ids.flatMap((id) =>
         STAGES.flatMap((size) =>
