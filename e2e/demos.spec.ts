@@ -76,7 +76,7 @@ const DISPLAYS = [
 
 /** A kind of mark and a part of its text, which the last step of a demo must show. */
 const HELD_MARKS: Partial<Record<string, readonly [string, string]>> = {
-  'revision-history': ['db-row', 'delhi'],
+  'revision-history': ['db-row', 'riga'],
   'wal-rotation': ['wal-segment', '0000000000000002-'],
   snapshot: ['snapshot', '26'],
 }

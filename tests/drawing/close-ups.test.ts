@@ -119,11 +119,11 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
 
 /** For each step of a demo or its what-if, a text that is fully drawn at its end, and not yet at the previous step's. */
 const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null)[]])[] = [
-  ['revision-history', false, ['rev 9', 'rev 10', 'rev 11', 'get city --rev=9 · city=paris', null]],
+  ['revision-history', false, ['rev 9', 'rev 10', 'rev 11', 'get city --rev=9 · city=bern', null]],
   ['revision-history', true, ['rev 9', '×', 'rev 11', null]],
   ['read-the-past', false, ['get city · city=rome', 'read at 6', 'get city --rev=6 · city=lima', null]],
   ['read-the-past', true, ['get city · city=rome', 'compacted at 8', 'read at 6', null]],
-  ['compaction', false, ['9 city=paris', 'compacted at 9', null, null]],
+  ['compaction', false, ['9 city=bern', 'compacted at 9', null, null]],
   ['compaction', true, ['db file: 61 kB', '12 of 15 pages free', 'db file: 20 kB', null]],
   ['wal-rotation', false, ['20', '22', 'closed at 1,120 B', '23']],
   [

@@ -304,6 +304,7 @@ export const picture = {
   valuesAt: (p: { revision: number }) => `At revision ${p.revision}`,
   notFound: 'not found',
   noKeys: 'No keys',
+  deletedRow: 'deleted',
   compactedSlot: 'compacted',
   selectHint: 'Select a key to see its history, or a row to see how it is stored.',
   downNote: 'The index was lost with the memory. A restart rebuilds it from the db’s rows.',

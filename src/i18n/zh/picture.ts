@@ -278,6 +278,7 @@ export const picture: Catalog<'picture'> = {
   valuesAt: (p) => `修订号 ${p.revision} 时`,
   notFound: '不存在',
   noKeys: '没有键',
+  deletedRow: '已删除',
   compactedSlot: '已被压缩',
   selectHint: '选中一个键可查看它的历史，选中一行可查看它如何存储。',
   downNote: '索引随内存一起丢失。重启时会根据 db 中的行重建。',

@@ -50,8 +50,8 @@ test.each<[CloseUp | null, RegExp, string]>([
   ['wal', /\.wal:status$/, 'needed: a restart reads it | needed: a restart reads it | open · 184 B'],
   ['wal', /^wal:(bracket:label|timer:label|db:note)$/, 'keep 2 | purge in 27 s | has entries up to 12'],
   ['wal', /\.snap:note$/, '0x7 = entry 7; the file holds no keys'],
-  ['revisions', /^(counter:\d|result:[cp]|line:)/, '8 | city: lima | pet: dog | compacted at 4'],
-  ['revisions', /^index:\d:0:version$/, 'tombstone | version 1: new generation'],
+  ['revisions', /^(counter:\d|line:)/, '8 | compacted at 4'],
+  ['revisions', /^index:\d:0:version$/, 'tombstone'],
   ['revisions', /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
   ['db', /^db:leaf:\d:(range|fill)$/, 'rev 3–5 | 3% of 4 KiB | rev 6–8 | 75% of 8 KiB'],
   ['db', /^db:(size|free)$/, 'db file: 49 kB | 5 of 12 pages free'],
@@ -61,9 +61,13 @@ test.each<[CloseUp | null, RegExp, string]>([
 })
 
 test.each([
-  [4, 'pet: cat'],
+  [4, 'pet=cat'],
   [5, 'pet: not found'],
-  [6, 'pet: dog'],
+  [6, 'pet=dog'],
 ])('a read line at revision %i finds "%s"', (revision, expected) => {
-  expect(textsOf('revisions', /^result:pet/, { line: { kind: 'read', key: 'pet', revision } })).toBe(expected)
+  expect(textsOf('revisions', /^note$/, { line: { kind: 'read', key: 'pet', revision } })).toContain(expected)
+})
+
+test('the history of a key that was created again has two generations', () => {
+  expect(textsOf('revisions', /:generation:name$/, { key: 'pet' })).toBe('one generation | new generation')
 })

@@ -79,15 +79,16 @@ function fits(chars: number, { width }: Box, size: number): boolean {
 function listLines({ box, content }: DbRow, size: number): readonly string[] {
   if (content === null) return []
   const { revision, key } = content
-  const [value, room] = [content.value ?? '×', Math.floor(box.height / (size + 2))]
+  // Large sample values are padded with dots, which the ellipsis can stand for.
+  const [value, room] = [content.value?.replace(/\.+…$/, '…') ?? '×', Math.floor(box.height / (size + 2))]
   const pair = `${key}${content.value === null ? ' ' : '='}${value}`
   const isShared =
     fits(SHARED_LINE_CHARS, box, size) && estimateTextWidth(pair, size, WEIGHT.bold, true) < box.width
   if (room < 2)
     return [fits(revision.length + 3, box, size) ? `${revision} ${isShared ? pair : value}` : revision]
   // Log entries have numbers too, so say which kind this is.
-  const title = fits(Math.max(6, revision.length + 4), box, size) ? `rev ${revision}` : revision
+  const title = fits(Math.max(7, revision.length + 5), box, size) ? `rev ${revision}` : revision
   if (isShared) return [title, pair]
-  if (!fits(3, box, size)) return fits(key.length, box, size) ? [title, key] : [title]
+  if (!fits(4, box, size)) return [title]
   return room < 3 ? [title, value] : [title, content.isObject ? key : elide(key, box.width, size), value]
 }

@@ -25,7 +25,7 @@ const ROW_FADE_IN: Interval = { from: 0.65, to: 1 }
 /** The least width in pixels of a row that is told apart from its neighbors in a slice. */
 const MIN_ROW_WIDTH = 3
 /** The least width and height in pixels of a row that surely shows its key. */
-const MIN_NAMED_ROW = { width: 28, height: 42 }
+const MIN_NAMED_ROW = { width: 31, height: 42 }
 /** How many times as wide as a row without room for a label another one must be to get its own. */
 const LABELED_WIDTH_RATIO = 2
 /** The most pixels that the key takes in the label of the newest row. */

@@ -91,7 +91,7 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
     others: { count: otherCount, y: laneY(count - 1) },
     lanePitch,
     barHeight: clamp(
-      Math.min((isHistory ? 0.7 : 0.85) * lanePitch, (isHistory ? 0.42 : 0.7) * pitch),
+      Math.min((isHistory ? 0.7 : 0.85) * lanePitch, (isHistory ? 0.42 : 0.6) * pitch),
       MIN_BAR,
       MAX_BAR,
     ),

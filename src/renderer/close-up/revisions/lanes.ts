@@ -267,14 +267,20 @@ function textMarks(
     row.value !== null &&
     text !== row.value &&
     hasLabelRoom(lane) &&
+    width >= bar.pose.width &&
     estimateTextWidth(row.value, font.small, WEIGHT.bold, true) <= width
   const end = x + estimateTextWidth(text, size, WEIGHT.bold, mono)
-  const digitSize = font.small + Number(dot.height > (row.main < 100 ? 26 : 36) && row.main < 1000) * 2
+  const digitSize = Math.max(font.small, Math.floor(dot.height / Math.max(1.9, String(row.main).length)))
   const style = {
     anchor: 'start',
     weight: isPale ? WEIGHT.regular : mono || isBelow ? WEIGHT.bold : WEIGHT.medium,
     fill: isPale ? 'i3' : 'i1',
   } as const
+  // A new bar's value appears once the bar has grown enough for it.
+  const shown = isBelow ? row.value : bar.enter !== undefined && text.endsWith('…') ? '' : text
+  const place = isBelow
+    ? ({ x: 2, y: height / 2 + font.small + 1, size: font.small, halo: 'bg1' } as const)
+    : { x, y: BASELINE_EMS * size, size, mono }
   return [
     shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
       fill: row.value === null || isDoomed ? 'bg0' : isPale ? termFillColor(hue) : termLineColor(hue),
@@ -290,23 +296,7 @@ function textMarks(
       weight: WEIGHT.bold,
       fill: isHollow ? 'i2' : 'on-term',
     }),
-    isBelow && width >= bar.pose.width
-      ? textMark(`${id}:value`, row.value, {
-          ...style,
-          x: 4,
-          y: height / 2 + font.small + 1,
-          size: font.small,
-          mono: true,
-          halo: 'bg1',
-        })
-      : // A new bar's value appears once the bar has grown enough for it.
-        textMark(`${id}:value`, bar.enter !== undefined && text.endsWith('…') ? '' : text, {
-          ...style,
-          x,
-          y: BASELINE_EMS * size,
-          size,
-          mono,
-        }),
+    textMark(`${id}:value`, shown, { ...style, ...place }),
     ...(isDoomed
       ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: STROKE.regular })]
       : []),
@@ -323,13 +313,13 @@ export function generationMarks(lane: LivePiece<'lane'>, picture: RevisionsPictu
   if (lane.key !== picture.key || !hasLabelRoom(lane)) return []
   const bars = picture.all('bar').filter((bar) => bar.lane === lane.id && bar.pose.opacity > 0)
   const starts = bars.filter(({ isRecreated }, i) => i === 0 || isRecreated)
-  const size = picture.regions.font.small + 1
+  const size = picture.regions.font.small
   const marks = starts.flatMap(({ id, pose, isRecreated }, i) => {
     const own = bars.filter(({ row }) => row.main < (starts[i + 1]?.row.main ?? Infinity))
     const width = Math.max(...own.map((bar) => bar.pose.x + bar.pose.width), pose.x) - pose.x
     const names = picture.context.t(isRecreated ? 'newGeneration' : 'generation').split('\n')
-    const name = names.find((text) => estimateTextWidth(text, size) < width - 16) ?? ''
-    const arm = formatCoord((width - estimateTextWidth(name, size)) / 2 - 6)
+    const name = names.find((text) => estimateTextWidth(text, size) < width - 12) ?? ''
+    const arm = formatCoord((width - estimateTextWidth(name, size)) / 2 - 5)
     return [
       shapeMark(`${id}:generation`, `M2 6V0h${arm}M${formatCoord(width - 2)} 6V0h${-Number(arm)}`, {
         x: pose.x,
@@ -369,7 +359,11 @@ function fitValue(
       (one) => one >= font.small && fits(one),
     ) ?? font.small
   const mono = fits(font.small)
-  return { text: room < size ? '' : truncateText(value, room, size, mono), size, mono }
+  return {
+    text: room < (row.value === null ? size / 2 : size) ? '' : truncateText(value, room, size, mono),
+    size,
+    mono,
+  }
 }
 
 /** Picks the longest description of an object's change that fits into `room` pixels, or else a short one in small text. */

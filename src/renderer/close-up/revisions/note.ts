@@ -14,6 +14,7 @@ import { listEventProgress } from './tokens.ts'
 import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import type { ClientRequestView } from '../../../model/frames/world.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
+import type { DrawInputs } from '../../shared/draw-context.ts'
 
 const PADDING = 10
 /** A person around the origin, 24 units high. */
@@ -55,7 +56,7 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
   return [
     shapeMark('note', boxPath(box, RADIUS.card), {
       fill: kind === 'error' ? 'bad-fill' : 'bg2',
-      stroke: kind === 'error' ? 'bad' : isRequest ? 'i1' : null,
+      stroke: kind === 'error' ? 'bad' : isRequest ? 'l2' : null,
       width: STROKE.regular,
       item: { kind: 'label', text: [title, body].filter((part) => part !== '').join(' · '), box },
     }),
@@ -110,13 +111,15 @@ function pickNote(picture: RevisionsPicture): Note | null {
   )
 }
 
-/** Quotes the latest request if it is about keys. Background traffic does not count. */
-function describeRequest({ context: { world, at, t } }: RevisionsPicture): Note | null {
-  const requests = world.clients.flatMap(({ name, requests }) =>
-    name === WORKLOAD_CLIENT_NAME ? [] : requests,
-  )
-  const request = greatest(requests, (one) => one.request)
-  if (request === undefined || !['put', 'del', 'get', 'compaction'].includes(request.what.verb)) return null
+/** Returns the latest request, if it is about keys and a story has made it. Background traffic does not count. */
+export function findQuotedRequest({ world, inside }: DrawInputs): ClientRequestView | undefined {
+  const sent = world.clients.flatMap(({ name, requests }) => (name === WORKLOAD_CLIENT_NAME ? [] : requests))
+  const latest = inside?.canAct === true ? undefined : greatest(sent, ({ request }) => request)
+  return ['put', 'del', 'get', 'compaction'].includes(latest?.what.verb ?? '') ? latest : undefined
+}
+
+function describeRequest({ quoted: request, context: { at, t } }: RevisionsPicture): Note | null {
+  if (request === undefined) return null
   const text = request.state === 'waiting' ? '' : formatRequestState(request, at, t)
   return { kind: 'request', title: quoteCommand(request), text }
 }

@@ -13,6 +13,7 @@ import type { Regions } from './regions.ts'
 import type { Lang } from '../../../base/lang.ts'
 import type { ObjectRevision } from '../../../model/application.ts'
 import { progressIn } from '../../graphics/animation.ts'
+import type { ClientRequestView } from '../../../model/frames/world.ts'
 
 export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
@@ -21,6 +22,8 @@ export interface RevisionsPicture extends Viewpoint, Blend<Piece, Phase> {
   readonly context: DrawContext
   /** The newest state's history, or null if the member has no readable db. */
   readonly history: RevisionsView | null
+  /** The request that the note quotes for a reader who cannot act. If it is a write, its revision is outlined. */
+  readonly quoted?: ClientRequestView | undefined
   /** Set if an application uses the store. */
   readonly application: ApplicationPicture | undefined
 }
@@ -119,10 +122,17 @@ export function findFocus(
   return piece.row.value === null ? null : { piece, presence: progressIn(LOOKUP.open, presenceOf(request)) }
 }
 
+function isQuotedWrite({ main, key, value }: RevisionRow, { quoted, history }: RevisionsPicture): boolean {
+  const what = main === history?.revision ? quoted?.what : undefined
+  if (what?.verb === 'put') return what.key === key && what.value === value
+  return what?.verb === 'del' && what.key === key && value === null
+}
+
 export function styleOf(value: Value, picture: RevisionsPicture): ValueStyle {
   const { all, line } = picture
   const { row, until } = value
-  let [dim, highlight] = [0, Number(row === findSelectedRow(picture))]
+  const selected = findSelectedRow(picture)
+  let [dim, highlight] = [0, Number(selected === undefined ? isQuotedWrite(row, picture) : row === selected)]
   for (const request of all('request')) {
     if (request.error !== null) continue
     if (!isCurrentAt(value, request.revision) || !request.lanes.includes(row.key)) dim += presenceOf(request)

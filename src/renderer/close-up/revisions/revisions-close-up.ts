@@ -7,7 +7,7 @@ import { estimateTextWidth } from '../../graphics/text-width.ts'
 import type { CloseUpInput } from '../input.ts'
 import { rowKeyMarks } from './row-key.ts'
 import { measureGrid } from './grid.ts'
-import { noteMarks } from './note.ts'
+import { findQuotedRequest, noteMarks } from './note.ts'
 import { barMarks, generationMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
 import { compactedLabelMarks, compactedShadeMarks, compactionLineMarks, readLineMarks } from './lines.ts'
 import { findApplicationPicture } from './application-pictures.ts'
@@ -271,7 +271,8 @@ function buildPicture(
   }
   const blend = blendStates(steps, layoutPieces(viewpoint), REVISIONS_CHOREOGRAPHY, context)
   if (blend === null) return null
-  const picture = { ...viewpoint, ...blend, context, application, history: blend.view.revisions }
+  const quoted = regions.note.height > 0 ? findQuotedRequest(context) : undefined
+  const picture = { ...viewpoint, ...blend, quoted, context, application, history: blend.view.revisions }
   return { ...picture, all: (kind) => blend.all(kind).map((piece) => throughSnapshot(piece, picture)) }
 }
 

@@ -2,7 +2,7 @@ import { easeCubicInOut, range } from 'd3'
 
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
-import { fallMarks, slotMarks } from '../../storage/piece-marks.ts'
+import { fallMarks, fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS } from '../../graphics/text-width.ts'
 import { measureGrid } from './grid.ts'
@@ -33,10 +33,16 @@ export function rowMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): re
   if (enter?.phase !== 'store' || enter.progress === 1 || lane === undefined) {
     // A compacted row falls together with its bar.
     const exit = picture.all('bar').find((bar) => bar.row === row && bar.pose.opacity > 0)?.exit
-    return placeMarks(
-      marks,
-      piece.exit?.phase === 'fall' && exit?.phase === 'fall' ? { ...piece, exit } : piece,
-    )
+    const timed = piece.exit?.phase === 'fall' && exit?.phase === 'fall' ? { ...piece, exit } : piece
+    const { x, y } = boxCenter(pose)
+    const style = { x, y: y + 4, anchor: 'middle', fill: 'i2', opacity: vacancyOpacity(timed) } as const
+    return [
+      ...fittingLabel(`${piece.id}:deleted`, [picture.context.t('deletedRow')], pose.width, {
+        ...style,
+        size: picture.regions.font.small + 1,
+      }),
+      ...placeMarks(marks, timed),
+    ]
   }
   const [center, dropped] = [boxCenter(pose), easeCubicInOut(enter.progress)]
   return transformMarks(marks, {
