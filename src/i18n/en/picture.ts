@@ -331,7 +331,7 @@ export const picture = {
   watchFails: (p: { revision: number }) => `Watch from ${p.revision} canceled`,
   compactionFails: (p: { revision: number }) => `Compact at ${p.revision} fails`,
   compactionTitle: (p: { revision: number }) => `Compaction at ${p.revision}`,
-  compactionRule: 'Values that were replaced by then are deleted. The others stay.',
+  compactionRule: 'Values replaced by then are deleted. The rest stay.',
   // The db close-up. A note is a headline, and a line that explains it.
   treeTitle: 'B+tree',
   treeSubtitle: 'of the key bucket, by revision',

@@ -85,7 +85,9 @@ function listLines({ box, content }: DbRow, size: number): readonly string[] {
   const isShared =
     fits(SHARED_LINE_CHARS, box, size) && estimateTextWidth(pair, size, WEIGHT.bold, true) < box.width
   if (room < 2)
-    return [fits(revision.length + 3, box, size) ? `${revision} ${isShared ? pair : value}` : revision]
+    return [
+      fits(Math.max(6, revision.length + 3), box, size) ? `${revision} ${isShared ? pair : value}` : revision,
+    ]
   // Log entries have numbers too, so say which kind this is.
   const title = fits(Math.max(7, revision.length + 5), box, size) ? `rev ${revision}` : revision
   if (isShared) return [title, pair]

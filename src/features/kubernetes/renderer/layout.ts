@@ -24,6 +24,8 @@ export const MIN_CONTROL_PLANE_WIDTH = 820
 export const CACHE_HEIGHT = 34
 /** The height in pixels that the note tries to leave to each lane. */
 const OBJECT_LANE_HEIGHT = 34
+/** The control plane is left out unless the lanes and the note keep this many pixels below it. */
+const MIN_STORE_HEIGHT = 140
 /** Sizes in pixels. Bars span several columns, and keys are always long. */
 const OBJECT_SIZES = {
   roomy: { column: 72, maxLane: 104, maxBar: 58, label: 270 },
@@ -53,7 +55,8 @@ export function measureObjectRegions({ space, context }: CloseUpInput, view: Rev
   const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
   const controlPlaneHeight =
     (isStacked ? 100 : density === 'roomy' ? 68 : 58) + (hasCacheReads(context) ? CACHE_HEIGHT + 4 : 0)
-  const title = { ...area, y: area.y + controlPlaneHeight, height: HANDLE_HEIGHT }
+  const hasControlPlane = area.height - controlPlaneHeight >= MIN_STORE_HEIGHT
+  const title = { ...area, y: area.y + (hasControlPlane ? controlPlaneHeight : 0), height: HANDLE_HEIGHT }
   const [lanesY, bottom] = [title.y + title.height, area.y + area.height]
   const wanted = clamp(
     lanesY + laneCount * OBJECT_LANE_HEIGHT,

@@ -25,6 +25,7 @@ export const kubernetes: ApplicationPicture = {
 function draw(picture: RevisionsPicture): readonly Mark[] {
   const { all, regions } = picture
   const { title, font } = regions
+  const hasControlPlane = title.y > regions.area.y
   const style = {
     x: title.x,
     y: title.y + font.title,
@@ -34,7 +35,7 @@ function draw(picture: RevisionsPicture): readonly Mark[] {
   } as const
   return [
     textMark('index:title', OBJECT_KEY_PREFIX, { ...style, fill: 'i3' }),
-    ...controlPlaneMarks(picture),
+    ...(hasControlPlane ? controlPlaneMarks(picture) : []),
     ...panelMarks(picture),
     ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
     ...all('lane').flatMap((lane) => objectLaneMarks(lane, picture)),
@@ -42,6 +43,6 @@ function draw(picture: RevisionsPicture): readonly Mark[] {
     ...all('bar').flatMap((bar) => barMarks(bar, 'body', picture)),
     ...all('compactionLine').flatMap((line) => compactionLineMarks(line, picture)),
     ...all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
-    ...exchangeTokenMarks(picture),
+    ...(hasControlPlane ? exchangeTokenMarks(picture) : []),
   ]
 }

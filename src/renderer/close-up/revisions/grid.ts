@@ -32,6 +32,8 @@ export interface Grid {
   readonly others: { readonly count: number; readonly y: number }
   readonly lanePitch: number
   readonly barHeight: number
+  /** The distance from the read line to the end of its column. */
+  readonly readInset?: number
   /** The left edge of the first slot, the distance between slots, and their number. */
   readonly left: number
   readonly pitch: number
@@ -47,8 +49,7 @@ export interface Grid {
 /** The width in pixels of a lease's countdown, after its key. */
 export const LEASE_WIDTH = 20
 const MAX_LANES = 7
-/** The distance in pixels between the read line and the end of its column. */
-const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
+const MIN_READ_INSET = 6
 /** Heights in pixels. */
 const [MIN_LANE, MAX_LANE, MIN_BAR, MAX_BAR] = [20, 100, 18, 50]
 /** The width of a column in ems: the least for a row, the least for a bar with a value, and the most. */
@@ -159,10 +160,9 @@ export function columnEnd({ columns, pitch, head }: Grid, revision: number): num
   return column === undefined ? (columns[0]?.x ?? head) : column.x + pitch
 }
 
-/** Returns where a read crosses the values of a revision: within its column, after the text. */
+/** Returns where a read crosses the values of a revision, within its column. */
 export function readLineX(grid: Grid, revision: number): number {
-  const inset = clamp(grid.pitch / 5 - 12, MIN_READ_INSET, MAX_READ_INSET)
-  return Math.max(grid.left - MIN_READ_INSET, columnEnd(grid, revision) - inset)
+  return Math.max(grid.left - MIN_READ_INSET, columnEnd(grid, revision) - (grid.readInset ?? 0))
 }
 
 /** Returns where a compaction cuts: just before its revision's column, where the values that it replaced end. */

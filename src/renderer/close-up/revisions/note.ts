@@ -49,7 +49,9 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
   const size = fitting ?? font.small
   const titleLines = Number(fitting === undefined && room > 1 && title !== '')
   const indent = titleLines > 0 ? 0 : Math.min(width, indentAt(size))
-  const lines = wrapText(text, width - indent, size, room - titleLines)
+  // An error gives up the names of etcd's packages before its end is cut off.
+  const brief = fitting === undefined && room < 3 ? text.replace('etcdserver: mvcc: ', '') : text
+  const lines = wrapText(brief, width - indent, size, room - titleLines)
   const count = Math.max(1, titleLines + lines.length)
   const lineY = (i: number): number => middle + (i - (count - 1) / 2) * (size + 2) + BASELINE_EMS * size
   const style = { anchor: 'start', size, weight: WEIGHT.bold } as const
@@ -115,7 +117,9 @@ function pickNote(picture: RevisionsPicture): Note | null {
 export function findQuotedRequest({ world, inside }: DrawInputs): ClientRequestView | undefined {
   const sent = world.clients.flatMap(({ name, requests }) => (name === WORKLOAD_CLIENT_NAME ? [] : requests))
   const latest = inside?.canAct === true ? undefined : greatest(sent, ({ request }) => request)
-  return ['put', 'del', 'get', 'compaction'].includes(latest?.what.verb ?? '') ? latest : undefined
+  // Once this member has served a read, `describeRead` takes over.
+  const verbs = ['put', 'del', 'compaction', ...(latest?.state === 'waiting' ? ['get'] : [])]
+  return verbs.includes(latest?.what.verb ?? '') ? latest : undefined
 }
 
 function describeRequest({ quoted: request, context: { at, t } }: RevisionsPicture): Note | null {
