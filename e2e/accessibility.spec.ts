@@ -57,12 +57,12 @@ test('with reduced motion, the page starts paused and shows the setting as on', 
   await expect(page.getByRole('menuitemcheckbox', { name: 'Reduce motion' })).toBeChecked()
 })
 
-test('at 200% zoom, the status pill is clear of the view tabs, and the inside view is not cut off', async ({
+test('at 200% zoom, the status pill is clear of the view tabs, and the inside view is neither scaled nor cut off', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#play=0&view=inside`)
-  await expect(locateShownView(page)).toHaveText('Overview')
+  await expect(locateShownView(page)).toHaveText('Inside')
   const box = async (role: 'status' | 'button' | 'main', name: string) =>
     (await page.getByRole(role, { name, exact: true }).boundingBox())!
   for (const [width, height] of [
@@ -74,11 +74,12 @@ test('at 200% zoom, the status pill is clear of the view tabs, and the inside vi
     await page.setViewportSize({ width, height })
     await waitForQuiet(page)
     const [tab, pill, main] = [
-      await box('button', 'More views: Overview'),
+      await box('button', 'More views'),
       await box('status', 'Cluster status'),
       await box('main', 'Stage'),
     ]
     expect(overlapArea(tab, pill)).toBe(0)
+    await expect(page.getByTestId('stage')).toHaveCSS('zoom', '1')
     const marks = await page.evaluate(() => etcdscope.drawn().marks)
     expect(marks.map(({ kind }) => kind)).toContain('wal-segment')
     expect(

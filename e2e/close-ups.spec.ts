@@ -21,14 +21,13 @@ async function openWal(page: Page, url: string): Promise<void> {
   await drawnKinds(page).toContain('wal-other-record')
 }
 
-forEachInputDevice(0, ({ name, press }) => {
+forEachInputDevice(0, ({ press }) => {
   test('a part of the overview leads to its view, where a member shows its storage and then its card', async ({
     page,
     site,
   }) => {
     const member = page.locator('button[data-member=n2]')
     await page.goto(site + INSIDE)
-    if (name === 'by touch') await press(button(page, 'Log'))
     await press(button(page, 'Zoom into the WAL'))
     await expect(page).toHaveURL(/view=wal/)
     await drawnKinds(page).not.toContain('db-row')

@@ -62,7 +62,7 @@ forEachInputDevice(0, ({ name, press }) => {
   })
 })
 
-forEachInputDevice(1, ({ name, press }) => {
+forEachInputDevice(1, ({ press }) => {
   test('a member is written to, crashed and restarted, and the Revisions view deletes a key', async ({
     page,
     site,
@@ -70,8 +70,6 @@ forEachInputDevice(1, ({ name, press }) => {
     await open(page, site + INSIDE)
     await perform(page, () => press(button(page, 'Write a key')))
     expect(await readLastInput(page)).toMatchObject({ request: { verb: 'put' }, to: ['n2'] })
-    // A phone has followed the write to the db.
-    if (name === 'by touch') await press(button(page, 'Log'))
     await expectDrawn(page, 'wal-record').toContain('20')
     await perform(page, () => press(button(page, 'Crash n2')))
     await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/down/)
@@ -100,18 +98,4 @@ forEachInputDevice(2, ({ name, press }) => {
     await start('Heartbeats')
     await expect(locateShownView(page)).toHaveText('Cluster')
   })
-})
-
-test('on a narrow stage, the keyboard reaches every client that is drawn', async ({ page, site }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
-  await open(page, site + INSIDE)
-  await page.evaluate(async () => {
-    await etcdscope.act('as c2 etcdctl get city')
-    await etcdscope.act('as c3 etcdctl get city')
-    await etcdscope.seek('8s')
-  })
-  const clients = page.getByRole('button', { name: /, client/ })
-  await expect(clients).toHaveCount(2)
-  await clients.last().press('Enter')
-  await expect(clients.last()).toHaveAttribute('aria-expanded', 'true')
 })

@@ -133,13 +133,13 @@ test('opening a member without its chunk gives the notice, and the cluster stays
 }) => {
   await page.context().route('**/assets/inside-view-*.js', abort)
   await page.goto(`${site}#t=2s&play=0`)
-  await chooseFromMenu(page, 'More views', 'Overview')
+  await page.getByRole('tab', { name: 'Inside' }).click()
   await expect(locateNotice(page)).toBeVisible()
   await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
   await page.context().unroute('**/assets/inside-view-*.js')
   await page.goto('about:blank')
   await page.goto(`${site}#t=2s&play=0`)
-  await chooseFromMenu(page, 'More views', 'Overview')
+  await page.getByRole('tab', { name: 'Inside' }).click()
   await expect(page.getByRole('toolbar', { name: /^Inside n\d/ })).toBeAttached()
 })
 

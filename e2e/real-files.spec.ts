@@ -211,7 +211,7 @@ test('retrying a file of the site that failed to load keeps the opened files', a
   await drop(page, `${FIXTURES}datadir/a-single.tar.gz`)
   await expect(locateMemberButton(page, 'solo')).toBeVisible()
   await page.route('**/assets/**', (route) => route.abort())
-  await chooseFromMenu(page, 'More views', 'Overview')
+  await page.getByRole('tab', { name: 'Inside' }).click()
   const opened = page.context().waitForEvent('page')
   await page.getByRole('button', { name: 'Try again' }).click()
   await readLeaderName(await opened)

@@ -20,7 +20,7 @@ export async function findUndrawnSubjects(page: Page, source: string): Promise<r
         ? caption?.nextElementSibling
         : null
     const shown = [caption, note].map((element) => (element instanceof HTMLElement ? element.innerText : ''))
-    // A part of a low cutaway may be scrolled out of sight.
+    // A part of a very low stage may be scrolled out of sight.
     const areas = [...document.querySelectorAll('main, aside')].map((area) => area.getBoundingClientRect())
     const marks = etcdscope
       .drawn()

@@ -82,7 +82,7 @@ export function galleryPath(lang: string): string {
   return `guide/${lang}/gallery.html`
 }
 
-/** The view of an embedded playground: the cluster, its logs, or one member's cutaway, in full or only its WAL or revisions. */
+/** The view of an embedded playground: the cluster, its logs, or one member's storage, in full or only its WAL or revisions. */
 export type PlaygroundView = NonNullable<EtcdScopeAttributes['view']>
 
 export const PLAYGROUND_VIEWS: readonly PlaygroundView[] = ['cluster', 'logs', 'wal', 'revisions', 'inside']

@@ -83,7 +83,7 @@ export function formatStorageText(
   return template(asCaptionData(event))
 }
 
-const IDLE_CAPTIONS = { wal: 'idleWal', revisions: 'idleRevisions', db: 'idleDb' } as const
+const IDLE_CAPTIONS = { inside: 'idle', wal: 'idleWal', revisions: 'idleRevisions', db: 'idleDb' } as const
 
 /**
  * Returns the caption for when there is no event to narrate. It describes the cluster's state, or the opened member `inside`
@@ -93,7 +93,7 @@ export function formatIdleCaption(
   world: World,
   lang: Lang,
   inside: string | null = null,
-  focus: CloseUp | null = null,
+  focus: CloseUp = 'inside',
 ): readonly RichTextPart[] {
   const { idleStatus, storage } = getLanguagePack(lang)
   const member = world.members.find(({ name, unstarted }) => name === inside && !unstarted)
@@ -102,7 +102,7 @@ export function formatIdleCaption(
   const lacksQuorum = (status.state === 'no-quorum' || status.state === 'apart') && world.members.length > 1
   if (member?.status === 'down' && !lacksQuorum) return storage.down(asCaptionData(member.name))
   if (member?.status === 'running' && status.state === 'led' && member.lead === status.leader)
-    return storage[focus === null ? 'idle' : IDLE_CAPTIONS[focus]](asCaptionData(member.name))
+    return storage[IDLE_CAPTIONS[focus]](asCaptionData(member.name))
   return idleStatus(asCaptionData(status))
 }
 

@@ -5,32 +5,11 @@
 import type { TraceEventKind } from '../model/events/trace.ts'
 import type { CloseUp } from '../model/frames/storage.ts'
 
-/** A picture of a member's storage. */
-export type InsideView = 'overview' | CloseUp
+/** A close-up that has phases of its own. The overview plays those of `wal` and `revisions` at the same time. */
+export type InsideView = Exclude<CloseUp, 'inside'>
 
 /** The playback ms of each view's phases. The view's `listPhases` in src/renderer says when they occur, and in what order. */
 export const PHASE_MS = {
-  overview: {
-    crash: 1500,
-    discard: 1200,
-    restore: 1100,
-    rebuild: 1300,
-    repair: 1500,
-    replay: 2600,
-    truncate: 1300,
-    append: 450,
-    write: 900,
-    rotate: 1300,
-    sync: 900,
-    commit: 350,
-    apply: 850,
-    store: 650,
-    sweep: 1700,
-    save: 1900,
-    snapshot: 1200,
-    release: 2400,
-    purge: 2800,
-  },
   wal: {
     crash: 1500,
     repair: 1600,
@@ -109,28 +88,8 @@ interface Motion<View extends InsideView> {
 /** The kind of an event, or a variant of one that has its own motion. */
 type MotionName = TraceEventKind | 'overwritten' | 'object-written' | 'object-response'
 
-/** The events for which each view holds. A close-up's events must also be listed for the overview. */
+/** The events for which each view holds. */
 const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?: Motion<View> } } = {
-  overview: {
-    written: { phases: ['append', 'write'], minHoldMs: 2200 },
-    overwritten: { phases: ['truncate', 'append', 'write'], minHoldMs: 3500 },
-    synced: { phases: [], minHoldMs: 1400 },
-    applied: { phases: ['commit', 'apply', 'store'], minHoldMs: 3100 },
-    'db-committed': { phases: [], minHoldMs: 1800 },
-    'wal-cut': { phases: ['append', 'write', 'rotate', 'commit'], minHoldMs: 4000 },
-    'snapshot-saved': { phases: ['save', 'snapshot', 'release'], minHoldMs: 6500 },
-    purged: { phases: ['purge'] },
-    'snapshot-sent': { phases: [], minHoldMs: 3000 },
-    'snapshot-restored': { phases: ['discard', 'restore', 'rebuild'], minHoldMs: 4500 },
-    'memory-lost': { phases: ['crash'], minHoldMs: 3000 },
-    stopped: { phases: ['crash'] },
-    replayed: { phases: ['rebuild', 'repair', 'replay'] },
-    'read-served': { phases: [], minHoldMs: 4500 },
-    'rows-compacted': { phases: ['commit', 'sweep'], minHoldMs: 3000 },
-    defragmented: { phases: [], minHoldMs: 3000 },
-    'leaf-split': { phases: [], minHoldMs: 3000 },
-    'watch-notified': { phases: [], minHoldMs: 4500 },
-  },
   wal: {
     written: { phases: ['write'], minHoldMs: 2200 },
     synced: { phases: [], minHoldMs: 1400 },
@@ -166,8 +125,23 @@ const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?
   },
 }
 
+/** The overview's holds, in playback ms, for the events that neither of its views has. Every event needs one. */
+const OVERVIEW_HOLD_MS: { readonly [Name in MotionName]?: number } = {
+  overwritten: 3500,
+  'db-committed': 1800,
+  'snapshot-sent': 3000,
+  defragmented: 3000,
+  'leaf-split': 3000,
+}
+
+/** Returns the view whose motion the overview has to wait for. */
+function findSlowerView(name: MotionName): InsideView {
+  return holdMsOf('wal', name) >= holdMsOf('revisions', name) ? 'wal' : 'revisions'
+}
+
 /** Returns the playback ms for which a view holds at the first occurrence of an event, or 0 if it does not show it. */
-export function holdMsOf(view: InsideView, name: MotionName): number {
+export function holdMsOf(view: CloseUp, name: MotionName): number {
+  if (view === 'inside') return holdMsOf(findSlowerView(name), name) || (OVERVIEW_HOLD_MS[name] ?? 0)
   const motion = MOTIONS[view][name]
   if (motion === undefined) return 0
   return Math.max(sumMs(view, motion.phases) + SETTLE_MS + REST_MS, motion.minHoldMs ?? 0)
@@ -182,13 +156,14 @@ const DECIDED_SHARE = 0.8
  * @param view Null for a view of the whole cluster.
  */
 export function shareAtStop(
-  view: InsideView | null,
+  view: CloseUp | null,
   {
     kind,
     phase,
     hasEntry,
   }: { readonly kind: TraceEventKind; readonly phase: string | null; readonly hasEntry: boolean },
 ): number {
+  if (view === 'inside') return shareAtStop(findSlowerView(kind), { kind, phase, hasEntry })
   const phases: readonly string[] | undefined = view === null ? undefined : MOTIONS[view][kind]?.phases
   if (view === null || phases === undefined) return DECIDED_SHARE
   const count = phases.findIndex((one) => one === phase) + 1

@@ -44,12 +44,9 @@ import { defined } from '../base/assert.ts'
 
 /** Stands in for the inside view on a stage that has no opened member. */
 const NO_INSIDE_VIEW: InsideRenderer = {
-  cutawayPass: () => [],
-  findCutawayPoint: () => null,
   closeUpPass: () => [],
 }
 
-const cutawayPass: DrawPass = (context, below) => context.insideView.cutawayPass(context, below)
 const closeUpPass: DrawPass = (context, below) => context.insideView.closeUpPass(context, below)
 
 /** The passes in paint order. The callout is painted over all of them. */
@@ -60,7 +57,6 @@ const PASSES: readonly DrawPass[] = [
   linksPass,
   routesPass,
   clientsPass,
-  cutawayPass,
   membersPass,
   talliesPass,
   notesPass,
@@ -86,7 +82,6 @@ const LOGS_PASSES: readonly DrawPass[] = [
   bracketPass,
   legendPass,
   clientsPass,
-  cutawayPass,
   membersPass,
   comparisonPass,
   unmetNeedPass,
@@ -102,7 +97,6 @@ const CLOSE_UP_PASSES: readonly DrawPass[] = [
   arcsPass,
   partitionLinesPass,
   clientsPass,
-  cutawayPass,
   membersPass,
   messagesPass,
   selectionPass,
@@ -211,11 +205,8 @@ export function buildStageDrawing(
   return { marks, layout, isBusy }
 }
 
-function hasSettled(
-  { events, storage, subjects, age }: DrawInputs,
-  { callout, quorumChange, lift }: Motion,
-): boolean {
-  const latest = [events.findLast(affectsPicture)?.at, storage?.at(-1)?.pos.at, subjects?.at(-1)?.at]
+function hasSettled({ events, storage, age }: DrawInputs, { callout, quorumChange, lift }: Motion): boolean {
+  const latest = [events.findLast(affectsPicture)?.at, storage?.at(-1)?.pos.at]
   // A transition may last as long as the hold at its instant, which ends one microsecond later.
   const isOver = (at: number | undefined): boolean => at === undefined || age(afterHold(at)) >= MAX_EFFECT_MS
   return callout === null && quorumChange === null && lift === null && latest.every(isOver)

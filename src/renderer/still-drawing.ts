@@ -3,8 +3,7 @@ import type { StillFrame } from '../story/queries.ts'
 import type { EntryLookup } from '../model/frames/world.ts'
 import { createCatalogTranslator, getLanguagePack } from '../i18n/translator.ts'
 import { STILL_OPTIONS, type StageMoment, type StageOptions } from './shared/input.ts'
-import { minInsideHeight } from './layout/cutaway.ts'
-import { textMark, transformMarks, type Mark } from './graphics/mark.ts'
+import { textMark, type Mark } from './graphics/mark.ts'
 import { buildStageDrawing } from './stage-drawing.ts'
 import { wrapText } from './graphics/text-width.ts'
 import { buildSequenceDrawing } from './sequence/sequence-drawing.ts'
@@ -15,9 +14,6 @@ import { INSIDE_VIEW } from './inside-view.ts'
 
 /** Playback milliseconds per simulated microsecond, the speed at which automatic pacing plays an election. */
 const PLAYBACK_MS_PER_MICRO = 0.1
-
-/** The least width in pixels at which a segment's name and state fit on one line. */
-const MIN_INSIDE_WIDTH = 360
 
 /** The font size, line height and margin of a note, in pixels, and its maximum number of lines. */
 const NOTE = { size: FONT_SIZE.tiny, line: 15, margin: 6, lines: 3 }
@@ -38,19 +34,13 @@ export function buildStillFrameDrawing(
     const same = entries.filter((entry) => entry.index === index && entry.term === term)
     return same.findLast((entry) => entry.member === member) ?? same[0]
   }
-  const { width, height } = options.size
-  // A still cannot scroll, so a cutaway that does not fit is drawn smaller.
-  const scale =
-    inside === undefined ? 1 : Math.min(1, height / minInsideHeight(0, [], inside), width / MIN_INSIDE_WIDTH)
   const opened = inside && {
-    size: { width: width / scale, height: height / scale },
     inside: {
       member: inside.storage.member,
       focus: inside.focus,
       key: inside.key,
       commands: inside.commands,
       excerpt: inside.excerpt,
-      half: inside.half ?? null,
       entry: null,
       line: null,
     },
@@ -76,7 +66,7 @@ export function buildStillFrameDrawing(
     createCatalogTranslator('picture', lang),
     INSIDE_VIEW,
   )
-  return transformMarks(marks, { x: 0, y: 0, scale })
+  return marks
 }
 
 /** Draws a picture with a note in small print below it. `draw` gets the size that is left. */

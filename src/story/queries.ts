@@ -81,8 +81,6 @@ export interface StillFrame {
     readonly storage: StorageView
     readonly commands?: readonly RecordedCommand[] | undefined
     readonly excerpt?: WalExcerpt | undefined
-    /** Set if a narrow overview shows the keys instead of the log. */
-    readonly half?: 'store'
   }
   /** Set if the frame shows the Logs view. */
   readonly logs?: StoryLogsView

@@ -6,7 +6,6 @@ import { defaultAppClusterConfig } from '../../src/model/recording/config.ts'
 import { openPage, type Page } from '../support/page/open-page.ts'
 import {
   advanceTime,
-  chooseFromMenu,
   clickButton,
   clickTab,
   moveSlider,
@@ -66,9 +65,9 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
   const page = await openPage('#seed=7&members=3&set.workload=0&t=9s&motion=reduced')
   expect(page.queryByRole('button', { name: 'Show the bytes' })).toBeNull()
   const releaseStorage = page.holdWorker()
-  await chooseFromMenu(page, 'More views', 'Overview')
+  await page.user.click(page.getByRole('tab', { name: 'Inside' }))
   // The picture and the link both wait until the worker has reported the member's storage.
-  expect(readShownView(page)).toBe('Overview')
+  expect(readShownView(page)).toBe('Inside')
   expect(page.queryByRole('button', { name: /^Raft log entry 8 |Show the bytes/ })).toBeNull()
   await releaseStorage()
   await clickButton(page, 'Show the bytes')

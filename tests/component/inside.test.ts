@@ -22,7 +22,7 @@ const STILL = '#motion=reduced'
 const insideN2 = (view: string) => `${STILL}&t=5.8s&view=${view}&select=member:n2`
 
 function expectOverview(page: Page, member: string): void {
-  expect(readShownView(page)).toBe('Overview')
+  expect(readShownView(page)).toBe('Inside')
   expect(page.getByRole('toolbar', { name: new RegExp(`^Inside ${member}`) })).toBeInTheDocument()
 }
 
@@ -32,9 +32,12 @@ async function perform(page: Page, name: string): Promise<void> {
   await advanceTime(page, 0.1)
 }
 
-test('the tabs’ menu and the keys switch the view', async () => {
+test('the tab and the keys switch the view', async () => {
   const page = await openPage(STILL)
-  for (const enter of [() => chooseFromMenu(page, 'More views', 'Overview'), () => page.user.keyboard('i')]) {
+  for (const enter of [
+    () => page.user.click(page.getByRole('tab', { name: 'Inside' })),
+    () => page.user.keyboard('i'),
+  ]) {
     await enter()
     expectOverview(page, 'n3')
     await page.user.keyboard('{Escape}')
@@ -61,9 +64,9 @@ test('a digit keeps the close-up, and Escape leaves it', async () => {
 
 test('an opened member is never drawn without its contents', async () => {
   const page = await openPage(STILL)
-  const isMemberOpen = () => page.api.drawn().marks.some(({ kind, box }) => kind === 'member' && box[2] > 500)
+  const isMemberOpen = () => page.api.drawn().marks.some(({ text }) => text === 'n3’s memory and disk')
   const release = page.holdWorker()
-  await chooseFromMenu(page, 'More views', 'Overview')
+  await page.user.click(page.getByRole('tab', { name: 'Inside' }))
   expect(isMemberOpen()).toBe(false)
   await release()
   expect(isMemberOpen()).toBe(true)

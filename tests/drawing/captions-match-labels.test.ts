@@ -18,12 +18,12 @@ function timesOf(kind: 'snapshot-saved' | 'wal-cut'): readonly number[] {
   const run = new SeekableRun(TRAFFIC_RECORDING, [])
   run.advance(posAtEndOfInstant(90_000_000), () => undefined)
   return run
-    .segmentsFor({ member: MEMBER, focus: null })
+    .segmentsFor({ member: MEMBER, focus: 'inside' })
     .flatMap(({ keyEvents }) => keyEvents)
     .flatMap(({ event }) => (event.kind === kind ? event.at : []))
 }
 
-function playHold(recording: Recording, at: number, focus: 'wal' | null): readonly PlaybackSample[] {
+function playHold(recording: Recording, at: number, focus: 'wal' | 'inside'): readonly PlaybackSample[] {
   const samples = samplePlayback(recording, {
     from: at - 1,
     to: at + 2_000_000,
@@ -44,8 +44,8 @@ function textsOf(marks: readonly Mark[], id: RegExp): readonly string[] {
 }
 
 test('the log never shows another number of dropped entries than a snapshot’s caption', () => {
-  const inside = { member: MEMBER, focus: null, half: null, entry: null, key: null, line: null }
-  const pairs = playHold(TRAFFIC_RECORDING, timesOf('snapshot-saved')[1]!, null).flatMap(
+  const inside = { member: MEMBER, focus: 'inside', entry: null, key: null, line: null } as const
+  const pairs = playHold(TRAFFIC_RECORDING, timesOf('snapshot-saved')[1]!, 'inside').flatMap(
     ({ caption, world, events, at, viewMs, storage }) => {
       const { marks } = drawTestStage(world, { events, at, viewMs, storage, inside, size: STAGES.desktop })
       const said = /(\d+) leave memory/.exec(caption.text)?.[1]

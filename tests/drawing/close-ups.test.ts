@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { LANGS } from '../../src/base/lang.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
 import { type Box, overlaps } from '../../src/renderer/graphics/geometry.ts'
-import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
+import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
 import { listDrawnItems, type MarkItem } from '../../src/renderer/graphics/mark.ts'
 import { drawCloseUp, findTextProblems, STAGES, TABS } from '../support/close-up-drawing.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
@@ -24,8 +24,9 @@ const SUBJECTS: Readonly<Record<CloseUp, readonly MarkItem['kind'][]>> = {
   wal: ['wal-segment'],
   revisions: ['key', 'revision', 'db-row'],
   db: ['db-page'],
+  inside: ['entry', 'wal-segment', 'revision', 'db-row'],
 }
-const LOW_PHONE = { width: 320, height: minInsideHeight(320, TABS, { focus: 'wal' }) }
+const LOW_PHONE = { width: 320, height: minCloseUpHeight(TABS, false) }
 
 /** Returns the default run at a few moments: early, after a snapshot, just before a purge, and much later. */
 function sampleDefaultRun(focus: CloseUp) {
@@ -94,16 +95,13 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
 
   test('is reached by a transition in which marks keep distinct IDs and something is always visible', () => {
     const { world, at, viewMs, storage } = moments[1]!
-    const viewOf = (shown: CloseUp | null) => ({
+    const viewOf = (shown: CloseUp) => ({
       at,
       viewMs,
       storage,
-      inside: { member: 'n3', focus: shown, half: null, entry: null, key: null, line: null },
+      inside: { member: 'n3', focus: shown, entry: null, key: null, line: null },
     })
-    const others = [
-      { at, viewMs, storage },
-      ...[null, ...CLOSE_UPS].filter((one) => one !== focus).map(viewOf),
-    ]
+    const others = [{ at, viewMs, storage }, ...CLOSE_UPS.filter((one) => one !== focus).map(viewOf)]
     for (const other of others)
       for (const [from, to] of [
         [other, viewOf(focus)],

@@ -72,10 +72,10 @@ function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string
         // A small figure of a close-up leaves out the peers.
         .filter(
           ({ name }) =>
-            still.inside?.focus == null || hasRoomForPeers(size) || name === still.inside.storage.member,
+            still.inside === undefined || hasRoomForPeers(size) || name === still.inside.storage.member,
         )
         // A removed member's row leaves the Logs view and a close-up.
-        .filter((member) => (still.logs ?? still.inside?.focus) == null || !isRemovedMember(member))
+        .filter((member) => (still.logs ?? still.inside) === undefined || !isRemovedMember(member))
         .filter(({ name }) => !ids.includes(`${still.sequence === undefined ? 'member' : 'lane'}:${name}`))
         .filter(({ name }) => still.world.members.every(({ replaces }) => replaces !== name))
         .map(({ name }) => `${name} is not drawn`),
@@ -88,7 +88,7 @@ function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string
 
 /** Whether a close-up has room for a row or a column of members. A stage under 318 px high is drawn scaled down. */
 function hasRoomForPeers({ width, height }: (typeof STAGES)[number]): boolean {
-  return height >= 384 || width / Math.min(1, height / 318) >= 840
+  return height >= 382 || width >= 840
 }
 
 function isMalformed(mark: Mark): boolean {

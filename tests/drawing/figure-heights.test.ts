@@ -28,20 +28,18 @@ function findProblems(frame: FigureFrame, height: FigureHeight, lang: Lang, hasA
     const size = { width, height: measureStageHeight(height, width, hasActions) }
     const { marks, minHeight } = frame.draw(size, lang, hasActions)
     const texts = marks.flatMap((mark) => (mark.kind === 'text' && mark.opacity > 0.9 ? mark : []))
-    // A member's overview slides its halves in from the sides.
-    const isPanning = marks.some(({ id }) => id === 'log:title') && marks.some(({ id }) => id === 'db:title')
     const outside = texts.filter((mark) => {
       // Deleted items tilt and fall off the stage.
       if (mark.rotate !== 0) return false
       const box = textBox(mark)
       const isBeside = box.x < -1 || box.x + box.width > width + 1
-      return (isBeside && !isPanning) || box.y < -1 || box.y + box.height > size.height + 1
+      return isBeside || box.y < -1 || box.y + box.height > size.height + 1
     })
     const shortened = texts.filter(({ text }) => text.includes('…') && !HARMLESS_ELLIPSIS.test(text))
     // A close-up's last resort is the member's name alone.
     const lostTitles = texts.filter(({ id, text }) => id === 'panel:title' && /^n\d$/.test(text))
     return [
-      ...(size.height < minHeight ? ['the stage has to be scaled down'] : []),
+      ...(size.height < minHeight ? ['the stage is too low'] : []),
       ...outside.map(({ text }) => `"${text}" leaves the stage`),
       ...(width >= 600 ? [...shortened, ...lostTitles] : []).map(({ text }) => `"${text}" is shortened`),
     ].map((problem) => `${frame.label}, ${width} px: ${problem}`)

@@ -9,7 +9,6 @@ import { choreographyOf } from '../../src/renderer/close-up/db/picture.ts'
 import { REVISIONS_CHOREOGRAPHY } from '../../src/renderer/close-up/revisions/phases.ts'
 import { WAL_CHOREOGRAPHY } from '../../src/renderer/close-up/wal/picture.ts'
 import { describeChange, type StorageChange } from '../../src/renderer/storage/storage-change.ts'
-import { OVERVIEW_CHOREOGRAPHY } from '../../src/renderer/inside/transitions.ts'
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
@@ -17,7 +16,6 @@ import { recordStorageScript } from '../support/storage-script.ts'
 /** Compares the holds that src/playback/motions.ts derives with the phases that the renderer really plays. */
 
 const LIST_PHASES: Readonly<Record<InsideView, (change: StorageChange) => Record<string, number | false>>> = {
-  overview: OVERVIEW_CHOREOGRAPHY.listPhases,
   wal: WAL_CHOREOGRAPHY.listPhases,
   revisions: REVISIONS_CHOREOGRAPHY.listPhases,
   db: (change) => choreographyOf([change.after]).listPhases(change),
@@ -25,8 +23,8 @@ const LIST_PHASES: Readonly<Record<InsideView, (change: StorageChange) => Record
 
 /** Phases that only now and then fall on an event's instant. The renderer then shortens the whole motion to fit. */
 const COINCIDENCES = new Set([
-  'overview written commit',
-  'overview applied snapshot',
+  // The overview does not hold for a watch.
+  'inside applied deliver',
   // The bucket outgrows its parent's page, which happens once.
   'db db-committed full',
 ])
@@ -43,7 +41,7 @@ function changeAt(steps: readonly StorageStep[], at: number): StorageChange | nu
 
 test.each(['n1', 'n3'])('inside %s, no hold is shorter than the motion of its event', (member) => {
   const run = new SeekableRun(recording, [])
-  const recorder = new StorageRecorder(run, { member, focus: null })
+  const recorder = new StorageRecorder(run, { member, focus: 'inside' })
   const steps = [...recorder.recent]
   let traced = run.sim.trace.length
   run.advance(posAtEndOfInstant(end), (sim) => {
@@ -52,18 +50,23 @@ test.each(['n1', 'n3'])('inside %s, no hold is shorter than the motion of its ev
     traced = sim.trace.length
   })
   const [checked, tooShort] = [new Set<string>(), new Set<string>()]
-  for (const focus of [null, ...CLOSE_UPS])
+  for (const focus of CLOSE_UPS)
     for (const { keyEvents, to } of run.segmentsFor({ member, focus }))
       for (const [{ event, holdMs }, ...others] of groupByInstant(
         keyEvents.filter(({ event, inside }) => inside !== undefined && event.at < (to?.at ?? end)),
       )) {
         const change = changeAt(steps, event.at)
         if (change === null || others.some((other) => other.event.kind !== event.kind)) continue
-        const name = `${focus ?? 'overview'} ${event.kind}`
-        const phases = Object.entries(LIST_PHASES[focus ?? 'overview'](change))
-        const motionMs = sum(phases, ([phase, ms]) => (COINCIDENCES.has(`${name} ${phase}`) ? 0 : Number(ms)))
-        if (motionMs > 0) checked.add(name)
-        if (holdMs < motionMs + SETTLE_MS + REST_MS) tooShort.add(`${name}: ${holdMs} ms for ${motionMs} ms`)
+        for (const view of focus === 'inside' ? (['wal', 'revisions'] as const) : [focus]) {
+          const name = `${view} ${event.kind}`
+          const phases = Object.entries(LIST_PHASES[view](change))
+          const motionMs = sum(phases, ([phase, ms]) =>
+            COINCIDENCES.has(`${focus} ${event.kind} ${phase}`) ? 0 : Number(ms),
+          )
+          if (motionMs > 0) checked.add(`${name} in ${focus}`)
+          if (holdMs < motionMs + SETTLE_MS + REST_MS)
+            tooShort.add(`${name} in ${focus}: ${holdMs} ms for ${motionMs} ms`)
+        }
       }
   expect([...tooShort]).toEqual([])
   expect(checked.size).toBeGreaterThan(15)

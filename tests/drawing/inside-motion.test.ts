@@ -11,7 +11,7 @@ import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { coveringSeeds, fuzzSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
-import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
+import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
 import { sampleTransitions } from '../support/sample-transitions.ts'
 import { TABS } from '../support/close-up-drawing.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
@@ -24,7 +24,7 @@ const SIZES = [
   { width: 1182, height: 548 },
   { width: 390, height: 500 },
   { width: 656, height: 450 },
-  { width: 390, height: minInsideHeight(390, TABS, { focus: null }) },
+  { width: 390, height: minCloseUpHeight(TABS, false) },
 ] as const
 /** The main marks of the pieces that stand for something stored. */
 const PIECE = /^(log:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d+:\d+)?)$/
@@ -32,10 +32,9 @@ const PIECE = /^(log:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d
 const [MAX_MOVE, MAX_FADE] = [40, 0.7]
 
 function draw(sample: PlaybackSample, overrides: Partial<StageOptions & StageMoment> = {}): readonly Mark[] {
-  const { world, events, at, viewMs, storage, subjects } = sample
-  const inside = { member: MEMBER, focus: null, half: null, entry: null, key: null, line: null }
-  return drawTestStage(world, { events, at, viewMs, storage, subjects, inside, size: SIZES[0], ...overrides })
-    .marks
+  const { world, events, at, viewMs, storage } = sample
+  const inside = { member: MEMBER, focus: 'inside', entry: null, key: null, line: null } as const
+  return drawTestStage(world, { events, at, viewMs, storage, inside, size: SIZES[0], ...overrides }).marks
 }
 
 function findPops(before: readonly Mark[], after: readonly Mark[]): readonly string[] {
@@ -93,7 +92,7 @@ test('nothing inside a member pops or jumps, and a seek gives the same frame as 
       if (frame++ % 150 !== 0) continue
       run.moveTo(posAtEndOfInstant(Math.floor(at)))
       const sought = draw(sample, {
-        storage: new StorageRecorder(run, { member: MEMBER, focus: null }).recent,
+        storage: new StorageRecorder(run, { member: MEMBER, focus: 'inside' }).recent,
       })
       if (JSON.stringify(sought) !== JSON.stringify(marks)) report('a seek gives another frame')
     }
@@ -138,7 +137,7 @@ test('marks keep distinct IDs while a member opens or closes', () => {
     inside: 'n3',
   })
   const { world, at, viewMs, storage } = sample!
-  const inside = { member: 'n3', focus: null, half: null, entry: null, key: null, line: null }
+  const inside = { member: 'n3', focus: 'inside', entry: null, key: null, line: null } as const
   const views = [{ inside }, {}].map((view) => ({ at, viewMs, storage, ...view }))
   for (const [from, to] of [views, views.toReversed()])
     for (const share of [0.1, 0.5, 0.9]) {

@@ -11,7 +11,7 @@ const RUN_MICROS = 3_000_000
 const VIEWS: readonly (readonly [string, Partial<StageOptions>])[] = [
   ['ring', {}],
   ['logs', { logs: { notation: false, end: null, entry: null } }],
-  ['inside', { inside: { member: 'n1', focus: null, half: null, entry: null, key: null, line: null } }],
+  ['inside', { inside: { member: 'n1', focus: 'inside', entry: null, key: null, line: null } }],
 ]
 
 test.each(VIEWS)('reusing marks from earlier frames changes nothing in the %s view', (_, view) => {
@@ -26,7 +26,7 @@ test.each(VIEWS)('reusing marks from earlier frames changes nothing in the %s vi
   const playback = { to: RUN_MICROS, stepMs: 450, inside: view.inside?.member ?? null }
   let [previous, reused] = [new Set<unknown>(), 0]
   for (const sample of samplePlayback(randomRecording(7, RUN_MICROS), playback)) {
-    const { world, events, at, viewMs, storage, subjects } = sample
+    const { world, events, at, viewMs, storage } = sample
     const flights = [...sample.flights.values()]
     const moment = {
       world,
@@ -34,7 +34,6 @@ test.each(VIEWS)('reusing marks from earlier frames changes nothing in the %s vi
       at,
       viewMs,
       storage,
-      subjects,
       flights,
       entryAt: sample.entries.lookUp,
       restedAt: null,

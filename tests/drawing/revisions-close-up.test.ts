@@ -263,14 +263,13 @@ const TOUR = [
 ]
 
 function draw(
-  { world, events, at, viewMs, subjects, storage }: PlaybackSample,
+  { world, events, at, viewMs, storage }: PlaybackSample,
   options: Partial<StageOptions>,
   lang: 'en' | 'zh' = 'en',
 ): readonly Mark[] {
   const inside = {
     member: MEMBER,
     focus: 'revisions',
-    half: null,
     entry: null,
     key: null,
     line: null,
@@ -278,7 +277,7 @@ function draw(
   } as const
   return buildStageDrawing(
     { ...STILL_OPTIONS, size: { width: 1182, height: 548 }, electionMicros: SECOND, inside, ...options },
-    { world, events, at, viewMs, subjects, storage, flights: [], entryAt: () => undefined, restedAt: null },
+    { world, events, at, viewMs, storage, flights: [], entryAt: () => undefined, restedAt: null },
     createCatalogTranslator('picture', lang),
     INSIDE_VIEW,
   ).marks
@@ -343,9 +342,9 @@ describe('how the revisions close-up looks', () => {
     const problems = new Set<string>()
     const sizes = [
       { width: 1182, height: 548 },
-      { width: 720, height: minCloseUpHeight(720, [], true) },
+      { width: 720, height: minCloseUpHeight([], true) },
       { width: 390, height: 470 },
-      { width: 360, height: minCloseUpHeight(360, [], true) },
+      { width: 360, height: minCloseUpHeight([], true) },
     ]
     for (const [, samples] of playRuns(2500))
       for (const [n, sample] of [...samples].entries()) {
@@ -355,7 +354,7 @@ describe('how the revisions close-up looks', () => {
           { kind: 'read', key: '', revision: revision - (n % 7) },
           { kind: 'compact', revision },
         ] as const
-        const inside = { member: MEMBER, focus: 'revisions', half: null, entry: null, canAct: true } as const
+        const inside = { member: MEMBER, focus: 'revisions', entry: null, canAct: true } as const
         const viewed = { ...inside, key: lanes[n % 5]?.key ?? null, line: lines[n % 3] ?? null }
         for (const size of rotateColumns(Math.floor(n / 2), sizes)) {
           const still = { ...sample, storage: sample.storage.slice(-1) }

@@ -242,7 +242,7 @@ test.each([
   ],
   ['revisions n1 with db-rows', ['Key index', 'db', 'rev 2', 'rev 6'], ['version 1', 'v1', 'History']],
   ['wal n1 with rotation', ['limit 1,200 B', 'closed'], ['snap/db']],
-  ['inside n1 with storage', ['Raft log', 'Key index', 'Write-ahead log', 'db'], []],
+  ['inside n1 with replay', ['Raft log', 'Key index', 'WAL', 'db'], []],
 ])('`show %s` draws only what it names, on a desktop and on a phone', (view, wanted, unwanted) => {
   const commands = [
     'put tea cold',

@@ -60,7 +60,7 @@ function check(
   recording: Recording,
   to: number,
   maxLength = Infinity,
-  focus: CloseUp | null = null,
+  focus: CloseUp = 'inside',
 ): { readonly wrong: readonly string[]; readonly seen: ReadonlySet<RegExp> } {
   const [wrong, seen] = [new Set<string>(), new Set<RegExp>()]
   const samples = [...samplePlayback(recording, { to, stepMs: 500, inside: 'n1', focus })].flatMap(
@@ -84,7 +84,7 @@ function check(
 test.each(MINOR_VERSIONS)('on etcd %s, every motion has a true caption', (release) => {
   const { recording, end } = recordStorageScript(defaultPatchRelease(release))
   // The caption bar shrinks the font of anything longer than 150 characters.
-  const views = [null, ...CLOSE_UPS].map((focus) => check(recording, end, 150, focus))
+  const views = CLOSE_UPS.map((focus) => check(recording, end, 150, focus))
   expect(views.flatMap(({ wrong }) => wrong)).toEqual([])
   expect(CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
 })
@@ -120,7 +120,7 @@ function playWrites(
   }
   const run = new SeekableRun(recording, [])
   run.advance(posAtEndOfInstant(START + 3_000_000), () => undefined)
-  const segments = run.segmentsFor({ member, focus: null })
+  const segments = run.segmentsFor({ member, focus: 'inside' })
   const pacing = buildPlaybackPacing(segments, true)
   const events = segments
     .slice(1)

@@ -106,7 +106,7 @@ function pick(request: ClientRequest, others: readonly RecordedInput[], opened: 
   return { worker, number, sentAt, run, stages }
 }
 
-test.each([null, { member: 'n1', focus: null }])(
+test.each([null, { member: 'n1', focus: 'inside' } as const])(
   'a picked write plays as an isolated one in the view %o',
   (opened) => {
     const { worker, number, sentAt, run, stages } = pick(put('red'), steadyPuts(3, 50), opened)
@@ -190,7 +190,7 @@ test('the inside view shows a remote client’s read', () => {
     kind: 'load',
     recording,
     at: at(5),
-    opened: { member: 'n1', focus: null },
+    opened: { member: 'n1', focus: 'inside' },
   })
   expect(storage.at(-1)?.view.memory?.read).toMatchObject({ key: 'color', revision: 2 })
 })

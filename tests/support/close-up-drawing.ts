@@ -23,7 +23,7 @@ export const TABS = [{ x: 8, y: 8, width: 256, height: 44 }]
 
 /** Draws a sample's opened member in a close-up, below the view tabs. With `isResting`, no transition is under way. */
 export function drawCloseUp(
-  { world, events, at, viewMs, subjects, storage, entries }: PlaybackSample,
+  { world, events, at, viewMs, storage, entries }: PlaybackSample,
   focus: CloseUp,
   {
     size,
@@ -47,14 +47,13 @@ export function drawCloseUp(
       electionMicros: 1_000_000,
       isStill: isResting,
       emphasis,
-      inside: { member, focus, half: null, entry: null, key: null, line: null, ...inside },
+      inside: { member, focus, entry: null, key: null, line: null, ...inside },
     },
     {
       world,
       events,
       at,
       viewMs,
-      subjects,
       flights: [],
       storage: isResting ? storage.slice(-1) : storage,
       entryAt: (index, term, name) => entries.get(entryIndexTermKey(index, term), name),

@@ -86,7 +86,7 @@ const ADDITIVE = {
   toggle: (s) => s.toggle(),
   chooseSpeed: (s, n) => s.chooseSpeed(pick<'auto' | number>(n, 'auto', 1, 5)),
   stepForward: (s, n) => s.step(1, pick(n, 'event', 'message')),
-  lookInside: (s, n) => s.lookInside(pickMember(n), pick(n, 'wal', 'revisions', 'db', null)),
+  lookInside: (s, n) => s.lookInside(pickMember(n), pick(n, 'wal', 'revisions', 'db', 'inside')),
   switchView: (s, n) => s.switchView(pick(n, 'cluster', 'logs')),
 } satisfies Record<string, Gesture>
 

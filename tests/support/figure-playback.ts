@@ -6,7 +6,7 @@ import { createEmphasis, listFreePlayParts } from '../../src/model/frames/emphas
 import { isCloseUp } from '../../src/model/frames/storage.ts'
 import type { Mark } from '../../src/renderer/graphics/mark.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
-import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
+import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
 import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
 import { buildStageDrawing } from '../../src/renderer/stage-drawing.ts'
 import { STILL_OPTIONS } from '../../src/renderer/shared/input.ts'
@@ -26,7 +26,7 @@ export interface FigureFrame {
   /** Whether a story ends on this frame. */
   readonly isLast: boolean
   /**
-   * Draws the stage, and returns the height in pixels below which it would be scaled down. `hasActions` is for a
+   * Draws the stage, and returns the height in pixels below which it would be cut off. `hasActions` is for a
    * playground, and for a demo that the reader has taken over. `isStill` is for reduced motion.
    */
   readonly draw: (
@@ -71,7 +71,7 @@ export async function playPlaygroundFigure(
     view: {
       stage: view === 'logs' ? 'logs' : 'cluster',
       inside: sideView.args[0] ?? null,
-      focus: isCloseUp(view) ? view : null,
+      focus: isCloseUp(view) ? view : 'inside',
     },
   })
   const { session } = driver
@@ -104,8 +104,7 @@ export function captureFrame(session: Session, label: string, isLast = false): F
     const hasStatus = hasActions && member === null
     const reserved = listReservedBoxes(size, { hasStatus, hasTabs: false, hasNotation: false })
     const entry = emphasis?.entry ?? null
-    const inside =
-      member === null ? undefined : { member, focus, key, entry, half: null, line: null, canAct: hasActions }
+    const inside = member === null ? undefined : { member, focus, key, entry, line: null, canAct: hasActions }
     const options = {
       ...STILL_OPTIONS,
       size,
@@ -120,7 +119,7 @@ export function captureFrame(session: Session, label: string, isLast = false): F
     }
     return {
       marks: buildStageDrawing(options, moment, createCatalogTranslator('picture', lang), INSIDE_VIEW).marks,
-      minHeight: inside === undefined ? 0 : minInsideHeight(size.width, reserved, inside),
+      minHeight: inside === undefined ? 0 : minCloseUpHeight(reserved, hasActions),
     }
   }
   return { label, isLast, draw }

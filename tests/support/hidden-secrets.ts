@@ -31,7 +31,7 @@ export function expectSecretHidden(recording: Recording): void {
   for (const sentAt of writes) {
     const at = posAtEndOfInstant(sentAt + SECOND / 2)
     const messages = new Set<number>()
-    for (const focus of [null, 'wal', 'revisions', 'db'] as const) {
+    for (const focus of ['inside', 'wal', 'revisions', 'db'] as const) {
       const reset = worker.move({
         kind: 'load',
         recording,

@@ -21,7 +21,7 @@ interface Picture {
 export function expectPictureToMatchFiles(run: SeekableRun, step: StorageStep): void {
   const { sim } = run
   const member = sim.member(step.view.member)
-  const inside = { member: member.name, focus: null, half: null, entry: null, key: null, line: null }
+  const inside = { member: member.name, focus: 'inside', entry: null, key: null, line: null } as const
   // Placing the clients' cards would take most of the test's time.
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
   const { marks } = drawTestStage(world, { inside, storage: [step], at: sim.pos.at, isStill: true })

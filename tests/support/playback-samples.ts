@@ -16,10 +16,9 @@ import { UndoHistory } from '../../src/worker/actions/undo-history.ts'
 import { buildRunResetMessage } from '../../src/worker/frames/reset-message.ts'
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import type { StageMoment } from '../../src/renderer/shared/input.ts'
-import { listRecentSubjects } from '../../src/renderer/inside/subject.ts'
 
 /** The page's state in one frame of playback. */
-export interface PlaybackSample extends Required<Pick<StageMoment, 'storage' | 'subjects'>> {
+export interface PlaybackSample extends Required<Pick<StageMoment, 'storage'>> {
   readonly world: World
   /** Messages by number, including ones that have not been sent yet or have already arrived. */
   readonly flights: ReadonlyMap<number, Flight>
@@ -47,7 +46,7 @@ export function* samplePlayback(
     to,
     stepMs,
     inside = null,
-    focus = null,
+    focus = 'inside',
     lang = 'en',
     speed = 'auto',
     hidesHints = false,
@@ -57,7 +56,7 @@ export function* samplePlayback(
     readonly to: SimMicros
     readonly stepMs: number
     readonly inside?: string | null
-    readonly focus?: CloseUp | null
+    readonly focus?: CloseUp
     readonly lang?: Lang
     readonly speed?: PlaybackSpeed
     readonly hidesHints?: boolean
@@ -100,13 +99,9 @@ export function* samplePlayback(
       )
     let caption: FrameCaption | undefined
     const end = state.run.storage.findLastIndex(({ pos }) => comparePos(pos, moment.pos) <= 0) + 1
-    const [storage, subjects] = [
-      state.run.storage.slice(Math.max(0, end - 40), end),
-      listRecentSubjects(segments, at),
-    ]
+    const storage = state.run.storage.slice(Math.max(0, end - 40), end)
     yield {
       storage,
-      subjects,
       world: moment.world,
       flights,
       events: moment.events,

@@ -21,7 +21,6 @@ export function drawRevisions(
   const inside = {
     member,
     focus: 'revisions',
-    half: null,
     entry: null,
     key: null,
     line: null,

@@ -66,10 +66,6 @@ export const SPOTLIGHT_PARTS = [
   'one-more-voter',
   /** The entries that etcd writes for itself are labeled. */
   'internal-entries',
-  /** A member's overview shows its four structures at once, without dimming any. */
-  'storage',
-  /** A member's overview shows only `entry` and the few before it, in memory and in the WAL. */
-  'recovery',
   /** The lanes of the revisions close-up have the values, even if no key is selected. */
   'history',
   /** The revisions close-up has the db's rows. Without `history` or a selected key, the lanes above them are the key index. */

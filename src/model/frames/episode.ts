@@ -1,7 +1,7 @@
 import type { Name } from '../name.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { TraceEvent } from '../events/trace.ts'
-import type { CloseUp, StoragePart } from './storage.ts'
+import type { CloseUp } from './storage.ts'
 
 /**
  * How far ahead pacing looks, to slow down in advance. The pacing at a time is final once the run has been simulated this
@@ -71,8 +71,7 @@ export interface KeyEvent {
   /** Set if the event is the latest of several that share one caption: quick writes, or the rejections of one campaign. */
   readonly count?: number
   /**
-   * Set if this is a key event only inside `member`. `parts` are the quadrants that its caption is about. A narrow stage
-   * shows the half that has the last of them. `request` is the user's request that the event serves, if any.
+   * Set if this is a key event only inside `member`. `request` is the user's request that the event serves, if any.
    */
   readonly inside?: Omit<StorageTiming, 'holdMs'>
 }
@@ -82,7 +81,6 @@ export interface StorageTiming {
   readonly holdMs: number
   /** Null if it is shown inside every member. */
   readonly member: Name | null
-  readonly parts: readonly StoragePart[]
   /** The user's request that the event serves, if any. */
   readonly request?: number
   /** Set if only these close-ups can show the event. */

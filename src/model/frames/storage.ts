@@ -4,21 +4,21 @@ import type { Name } from '../name.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { RevisionsCursor, RevisionsView } from './revisions.ts'
 
-/** The four quadrants of the inside view. `log` and `index` are in memory, and `wal` and `db` on disk. */
+/** The four structures of a member. `log` and `index` are in memory, and `wal` and `db` on disk. */
 export type StoragePart = 'log' | 'wal' | 'index' | 'db'
 
-/** The views in which one structure of one member fills the stage beside the members. */
-export const CLOSE_UPS = ['wal', 'revisions', 'db'] as const
+/** The views of one member's storage, beside the members. `inside` is the overview of all four structures. */
+export const CLOSE_UPS = ['wal', 'revisions', 'db', 'inside'] as const
 export type CloseUp = (typeof CLOSE_UPS)[number]
 
 export function isCloseUp(view: string): view is CloseUp {
   return CLOSE_UPS.some((one) => one === view)
 }
 
-/** A member that the stage shows from the inside: in a close-up, or with a null `focus` as an overview. */
+/** A member that the stage shows from the inside, and its close-up. */
 export interface OpenedMember {
   readonly member: Name
-  readonly focus: CloseUp | null
+  readonly focus: CloseUp
   readonly cursor?: RevisionsCursor
 }
 

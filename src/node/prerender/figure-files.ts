@@ -29,9 +29,7 @@ const WIDTHS = { wide: 688, narrow: 360 }
 export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDrawing {
   const { recording, at, sideView } = EMBEDDED_PLAYGROUNDS[view]
   const caption = createCatalogTranslator('guidePages', lang)('playground', { view })
-  const { inside, ...rest } = buildStill(recording, at, sideView)
-  // The live overview has followed the last write to the db.
-  const still: StillFrame = { ...rest, ...(inside && { inside: { ...inside, half: 'store' } }) }
+  const still = buildStill(recording, at, sideView)
   const content = { still, emphasis: NO_EMPHASIS, caption }
   return drawFigureStill(content, PLAYGROUND_HEIGHTS[view], lang)
 }

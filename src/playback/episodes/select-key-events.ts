@@ -20,7 +20,6 @@ export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember |
   const distinct = own.filter(
     ({ event, inside }) => inside !== undefined || !isShownInside(event, member, shown),
   )
-  if (focus === null) return distinct
   return distinct.flatMap((keyEvent) => {
     const { event, inside } = keyEvent
     // In the WAL, a write's record follows its request at once.

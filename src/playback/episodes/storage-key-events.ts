@@ -1,32 +1,33 @@
 import { isStorageEvent } from '../../model/events/storage-topics.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import type { CloseUp, StoragePart } from '../../model/frames/storage.ts'
+import type { CloseUp } from '../../model/frames/storage.ts'
 import { holdMsOf } from '../motions.ts'
 import type { StorageTiming } from '../../model/frames/episode.ts'
 import { isObjectKey } from '../../model/stored-objects.ts'
 import { isObjectEvent } from '../../model/application.ts'
 
-/** The kinds of storage event that can be key events, and the quadrants that each is about. */
-const PARTS = {
-  written: ['log', 'wal'],
-  synced: ['wal'],
-  applied: ['log', 'index', 'db'],
-  'db-committed': ['db'],
-  'wal-cut': ['wal'],
-  'snapshot-saved': ['db', 'log', 'wal'],
-  purged: ['wal'],
-  'snapshot-sent': ['log', 'db'],
-  'snapshot-restored': ['log', 'wal', 'index', 'db'],
-  'memory-lost': ['log', 'index', 'db', 'wal'],
-  stopped: ['log', 'index', 'db', 'wal'],
-  replayed: ['index', 'db', 'log', 'wal'],
-  'read-served': ['index', 'db'],
-  'rows-compacted': ['index', 'db'],
-  defragmented: ['db'],
-  'leaf-split': ['db'],
-  'watch-notified': ['db', 'index'],
-} as const satisfies { readonly [K in TraceEventKind]?: readonly StoragePart[] }
+/** The kinds of storage event that can be key events. */
+const KINDS = [
+  'written',
+  'synced',
+  'applied',
+  'db-committed',
+  'wal-cut',
+  'snapshot-saved',
+  'purged',
+  'snapshot-sent',
+  'snapshot-restored',
+  'memory-lost',
+  'stopped',
+  'replayed',
+  'read-served',
+  'rows-compacted',
+  'defragmented',
+  'leaf-split',
+  'watch-notified',
+] as const satisfies readonly TraceEventKind[]
+const TIMED_KINDS: ReadonlySet<TraceEventKind> = new Set(KINDS)
 
 /** Watches and leases can fire with every background write, so only this many are shown after a user action. */
 const MAX_NOTIFICATIONS = 3
@@ -52,7 +53,7 @@ export class StorageKeyEventTracker {
     if (event.kind === 'applied') this.hasObjects ||= isObjectKey(event.change?.key ?? '')
     if (timing !== null || !isObjectEvent(event)) return timing
     const member = event.kind === 'applied' ? event.member : null
-    return { holdMs: holdMsOf('revisions', 'object-written'), member, parts: [], onlyIn: ['revisions'] }
+    return { holdMs: holdMsOf('revisions', 'object-written'), member, onlyIn: ['revisions'] }
   }
 
   private timeStorageEvent(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
@@ -61,12 +62,12 @@ export class StorageKeyEventTracker {
     if (event.kind === 'vote' && event.granted && !event.pre) this.unsynced.set(`${event.member} vote`, 0)
     if (!isTimed(event)) return null
     const { member, kind } = event
-    const timing = { holdMs: holdMsOf('overview', kind), member, parts: PARTS[kind] }
+    const timing = { holdMs: holdMsOf('inside', kind), member }
     switch (event.kind) {
       case 'written':
         if (this.endWaiting('vote', member, 0) && event.last === 0 && isStorageEvent(event))
           return this.repeat('vote', { ...timing, onlyIn: ['wal'] }, MAX_VOTES)
-        if (event.overwritten > 0) return { ...timing, holdMs: holdMsOf('overview', 'overwritten') }
+        if (event.overwritten > 0) return { ...timing, holdMs: holdMsOf('inside', 'overwritten') }
         return this.startWaiting('synced', timing, event.first, event.last)
       case 'applied':
         if (!isStorageEvent(event)) return null
@@ -83,7 +84,7 @@ export class StorageKeyEventTracker {
         return this.repeat(kind, { ...timing, onlyIn: ['db'] })
       case 'read-served':
         return userRequests.has(event.request)
-          ? { ...timing, request: event.request, onlyIn: ['revisions', 'db'] }
+          ? { ...timing, request: event.request, onlyIn: ['revisions', 'db', 'inside'] }
           : null
       case 'watch-notified':
         if (this.hasObjects) return null
@@ -164,17 +165,17 @@ export class StorageKeyEventTracker {
   }
 }
 
-/** Converts an event's hold in the overview to its hold in a close-up, or returns null if the close-up does not show it. */
+/** Converts an event's hold in the overview to its hold in any close-up, or returns null if the close-up does not show it. */
 export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, focus: CloseUp): number | null {
   if (focus === 'revisions' && isObjectEvent(event))
     return holdMsOf(focus, event.kind === 'applied' ? 'object-written' : 'object-response')
   const fullMs = holdMsOf(focus, event.kind)
   // A repeat is shortened by the same factor.
-  return fullMs === 0 ? null : (fullMs * holdMs) / holdMsOf('overview', event.kind)
+  return fullMs === 0 ? null : (fullMs * holdMs) / holdMsOf('inside', event.kind)
 }
 
 type Sync = 'synced' | 'db-committed' | 'pages-freed' | 'vote'
 
-function isTimed(event: TraceEvent): event is TraceEventOf<keyof typeof PARTS> {
-  return event.kind in PARTS
+function isTimed(event: TraceEvent): event is TraceEventOf<(typeof KINDS)[number]> {
+  return TIMED_KINDS.has(event.kind)
 }

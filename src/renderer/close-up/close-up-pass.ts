@@ -4,18 +4,21 @@ import { boxPath, ORIGIN } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
-import { ACTIONS_WIDTH, measureCloseUpPresence, type CloseUpLayout } from '../layout/close-up-layout.ts'
+import { placeTitleButton, measureCloseUpPresence, type CloseUpLayout } from '../layout/close-up-layout.ts'
 import { statusTexts } from '../ring/members.ts'
+import { powerButtonMarks } from '../ring/power-button.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { factLabel, fittingLabel } from '../storage/piece-marks.ts'
 import { dbCloseUpMarks } from './db/db-close-up.ts'
 import type { CloseUpInput } from './input.ts'
+import { overviewMarks } from './overview.ts'
 import { revisionsCloseUpMarks } from './revisions/revisions-close-up.ts'
 import { walCloseUpMarks } from './wal/wal-close-up.ts'
 
 const PICTURES: Readonly<Record<CloseUp, (input: CloseUpInput) => readonly Mark[]>> = {
   wal: walCloseUpMarks,
   revisions: revisionsCloseUpMarks,
+  inside: overviewMarks,
   db: dbCloseUpMarks,
 }
 
@@ -24,7 +27,7 @@ const PANEL_FADE_IN: Interval = { from: 0.3, to: 0.8 }
 const PICTURE_FADE_IN: Interval = { from: 0.45, to: 1 }
 const CORNER = 12
 /** These paths are open, so that their fill covers the panel's outline. */
-const NOTCH = { left: 'M0.8-17L-17 0L0.8 17', up: 'M-12 0.8L0-9L12 0.8' }
+const NOTCH = { left: 'M0.8-14L-10 0L0.8 14', up: 'M-12 0.8L0-9L12 0.8' }
 
 /** Draws a member's storage on a panel, whose notch points at that member. */
 export const closeUpPass: DrawPass = (context) => {
@@ -61,21 +64,21 @@ function pictureMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Ma
   )
 }
 
-/** Says whose storage this is. Without the members beside it, the title has the member's status, and stands for its disc. */
-function titleMarks(
-  { member, focus, header, space, notch }: CloseUpLayout,
-  context: DrawContext,
-): readonly Mark[] {
-  const { t, inside, world } = context
+/** Says whose storage this is. Without the members beside it, the title has the member's status and power button, and stands for its disc. */
+function titleMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark[] {
+  const { member, focus, header, actionsWidth, space, notch } = closeUp
+  const { t, world } = context
+  const view = notch === null ? world.members.find((one) => one.name === member) : undefined
+  const place = placeTitleButton(closeUp)
+  const button = view === undefined ? [] : powerButtonMarks(view, context, place)
+  const indent = button.length === 0 ? 0 : 2 * place.radius + 6
   const size = space.isNarrow || header.height < 40 ? 16 : 20
   const name = truncateText(member, 5 * size, size)
-  const room =
-    header.width - (inside?.canAct === true ? ACTIONS_WIDTH[space.isNarrow ? 'narrow' : 'wide'] : 0)
-  const style = { x: header.x, y: header.y + header.height / 2 + 2 + BASELINE_EMS * size, size }
+  const room = header.width - actionsWidth - indent
+  const style = { x: header.x + indent, y: header.y + header.height / 2 + 2 + BASELINE_EMS * size, size }
   const texts = [t(`${focus}Of`, { name }), t(`${focus}OfBrief`, { name }), name]
   const title = factLabel('panel:title', texts, room, { ...style, weight: WEIGHT.bold, fill: 'i1' })
-  const view = world.members.find((one) => one.name === member)
-  if (notch !== null || view === undefined) return title
+  if (view === undefined) return title
   const statuses = statusTexts(view, context)
   const width = estimateTextWidth(title[0]?.item?.text ?? '', size, WEIGHT.bold)
   const item = {
@@ -86,11 +89,12 @@ function titleMarks(
   } as const
   return [
     shapeMark(`member:${member}`, '', { item }),
+    ...button,
     ...title,
     ...fittingLabel('panel:status', statuses, room - width - size, {
       ...style,
       // It follows the title, because a recorded story has a link at the other end of this line.
-      x: header.x + width + 0.75 * size,
+      x: style.x + width + 0.75 * size,
       size: space.minFontSize + 2,
       fill: view.status === 'down' ? 'bad' : 'i2',
     }),

@@ -29,11 +29,10 @@ const [SAMPLE] = samplePlayback(createTestRecording(INPUTS, 1, 1, CONFIG), {
 })
 
 /** Returns the texts whose IDs match: of the items, or else of the text marks. */
-function textsOf(view: CloseUp | null, id: RegExp, options: Partial<InsideOptions> = {}): string {
-  const marks = drawCloseUp(SAMPLE!, view ?? 'wal', {
+function textsOf(view: CloseUp, id: RegExp, options: Partial<InsideOptions> = {}): string {
+  const marks = drawCloseUp(SAMPLE!, view, {
     size: STAGES.desktop,
     isResting: true,
-    focus: view,
     ...options,
   })
   const items = listDrawnItems(marks).filter((item) => id.test(item.id))
@@ -41,11 +40,11 @@ function textsOf(view: CloseUp | null, id: RegExp, options: Partial<InsideOption
   return (items.length > 0 ? items : texts).map(({ text }) => text).join(' | ')
 }
 
-test.each<[CloseUp | null, RegExp, string]>([
-  [null, /^log:(dropped|acks)$/, 'entries up to 5 were dropped | entry 12: 1 of 1 acks'],
-  [null, /^index:\d:0$/, '3 pet | 4 city | 5 pet | 6 pet | 7 big | 8 big'],
-  [null, /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
-  [null, /\.wal:state$/, 'closed | closed | open'],
+test.each<[CloseUp, RegExp, string]>([
+  ['inside', /^log:(dropped|acks)$/, 'entries up to 5 were dropped | entry 12: 1 of 1 acks'],
+  ['inside', /^index:\d:0$/, '3 pet | 4 city | 5 pet | 6 pet | 7 big | 8 big'],
+  ['inside', /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
+  ['inside', /\.wal:state$/, 'closed | closed | open'],
   ['wal', /:entry:\d+:\d$/, '1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12'],
   ['wal', /\.wal:status$/, 'needed: a restart reads it | needed: a restart reads it | open · 184 B'],
   ['wal', /^wal:(bracket:label|timer:label|db:note)$/, 'keep 2 | purge in 27 s | has entries up to 12'],

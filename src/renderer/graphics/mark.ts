@@ -1,3 +1,4 @@
+import type { StoragePart } from '../../model/frames/storage.ts'
 import type { Name } from '../../model/name.ts'
 import type { Box, Point } from './geometry.ts'
 import { estimateTextWidth } from './text-width.ts'
@@ -103,8 +104,11 @@ export interface MarkItem {
     | 'lease'
     | 'line'
     | 'label'
+    | 'heading'
   readonly member?: Name
   readonly client?: Name
+  /** The structure that a heading names. */
+  readonly part?: StoragePart
   /** The ID of the message that the thing is. */
   readonly message?: number
   /** Set if it has a frame, and so needs no other highlight. */

@@ -13,15 +13,15 @@ function layOut(count: number, width: number, height: number, canAct: boolean) {
   return layoutCloseUpStage({ members, groups: [['n1']], size, reserved, member: 'n1', focus: 'wal', canAct })
 }
 
-test.each([320, 600, 839, 1200])(
+test.each([320, 363, 472, 600, 839, 1200])(
   'at %i px, one to nine members stay clear of each other, the tabs and the panel',
   (width) => {
-    for (const height of [minCloseUpHeight(width, TABS, true), 700])
+    for (const height of [minCloseUpHeight(TABS, true) + (width < 360 ? 42 : 0), 360, 700])
       for (let count = 1; count <= 9; count++) {
         const { k, positions, closeUps = [] } = layOut(count, width, height, true)
         const taken = [...TABS, closeUps[0]!.panel]
         expect(positions.size).toBe(count)
-        expect(closeUps[0]!.space.area.height).toBeGreaterThanOrEqual(280)
+        expect(closeUps[0]!.space.area.height).toBeGreaterThanOrEqual(height < 700 ? 150 : 280)
         for (const center of positions.values()) {
           const disc = boxAround(center, 2 * DISC_RADIUS * k, 2 * DISC_RADIUS * k)
           expect(taken.filter((box) => overlaps(box, disc))).toEqual([])
@@ -31,6 +31,12 @@ test.each([320, 600, 839, 1200])(
       }
   },
 )
+
+test('the smallest stage gives up the members, and not the close-up', () => {
+  const { positions, closeUps } = layOut(5, 320, minCloseUpHeight(TABS, true), true)
+  expect(positions.size).toBe(0)
+  expect(closeUps?.[0]?.space.area).toMatchObject({ width: 300, height: 150 })
+})
 
 test('a low and narrow figure leaves out the members', () => {
   expect([330, 400].map((height) => layOut(3, 600, height, false).positions.size)).toEqual([0, 3])

@@ -1,3 +1,5 @@
+import { scaleLinear } from 'd3'
+
 import type { Name } from '../../model/name.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
 import { clamp, lerpPoint, type Box, type Line, type Point } from '../graphics/geometry.ts'
@@ -21,6 +23,8 @@ export interface CloseUpLayout {
   readonly panel: Box
   /** The panel's first line, with the title and the actions. */
   readonly header: Box
+  /** The width at the end of the header that is left for the buttons. */
+  readonly actionsWidth: number
   readonly space: CloseUpSpace
   /** The point on the panel's edge that is nearest to its member. Null if the stage has no room for the members. */
   readonly notch: Point | null
@@ -31,42 +35,74 @@ export interface CloseUpLayout {
 export interface CloseUpParams extends StageLayoutParams {
   readonly member: Name
   readonly focus: CloseUp
-  /** Whether the header has buttons. */
+  /** Whether the user may act. The header then has buttons, except in the overview. */
   readonly canAct: boolean
   /** Whether to leave out the members. */
   readonly isBare?: boolean
 }
 
-/** On a narrower stage, in pixels, the members stand in a row. A narrower area gets the layout for phones. */
-const [MIN_COLUMN_WIDTH, MIN_WIDE_WIDTH] = [840, 660]
-/** A stage with controls that is too low for the row gets the column from this width on, so that it need not scroll. */
-const MIN_LOW_COLUMN_WIDTH = 560
-/** The least height of a close-up's area, in pixels. A lower stage scrolls or is scaled down. */
-const MIN_AREA_HEIGHT = 280
+/** A narrower area, in pixels, gets the layout for phones. */
+const MIN_WIDE_WIDTH = 660
+/** The heights of a close-up's area in pixels: the least that it can be drawn in, and one at which it has all its parts. */
+const AREA_HEIGHT = { least: 150, ample: 280 }
+/** The stage widths in pixels from which the members can stand in a column, do so at little cost, and always do. */
+const COLUMN_FROM = { least: 360, cheap: 560, always: 840 }
 /** A higher panel, in pixels, has the full header even without buttons. */
 const MIN_ROOMY_HEIGHT = 460
 /** The height in pixels of the header, with and without buttons, and of the margin below the area. */
-const [HEADER_HEIGHT, BARE_HEADER_HEIGHT, BOTTOM] = [44, 30, 8]
-/** The most pixels between two members, their largest radius, and the gap between them and the panel. */
-const COLUMN = { pitch: 124, radius: 38, gap: 26 }
-const ROW = { pitch: 76, radius: 22, gap: 11, arcRoom: 21 }
-/** On a low stage, the row's discs shrink until it has this height in pixels. */
-const MIN_ROW_HEIGHT = 66
-/** The width in pixels at the end of the header that is left for the buttons. */
-export const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
+const [HEADER_HEIGHT, BARE_HEADER_HEIGHT, BOTTOM] = [44, 30, 6]
+/** The most pixels between two members. */
+const PITCH = { column: 124, row: 76 }
+const ROW_HEIGHT = { least: 42, figure: 66, most: 76 }
+/** The pixels for the arcs, a disc's radius, the gap before the panel and the margin after it, by the stage's width. */
+const measureColumn = scaleLinear(
+  [COLUMN_FROM.least, 640, 1120, 1450],
+  [
+    { arcRoom: 12, radius: 15, gap: 11, margin: 2 },
+    { arcRoom: 44, radius: 22, gap: 18, margin: 8 },
+    { arcRoom: 68, radius: 38, gap: 20, margin: 8 },
+    { arcRoom: 86, radius: 38, gap: 20, margin: 8 },
+  ],
+).clamp(true)
+/** A disc's radius and the gap before the panel, by the row's height. */
+const measureRow = scaleLinear(
+  [ROW_HEIGHT.least, ROW_HEIGHT.figure, ROW_HEIGHT.most],
+  [
+    { radius: 13, gap: 8 },
+    { radius: 17, gap: 11 },
+    { radius: 22, gap: 11 },
+  ],
+).clamp(true)
+const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
 
-/**
- * Returns the least height in pixels that a close-up needs. A narrow stage without any controls is a figure, which gives up
- * its row of members instead.
- */
-export function minCloseUpHeight(width: number, reserved: readonly Box[], canAct: boolean): number {
-  const top = measureTopBar(reserved)
-  const row = width < MIN_LOW_COLUMN_WIDTH && (canAct || top > 0) ? MIN_ROW_HEIGHT : 0
-  return top + row + minPanelHeight(canAct)
+/** Returns the least height in pixels of a stage with a close-up. It then has no row of members. */
+export function minCloseUpHeight(reserved: readonly Box[], canAct: boolean): number {
+  return measureTopBar(reserved) + (canAct ? HEADER_HEIGHT : BARE_HEADER_HEIGHT) + AREA_HEIGHT.least + BOTTOM
 }
 
-function minPanelHeight(canAct: boolean): number {
-  return (canAct ? HEADER_HEIGHT : BARE_HEADER_HEIGHT) + MIN_AREA_HEIGHT + BOTTOM
+/** Puts the members where they cost the close-up least. A figure gives them up sooner than a stage with controls. */
+function seatBesidePanel(params: CloseUpParams, groups: readonly (readonly number[])[]): Seats {
+  const {
+    size: { width, height },
+    reserved,
+    canAct,
+    isBare = false,
+  } = params
+  const hasControls = canAct || measureTopBar(reserved) > 0
+  // The heights that a row could have, if the area were as low as possible, or ample.
+  const most = height - minCloseUpHeight(reserved, canAct)
+  const spare = most - (AREA_HEIGHT.ample - AREA_HEIGHT.least)
+  if (isBare && !hasControls) return seatInRow(params, groups, 0)
+  if (width >= COLUMN_FROM.always) return seatInColumn(params, groups)
+  if (spare >= ROW_HEIGHT.figure) return seatInRow(params, groups, Math.min(spare, ROW_HEIGHT.most))
+  if (!hasControls) return seatInRow(params, groups, 0)
+  if (width >= (most < ROW_HEIGHT.most ? COLUMN_FROM.least : COLUMN_FROM.cheap))
+    return seatInColumn(params, groups)
+  return seatInRow(
+    params,
+    groups,
+    most < ROW_HEIGHT.least ? 0 : clamp(most / 2, ROW_HEIGHT.least, ROW_HEIGHT.figure),
+  )
 }
 
 /** Lines up the members, and gives the rest of the stage to the panel. `groups` are as for `assignSlots`. */
@@ -74,19 +110,15 @@ export function layoutCloseUp(
   params: CloseUpParams,
   groups: readonly (readonly number[])[],
 ): Omit<Seats, 'panel'> & { readonly closeUp: CloseUpLayout } {
-  const { member, focus, size, reserved, canAct } = params
-  const isTooLow =
-    size.height < minCloseUpHeight(0, reserved, canAct) && (canAct || measureTopBar(reserved) > 0)
-  const { panel, ...seats } =
-    params.isBare === true || size.width < (isTooLow ? MIN_LOW_COLUMN_WIDTH : MIN_COLUMN_WIDTH)
-      ? seatInRow(params, groups)
-      : seatInColumn(params, groups)
+  const { member, focus, size, canAct } = params
+  const { panel, ...seats } = seatBesidePanel(params, groups)
+  const hasActions = canAct && focus !== 'inside'
   const padding = panel.width < MIN_WIDE_WIDTH ? 8 : 16
   const header = {
     x: panel.x + padding,
     y: panel.y,
     width: panel.width - 2 * padding,
-    height: canAct || panel.height > MIN_ROOMY_HEIGHT ? HEADER_HEIGHT : BARE_HEADER_HEIGHT,
+    height: hasActions || panel.height > MIN_ROOMY_HEIGHT ? HEADER_HEIGHT : BARE_HEADER_HEIGHT,
   }
   const y = header.y + header.height
   const space = {
@@ -97,7 +129,14 @@ export function layoutCloseUp(
   const seat = seats.positions.get(member)
   const notch =
     seat === undefined ? null : seats.lineup.isRow ? { x: seat.x, y: panel.y } : { x: panel.x, y: seat.y }
-  return { ...seats, closeUp: { member, focus, panel, header, space, notch, presence: 1 } }
+  const actionsWidth = hasActions ? ACTIONS_WIDTH[space.isNarrow ? 'narrow' : 'wide'] : 0
+  return { ...seats, closeUp: { member, focus, panel, header, actionsWidth, space, notch, presence: 1 } }
+}
+
+/** Returns the place of the member's power button at the start of the title, for a stage without the members. */
+export function placeTitleButton({ header }: CloseUpLayout): Point & { readonly radius: number } {
+  const radius = 11
+  return { x: header.x + radius, y: header.y + header.height / 2 + 1, radius }
 }
 
 interface Seats {
@@ -115,10 +154,10 @@ function seatInColumn(
   const { length, centerOf, dividers } = assignSlots(groups)
   const top = Math.max(6, measureTopBar(reserved))
   const room = height - top - 12
-  const pitch = Math.min(COLUMN.pitch, room / length)
+  const pitch = Math.min(PITCH.column, room / length)
   // The column's width does not depend on the members, so that the close-up stands still when one is added.
-  const [arcRoom, most] = [clamp(0.055 * width, 44, 80), Math.min(COLUMN.radius, 0.034 * width)]
-  const left = Math.round(arcRoom + 2 * most + COLUMN.gap)
+  const { arcRoom, radius: most, gap, margin } = measureColumn(width)
+  const left = Math.round(arcRoom + 2 * most + gap)
   const radius = Math.min(most, fitDiscRadius(pitch))
   const yAt = (slots: number): number => top + 6 + room / 2 + (slots - length / 2) * pitch
   const x = arcRoom + most
@@ -127,24 +166,25 @@ function seatInColumn(
     positions: new Map(members.map((name, i) => [name, { x, y: yAt(centerOf(i)) }])),
     partitionLines: dividers.map((at) => ({ x1: 8, y1: yAt(at), x2: left - 8, y2: yAt(at) })),
     lineup: { isRow: false, arcRoom: x - radius, length: length * pitch },
-    panel: { x: left, y: top, width: width - left - 8, height: height - top - 4 },
+    panel: { x: left, y: top, width: width - left - margin, height: height - top - 2 },
   }
 }
 
+/** Seats the members above the panel. A `rowHeight` of 0 leaves them out. */
 function seatInRow(
-  { members, size: { width, height }, reserved, canAct, isBare = false }: CloseUpParams,
+  { members, size: { width, height }, reserved }: CloseUpParams,
   groups: readonly (readonly number[])[],
+  rowHeight: number,
 ): Seats {
   const { length, centerOf, dividers } = assignSlots(groups)
   const top = measureTopBar(reserved)
-  const spare = height - top - minPanelHeight(canAct)
-  const hasRow = canAct || top > 0 || (spare >= MIN_ROW_HEIGHT && !isBare)
-  const rowHeight = clamp(spare, MIN_ROW_HEIGHT, ROW.arcRoom + 2 * ROW.radius + ROW.gap)
-  const pitch = Math.min(ROW.pitch, (width - 12) / length)
-  const radius = Math.min((rowHeight - ROW.arcRoom - ROW.gap) / 2, fitDiscRadius(pitch))
+  const hasRow = rowHeight > 0
+  const { radius: most, gap } = measureRow(rowHeight)
+  const pitch = Math.min(PITCH.row, (width - 12) / length)
+  const radius = Math.min(most, fitDiscRadius(pitch))
   const xAt = (slots: number): number => width / 2 + (slots - length / 2) * pitch
-  const bottom = hasRow ? top + rowHeight : 0
-  const y = bottom - ROW.gap - radius
+  const bottom = top + rowHeight
+  const y = bottom - gap - radius
   return {
     k: radius / DISC_RADIUS,
     positions: new Map(hasRow ? members.map((name, i) => [name, { x: xAt(centerOf(i)), y }]) : []),

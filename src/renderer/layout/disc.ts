@@ -42,13 +42,7 @@ export const TAIL_FADE_OUT: Interval = { from: 0, to: 0.35 }
  * @param keyLength If no member lists more than one key, the characters in the longest `key=value`.
  */
 export function measureDisc(
-  {
-    k,
-    minFontSize,
-    cutaways = [],
-    closeUps,
-    logs,
-  }: Pick<StageLayout, 'k' | 'minFontSize' | 'cutaways' | 'closeUps' | 'logs'>,
+  { k, minFontSize, closeUps, logs }: Pick<StageLayout, 'k' | 'minFontSize' | 'closeUps' | 'logs'>,
   has: (layer: StageLayer) => boolean,
   digits: number,
   keyLength?: number,
@@ -61,9 +55,7 @@ export function measureDisc(
   const isSmall = r < 5.2 * minFontSize
   const hasTiles = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize
-  // The smallest peers of an opened member have room only for their names.
-  const isBare = cutaways.length > 0 && r < 2.4 * minFontSize
-  const hasRows = (has('list') || has('log')) && !isBare
+  const hasRows = has('list') || has('log')
   const fontSize = clamp(r * (has('index') ? 0.133 : 0.16), minFontSize, 21)
   const statusSize = clamp(r * 0.125, minFontSize, 17)
   const nameSize = clamp(r * (hasRows ? 0.21 : 0.32), minFontSize + 1.5, 36)
@@ -94,7 +86,7 @@ export function measureDisc(
     log: { x: -width / 2, y: top, width, height: bottom - top },
     fontSize,
     hasTiles,
-    slots: isBare ? 0 : clamp(Math.floor(slots), 1, has('name') ? 3 : 4),
+    slots: clamp(Math.floor(slots), 1, has('name') ? 3 : 4),
     walY: hasGauge ? 0.53 * r : has('wal') && hasTiles && bottom < 0.5 * r ? 0.65 * r : null,
     revisionY: hasGauge ? 0.79 * r : null,
   }

@@ -11,7 +11,6 @@ import {
   type StageSize,
   MEMBER_CLEARANCE_RADIUS,
 } from './layout-constraints.ts'
-import { layoutCutaway, type Cutaway, type CutawayHalf } from './cutaway.ts'
 import { layoutLogRows, layoutWriteRows, type LogsLayout, type LogsLayoutParams } from './logs-layout.ts'
 import type { Lineup } from './lineup.ts'
 import { arrangeQuorumRows } from './quorum-layout.ts'
@@ -28,8 +27,6 @@ export interface StageLayout {
   readonly reserved: readonly Box[]
   /** Minimum font size in pixels for text inside a member glyph. */
   readonly minFontSize: number
-  /** The opened member. While the view changes, there may be one that closes and one that opens. */
-  readonly cutaways?: readonly Cutaway[]
   /** The close-up beside the members. While the view changes, there may be two. */
   readonly closeUps?: readonly CloseUpLayout[]
   /** Set in the Logs view, and while it opens or closes. */
@@ -94,27 +91,6 @@ export function layoutCloseUpStage(input: CloseUpParams): StageLayout {
   const { closeUp, ...seats } = layoutCloseUp(input, groupsOf(input))
   const { size, reserved } = input
   return { ...seats, size, reserved, minFontSize: closeUp.space.minFontSize, closeUps: [closeUp] }
-}
-
-/** Lays out the overview of a member. */
-export function layoutOverview(
-  input: StageLayoutParams,
-  member: Name,
-  half: CutawayHalf | 'both' | null,
-): StageLayout {
-  const { k, positions, cutaway } = layoutCutaway(input, member, half)
-  const { size } = input
-  const covered = [
-    { x: 0, y: 0, width: size.width, height: cutaway.isNarrow ? size.height : cutaway.box.y - 10 },
-    cutaway.box,
-  ]
-  const reserved = [...input.reserved, ...covered]
-  return {
-    ...toStageLayout(input, { positions: [], partitionLines: [], crossed: 0 }, k),
-    positions,
-    reserved,
-    cutaways: [cutaway],
-  }
 }
 
 /** Lays out the Logs view. */

@@ -53,6 +53,6 @@ export function arcBetween({ isRow, arcRoom, length }: Lineup, radius: number, f
   const outward = ({ x, y }: Point, by: number): Point => (isRow ? { x, y: y - by } : { x: x - by, y })
   const [start, end] = [outward(from, radius + 3), outward(to, radius + 3)]
   const span = Math.abs(isRow ? to.x - from.x : to.y - from.y)
-  const bulge = (arcRoom - 10) * lerp(0.25, 1, clamp(span / (0.8 * length)))
+  const bulge = Math.max(arcRoom - 10, arcRoom / 3) * lerp(0.25, 1, clamp(span / (0.8 * length)))
   return { start, end, control: outward(lerpPoint(start, end, 0.5), 2 * bulge) }
 }

@@ -62,7 +62,7 @@ export function placeBox(
 ): PlacedBox {
   const { size, positions, partitionLines, k } = layout
   const boxes = [...layout.reserved, ...taken].map((box) => inflateBox(box, Math.max(1, clearance)))
-  const discs = [...positions].filter(([name]) => name !== layout.cutaways?.at(-1)?.member)
+  const discs = [...positions]
   const links = (spare === undefined ? discs : []).flatMap(([, a], i) =>
     discs.slice(i + 1).map(([, b]) => lineBetween(a, b)),
   )

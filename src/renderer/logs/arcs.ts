@@ -166,8 +166,8 @@ export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, conte
   if (grid === null) {
     const [near, far] = lineup.isRow
       ? [
-          { x: member.x, y: member.y - disc.radius },
-          { x: member.x < size.width / 2 ? size.width : 0, y: member.y - disc.radius - 8 },
+          { x: member.x, y: member.y - disc.radius - glyph.height / 2 },
+          { x: member.x < size.width / 2 ? size.width : 0, y: member.y - disc.radius - glyph.height / 2 },
         ]
       : [
           { x: member.x - disc.radius - glyph.width / 2, y: member.y },
@@ -207,7 +207,7 @@ export function coversRowDisc({ x, y, width, height }: Box, { layout, disc }: Dr
 
 /**
  * Draws a vote request around the origin, as a ballot in the color of the candidate's last term. If there is room, it
- * says where the candidate's log ends. Returns null for any other message, in a list of writes, and in the ring.
+ * says where the candidate's log ends. Returns null for any other message, in a list of writes, in the ring and beside a close-up.
  */
 export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,
@@ -216,6 +216,7 @@ export function voteRequestGlyph(
   const { layout, t } = context
   if (
     layout.lineup === undefined ||
+    context.inside !== undefined ||
     showsWritesOnly(context) ||
     (type !== 'MsgVote' && type !== 'MsgPreVote')
   )

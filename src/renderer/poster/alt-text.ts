@@ -37,7 +37,7 @@ export function buildAltText({ world, inside, logs }: StillFrame, lang: Lang): s
     return t('insidePicture', {
       member,
       isDown: memory === null,
-      log: inside.focus === null || inside.focus === 'wal' ? log : null,
+      log: inside.focus === 'inside' || inside.focus === 'wal' ? log : null,
       store: inside.focus === 'wal' ? null : store,
     })
   }

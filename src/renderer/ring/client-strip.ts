@@ -3,12 +3,10 @@ import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
 import { showsWritesOnly } from '../shared/emphasis.ts'
 import { clamp } from '../graphics/geometry.ts'
-import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { describeStuckWrite, formatRequestState, listCommandForms } from '../shared/request-text.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { FONT_SIZE, WEIGHT } from '../graphics/measures.ts'
-import { ACTIONS_WIDTH } from '../layout/close-up-layout.ts'
 import { clientDisplayName } from '../../i18n/translator.ts'
 
 /** The height of a card and the gap between its texts, in pixels. */
@@ -31,10 +29,10 @@ interface StripArea {
   readonly isCentered?: true
 }
 
-/** Returns the area in the Logs view's footer, in a close-up's header or above a narrow cutaway, or null if the layout has room for whole cards. */
+/** Returns the area in the Logs view's footer or in a close-up's header, or null if the layout has room for whole cards. */
 export function findStripArea(
-  { cutaways, closeUps, logs, positions, k, size, minFontSize }: StageLayout,
-  { rulesOff, isFreePlay, emphasis }: DrawInputs,
+  { closeUps, logs, size, minFontSize }: StageLayout,
+  { isFreePlay, emphasis }: DrawInputs,
 ): StripArea | null {
   if (logs !== undefined) {
     const { footer, gutter, isNarrow } = logs
@@ -64,27 +62,14 @@ export function findStripArea(
     }
     return { ...common, bottom: footer.y + 92, room: gutter === null ? 0 : footer.width }
   }
-  const header = closeUps?.at(-1)?.header
-  if (header !== undefined)
-    return {
-      right: header.x + header.width - ACTIONS_WIDTH.wide,
-      bottom: header.y + (header.height + HEIGHT) / 2 + 2,
-      room:
-        isFreePlay && emphasis.mode === 'plain'
-          ? header.width - ACTIONS_WIDTH.wide - CLOSE_UP_TITLE_WIDTH
-          : 0,
-      count: 1,
-      fontSize: FONT_SIZE.tiny,
-    }
-  const cutaway = cutaways?.at(-1)
-  if (cutaway?.isNarrow !== true) return null
-  const peers = [...positions.values()].filter(({ y }) => y < cutaway.box.y)
-  const left = Math.max(4, ...peers.map(({ x }) => x + DISC_RADIUS * k + 6))
+  const closeUp = closeUps?.at(-1)
+  if (closeUp === undefined) return null
+  const { header, actionsWidth } = closeUp
   return {
-    right: size.width - 6,
-    bottom: cutaway.box.y - 4,
-    room: cutaway.isBare ? 0 : size.width - 6 - left,
-    count: rulesOff.length > 0 ? 1 : 2,
+    right: header.x + header.width - actionsWidth,
+    bottom: header.y + (header.height + HEIGHT) / 2 + 2,
+    room: isFreePlay && emphasis.mode === 'plain' ? header.width - actionsWidth - CLOSE_UP_TITLE_WIDTH : 0,
+    count: 1,
     fontSize: FONT_SIZE.tiny,
   }
 }

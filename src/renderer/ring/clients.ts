@@ -24,7 +24,7 @@ import { findStripArea, placeClientStrips } from './client-strip.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { outerRimPoint, type PlacedBox } from '../layout/place-box.ts'
+import { outerRimPoint } from '../layout/place-box.ts'
 import { placeBoxCached } from '../shared/placement.ts'
 import { describeStuckWrite, formatRequestState, listCommandForms } from '../shared/request-text.ts'
 import {
@@ -115,7 +115,7 @@ function cardOpenness(name: Name, context: DrawContext): number {
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
   if (client === undefined) return 1
-  if (!isFreePlay || inside?.focus === null || isPointedAt) return 1
+  if (!isFreePlay || isPointedAt) return 1
   const isWorkload = name === WORKLOAD_CLIENT_NAME
   // A card that opened again for each request of a busy client would never be readable.
   const [previous, latest] = client.requests.slice(-2).map(({ sentAt }) => viewMs(sentAt))
@@ -228,18 +228,14 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
   const strips = findStripArea(layout, context)
   if (strips !== null) return placeClientStrips(clientsWithCards(context), strips, context)
   const isNarrow = layout.size.width < NARROW_STAGE_WIDTH
-  const fontSize = clamp(
-    layout.cutaways === undefined ? 10.5 * layout.k * outcomeScale(context) : 12,
-    layout.minFontSize,
-    17,
-  )
+  const fontSize = clamp(10.5 * layout.k * outcomeScale(context), layout.minFontSize, 17)
   const cards: PlacedCard[] = []
   for (const client of clientsWithCards(context)) {
     const isScripted = client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
     const taken = [...crownBoxes(context, layout), ...cards.map(({ box }) => box)]
     const near = cardAnchor(client, layout)
     const most =
-      isNarrow || context.inside !== undefined || !context.has('index') || layout.size.isPresenting === true
+      isNarrow || !context.has('index') || layout.size.isPresenting === true
         ? 1
         : isScripted
           ? 3
@@ -268,16 +264,13 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
       const minWidth = size.isTight === true ? 0 : Math.min(maxWidth, 10 * fontSize)
       const width = Math.ceil(Math.max(minWidth, ...widths) + 2 * PAD * fontSize)
       const height = Math.ceil((lines.length * LEADING + PAD) * fontSize)
-      const { box, isFree } =
-        layout.cutaways !== undefined
-          ? placeOnRim(layout, width, height, taken)
-          : placeBoxCached(layout, {
-              width,
-              height,
-              near,
-              taken,
-              ...(size.isTight && { clearance: -7 }),
-            })
+      const { box, isFree } = placeBoxCached(layout, {
+        width,
+        height,
+        near,
+        taken,
+        ...(size.isTight && { clearance: -7 }),
+      })
       if (isFree) cards.push({ client: client.name, box, lines, fontSize })
       if (isFree) break
     }
@@ -285,23 +278,10 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
   return cards
 }
 
-/** Stacks a card below the earlier ones, left of an opened member and above its peers. */
-function placeOnRim(
-  { cutaways, positions, k, size }: StageLayout,
-  width: number,
-  height: number,
-  taken: readonly Box[],
-): PlacedBox {
-  const { box: { x } = { x: 0 }, rimY: y = 0 } = cutaways?.at(-1) ?? {}
-  const box = { x: 8, y: Math.max(y, ...taken.map((other) => other.y + other.height + 6)), width, height }
-  const peers = [...positions.values()].filter((center) => center.x < x).map((center) => center.y - 90 * k)
-  return { box, isFree: width + 14 <= x && box.y + height <= Math.min(size.height, ...peers) }
-}
-
 /** Returns the room that the crown of each member would need, so that no box has to move when the leader changes. */
-export function crownBoxes({ has }: DrawInputs, { positions, k, cutaways }: StageLayout): readonly Box[] {
+export function crownBoxes({ has }: DrawInputs, { positions, k }: StageLayout): readonly Box[] {
   const crown = inflateBox(crownBox(DISC_RADIUS * k), -3)
-  return has('crown') && cutaways === undefined
+  return has('crown')
     ? [...positions.values()].map(({ x, y }) => ({ ...crown, x: x + crown.x, y: y + crown.y }))
     : []
 }
@@ -312,11 +292,6 @@ export function crownBoxes({ has }: DrawInputs, { positions, k, cutaways }: Stag
  */
 export function cardAnchor({ name, requests }: ClientView, layout: StageLayout): Point {
   const { positions, k, size } = layout
-  const cutaway = layout.cutaways?.at(-1)
-  if (cutaway !== undefined)
-    return cutaway.isNarrow
-      ? { x: size.width - 20, y: cutaway.box.y - 40 }
-      : { x: cutaway.box.x / 2, y: name === WORKLOAD_CLIENT_NAME ? cutaway.box.y + 96 : cutaway.box.y }
   const member = requests.at(-1)?.to ?? ''
   const target = positions.get(member)
   const hasCorner =

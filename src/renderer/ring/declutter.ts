@@ -15,20 +15,23 @@ const MIN_HEIGHT = 10
  *
  * @param messages The marks of each message, in paint order. Later ones get room first.
  * @param below The marks that are at rest.
+ * @param isTight Whether all messages share one narrow lane. Each of them then gives way, even one without text.
  */
 export function declutterMessages(
   messages: readonly (readonly Mark[])[],
   below: readonly Mark[],
+  isTight: boolean,
 ): readonly Mark[] {
   let resting: readonly Box[] | undefined
   const opened: Box[] = []
   const decluttered = messages.toReversed().map((marks) => {
     const body = marks.find(({ item }) => item !== undefined)
     const [item] = listDrawnItems(marks)
-    if (body === undefined || item === undefined || marks.every(({ kind }) => kind !== 'text')) return marks
+    if (body === undefined || item === undefined) return marks
+    if (isTight ? item.box.height <= MIN_HEIGHT : marks.every(({ kind }) => kind !== 'text')) return marks
     resting ??= below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 1) : []))
     const { box } = item
-    const obstacles = item.kind === 'token' ? opened : [...resting, ...opened]
+    const obstacles = item.kind === 'token' && !isTight ? opened : [...resting, ...opened]
     const room = Math.min(1, ...obstacles.map((other) => scaleToClear(box, other)))
     const scale = clamp(room, Math.min(1, MIN_HEIGHT / box.height))
     const legibility = progressIn(TEXT_SCALE, room * body.scale) * progressIn(TEXT_OPACITY, body.opacity)

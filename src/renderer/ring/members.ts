@@ -9,7 +9,7 @@ import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { measurePowerButton } from '../layout/layout-constraints.ts'
 import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
 import type { DrawContext, DrawPass, MemberMotion, Motion } from '../shared/draw-context.ts'
-import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../graphics/geometry.ts'
+import { boxAround, boxPath, circlePath, clamp, lerp, ORIGIN } from '../graphics/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
 import {
   withRole,
@@ -24,7 +24,6 @@ import {
 } from '../graphics/mark.ts'
 import { estimateTextWidth, truncateText, BASELINE_EMS } from '../graphics/text-width.ts'
 import { timerMarks } from './timers.ts'
-import { currentCutawayBox } from '../layout/cutaway.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { CROWN, CROSS } from '../shared/glyphs.ts'
 import { powerButtonMarks } from './power-button.ts'
@@ -56,20 +55,14 @@ const MIN_SLOW_FSYNC_MICROS = 50_000
 export const membersPass: DrawPass = (context) =>
   [...context.layout.positions].flatMap(([name, center]) => {
     const member = context.world.members.find((one) => one.name === name)
-    const cutaway = context.layout.cutaways?.find((one) => one.member === name)
-    if (cutaway !== undefined && cutaway.openness >= 0.5) return []
-    const pose: Pose =
-      cutaway === undefined
-        ? { ...center, scale: context.layout.presence?.get(name) ?? 1 }
-        : { ...boxCenter(currentCutawayBox(cutaway)), opacity: 1 - 2 * cutaway.openness }
+    const pose: Pose = { ...center, scale: context.layout.presence?.get(name) ?? 1 }
     if (member === undefined) return transformMarks(ghostMarks(name, context), pose)
     // Most of the time, only a member's timer moves.
     const draw = (): MemberDrawing => drawMember(member, pose, context)
     const { under, over, opacity } = isAtRest(name, context.motion)
       ? context.reuse(`member:${name}`, draw)
       : draw()
-    const shown = opacity * (pose.opacity ?? 1)
-    const timer = transformMarks(timerMarks(member, context, shown < 1), { ...pose, opacity: shown })
+    const timer = transformMarks(timerMarks(member, context, opacity < 1), { ...pose, opacity })
     return [...under, ...timer, ...over]
   })
 

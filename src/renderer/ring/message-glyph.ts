@@ -83,7 +83,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         const isNotable =
           flight.commit > (to?.commit ?? 0) &&
           !context.disc.hasTiles &&
-          context.inside?.focus == null &&
+          context.inside === undefined &&
           context.motion.quorumChange === null &&
           !isHousekeepingAt(flight.commit, from, context)
         return ifAll(
@@ -235,7 +235,7 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: DrawContex
  */
 function shortLabel({ type, from, to }: Flight, style: MessageStyle, context: DrawContext): string | null {
   const { disc, layout, inside, world } = context
-  if (inside?.focus != null && type === 'MsgApp' && style.shape === 'token') return String(style.index)
+  if (inside !== undefined && type === 'MsgApp' && style.shape === 'token') return String(style.index)
   const seats = [...layout.positions.keys()]
   const isCrampedRing = isCrampedStage(context) && layout.lineup === undefined && seats.length > 3
   if (!isCrampedRing && (!disc.hasTiles || seats.length <= 5)) return null

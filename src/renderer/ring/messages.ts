@@ -9,12 +9,12 @@ import { type DrawContext, type DrawPass, oncePerDrawing } from '../shared/draw-
 import {
   boxCenter,
   clamp,
-  curvePath,
   distance,
   inflateBox,
   lerp,
   lerpPoint,
   lineBetween,
+  linePath,
   overlapArea,
   pointOnCurve,
   pointToward,
@@ -40,7 +40,6 @@ import { describeMessage, messageGlyph, type MessageStyle } from './message-glyp
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { linkControlPoint } from '../layout/cutaway.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { afterHold } from '../../model/playhead-time.ts'
 import { STROKE } from '../graphics/measures.ts'
@@ -57,8 +56,6 @@ const BACKGROUND_OPACITY = 0.25
 
 /** Playback milliseconds in which a message leaves its sender. */
 const LAUNCH_MS = 260
-/** Playback milliseconds in which a message crosses an opened member, between its edge and its log. */
-const CROSSING_MS = 520
 /** In this many playback milliseconds, at most one lost heartbeat falls off a link. */
 const LOSS_PERIOD_MS = 600
 /** Beyond this many messages, the oldest are not drawn. */
@@ -92,7 +89,7 @@ export const routesPass: DrawPass = (context) => {
     const id = `route:${[flight.from, flight.to].sort().join(':')}`
     routes.set(
       id,
-      shapeMark(id, curvePath(from, linkControlPoint(context.layout, from, to), to), {
+      shapeMark(id, linePath(lineBetween(from, to)), {
         stroke: context.has('term') ? termFillColor(flight.term) : 'l2',
         width: STROKE.strong,
       }),
@@ -126,7 +123,7 @@ function movingMessageMarks(context: DrawContext, below: readonly Mark[]): reado
   })
   // When a commit is featured, the write and its reply have to cross cells, and would be blank for most of their way.
   const obstacles = isFeatured(context, 'commit') || showsWritesOnly(context) ? [] : below
-  return context.inside === undefined ? declutterMessages(messages, obstacles) : messages.flat()
+  return declutterMessages(messages, obstacles, context.inside !== undefined)
 }
 
 function isBesidePicked(
@@ -222,8 +219,7 @@ function visibleFlights(context: DrawContext): readonly Flight[] {
     const end = flightEnd(flight)
     // A step about a dropped message shows where it fell.
     if (named.includes(flight.id) && flight.dropped !== null && isOutlining(context)) return true
-    if (at >= end && age(end) >= (flight.dropped === null ? landingMs(flight, context) : DROP_MS))
-      return false
+    if (at >= end && age(end) >= (flight.dropped === null ? LANDING_MS : DROP_MS)) return false
     if (at >= end && isRepeatedLoss(flight, context)) return false
     if (!isOutlining(context) || named.includes(flight.id) || !context.has('message')) return true
     return (
@@ -263,9 +259,21 @@ function styleMessages(
       const style = transferMarks(flight, context) === null ? describeMessage(flight, context) : null
       // A picture with only some messages has no use for dots, or for tags with the commit index.
       const isNoise = style?.shape === 'dot' || (flight.type === 'MsgApp' && flight.entries === 0)
-      return style === null || (isNoise && context.emphasis.messages !== null) ? [] : { flight, style }
+      return style === null || (isNoise && context.emphasis.messages !== null)
+        ? []
+        : { flight, style: fitBesideCloseUp(flight, style, context) }
     })
     .sort((a, b) => paintRank(a.style) - paintRank(b.style))
+}
+
+/** Beside a close-up, a message that is too large for the members' margin loses its text, or else becomes a dot. */
+function fitBesideCloseUp(flight: Flight, style: MessageStyle, context: DrawContext): MessageStyle {
+  const { lineup } = context.layout
+  if (context.inside === undefined || lineup === undefined || style.shape === 'dot') return style
+  const fits = (variant: MessageStyle): boolean =>
+    messageGlyph(flight, variant, context).box[lineup.isRow ? 'height' : 'width'] <= lineup.arcRoom
+  const variants = style.shape === 'heart' ? [style] : [style, withoutText(style)]
+  return variants.find(fits) ?? { shape: 'dot', isResponse: style.shape === 'answer' }
 }
 
 /** Messages with text are painted over those without, and the most important last. */
@@ -287,21 +295,14 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
     const leavesAt = afterHold(flight.sent.at)
     const sinceMs = flight.sent.at === context.restedAt ? Infinity : at < leavesAt ? 0 : age(leavesAt)
     if (sinceMs <= 0) return []
-    const launched = easeCubicOut(
-      clamp(
-        sinceMs /
-          clamp(viewMs(end) - viewMs(leavesAt), 1, isCutOpen(flight.from, context) ? CROSSING_MS : LAUNCH_MS),
-      ),
-    )
+    const launched = easeCubicOut(clamp(sinceMs / clamp(viewMs(end) - viewMs(leavesAt), 1, LAUNCH_MS)))
     const isCrowded = wasDiscCrowded(flight.from, flight.sent.at, context)
     const row =
       style.shape === 'token' && flight.type === 'MsgApp' && !isCrowded
         ? rowCenter(flight.from, style.index, context)
         : null
-    const db =
-      style.shape === 'snapshot' ? context.insideView.findCutawayPoint(context, flight.from, 'db') : null
     const origin =
-      row ?? db ?? (style.shape === 'dot' || style.shape === 'heart' || isCrowded ? point : track.origin)
+      row ?? (style.shape === 'dot' || style.shape === 'heart' || isCrowded ? point : track.origin)
     return transformMarks(marks, {
       ...lerpPoint(origin, point, launched),
       scale: row === null ? lerp(0.5, 1, launched) : 1,
@@ -331,18 +332,17 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
     ]
   }
   if (wasDiscCrowded(flight.to, end, context)) return []
-  const progress = age(end) / landingMs(flight, context)
+  const progress = age(end) / LANDING_MS
   const row = style.shape === 'token' ? rowCenter(flight.to, style.index, context) : null
   const cell =
     style.shape === 'answer' && style.counts && layout.lineup === undefined
-      ? (context.insideView.findCutawayPoint(context, flight.to, 'ack') ??
-        findTallyCell(flight.to, flight.reject, context))
+      ? findTallyCell(flight.to, flight.reject, context)
       : null
   const target =
     row ??
     cell ??
-    (style.shape === 'snapshot'
-      ? (context.insideView.findCutawayPoint(context, flight.to, 'db') ?? track.destination)
+    (style.shape === 'snapshot' && context.inside === undefined
+      ? track.destination
       : pointToward(point, track.destination, 12))
   const landed = easeCubicInOut(progressIn(LANDING_MOVE, progress))
   const opacity = clamp(
@@ -353,8 +353,7 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
   const x = row !== null && row.x < width ? Math.min(row.x, width - box.width / 2) : target.x
   const position = lerpPoint(point, { x, y: target.y }, landed)
   // On its way to the tally, a response passes through its receiver unseen, so that it covers no text.
-  const isCrossing = cell !== null && !isCutOpen(flight.to, context)
-  const radii = isCrossing ? distance(position, track.destination) / context.disc.radius : Infinity
+  const radii = cell !== null ? distance(position, track.destination) / context.disc.radius : Infinity
   return transformMarks(marks, {
     ...position,
     scale: row === null ? lerp(1, 0.5, landed) : 1,
@@ -366,8 +365,8 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
  * Returns whether entries reached a member's disc so fast at the instant `at` that messages would cover its log if they
  * entered it. Later events have no say, so that a message never changes its course.
  */
-function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: DrawContext): boolean {
-  if (layout.lineup !== undefined || inside?.member === name) return false
+function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout }: DrawContext): boolean {
+  if (layout.lineup !== undefined) return false
   const sinceMs = viewMs(at) - LANDING_MS - LAUNCH_MS
   let appends = 0
   for (let i = events.length - 1; i >= 0; i--) {
@@ -378,18 +377,10 @@ function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside
   return false
 }
 
-function isCutOpen(name: Name, { inside }: DrawContext): boolean {
-  return inside?.member === name && inside.focus === null
-}
-
-function landingMs({ to }: Flight, context: DrawContext): number {
-  return isCutOpen(to, context) ? CROSSING_MS : LANDING_MS
-}
-
-/** Returns the center of an entry's row in a member's disc or cutaway, or null if it has none. */
+/** Returns the center of an entry's row in a member's disc, or null if it has none. */
 function rowCenter(name: Name, index: number | null, context: DrawContext): Point | null {
-  if (isCutOpen(name, context))
-    return index === null ? null : context.insideView.findCutawayPoint(context, name, index)
+  // Beside a close-up, a token would cover the whole of a small disc.
+  if (context.inside !== undefined) return null
   const cell = index === null ? null : getLogGrid(context)?.boxOf(name, index)
   if (cell != null) return boxCenter(cell)
   const member = context.world.members.find((one) => one.name === name)
@@ -416,7 +407,7 @@ interface Track {
 
 /** Returns a message's track, or null if its sender or receiver is not on the stage. */
 function findTrack(flight: Flight, style: MessageStyle, glyph: Box, context: DrawContext): Track | null {
-  const { layout, cards, world, disc, inside } = context
+  const { layout, cards, world, disc } = context
   if (layout.lineup !== undefined) {
     const path = findLineupPath(flight, glyph, layout.lineup, context)
     return path && { ...path, origin: path.start, destination: layout.positions.get(flight.to) ?? path.end }
@@ -432,13 +423,6 @@ function findTrack(flight: Flight, style: MessageStyle, glyph: Box, context: Dra
     return { center: boxCenter(box), box }
   })
   if (from === undefined || to === undefined) return null
-  if (inside !== undefined && from.box === null && to.box === null) {
-    const control = linkControlPoint(layout, from.center, to.center)
-    const rimOf = (name: Name, center: Point): Point =>
-      pointToward(center, control, name === inside.member ? 0 : disc.radius + 6)
-    const [start, end] = [rimOf(flight.from, from.center), rimOf(flight.to, to.center)]
-    return { origin: start, destination: to.center, start, end, control }
-  }
   const length = Math.max(1, distance(from.center, to.center))
   const [ux, uy] = [(to.center.x - from.center.x) / length, (to.center.y - from.center.y) / length]
   const halfOf = ({ width, height }: Box): number =>

@@ -2,10 +2,9 @@ import type { Name } from '../../model/name.ts'
 import { isNetworkLinkUp } from '../../model/frames/reachability.ts'
 import { isRemovedMember } from '../../model/frames/world.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
-import { curvePath } from '../graphics/geometry.ts'
+import { lerpPoint, curvePath } from '../graphics/geometry.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { shapeMark, type Mark } from '../graphics/mark.ts'
-import { linkControlPoint } from '../layout/cutaway.ts'
 import { DASH, STROKE } from '../graphics/measures.ts'
 import { cutMark } from '../shared/glyphs.ts'
 
@@ -19,24 +18,20 @@ function linkMarks({ layout, world, has, emphasis, slash }: DrawContext): readon
   const removed = world.members.filter(isRemovedMember).map(({ name }) => name)
   const seats = [...layout.positions].filter(([name]) => !removed.includes(name))
   const presence = (name: Name): number => layout.presence?.get(name) ?? 1
-  const opennessOf = (name: Name): number =>
-    layout.cutaways?.find(({ member }) => member === name)?.openness ?? 0
-  const openness = seats.reduce((sum, [name]) => sum + opennessOf(name), 0)
   return seats.flatMap(([a, from], i) =>
     seats.slice(i + 1, isRow ? i + 2 : undefined).flatMap(([b, to]) => {
       const isUp = isNetworkLinkUp(links, a, b) && isNetworkLinkUp(links, b, a)
       const isCut = world.links.cuts.some((cut) => [a, b].includes(cut.from) && [a, b].includes(cut.to))
       const isSubject = emphasis.parts.includes('cuts') ? !isUp : isCut && emphasis.arrangement !== undefined
-      const control = linkControlPoint(layout, from, to)
-      // Beside an opened member, only its own links are drawn.
-      const opacity = Math.min(presence(a), presence(b), 1 - openness + opennessOf(a) + opennessOf(b))
+      const control = lerpPoint(from, to, 0.5)
+      const opacity = Math.min(presence(a), presence(b))
       if (opacity <= 0) return []
       const link = shapeMark(`link:${a}:${b}`, curvePath(from, control, to), {
         stroke: !isUp
           ? 'bad'
           : isRow
             ? 'l3'
-            : openness > 0.5 || (emphasis.arrangement !== undefined && seats.length <= 3)
+            : emphasis.arrangement !== undefined && seats.length <= 3
               ? 'l2'
               : 'l1',
         width: isRow || isSubject ? STROKE.highlight : isUp ? 1 : STROKE.thin,

@@ -56,21 +56,10 @@ export const notesPass: DrawPass = (context, below) => {
     rulesOff.at(-1)
   if (note !== undefined && glide.share === 1) {
     const width = Math.ceil(estimateTextWidth(note, FONT_SIZE.body, WEIGHT.medium)) + 40
-    const cutaway = glide.to.cutaways?.at(-1)
-    // The note goes above a cutaway, clear of any controls. On a narrow one, it replaces a client's card.
     const box =
       glide.to.logs !== undefined
         ? { ...glide.to.logs.note, width, height: 26 }
-        : cutaway === undefined
-          ? placeNote(glide.to, width, taken)
-          : cutaway.isNarrow
-            ? { x: size.width - 6 - width, y: cutaway.box.y - 53, width, height: 23 }
-            : {
-                x: context.reserved.length > 0 ? (size.width - width) / 2 + 40 : size.width - 20 - width,
-                y: cutaway.box.y - 38,
-                width,
-                height: 28,
-              }
+        : placeNote(glide.to, width, taken)
     marks.push(
       shapeMark('rules-off', boxPath(box, RADIUS.medium), {
         fill: 'bg2',

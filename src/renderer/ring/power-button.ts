@@ -3,7 +3,6 @@ import { circlePath, type Point } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { measurePowerButton } from '../layout/layout-constraints.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
-import { titleBox, type Cutaway } from '../layout/cutaway.ts'
 
 /** The radius for which the icons are drawn. */
 const UNITS = 16
@@ -11,28 +10,20 @@ const POWER = 'M0-7.6V-0.6M4.5-4.9A6.7 6.7 0 1 1-4.5-4.9'
 const PLAY = 'M-3.4-5.6L6.2 0L-3.4 5.6Z'
 const HOVER_SCALE = 1.14
 
-/** The radius in pixels of an opened member's button, which is at the start of its title. */
-const TITLE_BUTTON_RADIUS = 12
-
 /** Returns whether a member has a power button. A removed member that has exited cannot return. */
 export function hasPowerButton(member: MemberView): boolean {
   return !isRemovedMember(member) || member.status !== 'down'
 }
 
-/** Returns the center of an opened member's power button, in stage pixels. */
-export function findTitleButton(cutaway: Cutaway): Point {
-  const { x, y, height } = titleBox(cutaway)
-  return { x: x + 10 + TITLE_BUTTON_RADIUS, y: y + height / 2 - 2 }
-}
-
-/** Draws the button that crashes or restarts a member, relative to the center of its disc, or else in its `cutaway`. */
+/** Draws the button that crashes or restarts a member, relative to the center of its disc, or else at `place`. */
 export function powerButtonMarks(
   member: MemberView,
   { powerButtons, disc }: DrawContext,
-  cutaway?: Cutaway,
+  place?: Point & { readonly radius: number },
 ): readonly Mark[] {
   if (powerButtons === undefined || !hasPowerButton(member)) return []
-  const { x, radius } = measurePowerButton(disc.radius)
+  const onRim = measurePowerButton(disc.radius)
+  const { x, y, radius } = place ?? { ...onRim, y: -onRim.x }
   const id = `member:${member.name}:power`
   const isHovered = powerButtons.hovered === member.name
   const marks =
@@ -45,7 +36,5 @@ export function powerButtonMarks(
           shapeMark(id, circlePath(UNITS), isHovered ? { fill: 'bad' } : { fill: 'bg2', stroke: 'l3' }),
           shapeMark(`${id}:icon`, POWER, { stroke: isHovered ? 'on-term' : 'i1', width: 2.2, round: true }),
         ]
-  const [center, size] =
-    cutaway === undefined ? [{ x, y: -x }, radius] : [findTitleButton(cutaway), TITLE_BUTTON_RADIUS]
-  return transformMarks(marks, { ...center, scale: (size / UNITS) * (isHovered ? HOVER_SCALE : 1) })
+  return transformMarks(marks, { x, y, scale: (radius / UNITS) * (isHovered ? HOVER_SCALE : 1) })
 }

@@ -5,7 +5,7 @@ import type { StageLayer } from '../../model/frames/layers.ts'
 import type { Flight } from '../../model/frames/world.ts'
 import type { Callout } from './callout.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
-import type { Box, Point } from '../graphics/geometry.ts'
+import type { Box } from '../graphics/geometry.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import type { Mark } from '../graphics/mark.ts'
@@ -29,9 +29,6 @@ export interface DrawInputs extends StageOptions, Omit<StageMoment, 'flights'> {
 
 /** The code that draws an opened member and its close-ups. The page loads it when a member is first opened. */
 export interface InsideRenderer {
-  readonly cutawayPass: DrawPass
-  /** Returns the point in an opened member at which a message ends, or null if the member is not open. */
-  readonly findCutawayPoint: (context: DrawContext, name: Name, what: number | 'ack' | 'db') => Point | null
   readonly closeUpPass: DrawPass
 }
 

@@ -69,7 +69,7 @@ function moveRemovedRow(
   { world, logs, inside }: DrawInputs,
 ): void {
   if (
-    (logs ?? inside?.focus) == null ||
+    (logs ?? inside) === undefined ||
     !world.members.some((one) => one.name === member && isRemovedMember(one))
   )
     return

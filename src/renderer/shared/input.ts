@@ -9,8 +9,7 @@ import type { CatalogTranslator } from '../../i18n/catalog.ts'
 import type { Box, Line } from '../graphics/geometry.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
 import type { WalRecordPlace } from '../graphics/mark.ts'
-import type { OpenedMember, StoragePart, StorageStep } from '../../model/frames/storage.ts'
-import type { CutawayHalf } from '../layout/cutaway.ts'
+import type { OpenedMember, StorageStep } from '../../model/frames/storage.ts'
 import { NO_EMPHASIS, type SelectableStageItem, type Emphasis } from '../../model/frames/emphasis.ts'
 
 /** How to draw the stage. It does not change with the playhead. Pass the same object in each frame, so that what stands still is reused. */
@@ -76,8 +75,6 @@ export interface LogsOptions {
 }
 
 export interface InsideOptions extends OpenedMember {
-  /** The half of the overview that the user chose on a narrow stage, or null to follow the captions. */
-  readonly half: CutawayHalf | null
   /** The index of the selected log entry, and the selected key. */
   readonly entry: number | null
   readonly key: string | null
@@ -113,15 +110,8 @@ export interface StageMoment {
   readonly viewMs: (at: PlayheadTime) => number
   /** An instant that the user stepped or jumped to. Its events are drawn with their transitions finished. */
   readonly restedAt: SimMicros | null
-  /** For the inside view: the member's recent storage steps up to the playhead, and what the recent captions were about. */
+  /** For the inside view: the member's recent storage steps up to the playhead. */
   readonly storage?: readonly StorageStep[]
-  readonly subjects?: readonly Subject[]
-}
-
-/** The quadrants that a caption is about, from the instant of its event. */
-export interface Subject {
-  readonly at: SimMicros
-  readonly parts: readonly StoragePart[]
 }
 
 export type PictureTexts = CatalogTranslator<'picture'>

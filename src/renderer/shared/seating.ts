@@ -8,16 +8,9 @@ import {
 import { RAFT_VARIABLES } from '../../model/frames/emphasis.ts'
 import { lerp, lerpPoint } from '../graphics/geometry.ts'
 import type { StageOptions } from './input.ts'
-import {
-  layoutCloseUpStage,
-  layoutOverview,
-  layoutLogs,
-  layoutStage,
-  type StageLayout,
-} from '../layout/layout.ts'
+import { layoutCloseUpStage, layoutLogs, layoutStage, type StageLayout } from '../layout/layout.ts'
 import { MemoCache } from '../graphics/memo-cache.ts'
 import { blendCloseUps } from '../layout/close-up-layout.ts'
-import { blendCutaways } from '../layout/cutaway.ts'
 import { blendLogsLayouts } from '../layout/logs-layout.ts'
 import { measureGaugeBand } from '../layout/quorum-layout.ts'
 
@@ -72,7 +65,7 @@ export function layoutSeating(
   }: Pick<StageOptions, 'size' | 'reserved' | 'emphasis' | 'inside' | 'logs' | 'rulesOff'>,
 ): StageLayout {
   const members = seating.members.filter((name) => !gone.includes(name))
-  if (inside?.focus != null) {
+  if (inside !== undefined) {
     const { member, focus, canAct = false } = inside
     const closeUp = { ...seating, members, size, reserved, member, focus, canAct, isBare: isBare === true }
     return layouts.getOrCompute(JSON.stringify(closeUp), () => layoutCloseUpStage(closeUp))
@@ -98,12 +91,6 @@ export function layoutSeating(
     return layouts.getOrCompute(JSON.stringify(rows), () => layoutLogs(rows))
   }
   const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
-  if (inside !== undefined) {
-    const { member, half } = inside
-    return layouts.getOrCompute(JSON.stringify([params, member, half, isBare]), () =>
-      layoutOverview(params, member, isBare ? 'both' : half),
-    )
-  }
   const ring = parts.includes('quorum')
     ? { ...params, size: { ...params.size, height: measureGaugeBand(size).y } }
     : params
@@ -124,7 +111,6 @@ export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: numb
   return {
     ...to,
     k: lerp(from.k, to.k, share),
-    cutaways: blendCutaways(from, to, share),
     closeUps: blendCloseUps(from.closeUps, to.closeUps, share),
     logs: blendLogsLayouts(from.logs, to.logs, share),
     lineup: to.lineup ?? from.lineup,

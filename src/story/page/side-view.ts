@@ -34,7 +34,7 @@ const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
   nothing: ['currentTerm', 'votedFor'],
   log: RAFT_VARIABLES,
   terms: RAFT_VARIABLES,
-  inside: ['storage'],
+  inside: ['replay'],
   wal: ['rotation', 'snapshot', 'purge', 'replay'],
   revisions: ['history', 'db-rows'],
 }
@@ -92,7 +92,7 @@ export interface StoryInsideView extends OpenedMember {
 /** Returns the member that a `show` line opens, or null if the stage shows the whole cluster. */
 export function getStoryInsideView({ view, args }: StorySideViewSpec): StoryInsideView | null {
   if (view === 'bytes') return { member: args[0] ?? 'n1', focus: 'revisions', key: null }
-  const focus = view === 'inside' ? null : CLOSE_UPS.find((one) => one === view)
+  const focus = CLOSE_UPS.find((one) => one === view)
   return focus === undefined ? null : { member: args[0] ?? 'n1', focus, key: args[1] ?? null }
 }
 

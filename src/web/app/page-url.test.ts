@@ -30,7 +30,7 @@ test.each([
   ['panel=disk', { panel: 'disk', isDetailsOpen: true }],
   ['lesson=votes&panel=disk&view=logs', { isDetailsOpen: false, stage: 'cluster' }],
   ['view=logs&notation=1', { stage: 'logs', showsNotation: true }],
-  ['view=inside&select=member:n2', { stage: 'cluster', inside: 'n2', focus: null, selection: null }],
+  ['view=inside&select=member:n2', { stage: 'cluster', inside: 'n2', focus: 'inside', selection: null }],
   ['view=wal&select=entry:n4:20', { inside: 'n4', focus: 'wal', selection: { index: 20 } }],
   ['embed=stage&playground=logs', { stage: 'logs', inside: null }],
   ['embed=stage&playground=wal', { inside: '', focus: 'wal' }],

@@ -36,7 +36,7 @@ export function urlHashToDestination(hash: string): UrlDestination {
       ? []
       : [invalidUrlValue('page', url.page, { is: 'message', text: 'there is no such page' })]
   const shown = route.page === 'playground' ? (url.view ?? url.embed?.playground ?? 'cluster') : 'cluster'
-  const isInside = shown === 'inside' || isCloseUp(shown)
+  const isInside = isCloseUp(shown)
   const view = {
     ...loadViewPreferences(),
     panel: DEFAULT_PANEL,
@@ -48,7 +48,7 @@ export function urlHashToDestination(hash: string): UrlDestination {
     logsEnd: null,
     detail: FULL_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
-    focus: isCloseUp(shown) ? shown : null,
+    focus: isInside ? shown : 'inside',
     ...insideFromUrl(isInside, url),
   } satisfies Partial<UiViewState>
   return {
@@ -66,11 +66,10 @@ export function urlHashToDestination(hash: string): UrlDestination {
 
 /** Returns the member to open. A selected member is opened instead of being selected, so that its menu stays closed. */
 function insideFromUrl(isInside: boolean, { selection }: UrlHashParams) {
-  if (!isInside) return { inside: null, half: null, line: null }
+  if (!isInside) return { inside: null, line: null }
   const inside = selection !== null && 'member' in selection ? selection.member : DEFAULT_MEMBER
   return {
     inside,
-    half: null,
     line: null,
     selection: selection?.kind === 'member' ? null : selection,
   }

@@ -52,7 +52,11 @@ export function selectStorage({ run, moment, view }: AppState): StorageView | nu
 export function getOpenedMember(state: AppState): OpenedMember | null {
   const { inside, focus } = state.view
   if (inside === null) return null
-  return { member: inside, focus, ...(focus === 'revisions' && { cursor: getRevisionsCursor(state) }) }
+  return {
+    member: inside,
+    focus,
+    ...((focus === 'revisions' || focus === 'inside') && { cursor: getRevisionsCursor(state) }),
+  }
 }
 
 /** Returns the selected key or else the story's, and the revision that the user has moved a line to. */

@@ -99,12 +99,11 @@ function applySwitch(view: RequestedView, pending: Command<'lookInside' | 'switc
     return {
       ...view,
       inside: pending.member,
-      focus: pending.focus === undefined ? view.focus : pending.focus,
+      focus: pending.focus ?? view.focus,
     }
-  if (pending.view !== 'inside' && !isCloseUp(pending.view))
-    return { inside: null, focus: null, stage: pending.view }
+  if (!isCloseUp(pending.view)) return { inside: null, focus: 'inside', stage: pending.view }
   const inside = pending.member ?? view.inside ?? DEFAULT_MEMBER
-  return { ...view, inside, focus: pending.view === 'inside' ? null : pending.view }
+  return { ...view, inside, focus: pending.view }
 }
 
 /** Returns whether the run plays, or will once a pending Play or Pause has had its turn. */

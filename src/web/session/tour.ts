@@ -73,7 +73,7 @@ export function createTourMethods(
     startTour: async () => {
       if (store.getState().run.userActions.length > 0) await resetRun()
       store.setState(({ view }) => ({
-        view: { ...view, stage: 'cluster', inside: null, focus: null, selection: null },
+        view: { ...view, stage: 'cluster', inside: null, focus: 'inside', selection: null },
       }))
       setTourCompleted(false)
       tour.setState({ isActive: true })

@@ -93,12 +93,12 @@ export interface CommandMethods {
   scrubBy(ms: number): void
 
   /**
-   * Switches to the inside of a member, or with null back to the cluster view or the Logs view. `focus` is a close-up, or null
-   * for the overview. Without it, the close-up stays as it is. A switch clears the selection.
+   * Switches to the inside of a member, or with null back to the cluster view or the Logs view. Without a
+   * `focus`, the close-up stays as it is. A switch clears the selection.
    */
   lookInside(member: UiViewState['inside'], focus?: UiViewState['focus']): void
-  /** Switches the stage to a view. A close-up or the overview (`inside`) opens `member`, by default the one that its tab names. */
-  switchView(view: StageView | CloseUp | 'inside', member?: UiViewState['inside']): void
+  /** Switches the stage to a view. A close-up opens `member`, by default the one that its tab names. */
+  switchView(view: StageView | CloseUp, member?: UiViewState['inside']): void
 
   sendToStory(event: StoryMachineEvent): void
   sendToPlayer(event: StepMachineEvent): void

@@ -57,8 +57,8 @@ interface CommandFields {
   chooseSpeed: { speed: PlaybackSpeed }
   scrubStart: object
   scrubEnd: object
-  lookInside: { member: Name | null; focus?: CloseUp | null | undefined }
-  switchView: { view: StageView | CloseUp | 'inside'; member?: Name | null | undefined }
+  lookInside: { member: Name | null; focus?: CloseUp | undefined }
+  switchView: { view: StageView | CloseUp; member?: Name | null | undefined }
   /** Like the session's `setView`, for a change that must follow earlier commands. */
   setView: { view: Partial<UiViewState> }
 

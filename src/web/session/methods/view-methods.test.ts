@@ -37,8 +37,8 @@ test.each<
   [
     'the overview can be asked for',
     WAL,
-    (m) => m.lookInside({ member: 'n1', focus: null }),
-    { inside: 'n1', focus: null },
+    (m) => m.lookInside({ member: 'n1', focus: 'inside' }),
+    { inside: 'n1', focus: 'inside' },
   ],
   ['a missing member gives way to the leader', {}, (m) => m.lookInside({ member: 'n9' }), { inside: 'n2' }],
   [
@@ -51,7 +51,7 @@ test.each<
     'Logs closes the member',
     WAL,
     (m) => m.switchView({ view: 'logs' }),
-    { inside: null, focus: null, stage: 'logs' },
+    { inside: null, focus: 'inside', stage: 'logs' },
   ],
   [
     'Logs follows the newest entries',

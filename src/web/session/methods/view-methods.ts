@@ -27,7 +27,6 @@ export interface ViewStateMethods {
     showsNotation?: boolean
     logsEnd?: UiViewState['logsEnd']
     stretch?: UiViewState['stretch']
-    half?: UiViewState['half']
     line?: UiViewState['line']
     slash?: UiViewState['slash']
     panel?: PanelId
@@ -71,7 +70,7 @@ export function createViewStateMethods({ store, modes, story, commands }: Sessio
 export function createViewHandlers(store: StoreApi<AppState>) {
   const lookInside = (inside: UiViewState['inside'], wanted?: UiViewState['focus']): void => {
     const { view } = store.getState()
-    const focus = inside === null ? null : wanted === undefined ? view.focus : wanted
+    const focus = inside === null ? 'inside' : (wanted ?? view.focus)
     if (inside === view.inside && focus === view.focus) return
     const stage = view.stage === 'logs' ? 'logs' : 'cluster'
     changeView(store, {
@@ -79,7 +78,6 @@ export function createViewHandlers(store: StoreApi<AppState>) {
       focus,
       stage,
       stretch: null,
-      half: null,
       line: null,
       slash: null,
       selection: null,
@@ -89,8 +87,7 @@ export function createViewHandlers(store: StoreApi<AppState>) {
   return {
     lookInside: ({ member, focus }) => lookInside(member, focus),
     switchView: ({ view, member }) => {
-      if (view === 'inside' || isCloseUp(view))
-        return lookInside(member ?? selectInsideMember(store.getState()), view === 'inside' ? null : view)
+      if (isCloseUp(view)) return lookInside(member ?? selectInsideMember(store.getState()), view)
       lookInside(null)
       changeView(store, { stage: view, stretch: null, logsEnd: null })
     },

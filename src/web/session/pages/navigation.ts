@@ -219,10 +219,9 @@ function entryView({ page }: Route): Partial<UiViewState> {
   if (page === 'playground') return { line: null, storyKey: null }
   const cluster = {
     inside: null,
-    focus: null,
+    focus: 'inside' as const,
     stage: 'cluster' as const,
     stretch: null,
-    half: null,
     line: null,
     storyKey: null,
   }

@@ -32,7 +32,7 @@ export function followInsideMember(
     const { view, moment } = state
     const member =
       view.inside === null || moment === null || isMomentPending() ? view.inside : selectInsideMember(state)
-    if (member !== view.inside) store.setState({ view: { ...view, inside: member, half: null, line: null } })
+    if (member !== view.inside) store.setState({ view: { ...view, inside: member, line: null } })
     else {
       if (
         view !== before.view &&

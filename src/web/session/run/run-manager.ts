@@ -107,7 +107,7 @@ export class WorkerRunManager {
     if (JSON.stringify(opened) === JSON.stringify(this.openedMember)) return
     const response = await this.request({ kind: 'open-member', at, opened })
     if (response.ok || response.error.why !== 'not-loaded') return
-    this.store.setState(({ view }) => ({ view: { ...view, inside: null, focus: null } }))
+    this.store.setState(({ view }) => ({ view: { ...view, inside: null, focus: 'inside' } }))
     this.reportIfError(response)
   }
 

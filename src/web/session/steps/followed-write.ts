@@ -28,7 +28,7 @@ function toStill(
     ...NOTHING_SELECTED,
     ...(STORAGE_STAGES.includes(stage)
       ? { inside: member, stage: clusterView === 'logs' ? 'logs' : 'cluster' }
-      : { inside: null, focus: null }),
+      : { inside: null, focus: 'inside' }),
     selection: entry === null ? null : { kind: 'entry', member, ...entry },
   }
   return { from: pos, to: pos, beats: [], view }

@@ -55,7 +55,6 @@ export type StepSequence = { readonly isAutoplay: boolean } & (
 export const NOTHING_SELECTED = {
   logsEnd: null,
   stretch: null,
-  half: null,
   line: null,
   selection: null,
   hover: null,

@@ -164,10 +164,8 @@ export interface UiViewState
 interface StageViewState {
   /** The member that the stage shows from the inside, or null. */
   readonly inside: Name | null
-  /** The close-up of the opened member, or null for its overview. Always null if no member is open. */
+  /** The close-up of the opened member. It is `inside`, the default, if no member is open. */
   readonly focus: InsideOptions['focus']
-  /** On a narrow stage, the half of that member that the user chose, or null to follow the captions. */
-  readonly half: InsideOptions['half']
   /** The view of the whole cluster that the stage shows. An opened member takes precedence. */
   readonly stage: StageView
   /** Whether the Logs view uses the Raft paper's notation. */

@@ -59,12 +59,11 @@ const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', t
 
 const DEFAULT_VIEW_STATE: UiViewState = {
   inside: null,
-  focus: null,
+  focus: 'inside',
   stage: 'cluster',
   showsNotation: false,
   logsEnd: null,
   stretch: null,
-  half: null,
   storyKey: null,
   line: null,
   slash: null,

@@ -60,7 +60,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     markers: reset.markers,
     eventLog: reset.eventLog,
     segments: reset.segments,
-    // The cutaway keeps its contents while it closes.
+    // The close-up keeps its contents while it closes.
     storage: reset.storage.length === 0 && state.view.inside === null ? before.storage : reset.storage,
     reportedMember: reset.storage.at(-1)?.view.member ?? null,
     simulatedTo: reset.pos.at,
@@ -75,7 +75,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     moment,
     view: {
       ...withValidSelection(state, reset),
-      ...(reset.reason !== 'seek' && { half: null, line: null, stretch: null }),
+      ...(reset.reason !== 'seek' && { line: null, stretch: null }),
     },
     status: { kind: 'ready' },
   }

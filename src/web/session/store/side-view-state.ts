@@ -26,7 +26,7 @@ export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
   return {
     panel: PANEL_BY_VIEW[view] ?? DEFAULT_PANEL,
     inside: opened?.member ?? null,
-    focus: opened?.focus ?? null,
+    focus: opened?.focus ?? 'inside',
     stage: view === 'sequence' ? view : logs === null ? 'cluster' : 'logs',
     showsNotation: logs?.notation ?? false,
     storyKey: opened?.key ?? null,

@@ -91,7 +91,7 @@ export function viewOfCaption({
   return {
     ...NOTHING_SELECTED,
     ...sideViewToViewState(sideView),
-    ...(beside !== null && { inside: null, focus: null }),
+    ...(beside !== null && { inside: null, focus: 'inside' }),
     showsFirstActionHint: false,
   }
 }
@@ -122,7 +122,7 @@ function describeCaption({ runs, lang }: PlayedStory, caption: PlayedStoryCaptio
 function findEnd({ pos, stop, sideView }: PlayedStoryCaption): Pos {
   if (stop === undefined) return pos
   const opened = getStoryInsideView(sideView)
-  return { ...pos, at: atPhase(pos.at, shareAtStop(opened && (opened.focus ?? 'overview'), stop)) }
+  return { ...pos, at: atPhase(pos.at, shareAtStop(opened?.focus ?? null, stop)) }
 }
 
 /** Returns the position in a caption's run from which its step plays, or null if it is shown at once. */

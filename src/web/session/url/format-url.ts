@@ -82,7 +82,7 @@ export interface UrlHashParams {
   readonly allow: readonly string[]
 }
 
-export const URL_VIEWS = ['cluster', 'logs', ...CLOSE_UPS, 'inside', 'sequence'] as const
+export const URL_VIEWS = ['cluster', 'logs', ...CLOSE_UPS, 'sequence'] as const
 
 export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   page: null,
@@ -222,7 +222,7 @@ export function viewToUrlFields({
   if (inside === null) return { view: stage === 'cluster' ? null : stage, notation, selection }
   const namesMember = selection !== null && 'member' in selection && selection.member === inside
   return {
-    view: focus ?? 'inside',
+    view: focus,
     notation,
     selection: namesMember ? selection : { kind: 'member', member: inside },
   }

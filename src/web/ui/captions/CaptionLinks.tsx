@@ -7,7 +7,6 @@ import { useHasActionBar, useStageControls } from '../stage/controls/use-stage-c
 import { playAction } from '../shared/session-actions.ts'
 import styles from './CaptionBar.module.css'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import { listRecentSubjects } from '../../../renderer/inside/subject.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import type { Session } from '../../session/session.ts'
 import { termAtIndex, type MemberView } from '../../../model/frames/world.ts'
@@ -185,6 +184,17 @@ function useBytesLink(event: TraceEvent | undefined): CaptionLink | null {
   return { label: t('showBytes'), onClick: () => session.setView(findBytes(session.store.getState(), event)) }
 }
 
+/** The events whose bytes are in the db. */
+const DB_EVENTS: ReadonlySet<TraceEvent['kind']> = new Set([
+  'applied',
+  'db-committed',
+  'read-served',
+  'rows-compacted',
+  'defragmented',
+  'leaf-split',
+  'watch-notified',
+])
+
 /** Returns the view that shows the bytes. Without a selection or a caption, they are those of the newest WAL record. */
 function findBytes(state: AppState, event: TraceEvent | undefined): Parameters<Session['setView']>[0] {
   const { selection } = state.view
@@ -199,9 +209,7 @@ function findBytes(state: AppState, event: TraceEvent | undefined): Parameters<S
   if (kind === 'entry' || kind === 'file') return { panel: 'disk' }
   if (event?.kind.startsWith('snapshot-') === true && snapshot !== null)
     return openFile(`snap/${snapshot.name}`, null)
-  const subject = event && listRecentSubjects(state.run.segments, event.at).find(({ at }) => at === event.at)
-  const part = subject?.parts.at(-1)
-  if (part === 'index' || part === 'db') return openFile('snap/db', null)
+  if (event !== undefined && DB_EVENTS.has(event.kind)) return openFile('snap/db', null)
   if (event?.kind === 'wal-cut') return openFile(`wal/${wal.segments.at(-1)?.name}`, null)
   const records = wal.segments.flatMap(({ name, records: own }) => own.map((record) => ({ name, ...record })))
   const named = event !== undefined && 'index' in event ? event.index : null

@@ -35,7 +35,7 @@ export interface CaptionFrame {
   readonly isPaused: boolean
   /** The opened member, or null in the cluster view. */
   readonly inside: string | null
-  readonly focus: CloseUp | null
+  readonly focus: CloseUp
   readonly pacing: Pick<PlaybackPacing, 'viewMs' | 'atViewMs'>
   readonly speed: PlaybackSpeed
   readonly tempo: number

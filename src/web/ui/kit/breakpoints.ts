@@ -22,8 +22,6 @@ export const PHONE_MEDIA_QUERY = `(width < ${WIDTHS.desktop}px)`
 export const HANDHELD_MEDIA_QUERY = `${NARROW_MEDIA_QUERY}, ${PHONE_MEDIA_QUERY} and (height < ${HEIGHTS.short}px)`
 /** Short screens, where the caption and timeline are compact and the why-card replaces the panel. */
 export const SHORT_SCREEN_MEDIA_QUERY = `(height < ${HEIGHTS.tall}px)`
-/** A desktop window this low is probably zoomed, so its text stays legible when the inside view is scaled down to fit. */
-export const ZOOMED_MEDIA_QUERY = `(height < ${HEIGHTS.zoomed}px) and (pointer: fine)`
 /** Embeds in which a story's figure fits beside the stage. The limit is just above the width of the article's column. */
 export const WIDE_EMBED_MEDIA_QUERY = '(width >= 700px)'
 /** Touch-only devices, which get no keyboard hints. */

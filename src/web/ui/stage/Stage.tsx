@@ -23,12 +23,11 @@ import { getStoryMode, isStoryNarrating } from '../../session/story/story-state.
 import { hasLayer } from '../../../model/frames/layers.ts'
 import type { World } from '../../../model/frames/world.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
-import { clamp } from '../../../renderer/graphics/geometry.ts'
 import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
-import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { SelectionToolbar } from './controls/SelectionToolbar.tsx'
 import { InsideControls } from './inside/InsideControls.tsx'
@@ -53,7 +52,7 @@ import { usePlayback } from '../shared/frame-loop.ts'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { findItemAt, openLogItem } from './logs/log-navigation.ts'
 import { hitTestInside, useInsideOptions } from './inside/inside-selection.ts'
-import { minInsideHeight } from '../../../renderer/layout/cutaway.ts'
+import { minCloseUpHeight } from '../../../renderer/layout/close-up-layout.ts'
 import { LogsControls } from './logs/LogsControls.tsx'
 import { PowerButtons } from './controls/PowerButtons.tsx'
 import { useSlashGesture } from './controls/Slash.tsx'
@@ -68,11 +67,6 @@ import { passFocusToMember } from '../kit/focus.ts'
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
 
-/** Below this scale, which would undo a zoom of 200%, the inside view scrolls instead. */
-const MIN_INSIDE_SCALE = 0.5
-/** A figure shrinks much further, because a stage that scrolls would capture the page's wheel. */
-const MIN_EMBED_SCALE = 0.1
-
 /**
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison.
  */
@@ -85,13 +79,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   )
   const embed = useApp(({ view }) => view.embed !== null)
   const isInside = useApp(({ view }) => view.inside !== null)
-  const focus = useApp(({ view }) => view.focus)
-  const [reserved, canAct] = [useReservedBoxes(size), useCanDragLines()]
-  const minHeightAt = (width: number): number => minInsideHeight(width, reserved, { focus, canAct })
-  const { ref: scroller, size: room } = useElementSize<HTMLDivElement>()
-  const fit = clamp(room.height / minHeightAt(room.width), embed ? MIN_EMBED_SCALE : MIN_INSIDE_SCALE, 1)
-  const isZoomed = useMediaQuery(ZOOMED_MEDIA_QUERY) && !isPresenting
-  const zoom = isZoomed || embed ? fit : 1
+  const minHeight = minCloseUpHeight(useReservedBoxes(size), useCanDragLines())
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
   const isLocked = useActionsLocked()
@@ -102,11 +90,12 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const shouldDock = isHandheld || isNarrow || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
-      <div ref={scroller} className={styles.scroller}>
+      <div className={styles.scroller}>
         <div
           ref={ref}
           className={styles.stage}
-          style={isInside ? { minHeight: minHeightAt(size.width), zoom } : undefined}
+          // An embed that scrolled would capture the page's wheel.
+          style={isInside && !embed ? { minHeight } : undefined}
           data-testid="stage"
         >
           {world !== null && size.width > 80 && size.height > 40 && (
@@ -189,7 +178,7 @@ function StageDrawing({
     if (event.target !== event.currentTarget || !hasMenu) return
     const [point, drawn] = [toLocalPoint(event, event.currentTarget), listDrawnItems(drawer.marks())]
     const part = options.inside === undefined ? null : hitTestInside(point, drawn)
-    if (part !== null || layout.cutaways !== undefined) return session.select(part)
+    if (part !== null) return session.select(part)
     const hit = hitTestStage(point, drawn, layout)
     const cell = options.logs === undefined || hit?.kind === 'message' ? undefined : findItemAt(point, drawn)
     if (cell !== undefined) openLogItem(session, cell, drawn)

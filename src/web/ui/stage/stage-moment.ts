@@ -7,7 +7,6 @@ import type { AppState } from '../../session/store/app-state.ts'
 import type { Session } from '../../session/session.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { StorageStep } from '../../../model/frames/storage.ts'
-import { listRecentSubjects } from '../../../renderer/inside/subject.ts'
 
 /** Converts between simulated time and the milliseconds in which transitions are timed. */
 interface ViewClock {
@@ -64,7 +63,6 @@ export function currentStageMoment(session: Session): StageMoment | null {
     restedAt: clock.restedAt,
     viewMs,
     storage: storageNear(run.storage, since - 1, moment.pos),
-    subjects: listRecentSubjects(run.segments, clock.at),
   }
 }
 

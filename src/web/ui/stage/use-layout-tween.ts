@@ -34,10 +34,7 @@ export function useLayoutTween(
     setState({ to: layout, cause, tween: isInstant ? null : { from: state.to, share: 0 } })
   } else if (state.cause !== cause) setState({ ...state, cause })
   const from = state.tween?.from
-  const ms =
-    from === undefined || (layout.cutaways === undefined && viewKey(from) === viewKey(layout))
-      ? TWEEN_MS
-      : OPEN_MS
+  const ms = from === undefined || viewKey(from) === viewKey(layout) ? TWEEN_MS : OPEN_MS
   useEffect(() => {
     if (from === undefined) return
     const startMs = performance.now()
@@ -53,10 +50,9 @@ export function useLayoutTween(
   return state.tween
 }
 
-function viewKey({ cutaways = [], closeUps = [], logs }: StageLayout): string {
+function viewKey({ closeUps = [], logs }: StageLayout): string {
   if (logs !== undefined) return 'logs'
-  const opened = cutaways.map(({ member, pan, panWeight }) => `${member} ${pan} ${panWeight}`)
-  return [...opened, ...closeUps.map(({ member, focus }) => `${member} ${focus}`)].join()
+  return closeUps.map(({ member, focus }) => `${member} ${focus}`).join()
 }
 
 /** Returns whether a layout was for a stage of about the same size, so that gliding from it keeps the members in view. */

@@ -178,10 +178,7 @@ function frameOptions(page: Session, lang: Lang): StageOptions {
     isStill: false,
     isFreePlay: false,
     hidesHints: shouldHideHints(page),
-    inside:
-      inside === null
-        ? undefined
-        : { member: inside, focus, half: null, entry: null, key: storyKey, line: null },
+    inside: inside === null ? undefined : { member: inside, focus, entry: null, key: storyKey, line: null },
     logs:
       inside === null && stage === 'logs' ? { notation: showsNotation, end: null, entry: null } : undefined,
   }

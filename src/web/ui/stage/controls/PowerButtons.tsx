@@ -2,8 +2,9 @@ import { type MemberView, type World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
 import { boxAround, clampBoxToStage, type Point } from '../../../../renderer/graphics/geometry.ts'
 import { DISC_RADIUS, measurePowerButton } from '../../../../renderer/layout/layout-constraints.ts'
+import { placeTitleButton } from '../../../../renderer/layout/close-up-layout.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
-import { hasPowerButton, findTitleButton } from '../../../../renderer/ring/power-button.ts'
+import { hasPowerButton } from '../../../../renderer/ring/power-button.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { useT } from '../../kit/use-t.ts'
@@ -60,14 +61,11 @@ export function PowerButtons({
     <div role="group" aria-label={t('stage.power')}>
       {world.members.map((member) => {
         const { name } = member
-        const center = layout.positions.get(name)
+        const seat = layout.positions.get(name)
+        const closeUp = layout.closeUps?.find((one) => one.member === name)
+        const center = seat === undefined ? closeUp && placeTitleButton(closeUp) : findTargetCenter(seat)
         if (center === undefined || !hasPowerButton(member)) return null
-        const cutaway = layout.cutaways?.find((one) => one.member === name)
-        const box = boxAround(
-          cutaway === undefined ? findTargetCenter(center) : findTitleButton(cutaway),
-          side,
-          side,
-        )
+        const box = boxAround(center, side, side)
         return (
           <button
             key={name}

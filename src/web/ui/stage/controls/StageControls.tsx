@@ -13,11 +13,11 @@ import { ViewTabs } from './ViewTabs.tsx'
 export const StageControls = memo(function StageControls() {
   const t = useT()
   const session = useSession()
-  const { hasStatus, hasTabs, hasNotation } = useStageControls()
+  const { hasStatus, hasTabs, hasNotation, isInside } = useStageControls()
   const showsNotation = useApp(({ view }) => view.showsNotation)
   if (!hasStatus && !hasTabs) return null
   return (
-    <div className={styles.controls}>
+    <div className={styles.controls} data-inside={isInside || undefined}>
       {hasTabs && <ViewTabs className={styles.tabs} />}
       {hasNotation && (
         <button

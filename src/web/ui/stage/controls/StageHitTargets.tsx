@@ -4,7 +4,6 @@ import { clientDisplayName, type Translator } from '../../../../i18n/translator.
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { isInFlight, type MemberView, type World, type Flight } from '../../../../model/frames/world.ts'
-import type { Name } from '../../../../model/name.ts'
 import { boxAround, boxCenter, clampBoxToStage, type Box } from '../../../../renderer/graphics/geometry.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import { isNetworkLinkUp } from '../../../../model/frames/reachability.ts'
@@ -13,7 +12,6 @@ import { useMediaQuery } from '../../kit/use-media.ts'
 import styles from '../Stage.module.css'
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { findTargetBox } from '../../../../renderer/shared/selection.ts'
-import { titleBox } from '../../../../renderer/layout/cutaway.ts'
 import { formatFlightLabel } from '../../shared/flight-label.ts'
 
 interface TargetsProps {
@@ -41,16 +39,11 @@ export function StageHitTargets(props: TargetsProps) {
           />
         ))}
       </div>
-      {selection?.kind === 'member' && (layout.cutaways ?? layout.closeUps) === undefined && (
+      {selection?.kind === 'member' && layout.closeUps === undefined && (
         <LinkButtons {...props} of={selection.member} />
       )}
-      {world.clients.map(({ name, requests }, i) => {
-        const boxOf = (client: Name) => findTargetBox({ kind: 'client', client }, items, layout)
-        const box = boxOf(name)
-        // The cards above a narrow cutaway have room for only one touch target. The rest take only the keyboard.
-        const isCrowded =
-          layout.cutaways?.at(-1)?.isNarrow === true &&
-          world.clients.slice(0, i).some((one) => boxOf(one.name) !== null)
+      {world.clients.map(({ name, requests }) => {
+        const box = findTargetBox({ kind: 'client', client: name }, items, layout)
         if (box === null || layout.closeUps !== undefined) return null
         // An established stream is not waiting.
         const waiting = requests.filter(
@@ -60,7 +53,7 @@ export function StageHitTargets(props: TargetsProps) {
           <button
             key={name}
             type="button"
-            className={`${styles.target} ${isCrowded ? styles.keyboardOnly : ''}`}
+            className={styles.target}
             style={clientButtonStyle(box, layout)}
             aria-label={t('stage.clientButton', { name: clientDisplayName(name, t.lang), waiting })}
             aria-expanded={selection?.kind === 'client' && selection.client === name}
@@ -98,7 +91,6 @@ const MemberButton = memo(function MemberButton({
   const session = useSession()
   const { name } = member
   const spot = layout.positions.get(name)
-  const opened = layout.cutaways?.at(-1)
   if (spot === undefined) return null
   const wide = Math.max(44, 148 * layout.k)
   const choose = (): void => {
@@ -110,18 +102,14 @@ const MemberButton = memo(function MemberButton({
   return (
     <button
       type="button"
-      className={`${styles.target} ${opened?.member === name ? '' : styles.round}`}
-      style={boxStyle(
-        opened?.member === name
-          ? titleBox(opened)
-          : clampBoxToStage(boxAround(spot, wide, wide), layout.size),
-      )}
+      className={`${styles.target} ${styles.round}`}
+      style={boxStyle(clampBoxToStage(boxAround(spot, wide, wide), layout.size))}
       aria-label={memberAriaLabel(t, member)}
       aria-pressed={pressed}
       aria-current={layout.closeUps?.at(-1)?.member === name || undefined}
       data-member={name}
       onClick={choose}
-      onPointerEnter={() => session.hover(opened?.member === name ? null : { kind: 'member', member: name })}
+      onPointerEnter={() => session.hover({ kind: 'member', member: name })}
       onPointerLeave={() => session.hover(null)}
     />
   )

@@ -13,8 +13,8 @@ import { termLineCssColor } from '../../shared/term-colors.ts'
 import { useStageControls } from './use-stage-controls.ts'
 import styles from './ViewTabs.module.css'
 
-const TAB_VIEWS = ['cluster', 'logs', 'wal', 'revisions'] as const
-const MENU_VIEWS = ['overview', 'db', 'sequence'] as const
+const TAB_VIEWS = ['cluster', 'logs', 'inside', 'wal', 'revisions'] as const
+const MENU_VIEWS = ['db', 'sequence'] as const
 type View = (typeof TAB_VIEWS)[number] | (typeof MENU_VIEWS)[number]
 
 /** Switches the stage between its views: a tab for each main one, and a menu for the others and Details. */
@@ -30,7 +30,7 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
     wal: useHasNews('wal', selectLatestWalFile),
     revisions: useHasNews('revisions', ({ moment }) => moment?.world.cluster.revision ?? 0),
   }
-  const show = (view: View): void => session.switchView(view === 'overview' ? 'inside' : view)
+  const show = (view: View): void => session.switchView(view)
   const shownInMenu = MENU_VIEWS.find((view) => view === shown)
   const menuLabel = t(`stage.${shownInMenu ?? 'more'}View`)
   const trigger = (
@@ -39,7 +39,7 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
       aria-label={t('stage.moreViews', { shown: shownInMenu === undefined ? null : menuLabel })}
       data-selected={shownInMenu !== undefined || undefined}
     >
-      {menuLabel}
+      <span>{menuLabel}</span>
       <ChevronDown size={14} aria-hidden />
     </button>
   )
@@ -102,7 +102,7 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
 }
 
 function toView({ inside, focus, stage }: ReturnType<typeof useRequestedView>): View {
-  return inside === null ? stage : (focus ?? 'overview')
+  return inside === null ? stage : focus
 }
 
 /** Returns the trace ID of the latest WAL rotation or snapshot up to the displayed moment, or 0. */

@@ -13,21 +13,28 @@ const STATUS_SIZE = { width: 420, height: 34 + 12 }
  */
 export function listReservedBoxes(
   { width, height }: Pick<Box, 'width' | 'height'>,
-  { hasStatus, hasTabs, hasNotation }: Readonly<Record<'hasStatus' | 'hasTabs' | 'hasNotation', boolean>>,
+  {
+    hasStatus,
+    hasTabs,
+    hasNotation,
+    isInside = false,
+  }: Readonly<Record<'hasStatus' | 'hasTabs' | 'hasNotation', boolean>> & { readonly isInside?: boolean },
 ): readonly Box[] {
   const isStacked = width < CONTAINER_WIDTHS.xl
   const centered = (wanted: number) => {
     const fitted = Math.min(wanted, width - 16)
     return { x: (width - fitted) / 2, width: fitted }
   }
-  const tabs = isStacked ? { ...centered(440), y: 6 } : { x: 16, y: 8, width: 368 }
-  const notation = isStacked ? { x: width - 52, y: 54 } : { x: 392, y: 8 }
+  const tabs = isStacked ? { ...centered(440), y: 6 } : { x: 16, y: 8, width: 408 }
+  const notation = isStacked ? { x: width - 52, y: 54 } : { x: 432, y: 8 }
   const status = isStacked
     ? { ...centered(STATUS_SIZE.width), y: hasTabs ? 56 : 6 }
     : { x: width - 16 - STATUS_SIZE.width, y: 12 }
   return [
     ...(hasTabs ? [{ ...tabs, height: 44 }] : []),
     ...(hasNotation ? [{ ...notation, width: 44, height: 44 }] : []),
-    ...(hasStatus && height >= CONTAINER_HEIGHTS.xs ? [{ ...STATUS_SIZE, ...status }] : []),
+    ...(hasStatus && height >= CONTAINER_HEIGHTS[isInside && isStacked ? 's' : 'xs']
+      ? [{ ...STATUS_SIZE, ...status }]
+      : []),
   ]
 }

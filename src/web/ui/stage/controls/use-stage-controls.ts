@@ -99,6 +99,7 @@ export function useStageControls() {
   const hasRoomForStatus = !isSequence && (embed === null || !isInside)
   return {
     hasStatus: hasActions && hasMenu && hasRoomForStatus,
+    isInside,
     hasDetails,
     hasTabs,
     hasNotation: hasTabs && isLogs,
@@ -113,10 +114,10 @@ export function useReservedBoxes({
   readonly width: number
   readonly height: number
 }): readonly Box[] {
-  const { hasStatus, hasTabs, hasNotation } = useStageControls()
+  const { hasStatus, hasTabs, hasNotation, isInside } = useStageControls()
   return useMemo(
-    () => listReservedBoxes({ width, height }, { hasStatus, hasTabs, hasNotation }),
-    [width, height, hasStatus, hasTabs, hasNotation],
+    () => listReservedBoxes({ width, height }, { hasStatus, hasTabs, hasNotation, isInside }),
+    [width, height, hasStatus, hasTabs, hasNotation, isInside],
   )
 }
 

@@ -16,6 +16,7 @@ export function CloseUpActions({
   const t = useT('actions')
   const title = useT('picture')(`${focus}Of`, { name: member })
   const actions = useCloseUpActions(member)[focus]
+  if (actions.length === 0) return null
   const inMenu = actions.filter(({ isInMenu }) => isInMenu)
   return (
     <div className={styles.actions} style={boxStyle(header)} role="group" aria-label={title}>

@@ -2,16 +2,13 @@ import type { ComponentType } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
 import { boxAround, boxCenter, type Box } from '../../../../renderer/graphics/geometry.ts'
-import type { Cutaway, CutawayHalf } from '../../../../renderer/layout/cutaway.ts'
-import { listRecentSubjects, panOf } from '../../../../renderer/inside/subject.ts'
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../../kit/Toolbar.tsx'
-import { useEmphasis } from '../../shared/use-emphasis.ts'
 import { selectionOf } from './inside-selection.ts'
 import { OverviewLinks } from './OverviewLinks.tsx'
-import { useStageControls, useCanDragLines } from '../controls/use-stage-controls.ts'
+import { useCanDragLines } from '../controls/use-stage-controls.ts'
 import styles from './InsideControls.module.css'
 import { boxStyle } from '../controls/StageHitTargets.tsx'
 import type { CloseUp } from '../../../../model/frames/storage.ts'
@@ -25,10 +22,11 @@ import { CloseUpActions } from './CloseUpActions.tsx'
 const CLOSE_UP_HANDLES: Readonly<Record<CloseUp, ComponentType<CloseUpControlsProps> | null>> = {
   wal: WalControls,
   revisions: RevisionsControls,
+  inside: OverviewLinks,
   db: null,
 }
 
-/** The controls on the overview or on a close-up. */
+/** The controls on a close-up. */
 export function InsideControls({
   member,
   layout,
@@ -42,31 +40,17 @@ export function InsideControls({
 }) {
   const line = useApp(({ view }) => view.line)
   const canAct = useCanDragLines()
-  // A featured recovery has no quadrants to open, and no halves to choose from.
-  const hasQuadrants = !useEmphasis().parts.includes('recovery')
-  const [cutaway, closeUp] = [layout.cutaways?.at(-1), layout.closeUps?.at(-1)]
+  const closeUp = layout.closeUps?.at(-1)
   const Handles = closeUp && CLOSE_UP_HANDLES[closeUp.focus]
   return (
     <>
       {closeUp !== undefined && canAct && <CloseUpActions closeUp={closeUp} />}
-      {cutaway !== undefined && hasQuadrants && <OverviewControls cutaway={cutaway} />}
       {!isPlaying && line === null && (
         <div role="group">
           <Parts member={member} items={items} />
         </div>
       )}
       {Handles && <Handles closeUp={closeUp} items={items} />}
-    </>
-  )
-}
-
-function OverviewControls({ cutaway }: { readonly cutaway: Cutaway }) {
-  const half = useShownHalf(cutaway)
-  const { hasTabs } = useStageControls()
-  return (
-    <>
-      {hasTabs && <OverviewLinks cutaway={cutaway} half={half} />}
-      {cutaway.isNarrow && <HalfSwitch top={cutaway.box.y} shown={half} />}
     </>
   )
 }
@@ -105,8 +89,6 @@ function Parts({ member, items }: { readonly member: string; readonly items: rea
   const parts = PART_KINDS.flatMap((kind) =>
     items
       .filter((item) => item.kind === kind && item.member === member)
-      // In the overview, a record selects its entry, which has a button already.
-      .filter((item) => item.kind !== 'wal-record' || item.record !== undefined)
       .map((item) => ({
         ...item,
         label: t(`stage.part ${kind}`, { text: item.text ?? '' }),
@@ -140,34 +122,5 @@ function Parts({ member, items }: { readonly member: string; readonly items: rea
         </ul>
       )}
     </>
-  )
-}
-
-/** Returns the half of a narrow overview that is in view, or that it is panning to. */
-function useShownHalf({ pan, panWeight }: Cutaway): CutawayHalf {
-  return useApp(({ run, moment }) => {
-    const subjects = listRecentSubjects(run.segments, moment?.pos.at ?? 0)
-    const now = panWeight > 0 ? pan : panOf({ subjects, age: () => Infinity })
-    return now === 0 ? 'log' : 'store'
-  })
-}
-
-/** Chooses the half of a narrow overview, until the user's next action. */
-function HalfSwitch({ top, shown }: { readonly top: number; readonly shown: CutawayHalf }) {
-  const t = useT()
-  const session = useSession()
-  return (
-    <div className={styles.halves} style={{ top }} role="group" aria-label={t('stage.halves')}>
-      {(['log', 'store'] as const).map((half) => (
-        <button
-          key={half}
-          type="button"
-          aria-pressed={half === shown}
-          onClick={() => session.setView({ half })}
-        >
-          {t(`stage.${half}Half`)}
-        </button>
-      ))}
-    </div>
   )
 }

@@ -19,9 +19,7 @@ const WAL_DIR = 'member/wal/'
 /** Returns the renderer's options for the inside view, or undefined in the cluster view. */
 export function useInsideOptions(): InsideOptions | undefined {
   const member = useApp(selectDrawnMember)
-  const [focus, half, line, selection] = useApp(
-    ({ view }) => [view.focus, view.half, view.line, view.selection] as const,
-  )
+  const [focus, line, selection] = useApp(({ view }) => [view.focus, view.line, view.selection] as const)
   const canAct = useCanDragLines()
   const emphasizedEntry = useStorySelector((now) => selectNarratedCaption(now)?.emphasis?.entry ?? null)
   const entry = selection?.kind === 'entry' ? selection.index : emphasizedEntry
@@ -39,9 +37,9 @@ export function useInsideOptions(): InsideOptions | undefined {
     () =>
       member === null
         ? undefined
-        : { member, half, focus, line, canAct, entry, sub, key, record, commands, excerpt },
+        : { member, focus, line, canAct, entry, sub, key, record, commands, excerpt },
     // The stage must be drawn again once the picture has loaded.
-    [member, half, focus, line, canAct, entry, sub, key, record, commands, excerpt, picture],
+    [member, focus, line, canAct, entry, sub, key, record, commands, excerpt, picture],
   )
 }
 

@@ -71,6 +71,7 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
   }
   const compact = ask(t('compactAll'), { verb: 'compaction', revision, physical: false })
   return {
+    inside: [],
     wal: [plan('write-ten'), plan('torn-write')],
     revisions: [
       {
