@@ -23,8 +23,6 @@ export interface Emphasis extends StageDetailLevel {
   readonly messages: readonly FlightMessageType[] | null
   /** If set, only this member's messages are drawn, and the Logs view marks its row and the entries that it lacks. */
   readonly subject?: Name
-  /** The index of the log entry that is outlined inside a member. */
-  readonly entry?: number
   /** The revisions close-up keeps slots free for these revisions, so that no column moves when they arrive. */
   readonly upcomingRevisions?: { readonly first: number; readonly last: number }
   readonly preview?: AdditionPreview

@@ -3,7 +3,15 @@ import { scaleBand } from 'd3'
 
 import type { StoragePart } from '../../model/frames/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, type Box, type Point } from '../graphics/geometry.ts'
-import { listDrawnItems, shapeMark, textMark, transformMarks, withRole, type Mark, type TextMark } from '../graphics/mark.ts'
+import {
+  listDrawnItems,
+  shapeMark,
+  textMark,
+  transformMarks,
+  withRole,
+  type Mark,
+  type TextMark,
+} from '../graphics/mark.ts'
 import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import type { CloseUpSpace } from '../layout/close-up-layout.ts'
@@ -37,17 +45,30 @@ interface Band {
 }
 
 /** Draws all four structures of a member. */
-export function overviewMarks(input: CloseUpInput): readonly Mark[] {
-  const [memory, disk] = layoutBands(input.space)
+export function overviewMarks({ context, space, steps }: CloseUpInput): readonly Mark[] {
+  // The drawings' handles can be dragged only in their own views.
+  const inside = context.inside && { ...context.inside, canAct: false }
+  const input = { context: { ...context, inside }, space, steps }
+  const [memory, disk] = layoutBands(space)
   const index = memory.drawingOf(1)
   const log = limitHeight(memory.drawingOf(0), MAX_HEIGHT.log)
   const rows = limitHeight(disk.drawingOf(1), MAX_HEIGHT.rows)
   const logAndWal = logAndWalMarks(input, { log, files: disk.drawingOf(0) })
   const findEntry = (wanted: number): Point => {
-    const cell = listDrawnItems(logAndWal).find(({ kind, entry }) => kind === 'entry' && entry?.index === wanted)
+    const cell = listDrawnItems(logAndWal).find(
+      ({ kind, entry }) => kind === 'entry' && entry?.index === wanted,
+    )
     return boxCenter(cell?.box ?? log)
   }
-  return [...bandMarks(memory, input), ...bandMarks(disk, input), ...applyMarks(log, index, input), ...logAndWal, ...keyStoreMarks(input, { index, rows }, findEntry)]
+  return [
+    ...bandMarks(memory, input),
+    ...bandMarks(disk, input),
+    ...applyMarks(log, index, input),
+    ...logAndWal,
+    ...keyStoreMarks(input, { index, rows }, findEntry),
+// The lines from the index to the rows pass behind the db's heading.
+...[memory, disk].flatMap((band) => PARTS[band.medium].flatMap((part, column) => headingMarks(part, band.headingOf(column), band, input))),
+  ]
 }
 
 /** Returns the middle of a box, at most `most` pixels high. */
@@ -59,7 +80,7 @@ function layoutBands({ area, isNarrow }: CloseUpSpace): readonly [Band, Band] {
   const isLabeled = area.height >= MIN_LABELED_HEIGHT
   const padding = clamp(area.height / 30 - 3, 2, 12)
   const [labelHeight, headingHeight] = [isLabeled ? 14 + padding : 0, 17 + padding]
-  const [inset, gap] = isNarrow ? [0, 16] : [8, 60]
+  const [inset, gap] = isNarrow ? [0, 18] : [8, 60]
   const columns = scaleBand([0, 1], [area.x + inset, area.x + area.width - inset + gap])
   const chrome = labelHeight + headingHeight + padding
   const room = area.height - 2 * chrome - padding
@@ -84,10 +105,8 @@ function layoutBands({ area, isNarrow }: CloseUpSpace): readonly [Band, Band] {
   return [memory, place('disk', area.y + memory.box.height + padding, Math.round((1 - MEMORY_SHARE) * room))]
 }
 
-/** Draws a medium's background, its name and its headings. Memory turns red while the member is down. */
-function bandMarks(band: Band, input: CloseUpInput): readonly Mark[] {
-  const { medium, box, label } = band
-  const { context, space, steps } = input
+/** Draws a medium's background and its name. Memory turns red while the member is down. */
+function bandMarks({ medium, box, label }: Band, { context, space, steps }: CloseUpInput): readonly Mark[] {
   const view = steps.at(-1)?.view
   const isLost = medium === 'memory' && view?.memory === null
   const { stopping = 1, starting = 1 } = context.motion.of(view?.member ?? '')
@@ -95,7 +114,7 @@ function bandMarks(band: Band, input: CloseUpInput): readonly Mark[] {
   const isUnsafe = medium === 'disk' && view?.ignoresFsync === true
   const note = context.t(isLost ? 'memoryEmpty' : isUnsafe ? 'fsyncOff' : `${medium}Note`)
   const outline = boxPath(box, RADIUS.large)
-  const style = { size: space.minFontSize, fill: isLost || isUnsafe ? 'bad' : 'i2' } as const
+  const style = { size: space.minFontSize, fill: isLost || isUnsafe ? 'bad' : 'i2', halo: null } as const
   return [
     shapeMark(
       `inside:${medium}`,
@@ -113,7 +132,6 @@ function bandMarks(band: Band, input: CloseUpInput): readonly Mark[] {
         ]
       : []),
     ...(label === null ? [] : titleMarks(`inside:${medium}`, context.t(`${medium}Name`), note, label, style)),
-    ...PARTS[medium].flatMap((part, column) => headingMarks(part, band.headingOf(column), band, input)),
   ]
 }
 
@@ -131,7 +149,7 @@ function headingMarks(
     shapeMark(id, '', { item: { kind: 'heading', part, text, box } }),
     ...withRole(
       part,
-      titleMarks(id, text, note, { ...box, width: box.width - ICON_WIDTH }, { size, fill: 'i1' }),
+      titleMarks(id, text, note, { ...box, width: box.width - ICON_WIDTH }, { size, fill: 'i1', halo: medium === 'disk' ? 'bg0' : null }),
     ),
   ]
 }
@@ -142,7 +160,7 @@ function titleMarks(
   title: string,
   note: string,
   line: Box,
-  { size, fill }: Pick<TextMark, 'size' | 'fill'>,
+  { size, fill, halo }: Pick<TextMark, 'size' | 'fill' | 'halo'>,
 ): readonly Mark[] {
   const y = boxCenter(line).y + BASELINE_EMS * size
   const indent = estimateTextWidth(title, size, WEIGHT.bold) + size / 2
@@ -151,7 +169,7 @@ function titleMarks(
     ...fittingLabel(`${id}:note`, [note], line.width - indent, {
       x: line.x + indent,
       y,
-      size: Math.min(size, FONT_SIZE.body),
+      size: Math.min(size, FONT_SIZE.body), halo,
       fill: 'i2',
     }),
   ]
@@ -160,7 +178,7 @@ function titleMarks(
 /** Draws the arrow from the Raft log to the key index. */
 function applyMarks(log: Box, index: Box, { context, space }: CloseUpInput): readonly Mark[] {
   const gap = index.x - log.x - log.width
-  const reach = 0.33 * gap
+  const reach = gap / 2 - 5 - gap / 20
   const marks = [
     shapeMark('inside:apply', `M${-reach} 0H${reach}m-5-4l5 4l-5 4`, {
       stroke: 'i3',

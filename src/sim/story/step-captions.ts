@@ -118,17 +118,11 @@ function actionHighlights(action: LabScriptAction, { moment }: StoryEvalContext)
 /** Completes a caption's emphasis with what its parts need from the run. `span` is the time that its step covers. */
 function evaluateEmphasis(
   emphasis: Partial<Emphasis>,
-  { moment }: StoryEvalContext,
   span: TimeStretch,
 ): Partial<Emphasis> {
   const { parts = [] } = emphasis
-  const appends = parts.includes('recovery') ? moment.events('appended') : []
-  const write = appends
-    .flatMap(({ own, entries }) => (own ? entries : []))
-    .findLast(({ kind }) => kind === 'put')
   return {
     ...emphasis,
-    ...(write && { entry: write.index }),
     ...(parts.includes('one-more-voter') && { preview: span }),
   }
 }
@@ -228,7 +222,7 @@ export class CaptionRecorder {
       throw new StoryError(caption.line, `"messages" names ${subject}, which is not a member at this step`)
     const events = getStoryLogsView(caption.shown) === null ? [] : this.listEventsFrom(this.start.nextEvent)
     const truncations = events.flatMap((event) => (event.kind === 'truncated' ? [abridgeEvent(event)] : []))
-    const emphasis = evaluateEmphasis(caption.emphasis, now, { from: this.start.pos.at, to: pos.at })
+    const emphasis = evaluateEmphasis(caption.emphasis, { from: this.start.pos.at, to: pos.at })
     return {
       pos,
       highlights: [...storyStepHighlights(now, caption), ...truncations],

@@ -21,8 +21,7 @@ export function useInsideOptions(): InsideOptions | undefined {
   const member = useApp(selectDrawnMember)
   const [focus, line, selection] = useApp(({ view }) => [view.focus, view.line, view.selection] as const)
   const canAct = useCanDragLines()
-  const emphasizedEntry = useStorySelector((now) => selectNarratedCaption(now)?.emphasis?.entry ?? null)
-  const entry = selection?.kind === 'entry' ? selection.index : emphasizedEntry
+  const entry = selection?.kind === 'entry' ? selection.index : null
   const sub = selection?.kind === 'entry' ? selection.sub : undefined
   const step = useStorySelector((now) =>
     now.phase === 'diverged' ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
