@@ -29,7 +29,7 @@ test.each([5, 9])(
     let count = 0
     for (const sample of samplePlayback(recording, {
       to: 2_600_000,
-      stepMs: 150,
+      stepMs: 50,
       inside: 'n1',
       focus: 'wal',
     }))
@@ -60,7 +60,7 @@ test.each([5, 9])(
           if (open.slice(0, i).some((other) => overlapArea(other.box, box) > 40))
             problems.add(`${size.width} px: ${text} covers a message`)
       }
-    expect(count).toBeGreaterThan(50)
+    expect.soft(count).toBeGreaterThan(50)
     expect([...problems]).toEqual([])
   },
 )

@@ -103,7 +103,8 @@ export function captureFrame(session: Session, label: string, isLast = false): F
   const draw: FigureFrame['draw'] = (size, lang, hasActions, isStill = false) => {
     const hasStatus = hasActions && member === null
     const reserved = listReservedBoxes(size, { hasStatus, hasTabs: false, hasNotation: false })
-    const inside = member === null ? undefined : { member, focus, key, entry: null, line: null, canAct: hasActions }
+    const inside =
+      member === null ? undefined : { member, focus, key, entry: null, line: null, canAct: hasActions }
     const options = {
       ...STILL_OPTIONS,
       size,

@@ -66,8 +66,10 @@ export function overviewMarks({ context, space, steps }: CloseUpInput): readonly
     ...applyMarks(log, index, input),
     ...logAndWal,
     ...keyStoreMarks(input, { index, rows }, findEntry),
-// The lines from the index to the rows pass behind the db's heading.
-...[memory, disk].flatMap((band) => PARTS[band.medium].flatMap((part, column) => headingMarks(part, band.headingOf(column), band, input))),
+    // The lines from the index to the rows pass behind the db's heading.
+    ...[memory, disk].flatMap((band) =>
+      PARTS[band.medium].flatMap((part, column) => headingMarks(part, band.headingOf(column), band, input)),
+    ),
   ]
 }
 
@@ -149,7 +151,13 @@ function headingMarks(
     shapeMark(id, '', { item: { kind: 'heading', part, text, box } }),
     ...withRole(
       part,
-      titleMarks(id, text, note, { ...box, width: box.width - ICON_WIDTH }, { size, fill: 'i1', halo: medium === 'disk' ? 'bg0' : null }),
+      titleMarks(
+        id,
+        text,
+        note,
+        { ...box, width: box.width - ICON_WIDTH },
+        { size, fill: 'i1', halo: medium === 'disk' ? 'bg0' : null },
+      ),
     ),
   ]
 }
@@ -169,7 +177,8 @@ function titleMarks(
     ...fittingLabel(`${id}:note`, [note], line.width - indent, {
       x: line.x + indent,
       y,
-      size: Math.min(size, FONT_SIZE.body), halo,
+      size: Math.min(size, FONT_SIZE.body),
+      halo,
       fill: 'i2',
     }),
   ]

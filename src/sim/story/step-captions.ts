@@ -116,10 +116,7 @@ function actionHighlights(action: LabScriptAction, { moment }: StoryEvalContext)
 }
 
 /** Completes a caption's emphasis with what its parts need from the run. `span` is the time that its step covers. */
-function evaluateEmphasis(
-  emphasis: Partial<Emphasis>,
-  span: TimeStretch,
-): Partial<Emphasis> {
+function evaluateEmphasis(emphasis: Partial<Emphasis>, span: TimeStretch): Partial<Emphasis> {
   const { parts = [] } = emphasis
   return {
     ...emphasis,

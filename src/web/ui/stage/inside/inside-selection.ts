@@ -10,7 +10,6 @@ import { selectDrawnMember } from '../../../session/inside-member.ts'
 import { useApp, useStorySelector } from '../../../session/session-context.tsx'
 import type { AppSelection, AppState } from '../../../session/store/app-state.ts'
 import { getStoryCaptionAt } from '../../../session/story/story-position.ts'
-import { selectNarratedCaption } from '../../../session/story/story-state.ts'
 import { useCanDragLines } from '../controls/use-stage-controls.ts'
 import { useApplicationPicture } from '../../shared/use-application-picture.ts'
 
