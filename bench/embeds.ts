@@ -21,7 +21,7 @@ import {
 import type { BenchResult } from './engine.ts'
 
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url))
-const SCENES = ['leader-election', 'two-leaders', 'write-path', 'wal-rotation']
+const SCENES = ['leader-election', 'two-leaders', 'write-path', 'article-snapshot']
 const KINDS: readonly (readonly EmbedAttribute[])[] = [
   ...Object.keys(DEMO_HEIGHTS).map((id) => [['demo', id] as const]),
   ...PLAYGROUND_VIEWS.map(playgroundAttributes),

@@ -18,7 +18,7 @@ const drawnKinds = (page: Page) => expect.poll(async () => (await drawnMarks(pag
 
 async function openWal(page: Page, url: string): Promise<void> {
   await page.goto(url.replace('view=inside', 'view=wal'))
-  await drawnKinds(page).toContain('wal-other-record')
+  await drawnKinds(page).toContain('wal-record')
 }
 
 forEachInputDevice(0, ({ press }) => {
@@ -49,10 +49,10 @@ test('the WAL close-up takes clicks, drags and keys', async ({ page, site }) => 
   await test.step('selecting a record shows its type and its bytes', async () => {
     const card = page.getByRole('region', { name: 'WAL record' })
     const { box } = (await drawnMarks(page)).findLast(
-      ({ kind, text }) => kind === 'wal-other-record' && text === 'state',
+      ({ kind, text }) => kind === 'wal-record' && text === '18',
     )!
     await page.mouse.click(box[0] + box[2] / 2, box[1] + box[3] / 2)
-    await expect(card).toContainText(/Hard state: term 2/)
+    await expect(card).toContainText(/Entry 18/i)
     await button(page, 'Record of entry 19').press('Enter')
     await expect(card).toContainText(/Entry 19/i)
     await expect(card).toContainText(/([\da-f]{2} ){7}/)
@@ -96,7 +96,7 @@ for (const [width, height] of [
       ['zh', '日志'],
     ] as const)
       for (const [focus, kind] of [
-        ['wal', 'wal-other-record'],
+        ['wal', 'wal-record'],
         ['revisions', 'revision'],
         ['db', 'db-page'],
       ] as const) {

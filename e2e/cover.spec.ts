@@ -101,7 +101,7 @@ test('a figure says that its story does not exist, and starts once the name is f
 test('a figure runs without its still', async ({ page, site, allowNotFound }) => {
   allowNotFound(/stills\//)
   await page.route(/stills\//, (route) => route.fulfill({ status: 404 }))
-  await openHostPage(page, site, '<etcd-scope scene="wal-rotation" step="3"></etcd-scope>')
+  await openHostPage(page, site, '<etcd-scope scene="snapshot-transfer" step="2"></etcd-scope>')
   const figure = page.locator('etcd-scope')
   await expect(locateFrame(figure).locator('[data-story=here]')).toContainText('snapshot')
   await expect(figure.locator('img')).toHaveCount(0)

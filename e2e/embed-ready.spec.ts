@@ -99,6 +99,6 @@ test('an embed in the full app plays its story itself if the site lacks the play
 }) => {
   allowNotFound(/\/stories\//)
   await page.route(/\/stories\//, (route) => route.fulfill({ status: 404 }))
-  await page.goto(`${site}#scene=wal-rotation&step=3&embed=stage+narration&controls=play`)
+  await page.goto(`${site}#scene=snapshot-transfer&step=2&embed=stage+narration&controls=play`)
   await expect(page.locator('[data-story=here]')).toContainText('snapshot')
 })

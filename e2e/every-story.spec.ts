@@ -44,7 +44,7 @@ const ALL_STORIES = [...readGuide('en').cards.values()].filter(({ links }) => li
 const SAMPLE = Object.values({
   'a lesson with few layers and a question': 'lesson-why-a-majority',
   'a figure beside the stage': 'lease-keepalive',
-  'a view inside a member': 'wal-rotation',
+  'a view inside a member': 'lesson-rotation-and-snapshots',
   'an exercise': 'exercise-pre-vote',
   'two runs side by side': 'bug-stale-read',
   'a recorded session, if a feature has one': ALL_STORIES.find(({ text }) => findRecordingName(text) !== null)

@@ -22,19 +22,22 @@ test('under a strict CSP, the gallery copies a snippet and plays a figure that l
     navigator.clipboard.writeText = (text) => Promise.resolve(void (document.body.dataset.copied = text))
   })
   await page.goto(`${site.url}guide/en/gallery.html`)
-  const figure = page.getByRole('article').filter({ hasText: 'scene="wal-rotation"' })
-  await expect(figure).toContainText('npm run embed -- DIR wal-rotation')
+  const figure = page.getByRole('article').filter({ hasText: 'scene="snapshot-transfer"' })
+  await expect(figure).toContainText('npm run embed -- DIR snapshot-transfer')
   await page.getByRole('radio', { name: 'HTML' }).press('ArrowRight')
-  await expect(figure.locator('pre:visible')).toHaveText('{{< etcdscope scene="wal-rotation" />}}')
+  await expect(figure.locator('pre:visible')).toHaveText('{{< etcdscope scene="snapshot-transfer" />}}')
   await figure.getByRole('button', { name: 'Copy' }).click()
-  await expect(page.locator('body')).toHaveAttribute('data-copied', '{{< etcdscope scene="wal-rotation" />}}')
+  await expect(page.locator('body')).toHaveAttribute(
+    'data-copied',
+    '{{< etcdscope scene="snapshot-transfer" />}}',
+  )
 
   const open = figure.getByRole('button', { name: /^Try it/ })
   await open.press('Enter')
   const frame = page.getByRole('dialog').frameLocator('iframe')
   const first = (await frame.locator('[data-story=here] [data-narration]').textContent()) ?? ''
   await expect(frame.locator('[data-story=here] [data-narration]')).not.toHaveText(first, { timeout: 0 })
-  expect(requested).toContain('/stories/en/wal-rotation.bin')
+  expect(requested).toContain('/stories/en/snapshot-transfer.bin')
   expect(requested.filter((path) => /assets\/(page|worker\/more)-/.test(path))).toEqual([])
   await page.getByRole('button', { name: 'Close' }).click()
   await expect(page.locator('etcd-scope')).toHaveCount(0)

@@ -118,14 +118,14 @@ test('a glossary term opens a definition, which closes without leaving the story
   expect(page.queryByRole('dialog')).toBeNull()
 })
 
-test('a rotation plays between two steps, and the step rests without its tokens', async () => {
-  const page = await openPage('#scene=wal-rotation')
+test('a rotation plays between two steps, and the step rests on the new file', async () => {
+  const page = await openPage('#lesson=rotation-and-snapshots&step=2')
   await page.user.keyboard('{ArrowRight}')
-  await page.runUntil(() => / = (11|0xb)$/m.test(readDrawnTexts(page, 'token')))
+  await page.runUntil(() => readDrawnTexts(page, 'line').startsWith('full'))
   await page.runUntil(() => readStoryState(page) === 'here')
   expect(readCaptions(page).caption).toContain('rotates')
-  expect(readDrawnTexts(page, 'wal-segment')).toContain('0000000000000001-000000000000000b.wal')
-  expect(readDrawnTexts(page, 'token')).toBe('')
+  expect(readDrawnTexts(page, 'wal-segment')).toContain('0000000000000001-0000000000000016.wal')
+  expect(readDrawnTexts(page, 'line')).toBe('limit 2,200 B')
 })
 
 const lab = (...lines: string[]): string => ['```lab', ...lines, '```'].join('\n')

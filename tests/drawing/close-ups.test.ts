@@ -127,9 +127,9 @@ const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null
   [
     'snapshot',
     false,
-    ['24', 'over 25: take a snapshot', null, '1–26 are already in the db', 'a restart replays 2 entries'],
+    ['24', 'snapshot now', 'a restart replays 0 entries', 'Snapshot at 26', 'a restart replays 2 entries'],
   ],
-  ['purge', false, [null, '34', 'purging now · keep 3', 'purge in 30 s', null]],
+  ['purge', false, [null, '34', 'purging now', '1 file deleted', null]],
 ]
 
 // A story ends its steps at shares of a hold, which must match the close-ups' phases.

@@ -3,6 +3,7 @@ import { range } from 'd3'
 import { expect, test } from 'vitest'
 
 import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
+import { distance, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
@@ -41,62 +42,38 @@ function textsOf(marks: readonly Mark[], id: RegExp): readonly string[] {
   )
 }
 
-/** The texts of the WAL close-up, other than the names of files, the entries, and the db with its values. */
-const LABEL = /^wal:(counter|flag|sweep|banner:\d+:note|bracket|timer|db:note|.*:status$)/
-
-test('the snapshot rises from its last entry, and takes nothing out of the db', async () => {
+test('the snapshot shortens the bracket step by step, and its flag covers no entry', async () => {
   for (const frames of await film('snapshot')) {
-    const banners = frames.flatMap((marks) => marks.filter(({ id }) => id === 'wal:banner:26'))
-    expect(banners[0]!.scale).toBeLessThan(banners.at(-1)!.scale / 2)
-    expect(textsOf(frames.at(-1)!, /^wal:banner/)).toEqual(['Snapshot at 26', '1–26 are already in the db'])
-    expect(textsOf(frames.at(-1)!, /^wal:counter/).join()).toContain('replay')
-    for (const marks of frames) {
-      const items = listDrawnItems(marks)
-      const banner = items.find(({ id }) => id === 'wal:banner:26')?.box
-      if (banner === undefined) continue
-      const last = items.find(({ kind, text }) => kind === 'wal-record' && text === '26')!.box
-      expect(Math.abs(banner.x - last.x - last.width)).toBeLessThan(banner.width / 4 + 2)
-    }
-    expect(Math.max(...frames.map((marks) => textsOf(marks, LABEL).length))).toBe(3)
+    const counts = frames.flatMap((marks) =>
+      textsOf(marks, /^wal:replay$/).map((text) => Number(/\d+/.exec(text))),
+    )
+    expect(counts).toHaveLength(frames.length)
+    expect(new Set(counts.slice(counts.lastIndexOf(26), counts.indexOf(0))).size).toBeGreaterThan(2)
+    expect(counts.at(-1)).toBe(2)
+    expect(textsOf(frames.at(-1)!, /^wal:flag:text/)).toEqual(['Snapshot at 26'])
+    const items = listDrawnItems(frames.at(-1)!)
+    const flag = items.find(({ kind }) => kind === 'snapshot')!.box
+    expect(items.filter(({ kind, box }) => kind === 'wal-record' && overlaps(box, flag))).toEqual([])
   }
 })
 
-test('the purge has at most three labels, and a bin that is larger than an icon', async () => {
-  for (const frames of await film('purge')) {
-    expect(Math.max(...frames.map((marks) => textsOf(marks, LABEL).length))).toBeLessThanOrEqual(3)
-    expect(frames.at(-1)!.find(({ id }) => id === 'wal:bin')!.scale).toBeGreaterThan(1.5)
-  }
-})
-
-test('a purged segment is large and opaque when it reaches the bin', async () => {
+test('before the purge, each closed file says why it goes or stays, and only the first reaches the bin', async () => {
   for (const frames of await film('purge', SIZES, 200)) {
-    const arrivals = frames.flatMap((marks) => {
-      const bin = marks.find(({ id }) => id === 'wal:bin')
-      const file = marks.find(({ id, x }) => id.endsWith('.wal:file') && Math.abs(x - bin!.x) < 1)
-      // Its outline begins at its top left corner. The bin is 17 units wide.
-      return file?.kind === 'shape'
-        ? { opacity: file.opacity, share: (-2 * Number.parseFloat(file.d.slice(1))) / (17 * bin!.scale) }
-        : []
-    })
-    expect(arrivals[0]!.share).toBeGreaterThan(1)
-    expect(arrivals.filter(({ opacity, share }) => opacity < 1 || share < 0.6)).toEqual([])
-  }
-})
-
-test('no segment is dashed while it is inside the bracket of those that a purge keeps', async () => {
-  const [frames = []] = await film('purge', [STAGES.desktop], 20)
-  const clearances = frames.flatMap((marks) => {
-    const shapes = marks.filter((mark) => mark.kind === 'shape')
-    const top = shapes.find(({ id }) => id === 'wal:bracket')?.d.split(' ')[1] ?? '0'
-    return listDrawnItems(marks)
-      .filter(
-        ({ kind, id }) =>
-          kind === 'wal-segment' && shapes.some((one) => one.id.startsWith(id) && one.dash.length > 0),
+    const before = frames.find((marks) => textsOf(marks, /^wal:timer:state/).includes('purging now'))!
+    expect(
+      textsOf(before, /\.wal:status$/)
+        .toSorted()
+        .join(' | '),
+    ).toMatch(/newest 3 \| .*need.* \| .*purge/)
+    const binned = frames.flatMap((marks) => {
+      const bin = marks.find(({ id }) => id === 'wal:bin')!
+      return marks.filter(
+        (mark) => mark.id.endsWith('.wal:name') && mark.scale < 1 && distance(mark, bin) < 40,
       )
-      .map(({ box }) => Number.parseFloat(top) - box.y - box.height)
-  })
-  expect(clearances).not.toEqual([])
-  expect(Math.min(...clearances)).toBeGreaterThanOrEqual(0)
+    })
+    expect([...new Set(textsOf(binned, /./))]).toEqual(['…0-…0.wal'])
+    expect(textsOf(frames.at(-1)!, /^wal:purged/)).toEqual(['1 file deleted'])
+  }
 })
 
 test.each(['revision-history', 'compaction'] as const)(
@@ -132,41 +109,17 @@ test.each([
 })
 
 test('a recovery rests on the empty memory, and then takes its time to carry the entries out of the WAL', async () => {
-  const [frames = []] = await film('crash-recovery', [STAGES.desktop])
-  const measureMs = (isShown: (marks: readonly Mark[]) => boolean): number =>
-    STEP_MS * frames.filter(isShown).length
-  expect(measureMs((marks) => textsOf(marks, /^memory:empty$/).length > 0)).toBeGreaterThan(2500)
-  expect(measureMs((marks) => textsOf(marks, /^wal:replay/).length > 0)).toBeGreaterThan(2000)
-})
-
-test('a sole member’s entry reaches the disk before it is drawn as committed', async () => {
-  const [frames = []] = await film('crash-recovery', [STAGES.desktop], 100, 'members=1')
-  const lastSyncing = frames.findLastIndex((marks) => textsOf(marks, /^wal:fsync/).length > 0)
-  const card = listDrawnItems(frames[lastSyncing]!).findLast(({ kind }) => kind === 'entry')!
-  const firstFilling = frames.findIndex((marks) => marks.some(({ id }) => id === `${card.id}:fill`))
-  expect(firstFilling).toBeGreaterThan(lastSyncing)
-})
-
-test('after a snapshot, a recovery shows only the entries that a restart replays', async () => {
-  const [frames = []] = await film('crash-recovery', [STAGES.desktop], STEP_MS, 'snapshotCount=16')
-  const listCards = (kind: string) =>
-    listDrawnItems(frames.at(-1)!).flatMap((item) =>
-      item.kind === kind && item.box.width > 90 ? item.text : [],
-    )
-  expect(listCards('entry')).toEqual(['18', '19', '20'])
-  expect(listCards('wal-record')).toEqual(listCards('entry'))
-})
-
-test('a recovery has at most three labels, and one large entry that returns from the WAL to memory', async () => {
   for (const frames of await film('crash-recovery')) {
-    const labels = frames.map((marks) => textsOf(marks, /^(memory|disk|index|db|apply|log|wal):[a-z]/))
-    expect(Math.max(...labels.map(({ length }) => length))).toBe(3)
+    const measureMs = (id: RegExp, text: string): number =>
+      STEP_MS * frames.filter((marks) => textsOf(marks, id).join().includes(text)).length
+    expect(measureMs(/^wal:memory:empty$/, 'lost')).toBeGreaterThan(2500)
+    expect(measureMs(/^wal:replay$/, 'replaying')).toBeGreaterThan(2000)
     const places = frames.map((marks) => {
-      const line = marks.find(({ id }) => id === 'memory:name')?.y ?? 0
-      const sides = listDrawnItems(marks)
-        .filter(({ entry, box }) => entry?.index === 20 && box.width > 90)
+      const line = marks.find(({ id }) => id === 'wal:disk:title')?.y ?? 0
+      return listDrawnItems(marks)
+        .filter(({ entry }) => entry?.index === 20)
         .map(({ kind, box }) => `${kind} ${box.y + box.height / 2 < line ? 'in memory' : 'on disk'}`)
-      return sides.join(', ')
+        .join(', ')
     })
     expect(places.filter((place, i) => place !== places[i - 1]).slice(-4)).toEqual([
       'wal-record on disk, entry in memory',
@@ -175,6 +128,24 @@ test('a recovery has at most three labels, and one large entry that returns from
       'wal-record on disk, entry in memory',
     ])
   }
+})
+
+test('a sole member’s entry reaches the disk before it is drawn as committed', async () => {
+  const [frames = []] = await film('crash-recovery', [STAGES.desktop], 40, 'members=1')
+  const lastSyncing = frames.findLastIndex((marks) =>
+    textsOf(marks, /:state$/)
+      .join()
+      .includes('fsync'),
+  )
+  const cell = listDrawnItems(frames[lastSyncing]!).findLast(({ kind }) => kind === 'entry')!
+  const firstFilling = frames.findIndex((marks) => marks.some(({ id }) => id === `${cell.id}:fill`))
+  expect(firstFilling).toBeGreaterThan(lastSyncing)
+})
+
+test('after a snapshot, a recovery refills the Raft log only with the entries after it', async () => {
+  const [frames = []] = await film('crash-recovery', [STAGES.desktop], STEP_MS, 'snapshotCount=16')
+  const entries = listDrawnItems(frames.at(-1)!).filter(({ kind }) => kind === 'entry')
+  expect(entries.map(({ entry }) => entry?.index).slice(0, 3)).toEqual([18, 19, 20])
 })
 
 test('a follower that has caught up keeps the snapshot that it received, in color', async () => {
@@ -191,7 +162,7 @@ test('no texts overlap in a story that shows the WAL with its snapshot', () => {
     for (const size of SIZES) {
       const emphasis = buildCaptionEmphasis(story.steps[i]!, [])
       const marks = buildStillFrameDrawing(still, 'en', { size, emphasis })
-      expect(textsOf(marks, /^wal:db:name$/)).toEqual(['db'])
+      expect(textsOf(marks, /^wal:db:label$/).join()).toContain('db')
       expect(findTextProblems(marks, { x: 0, y: 0, ...size })).toEqual([])
     }
 })

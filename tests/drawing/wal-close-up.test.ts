@@ -1,12 +1,16 @@
+import { min } from 'd3'
 import { expect, test } from 'vitest'
 
 import { Rng } from '../../src/base/rng.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
-import type { Recording } from '../../src/model/recording/recording.ts'
+import type { TraceEventOf } from '../../src/model/events/trace.ts'
+import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
+import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
+import { buildStorageView } from '../../src/worker/frames/storage-steps.ts'
 import { dataDirFiles } from '../../src/sim/cluster/export-data-dir.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
-import { distance } from '../../src/renderer/graphics/geometry.ts'
+import { distance, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { drawCloseUp, STAGES } from '../support/close-up-drawing.ts'
@@ -25,105 +29,127 @@ function exportFiles(member: SimMember, afterCrash: boolean): ReadonlyMap<string
   return new Map(dataDirFiles(copy).map(({ path, bytes }) => [path.split('/').at(-1)!, bytes]))
 }
 
-function drawAt(recording: Recording, member: string, at: number, size: { width: number; height: number }) {
-  const [sample] = samplePlayback(recording, {
-    from: at,
-    to: at + 1,
-    stepMs: 1000,
-    inside: member,
-    focus: 'wal',
-  })
-  return drawCloseUp(sample!, 'wal', { size, isResting: true })
+const SIZES = [...Object.values(STAGES), { width: 660, height: 260 }]
+
+function drawWal(run: SeekableRun, member: SimMember, size: StageSize): readonly Mark[] {
+  const storage = [{ pos: run.sim.pos, causes: [], view: buildStorageView(run.sim, member, run.history) }]
+  return drawCloseUp({ ...BACKDROP, storage }, 'wal', { size, isResting: true })
+}
+
+/** The members beside the WAL, which these tests do not look at. */
+const BACKDROP = [...samplePlayback(TRAFFIC_RECORDING, { from: SECOND, to: SECOND + 1, stepMs: 1e6 })][0]!
+
+/** Lists the cells with entries inside a file, from left to right. */
+function listCells(items: readonly DrawnItem[], file: DrawnItem): readonly DrawnItem[] {
+  const cells = items.filter(
+    ({ kind, box }) => (kind === 'wal-record' || kind === 'fold') && overlaps(box, file.box),
+  )
+  return cells.sort((a, b) => a.box.x - b.box.x)
 }
 
 /** Expects the picture to match the exported files, and returns the features that it had. */
-function expectMatch(marks: readonly Mark[], member: SimMember): readonly string[] {
+function expectFilesMatch(marks: readonly Mark[], member: SimMember): readonly string[] {
   const items = listDrawnItems(marks)
-  const ofKind = (kind: DrawnItem['kind']) => items.filter((item) => item.kind === kind)
-  const markOf = (id: string) => marks.find((mark) => mark.id === id)
   const [files, surviving] = [exportFiles(member, false), exportFiles(member, true)]
   const names = [...files.keys()].filter((name) => name.endsWith('.wal'))
-  const trays = ofKind('wal-segment').toSorted((a, b) => a.box.y - b.box.y)
-  const older = Number(/\d+/.exec(ofKind('label').find(({ id }) => id === 'wal:older:label')?.text ?? '0'))
-  expect(trays.map(({ text }) => text)).toEqual(names.slice(older))
+  const drawn = items
+    .filter(({ kind }) => kind === 'wal-segment')
+    .sort((a, b) => a.box.y - b.box.y || a.box.x - b.box.x)
+  const older = Number(/\d+/.exec(items.find(({ id }) => id.startsWith('wal:older'))?.text ?? '0'))
+  expect(drawn.map(({ text }) => text)).toEqual(names.slice(older))
   const seen = older > 0 ? ['older'] : []
-  const scales: number[] = []
-  for (const tray of trays) {
-    const name = tray.text!
-    const all = readWalRecords(files.get(name)!)
-    const durable = readWalRecords(surviving.get(name) ?? new Uint8Array(0)).length
-    const drawn = items.filter(({ record }) => record?.segment === name)
-    const hidden = all.length - drawn.length
-    expect(drawn.map(({ record, entry, text }) => [record!.offset, entry ?? text])).toEqual(
-      all
-        .slice(hidden)
-        .map(({ offset, type, index, term }) => [offset, type === 'entry' ? { index, term } : type]),
+  const markOf = (id: string) => marks.find((mark) => mark.id === id)
+  for (const file of drawn) {
+    const entries = readWalRecords(files.get(file.text!)!).filter(({ type }) => type === 'entry')
+    const durable = readWalRecords(surviving.get(file.text!) ?? new Uint8Array(0))
+    for (const { id, kind, text, entry, range, record } of listCells(items, file)) {
+      const own = entries.splice(0, kind === 'fold' ? Number(text) : 1)
+      const { index, term, offset } = own.at(-1)!
+      if (kind === 'fold') expect(range).toEqual({ first: min(own, (one) => one.index), last: index })
+      else expect([entry, record?.offset]).toEqual([{ index, term }, offset])
+      const isSynced = durable.some((one) => one.offset === offset)
+      expect(markOf(`${id}:hatch`) === undefined, `${id} is synced`).toBe(isSynced)
+      seen.push(kind, ...(isSynced ? [] : ['unsynced']), ...(markOf(`${id}:strike`) ? ['overwritten'] : []))
+    }
+    expect(entries).toEqual([])
+    const outline = markOf(file.id)
+    expect(outline?.kind === 'shape' && outline.dash.length > 0, 'it is provisional').toBe(
+      durable.length === 0,
     )
-    const folded = Number(items.find(({ id }) => id === `wal:${name}:fold`)?.text ?? 0)
-    expect(folded).toBe(all.slice(0, hidden).filter(({ type }) => type === 'entry').length)
-    expect(drawn.map(({ id }) => markOf(`${id}:hatch`) !== undefined)).toEqual(
-      drawn.map((_, i) => hidden + i >= durable),
-    )
-    const outline = markOf(tray.id)
-    expect(outline?.kind === 'shape' && outline.dash.length > 0, `${name} is provisional`).toBe(durable === 0)
-    const centers = drawn.map(
-      ({ box }, i) => [box.x + box.width / 2, all[hidden + i]!.offset + all[hidden + i]!.bytes / 2] as const,
-    )
-    for (const [x, byte] of centers.slice(1)) scales.push((x - centers[0]![0]) / (byte - centers[0]![1]))
-    seen.push(...(folded > 0 ? ['folded'] : []), ...(durable < all.length ? ['unsynced'] : []))
   }
-  // All records of all segments are on one scale.
-  for (const scale of scales) expect(scale / scales[0]!).toBeCloseTo(1, 2)
-  const file = ofKind('snapshot').find(({ text }) => text?.endsWith('.snap'))?.text
-  if (file === undefined) return seen
-  expect([...files.keys()]).toContain(file)
-  const flag = ofKind('snapshot').find(({ text }) => text !== file)
-  if (flag !== undefined) expect(Number(flag.text)).toBe(Number.parseInt(file.slice(17), 16))
-  return [...seen, 'snapshot']
+  return seen
 }
 
-test('names, records, offsets and hatching equal the exported files, on one scale', () => {
-  const seen = new Set<string>()
-  for (const seed of coveringSeeds(10)) {
+/** Expects the bracket, its label and the flag to show the entries after `snapshot` up to `last`. */
+function expectBracket(marks: readonly Mark[], { snapshot, last }: TraceEventOf<'replayed'>): void {
+  const items = listDrawnItems(marks)
+  expect(Number(/\d+/.exec(items.find(({ id }) => id === 'wal:replay')!.text!))).toBe(last - snapshot)
+  expect(Number(items.find(({ kind }) => kind === 'snapshot')?.text ?? snapshot)).toBe(snapshot)
+  for (const file of items.filter(({ kind }) => kind === 'wal-segment')) {
+    const span = items.find(({ kind, text }) => kind === 'bracket' && text === file.text)?.box
+    for (const { id, entry, range, box } of listCells(items, file)) {
+      if (marks.some((mark) => mark.id === `${id}:strike`)) continue
+      const index = entry?.index ?? range!.last
+      const isSpanned = span !== undefined && overlaps({ ...span, y: box.y }, box)
+      expect(isSpanned, id).toBe(index > snapshot && index <= last)
+    }
+  }
+}
+
+test('in 100 random runs, the cells equal the exported files, and the bracket what a restart reads back', () => {
+  const seen: string[] = []
+  for (const seed of coveringSeeds(100)) {
     const rng = Rng.fromSeed(seed).fork('moments')
     const random = randomRecording(seed, 4 * SECOND, [], null, 150_000)
     const walSegmentBytes = [64_000_000, 300, 700, 1024, 4096][seed % 5]!
-    const recording = {
-      ...random,
-      config: { ...random.config, walSegmentBytes, snapshotCount: rng.between(6, 30) },
+    const config = { ...random.config, walSegmentBytes, snapshotCount: rng.between(6, 30) }
+    // Most changes are over within milliseconds, so stop shortly after an input.
+    const from = rng.between(2 * SECOND, 4 * SECOND)
+    const at = (random.inputs.find(({ pos }) => pos.at > from)?.pos.at ?? from) + rng.below(60_000)
+    const outage = (['crash', 'restart'] as const).flatMap((kind, i) =>
+      config.initialCluster.map(({ name }, k) => ({
+        pos: { at: at + 100 * i + k + 1, seq: 0 },
+        input: { kind, member: name },
+      })),
+    )
+    const inputs = [...random.inputs.filter(({ pos }) => pos.at <= at), ...outage]
+    const run = new SeekableRun({ ...random, config, inputs }, [], { isPaced: false })
+    const pictures = new Map<string, readonly Mark[]>()
+    for (const moment of [at, at + 50]) {
+      run.moveTo(posAtEndOfInstant(moment))
+      for (const member of run.sim.members) {
+        pictures.set(member.name, drawWal(run, member, rng.pick(SIZES)))
+        seen.push(...expectFilesMatch(pictures.get(member.name)!, member))
+      }
     }
-    const run = new SeekableRun(recording, [], { isPaced: false })
-    for (const from of [1.5, 2.5, 3.5].map((seconds) => seconds * SECOND)) {
-      // Most changes are over within milliseconds, so stop shortly after an input.
-      const at = (recording.inputs.find(({ pos }) => pos.at > from)?.pos.at ?? from) + rng.below(60_000)
-      run.moveTo(posAtEndOfInstant(at))
-      const member = rng.pick(run.sim.members)
-      const marks = drawAt(recording, member.name, at, rng.pick(Object.values(STAGES)))
-      for (const feature of expectMatch(marks, member)) seen.add(feature)
+    const traced = run.sim.trace.length
+    run.moveTo(posAtEndOfInstant(at + 200))
+    for (const event of run.sim.trace.since(traced)) {
+      if (event.kind !== 'replayed') continue
+      expectBracket(pictures.get(event.member)!, event)
+      seen.push(event.snapshot > 0 ? 'replay after a snapshot' : 'whole replay')
     }
   }
-  expect([...seen].sort()).toEqual(['folded', 'older', 'snapshot', 'unsynced'])
+  expect([...new Set(seen)]).toEqual(
+    expect.arrayContaining(['fold', 'older', 'unsynced', 'replay after a snapshot', 'whole replay']),
+  )
 })
 
-test('a record keeps its place and width while its segment fills, and a closed segment ends beyond the limit', () => {
-  const pictures = [8, 10, 12, 14].map((seconds) =>
-    drawAt(TRAFFIC_RECORDING, 'n3', seconds * SECOND, STAGES.desktop),
-  )
-  const places = pictures.map((marks) => {
-    const { x, width } = listDrawnItems(marks).find(({ entry }) => entry?.index === 13)!.box
-    return [x, width]
-  })
-  expect(new Set(places.map(String)).size).toBe(1)
-  const last = pictures.at(-1)!
-  const limitX = last.find(({ id }) => id === 'wal:limit:stem')!.x
-  const ends = listDrawnItems(last).flatMap(({ kind, box }) =>
-    kind === 'wal-segment' ? Math.round(box.x + box.width - limitX) : [],
-  )
-  expect(ends.map((end) => (end > 0 ? 'beyond' : Math.abs(end)))).toEqual(['beyond', 'beyond', 0])
+test('the default playground opens on its clients’ writes, in cells of one width', () => {
+  const run = new SeekableRun(DEFAULT_RECORDING, [], { isPaced: false })
+  run.moveTo(PLAYGROUND_START_POS)
+  for (const size of SIZES) {
+    const marks = drawWal(run, run.sim.members[2]!, size)
+    const text = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ')
+    expect(text).toMatch(/dog.*rome/)
+    expect(text).not.toContain('URLs')
+    const widths = listDrawnItems(marks).flatMap(({ kind, box }) => (kind === 'wal-record' ? box.width : []))
+    expect(new Set(widths).size).toBe(1)
+  }
 })
 
 /** The marks that stand for a segment or a record. */
-const PIECE = /^wal:[^:]+\.wal(:\d+:(entry|state|crc|metadata|snapshot|torn)(:\d+:\d+)?)?$/
+const PIECE = /^wal:[^:]+\.wal(:\d+:(entry|fold|vote|torn)(:\d+:\d+)?)?$/
 /** The most that a piece may move, in pixels, and change its opacity in one frame at 60 Hz. */
 const [MAX_MOVE, MAX_FADE] = [60, 0.7]
 
@@ -161,16 +187,14 @@ test('nothing pops or jumps, and every motion of the design occurs', () => {
   }
   expect([...problems].slice(0, 20)).toEqual([])
   const motions = [
-    /:token$/,
-    /:over$/,
-    /:number:1$/,
-    /^wal:sweep$/,
+    /:lid$/,
+    /:gray$/,
     /^wal:flag/,
     /^purged/,
     /:torn:/,
+    /:vote:/,
     /:slot$/,
-    /read-head/,
-    /:replayed$/,
+    /:selected$/,
     /:strike$/,
   ]
   expect(motions.filter((pattern) => ![...ids].some((id) => pattern.test(id)))).toEqual([])

@@ -49,7 +49,7 @@ test('the key moment is the last step in the story’s main view that is not a q
 })
 
 test.each([
-  ['wal-rotation.bin', ['wal-rotation']],
+  ['two-leaders.bin', ['two-leaders']],
   ['demos.bin', ['demo-commit', 'demo-snapshot']],
 ])('%s decodes to the text and the played story of %j, unless it is damaged', (file, names) => {
   const figures = names.map((name) => figureOf(name))

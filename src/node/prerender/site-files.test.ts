@@ -14,13 +14,13 @@ test.each([
   ['guide/guide.css', 'font.woff2'],
   ['guide/zh/faq.html', '<html lang="zh-CN">'],
   ['guide/en/gallery.html', 'npm run embed -- DIR lesson-votes'],
-  ['stills/en/wal-rotation.svg', '.wal'],
+  ['stills/en/lesson-rotation-and-snapshots.svg', '.wal'],
   ['stills/zh/playground-wal.svg', '.wal'],
 ])('a server can render %s on request', (path, text) => {
   expect(site.renderFile(path)).toContain(text)
 })
 
-test.each(['stills/en/wal-rotation-99.svg', 'guide/fr/faq.html', 'guide/en/nothing.html'])(
+test.each(['stills/en/lesson-rotation-and-snapshots-99.svg', 'guide/fr/faq.html', 'guide/en/nothing.html'])(
   '%s does not exist',
   (path) => {
     expect(site.renderFile(path)).toBeNull()
@@ -32,7 +32,7 @@ test('the element script is ASCII, so it works in a page of any encoding', async
 })
 
 test('a page with a WAL figure, a revisions figure and a playground loads at most 20 kB before one of them runs', async () => {
-  const stills = ['wal-rotation', 'lesson-revisions', 'playground-cluster'].map((name) =>
+  const stills = ['lesson-rotation-and-snapshots', 'lesson-revisions', 'playground-cluster'].map((name) =>
     String(site.renderFile(`stills/en/${name}.svg`)),
   )
   const texts = [await bundleElementScript(), buildElementStyleSheet(), ...stills]

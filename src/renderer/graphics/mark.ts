@@ -97,6 +97,7 @@ export interface MarkItem {
     | 'wal-record'
     | 'wal-other-record'
     | 'damaged-record'
+    | 'bracket'
     | 'revision'
     | 'db-row'
     | 'db-page'
@@ -118,7 +119,7 @@ export interface MarkItem {
   readonly text?: string
   /** The log entry that the thing is, holds or results from. */
   readonly entry?: { readonly index: number; readonly term: number } | undefined
-  /** In the Logs view, the indexes that a fold or a snapshot stands for, both inclusive. */
+  /** The indexes that a fold or a snapshot stands for, both inclusive. */
   readonly range?: { readonly first: number; readonly last: number }
   /** In the WAL close-up, where a record is. */
   readonly record?: WalRecordPlace

@@ -1,5 +1,5 @@
 /** A member's storage as the ring shows it: its WAL files and its revision, and the file that lifts out at a rotation. */
-import { easeBackOut, easeCubicInOut, easeCubicOut } from 'd3'
+import { easeBackOut, easeCubicInOut, easeCubicOut, scaleBand } from 'd3'
 
 import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
@@ -18,15 +18,7 @@ import {
   type Box,
   pointToward,
 } from '../graphics/geometry.ts'
-import {
-  withRole,
-  shapeMark,
-  termFillColor,
-  termLineColor,
-  textMark,
-  transformMarks,
-  type Mark,
-} from '../graphics/mark.ts'
+import { withRole, shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
@@ -34,6 +26,8 @@ import { outerRimPoint } from '../layout/place-box.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { CYLINDER } from '../shared/glyphs.ts'
 import { findStarredRequest, isStarredEntry, starMark } from '../shared/stars.ts'
+import { logCellMarks } from '../shared/log-cell.ts'
+import { describeEntries, walCellTextMarks } from '../shared/wal-cell.ts'
 import { crownBoxes } from './clients.ts'
 import { isNarrowStage } from '../shared/emphasis.ts'
 import { reserveTallyBox } from './tallies.ts'
@@ -49,8 +43,8 @@ const WIDTH = { open: 0.46, closed: 0.16, allClosed: 0.38 }
 const GAP = 2
 /** A disc names its WAL from this radius on, in pixels. */
 const MIN_LABELED_RADIUS = 66
-/** The most entries that a lifted file shows, and the most that are searched for the starred one. */
-const MAX_CELLS = 12
+/** The most entries that are searched for the starred one. */
+const MAX_SEARCHED = 12
 
 /** Draws a member's WAL and its revision, relative to the center of its disc. */
 export function storageMarks(member: MemberView, context: DrawContext): readonly Mark[] {
@@ -129,7 +123,7 @@ function firstIndexIn(segment: string): number {
 }
 
 function hasStarInOpenSegment(member: MemberView, context: DrawContext): boolean {
-  const first = Math.max(firstIndexIn(member.disk.segments.at(-1) ?? ''), member.durable - MAX_CELLS)
+  const first = Math.max(firstIndexIn(member.disk.segments.at(-1) ?? ''), member.durable - MAX_SEARCHED)
   for (let index = member.durable; index >= first; index--)
     if (isStarredEntry(context.entryAt(index, termAtIndex(member, index), member.name), context)) return true
   return false
@@ -172,8 +166,8 @@ export const liftPass: DrawPass = (context) => {
   const text = event.kind === 'wal-cut' ? t('walRotates', event) : t('snapshotAt', event)
   const card = boxAround(
     ORIGIN,
-    Math.ceil(Math.max(estimateTextWidth(text, size, WEIGHT.bold) + size, 9 * size)),
-    4.2 * size,
+    Math.ceil(Math.max(estimateTextWidth(text, size, WEIGHT.bold) + size, 11 * size)),
+    4.8 * size,
   )
   const taken = [...crownBoxes(context, context.glide.to), ...context.cards.map((one) => one.box)]
   const { box } = placeBoxCached(context.glide.to, {
@@ -201,7 +195,7 @@ export const liftPass: DrawPass = (context) => {
     x: card.x + 0.5 * size,
     y: card.y + 0.5 * size,
     width: card.width - size,
-    height: 1.6 * size,
+    height: 2.3 * size,
   }
   const marks = [
     shapeMark('lift', boxPath(card, RADIUS.large), {
@@ -211,7 +205,7 @@ export const liftPass: DrawPass = (context) => {
       item: { kind: 'annotation', member: member.name, text, box: card, isTransient: true },
     }),
     ...(event.kind === 'wal-cut'
-      ? entryCellMarks(member, firstIndexIn(full), firstIndexIn(next) - 1, cells)
+      ? entryCellMarks(member, firstIndexIn(full), firstIndexIn(next) - 1, cells, context)
       : [
           shapeMark('lift:icon', CYLINDER, {
             ...boxCenter(cells),
@@ -220,7 +214,7 @@ export const liftPass: DrawPass = (context) => {
             width: STROKE.regular,
           }),
         ]),
-    ...transformMarks([textMark('lift:text', text, { y: 1.45 * size, size, weight: WEIGHT.bold })], {
+    ...transformMarks([textMark('lift:text', text, { y: 1.8 * size, size, weight: WEIGHT.bold })], {
       ...ORIGIN,
       opacity: isOut,
     }),
@@ -240,14 +234,28 @@ export const liftPass: DrawPass = (context) => {
   ]
 }
 
-/** Fills `area` with a cell for each entry from `first` to `last`, or for the newest of them. */
-function entryCellMarks(member: MemberView, first: number, last: number, area: Box): readonly Mark[] {
-  const count = clamp(last - first + 1, 1, MAX_CELLS)
-  const pitch = (area.width + GAP) / count
-  return Array.from({ length: count }, (_, i) =>
-    shapeMark(`lift:cell:${i}`, boxPath({ ...area, x: area.x + i * pitch, width: pitch - GAP }, 2), {
-      // The log may have been compacted since.
-      fill: termFillColor(termAtIndex(member, last - count + 1 + i) || member.term),
-    }),
-  )
+/** Fills `area` with the cells of a file that has the entries from `first` to `last`: a fold, and the newest entry. */
+function entryCellMarks(
+  member: MemberView,
+  first: number,
+  last: number,
+  area: Box,
+  context: DrawContext,
+): readonly Mark[] {
+  const starts = first < last ? [first, last] : [last]
+  const toX = scaleBand(starts, [area.x, area.x + area.width]).paddingInner(0.05)
+  return starts.flatMap((firstIndex) => {
+    const index = Math.max(firstIndex, last - 1)
+    const box = { ...area, x: toX(firstIndex) ?? 0, width: toX.bandwidth() }
+    // The log may have been compacted since.
+    const term = termAtIndex(member, index) || member.term
+    const entry = index === firstIndex ? context.entryAt(index, term, member.name) : undefined
+    const id = `lift:cell:${index}`
+    const text = describeEntries({ firstIndex, index, count: index - firstIndex + 1, entry }, context.t)
+    const marks = [
+      ...logCellMarks(id, box, { color: term, hatch: 0, filled: 1 }),
+      ...walCellTextMarks(id, box, text, context.layout.minFontSize),
+    ]
+    return transformMarks(marks, boxCenter(box))
+  })
 }

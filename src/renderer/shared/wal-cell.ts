@@ -1,7 +1,10 @@
+import type { EntryLabelFields } from '../../i18n/phrases.ts'
 import type { Box } from '../graphics/geometry.ts'
 import { textMark, type Mark } from '../graphics/mark.ts'
 import { WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
+import { entryLines, isWriteEntry } from './entry-text.ts'
+import type { PictureTexts } from './input.ts'
 
 /** The text of a cell in a WAL file: its index or range, and what it holds. */
 export interface WalCellText {
@@ -11,6 +14,28 @@ export interface WalCellText {
   readonly lines: readonly string[]
   /** Whether the contents are a client's, such as `pet=cat`, rather than a description. */
   readonly isData: boolean
+}
+
+/** One entry with its contents, or a fold of `count` entries. */
+interface CellEntries {
+  readonly firstIndex: number
+  readonly index: number
+  readonly count: number
+  readonly entry?: EntryLabelFields | undefined
+}
+
+export function describeEntries(
+  { firstIndex, index, count, entry }: CellEntries,
+  t: PictureTexts,
+): WalCellText {
+  const title = firstIndex < index ? `${firstIndex}–${index}` : String(index)
+  if (entry === undefined) return describeInWords(title, count > 1 ? t('entries', { n: count }) : '…')
+  const lines = entry.kind === 'put' ? [`${entry.key}=`, entry.value] : entryLines(entry, t)
+  return { title, label: t('entry', entry), lines, isData: isWriteEntry(entry) }
+}
+
+export function describeInWords(title: string, label: string): WalCellText {
+  return { title, label, lines: label.split(/ (?=\S+$)/), isData: false }
 }
 
 const MAX_FONT_SIZE = 17
@@ -25,21 +50,28 @@ export function walCellTextMarks(
   minFontSize: number,
   isFaint = false,
 ): readonly Mark[] {
-  const room = width - 3
+  // Words keep clear of a fold's edges.
+  const room = width - (isData ? 3 : 12)
   const maxLines = Math.floor(height / (minFontSize + 2))
   const fits = (text: string, size: number): boolean =>
     estimateTextWidth(text, size, WEIGHT.regular, isData) <= room
-  const contents =
-    maxLines < 2 ? [] : maxLines > 2 ? lines : fits(label, minFontSize) ? [label] : lines.slice(-1)
+  // Writes break after their keys wherever there is room, so that neighbors look alike.
+  const isOneLine = fits(label, minFontSize) && (!isData || maxLines < 3)
+  const contents = maxLines < 2 ? [] : isOneLine ? [label] : lines.slice(1 - maxLines)
   const largest = Math.min(MAX_FONT_SIZE, height / 4, width / (0.7 * USUAL_LENGTH))
   const size =
     isData && contents.every((text) => fits(text, largest)) ? Math.max(minFontSize, largest) : minFontSize
+  const heading = estimateTextWidth(title, minFontSize) < width ? title : title.replace(/^\d+–/, '…')
   const leading = Math.min(1.3 * size, (height - 2) / (contents.length + 1))
   const y = (line: number): number => (line - contents.length / 2) * leading + BASELINE_EMS * size
   return [
-    textMark(`${id}:index`, title, { y: y(0), size: Math.max(minFontSize, largest - 2), fill: 'i2' }),
+    textMark(`${id}:index`, heading, {
+      y: y(0),
+      size: fits(title, largest) ? Math.max(minFontSize, largest - 2) : minFontSize,
+      fill: 'i2',
+    }),
     ...contents.map((text, i) =>
-      textMark(`${id}:line:${i}`, truncateText(text, room, size, isData), {
+      textMark(`${id}:line:${i}`, truncateText(text, width - 3, size, isData), {
         y: y(i + 1),
         size,
         mono: isData,

@@ -54,8 +54,8 @@ export const GLOSSARY_TERMS = {
   alarm: scene('space-quota'),
   lease: scene('lease-keepalive'),
   'write-ahead-log': lesson('crash-recovery', 1),
-  segment: scene('wal-rotation'),
-  hexadecimal: scene('wal-rotation'),
+  segment: lesson('rotation-and-snapshots', 3),
+  hexadecimal: lesson('rotation-and-snapshots', 4),
   'crc-chain': null,
   'consistent-index': lesson('crash-recovery', 2),
   'create-mod': lesson('revisions', 6),
@@ -75,7 +75,7 @@ export const GLOSSARY_TERMS = {
   'read-index': lesson('client-guarantees', 5),
   linearizable: lesson('client-guarantees', 6),
   serializable: lesson('client-guarantees', 8),
-  'wal-rotation': scene('wal-rotation'),
+  'wal-rotation': lesson('rotation-and-snapshots', 3),
 } as const satisfies Readonly<Record<string, StoryStepRef | null>>
 
 export type GlossaryTermId = keyof typeof GLOSSARY_TERMS

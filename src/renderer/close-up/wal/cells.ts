@@ -1,5 +1,5 @@
 /** Draws the cells of the WAL and of the Raft log, and carries entries from one to the other. */
-import { easeCubicInOut } from 'd3'
+import { easeSinInOut } from 'd3'
 
 import type { WalRecordView } from '../../../model/frames/storage.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../../graphics/animation.ts'
@@ -15,10 +15,13 @@ import {
 } from '../../graphics/geometry.ts'
 import { fadeText, shapeMark, transformMarks, type Mark, type MarkItem } from '../../graphics/mark.ts'
 import { STROKE } from '../../graphics/measures.ts'
-import { estimateTextWidth } from '../../graphics/text-width.ts'
-import { entryLines, isWriteEntry } from '../../shared/entry-text.ts'
 import { logCellMarks, logCellRadius } from '../../shared/log-cell.ts'
-import { walCellTextMarks, type WalCellText } from '../../shared/wal-cell.ts'
+import {
+  describeEntries,
+  describeInWords,
+  walCellTextMarks,
+  type WalCellText,
+} from '../../shared/wal-cell.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { fallMarks, outlineOpacity, slotMarks } from '../../storage/piece-marks.ts'
 import { presenceOf, shareUpTo, type Cell, type LogCell, type WalPicture } from './picture.ts'
@@ -57,7 +60,7 @@ export function memoryCellMarks(cell: LogCell, picture: WalPicture): readonly Ma
   const { id, record, box, pose, enter, exit } = cell
   const { context, view } = picture
   if (pose.opacity <= 0) return []
-  const text = describeRecord(record, box, picture)
+  const text = describeRecord(record, picture)
   const { index, term } = record
   const item =
     record.type === 'fold'
@@ -65,7 +68,7 @@ export function memoryCellMarks(cell: LogCell, picture: WalPicture): readonly Ma
       : ({ kind: 'entry', text: `${index} ${text.label}`, entry: { index, term } } as const)
   const draw = (size: Box): readonly Mark[] => [
     ...logCellMarks(id, size, {
-      color: term,
+      color: context.colorTerm(term),
       // An fsync that completes the quorum, as a sole voter's does, is seen before its commit.
       hatch: clamp(2 * pose.hatch - 1),
       filled: clamp(pose.filled) * (record.isSynced ? clamp(1 - 2 * pose.hatch) : 1),
@@ -99,7 +102,7 @@ export function findReadCell(picture: WalPicture): Cell | undefined {
 }
 
 function moveBox(from: Box, to: Box, progress: number): Box {
-  const share = easeCubicInOut(progress)
+  const share = easeSinInOut(progress)
   const center = lerpPoint(boxCenter(from), boxCenter(to), share)
   return boxAround(center, lerp(from.width, to.width, share), lerp(from.height, to.height, share))
 }
@@ -116,7 +119,7 @@ function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[
   const { context, view, minFontSize } = picture
   const { type, index, term, offset } = record
   const box = boxAround(ORIGIN, size.width, size.height)
-  const text = describeRecord(record, box, picture)
+  const text = describeRecord(record, picture)
   const item = exit === undefined ? { ...describeItem(cell, text), member: view.member, box } : undefined
   if (type === 'torn' || type === 'corrupt') {
     const tooth = box.height / 4
@@ -134,7 +137,7 @@ function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[
     (type === 'entry' && index === context.inside?.entry && !record.isOverwritten)
   const [hatch, strike] = [clamp(pose.hatch), clamp(pose.strike)]
   const gray = type === 'vote' ? 0 : Math.max(strike, shareUpTo(cell, picture.indexOf('snapshot')))
-  const color = gray >= 1 ? ({ fill: 'l1', line: 'l3' } as const) : term
+  const color = gray >= 1 ? ({ fill: 'l1', line: 'l3' } as const) : context.colorTerm(term)
   const marks = [
     ...logCellMarks(id, box, { color, hatch, filled: type === 'vote' ? 0 : 1 - hatch, isSelected, item }),
   ]
@@ -172,32 +175,14 @@ function describeFold({ count, firstIndex, index }: WalRecordView): Omit<MarkIte
   return { kind: 'fold', text: String(count), range: { first: firstIndex, last: index } }
 }
 
-function describeRecord(record: WalRecordView, { width }: Box, picture: WalPicture): WalCellText {
-  const { type, firstIndex, index, count: n, entry, vote = null } = record
-  const { t } = picture.context
-  const fits = (text: string, size: number): boolean => estimateTextWidth(text, size) <= width - 8
-  const inWords = (title: string, label: string): WalCellText => {
-    const lines = fits(label, picture.minFontSize) ? [label] : label.split(/ (?=\S+$)/)
-    return { title, label, lines, isData: false }
-  }
-  switch (type) {
-    case 'entry':
-      return entry === undefined
-        ? inWords(String(index), '?')
-        : {
-            title: String(index),
-            label: t('entry', entry),
-            lines: entry.kind === 'put' ? [`${entry.key}=`, entry.value] : entryLines(entry, t),
-            isData: isWriteEntry(entry),
-          }
-    case 'fold': {
-      const range = `${firstIndex}–${index}`
-      const title = fits(range, picture.geometry.fontSize) ? range : `…${index}`
-      return inWords(title, index <= picture.setupEnd ? t('ownEntries') : t('entries', { n }))
-    }
-    case 'vote':
-      return inWords(t('termNumber', record), vote === null ? t('noVote') : t('votedFor', { name: vote }))
-    default:
-      return inWords('!', t(type))
-  }
+function describeRecord(record: WalRecordView, { context: { t }, setupEnd }: WalPicture): WalCellText {
+  const { type, index, vote = null } = record
+  if (type === 'torn' || type === 'corrupt') return describeInWords('!', t(type))
+  if (type === 'vote')
+    return describeInWords(
+      t('termNumber', record),
+      vote === null ? t('noVote') : t('votedFor', { name: vote }),
+    )
+  const text = describeEntries(record, t)
+  return index <= setupEnd ? describeInWords(text.title, t('ownEntries')) : text
 }

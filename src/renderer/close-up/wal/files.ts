@@ -1,5 +1,5 @@
 /** Draws the files: their names and outlines, the open one's gauge, and why each closed one stays or goes. */
-import { easeBounceOut, easeCubicInOut, scaleLinear } from 'd3'
+import { easeBounceOut, easeCubicInOut, easeSinInOut, scaleLinear } from 'd3'
 
 import { MIN_OPACITY } from '../../graphics/animation.ts'
 import {
@@ -14,8 +14,9 @@ import {
   type Point,
 } from '../../graphics/geometry.ts'
 import { shapeMark, textMark, transformMarks, withRole, type Mark } from '../../graphics/mark.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../graphics/text-width.ts'
+import { isRoleShown } from '../../shared/apply-emphasis.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { factLabel, fallMarks, fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
 import { fileCellMarks } from './cells.ts'
@@ -64,7 +65,7 @@ export function fileMarks(file: File, bin: Point | null, picture: WalPicture): r
   }
   const center = boxCenter(pose)
   const centered = transformMarks(marks, { x: -center.x, y: -center.y })
-  const flown = easeCubicInOut(exit.progress)
+  const flown = easeSinInOut(exit.progress)
   const closedUp = exit.transition.phases.get('closeUp') ?? 1
   return [
     ...fade(placeholderMarks(`${id}:gap`, pose, [picture.context.t('deleted')], size), flown - 2 * closedUp),
@@ -72,7 +73,7 @@ export function fileMarks(file: File, bin: Point | null, picture: WalPicture): r
       ? fallMarks(centered, center, exit.progress, 1, 7)
       : transformMarks(centered, {
           ...lerpPoint(center, bin, flown),
-          scale: lerp(1, BINNED_WIDTH / pose.width, flown),
+          scale: lerp(1, BINNED_WIDTH / pose.width, flown ** 2),
           opacity: clamp(12 * (1 - exit.progress)),
         })),
   ]
@@ -118,7 +119,7 @@ function outlineMarks({ id, segment, pose, exit }: File, { view, geometry }: Wal
   const item = { kind: 'wal-segment', member: view.member, text: segment.name, box } as const
   // Until its first fsync, a crash takes the file away.
   const dash = segment.syncedBytes === 0 ? DASH.long : []
-  const doomed = exit?.phase === 'purge' ? 3 * (exit.transition.phases.get('timer') ?? 1) : 0
+  const doomed = shapeMark(`${id}:doomed`, outline, { stroke: 'i1', width: STROKE.heavy, dash: DASH.long })
   return [
     shapeMark(id, outline, { fill: 'bg0', stroke: 'l3', dash, item: exit === undefined ? item : undefined }),
     ...fade([shapeMark(`${id}:released`, outline, { fill: 'bg3', stroke: 'l2' })], pose.released),
@@ -126,10 +127,7 @@ function outlineMarks({ id, segment, pose, exit }: File, { view, geometry }: Wal
       [shapeMark(`${id}:open`, outline, { fill: 'bg2', stroke: 'i1', width: STROKE.strong, dash })],
       pose.open,
     ),
-    ...fade(
-      [shapeMark(`${id}:doomed`, outline, { stroke: 'i1', width: STROKE.heavy, dash: DASH.long })],
-      doomed,
-    ),
+    ...withRole('purge', fade([doomed], pose.released * pose.surplus)),
   ]
 }
 
@@ -158,13 +156,13 @@ function gaugeMarks(file: File, picture: WalPicture): readonly Mark[] {
   const width = band.hasText ? estimateTextWidth(text, size, WEIGHT.bold) + 14 : 0
   const handle = { x: band.x + band.width - width, y: band.y + 1, width, height: band.height - 2 }
   const y = band.middle + BASELINE_EMS * size
-  const status = fittingLabel(
-    `${id}:state`,
-    band.hasText ? [context.t('open')] : [],
-    (band.width - width) / 3,
-    { x: band.x, y, size, fill: 'i2' },
-  )
-  const left = band.x + status.length * 3.6 * size
+  const isSyncing = picture.cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
+  const states = isSyncing
+    ? [context.t('syncing'), 'fsync']
+    : [context.t('openBytes', { bytes: Math.round(pose.bytes) }), context.t('open')]
+  const room = band.hasText ? Math.min(7.5 * size, band.width / 5) : 0
+  const status = fittingLabel(`${id}:state`, states, room, { x: band.x, y, size, fill: 'i2' })
+  const left = band.x + room + CELL_GAP
   const toX = scaleLinear([0, limit], [left, handle.x]).clamp(true)
   const line = { width: Math.ceil(band.height / 3), round: true }
   const gauge = [
@@ -184,7 +182,7 @@ function gaugeMarks(file: File, picture: WalPicture): readonly Mark[] {
   return [...status, ...withRole('rotation', band.hasText ? [...gauge, ...handleMarks] : gauge)]
 }
 
-/** Draws a closed file's lock. At a rotation it drops onto the file, and then moves aside into the band. */
+/** Draws a closed file's lock. At a rotation it drops onto the file, and moves aside. It goes when the file is released. */
 function lockMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { id, segment, pose } = file
   if (segment.state === 'open') return []
@@ -210,7 +208,7 @@ function lockMarks(file: File, picture: WalPicture): readonly Mark[] {
         open,
       ),
       scale: lerp(band.hasText ? band.height / 36 : 0, pose.height / 60, open),
-      opacity: clamp(5 * dropped),
+      opacity: clamp(5 * dropped) * clamp(1 - 2 * pose.released),
     }),
   ]
 }
@@ -220,24 +218,31 @@ function statusMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { id, pose } = file
   const { t } = picture.context
   const { maxSegments: keep } = picture.view.wal
-  const [band, size] = [measureBand(file, picture), picture.geometry.fontSize]
+  const [band, size] = [measureBand(file, picture), Math.min(FONT_SIZE.label, picture.geometry.fontSize)]
+  const indent = pose.released > 0.5 ? 0 : 18
   if (!band.hasText) return []
   const label = (texts: readonly string[], isStrong = false): readonly Mark[] =>
-    factLabel(`${id}:status`, texts, band.width - 18, {
-      x: band.x + 18,
+    factLabel(`${id}:status`, texts, band.width - indent, {
+      x: band.x + indent,
       y: band.middle + BASELINE_EMS * size,
       size,
       ...(isStrong ? { weight: WEIGHT.bold, fill: 'i1' } : { fill: 'i2' }),
     })
-  if (pose.released > 0.5)
+  const hasPurge = keep > 0 && isRoleShown('purge', picture.context)
+  if (pose.released > 0.5) {
+    if (!hasPurge) return label([t('notNeeded')])
     return pose.surplus > 0.5
-      ? label([t('released'), t('notNeeded')], true)
-      : label([...(keep > 0 ? [t('kept', { keep }), t('keptBrief', { keep })] : []), t('notNeeded')])
+      ? label([t('released'), t('releasedBrief')], true)
+      : label([t('kept', { keep }), t('keptBrief', { keep })])
+  }
   // Until a new snapshot has released its files, none is said to be needed.
   const isDecided = (findPhase(picture, 'release')?.progress ?? 1) > 0.5 && picture.indexOf('snapshot') > 0
-  return isDecided || (pose.surplus > 0.5 && picture.view.wal.snapshot === null)
-    ? withRole('hint', label([t('neededForRestart'), t('neededBrief')]))
-    : label([t('closed')])
+  const isInQuestion = isDecided || (pose.surplus > 0.5 && picture.view.wal.snapshot === null)
+  return label(
+    hasPurge && isInQuestion
+      ? [t('neededForRestart'), t('neededBrief')]
+      : [t('closedFull', file.segment), t('closed')],
+  )
 }
 
 /** Spells out a new file's name inside it, until its first entry arrives. */

@@ -33,8 +33,7 @@ export function flowFiles(wal: WalView, limits: FlowLimits, spared: number | nul
   const capacity = Math.ceil((wal.segmentBytes - HEADER_BYTES) / WRITE_BYTES) + 1
   const sizeFile = (segment: WalSegmentView, limit: number) => {
     const { records, state } = segment
-    const afterSetup = records.filter(({ index }) => index === 0 || index > setupEnd).length
-    const wanted = foldRecords(records, Math.min(limit, afterSetup + 1), snapshot, spared)
+    const wanted = foldRecords(records, Math.min(limit, countCells(records, setupEnd)), snapshot, spared)
     const cells = foldRecords(wanted, limits.columns, snapshot)
     const least = state === 'open' ? clamp(capacity, MIN_SLOTS.open, limit) : MIN_SLOTS.closed
     return { segment, cells, slots: Math.max(least, cells.length) }
@@ -55,6 +54,11 @@ export function flowFiles(wal: WalView, limits: FlowLimits, spared: number | nul
     wal.segments.slice(-1).map((segment) => sizeFile(segment, limits.columns)),
     limits.columns,
   )
+}
+
+/** Returns the most cells that records need, given that the entries up to `setupEnd` share one. */
+export function countCells(records: readonly WalRecordView[], setupEnd: number): number {
+  return 1 + records.filter(({ count, index }) => count === 0 || index > setupEnd).length
 }
 
 function wrap(files: readonly Omit<FlowedFile, 'row' | 'column'>[], columns: number): readonly FlowedFile[] {

@@ -1,5 +1,5 @@
 /** Draws three positions in the log: the snapshot, the entries that a restart replays, and how far the db is. */
-import { easeBackOut, greatest, groups } from 'd3'
+import { easeBackOut, groups, sort } from 'd3'
 
 import { MIN_OPACITY } from '../../graphics/animation.ts'
 import { boxAround, boxCenter, boxPath, clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
@@ -43,8 +43,12 @@ function baselineIn(line: Box, size: number): number {
 /** Draws the snapshot's flag, and the bracket from there to the last entry that is on disk. */
 export function replayMarks(picture: WalPicture): readonly Mark[] {
   const flag = measureFlag(picture)
-  const { marks, isBeforeFlag } = bracketMarks(flag?.box, picture)
-  return [...marks, ...(flag === null ? [] : flagMarks(flag, !isBeforeFlag, picture))]
+  const spans = measureBracket(picture)
+  const label = placeBracketLabel(spans, flag?.box, picture)
+  return [
+    ...(picture.view.wal.replayEnd === null ? [] : [...spans.flatMap(spanMarks), ...label.marks]),
+    ...(flag === null ? [] : flagMarks(flag, !label.isBeforeFlag, picture)),
+  ]
 }
 
 function measureFlag(picture: WalPicture) {
@@ -101,76 +105,87 @@ function flagMarks(
   ]
 }
 
-/** Draws the bracket, which wraps with the files. Its label goes before the flag if there is no room after it. */
-function bracketMarks(
-  flag: Box | undefined,
-  picture: WalPicture,
-): { marks: readonly Mark[]; isBeforeFlag: boolean } {
-  const { context, geometry, view, entries, indexOf } = picture
-  const { box, pitch, fontSize: size } = geometry
+/** The part of the bracket below one file. `begins` and `ends` say whether it has either end of the whole. */
+type BracketSpan = ReturnType<typeof measureBracket>[number]
+
+function measureBracket(picture: WalPicture) {
+  const { geometry, entries, indexOf } = picture
+  const { box, pitch } = geometry
   const [from, to] = [indexOf('snapshot'), indexOf('durable')]
   const inside = entries.filter((cell) => shareUpTo(cell, to) > shareUpTo(cell, from))
-  const spans = groups(inside, ({ file }) => file).map(([file, cells], i, all) => {
+  return groups(inside, ({ file }) => file).map(([file, cells], i, all) => {
     const { x, width } = file.pose
     const begins = i === 0 && cells.some(({ record }) => record.firstIndex <= from + 1)
     const ends = i === all.length - 1
-    const left = begins ? Math.min(...cells.map((cell) => locateInCell(cell, from))) + 3 : x
+    const left = begins ? Math.min(...cells.map((cell) => locateInCell(cell, from))) + CELL_GAP : x
     const right = ends
-      ? Math.max(...cells.map((cell) => locateInCell(cell, to))) - 3
+      ? Math.max(...cells.map((cell) => locateInCell(cell, to))) - CELL_GAP
       : Math.min(box.x + box.width, x + width + FILE_GAP * pitch)
     return {
       file,
       left,
-      right: Math.max(left, right),
+      width: Math.max(0, right - left),
       begins,
       ends,
       line: measureLabelLine(file.pose, picture),
     }
   })
-  const widest = greatest(spans, ({ left, right }) => Math.round(right - left))
-  const lastFile = picture.all('file').at(-1)?.pose
-  const line = widest?.line ?? flag ?? (lastFile && measureLabelLine(lastFile, picture))
-  if (line === undefined || view.wal.replayEnd === null) return { marks: [], isBeforeFlag: false }
+}
 
-  const [first, last] = [Math.round(from) + 1, Math.round(to)]
-  const n = Math.max(0, last - first + 1)
+function spanMarks({ file, left, width, begins, ends, line }: BracketSpan): readonly Mark[] {
+  const tick = BRACKET_DROP - 2
+  const d = `M0 ${begins ? -tick : 0}V0H${width}V${ends ? -tick : 0}`
+  const item = {
+    kind: 'bracket',
+    text: file.segment.name,
+    box: { x: 0, y: -tick, width, height: tick },
+  } as const
+  const paint = { x: left, y: line.y - 2, stroke: 't2', width: STROKE.heavy, round: true, item } as const
+  return fade([shapeMark(`${file.id}:bracket`, d, paint)], presenceOf(file))
+}
+
+/** Puts the bracket's label below its widest part that has room, or else beside the flag. */
+function placeBracketLabel(spans: readonly BracketSpan[], flag: Box | undefined, picture: WalPicture) {
+  const { context, geometry, indexOf } = picture
+  const { box, fontSize: size } = geometry
+  const from = Math.round(indexOf('snapshot'))
+  const n = Math.max(0, Math.round(indexOf('durable')) - from)
   const read = findReadCell(picture)?.record.index
   const texts =
     read === undefined
       ? [context.t('toReplay', { n }), context.t('toReplayBrief', { n })]
-      : [context.t('replaying', { done: Math.min(n, read - first + 1), n })]
-  const isBesideFlag = flag !== undefined && Math.abs(flag.y - line.y) < line.height
-  const rooms = isBesideFlag
-    ? [
-        { start: flag.x + flag.width + LABEL_GAP, end: box.x + box.width },
-        { start: box.x, end: flag.x - LABEL_GAP },
-      ]
-    : [{ start: box.x, end: box.x + box.width }]
-  const label = rooms
-    .flatMap((room) =>
-      texts.map((text) => ({ ...room, text, width: estimateTextWidth(text, size, WEIGHT.bold) })),
-    )
-    .find(({ start, end, width }) => width <= end - start)
-  const middle = widest === undefined ? line.x : (widest.left + widest.right) / 2
-  const marks = [
-    ...spans.flatMap(({ file, left, right, begins, ends, line: { y } }) => {
-      const d = `M${left} ${y - (begins ? BRACKET_DROP : 2)}V${y - 2}H${right}V${y - (ends ? BRACKET_DROP : 2)}`
-      return fade(
-        [shapeMark(`${file.id}:bracket`, d, { stroke: 't2', width: STROKE.heavy, round: true })],
-        presenceOf(file),
-      )
-    }),
-    ...(label === undefined
-      ? []
-      : factLabel('wal:replay', [label.text], Infinity, {
-          x: clamp(middle - label.width / 2, label.start, label.end - label.width),
-          y: baselineIn(line, size),
-          size,
-          weight: WEIGHT.bold,
-          fill: 't2',
-        })),
+      : [context.t('replaying', { done: Math.min(n, read - from), n })]
+  const roomOn = (line: Box, middle: number) => {
+    const isBesideFlag = flag !== undefined && Math.abs(flag.y - line.y) < line.height
+    return {
+      line,
+      middle,
+      start: isBesideFlag ? flag.x + flag.width + LABEL_GAP : box.x,
+      end: box.x + box.width,
+    }
+  }
+  const rooms = [
+    ...sort(spans, ({ width }) => -Math.round(width)).map(({ line, left, width }) =>
+      roomOn(line, left + width / 2),
+    ),
+    ...(flag === undefined
+      ? picture.all('file').map(({ pose }) => roomOn(measureLabelLine(pose, picture), box.x))
+      : [roomOn(flag, flag.x), { line: flag, middle: flag.x, start: box.x, end: flag.x - LABEL_GAP }]),
   ]
-  return { marks, isBeforeFlag: isBesideFlag && label?.start === box.x }
+  for (const { line, middle, start, end } of rooms)
+    for (const text of texts) {
+      const width = estimateTextWidth(text, size, WEIGHT.bold)
+      if (width > end - start) continue
+      const at = { x: clamp(middle - width / 2, start, end - width), y: baselineIn(line, size) }
+      const marks = factLabel('wal:replay', [text], Infinity, {
+        ...at,
+        size,
+        weight: WEIGHT.bold,
+        fill: 't2',
+      })
+      return { marks, isBeforeFlag: end < box.x + box.width }
+    }
+  return { marks: [], isBeforeFlag: false }
 }
 
 /** Points at the last entry whose result is in the db file. Only later entries change keys again after a restart. */

@@ -1,11 +1,11 @@
 /** Lays out one state of the WAL and the Raft log as pieces. */
-import { range, scaleBand, scaleLinear } from 'd3'
+import { range, scaleBand, scaleLinear, scaleThreshold } from 'd3'
 
 import { foldRecords } from '../../../model/frames/fold-records.ts'
 import type { MemoryView, StorageView, WalRecordView, WalSegmentView } from '../../../model/frames/storage.ts'
 import type { Box } from '../../graphics/geometry.ts'
 import { memoizeLayout } from '../../storage/choreography.ts'
-import { flowFiles, type FlowedFile, type FlowLimits } from './flow.ts'
+import { countCells, findSetupEnd, flowFiles, type FlowedFile, type FlowLimits } from './flow.ts'
 
 /** A piece's kind, the numbers of its pose, and its other data. Flags in a pose run from 0 to 1. */
 type Of<Kind, Fields extends string, Data = object> = Data & {
@@ -48,15 +48,18 @@ export interface WalGeometry extends FlowLimits {
 
 /** The pixels between a file's outline and its cells, and between two cells. */
 export const CELL_GAP = 4
-const CELL_HEIGHT = { min: 38, max: 92 }
+const CELL_HEIGHT = { min: 38, max: 100 }
 /** The height in pixels of a band that has only the gauge, and no text. */
 const THIN_BAND = 6
 /** Maps the width of a box to the least pitch of its cells. */
 const toLeastPitch = scaleLinear([370, 900], [55, 86]).clamp(true)
 
+/** Maps the height of a box that is wide enough to the size of its labels. */
+const toFontSize = scaleThreshold<number, number>([250, 315], [12, 15, 18])
+
 export function measureWal(box: Box, minFontSize: number, spared: number | null): WalGeometry {
   const columns = Math.max(3, Math.floor(box.width / toLeastPitch(box.width)))
-  const fontSize = Math.max(minFontSize, box.width > 800 && box.height > 220 ? 15 : 12)
+  const fontSize = Math.max(minFontSize, toFontSize(Math.min(0.4 * box.width, box.height)))
   const [nameHeight, bandHeight, bracketHeight] = [fontSize + 6, fontSize + 8, fontSize + 15]
   const rows = Math.floor(
     box.height / (nameHeight + CELL_HEIGHT.min + 2 * CELL_GAP + bandHeight + bracketHeight),
@@ -80,7 +83,7 @@ export const layoutWal = memoizeLayout((view: StorageView, geometry: WalGeometry
   const marker = (kind: Marker, index: number): WalPiece => ({ kind, id: kind, pose: { opacity: 1, index } })
   return [
     ...filePieces(view, geometry),
-    ...(memory === null ? [] : logPieces(memory, geometry)),
+    ...(memory === null ? [] : logPieces(memory, findSetupEnd(wal), geometry)),
     marker('snapshot', snapshot),
     marker('durable', wal.replayEnd ?? snapshot),
     marker('db', db?.consistentIndex ?? 0),
@@ -153,7 +156,11 @@ function placeRecords(records: readonly WalRecordView[], cells: readonly WalReco
 }
 
 /** Lays out the Raft log like a file, in which an entry's offset is its index. */
-function logPieces(memory: MemoryView, { columns, spared }: WalGeometry): readonly WalPiece[] {
+function logPieces(
+  memory: MemoryView,
+  setupEnd: number,
+  { columns, spared }: WalGeometry,
+): readonly WalPiece[] {
   const { entries, firstIndex, durable, commit } = memory
   const describe = (first: number, index: number, term: number) => ({
     offset: first,
@@ -169,7 +176,7 @@ function logPieces(memory: MemoryView, { columns, spared }: WalGeometry): readon
       ? { type: 'fold', ...describe(firstIndex, entry.index, entry.term) }
       : { type: 'entry', ...describe(entry.index, entry.index, entry.term), entry },
   )
-  const cells = foldRecords(records, columns, 0, spared)
+  const cells = foldRecords(records, Math.min(columns, countCells(records, setupEnd)), 0, spared)
   return placeRecords(records, cells).map(({ record, slot, opacity }) => ({
     kind: 'logCell',
     id: `log:${record.firstIndex}:${record.index}:${record.term}`,
