@@ -121,7 +121,7 @@ const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null
   ['revision-history', true, ['rev 9', '×', 'rev 11', null]],
   ['read-the-past', false, ['get city · city=rome', 'read at 6', 'get city --rev=6 · city=lima', null]],
   ['read-the-past', true, ['get city · city=rome', 'compacted at 8', 'read at 6', null]],
-  ['compaction', false, ['9 city=bern', 'compacted at 9', null, null]],
+  ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
   ['compaction', true, ['db file: 61 kB', '12 of 15 pages free', 'db file: 20 kB', null]],
   ['wal-rotation', false, ['20', '22', 'closed at 1,120 B', '23']],
   [
@@ -162,7 +162,7 @@ test.each(DEMO_RESULTS)(
         return marks.flatMap((mark) =>
           mark.kind === 'text' && mark.opacity > 0.95
             ? mark.text
-            : mark.id === 'revisions:client'
+            : mark.id === 'note'
               ? (mark.item?.text ?? [])
               : [],
         )

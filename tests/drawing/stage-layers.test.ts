@@ -60,7 +60,7 @@ test.each(pagesMatching(/^(layers|explain) /m))(
       const added = step.layers?.filter((layer) => story.steps[i - 1]?.layers?.includes(layer) !== true) ?? []
       const ids = [
         ...added.flatMap((layer) => LABELS[layer] ?? []),
-        ...(step.explains === null ? [] : [/^(annotation:title|row-key:main:7)$/]),
+        ...(step.explains === null ? [] : [/^(annotation:title|row-key:main:name)$/]),
       ]
       return ids.flatMap((id) =>
         STAGES.flatMap((size) =>
@@ -303,7 +303,7 @@ test.each([688, 358])('at %i px, the article shows a large tally, a watch and a 
     '4: tea=hot · 5: del tea · 6: tea=iced',
   ])
   const compaction = drawStep(playBuiltInStory('article-compaction'), 0, width)
-  expect(listTexts(compaction, /^index:\d/)).toEqual(['2', '3', '4', '5', '6'])
+  expect(listTexts(compaction, /^index:\d.*:(revision|value)$/)).toEqual(['2', '3', '4', '5', '×', '6'])
 })
 
 test('the article’s power failure loses the entry, only its row, or neither', () => {

@@ -96,6 +96,8 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
       MIN_BAR,
       MAX_BAR,
     ),
+    // The line passes after a value, or else nearer to its own dot than to the next.
+    readInset: Math.max(MIN_READ_INSET, (isHistory ? 0.16 : 0.52) * pitch - 12),
     left,
     pitch,
     slots,

@@ -296,7 +296,7 @@ function textMarks(
       weight: WEIGHT.bold,
       fill: isHollow ? 'i2' : 'on-term',
     }),
-    textMark(`${id}:value`, shown, { ...style, ...place }),
+    ...(shown === '' ? [] : [textMark(`${id}:value`, shown, { ...style, ...place })]),
     ...(isDoomed
       ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: STROKE.regular })]
       : []),
@@ -401,7 +401,7 @@ function versionMarks(
   if (row.value !== null && (row.object !== undefined || row.key !== key || !picture.regions.isHistory))
     return []
   const versions = [context.t('version', { n: row.version }), `v${row.version}`]
-  const texts = row.value === null ? [context.t('tombstone')] : versions
+  const texts = row.value === null ? [context.t('tombstone'), context.t('deletedRow')] : versions
   const style = { size: font.small, fill: 'i2', halo: 'bg1' } as const
   // The link to the row runs down from the dot.
   const indent = picture.regions.rows.height > 0 ? pose.height / 2 : 0
@@ -411,7 +411,7 @@ function versionMarks(
         x: indent + 4,
         y: pose.height / 2 + font.small + 1,
       })
-    : fittingLabel(`${id}:version`, texts, width - end - 12, {
+    : fittingLabel(`${id}:version`, texts, width - end - 4, {
         ...style,
         x: end + 6,
         y: BASELINE_EMS * font.small,
