@@ -52,19 +52,22 @@ describe('a member', () => {
     expect(marks.filter(({ id }) => id.endsWith(':hatch')).map(({ id }) => id)).toEqual(['entry:n1:19:hatch'])
   })
 
-  test('draws housekeeping entries thin and without text, so that they push no write out', () => {
-    const kinds = { 15: 'no-op', 17: 'attributes', 18: 'version' } as const
+  test('labels the entries that etcd writes for itself, in rows like any other', () => {
+    const kinds = { 17: 'no-op', 18: 'attributes' } as const
     const { marks } = drawTestStage(createHealthyTestWorld(5), {
-      entryAt: (index, term) => ({ ...entryAt(index, term)!, kind: kinds[index as 15] ?? 'put' }),
+      entryAt: (index, term) => ({
+        ...entryAt(index, term)!,
+        subject: 'n2',
+        kind: kinds[index as 17] ?? 'put',
+      }),
     })
     const rows = listDrawnItems(marks).filter(({ kind, member }) => kind === 'entry' && member === 'n1')
-    expect(rows.map(({ entry }) => entry?.index)).toEqual([15, 16, 17, 18, 19])
-    expect(rows.map(({ box }) => box.height < 6)).toEqual([false, false, true, true, false])
+    expect(rows.map(({ entry }) => entry?.index)).toEqual([17, 18, 19])
     expect(rows.flatMap((a, i) => rows.slice(i + 1).filter((b) => overlapArea(a.box, b.box) > 0))).toEqual([])
     const texts = marks.flatMap((mark) =>
       mark.kind === 'text' && mark.id.startsWith('entry:n1:') ? mark.text : [],
     )
-    expect(texts).toEqual(['15', 'no-op', '16', 'k=16', '19', 'k=19'])
+    expect(texts).toEqual(['17', 'no-op', '18', 'n2 URLs', '19', 'k=19'])
   })
 
   test('keeps its log in view while it is down, and shows a snapshot in place of compacted entries', () => {
@@ -541,11 +544,11 @@ describe('a new member', () => {
       const drawAfter = (ms: number) =>
         draw(createHealthyTestWorld(6), { events, size: { width, height: 500 }, at: after(ms) })
       const items = drawAfter(2000)
-      const card = find(items, 'quorum-change')
-      expect(card.text).toBe('5 → 6 voters, quorum 3 → 4')
+      const card = find(items, 'seats')
+      expect(card.text).toBe('5 → 6 voters, quorum 3 → 4, 2 may fail')
       for (const { box } of items.filter(({ kind }) => kind === 'member'))
         expect(circleOverlapDepth(card.box, boxCenter(box), box.width / 2)).toBeLessThan(0)
-      expect(find(drawAfter(3500), 'quorum-change')).toBeUndefined()
+      expect(find(drawAfter(3500), 'seats')).toBeUndefined()
     },
   )
 

@@ -22,9 +22,8 @@ import { linksPass } from './ring/network.ts'
 import { partitionLabelsPass, partitionPass, slashPass } from './ring/partition.ts'
 import { liftPass } from './ring/storage.ts'
 import { calloutPass, hideCoveredText, notesPass, selectionPass } from './ring/overlays.ts'
-import { quorumChangePass } from './ring/quorum-change.ts'
-import { quorumGaugePass } from './ring/quorum-gauge.ts'
-import { quorumRowsPass, talliesPass } from './ring/tallies.ts'
+import { quorumCardPass } from './ring/quorum-card.ts'
+import { talliesPass } from './ring/tallies.ts'
 import type { StageLayout } from './layout/layout.ts'
 import { arcsPass, partitionLinesPass } from './logs/arcs.ts'
 import { bracketPass, countedColumnPass } from './logs/bracket.ts'
@@ -51,8 +50,6 @@ const closeUpPass: DrawPass = (context, below) => context.insideView.closeUpPass
 
 /** The passes in paint order. The callout is painted over all of them. */
 const PASSES: readonly DrawPass[] = [
-  quorumRowsPass,
-  quorumGaugePass,
   partitionPass,
   linksPass,
   routesPass,
@@ -234,8 +231,9 @@ function drawPasses(context: DrawContext): readonly Mark[] {
   for (const pass of isLogs ? LOGS_PASSES : isCloseUp ? CLOSE_UP_PASSES : PASSES)
     marks.push(...pass(context, marks))
   if (isCloseUp) return marks
-  const ringCardPass = context.motion.callout === null ? quorumChangePass : calloutPass
-  const callout = (isLogs ? decisionCardPass : ringCardPass)(context, marks)
+  const callout = isLogs
+    ? decisionCardPass(context, marks)
+    : [...quorumCardPass(context, marks), ...calloutPass(context, marks)]
   return [
     ...hideCoveredText(isLogs && context.isStill ? hideTextUnderMessages(marks) : marks, callout, isLogs),
     ...callout,

@@ -67,7 +67,7 @@ test.each([
   ['replace-member', 4, /^entry:n1:.*label/, 'remove n3 add n4 city=oslo'],
   ['up-to-date-log', 4, /^compared:/, 'older term newer term'],
   ['figure-8', 4, /^lost:S1/, '2 4'],
-  ['up-to-date-log', 5, /^lost:.*label/, 'pet=cat pet=dog pet=owl'],
+  ['up-to-date-log', 5, /^lost:.*label/, 'x=cat x=dog x=owl'],
 ])('%s, step %i, draws %s as "%s"', (name, step, id, texts) => {
   expect(readTexts(name, step, id)).toBe(texts)
 })
@@ -110,12 +110,9 @@ test.each([
   }
 })
 
-test('figure-8 shows what is committed only after its question', () => {
-  const fillsAt = (step: number) =>
-    new Set(readMarks('figure-8', step, /^entry:S1:\d$/).map(({ fill }) => fill))
-  expect(fillsAt(3).size).toBe(1)
-  expect(readMarks('figure-8', 3, /^(legend:)?commit/)).toEqual([])
-  expect(fillsAt(4).size).toBe(2)
+test.each([1, 2, 3, 4])('in figure-8, step %i, entry 1 is committed and entry 2 is not', (step) => {
+  const cells = readMarks('figure-8', step, /^entry:S1:[12]$/)
+  expect(cells.map(({ fill }) => fill !== 'bg2')).toEqual([true, false])
 })
 
 test.each(SIZES)('figure-7 has its variables and all of its entries at $width px', (size) => {
@@ -149,9 +146,8 @@ test.each(LECTURE)('on a projector, %s has no entry that is shortened or under a
   }
 })
 
-test('the legend explains blank cells where there are some', () => {
-  expect(readTexts('replace-member', 1, /^legend:/)).toContain('internal')
-  expect(readTexts('up-to-date-log', 3, /^legend:/)).not.toContain('internal')
+test('the entries that etcd writes for itself have labels', () => {
+  expect(readTexts('replace-member', 1, /^entry:n1:.*label/)).toContain('n2 URLs')
 })
 
 test.each(SIZES)('a resting vote request covers no member at $width px', (size) => {

@@ -2,7 +2,13 @@ import { expect, test } from 'vitest'
 
 import type { StageLayer } from '../../src/model/frames/layers.ts'
 import { inflateBox, overlapArea } from '../../src/renderer/graphics/geometry.ts'
-import { termFillColor, termLineColor, textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
+import {
+  listDrawnItems,
+  termFillColor,
+  termLineColor,
+  textBox,
+  type Mark,
+} from '../../src/renderer/graphics/mark.ts'
 import { isLeaderCutOff } from '../../src/model/frames/reachability.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { entryIndexTermKey, LogEntryStore } from '../../src/web/session/store/entry-store.ts'
@@ -165,10 +171,8 @@ test('lessons draw no layer before introducing it', () => {
       // Close-ups and sequence diagrams have no layers either.
       if (replacesCluster(sideView)) continue
       if (explains !== null) known.add(explains)
-      // Unlike the bar of acknowledgments, the quorum's rows have headings.
-      const hasHeadings = getCaptionDetailLevel({ layers, explains }).arrangement === 'quorum'
       expect(
-        layers?.filter((layer) => !known.has(layer) && !(layer === 'quorum' && hasHeadings)),
+        layers?.filter((layer) => !known.has(layer)),
         page,
       ).toEqual([])
     }
@@ -278,20 +282,22 @@ function drawStep(story: PlayedStory, step: number, width: number): readonly Mar
 const listTexts = (marks: readonly Mark[], id: RegExp): readonly string[] =>
   marks.flatMap((mark) => (mark.kind === 'text' && id.test(mark.id) ? mark.text : []))
 
-test.each([688, 358])('at %i px, a new member joins the quorum or the rest, and no other moves', (width) => {
+test.each([688, 358])('at %i px, the quorum has a seat for each voter, clear of the members', (width) => {
   const draw = (count: number) => {
-    const lab = `set members=${count}\nwait until everybody is up\nlayers name quorum`
+    const lab = `set members=${count}\nwait until everybody is up\nlayers name\nspotlight quorum`
     return drawStep(playStoryOrThrow(`# Rows\n\n\`\`\`lab\n${lab}\n\`\`\`\n\nRows.`), 0, width)
   }
-  const listDiscs = (marks: readonly Mark[]) =>
-    marks.flatMap(({ item, x, y }) => (item?.kind === 'member' ? { x, y } : []))
-  const listHeadings = (marks: readonly Mark[]) => listTexts(marks, /^(quorum|spare):/)
-  const [four, seven] = [draw(4), draw(7)]
-  expect(listHeadings(four)).toEqual(['quorum: 3', 'may be down: 1'])
-  expect(listHeadings(seven)).toEqual(['quorum: 4', 'may be down: 3'])
-  const discs = listDiscs(seven)
-  expect(listDiscs(four)).toEqual(discs.slice(0, 4))
-  expect(discs.filter(({ y }) => y === discs[0]?.y)).toHaveLength(4)
+  for (const [count, texts] of [
+    [4, ['3 needed', '1 may fail']],
+    [7, ['4 needed', '3 may fail']],
+  ] as const) {
+    const marks = draw(count)
+    expect(listTexts(marks, /^seats:(needed|verdict)/)).toEqual(texts)
+    expect(listTexts(marks, /^seats:\d:name/)).toHaveLength(count)
+    const items = listDrawnItems(marks)
+    const card = items.find(({ id }) => id === 'seats')!
+    expect(items.filter(({ kind, box }) => kind === 'member' && overlapArea(box, card.box) > 0)).toEqual([])
+  }
 })
 
 test.each([688, 358])('at %i px, the article shows a large tally, a watch and a bare index', (width) => {

@@ -25,7 +25,6 @@ export interface Emphasis extends StageDetailLevel {
   readonly subject?: Name
   /** The revisions close-up keeps slots free for these revisions, so that no column moves when they arrive. */
   readonly upcomingRevisions?: { readonly first: number; readonly last: number }
-  readonly preview?: AdditionPreview
   /** The members that the caption names. */
   readonly members: readonly Name[]
   /** The members whose last entry is outlined. */
@@ -58,12 +57,8 @@ export const SPOTLIGHT_PARTS = [
   'log-ends',
   /** Acknowledgments fly into the leader's tally, and the messages that carry the commit index or are lost are drawn. */
   'commit',
-  /** Below the ring, a gauge has the voters in a row, and says how many more may fail. The discs show only their logs. */
+  /** Beside the ring, a card has a seat for each voter, and says how many more may fail. The discs show only their logs. */
   'quorum',
-  /** During the step, that gauge shows what one more voter would do to the quorum. */
-  'one-more-voter',
-  /** The entries that etcd writes for itself are labeled. */
-  'internal-entries',
   /** The lanes of the revisions close-up have the values, even if no key is selected. */
   'history',
   /** The revisions close-up has the db's rows. Without `history` or a selected key, the lanes above them are the key index. */
@@ -84,12 +79,6 @@ export type FeaturedPart = (typeof SPOTLIGHT_PARTS)[number] | RaftVariable
 /** The variables of the Raft paper's Figure 2 that can be written beside each member. The ring has only the first two. */
 export const RAFT_VARIABLES = ['currentTerm', 'votedFor', 'nextIndex', 'matchIndex'] as const
 export type RaftVariable = (typeof RAFT_VARIABLES)[number]
-
-/** A span of simulated microseconds in which the quorum gauge shows what one more voter would do to the quorum. */
-interface AdditionPreview {
-  readonly from: number
-  readonly to: number
-}
 
 export interface HighlightedEntry extends TermAndIndex {
   readonly member: Name

@@ -7,12 +7,12 @@
  * - `name`, `timer`, `crown` (on the leader), `heartbeat`
  * - `ballot`: vote requests and responses; `votes`: the same, and a quorum bar that counts them
  * - `log`: the last writes in the log, in place of the keys
- * - `memory`: entries are hatched; `disk`: until they are on disk; `commit`: and filled once committed
+ * - `memory`: entries are hatched; `disk`: until they are on disk; `commit`: the commit index. No layer hides that an entry is committed
  * - `brace`: the size of each side of a partition, and which has a quorum; `time`: a timeline of leaders
  * - `term`: term colors and numbers
  * - `role`: each member's role, and a leader's CheckQuorum timer
  * - `index`: entry indexes, and the entries that are not client writes
- * - `quorum`: a quorum bar that counts the leader's acknowledgments. Without `crown` or `timer`, the quorum as a row of members
+ * - `quorum`: a quorum bar that counts the leader's acknowledgments
  * - `link`: the links between members; `read`: the messages that confirm a linearizable read; `message`: all other messages
  * - `wal`: a gauge for the open WAL segment
  * - `decision`: callouts that show why a vote, an append or a membership change was rejected, or an entry committed
@@ -87,9 +87,9 @@ export interface StageDetailLevel {
 
 /**
  * A member layout for lessons. `row` puts up to three in a row, so that braces can count them; `apart` leaves room
- * for messages; `quorum` puts a quorum in one row, and the rest in another.
+ * for messages.
  */
-export type MemberArrangement = 'row' | 'apart' | 'quorum'
+export type MemberArrangement = 'row' | 'apart'
 
 /** The playground's layers. */
 export const FULL_DETAIL_LEVEL: StageDetailLevel = { layers: STAGE_LAYERS, named: null }

@@ -13,7 +13,6 @@ import {
 } from './layout-constraints.ts'
 import { layoutLogRows, layoutWriteRows, type LogsLayout, type LogsLayoutParams } from './logs-layout.ts'
 import type { Lineup } from './lineup.ts'
-import { arrangeQuorumRows } from './quorum-layout.ts'
 
 /** Positions and scale of the members and partition lines on the stage. A pure function of `StageLayoutParams`. */
 export interface StageLayout {
@@ -33,8 +32,8 @@ export interface StageLayout {
   readonly logs?: LogsLayout | undefined
   /** Set in the Logs view and in a close-up, and while they open or close. */
   readonly lineup?: Lineup | undefined
-  /** In the `quorum` arrangement, the boxes around a quorum and around the rest. Each begins with a heading. */
-  readonly quorumRows?: readonly Box[]
+  /** The area that the ring leaves to a featured quorum. */
+  readonly quorumCard?: Box
 }
 
 /** Minimum font sizes in pixels. The presentation size becomes 26 px after zooming. */
@@ -64,9 +63,6 @@ export function layoutStage(input: StageLayoutParams): StageLayout {
   const line =
     input.size.arrangement === 'row' ? arrangeMembersInLine(input.members.length, groups, input.size) : null
   if (line !== null) return toStageLayout(input, line, line.k)
-  const hasRows = input.size.arrangement === 'quorum' && groups.length === 1
-  const rows = hasRows ? arrangeQuorumRows(input.members.length, input.size) : null
-  if (rows !== null) return { ...toStageLayout(input, rows, rows.k), quorumRows: rows.boxes }
   let k = groups.length === 1 ? maxScale(input.size) : layoutStage({ ...input, groups: null }).k
   const still = groups.length === 2 ? inPlace(input, groups, k) : null
   if (still !== null) return still

@@ -28,6 +28,8 @@ export interface BoxRequest {
   readonly spare?: readonly Name[]
   /** The distance in pixels to keep from the discs. If negative, the box may cover that much of a rim. */
   readonly clearance?: number
+  /** Whether the box takes the place of a featured quorum's card, which others have to avoid. */
+  readonly replacesQuorum?: boolean
 }
 
 export interface PlacedBox {
@@ -58,10 +60,11 @@ const COST = {
  */
 export function placeBox(
   layout: StageLayout,
-  { width, height, near, taken, spare, clearance = GAP }: BoxRequest,
+  { width, height, near, taken, spare, clearance = GAP, replacesQuorum = false }: BoxRequest,
 ): PlacedBox {
-  const { size, positions, partitionLines, k } = layout
-  const boxes = [...layout.reserved, ...taken].map((box) => inflateBox(box, Math.max(1, clearance)))
+  const { size, positions, partitionLines, k, quorumCard } = layout
+  const cards = quorumCard === undefined || replacesQuorum ? [] : [quorumCard]
+  const boxes = [...layout.reserved, ...cards, ...taken].map((box) => inflateBox(box, Math.max(1, clearance)))
   const discs = [...positions]
   const links = (spare === undefined ? discs : []).flatMap(([, a], i) =>
     discs.slice(i + 1).map(([, b]) => lineBetween(a, b)),

@@ -16,7 +16,6 @@ const REQUEST = {
   pitch: 100,
   minPitch: 25,
   unfoldedLength: 0,
-  isThin: () => false,
 }
 
 function describeColumns(logs: readonly LogShape[], more: Partial<ColumnsRequest> = {}): string {

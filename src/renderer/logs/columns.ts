@@ -19,8 +19,6 @@ export interface ColumnsRequest {
   readonly minColumns?: number
   /** Logs of up to this many entries are not folded if columns of the minimum width avoid it. */
   readonly unfoldedLength: number
-  /** Returns whether an index needs only a thin column. */
-  readonly isThin: (index: number) => boolean
   /** Returns the width in pixels that an index's column needs for its label not to be shortened. */
   readonly labelWidth?: (index: number) => number
 }
@@ -35,7 +33,7 @@ export interface Span {
 }
 
 /** Widths as multiples of a column's. */
-const WEIGHT = { thin: 0.3, wide: 1.5, fold: 1, outerFold: 0.3 }
+const WEIGHT = { wide: 1.5, fold: 1, outerFold: 0.3 }
 /** Columns grow by up to this factor to fill the width. */
 const MAX_STRETCH = 1.35
 export const MIN_COLUMNS = 4
@@ -62,11 +60,10 @@ export function chooseColumns(request: ColumnsRequest): readonly Span[] {
  * `spare` more replace short folds.
  */
 function fillColumns(request: ColumnsRequest, usual: number, spare: number): readonly Span[] {
-  const { logs, pins, wide = [], end, width, minPitch, unfoldedLength, isThin } = request
+  const { logs, pins, wide = [], end, width, minPitch, unfoldedLength } = request
   const total = Math.max(0, ...pins, ...logs.map(({ last }) => last.index))
   const most = Math.floor(width / minPitch)
-  const weightOf = (index: number): number =>
-    isThin(index) ? WEIGHT.thin : wide.includes(index) ? WEIGHT.wide : 1
+  const weightOf = (index: number): number => (wide.includes(index) ? WEIGHT.wide : 1)
   let chosen: readonly number[] = []
   let spans = weighSpans(chosen, total, weightOf)
   const choose = (index: number, budget: number): boolean => {
@@ -86,15 +83,8 @@ function fillColumns(request: ColumnsRequest, usual: number, spare: number): rea
     for (const index of findContext(logs, total)) choose(index, usual)
   }
   const budget = total <= Math.min(unfoldedLength, most) ? most : usual
-  const anchors = chosen
   let index = newest
   while (index >= 1 && choose(index, budget)) index--
-  if (end === null && index >= 1) {
-    // Thin columns next to the oldest fold add nothing to it.
-    const firstKept = chosen.findIndex((one) => anchors.includes(one) || !isThin(one))
-    chosen = chosen.slice(Math.max(0, firstKept))
-    spans = weighSpans(chosen, total, weightOf)
-  }
   // Scrolled to the very start, the window fills up to the right.
   if (index < 1) for (index = newest + 1; index <= total && choose(index, budget);) index++
   // A fold between two columns has to hide a few entries to be worth reading.

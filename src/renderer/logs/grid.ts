@@ -1,12 +1,12 @@
 import { easeCubicInOut } from 'd3'
 
-import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
+import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { type DrawContext, oncePerDrawing } from '../shared/draw-context.ts'
 import { lerp, type Box } from '../graphics/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
-import { entryLabels, isClientEntry, isHousekeepingEntry } from '../shared/entry-text.ts'
+import { entryLabels, isClientEntry } from '../shared/entry-text.ts'
 import { measureLabeledCell } from '../shared/log-cell.ts'
 import {
   chooseColumns,
@@ -81,18 +81,9 @@ export function showsProgress({ layout, has }: DrawContext): boolean {
   return layout.logs?.notation === true && has('index')
 }
 
-/** Returns whether committed entries are set apart. A story in the paper's notation can leave that out, as the paper does. */
-export function showsCommits({ layout, has }: DrawContext): boolean {
+/** Returns whether each row has a bar at its commit index. A story in the paper's notation can leave that out. */
+export function showsCommitIndex({ layout, has }: DrawContext): boolean {
   return layout.logs?.notation !== true || has('commit')
-}
-
-/** Returns whether an entry's cell has no text, because etcd wrote it for its own bookkeeping. */
-export function isBlankEntry(entry: EntryView | undefined, context: DrawContext): boolean {
-  return (
-    isHousekeepingEntry(entry) &&
-    !isFeatured(context, 'internal-entries') &&
-    context.layout.logs?.notation !== true
-  )
 }
 
 /** Returns the y of the headings above the rows. */
@@ -218,15 +209,6 @@ function describeColumns(
   const { minFontSize } = context.layout
   const logs = rows.map(({ member }) => member)
   const longest = Math.max(0, ...logs.map(({ last }) => last.index))
-  const thin = new Map<number, boolean>()
-  const isThin = (index: number): boolean => {
-    if (index === longest && isFeatured(context, 'internal-entries')) return false
-    const holders = logs.filter((log) => termAtIndex(log, index) > 0)
-    return (
-      holders.length > 0 &&
-      holders.every((log) => isHousekeepingEntry(entryAt(index, termAtIndex(log, index), log.name)))
-    )
-  }
   const labelWidth = (index: number): number => {
     const widths = [...new Map(logs.map((log) => [termAtIndex(log, index), log.name]))].map(
       ([term, name]) => {
@@ -280,10 +262,6 @@ function describeColumns(
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
     // In a projector's large type, whole labels leave few entries. Only a story says which of them matter.
     ...(!notation && (context.size.isPresenting !== true || !context.isFreePlay) && { labelWidth }),
-    isThin: (index) => {
-      if (!thin.has(index)) thin.set(index, !notation && isThin(index))
-      return thin.get(index) === true
-    },
   }
 }
 

@@ -9,7 +9,7 @@ import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-
 import { votePhase } from './comparison.ts'
 import { CARD_MIN_FONT_SIZE, decisionCardLeft, LINE_HEIGHT, MIN_CARD_WIDTH } from '../layout/logs-layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
-import { getLogGrid, isBlankEntry, showsCommits, showsProgress, type LogGrid } from './grid.ts'
+import { getLogGrid, showsCommitIndex, showsProgress, type LogGrid } from './grid.ts'
 import { strikeMarks } from './overwritten.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
@@ -96,16 +96,6 @@ function summaryMarks(
   ]
 }
 
-function hasBlankCell({ rows, spans }: LogGrid, context: DrawContext): boolean {
-  return spans.some(
-    ({ first, isFold }) =>
-      !isFold &&
-      rows.some(({ member }) =>
-        isBlankEntry(context.entryAt(first, termAtIndex(member, first), member.name), context),
-      ),
-  )
-}
-
 /** Explains the cells' states and the paper's markers, as far as there is room beside the clients' cards. */
 export const legendPass: DrawPass = (context) => {
   const grid = getLogGrid(context)
@@ -115,9 +105,9 @@ export const legendPass: DrawPass = (context) => {
   const size = context.layout.minFontSize + 0.5
   const swatch = boxAround(ORIGIN, 16, 12)
   // A swatch has the color of the newest entry that it could stand for.
-  const cell = (id: string, filled: number, hatch: number, width = swatch.width) => {
+  const cell = (id: string, filled: number, hatch: number) => {
     const terms = world.members.map((one) => (filled === 1 ? termAtIndex(one, one.commit) : one.last.term))
-    return logCellMarks(id, { ...swatch, width }, { color: Math.max(1, ...terms), filled, hatch })
+    return logCellMarks(id, swatch, { color: Math.max(1, ...terms), filled, hatch })
   }
   const markers = Object.entries(PROGRESS_MARKERS).map(([name, d]) => ({
     text: name,
@@ -131,13 +121,10 @@ export const legendPass: DrawPass = (context) => {
   const keys = [
     ...(context.emphasis.truncations.length > 0 ? [{ text: t('legendOverwritten'), marks: struck }] : []),
     ...(showsProgress(context) ? markers : []),
-    ...(showsCommits(context) ? [{ text: t('legendCommitted'), marks: cell('legend:committed', 1, 0) }] : []),
+    { text: t('legendCommitted'), marks: cell('legend:committed', 1, 0) },
     { text: t('legendDurable'), marks: cell('legend:durable', 0, 0) },
-    ...(context.isStill && hasBlankCell(grid, context)
-      ? [{ text: t('legendInternal'), marks: cell('legend:internal', 1, 0, 6) }]
-      : []),
     { text: t('legendBuffered'), marks: cell('legend:buffered', 0, 1) },
-    ...(showsCommits(context) ? [{ text: t('legendCommitIndex'), marks: [bar] }] : []),
+    ...(showsCommitIndex(context) ? [{ text: t('legendCommitIndex'), marks: [bar] }] : []),
   ]
   const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }
   const cardLeft = decisionCardLeft(grid.layout, context.layout.minFontSize)

@@ -6,7 +6,7 @@ import { entryOfTerm } from '../../model/raft-logs/table.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
 import type { EntryTransition, DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
-import { entryLabels, isClientEntry, isHousekeepingEntry } from '../shared/entry-text.ts'
+import { entryLabels, isClientEntry } from '../shared/entry-text.ts'
 import {
   fadeText,
   shapeMark,
@@ -21,17 +21,15 @@ import { hatchMark, logCellMarks, type LogCell } from '../shared/log-cell.ts'
 import {
   getLogGrid,
   headingBaseline,
-  isBlankEntry,
-  showsCommits,
+  showsCommitIndex,
   type LogGridRow,
   type LogGrid,
   type VisibleSpan,
 } from './grid.ts'
-import { trueCommitIndex } from '../../model/frames/entry-status.ts'
 import { findOverwritten, placeOverwritten, strikeMarks } from './overwritten.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { snapshotMarks } from './snapshot-block.ts'
-import { isFeatured } from '../shared/emphasis.ts'
+import { lastFilledIndex } from '../shared/emphasis.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** The phases of a truncation, after the comparison has had time to be read. */
@@ -100,10 +98,14 @@ function indexMarks(
     .toSorted((a, b) => b.first - a.first)
     .flatMap(({ first, last, isFold, opacity: presence }) => {
       const [left, right] = [edge(first), edge(last + 1)]
-      const texts = !isFold ? [String(first)] : first === 1 ? ['…'] : [`${first}–${last}`, '…']
+      const texts =
+        first === last ? [String(first)] : [`${first}–${last}`, ...(first === 1 ? [`≤${last}`] : []), '…']
       const half = (text: string): number => estimateTextWidth(text, size, WEIGHT.regular, true) / 2
       const x = (left + right) / 2
-      const text = texts.find((one) => x + half(one) + 3 <= free && (!isFold || half(one) <= x - left))
+      const text = texts.find(
+        (one) =>
+          x + half(one) + 3 <= free && (!isFold || half(one) <= x - left + (first === 1 ? size / 3 : 0)),
+      )
       if (text === undefined || presence <= 0.5) return []
       // Equally narrow columns are labeled like an axis, at every second index.
       const isCrowded = layout.notation && !isFold && right - left - 2 * half(text) < MIN_INDEX_GAP_EMS * size
@@ -171,7 +173,7 @@ function rowMarks({ member, y }: LogGridRow, grid: LogGrid, context: DrawContext
   ]
 }
 
-/** Returns the color and text of an entry's cell. One that etcd wrote for its own bookkeeping stays blank. Null if it is hidden. */
+/** Returns the color and text of an entry's cell. Null if it is hidden. */
 function describeCell(
   term: number,
   entry: EntryView | undefined,
@@ -181,8 +183,6 @@ function describeCell(
 ): Pick<LogCell, 'color' | 'text'> | null {
   const { fontSize, layout } = grid
   if (layout.isWritesOnly) return isClientEntry(entry) ? describeWrite(term, entry, box, grid, context) : null
-  if (isBlankEntry(entry, context)) return { color: term }
-  const isHousekeeping = isHousekeepingEntry(entry) && !isFeatured(context, 'internal-entries')
   const labels = entryLabels(entry, context).slice(0, 1)
   // A write that only stands for an entry of a table of logs would repeat the term.
   const standIn = entryOfTerm(term)
@@ -193,7 +193,7 @@ function describeCell(
       layout: layout.notation ? 'notation' : 'term',
       term,
       termText: context.t('termNumber', { term }),
-      labels: isStandIn || isHousekeeping ? [] : labels,
+      labels: isStandIn ? [] : labels,
       isData: entry?.kind === 'put',
       fontSize,
       minFontSize: context.layout.minFontSize,
@@ -264,16 +264,14 @@ function entryMarks(
   if (appearance === null) return []
   const { isWritesOnly = false } = grid.layout
   const isDown = isWritesOnly && member.status === 'down'
-  // A crash can move a member's commit index back, which would need explaining until a leader has restored it.
-  const commit =
-    isDown || (isWritesOnly && member.lead === null) ? trueCommitIndex(member, context.world) : member.commit
+  const commit = lastFilledIndex(member, context)
   const cell = {
     ...appearance,
     ...(isDown && { color: DOWN_COLORS }),
     hatch: Number(
       isBuffered && arrival.y === 0 && (!isWritesOnly || context.has('memory') || context.has('disk')),
     ),
-    filled: index <= commit && showsCommits(context) ? easeCubicInOut(progressOf(commits, index)) : 0,
+    filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
   }
   const text = `${index} ${entryLabels(entry, context)[0] ?? ''}`.trim()
   const item = span.isCurrent
@@ -297,7 +295,8 @@ function foldMarks(
   grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const { name, runs, commit, durable } = member
+  const { name, runs, durable } = member
+  const commit = lastFilledIndex(member, context)
   const [first, last] = [Math.max(span.first, member.firstIndex), Math.min(span.last, member.last.index)]
   const box = grid.boxOf(name, first, last)
   if (first > last || box === null) return []
@@ -314,9 +313,7 @@ function foldMarks(
       shapeMark(
         `${id}:${start}`,
         boxPath(piece, 2),
-        start <= commit && showsCommits(context)
-          ? { fill: termFillColor(term) }
-          : { fill: 'bg2', ...outline },
+        start <= commit ? { fill: termFillColor(term) } : { fill: 'bg2', ...outline },
       ),
       ...(start > durable ? [hatchMark(`${id}:${start}`, piece, outline.stroke)] : []),
     ]
@@ -353,7 +350,7 @@ function commitBarMarks(
   context: DrawContext,
 ): readonly Mark[] {
   const box = boxOf(name, commit)
-  if (commit === 0 || box === null || !showsCommits(context)) return []
+  if (commit === 0 || box === null || !showsCommitIndex(context)) return []
   const { commits, truncation } = context.motion.of(name)
   const advanced = commits.reduce(
     (at, { first, last, progress }) => at - (edge(last + 1) - edge(first)) * (1 - easeCubicInOut(progress)),

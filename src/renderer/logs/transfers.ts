@@ -20,7 +20,7 @@ import {
   overlapArea,
   type Box,
 } from '../graphics/geometry.ts'
-import { entryLabels, isClientEntry, isHousekeepingEntry } from '../shared/entry-text.ts'
+import { entryLabels, isClientEntry } from '../shared/entry-text.ts'
 import {
   listDrawnItems,
   shapeMark,
@@ -340,15 +340,14 @@ function appendCargo(
     const [start, end] = [Math.max(first, span.first), Math.min(last, span.last)]
     if (start > end || !span.isCurrent) continue
     const [box, entry] = [pill(start, end), entryOf(start)]
-    const isQuiet = !span.isFold && isHousekeepingEntry(entry)
     const [label = ''] = entryLabels(entry, context)
     const isWrite = entry?.kind === 'put'
     const isLabeled = label !== '' && box.width >= 4 * size && !grid.layout.notation
     const labels = isLabeled ? [label] : []
-    const texts = span.isFold ? [`+${end - start + 1}`] : isQuiet ? [] : [...labels, String(termOf(start))]
+    const texts = span.isFold ? [`+${end - start + 1}`] : [...labels, String(termOf(start))]
     marks.push(
       shapeMark(`${id}:${start}`, boxPath(box, RADIUS.medium), {
-        fill: isQuiet ? 'l2' : termLineColor(termOf(start)),
+        fill: termLineColor(termOf(start)),
       }),
       ...caption(`${id}:${start}:text`, texts, box, isWrite, 'on-term'),
     )

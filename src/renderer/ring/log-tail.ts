@@ -1,14 +1,14 @@
-import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
+import { easeCubicInOut, easeCubicOut, easeQuadIn, sum } from 'd3'
 
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
-import { slotBox, type DiscMetrics, SLOT_GAP } from '../layout/disc.ts'
+import { slotBox, type DiscMetrics } from '../layout/disc.ts'
 import type { EntryTransition, DrawInputs, MemberMotion } from '../shared/draw-context.ts'
 import { boxCenter, type Box, clamp } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark, type MarkItem } from '../graphics/mark.ts'
-import { isWriteEntry, isHousekeepingEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
+import { isWriteEntry, isClientEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
-import { trueCommitIndex } from '../../model/frames/entry-status.ts'
+import { lastFilledIndex } from '../shared/emphasis.ts'
 import { STROKE } from '../graphics/measures.ts'
 
 const ROW_FADE_IN: Interval = { from: 0.5, to: 1 }
@@ -48,10 +48,9 @@ export function logTailMarks(
   // Entries that replace truncated ones take their slots, so nothing scrolls.
   const placeWithRoomUpTo = (last: number): readonly PlacedRow[] =>
     placeRows(
-      rows.map(({ entry, arrived }, i) => ({
-        isThin: isHousekeepingEntry(entry),
-        growth: i <= last || motion.truncation !== undefined ? 1 : easeCubicOut(arrived),
-      })),
+      rows.map(({ arrived }, i) =>
+        i <= last || motion.truncation !== undefined ? 1 : easeCubicOut(arrived),
+      ),
       disc,
     )
   const current = placeWithRoomUpTo(-1)
@@ -70,13 +69,6 @@ export function logTailMarks(
   return [...marks, ...truncatedRowMarks(member, motion, disc, context)]
 }
 
-function placeSettledRows(rows: readonly Pick<Row, 'entry'>[], disc: DiscMetrics): readonly PlacedRow[] {
-  return placeRows(
-    rows.map(({ entry }) => ({ isThin: isHousekeepingEntry(entry), growth: 1 })),
-    disc,
-  )
-}
-
 /**
  * Returns the box of the slot that holds an entry, or in which the next key will appear. An entry that has scrolled out
  * gets the top slot, through which it left. Null if there is none.
@@ -90,9 +82,9 @@ export function findEntrySlot(
   const rows = rowsOf(member, { appends: [], commits: [] }, disc, context)
   if (!context.has('log'))
     return slotBox(disc, Math.min(disc.slots - 1, rows.length - Number(index <= member.applied)))
-  const placed = placeSettledRows(rows, disc)[rows.findIndex((row) => row.index === index)]
-  if (placed !== undefined) return placed.kept > 0 ? placed.box : slotBox(disc, 0)
-  return index < (rows[0]?.index ?? 0) ? slotBox(disc, 0) : null
+  const position = rows.slice(-disc.slots).findIndex((row) => row.index === index)
+  if (position >= 0) return slotBox(disc, position)
+  return index < (rows.slice(-disc.slots)[0]?.index ?? 0) ? slotBox(disc, 0) : null
 }
 
 /** Returns enough rows, oldest first, to fill the disc while new ones arrive. */
@@ -115,10 +107,7 @@ function rowsOf(
       // Lessons do not explain unconfirmed keys.
       isFaint: item.unconfirmed && !has('value'),
     }))
-  const commit =
-    context.emphasis.arrangement === undefined && member.status !== 'down'
-      ? member.commit
-      : trueCommitIndex(member, context.world)
+  const commit = lastFilledIndex(member, context)
   const progressIn = (all: readonly EntryTransition[], index: number): number =>
     all.findLast((range) => range.first <= index && index <= range.last)?.progress ?? 1
   const arriving = motion.appends.filter(({ isCrowded }) => isCrowded !== true)
@@ -131,10 +120,7 @@ function rowsOf(
     const term = termAtIndex(member, index)
     const entry = entryAt(index, term, name)
     if (!has('index') && !isWriteEntry(entry)) continue
-    if (!isHousekeepingEntry(entry)) room--
-    const isFilled = has('disk')
-      ? index <= commit && has('commit')
-      : index <= commit || member.status === 'down'
+    room--
     rows.unshift({
       id: `entry:${name}:${index}`,
       kind: 'entry',
@@ -142,7 +128,7 @@ function rowsOf(
       term,
       labels: entryLabels(entry, context),
       arrived: progressIn(arriving, index),
-      filled: isFilled ? easeCubicInOut(progressIn(filling, index)) : 0,
+      filled: index <= commit ? easeCubicInOut(progressIn(filling, index)) : 0,
       isHatched: (has('memory') || has('disk')) && index > member.durable,
       isFaint: picked !== undefined && index !== picked.index,
       entry,
@@ -164,29 +150,23 @@ function rowMarks(
   { has, colorTerm }: DrawInputs,
 ): readonly Mark[] {
   const { id, kind, index, term, labels, filled } = row
-  const isThin = isHousekeepingEntry(row.entry)
-  const neutral = { fill: kind === 'entry' ? 'l2' : 'bg3', line: 'l3' } as const
+  const neutral = { fill: 'bg3', line: 'l3' } as const
   const number =
     has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
   const text = {
     layout: disc.hasTiles ? 'tile' : 'row',
     index: number,
     labels,
-    isData: row.entry?.kind !== 'no-op',
+    isData: kind !== 'entry' || isClientEntry(row.entry),
     isFaint: row.isFaint === true,
     fontSize: disc.fontSize,
   } as const
   const entry = kind === 'entry' ? { index, term } : undefined
   return logCellMarks(id, slot, {
-    color:
-      kind === 'key' && status !== 'down'
-        ? colorTerm(ownTerm)
-        : term > 0 && !isThin
-          ? colorTerm(term)
-          : neutral,
-    hatch: Number(row.isHatched && !isThin),
+    color: kind === 'key' && status !== 'down' ? colorTerm(ownTerm) : term > 0 ? colorTerm(term) : neutral,
+    hatch: Number(row.isHatched),
     filled,
-    text: isThin ? undefined : text,
+    text,
     item: { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), entry },
   })
 }
@@ -200,17 +180,12 @@ function truncatedRowMarks(
 ): readonly Mark[] {
   if (truncation === undefined || !context.has('log')) return []
   const { event, progress } = truncation
-  const entries = event.entries.filter((entry) => context.has('index') || isWriteEntry(entry))
-  const placed = placeSettledRows(
-    entries.map((entry) => ({ entry })),
-    disc,
-  )
-  // They were at the end of the log.
-  const full = entries.filter((entry) => !isHousekeepingEntry(entry)).length
-  const first = slotBox(disc, Math.max(0, disc.slots - Math.max(1, full)))
+  const entries = event.entries
+    .filter((entry) => context.has('index') || isWriteEntry(entry))
+    .slice(-disc.slots)
   return entries.flatMap((entry, i) => {
-    const { box, kept } = placed[i] ?? { box: first, kept: 0 }
-    if (kept === 0) return []
+    // They were at the end of the log.
+    const box = slotBox(disc, disc.slots - entries.length + i)
     const { index, term } = entry
     const id = `truncated:${member.name}:${index}`
     const row = {
@@ -233,19 +208,13 @@ function truncatedRowMarks(
         shapeMark(`${id}:strike`, strike, { stroke: 'bad', width: STROKE.strong }),
       ],
       {
-        x: x + first.x - disc.log.x,
-        y: y + first.y - disc.log.y + 1.3 * disc.radius * fallen,
+        x,
+        y: y + 1.3 * disc.radius * fallen,
         rotate: (i % 2 === 0 ? 16 : -12) * fallen,
         opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
       },
     )
   })
-}
-
-/** A row of a member's disc. `growth`, from 0 to 1, is how much of its room an arriving row has taken so far. */
-interface RowExtent {
-  readonly isThin: boolean
-  readonly growth: number
 }
 
 /** A row's box, relative to the center of its disc. `kept` falls from 1 to 0 as the row scrolls out. */
@@ -254,53 +223,16 @@ interface PlacedRow {
   readonly kept: number
 }
 
-/** The thickness of a thin row, as a multiple of the font size. */
-const THIN_EMS = 0.33
-
 /**
- * Places rows, oldest first, in a disc's log area. The last `disc.slots` full rows are in view. Thin rows never push one
- * out: consecutive ones share a line, and the full rows move closer together to make room for it.
+ * Places rows, oldest first, in a disc's log area. The last `disc.slots` are in view. Each of `growths`, from 0 to 1, is
+ * how much of its slot an arriving row has taken so far.
  */
-function placeRows(rows: readonly RowExtent[], disc: DiscMetrics): readonly PlacedRow[] {
-  const { slots, hasTiles, fontSize } = disc
-  const slot = slotBox(disc, 0)
-  const [length, breadth] = hasTiles ? [slot.width, slot.height] : [slot.height, slot.width]
-  const pitch = length + SLOT_GAP
-  const lines: RowExtent[][] = []
-  for (const row of rows) {
-    const line = lines.at(-1)
-    if (row.isThin && line?.[0]?.isThin === true) line.push(row)
-    else lines.push([row])
-  }
-  let newer = sumGrowth(rows.filter(({ isThin }) => !isThin))
-  const measured = lines.map((line) => {
-    const isThin = line[0]?.isThin === true
-    const growth = Math.min(1, sumGrowth(line))
-    if (!isThin) newer -= growth
-    const size = isThin ? THIN_EMS * fontSize + SLOT_GAP : pitch
-    const kept = clamp(slots - newer)
-    return { line, size, kept, room: size * growth * kept }
-  })
-  const squeeze = Math.min(1, (slots * pitch) / measured.reduce((sum, { room }) => sum + room, 0))
+function placeRows(growths: readonly number[], disc: DiscMetrics): readonly PlacedRow[] {
   let start = 0
-  return measured.flatMap(({ line, size, kept, room }) => {
-    const [along, thickness] = [squeeze * (start - 0.5 * size * (1 - kept)), squeeze * size - SLOT_GAP]
-    start += room
-    const gap = hasTiles ? 1 : SLOT_GAP
-    const unit = (breadth + gap) / Math.max(1, sumGrowth(line))
-    return line.map(({ isThin, growth }, i) => {
-      const [across, span] = [
-        unit * sumGrowth(line.slice(0, i)),
-        isThin ? Math.max(1, unit * growth - gap) : breadth,
-      ]
-      const box = hasTiles
-        ? { x: slot.x + along, y: slot.y + across, width: thickness, height: span }
-        : { x: slot.x + across, y: slot.y + along, width: span, height: thickness }
-      return { box, kept }
-    })
+  return growths.map((growth, i) => {
+    const kept = clamp(disc.slots - sum(growths.slice(i + 1)))
+    const box = slotBox(disc, start - (1 - kept) / 2)
+    start += growth * kept
+    return { box, kept }
   })
-}
-
-function sumGrowth(rows: readonly RowExtent[]): number {
-  return rows.reduce((sum, { growth }) => sum + growth, 0)
 }

@@ -237,7 +237,9 @@ function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): r
   const isSlow = isUp && member.disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS
   const vote = isUp && context.draws('MsgVoteResp') ? findOpenVote(member, context) : null
   const isStale = isLeftBehind(member, world)
-  const isBehind = (isStale || lag >= MIN_LAG) && layout.logs === undefined && context.hidesHints !== true
+  // The count includes etcd's own entries, which only the `index` layer shows.
+  const showsLag = has('index') && layout.logs === undefined && context.hidesHints !== true
+  const isBehind = showsLag && (isStale || lag >= MIN_LAG)
   if (disc.status === null || (timingOut === undefined && vote === null && !isSlow && !isBehind)) return []
   const { size } = disc.status
   const texts =

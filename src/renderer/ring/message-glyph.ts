@@ -29,8 +29,6 @@ export type MessageStyle =
   | {
       readonly shape: 'token'
       readonly text: string
-      /** Set if it carries only housekeeping entries. It is then as thin as their rows, and its text is not drawn. */
-      readonly isHousekeeping?: boolean
       readonly index: number | null
       readonly hasStar: boolean
     }
@@ -109,7 +107,6 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       return {
         shape: 'token',
         text,
-        isHousekeeping: entries.every(isHousekeepingEntry),
         index: last?.index ?? index + flight.entries,
         hasStar: isStarredEntry(last, context),
       }
@@ -303,14 +300,6 @@ export function messageGlyph(
     return {
       box: boxAround(ORIGIN, scale * HEART_SIZE, scale * HEART_SIZE),
       marks: [shapeMark(id, HEART, { fill: hue, scale, item })],
-    }
-  }
-  if (style.shape === 'token' && style.isHousekeeping === true) {
-    const box = boxAround(ORIGIN, 1.5 * size, 0.4 * size)
-    const item = { kind: 'token', message: flight.id, text: style.text, box } as const
-    return {
-      box,
-      marks: [shapeMark(id, boxPath(box, 2), { fill: 'l3', item }), ...delayMarks(id, flight, box)],
     }
   }
   const isSpelledOut = style.shape === 'answer' && style.isSpelledOut === true

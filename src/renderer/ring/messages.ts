@@ -278,7 +278,7 @@ function fitBesideCloseUp(flight: Flight, style: MessageStyle, context: DrawCont
 
 /** Messages with text are painted over those without, and the most important last. */
 function paintRank(style: MessageStyle): number {
-  if (style.shape === 'dot' || (style.shape === 'token' && style.isHousekeeping === true)) return 0
+  if (style.shape === 'dot') return 0
   if (style.shape === 'answer') return style.counts || style.text === '' ? 1 : 3
   return { heart: 1, tag: 2, token: 4, snapshot: 5 }[style.shape]
 }

@@ -17,7 +17,7 @@ import {
   pointToward,
   type Box,
 } from '../graphics/geometry.ts'
-import { findHighlightedEntries, isOutlining } from '../shared/emphasis.ts'
+import { findHighlightedEntries, isFeatured, isOutlining } from '../shared/emphasis.ts'
 import { listDrawnItems, shapeMark, textBox, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint } from '../layout/place-box.ts'
 import type { StageLayout } from '../layout/layout.ts'
@@ -159,12 +159,17 @@ export const calloutPass: DrawPass = (context) => {
     layout.size.isPresenting === true ? CALLOUT_SCALE.presentation : isSmall ? CALLOUT_SCALE.small : 1
   // A story that stops at a rejection is about it. Many steps stop at a commit, and may be about any member.
   const isOptional = isOutlining(context) && callout.isRoutine === true
+  // A featured quorum is about all members, and its card makes way.
+  const spare = isFeatured(context, 'quorum')
+    ? [...layout.positions.keys()]
+    : [callout.member, ...(callout.others ?? []), callout.ghost ?? '']
   const place = placeBoxCached(layout, {
     width: natural.width * scale + 16,
     height: natural.height * scale + 16,
     near: outerRimPoint(layout, callout.member),
     taken: [],
-    ...(!isOptional && { spare: [callout.member, ...(callout.others ?? []), callout.ghost ?? ''] }),
+    replacesQuorum: true,
+    ...(!isOptional && { spare }),
   })
   if (isOptional && !place.isFree) return []
   const box = inflateBox(place.box, -8)

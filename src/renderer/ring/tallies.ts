@@ -30,9 +30,8 @@ import {
 } from '../shared/emphasis.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { QUORUM_HEADING_HEIGHT, QUORUM_PADDING } from '../layout/quorum-layout.ts'
 import { isHousekeepingAt } from './message-glyph.ts'
-import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint, type PlacedBox } from '../layout/place-box.ts'
 import { placeBoxCached, placeGlidingBox } from '../shared/placement.ts'
 import {
@@ -100,20 +99,6 @@ export const talliesPass: DrawPass = (context) =>
       y: tally.box.y,
       opacity: tally.opacity * (1 - hidden),
     })
-  })
-
-/** Shades and names the two rows of the `quorum` arrangement. */
-export const quorumRowsPass: DrawPass = ({ layout, world: { cluster }, colorTerm, t }) =>
-  (layout.quorumRows ?? []).flatMap((box, i) => {
-    const [id, text, fill] =
-      i === 0
-        ? ['quorum', t('quorumIs', { n: cluster.quorum }), termFillColor(colorTerm(cluster.term))]
-        : ['spare', t('mayBeDown', { n: cluster.voters - cluster.quorum }), 'bg3' as const]
-    const at = { x: box.x + 1.5 * QUORUM_PADDING, y: box.y + QUORUM_HEADING_HEIGHT - QUORUM_PADDING }
-    return [
-      shapeMark(`${id}:row`, boxPath(box, RADIUS.card), { fill, opacity: 0.55 }),
-      textMark(`${id}:text`, text, { ...at, anchor: 'start', size: 18, weight: WEIGHT.bold }),
-    ]
   })
 
 /** Returns the center of the cell that a member's latest vote or acknowledgment fills, or null if it has no tally. */
@@ -339,8 +324,10 @@ function tallyOf(member: MemberView, context: DrawContext): Tally | null {
       .find((event) => event.at === instantOf(at) && event.kind === 'election' && event.member === name)
   if (victory?.kind === 'election' && has('votes'))
     return votesTally(false, [createUnnamedCount(incoming.names.length, victory.quorum, victory.grants)])
-  const countsAcks = has('quorum') && context.emphasis.arrangement !== 'quorum'
-  return countsAcks && motion.quorumChange === null ? fadingAcks(member, context) : null
+  // Two counts of the same voters would compete.
+  return has('quorum') && !isFeatured(context, 'quorum') && motion.quorumChange === null
+    ? fadingAcks(member, context)
+    : null
 }
 
 /** Returns the acks of the picked entry, or else of a leader's last other than housekeeping. They appear with it, and fade after its commit. */

@@ -168,7 +168,7 @@ export function commitCallout(
 /** Explains a refused membership change with the arithmetic of etcd's strict reconfiguration check. */
 export function membershipCallout(
   event: TraceEventOf<'member-change-rejected'>,
-  { t, world, emphasis, hidesHints = false }: DrawInputs,
+  { t, world, emphasis, colorTerm, hidesHints = false }: DrawInputs,
 ): Callout {
   const { member, subject: name, what, reason, voters, after, connected, missing } = event
   const isAdd = what.verb === 'member-add'
@@ -180,7 +180,8 @@ export function membershipCallout(
   ) => {
     const quorum = quorumSize(size)
     const bar = {
-      kind: 'member',
+      kind: 'seat',
+      term: colorTerm(world.cluster.term),
       ...createUnnamedCount(size, quorum, up),
       hasGhost: more.hasGhost === true,
     } as const

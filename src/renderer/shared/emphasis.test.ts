@@ -85,19 +85,20 @@ test('featured timers take the place of the logs', () => {
 })
 
 test.each([
-  [null, '3 needed, 1 may fail', 'i1'],
-  [0.4, '4 needed, none may fail', 'bad'],
-  [0.7, '4 needed, one more fails: no majority', 'bad'],
-  [1, '3 needed, 1 may fail', 'i1'],
-])('with a dead voter, at %s of the preview of another, the gauge says "%s"', (progress, text, stroke) => {
-  const world = withMembers(createHealthyTestWorld(5), { n5: { status: 'down' } })
-  const from = FIXTURE_TIME - 100 * (progress ?? 0)
-  const emphasis = spotlight({
-    parts: ['quorum'],
-    ...(progress !== null && { preview: { from, to: from + 100 } }),
-  })
-  const { marks } = drawTestStage(world, { emphasis })
-  expect(marks.find(({ id }) => id === 'gauge')).toMatchObject({ item: { text }, stroke })
+  [5, [], ['5 voters, 3 needed, 2 may fail']],
+  [5, ['n2'], ['if you add one first, 4 needed, no more may fail', '5 voters, 3 needed, 1 more may fail']],
+  [4, ['n2'], ['4 voters, 3 needed, no more may fail']],
+  [4, ['n1', 'n2'], ['4 voters, 3 needed, no majority']],
+])('a featured quorum of %i voters with %j down says %j, and seats those last', (count, down, texts) => {
+  const crashes = Object.fromEntries(down.map((name) => [name, { status: 'down' } as const]))
+  const world = withMembers(createHealthyTestWorld(count), crashes)
+  const { marks } = drawTestStage(world, { emphasis: spotlight({ parts: ['quorum'] }) })
+  expect(marks.flatMap(({ id, item }) => (id.startsWith('seats') ? (item?.text ?? []) : []))).toEqual(texts)
+  const names = marks
+    .toSorted((a, b) => a.x - b.x)
+    .flatMap((mark) => (mark.kind === 'text' && /^seats:\d:name$/.test(mark.id) ? mark.text : []))
+  expect(names).toHaveLength(count)
+  expect(names.slice(count - down.length)).toEqual(down)
 })
 
 const HIGHLIGHTS = createEmphasis({

@@ -14,6 +14,7 @@ import {
   type Emphasis,
   type FeaturedPart,
 } from '../../model/frames/emphasis.ts'
+import { trueCommitIndex } from '../../model/frames/entry-status.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { StageOptions } from './input.ts'
 import { NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
@@ -50,6 +51,19 @@ export function showsVariablesInDiscs(options: StageOptions): boolean {
 /** Returns whether the stage is the Logs view, reduced to what clients asked for. */
 export function showsWritesOnly({ logs, emphasis }: Pick<StageOptions, 'logs' | 'emphasis'>): boolean {
   return logs !== undefined && emphasis.isWritesOnly === true
+}
+
+/**
+ * Returns the index up to which a member's entries are drawn as committed, whatever the layers. That is its own commit
+ * index, unless a crash may have moved that back, or a lesson's ring hides the messages that would advance it.
+ */
+export function lastFilledIndex(
+  member: MemberView,
+  options: Pick<StageOptions, 'logs' | 'emphasis'> & { readonly world: World },
+): number {
+  const isLessonRing = options.logs === undefined && options.emphasis.arrangement !== undefined
+  const mayLag = member.status === 'down' || (showsWritesOnly(options) && member.lead === null)
+  return isLessonRing || mayLag ? trueCommitIndex(member, options.world) : member.commit
 }
 
 export function isNarrowStage({ size }: StageOptions): boolean {

@@ -29,7 +29,7 @@ export function hasClientEntry(
   return false
 }
 
-/** Returns whether an entry only announces a member's URLs or the cluster's version. Such entries are drawn thin, without text. */
+/** Returns whether an entry only announces a member's URLs or the cluster's version. Its acknowledgments are not worth counting. */
 export function isHousekeepingEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
   return entry?.kind === 'attributes' || entry?.kind === 'version'
 }

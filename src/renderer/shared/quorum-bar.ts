@@ -1,5 +1,4 @@
 import {
-  arcPath,
   boxAround,
   circlePath,
   formatCoord,
@@ -17,6 +16,7 @@ import {
   textMark,
   transformMarks,
   type Mark,
+  type ShapeMark,
   type ColorToken,
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
@@ -27,10 +27,10 @@ import { CROSS } from './glyphs.ts'
 /** One cell per voter, those that count first, with a line after the cell that completes a quorum. */
 export interface QuorumBar extends QuorumCount {
   /** The shape of the cells: the thing that is counted, or a tag with the voter's name. */
-  readonly kind: 'ack' | BallotKind | 'member' | 'name'
+  readonly kind: 'ack' | BallotKind | 'seat' | 'name'
   /** The term that colors the cells that count. Without it, they are black. */
   readonly term?: number | undefined
-  /** Whether the last cell of a bar of members is one that does not exist yet. */
+  /** Whether the last cell of a row of seats is for a member that does not exist yet. */
   readonly hasGhost?: boolean
   /** Leaves out the line, which gives away the number needed. */
   readonly hidesQuorum?: boolean | undefined
@@ -49,8 +49,9 @@ const UNITS = 16
 const DISC = circlePath(UNITS / 2 - 0.4)
 const BALLOT = ballotPath(boxAround(ORIGIN, 14, 18), 5)
 const CHECK = 'M-3.6 0.4l2.6 3 4.6-6'
-const TIMER = arcPath(UNITS / 2 - 0.9, 0, 270)
-const LOG_ROWS = 'M-3.6-1.8H3.6M-3.6 1.8H3.6'
+/** A chair from the front: its back, and its arms, seat and legs. */
+const SEAT_BACK = boxPath({ x: -6.6, y: -8.5, width: 13.2, height: 12.6 }, 2.6)
+const SEAT_FRAME = 'M-8.2 0.5V4q0 2 2 2H6.2q2 0 2-2V0.5M-5.5 6V8.6M5.5 6V8.6'
 const PLUS = 'M-3.6 0H3.6M0-3.6V3.6'
 const DISC_DASH = [2.4, 2.37]
 
@@ -112,27 +113,48 @@ export function ballotMarks(
   return transformMarks(marks, { ...center, scale: side / UNITS })
 }
 
-/** Draws a small member, `side` pixels wide: a disc with a timer and the rows of its log, or dashed and faint unless it is up. */
-export function smallMemberMarks(
+/** A `new` voter raises the quorum, but has no log yet with which to help commit. */
+export type SeatState = 'up' | 'down' | 'new'
+
+/** Draws a voter's seat, `side` pixels wide: filled while it is up, and otherwise dashed. It has the name if that fits. */
+export function seatMarks(
   id: string,
-  state: 'up' | 'down' | 'ghost',
+  state: SeatState,
   center: Point,
   side: number,
+  term: number | undefined,
+  { name, minFontSize } = { name: '', minFontSize: 0 },
 ): readonly Mark[] {
-  const isUp = state === 'up'
+  const hue = term === undefined ? 'i2' : termLineColor(term)
+  const { fill, stroke, ink, icon } = (
+    {
+      up: { fill: hue, stroke: hue, ink: 'on-term', icon: CHECK },
+      down: { fill: 'bad-fill', stroke: 'bad', ink: 'bad', icon: CROSS },
+      new: { fill: 'bg0', stroke: 'i3', ink: 'i2', icon: PLUS },
+    } as const
+  )[state]
+  const scale = side / UNITS
+  const [y, size] = [-2.2 * scale, Math.max(minFontSize, 0.4 * side)]
+  const isNamed = name !== '' && estimateTextWidth(name, size, WEIGHT.bold) <= 0.75 * side
   const marks = [
-    shapeMark(
-      id,
-      DISC,
-      isUp ? { fill: 'bg1', stroke: 'i2', width: 0.7 } : { fill: 'bg0', stroke: 'i3', dash: DISC_DASH },
-    ),
-    shapeMark(`${id}:icon`, state === 'ghost' ? PLUS : LOG_ROWS, {
-      stroke: ({ up: 'i3', down: 'l2', ghost: 'i1' } as const)[state],
-      width: state === 'ghost' ? 1.4 : 2.1,
-    }),
-    ...(isUp ? [shapeMark(`${id}:timer`, TIMER, { stroke: 'i2', width: 1.6 })] : []),
+    shapeMark(id, SEAT_BACK, { scale, fill, stroke, width: 0.7, dash: state === 'up' ? [] : [1.8, 1.3] }),
+    shapeMark(`${id}:frame`, SEAT_FRAME, { scale, stroke: 'i3', width: 1, round: true }),
+    isNamed
+      ? textMark(`${id}:name`, name, { y: y + BASELINE_EMS * size, size, weight: WEIGHT.bold, fill: ink })
+      : shapeMark(`${id}:icon`, icon, { y, scale: 0.75 * scale, stroke: ink, width: 1.8, round: true }),
   ]
-  return transformMarks(marks, { ...center, scale: side / UNITS })
+  if (isNamed && state === 'down')
+    marks.push(
+      shapeMark(`${id}:icon`, icon, {
+        x: 6.2 * scale,
+        y: -8.2 * scale,
+        scale: 0.55 * scale,
+        stroke,
+        width: 2.4,
+        round: true,
+      }),
+    )
+  return transformMarks(marks, center)
 }
 
 /** Draws a voter's name in a tag: filled if it counts, outlined if it only has the entry, and struck out if it is down. */
@@ -174,17 +196,19 @@ export function quorumBarWidth(voters: number, side: number): number {
   return (voters * (1 + CELL_GAP) + LINE_GAP) * side
 }
 
-/** Returns the distance in pixels from the left end of a bar of square cells to the center of a zero-based cell. */
+/** Returns the distance in pixels from the left end of a bar of square cells to the center of a zero-based cell. In motion, `cell` and `quorum` have fractions. */
 export function quorumCellOffset(
   { quorum, hidesQuorum }: Pick<QuorumBar, 'quorum' | 'hidesQuorum'>,
   cell: number,
   side: number,
 ): number {
-  return (cell * (1 + CELL_GAP) + 0.5 + (cell >= quorum && hidesQuorum !== true ? LINE_GAP : 0)) * side
+  return (
+    (cell * (1 + CELL_GAP) + 0.5 + (hidesQuorum === true ? 0 : LINE_GAP * clamp(cell + 1 - quorum))) * side
+  )
 }
 
 /** Draws the line after the cell that completes a quorum, in a bar of square cells. `left` is the middle of its left end. */
-export function quorumLineMark(id: string, quorum: number, left: Point, side: number): Mark {
+export function quorumLineMark(id: string, quorum: number, left: Point, side: number): ShapeMark {
   return lineMark(
     id,
     { x: left.x + (quorum * (1 + CELL_GAP) + (LINE_GAP - CELL_GAP) / 2) * side, y: left.y },
@@ -192,7 +216,7 @@ export function quorumLineMark(id: string, quorum: number, left: Point, side: nu
   )
 }
 
-function lineMark(id: string, center: Point, side: number): Mark {
+function lineMark(id: string, center: Point, side: number): ShapeMark {
   return shapeMark(id, `M0 ${-0.8 * side}V${0.8 * side}`, {
     ...center,
     stroke: 'i1',
@@ -240,12 +264,13 @@ function cellMarks(id: string, bar: QuorumBar, pip: Pip, isLast: boolean, box: B
   switch (bar.kind) {
     case 'name':
       return nameMarks(id, pip, bar.term ?? 0, box)
-    case 'member':
-      return smallMemberMarks(
+    case 'seat':
+      return seatMarks(
         id,
-        isAcked ? 'up' : bar.hasGhost === true && isLast ? 'ghost' : 'down',
+        isAcked ? 'up' : bar.hasGhost === true && isLast ? 'new' : 'down',
         center,
         side,
+        bar.term,
       )
     default:
       return responseMarks(id, bar.kind, pip.state, center, side, bar.term)

@@ -12,7 +12,7 @@ import { layoutCloseUpStage, layoutLogs, layoutStage, type StageLayout } from '.
 import { MemoCache } from '../graphics/memo-cache.ts'
 import { blendCloseUps } from '../layout/close-up-layout.ts'
 import { blendLogsLayouts } from '../layout/logs-layout.ts'
-import { measureGaugeBand } from '../layout/quorum-layout.ts'
+import { splitStageForQuorum } from '../layout/quorum-layout.ts'
 
 /** The members in clockwise order, and their partition groups. Determines the layout. */
 export interface Seating {
@@ -91,10 +91,14 @@ export function layoutSeating(
     return layouts.getOrCompute(JSON.stringify(rows), () => layoutLogs(rows))
   }
   const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
-  const ring = parts.includes('quorum')
-    ? { ...params, size: { ...params.size, height: measureGaugeBand(size).y } }
-    : params
-  return layouts.getOrCompute(JSON.stringify(ring), () => layoutStage(ring))
+  if (!parts.includes('quorum'))
+    return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))
+  const { ring, card } = splitStageForQuorum(params.size, reserved)
+  return layouts.getOrCompute(JSON.stringify([params, card]), () => ({
+    ...layoutStage({ ...params, size: ring }),
+    size: params.size,
+    quorumCard: card,
+  }))
 }
 
 /** A layout in the middle of a glide. Members that are arriving or leaving have a `presence` between 0 and 1. */

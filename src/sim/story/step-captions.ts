@@ -1,8 +1,6 @@
 import { abridgeEvent } from '../../model/events/abridge.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { Emphasis } from '../../model/frames/emphasis.ts'
 import { isClientName } from '../../model/input/client-name.ts'
-import type { TimeStretch } from '../../model/panels/sequence.ts'
 import { type Pos, START_POS, posAtEndOfInstant } from '../../model/position.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
 import { type NamedMotion, isMotionEvent } from '../../story/page/motion.ts'
@@ -115,15 +113,6 @@ function actionHighlights(action: LabScriptAction, { moment }: StoryEvalContext)
     : []
 }
 
-/** Completes a caption's emphasis with what its parts need from the run. `span` is the time that its step covers. */
-function evaluateEmphasis(emphasis: Partial<Emphasis>, span: TimeStretch): Partial<Emphasis> {
-  const { parts = [] } = emphasis
-  return {
-    ...emphasis,
-    ...(parts.includes('one-more-voter') && { preview: span }),
-  }
-}
-
 /** The end of a step that a `play` line has chosen. The simulation has already passed it. */
 interface StepEnd extends Pick<PlayedStoryCaption, 'pos' | 'stop'> {
   /** The trace ID of the first event that has not been shown in full. */
@@ -219,7 +208,7 @@ export class CaptionRecorder {
       throw new StoryError(caption.line, `"messages" names ${subject}, which is not a member at this step`)
     const events = getStoryLogsView(caption.shown) === null ? [] : this.listEventsFrom(this.start.nextEvent)
     const truncations = events.flatMap((event) => (event.kind === 'truncated' ? [abridgeEvent(event)] : []))
-    const emphasis = evaluateEmphasis(caption.emphasis, { from: this.start.pos.at, to: pos.at })
+    const { emphasis } = caption
     return {
       pos,
       highlights: [...storyStepHighlights(now, caption), ...truncations],

@@ -70,12 +70,11 @@ export function getCaptionDetailLevel({
   const isOpened = sideView !== undefined && getStoryInsideView(sideView) !== null
   const parts = sideView?.parts && { parts: sideView.parts, ...(isOpened && { isBare: true as const }) }
   if (layers === null) return { ...FULL_DETAIL_LEVEL, ...(!isOpened && parts), ...annotation }
-  const withoutLeader = layers.includes('quorum') ? 'quorum' : 'row'
   return {
     layers,
     // Heartbeats move, so they carry their own label.
     named: explains === 'heartbeat' ? explains : null,
-    arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : withoutLeader,
+    arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : 'row',
     ...(sideView?.view === 'writes' && { isWritesOnly: true }),
     ...parts,
     ...annotation,

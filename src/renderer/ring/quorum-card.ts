@@ -1,0 +1,232 @@
+/** The quorum as a card: a seat for each voter, how many of them are needed, and how many more may fail. */
+import { easeBackOut, easeCubicIn, easeCubicInOut, interpolateObject, max, mean, sum } from 'd3'
+
+import { quorumSize } from '../../base/quorum.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  inflateBox,
+  lerp,
+  ORIGIN,
+  type Box,
+} from '../graphics/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
+import { placeBoxCached } from '../shared/placement.ts'
+import {
+  quorumBarWidth,
+  quorumCellOffset,
+  quorumLineMark,
+  seatMarks,
+  type SeatState,
+} from '../shared/quorum-bar.ts'
+import { takenBoxes } from './overlays.ts'
+
+/** The phases of a change: a card opens, a seat comes or goes, and then the line moves. */
+const OPEN: Interval = { from: 0, to: 0.08 }
+const SEAT_CHANGE: Interval = { from: 0.06, to: 0.18 }
+const LINE_MOVE: Interval = { from: 0.18, to: 0.3 }
+const CLOSE: Interval = { from: 0.94, to: 1 }
+/** The part of a change for which a card between the members waits, until they have moved. */
+const GLIDE_SHARE = 0.19
+
+/** The sizes to try for a card between the members, in multiples of the minimum font size. */
+const CARD_EMS = [
+  [22, 12],
+  [17, 9.5],
+  [13, 7.5],
+  [10, 6.4],
+] as const
+/** A card's greatest height, as a share of its width. */
+const MAX_ASPECT = 0.47
+/** Seats keep their size up to this many voters. */
+const MIN_SEATS = 6
+
+interface Seat {
+  readonly name: string
+  readonly state: SeatState
+  /** From 0 to 1: how much of its width it has, and how far it has moved among those that are up. */
+  readonly presence: number
+  readonly upShare: number
+}
+
+interface QuorumCard {
+  /** Longest first. */
+  readonly titles: readonly string[]
+  readonly seats: readonly Seat[]
+  /** It has a fraction while the line moves. */
+  readonly quorum: number
+  readonly quorumText: string
+  readonly isHypothetical?: true
+}
+
+/** Draws the card beside the ring if it is featured. Otherwise it opens when the voters change, where it covers no member. */
+export const quorumCardPass: DrawPass = (context, below) => {
+  const { motion, glide, has, hidesHints } = context
+  // A callout has its own seats, and may need the room.
+  const opacity = 1 - (motion.callout?.presence ?? 0)
+  if (glide.to.quorumCard !== undefined)
+    return transformMarks(featuredMarks(inflateBox(glide.to.quorumCard, -4), context), { ...ORIGIN, opacity })
+  const progress = motion.quorumChange?.progress ?? 0
+  if (progress <= GLIDE_SHARE || !has('quorum') || hidesHints === true) return []
+  const { positions, minFontSize } = glide.to
+  const centers = [...positions.values()]
+  const near = { x: mean(centers, ({ x }) => x) ?? 0, y: mean(centers, ({ y }) => y) ?? 0 }
+  const request = { near, taken: takenBoxes(context, below), spare: [...positions.keys()], clearance: 2 }
+  const scale =
+    easeBackOut(progressIn(OPEN, progress - GLIDE_SHARE)) * (1 - easeCubicIn(progressIn(CLOSE, progress)))
+  for (const [widthEms, heightEms] of CARD_EMS) {
+    const size = { width: widthEms * minFontSize, height: heightEms * minFontSize }
+    const { box, isFree } = placeBoxCached(glide.to, { ...request, ...size })
+    if (!isFree) continue
+    const marks = cardMarks('seats', describeQuorum(context, progress - GLIDE_SHARE), box, context)
+    return transformMarks(marks, { ...boxCenter(box), scale, opacity })
+  }
+  return []
+}
+
+/** Draws the featured card. While a voter is down and another would raise the quorum, a second card warns of that. */
+function featuredMarks(area: Box, context: DrawContext): readonly Mark[] {
+  const { t, motion, has } = context
+  const isBeside = area.x > area.y
+  const width = (isBeside ? 0.92 : 1) * area.width
+  const whole = boxAround(boxCenter(area), width, Math.min(area.height, MAX_ASPECT * width))
+  const half = (side: number): Box => {
+    const { x, y } = boxCenter(area)
+    const height = Math.min(whole.height, area.height / 2 - 4)
+    return isBeside
+      ? boxAround({ x, y: y + side * (height / 2 + 4) }, width, height)
+      : boxAround({ x: x + side * (width / 4 + 1), y }, width / 2 - 2, whole.height)
+  }
+  const card = describeQuorum(context, motion.quorumChange?.progress ?? 1)
+  const seats = card.seats.filter(({ state }) => state !== 'new')
+  const quorum = quorumSize(seats.length + 1)
+  const failed = max(seats, (seat) => seat.presence * (1 - seat.upShare)) ?? 0
+  const added = max(card.seats, (seat) => (seat.state === 'new' ? seat.presence : 0)) ?? 0
+  const isRisky = quorum > quorumSize(seats.length) && seats.some(({ state }) => state === 'down')
+  const share = isRisky && has('decision') ? failed * (1 - added) : 0
+  const warning: QuorumCard = {
+    titles: [t('ifAddedFirst')],
+    seats: [...seats, { state: 'new', upShare: 0 } as const].map((seat) => ({
+      ...seat,
+      name: '',
+      presence: 1,
+    })),
+    quorum,
+    quorumText: t('needed', { n: quorum }),
+    isHypothetical: true,
+  }
+  const box = interpolateObject(whole, half(-1))(share)
+  return [
+    ...transformMarks(cardMarks('seats-if-added', warning, half(1), context), {
+      ...boxCenter(half(1)),
+      opacity: share ** 3,
+    }),
+    ...transformMarks(cardMarks('seats', card, box, context), boxCenter(box)),
+  ]
+}
+
+/** Describes the voters at `progress`, from 0 to 1, of their latest change. */
+function describeQuorum({ t, world, motion }: DrawContext, progress: number): QuorumCard {
+  const change = motion.quorumChange
+  const changed = easeCubicInOut(progressIn(SEAT_CHANGE, progress))
+  const seats = world.members.flatMap(({ name, status, unstarted, last, isVoter }): Seat | [] => {
+    const presence = name === change?.subject ? (isVoter ? changed : 1 - changed) : Number(isVoter)
+    const state =
+      unstarted || (status === 'running' && last.index === 0) ? 'new' : status === 'running' ? 'up' : 'down'
+    const { starting = 1, stopping = 1 } = motion.of(name)
+    const upShare = easeCubicInOut({ up: starting, down: 1 - stopping, new: 0 }[state])
+    return presence > 0 ? { name, state, presence, upShare } : []
+  })
+  if (change === null) {
+    const { voters, quorum } = world.cluster
+    return { titles: [t('voterCount', { n: voters })], seats, quorum, quorumText: t('needed', { n: quorum }) }
+  }
+  const { from, to, subject: name } = change
+  const voters = t('votersChange', { from: from.voters, to: to.voters })
+  return {
+    titles: [t(to.voters > from.voters ? 'voterAdded' : 'voterRemoved', { name, voters }), voters],
+    seats,
+    quorum: lerp(from.quorum, to.quorum, easeCubicInOut(progressIn(LINE_MOVE, progress))),
+    quorumText: t('quorumChange', { from: from.quorum, to: to.quorum }),
+  }
+}
+
+/** Returns how many seats are left of one. Those that are up come first, so seats slide when a member stops or starts. */
+function countSeatsBefore(seat: Seat, seats: readonly Seat[]): number {
+  const overtakes = (a: Seat, b: Seat): number => a.upShare * (1 - b.upShare)
+  const position = seats.indexOf(seat)
+  return (
+    sum(seats.slice(0, position), (other) => other.presence * (1 - overtakes(seat, other))) +
+    sum(seats.slice(position + 1), (other) => other.presence * overtakes(other, seat))
+  )
+}
+
+/** Draws a card around the origin. Its verdict is red once failures have used up the margin. */
+function cardMarks(
+  id: string,
+  { titles, seats, quorum, quorumText, isHypothetical }: QuorumCard,
+  { width, height }: Box,
+  { t, world, colorTerm, layout: { minFontSize } }: DrawContext,
+): readonly Mark[] {
+  const box = boxAround(ORIGIN, width, height)
+  const size = Math.max(minFontSize, Math.min(height / 9, width / 15))
+  const count = sum(seats, ({ presence }) => presence)
+  const side = Math.min(
+    Math.max(0.8 * size, (height - 4.6 * size) / 1.6),
+    (width - 1.2 * size) / quorumBarWidth(Math.max(MIN_SEATS, count), 1),
+  )
+  const left = { x: -quorumBarWidth(count, side) / 2 + side / 8, y: -0.65 * size }
+  const line = quorumLineMark(`${id}:line`, quorum, left, side)
+  const up = seats.filter(({ state }) => state === 'up').length
+  const spare = up - Math.round(quorum)
+  const hasFailure = seats.some(({ state }) => state === 'down')
+  const isCritical = spare < 0 || (spare === 0 && hasFailure)
+  const verdict = spare < 0 ? t('noMajority') : t(hasFailure ? 'moreMayFail' : 'mayFail', { n: spare })
+  const title =
+    titles.find((text) => estimateTextWidth(text, size, WEIGHT.bold) <= width - size) ?? titles.at(-1) ?? ''
+  const [top, bottom] = [left.y - 0.8 * side, left.y + 0.8 * side]
+  const reach = (width - estimateTextWidth(quorumText, size, WEIGHT.medium) - size / 2) / 2
+  const footerHeight = Math.min(1.6 * size, height / 2 - bottom - 1.35 * size - 2)
+  const footer = boxAround({ x: 0, y: (height - footerHeight) / 2 - 2 }, width - 4, footerHeight)
+  const term = colorTerm(world.cluster.term)
+  return [
+    shapeMark(id, boxPath(box, RADIUS.card), {
+      fill: isHypothetical ? 'bg0' : 'bg2',
+      stroke: isCritical ? 'bad' : 'l3',
+      width: STROKE.regular,
+      dash: isHypothetical ? DASH.long : [],
+      item: { kind: 'annotation', text: `${titles.at(-1)}, ${quorumText}, ${verdict}`, box },
+    }),
+    shapeMark(`${id}:footer`, boxPath(footer, RADIUS.large), { fill: isCritical ? 'bad-fill' : 'bg3' }),
+    textMark(`${id}:title`, title, { y: top - 0.4 * size, size, weight: WEIGHT.bold }),
+    ...seats.flatMap((seat, i) => {
+      const x =
+        left.x + quorumCellOffset({ quorum }, countSeatsBefore(seat, seats) - (1 - seat.presence) / 2, side)
+      const marks = seatMarks(`${id}:${i}`, seat.state, ORIGIN, side, term, { name: seat.name, minFontSize })
+      return transformMarks(marks, { x, y: left.y, scale: seat.presence })
+    }),
+    line,
+    shapeMark(`${id}:bracket`, `M${left.x - side / 8} ${bottom - side / 5}V${bottom}H${line.x}v-1`, {
+      stroke: 'i1',
+      width: line.width,
+    }),
+    textMark(`${id}:needed`, quorumText, {
+      x: clamp((left.x + line.x) / 2, -reach, reach),
+      y: bottom + 1.1 * size,
+      size: Math.max(minFontSize, 0.9 * size),
+      weight: WEIGHT.medium,
+    }),
+    textMark(`${id}:verdict`, verdict, {
+      y: boxCenter(footer).y + BASELINE_EMS * size,
+      size,
+      weight: WEIGHT.bold,
+      fill: isCritical ? 'bad' : 'i1',
+    }),
+  ]
+}

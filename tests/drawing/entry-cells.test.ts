@@ -1,0 +1,95 @@
+/** Checks two rules in the ring and the Logs view: what is counted is shown, and hiding never lies. */
+import { expect, test } from 'vitest'
+
+import { createEmphasis } from '../../src/model/frames/emphasis.ts'
+import { findCommittedEntryRange } from '../../src/model/frames/entry-status.ts'
+import { STAGE_LAYERS } from '../../src/model/frames/layers.ts'
+import type { World } from '../../src/model/frames/world.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
+import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
+import type { Mark } from '../../src/renderer/graphics/mark.ts'
+import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
+import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
+import { randomRecording } from '../support/fuzz/random-run.ts'
+import { playBuiltInStory } from '../support/play-story.ts'
+import { samplePlayback } from '../support/playback-samples.ts'
+import { coveringSeeds } from '../support/seeds.ts'
+import { getStoryStills } from '../support/story-stills.ts'
+import { drawTestStage } from '../support/worlds.ts'
+
+const SIZES = [
+  { width: 1182, height: 490 },
+  { width: 390, height: 440 },
+]
+/** In pixels. */
+const MIN_CELL_SIDE = 10
+
+function findProblems(marks: readonly Mark[], { members, cluster }: World): readonly string[] {
+  const texts = marks.filter((mark) => mark.kind === 'text').filter(({ text }) => text !== '')
+  const hasCount = texts.some(
+    ({ id, text }) =>
+      /^index:|^entry:.*:index$/.test(id) || /^(\d+ .*behind|\d+ entries|entry \d+.*)$/.test(text),
+  )
+  const problems: string[] = []
+  for (const member of members) {
+    const own = marks.filter(({ item }) => item?.member === member.name)
+    for (const { id, item, fill } of own) {
+      if (item?.kind !== 'entry') continue
+      const { index, term } = item.entry!
+      if (Math.min(item.box.width, item.box.height) < MIN_CELL_SIDE) problems.push(`${id} is a hairline`)
+      if (!texts.some((text) => text.id.startsWith(`${id}:`))) problems.push(`${id} is blank`)
+      const isKnown = index <= member.commit
+      const isCommitted = findCommittedEntryRange(cluster.committed, index)?.term === term
+      if (fill === 'bg2' && (isKnown || (isCommitted && member.status === 'down')))
+        problems.push(`${id} looks uncommitted`)
+      if (fill !== 'bg2' && !isKnown && !isCommitted) problems.push(`${id} looks committed`)
+    }
+    const ends = own.flatMap(({ item }) => item!.range?.last ?? item!.entry?.index ?? [])
+    if (hasCount && ends.length > 0 && Math.max(...ends) < member.last.index)
+      problems.push(`${member.name}'s last entry is counted, but hidden`)
+  }
+  return problems
+}
+
+test('over random runs, every entry is labeled and filled truthfully, with any one layer hidden', () => {
+  const problems = new Set<string>()
+  let count = 0
+  for (const seed of coveringSeeds(12)) {
+    const recording = randomRecording(seed, 3_000_000, [], null, 700_000)
+    for (const { world, entries, at } of samplePlayback(recording, { to: 3_300_000, stepMs: 4000 })) {
+      const hidden = STAGE_LAYERS[count++ % STAGE_LAYERS.length]
+      for (const notation of [undefined, false, true]) {
+        const { marks } = drawTestStage(world, {
+          size: SIZES[seed % SIZES.length]!,
+          logs: notation === undefined ? undefined : { notation, end: null, entry: null },
+          emphasis: createEmphasis({ layers: STAGE_LAYERS.filter((layer) => layer !== hidden) }),
+          entryAt: (index, term, member) => entries.get(entryIndexTermKey(index, term), member),
+          isStill: true,
+          at,
+        })
+        for (const problem of findProblems(marks, world))
+          problems.add(`seed ${seed} without ${hidden}, notation ${notation}: ${problem}`)
+      }
+    }
+  }
+  expect([...problems]).toEqual([])
+  expect(count).toBeGreaterThan(STAGE_LAYERS.length)
+})
+
+const STORIES = [...readGuide('en').cards.values()]
+  .filter(({ links }) => links === null)
+  .map(({ name }) => name)
+
+test.each(STORIES)('at every step of %s, every entry is labeled and filled truthfully', (name) => {
+  const { steps } = playBuiltInStory(name)
+  const problems = getStoryStills(name).flatMap((still, i) =>
+    (still.inside === undefined ? SIZES : []).flatMap((size) => {
+      const marks = buildStillFrameDrawing(still, 'en', {
+        size,
+        emphasis: buildCaptionEmphasis(steps[i]!, []),
+      })
+      return findProblems(marks, still.world).map((problem) => `step ${i + 1} at ${size.width}: ${problem}`)
+    }),
+  )
+  expect(problems).toEqual([])
+})
