@@ -210,6 +210,8 @@ function describeColumns(
   const logs = rows.map(({ member }) => member)
   const longest = Math.max(0, ...logs.map(({ last }) => last.index))
   const labelWidth = (index: number): number => {
+    // An overwritten entry lies flat below its row, so its label shares a line with its term.
+    const isFlat = emphasis.truncations.some(({ from, last }) => from <= index && index <= last)
     const widths = [...new Map(logs.map((log) => [termAtIndex(log, index), log.name]))].map(
       ([term, name]) => {
         const entry = entryAt(index, term, name)
@@ -219,7 +221,7 @@ function describeColumns(
         return measureLabeledCell(
           label.slice(0, MAX_WHOLE_LABEL),
           term,
-          cellHeight,
+          isFlat ? minFontSize : cellHeight,
           minFontSize,
           !isMemberChange,
         )
