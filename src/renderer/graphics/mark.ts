@@ -69,8 +69,6 @@ export type MarkRole =
   /** Above a WAL: the memory that a replay refills, and the marker of how far the db is. */
   | 'replay'
   | 'consistent-index'
-  /** A label that explains or predicts, and so may give away the answer to a story's question. */
-  | 'hint'
 
 /** Adds a role to marks. */
 export function withRole(role: MarkRole, marks: readonly Mark[]): readonly Mark[] {

@@ -22,7 +22,6 @@ const VISIBILITY: Partial<Record<MarkRole, Visibility>> = {
   purge: optional('purge'),
   replay: optional('replay'),
   'consistent-index': optional('snapshot', 'replay'),
-  hint: (inputs) => Number(!isOutlining(inputs) && inputs.hidesHints !== true),
 }
 
 /** Returns whether a role's marks will be seen. A drawing may give the room of a hidden part to the others. */

@@ -29,7 +29,8 @@ export function describeEntries(
   t: PictureTexts,
 ): WalCellText {
   const title = firstIndex < index ? `${firstIndex}–${index}` : String(index)
-  if (entry === undefined) return describeInWords(title, count > 1 ? t('entries', { n: count }) : '…')
+  if (entry === undefined)
+    return { title, label: count > 1 ? t('entries', { n: count }) : '…', lines: ['…'], isData: false }
   const lines = entry.kind === 'put' ? [`${entry.key}=`, entry.value] : entryLines(entry, t)
   return { title, label: t('entry', entry), lines, isData: isWriteEntry(entry) }
 }

@@ -27,7 +27,7 @@ import { fallMarks, outlineOpacity, slotMarks } from '../../storage/piece-marks.
 import { presenceOf, shareUpTo, type Cell, type LogCell, type WalPicture } from './picture.ts'
 
 /** The part of a write in which the entry travels to its file. Before that, it appears in the Raft log. */
-const WRITE_TRAVEL: Interval = { from: 0.25, to: 1 }
+const WRITE_TRAVEL: Interval = { from: 0.15, to: 1 }
 const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
 /** The part of a replay in which the cells are read, and the share that an entry then takes to reach the Raft log. */
 const READING: Interval = { from: 0.05, to: 0.8 }
@@ -39,7 +39,9 @@ export function fileCellMarks(cell: Cell, picture: WalPicture): readonly Mark[] 
   // A cell comes and goes with its file.
   const enter = file.enter?.transition === cell.enter?.transition ? undefined : cell.enter
   const exit = file.exit?.transition === cell.exit?.transition ? undefined : cell.exit
-  if (record.type !== 'fold' && (exit?.phase === 'crash' || exit?.phase === 'repair')) {
+  // A fold or a synced vote that leaves the picture is still in the file.
+  const canBeLost = record.type !== 'fold' && (record.type !== 'vote' || !record.isSynced)
+  if (canBeLost && (exit?.phase === 'crash' || exit?.phase === 'repair')) {
     const fallen = exit.phase === 'repair' ? progressIn(TORN_RECORD_FALL, exit.progress) : exit.progress
     return [
       ...slotMarks(`${id}:slot`, box, outlineOpacity(exit)),
@@ -49,9 +51,13 @@ export function fileCellMarks(cell: Cell, picture: WalPicture): readonly Mark[] 
   const staying = clamp(pose.opacity) * (1 - (exit?.progress ?? 0))
   if (record.type !== 'entry' || enter?.phase !== 'write')
     return placeCell(recordMarks(cell, box, picture), box, staying * (enter?.progress ?? 1))
-  const source = picture.logCells.findLast((one) => one.record.index === record.index)?.box
+  const source = picture.logCells.find(
+    ({ record: { entry } }) => entry?.index === record.index && entry.term === record.term,
+  )?.box
   const traveled = progressIn(WRITE_TRAVEL, enter.progress)
-  const at = moveBox(source ?? { ...box, y: box.y - box.height }, box, traveled)
+  // Without a hold, there is no time to cross the picture.
+  const from = source !== undefined && enter.transition.isHeld ? source : { ...box, y: box.y - box.height }
+  const at = moveBox(from, box, traveled)
   return placeCell(recordMarks(cell, at, picture), at, staying * clamp(5 * traveled))
 }
 
@@ -72,7 +78,7 @@ export function memoryCellMarks(cell: LogCell, picture: WalPicture): readonly Ma
       // An fsync that completes the quorum, as a sole voter's does, is seen before its commit.
       hatch: clamp(2 * pose.hatch - 1),
       filled: clamp(pose.filled) * (record.isSynced ? clamp(1 - 2 * pose.hatch) : 1),
-      isSelected: record.type === 'entry' && index === context.inside?.entry,
+      isSelected: isEmphasized(record, picture),
       item: exit === undefined ? { ...item, member: view.member } : undefined,
     }),
     ...walCellTextMarks(id, size, text, picture.minFontSize),
@@ -117,7 +123,7 @@ function placeCell(marks: readonly Mark[], box: Box, presence: number): readonly
 function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[] {
   const { id, name, record, pose, exit } = cell
   const { context, view, minFontSize } = picture
-  const { type, index, term, offset } = record
+  const { type, term, offset } = record
   const box = boxAround(ORIGIN, size.width, size.height)
   const text = describeRecord(record, picture)
   const item = exit === undefined ? { ...describeItem(cell, text), member: view.member, box } : undefined
@@ -134,7 +140,7 @@ function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[
   const isSelected =
     cell === findReadCell(picture) ||
     (selected?.segment === name && selected.offset === offset) ||
-    (type === 'entry' && index === context.inside?.entry && !record.isOverwritten)
+    isEmphasized(record, picture)
   const [hatch, strike] = [clamp(pose.hatch), clamp(pose.strike)]
   const gray = type === 'vote' ? 0 : Math.max(strike, shareUpTo(cell, picture.indexOf('snapshot')))
   const color = gray >= 1 ? ({ fill: 'l1', line: 'l3' } as const) : context.colorTerm(term)
@@ -160,6 +166,15 @@ function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[
     marks.push(shapeMark(`${id}:strike`, line, { stroke: 'i1', width: STROKE.regular }))
   }
   return [...marks, ...walCellTextMarks(id, box, text, minFontSize, gray > 0.5)]
+}
+
+/** Returns whether a record is the selected entry, or a write that the caption quotes. */
+function isEmphasized({ type, index, term, isOverwritten }: WalRecordView, { context }: WalPicture): boolean {
+  if (type !== 'entry' || isOverwritten) return false
+  return (
+    index === context.inside?.entry ||
+    context.emphasis.writes.some((one) => one.index === index && one.term === term)
+  )
 }
 
 function describeItem({ name, record }: Cell, { title, label }: WalCellText): Omit<MarkItem, 'box'> {

@@ -53,6 +53,12 @@ export function logAndWalMarks(input: CloseUpInput, boxes: WalBoxes): readonly M
 }
 
 function pictureMarks(picture: WalPicture, bin: Point | null): readonly Mark[] {
+  const { context, geometry, transitions } = picture
+  const draw = (): readonly Mark[] => drawPicture(picture, bin)
+  return transitions.length > 0 ? draw() : context.reuse(`wal ${JSON.stringify(geometry.box)}`, draw)
+}
+
+function drawPicture(picture: WalPicture, bin: Point | null): readonly Mark[] {
   const { context, geometry, all } = picture
   const { box, fontSize: size } = geometry
   if (all('file').length === 0)
