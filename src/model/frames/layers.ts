@@ -81,8 +81,10 @@ export interface StageDetailLevel {
   readonly arrangement?: MemberArrangement
   /** Set if the Logs view obeys the layers, and has a column only for what clients asked for. */
   readonly isWritesOnly?: true
-  /** Set if an opened member is bare: it has the stage to itself, and of its optional parts only those that are featured. */
+  /** Set if an opened member is bare: it has the stage to itself. */
   readonly isBare?: true
+  /** Set if an opened member has only those of its optional parts that are featured. */
+  readonly hasChosenParts?: true
 }
 
 /**

@@ -2,14 +2,13 @@
 import type { Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
 import type { Mark, MarkRole } from '../graphics/mark.ts'
 import type { DrawInputs } from './draw-context.ts'
-import { isOutlining } from './emphasis.ts'
 
 /** Returns the factor for the opacity of a role's marks. 0 hides them. */
 type Visibility = (inputs: DrawInputs) => number
 
-/** A spotlight and a bare close-up have only those of the optional parts that they feature. */
-export function showsOptionalPart({ parts, mode, isBare }: Emphasis, part: FeaturedPart): boolean {
-  return parts.includes(part) || !(mode === 'spotlight' || isBare)
+/** A close-up has all of its optional parts, unless a story has chosen among them. */
+export function showsOptionalPart({ parts, mode, hasChosenParts }: Emphasis, part: FeaturedPart): boolean {
+  return parts.includes(part) || !(mode === 'spotlight' || hasChosenParts)
 }
 
 function optional(...parts: readonly FeaturedPart[]): Visibility {

@@ -66,12 +66,16 @@ export function getCaptionDetailLevel({
 }: CaptionLayers & { readonly sideView?: StorySideViewSpec | undefined }): StageDetailLevel &
   Partial<Pick<Emphasis, 'parts'>> {
   const annotation = explains === null ? {} : { explains }
-  // An opened member's parts simplify it, which takes a `layers` line. The other views' parts add to the picture.
+  // An opened member's parts simplify it. The other views' parts add to the picture.
   const isOpened = sideView !== undefined && getStoryInsideView(sideView) !== null
-  const parts = sideView?.parts && { parts: sideView.parts, ...(isOpened && { isBare: true as const }) }
-  if (layers === null) return { ...FULL_DETAIL_LEVEL, ...(!isOpened && parts), ...annotation }
+  const parts = sideView?.parts && {
+    parts: sideView.parts,
+    ...(isOpened && { hasChosenParts: true as const }),
+  }
+  if (layers === null) return { ...FULL_DETAIL_LEVEL, ...parts, ...annotation }
   return {
     layers,
+    ...(isOpened && parts && { isBare: true }),
     // Heartbeats move, so they carry their own label.
     named: explains === 'heartbeat' ? explains : null,
     arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : 'row',

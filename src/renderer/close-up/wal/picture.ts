@@ -167,11 +167,14 @@ export const WAL_CHOREOGRAPHY: Choreography<WalPiece, WalPhase> = {
 
 /** The write that causes a rotation lands in the full file first, and only then do the files make room for the next. */
 function splitRotation(transition: Transition<WalPhase>): readonly Transition<WalPhase>[] {
-  const { after, phases } = transition
+  const { before, after, phases } = transition
   const [written, closed] = [phases.get('write'), after.wal.segments.at(-2)]
   if (!phases.has('rotate') || written === undefined || closed === undefined) return [transition]
-  const segments = [...after.wal.segments.slice(0, -2), { ...closed, state: 'open' as const }]
-  const full = { ...after, wal: { ...after.wal, segments, snapshot: transition.before.wal.snapshot } }
+  const segments = [
+    ...before.wal.segments.filter(({ seq }) => seq < closed.seq),
+    { ...closed, state: 'open' as const },
+  ]
+  const full = { ...after, wal: { ...before.wal, segments, replayEnd: after.wal.replayEnd } }
   return [
     {
       ...transition,
