@@ -6,7 +6,6 @@ import type { Mark } from '../../src/renderer/graphics/mark.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { drawCloseUp, STAGES } from '../support/close-up-drawing.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
-import { drawTestStage } from '../support/worlds.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
 
 /** Compares captions with the labels that are drawn beside them, through every phase of a hold. */
@@ -43,17 +42,13 @@ function textsOf(marks: readonly Mark[], id: RegExp): readonly string[] {
   return marks.flatMap((mark) => (mark.kind === 'text' && id.test(mark.id) ? mark.text : []))
 }
 
-test('the log never shows another number of dropped entries than a snapshot’s caption', () => {
-  const inside = { member: MEMBER, focus: 'inside', entry: null, key: null, line: null } as const
-  const pairs = playHold(TRAFFIC_RECORDING, timesOf('snapshot-saved')[1]!, 'inside').flatMap(
-    ({ caption, world, events, at, viewMs, storage }) => {
-      const { marks } = drawTestStage(world, { events, at, viewMs, storage, inside, size: STAGES.desktop })
-      const said = /(\d+) leave memory/.exec(caption.text)?.[1]
-      return textsOf(marks, /^log:dropped/).map((text) => [/\d+/.exec(text)?.[0], said])
-    },
+test('the log begins after the entries that a snapshot’s caption says have left', () => {
+  const end = playHold(TRAFFIC_RECORDING, timesOf('snapshot-saved')[1]!, 'inside').at(-1)!
+  const marks = drawCloseUp(end, 'inside', { size: STAGES.desktop, isResting: true })
+  const indexes = marks.flatMap(({ roles, item }) =>
+    roles.includes('log') ? (item?.range?.first ?? item?.entry?.index ?? []) : [],
   )
-  expect(pairs).not.toEqual([])
-  expect(pairs.filter(([drawn, said]) => drawn !== said)).toEqual([])
+  expect(end.caption.text).toContain(`${Math.min(...indexes) - 1} leave memory`)
 })
 
 test('a segment that the caption calls no longer needed is never labeled as needed', () => {

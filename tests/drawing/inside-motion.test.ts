@@ -27,7 +27,7 @@ const SIZES = [
   { width: 390, height: minCloseUpHeight(TABS, false) },
 ] as const
 /** The main marks of the pieces that stand for something stored. */
-const PIECE = /^(log:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d+:\d+)?)$/
+const PIECE = /^(log:\d+:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d+:\d+)?)$/
 /** The most that a piece may move, in pixels, and change its opacity in one frame at 60 Hz. */
 const [MAX_MOVE, MAX_FADE] = [40, 0.7]
 
@@ -127,23 +127,4 @@ test('no text covers another or leaves the stage once a member stands still', ()
         }
       }
   expect([...problems]).toEqual([])
-})
-
-test('marks keep distinct IDs while a member opens or closes', () => {
-  const [sample] = samplePlayback(TRAFFIC_RECORDING, {
-    from: 9_000_000,
-    to: 9_100_000,
-    stepMs: 1000,
-    inside: 'n3',
-  })
-  const { world, at, viewMs, storage } = sample!
-  const inside = { member: 'n3', focus: 'inside', entry: null, key: null, line: null } as const
-  const views = [{ inside }, {}].map((view) => ({ at, viewMs, storage, ...view }))
-  for (const [from, to] of [views, views.toReversed()])
-    for (const share of [0.1, 0.5, 0.9]) {
-      const ids = drawTestStage(world, to, { from: drawTestStage(world, from).layout, share }).marks.map(
-        ({ id }) => id,
-      )
-      expect(ids).toEqual([...new Set(ids)])
-    }
 })

@@ -1,5 +1,5 @@
 /** The Inside tab: the drawings of the other close-ups, small, with memory above and the disk below. */
-import { scaleBand } from 'd3'
+import { scaleBand, scaleLinear } from 'd3'
 
 import type { StoragePart } from '../../model/frames/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, type Box, type Point } from '../graphics/geometry.ts'
@@ -22,8 +22,9 @@ import { logAndWalMarks } from './wal/wal-close-up.ts'
 
 type Medium = 'memory' | 'disk'
 
-/** The structures on each medium, from left to right. */
-const PARTS = { memory: ['log', 'index'], disk: ['wal', 'db'] } as const
+const COLUMN_OF: Readonly<Record<StoragePart, number>> = { log: 0, wal: 0, index: 1, db: 1 }
+/** Maps the area's width to the gap between the columns, in pixels. */
+const toGap = scaleLinear([370, 700], [18, 56]).clamp(true)
 
 /** In a lower area, in pixels, the headings name the medium, which then has no line of its own. */
 const MIN_LABELED_HEIGHT = 240
@@ -40,37 +41,68 @@ interface Band {
   readonly box: Box
   /** The line that names the medium. Null in a low area. */
   readonly label: Box | null
-  readonly headingOf: (column: number) => Box
-  readonly drawingOf: (column: number) => Box
+  readonly headingOf: (part: StoragePart) => Box
+  readonly drawingOf: (part: StoragePart) => Box
 }
 
 /** Draws all four structures of a member. */
-export function overviewMarks({ context, space, steps }: CloseUpInput): readonly Mark[] {
-  // The drawings' handles can be dragged only in their own views.
-  const inside = context.inside && { ...context.inside, canAct: false }
-  const input = { context: { ...context, inside }, space, steps }
-  const [memory, disk] = layoutBands(space)
-  const index = memory.drawingOf(1)
-  const log = limitHeight(memory.drawingOf(0), MAX_HEIGHT.log)
-  const rows = limitHeight(disk.drawingOf(1), MAX_HEIGHT.rows)
-  const logAndWal = logAndWalMarks(input, { log, files: disk.drawingOf(0) })
+export function overviewMarks(input: CloseUpInput): readonly Mark[] {
+  const [memory, disk] = layoutBands(input.space)
+  const index = memory.drawingOf('index')
+  const log = limitHeight(memory.drawingOf('log'), MAX_HEIGHT.log)
+  const rows = limitHeight(disk.drawingOf('db'), MAX_HEIGHT.rows)
+  const logAndWal = logAndWalMarks(input, { log, files: disk.drawingOf('wal') }).map(standForEntry)
   const findEntry = (wanted: number): Point => {
     const cell = listDrawnItems(logAndWal).find(
       ({ kind, entry }) => kind === 'entry' && entry?.index === wanted,
     )
     return boxCenter(cell?.box ?? log)
   }
+  const store = keyStoreMarks(input, { index, rows }, findEntry)
   return [
     ...bandMarks(memory, input),
     ...bandMarks(disk, input),
+    ...headingMarks('log', memory, input),
+    ...headingMarks('index', memory, input),
+    ...headingMarks('wal', disk, input),
     ...applyMarks(log, index, input),
     ...logAndWal,
-    ...keyStoreMarks(input, { index, rows }, findEntry),
-    // The lines from the index to the rows pass behind the db's heading.
-    ...[memory, disk].flatMap((band) =>
-      PARTS[band.medium].flatMap((part, column) => headingMarks(part, band.headingOf(column), band, input)),
-    ),
+    ...store,
+    // The lines from the index to the rows pass behind this one.
+    ...headingMarks('db', disk, input),
+    ...unflushedMarks(store, rows, input),
   ]
+}
+
+/** Makes a WAL record stand for its entry, and not for its bytes, so that selecting it outlines the write in all four places. */
+function standForEntry(mark: Mark): Mark {
+  return mark.item?.record === undefined ? mark : { ...mark, item: { ...mark.item, record: undefined } }
+}
+
+/** Labels the newest row while it is hatched, because it is drawn on the disk and a crash would still lose it. */
+function unflushedMarks(
+  store: readonly Mark[],
+  rows: Box,
+  { context, space, steps }: CloseUpInput,
+): readonly Mark[] {
+  const { area, minFontSize: size } = space
+  const newest = steps.at(-1)?.view.db?.rows.at(-1)
+  const y = rows.y + rows.height + size + 2
+  if (newest?.isCommitted !== false || y > area.y + area.height - 3) return []
+  const row = store.findLast(({ item }) => item?.kind === 'db-row' && item.revision === newest.main)
+  if (row === undefined) return []
+  const text = context.t('notFlushed')
+  const x = Math.min(row.x, rows.x + rows.width - estimateTextWidth(text, size) / 2)
+  return withRole('db', [
+    textMark('inside:unflushed', text, { x, y, size, fill: 'i2', opacity: row.opacity }),
+  ])
+}
+
+/** Returns how far memory is lost, from 0 while the member runs to 1 while it is down. */
+function measureLoss({ context, steps }: CloseUpInput): number {
+  const view = steps.at(-1)?.view
+  const { stopping = 1, starting = 1 } = context.motion.of(view?.member ?? '')
+  return view?.memory === null ? stopping : 1 - starting
 }
 
 /** Returns the middle of a box, at most `most` pixels high. */
@@ -82,15 +114,15 @@ function layoutBands({ area, isNarrow }: CloseUpSpace): readonly [Band, Band] {
   const isLabeled = area.height >= MIN_LABELED_HEIGHT
   const padding = clamp(area.height / 30 - 3, 2, 12)
   const [labelHeight, headingHeight] = [isLabeled ? 14 + padding : 0, 17 + padding]
-  const [inset, gap] = isNarrow ? [0, 18] : [8, 60]
+  const [inset, gap] = [isNarrow ? 0 : 8, toGap(area.width)]
   const columns = scaleBand([0, 1], [area.x + inset, area.x + area.width - inset + gap])
   const chrome = labelHeight + headingHeight + padding
   const room = area.height - 2 * chrome - padding
   const place = (medium: Medium, y: number, height: number): Band => {
     const rowAt =
       (top: number, rowHeight: number) =>
-      (column: number): Box => ({
-        x: columns(column) ?? 0,
+      (part: StoragePart): Box => ({
+        x: columns(COLUMN_OF[part]) ?? 0,
         y: y + top,
         width: columns.step() - gap,
         height: rowHeight,
@@ -108,11 +140,11 @@ function layoutBands({ area, isNarrow }: CloseUpSpace): readonly [Band, Band] {
 }
 
 /** Draws a medium's background and its name. Memory turns red while the member is down. */
-function bandMarks({ medium, box, label }: Band, { context, space, steps }: CloseUpInput): readonly Mark[] {
+function bandMarks({ medium, box, label }: Band, input: CloseUpInput): readonly Mark[] {
+  const { context, space, steps } = input
   const view = steps.at(-1)?.view
   const isLost = medium === 'memory' && view?.memory === null
-  const { stopping = 1, starting = 1 } = context.motion.of(view?.member ?? '')
-  const loss = medium === 'disk' ? 0 : isLost ? stopping : 1 - starting
+  const loss = medium === 'disk' ? 0 : measureLoss(input)
   const isUnsafe = medium === 'disk' && view?.ignoresFsync === true
   const note = context.t(isLost ? 'memoryEmpty' : isUnsafe ? 'fsyncOff' : `${medium}Note`)
   const outline = boxPath(box, RADIUS.large)
@@ -139,11 +171,10 @@ function bandMarks({ medium, box, label }: Band, { context, space, steps }: Clos
 
 function headingMarks(
   part: StoragePart,
-  box: Box,
-  { medium, label }: Band,
+  { medium, label, headingOf }: Band,
   { context: { t }, space }: CloseUpInput,
 ): readonly Mark[] {
-  const id = `inside:${part}`
+  const [id, box] = [`inside:${part}`, headingOf(part)]
   const text = t(`inside ${part}`)
   const size = label === null ? space.minFontSize : space.isNarrow ? FONT_SIZE.body : FONT_SIZE.label
   const note = t(label === null ? `inside ${medium}` : `inside ${part} note`)
@@ -156,7 +187,7 @@ function headingMarks(
         text,
         note,
         { ...box, width: box.width - ICON_WIDTH },
-        { size, fill: 'i1', halo: medium === 'disk' ? 'bg0' : null },
+        { size, fill: 'i1', halo: part === 'db' ? 'bg0' : null },
       ),
     ),
   ]
@@ -185,21 +216,22 @@ function titleMarks(
 }
 
 /** Draws the arrow from the Raft log to the key index. */
-function applyMarks(log: Box, index: Box, { context, space }: CloseUpInput): readonly Mark[] {
+function applyMarks(log: Box, index: Box, input: CloseUpInput): readonly Mark[] {
+  const { context, space } = input
   const gap = index.x - log.x - log.width
-  const reach = gap / 2 - 5 - gap / 20
+  const reach = 0.45 * gap - 3
   const marks = [
     shapeMark('inside:apply', `M${-reach} 0H${reach}m-5-4l5 4l-5 4`, {
       stroke: 'i3',
       width: STROKE.regular,
       round: true,
     }),
-    ...fittingLabel('inside:apply:label', [context.t('apply')], gap, {
+    ...fittingLabel('inside:apply:label', [context.t('apply')], gap - 6, {
       y: -9,
       anchor: 'middle',
       size: space.minFontSize,
       fill: 'i2',
     }),
   ]
-  return transformMarks(marks, { x: index.x - gap / 2, y: boxCenter(log).y })
+  return transformMarks(marks, { x: index.x - gap / 2, y: boxCenter(log).y, opacity: 1 - measureLoss(input) })
 }

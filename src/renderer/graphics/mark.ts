@@ -120,7 +120,7 @@ export interface MarkItem {
   /** The indexes that a fold or a snapshot stands for, both inclusive. */
   readonly range?: { readonly first: number; readonly last: number }
   /** In the WAL close-up, where a record is. */
-  readonly record?: WalRecordPlace
+  readonly record?: WalRecordPlace | undefined
   /** The revision and sub-revision of a dot or a row. */
   readonly revision?: number
   readonly sub?: number

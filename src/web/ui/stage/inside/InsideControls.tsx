@@ -22,7 +22,7 @@ import { CloseUpActions } from './CloseUpActions.tsx'
 const CLOSE_UP_HANDLES: Readonly<Record<CloseUp, ComponentType<CloseUpControlsProps> | null>> = {
   wal: WalControls,
   revisions: RevisionsControls,
-  inside: OverviewLinks,
+  inside: OverviewControls,
   db: null,
 }
 
@@ -51,6 +51,15 @@ export function InsideControls({
         </div>
       )}
       {Handles && <Handles closeUp={closeUp} items={items} />}
+    </>
+  )
+}
+
+function OverviewControls(props: CloseUpControlsProps) {
+  return (
+    <>
+      <OverviewLinks {...props} />
+      <WalControls {...props} />
     </>
   )
 }
@@ -89,6 +98,8 @@ function Parts({ member, items }: { readonly member: string; readonly items: rea
   const parts = PART_KINDS.flatMap((kind) =>
     items
       .filter((item) => item.kind === kind && item.member === member)
+      // In the overview, a record selects its entry, which has a button already.
+      .filter((item) => item.kind !== 'wal-record' || item.record !== undefined)
       .map((item) => ({
         ...item,
         label: t(`stage.part ${kind}`, { text: item.text ?? '' }),
