@@ -3,7 +3,8 @@ import type { StillFrame } from '../story/queries.ts'
 import type { EntryLookup } from '../model/frames/world.ts'
 import { createCatalogTranslator, getLanguagePack } from '../i18n/translator.ts'
 import { STILL_OPTIONS, type StageMoment, type StageOptions } from './shared/input.ts'
-import { textMark, type Mark } from './graphics/mark.ts'
+import { transformMarks, textMark, type Mark } from './graphics/mark.ts'
+import { minCloseUpHeight } from './layout/close-up-layout.ts'
 import { buildStageDrawing } from './stage-drawing.ts'
 import { wrapText } from './graphics/text-width.ts'
 import { buildSequenceDrawing } from './sequence/sequence-drawing.ts'
@@ -34,7 +35,11 @@ export function buildStillFrameDrawing(
     const same = entries.filter((entry) => entry.index === index && entry.term === term)
     return same.findLast((entry) => entry.member === member) ?? same[0]
   }
+  const { width, height } = options.size
+  // Only a thumbnail is too low for any close-up.
+  const scale = inside === undefined ? 1 : Math.min(1, height / minCloseUpHeight([], false))
   const opened = inside && {
+    size: { width: width / scale, height: height / scale },
     inside: {
       member: inside.storage.member,
       focus: inside.focus,
@@ -66,7 +71,7 @@ export function buildStillFrameDrawing(
     createCatalogTranslator('picture', lang),
     INSIDE_VIEW,
   )
-  return marks
+  return transformMarks(marks, { x: 0, y: 0, scale })
 }
 
 /** Draws a picture with a note in small print below it. `draw` gets the size that is left. */

@@ -117,7 +117,7 @@ test.each([688, 358])(
   },
 )
 
-test('a bare overview starts at the first write, and says which row a crash would lose', () => {
+test('a bare overview folds the entries before the first write, and says which row a crash would lose', () => {
   const { indexes, texts } = drawBareStorage('inside n1 with replay', 688, 4096)
   expect(indexes).toEqual([9, 10, 11])
   expect(texts).not.toContain('8')

@@ -8,23 +8,24 @@ import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../../src/renderer/graphics/mark.ts'
 import type { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
-import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
 import { STAGES } from './close-up-drawing.ts'
 import { readKeyBucket, readWalEntries, type ReadRow } from './independent-readers.ts'
 import { drawTestStage } from './worlds.ts'
 
 /** Draws a step at the run's position, and expects the picture to match the member's exported data directory. */
-export function expectPictureToMatchFiles(
-  run: SeekableRun,
-  step: StorageStep,
-  size: StageSize = STAGES.desktop,
-): void {
+export function expectPictureToMatchFiles(run: SeekableRun, step: StorageStep): void {
   const { sim } = run
   const member = sim.member(step.view.member)
   const inside = { member: member.name, focus: 'inside', entry: null, key: null, line: null } as const
   // Placing the clients' cards would take most of the test's time.
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
-  const { marks } = drawTestStage(world, { inside, storage: [step], at: sim.pos.at, isStill: true, size })
+  const { marks } = drawTestStage(world, {
+    inside,
+    storage: [step],
+    at: sim.pos.at,
+    isStill: true,
+    size: STAGES.desktop,
+  })
   expectWalToMatch(marks, step, member)
   expectDbToMatch(marks, step, member)
 }

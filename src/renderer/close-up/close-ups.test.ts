@@ -41,10 +41,10 @@ function textsOf(view: CloseUp, id: RegExp, options: Partial<InsideOptions> = {}
 }
 
 test.each<[CloseUp, RegExp, string]>([
-  ['inside', /^log:(dropped|acks)$/, 'entries up to 5 were dropped | entry 12: 1 of 1 acks'],
+  ['inside', /^log:6:\d+:\d$/, '6 pet=cat'],
   ['inside', /^index:\d:0$/, '3 pet | 4 city | 5 pet | 6 pet | 7 big | 8 big'],
   ['inside', /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
-  ['inside', /\.wal:state$/, 'closed | closed | open'],
+  ['inside', /^inside:(log|index|wal|db)$/, 'Raft log | Key index | WAL | db'],
   ['wal', /:entry:\d+:\d$/, '1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12'],
   ['wal', /\.wal:status$/, 'needed: a restart reads it | needed: a restart reads it | open · 184 B'],
   ['wal', /^wal:(bracket:label|timer:label|db:note)$/, 'keep 2 | purge in 27 s | has entries up to 12'],

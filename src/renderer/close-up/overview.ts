@@ -2,8 +2,9 @@
 import { scaleBand, scaleLinear } from 'd3'
 
 import type { StoragePart } from '../../model/frames/storage.ts'
-import { boxAround, boxCenter, boxPath, clamp, type Box, type Point } from '../graphics/geometry.ts'
+import { overlaps, boxAround, boxCenter, boxPath, clamp, type Box, type Point } from '../graphics/geometry.ts'
 import {
+  textBox,
   listDrawnItems,
   shapeMark,
   textMark,
@@ -17,6 +18,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import type { CloseUpSpace } from '../layout/close-up-layout.ts'
 import { fittingLabel } from '../storage/piece-marks.ts'
 import type { CloseUpInput } from './input.ts'
+import { HANDLE_HEIGHT } from './revisions/regions.ts'
 import { keyStoreMarks } from './revisions/revisions-close-up.ts'
 import { logAndWalMarks } from './wal/wal-close-up.ts'
 
@@ -50,7 +52,8 @@ export function overviewMarks(input: CloseUpInput): readonly Mark[] {
   const [memory, disk] = layoutBands(input.space)
   const index = memory.drawingOf('index')
   const log = limitHeight(memory.drawingOf('log'), MAX_HEIGHT.log)
-  const rows = limitHeight(disk.drawingOf('db'), MAX_HEIGHT.rows)
+  const db = disk.drawingOf('db')
+  const rows = limitHeight({ ...db, height: db.height - HANDLE_HEIGHT }, MAX_HEIGHT.rows)
   const logAndWal = logAndWalMarks(input, { log, files: disk.drawingOf('wal') }).map(standForEntry)
   const findEntry = (wanted: number): Point => {
     const cell = listDrawnItems(logAndWal).find(
@@ -85,14 +88,22 @@ function unflushedMarks(
   rows: Box,
   { context, space, steps }: CloseUpInput,
 ): readonly Mark[] {
-  const { area, minFontSize: size } = space
+  const size = space.minFontSize
   const newest = steps.at(-1)?.view.db?.rows.at(-1)
   const y = rows.y + rows.height + size + 2
-  if (newest?.isCommitted !== false || y > area.y + area.height - 3) return []
+  if (newest?.isCommitted !== false) return []
   const row = store.findLast(({ item }) => item?.kind === 'db-row' && item.revision === newest.main)
   if (row === undefined) return []
   const text = context.t('notFlushed')
-  const x = Math.min(row.x, rows.x + rows.width - estimateTextWidth(text, size) / 2)
+  const width = estimateTextWidth(text, size)
+  const x = Math.min(row.x, rows.x + rows.width - width / 2)
+  // The compaction's label is on the same line.
+  if (
+    store.some(
+      (mark) => mark.kind === 'text' && overlaps(textBox(mark), boxAround({ x, y }, width + size, size)),
+    )
+  )
+    return []
   return withRole('db', [
     textMark('inside:unflushed', text, { x, y, size, fill: 'i2', opacity: row.opacity }),
   ])

@@ -25,7 +25,7 @@ import { RADIUS, WEIGHT } from '../../graphics/measures.ts'
 import { blendStates, findPhase } from '../../storage/choreography.ts'
 import { REVISIONS_CHOREOGRAPHY } from './phases.ts'
 import { layoutPieces } from './pieces.ts'
-import { measureRegions, type Regions } from './regions.ts'
+import { HANDLE_HEIGHT, measureRegions, type Regions } from './regions.ts'
 
 /** Draws a member's key index or history: a lane per key, a column per revision, and the db's rows below (README.md). */
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
@@ -56,7 +56,7 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 
 /**
  * Draws only the key index and the db's rows, into two boxes of the same `x` and width. A new write sets off from the
- * point that `findEntry` returns for its log index.
+ * point that `findEntry` returns for its log index. Labels go on a line of `HANDLE_HEIGHT` below the rows.
  */
 export function keyStoreMarks(
   input: CloseUpInput,
@@ -75,7 +75,7 @@ export function keyStoreMarks(
     lanes: index,
     rows,
     readY: index.y,
-    compactionY: rows.y + rows.height,
+    compactionY: rows.y + rows.height + HANDLE_HEIGHT / 2,
   }
   const context = { ...input.context, inside: inside && { ...inside, canAct: false } }
   const picture = buildPicture({ ...input, context }, regions)
@@ -103,6 +103,7 @@ function storeMarks(
     ),
     ...withRole('db', [
       ...all('row').flatMap((row) => rowMarks(row, picture)),
+      ...newerRowsMarks(picture),
       ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
       ...(regions.rows.height > 0 ? all('fold') : []).flatMap((fold) => [
         ...compactedLabelMarks(fold, picture),
@@ -148,18 +149,17 @@ function lanesHeadingMarks(picture: RevisionsPicture): readonly Mark[] {
   ]
 }
 
-/** Draws the disk as a band behind the rows, with the db's heading and the number of rows beyond the last column. */
+/** Draws the disk as a band behind the rows, with the db's heading. */
 function diskMarks(picture: RevisionsPicture): readonly Mark[] {
   const { context, regions, history } = picture
   const { area, lanes, rows, font } = regions
-  const { newerRows = 0, left = Infinity } = history === null ? {} : measureGrid(history, picture)
+  const { left = Infinity } = history === null ? {} : measureGrid(history, picture)
   const y = (lanes.y + lanes.height + rows.y) / 2
   const band = { x: area.x - 6, y, width: area.width + 12, height: area.y + area.height + 2 - y }
   const subtitle = context
     .t('rowsSubtitle')
     .split('\n')
     .slice(0, Math.floor(rows.height / (font.small + 3)) - 1)
-  const newer = newerRows > 0 ? [context.t('newerRows', { n: newerRows }), `+${newerRows} ›`] : []
   const labels = [
     textMark('db:title', context.t('rowsTitle'), {
       x: rows.x,
@@ -181,17 +181,22 @@ function diskMarks(picture: RevisionsPicture): readonly Mark[] {
         },
       ),
     ),
-    ...fittingLabel('db:newer', newer, rows.width / 4, {
-      x: rows.x + rows.width,
-      y: regions.compactionY + 4,
-      anchor: 'end',
-      size: font.small,
-    }),
   ]
   return [
     shapeMark('disk', boxPath(band, RADIUS.card), { fill: 'bg3', opacity: 0.7 }),
     ...withRole('db', labels),
   ]
+}
+
+/** Counts the rows beyond the last column. */
+function newerRowsMarks(picture: RevisionsPicture): readonly Mark[] {
+  const { context, regions, history } = picture
+  const { rows, font, compactionY } = regions
+  const n = history === null || rows.height === 0 ? 0 : measureGrid(history, picture).newerRows
+  const style = { x: rows.x + rows.width, y: compactionY + 4, anchor: 'end', size: font.small } as const
+  return n === 0
+    ? []
+    : fittingLabel('db:newer', [context.t('newerRows', { n }), `+${n} ›`], rows.width / 3, style)
 }
 
 /** Draws the store's revision as a counter that rolls on. */

@@ -1,4 +1,4 @@
-import { easeCubicInOut, range } from 'd3'
+import { easeCubicInOut, easeSinInOut, range } from 'd3'
 
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
@@ -44,7 +44,7 @@ export function rowMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): re
       ...placeMarks(marks, timed),
     ]
   }
-  const [center, dropped] = [boxCenter(pose), easeCubicInOut(enter.progress)]
+  const [center, dropped] = [boxCenter(pose), easeSinInOut(enter.progress)]
   return transformMarks(marks, {
     x: center.x,
     y: lerp(lane.pose.y, center.y, dropped),
