@@ -30,7 +30,7 @@ export interface DiscMetrics {
 }
 
 /** Pixels between two rows or tiles. */
-export const SLOT_GAP = 2
+const SLOT_GAP = 2
 
 /** The part of the change to the Logs view in which a disc's own entries fade out. */
 export const TAIL_FADE_OUT: Interval = { from: 0, to: 0.35 }

@@ -367,7 +367,7 @@ function fadingAcks(member: MemberView, context: DrawContext): Tally | null {
 }
 
 /** Returns a leader's tally of the acks of an entry, by default its last. Null if the count would mislead. */
-export function ackTally(
+function ackTally(
   member: MemberView,
   { t, world, hidesHints }: DrawContext,
   index = member.last.index,

@@ -1,7 +1,7 @@
 import { easeQuadIn } from 'd3'
 
 import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
-import { boxAround, boxPath, clamp, curvePath, ORIGIN, type Box, type Point } from '../graphics/geometry.ts'
+import { boxAround, boxPath, clamp, ORIGIN, type Box, type Point } from '../graphics/geometry.ts'
 import {
   shapeMark,
   textBox,
@@ -12,15 +12,13 @@ import {
   type TextMark,
   type ColorToken,
 } from '../graphics/mark.ts'
-import { estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../graphics/text-width.ts'
+import { estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import { labelObjectKey } from '../../model/stored-objects.ts'
 import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import type { Passage } from './choreography.ts'
 
 const FALL_FADE_OUT: Interval = { from: 0.375, to: 1 }
 const FALL_PX = 90
-/** The font size of a file name. Its characters are a whole number of pixels wide, so hinting cannot shift its parts. */
-export const SHORT_NAME_FONT = 8 / MONO_CHAR_EMS
 
 /** Draws a label from `x`, in the first of `texts` that fits `room` pixels. Draws nothing if none does. */
 export function fittingLabel(
@@ -110,65 +108,9 @@ export function fadeInOut(progress: number, steepness = 7): number {
   return clamp(Math.min(progress, 1 - progress) * steepness)
 }
 
-/** Draws a dotted arrow along a quadratic curve. */
-export function arrowMarks(
-  id: string,
-  from: Point,
-  control: Point,
-  to: Point,
-  opacity: number,
-): readonly Mark[] {
-  if (opacity <= 0) return []
-  const rotate = (Math.atan2(to.y - control.y, to.x - control.x) * 180) / Math.PI
-  const paint = { stroke: 'i1', width: STROKE.regular, round: true, opacity } as const
-  return [
-    shapeMark(id, curvePath(from, control, to), { ...paint, dash: DASH.dotted }),
-    shapeMark(`${id}:head`, 'M-7-4.5L0 0L-7 4.5', { ...paint, ...to, rotate }),
-  ]
-}
-
 /** Replaces the leading zeros of both numbers in a segment's or a snapshot's name: `…3-…22.wal`. */
 export function shortenFileName(name: string): string {
   return name.replaceAll(/\b0+(?=[\da-f])/g, '…')
-}
-
-/** Draws a file name from the origin, with its leading zeros faint. `opacities` are those of its two numbers. */
-export function fileNameMarks(
-  id: string,
-  name: string,
-  size: number,
-  opacities: readonly [number, number] = [1, 1],
-): readonly Mark[] {
-  const parts = /^([0…]*)([\da-f]+)(-)([0…]*)([\da-f]+)(\..+)$/.exec(name)?.slice(1) ?? ['', name]
-  const styles = [
-    { fill: 'i3' },
-    { weight: WEIGHT.bold, opacity: opacities[0] },
-    { weight: WEIGHT.bold },
-  ] as const
-  let column = 0
-  return parts.flatMap((text, i) => {
-    const x = MONO_CHAR_EMS * size * column
-    column += text.length
-    const style = i === 4 ? { weight: WEIGHT.bold, opacity: opacities[1] } : styles[i % 3]
-    return text === '' ? [] : textMark(`${id}:${i}`, text, { x, size, mono: true, anchor: 'start', ...style })
-  })
-}
-
-/** Draws the half of a record that a torn write has left, or a corrupt record, around the origin. */
-export function damagedRecordMarks(
-  id: string,
-  { width, height }: Box,
-  type: 'torn' | 'corrupt',
-): readonly Mark[] {
-  const [left, top, step] = [-width / 2, -height / 2, height / 4]
-  const d = `M${left} ${top}h${0.7 * width}l-7 ${step}l9 ${step}l-9 ${step}l6 ${step}H${left}Z`
-  const item = { kind: 'damaged-record', text: type, box: boxAround(ORIGIN, width, height) } as const
-  if (type === 'corrupt')
-    return [
-      shapeMark(id, boxPath(item.box, RADIUS.medium), { fill: 'bad', item }),
-      textMark(`${id}:text`, '!', { y: 5, weight: WEIGHT.bold, fill: 'on-term' }),
-    ]
-  return [shapeMark(id, d, { fill: 'bad-fill', stroke: 'bad', width: STROKE.regular, item })]
 }
 
 /** Formats a size as etcdctl does, in powers of 1,000. */

@@ -114,7 +114,7 @@ function listValues({ rows, columns }: RevisionsView, { lanes }: Grid): readonly
     return {
       row,
       until: rows.find(({ key }, j) => j > i && key === row.key)?.main ?? Infinity,
-      label: isShared ? `${row.main}.${row.sub}` : String(row.main),
+      label: isShared || row.sub > 0 ? `${row.main}.${row.sub}` : String(row.main),
       hue: lanes.find(({ key }) => key === row.key)?.hue ?? 0,
     }
   })
