@@ -70,8 +70,15 @@ export const quorumCardPass: DrawPass = (context, below) => {
   const { motion, glide, has, hidesHints } = context
   // A callout has its own seats, and may need the room.
   const opacity = 1 - (motion.callout?.presence ?? 0)
-  if (glide.to.quorumCard !== undefined)
-    return transformMarks(featuredMarks(inflateBox(glide.to.quorumCard, -4), context), { ...ORIGIN, opacity })
+  const area = glide.to.quorumCard
+  if (area !== undefined) {
+    // It fades in as the ring makes room.
+    const presence = glide.from.quorumCard === undefined ? glide.share : 1
+    return transformMarks(featuredMarks(inflateBox(area, -4), context), {
+      ...ORIGIN,
+      opacity: opacity * presence,
+    })
+  }
   const progress = motion.quorumChange?.progress ?? 0
   if (progress <= GLIDE_SHARE || !has('quorum') || hidesHints === true) return []
   const { positions, minFontSize } = glide.to
