@@ -28,6 +28,7 @@ const SIZES = [
   { width: 720, height: 400 },
   { width: 390, height: 460 },
   { width: 318, height: 322 },
+  { width: 320, height: 188 },
 ] as const
 
 const send = (request: ClientRequest): Input => ({ kind: 'client', client: 'c1', request, to: ['n1'] })

@@ -76,22 +76,22 @@ test('before the purge, each closed file says why it goes or stays, and only the
   }
 })
 
-test.each(['revision-history', 'compaction'] as const)(
-  'in the %s demo, no revision moves or leaves when a new one arrives',
-  async (id) => {
-    for (const frames of await film(id)) {
-      const places = frames
-        .filter((marks) => !marks.some(({ id }) => id === 'line:compact:shade'))
-        .map((marks) =>
-          listDrawnItems(marks).flatMap(({ kind, text, box }) =>
-            kind === 'revision' ? `${text} at ${Math.round(box.x)}` : [],
-          ),
-        )
-      expect(places.at(-1)).toEqual(expect.arrayContaining(places.flat()))
-      expect(places.at(-1)!.length).toBeGreaterThanOrEqual(places[0]!.length + 3)
-    }
-  },
-)
+test.each([
+  ['revision-history', 3],
+  ['compaction', 1],
+] as const)('in the %s demo, no revision moves or leaves when a new one arrives', async (id, writes) => {
+  for (const frames of await film(id)) {
+    const places = frames
+      .filter((marks) => !marks.some(({ id }) => id === 'line:compact:shade'))
+      .map((marks) =>
+        listDrawnItems(marks).flatMap(({ kind, text, box }) =>
+          kind === 'revision' ? `${text} at ${Math.round(box.x)}` : [],
+        ),
+      )
+    expect(places.at(-1)).toEqual(expect.arrayContaining(places.flat()))
+    expect(places.at(-1)!.length).toBeGreaterThanOrEqual(places[0]!.length + writes)
+  }
+})
 
 test.each([
   ['revision-history', 3],

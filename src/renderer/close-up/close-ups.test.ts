@@ -50,7 +50,7 @@ test.each<[CloseUp, RegExp, string]>([
   ['wal', /^wal:(bracket:label|timer:label|db:note)$/, 'keep 2 | purge in 27 s | has entries up to 12'],
   ['wal', /\.snap:note$/, '0x7 = entry 7; the file holds no keys'],
   ['revisions', /^(counter:\d|line:)/, '8 | compacted at 4'],
-  ['revisions', /^index:\d:0:version$/, 'tombstone'],
+  ['revisions', /^index:\d:0:version$/, 'deleted'],
   ['revisions', /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
   ['db', /^db:leaf:\d:(range|fill)$/, 'rev 3–5 | 3% of 4 KiB | rev 6–8 | 75% of 8 KiB'],
   ['db', /^db:(size|free)$/, 'db file: 49 kB | 5 of 12 pages free'],
