@@ -141,7 +141,7 @@ test('the keyboard brings folded history into view, and Escape returns to the ne
   expect(readDrawnTexts(page, 'fold')).toMatch(/^\d\d$/)
   await pressOn(page, page.getByRole('slider', { name: 'Revision to read' }), '{Home}{ArrowRight}')
   expect(readDrawnTexts(page, 'db-row')).toContain('2 city=oslo')
-  expect(readDrawnTexts(page, 'label')).toContain('city: oslo')
+  expect(readDrawnTexts(page, 'label')).toContain('city=oslo')
   await page.user.keyboard('{Escape}')
   expect(readDrawnTexts(page, 'fold')).toMatch(/^\d\d$/)
   expect(page.hash).toContain('view=revisions')

@@ -79,7 +79,7 @@ export const stage: Catalog<'stage'> = {
   'part db-page': (p) => `页 ${p.text}`,
   'part db-row': (p) => `修订号 ${p.text}`,
   'drag read': '拖动竖线，查看其他修订号时的值。',
-  'drag compact': '拖动竖线，选择历史从哪里开始。划掉的值会被删除。',
+  'drag compact': '拖动竖线，选择历史从哪里开始。划掉的修订号会被删除。',
   'line read': '要读取的修订号',
   'line compact': '要压缩到的修订号',
   'confirm read': (p) => `读取修订号 ${p.revision} 的“${p.key}”`,

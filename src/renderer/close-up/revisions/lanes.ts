@@ -298,7 +298,13 @@ function textMarks(
     }),
     ...(shown === '' ? [] : [textMark(`${id}:value`, shown, { ...style, ...place })]),
     ...(isDoomed
-      ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: STROKE.regular })]
+      ? [
+          shapeMark(
+            `${id}:struck`,
+            text === '' || isBelow ? `M${dot.x} 0h${dot.width}` : `M${x - 2} 0H${end + 2}`,
+            { stroke: 'i1', width: STROKE.regular },
+          ),
+        ]
       : []),
     ...(isBelow ? [] : versionMarks(bar, { end, width }, lane, picture)),
   ]
