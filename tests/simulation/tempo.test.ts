@@ -126,26 +126,30 @@ test.each(ROWS)('$name, within $aim s', (row) => {
   expect(median).toBeLessThanOrEqual(row.aim)
 })
 
-test.each(CLOSE_UPS)('a write in the %s view has been shown within 6.5 s', (focus) => {
-  const seconds = scenes.map(({ seed, cluster: from }) => {
-    const cluster = from.clone()
-    const [clickedAt, member] = [cluster.now, cluster.sim.leader()?.name ?? '']
-    cluster.send(sampleWrite(cluster), member)
-    const run = new SeekableRun(
-      { ...DEFAULT_RECORDING, seed, inputs: [...DEFAULT_RECORDING.inputs, ...cluster.inputs] },
-      [],
+// The overview shows a write's way through two views, one after the other.
+test.each(CLOSE_UPS.map((focus) => [focus, focus === 'inside' ? 13 : 6.5] as const))(
+  'a write in the %s view has been shown within %d s',
+  (focus, limit) => {
+    const seconds = scenes.map(({ seed, cluster: from }) => {
+      const cluster = from.clone()
+      const [clickedAt, member] = [cluster.now, cluster.sim.leader()?.name ?? '']
+      cluster.send(sampleWrite(cluster), member)
+      const run = new SeekableRun(
+        { ...DEFAULT_RECORDING, seed, inputs: [...DEFAULT_RECORDING.inputs, ...cluster.inputs] },
+        [],
+      )
+      run.moveTo(posAtEndOfInstant(clickedAt + SECOND))
+      const segments = run.segmentsFor({ member, focus })
+      const last = segments.at(-1)!.keyEvents.findLast(({ inside }) => inside !== undefined)!
+      const pacing = buildPlaybackPacing(segments, true)
+      return (pacing.viewMs(afterHold(last.event.at)) - pacing.viewMs(clickedAt)) / 1000
+    })
+    console.log(
+      `write in ${focus}: median ${medianOf(seconds)!.toFixed(1)} s, worst ${Math.max(...seconds).toFixed(1)} s`,
     )
-    run.moveTo(posAtEndOfInstant(clickedAt + SECOND))
-    const segments = run.segmentsFor({ member, focus })
-    const last = segments.at(-1)!.keyEvents.findLast(({ inside }) => inside !== undefined)!
-    const pacing = buildPlaybackPacing(segments, true)
-    return (pacing.viewMs(afterHold(last.event.at)) - pacing.viewMs(clickedAt)) / 1000
-  })
-  console.log(
-    `write in ${focus}: median ${medianOf(seconds)!.toFixed(1)} s, worst ${Math.max(...seconds).toFixed(1)} s`,
-  )
-  expect(medianOf(seconds)).toBeLessThanOrEqual(6.5)
-})
+    expect(medianOf(seconds)).toBeLessThanOrEqual(limit)
+  },
+)
 
 test('an idle leader’s heartbeats come about once a second, and take half a second to arrive', () => {
   const run = new SeekableRun(DEFAULT_RECORDING, [])

@@ -273,7 +273,6 @@ export const picture = {
   fsyncOff: 'unsafe: no fsync',
   torn: 'torn write',
   corrupt: 'corrupt',
-  dbTitle: 'db',
   apply: 'apply',
   commitMarker: 'committed',
   open: 'open',

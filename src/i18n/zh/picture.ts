@@ -247,7 +247,6 @@ export const picture: Catalog<'picture'> = {
   fsyncOff: '不安全：不做 fsync',
   torn: '没写完',
   corrupt: '已损坏',
-  dbTitle: 'db',
   apply: '应用',
   commitMarker: '已提交',
   open: '当前段',

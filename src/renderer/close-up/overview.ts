@@ -26,7 +26,7 @@ type Medium = 'memory' | 'disk'
 
 const COLUMN_OF: Readonly<Record<StoragePart, number>> = { log: 0, wal: 0, index: 1, db: 1 }
 /** Maps the area's width to the gap between the columns, in pixels. */
-const toGap = scaleLinear([370, 700], [18, 56]).clamp(true)
+const toGap = scaleLinear([290, 370, 700], [12, 18, 56]).clamp(true)
 
 /** In a lower area, in pixels, the headings name the medium, which then has no line of its own. */
 const MIN_LABELED_HEIGHT = 240
@@ -125,7 +125,7 @@ function layoutBands({ area, isNarrow }: CloseUpSpace): readonly [Band, Band] {
   const isLabeled = area.height >= MIN_LABELED_HEIGHT
   const padding = clamp(area.height / 30 - 3, 2, 12)
   const [labelHeight, headingHeight] = [isLabeled ? 14 + padding : 0, 17 + padding]
-  const [inset, gap] = [isNarrow ? 0 : 8, toGap(area.width)]
+  const [inset, gap] = [isNarrow ? -2 : 8, toGap(area.width)]
   const columns = scaleBand([0, 1], [area.x + inset, area.x + area.width - inset + gap])
   const chrome = labelHeight + headingHeight + padding
   const room = area.height - 2 * chrome - padding
@@ -230,7 +230,7 @@ function titleMarks(
 function applyMarks(log: Box, index: Box, input: CloseUpInput): readonly Mark[] {
   const { context, space } = input
   const gap = index.x - log.x - log.width
-  const reach = 0.45 * gap - 3
+  const reach = Math.max(4, 0.45 * gap - 3)
   const marks = [
     shapeMark('inside:apply', `M${-reach} 0H${reach}m-5-4l5 4l-5 4`, {
       stroke: 'i3',

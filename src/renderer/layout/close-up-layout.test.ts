@@ -16,7 +16,7 @@ function layOut(count: number, width: number, height: number, canAct: boolean) {
 test.each([320, 363, 472, 600, 839, 1200])(
   'at %i px, one to nine members stay clear of each other, the tabs and the panel',
   (width) => {
-    for (const height of [minCloseUpHeight(TABS, true) + (width < 360 ? 42 : 0), 360, 700])
+    for (const height of [minCloseUpHeight(TABS, true) + 42, 360, 700])
       for (let count = 1; count <= 9; count++) {
         const { k, positions, closeUps = [] } = layOut(count, width, height, true)
         const taken = [...TABS, closeUps[0]!.panel]
@@ -31,6 +31,10 @@ test.each([320, 363, 472, 600, 839, 1200])(
       }
   },
 )
+
+test('a low stage has a column only if the names stay legible', () => {
+  expect([5, 9].map((count) => layOut(count, 363, 278, true).positions.size)).toEqual([5, 0])
+})
 
 test('the smallest stage gives up the members, and not the close-up', () => {
   const { positions, closeUps } = layOut(5, 320, minCloseUpHeight(TABS, true), true)

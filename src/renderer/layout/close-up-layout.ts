@@ -53,6 +53,8 @@ const MIN_ROOMY_HEIGHT = 460
 const [HEADER_HEIGHT, BARE_HEADER_HEIGHT, BOTTOM] = [44, 30, 6]
 /** The most pixels between two members. */
 const PITCH = { column: 124, row: 76 }
+/** In a denser column, the power buttons would cover the names. */
+const MIN_COLUMN_PITCH = 32
 const ROW_HEIGHT = { least: 42, figure: 66, most: 76 }
 /** The pixels for the arcs, a disc's radius, the gap before the panel and the margin after it, by the stage's width. */
 const measureColumn = scaleLinear(
@@ -92,11 +94,13 @@ function seatBesidePanel(params: CloseUpParams, groups: readonly (readonly numbe
   // The heights that a row could have, if the area were as low as possible, or ample.
   const most = height - minCloseUpHeight(reserved, canAct)
   const spare = most - (AREA_HEIGHT.ample - AREA_HEIGHT.least)
+  const fitsColumn =
+    !hasControls || height - measureTopBar(reserved) >= MIN_COLUMN_PITCH * params.members.length
   if (isBare && !hasControls) return seatInRow(params, groups, 0)
-  if (width >= COLUMN_FROM.always) return seatInColumn(params, groups)
+  if (fitsColumn && width >= COLUMN_FROM.always) return seatInColumn(params, groups)
   if (spare >= ROW_HEIGHT.figure) return seatInRow(params, groups, Math.min(spare, ROW_HEIGHT.most))
   if (!hasControls) return seatInRow(params, groups, 0)
-  if (width >= (most < ROW_HEIGHT.most ? COLUMN_FROM.least : COLUMN_FROM.cheap))
+  if (fitsColumn && width >= (most < ROW_HEIGHT.most ? COLUMN_FROM.least : COLUMN_FROM.cheap))
     return seatInColumn(params, groups)
   return seatInRow(
     params,

@@ -4,7 +4,7 @@ import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../graphi
 import { findPhase } from '../../storage/choreography.ts'
 import { fallMarks, fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
-import { BASELINE_EMS } from '../../graphics/text-width.ts'
+import { estimateTextWidth, BASELINE_EMS } from '../../graphics/text-width.ts'
 import { measureGrid } from './grid.ts'
 import { dbRowMarks } from '../../storage/db-row.ts'
 import {
@@ -101,7 +101,8 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): r
   const top =
     focus !== null && focus.piece.pose.opacity <= 0 && focus.piece.pose.x <= pose.x + 1 ? focus : null
   const words = context.t('olderRowsLabel', { n }).split('\n')
-  const text = pose.height >= 3 * (regions.font.small + 2) ? [String(n), ...words] : [`+${n}`]
+  const isWide = words.every((word) => estimateTextWidth(word, regions.font.small) <= box.width)
+  const text = isWide && pose.height >= 3 * (regions.font.small + 2) ? [String(n), ...words] : [`+${n}`]
   const card = (name: string, x: number): Mark => shapeMark(name, d, { x, fill: 'bg2', stroke: 'l3' })
   const stack = [
     card(`${id}:back`, -6),

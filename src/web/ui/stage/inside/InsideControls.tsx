@@ -22,7 +22,7 @@ import { CloseUpActions } from './CloseUpActions.tsx'
 const CLOSE_UP_HANDLES: Readonly<Record<CloseUp, ComponentType<CloseUpControlsProps> | null>> = {
   wal: WalControls,
   revisions: RevisionsControls,
-  inside: OverviewControls,
+  inside: OverviewLinks,
   db: null,
 }
 
@@ -51,15 +51,6 @@ export function InsideControls({
         </div>
       )}
       {Handles && <Handles closeUp={closeUp} items={items} />}
-    </>
-  )
-}
-
-function OverviewControls(props: CloseUpControlsProps) {
-  return (
-    <>
-      <OverviewLinks {...props} />
-      <WalControls {...props} />
     </>
   )
 }
