@@ -121,7 +121,7 @@ forEachScreen(1, (least) => {
     await waitForQuiet(page)
     expect((await stageBox(page))?.height).toBeGreaterThanOrEqual(least)
     const panels = page.getByRole('complementary').filter({ has: page.getByRole('tabpanel') })
-    await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'WAL', 'Revisions'])
+    await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'Inside', 'WAL', 'Revisions'])
     await openPanel(page, 'Server log')
     await expect(page).toHaveURL(/panel=log/)
     await expect(panels.getByRole('tab')).toHaveText(['Console', 'Disk', 'Server log'])
@@ -143,7 +143,7 @@ test('every view has the same actions, and at most 30 controls besides the membe
   site,
 }) => {
   await page.goto(site + '#motion=full&play=0&t=8s')
-  for (const view of ['Cluster', 'Logs', 'WAL', 'Revisions']) {
+  for (const view of ['Cluster', 'Logs', 'Inside', 'WAL', 'Revisions']) {
     await page.getByRole('tab', { name: view }).click()
     await waitForIdle(page)
     await expect(bar(page).getByRole('button')).toHaveText([
