@@ -41,7 +41,6 @@ export function InsideControls({
   const line = useApp(({ view }) => view.line)
   const canAct = useCanDragLines()
   const closeUp = layout.closeUps?.at(-1)
-  const Handles = closeUp && CLOSE_UP_HANDLES[closeUp.focus]
   return (
     <>
       {closeUp !== undefined && canAct && <CloseUpActions closeUp={closeUp} />}
@@ -50,9 +49,14 @@ export function InsideControls({
           <Parts member={member} items={items} />
         </div>
       )}
-      {Handles && <Handles closeUp={closeUp} items={items} />}
+      {closeUp !== undefined && <CloseUpHandles closeUp={closeUp} items={items} />}
     </>
   )
+}
+
+function CloseUpHandles(props: CloseUpControlsProps) {
+  const Handles = CLOSE_UP_HANDLES[props.closeUp.focus]
+  return Handles && <Handles {...props} />
 }
 
 /** The least width and height of a part's button, in pixels (WCAG 2.5.8). */
