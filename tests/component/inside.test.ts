@@ -171,3 +171,11 @@ test('a torn write crashes the member', async () => {
   await page.runUntil(() => page.queryAllByRole('button', { name: 'Restart n2' })[0])
   expect(button).toHaveAttribute('aria-disabled', 'true')
 })
+
+test('a figure without the members has its member’s power button in the title', async () => {
+  const page = await openPage(`${STILL}&scene=article-recovery&step=3&embed=stage,narration`)
+  const buttons = page.getByRole('group', { name: 'Power buttons' }).querySelectorAll('button')
+  expect(buttons).toHaveLength(1)
+  await page.user.click(buttons[0]!)
+  expect(readInputs(page).at(-1)).toMatchObject({ kind: 'restart', member: 'n3' })
+})

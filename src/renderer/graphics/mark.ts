@@ -106,6 +106,8 @@ export interface MarkItem {
     | 'heading'
   readonly member?: Name
   readonly client?: Name
+  /** The line across the revisions that a handle moves. */
+  readonly line?: 'read' | 'compact'
   /** The structure that a heading names. */
   readonly part?: StoragePart
   /** The ID of the message that the thing is. */

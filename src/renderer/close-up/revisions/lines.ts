@@ -44,7 +44,7 @@ function handleMarks(
     shapeMark(id, boxPath(box, HANDLE_HEIGHT), {
       fill: isActive ? 'i1' : 'bg2',
       stroke: isActive ? 'i1' : 'l3',
-      item: { kind: 'line', member: view.member, text, box },
+      item: { kind: 'line', line: kind, member: view.member, text, box },
     }),
     textMark(`${id}:text`, label, {
       x: center.x,

@@ -51,7 +51,7 @@ export function RevisionsControls({ closeUp, items }: CloseUpControlsProps) {
   )
   if (storage === null || history === null) return null
   return (['read', 'compact'] as const).map((kind) => {
-    const box = items.find(({ id }) => id === `line:${kind}`)?.box
+    const box = items.find(({ line }) => line === kind)?.box
     return (
       box &&
       isLineMovable(kind, storage) && (
