@@ -33,7 +33,7 @@ const LIGHTS: Readonly<Record<string, Light>> = {
   heartbeat: { color: 't2', matches: isMessage((type) => type === 'MsgHeartbeat') },
   timer: { color: 'i1', matches: hasRoleOrKind('timer') },
   vote: { color: 't3', matches: isVote },
-  log: { color: 'i1', matches: hasRoleOrKind('log', 'entry', 'fold') },
+  log: { color: 'i1', matches: isLog },
   committed: { color: 't2', matches: isCommitted },
   quorum: { color: 'i1', matches: hasRoleOrKind('quorum', 'quorum') },
   revision: { color: 'i1', matches: hasRoleOrKind('revision', 'revision') },
@@ -83,6 +83,12 @@ export function silhouetteMark(mark: Mark, margin: number, color: ColorToken): S
 
 function hasRoleOrKind(role: MarkRole, ...kinds: readonly MarkItem['kind'][]): MarkPredicate {
   return ({ roles, item }) => roles.includes(role) || (item !== undefined && kinds.includes(item.kind))
+}
+
+/** Matches a Raft log. The WAL and the db have folds too. */
+function isLog(mark: Mark, moment: Moment): boolean {
+  const isOnDisk = mark.roles.includes('wal') || mark.roles.includes('db')
+  return !isOnDisk && hasRoleOrKind('log', 'entry', 'fold')(mark, moment)
 }
 
 function isMember(test: (member: MemberView) => boolean): MarkPredicate {

@@ -123,13 +123,9 @@ const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null
   ['read-the-past', true, ['get city · city=rome', 'compacted at 8', 'read at 6', null]],
   ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
   ['compaction', true, ['db file: 61 kB', '12 of 15 pages free', 'db file: 20 kB', null]],
-  ['wal-rotation', false, ['20', '22', 'closed at 1,120 B', '23']],
-  [
-    'snapshot',
-    false,
-    ['24', 'snapshot now', 'a restart replays 0 entries', 'Snapshot at 26', 'a restart replays 2 entries'],
-  ],
-  ['purge', false, [null, '34', 'purging now', '1 file deleted', null]],
+  ['wal-rotation', false, ['17', 'over 390 B', 'closed at 440 B', '20']],
+  ['snapshot', false, ['12', 'snapshot now', '0 to replay', 'Snapshot at 13', 'a restart replays 1 entry']],
+  ['purge', false, [null, '20', 'purging now', '2 files deleted', null]],
 ]
 
 // A story ends its steps at shares of a hold, which must match the close-ups' phases.

@@ -16,18 +16,18 @@ import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
 const STEP_MS = 400
 const SIZES = [STAGES.desktop, { width: 688, height: 412 }, STAGES.phone]
 
-/** Returns a demo's frames for each of `sizes`. A `setting` such as `members=1` changes its cluster. */
+/** Returns a demo's frames for each of `sizes`. `edit` changes its text. */
 async function film(
   id: string,
   sizes = SIZES,
   stepMs = STEP_MS,
-  setting?: string,
+  edit?: (text: string) => string,
 ): Promise<readonly (readonly Mark[])[][]> {
   const films = sizes.map((): (readonly Mark[])[] => [])
   const [text = ''] = readGuide('en').cards.get(`demo-${id}`)!.text.split('\n- What if')
-  const changed = compressTextForUrl(text.replace('lab playground', `$&\nset ${setting}`))
+  const changed = compressTextForUrl(edit?.(text) ?? text)
   await playStoryFigure(
-    setting === undefined ? { kind: 'demo', id } : { kind: 'story', id: changed },
+    edit === undefined ? { kind: 'demo', id } : { kind: 'story', id: changed },
     stepMs,
     ({ draw }) => {
       for (const [i, size] of sizes.entries()) films[i]!.push(draw(size, 'en', false).marks)
@@ -48,31 +48,31 @@ test('the snapshot shortens the bracket step by step, and its flag covers no ent
       textsOf(marks, /^wal:replay$/).map((text) => Number(/\d+/.exec(text))),
     )
     expect(counts).toHaveLength(frames.length)
-    expect(new Set(counts.slice(counts.lastIndexOf(26), counts.indexOf(0))).size).toBeGreaterThan(2)
-    expect(counts.at(-1)).toBe(2)
-    expect(textsOf(frames.at(-1)!, /^wal:flag:text/)).toEqual(['Snapshot at 26'])
+    expect(new Set(counts.slice(counts.lastIndexOf(13), counts.indexOf(0))).size).toBeGreaterThan(2)
+    expect(counts.at(-1)).toBe(1)
+    expect(textsOf(frames.at(-1)!, /^wal:flag:text/)).toEqual(['Snapshot at 13'])
     const items = listDrawnItems(frames.at(-1)!)
     const flag = items.find(({ kind }) => kind === 'snapshot')!.box
     expect(items.filter(({ kind, box }) => kind === 'wal-record' && overlaps(box, flag))).toEqual([])
   }
 })
 
-test('before the purge, each closed file says why it goes or stays, and only the first reaches the bin', async () => {
-  for (const frames of await film('purge', SIZES, 200)) {
+test('before the purge, each closed file says why it goes or stays, and only those before the snapshot reach the bin', async () => {
+  for (const frames of await film('purge', SIZES, 80)) {
     const before = frames.find((marks) => textsOf(marks, /^wal:timer:state/).includes('purging now'))!
     expect(
       textsOf(before, /\.wal:status$/)
         .toSorted()
         .join(' | '),
-    ).toMatch(/newest 3 \| .*need.* \| .*purge/)
+    ).toMatch(/purge.* \| .*purge.* \| .*need|need.* \| .*purge.* \| .*purge/)
     const binned = frames.flatMap((marks) => {
       const bin = marks.find(({ id }) => id === 'wal:bin')!
       return marks.filter(
         (mark) => mark.id.endsWith('.wal:name') && mark.scale < 1 && distance(mark, bin) < 40,
       )
     })
-    expect([...new Set(textsOf(binned, /./))]).toEqual(['…0-…0.wal'])
-    expect(textsOf(frames.at(-1)!, /^wal:purged/)).toEqual(['1 file deleted'])
+    expect([...new Set(textsOf(binned, /./))]).toEqual(['…0-…0.wal', '…1-…c.wal'])
+    expect(textsOf(frames.at(-1)!, /^wal:purged/)).toEqual(['2 files deleted'])
   }
 })
 
@@ -117,7 +117,7 @@ test('a recovery rests on the empty memory, and then takes its time to carry the
     const places = frames.map((marks) => {
       const line = marks.find(({ id }) => id === 'wal:disk:title')?.y ?? 0
       return listDrawnItems(marks)
-        .filter(({ entry }) => entry?.index === 20)
+        .filter(({ entry }) => entry?.index === 12)
         .map(({ kind, box }) => `${kind} ${box.y + box.height / 2 < line ? 'in memory' : 'on disk'}`)
         .join(', ')
     })
@@ -131,7 +131,9 @@ test('a recovery rests on the empty memory, and then takes its time to carry the
 })
 
 test('a sole member’s entry reaches the disk before it is drawn as committed', async () => {
-  const [frames = []] = await film('crash-recovery', [STAGES.desktop], 40, 'members=1')
+  const [frames = []] = await film('crash-recovery', [STAGES.desktop], 40, (text) =>
+    text.replace('members=3', 'members=1').replaceAll('n3', 'n1'),
+  )
   const lastSyncing = frames.findLastIndex((marks) =>
     textsOf(marks, /:state$/)
       .join()
@@ -143,9 +145,11 @@ test('a sole member’s entry reaches the disk before it is drawn as committed',
 })
 
 test('after a snapshot, a recovery refills the Raft log only with the entries after it', async () => {
-  const [frames = []] = await film('crash-recovery', [STAGES.desktop], STEP_MS, 'snapshotCount=16')
+  const [frames = []] = await film('crash-recovery', [STAGES.desktop], STEP_MS, (text) =>
+    text.replace('set members=3', '$&\nset snapshotCount=9'),
+  )
   const entries = listDrawnItems(frames.at(-1)!).filter(({ kind }) => kind === 'entry')
-  expect(entries.map(({ entry }) => entry?.index).slice(0, 3)).toEqual([18, 19, 20])
+  expect(entries.map(({ entry }) => entry?.index)).toEqual([11, 12])
 })
 
 test('a follower that has caught up keeps the snapshot that it received, in color', async () => {

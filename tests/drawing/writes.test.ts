@@ -108,14 +108,11 @@ function drawBareStorage(show: string, width: number, segmentBytes: number) {
   return { indexes: records.map(({ entry }) => entry?.index), texts: listTexts(marks) }
 }
 
-test.each([688, 358])(
-  'a bare WAL labels each write, and only counts etcd’s own segments at %i px',
-  (width) => {
-    const { indexes, texts } = drawBareStorage('wal n1 with rotation', width, 380)
-    expect(indexes).toEqual([8, 9, 10, 11])
-    expect(texts).toEqual(expect.arrayContaining(['cold', 'warm', 'hot', '2 older segments']))
-  },
-)
+test.each([688, 358])('a bare WAL labels each write, and folds etcd’s own entries at %i px', (width) => {
+  const { indexes, texts } = drawBareStorage('wal n1 with rotation', width, 380)
+  expect(indexes).toEqual([8, 9, 10, 11])
+  expect(texts).toEqual(expect.arrayContaining(['cold', 'warm', 'hot', 'cluster setup']))
+})
 
 test('a bare overview folds the entries before the first write, and says which row a crash would lose', () => {
   const { indexes, texts } = drawBareStorage('inside n1 with replay', 688, 4096)

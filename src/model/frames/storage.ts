@@ -141,8 +141,8 @@ export interface WalRecordView {
   readonly index: number
   readonly count: number
   readonly term: number
-  /** The contents of an `entry`, unless they cannot be decoded. */
-  readonly entry?: EntrySummary
+  /** The contents of an `entry`, unless they cannot be decoded. Of a long key, only the end. */
+  readonly entry?: Pick<EntrySummary, 'kind' | 'key' | 'value' | 'subject' | 'bytes'>
   /** The member that a `vote` is for, or null. */
   readonly vote?: Name | null
   /** Whether the record would survive a crash now. */

@@ -66,7 +66,8 @@ export type MarkRole =
   | 'rotation'
   | 'snapshot'
   | 'purge'
-  /** Above a WAL: the memory that a replay refills, and the marker of how far the db is. */
+  /** Around a WAL: the bracket of what a restart replays, the memory that it refills, and the marker of how far the db is. */
+  | 'bracket'
   | 'replay'
   | 'consistent-index'
 

@@ -19,6 +19,7 @@ const VISIBILITY: Partial<Record<MarkRole, Visibility>> = {
   rotation: optional('rotation'),
   snapshot: optional('snapshot'),
   purge: optional('purge'),
+  bracket: optional('snapshot', 'purge', 'replay'),
   replay: optional('replay'),
   'consistent-index': optional('snapshot', 'replay'),
 }

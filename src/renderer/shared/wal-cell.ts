@@ -31,7 +31,9 @@ export function describeEntries(
   const title = firstIndex < index ? `${firstIndex}–${index}` : String(index)
   if (entry === undefined)
     return { title, label: count > 1 ? t('entries', { n: count }) : '…', lines: ['…'], isData: false }
-  const lines = entry.kind === 'put' ? [`${entry.key}=`, entry.value] : entryLines(entry, t)
+  // Keys that are paths differ at their ends.
+  const lines =
+    entry.kind === 'put' ? [`${entry.key.replace(/^.*\/(?=.)/, '…/')}=`, entry.value] : entryLines(entry, t)
   return { title, label: t('entry', entry), lines, isData: isWriteEntry(entry) }
 }
 
@@ -39,7 +41,7 @@ export function describeInWords(title: string, label: string): WalCellText {
   return { title, label, lines: label.split(/ (?=\S+$)/), isData: false }
 }
 
-const MAX_FONT_SIZE = 17
+const MAX_FONT_SIZE = 21
 /** A cell's text is as large as lets this many characters fit its width. */
 const USUAL_LENGTH = 6
 
@@ -60,15 +62,15 @@ export function walCellTextMarks(
   const isOneLine = fits(label, minFontSize) && (!isData || maxLines < 3)
   const contents = maxLines < 2 ? [] : isOneLine ? [label] : lines.slice(1 - maxLines)
   const largest = Math.min(MAX_FONT_SIZE, height / 4, width / (0.7 * USUAL_LENGTH))
-  const size =
-    isData && contents.every((text) => fits(text, largest)) ? Math.max(minFontSize, largest) : minFontSize
+  const sizes = isData ? [largest, 0.8 * largest] : [0.8 * largest]
+  const size = Math.max(minFontSize, sizes.find((one) => contents.every((text) => fits(text, one))) ?? 0)
   const heading = estimateTextWidth(title, minFontSize) < width ? title : title.replace(/^\d+–/, '…')
   const leading = Math.min(1.3 * size, (height - 2) / (contents.length + 1))
   const y = (line: number): number => (line - contents.length / 2) * leading + BASELINE_EMS * size
   return [
     textMark(`${id}:index`, heading, {
       y: y(0),
-      size: fits(title, largest) ? Math.max(minFontSize, largest - 2) : minFontSize,
+      size: fits(title, largest) ? Math.max(minFontSize, 0.85 * largest) : minFontSize,
       fill: 'i2',
     }),
     ...contents.map((text, i) =>

@@ -124,7 +124,9 @@ function addContents(
       DECODED.set(record, decoded.ok ? decoded.value : null)
     }
     const entry = DECODED.get(record)
-    return entry == null ? view : { ...view, entry: summarizeStoredEntry(sim, entry) }
+    if (entry == null) return view
+    const { kind, key, value, subject, bytes: size } = summarizeStoredEntry(sim, entry)
+    return { ...view, entry: { kind, key: key.slice(-STORAGE_LIMITS.text), value, subject, bytes: size } }
   })
 }
 

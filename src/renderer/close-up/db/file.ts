@@ -81,7 +81,7 @@ export function cellMarks(
 /** Draws a cell's outline, which shows as far as no page covers it. */
 function freeCellMarks(cell: LivePiece<'cell'>, picture: DbPicture): readonly Mark[] {
   const { id, pose, page, isFree, enter, exit } = cell
-  const contents = picture.blend.all('content').filter((content) => content.id.startsWith(`${id}:`))
+  const contents = picture.blend.all('content').filter((content) => content.page === page)
   const cover = Math.max(
     0,
     ...contents.map((one) => (one.enter?.phase === 'copy' ? Math.floor(opacityOf(one)) : opacityOf(one))),

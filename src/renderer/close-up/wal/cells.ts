@@ -23,7 +23,7 @@ import {
   type WalCellText,
 } from '../../shared/wal-cell.ts'
 import { findPhase } from '../../storage/choreography.ts'
-import { fallMarks, outlineOpacity, slotMarks } from '../../storage/piece-marks.ts'
+import { fallMarks, formatSize, outlineOpacity, slotMarks } from '../../storage/piece-marks.ts'
 import { presenceOf, shareUpTo, type Cell, type LogCell, type WalPicture } from './picture.ts'
 
 /** The part of a write in which the entry travels to its file. Before that, it appears in the Raft log. */
@@ -32,6 +32,7 @@ const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
 /** The part of a replay in which the cells are read, and the share that an entry then takes to reach the Raft log. */
 const READING: Interval = { from: 0.05, to: 0.8 }
 const RISE_SHARE = 0.2
+const LARGE_ENTRY_BYTES = 150
 
 /** Draws a cell in its file. It is hatched until fsync, gray once a snapshot covers it, and struck out once overwritten. */
 export function fileCellMarks(cell: Cell, picture: WalPicture): readonly Mark[] {
@@ -52,11 +53,12 @@ export function fileCellMarks(cell: Cell, picture: WalPicture): readonly Mark[] 
   if (record.type !== 'entry' || enter?.phase !== 'write')
     return placeCell(recordMarks(cell, box, picture), box, staying * (enter?.progress ?? 1))
   const source = picture.logCells.find(
-    ({ record: { entry } }) => entry?.index === record.index && entry.term === record.term,
+    ({ record: { type, index, term } }) => type === 'entry' && index === record.index && term === record.term,
   )?.box
   const traveled = progressIn(WRITE_TRAVEL, enter.progress)
   // Without a hold, there is no time to cross the picture.
-  const from = source !== undefined && enter.transition.isHeld ? source : { ...box, y: box.y - box.height }
+  const from =
+    source !== undefined && enter.transition.isHeld ? source : { ...box, y: box.y - box.height / 3 }
   const at = moveBox(from, box, traveled)
   return placeCell(recordMarks(cell, at, picture), at, staying * clamp(5 * traveled))
 }
@@ -199,5 +201,8 @@ function describeRecord(record: WalRecordView, { context: { t }, setupEnd }: Wal
       vote === null ? t('noVote') : t('votedFor', { name: vote }),
     )
   const text = describeEntries(record, t)
+  // All cells are equally wide, so a large write says its size in place of its value.
+  if (record.entry?.kind === 'put' && record.entry.bytes >= LARGE_ENTRY_BYTES)
+    return { ...text, lines: [record.entry.key, formatSize(record.entry.bytes)] }
   return index <= setupEnd ? describeInWords(text.title, t('ownEntries')) : text
 }

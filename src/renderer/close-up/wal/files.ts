@@ -27,28 +27,25 @@ type File = LivePiece<'file'>
 
 /** A padlock around the origin, 24 units high. */
 const LOCK = { body: 'M-9-2H9V12H-9Z', shackle: 'M-5-2V-6a5 5 0 0 1 10 0V-2' }
+/** In pixels: the room of the lock, and the least width of a gauge whose limit is named as such. */
+const [LOCK_WIDTH, MIN_LABELED_GAUGE] = [18, 200]
 /** The pixels from which a new file slides in, and the width to which a purged one shrinks. */
 const [SLIDE_PX, BINNED_WIDTH] = [80, 24]
 
-/** Replaces the leading zeros of both numbers in a segment's or a snapshot's name: `…3-…22.wal`. */
-export function shortenFileName(name: string): string {
-  return name.replaceAll(/\b0+(?=[\da-f])/g, '…')
-}
-
 /** Returns the x at which a file's name ends. */
-export function measureNameEnd({ segment, pose }: File, { geometry }: WalPicture): number {
-  return pose.x + MONO_CHAR_EMS * geometry.fontSize * shortenFileName(segment.name).length
+export function measureNameEnd({ title, pose }: File, { geometry }: WalPicture): number {
+  return pose.x + MONO_CHAR_EMS * geometry.fontSize * title.length
 }
 
 /** Draws a file with its cells. A purged one flies to `bin`, or without one falls. */
 export function fileMarks(file: File, bin: Point | null, picture: WalPicture): readonly Mark[] {
-  const { id, segment, pose, enter, exit } = file
+  const { id, title, pose, enter, exit } = file
   const { fontSize: size } = picture.geometry
   const cells = picture.cells.filter((cell) => cell.file === file)
   const name = { x: pose.x, y: pose.y - 6, size, mono: true, anchor: 'start', weight: WEIGHT.bold } as const
   const marks = [
     ...outlineMarks(file, picture),
-    textMark(`${id}:name`, shortenFileName(segment.name), {
+    textMark(`${id}:name`, title, {
       ...name,
       fill: pose.released > 0.5 ? 'i3' : 'i1',
     }),
@@ -150,17 +147,21 @@ function gaugeMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { context, view, geometry } = picture
   if (pose.open <= 0.5) return []
   const [band, size, limit] = [measureBand(file, picture), geometry.fontSize, view.wal.segmentBytes]
-  const isFull = pose.bytes >= limit
-  const label = context.t(isFull ? 'overLimit' : 'segmentLimit', { bytes: limit })
+  const isFull = pose.bytes >= limit && segment.state !== 'open'
+  const label = context.t(
+    band.width < MIN_LABELED_GAUGE ? 'limitBrief' : isFull ? 'overLimit' : 'segmentLimit',
+    { bytes: limit },
+  )
   const text = context.inside?.canAct === true && context.inside.focus === 'wal' ? `‹ ${label} ›` : label
   const width = band.hasText ? estimateTextWidth(text, size, WEIGHT.bold) + 14 : 0
   const handle = { x: band.x + band.width - width, y: band.y + 1, width, height: band.height - 2 }
   const y = band.middle + BASELINE_EMS * size
   const isSyncing = picture.cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
-  const states = isSyncing
-    ? [context.t('syncing'), 'fsync']
-    : [context.t('openBytes', { bytes: Math.round(pose.bytes) }), context.t('open')]
-  const room = band.hasText ? Math.min(7.5 * size, band.width / 5) : 0
+  const bytes = isRoleShown('rotation', context)
+    ? [context.t('openBytes', { bytes: Math.round(pose.bytes) })]
+    : []
+  const states = isSyncing ? [context.t('syncing'), 'fsync'] : [...bytes, context.t('open')]
+  const room = band.hasText ? Math.min(7.5 * size, band.width / 3.5) : 0
   const status = fittingLabel(`${id}:state`, states, room, { x: band.x, y, size, fill: 'i2' })
   const left = band.x + room + CELL_GAP
   const toX = scaleLinear([0, limit], [left, handle.x]).clamp(true)
@@ -182,7 +183,7 @@ function gaugeMarks(file: File, picture: WalPicture): readonly Mark[] {
   return [...status, ...withRole('rotation', band.hasText ? [...gauge, ...handleMarks] : gauge)]
 }
 
-/** Draws a closed file's lock. At a rotation it drops onto the file, and moves aside. It goes when the file is released. */
+/** Draws a closed file's lock. At a rotation it drops onto the file, and then moves aside into the band. */
 function lockMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { id, segment, pose } = file
   if (segment.state === 'open') return []
@@ -208,7 +209,7 @@ function lockMarks(file: File, picture: WalPicture): readonly Mark[] {
         open,
       ),
       scale: lerp(band.hasText ? band.height / 36 : 0, pose.height / 60, open),
-      opacity: clamp(5 * dropped) * clamp(1 - 2 * pose.released),
+      opacity: clamp(5 * dropped),
     }),
   ]
 }
@@ -219,11 +220,10 @@ function statusMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { t } = picture.context
   const { maxSegments: keep } = picture.view.wal
   const [band, size] = [measureBand(file, picture), Math.min(FONT_SIZE.label, picture.geometry.fontSize)]
-  const indent = pose.released > 0.5 ? 0 : 18
   if (!band.hasText) return []
   const label = (texts: readonly string[], isStrong = false): readonly Mark[] =>
-    factLabel(`${id}:status`, texts, band.width - indent, {
-      x: band.x + indent,
+    factLabel(`${id}:status`, texts, band.width - LOCK_WIDTH, {
+      x: band.x + LOCK_WIDTH,
       y: band.middle + BASELINE_EMS * size,
       size,
       ...(isStrong ? { weight: WEIGHT.bold, fill: 'i1' } : { fill: 'i2' }),
@@ -237,11 +237,17 @@ function statusMarks(file: File, picture: WalPicture): readonly Mark[] {
   }
   // Until a new snapshot has released its files, none is said to be needed.
   const isDecided = (findPhase(picture, 'release')?.progress ?? 1) > 0.5 && picture.indexOf('snapshot') > 0
+  const [last, open] = picture.view.wal.segments.slice(-2)
+  const isJustClosed =
+    isRoleShown('rotation', picture.context) &&
+    last === file.segment &&
+    open !== undefined &&
+    open.records.length <= 1
   const isInQuestion = isDecided || (pose.surplus > 0.5 && picture.view.wal.snapshot === null)
   return label(
     hasPurge && isInQuestion
       ? [t('neededForRestart'), t('neededBrief')]
-      : [t('closedFull', file.segment), t('closed')],
+      : [...(isJustClosed ? [t('closedFull', file.segment)] : []), t('closed')],
   )
 }
 

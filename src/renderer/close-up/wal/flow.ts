@@ -1,9 +1,9 @@
-/** Fits a WAL's files into rows, as words are fitted into lines. The oldest files give up their cells first. */
+/** Fits a WAL's files into rows, as words are fitted into lines. They are equally wide while that leaves enough cells, and then the oldest give up theirs first. */
 import { foldRecords } from '../../../model/frames/fold-records.ts'
 import type { WalRecordView, WalSegmentView, WalView } from '../../../model/frames/storage.ts'
 import { clamp } from '../../graphics/geometry.ts'
 
-/** The cells that fit into a row, and the rows that fit into the box. */
+/** The cells that fit into a row beside one gap, and the rows that fit into the box. */
 export interface FlowLimits {
   readonly columns: number
   readonly rows: number
@@ -19,36 +19,35 @@ export interface FlowedFile {
   readonly row: number
 }
 
-/** In cells: the gap between two files, and the least widths of a closed and the open file. */
+/** In cells: the gap between two files, and the least widths of a closed file, of the open one, and of equally wide ones. */
 export const FILE_GAP = 0.25
-const MIN_SLOTS = { closed: 2 - FILE_GAP, open: 3 }
+const MIN_SLOTS = { closed: 2 - FILE_GAP, open: 3, equal: 4 }
 /** The usual bytes of a segment's header, and of a small put with the HardState record that commits it. */
-const [HEADER_BYTES, WRITE_BYTES] = [144, 88]
+const [HEADER_BYTES, WRITE_BYTES] = [96, 88]
 
 /** Returns the files that fit, oldest first. The entry with index `spared` keeps its cell if there is any room. */
 export function flowFiles(wal: WalView, limits: FlowLimits, spared: number | null): readonly FlowedFile[] {
   const snapshot = wal.snapshot?.index ?? 0
   const setupEnd = findSetupEnd(wal)
   // The open file has room for the writes that will probably fill it, so that it need not grow with each.
-  const capacity = Math.ceil((wal.segmentBytes - HEADER_BYTES) / WRITE_BYTES) + 1
+  const capacity = Math.ceil((wal.segmentBytes - HEADER_BYTES) / WRITE_BYTES)
   const sizeFile = (segment: WalSegmentView, limit: number) => {
     const { records, state } = segment
-    const wanted = foldRecords(records, Math.min(limit, countCells(records, setupEnd)), snapshot, spared)
+    // An open file that folds its entries keeps a slot free, so that it does not look full.
+    const free = Number(state === 'open' && capacity > limit && limit > MIN_SLOTS.equal)
+    const wanted = foldRecords(
+      records,
+      Math.min(limit - free, countCells(records, setupEnd)),
+      snapshot,
+      spared,
+    )
     const cells = foldRecords(wanted, limits.columns, snapshot)
     const least = state === 'open' ? clamp(capacity, MIN_SLOTS.open, limit) : MIN_SLOTS.closed
     return { segment, cells, slots: Math.max(least, cells.length) }
   }
-  for (let dropped = 0; dropped < wal.segments.length; dropped++) {
-    const segments = wal.segments.slice(dropped)
-    const earlier =
-      segments[0]?.seq === 0 ? [] : [{ segment: null, cells: [], slots: Math.min(2, limits.rows) - FILE_GAP }]
-    const files = segments.map((segment) => sizeFile(segment, limits.columns))
-    for (const [i, segment] of segments.entries())
-      for (let limit = limits.columns; limit >= (segment.state === 'open' ? MIN_SLOTS.open : 1); limit--) {
-        files[i] = sizeFile(segment, limit)
-        const flowed = wrap([...earlier, ...files], limits.columns)
-        if (flowed.every(({ row }) => row < limits.rows)) return flowed
-      }
+  for (const candidate of listCandidates(wal.segments, limits, sizeFile)) {
+    const flowed = wrap(candidate, limits.columns)
+    if (flowed.every(({ row }) => row < limits.rows)) return flowed
   }
   return wrap(
     wal.segments.slice(-1).map((segment) => sizeFile(segment, limits.columns)),
@@ -56,15 +55,45 @@ export function flowFiles(wal: WalView, limits: FlowLimits, spared: number | nul
   )
 }
 
+type SizedFile = Omit<FlowedFile, 'row' | 'column'>
+
+/** Yields ways to size the files, from the most detailed to the least. `sizeFile` folds a file into `limit` cells. */
+function* listCandidates(
+  all: readonly WalSegmentView[],
+  { columns, rows }: FlowLimits,
+  sizeFile: (segment: WalSegmentView, limit: number) => SizedFile,
+): Generator<readonly SizedFile[]> {
+  for (const [dropped, { seq }] of all.entries()) {
+    const segments = all.slice(dropped)
+    const earlier = (room: number) =>
+      seq === 0 ? [] : [{ segment: null, cells: [], slots: room - FILE_GAP }]
+    const files = segments.map((segment) => sizeFile(segment, columns))
+    for (let slots = Math.max(...files.map((file) => file.slots)); slots >= MIN_SLOTS.equal; slots--) {
+      // The placeholder is as wide as the files that it replaces in its row, so that the others keep their columns.
+      const replaced = 1 + ((seq - 1) % Math.floor((columns + 2 * FILE_GAP) / (slots + FILE_GAP)))
+      const equal = segments.map((segment) => sizeFile(segment, slots))
+      yield [
+        ...earlier(replaced * (slots + FILE_GAP)),
+        ...equal.map((file) => ({ ...file, slots: Math.max(slots, file.slots) })),
+      ]
+    }
+    for (const [i, segment] of segments.entries())
+      for (let limit = columns; limit >= (segment.state === 'open' ? MIN_SLOTS.open : 1); limit--) {
+        files[i] = sizeFile(segment, limit)
+        yield [...earlier(Math.min(2, rows)), ...files]
+      }
+  }
+}
+
 /** Returns the most cells that records need, given that the entries up to `setupEnd` share one. */
 export function countCells(records: readonly WalRecordView[], setupEnd: number): number {
   return 1 + records.filter(({ count, index }) => count === 0 || index > setupEnd).length
 }
 
-function wrap(files: readonly Omit<FlowedFile, 'row' | 'column'>[], columns: number): readonly FlowedFile[] {
+function wrap(files: readonly SizedFile[], columns: number): readonly FlowedFile[] {
   let [row, column] = [0, 0]
   return files.map((file) => {
-    if (column > 0 && column + file.slots > columns) [row, column] = [row + 1, 0]
+    if (column > 0 && column + file.slots > columns + FILE_GAP) [row, column] = [row + 1, 0]
     const placed = { ...file, row, column }
     column += file.slots + FILE_GAP
     return placed

@@ -3,7 +3,7 @@ import { easeBackOut, groups, sort } from 'd3'
 
 import { MIN_OPACITY } from '../../graphics/animation.ts'
 import { boxAround, boxCenter, boxPath, clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { shapeMark, textMark, transformMarks, withRole, type Mark } from '../../graphics/mark.ts'
 import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { CYLINDER } from '../../shared/glyphs.ts'
@@ -46,7 +46,9 @@ export function replayMarks(picture: WalPicture): readonly Mark[] {
   const spans = measureBracket(picture)
   const label = placeBracketLabel(spans, flag?.box, picture)
   return [
-    ...(picture.view.wal.replayEnd === null ? [] : [...spans.flatMap(spanMarks), ...label.marks]),
+    ...(picture.view.wal.replayEnd === null
+      ? []
+      : withRole('bracket', [...spans.flatMap(spanMarks), ...label.marks])),
     ...(flag === null ? [] : flagMarks(flag, !label.isBeforeFlag, picture)),
   ]
 }
@@ -99,7 +101,8 @@ function flagMarks(
       y: baselineIn(box, size),
       size,
       anchor: 'end',
-      fill: 'i2',
+      weight: WEIGHT.medium,
+      fill: 't4',
       opacity: raised,
     }),
   ]
@@ -197,7 +200,9 @@ export function dbMarkerMarks(picture: WalPicture): readonly Mark[] {
   const [size, index] = [geometry.fontSize, Math.round(picture.indexOf('db'))]
   const [start, end] = [measureNameEnd(file, picture) + 6, file.pose.x + file.pose.width]
   const widthOf = (text: string): number => 1.3 * size + estimateTextWidth(text, size, WEIGHT.bold)
-  const text = [context.t('dbHasUpTo', { index }), 'db'].find((one) => widthOf(one) <= end - start)
+  const text = [context.t('dbHasUpTo', { index }), context.t('dbAt', { index }), 'db'].find(
+    (one) => widthOf(one) <= end - start,
+  )
   const pointer = shapeMark('wal:db', 'M-6-4H6L0 5Z', { x, y: file.pose.y, fill: 't4' })
   if (text === undefined) return [pointer]
   const left = clamp(x - size / 2, start, end - widthOf(text))

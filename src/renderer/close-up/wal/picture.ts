@@ -13,6 +13,7 @@ import {
   type Transition,
   type Way,
 } from '../../storage/choreography.ts'
+import { isSpotlight } from '../../shared/emphasis.ts'
 import type { StorageChange } from '../../storage/storage-change.ts'
 import type { CloseUpInput } from '../input.ts'
 import { findSetupEnd } from './flow.ts'
@@ -53,7 +54,7 @@ export function composeWalPicture(
   { context, space, steps }: CloseUpInput,
   { log, files }: WalBoxes,
 ): WalPicture {
-  const geometry = measureWal(files, space.minFontSize, context.inside?.entry ?? null)
+  const geometry = measureWal(files, space.minFontSize, context.inside?.entry ?? null, isSpotlight(context))
   const { pitch, bandHeight } = geometry
   const blend = defined(
     blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, context),

@@ -2,10 +2,11 @@
 import { range, scaleBand, scaleLinear, scaleThreshold } from 'd3'
 
 import { foldRecords } from '../../../model/frames/fold-records.ts'
-import type { MemoryView, StorageView, WalRecordView, WalSegmentView } from '../../../model/frames/storage.ts'
-import type { Box } from '../../graphics/geometry.ts'
+import type { StorageView, WalRecordView, WalSegmentView } from '../../../model/frames/storage.ts'
+import { clamp, type Box } from '../../graphics/geometry.ts'
 import { memoizeLayout } from '../../storage/choreography.ts'
-import { countCells, findSetupEnd, flowFiles, type FlowedFile, type FlowLimits } from './flow.ts'
+import { shortenFileName } from '../../storage/piece-marks.ts'
+import { countCells, FILE_GAP, findSetupEnd, flowFiles, type FlowedFile, type FlowLimits } from './flow.ts'
 
 /** A piece's kind, the numbers of its pose, and its other data. Flags in a pose run from 0 to 1. */
 type Of<Kind, Fields extends string, Data = object> = Data & {
@@ -16,7 +17,11 @@ type Of<Kind, Fields extends string, Data = object> = Data & {
 
 export type WalPiece =
   /** The box is the file's outline. A `surplus` file is not among the newest `--max-wals`. */
-  | Of<'file', keyof Box | 'bytes' | 'open' | 'released' | 'surplus', { readonly segment: WalSegmentView }>
+  | Of<
+      'file',
+      keyof Box | 'bytes' | 'open' | 'released' | 'surplus',
+      { readonly segment: WalSegmentView; readonly title: string }
+    >
   /** Stands for the files that have no room, or else for those that have been purged. */
   | Of<'earlier', keyof Box, { readonly count: number; readonly isPurged: boolean }>
   /** A cell of the file `name`. `slot` and `span` count cells. */
@@ -48,7 +53,7 @@ export interface WalGeometry extends FlowLimits {
 
 /** The pixels between a file's outline and its cells, and between two cells. */
 export const CELL_GAP = 4
-const CELL_HEIGHT = { min: 38, max: 100 }
+const CELL_HEIGHT = { min: 38, max: 130 }
 /** The height in pixels of a band that has only the gauge, and no text. */
 const THIN_BAND = 6
 /** Maps the width of a box to the least pitch of its cells. */
@@ -57,9 +62,24 @@ const toLeastPitch = scaleLinear([370, 900], [55, 86]).clamp(true)
 /** Maps the height of a box that is wide enough to the size of its labels. */
 const toFontSize = scaleThreshold<number, number>([250, 315], [12, 15, 18])
 
-export function measureWal(box: Box, minFontSize: number, spared: number | null): WalGeometry {
-  const columns = Math.max(3, Math.floor(box.width / toLeastPitch(box.width)))
-  const fontSize = Math.max(minFontSize, toFontSize(Math.min(0.4 * box.width, box.height)))
+/** The most cells in a row. A spotlight zooms in. */
+const MAX_COLUMNS = { plain: 16, zoomed: 8 }
+
+export function measureWal(
+  box: Box,
+  minFontSize: number,
+  spared: number | null,
+  isZoomed: boolean,
+): WalGeometry {
+  const columns = clamp(
+    Math.floor(box.width / toLeastPitch(box.width)),
+    3,
+    MAX_COLUMNS[isZoomed ? 'zoomed' : 'plain'],
+  )
+  const fontSize = Math.max(
+    minFontSize,
+    toFontSize(Math.min(0.4 * box.width, (isZoomed ? 1.5 : 1) * box.height)),
+  )
   const [nameHeight, bandHeight, bracketHeight] = [fontSize + 6, fontSize + 8, fontSize + 15]
   const rows = Math.floor(
     box.height / (nameHeight + CELL_HEIGHT.min + 2 * CELL_GAP + bandHeight + bracketHeight),
@@ -68,7 +88,7 @@ export function measureWal(box: Box, minFontSize: number, spared: number | null)
     box,
     columns,
     rows: Math.max(1, rows),
-    pitch: (box.width - CELL_GAP) / columns,
+    pitch: (box.width - CELL_GAP) / (columns + FILE_GAP),
     fontSize,
     nameHeight,
     bandHeight: rows > 0 ? bandHeight : THIN_BAND,
@@ -83,7 +103,7 @@ export const layoutWal = memoizeLayout((view: StorageView, geometry: WalGeometry
   const marker = (kind: Marker, index: number): WalPiece => ({ kind, id: kind, pose: { opacity: 1, index } })
   return [
     ...filePieces(view, geometry),
-    ...(memory === null ? [] : logPieces(memory, findSetupEnd(wal), geometry)),
+    ...logPieces(view, geometry),
     marker('snapshot', snapshot),
     marker('durable', wal.replayEnd ?? snapshot),
     marker('db', db?.consistentIndex ?? 0),
@@ -95,9 +115,14 @@ function filePieces({ wal }: StorageView, geometry: WalGeometry): readonly WalPi
   const { box, pitch, nameHeight, bandHeight, bracketHeight } = geometry
   const files = flowFiles(wal, geometry, geometry.spared)
   const rows = (files.at(-1)?.row ?? 0) + 1
-  const height = Math.min(box.height, rows * (nameHeight + CELL_HEIGHT.max + bandHeight + bracketHeight))
-  const top = box.y + (box.height - height) / 2
+  const height = Math.min(
+    box.height,
+    rows * (nameHeight + Math.min(CELL_HEIGHT.max, 1.3 * pitch) + bandHeight + bracketHeight),
+  )
+  const top = box.y + (box.height - height) / 3
   const toY = scaleBand(range(rows), [top, top + height]).round(true)
+  const hidden =
+    wal.olderSegments + wal.segments.length - files.filter(({ segment }) => segment !== null).length
   return files.flatMap((file, i): readonly WalPiece[] => {
     const { segment, column, row, slots } = file
     const place = {
@@ -108,7 +133,6 @@ function filePieces({ wal }: StorageView, geometry: WalGeometry): readonly WalPi
       height: toY.bandwidth() - nameHeight - bracketHeight,
     }
     if (segment === null) {
-      const hidden = wal.olderSegments + wal.segments.length - (files.length - 1)
       const [isPurged, count] = [hidden === 0, hidden || (wal.segments[0]?.seq ?? 0)]
       return [
         {
@@ -127,7 +151,9 @@ function filePieces({ wal }: StorageView, geometry: WalGeometry): readonly WalPi
       released: Number(segment.state === 'released'),
       surplus: Number(wal.maxSegments > 0 && files.length - i > wal.maxSegments),
     }
-    return [{ kind: 'file', id: `wal:${segment.name}`, pose, segment }, ...cellPieces(segment, file)]
+    // Without room for a placeholder, the first name counts the files before it.
+    const title = `${i === 0 && hidden > 0 ? `+${hidden} ` : ''}${shortenFileName(segment.name)}`
+    return [{ kind: 'file', id: `wal:${segment.name}`, pose, segment, title }, ...cellPieces(segment, file)]
   })
 }
 
@@ -135,13 +161,20 @@ function cellPieces(
   { name, records, state }: WalSegmentView,
   { cells, slots }: FlowedFile,
 ): readonly WalPiece[] {
-  const span = state !== 'open' && cells.length === 1 && cells[0]?.type === 'fold' ? slots : 1
+  // A closed file is full, so its first fold takes the slots that are left.
+  const spare = state !== 'open' && cells[0]?.type === 'fold' ? slots - cells.length : 0
   return placeRecords(records, cells).map(({ record, slot, opacity }) => ({
     kind: 'cell',
     id: `wal:${name}:${record.offset}:${record.type}:${record.index}:${record.term}`,
     name,
     record,
-    pose: { opacity, slot, span, hatch: Number(!record.isSynced), strike: Number(record.isOverwritten) },
+    pose: {
+      opacity,
+      slot: slot === 0 ? 0 : slot + spare,
+      span: record === cells[0] ? 1 + spare : 1,
+      hatch: Number(!record.isSynced),
+      strike: Number(record.isOverwritten),
+    },
   }))
 }
 
@@ -156,12 +189,11 @@ function placeRecords(records: readonly WalRecordView[], cells: readonly WalReco
 }
 
 /** Lays out the Raft log like a file, in which an entry's offset is its index. */
-function logPieces(
-  memory: MemoryView,
-  setupEnd: number,
-  { columns, spared }: WalGeometry,
-): readonly WalPiece[] {
-  const { entries, firstIndex, durable, commit } = memory
+function logPieces({ memory, wal, db }: StorageView, { columns, spared }: WalGeometry): readonly WalPiece[] {
+  if (memory === null) return []
+  const { entries, firstIndex, durable } = memory
+  // A crash can move the commit index back, but whatever the db has was committed.
+  const commit = Math.max(memory.commit, db?.consistentIndex ?? 0)
   const describe = (first: number, index: number, term: number) => ({
     offset: first,
     firstIndex: first,
@@ -176,7 +208,7 @@ function logPieces(
       ? { type: 'fold', ...describe(firstIndex, entry.index, entry.term) }
       : { type: 'entry', ...describe(entry.index, entry.index, entry.term), entry },
   )
-  const cells = foldRecords(records, Math.min(columns, countCells(records, setupEnd)), 0, spared)
+  const cells = foldRecords(records, Math.min(columns, countCells(records, findSetupEnd(wal))), 0, spared)
   return placeRecords(records, cells).map(({ record, slot, opacity }) => ({
     kind: 'logCell',
     id: `log:${record.firstIndex}:${record.index}:${record.term}`,

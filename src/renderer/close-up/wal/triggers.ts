@@ -5,8 +5,7 @@ import { arcPath, circlePath, clamp, type Box, type Point } from '../../graphics
 import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { findPhase } from '../../storage/choreography.ts'
-import { factLabel } from '../../storage/piece-marks.ts'
-import { shortenFileName } from './files.ts'
+import { factLabel, shortenFileName } from '../../storage/piece-marks.ts'
 import type { WalPicture } from './picture.ts'
 
 /** The interval of etcd's file purge (`purgeFileInterval` in etcdserver), in simulated microseconds. */
@@ -46,7 +45,10 @@ export function snapshotTriggerMarks(box: Box, picture: WalPicture): readonly Ma
     filled: 1 - n / (limit + 1),
     ripple: findPhase(picture, 'db')?.progress ?? 1,
     state: n === 0 ? [t('snapshotNow')] : [t('snapshotIn', { n }), t('snapshotInBrief', { n })],
-    rule: name === null ? [t('snapshotLimit', { limit })] : [t('snapFileNote', { name }), name],
+    rule:
+      name === null
+        ? [t('snapshotRule'), t('snapshotLimit', { n: limit + 1 })]
+        : [t('snapFileNote', { name }), name],
   })
 }
 

@@ -1,8 +1,8 @@
-import { scaleBand } from 'd3'
+import { scaleBand, scaleLinear } from 'd3'
 
 import { boxCenter, boxPath, clamp, type Box, type Point } from '../../graphics/geometry.ts'
 import { shapeMark, withRole, type Mark } from '../../graphics/mark.ts'
-import { RADIUS, WEIGHT } from '../../graphics/measures.ts'
+import { DASH, RADIUS, WEIGHT } from '../../graphics/measures.ts'
 import { isRoleShown } from '../../shared/apply-emphasis.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
@@ -10,38 +10,41 @@ import type { CloseUpInput } from '../input.ts'
 import { memoryCellMarks } from './cells.ts'
 import { earlierFilesMarks, fade, fileMarks } from './files.ts'
 import { dbMarkerMarks, replayMarks } from './markers.ts'
-import { composeWalPicture, type WalBoxes, type WalPicture } from './picture.ts'
+import { composeWalPicture, presenceOf, type WalBoxes, type WalPicture } from './picture.ts'
 import { locateRing, purgeTriggerMarks, snapshotTriggerMarks } from './triggers.ts'
 
 /** The least heights in pixels of an area with room for the triggers, for the Raft log, and for both. */
 const MIN_HEIGHT = { triggers: 140, log: 200, both: 350 }
-const TITLE_HEIGHT = 22
+/** Maps the height of the Raft log's row to that of the titles of memory and disk. */
+const measureTitle = scaleLinear([44, 104], [19, 36])
 const TRIGGERS = { snapshot: snapshotTriggerMarks, purge: purgeTriggerMarks }
 
-/** Draws the WAL's files, with the Raft log above and the triggers below if they are wanted and fit (README.md). */
+/** Draws the WAL's files, below the Raft log and the triggers if they are wanted and fit (README.md). */
 export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { context, space } = input
   const { area } = space
   const triggers = (['snapshot', 'purge'] as const).filter(
     (role) => isRoleShown(role, context) && area.height >= MIN_HEIGHT.triggers,
   )
-  const footerHeight = triggers.length === 0 ? 0 : clamp((0.17 * area.height) / triggers.length, 30, 72)
-  const height = area.height - footerHeight
+  const triggerHeight = triggers.length === 0 ? 0 : clamp((0.15 * area.height) / triggers.length, 30, 64)
   const hasLog =
     isRoleShown('replay', context) && area.height >= MIN_HEIGHT[triggers.length > 0 ? 'both' : 'log']
-  const log = { ...area, y: area.y + TITLE_HEIGHT, height: clamp(0.2 * (height - 3 * footerHeight), 44, 84) }
-  const top = hasLog ? log.y + log.height + 6 + TITLE_HEIGHT : area.y
-  const files = { ...area, y: top, height: area.y + height - top - footerHeight / 8 }
+  const logHeight = clamp(0.24 * area.height - 1.5 * triggerHeight, 44, 104)
+  const title = measureTitle(logHeight)
+  const log = { ...area, y: area.y + title, height: logHeight }
+  const diskY = hasLog ? log.y + log.height + 1.4 * title : area.y
+  const filesY = diskY + 1.15 * triggerHeight
+  const files = { ...area, y: filesY, height: area.y + area.height - filesY }
   const picture = composeWalPicture(input, { log: hasLog ? log : null, files })
   const toX = scaleBand(triggers, [area.x, area.x + area.width])
   const boxOf = (role: keyof typeof TRIGGERS): Box => ({
     x: toX(role) ?? 0,
-    y: area.y + height,
+    y: diskY,
     width: toX.bandwidth(),
-    height: footerHeight,
+    height: triggerHeight,
   })
   return [
-    ...(hasLog ? memoryMarks(log, picture) : []),
+    ...(hasLog ? mediaMarks(log, picture) : []),
     ...pictureMarks(picture, triggers.includes('purge') ? locateRing(boxOf('purge')) : null),
     ...triggers.flatMap((role) => withRole(role, TRIGGERS[role](boxOf(role), picture))),
   ]
@@ -83,31 +86,48 @@ function drawPicture(picture: WalPicture, bin: Point | null): readonly Mark[] {
   ]
 }
 
-/** Draws the memory around the Raft log's row. It is red while the member is down. */
-function memoryMarks(log: Box, picture: WalPicture): readonly Mark[] {
-  const { context, geometry, view } = picture
+/** Draws the memory around the Raft log's row, which is red while the member is down, and the disk around the rest. */
+function mediaMarks(log: Box, picture: WalPicture): readonly Mark[] {
+  const { context, geometry, view, logCells, minFontSize } = picture
   const { t } = context
-  const box = { ...log, y: log.y - TITLE_HEIGHT, height: log.height + TITLE_HEIGHT + 5 }
+  const title = measureTitle(log.height)
+  const memory = { x: log.x - 5, y: log.y - title, width: log.width + 10, height: log.height + 1.2 * title }
+  const diskY = log.y + log.height + 0.4 * title
+  const disk = { ...memory, y: diskY, height: geometry.box.y + geometry.box.height - diskY + 1 }
   const lost =
     view.memory === null
       ? (findPhase(picture, 'crash')?.progress ?? 1)
       : 1 - 10 * (findPhase(picture, 'replay')?.progress ?? 1)
-  const style = { x: box.x + 6, size: geometry.fontSize, weight: WEIGHT.bold, fill: 'i2' } as const
+  const size = Math.max(minFontSize, 0.55 * title)
+  const titleIn = ({ y }: Box) =>
+    ({ x: log.x + 4, y: y + 0.75 * title, size, weight: WEIGHT.bold, fill: 'i1' }) as const
+  const noteIn = (box: Box, id: string, text: string): readonly Mark[] =>
+    fittingLabel(id, [text], log.width - 13 * size, {
+      x: log.x + log.width - 4,
+      y: titleIn(box).y,
+      anchor: 'end',
+      size: geometry.fontSize,
+      fill: 'i2',
+    })
   const notice = {
-    ...style,
+    ...titleIn(memory),
     ...boxCenter(log),
-    size: 1.4 * style.size,
+    size: 1.5 * size,
     anchor: 'middle',
     fill: 'bad',
   } as const
+  const hasHollow = logCells.some((cell) => cell.pose.filled < 0.5 && presenceOf(cell) > 0.5)
   return [
-    shapeMark('wal:memory', boxPath(box, RADIUS.large), { fill: 'bg2', stroke: 'l2' }),
+    shapeMark('wal:memory', boxPath(memory, RADIUS.large), { fill: 'bg2', stroke: 'l3', dash: DASH.short }),
+    shapeMark('wal:disk', boxPath(disk, RADIUS.large), { fill: 'bg0', stroke: 'l3' }),
     ...fade(
-      [shapeMark('wal:memory:lost', boxPath(box, RADIUS.large), { fill: 'bad-fill', stroke: 'bad' })],
+      [shapeMark('wal:memory:lost', boxPath(memory, RADIUS.large), { fill: 'bad-fill', stroke: 'bad' })],
       lost,
     ),
-    ...fade(factLabel('wal:memory:empty', [t('memoryLost')], box.width, notice), 3 * lost - 2),
-    ...factLabel('wal:memory:title', [t('logInMemory')], box.width, { ...style, y: log.y - 6 }),
-    ...factLabel('wal:disk:title', [t('walOnDisk')], box.width, { ...style, y: geometry.box.y - 3 }),
+    ...fade(factLabel('wal:memory:empty', [t('memoryLost')], log.width, notice), 3 * lost - 2),
+    ...factLabel('wal:memory:title', [t('logInMemory')], log.width, titleIn(memory)),
+    ...factLabel('wal:disk:title', [t('walOnDisk')], log.width, titleIn(disk)),
+    ...(hasHollow ? noteIn(memory, 'wal:memory:note', t('hollowNote')) : []),
+    ...noteIn(disk, 'wal:disk:note', t(view.ignoresFsync ? 'fsyncOff' : 'diskNote')),
   ]
 }
