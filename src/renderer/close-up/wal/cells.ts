@@ -27,7 +27,7 @@ import { fallMarks, formatSize, outlineOpacity, slotMarks } from '../../storage/
 import { presenceOf, shareUpTo, type Cell, type LogCell, type WalPicture } from './picture.ts'
 
 /** The part of a write in which the entry travels to its file. Before that, it appears in the Raft log. */
-const WRITE_TRAVEL: Interval = { from: 0.15, to: 1 }
+const WRITE_TRAVEL: Interval = { from: 0.25, to: 1 }
 const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
 /** The part of a replay in which the cells are read, and the share that an entry then takes to reach the Raft log. */
 const READING: Interval = { from: 0.05, to: 0.8 }
@@ -74,17 +74,19 @@ export function memoryCellMarks(cell: LogCell, picture: WalPicture): readonly Ma
     record.type === 'fold'
       ? describeFold(record)
       : ({ kind: 'entry', text: `${index} ${text.label}`, entry: { index, term } } as const)
-  const draw = (size: Box): readonly Mark[] => [
+  const draw = (size: Box, isRising = false): readonly Mark[] => [
     ...logCellMarks(id, size, {
       color: context.colorTerm(term),
       // An fsync that completes the quorum, as a sole voter's does, is seen before its commit.
       hatch: clamp(2 * pose.hatch - 1),
       filled: clamp(pose.filled) * (record.isSynced ? clamp(1 - 2 * pose.hatch) : 1),
-      isSelected: isEmphasized(record, picture),
+      isSelected: isRising || isEmphasized(record, picture),
       item: exit === undefined ? { ...item, member: view.member } : undefined,
     }),
     ...walCellTextMarks(id, size, text, picture.minFontSize),
   ]
+  if (enter?.phase === 'write' && record.type === 'entry' && exit === undefined)
+    return placeCell(draw(box), box, clamp(pose.opacity) * clamp(enter.progress / WRITE_TRAVEL.from))
   if (enter?.phase !== 'replay' || exit !== undefined) return placeCell(draw(box), box, presenceOf(cell))
   const replayed = listReplayedCells(picture)
   const turn = Math.max(
@@ -94,7 +96,7 @@ export function memoryCellMarks(cell: LogCell, picture: WalPicture): readonly Ma
   const from = lerp(READING.from, READING.to, turn / Math.max(1, replayed.length))
   const risen = progressIn({ from, to: from + RISE_SHARE }, enter.transition.phases.get('replay') ?? 1)
   const at = moveBox(replayed[turn]?.box ?? box, box, risen)
-  return placeCell(draw(at), at, clamp(pose.opacity) * clamp(7 * risen))
+  return placeCell(draw(at, risen < 1), at, clamp(pose.opacity) * clamp(7 * risen))
 }
 
 function listReplayedCells({ entries, indexOf }: WalPicture): readonly Cell[] {
