@@ -52,10 +52,10 @@ test('the contents lead to a figure whose slider changes its ending, and only fi
   await frame.locator('[data-story=here]').waitFor()
   await frame.getByRole('slider', { name: 'Progress' }).press('End')
   await expect(frame.locator('[data-story]')).toContainText('That makes four files')
-  await expect.poll(countSegments).toBe(2)
+  await expect.poll(countSegments).toBe(4)
   await frame.getByRole('slider', { name: /^Segment size/ }).press('Home')
   await expect(frame.locator('[data-story]')).toContainText('That makes five files')
-  await expect.poll(countSegments).toBe(3)
+  await expect.poll(countSegments).toBe(5)
   expect(page.frames().length).toBeLessThanOrEqual(4)
 })
 

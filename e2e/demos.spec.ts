@@ -78,7 +78,7 @@ const DISPLAYS = [
 const HELD_MARKS: Partial<Record<string, readonly [string, string]>> = {
   'revision-history': ['db-row', 'riga'],
   'wal-rotation': ['wal-segment', '0000000000000002-'],
-  snapshot: ['snapshot', '26'],
+  snapshot: ['snapshot', '13'],
 }
 
 /** Steps through the open demo or what-if to its last step. The menus are the same at every step, so they are opened only there. */

@@ -179,3 +179,21 @@ test('a figure without the members has its member’s power button in the title'
   await page.user.click(buttons[0]!)
   expect(readInputs(page).at(-1)).toMatchObject({ kind: 'restart', member: 'n3' })
 })
+
+test('Skip ends the wait for a purge, once that has a file to delete', async () => {
+  const page = await openPage(insideN2('wal'))
+  expect(page.queryByRole('button', { name: 'Skip to the purge' })).toBeNull()
+  for (let i = 0; i < 2; i++) {
+    await clickButton(page, 'Write 10')
+    await advanceTime(page, 2)
+  }
+  await clickButton(page, 'Skip to the purge')
+  await page.runUntil(() => readDrawnTexts(page, 'label').includes('1 file deleted'))
+})
+
+test('the keyboard can select an entry while the run plays', async () => {
+  const page = await openPage('#v=1&view=wal&play=1')
+  await page.runFor(500)
+  expect(page.getByRole('button', { name: 'Pause' })).toBeInTheDocument()
+  expect(page.getByRole('button', { name: 'Record of entry 19' })).toBeInTheDocument()
+})

@@ -86,7 +86,7 @@ function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string
   })
 }
 
-/** Whether a close-up has room for a row or a column of members. A stage under 318 px high is drawn scaled down. */
+/** Whether a close-up has room for a row or a column of members. */
 function hasRoomForPeers({ width, height }: (typeof STAGES)[number]): boolean {
   return height >= 382 || width >= 840
 }

@@ -245,7 +245,7 @@ test.each([
     ['db', 'Key index'],
   ],
   ['revisions n1 with db-rows', ['Key index', 'db', 'rev 2', 'rev 6'], ['version 1', 'v1', 'History']],
-  ['wal n1 with rotation', ['limit 1,200 B', 'closed'], ['snap/db']],
+  ['wal n1 with rotation', ['limit 1,200 B', 'closed'], ['MEMORY: Raft log', 'a restart replays 13 entries']],
   ['inside n1 with replay', ['Raft log', 'Key index', 'WAL', 'db'], []],
 ])('`show %s` draws only what it names, on a desktop and on a phone', (view, wanted, unwanted) => {
   const commands = [

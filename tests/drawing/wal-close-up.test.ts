@@ -15,6 +15,7 @@ import { listDrawnItems, type DrawnItem, type Mark } from '../../src/renderer/gr
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { drawCloseUp, STAGES } from '../support/close-up-drawing.ts'
 import { readWalRecords } from '../support/independent-readers.ts'
+import { playStoryOrThrow } from '../support/play-story.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { coveringSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
@@ -146,6 +147,37 @@ test('the default playground opens on its clients’ writes, in cells of one wid
     const widths = listDrawnItems(marks).flatMap(({ kind, box }) => (kind === 'wal-record' ? box.width : []))
     expect(new Set(widths).size).toBe(1)
   }
+})
+
+/** Returns the texts of n3's WAL after these lines have run in the playground. */
+function readWalAfter(...lines: readonly string[]): string {
+  const story = playStoryOrThrow(['# Test', '', '```lab playground', ...lines, '```', '', 'Done.'].join('\n'))
+  const run = new SeekableRun(story.runs[0]!.recording, [], { isPaced: false })
+  run.moveTo(story.steps[0]!.pos)
+  const marks = drawWal(run, run.sim.member('n3'), STAGES.desktop)
+  return marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' | ')
+}
+
+test('entries that a leader’s snapshot has replaced are not said to be in the db', () => {
+  const text = readWalAfter(
+    'limit snapshotCount 8',
+    'crash n3',
+    'wait 3s',
+    'write 20',
+    'wait 1s',
+    'restart n3',
+    'wait until n3 gets a snapshot',
+    'write 2',
+    'wait 1s',
+  )
+  expect(text).toContain('a restart skips these')
+  expect(text).not.toContain('already in the db')
+})
+
+test('a corrupt WAL keeps its snapshot, and has no bracket', () => {
+  const text = readWalAfter('write 9', 'wait 1s', 'crash n3', 'flip-byte n3 wal 60', 'wait 1ms')
+  expect(text).toMatch(/corrupt.*Snapshot at 26/)
+  expect(text).not.toContain('replay')
 })
 
 /** The marks that stand for a segment or a record. */

@@ -139,7 +139,7 @@ test('an exercise is solved when its goal is reached, its link grades as solved,
   await session.act({
     kind: 'client',
     client: USER_CLIENT_NAME,
-    request: { verb: 'put', key: 'color', value: 'red' },
+    request: { verb: 'put', key: 'city', value: 'oslo' },
     to: ['n3'],
   })
   await on(1)

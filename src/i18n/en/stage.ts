@@ -63,6 +63,8 @@ export const stage = {
   sequenceView: 'Sequence',
   notation: 'Paper notation',
   notationHint: 'Show terms, nextIndex and matchIndex as in the Raft paper',
+  skipWait: 'Skip',
+  skipToPurge: 'Skip to the purge',
   showBytes: 'Show the bytes',
   map: (p: { name: string }) => `Parts of ${p.name}`,
   'zoom log': 'Compare the members’ logs',

@@ -61,6 +61,8 @@ export const stage: Catalog<'stage'> = {
   sequenceView: '时序图',
   notation: '论文记法',
   notationHint: '按 Raft 论文的画法显示任期、nextIndex 和 matchIndex',
+  skipWait: '快进',
+  skipToPurge: '快进到清理',
   showBytes: '查看字节',
   map: (p) => `${p.name} 的各个部分`,
   'zoom log': '比较各成员的日志',

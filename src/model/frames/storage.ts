@@ -108,7 +108,9 @@ export interface WalView {
   readonly maxSegments: number
   /** The snapshot at which a restart would begin, with the name of its file. A file counts once the WAL has recorded it. */
   readonly snapshot: { readonly name: string; readonly index: number; readonly term: number } | null
-  /** The last index that a restart would read back after a crash now. Null if the WAL is corrupt. */
+  /** Whether a leader's snapshot has replaced some of the listed entries, which may then never have been committed. */
+  readonly hasReceivedSnapshot: boolean
+  /** The last index that a restart would read back after a crash now. Null if the WAL cannot be read. */
   readonly replayEnd: number | null
 }
 

@@ -96,6 +96,7 @@ export interface MarkItem {
     | 'wal-record'
     | 'wal-other-record'
     | 'damaged-record'
+    | 'timer'
     | 'bracket'
     | 'revision'
     | 'db-row'

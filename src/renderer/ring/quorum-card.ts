@@ -68,6 +68,8 @@ interface QuorumCard {
 /** Draws the card beside the ring if it is featured. Otherwise it opens when the voters change, where it covers no member. */
 export const quorumCardPass: DrawPass = (context, below) => {
   const { motion, glide, has, hidesHints } = context
+  // A joint configuration has two quorums, which one row cannot show.
+  if (context.world.cluster.joint !== null) return []
   // A callout has its own seats, and may need the room.
   const opacity = 1 - (motion.callout?.presence ?? 0)
   const area = glide.to.quorumCard

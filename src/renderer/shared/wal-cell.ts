@@ -9,9 +9,10 @@ import type { PictureTexts } from './input.ts'
 /** The text of a cell in a WAL file: its index or range, and what it holds. */
 export interface WalCellText {
   readonly title: string
-  /** The contents on one line, and broken into at most two. Where only one of those fits, it is the last. */
+  /** The contents on one line, and broken into at most two. `brief` is for a single line that has no room for `label`. */
   readonly label: string
   readonly lines: readonly string[]
+  readonly brief: string
   /** Whether the contents are a client's, such as `pet=cat`, rather than a description. */
   readonly isData: boolean
 }
@@ -28,17 +29,27 @@ export function describeEntries(
   { firstIndex, index, count, entry }: CellEntries,
   t: PictureTexts,
 ): WalCellText {
-  const title = firstIndex < index ? `${firstIndex}–${index}` : String(index)
+  // A fold with a gap or with overwritten entries is no range.
+  const title =
+    count === 1 ? String(index) : count === index - firstIndex + 1 ? `${firstIndex}–${index}` : `…${index}`
   if (entry === undefined)
-    return { title, label: count > 1 ? t('entries', { n: count }) : '…', lines: ['…'], isData: false }
+    return {
+      title,
+      label: count > 1 ? t('entries', { n: count }) : '…',
+      lines: ['…'],
+      brief: '…',
+      isData: false,
+    }
   // Keys that are paths differ at their ends.
   const lines =
     entry.kind === 'put' ? [`${entry.key.replace(/^.*\/(?=.)/, '…/')}=`, entry.value] : entryLines(entry, t)
-  return { title, label: t('entry', entry), lines, isData: isWriteEntry(entry) }
+  const brief = entry.kind === 'put' ? entry.value : (lines[0] ?? '')
+  return { title, label: t('entry', entry), lines, brief, isData: isWriteEntry(entry) }
 }
 
 export function describeInWords(title: string, label: string): WalCellText {
-  return { title, label, lines: label.split(/ (?=\S+$)/), isData: false }
+  const lines = label.split(/ (?=\S+$)/)
+  return { title, label, lines, brief: lines.at(-1) ?? '', isData: false }
 }
 
 const MAX_FONT_SIZE = 21
@@ -49,7 +60,7 @@ const USUAL_LENGTH = 6
 export function walCellTextMarks(
   id: string,
   { width, height }: Pick<Box, 'width' | 'height'>,
-  { title, label, lines, isData }: WalCellText,
+  { title, label, lines, brief, isData }: WalCellText,
   minFontSize: number,
   isFaint = false,
 ): readonly Mark[] {
@@ -60,11 +71,12 @@ export function walCellTextMarks(
     estimateTextWidth(text, size, WEIGHT.regular, isData) <= room
   // Writes break after their keys wherever there is room, so that neighbors look alike.
   const isOneLine = fits(label, minFontSize) && (!isData || maxLines < 3)
-  const contents = maxLines < 2 ? [] : isOneLine ? [label] : lines.slice(1 - maxLines)
+  const contents = maxLines < 2 ? [] : isOneLine ? [label] : maxLines < 3 ? [brief] : lines
   const largest = Math.min(MAX_FONT_SIZE, height / 4, width / (0.7 * USUAL_LENGTH))
   const sizes = isData ? [largest, 0.8 * largest] : [0.8 * largest]
   const size = Math.max(minFontSize, sizes.find((one) => contents.every((text) => fits(text, one))) ?? 0)
-  const heading = estimateTextWidth(title, minFontSize) < width ? title : title.replace(/^\d+–/, '…')
+  const heading =
+    estimateTextWidth(title, minFontSize) < width ? title : `…${/\d{1,5}$/.exec(title)?.[0] ?? ''}`
   const leading = Math.min(1.3 * size, (height - 2) / (contents.length + 1))
   const y = (line: number): number => (line - contents.length / 2) * leading + BASELINE_EMS * size
   return [

@@ -87,6 +87,8 @@ export type PieceLayout<Piece> = (view: StorageView) => ReadonlyMap<string, Piec
 
 /** An instant that lasts longer than this many playback milliseconds is a hold. */
 const MIN_HOLD_MS = 100
+/** At high speeds, a transition is cut short, so that the picture is never further behind the playhead than this. */
+const MAX_LAG_MICROS = 3_000_000
 const WITHOUT_HOLD = { ms: MAX_EFFECT_MS - 50, delayMs: 0 }
 
 /** Caches a layout function by state. `geometry` is plain data, and must hold everything else that the result depends on. */
@@ -159,6 +161,7 @@ function findTransitions<Piece extends PieceBase, Phase extends string>(
     if (
       start >= end ||
       before === undefined ||
+      context.at - at > MAX_LAG_MICROS ||
       context.viewMs(context.at) - context.viewMs(afterHold(at)) > MAX_EFFECT_MS
     )
       break

@@ -41,8 +41,10 @@ export class WalViewBuilder {
       return { ...segment, isLast, scan, syncedBytes: info.durableBytes }
     })
     this.scans = new Map(listed.map(({ path, scan }) => [path, scan]))
+    // An unreadable WAL yields an empty state.
+    const isUnread = diskState?.snapshot.index === 0 && diskState.entries.length === 0
     const snapshot =
-      diskState === null
+      diskState === null || isUnread
         ? findRecordedSnapshot(disk, [...this.scans.values()], listed[0]?.index ?? 0)
         : (listSnapFiles(disk).findLast(({ index }) => index === diskState.snapshot.index) ?? null)
     const start = snapshot?.index ?? 0
@@ -72,7 +74,8 @@ export class WalViewBuilder {
     }
     this.segments = segments
     const { walSegmentBytes, maxWals } = server?.options.config ?? resolveServerConfig(sim.config, flags)
-    const isCorrupt = listed.some(({ scan }) => scan.end.kind === 'corrupt')
+    const isCorrupt =
+      (isUnread && lastSynced !== undefined) || listed.some(({ scan }) => scan.end.kind === 'corrupt')
     const last = diskState === null ? lastSynced : diskState.entries.at(-1)?.index
     return {
       segments,
@@ -80,6 +83,7 @@ export class WalViewBuilder {
       segmentBytes: walSegmentBytes,
       maxSegments: maxWals,
       snapshot,
+      hasReceivedSnapshot: hasReceivedSnapshot([...this.scans.values()]),
       replayEnd: isCorrupt ? null : Math.max(start, last ?? 0),
     }
   }
@@ -96,6 +100,17 @@ function listEntries({ records }: WalSegmentRecordIndex, syncedBytes: number, la
     lowestIndex = Math.min(lowestIndex, index)
   }
   return { entries: entries.reverse(), lowestIndex }
+}
+
+/** Returns whether any snapshot record is ahead of the entries before it, as only a leader's can be. */
+function hasReceivedSnapshot(scans: readonly WalSegmentRecordIndex[]): boolean {
+  let last: IndexedWalRecord | undefined
+  for (const { records } of scans)
+    for (const record of records) {
+      if (record.type === 'entry') last = record
+      else if (last !== undefined && (record.index > last.index || record.term > last.term)) return true
+    }
+  return false
 }
 
 const DECODED = new WeakMap<IndexedWalRecord, Entry | null>()
@@ -126,7 +141,8 @@ function addContents(
     const entry = DECODED.get(record)
     if (entry == null) return view
     const { kind, key, value, subject, bytes: size } = summarizeStoredEntry(sim, entry)
-    return { ...view, entry: { kind, key: key.slice(-STORAGE_LIMITS.text), value, subject, bytes: size } }
+    const end = key.length > STORAGE_LIMITS.text ? `…${key.slice(1 - STORAGE_LIMITS.text)}` : key
+    return { ...view, entry: { kind, key: end, value, subject, bytes: size } }
   })
 }
 

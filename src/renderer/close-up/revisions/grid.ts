@@ -50,6 +50,7 @@ export interface Grid {
 export const LEASE_WIDTH = 20
 const MAX_LANES = 7
 const MIN_READ_INSET = 6
+const MIN_LABELED_LANE = 56
 /** Heights in pixels. */
 const [MIN_LANE, MAX_LANE, MIN_BAR, MAX_BAR] = [20, 100, 18, 50]
 /** The width of a column in ems: the least for a row, the least for a bar with a value, and the most. */
@@ -79,8 +80,10 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const countFitting = (ems: number): number =>
     clamp(Math.floor((box.width - labelWidth) / (ems * font.value)), SLOTS.min, SLOTS.max)
   const taken = view.columns.length + Number(view.compacted > 0)
-  // Columns get as narrow as a row if nothing then has to be folded.
-  const fitsWhole = taken + countFreeSlots(view, viewpoint, Infinity) <= countFitting(COLUMN_EMS.row)
+  // Columns get as narrow as a row if nothing then has to be folded, and the values have room below their bars.
+  const fitsWhole =
+    lanePitch >= MIN_LABELED_LANE &&
+    taken + countFreeSlots(view, viewpoint, Infinity) <= countFitting(COLUMN_EMS.row)
   const most = countFitting(isHistory && !fitsWhole ? COLUMN_EMS.bar : COLUMN_EMS.row)
   const free = countFreeSlots(view, viewpoint, most - 1)
   const slots = Math.min(most, Math.max(SLOTS.short, countFitting(COLUMN_EMS.most), taken + free))

@@ -6,6 +6,7 @@ import { fallMarks, fittingLabel, slotMarks } from '../../storage/piece-marks.ts
 import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { estimateTextWidth, BASELINE_EMS } from '../../graphics/text-width.ts'
 import { measureGrid } from './grid.ts'
+import { keyHue } from '../../storage/key-hue.ts'
 import { dbRowMarks } from '../../storage/db-row.ts'
 import {
   describeItem,
@@ -67,12 +68,18 @@ function placeMarks(marks: readonly Mark[], piece: LivePiece): readonly Mark[] {
 }
 
 function cellMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): readonly Mark[] {
-  const { id, row, label, hue, pose, exit } = piece
+  const { id, row, label, pose, exit } = piece
   const box = boxAround(ORIGIN, Math.round(pose.width), Math.round(pose.height))
   const text = `${label} ${formatWrite(row, picture)}`
   const isListed = exit === undefined && pose.opacity > 0
   const item = isListed ? ({ ...describeItem(row, picture), kind: 'db-row', text, box } as const) : undefined
-  const cell = { box, content: { ...row, revision: label }, hue, hatch: clamp(pose.level), item }
+  const cell = {
+    box,
+    content: { ...row, revision: label },
+    hue: keyHue(row.key),
+    hatch: clamp(pose.level),
+    item,
+  }
   return dbRowMarks(id, { ...cell, ...styleOf(piece, picture) }, picture.regions.font.small)
 }
 

@@ -70,7 +70,7 @@ export function fileMarks(file: File, bin: Point | null, picture: WalPicture): r
       ? fallMarks(centered, center, exit.progress, 1, 7)
       : transformMarks(centered, {
           ...lerpPoint(center, bin, flown),
-          scale: lerp(1, BINNED_WIDTH / pose.width, flown ** 2),
+          scale: lerp(1, BINNED_WIDTH / pose.width, flown),
           opacity: clamp(12 * (1 - exit.progress)),
         })),
   ]
@@ -156,7 +156,8 @@ function gaugeMarks(file: File, picture: WalPicture): readonly Mark[] {
   const width = band.hasText ? estimateTextWidth(text, size, WEIGHT.bold) + 14 : 0
   const handle = { x: band.x + band.width - width, y: band.y + 1, width, height: band.height - 2 }
   const y = band.middle + BASELINE_EMS * size
-  const isSyncing = picture.cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
+  const isSyncing =
+    !view.ignoresFsync && picture.cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
   const bytes = isRoleShown('rotation', context)
     ? [context.t('openBytes', { bytes: Math.round(pose.bytes) })]
     : []
@@ -218,7 +219,7 @@ function lockMarks(file: File, picture: WalPicture): readonly Mark[] {
 function statusMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { id, pose } = file
   const { t } = picture.context
-  const { maxSegments: keep } = picture.view.wal
+  const { maxSegments: keep, hasReceivedSnapshot } = picture.view.wal
   const [band, size] = [measureBand(file, picture), Math.min(FONT_SIZE.label, picture.geometry.fontSize)]
   if (!band.hasText) return []
   const label = (texts: readonly string[], isStrong = false): readonly Mark[] =>
@@ -232,8 +233,8 @@ function statusMarks(file: File, picture: WalPicture): readonly Mark[] {
   if (pose.released > 0.5) {
     if (!hasPurge) return label([t('notNeeded')])
     return pose.surplus > 0.5
-      ? label([t('released'), t('releasedBrief')], true)
-      : label([t('kept', { keep }), t('keptBrief', { keep })])
+      ? label([...(hasReceivedSnapshot ? [] : [t('released')]), t('releasedBrief'), t('goes')], true)
+      : label([t('kept', { keep }), t('keptBrief', { keep }), t('stays')])
   }
   // Until a new snapshot has released its files, none is said to be needed.
   const isDecided = (findPhase(picture, 'release')?.progress ?? 1) > 0.5 && picture.indexOf('snapshot') > 0

@@ -22,6 +22,8 @@ export interface FlowedFile {
 /** In cells: the gap between two files, and the least widths of a closed file, of the open one, and of equally wide ones. */
 export const FILE_GAP = 0.25
 const MIN_SLOTS = { closed: 2 - FILE_GAP, open: 3, equal: 4 }
+/** A file that has only a fold is stretched to at most this many cells, so that it does not outweigh the writes. */
+const MAX_STRETCHED_SLOTS = 5
 /** The usual bytes of a segment's header, and of a small put with the HardState record that commits it. */
 const [HEADER_BYTES, WRITE_BYTES] = [96, 88]
 
@@ -71,10 +73,11 @@ function* listCandidates(
     for (let slots = Math.max(...files.map((file) => file.slots)); slots >= MIN_SLOTS.equal; slots--) {
       // The placeholder is as wide as the files that it replaces in its row, so that the others keep their columns.
       const replaced = 1 + ((seq - 1) % Math.floor((columns + 2 * FILE_GAP) / (slots + FILE_GAP)))
+      const least = Math.min(slots, MAX_STRETCHED_SLOTS)
       const equal = segments.map((segment) => sizeFile(segment, slots))
       yield [
-        ...earlier(replaced * (slots + FILE_GAP)),
-        ...equal.map((file) => ({ ...file, slots: Math.max(slots, file.slots) })),
+        ...earlier(replaced * (least + FILE_GAP)),
+        ...equal.map((file) => ({ ...file, slots: Math.max(least, file.slots) })),
       ]
     }
     for (const [i, segment] of segments.entries())

@@ -87,7 +87,11 @@ function flagMarks(
   // The line passes behind the band, which has text.
   const bottom = file.pose.y + file.pose.height
   const line = `M0 ${file.pose.y - 2}V${bottom - geometry.bandHeight - 2}M0 ${bottom - 2}V${box.y + box.height * raised}`
-  const notes = hasNote ? [context.t('snapshotCovers'), context.t('snapshotCoversBrief')] : []
+  const notes = !hasNote
+    ? []
+    : view.wal.hasReceivedSnapshot
+      ? [context.t('snapshotReplaces')]
+      : [context.t('snapshotCovers'), context.t('snapshotCoversBrief')]
   const noteEnd = box.x - LABEL_GAP
   return [
     shapeMark('wal:flag:line', line, { x, stroke: 'i1', width: STROKE.heavy }),
@@ -153,10 +157,11 @@ function placeBracketLabel(spans: readonly BracketSpan[], flag: Box | undefined,
   const { box, fontSize: size } = geometry
   const from = Math.round(indexOf('snapshot'))
   const n = Math.max(0, Math.round(indexOf('durable')) - from)
+  const whereTo = picture.hasLog ? [context.t('toReplayInto', { n })] : []
   const read = findReadCell(picture)?.record.index
   const texts =
     read === undefined
-      ? [context.t('toReplay', { n }), context.t('toReplayBrief', { n })]
+      ? [...whereTo, context.t('toReplay', { n }), context.t('toReplayBrief', { n })]
       : [context.t('replaying', { done: Math.min(n, read - from), n })]
   const roomOn = (line: Box, middle: number) => {
     const isBesideFlag = flag !== undefined && Math.abs(flag.y - line.y) < line.height
@@ -199,10 +204,9 @@ export function dbMarkerMarks(picture: WalPicture): readonly Mark[] {
   const { file, x } = place
   const [size, index] = [geometry.fontSize, Math.round(picture.indexOf('db'))]
   const [start, end] = [measureNameEnd(file, picture) + 6, file.pose.x + file.pose.width]
+  const saved = picture.view.ignoresFsync ? [] : [context.t('dbHasUpTo', { index })]
   const widthOf = (text: string): number => 1.3 * size + estimateTextWidth(text, size, WEIGHT.bold)
-  const text = [context.t('dbHasUpTo', { index }), context.t('dbAt', { index }), 'db'].find(
-    (one) => widthOf(one) <= end - start,
-  )
+  const text = [...saved, context.t('dbAt', { index }), 'db'].find((one) => widthOf(one) <= end - start)
   const pointer = shapeMark('wal:db', 'M-6-4H6L0 5Z', { x, y: file.pose.y, fill: 't4' })
   if (text === undefined) return [pointer]
   const left = clamp(x - size / 2, start, end - widthOf(text))

@@ -43,6 +43,8 @@ export interface WalPicture extends Blend<WalPiece, WalPhase> {
   readonly cells: readonly Cell[]
   /** Those of them that the markers can point at. */
   readonly entries: readonly Cell[]
+  /** Whether the Raft log has a row. */
+  readonly hasLog: boolean
   readonly logCells: readonly LogCell[]
   /** See `findSetupEnd`. */
   readonly setupEnd: number
@@ -90,6 +92,7 @@ export function composeWalPicture(
     entries: cells.filter(
       (cell) => holdsEntries(cell.record) && !cell.record.isOverwritten && presenceOf(cell) > 0,
     ),
+    hasLog: log !== null,
     logCells:
       log === null ? [] : blend.all('logCell').map((cell) => ({ ...cell, box: slotIn(log, cell.pose.slot) })),
     setupEnd: findSetupEnd((blend.transitions[0]?.before ?? blend.view).wal),

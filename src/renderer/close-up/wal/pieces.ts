@@ -146,7 +146,8 @@ function filePieces({ wal }: StorageView, geometry: WalGeometry): readonly WalPi
     }
     const pose = {
       ...place,
-      bytes: segment.bytes,
+      // The last commit index is not synced, and has no cell. Counting it would make the file shrink at a crash.
+      bytes: (segment.records.at(-1)?.isSynced !== false && segment.syncedBytes) || segment.bytes,
       open: Number(segment.state === 'open'),
       released: Number(segment.state === 'released'),
       surplus: Number(wal.maxSegments > 0 && files.length - i > wal.maxSegments),

@@ -16,6 +16,8 @@ const FLAG = 'M-7 12V-11H10L6-5L10 1H-7'
 const LID_ANGLE = 75
 const ICON = { fill: 'bg2', stroke: 'i1', width: STROKE.strong, round: true } as const
 const RIPPLE_MS = 1300
+/** The greatest width of a timer's first line. */
+const STATE_EMS = 6.6
 
 interface Trigger {
   readonly icon: readonly Mark[]
@@ -25,6 +27,8 @@ interface Trigger {
   /** The forms of each of its two lines, longest first. */
   readonly state: readonly string[]
   readonly rule: readonly string[]
+  /** Set if it only waits, so that the page may offer to skip that, after its first line. */
+  readonly isTimer?: true
 }
 
 /** Returns the center of the ring of the trigger in `box`. */
@@ -38,7 +42,7 @@ export function snapshotTriggerMarks(box: Box, picture: WalPicture): readonly Ma
   if (view.memory === null) return []
   const { snapshotCount: limit, snapshotDueAt } = view.memory
   const isFiring = (findPhase(picture, 'release')?.progress ?? 1) < 1
-  const n = isFiring ? 0 : clamp(snapshotDueAt - Math.round(indexOf('applied')), 0, limit + 1)
+  const n = isFiring ? 0 : clamp(snapshotDueAt - Math.round(indexOf('applied')), 1, limit + 1)
   const name = isFiring || view.wal.snapshot === null ? null : shortenFileName(view.wal.snapshot.name)
   return triggerMarks('wal:counter', box, picture, {
     icon: [shapeMark('wal:counter:flag', FLAG, { ...ICON, fill: 'i1' })],
@@ -59,7 +63,9 @@ export function purgeTriggerMarks(box: Box, picture: WalPicture): readonly Mark[
   if (purgeAt == null || keep === 0) return []
   const firing = findPhase(picture, 'timer')
   // A purge that deletes nothing has no transition.
-  const ripple = firing?.progress ?? clamp(context.age(purgeAt - PURGE_INTERVAL_MICROS) / RIPPLE_MS)
+  const lastAt = purgeAt - PURGE_INTERVAL_MICROS
+  const ripple =
+    firing?.progress ?? clamp(Math.max(context.age(lastAt), (context.at - lastAt) / 1000) / RIPPLE_MS)
   const closed = firing?.transition.phases.get('closeUp') ?? 1
   const isFiring = closed < 1 || ripple < 1
   const rotate = LID_ANGLE * easeCubicInOut(clamp(2 * ripple) * (1 - closed))
@@ -71,6 +77,7 @@ export function purgeTriggerMarks(box: Box, picture: WalPicture): readonly Mark[
     ],
     filled: isFiring ? 1 : 1 - (purgeAt - context.at) / PURGE_INTERVAL_MICROS,
     ripple,
+    isTimer: true,
     state: [isFiring ? t('purgeNow') : t('nextPurge', { seconds })],
     rule: [t('purgeRule', { keep }), t('keepNewest', { keep })],
   })
@@ -81,8 +88,10 @@ function triggerMarks(id: string, box: Box, { geometry }: WalPicture, trigger: T
   const [radius, size] = [box.height / 2 - 2, geometry.fontSize]
   const width = Math.max(STROKE.highlight, radius / 7)
   const [x, room] = [radius + 9, box.width - box.height - 12]
+  const line = { x: -radius, y: -3 - size, width: radius + x + STATE_EMS * size, height: 1.3 * size }
+  const item = trigger.isTimer && ({ kind: 'timer', box: line } as const)
   const marks = [
-    shapeMark(id, circlePath(radius), { stroke: 'l1', width }),
+    shapeMark(id, circlePath(radius), { stroke: 'l1', width, item }),
     shapeMark(`${id}:arc`, arcPath(radius, 0, clamp(360 * filled, 0.1, 359.9)), { stroke: 'i1', width }),
     shapeMark(`${id}:ripple`, circlePath(radius), { stroke: 'i1', scale: 1 + ripple, opacity: 1 - ripple }),
     ...transformMarks(icon, { x: 0, y: 0, scale: radius / 22 }),

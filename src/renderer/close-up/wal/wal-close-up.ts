@@ -44,7 +44,7 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
     height: triggerHeight,
   })
   return [
-    ...(hasLog ? mediaMarks(log, picture) : []),
+    ...(hasLog && picture.all('file').length > 0 ? mediaMarks(log, picture) : []),
     ...pictureMarks(picture, triggers.includes('purge') ? locateRing(boxOf('purge')) : null),
     ...triggers.flatMap((role) => withRole(role, TRIGGERS[role](boxOf(role), picture))),
   ]
@@ -106,7 +106,7 @@ function mediaMarks(log: Box, picture: WalPicture): readonly Mark[] {
       x: log.x + log.width - 4,
       y: titleIn(box).y,
       anchor: 'end',
-      size: geometry.fontSize,
+      size: Math.min(size, geometry.fontSize),
       fill: 'i2',
     })
   const notice = {
@@ -124,7 +124,10 @@ function mediaMarks(log: Box, picture: WalPicture): readonly Mark[] {
       [shapeMark('wal:memory:lost', boxPath(memory, RADIUS.large), { fill: 'bad-fill', stroke: 'bad' })],
       lost,
     ),
-    ...fade(factLabel('wal:memory:empty', [t('memoryLost')], log.width, notice), 3 * lost - 2),
+    ...fade(
+      factLabel('wal:memory:empty', [t('memoryLost'), t('memoryEmpty')], log.width, notice),
+      3 * lost - 2,
+    ),
     ...factLabel('wal:memory:title', [t('logInMemory')], log.width, titleIn(memory)),
     ...factLabel('wal:disk:title', [t('walOnDisk')], log.width, titleIn(disk)),
     ...(hasHollow ? noteIn(memory, 'wal:memory:note', t('hollowNote')) : []),

@@ -180,7 +180,9 @@ function useBytesLink(event: TraceEvent | undefined): CaptionLink | null {
   const session = useSession()
   // The storage arrives after the view has opened. Until then, a click could not select a record.
   const hasStorage = useApp((state) => selectStorage(state) !== null)
-  if (!useStageControls().hasDetails || !hasStorage) return null
+  // The stage already spells out a selected row's key, which the Disk panel would take away.
+  const hasRowKey = useApp(({ view }) => view.focus === 'revisions' && view.selection?.kind === 'entry')
+  if (!useStageControls().hasDetails || !hasStorage || hasRowKey) return null
   return { label: t('showBytes'), onClick: () => session.setView(findBytes(session.store.getState(), event)) }
 }
 

@@ -219,7 +219,7 @@ function StageDrawing({
       {canAct && <AskForVotesButton layout={layout} items={items} />}
       {/* An embedded spotlight is only a picture until the reader takes over, so it need not load any controls. */}
       {options.inside !== undefined && hasMenu && !(isEmbedded && isSpotlight(options)) && (
-        <InsideControls member={options.inside.member} layout={layout} items={items} isPlaying={isPlaying} />
+        <InsideControls member={options.inside.member} layout={layout} items={items} />
       )}
       {hasMenu && !isPlaying && <InFlightMessageButtons {...targets} />}
       {/* Last in tab order, so that an entry's card follows its cell. */}

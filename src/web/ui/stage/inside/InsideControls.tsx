@@ -31,12 +31,10 @@ export function InsideControls({
   member,
   layout,
   items,
-  isPlaying,
 }: {
   readonly member: Name
   readonly layout: StageLayout
   readonly items: readonly DrawnItem[]
-  readonly isPlaying: boolean
 }) {
   const line = useApp(({ view }) => view.line)
   const canAct = useCanDragLines()
@@ -44,7 +42,7 @@ export function InsideControls({
   return (
     <>
       {closeUp !== undefined && canAct && <CloseUpActions closeUp={closeUp} />}
-      {!isPlaying && line === null && (
+      {line === null && (
         <div role="group">
           <Parts member={member} items={items} />
         </div>

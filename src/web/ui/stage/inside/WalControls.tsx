@@ -2,10 +2,11 @@ import { scaleLinear } from 'd3'
 import { useState, type KeyboardEvent, type PointerEvent } from 'react'
 
 import type { WalView } from '../../../../model/frames/storage.ts'
+import { posAtEndOfInstant } from '../../../../model/position.ts'
 import { useT } from '../../kit/use-t.ts'
 import { boxAround, boxCenter, clamp, type Box } from '../../../../renderer/graphics/geometry.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useIsLive, useSession } from '../../../session/session-context.tsx'
 import { toLocalPoint } from '../../kit/use-size.ts'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import { boxStyle } from '../controls/StageHitTargets.tsx'
@@ -13,6 +14,8 @@ import { useCanDragLines } from '../controls/use-stage-controls.ts'
 import { type CloseUpControlsProps, getSliderSteps, DRAG_THRESHOLD } from './sliders.ts'
 import styles from './WalControls.module.css'
 
+/** The simulated time that plays before a purge that was skipped to. */
+const PURGE_LEAD_MICROS = 20_000
 const STEP_BYTES = 64
 /** The smallest limit holds a segment's header and a few entries. A limit above the largest can only come down. */
 const [MIN_LIMIT_BYTES, MAX_LIMIT_BYTES] = [256, 4096]
@@ -21,15 +24,51 @@ const ARROWS_FROM = 0.6
 /** The steps that Page Up and Page Down move the limit by. */
 const PAGE_STEPS = 4
 
-/** Lets the user drag the size limit at the end of the open file's gauge. */
+/** Lets the user drag the size limit at the end of the open file's gauge, and skip to the next purge. */
 export function WalControls({ items }: CloseUpControlsProps) {
   const wal = useApp((state) => selectStorage(state)?.wal)
   const handle = items.find(({ kind }) => kind === 'line')?.box
   const file = items.find(
     ({ kind, text }) => kind === 'wal-segment' && text === wal?.segments.at(-1)?.name,
   )?.box
-  if (!useCanDragLines() || wal === undefined || handle === undefined || file === undefined) return null
-  return <LimitSlider wal={wal} handle={handle} file={file} />
+  const timer = items.find(({ kind }) => kind === 'timer')?.box
+  if (!useCanDragLines() || wal === undefined) return null
+  return (
+    <>
+      {timer !== undefined && <SkipToPurge timer={timer} />}
+      {handle !== undefined && file !== undefined && <LimitSlider wal={wal} handle={handle} file={file} />}
+    </>
+  )
+}
+
+/** Skips the wait for a purge that has a file to delete. At the automatic speed, it would take minutes. */
+function SkipToPurge({ timer }: { readonly timer: Box }) {
+  const t = useT('stage')
+  const session = useSession()
+  const purgeAt = useApp((state) => {
+    const { wal, memory } = selectStorage(state) ?? {}
+    if (wal === undefined || wal.olderSegments + wal.segments.length <= wal.maxSegments) return null
+    return wal.segments[0]?.state === 'released' ? (memory?.purgeAt ?? null) : null
+  })
+  if (useIsLive() || purgeAt === null) return null
+  const skip = (): void => {
+    // With reduced motion, playback stays paused, so the result has to be on screen.
+    const isStill = session.store.getState().view.motion !== 'full'
+    void session.seek(posAtEndOfInstant(isStill ? purgeAt : purgeAt - PURGE_LEAD_MICROS))
+    if (!isStill) session.play()
+  }
+  const box = { x: timer.x + timer.width, y: timer.y - 4, width: 56, height: 44 }
+  return (
+    <button
+      type="button"
+      className={styles.skip}
+      style={boxStyle(box)}
+      aria-label={t('skipToPurge')}
+      onClick={skip}
+    >
+      {t('skipWait')}
+    </button>
+  )
 }
 
 /** Previews the limit while it is dragged, and changes it on all members on release or on a key press. */
