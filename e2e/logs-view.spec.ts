@@ -64,9 +64,9 @@ test('the view switch is one line of whole words, clear of the other controls, a
             return { left, right, top, bottom, isCut: control.scrollWidth > control.clientWidth }
           }),
         )
-      expect(boxes).toHaveLength(6)
+      expect(boxes).toHaveLength(7)
       // The notation button comes last. On a narrow screen, it is below the switch.
-      const line = boxes[5]!.top >= boxes[0]!.bottom ? boxes.slice(0, 5) : boxes
+      const line = boxes[6]!.top >= boxes[0]!.bottom ? boxes.slice(0, 6) : boxes
       const misplaced = line.filter(
         (box, i) => box.isCut || box.top !== line[0]!.top || box.right > (line[i + 1]?.left ?? width) + 0.5,
       )

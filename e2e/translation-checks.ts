@@ -1,12 +1,18 @@
 import type { Page } from '@playwright/test'
 
+import { EXAMPLE_WORDS } from '../src/model/input/example-words.ts'
+
+const TRAFFIC_COMMANDS = Object.entries(EXAMPLE_WORDS).flatMap(([key, values]) =>
+  'traffic' in values ? values.traffic.map((value) => `put ${key} ${value}`) : [],
+)
+
 /**
  * Finds untranslated English on a Chinese page: three Latin words in a row, in visible text or an accessible label.
  * Program output, user input and stored data are exempt if they are in `code`, `pre`, `kbd`, an input or `lang="en"`,
- * are quoted with “”, or occur in `typed` (the lines that produced the run).
+ * are quoted with “”, or occur in `typed` (the lines that produced the run) or in the background traffic's commands.
  */
 export function findUntranslatedText(page: Page, typed: readonly string[]): Promise<readonly string[]> {
-  return page.evaluate(inspectLanguage, typed)
+  return page.evaluate(inspectLanguage, [...typed, ...TRAFFIC_COMMANDS])
 }
 
 /** Runs in the browser, so it must be self-contained. */

@@ -121,7 +121,7 @@ test('a glossary term opens a definition, which closes without leaving the story
 test('a rotation plays between two steps, and the step rests on the new file', async () => {
   const page = await openPage('#lesson=rotation-and-snapshots&step=2')
   await page.user.keyboard('{ArrowRight}')
-  await page.runUntil(() => readDrawnTexts(page, 'line') === '' && readStoryState(page) === 'playing')
+  await page.runUntil(() => readDrawnTexts(page, 'line').includes('over 2,200 B'))
   await page.runUntil(() => readStoryState(page) === 'here')
   expect(readCaptions(page).caption).toContain('rotates')
   expect(readDrawnTexts(page, 'wal-segment')).toContain('0000000000000001-0000000000000016.wal')

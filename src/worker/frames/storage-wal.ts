@@ -57,7 +57,9 @@ export class WalViewBuilder {
       overwrittenFrom = lowestIndex
       lastSynced ??= entries.findLast(({ isSynced }) => isSynced)?.index
       const other = findDamage(scan) ?? (isLast ? findRecentVote(sim, scan, syncedBytes) : undefined)
-      const records = addContents(sim, scan, foldRecords(entries, STORAGE_LIMITS.records, start))
+      // A picture never has room for many cells of the older files.
+      const limit = segments.length < 2 ? STORAGE_LIMITS.records : STORAGE_LIMITS.records / 2
+      const records = addContents(sim, scan, foldRecords(entries, limit, start))
       const isNeeded = server === null ? seq >= firstNeeded : server.wal.isLocked(path)
       const segment: WalSegmentView = {
         name,

@@ -169,6 +169,8 @@ function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[
     const line = `M${box.x} ${-box.y}l${box.width * strike} ${-box.height * strike}`
     marks.push(shapeMark(`${id}:strike`, line, { stroke: 'i1', width: STROKE.regular }))
   }
+  if (text.isData && item !== undefined)
+    marks.push(shapeMark(`${id}:contents`, '', { item: { kind: 'label', text: text.label, box } }))
   return [...marks, ...walCellTextMarks(id, box, text, minFontSize, gray > 0.5)]
 }
 

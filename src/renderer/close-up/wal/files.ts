@@ -171,7 +171,7 @@ function gaugeMarks(file: File, picture: WalPicture): readonly Mark[] {
     shapeMark(`${id}:gauge`, `M${left} ${band.middle}H${handle.x}`, { ...line, stroke: 'l1' }),
     shapeMark(`${id}:bytes`, `M${left} ${band.middle}H${toX(pose.bytes)}`, { ...line, stroke: 'i1' }),
   ]
-  const item = segment.state === 'open' ? ({ kind: 'line', text, box: handle } as const) : undefined
+  const item = { kind: 'line', text, box: handle } as const
   const style = { x: boxCenter(handle).x, y, size, weight: WEIGHT.bold }
   const handleMarks = [
     shapeMark(`${id}:limit`, boxPath(handle, RADIUS.pill), {

@@ -37,13 +37,16 @@ export function flowFiles(wal: WalView, limits: FlowLimits, spared: number | nul
     const { records, state } = segment
     // An open file that folds its entries keeps a slot free, so that it does not look full.
     const free = Number(state === 'open' && capacity > limit && limit > MIN_SLOTS.equal)
-    const wanted = foldRecords(
-      records,
-      Math.min(limit - free, countCells(records, setupEnd)),
-      snapshot,
-      spared,
-    )
-    const cells = foldRecords(wanted, limits.columns, snapshot)
+    const wanted = foldRecords(foldSetup(records, setupEnd, snapshot), limit - free, snapshot, spared)
+    // A file that overflows its row gives up its vote and its spared entry.
+    const cells =
+      wanted.length <= limits.columns
+        ? wanted
+        : foldRecords(
+            wanted.filter(({ type }) => type !== 'vote'),
+            limits.columns,
+            snapshot,
+          )
     const least = state === 'open' ? clamp(capacity, MIN_SLOTS.open, limit) : MIN_SLOTS.closed
     return { segment, cells, slots: Math.max(least, cells.length) }
   }
@@ -88,9 +91,14 @@ function* listCandidates(
   }
 }
 
-/** Returns the most cells that records need, given that the entries up to `setupEnd` share one. */
-export function countCells(records: readonly WalRecordView[], setupEnd: number): number {
-  return 1 + records.filter(({ count, index }) => count === 0 || index > setupEnd).length
+/** Folds the entries up to `setupEnd`, on each side of the snapshot with index `snapshot`. */
+export function foldSetup(
+  records: readonly WalRecordView[],
+  setupEnd: number,
+  snapshot: number,
+): readonly WalRecordView[] {
+  const end = records.findLastIndex(({ count, index }) => count > 0 && index <= setupEnd) + 1
+  return [...foldRecords(records.slice(0, end), 1, snapshot), ...records.slice(end)]
 }
 
 function wrap(files: readonly SizedFile[], columns: number): readonly FlowedFile[] {

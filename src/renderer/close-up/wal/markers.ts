@@ -89,7 +89,7 @@ function flagMarks(
   const line = `M0 ${file.pose.y - 2}V${bottom - geometry.bandHeight - 2}M0 ${bottom - 2}V${box.y + box.height * raised}`
   const notes = !hasNote
     ? []
-    : view.wal.hasReceivedSnapshot
+    : view.wal.hasReceivedSnapshot || (view.db?.consistentIndex ?? 0) < index
       ? [context.t('snapshotReplaces')]
       : [context.t('snapshotCovers'), context.t('snapshotCoversBrief')]
   const noteEnd = box.x - LABEL_GAP

@@ -6,7 +6,7 @@ import type { StorageView, WalRecordView, WalSegmentView } from '../../../model/
 import { clamp, type Box } from '../../graphics/geometry.ts'
 import { memoizeLayout } from '../../storage/choreography.ts'
 import { shortenFileName } from '../../storage/piece-marks.ts'
-import { countCells, FILE_GAP, findSetupEnd, flowFiles, type FlowedFile, type FlowLimits } from './flow.ts'
+import { FILE_GAP, findSetupEnd, flowFiles, foldSetup, type FlowedFile, type FlowLimits } from './flow.ts'
 
 /** A piece's kind, the numbers of its pose, and its other data. Flags in a pose run from 0 to 1. */
 type Of<Kind, Fields extends string, Data = object> = Data & {
@@ -209,7 +209,7 @@ function logPieces({ memory, wal, db }: StorageView, { columns, spared }: WalGeo
       ? { type: 'fold', ...describe(firstIndex, entry.index, entry.term) }
       : { type: 'entry', ...describe(entry.index, entry.index, entry.term), entry },
   )
-  const cells = foldRecords(records, Math.min(columns, countCells(records, findSetupEnd(wal))), 0, spared)
+  const cells = foldRecords(foldSetup(records, findSetupEnd(wal), 0), columns, 0, spared)
   return placeRecords(records, cells).map(({ record, slot, opacity }) => ({
     kind: 'logCell',
     id: `log:${record.firstIndex}:${record.index}:${record.term}`,

@@ -27,7 +27,7 @@ const PAGE_STEPS = 4
 /** Lets the user drag the size limit at the end of the open file's gauge, and skip to the next purge. */
 export function WalControls({ items }: CloseUpControlsProps) {
   const wal = useApp((state) => selectStorage(state)?.wal)
-  const handle = items.find(({ kind }) => kind === 'line')?.box
+  const handle = items.findLast(({ kind }) => kind === 'line')?.box
   const file = items.find(
     ({ kind, text }) => kind === 'wal-segment' && text === wal?.segments.at(-1)?.name,
   )?.box
