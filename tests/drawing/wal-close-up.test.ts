@@ -171,7 +171,7 @@ test('entries that a leader’s snapshot has replaced are not said to be in the 
     'wait 1s',
   )
   expect(text).toContain('a restart skips these')
-  expect(text).not.toContain('already in the db')
+  expect(text).not.toContain('already')
 })
 
 test('a corrupt WAL keeps its snapshot, and has no bracket', () => {

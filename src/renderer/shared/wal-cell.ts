@@ -42,7 +42,9 @@ export function describeEntries(
     }
   // Keys that are paths differ at their ends.
   const lines =
-    entry.kind === 'put' ? [`${entry.key.replace(/^.*\/(?=.)/, '…/')}=`, entry.value] : entryLines(entry, t)
+    entry.kind === 'put'
+      ? [`${entry.key.replace(/^.{6,}\/(?=.)/, '…/')}=`, entry.value]
+      : entryLines(entry, t)
   const brief = entry.kind === 'put' ? entry.value : (lines[0] ?? '')
   return { title, label: t('entry', entry), lines, brief, isData: isWriteEntry(entry) }
 }

@@ -210,7 +210,8 @@ function lockMarks(file: File, picture: WalPicture): readonly Mark[] {
         open,
       ),
       scale: lerp(band.hasText ? band.height / 36 : 0, pose.height / 60, open),
-      opacity: clamp(5 * dropped),
+      // It must not seem to protect a file that is about to be purged.
+      opacity: clamp(5 * dropped) * clamp(1 - pose.released * pose.surplus),
     }),
   ]
 }

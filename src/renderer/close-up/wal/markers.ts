@@ -40,17 +40,28 @@ function baselineIn(line: Box, size: number): number {
   return boxCenter(line).y + BASELINE_EMS * size
 }
 
-/** Draws the snapshot's flag, and the bracket from there to the last entry that is on disk. */
+/** Draws the snapshot's flag, between the entries that the db has and the bracket of those that a restart replays. */
 export function replayMarks(picture: WalPicture): readonly Mark[] {
   const flag = measureFlag(picture)
-  const spans = measureBracket(picture)
+  const { view, indexOf } = picture
+  const spans = measureBracket(indexOf('snapshot'), indexOf('durable'), picture)
+  const covered = isSnapshotInDb(picture) ? measureBracket(0, indexOf('snapshot'), picture) : []
   const label = placeBracketLabel(spans, flag?.box, picture)
   return [
-    ...(picture.view.wal.replayEnd === null
+    ...withRole(
+      'consistent-index',
+      covered.flatMap((span) => spanMarks(span, 'covered')),
+    ),
+    ...(view.wal.replayEnd === null
       ? []
-      : withRole('bracket', [...spans.flatMap(spanMarks), ...label.marks])),
+      : withRole('bracket', [...spans.flatMap((span) => spanMarks(span, 'bracket')), ...label.marks])),
     ...(flag === null ? [] : flagMarks(flag, !label.isBeforeFlag, picture)),
   ]
+}
+
+/** Returns whether the db has every entry before the flag. A leader's snapshot or a bug can make that false. */
+function isSnapshotInDb({ view: { wal, db } }: WalPicture): boolean {
+  return !wal.hasReceivedSnapshot && (db?.consistentIndex ?? 0) >= (wal.snapshot?.index ?? 0)
 }
 
 function measureFlag(picture: WalPicture) {
@@ -87,12 +98,10 @@ function flagMarks(
   // The line passes behind the band, which has text.
   const bottom = file.pose.y + file.pose.height
   const line = `M0 ${file.pose.y - 2}V${bottom - geometry.bandHeight - 2}M0 ${bottom - 2}V${box.y + box.height * raised}`
-  const notes = !hasNote
-    ? []
-    : view.wal.hasReceivedSnapshot || (view.db?.consistentIndex ?? 0) < index
-      ? [context.t('snapshotReplaces')]
-      : [context.t('snapshotCovers'), context.t('snapshotCoversBrief')]
-  const noteEnd = box.x - LABEL_GAP
+  const notes = isSnapshotInDb(picture)
+    ? [context.t('snapshotCoversKeys'), context.t('snapshotCovers'), context.t('snapshotCoversBrief')]
+    : [context.t('snapshotReplaces')]
+  const room = hasNote ? box.x - LABEL_GAP - geometry.box.x : 0
   return [
     shapeMark('wal:flag:line', line, { x, stroke: 'i1', width: STROKE.heavy }),
     ...transformMarks(flag, {
@@ -100,12 +109,12 @@ function flagMarks(
       scale: easeBackOut.overshoot(3)(raised),
       opacity: Math.max(MIN_OPACITY, raised),
     }),
-    ...fittingLabel('wal:flag:note', notes, noteEnd - geometry.box.x, {
-      x: noteEnd,
+    ...fittingLabel('wal:flag:note', notes, room, {
+      x: geometry.box.x + room / 2,
       y: baselineIn(box, size),
       size,
-      anchor: 'end',
-      weight: WEIGHT.medium,
+      anchor: 'middle',
+      weight: WEIGHT.bold,
       fill: 't4',
       opacity: raised,
     }),
@@ -115,10 +124,10 @@ function flagMarks(
 /** The part of the bracket below one file. `begins` and `ends` say whether it has either end of the whole. */
 type BracketSpan = ReturnType<typeof measureBracket>[number]
 
-function measureBracket(picture: WalPicture) {
-  const { geometry, entries, indexOf } = picture
+/** Spans the entries after the index `from`, up to `to`. */
+function measureBracket(from: number, to: number, picture: WalPicture) {
+  const { geometry, entries } = picture
   const { box, pitch } = geometry
-  const [from, to] = [indexOf('snapshot'), indexOf('durable')]
   const inside = entries.filter((cell) => shareUpTo(cell, to) > shareUpTo(cell, from))
   return groups(inside, ({ file }) => file).map(([file, cells], i, all) => {
     const { x, width } = file.pose
@@ -139,7 +148,10 @@ function measureBracket(picture: WalPicture) {
   })
 }
 
-function spanMarks({ file, left, width, begins, ends, line }: BracketSpan): readonly Mark[] {
+function spanMarks(
+  { file, left, width, begins, ends, line }: BracketSpan,
+  name: 'bracket' | 'covered',
+): readonly Mark[] {
   const tick = BRACKET_DROP - 2
   const d = `M0 ${begins ? -tick : 0}V0H${width}V${ends ? -tick : 0}`
   const item = {
@@ -147,8 +159,14 @@ function spanMarks({ file, left, width, begins, ends, line }: BracketSpan): read
     text: file.segment.name,
     box: { x: 0, y: -tick, width, height: tick },
   } as const
-  const paint = { x: left, y: line.y - 2, stroke: 't2', width: STROKE.heavy, round: true, item } as const
-  return fade([shapeMark(`${file.id}:bracket`, d, paint)], presenceOf(file))
+  const paint = {
+    x: left,
+    y: line.y - 2,
+    width: STROKE.heavy,
+    round: true,
+    ...(name === 'bracket' ? ({ stroke: 't2', item } as const) : ({ stroke: 't4' } as const)),
+  } as const
+  return fade([shapeMark(`${file.id}:${name}`, d, paint)], presenceOf(file))
 }
 
 /** Puts the bracket's label below its widest part that has room, or else beside the flag. */
@@ -204,8 +222,14 @@ export function dbMarkerMarks(picture: WalPicture): readonly Mark[] {
   const { file, x } = place
   const [size, index] = [geometry.fontSize, Math.round(picture.indexOf('db'))]
   const [start, end] = [measureNameEnd(file, picture) + 6, file.pose.x + file.pose.width]
-  const saved = picture.view.ignoresFsync ? [] : [context.t('dbHasUpTo', { index })]
   const widthOf = (text: string): number => 1.3 * size + estimateTextWidth(text, size, WEIGHT.bold)
+  // The label stands above the entries after the pointer, so if it can, it is about those.
+  const isBehind = picture.entries.some(({ record }) => record.index > index)
+  const state = context.t(isBehind ? 'notInDb' : 'dbIsCurrent')
+  const fitsAtPointer = x - size / 2 >= start && x - size / 2 + widthOf(state) <= end
+  const saved = picture.view.ignoresFsync
+    ? []
+    : [fitsAtPointer || !isBehind ? state : context.t('dbHasUpTo', { index })]
   const text = [...saved, context.t('dbAt', { index }), 'db'].find((one) => widthOf(one) <= end - start)
   const pointer = shapeMark('wal:db', 'M-6-4H6L0 5Z', { x, y: file.pose.y, fill: 't4' })
   if (text === undefined) return [pointer]

@@ -14,7 +14,7 @@ import { composeWalPicture, presenceOf, type WalBoxes, type WalPicture } from '.
 import { locateRing, purgeTriggerMarks, snapshotTriggerMarks } from './triggers.ts'
 
 /** The least heights in pixels of an area with room for the triggers, for the Raft log, and for both. */
-const MIN_HEIGHT = { triggers: 140, log: 200, both: 350 }
+const MIN_HEIGHT = { triggers: 140, log: 175, both: 350 }
 /** Maps the height of the Raft log's row to that of the titles of memory and disk. */
 const measureTitle = scaleLinear([44, 104], [19, 36])
 const TRIGGERS = { snapshot: snapshotTriggerMarks, purge: purgeTriggerMarks }
