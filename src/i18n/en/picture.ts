@@ -260,7 +260,7 @@ export const picture = {
   dbAt: (p: { index: number }) => `db up to ${p.index}`,
   snapshotReplaces: 'a restart skips these',
   notInDb: 'not in the db yet',
-  dbIsCurrent: 'the db is up to date',
+  dbIsCurrent: 'the db is this far',
   snapshotCoversKeys: 'the db already has the results of these entries',
   snapshotCovers: 'already in the db',
   snapshotCoversBrief: 'in the db',

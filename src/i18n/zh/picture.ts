@@ -235,7 +235,7 @@ export const picture: Catalog<'picture'> = {
   dbAt: (p) => `db 到 ${p.index}`,
   snapshotReplaces: '重启会跳过这些',
   notInDb: '还没写入 db',
-  dbIsCurrent: 'db 已是最新',
+  dbIsCurrent: 'db 已写到这里',
   snapshotCoversKeys: '这些条目的结果都已在 db 中',
   snapshotCovers: '这些都已在 db 中',
   snapshotCoversBrief: '已在 db 中',
