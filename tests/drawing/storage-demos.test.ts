@@ -50,6 +50,9 @@ test('the snapshot shortens the bracket step by step, and its flag covers no ent
     expect(counts).toHaveLength(frames.length)
     expect(new Set(counts.slice(counts.lastIndexOf(13), counts.indexOf(0))).size).toBeGreaterThan(2)
     expect(counts.at(-1)).toBe(1)
+    // The db gains a row for city, and keeps the old one.
+    expect(textsOf(frames[0]!, /^wal:rows/).join()).not.toContain('lima')
+    expect(textsOf(frames.at(-1)!, /^wal:rows/).join()).toMatch(/oslo.*lima/)
     expect(textsOf(frames.at(-1)!, /^wal:flag:text/)).toEqual(['Snapshot at 13'])
     const items = listDrawnItems(frames.at(-1)!)
     const flag = items.find(({ kind }) => kind === 'snapshot')!.box

@@ -61,7 +61,7 @@ export const SPOTLIGHT_PARTS = [
   'quorum',
   /** The lanes of the revisions close-up have the values, even if no key is selected. */
   'history',
-  /** The revisions close-up has the db's rows. Without `history` or a selected key, the lanes above them are the key index. */
+  /** The revisions close-up has the db's rows. Without `history` or a selected key, the lanes above them are the key index. The WAL has them too, and the db's marker. */
   'db-rows',
   /** The WAL's open file has its gauge and size limit. */
   'rotation',
@@ -69,7 +69,7 @@ export const SPOTLIGHT_PARTS = [
   'snapshot',
   /** The WAL has the purge's timer and rule. */
   'purge',
-  /** The WAL has the Raft log in memory above it, and the db's marker. */
+  /** The WAL has the Raft log in memory above it. */
   'replay',
 ] as const
 

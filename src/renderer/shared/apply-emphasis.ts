@@ -15,7 +15,7 @@ const PARTS_BY_ROLE: Partial<Record<MarkRole, readonly FeaturedPart[]>> = {
   purge: ['purge'],
   bracket: ['snapshot', 'purge', 'replay'],
   replay: ['replay'],
-  'consistent-index': ['snapshot', 'replay'],
+  'consistent-index': ['snapshot', 'db-rows'],
 }
 
 /** Returns whether a role's marks will be seen. A drawing may give the room of a hidden part to the others. */

@@ -34,8 +34,8 @@ const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
   nothing: ['currentTerm', 'votedFor'],
   log: RAFT_VARIABLES,
   terms: RAFT_VARIABLES,
-  inside: ['replay'],
-  wal: ['rotation', 'snapshot', 'purge', 'replay'],
+  inside: ['replay', 'db-rows'],
+  wal: ['rotation', 'snapshot', 'purge', 'replay', 'db-rows'],
   revisions: ['history', 'db-rows'],
 }
 

@@ -4,22 +4,25 @@ import { boxCenter, boxPath, clamp, type Box, type Point } from '../../graphics/
 import { shapeMark, withRole, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, WEIGHT } from '../../graphics/measures.ts'
 import { isRoleShown } from '../../shared/apply-emphasis.ts'
+import { isFeatured } from '../../shared/emphasis.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
 import type { CloseUpInput } from '../input.ts'
 import { memoryCellMarks } from './cells.ts'
+import { dbRowsMarks } from './db-rows.ts'
 import { earlierFilesMarks, fade, fileMarks } from './files.ts'
 import { dbMarkerMarks, replayMarks } from './markers.ts'
 import { composeWalPicture, presenceOf, type WalBoxes, type WalPicture } from './picture.ts'
 import { locateRing, purgeTriggerMarks, snapshotTriggerMarks } from './triggers.ts'
 
-/** The least heights in pixels of an area with room for the triggers, for the Raft log, and for both. */
-const MIN_HEIGHT = { triggers: 140, log: 175, both: 350 }
+/** The least heights in pixels of an area with room for the triggers, for the Raft log and for both, and of the files above the db. */
+const MIN_HEIGHT = { triggers: 140, log: 175, both: 350, aboveDb: 130 }
+const DB_MARGIN = 6
 /** Maps the height of the Raft log's row to that of the titles of memory and disk. */
 const measureTitle = scaleLinear([44, 104], [19, 36])
 const TRIGGERS = { snapshot: snapshotTriggerMarks, purge: purgeTriggerMarks }
 
-/** Draws the WAL's files, below the Raft log and the triggers if they are wanted and fit (README.md). */
+/** Draws the WAL's files, with the Raft log, the triggers and the db if they are wanted and fit (README.md). */
 export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { context, space } = input
   const { area } = space
@@ -34,7 +37,11 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const log = { ...area, y: area.y + title, height: logHeight }
   const diskY = hasLog ? log.y + log.height + 1.4 * title : area.y
   const filesY = diskY + 1.15 * triggerHeight
-  const files = { ...area, y: filesY, height: area.y + area.height - filesY }
+  const bottom = area.y + area.height
+  const dbHeight = clamp(0.24 * area.height, 62, 104)
+  const db = { ...area, y: bottom - dbHeight - DB_MARGIN, height: dbHeight }
+  const hasDb = isFeatured(context, 'db-rows') && db.y - filesY >= MIN_HEIGHT.aboveDb
+  const files = { ...area, y: filesY, height: (hasDb ? db.y - DB_MARGIN : bottom) - filesY }
   const picture = composeWalPicture(input, { log: hasLog ? log : null, files })
   const toX = scaleBand(triggers, [area.x, area.x + area.width])
   const boxOf = (role: keyof typeof TRIGGERS): Box => ({
@@ -44,8 +51,9 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
     height: triggerHeight,
   })
   return [
-    ...(hasLog && picture.all('file').length > 0 ? mediaMarks(log, picture) : []),
+    ...(hasLog && picture.all('file').length > 0 ? mediaMarks(log, bottom, picture) : []),
     ...pictureMarks(picture, triggers.includes('purge') ? locateRing(boxOf('purge')) : null),
+    ...(hasDb ? withRole('db', dbRowsMarks(db, picture)) : []),
     ...triggers.flatMap((role) => withRole(role, TRIGGERS[role](boxOf(role), picture))),
   ]
 }
@@ -87,13 +95,13 @@ function drawPicture(picture: WalPicture, bin: Point | null): readonly Mark[] {
 }
 
 /** Draws the memory around the Raft log's row, which is red while the member is down, and the disk around the rest. */
-function mediaMarks(log: Box, picture: WalPicture): readonly Mark[] {
+function mediaMarks(log: Box, bottom: number, picture: WalPicture): readonly Mark[] {
   const { context, geometry, view, logCells, minFontSize } = picture
   const { t } = context
   const title = measureTitle(log.height)
   const memory = { x: log.x - 5, y: log.y - title, width: log.width + 10, height: log.height + 1.2 * title }
   const diskY = log.y + log.height + 0.4 * title
-  const disk = { ...memory, y: diskY, height: geometry.box.y + geometry.box.height - diskY + 1 }
+  const disk = { ...memory, y: diskY, height: bottom - diskY + 1 }
   const lost =
     view.memory === null
       ? (findPhase(picture, 'crash')?.progress ?? 1)
@@ -126,7 +134,7 @@ function mediaMarks(log: Box, picture: WalPicture): readonly Mark[] {
     ),
     ...fade(
       factLabel('wal:memory:empty', [t('memoryLost'), t('memoryEmpty')], log.width, notice),
-      3 * lost - 2,
+      10 * lost - 9,
     ),
     ...factLabel('wal:memory:title', [t('logInMemory')], log.width, titleIn(memory)),
     ...factLabel('wal:disk:title', [t('walOnDisk')], log.width, titleIn(disk)),
