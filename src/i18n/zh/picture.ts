@@ -249,7 +249,7 @@ export const picture: Catalog<'picture'> = {
   memoryName: '内存',
   memoryNote: '宕机即丢失',
   memoryEmpty: '已清空',
-  memoryLost: '成员停机时已丢失',
+  memoryLost: '成员停止时已丢失',
   walOnDisk: '磁盘：预写式日志 WAL',
   replay: '重放',
   diskName: '磁盘',
