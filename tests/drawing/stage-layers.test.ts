@@ -230,7 +230,7 @@ test('`with` takes only the parts of its view', () => {
     parts: ['snapshot', 'purge'],
   })
   expect(parse('revisions n1 with')).toEqual({ view: 'revisions', args: ['n1', 'with'] })
-  expect(['wal with', 'wal with db-rows', 'log with purge', 'with purge'].map(parse)).toEqual([
+  expect(['wal with', 'wal with history', 'log with purge', 'with purge'].map(parse)).toEqual([
     null,
     null,
     null,

@@ -193,13 +193,23 @@ describe.each([
 
 test('Play works while a demo is still opening its member', async () => {
   const { session, embed, playFor } = await openEmbed({})
-  session.openStory({ kind: 'demo', id: 'wal-rotation' })
+  session.openStory({ kind: 'demo', id: 'revision-history' })
   await waitFor(session.player, (now) => now.matches('moving'))
   session.pause()
   expect(session.player.getSnapshot().context.isShown).toBe(false)
   embed.play()
   await playFor(2000)
   expect(embed.progress()).toBeGreaterThan(0.03)
+})
+
+test('Play works in a demo that opens on a still', async () => {
+  const { session, embed, playFor } = await openEmbed({})
+  session.openStory({ kind: 'demo', id: 'wal-rotation' })
+  await playFor(100)
+  session.pause()
+  embed.play()
+  await playFor(10_000)
+  expect(embed.progress()).toBeGreaterThan(0.1)
 })
 
 test('a story waits at its question, and plays on after the answer', async () => {
