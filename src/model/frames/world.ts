@@ -190,6 +190,28 @@ export interface ClientRequestView {
   readonly eventCount?: number
   /** The outcome of a write whose client stopped waiting, or for which the user still waits. Null while undecided. */
   readonly outcome: WriteOutcome | null
+  /** Set while the user waits, if the reply is on its way, or if the proposal or the latest ReadIndex request was lost. */
+  readonly transit?: 'answered' | 'lost'
+}
+
+/** Why a request cannot finish. `member` is the one that it was sent to or, for `slow-disk`, the one with that disk. */
+export interface RequestObstacle {
+  readonly kind:
+    | 'down'
+    | 'paused'
+    | 'no-majority'
+    /** The member reaches a majority, but not the leader. */
+    | 'leader-unreachable'
+    /** The member reaches a majority, which has no leader yet, or none that the member knows of. */
+    | 'no-leader'
+    | 'slow-disk'
+    /** Another entry was committed in place of the write's. */
+    | 'overwritten'
+    /** The write never reached the current leader. etcd does not resend it. */
+    | 'proposal-lost'
+    /** The member resends its ReadIndex request after half a second. */
+    | 'read-index-lost'
+  readonly member: Name
 }
 
 /** The request that the user has picked among those of remote clients. */

@@ -188,6 +188,17 @@ export function isStreamingRequest(request: ClientRequest): boolean {
   return request.verb === 'watch' || (request.verb === 'lease-keep-alive' && !request.once)
 }
 
+/** Returns whether a request for keys, leases or members goes through Raft, as a proposal or a linearizable read. */
+export function needsQuorum(request: ClientRequest): boolean {
+  if (request.verb === 'get') return !request.serializable
+  if (request.verb === 'txn') return [...request.success, ...request.failure].some(needsQuorum)
+  if (request.verb === 'member-list') return request.linearizable === true
+  return (
+    isMembershipRequest(request) ||
+    ['put', 'del', 'compaction', 'lease-grant', 'lease-revoke'].includes(request.verb)
+  )
+}
+
 /** Returns whether a request adds or removes a member. */
 export function isMemberChange(request: ClientRequest): request is MembershipRequest {
   return request.verb === 'member-add' || request.verb === 'member-remove'

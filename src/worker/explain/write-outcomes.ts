@@ -20,6 +20,10 @@ export class WriteOutcomeIndex {
   private revisions: Pick<TraceEventOf<'applied'>, 'id' | 'at' | 'index' | 'term' | 'revision'>[] = []
   private elected: { readonly id: number; readonly term: number }[] = []
   private readonly leaders = new Map<number, Name>()
+  /** Each change in whether a request's latest message to the leader was lost. */
+  private losses: { readonly id: number; readonly request: number; readonly isLost: boolean }[] = []
+  /** The messages that carry a request to the leader, by the trace ID of their `sent` event. */
+  private forwards: { readonly id: number; readonly request: number }[] = []
 
   observe(event: TraceEvent): void {
     switch (event.kind) {
@@ -45,6 +49,21 @@ export class WriteOutcomeIndex {
               { id: event.id, index, term },
             ])
         return
+      case 'sent': {
+        const { id, type, request } = event
+        if (type === 'MsgProp' || type === 'MsgReadIndex') this.forwards.push({ id, request })
+        if (type === 'MsgReadIndex' && this.isLost(request, id))
+          this.losses.push({ id, request, isLost: false })
+        return
+      }
+      case 'dropped': {
+        const sent = this.forwards[partitionPoint(this.forwards, ({ id }) => id < event.sent)]
+        if (sent?.id === event.sent) this.losses.push({ id: event.id, request: sent.request, isLost: true })
+        return
+      }
+      case 'proposal-dropped':
+        this.losses.push({ id: event.id, request: event.request, isLost: true })
+        return
       case 'committed':
         return this.commit(event)
       case 'applied': {
@@ -66,13 +85,15 @@ export class WriteOutcomeIndex {
     this.commits = this.commits.filter(before)
     this.revisions = this.revisions.filter(before)
     this.elected = this.elected.filter(before)
+    this.losses = this.losses.filter(before)
+    this.forwards = this.forwards.filter(before)
   }
 
   /** Discards what only queries about the events before `id` need. The writes among them lose their outcomes. */
   forgetBefore(id: number): void {
     for (const [request, entries] of this.writes)
       if (entries.every((one) => one.id < id)) this.writes.delete(request)
-    for (const list of [this.commits, this.revisions])
+    for (const list of [this.commits, this.revisions, this.losses, this.forwards])
       list.splice(0, partitionPoint<{ readonly id: number }>(list, (one) => one.id < id) - 1)
   }
 
@@ -81,6 +102,8 @@ export class WriteOutcomeIndex {
     copy.writes = new Map(this.writes)
     copy.commits = this.commits.slice()
     copy.revisions = this.revisions.slice()
+    copy.losses = this.losses.slice()
+    copy.forwards = this.forwards.slice()
     copy.elected = this.elected.slice()
     for (const [term, leader] of this.leaders) copy.leaders.set(term, leader)
     return copy
@@ -94,6 +117,15 @@ export class WriteOutcomeIndex {
   /** Returns the entry that a leader appended for a request, or null if none did. */
   entryOf(request: number, until: number): TermAndIndex | null {
     return this.writes.get(request)?.findLast(({ id }) => id < until) ?? null
+  }
+
+  /** Returns whether a request was lost on its way to the leader, or a later leader has committed without its entry. */
+  isLost(request: number, until: number): boolean {
+    const entry = this.entryOf(request, until)
+    if (entry === null)
+      return this.losses.findLast((one) => one.request === request && one.id < until)?.isLost === true
+    const { last, runs } = this.committed(until)
+    return entry.index > last && entry.term < (runs.at(-1)?.term ?? 0)
   }
 
   /** Returns the trace ID of the first entry applied after time `at`, or Infinity if there is none. */

@@ -13,7 +13,6 @@ import type {
   World,
 } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
-import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { Name } from '../../model/name.ts'
 import type { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import type { PickedRequest } from '../run/picked-request.ts'
@@ -58,13 +57,10 @@ export function buildWorldFromSim(
       : reuseIfEqual(known, buildMemberView(sim, member))
   })
   const { outcomes, violations, picked } = known
-  const { length } = sim.trace
   const clients = clientsOf(sim).map((client, i) =>
     reuseIfEqual(
       before?.clients[i],
-      withOutcomes(projectClient(picked?.narrow(client) ?? client, sim), (request) =>
-        outcomes.outcomeOf(request, length),
-      ),
+      withOutcomes(projectClient(picked?.narrow(client) ?? client, sim), sim, outcomes),
     ),
   )
   const world: World = {
@@ -140,17 +136,21 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
   return view
 }
 
-/** Adds what the client cannot know: whether a write that got no response was committed later, or overwritten. */
-function withOutcomes(client: ClientView, findOutcome: (request: number) => WriteOutcome | null): ClientView {
-  let changed = false
-  const requests = client.requests.map((one) => {
-    const isWaiting = one.state === 'waiting' && one.byUser
-    const outcome =
-      isWaiting || one.state === 'timeout' || one.state === 'lost' ? findOutcome(one.request) : null
-    changed ||= outcome !== null
-    return outcome === null ? one : { ...one, outcome }
+/** Adds what the client cannot know: where a request is, and whether a write without a response was committed. */
+function withOutcomes(client: ClientView, sim: Simulation, outcomes: WriteOutcomeIndex): ClientView {
+  const until = sim.trace.length
+  const requests = client.requests.map((one): ClientRequestView => {
+    const { request, state, byUser } = one
+    if (state === 'timeout' || state === 'lost')
+      return { ...one, outcome: outcomes.outcomeOf(request, until) }
+    if (state !== 'waiting' || !byUser) return one
+    const isAnswered = [...sim.flights.values()].some(
+      (flight) => flight.type === 'ClientReply' && flight.request === request,
+    )
+    const transit = isAnswered ? 'answered' : outcomes.isLost(request, until) ? 'lost' : null
+    return { ...one, outcome: outcomes.outcomeOf(request, until), ...(transit !== null && { transit }) }
   })
-  return changed ? { ...client, requests } : client
+  return requests.every((one, i) => one === client.requests[i]) ? client : { ...client, requests }
 }
 
 /**

@@ -1,0 +1,47 @@
+/** Why a pending request cannot finish, as an observer sees it. Its client only sees that no reply comes. */
+import { needsQuorum } from '../input/client-request.ts'
+import { getAvailability } from './consequence.ts'
+import { isBlockedOnFsync } from './idle-status.ts'
+import { isNetworkLinkUp, reachableVoters } from './reachability.ts'
+import { memberVoterSets } from './voter-sets.ts'
+import type { ClientRequestView, MemberView, RequestObstacle, World } from './world.ts'
+
+/** Returns why a request cannot finish now, or null if it is done or nothing is in its way. */
+export function findRequestObstacle(request: ClientRequestView, world: World): RequestObstacle | null {
+  const { state, what, to, outcome, transit } = request
+  const member = world.members.find(({ name }) => name === to)
+  if (state !== 'waiting' || transit === 'answered' || member === undefined) return null
+  if (member.status !== 'running') return { kind: member.status, member: to }
+  // A learner refuses at once.
+  if (!needsQuorum(what) || member.isLearner) return null
+  if (outcome?.outcome === 'superseded') return { kind: 'overwritten', member: to }
+
+  const leader = world.members.find(({ name }) => name === getAvailability(world).leader)
+  const isLed = leader !== undefined && getAvailability(world).state === 'led'
+  const isLinked =
+    isLed && isNetworkLinkUp(world.links, to, leader.name) && isNetworkLinkUp(world.links, leader.name, to)
+  if (!isLinked && !reachesMajority(member, world)) return { kind: 'no-majority', member: to }
+  if (!isLinked && isLed) return { kind: 'leader-unreachable', member: to }
+  const isRead = what.verb === 'get'
+  if (transit === 'lost' && !isRead) return { kind: 'proposal-lost', member: to }
+
+  // A write needs an fsync of its own. A read only waits for one that is under way.
+  const isStalled = (one: MemberView): boolean =>
+    isBlockedOnFsync(one) || (!isRead && one.disk.fsyncMicros > one.tickMicros)
+  if (isStalled(member)) return { kind: 'slow-disk', member: to }
+  if (!isLed) return { kind: 'no-leader', member: to }
+  const stalled = world.members.filter((one) => one.status === 'running' && isStalled(one))
+  if (stalled.includes(leader)) return { kind: 'slow-disk', member: leader.name }
+  if (stalled[0] !== undefined && !reachesMajority(leader, world, stalled))
+    return { kind: 'slow-disk', member: stalled[0].name }
+  if (member.lead !== leader.name) return { kind: 'no-leader', member: to }
+  return transit === 'lost' ? { kind: 'read-index-lost', member: to } : null
+}
+
+function reachesMajority(member: MemberView, world: World, without: readonly MemberView[] = []): boolean {
+  const sets = memberVoterSets(member, world)
+  const reached = reachableVoters(member.name, world, sets).filter((name) =>
+    without.every((one) => one.name !== name),
+  )
+  return sets.every(({ names, quorum }) => names.filter((name) => reached.includes(name)).length >= quorum)
+}
