@@ -78,6 +78,7 @@ const ADDITIVE = {
   put: (s, _, key) => put(s, key),
   typePut: (s, _, key) => s.runLine(`etcdctl put ${key} 1 &`, true, true),
   writeSample: (s) => s.writeSample(),
+  readSample: (s, n) => s.readSample(pickMember(n)),
   writeTen: (s, n) => s.actOnStorage('write-ten', pickMember(n)),
   crash: (s, n) => s.act({ kind: 'crash', member: pickMember(n) }),
   restart: (s, n) => s.act({ kind: 'restart', member: pickMember(n) }),

@@ -14,6 +14,7 @@ export const help = {
   keyTab: 'move between members; Enter selects',
   keyInside: 'look inside a member, or go back to the cluster',
   keyWrite: 'write a key',
+  keyRead: 'read the last written key',
   keyState: 'show the state of the selected member, or of the leader',
   keyMessage: 'pause and open the next message in flight',
   keyCrash: 'crash or restart the selected member or the leader',

@@ -16,6 +16,7 @@ export const help: Catalog<'help'> = {
   keyTab: '逐个移到下一个成员，Enter 选中',
   keyInside: '查看成员内部，或回到集群',
   keyWrite: '写入一个键',
+  keyRead: '读取最近写入的键',
   keyState: '查看选中成员（或领导者）的状态',
   keyMessage: '暂停并打开下一条传输中的消息',
   keyCrash: '让选中的成员或领导者宕机或重启',

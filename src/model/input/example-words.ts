@@ -42,7 +42,7 @@ const TRAFFIC_KEYS = [
   'pet',
   'size',
 ] as const
-const READER_KEYS = ['tea', 'pet', 'city'] as const
+export const READER_KEYS = ['tea', 'pet', 'city'] as const
 
 /** Returns the n-th write of the background traffic, counting from 0. Each one changes the value of its key. */
 export function samplePair(n: number): ExamplePair {

@@ -32,9 +32,9 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
 function getEmbedActions(session: Session, isSpaceFree: boolean): Actions {
   const { embed, selection } = session.store.getState().view
   const canSeek = embed?.lock !== 'seek' && embed?.lock !== 'all'
-  const { undo, redo, write, focusConsole } = getPageActions(session, () => undefined)
+  const { undo, redo, write, read, focusConsole } = getPageActions(session, () => undefined)
   return {
-    ...(session.embed.status.getState().stepCount === 0 && { undo, redo, write }),
+    ...(session.embed.status.getState().stepCount === 0 && { undo, redo, write, read }),
     ...(embed?.parts.includes('console') === true && { focusConsole }),
     togglePlayback: isSpaceFree && (() => session.embed.toggle()),
     stepCaption: canSeek && ((key) => session.embed.step(key === 'ArrowLeft' ? -1 : 1)),
@@ -80,6 +80,7 @@ function getPageActions(session: Session, onHelp: () => void) {
     undo: () => session.undo(),
     redo: () => session.redo(),
     write: () => press('n'),
+    read: () => press('r'),
     openJumpMenu: () => {
       findButton('j')?.focus()
       press('j')

@@ -66,6 +66,7 @@ export const KEYMAP = {
   toggleState: { keys: ['s'], scope: 'stage', help: ['cluster', 'keyState'] },
   openNextMessage: { keys: ['m'], scope: 'stage', help: ['cluster', 'keyMessage'] },
   write: { keys: ['n'], scope: 'page', help: ['cluster', 'keyWrite'] },
+  read: { keys: ['r'], scope: 'page', help: ['cluster', 'keyRead'] },
   crash: { keys: ['k'], scope: 'stage', help: ['cluster', 'keyCrash'] },
   partition: { keys: ['p'], scope: 'stage', help: ['cluster', 'keyPartition'] },
   toggleWhyCard: { keys: ['w'], scope: 'page', help: ['cluster', 'keyWhy'] },

@@ -29,8 +29,10 @@ export interface CommandMethods {
 
   /** Applies user inputs at the playhead, as one undo step. */
   act(...inputs: readonly Input[]): Promise<void>
-  /** Puts a value that no key holds. */
-  writeSample(): Promise<void>
+  /** Puts a value that no key holds. It goes to `member`, by default the opened member or the leader. */
+  writeSample(member?: Name | null): Promise<void>
+  /** Gets the last written key, from the same member as `writeSample`. A `serializable` read asks no other member. */
+  readSample(member?: Name | null, options?: { readonly serializable?: boolean }): Promise<void>
   /** Partitions a member, by default the leader, from the others. Does nothing if there already is a partition. */
   isolate(member: Name | null): Promise<void>
   /** Turns background traffic on or off at the playhead. `selectIsTrafficOn` returns its state. */
@@ -139,7 +141,9 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
     dispatch,
 
     act: (...inputs) => send({ type: 'act', inputs }),
-    writeSample: () => send({ type: 'writeSample' }),
+    writeSample: (member = null) => send({ type: 'writeSample', member }),
+    readSample: (member = null, { serializable = false } = {}) =>
+      send({ type: 'readSample', member, serializable }),
     isolate: (member) => send({ type: 'isolate', member }),
     setTraffic: (on) => send({ type: 'act', inputs: [{ kind: 'traffic', on }] }),
     sendForm: () => send({ type: 'sendForm', form: store.getState().view.clientForm }),

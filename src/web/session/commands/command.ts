@@ -22,7 +22,8 @@ import type { UrlDestination } from '../url/url-destination.ts'
 /** The fields of each command. Most have a method of the same name in `CommandMethods` or `EmbedPlayer`, which describes them. */
 interface CommandFields {
   act: { inputs: readonly Input[] }
-  writeSample: object
+  writeSample: { member: Name | null }
+  readSample: { member: Name | null; serializable: boolean }
   isolate: { member: Name | null }
   sendForm: { form: ClientFormFields }
   /** `at` is the position of an exercise's scripted line, which leaves playback as it is. */
@@ -107,6 +108,7 @@ export const COMMAND_EFFECTS: Readonly<
 > = {
   act: 'change',
   writeSample: 'change',
+  readSample: 'change',
   isolate: 'change',
   sendForm: 'change',
   runLine: 'change',

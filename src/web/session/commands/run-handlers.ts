@@ -2,13 +2,14 @@ import { ok, err, type Result } from '../../../base/result.ts'
 import type { World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
+import type { Name } from '../../../model/name.ts'
 import { type Pos, posAtEndOfInstant } from '../../../model/position.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { LineOutput } from '../../../model/protocol/queries.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import type { AppState, ClientFormFields } from '../store/app-state.ts'
-import { chooseContact, nextSampleWrite } from '../sample-write.ts'
+import { chooseContact, nextSampleWrite, selectReadKey } from '../sample-requests.ts'
 import type { FirstRun, SessionParts } from '../session-parts.ts'
 import { canPartition, createPartitionFault, findFaultTarget } from '../fault-inputs.ts'
 import type { Command, CommandHandlers } from './command.ts'
@@ -29,6 +30,12 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
     const at = separatePuts(frames.actionPos(), inputs, store.getState())
     run.reportIfError(await run.request({ kind: 'act', at, inputs }))
     dismissInvitation()
+  }
+  const sendRequest = async (request: KeyRequest, member: Name | null): Promise<void> => {
+    const { view, moment } = store.getState()
+    const to = member ?? chooseContact(view.inside, moment?.world)
+    if (to === undefined) return notices.showError({ why: 'nobody-runs' })
+    await act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
   }
   const runLine = async ({ text, typed, at, watch: wantsWatch }: Omit<Command<'runLine'>, 'type'>) => {
     if (run.source !== null) return run.source.runLines(text, typed).finally(dismissInvitation)
@@ -56,12 +63,9 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
   }
   return {
     act: ({ inputs }) => act(...inputs),
-    writeSample: () => {
-      const state = store.getState()
-      const to = chooseContact(state.view.inside, state.moment?.world)
-      if (to === undefined) return notices.showError({ why: 'nobody-runs' })
-      return act({ kind: 'client', client: USER_CLIENT_NAME, request: nextSampleWrite(state), to: [to] })
-    },
+    writeSample: ({ member }) => sendRequest(nextSampleWrite(store.getState()), member),
+    readSample: ({ member, serializable }) =>
+      sendRequest({ verb: 'get', key: selectReadKey(store.getState()), serializable }, member),
     isolate: async ({ member }) => {
       const world = store.getState().moment?.world
       if (world === undefined || !canPartition(world) || world.links.groups !== null) return

@@ -321,3 +321,7 @@ export function selectIsTrafficOn({ run: { recording }, moment }: AppState): boo
 export function isRunPrivate({ run }: Pick<AppState, 'run'>): boolean {
   return run.recording?.config.dataDirs !== undefined
 }
+
+export function selectSelectedMember({ view: { selection } }: AppState): Name | null {
+  return selection?.kind === 'member' ? selection.member : null
+}

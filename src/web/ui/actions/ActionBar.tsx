@@ -3,7 +3,7 @@ import { useState, type ComponentProps } from 'react'
 import { createPortal } from 'react-dom'
 
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import { nextSampleWrite } from '../../session/sample-write.ts'
+import { nextSampleWrite } from '../../session/sample-requests.ts'
 import { useApp, useIsLive, useSession } from '../../session/session-context.tsx'
 import { selectIsTrafficOn } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
@@ -22,16 +22,20 @@ export function ActionBar({
   readonly isCompact?: boolean
 }) {
   const t = useT('actions')
-  const { write, addMember, partition, undo, redo, reset } = useBarActions()
+  const { write, read, addMember, partition, undo, redo, reset } = useBarActions()
   return (
     <section id="actions" className={styles.bar} aria-label={t('title')}>
       <BarButton
         className={controls.solid}
         title={`${write.hint} ( N )`}
         aria-keyshortcuts="n"
+        data-action={write.id}
         onClick={write.run}
       >
         {write.label}
+      </BarButton>
+      <BarButton title={`${read.hint} ( R )`} aria-keyshortcuts="r" data-action={read.id} onClick={read.run}>
+        {read.label}
       </BarButton>
       {[addMember, partition, ...(isCompact ? [] : [...undo, ...reset])].map(
         ({ id, label, hint, isDisabled, run }) => (

@@ -60,10 +60,12 @@ test('a single member cannot be partitioned', async () => {
   expect((await pressPartition(1, {})).sides).toEqual([])
 })
 
-test.each([true, false])('an action closes a member’s card only on a phone (%s)', (matches) => {
+test.each([true, false])('an action closes a member’s state only on a phone (%s)', (matches) => {
   vi.stubGlobal('matchMedia', () => ({ matches }))
   onTestFinished(() => void vi.unstubAllGlobals())
-  const session = createStaticSession(undefined, { selection: { kind: 'member', member: 'n1' } })
+  const session = createStaticSession(undefined, {
+    selection: { kind: 'member', member: 'n1', showsState: true },
+  })
   renderHook(useBarActions, { ...session, writeSample: () => Promise.resolve() }).write.run()
   expect(session.store.getState().view.selection === null).toBe(matches)
 })

@@ -1,7 +1,8 @@
 import { useT } from '../kit/use-t.ts'
 import { useApp, useIsLive, usePendingCommands, useSession } from '../../session/session-context.tsx'
-import { playAction, togglePartition } from '../shared/session-actions.ts'
+import { playAction, sendSample, togglePartition } from '../shared/session-actions.ts'
 import { isNetworkFaulty, canPartition } from '../../session/fault-inputs.ts'
+import { selectSelectedMember } from '../../session/store/app-state.ts'
 import { COMMAND_EFFECTS } from '../../session/commands/command.ts'
 
 /** An action that the bar shows as a button or as a menu item. */
@@ -34,11 +35,18 @@ export function useBarActions() {
   )
   const willUndo = usePendingCommands((all) => all.some(({ type }) => type === 'undo'))
   const isLive = useIsLive()
-  const act = (id: string, label: string, change: () => Promise<void>): BarAction => ({
+  const name = useApp(selectSelectedMember)
+  const request = (id: 'write' | 'read'): BarAction => ({
     id,
-    label,
-    run: () => playAction(session, change),
+    label: name === null ? t(`actions.${id}`) : t(`actions.${id}At`, { name }),
+    hint: t(`actions.${id}Hint`),
+    run: () => sendSample(session, `${id}Sample`),
   })
+  const addMember: BarAction = {
+    id: 'add',
+    label: t('actions.addMember'),
+    run: () => playAction(session, () => session.addMember()),
+  }
   const travel = (id: 'undo' | 'redo', hint: string, isEnabled: boolean): readonly BarAction[] =>
     isLive
       ? []
@@ -56,8 +64,9 @@ export function useBarActions() {
     run: () => void session.resetRun(),
   }
   return {
-    write: { ...act('write', t('actions.write'), () => session.writeSample()), hint: t('actions.writeHint') },
-    addMember: act('add', t('actions.addMember'), () => session.addMember()),
+    write: request('write'),
+    read: request('read'),
+    addMember,
     partition,
     undo: travel('undo', 'Ctrl+Z', canUndo || willChange),
     redo: travel('redo', 'Ctrl+Shift+Z', canRedo || willUndo),

@@ -1,4 +1,5 @@
 import type { Session } from '../../session/session.ts'
+import { selectSelectedMember } from '../../session/store/app-state.ts'
 import { listSlotComponents } from '../../session/pages/features.ts'
 import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 
@@ -16,10 +17,17 @@ export function playAction(session: Session, start: () => Promise<unknown>): voi
   void start()
 }
 
+/** Writes or reads at the selected member, if any. Its card makes way for the request's, unless the user is watching its state. */
+export function sendSample(session: Session, method: 'writeSample' | 'readSample'): void {
+  const state = session.store.getState()
+  const { selection } = state.view
+  if (selection?.kind === 'member' && selection.showsState !== true) session.select(null)
+  playAction(session, () => session[method](selectSelectedMember(state)))
+}
+
 /** Heals the network if it `isFaulty`. Otherwise, cuts off the selected member or the leader. */
 export function togglePartition(session: Session, isFaulty: boolean): void {
-  const { selection } = session.store.getState().view
-  const member = selection?.kind === 'member' ? selection.member : null
+  const member = selectSelectedMember(session.store.getState())
   session.select(null)
   playAction(session, () => (isFaulty ? session.act({ kind: 'heal' }) : session.isolate(member)))
 }

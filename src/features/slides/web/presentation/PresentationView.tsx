@@ -289,10 +289,10 @@ function useLogsToggle(): { readonly label: string; readonly run: () => void } {
 /** The presenter's large buttons. While they are open, the stage takes clicks and gestures as in the playground. */
 function FaultTools({ onDone }: { readonly onDone: () => void }) {
   const t = useT()
-  const { write, partition } = useBarActions()
+  const { write, read, partition } = useBarActions()
   return (
     <Toolbar className={styles.tools} aria-label={t('actions.title')}>
-      {[write, partition].map(({ id, label, isDisabled, run }) => (
+      {[write, read, partition].map(({ id, label, isDisabled, run }) => (
         <ToolbarButton key={id} className={controls.button} aria-disabled={isDisabled} onClick={run}>
           {label}
         </ToolbarButton>

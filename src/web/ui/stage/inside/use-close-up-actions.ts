@@ -8,7 +8,7 @@ import type { Name } from '../../../../model/name.ts'
 import type { StorageAction } from '../../../../model/steps/plan.ts'
 import { isObjectKey } from '../../../../model/stored-objects.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
-import { chooseContact } from '../../../session/sample-write.ts'
+import { chooseContact, selectWrittenKey } from '../../../session/sample-requests.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { AppState } from '../../../session/store/app-state.ts'
 import { useT } from '../../kit/use-t.ts'
@@ -120,20 +120,12 @@ function labelKey(key: string): string {
 function selectLookupKey(state: AppState): string {
   const rows = selectNameableRows(state)
   const oldest = rows.find((row) => row.value !== null && rows.findLast(({ key }) => key === row.key) === row)
-  return selectedKeyText(state.view.selection) ?? selectWrittenKey(state) ?? oldest?.key ?? samplePair(0).key
-}
-
-/** Returns the key of the user's last put up to the displayed moment. */
-function selectWrittenKey({ run, moment }: AppState): string | undefined {
-  const keys = run.recording?.inputs.flatMap(({ pos, input }) =>
-    input.kind === 'client' &&
-    input.client === USER_CLIENT_NAME &&
-    input.request.verb === 'put' &&
-    pos.at <= (moment?.pos.at ?? 0)
-      ? input.request.key
-      : [],
+  return (
+    selectedKeyText(state.view.selection) ??
+    selectWrittenKey(state, USER_CLIENT_NAME) ??
+    oldest?.key ??
+    samplePair(0).key
   )
-  return keys?.at(-1)
 }
 
 /** Returns the selected key, or else the first that exists, so that background writes do not change the choice. */
