@@ -25,6 +25,7 @@ import {
   formatLocalizedDuration,
   termPart,
 } from './phrases.ts'
+import { classifyFatalError } from '../../model/events/processes.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -199,7 +200,7 @@ export const processCaptions = {
       return p`${b`${memberTextPart(e.member)} shuts down.`} It was permanently removed from the cluster.`
     return e.why === 'clean'
       ? p`${b`${memberTextPart(e.member)} shuts down cleanly.`} Everything that it applied is on disk.`
-      : p`${b`${memberTextPart(e.member)} exits with a fatal error.`} ${e.text}`
+      : p`${b`${memberTextPart(e.member)} exits with a fatal error.`} ${e.text}${classifyFatalError(e.text) === 'last-voter' ? '. A learner cannot form a cluster on its own.' : ''}`
   },
   closing: (e) =>
     p`${b`${memberTextPart(e.member)} is shutting down.`} It accepts no new requests, and waits up to ${formatLocalizedDuration(e.until - e.at)} for ${clientListParts(e.clients)} to disconnect.`,

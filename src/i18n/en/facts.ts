@@ -311,6 +311,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   'only-copy': {
     rule: 'After a snapshot, db is the only copy of the key space that a member has: the log no longer reaches back to the start.',
   },
+  'last-voter': { rule: 'A configuration must have at least one voter.' },
   'hard-state': { rule: 'The commit index never exceeds the last entry on disk.' },
   'torn-end': {
     rule: 'Every record carries a checksum over all records up to it. Only a torn end of the last segment is truncated and repaired; a bad record anywhere else aborts startup.',

@@ -253,6 +253,8 @@ export const memberAndClientExplanations = {
           return p`${it} had to create or grow a file, but its disk is full. What it wrote before is still there.`
         case 'only-copy':
           return p`The key space in ${it}’s db file cannot be read, or lacks what the snapshot says it holds.`
+        case 'last-voter':
+          return p`${it} applied an entry that removes the last voter. On a learner, --force-new-cluster does this: it removes all other members, and promotes no one. Use it on a voter, or restore a snapshot.`
         case 'hard-state':
           return p`The hard state on ${it}’s disk has a commit index beyond the end of its log.`
         case 'torn-end':

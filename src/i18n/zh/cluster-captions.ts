@@ -23,6 +23,7 @@ import {
   quote,
   termPart,
 } from './phrases.ts'
+import { classifyFatalError } from '../../model/events/processes.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -189,7 +190,7 @@ export const processCaptions = {
     if (e.why === 'removed') return p`${b`${memberTextPart(e.member)} 自行停止。`}它已被永久移出集群。`
     return e.why === 'clean'
       ? p`${b`${memberTextPart(e.member)} 正常停止。`}应用过的内容都已写入磁盘。`
-      : p`${b`${memberTextPart(e.member)} 因致命错误退出。`}${e.text}`
+      : p`${b`${memberTextPart(e.member)} 因致命错误退出。`}${e.text}${classifyFatalError(e.text) === 'last-voter' ? '。学习者不能独自组成集群。' : ''}`
   },
   closing: (e) =>
     p`${b`${memberTextPart(e.member)} 正在停止。`}它不再接受新请求，并等待${clientListParts(e.clients)}断开，最多 ${formatLocalizedDuration(e.until - e.at)}。`,

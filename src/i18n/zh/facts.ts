@@ -268,6 +268,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   },
   'no-room': { rule: '写不进磁盘，就不能确认。腾出空间，再启动它。' },
   'only-copy': { rule: '有了快照以后，db 就是这个成员唯一的一份键空间：日志已经不从头开始了。' },
+  'last-voter': { rule: '集群配置里至少要有一个投票成员。' },
   'hard-state': { rule: '提交索引不会超过磁盘上的最后一个条目。' },
   'torn-end': {
     rule: '每条记录都带着校验和，覆盖到它为止的全部记录。只有最后一段末尾的残缺记录可以截掉修复；别处有坏记录，就启动不了。',

@@ -243,6 +243,8 @@ export const memberAndClientExplanations = {
           return p`${it} 要新建文件或把文件写大，可磁盘满了。之前写下的都还在。`
         case 'only-copy':
           return p`${it} 的 db 文件里的键空间读不出来，或者缺了快照说它有的内容。`
+        case 'last-voter':
+          return p`${it} 应用了移除最后一个投票成员的条目。在学习者上使用 --force-new-cluster 就会这样：它移除其他所有成员，却不会提升学习者。请在投票成员上使用，或者从快照恢复。`
         case 'hard-state':
           return p`${it} 磁盘上的硬状态里，提交索引超过了日志的末尾。`
         case 'torn-end':

@@ -141,6 +141,7 @@ export const WHY_CARD_RULES = {
   'empty-dir': { raft: '§5.2', code: 'etcdserver/server.go NewServer, isMemberBootstrapped' },
   'no-room': { raft: '§5', code: 'etcdserver/raft.go, wal/wal.go Save' },
   'only-copy': { raft: '§7', code: 'etcdserver/backend.go recoverSnapshotBackend' },
+  'last-voter': { raft: '§6', code: 'raft/raft.go applyConfChange' },
   'hard-state': { raft: '§5.3', code: 'raft/raft.go loadState' },
   'torn-end': { raft: '§5', code: 'wal/decoder.go, wal/repair.go' },
 } as const satisfies Readonly<Record<string, RuleReferences>>

@@ -89,6 +89,7 @@ const FATAL_ERROR_PATTERNS = {
   'empty-dir': /already been bootstrapped/,
   'no-room': /no space left on device/,
   'only-copy': /database|freepages|v3 backend|mvccpb|smaller revision/,
+  'last-voter': /removed all voters/,
   'hard-state': /state\.commit/,
   'torn-end':
     /crc mismatch|^(discovery failed: )?(wal|proto|unexpected EOF)|^failed to (read|open) WAL|cannot use none as id/,

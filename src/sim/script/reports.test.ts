@@ -6,6 +6,7 @@ import { WriteOutcomeIndex } from '../../worker/explain/write-outcomes.ts'
 import { buildWorldFromSim } from '../../worker/frames/world.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 import { playLabScript, type LabScriptTestResult, eventsOfKind } from '../../../tests/support/play.ts'
+import { runSimFor, traceEventsOfKind } from '../../../tests/support/runs.ts'
 
 /**
  * Reproduces operators' reports and verifies the results against what real servers did. `fixtures/reports/README.md`
@@ -215,3 +216,18 @@ test('a negative quota is reported as it is, and as 18 EB in the table', () => {
     expect.stringContaining('"dbSizeQuota":-1'),
   ])
 })
+
+test.each(['3.4.23', '3.5.2', '3.5.37', '3.6.17', '3.7.4'])(
+  'learner-force-new-cluster: a learner panics on %s, and has no leader after a plain restart',
+  (release) => {
+    const { sim } = playReport('learner-force-new-cluster', `set release=${release}`)
+    expect(traceEventsOfKind(sim, 'stopped').at(-1)).toMatchObject({
+      member: 'n2',
+      why: 'fatal',
+      text: 'panic: removed all voters',
+    })
+    sim.apply({ kind: 'restart', member: 'n2' })
+    runSimFor(sim, 6)
+    expect([sim.member('n2').status, sim.leader()]).toEqual(['running', null])
+  },
+)

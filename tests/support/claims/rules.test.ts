@@ -246,6 +246,7 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant
   'empty-dir': fatalExit('discovery failed: member 1 has already been bootstrapped'),
   'no-room': fatalExit('write member/snap/db: no space left on device'),
   'only-copy': fatalExit('panic: freepages: failed to get all reachable pages'),
+  'last-voter': fatalExit('panic: removed all voters'),
   'hard-state': fatalExit('panic: 1 state.commit 9 is out of range [1, 2]'),
   'torn-end': fatalExit('discovery failed: walpb: crc mismatch'),
 }

@@ -279,6 +279,12 @@ const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
     /database|freepages|v3 backend|mvccpb|smaller revision/,
     ({ tampered }) => tampered,
   ),
+  'last-voter': {
+    stopped: ({ text }, { sim }) =>
+      !text.includes('removed all voters') ||
+      sim.tampered ||
+      sim.members.some(({ membershipStatus }) => membershipStatus !== 'voter'),
+  },
   'hard-state': fatalOnlyIf(/state\.commit/, ({ tampered }) => tampered),
   'torn-end': fatalOnlyIf(/crc mismatch/, ({ tampered }) => tampered),
 }

@@ -87,8 +87,8 @@ export function applyConfChangeV2(server: ServerState, entry: Entry, host: Serve
 }
 
 /**
- * Handles a committed conf change that raft could not apply, which happens only if the log has diverged from the
- * cluster's. Keeps the membership and reports raft's panic.
+ * Handles a committed conf change that raft could not apply, because it removes the last voter or the log has
+ * diverged from the cluster's. Keeps the membership and reports raft's panic.
  */
 export function handleInvalidConfChange(server: ServerState, host: ServerHost): EntryKind {
   flushRaftEvents(server, host)

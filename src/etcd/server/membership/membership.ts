@@ -1,5 +1,5 @@
 import { assert, defined } from '../../../base/assert.ts'
-import type { Id64 } from '../../../base/id64.ts'
+import { ID_NONE, type Id64 } from '../../../base/id64.ts'
 import { decodeMember, isLearnerPromotion, type Member } from '../../pb/membership.ts'
 import type { ConfChange, ConfState } from '../../pb/raftpb.ts'
 import { EMPTY_CONF_STATE } from '../../raft/storage.ts'
@@ -70,8 +70,9 @@ export class Membership {
     if (this.tombstones.has(nodeId)) return 'not-found'
     if (type === 'ConfChangeRemoveNode') {
       if (known === undefined) return 'not-found'
-      // DIFF(etcd): real etcd allows removing the last voter, and raft then panics on every member that applies it.
-      return this.voters.length === 1 && !known.isLearner ? 'removed-all' : null
+      // DIFF(etcd): real etcd lets a client remove the last voter, and raft then panics on every member that applies it.
+      // The removals of `--force-new-cluster` have no request ID, and do panic.
+      return this.voters.length === 1 && !known.isLearner && change.id !== ID_NONE ? 'removed-all' : null
     }
     if (type === 'ConfChangeUpdateNode') {
       if (known === undefined) return 'not-found'

@@ -83,5 +83,6 @@ function buildRemovalChanges(ids: readonly Id64[], self: Id64): readonly ConfCha
   if (ids.includes(self)) return changes
   const urls = ['http://localhost:2380']
   const context = encodeMember({ id: self, name: '', peerURLs: urls, clientURLs: [], isLearner: false })
-  return [...changes, { id: ID_NONE, type: 'ConfChangeAddNode', nodeId: self, context }]
+  // The member adds itself first, so that there is always a voter.
+  return [{ id: ID_NONE, type: 'ConfChangeAddNode', nodeId: self, context }, ...changes]
 }
