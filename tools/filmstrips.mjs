@@ -16,13 +16,26 @@ import { serveStaticFiles } from '../src/node/static-files.ts'
  * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `choose MENU ITEM`, `seek TIME` or `rewind SECONDS`, and starts once a drawn mark's `kind text`
  * matches `from`, or in the inside view the caption. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
  * `<followers>` stand for the members that had those roles at first. `<others>` are all but `<follower>`, `<spare>` is another
- * follower, and `<endpoint>` is `<follower>`'s client URL.
+ * follower, and `<endpoint>` is `<follower>`'s client URL. A step with `<each>` runs once for every member.
  */
 const STRIPS = {
   truncation: {
     steps: ['traffic off', 'partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
     from: 'callout .*truncate',
     ms: [250, 300, 300, 250, 250, 1500, 1800],
+  },
+  outage: {
+    steps: [
+      'traffic off',
+      'press Write a key',
+      'wait 300ms',
+      'crash <each>',
+      'wait 100ms',
+      'restart <each>',
+      'rewind 0.05',
+    ],
+    from: 'member .*down',
+    ms: [500, 400, 400, 1500, 4000, 3500, 3500],
   },
   'add-member': {
     maxMembers: 8,
@@ -269,7 +282,7 @@ const LOGS_STRIPS = {
   ],
   truncation: [
     [...strand(2), 'etcdctl put pet owl', 'transfer <spare>', 'wait 300ms', 'heal'],
-    'callout .*append rejected',
+    'callout .*earlier entries',
     [2500, 2200, 2000, 1500, 1100, 700, 1400],
   ],
   'catch-up': [
@@ -371,7 +384,9 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
   const fillIn = (text) => text.replace(/<(\w+)>/g, (_, role) => roles[role])
   // The inside view opens on the leader. A digit opens another member.
   if (inside === 'follower') await page.keyboard.press(fillIn('<follower>').slice(1))
-  for (const step of steps.map(fillIn))
+  const expand = (step) =>
+    step.includes('<each>') ? members.map(({ name }) => step.replace('<each>', name)) : step
+  for (const step of steps.flatMap(expand).map(fillIn))
     if (step.startsWith('press ')) await press(page, step.slice(6))
     else if (step.startsWith('choose ')) await page.getByRole('menuitem', { name: step.slice(7) }).click()
     else if (step.startsWith('rewind '))

@@ -185,7 +185,7 @@ const REPAIR_NOTES = {
 export const processCaptions = {
   started: (e) =>
     e.restart
-      ? p`${b`${memberTextPart(e.member)} restarts.`} It recovers ${termPart(e.term)} and its log from disk, up to entry ${e.last.index} (${termPart(e.last.term)}).${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
+      ? p`${b`${memberTextPart(e.member)} restarts.`} It replays its WAL, and recovers ${termPart(e.term)} and its log up to entry ${e.last.index} (${termPart(e.last.term)}).${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
       : p`${b`${memberTextPart(e.member)} starts.`} Every member begins as a follower.`,
   crashed: (e) => {
     const head = b`${memberTextPart(e.member)}, ${e.role === 'leader' ? 'the' : 'a'} ${e.role}, crashed.`

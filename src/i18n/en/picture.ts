@@ -59,6 +59,11 @@ export const picture = {
   electionLost: 'lost: no majority',
   lost: 'lost',
   behindBy: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'entry', 'entries')} behind`,
+  needsSnapshot: 'needs a snapshot',
+  needsSnapshotBrief: 'needs snapshot',
+  onDiskOnly: 'only on disk',
+  replayingWal: 'replaying WAL',
+  replayingWalBrief: 'replaying',
   behindBrief: (p: { n: number }) => `${p.n} behind`,
   entryNumber: (p: { index: number }) => `entry ${p.index}`,
   count: (p: { n: number; of: number }) => `${p.n} of ${p.of}`,
@@ -76,7 +81,7 @@ export const picture = {
   proposal: 'proposal',
   reply: 'reply',
   ack: (p: { index: number }) => `ack ${p.index}`,
-  mismatch: 'mismatch',
+  backUp: 'go back',
   logIsEmpty: 'my log is empty',
   commitIndex: (p: { index: number }) => `commit ${p.index}`,
   askVote: 'vote?',
@@ -145,7 +150,11 @@ export const picture = {
   hasPrevious: (p: { leader: string; index: number }) =>
     `Do I have ${p.leader}’s previous entry, ${p.index}?`,
   myLogEndsAt: 'My last index',
-  appendRejected: 'No: append rejected',
+  askForEarlier: 'No: ask for earlier entries',
+  hasNeeded: (p: { name: string; index: number }) =>
+    `${p.name} needs entry ${p.index}. Is it still in my log?`,
+  myLogStartsAt: 'My log starts at',
+  sendSnapshot: 'No: send a snapshot instead',
   matchesLeader: (p: { index: number }) => `Is my entry ${p.index} the leader’s?`,
   truncate: (p: { from: number; to: number }) =>
     p.from === p.to ? `No: truncate entry ${p.from}` : `No: truncate entries ${p.from}–${p.to}`,

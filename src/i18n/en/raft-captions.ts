@@ -104,7 +104,7 @@ export const replicationCaptions = {
   'append-rejected': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
       ? p`${b`${memberTextPart(e.member)} has to catch up from the beginning.`} Its log is empty, so it asks ${memberTextPart(e.leader)} for all entries.`
-      : p`${b`${memberTextPart(e.member)} rejects ${memberTextPart(e.leader)}’s AppendEntries.`} ${e.ownTerm === 0 ? p`Its log ends before entry ${e.prev.index}` : p`Its entry ${e.prev.index} is from ${termPart(e.ownTerm)}, not ${termPart(e.prev.term)}`}, so it asks the leader to back up${e.hint.index < e.prev.index ? p` to ${e.hint.index}` : ''}.`,
+      : p`${b`${memberTextPart(e.member)} asks ${memberTextPart(e.leader)} for earlier entries.`} ${e.ownTerm === 0 ? p`Its log ends before entry ${e.prev.index}` : p`Its entry ${e.prev.index} is from ${termPart(e.ownTerm)}, not ${termPart(e.prev.term)}`}, so the leader goes back${e.hint.index < e.prev.index ? p` to ${e.hint.index}` : ''}.`,
   'append-ignored': (e) =>
     p`${b`${memberTextPart(e.member)} already has ${e.first === e.last ? p`entry ${e.last}` : p`entries ${e.first} to ${e.last}`}, and keeps its log up to ${e.lastIndex}.`} A shorter AppendEntries truncates nothing. Only a conflicting entry does.`,
   /** Caption for a change in a follower's progress state (probe, replicate or snapshot). */

@@ -14,7 +14,7 @@ export const stage = {
   append: (p: { from: number; to: number }) =>
     p.to < p.from ? 'append' : p.from === p.to ? `append ${p.to}` : `append ${p.from}–${p.to}`,
   stored: (p: { index: number }) => `stored ${p.index}`,
-  appendRejected: 'append denied',
+  appendRejected: 'earlier entries needed',
   voteAsked: 'vote request',
   voteGranted: 'vote granted',
   voteRejected: 'vote denied',

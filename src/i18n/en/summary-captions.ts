@@ -80,8 +80,12 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
   if (c.cause === 'second-leader') return p`${name(c.rival)} was not told, but it can commit nothing.`
+  if (c.cause === 'return' && c.replayedTo !== null && c.state !== 'leader-cut-off')
+    return p`It replayed its WAL up to entry ${c.replayedTo}.`
   switch (c.state) {
     case 'no-quorum':
+      if (c.cause === 'crash' && !c.isDecisive && c.leader === null)
+        return p`${name(c.member)} loses its memory, and keeps its disk.`
       if (c.cause === 'write') return p`It needs a majority, and waits until it times out.`
       return c.leader === null
         ? p`Without a majority, there is no leader either.`

@@ -206,7 +206,7 @@ export const sequence = {
   preGranted: 'pre-vote granted',
   preRejected: 'pre-vote rejected',
   success: 'success',
-  failure: 'rejected',
+  backUp: 'go back',
   heartbeat: 'heartbeat',
   heartbeatReply: 'heartbeat reply',
   forward: 'forward to leader',

@@ -99,9 +99,10 @@ export const electionExplanations = {
 
 export const logExplanations = {
   'append-rejected': {
-    question: (e) => p`Why does ${memberTextPart(e.member)} reject ${memberTextPart(e.leader)}’s entries?`,
+    question: (e) =>
+      p`Why does ${memberTextPart(e.member)} ask ${memberTextPart(e.leader)} for earlier entries?`,
     answer: (e) =>
-      p`They follow entry ${e.prev.index} of ${termPart(e.prev.term)}, and ${memberTextPart(e.member)} has ${e.ownTerm === 0 ? 'no such entry' : p`one of ${termPart(e.ownTerm)} there`}. Accepting them would leave a gap or a fork. Its AppendEntries response hints where the logs may match: at ${e.hint.index}.`,
+      p`The new entries follow entry ${e.prev.index} of ${termPart(e.prev.term)}, and ${memberTextPart(e.member)} has ${e.ownTerm === 0 ? 'no such entry' : p`one of ${termPart(e.ownTerm)} there`}. Accepting them would leave a gap or a fork. In this routine log repair, it rejects the AppendEntries and hints where the logs may match: at ${e.hint.index}.`,
   },
   'append-ignored': {
     question: (e) => p`Why does ${memberTextPart(e.member)} keep what follows entry ${e.last}?`,

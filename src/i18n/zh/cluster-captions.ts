@@ -177,7 +177,7 @@ const REPAIR_NOTES = {
 export const processCaptions = {
   started: (e) =>
     e.restart
-      ? p`${b`${memberTextPart(e.member)} 重启了。`}它从磁盘恢复了${termPart(e.term)}和日志，最后是条目 ${e.last.index}（${termPart(e.last.term)}）。${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
+      ? p`${b`${memberTextPart(e.member)} 重启了。`}它重放 WAL，恢复了${termPart(e.term)}和日志，最后是条目 ${e.last.index}（${termPart(e.last.term)}）。${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
       : p`${b`${memberTextPart(e.member)} 启动了。`}每个成员一开始都是跟随者。`,
   crashed: (e) => {
     const head = b`${ROLE_NAMES[e.role]} ${memberTextPart(e.member)} 宕机。`

@@ -13,7 +13,7 @@ export const stage: Catalog<'stage'> = {
   paused: (p) => `${p.role}（已暂停）`,
   append: (p) => (p.to < p.from ? '追加' : p.from === p.to ? `追加 ${p.to}` : `追加 ${p.from}–${p.to}`),
   stored: (p) => `存到 ${p.index}`,
-  appendRejected: '拒绝追加',
+  appendRejected: '需要更早的条目',
   voteAsked: '请求投票',
   voteGranted: '同意投票',
   voteRejected: '拒绝投票',

@@ -68,8 +68,12 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
   if (c.cause === 'second-leader') return p`旧领导者 ${name(c.rival)} 还不知道，但它无法提交任何写入。`
+  if (c.cause === 'return' && c.replayedTo !== null && c.state !== 'leader-cut-off')
+    return p`它把 WAL 重放到了条目 ${c.replayedTo}。`
   switch (c.state) {
     case 'no-quorum':
+      if (c.cause === 'crash' && !c.isDecisive && c.leader === null)
+        return p`${name(c.member)} 的内存清空了，磁盘还在。`
       if (c.cause === 'write') return p`它需要过半成员确认，只能等到超时。`
       return c.leader === null ? p`不够过半，也就选不出领导者。` : p`${name(c.leader)} 还不知道。`
     case 'leader-cut-off':

@@ -171,7 +171,7 @@ export const sequence: Catalog<'sequence'> = {
   preGranted: '同意预投票',
   preRejected: '拒绝预投票',
   success: '成功',
-  failure: '拒绝',
+  backUp: '请回退',
   heartbeat: '心跳',
   heartbeatReply: '心跳响应',
   forward: '转发提案',

@@ -96,9 +96,9 @@ export const electionExplanations = {
 
 export const logExplanations = {
   'append-rejected': {
-    question: (e) => p`${memberTextPart(e.member)} 为什么拒绝 ${memberTextPart(e.leader)} 的条目？`,
+    question: (e) => p`${memberTextPart(e.member)} 为什么向 ${memberTextPart(e.leader)} 请求更早的条目？`,
     answer: (e) =>
-      p`它们接在${termPart(e.prev.term)}的条目 ${e.prev.index} 后面，而 ${memberTextPart(e.member)} ${e.ownTerm === 0 ? '没有这个条目' : p`那里的条目是${termPart(e.ownTerm)}的`}。收下的话，日志不是缺一段，就是分了叉。它在回复里说，两份日志也许到 ${e.hint.index} 是一致的。`,
+      p`新条目接在${termPart(e.prev.term)}的条目 ${e.prev.index} 后面，而 ${memberTextPart(e.member)} ${e.ownTerm === 0 ? '没有这个条目' : p`那里的条目是${termPart(e.ownTerm)}的`}。收下的话，日志不是缺一段，就是分了叉。这是常规的日志修复：它拒绝这次 AppendEntries，并提示两份日志也许到 ${e.hint.index} 是一致的。`,
   },
   'append-ignored': {
     question: (e) => p`${memberTextPart(e.member)} 为什么保留条目 ${e.last} 之后的内容？`,

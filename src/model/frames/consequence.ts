@@ -22,7 +22,9 @@ type Cause =
       readonly wasLeader: boolean
       readonly isDecisive: boolean
     }
-  | { readonly cause: 'pause' | 'return' | 'campaign'; readonly member: Name }
+  | { readonly cause: 'pause' | 'campaign'; readonly member: Name }
+  /** `replayedTo` is the last index that a restart has read from the WAL. It is null after a pause. */
+  | { readonly cause: 'return'; readonly member: Name; readonly replayedTo: number | null }
   | { readonly cause: 'cut'; readonly from: Name; readonly to: Name; readonly isBoth: boolean }
   /** `cutOff` are the running voters outside the majority. */
   | { readonly cause: 'partition'; readonly cutOff: readonly Name[] }
@@ -103,10 +105,10 @@ function findCause(event: TraceEvent, world: World): Cause | null {
     }
     case 'started':
       return event.restart && event.repairs.length === 0 && state() !== 'led'
-        ? { cause: 'return', member: event.member }
+        ? { cause: 'return', member: event.member, replayedTo: event.last.index }
         : null
     case 'resumed':
-      return state() === 'led' ? null : { cause: 'return', member: event.member }
+      return state() === 'led' ? null : { cause: 'return', member: event.member, replayedTo: null }
     case 'link-restored':
       return state() === 'led' || event.stillPartitioned ? null : { cause: 'reconnect' }
     case 'healed':

@@ -115,6 +115,16 @@ export function countEntriesBehind(member: MemberView, { cluster: { committed } 
   return committed.last - matched
 }
 
+/** Returns the index of the entry that a member needs next, if the leader has compacted it and must send a snapshot. Otherwise null. */
+export function findCompactedNeed(member: MemberView, world: World): number | null {
+  const { leader, committed } = world.cluster
+  const behind = countEntriesBehind(member, world)
+  const next = committed.last - behind + 1
+  return behind > 0 && world.members.some(({ name, firstIndex }) => name === leader && next < firstIndex)
+    ? next
+    : null
+}
+
 /** Returns whether a voter lacks committed entries that no leader is in a position to send it. */
 export function isLeftBehind(member: MemberView, world: World): boolean {
   const { leader } = world.cluster

@@ -342,6 +342,11 @@ export function isInFlight(flight: Flight, at: SimMicros): boolean {
   return flight.sent.at <= at && at < flightEnd(flight)
 }
 
+/** Returns whether a message reports a failure. A rejected append does not: it is a routine step of log repair. */
+export function reportsFailure({ type, reject }: Flight): boolean {
+  return reject && type !== 'MsgAppResp'
+}
+
 /** Returns whether a message resets its receiver's election timer, provided that its sender is the leader. */
 export function resetsTimer({ type, dropped }: Flight): boolean {
   return dropped === null && (type === 'MsgHeartbeat' || type === 'MsgApp')

@@ -186,6 +186,7 @@ export class KeyEventTracker {
         return event.state === 'StateReplicate' && this.newcomers.has(event.peer)
           ? caption('caught up', 2500)
           : null
+      case 'snapshot-sent':
       case 'truncated':
         return decision(event.kind, 3500)
       case 'member-change-rejected':

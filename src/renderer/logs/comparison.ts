@@ -15,7 +15,7 @@ import {
   ORIGIN,
   type Box,
 } from '../graphics/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { shapeMark, textMark, transformMarks, type ColorToken, type Mark } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { decisionCardLeft } from '../layout/logs-layout.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
@@ -99,6 +99,7 @@ function comparisonMarks(comparison: Comparison, grid: LogGrid, context: DrawCon
   const { entries, missing, isMismatch, truncation } = comparison
   const { t, motion } = context
   const [theirs, own] = entries
+  const tone = motion.callout?.tone ?? 'bad'
   const scanned = easeCubicInOut(progressIn(SCAN, votePhase(context)))
   const boxOf = (member: string, index: number): Box | null => {
     const [from, to] = [grid.boxOf(member, Math.min(theirs.index, index)), grid.boxOf(member, index)]
@@ -110,7 +111,7 @@ function comparisonMarks(comparison: Comparison, grid: LogGrid, context: DrawCon
         ? []
         : outlineMarks(`compared:${member}`, boxOf(member, index), note, context),
     ),
-    ...(isMismatch ? signMarks('mismatch', '≠', theirs.member, own.member, own.index, grid) : []),
+    ...(isMismatch ? signMarks('mismatch', '≠', theirs.member, own.member, own.index, grid, tone) : []),
   ]
   // Once the conflicting entries have fallen, the rows no longer differ.
   const resolved =
@@ -126,12 +127,13 @@ function comparisonMarks(comparison: Comparison, grid: LogGrid, context: DrawCon
           [t('missing')],
           grid,
           context,
+          tone,
         )),
     ...retryMarks(comparison, grid, context),
     ...transformMarks(difference, { ...ORIGIN, opacity: 1 - resolved }),
     ...(truncation === undefined || own.index === 1
       ? []
-      : signMarks('match', '=', theirs.member, own.member, own.index - 1, grid)),
+      : signMarks('match', '=', theirs.member, own.member, own.index - 1, grid, 'i1')),
   ]
 }
 
@@ -177,6 +179,7 @@ function gapMarks(
   texts: readonly string[],
   { fontSize }: LogGrid,
   { layout }: DrawContext,
+  ink: ColorToken = 'bad',
 ): readonly Mark[] {
   if (box === null) return []
   const sizeOf = (text: string): number =>
@@ -186,7 +189,7 @@ function gapMarks(
   const item = { kind: 'label', text: texts[0] ?? '', box } as const
   return [
     shapeMark(id, boxPath(inflateBox(box, -1), RADIUS.large), {
-      stroke: 'bad',
+      stroke: ink,
       width: STROKE.strong,
       dash: DASH.long,
       item,
@@ -199,7 +202,7 @@ function gapMarks(
             y: y + BASELINE_EMS * sizeOf(text),
             size: sizeOf(text),
             weight: WEIGHT.bold,
-            fill: 'bad',
+            fill: ink,
           }),
         ]),
   ]
@@ -213,6 +216,7 @@ function signMarks(
   follower: string,
   index: number,
   grid: LogGrid,
+  ink: ColorToken,
 ): readonly Mark[] {
   const [from, to] = [grid.boxOf(leader, index), grid.boxOf(follower, index)]
   if (from === null || to === null) return []
@@ -224,11 +228,11 @@ function signMarks(
   const at = { x: end.x, y: end.y - (direction * rowPitch) / 2 }
   const isEqual = sign === '='
   return [
-    shapeMark(`${id}:line`, line, { x: end.x, stroke: isEqual ? 'i1' : 'bad', width: isEqual ? 1.2 : 2 }),
+    shapeMark(`${id}:line`, line, { x: end.x, stroke: ink, width: isEqual ? 1.2 : 2 }),
     shapeMark(id, circlePath(radius), {
       ...at,
-      fill: isEqual ? 'bg0' : 'bad',
-      stroke: isEqual ? 'i1' : 'bad',
+      fill: isEqual ? 'bg0' : ink,
+      stroke: ink,
       width: STROKE.regular,
       item: { kind: 'label', text: sign, box: boxAround(ORIGIN, 2 * radius, 2 * radius) },
     }),

@@ -36,7 +36,7 @@ import { BASELINE_EMS, estimateTextWidth, truncateText, wrapText } from '../grap
 import { findCutWall } from './cut-walls.ts'
 import { getLogGrid, measureGap, type LogGrid, type LogGridRow } from './grid.ts'
 import { isFeatured } from '../shared/emphasis.ts'
-import { afterHold } from '../../model/playhead-time.ts'
+import { afterHold, afterHold } from '../../model/playhead-time.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
@@ -72,6 +72,11 @@ export function findSnapshotTransfers({
         : 1 - clamp(age(flight.arrivesAt) / DROP_MS)
     return presence > 0 ? { flight, presence } : []
   })
+}
+
+/** Returns how far a snapshot has appeared, from 0 to 1. It waits for the end of the hold that shows why it is needed. */
+export function snapshotDeparture({ sent }: Flight, { at, age }: DrawContext): number {
+  return at < afterHold(sent.at) ? 0 : clamp(age(afterHold(sent.at)) / LANDING_MS)
 }
 
 /** Draws a message that travels along the columns. Returns null for any other, and outside the Logs view. */

@@ -1,4 +1,4 @@
-/** Shows why the emphasis's subject gets a snapshot: the entry that it needs next lies in the leader's compacted block. */
+/** Shows why a member gets a snapshot: the entry that it needs next lies in the leader's compacted block. */
 import { easeCubicInOut } from 'd3'
 
 import type { Name } from '../../model/name.ts'
@@ -8,10 +8,10 @@ import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from 
 import { shapeMark, textMark, transformMarks } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
-import { findSnapshotTransfers } from './transfers.ts'
+import { findSnapshotTransfers, snapshotDeparture } from './transfers.ts'
 import { STROKE, WEIGHT, RADIUS } from '../graphics/measures.ts'
 
-/** Playback milliseconds after the subject's start in which its need travels to the leader's row and hits the block. */
+/** Playback milliseconds in which the need travels to the leader's row and hits the block. */
 const NEED_MS = 1300
 const TRAVEL: Interval = { from: 0.15, to: 0.85 }
 const HIT: Interval = { from: 0.85, to: 1 }
@@ -30,15 +30,19 @@ interface UnmetNeed {
 }
 
 function findUnmetNeed({ rows }: LogGrid, context: DrawContext): UnmetNeed | null {
-  const subject = rows.find(({ member }) => member.name === context.emphasis.subject)?.member
-  const leader = rows.find(({ member }) => member.role === 'leader')?.member
+  const transfers = findSnapshotTransfers(context)
+  const flight = transfers[0]?.flight
+  const subject = rows.find(({ member }) => member.name === (context.emphasis.subject ?? flight?.to))?.member
+  const leader = rows.find(({ member }) => member.name === context.world.cluster.leader)?.member
   if (subject?.status !== 'running' || leader === undefined) return null
   const [next, first] = [subject.last.index + 1, leader.firstIndex]
   if (next >= first) return null
   const started = context.events.findLast(
     (event) => event.kind === 'started' && event.member === subject.name,
   )
-  const progress = started === undefined || context.isStill ? 1 : clamp(context.age(started.at) / NEED_MS)
+  // A story's subject asks as soon as it is back. Any other member asks while playback holds for the transfer.
+  const askedAt = subject.name === context.emphasis.subject ? started?.at : flight?.sent.at
+  const progress = askedAt === undefined || context.isStill ? 1 : clamp(context.age(askedAt) / NEED_MS)
   return {
     subject: subject.name,
     leader: leader.name,
@@ -46,7 +50,7 @@ function findUnmetNeed({ rows }: LogGrid, context: DrawContext): UnmetNeed | nul
     first,
     traveled: easeCubicInOut(progressIn(TRAVEL, progress)),
     hit: progressIn(HIT, progress),
-    presence: 1 - Math.max(0, ...findSnapshotTransfers(context).map(({ presence }) => presence)),
+    presence: 1 - Math.max(0, ...transfers.map((one) => snapshotDeparture(one.flight, context))),
   }
 }
 

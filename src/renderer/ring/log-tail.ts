@@ -4,17 +4,22 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { slotBox, type DiscMetrics } from '../layout/disc.ts'
 import type { EntryTransition, DrawInputs, MemberMotion } from '../shared/draw-context.ts'
-import { boxCenter, type Box, clamp } from '../graphics/geometry.ts'
+import { boxCenter, type Box, clamp, lerp, lerpPoint, ORIGIN } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark, type MarkItem } from '../graphics/mark.ts'
 import { isWriteEntry, isClientEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { lastFilledIndex } from '../shared/emphasis.ts'
 import { STROKE } from '../graphics/measures.ts'
+import { walCenter } from './storage.ts'
 
 const ROW_FADE_IN: Interval = { from: 0.5, to: 1 }
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.25 }
 const TRUNCATION_FALL: Interval = { from: 0.4, to: 1 }
 const FALL_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
+/** The part of a replay in which the rows leave the WAL, one after the other, and the share of it that each one travels for. */
+const REPLAY_DEPARTURES: Interval = { from: 0.12, to: 0.6 }
+const REPLAY_TRAVEL = 0.33
+const REPLAY_START_SCALE = 0.2
 
 /** One row or tile in a member's disc: a log entry, an applied key, or the snapshot that replaces older entries. */
 interface Row {
@@ -30,6 +35,7 @@ interface Row {
   readonly filled: number
   readonly isHatched: boolean
   readonly isFaint?: boolean
+  readonly isUnloaded?: boolean
   /** The entry's contents, if they are known. */
   readonly entry?: EntryView | undefined
 }
@@ -54,6 +60,8 @@ export function logTailMarks(
       disc,
     )
   const current = placeWithRoomUpTo(-1)
+  const recovered = member.status === 'down' ? Infinity : (motion.replay?.last ?? 0)
+  const replayed: Mark[] = []
   const marks = rows.flatMap((row, i) => {
     // A new row waits under its token, and the oldest shrinks away as it leaves.
     const placed =
@@ -64,9 +72,54 @@ export function logTailMarks(
     const opacity = progressIn(ROW_FADE_IN, row.arrived) * (1.6 * kept - 0.6)
     if (opacity <= 0) return []
     const pose = { ...boxCenter(box), opacity, scale: 0.7 + 0.3 * kept }
-    return transformMarks(rowMarks(member, row, box, disc, context), pose)
+    const draw = (changes: Partial<Row> = {}): readonly Mark[] =>
+      rowMarks(member, { ...row, ...changes }, box, disc, context)
+    const loaded =
+      row.kind === 'key' || row.index > recovered
+        ? 1
+        : measureLoaded(member, motion, recovered - row.index, disc)
+    if (loaded === 1) return transformMarks(draw(), pose)
+    const trace = transformMarks(draw({ isUnloaded: true, filled: 0 }), pose)
+    const copy = draw({ id: `${row.id}:memory` }).map((mark) => ({ ...mark, item: undefined }))
+    if (member.status === 'down')
+      return [
+        ...transformMarks(
+          copy.filter(({ kind }) => kind !== 'text'),
+          { ...pose, opacity: opacity * loaded },
+        ),
+        ...trace,
+      ]
+    const textOpacity = 1 - clamp((motion.replay?.progress ?? 1) / REPLAY_DEPARTURES.from)
+    replayed.push(
+      ...transformMarks(copy, {
+        ...lerpPoint(walCenter(member, disc), pose, loaded),
+        scale: lerp(REPLAY_START_SCALE, pose.scale, loaded),
+        opacity: opacity * clamp(10 * loaded),
+      }),
+    )
+    return trace.flatMap((mark) =>
+      mark.kind === 'text' ? transformMarks([mark], { ...ORIGIN, opacity: textOpacity }) : mark,
+    )
   })
-  return [...marks, ...truncatedRowMarks(member, motion, disc, context)]
+  return [...marks, ...replayed, ...truncatedRowMarks(member, motion, disc, context)]
+}
+
+/**
+ * Returns how far a row is in memory, from 0 to 1. A crash empties all rows, and a replay refills the oldest first. In a
+ * disc without a WAL, the rows stand for the disk too, and stay.
+ * @param fromEnd The number of entries that are replayed after it.
+ */
+function measureLoaded(
+  { status }: MemberView,
+  { stopping = 1, replay }: MemberMotion,
+  fromEnd: number,
+  { walY, slots }: DiscMetrics,
+): number {
+  if (walY === null) return 1
+  if (status === 'down') return 1 - easeCubicOut(stopping)
+  if (replay === undefined) return 1
+  const from = lerp(REPLAY_DEPARTURES.to, REPLAY_DEPARTURES.from, clamp(fromEnd / Math.max(1, slots - 1)))
+  return easeCubicInOut(progressIn({ from, to: from + REPLAY_TRAVEL }, replay.progress))
 }
 
 /**
@@ -165,6 +218,7 @@ function rowMarks(
   return logCellMarks(id, slot, {
     color: kind === 'key' && status !== 'down' ? colorTerm(ownTerm) : term > 0 ? colorTerm(term) : neutral,
     hatch: Number(row.isHatched),
+    isUnloaded: row.isUnloaded === true,
     filled,
     text,
     item: { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), entry },

@@ -4,7 +4,12 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import { RAFT_VARIABLES } from '../../model/frames/emphasis.ts'
 import { formatRaftVariable } from '../shared/raft-variables.ts'
 import type { Name } from '../../model/name.ts'
-import { isLeaderCutOff, countEntriesBehind, isLeftBehind } from '../../model/frames/reachability.ts'
+import {
+  isLeaderCutOff,
+  countEntriesBehind,
+  findCompactedNeed,
+  isLeftBehind,
+} from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { measurePowerButton } from '../layout/layout-constraints.ts'
 import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
@@ -95,13 +100,13 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   const leads = member.role === 'leader' && !isOut && has('crown')
   const hue = termLineColor(context.colorTerm(member.term))
   const statuses = statusTexts(member, context)
-  const contents = transformMarks(
-    [
-      ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, context)),
-      ...(member.unstarted ? [] : storageMarks(member, context)),
-    ],
-    { ...ORIGIN, opacity: lerp(1, OPACITY.down, gone) },
-  )
+  const contents = [
+    ...(member.unstarted ? [] : storageMarks(member, context)),
+    ...transformMarks(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, context), {
+      ...ORIGIN,
+      opacity: lerp(1, OPACITY.down, gone),
+    }),
+  ]
   const face = faceMarks(member, hasFailed || motion.starting !== undefined ? gone : 0, context)
   const body = [
     ...labelMarks(
@@ -225,38 +230,55 @@ function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Ma
   return transformMarks(copies, { ...ORIGIN, opacity: 1 - progressIn(TAIL_FADE_OUT, openness) })
 }
 
-/** Draws a label on the lower rim of a member that has just timed out, has a slow disk, or lacks committed entries.
- * If the votes are featured, each is labeled. */
-function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): readonly Mark[] {
+/** A label on a member's lower rim. */
+interface Flag {
+  /** Longest first. */
+  readonly texts: readonly string[]
+  readonly ink?: ColorToken
+  /** Set for a flag that announces an event, and fades as this runs from 0 to 1. */
+  readonly progress?: number
+  readonly scale?: number
+}
+
+/** Returns the most notable thing about a member: a timeout, a replay, a featured vote, a slow disk, or the entries that it lacks. */
+function chooseFlag(member: MemberView, context: DrawContext): Flag | null {
   const { world, motion, disc, has, t, layout } = context
-  const { name, status } = member
-  if (!has('message') || member.unstarted || isRemovedMember(member)) return []
-  const isUp = status !== 'down'
-  const timingOut = isUp ? motion.of(name).timingOut : undefined
-  const lag = countEntriesBehind(member, world)
-  const isSlow = isUp && member.disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS
-  const vote = isUp && context.draws('MsgVoteResp') ? findOpenVote(member, context) : null
-  const isStale = isLeftBehind(member, world)
+  if (!has('message') || member.unstarted || isRemovedMember(member)) return null
+  if (member.status !== 'down') {
+    const { timingOut, replay } = motion.of(member.name)
+    if (timingOut !== undefined)
+      return { texts: [t('timedOut')], progress: timingOut, scale: TIMEOUT_BADGE_SCALE }
+    if (replay !== undefined && disc.walY !== null)
+      return { texts: [t('replayingWal'), t('replayingWalBrief')], progress: replay.progress }
+    const vote = context.draws('MsgVoteResp') ? findOpenVote(member, context) : null
+    if (vote !== null) return { texts: [t('votedFor', { name: vote }), `→ ${vote}`] }
+    const { fsyncMicros } = member.disk
+    if (fsyncMicros >= MIN_SLOW_FSYNC_MICROS)
+      return { texts: [t('slowDiskBy', { ms: Math.round(fsyncMicros / 1000) }), t('slowDisk')] }
+  }
   // The count includes etcd's own entries, which only the `index` layer shows.
-  const showsLag = has('index') && layout.logs === undefined && context.hidesHints !== true
-  const isBehind = showsLag && (isStale || lag >= MIN_LAG)
-  if (disc.status === null || (timingOut === undefined && vote === null && !isSlow && !isBehind)) return []
-  const { size } = disc.status
+  if (!has('index') || layout.logs !== undefined || context.hidesHints === true) return null
+  const [n, isStale] = [countEntriesBehind(member, world), isLeftBehind(member, world)]
+  if (!isStale && n < MIN_LAG) return null
   const texts =
-    timingOut !== undefined
-      ? [t('timedOut')]
-      : vote !== null
-        ? [t('votedFor', { name: vote }), `→ ${vote}`]
-        : isSlow
-          ? [t('slowDiskBy', { ms: Math.round(member.disk.fsyncMicros / 1000) }), t('slowDisk')]
-          : [t('behindBy', { n: lag }), t('behindBrief', { n: lag })]
+    findCompactedNeed(member, world) === null
+      ? [t('behindBy', { n }), t('behindBrief', { n })]
+      : [t('needsSnapshot'), t('needsSnapshotBrief')]
+  return { texts, ink: isStale ? 'bad' : 'i1' }
+}
+
+function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): readonly Mark[] {
+  const [{ disc }, { name }] = [context, member]
+  const flag = chooseFlag(member, context)
+  if (disc.status === null || flag === null) return []
+  const { texts, ink = 'i1', progress, scale = 1 } = flag
+  const { size } = disc.status
   const text =
     texts.find((one) => estimateTextWidth(one, size, WEIGHT.bold) < 1.5 * disc.radius) ?? texts.at(-1) ?? ''
   const box = boxAround(ORIGIN, estimateTextWidth(text, size, WEIGHT.bold) + size, 1.45 * size)
   const id = `member:${name}:flag`
-  const ink = vote === null && !isSlow && isStale ? 'bad' : 'i1'
   const paint =
-    timingOut === undefined
+    progress === undefined
       ? ({ fill: ink === 'bad' ? 'bad-fill' : 'bg0', stroke: ink, width: STROKE.thin } as const)
       : { fill: hue }
   const marks = [
@@ -265,16 +287,14 @@ function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): r
       y: 0.36 * size,
       size,
       weight: WEIGHT.bold,
-      fill: timingOut === undefined ? ink : 'on-term',
+      fill: progress === undefined ? ink : 'on-term',
     }),
   ]
-  const scale =
-    timingOut === undefined ? 1 : TIMEOUT_BADGE_SCALE * easeBackOut(progressIn(BADGE_GROW, timingOut))
   return transformMarks(marks, {
     x: 0,
     y: disc.radius + 1,
-    scale,
-    opacity: 1 - progressIn(BADGE_FADE_OUT, timingOut ?? 0),
+    scale: scale * easeBackOut(progressIn(BADGE_GROW, progress ?? 1)),
+    opacity: 1 - progressIn(BADGE_FADE_OUT, progress ?? 0),
   })
 }
 

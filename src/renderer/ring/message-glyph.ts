@@ -1,4 +1,4 @@
-import { type Flight, type MemberView, termAtIndex } from '../../model/frames/world.ts'
+import { reportsFailure, type Flight, type MemberView, termAtIndex } from '../../model/frames/world.ts'
 import { matchIndexOf } from '../../model/frames/voter-sets.ts'
 import {
   isAboutTimers,
@@ -127,7 +127,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         return ifAll(
           from?.last.index === 0
             ? { shape: 'tag', text: t('logIsEmpty') }
-            : { shape: 'answer', text: t('mismatch'), counts: false },
+            : { shape: 'answer', text: t('backUp'), counts: false },
         )
       if (isRepeatedAck(flight, context) || isHousekeepingAt(index, from, context))
         return ifAll({ shape: 'dot', isResponse: true })
@@ -254,6 +254,12 @@ const BALLOT_KINDS: Partial<Record<Flight['type'], BallotKind>> = {
 }
 
 const CHECK = 'M-4.6 0.4l3.4 4 6-8'
+const BACK_ARROW = 'M5 0H-4.5M-0.5-4L-4.5 0L-0.5 4'
+
+function answerIcon(flight: Flight): string {
+  if (reportsFailure(flight)) return CROSS
+  return flight.reject ? BACK_ARROW : CHECK
+}
 /** The maximum length of a token's text, in characters. */
 const MAX_TOKEN_COLUMNS = 18
 
@@ -328,8 +334,7 @@ export function messageGlyph(
   const text = mono ? truncateText(label, MONO_CHAR_EMS * size * MAX_TOKEN_COLUMNS, size, true) : label
   const note = style.shape === 'tag' ? style.note : undefined
   const hasStar = mono && style.hasStar
-  const icon =
-    style.shape === 'snapshot' ? CYLINDER : style.shape === 'answer' ? (flight.reject ? CROSS : CHECK) : null
+  const icon = style.shape === 'snapshot' ? CYLINDER : style.shape === 'answer' ? answerIcon(flight) : null
   const iconWidth = icon === null && !hasStar ? 0 : size * (style.shape === 'snapshot' ? 1.5 : 1.1)
   const noteSize = Math.max(layout.minFontSize, 0.88 * size)
   const textWidth = Math.max(
@@ -338,7 +343,7 @@ export function messageGlyph(
   )
   const height = size * (note !== undefined ? 3 : style.shape === 'snapshot' ? 2.4 : 1.7)
   const box = boxAround(ORIGIN, text === '' ? height : iconWidth + textWidth + size, height)
-  const isSolid = mono || style.shape === 'snapshot' || (style.shape === 'answer' && flight.reject)
+  const isSolid = mono || style.shape === 'snapshot' || (style.shape === 'answer' && reportsFailure(flight))
   const isColored = style.shape === 'tag' && style.isColored === true && has('term')
   const paint = isSolid
     ? ({ fill: style.shape === 'answer' ? 'bad' : hue } as const)

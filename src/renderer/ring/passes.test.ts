@@ -78,7 +78,7 @@ test.each<[Partial<Flight>, string]>([
   [{ type: 'MsgApp', index: 16, entries: 3 }, 'entry 19 +2'],
   [{ type: 'MsgApp', index: 15, entries: 4 }, '4 entries'],
   [{ type: 'MsgAppResp', index: 19 }, 'ack 19'],
-  [{ type: 'MsgAppResp', reject: true }, 'mismatch'],
+  [{ type: 'MsgAppResp', reject: true }, 'go back'],
   [{ type: 'MsgVote' }, 'RequestVote'],
   [{ type: 'MsgPreVote' }, 'PreVote'],
   [{ type: 'MsgVoteResp' }, 'yes'],

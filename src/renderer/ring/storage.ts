@@ -16,6 +16,7 @@ import {
   nearestPointInBox,
   ORIGIN,
   type Box,
+  type Point,
   pointToward,
 } from '../graphics/geometry.ts'
 import { withRole, shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
@@ -37,6 +38,8 @@ import { placeBoxCached } from '../shared/placement.ts'
 const LEAVE: Interval = { from: 0, to: 0.2 }
 const OPEN_NEXT: Interval = { from: 0.15, to: 0.35 }
 const JOIN: Interval = { from: 0.76, to: 1 }
+/** The part of a replay in which the revision fades back in. */
+const REVISION_RETURNS: Interval = { from: 0.8, to: 1 }
 
 /** Widths in disc radii: of the open file, of a closed one at most, and of all closed ones together. */
 const WIDTH = { open: 0.46, closed: 0.16, allClosed: 0.38 }
@@ -49,7 +52,7 @@ const MAX_SEARCHED = 12
 /** Draws a member's WAL and its revision, relative to the center of its disc. */
 export function storageMarks(member: MemberView, context: DrawContext): readonly Mark[] {
   return [
-    ...withRole('wal', walMarks(member, context)),
+    ...withRole('wal', [...walMarks(member, context), ...diskNoteMarks(member, context)]),
     ...withRole('revision', revisionMarks(member, context)),
   ]
 }
@@ -68,17 +71,22 @@ function measureWal({ radius, walY, fontSize }: DiscMetrics, closed: number) {
   }
 }
 
+/** Returns the middle of a member's open WAL file, relative to the center of its disc. */
+export function walCenter({ disk }: MemberView, disc: DiscMetrics): Point {
+  return boxCenter(measureWal(disc, Math.max(0, disk.segments.length - 1)).open)
+}
+
 function walMarks(member: MemberView, context: DrawContext): readonly Mark[] {
   const { disc, motion } = context
-  const { name, disk, term, status } = member
+  const { name, disk, term } = member
   if (disc.walY === null || disk.segments.length === 0) return []
   const id = `member:${name}:wal`
   const closed = disk.segments.length - 1
-  const { rotating } = motion.of(name)
+  const { rotating, replay } = motion.of(name)
   const isRotating = rotating !== undefined && closed > 0
   const opened = isRotating ? easeCubicOut(progressIn(OPEN_NEXT, rotating)) : 1
   const { labelEnd, closedAt, open } = measureWal(disc, isRotating ? closed - 1 + opened : closed)
-  const hue = status === 'down' ? 'l3' : termLineColor(term)
+  const hue = termLineColor(term)
   const level = {
     x: open.x + 2,
     y: open.y + 2,
@@ -93,6 +101,14 @@ function walMarks(member: MemberView, context: DrawContext): readonly Mark[] {
     shapeMark(id, boxPath(open, RADIUS.small), { fill: 'bg2', stroke: 'i3', opacity: opened }),
     shapeMark(`${id}:level`, boxPath(level, 1), { fill: hue, opacity: opened }),
   ]
+  if (replay !== undefined && member.status !== 'down')
+    marks.push(
+      shapeMark(`${id}:replay`, boxPath(open, RADIUS.small), {
+        stroke: 'i1',
+        width: STROKE.strong,
+        opacity: clamp(3 * Math.sin(Math.PI * replay.progress)),
+      }),
+    )
   if (labelEnd !== null)
     marks.push(
       textMark(`${id}:label`, 'WAL', {
@@ -129,12 +145,23 @@ function hasStarInOpenSegment(member: MemberView, context: DrawContext): boolean
   return false
 }
 
+/** Says, in the revision's place, that the log of a member that is down is only on its disk. */
+function diskNoteMarks(
+  { name, status, disk }: MemberView,
+  { disc, motion, t }: DrawContext,
+): readonly Mark[] {
+  if (status !== 'down' || disk.segments.length === 0 || disc.revisionY === null || disc.status === null)
+    return []
+  const [{ size }, opacity] = [disc.status, motion.of(name).stopping ?? 1]
+  return [textMark(`member:${name}:disk`, t('onDiskOnly'), { y: disc.revisionY, size, fill: 'i2', opacity })]
+}
+
 /** Draws the revision, which swells as it increases. */
 function revisionMarks({ name, revision, term }: MemberView, context: DrawContext): readonly Mark[] {
   const { disc, motion, t } = context
   if (disc.revisionY === null || disc.status === null || revision === 0) return []
   const { size } = disc.status
-  const { applying } = motion.of(name)
+  const { applying, replay } = motion.of(name)
   const text = t('revisionBrief', { revision })
   const id = `member:${name}:revision`
   const isStarred = findStarredRequest(context)?.revision === revision
@@ -149,7 +176,8 @@ function revisionMarks({ name, revision, term }: MemberView, context: DrawContex
       : []),
   ]
   const scale = 1 + 0.35 * Math.sin(Math.PI * (applying ?? 0))
-  return transformMarks(marks, { x: 0, y: disc.revisionY - BASELINE_EMS * size, scale })
+  const opacity = progressIn(REVISION_RETURNS, replay?.progress ?? 1)
+  return transformMarks(marks, { x: 0, y: disc.revisionY - BASELINE_EMS * size, scale, opacity })
 }
 
 /** Lifts a full WAL file or a new snapshot out of its member, large enough to be read, and then puts it away. */

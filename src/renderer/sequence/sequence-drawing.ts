@@ -2,7 +2,7 @@ import { tickStep } from 'd3'
 
 import { formatSeconds } from '../../base/text.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
-import { flightEnd, type Flight } from '../../model/frames/world.ts'
+import { reportsFailure, flightEnd, type Flight } from '../../model/frames/world.ts'
 import {
   boxPath,
   circlePath,
@@ -272,7 +272,7 @@ function drawAxis({ axis }: SequenceModel, frame: SequenceFrame, t: SequenceText
 
 function drawArrow({ flight, line, end }: SequenceArrow, text: string, isStrong: boolean): readonly Mark[] {
   const isFaint = flightStyle(flight) === 'beat' || end === 'lost'
-  const stroke = flight.reject ? 'bad' : isFaint && !isStrong ? 'i3' : 'i1'
+  const stroke = reportsFailure(flight) ? 'bad' : isFaint && !isStrong ? 'i3' : 'i1'
   const width = isStrong ? 2.8 : isFaint ? 1 : 1.3
   const [dx, dy] = [line.x2 - line.x1, line.y2 - line.y1]
   const box = { x: 0, y: Math.min(0, dy), width: dx, height: Math.abs(dy) }

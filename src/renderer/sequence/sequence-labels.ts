@@ -1,4 +1,4 @@
-import { flightEnd } from '../../model/frames/world.ts'
+import { reportsFailure, flightEnd } from '../../model/frames/world.ts'
 import { lerp, lineLengthInBox, overlapArea, type Box, type Point } from '../graphics/geometry.ts'
 import { textMark, type ColorToken, type Mark, type TextMark } from '../graphics/mark.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
@@ -82,7 +82,7 @@ export function buildSequenceLabels(
       const rank = isClient ? 2 : isLast ? 3 : isMinor ? 6 : style === 'request' || flight.reject ? 4 : 5
       const [at, fill] = [
         Math.min(end, lerp(flight.sent.at, flightEnd(flight), 0.4)),
-        flight.reject ? 'bad' : rank <= 4 ? 'i1' : 'i2',
+        reportsFailure(flight) ? 'bad' : rank <= 4 ? 'i1' : 'i2',
       ] as const
       requests.push({ id: `name:${flight.id}`, text, at, rank, fill, spots: round.spots })
     }

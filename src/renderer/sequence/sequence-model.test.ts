@@ -19,7 +19,7 @@ test.each<[Partial<Flight>, string]>([
   [{ type: 'MsgApp', index: 4 }, 'AppendEntries []'],
   [{ type: 'MsgApp', index: 4, entries: 1 }, 'AppendEntries [5]'],
   [{ type: 'MsgApp', index: 4, entries: 2 }, 'AppendEntries [5–6]'],
-  [{ type: 'MsgAppResp', reject: true }, 'rejected'],
+  [{ type: 'MsgAppResp', reject: true }, 'go back'],
   [{ type: 'MsgVoteResp' }, 'vote granted'],
   [{ type: 'MsgPreVoteResp', reject: true }, 'pre-vote rejected'],
   [{ type: 'ClientReply', request: 1 }, 'a=red'],

@@ -73,7 +73,7 @@ export function createMessageNamer({ events }: SequenceData, t: SequenceTexts): 
       case 'MsgApp':
         return `AppendEntries [${entries === 0 ? '' : index + 1}${entries > 1 ? `–${index + entries}` : ''}]`
       case 'MsgAppResp':
-        return reject ? t.failure : t.success
+        return reject ? t.backUp : t.success
       case 'MsgHeartbeat':
         return t.heartbeat
       case 'MsgHeartbeatResp':

@@ -27,7 +27,7 @@ export interface Callout {
   readonly title: string
   readonly blocks: readonly CalloutBlock[]
   readonly verdict: string
-  /** Red for a rejection, and otherwise the term's color. */
+  /** Red for a refusal or a loss, and otherwise the term's color. */
   readonly tone: ColorToken
   readonly compared?: Comparison
 }

@@ -1,4 +1,5 @@
 /** Builds the callouts for the decisions that members make. Each shows the values that its event recorded. */
+import { findCompactedNeed } from '../../model/frames/reachability.ts'
 import { quorumSize } from '../../base/quorum.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../model/events/membership.ts'
 import { isLogBehind } from '../../model/events/elections.ts'
@@ -75,7 +76,7 @@ export function voteCallout(event: TraceEventOf<'vote'>, context: DrawInputs): C
 /** Explains an append that fails the consistency check (Raft paper, §5.3). */
 export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world }: DrawInputs): Callout {
   const { member, leader, prev, ownTerm, hint } = event
-  const last = world.members.find(({ name }) => name === member)?.last ?? hint
+  const { last = hint, term = prev.term } = world.members.find(({ name }) => name === member) ?? {}
   const retryAt = findNextProbe(event, world)
   return {
     member,
@@ -86,8 +87,8 @@ export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world
         ? fact(t('myLogEndsAt'), comparison(last.index, prev.index))
         : termMismatch([leader, member], t('term'), prev.term, ownTerm),
     ],
-    verdict: t('appendRejected'),
-    tone: 'bad',
+    verdict: t('askForEarlier'),
+    tone: termLineColor(term),
     compared: {
       entries: [
         { member: leader, index: prev.index },
@@ -106,6 +107,24 @@ function findNextProbe({ leader, prev, hint }: TraceEventOf<'append-rejected'>, 
     .find(({ name }) => name === leader)
     ?.runs.find(({ term }) => hint.term > 0 && term > hint.term)
   return Math.min(prev.index - 1, hint.index, (newer?.index ?? Infinity) - 1)
+}
+
+/** Explains why a leader sends a snapshot instead of entries (Raft paper, §7). The Logs view shows this on its rows. */
+export function snapshotCallout(
+  { member, to, first, term }: TraceEventOf<'snapshot-sent'>,
+  { t, world, logs }: DrawInputs,
+): Callout | undefined {
+  const follower = world.members.find(({ name }) => name === to)
+  const index = follower === undefined ? null : findCompactedNeed(follower, world)
+  if (index === null || index >= first || logs !== undefined) return undefined
+  return {
+    member,
+    others: [to],
+    title: t('hasNeeded', { name: to, index }),
+    blocks: [fact(t('myLogStartsAt'), comparison(first, index))],
+    verdict: t('sendSnapshot'),
+    tone: termLineColor(term),
+  }
 }
 
 /** Explains why a follower deletes a conflicting entry and all that follow it (Raft paper, §5.3). */

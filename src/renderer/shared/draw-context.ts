@@ -122,6 +122,8 @@ export interface MemberMotion {
   restoring?: number
   stopping?: number
   starting?: number
+  /** Set after a restart, while it refills its log from its WAL, up to index `last`. */
+  replay?: { readonly last: number; readonly progress: number }
   crowning?: number
   dethroning?: number
   campaigning?: number

@@ -7,6 +7,7 @@ import {
   appendCallout,
   commitCallout,
   membershipCallout,
+  snapshotCallout,
   truncationCallout,
   voteCallout,
 } from './decisions.ts'
@@ -129,6 +130,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
     message: 'MsgAppResp',
   },
   'append-rejected': { callout: appendCallout, message: 'MsgAppResp' },
+  'snapshot-sent': { callout: snapshotCallout, message: 'MsgSnap' },
   vote: { callout: voteCallout, message: 'MsgVoteResp' },
   'member-change-rejected': { callout: membershipCallout, message: 'ClientRequest' },
   campaign: {
@@ -187,6 +189,12 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
     animate: ({ member, at }, progress, motion, context) => {
       if (at > 0) Object.assign(motion.of(member), { starting: progress, ripple: progress })
       moveRemovedRow(member, progress, motion, context)
+    },
+  },
+  replayed: {
+    ms: MAX_EFFECT_MS,
+    animate: ({ member, at, last }, progress, { of }) => {
+      if (at > 0) of(member).replay = { last, progress }
     },
   },
   'snapshot-received': {
@@ -257,7 +265,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
 /** Returns whether the picture depends on an event. Besides those with an effect, it looks up acks, votes and inputs. */
 export function affectsPicture(event: TraceEvent): boolean {
   if (event.kind === 'sent') return event.type === 'MsgAppResp'
-  return event.kind in EFFECTS || ['input', 'tally', 'snapshot-sent', 'snapshot-saved'].includes(event.kind)
+  return event.kind in EFFECTS || ['input', 'tally', 'snapshot-saved'].includes(event.kind)
 }
 
 /** Applies the effects of all recent events at the playhead. */

@@ -11,7 +11,7 @@ import {
   type ColorToken,
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
-import { STROKE, WEIGHT, RADIUS } from '../graphics/measures.ts'
+import { DASH, STROKE, WEIGHT, RADIUS } from '../graphics/measures.ts'
 
 /** A log entry as a cell. The ring, the Logs view and the inside view only place and size it. */
 export interface LogCell {
@@ -22,6 +22,8 @@ export interface LogCell {
   /** How far the cell is filled from the left, from 0 to 1. It is full once the entry is committed. */
   readonly filled: number
   readonly text?: RowText | StackedText | TermText | undefined
+  /** Set for the dashed trace of an entry that is on disk, but not in memory. */
+  readonly isUnloaded?: boolean
   readonly isSelected?: boolean
   readonly item?: Omit<MarkItem, 'box'> | undefined
 }
@@ -73,7 +75,7 @@ const SOLID_THRESHOLD = 0.99
 export function logCellMarks(
   id: string,
   { width, height }: Pick<Box, 'width' | 'height'>,
-  { color, hatch, filled, text, isSelected = false, item }: LogCell,
+  { color, hatch, filled, text, isUnloaded = false, isSelected = false, item }: LogCell,
 ): readonly Mark[] {
   const box = boxAround(ORIGIN, Math.max(MIN_OPACITY, width), height)
   const { fill, line } =
@@ -82,7 +84,7 @@ export function logCellMarks(
   const marks: Mark[] = [
     shapeMark(id, boxPath(box, radius), {
       item: item && { ...item, box },
-      fill: isSolid ? fill : 'bg2',
+      ...(isUnloaded ? { dash: DASH.short } : { fill: isSolid ? fill : 'bg2' }),
       stroke: isSolid ? null : line,
       width: clamp(Math.min(width, height) / 20, 1, 2),
     }),

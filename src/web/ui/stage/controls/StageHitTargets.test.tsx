@@ -22,7 +22,7 @@ test.each<[Partial<MemberView>, string]>([
 test.each<[Partial<Flight>, string]>([
   [{ type: 'MsgApp', index: 9, entries: 3 }, 'append 10–12, n2 to n1, term 4'],
   [{ type: 'MsgAppResp', index: 9 }, 'stored 9, n2 to n1, term 4'],
-  [{ type: 'MsgAppResp', reject: true }, 'append denied, n2 to n1, term 4'],
+  [{ type: 'MsgAppResp', reject: true }, 'earlier entries needed, n2 to n1, term 4'],
   [{ type: 'MsgVoteResp', reject: true }, 'vote denied, n2 to n1, term 4'],
   [{ type: 'MsgPreVoteResp', term: 1 }, 'pre-vote granted, n2 to n1, term 1'],
   [{ type: 'MsgHeartbeat', reads: true }, 'read: still leader?, n2 to n1, term 4'],
