@@ -9,6 +9,7 @@ import type { IdleClusterStatus, EntryCommitStatus, EntryReplicationStatus } fro
 import { formatClusterStateClaim } from './format-why-card.ts'
 import { formatCompletedUserAction, formatEventCaption } from './captions.ts'
 
+const TEA = { request: 7, what: { verb: 'put', key: 'tea', value: 'hot' }, count: 1 } as const
 const LONG_KEY = 'registry/namespaces/kube-system/pods/ab'.padEnd(40, 'z')
 const ID = '8e9e05c52164694d'
 const own = { term: 3, index: 20 }
@@ -182,6 +183,18 @@ const EVENTS: readonly TraceEventData[] = [
   { kind: 'election', member: 'n3', result: 'lost', pre: false, term: 2, joint: false, grants: 1, quorum: 3 },
   { kind: 'election', member: 'n3', result: 'won', pre: true, term: 2, joint: false, grants: 3, quorum: 3 },
   { kind: 'election', member: 'n3', result: 'lost', pre: true, term: 2, joint: false, grants: 1, quorum: 3 },
+  { kind: 'write-lost', ...TEA, why: 'uncommitted' },
+  { kind: 'write-lost', ...TEA, count: 3, why: 'never-appended' },
+  { kind: 'write-committed', ...TEA },
+  { kind: 'outage-ended', survived: null, lost: null, undecided: 0 },
+  { kind: 'outage-ended', survived: { ...TEA, count: 3, isLate: false }, lost: null, undecided: 0 },
+  { kind: 'outage-ended', survived: { ...TEA, isLate: true }, lost: null, undecided: 1 },
+  {
+    kind: 'outage-ended',
+    survived: { ...TEA, isLate: false },
+    lost: { ...TEA, why: 'acknowledged' },
+    undecided: 0,
+  },
   { kind: 'proposal-dropped', member: 'n1', client: 'c1', request: 7, why: 'handover', to: 'n2' },
   { kind: 'proposal-dropped', member: 'n1', client: 'you', request: 7, why: 'no-leader', to: null },
   { kind: 'proposal-dropped', member: 'n1', client: 'c1', request: 7, why: 'removed', to: null },

@@ -26,6 +26,7 @@ import {
   termPart,
 } from './phrases.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
+import type { LostWrites } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -66,6 +67,23 @@ export const clientCaptions = {
       ? p`${b`${clientWithVerb(e.client, 'has', 'have')} an open watch.`} ${watch} is waiting for changes.`
       : p`${b`${clientWithVerb(e.client, 'receives', 'receive')} a watch event.`} ${watch} reports a change.`
   },
+  'write-lost': (e) =>
+    p`${b`${e.count === 1 ? 'Your write is' : p`${e.count} of your writes are`} lost.`} ${formatLoss(e)}`,
+  'write-committed': (e) =>
+    p`${b`Your write committed after all.`} ${codeTextPart(formatClientCommand(e.what))} got no response, but a majority has it.`,
+  'outage-ended': ({ survived, lost, undecided }) => {
+    if (lost !== null) {
+      const rest = survived === null ? '' : p`, and ${survived.count} survived`
+      return p`${b`${lost.count} of your writes ${pluralize(lost.count, 'is', 'are')} lost${rest}.`} ${formatLoss(lost)}`
+    }
+    if (survived === null)
+      return p`${b`The outage is over.`} The cluster carries on with the log that its disks kept.`
+    const { count, what, isLate } = survived
+    const writes =
+      undecided > 0 ? p`${count} of your writes` : count === 1 ? 'Your write' : p`Your ${count} writes`
+    const command = codeTextPart(formatClientCommand(what))
+    return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} got no response, but committed after all.` : p`The disks kept ${count === 1 ? '' : 'them, up to '}${command}.`}`
+  },
   'client-retry': (e) => {
     const retries = p`${clientWithVerb(e.client, 'retries', 'retry')} ${codeTextPart(formatClientCommand(e.what))}`
     if (e.to === null) return p`${b`${retries} every second.`} No member is reachable.`
@@ -104,6 +122,16 @@ export const clientCaptions = {
       ? p`${b`${memberTextPart(e.member)} can serve the read once it has applied entry ${e.index}.`} ${e.unconfirmed === true ? 'The leader assumes that it still leads, and does not check' : e.byHalf === true ? 'The leader needs no majority to confirm that it still leads' : 'ReadIndex: a majority has just confirmed the leader'}.`
       : null,
 } satisfies EventCaptionTable
+
+const LOSS_REASONS = {
+  'never-appended': 'got no response, and never reached a log',
+  uncommitted: 'is not in the new leader’s log, so it can never commit',
+  acknowledged: 'was acknowledged, but the cluster no longer has it',
+} as const
+
+function formatLoss({ what, why }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return p`${codeTextPart(formatClientCommand(what))} ${LOSS_REASONS[why]}.`
+}
 
 /** Formats a client name with the matching English verb form: `c1 asks`, `You ask`. */
 function clientWithVerb(name: BrandedCaptionString, third: string, second: string): readonly RichTextPart[] {

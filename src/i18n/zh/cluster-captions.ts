@@ -24,6 +24,7 @@ import {
   termPart,
 } from './phrases.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
+import type { LostWrites } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -59,6 +60,19 @@ export const clientCaptions = {
     return e.text === ''
       ? p`${b`${clientPart(e.client)}正在监听`}：${quote(formatClientCommand(e.what))}。`
       : p`${b`${clientPart(e.client)}收到了改动通知`}：${quote(formatClientCommand(e.what))}。`
+  },
+  'write-lost': (e) => p`${b`你的${e.count === 1 ? '' : p` ${e.count} 次`}写入丢失了。`}${formatLoss(e)}`,
+  'write-committed': (e) =>
+    p`${b`你的写入最终还是提交了。`}${codeTextPart(formatClientCommand(e.what))} 没有收到响应，但过半成员已经保存了它。`,
+  'outage-ended': ({ survived, lost, undecided }) => {
+    if (lost !== null)
+      return p`${b`你的写入有 ${lost.count} 次丢失${survived === null ? '' : p`，${survived.count} 次保住`}了。`}${formatLoss(lost)}`
+    if (survived === null) return p`${b`集群恢复了。`}它用磁盘上保存的日志继续工作。`
+    const { count, what, isLate } = survived
+    const writes =
+      undecided > 0 ? p`你的写入有 ${count} 次` : count === 1 ? '你的写入' : p`你的 ${count} 次写入都`
+    const command = codeTextPart(formatClientCommand(what))
+    return p`${b`集群恢复了，${writes}还在。`}${isLate ? p`${command} 没有收到响应，但最终提交了。` : p`磁盘保存了${count === 1 ? '' : '它们，包括'} ${command}。`}`
   },
   'client-retry': (e) => {
     const request = quote(formatClientCommand(e.what))
@@ -99,6 +113,16 @@ export const clientCaptions = {
       ? p`${b`${memberTextPart(e.member)} 应用到条目 ${e.index}，就可以回复读请求`}：${e.unconfirmed === true ? '领导者没有核实自己是否仍然在任' : e.byHalf === true ? '不用过半成员确认，领导者就认定自己仍然在任' : '过半成员刚刚确认，领导者仍然在任（ReadIndex）'}。`
       : null,
 } satisfies EventCaptionTable
+
+const LOSS_REASONS = {
+  'never-appended': '没有收到响应，也没有进入任何日志',
+  uncommitted: '不在新领导者的日志里，永远无法提交',
+  acknowledged: '曾经得到确认，但集群里已经没有它了',
+} as const
+
+function formatLoss({ what, why }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return p`${codeTextPart(formatClientCommand(what))} ${LOSS_REASONS[why]}。`
+}
 
 export const keySpaceCaptions = {
   'lease-expired': (e) =>

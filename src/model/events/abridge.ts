@@ -46,6 +46,7 @@ export function abridgeEvent<E extends TraceEvent>(event: E): E {
     case 'appended':
     case 'truncated':
     case 'applied':
+    case 'outage-ended':
     case 'read-served':
     case 'watch-notified':
       return abridge(event)

@@ -18,6 +18,20 @@ export interface DroppedProposal {
   readonly to: Name | null
 }
 
+/** How far a lost write had come: into no log, into too few, or to its acknowledgment, which takes an unsafe setting or a damaged disk. */
+export type WriteLossReason = 'never-appended' | 'uncommitted' | 'acknowledged'
+
+/** `count` of the user's writes. The other fields describe one of them. */
+interface WriteGroup {
+  readonly count: number
+  readonly request: number
+  readonly what: ClientRequest
+}
+
+export interface LostWrites extends WriteGroup {
+  readonly why: WriteLossReason
+}
+
 /** Events in the life of a client request. `request` numbers all requests in the run, starting at 1. */
 export type ClientEvent =
   | {
@@ -80,6 +94,18 @@ export type ClientEvent =
       readonly from: Name
       readonly to: Name | null
     }
+  /** Writes of the user can never commit, or are gone although they did. */
+  | ({ readonly kind: 'write-lost' } & LostWrites)
+  /** A write of the user is committed, although its client has given up. */
+  | { readonly kind: 'write-committed'; readonly request: number; readonly what: ClientRequest }
+  /** The first commit after a majority was down. It decides the user's writes, in place of the two events above. */
+  | {
+      readonly kind: 'outage-ended'
+      /** `isLate` is set if the described write got no response, and has committed since the outage began. */
+      readonly survived: (WriteGroup & { readonly isLate: boolean }) | null
+      readonly lost: LostWrites | null
+      readonly undecided: number
+    }
   /** One response on a stream, such as a watch or a lease keep-alive. */
   | {
       readonly kind: 'stream-response'
@@ -132,6 +158,9 @@ export const CLIENT_EVENT_SPECS = {
       },
     },
   },
+  'write-lost': { hashed: null, display: 'captioned', priority: 'action' },
+  'write-committed': { hashed: null, display: 'captioned', priority: 'action' },
+  'outage-ended': { hashed: null, display: 'captioned', priority: 'action' },
   'client-retry': { hashed: null, display: 'captioned', priority: 'other' },
   'stream-response': {
     hashed: ['client', 'request', 'text', 'revision'],

@@ -28,6 +28,8 @@ const READ_WRITE_STAGE_MS: { readonly [K in TraceEventKind]?: number } = {
 }
 /** Enough for the second line too, which says why a stale log is rejected. */
 const READ_REJECTIONS_MS = 5000
+/** Enough for both lines on what became of the user's writes. */
+const READ_FATE_MS = 5000
 const BRIEF_HOLD_MS = 700
 /** Members that campaign, vote, rotate their WAL or take a snapshot within this time of each other do so in one round. */
 const SAME_ROUND_MICROS = 60_000
@@ -210,6 +212,10 @@ export class KeyEventTracker {
             ? caption(event.kind)
             : null
         return this.isOpen(event.request) ? caption(event.kind) : null
+      case 'write-lost':
+      case 'write-committed':
+      case 'outage-ended':
+        return caption(event.kind, READ_FATE_MS)
       case 'proposal-dropped':
         return this.isOpen(event.request) ? caption(event.kind) : null
       case 'campaign':

@@ -36,7 +36,7 @@ import { BASELINE_EMS, estimateTextWidth, truncateText, wrapText } from '../grap
 import { findCutWall } from './cut-walls.ts'
 import { getLogGrid, measureGap, type LogGrid, type LogGridRow } from './grid.ts'
 import { isFeatured } from '../shared/emphasis.ts'
-import { afterHold, afterHold } from '../../model/playhead-time.ts'
+import { afterHold } from '../../model/playhead-time.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
@@ -74,9 +74,9 @@ export function findSnapshotTransfers({
   })
 }
 
-/** Returns how far a snapshot has appeared, from 0 to 1. It waits for the end of the hold that shows why it is needed. */
-export function snapshotDeparture({ sent }: Flight, { at, age }: DrawContext): number {
-  return at < afterHold(sent.at) ? 0 : clamp(age(afterHold(sent.at)) / LANDING_MS)
+/** Returns how far a message has appeared, from 0 to 1. One that is sent at a held instant leaves when the hold ends. */
+export function launchProgress({ sent }: Flight, { restedAt, age }: DrawContext): number {
+  return sent.at === restedAt ? 1 : clamp(age(afterHold(sent.at)) / LAUNCH_MS)
 }
 
 /** Draws a message that travels along the columns. Returns null for any other, and outside the Logs view. */
@@ -106,9 +106,7 @@ export function transferMarks(flight: Flight, context: DrawContext): readonly Ma
   const endY = findStop(flight, startY, to.y, cargo.height, context)
   if (isParked(flight, context)) return parkedMarks(flight, cargo, from.y, to, grid)
   if (at < end) {
-    // A message sent at a held instant leaves when the hold ends.
-    const launched =
-      flight.sent.at === context.restedAt ? 1 : clamp(age(afterHold(flight.sent.at)) / LAUNCH_MS)
+    const launched = launchProgress(flight, context)
     const y = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
     const trail = trailMarks(flight, cargo, [[from.y + (direction * cellHeight) / 2, y]])
     return launched <= 0

@@ -8,7 +8,7 @@ import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from 
 import { shapeMark, textMark, transformMarks } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
-import { findSnapshotTransfers, snapshotDeparture } from './transfers.ts'
+import { findSnapshotTransfers, launchProgress } from './transfers.ts'
 import { STROKE, WEIGHT, RADIUS } from '../graphics/measures.ts'
 
 /** Playback milliseconds in which the need travels to the leader's row and hits the block. */
@@ -50,7 +50,7 @@ function findUnmetNeed({ rows }: LogGrid, context: DrawContext): UnmetNeed | nul
     first,
     traveled: easeCubicInOut(progressIn(TRAVEL, progress)),
     hit: progressIn(HIT, progress),
-    presence: 1 - Math.max(0, ...transfers.map((one) => snapshotDeparture(one.flight, context))),
+    presence: 1 - Math.max(0, ...transfers.map((one) => launchProgress(one.flight, context))),
   }
 }
 

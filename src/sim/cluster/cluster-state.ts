@@ -13,7 +13,7 @@ import { Disk } from '../../etcd/disk/disk.ts'
 import { clusterIdOf, initialMemberId } from '../../etcd/server/initial-members.ts'
 import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
 import type { ServerHost } from '../../etcd/server/server-host.ts'
-import type { SimClient } from './clients/client-state.ts'
+import type { SimClient, UserWrite } from './clients/client-state.ts'
 import type { SimFlight } from './flight.ts'
 import { SimNetworkLinks } from './links.ts'
 import { SimMember, type MemberIdentity } from './member.ts'
@@ -50,6 +50,10 @@ export class SimClusterState {
   queue = createTaskQueue()
   members: readonly SimMember[] = []
   clients: ReadonlyMap<Name, SimClient> = new Map()
+  /** The user's latest writes, oldest first. */
+  userWrites: readonly UserWrite[] = []
+  /** When a majority of the voters went down, or null if a leader has committed since. */
+  outageSince: SimMicros | null = null
   flights = new Map<number, SimFlight>()
   trace = new TraceLog()
   hash = new TraceHash()
@@ -171,6 +175,8 @@ export class SimClusterState {
     copy.queue = this.queue.clone()
     copy.members = this.members.map((member) => member.clone())
     copy.clients = this.clients
+    copy.userWrites = this.userWrites
+    copy.outageSince = this.outageSince
     copy.flights = new Map(this.flights)
     copy.trace = this.trace.clone()
     copy.hash = this.hash.clone()

@@ -21,6 +21,7 @@ import { HEALTH_INTERVAL_MICROS } from '../../etcd/server/membership/reconfig-ch
 import { runSimTask } from './run-task.ts'
 import type { TraceLog } from './trace-log.ts'
 import { findClientRequest } from './clients/request-outcomes.ts'
+import { reportWriteFates } from './clients/write-fates.ts'
 import { summarizeEntry } from './summarize-entry.ts'
 
 /**
@@ -70,7 +71,9 @@ export class Simulation {
   step(): void {
     const task = defined(this.cluster.queue.pop(), 'a step is scheduled')
     this.cluster.beginStep(task.at, task.cause)
+    const since = this.trace.length
     runSimTask(this.cluster, task)
+    reportWriteFates(this.cluster, since)
   }
 
   /** Applies an input as a step of the current instant. Throws if the input is invalid. */
@@ -78,7 +81,9 @@ export class Simulation {
     const error = this.validate(input)
     assert(error === null, `an applied input must be valid: ${input.kind}, ${error?.why ?? ''}`)
     this.cluster.beginStep(this.cluster.at, -1)
+    const since = this.trace.length
     applySimInput(this.cluster, input)
+    reportWriteFates(this.cluster, since)
   }
 
   /** Executes a no-op step in the current instant, in place of a recorded input that is invalid here. */
@@ -160,6 +165,11 @@ export class Simulation {
 
   get clients(): readonly SimClient[] {
     return [...this.cluster.clients.values()]
+  }
+
+  /** Returns whether one of the user's writes can never commit, or has been lost since it did. */
+  isWriteLost(request: number): boolean {
+    return this.cluster.userWrites.findLast((write) => write.request === request)?.fate === 'lost'
   }
 
   /** Number of client requests so far, which is also the number of the latest one. */

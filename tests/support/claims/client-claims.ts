@@ -6,6 +6,7 @@ import type { SimRequest } from '../../../src/sim/cluster/clients/client-state.t
 import { formatReplyAsEtcdctl } from '../../../src/sim/cluster/clients/request-outcomes.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
+import type { ClaimCheckEvidence } from './run-observer.ts'
 import {
   findCausingMessage,
   memberNameOf,
@@ -39,6 +40,12 @@ export const clientClaimCheckers = {
       (why === 'no-leader') === (raft.role !== 'leader')
     )
   },
+  'write-lost': ({ request }, seen) => hasCommitStatus(request, false, seen),
+  'write-committed': ({ request }, seen) => hasCommitStatus(request, true, seen),
+  'outage-ended': ({ survived, lost }, seen) =>
+    seen.sim.leader() !== null &&
+    (survived === null || hasCommitStatus(survived.request, true, seen)) &&
+    (lost === null || hasCommitStatus(lost.request, false, seen)),
   'read-index': ({ stage, member, request, index, cause, unconfirmed, byHalf }, seen) => {
     const isUnasked = seen.sim.config.rulesOff.includes('read-index-confirmation')
     const isByHalf = seen.sim.config.rulesOff.includes('majority-quorum')
@@ -107,4 +114,11 @@ function isSame(one: ClientRequest, other: ClientRequest): boolean {
 /** Returns a client's record of a request, or undefined once it has been discarded. */
 function findRequest(sim: Simulation, client: Name, request: number): SimRequest | undefined {
   return sim.clients.find(({ name }) => name === client)?.requests.find((one) => one.request === request)
+}
+
+/** Compares a write with the committed log. Only a run with Raft's guarantees has a single such log. */
+function hasCommitStatus(request: number, isCommitted: boolean, seen: ClaimCheckEvidence): boolean {
+  if (seen.sim.tampered || seen.sim.config.rulesOff.length > 0) return true
+  const entry = seen.entryOf(request)
+  return isCommitted === (entry != null && seen.committed.term(entry.index) === entry.term)
 }

@@ -3,6 +3,7 @@ import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { ReplyStatus } from '../../../model/events/clients.ts'
+import type { TermAndIndex } from '../../../model/raft-state.ts'
 import type { SimTask } from '../task.ts'
 import { partitionPoint } from '../../../base/partition-point.ts'
 
@@ -42,6 +43,20 @@ export interface SimRequest {
   readonly id: number
   /** False if no process was running to accept the request. */
   readonly accepted: boolean
+}
+
+/** One of the user's writes, with what its client cannot know (`write-fates.ts`). Immutable. */
+export interface UserWrite extends Pick<SimRequest, 'request' | 'what'> {
+  /** `none` if the client has timed out or lost its connection. */
+  readonly reply: 'waiting' | 'ok' | 'none'
+  /** The entries that leaders have appended for it, or null if none has. */
+  readonly entries: readonly TermAndIndex[] | null
+  /** The revision that it created and the first key of that, or null until it is applied. */
+  readonly row: { readonly revision: number; readonly key: string } | null
+  /** Only `lost` is final. */
+  readonly fate: 'open' | 'committed' | 'lost'
+  /** When `fate` last changed. */
+  readonly decidedAt: SimMicros
 }
 
 export interface StreamResponses {

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest'
+
+import { randomRecording } from '../../../../tests/support/fuzz/random-run.ts'
+import { playLabScript } from '../../../../tests/support/play.ts'
+import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
+import { RecordingPlayer } from '../player.ts'
+
+const put = (key: string, member = 1): string => `etcdctl --endpoints=127.0.0.1:${member}2379 put ${key} 1 &`
+const all = (verb: string, flags = ''): string =>
+  ['n1', 'n2', 'n3'].map((name) => `${verb} ${name}${flags}`).join('; ')
+const ISOLATE = 'partition n1 | n2 n3'
+const OUTAGE = `${all('crash')}; wait 100ms; ${all('restart')}; wait 4s`
+
+test.each([
+  [
+    'acknowledged writes survive a full outage',
+    `${put('a')}; ${put('b')}; wait 1s; ${OUTAGE}`,
+    [{ survived: { count: 2, isLate: false }, lost: null, undecided: 0 }],
+  ],
+  ['a minority’s crash is no outage', `${put('a')}; wait 1s; crash n1; wait 3s; restart n1; wait 1s`, []],
+  [
+    'a new leader’s first commit dooms all writes of the old one',
+    `${ISOLATE}; ${put('a')}; ${put('b')}; wait 4s`,
+    [{ kind: 'write-lost', count: 2, why: 'uncommitted' }],
+  ],
+  ['a timeout alone loses nothing', `crash n2; crash n3; ${put('a')}; wait 9s`, []],
+  [
+    'a write can commit after its timeout',
+    `partition n1 | n2 | n3; ${put('a')}; wait 6s; crash n3; heal; wait 5s`,
+    [{ kind: 'write-committed' }],
+  ],
+  [
+    'a write can commit after its timeout and an outage',
+    `crash n2; crash n3; ${put('a')}; wait 6s; restart n2; wait 5s`,
+    [{ survived: { isLate: true } }],
+  ],
+  [
+    'a write that never reaches the leader is lost at its timeout',
+    `partition n2 | n1 n3; ${put('a', 2)}; wait 5100ms`,
+    [{ why: 'never-appended' }],
+  ],
+  [
+    'a write that waits for a leader is lost at its timeout',
+    `${ISOLATE}; wait 3s; ${put('a')}; wait 5100ms`,
+    [{ why: 'never-appended' }],
+  ],
+  [
+    'a write is lost before its fsync',
+    `${put('a')}; wait 1s; ${all('slow-disk', ' 90ms')}; ${put('b')}; wait 60ms; ${OUTAGE}`,
+    [{ survived: { count: 1 }, lost: { what: { key: 'b' }, why: 'uncommitted' } }],
+  ],
+  [
+    'an acknowledged write is lost without fsync',
+    `${all('crash')}; ${all('restart', ' --unsafe-no-fsync')}; wait 4s; ${put('a')}; wait 200ms; ${OUTAGE}`,
+    [{ lost: null }, { survived: null, lost: { why: 'acknowledged' } }],
+  ],
+])('%s', (_, lines, expected) => {
+  const { sim } = playLabScript(`wait 50ms; campaign n1; wait 1s; ${lines}`.replaceAll('; ', '\n'), 1, 3)
+  expect(sim.trace.since(0).filter(({ kind }) => /^(write|outage)-/.test(kind))).toMatchObject(expected)
+})
+
+test('in random runs, no member ever applies a write that is reported as lost', () => {
+  let lost = 0
+  for (const seed of fuzzSeeds(20)) {
+    const recording = randomRecording(seed, 12_000_000)
+    const inputs = recording.inputs.map(({ pos, input }) => ({
+      pos,
+      input: input.kind === 'client' ? { ...input, client: USER_CLIENT_NAME } : input,
+    }))
+    const player = RecordingPlayer.start({ ...recording, inputs })
+    player.runTo(posAtEndOfInstant(20_000_000))
+    if (player.sim.tampered) continue
+    const gone = player.sim.cluster.userWrites.filter(({ fate }) => fate === 'lost')
+    const applied = new Set(
+      player.sim.trace
+        .since(0)
+        .flatMap((event) => (event.kind === 'applied' ? `${event.index} ${event.term}` : [])),
+    )
+    expect(
+      gone.filter(({ entries }) => entries?.some(({ index, term }) => applied.has(`${index} ${term}`))),
+      `seed ${seed}`,
+    ).toEqual([])
+    lost += gone.length
+  }
+  expect(lost).toBeGreaterThan(0)
+})

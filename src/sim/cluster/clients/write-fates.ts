@@ -1,0 +1,242 @@
+/** Follows the user's writes as an observer of all members, and reports which are lost and which survive an outage. It never affects the run. */
+import { decodeUtf8 } from '../../../base/bytes.ts'
+import type { ServerState } from '../../../etcd/server/server-state.ts'
+import type { WriteLossReason } from '../../../model/events/clients.ts'
+import type { EntrySummary } from '../../../model/events/entry-summary.ts'
+import type { TraceEvent, TraceEventKind } from '../../../model/events/trace.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { TermAndIndex } from '../../../model/raft-state.ts'
+import { configuredQuorum } from '../../../model/recording/config.ts'
+import type { SimClusterState } from '../cluster-state.ts'
+import type { SimMember } from '../member.ts'
+import { findLeader } from '../membership.ts'
+import type { UserWrite } from './client-state.ts'
+
+const MAX_FOLLOWED_WRITES = 200
+/** The events after which a write may turn out to be committed or lost. */
+const DECIDING_KINDS: ReadonlySet<TraceEventKind> = new Set<TraceEventKind>([
+  'committed',
+  'appended',
+  'snapshot-restored',
+  'client-done',
+  'crashed',
+  'synced',
+  'dropped',
+])
+
+/** Updates the fates of the user's writes after a step whose first event has trace ID `since`, and emits what has changed. */
+export function reportWriteFates(cluster: SimClusterState, since: number): void {
+  const before = cluster.userWrites
+  let [mayDecide, hasCommitted] = [false, false]
+  for (let id = since; id < cluster.trace.length; id++) {
+    const event = cluster.trace.at(id)
+    observe(cluster, event)
+    mayDecide ||= DECIDING_KINDS.has(event.kind)
+    hasCommitted ||= event.kind === 'committed' && event.leads
+  }
+  if (!mayDecide || (cluster.userWrites.length === 0 && cluster.outageSince === null)) return
+  const leader = findEstablishedLeader(cluster)
+  update(cluster, (write) => {
+    const fate = write.fate === 'lost' ? 'lost' : decideFate(write, leader, cluster)
+    return fate === write.fate ? null : { fate, decidedAt: cluster.at }
+  })
+  if (cluster.outageSince !== null && hasCommitted && leader !== null && isQuorumUp(cluster))
+    reportOutage(cluster, cluster.outageSince)
+  else if (cluster.userWrites !== before) reportChanges(cluster, before)
+}
+
+/** Applies `change` to each write. The list keeps its identity if that returns null for all. */
+function update(cluster: SimClusterState, change: (write: UserWrite) => Partial<UserWrite> | null): void {
+  for (const [i, write] of cluster.userWrites.entries()) {
+    const changed = change(write)
+    if (changed !== null) cluster.userWrites = cluster.userWrites.with(i, { ...write, ...changed })
+  }
+}
+
+function observe(cluster: SimClusterState, event: TraceEvent): void {
+  switch (event.kind) {
+    case 'client-sent': {
+      const { client, request, what } = event
+      if (client !== USER_CLIENT_NAME || !['put', 'del', 'txn'].includes(what.verb)) return
+      const write = {
+        request,
+        what,
+        reply: 'waiting',
+        entries: null,
+        row: null,
+        fate: 'open',
+        decidedAt: 0,
+      } as const
+      cluster.userWrites = [...cluster.userWrites.slice(1 - MAX_FOLLOWED_WRITES), write]
+      return
+    }
+    case 'client-done': {
+      const { request, status, client } = event
+      if (client !== USER_CLIENT_NAME) return
+      const isUnknown = status === 'timeout' || status === 'lost'
+      // A refused write, or a transaction that only reads, has nothing to lose.
+      cluster.userWrites = cluster.userWrites.filter(
+        (one) => one.request !== request || isUnknown || (status === 'ok' && one.row !== null),
+      )
+      return update(cluster, (one) => (one.request === request ? { reply: isUnknown ? 'none' : 'ok' } : null))
+    }
+    case 'appended':
+      if (event.own) for (const entry of event.entries) observeEntry(cluster, entry)
+      return
+    case 'applied': {
+      const { change, revision } = event
+      if (change === undefined) return
+      return update(cluster, ({ row, entries }) =>
+        row === null && entries?.some((one) => isSame(one, event))
+          ? { row: { revision, key: change.key } }
+          : null,
+      )
+    }
+    case 'crashed':
+    case 'stopped':
+      if (!isQuorumUp(cluster)) cluster.outageSince ??= event.at
+      return
+    default:
+  }
+}
+
+function observeEntry(cluster: SimClusterState, entry: EntrySummary): void {
+  const { index, term, asked, kind } = entry
+  // The entry of a forgotten request could be that of any write that has none.
+  if (asked === undefined && ['put', 'delete', 'txn'].includes(kind))
+    cluster.userWrites = cluster.userWrites.filter(({ entries, fate }) => entries !== null || fate === 'lost')
+  update(cluster, ({ request, entries }) => {
+    if (request === asked?.request) return { entries: [...(entries ?? []), { index, term }] }
+    // Members that have lost their disks may use the same index and term again.
+    const isReused = entries?.some((one) => isSame(one, entry)) === true && cluster.tampered
+    return isReused ? { entries: entries.filter((one) => !isSame(one, entry)) } : null
+  })
+}
+
+function isSame(a: TermAndIndex, b: TermAndIndex): boolean {
+  return a.index === b.index && a.term === b.term
+}
+
+interface Leader {
+  readonly server: ServerState
+  readonly committed: number
+  readonly term: number
+}
+
+/** Returns the leader once it has committed an entry of its own term. Older entries that it lacks can then never commit (§5.4). */
+function findEstablishedLeader(cluster: SimClusterState): Leader | null {
+  const server = findLeader(cluster.members)?.server
+  if (server == null) return null
+  const { committed, term } = server.node.status()
+  return server.node.term(committed) === term ? { server, committed, term } : null
+}
+
+function decideFate(write: UserWrite, leader: Leader | null, cluster: SimClusterState): UserWrite['fate'] {
+  const { entries, reply, fate } = write
+  if (entries === null) return reply === 'none' && !mayStillBeProposed(write, cluster) ? 'lost' : 'open'
+  if (leader === null) return fate
+  const { server, committed, term } = leader
+  const held = entries.find((entry) => server.node.term(entry.index) === entry.term)
+  if (held !== undefined) return held.index <= committed ? 'committed' : fate
+  if (fate === 'committed' && entries.some(({ index }) => index < server.node.firstIndex)) return fate
+  // A restored backup has the keys without the log.
+  if (hasRow(server, write)) return 'committed'
+  if (isInFlight(write, cluster)) return fate
+  if (isSafe(cluster)) return entries.every((entry) => entry.term < term) ? 'lost' : fate
+  // Without Raft's guarantees, any remaining copy may come back.
+  return cluster.members.some((member) => mayHaveCopy(member, write)) ? 'open' : 'lost'
+}
+
+function isSafe({ tampered, config }: SimClusterState): boolean {
+  return !tampered && config.rulesOff.length === 0
+}
+
+/** Returns whether a member's store has the revision that a write created, or has compacted it. */
+function hasRow({ kv }: ServerState, { row, what }: UserWrite): boolean {
+  if (row === null) return false
+  const stored = kv.rowAt({ main: row.revision, sub: 0 })
+  if (stored === undefined) return row.revision <= kv.compactRev
+  if (stored.kind !== 'put') return what.verb !== 'put' && decodeUtf8(stored.key) === row.key
+  return (
+    decodeUtf8(stored.kv.key) === row.key &&
+    (what.verb !== 'put' || decodeUtf8(stored.kv.value) === what.value)
+  )
+}
+
+function mayHaveCopy({ server, diskState }: SimMember, write: UserWrite): boolean {
+  const entries = write.entries ?? []
+  if (server !== null)
+    return hasRow(server, write) || entries.some(({ index, term }) => server.node.term(index) === term)
+  return (
+    diskState !== null &&
+    entries.some(
+      (entry) =>
+        entry.index <= diskState.snapshot.index || diskState.entries.some((one) => isSame(one, entry)),
+    )
+  )
+}
+
+/** Returns whether a message may be carrying a write to a leader. A proposal that is forwarded again has no request number. */
+function isInFlight({ request }: UserWrite, { flights }: SimClusterState): boolean {
+  return [...flights.values()].some(
+    (one) =>
+      (one.type === 'MsgProp' && one.request === 0) ||
+      (one.type !== 'ClientReply' && one.request === request),
+  )
+}
+
+function mayStillBeProposed(write: UserWrite, cluster: SimClusterState): boolean {
+  const isIt = (one: object): boolean => 'request' in one && one.request === write.request
+  // A member sends no proposal while it waits for an fsync.
+  const mayHold = ({ syncingReady, pending, api }: ServerState): boolean =>
+    syncingReady !== null || [...pending.values(), ...(api.earlyRequests ?? [])].some(isIt)
+  return (
+    isInFlight(write, cluster) || cluster.members.some(({ server }) => server !== null && mayHold(server))
+  )
+}
+
+function isQuorumUp({ members, config }: SimClusterState): boolean {
+  const voters = members.filter(({ membershipStatus }) => membershipStatus === 'voter')
+  return voters.filter(({ status }) => status !== 'down').length >= configuredQuorum(config, voters.length)
+}
+
+function describeLoss(lost: readonly UserWrite[]) {
+  // An acknowledged write is the worst news.
+  const write = lost.findLast(({ reply }) => reply === 'ok') ?? lost.at(-1)
+  if (write === undefined) return null
+  const { request, what, reply, entries } = write
+  const why: WriteLossReason =
+    reply === 'ok' ? 'acknowledged' : entries === null ? 'never-appended' : 'uncommitted'
+  return { request, what, why, count: lost.length }
+}
+
+/** Reports the writes that have just been decided, and again those whose client has just given up, since it cannot tell. */
+function reportChanges(cluster: SimClusterState, before: readonly UserWrite[]): void {
+  const old = new Map(before.map((write) => [write.request, write]))
+  const changed = cluster.userWrites.filter(
+    ({ request, fate, reply }) => old.get(request)?.fate !== fate || old.get(request)?.reply !== reply,
+  )
+  const loss = describeLoss(changed.filter(({ fate }) => fate === 'lost'))
+  if (loss !== null) cluster.emit({ kind: 'write-lost', ...loss })
+  const late = changed.findLast(({ fate, reply }) => fate === 'committed' && reply === 'none')
+  if (late !== undefined) cluster.emit({ kind: 'write-committed', request: late.request, what: late.what })
+}
+
+function reportOutage(cluster: SimClusterState, since: number): void {
+  cluster.outageSince = null
+  const { userWrites } = cluster
+  const kept = userWrites.filter(({ fate }) => fate === 'committed')
+  const lost = describeLoss(userWrites.filter(({ fate, decidedAt }) => fate === 'lost' && decidedAt >= since))
+  const isLate = ({ reply, decidedAt }: UserWrite): boolean => reply === 'none' && decidedAt >= since
+  const shown = kept.findLast(isLate) ?? kept.at(-1)
+  const survived =
+    shown === undefined
+      ? null
+      : { request: shown.request, what: shown.what, count: kept.length, isLate: isLate(shown) }
+  cluster.emit({
+    kind: 'outage-ended',
+    survived,
+    lost,
+    undecided: userWrites.filter(({ fate }) => fate === 'open').length,
+  })
+}
