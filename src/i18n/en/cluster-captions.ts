@@ -82,7 +82,7 @@ export const clientCaptions = {
     const writes =
       undecided > 0 ? p`${count} of your writes` : count === 1 ? 'Your write' : p`Your ${count} writes`
     const command = codeTextPart(formatClientCommand(what))
-    return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} got no response, but committed after all.` : p`The disks kept ${count === 1 ? '' : 'them, up to '}${command}.`}`
+    return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} got no response, but committed after all.` : p`${count === 1 ? '' : 'Everything up to '}${command} was on disk.`}`
   },
   'client-retry': (e) => {
     const retries = p`${clientWithVerb(e.client, 'retries', 'retry')} ${codeTextPart(formatClientCommand(e.what))}`
@@ -166,7 +166,7 @@ export const diskCaptions = {
   'snapshot-saved': (e) =>
     p`${b`${memberTextPart(e.member)}’s snapshot at entry ${entryTextPart(e.index, e.term)} is on disk.`} ${e.compacted === 0 ? 'It keeps its whole log in memory for now' : p`It compacts its in-memory log up to entry ${e.compacted}`}.`,
   'snapshot-sent': (e) =>
-    p`${b`${memberTextPart(e.member)} sends ${memberTextPart(e.to)} a snapshot at entry ${entryTextPart(e.index, e.term)}.`} ${e.ahead === true ? p`${memberTextPart(e.to)} has acknowledged entries that the leader does not have` : p`The entries that ${memberTextPart(e.to)} needs were dropped: the leader’s log starts at ${e.first}`}.`,
+    p`${b`${memberTextPart(e.member)} sends ${memberTextPart(e.to)} a snapshot at entry ${entryTextPart(e.index, e.term)}.`} ${e.ahead === true ? p`${memberTextPart(e.to)} has acknowledged entries that the leader does not have` : p`Its log no longer has the entries before ${e.first}`}.`,
   'snapshot-received': (e) =>
     p`${b`${memberTextPart(e.member)} receives ${memberTextPart(e.from)}’s snapshot at entry ${entryTextPart(e.index, e.term)}.`} It is saved next to the member’s own db until it is installed.`,
   'snapshot-restored': (e) =>

@@ -61,7 +61,7 @@ export const picture = {
   behindBy: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'entry', 'entries')} behind`,
   needsSnapshot: 'needs a snapshot',
   needsSnapshotBrief: 'needs snapshot',
-  onDiskOnly: 'only on disk',
+  onDiskOnly: 'disk only',
   replayingWal: 'replaying WAL',
   replayingWalBrief: 'replaying',
   behindBrief: (p: { n: number }) => `${p.n} behind`,
@@ -151,8 +151,7 @@ export const picture = {
     `Do I have ${p.leader}’s previous entry, ${p.index}?`,
   myLogEndsAt: 'My last index',
   askForEarlier: 'No: ask for earlier entries',
-  hasNeeded: (p: { name: string; index: number }) =>
-    `${p.name} needs entry ${p.index}. Is it still in my log?`,
+  hasNeeded: (p: { name: string; index: number }) => `Do I still have entry ${p.index} for ${p.name}?`,
   myLogStartsAt: 'My log starts at',
   sendSnapshot: 'No: send a snapshot instead',
   matchesLeader: (p: { index: number }) => `Is my entry ${p.index} the leader’s?`,

@@ -214,8 +214,10 @@ export class KeyEventTracker {
         return this.isOpen(event.request) ? caption(event.kind) : null
       case 'write-lost':
       case 'write-committed':
-      case 'outage-ended':
         return caption(event.kind, READ_FATE_MS)
+      case 'outage-ended':
+        // The hold shows the user's writes before the restarted members' own entries push them out of the discs.
+        return { ...caption(event.kind, READ_FATE_MS), holdMs: event.survived === null ? 0 : 2500 }
       case 'proposal-dropped':
         return this.isOpen(event.request) ? caption(event.kind) : null
       case 'campaign':

@@ -26,12 +26,14 @@ export function planHolds(
     const next = instants[i + 1]?.[0].event.at
     const gapMs = next === undefined ? Infinity : viewMs(next) - viewMs(at)
     const ms = Math.round(Math.max(...keys.map(({ holdMs, readMs }) => Math.max(holdMs, readMs - gapMs))))
-    // A request sets off at once, and rests on arrival for the remainder of its reading time.
-    const isRequest =
-      keys.some(({ event }) => event.kind === 'client-sent') && keys.every(({ holdMs }) => holdMs === 0)
+    // A request sets off at once, and rests on arrival for the remainder of its reading time. So does a restart,
+    // because the next click would end a hold, and cut its replay short.
+    const restsLater =
+      keys.some(({ event }) => event.kind === 'client-sent' || event.kind === 'started') &&
+      keys.every(({ holdMs }) => holdMs === 0)
     // The rejections of a campaign rest on their way back.
     const isReply = keys.every(({ event, count }) => event.kind === 'vote' && count !== undefined)
-    const restsAt = isRequest ? (next ?? Infinity) : isReply ? at + REPLY_REST_MICROS : at
+    const restsAt = restsLater ? (next ?? Infinity) : isReply ? at + REPLY_REST_MICROS : at
     return ms < MIN_HOLD_MS ? [] : [{ at: next === undefined ? at : Math.min(restsAt, next - 1), ms }]
   })
 }

@@ -43,6 +43,7 @@ const CROWDED_MS = LANDING_MS / 2
 /** Playback milliseconds in which a dropped message falls and fades. */
 export const DROP_MS = 900
 const GLIDE_MS = 700
+const START_MS = 500
 const GHOST_MS = 450
 /** Playback milliseconds in which a callout opens and closes. */
 const CALLOUT_FADE_MS = 220
@@ -185,16 +186,13 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
     },
   },
   started: {
-    ms: 500,
-    animate: ({ member, at }, progress, motion, context) => {
-      if (at > 0) Object.assign(motion.of(member), { starting: progress, ripple: progress })
-      moveRemovedRow(member, progress, motion, context)
-    },
-  },
-  replayed: {
     ms: MAX_EFFECT_MS,
-    animate: ({ member, at, last }, progress, { of }) => {
-      if (at > 0) of(member).replay = { last, progress }
+    animate: ({ member, at, restart, last }, progress, motion, context) => {
+      if (at > 0 && restart) motion.of(member).replay = { last: last.index, progress }
+      const starting = (progress * MAX_EFFECT_MS) / START_MS
+      if (starting >= 1) return
+      if (at > 0) Object.assign(motion.of(member), { starting, ripple: starting })
+      moveRemovedRow(member, starting, motion, context)
     },
   },
   'snapshot-received': {

@@ -91,7 +91,7 @@ export const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])
   ],
   [/commits entr(?:y|ies \d+ to) (\d+)/, ({ named: [a], numbers: [index] }) => a.commit >= index],
   [
-    /AppendEntries\. Its log ends before entry (\d+)/,
+    /earlier entries\. Its log ends before entry (\d+)/,
     ({ named: [a], numbers: [index], isHeld }) => isHeld || a.last.index < index,
   ],
   [/has to catch up .* Its log is empty/, ({ named: [a], isHeld }) => isHeld || a.last.index === 0],

@@ -7,7 +7,8 @@ import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import { RecordingPlayer } from '../player.ts'
 
-const put = (key: string, member = 1): string => `etcdctl --endpoints=127.0.0.1:${member}2379 put ${key} 1 &`
+const put = (key: string, member = 1): string =>
+  `as you etcdctl --endpoints=127.0.0.1:${member}2379 put ${key} 1 &`
 const all = (verb: string, flags = ''): string =>
   ['n1', 'n2', 'n3'].map((name) => `${verb} ${name}${flags}`).join('; ')
 const ISOLATE = 'partition n1 | n2 n3'
