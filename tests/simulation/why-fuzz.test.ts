@@ -35,6 +35,7 @@ const REGRESSIONS = [
   ['71813 --release 3.4.0', 'a snapshot leaves after its sender has stepped down'],
   ['50422', 'a timer that is due immediately runs on a slow clock'],
   ['30428', 'the voters change between two commits of one step'],
+  ['660012', 'a message that waits at a paused member is duplicated'],
 ] as const
 
 test.each(REGRESSIONS)('why-fuzz --seeds %s makes no false claim: %s', expectNoFalseClaim)

@@ -247,6 +247,7 @@ export class SimClusterState {
 
   /** Begins a step at time `at`. `seq` counts the steps within one instant, from 1. */
   beginStep(at: SimMicros, cause: number): void {
+    assert(at >= this.at, 'the clock never runs backward')
     this.steps++
     this.seq = at === this.at ? this.seq + 1 : 1
     this.at = at

@@ -100,7 +100,8 @@ const DUPLICATE_DELAY: SimMicros = 10_000
 export function duplicateFlight(cluster: SimClusterState, id: number): void {
   const flight = defined(cluster.flights.get(id), 'a duplicated message is in flight')
   const { at, seq, cause, nextId } = cluster
-  const arrivesAt = flight.arrivesAt + DUPLICATE_DELAY
+  // The original may have been waiting at a paused member since long ago.
+  const arrivesAt = Math.max(at, flight.arrivesAt) + DUPLICATE_DELAY
   const copy = {
     ...flight.sent,
     id: nextId,

@@ -273,6 +273,18 @@ describe('other faults', () => {
     expect(sim.links.duplicateNext).toEqual([])
   })
 
+  it('the duplicate of a message that waits at a paused member does not arrive in the past', () => {
+    const sim = clusterWithLeader()
+    const [other = ''] = followerNames(sim)
+    sim.apply({ kind: 'pause', member: other })
+    runSimFor(sim, 1)
+    sim.apply({
+      kind: 'duplicate',
+      message: [...sim.flights.values()].find(({ to }) => to === other)?.id ?? 0,
+    })
+    expect(traceEventsOfKind(sim, 'sent').at(-1)?.arrivesAt).toBeGreaterThan(sim.pos.at)
+  })
+
   it('a message can be duplicated after its sent event was evicted from the trace', () => {
     const sim = clusterWithLeader()
     const [other = ''] = followerNames(sim)
