@@ -79,7 +79,7 @@ forEachScreen(0, (least) => {
     const leader = await waitForLeader(page)
     const before = await stageBox(page)
     expect(before?.height).toBeGreaterThanOrEqual(least)
-    for (const name of ['Write a key', 'Add member', 'Partition'])
+    for (const name of ['Write a key', 'Read', 'Add member', 'Partition'])
       await expect(button(page, name)).toBeInViewport({ ratio: 1 })
     await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
 
@@ -148,6 +148,7 @@ test('every view has the same actions, and at most 30 controls besides the membe
     await waitForIdle(page)
     await expect(bar(page).getByRole('button')).toHaveText([
       'Write a key',
+      'Read',
       'Add member',
       'Partition',
       'Undo',
@@ -169,3 +170,26 @@ test('every view has the same actions, and at most 30 controls besides the membe
   expect(names).toContain('Write a key')
   expect(names.length, names.join(', ')).toBeLessThanOrEqual(30)
 })
+
+for (const lang of ['en', 'zh'])
+  test(`the actions stay in one row on small phones (${lang})`, async ({ page, site }) => {
+    await page.goto(`${site}#motion=reduced&lang=${lang}`)
+    await expect(page.locator('button[data-member=n1]')).toBeVisible()
+    // A partition, and then a selection, change the labels.
+    for (const key of ['Escape', 'p', '4'])
+      for (const width of [320, 360]) {
+        await page.setViewportSize({ width, height: 740 })
+        if (width === 320) await page.keyboard.press(key)
+        const listMisfits = () =>
+          page.locator('#actions button').evaluateAll((buttons) =>
+            buttons.flatMap((one) => {
+              const { right, height } = one.getBoundingClientRect()
+              return right > innerWidth || height > 44 || one.scrollWidth > one.clientWidth
+                ? one.textContent
+                : []
+            }),
+          )
+        await expect.poll(listMisfits).toEqual([])
+        expect((await page.locator('#actions').boundingBox())?.height).toBe(44)
+      }
+  })

@@ -38,7 +38,7 @@ test('on a phone, a member’s card does not cover a menu', async ({ page, site 
   await page.goto(site + PAUSED)
   await button(page, 'Crash n1').click()
   await page.getByRole('button', { name: /^n2, / }).click()
-  await expect(button(page, 'Slow disk')).toBeVisible()
+  await expect(button(page, 'Torn write')).toBeVisible()
   await button(page, 'More actions').press('Enter')
   await page.getByRole('menuitem', { name: /^Undo/ }).click()
   await expect(button(page, 'Crash n1')).toBeAttached()
@@ -115,8 +115,7 @@ forEachInputDevice(0, ({ press }) => {
     await actAndSkip(page, () => press(button(page, 'Crash n5')), 0.2)
     await actAndSkip(page, () => press(button(page, 'Write a key')), 0.3)
     await expect(page.getByTestId('stage').getByText(/^1 (entry )?behind$/)).toBeVisible()
-    await press(page.getByRole('button', { name: /^Ask for votes/ }))
-    await press(button(page, 'Crash the leader and ask'))
+    await press(page.getByRole('button', { name: /^Crash .*ask for votes/ }))
     await expect
       .poll(() =>
         page.evaluate(() => window.etcdscope!.drawn().marks.find(({ kind }) => kind === 'callout')?.text),

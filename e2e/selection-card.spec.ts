@@ -1,6 +1,8 @@
+import type { Locator } from '@playwright/test'
+
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
-import { locateMemberButton } from './user-actions.ts'
+import { chooseFromMenu, locateMemberButton, locateMemberButtons, locateMemberCard } from './user-actions.ts'
 
 test('a message opens in flight, can be delayed, and then says what its receiver did', async ({
   page,
@@ -34,3 +36,64 @@ test('a member’s card unfolds its state, which a link reproduces', async ({ pa
   await expect(card.getByRole('row', { name: 'n1 13 12' })).toBeVisible()
   expect(await axeViolations(page)).toEqual([])
 })
+
+/** Expects that `card` is on screen, and that no point of any of `subjects` shows it. */
+async function expectClear(card: Locator, subjects: Locator): Promise<void> {
+  await expect(card).toBeInViewport()
+  await expect(subjects.first()).toBeInViewport()
+  const countCovered = async () =>
+    subjects.evaluateAll(
+      (elements, cover) => {
+        const shares = [0.02, 0.25, 0.5, 0.75, 0.98]
+        return elements.filter((element) => {
+          const { x, y, width, height } = element.getBoundingClientRect()
+          return shares.some((across) =>
+            shares.some((down) =>
+              cover?.contains(document.elementFromPoint(x + across * width, y + down * height)),
+            ),
+          )
+        }).length
+      },
+      await card.elementHandle(),
+    )
+  await expect.poll(countCovered).toBe(0)
+}
+
+for (const [width, height, embed] of [
+  [1366, 768, ''],
+  [360, 740, ''],
+  [844, 390, ''],
+  [688, 520, '&embed=stage,narration&controls=full'],
+] as const)
+  test(`at ${width}x${height}, no card, form or explanation covers its member`, async ({ page, site }) => {
+    await page.setViewportSize({ width, height })
+    const open = async (view: string): Promise<void> => {
+      await page.goto('about:blank')
+      await page.goto(`${site}#v=1&t=6s&play=0&motion=reduced&view=${view}${embed}`)
+    }
+    for (const view of ['wal', 'sequence', 'logs', 'cluster']) {
+      await open(view)
+      for (const name of view === 'wal' ? ['n3'] : ['n1', 'n3', 'n5']) {
+        const member =
+          view === 'sequence'
+            ? page.getByRole('button', { name, exact: true })
+            : locateMemberButton(page, name)
+        await member.press('Space')
+        // An opened member fills the part of the stage that is scrolled into view.
+        await expectClear(
+          locateMemberCard(page, name),
+          view === 'wal' ? page.getByTestId('stage').locator('..') : member,
+        )
+        await locateMemberCard(page, name).getByRole('button', { name: 'Close' }).click()
+      }
+    }
+    const members = locateMemberButtons(page)
+    await page.keyboard.press('m')
+    await expectClear(page.getByRole('region', { name: / from n\d to n\d/ }), members)
+    await page.keyboard.press('Escape')
+    await chooseFromMenu(page, 'More actions', 'Custom request…')
+    await expectClear(page.getByRole('form'), members)
+    await open('cluster&select=member:n3:state')
+    await page.getByRole('region', { name: 'State of n3' }).getByText('Why?').first().click()
+    await expectClear(page.getByRole('article'), members)
+  })

@@ -6,6 +6,7 @@ import { defaultAppClusterConfig } from '../../src/model/recording/config.ts'
 import { openPage, type Page } from '../support/page/open-page.ts'
 import {
   advanceTime,
+  chooseMemberAction,
   clickButton,
   clickTab,
   moveSlider,
@@ -86,15 +87,16 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
 
 test('after one flipped byte, the restart fails with etcd’s CRC error, and the why-card explains it', async () => {
   const page = await openPage(SMALL_WAL)
-  await showDiskOf(page, readMemberInRole(page, 'follower').name)
+  const { name } = readMemberInRole(page, 'follower')
+  await chooseMemberAction(page, name, 'Corrupt…')
   await page.user.selectOptions(getSelect(page, 'Record'), 'Entry 5, term 2 · committed and applied')
   const getCard = () => within(getPanel(page)).getByRole('region', { name: /^Entry 5, term 2/ })
   expect(getCard()).toHaveTextContent('the chain is valid')
   await clickButton(page, 'Flip a byte of entry 5', getPanel(page))
   expect(getCard()).toHaveTextContent('does not follow')
   expect(getPanel(page)).toHaveTextContent(/reading ends at byte \d+: walpb: crc mismatch/)
-  await clickButton(page, 'Crash', getPanel(page))
-  await clickButton(page, 'Restart', getPanel(page))
+  await clickButton(page, `Crash ${name}`)
+  await clickButton(page, `Restart ${name}`)
   expect(readStatuses(page)).toMatch(/exited with this error.*walpb: crc mismatch/)
   expect(page.getByRole('region', { name: 'Narration' })).toHaveTextContent('walpb: crc mismatch')
   await clickButton(page, /^why\?/i, getPanel(page))
@@ -110,13 +112,13 @@ test('restoring a backup on every crashed member brings back the old value', asy
   await runLine(page, 'etcdctl put color blue')
   for (const name of ['n1', 'n2', 'n3']) {
     await showDiskOf(page, name)
-    await click('Crash')
+    await clickButton(page, `Crash ${name}`)
     await click('Restore from a backup')
     expect(within(getSelect(page, 'File')).getAllByRole('option', { name: 'db' })).toHaveLength(1)
   }
   for (const name of ['n1', 'n2', 'n3']) {
     await showDiskOf(page, name)
-    await click('Restart')
+    await clickButton(page, `Restart ${name}`)
   }
   await runLine(page, 'wait until leader')
   expect((await runLine(page, 'etcdctl get color')).stdout).toBe('color\nred\n')
@@ -126,20 +128,21 @@ test('every fault button sends its fault, and each toggle can be switched off ag
   const page = await openPage(SMALL_WAL)
   await showDiskOf(page, 'n1')
   for (const [name, input] of [
-    ['Disk full', { kind: 'disk-full', full: true }],
-    ['Free space', { kind: 'disk-full', full: false }],
-    ['Let fsync lie', { kind: 'fsync-lies', lies: true }],
-    ['Honest fsync', { kind: 'fsync-lies', lies: false }],
-    ['Slow disk', { kind: 'slow-disk', micros: 200_000 }],
-    ['Normal disk', { kind: 'slow-disk', micros: defaultAppClusterConfig(3).fsyncMs * 1000 }],
+    ['Full', { kind: 'disk-full', full: true }],
+    ['Full', { kind: 'disk-full', full: false }],
+    ['Lying fsync', { kind: 'fsync-lies', lies: true }],
+    ['Lying fsync', { kind: 'fsync-lies', lies: false }],
+    ['Slow', { kind: 'slow-disk', micros: 100_000 }],
+    ['Slow', { kind: 'slow-disk', micros: defaultAppClusterConfig(3).fsyncMs * 1000 }],
     ['Keep a copy', { kind: 'copy-dir', as: 'A' }],
     ['Torn write', { kind: 'torn-write' }],
     ['Stop cleanly', { kind: 'stop' }],
-    ['Wipe data dir', { kind: 'wipe' }],
+    ['Wipe', { kind: 'wipe' }],
     ['Restore copy A', { kind: 'restore-dir', copy: 'A' }],
     ['Restart', { kind: 'restart' }],
   ] as const) {
-    await clickButton(page, name, page.getByRole('group', { name: 'Faults' }))
+    if (name.includes('copy')) await clickButton(page, name, getPanel(page))
+    else await chooseMemberAction(page, 'n1', name)
     expect(readInputs(page).at(-1), name).toMatchObject({ ...input, member: 'n1' })
     if (input.kind === 'stop') await advanceTime(page, 2)
   }

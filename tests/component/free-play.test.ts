@@ -79,9 +79,9 @@ test('a member’s faults, the traffic switch, Undo, Redo and Reset all work', a
   const page = await openPage(IDLE_RUN)
   for (const [member, action, input] of [
     ['n1', 'Pause', { kind: 'pause', member: 'n1' }],
-    ['n2', 'Slow disk', { kind: 'slow-disk', member: 'n2' }],
+    ['n2', 'Slow', { kind: 'slow-disk', member: 'n2' }],
     ['n2', 'Cut the link to n3', { kind: 'cut', from: 'n3', to: 'n2' }],
-    ['n2', 'Restore the link to n3', { kind: 'restore-link', from: 'n3', to: 'n2' }],
+    ['n2', 'Cut the link to n3', { kind: 'restore-link', from: 'n3', to: 'n2' }],
   ] as const) {
     await chooseMemberAction(page, member, action)
     expect(readInputs(page).at(-1), action).toMatchObject(input)
@@ -138,11 +138,12 @@ test('a locked embed does not offer actions', async () => {
   expect(page.getByRole('slider', { name: 'Progress' })).toBeDisabled()
 })
 
-test('an isolated leader can be written to from its card, and undo reports what it removed', async () => {
+test('an isolated leader can be written to while it is selected, and undo reports what it removed', async () => {
   const page = await openPage(`${IDLE_RUN}&speed=1`)
   const leader = readMemberInRole(page, 'leader').name
   await chooseMemberAction(page, leader, 'Isolate')
-  await chooseMemberAction(page, leader, 'Write…')
+  await page.user.click(getMemberButton(page, leader))
+  await chooseFromMenu(page, 'More actions', 'Custom request…')
   expect(page.getByRole('combobox', { name: 'To' })).toHaveValue(leader)
   await putKey(page, 'fruit', 'mango')
   expect(getNarration(page)).toHaveTextContent(`Your write cannot commit. ${leader} does not know yet`)
@@ -177,4 +178,26 @@ test('during playback, a write is a token that becomes a row of every log', asyn
   expect(count('entry')).toBe(0)
   await page.call((api) => api.play(0.1))
   await page.runUntil(() => count('entry') === 5)
+})
+
+test('requests go to the selected member, and a read that cannot finish offers the member’s own copy', async () => {
+  const page = await openPage(IDLE_RUN)
+  const { name } = readMemberInRole(page, 'follower')
+  const offer = `Read ${name}’s own copy`
+  const expectSent = (request: object) =>
+    expect(readInputs(page).at(-1)).toMatchObject({ request, to: [name] })
+  await page.user.click(getMemberButton(page, name))
+  await clickButton(page, `Write to ${name}`)
+  expectSent({ verb: 'put', key: 'tea' })
+  await chooseMemberAction(page, name, 'Read')
+  expect(page.queryByRole('button', { name: offer })).toBeNull()
+  await advanceTime(page, 1)
+  await chooseMemberAction(page, name, 'Isolate')
+  await page.user.keyboard(`${name.slice(1)}r`)
+  expectSent({ verb: 'get', key: 'tea', serializable: false })
+  expect(page.getByRole('button', { name: offer })).toBeVisible()
+  await advanceTime(page, 6)
+  await clickButton(page, offer)
+  expectSent({ verb: 'get', key: 'tea', serializable: true })
+  expect(page.queryByRole('button', { name: offer })).toBeNull()
 })

@@ -16,6 +16,7 @@ import type { World, MemberView } from '../../src/model/frames/world.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { WriteOutcomeIndex } from '../../src/worker/explain/write-outcomes.ts'
 import { summarizeCluster } from '../../src/model/frames/cluster-status.ts'
+import { listVoteOffers } from '../../src/model/frames/vote-offers.ts'
 import { isLogBehind } from '../../src/model/events/elections.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { isMemberChange } from '../../src/model/input/client-request.ts'
@@ -27,8 +28,8 @@ function openCluster(seed: number): Rehearsal {
   return new Rehearsal(player.sim)
 }
 
-function ask({ sim }: Rehearsal, member: string, crashesLeader = false) {
-  return planGoal(sim.clone(), { kind: 'ask-for-votes', member, crashesLeader })
+function ask({ sim }: Rehearsal, member: string) {
+  return planGoal(sim.clone(), { kind: 'ask-for-votes', member })
 }
 
 test.each(fuzzSeeds(20))(
@@ -40,8 +41,7 @@ test.each(fuzzSeeds(20))(
     cluster.act({ kind: 'crash', member: stale })
     cluster.call(sampleWrite(cluster), leader, cluster.electionMicros)
     cluster.wait(seed * 17_000)
-    expect(ask(cluster, stale)).toMatchObject({ error: { why: 'has-leader', leader } })
-    const plan = ask(cluster, stale, true)
+    const plan = ask(cluster, stale)
     if (!plan.ok) throw new Error(plan.error.why)
     plan.value.wait(cluster.heartbeatMicros / 2)
     const votes = listEvents(plan.value, 'vote', cluster.sim.trace.length).filter(
@@ -59,7 +59,7 @@ test.each(fuzzSeeds(20))('a former leader from an older term is rejected in one 
   cluster.act({ kind: 'crash', member: stale })
   cluster.waitUntil(() => cluster.sim.leader() !== null, 10 * cluster.electionMicros)
   cluster.wait(cluster.electionMicros + (seed % 20) * 17_000)
-  const plan = ask(cluster, stale, true)
+  const plan = ask(cluster, stale)
   if (!plan.ok) throw new Error(plan.error.why)
   expect(listEvents(plan.value, 'campaign', cluster.sim.trace.length)).toMatchObject([{ member: stale }])
 })
@@ -100,6 +100,7 @@ function* listRandomStates(): Generator<{
       // The status is about the present membership, so a change gets the time to take effect.
       cluster.wait(chaos.nextGap() + (changesMembers(input) ? 200_000 : 0))
       const analysis = { violations: [], checkers: null, outcomes: new WriteOutcomeIndex() }
+      for (const event of cluster.sim.trace.since(0)) analysis.outcomes.observe(event)
       yield {
         name: `seed ${seed}, state ${i++}`,
         cluster: cluster.clone(),
@@ -137,7 +138,7 @@ test('over random states, the status says whether a write can commit', () => {
   expect(counts.size).toBe(5)
 })
 
-/** Returns the outcome of asking, after taking the offer if there is one. It begins with `false` if a reason is untrue. */
+/** Returns the outcome of asking. It begins with `false` if a reason is untrue. */
 function askAndVerify(cluster: Rehearsal, world: World, member: MemberView): string {
   const isRejected = (plan: PlanResult): boolean =>
     plan.ok &&
@@ -149,10 +150,6 @@ function askAndVerify(cluster: Rehearsal, world: World, member: MemberView): str
   if (plan.ok) return verdict('rejected', isRejected(plan))
   const obstacle = plan.error
   switch (obstacle.why) {
-    case 'has-leader': {
-      const leads = world.cluster.leader === (obstacle.isElected ? obstacle.leader : null)
-      return verdict('rejected after the offer', leads && isRejected(ask(cluster, member.name, true)))
-    }
     case 'nobody-ahead': {
       const others = world.members.filter(
         ({ name, isVoter, status }) => isVoter && status === 'running' && name !== obstacle.leader,
@@ -185,7 +182,19 @@ test('over random states, Ask for votes on the member that is furthest behind gi
   }
   console.log('outcomes:', counts)
   expect(wrong).toEqual([])
-  expect([...counts.keys()]).toEqual(
-    expect.arrayContaining(['rejected', 'rejected after the offer', 'nobody-ahead']),
-  )
+  expect([...counts.keys()]).toEqual(expect.arrayContaining(['rejected', 'nobody-ahead']))
+})
+
+test('over random states, every offer of Ask for votes does what its label says', () => {
+  const offers = STATES.flatMap((state) => listVoteOffers(state.world).map((offer) => ({ ...state, offer })))
+  const wrong = offers.flatMap(({ name, cluster, offer }) => {
+    const plan = ask(cluster, offer.name)
+    const outcome = plan.ok
+      ? (plan.value.inputs.flatMap(({ input }) => (input.kind === 'crash' ? input.member : []))[0] ?? null)
+      : plan.error.why
+    return outcome === offer.crashed ? [] : `${name}, ${JSON.stringify(offer)}: ${outcome}`
+  })
+  console.log('offers:', offers.length)
+  expect(wrong).toEqual([])
+  expect(offers.length).toBeGreaterThan(20)
 })

@@ -189,6 +189,7 @@ export const actions = {
   read: 'Read',
   readHint: 'Get the last written key',
   readAt: (p: { name: string }) => `Read ${p.name}`,
+  writeTen: 'Write 10 times',
   customRequest: 'Custom request…',
   addLearner: 'Add a learner',
   traffic: 'Background traffic',
@@ -261,9 +262,6 @@ export const showMe = {
   onDemoCluster: 'This is a demo’s cluster.',
   back: 'Back to my cluster',
   reset: 'Reset to defaults',
-  crashAndAsk: 'Crash the leader and ask',
-  'has-leader': (p: { member: string; leader: string; isElected: boolean }) =>
-    `Nobody votes ${p.isElected ? 'while' : 'once'} ${p.leader} leads. Crash it to see if ${p.member} can win with entries missing.`,
   'not-voter': (p: { member: string }) =>
     `${p.member} is not a voter, or does not know it yet, so it cannot ask for votes.`,
   'cannot-start': (p: { member: string }) =>

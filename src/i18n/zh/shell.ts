@@ -179,6 +179,7 @@ export const actions: Catalog<'actions'> = {
   read: '读取',
   readHint: '读取最近写入的键',
   readAt: (p) => `读取 ${p.name}`,
+  writeTen: '连续写入 10 次',
   customRequest: '自定义请求…',
   addLearner: '添加学习者',
   traffic: '后台写入',
@@ -245,9 +246,6 @@ export const showMe: Catalog<'showMe'> = {
   onDemoCluster: '这是演示用的集群。',
   back: '回到我的集群',
   reset: '恢复默认集群',
-  crashAndAsk: '让领导者宕机，再请求投票',
-  'has-leader': (p) =>
-    `${p.leader} ${p.isElected ? '在任时' : '当选后'}，没有成员会投票。让它宕机，看看缺少条目的 ${p.member} 能不能当选。`,
   'not-voter': (p) => `${p.member} 不是投票成员，或者还不知道自己是，所以不能请求投票。`,
   'cannot-start': (p) => `${p.member} 的数据已丢失或磁盘有故障，无法运行。`,
   'nobody-ahead': (p) =>

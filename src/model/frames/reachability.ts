@@ -131,9 +131,3 @@ export function isLeftBehind(member: MemberView, world: World): boolean {
   if (!member.isVoter || member.unstarted || countEntriesBehind(member, world) === 0) return false
   return leader === null || !reachableVoters(leader, world).includes(member.name)
 }
-
-/** Returns the member with the shortest log among those that are left behind, or null if there are none. */
-export function findFurthestBehind(world: World): Name | null {
-  const behind = world.members.filter((member) => isLeftBehind(member, world))
-  return behind.toSorted((a, b) => a.last.index - b.last.index)[0]?.name ?? null
-}

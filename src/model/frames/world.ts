@@ -138,6 +138,11 @@ export interface PeerProgressView {
 export const MAX_LISTED_SEGMENTS = 5
 
 export interface DiskView {
+  readonly isFull?: true
+  /** Set while fsync returns without persisting anything. */
+  readonly fsyncLies?: true
+  /** Set if the power will fail during the next write. */
+  readonly tearsNextWrite?: true
   readonly fsyncMicros: number
   /** The fsync in progress, or null. */
   readonly sync: { readonly startedAt: SimMicros; readonly doneAt: SimMicros } | null

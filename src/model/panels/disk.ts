@@ -26,11 +26,6 @@ export interface DiskFilesView {
   /** The cluster's storage limits at this moment. */
   readonly limits: Readonly<Record<StorageSetting, number>>
   readonly fsyncMicros: SimMicros
-  readonly full: boolean
-  /** Whether fsync returns without persisting anything. */
-  readonly fsyncLies: boolean
-  /** Whether the next write will be torn. */
-  readonly tearsNextWrite: boolean
   /** The names of the saved copies of this data dir. */
   readonly copies: readonly string[]
   /** Whether a backup exists to restore from. */

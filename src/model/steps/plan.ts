@@ -16,13 +16,11 @@ export type PlanGoal =
   | { readonly kind: 'remove-member'; readonly member: Name; readonly replace?: boolean }
   | { readonly kind: 'storage'; readonly action: StorageAction; readonly member: Name }
   /** Has a member that is behind campaign, so that the others reject it. */
-  | { readonly kind: 'ask-for-votes'; readonly member: Name; readonly crashesLeader: boolean }
+  | { readonly kind: 'ask-for-votes'; readonly member: Name }
 
 /** Why a goal cannot be reached from the current state. */
 export type PlanObstacle =
   | { readonly why: 'member-limit' | 'vote-check-off' }
-  /** A leader would catch `member` up, but its vote request would be rejected if that leader crashed. */
-  | { readonly why: 'has-leader'; readonly member: Name; readonly leader: Name; readonly isElected: boolean }
   /** No running voter has a newer log than `member`, except `leader` if that is set. */
   | { readonly why: 'nobody-ahead'; readonly member: Name; readonly leader: Name | null }
   /** `member` cannot campaign, its missing entries are on their way (`catches-up`), or other faults get in the way (`no-answer`). */

@@ -25,8 +25,11 @@ export function createSlowDiskFault(member: Name, micros: number = SLOW_FSYNC_MI
 }
 
 /** Returns the input of a member's power button: a crash, a restart, or the first start of a new member. */
-export function createPowerInput({ name, status, unstarted }: MemberView): Input {
-  return { kind: status !== 'down' ? 'crash' : unstarted ? 'start' : 'restart', member: name }
+export function createPowerInput({ name, status, unstarted }: MemberView) {
+  return {
+    kind: status !== 'down' ? 'crash' : unstarted ? 'start' : 'restart',
+    member: name,
+  } as const satisfies Input
 }
 
 /** Returns the member that a one-press fault is about: the chosen one, or else the leader or any that runs. */

@@ -175,7 +175,17 @@ function diskOf(sim: Simulation, member: SimMember): DiskView {
     segmentFill = Math.min(1, bytes / sim.config.walSegmentBytes)
   }
   const segments = files.slice(-MAX_LISTED_SEGMENTS).map(({ path }) => path.slice(path.lastIndexOf('/') + 1))
-  return { fsyncMicros: member.fsyncMicros, sync: member.sync, walBytes, durableBytes, segmentFill, segments }
+  return {
+    fsyncMicros: member.fsyncMicros,
+    sync: member.sync,
+    walBytes,
+    durableBytes,
+    segmentFill,
+    segments,
+    ...(member.disk.full && { isFull: true }),
+    ...(member.disk.ignoresFsync && { fsyncLies: true }),
+    ...(member.tearNextSync && { tearsNextWrite: true }),
+  }
 }
 
 export function nameOf(sim: Simulation, id: Id64): Name | null {

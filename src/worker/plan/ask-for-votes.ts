@@ -1,6 +1,5 @@
 /** Plans *Ask for votes*: a member that is behind campaigns at a moment when the others compare its log with theirs. */
 import { ID_NONE } from '../../base/id64.ts'
-import { quorumSize } from '../../base/quorum.ts'
 import { err, ok } from '../../base/result.ts'
 import { hasWal } from '../../etcd/server/start/recover.ts'
 import type { Input } from '../../model/input/input.ts'
@@ -33,7 +32,7 @@ const TACTICS = [
 
 export function planAskForVotes(
   from: Rehearsal,
-  { member, crashesLeader }: Extract<PlanGoal, { readonly kind: 'ask-for-votes' }>,
+  { member }: Extract<PlanGoal, { readonly kind: 'ask-for-votes' }>,
 ): PlanResult {
   const { sim } = from
   if (sim.member(member).membershipStatus !== 'voter') return err({ why: 'not-voter', member })
@@ -45,7 +44,7 @@ export function planAskForVotes(
   const ahead = listVotersAhead(revived, member)
   if (ahead.length === 0) return err({ why: 'nobody-ahead', member, leader: null })
 
-  const direct = hasWorkingLeader(from) ? null : findRejection(from, member, null)
+  const direct = (sim.leader()?.name ?? member) === member ? findRejection(from, member, null) : null
   if (direct !== null) return ok(direct)
 
   const elected = from.clone()
@@ -57,22 +56,7 @@ export function planAskForVotes(
     return ahead.every((name) => name === leader)
       ? err({ why: 'nobody-ahead', member, leader })
       : explainFailure(from, member)
-  return crashesLeader
-    ? ok(crashed)
-    : err({ why: 'has-leader', member, leader, isElected: sim.leader() !== null })
-}
-
-/** Returns whether there is a leader, and a majority answers its next heartbeats. */
-function hasWorkingLeader(from: Rehearsal): boolean {
-  const [leader, since] = [from.sim.leader()?.name, from.sim.trace.length]
-  const probe = from.clone()
-  probe.wait(3 * probe.heartbeatMicros)
-  if (leader === undefined || probe.sim.leader()?.name !== leader) return false
-  const answers = listEvents(probe, 'received', since).filter(
-    ({ type, to, sent }) => type === 'MsgHeartbeatResp' && to === leader && sent >= since,
-  )
-  const followers = probe.voters.filter(({ name }) => answers.some((answer) => answer.from === name))
-  return followers.length + 1 >= quorumSize(probe.voters.length)
+  return ok(crashed)
 }
 
 /** A new member does not campaign until it has applied the change that added it. */

@@ -12,8 +12,6 @@ import { selectPlaybackMode, type PlaybackMode } from '../../session/modes/modes
 import { comparePos, type Pos } from '../../../model/position.ts'
 import { isReplayMismatch } from '../../../model/errors/user-error.ts'
 import type { AppState, Notice } from '../../session/store/app-state.ts'
-import { playAction } from '../../ui/shared/session-actions.ts'
-import { passFocusToMember } from '../../ui/kit/focus.ts'
 
 /**
  * Shows the current error or info notice in place of the caption until it is dismissed, so it covers no member and
@@ -23,7 +21,7 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
   const t = useT()
   const session = useSession()
   const notice = useApp((state) => state.notice)
-  const { continues, candidate } = notice ?? {}
+  const { continues } = notice ?? {}
   const hoverProps = useNoticeAutoDismiss()
   // The obstacle may be in the settings, so this resets them too.
   const reset = (): void => void session.startRun(DEFAULT_RECORDING, PLAYGROUND_START_POS)
@@ -47,18 +45,6 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
             {notice.offersReset && (
               <button type="button" className={`${kit.button} ${kit.solid}`} onClick={reset}>
                 {t('showMe.reset')}
-              </button>
-            )}
-            {candidate !== undefined && (
-              <button
-                type="button"
-                className={`${kit.button} ${kit.solid} ${styles.offer}`}
-                onClick={() => {
-                  passFocusToMember(candidate)
-                  playAction(session, () => session.askForVotes(candidate, { crashesLeader: true }))
-                }}
-              >
-                {t('showMe.crashAndAsk')}
               </button>
             )}
             {continues !== undefined && (
@@ -207,8 +193,8 @@ function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot
   return before.mode === 'paused' && now.mode === 'paused' && comparePos(before.pos, now.pos) !== 0
 }
 
-function hasOffer({ continues, candidate, offersReset }: Notice): boolean {
-  return continues !== undefined || candidate !== undefined || offersReset === true
+function hasOffer({ continues, offersReset }: Notice): boolean {
+  return continues !== undefined || offersReset === true
 }
 
 function isUrlNotice({ error }: Notice): boolean {

@@ -64,9 +64,9 @@ export interface CommandMethods {
   removeMember(member: Name, options?: { readonly replace?: boolean }): Promise<void>
   /**
    * Restarts or reconnects a member that is behind, and has it campaign when the others will reject it. If there is a
-   * leader, this only offers to crash it, unless `crashesLeader` is set.
+   * leader, this crashes it first.
    */
-  askForVotes(member: Name, options?: { readonly crashesLeader?: boolean }): Promise<void>
+  askForVotes(member: Name): Promise<void>
   /** Performs an action on a member's storage. */
   actOnStorage(action: StorageAction, member: Name): Promise<void>
   play(speed?: PlaybackSpeed): void
@@ -158,8 +158,7 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
 
     addMember: (options) => plan({ kind: 'add-member', learner: false, start: true, ...options }),
     removeMember: (member, options) => plan({ kind: 'remove-member', member, ...options }),
-    askForVotes: (member, { crashesLeader = false } = {}) =>
-      plan({ kind: 'ask-for-votes', member, crashesLeader }),
+    askForVotes: (member) => plan({ kind: 'ask-for-votes', member }),
     actOnStorage: (action, member) => plan({ kind: 'storage', action, member }),
     play: (speed) => {
       if (speed !== undefined) post({ type: 'chooseSpeed', speed })

@@ -16,7 +16,6 @@ export function createPlanHandlers({ store, frames, run, modes, notices, player,
     notices.show('info', describeObstacle(t, obstacle), {
       ...(goal.kind === 'storage' && !run.isLive && { offersReset: true }),
       ...(goal.kind === 'ask-for-votes' && { isCaption: true }),
-      ...(obstacle.why === 'has-leader' && { candidate: obstacle.member }),
     })
   }
 
@@ -50,8 +49,6 @@ function describeObstacle(t: CatalogTranslator<'showMe'>, obstacle: PlanObstacle
       return t('member-limit', { max: MAX_PLAYGROUND_MEMBERS })
     case 'write-rejected':
       return t('write-rejected', obstacle)
-    case 'has-leader':
-      return t('has-leader', obstacle)
     case 'nobody-ahead':
       return t('nobody-ahead', obstacle)
     case 'not-voter':

@@ -271,8 +271,6 @@ export interface Notice {
   readonly isCaption?: true
   /** Set if only a new cluster helps, so the notice has a Reset button. */
   readonly offersReset?: true
-  /** The member that asks for votes if the user takes the notice's offer to crash the leader. */
-  readonly candidate?: Name
   /** The story and step that the notice's Continue button opens. */
   readonly continues?: StoryBookmark
 }

@@ -3,9 +3,9 @@ import { useState, type ComponentProps } from 'react'
 import { createPortal } from 'react-dom'
 
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import { nextSampleWrite } from '../../session/sample-requests.ts'
+import { chooseContact, nextSampleWrite } from '../../session/sample-requests.ts'
 import { useApp, useIsLive, useSession } from '../../session/session-context.tsx'
-import { selectIsTrafficOn } from '../../session/store/app-state.ts'
+import { selectIsTrafficOn, selectSelectedMember } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../kit/Menu.tsx'
 import { useT } from '../kit/use-t.ts'
@@ -70,7 +70,14 @@ function MoreActions({ history }: { readonly history: readonly BarAction[] }) {
   const openForm = (): void => {
     if (session.store.getState().view.clientForm.key === '')
       session.updateForm(nextSampleWrite(session.store.getState()))
+    const to = selectSelectedMember(session.store.getState())
+    if (to !== null) session.updateForm({ to })
     session.select({ kind: 'client', client: USER_CLIENT_NAME })
+  }
+  const writeTen = (): void => {
+    const { view, moment } = session.store.getState()
+    const member = chooseContact(view.inside, moment?.world) ?? moment?.world.members[0]?.name
+    if (member !== undefined) playAction(session, () => session.actOnStorage('write-ten', member))
   }
   const trigger = (
     <BarButton className={styles.more} aria-label={t('actions.more')} title={t('actions.more')}>
@@ -80,6 +87,7 @@ function MoreActions({ history }: { readonly history: readonly BarAction[] }) {
   return (
     <>
       <Menu side="top" trigger={trigger}>
+        <MenuItem onSelect={writeTen}>{t('actions.writeTen')}</MenuItem>
         <MenuItem onSelect={openForm}>{t('actions.customRequest')}</MenuItem>
         <MenuItem onSelect={() => playAction(session, () => session.addMember({ learner: true }))}>
           {t('actions.addLearner')}

@@ -17,7 +17,7 @@ import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import { createPowerInput, isNetworkFaulty } from '../../session/fault-inputs.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { findReplayView, replayEvent, type ReplayView } from '../../session/steps/replay-event.ts'
-import { findFurthestBehind } from '../../../model/frames/reachability.ts'
+import { useVoteOffer } from '../shared/use-vote-offer.ts'
 import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { passFocusToMember } from '../kit/focus.ts'
@@ -108,24 +108,17 @@ function selectBlockingMember({ moment, route }: AppState): Name | null {
   )
 }
 
-/** Stands in for the stage's *Ask for votes* button on a phone. */
+/** Stands in for the stage's *Ask for votes* button on a phone and in the Logs view. */
 function useAskForVotesLink(event: TraceEvent | null): CaptionLink | null {
   const t = useT('stage')
   const session = useSession()
-  const [hasActions, hidesHints, isNarrow] = [
-    useHasActionBar(),
-    useHidesHints(),
-    useMediaQuery(NARROW_MEDIA_QUERY),
-  ]
-  const name = useApp(({ moment, view }) =>
-    moment === null || view.inside !== null || summarizeCluster(moment.world).status === 'electing'
-      ? null
-      : findFurthestBehind(moment.world),
-  )
+  const [hasActions, isNarrow, offer] = [useHasActionBar(), useMediaQuery(NARROW_MEDIA_QUERY), useVoteOffer()]
+  const standsIn = useApp(({ view }) => view.inside === null && (isNarrow || view.stage === 'logs'))
   const isVoting = event?.kind === 'campaign' || event?.kind === 'vote'
-  if (name === null || !isNarrow || !hasActions || hidesHints || isVoting || session.isLive) return null
+  if (offer === null || !standsIn || !hasActions || isVoting) return null
+  const { name } = offer
   return {
-    label: t('askForVotesAs', { name }),
+    label: t('askForVotesAs', offer),
     onClick: () => {
       passFocusToMember(name)
       playAction(session, () => session.askForVotes(name))

@@ -22,7 +22,7 @@ export function useBorrowedFocus(ref: RefObject<HTMLElement | null>): void {
  * Focuses the play button (marked `data-plays`), so that after picking a moment from a list, Space plays instead of
  * reopening the list.
  */
-function focusPlayButton(): void {
+export function focusPlayButton(): void {
   document.querySelector<HTMLElement>('[data-plays]')?.focus()
 }
 

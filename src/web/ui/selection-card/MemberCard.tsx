@@ -1,90 +1,89 @@
-import { ChevronDown, ChevronUp } from 'lucide-react'
+import { ChevronDown, ChevronUp, Scissors } from 'lucide-react'
 import { useLayoutEffect, useRef, type ComponentProps } from 'react'
 
-import { isRemovedMember, type MemberView, type World } from '../../../model/frames/world.ts'
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { MemberView, World } from '../../../model/frames/world.ts'
 import type { Name } from '../../../model/name.ts'
-import { nextSampleWrite } from '../../session/sample-requests.ts'
-import { useApp, useSession, useWorldWithoutTimers, useIsLive } from '../../session/session-context.tsx'
+import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import controls from '../kit/controls.module.css'
 import { useMediaQuery, useViewport } from '../kit/use-media.ts'
+import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { useT } from '../kit/use-t.ts'
 import { playAction } from '../shared/session-actions.ts'
 import { useHidesHints, usePlaybackHold } from '../shared/session-hooks.ts'
-import { getLinkActions } from '../stage/controls/stage-actions.ts'
+import { useVoteOffer } from '../shared/use-vote-offer.ts'
 import { memberRoleLabel } from '../stage/controls/StageHitTargets.tsx'
 import { useStageControls } from '../stage/controls/use-stage-controls.ts'
 import { Card } from './Card.tsx'
-import { listMemberFaults, listRoleActions, type MemberAction } from './member-actions.ts'
+import { listMemberFaults, listRequests, listRoleActions, type MemberAction } from './member-actions.ts'
 import styles from './MemberCard.module.css'
 import { MemberState } from './MemberState.tsx'
 import { placeMemberCard } from './place-member-card.ts'
 import { passFocusToMember } from '../kit/focus.ts'
 
-const TOOLS_HEIGHT = 56
+const GROUPS = ['process', 'network', 'disk', 'role'] as const
 
-/**
- * The selected member's state, faults and actions. It floats beside the member, above everything else, so that the stage
- * keeps its size.
- */
+/** Floats a member's card beside the member, above everything else, so that the stage keeps its size. */
+export function FloatingMemberCard({ name }: { readonly name: Name }) {
+  const frame = useRef<HTMLDivElement>(null)
+  const viewport = useViewport()
+  const isRow = useApp(({ view }) => view.stage !== 'cluster')
+  // A change of the world may resize the card or move the member, and so may a render of the stage.
+  useWorldWithoutTimers()
+  useLayoutEffect(() => {
+    const element = frame.current
+    const button = document.querySelector('button:is([data-member], [data-lane])[aria-pressed=true]')
+    if (element?.parentElement == null || button === null) return
+    if (!element.matches(':popover-open')) element.showPopover()
+    const zoom = element.currentCSSZoom || 1
+    const [member, stage] = [button.getBoundingClientRect(), element.parentElement.getBoundingClientRect()]
+    const box = placeMemberCard(member, stage, element.scrollHeight * zoom, viewport, isRow)
+    for (const [key, pixels] of Object.entries(box)) element.style.setProperty(key, `${pixels / zoom}px`)
+  })
+  return (
+    <div ref={frame} className={styles.frame} popover="manual">
+      <MemberCard name={name} />
+    </div>
+  )
+}
+
+/** The selected member's state, requests, faults and actions. */
 export function MemberCard({ name }: { readonly name: Name }) {
   const t = useT()
   const world = useWorldWithoutTimers()
-  const frame = useRef<HTMLDivElement>(null)
-  const viewport = useViewport()
   const showsState = useApp(
     ({ view: { selection } }) => selection?.kind === 'member' && selection.showsState === true,
   )
-  const isLogs = useApp(({ view }) => view.stage === 'logs' && view.inside === null)
   // On a phone, the card covers the caption.
   usePlaybackHold(useMediaQuery(HANDHELD_MEDIA_QUERY))
-  // Any render may have changed the card's height, or have come with a move of the member.
-  useLayoutEffect(() => {
-    const element = frame.current
-    if (element === null) return
-    if (!element.matches(':popover-open')) element.showPopover()
-    const button = document.querySelector('button[data-member][aria-pressed=true]')
-    const stage = button?.closest('section') ?? element.parentElement
-    if (stage === null) return
-    const zoom = element.currentCSSZoom || 1
-    const height = element.scrollHeight * zoom
-    const area = stage.getBoundingClientRect()
-    // The sequence view has no button for a member, so the card goes to its top right, below the tools.
-    const corner = { x: area.right, y: area.y + TOOLS_HEIGHT, width: 0, height: 0 }
-    const box = placeMemberCard(button?.getBoundingClientRect() ?? corner, area, height, viewport, isLogs)
-    for (const [key, pixels] of Object.entries(box)) element.style.setProperty(key, `${pixels / zoom}px`)
-  })
   const member = world?.members.find((one) => one.name === name)
   if (world === null || member === undefined) return null
   return (
-    <div ref={frame} className={styles.frame} popover="manual">
-      <Card
-        label={t('stage.actionsOf', { what: name })}
-        title={name}
-        subtitle={`${memberRoleLabel(t, member)} · ${t('shell.term', member)}`}
-      >
-        <div data-actions="">
-          <p className={styles.facts}>
-            {t('stage.memberFacts', {
-              last: member.last.index,
-              commit: member.commit,
-              revision: member.status === 'down' ? null : member.revision,
-            })}
-          </p>
-          <Actions member={member} world={world} />
-          <Links member={member} showsState={showsState} />
-          {showsState && <MemberState name={name} />}
-        </div>
-      </Card>
-    </div>
+    <Card
+      label={t('stage.actionsOf', { what: name })}
+      title={name}
+      subtitle={`${memberRoleLabel(t, member)} · ${t('shell.term', member)}`}
+    >
+      <div className={styles.content} data-actions="">
+        <p className={styles.facts}>
+          {t('stage.memberFacts', {
+            last: member.last.index,
+            commit: member.commit,
+            revision: member.status === 'down' ? null : member.revision,
+          })}
+        </p>
+        <Actions member={member} world={world} />
+        <Links member={member} showsState={showsState} />
+        {showsState && <MemberState name={name} />}
+      </div>
+    </Card>
   )
 }
 
 function Actions({ member, world }: { readonly member: MemberView; readonly world: World }) {
   const t = useT()
   const session = useSession()
-  const mode = { hidesHints: useHidesHints(), isLive: useIsLive() }
+  const mode = { hidesHints: useHidesHints(), voteOffer: useVoteOffer(member.name) }
   const fsyncMs = useApp(({ run }) => run.recording?.config.fsyncMs ?? 4)
   const { name } = member
   // The card closes, so that it never covers what it causes.
@@ -93,49 +92,51 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
     session.select(null)
     playAction(session, () => run(session))
   }
-  const renderButton = ({ label, isPrimary = false, run }: MemberAction) => (
-    <Button key={label} className={isPrimary ? controls.solid : ''} onClick={() => perform(run)}>
-      {label}
+  const renderButton = ({ label, hint, peer, isOn, isDisabled, isPrimary = false, run }: MemberAction) => (
+    <Button
+      key={label}
+      className={isPrimary ? controls.solid : styles.plain}
+      title={peer === undefined ? hint : label}
+      aria-label={peer && label}
+      aria-pressed={isOn}
+      disabled={isDisabled}
+      onClick={() => perform(run)}
+    >
+      {peer !== undefined && <Scissors size={12} aria-hidden />}
+      {peer ?? label}
     </Button>
   )
-  const openForm = (): void => {
-    session.select({ kind: 'client', client: USER_CLIENT_NAME })
-    session.updateForm({ ...nextSampleWrite(session.store.getState()), to: name })
+  // The Disk panel shows the bytes to choose from.
+  const canCorrupt = useStageControls().hasDetails && member.disk.segments.length > 0
+  const showBytes = (): void => {
+    passFocusToMember(name)
+    const path = `member/wal/${member.disk.segments.at(-1)}`
+    session.setView({ panel: 'disk', selection: { kind: 'file', member: name, path, offset: null } })
   }
-  const faults = listMemberFaults(member, world, t, fsyncMs * 1000)
-  const links = world.members.flatMap((peer) => {
-    const [both] = getLinkActions(name, peer.name, world, t)
-    return peer.name === name || isRemovedMember(peer) || both?.id !== 'both'
-      ? []
-      : { peer: peer.name, inputs: both.inputs }
-  })
+  const groups = {
+    ...listMemberFaults(member, world, t, fsyncMs * 1000),
+    role: listRoleActions(member, world, t, mode),
+  }
   return (
     <>
-      <div className={styles.row}>
-        {faults.map(renderButton)}
-        {member.status === 'running' && <Button onClick={openForm}>{t('stage.write')}</Button>}
+      <Toolbar className={styles.requests} aria-label={t('stage.requestsGroup')}>
+        {listRequests(member, t).map(renderButton)}
+      </Toolbar>
+      <div className={styles.groups}>
+        {GROUPS.filter((id) => groups[id].length > 0).map((id) => (
+          <div key={id} className={styles.group}>
+            <span aria-hidden>{t(`stage.${id}Group`)}</span>
+            <Toolbar aria-label={t(`stage.${id}Group`)}>
+              {groups[id].map(renderButton)}
+              {id === 'disk' && canCorrupt && (
+                <Button className={styles.plain} title={t('stage.corruptHint')} onClick={showBytes}>
+                  {t('stage.corrupt')}
+                </Button>
+              )}
+            </Toolbar>
+          </div>
+        ))}
       </div>
-      <div className={styles.row}>{listRoleActions(member, world, t, mode).map(renderButton)}</div>
-      {faults.length > 0 && links.length > 0 && (
-        <div className={styles.row}>
-          <span aria-hidden>{t('stage.cutLinkTo')}</span>
-          {links.map(({ peer, inputs }) => {
-            const isCut = inputs[0]?.kind === 'restore-link'
-            const label = t(isCut ? 'stage.restoreLinkOf' : 'stage.cutLinkOf', { name: peer })
-            return (
-              <Button
-                key={peer}
-                className={isCut ? styles.cut : ''}
-                aria-label={label}
-                title={label}
-                onClick={() => perform(() => session.act(...inputs))}
-              >
-                {peer}
-              </Button>
-            )
-          })}
-        </div>
-      )}
     </>
   )
 }
@@ -185,5 +186,5 @@ function Links({ member, showsState }: { readonly member: MemberView; readonly s
 }
 
 function Button({ className = '', ...props }: ComponentProps<'button'>) {
-  return <button type="button" className={`${controls.button} ${className}`} {...props} />
+  return <ToolbarButton className={`${controls.button} ${className}`} {...props} />
 }

@@ -19,7 +19,7 @@ const STALE = { status: 'down', last: { index: 0, term: 0 }, commit: 0 } as cons
 function listActions(
   n1: Partial<MemberView>,
   groups: NetworkLinksView['groups'] = null,
-  { hidesHints = false, isLive = false } = {},
+  { hidesHints = false } = {},
 ) {
   const member = createTestMemberView('n1', n1)
   const { links } = createHealthyTestWorld(3)
@@ -31,40 +31,34 @@ function listActions(
   )
   Object.assign(world.cluster.committed, { last: 1 })
   return [
-    ...listRoleActions(member, world, t, { hidesHints, isLive }),
-    ...listMemberFaults(member, world, t, 4000),
+    ...listRoleActions(member, world, t, { hidesHints, voteOffer: null }),
+    ...Object.values(listMemberFaults(member, world, t, 4000)).flat(),
   ]
 }
 
+const RUNNING_FAULTS = 'Crash, Pause, Stop cleanly, Torn write, Isolate, Slow, Full, Lying fsync'
+
 test.each<[Partial<MemberView>, string]>([
-  [{}, 'Campaign, Transfer leadership, Remove, Pause, Slow disk, Isolate'],
-  [{ role: 'leader' }, 'Remove, Pause, Slow disk, Isolate'],
-  [{ status: 'down' }, 'Remove, Replace, Slow disk, Isolate'],
-  [STALE, 'Ask for votes, Remove, Replace, Slow disk, Isolate'],
-  [{ status: 'paused', disk: SLOW_DISK }, 'Remove, Resume, Normal disk, Isolate'],
-  [{ isVoter: false, isLearner: true }, 'Promote, Remove, Pause, Slow disk, Isolate'],
-  [{ status: 'down', unstarted: true }, 'Remove'],
-  [{ isVoter: false }, ''],
+  [{}, `Campaign, Transfer leadership, Remove, ${RUNNING_FAULTS}`],
+  [{ role: 'leader' }, `Remove, ${RUNNING_FAULTS}`],
+  [{ status: 'down' }, 'Remove, Replace, Restart, Isolate, Slow, Full, Lying fsync, Wipe'],
+  [{ status: 'paused' }, 'Remove, Crash, Resume, Torn write, Isolate, Slow, Full, Lying fsync'],
+  [{ isVoter: false, isLearner: true }, `Promote, Remove, ${RUNNING_FAULTS}`],
+  [{ status: 'down', unstarted: true }, 'Remove, Start'],
+  [{ isVoter: false }, 'Crash, Pause, Stop cleanly, Torn write'],
 ])('a member with %j offers "%s"', (changes, labels) => {
   expect(
     listActions(changes)
+      .filter(({ peer }) => peer === undefined)
       .map(({ label }) => label)
       .join(', '),
   ).toBe(labels)
 })
 
 test('an exercise has no button that does its steps for the student', () => {
-  expect(listActions(STALE, null, { hidesHints: true }).map(({ label }) => label)).toEqual([
-    'Remove',
-    'Slow disk',
-    'Isolate',
-  ])
+  expect(listActions(STALE, null, { hidesHints: true }).map(({ label }) => label)).not.toContain('Replace')
   const learner = listActions({ isVoter: false, isLearner: true }, null, { hidesHints: true })
   expect(learner.filter(({ isPrimary }) => isPrimary === true)).toEqual([])
-})
-
-test('a live run does not offer to ask for votes', () => {
-  expect(listActions(STALE, null, { isLive: true }).map(({ label }) => label)).not.toContain('Ask for votes')
 })
 
 test.each<[string, Partial<MemberView>, NetworkLinksView['groups'], object]>([
@@ -73,8 +67,8 @@ test.each<[string, Partial<MemberView>, NetworkLinksView['groups'], object]>([
   ['Campaign', {}, null, { kind: 'campaign', member: 'n1' }],
   ['Transfer leadership', {}, null, { kind: 'transfer', member: 'n1' }],
   ['Promote', { isVoter: false, isLearner: true }, null, { request: { verb: 'member-promote' } }],
-  ['Slow disk', {}, null, { kind: 'slow-disk', member: 'n1', micros: SLOW_FSYNC_MICROS }],
-  ['Normal disk', { disk: SLOW_DISK }, null, { kind: 'slow-disk', member: 'n1', micros: 4000 }],
+  ['Slow', {}, null, { kind: 'slow-disk', member: 'n1', micros: SLOW_FSYNC_MICROS }],
+  ['Slow', { disk: SLOW_DISK }, null, { kind: 'slow-disk', member: 'n1', micros: 4000 }],
   ['Isolate', {}, null, { kind: 'partition', groups: [['n2', 'n3'], ['n1']] }],
   ['Switch sides', {}, [['n1', 'n2'], ['n3']], { kind: 'partition', groups: [['n2'], ['n3', 'n1']] }],
   ['Switch sides', {}, [['n2', 'n3'], ['n1']], { kind: 'heal' }],

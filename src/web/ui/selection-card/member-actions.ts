@@ -1,5 +1,5 @@
 import type { Translator } from '../../../i18n/translator.ts'
-import { isLeftBehind } from '../../../model/frames/reachability.ts'
+import type { VoteOffer } from '../../../model/frames/vote-offers.ts'
 import { isRemovedMember, type MemberView, type World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input } from '../../../model/input/input.ts'
@@ -10,12 +10,20 @@ import {
   createSlowDiskFault,
   SLOW_FSYNC_MICROS,
   canPartition,
+  createPowerInput,
 } from '../../session/fault-inputs.ts'
 import { createSideChange } from '../../../model/input/side-change.ts'
+import { getLinkActions } from '../stage/controls/stage-actions.ts'
 
 /** A button of a member's card that changes the run. */
 export interface MemberAction {
   readonly label: string
+  readonly hint?: string
+  /** The other end of the link that it cuts, which the button shows in place of the label. */
+  readonly peer?: Name
+  /** For a fault that is a switch, whether it is in effect. */
+  readonly isOn?: boolean | undefined
+  readonly isDisabled?: boolean
   /** Set for the action that the member's state calls for. */
   readonly isPrimary?: boolean
   readonly run: (session: Session) => Promise<void>
@@ -25,27 +33,88 @@ function send(label: string, input: Input): MemberAction {
   return { label, run: (session) => session.act(input) }
 }
 
-/**
- * Returns the faults other than a crash that a member can be given, or their repairs. `fsyncMicros` is the duration of an
- * fsync on a normal disk.
- */
+/** Returns the requests that a member can be sent. A learner serves only serializable reads. */
+export function listRequests(
+  { name, status, isLearner }: MemberView,
+  t: Translator,
+): readonly MemberAction[] {
+  if (status === 'down') return []
+  const readOwnCopy: MemberAction = {
+    label: t('stage.readOwnCopy'),
+    hint: t('stage.readOwnCopyHint'),
+    run: (session) => session.readSample(name, { serializable: true }),
+  }
+  if (isLearner) return [readOwnCopy]
+  return [
+    { label: t('stage.write'), hint: t('actions.writeHint'), run: (session) => session.writeSample(name) },
+    { label: t('actions.read'), hint: t('actions.readHint'), run: (session) => session.readSample(name) },
+    readOwnCopy,
+  ]
+}
+
+/** Returns a member's faults and their repairs, by what they hit. `fsyncMicros` is the duration of a normal fsync. */
 export function listMemberFaults(
   member: MemberView,
   world: World,
   t: Translator,
   fsyncMicros: number,
-): readonly MemberAction[] {
+): Readonly<Record<'process' | 'network' | 'disk', readonly MemberAction[]>> {
   const { name, status, disk } = member
-  if (isRemovedMember(member) || member.unstarted) return []
-  const pause = status === 'paused' ? 'resume' : 'pause'
+  const [power, pause] = [createPowerInput(member), status === 'paused' ? 'resume' : 'pause'] as const
+  const process = [
+    send(t(`stage.power.${power.kind}`), power),
+    status !== 'down' && send(t(`stage.${pause}`), { kind: pause, member: name }),
+    status === 'running' && send(t('stage.stop'), { kind: 'stop', member: name }),
+    status !== 'down' && {
+      ...send(t('stage.tornWrite'), { kind: 'torn-write', member: name }),
+      hint: t('stage.tornWriteHint'),
+      ...(disk.tearsNextWrite && { isOn: true, isDisabled: true }),
+    },
+  ].filter((action) => action !== false)
+  if (isRemovedMember(member) || member.unstarted) return { process, network: [], disk: [] }
+  return {
+    process,
+    network: canPartition(world) ? [getPartitionAction(name, world, t), ...listLinkCuts(name, world, t)] : [],
+    disk: listDiskFaults(member, t, fsyncMicros),
+  }
+}
+
+function listDiskFaults(
+  { name: member, status, disk }: MemberView,
+  t: Translator,
+  fsyncMicros: number,
+): readonly MemberAction[] {
+  const { isFull = false, fsyncLies = false } = disk
   const isSlow = disk.fsyncMicros >= SLOW_FSYNC_MICROS / 2 && disk.fsyncMicros > fsyncMicros
+  const fault = (
+    id: 'slowDisk' | 'fullDisk' | 'lyingFsync' | 'wipe',
+    input: Input,
+    isOn?: boolean,
+  ): MemberAction => ({
+    ...send(t(`stage.${id}`), input),
+    hint: t(`stage.${id}Hint`),
+    isOn,
+  })
   return [
-    ...(status === 'down' ? [] : [send(t(`stage.${pause}`), { kind: pause, member: name })]),
-    isSlow
-      ? send(t('stage.normalDisk'), createSlowDiskFault(name, fsyncMicros))
-      : send(t('stage.slowDisk'), createSlowDiskFault(name)),
-    ...(canPartition(world) ? [getPartitionAction(name, world, t)] : []),
+    fault('slowDisk', createSlowDiskFault(member, isSlow ? fsyncMicros : SLOW_FSYNC_MICROS), isSlow),
+    fault('fullDisk', { kind: 'disk-full', member, full: !isFull }, isFull),
+    fault('lyingFsync', { kind: 'fsync-lies', member, lies: !fsyncLies }, fsyncLies),
+    ...(status === 'down' ? [fault('wipe', { kind: 'wipe', member })] : []),
   ]
+}
+
+/** Returns a switch for each link that no partition has cut. */
+function listLinkCuts(name: Name, world: World, t: Translator): readonly MemberAction[] {
+  return world.members.flatMap((peer): MemberAction | [] => {
+    const [both] = getLinkActions(name, peer.name, world, t)
+    if (peer.name === name || isRemovedMember(peer) || both?.id !== 'both') return []
+    return {
+      label: t('stage.cutLinkOf', peer),
+      peer: peer.name,
+      isOn: both.inputs[0]?.kind === 'restore-link',
+      run: (session) => session.act(...both.inputs),
+    }
+  })
 }
 
 /** Isolates a member or, in a partition, moves it to the other side. */
@@ -56,25 +125,17 @@ function getPartitionAction(name: Name, world: World, t: Translator): MemberActi
   return send(t('stage.switchSides'), createSideChange(groups, name, groups[(own + 1) % groups.length] ?? []))
 }
 
-/**
- * Returns what can be done about a member's role and membership. `hidesHints` leaves out what would solve an exercise, and
- * `isLive` what has to be rehearsed.
- */
+/** Returns what can be done about a member's role and membership. `hidesHints` leaves out what would solve an exercise. */
 export function listRoleActions(
   member: MemberView,
   world: World,
   t: Translator,
-  { hidesHints, isLive }: { readonly hidesHints: boolean; readonly isLive: boolean },
+  { hidesHints, voteOffer }: { readonly hidesHints: boolean; readonly voteOffer: VoteOffer | null },
 ): readonly MemberAction[] {
   const { name, id, status, role, isVoter, isLearner } = member
   if (isRemovedMember(member)) return []
   const { leader, contactMember } = world.cluster
   const canLead = isVoter && status === 'running' && role !== 'leader'
-  const askForVotes: MemberAction = {
-    label: t('stage.askForVotes'),
-    isPrimary: true,
-    run: (session) => session.askForVotes(name),
-  }
   const promotion: Input = {
     kind: 'client',
     client: USER_CLIENT_NAME,
@@ -86,11 +147,15 @@ export function listRoleActions(
     run: (session) => session.removeMember(name, { replace }),
   })
   return [
-    !hidesHints && !isLive && isLeftBehind(member, world) && askForVotes,
     isLearner && !member.unstarted && { ...send(t('stage.promote'), promotion), isPrimary: !hidesHints },
     canLead && send(t('stage.campaign'), { kind: 'campaign', member: name }),
     canLead && leader !== null && send(t('stage.transfer'), { kind: 'transfer', member: name }),
     remove(false),
     !hidesHints && status === 'down' && !member.unstarted && remove(true),
+    voteOffer !== null && {
+      label: t('stage.askForVotes', voteOffer),
+      hint: t('stage.askForVotesHint', voteOffer),
+      run: (session: Session) => session.askForVotes(name),
+    },
   ].filter((action) => action !== false)
 }

@@ -3,7 +3,7 @@ import type { Viewport } from '../kit/use-media.ts'
 import { WIDTHS } from '../kit/breakpoints.ts'
 
 /** In pixels: the card's width, its distance from the member, and that from the window's edge. */
-const [WIDTH, GAP, MARGIN] = [344, 16, 6]
+const [WIDTH, GAP, MARGIN] = [384, 16, 6]
 
 /**
  * Places a card of the given height so that it never covers its member. It goes beside the member, on the side that faces
@@ -31,7 +31,7 @@ export function placeMemberCard(
   const isPhone = window.width < WIDTHS.narrow
   const width = isPhone ? window.width - 2 * MARGIN : WIDTH
   const x = clamp(member.x, MARGIN, window.width - MARGIN - width)
-  const [above, below] = [member.y - 2 * MARGIN, bottom - member.y - member.height - MARGIN]
+  const [above, below] = [member.y - GAP - MARGIN, bottom - member.y - member.height - GAP]
   return below >= Math.min(height, above)
     ? { left: x, top: bottom - (isPhone ? Math.min(height, below) : below), width, 'max-height': below }
     : { left: x, top: MARGIN + Math.max(0, above - height), width, 'max-height': above }

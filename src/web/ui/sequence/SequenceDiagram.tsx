@@ -149,6 +149,7 @@ export function SequenceDiagram({
                 height: Math.min(44, frame.pitch),
               }}
               aria-label={name}
+              data-lane=""
               aria-pressed={selection?.kind === 'member' && selection.member === name}
               onClick={() => session.select({ kind: 'member', member: name })}
             />

@@ -27,7 +27,7 @@ import {
   type SequenceModel,
 } from '../../../renderer/sequence/sequence-model.ts'
 import { useTexts } from '../kit/use-t.ts'
-import { MemberCard } from '../selection-card/MemberCard.tsx'
+import { FloatingMemberCard } from '../selection-card/MemberCard.tsx'
 
 /** From this width in pixels, a message's card is beside the diagram, and takes `CARD_WIDTH` of it. */
 const MIN_WIDE_WIDTH = CONTAINER_WIDTHS.xl
@@ -119,7 +119,7 @@ export function SequenceView() {
         )}
       </div>
       {selection?.kind === 'member' && !isLocked && (
-        <MemberCard key={selection.member} name={selection.member} />
+        <FloatingMemberCard key={selection.member} name={selection.member} />
       )}
       {!isHandheld && <StageFooter docked />}
     </div>

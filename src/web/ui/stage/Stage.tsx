@@ -31,7 +31,7 @@ import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { SelectionToolbar } from './controls/SelectionToolbar.tsx'
 import { InsideControls } from './inside/InsideControls.tsx'
-import { MemberCard } from '../selection-card/MemberCard.tsx'
+import { FloatingMemberCard } from '../selection-card/MemberCard.tsx'
 import { InFlightMessageButtons, StageHitTargets, HealButton } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
@@ -109,8 +109,8 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
           )}
         </div>
       </div>
-      {selected?.kind === 'member' && !isLocked && (
-        <MemberCard key={selected.member} name={selected.member} />
+      {selected?.kind === 'member' && !isLocked && !isInside && (
+        <FloatingMemberCard key={selected.member} name={selected.member} />
       )}
       {!isHandheld && <StageFooter docked={shouldDock} />}
     </div>

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import { useApp, useIsInTour, useSession } from '../../session/session-context.tsx'
 import { selectTourStep, TOUR_STEPS, type TourStep } from '../../session/tour.ts'
 import controls from '../kit/controls.module.css'
+import { focusPlayButton } from '../kit/focus.ts'
 import { useT } from '../kit/use-t.ts'
 import styles from './TourGuide.module.css'
 import { setTourCompleted } from '../../session/preferences.ts'
@@ -60,7 +61,11 @@ export function TourGuide({ step }: { readonly step: TourStep }) {
           type="button"
           className={controls.link}
           aria-keyshortcuts="e"
-          onClick={() => session.endTour()}
+          onClick={() => {
+            // The button is about to disappear.
+            focusPlayButton()
+            session.endTour()
+          }}
         >
           {t(kind === 'end' ? 'finish' : 'skip')}
         </button>

@@ -19,7 +19,7 @@ import { WalViewButton } from './WalViewButton.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { DiskSettingSliders } from './DiskSettingSliders.tsx'
 import styles from './DiskPanel.module.css'
-import { DiskFaultButtons } from './DiskFaultButtons.tsx'
+import { DiskFileButtons } from './DiskFileButtons.tsx'
 import { DiskSelectionDetails } from './DiskSelectionDetails.tsx'
 import { describeFileRole, formatFileSize } from './format-files.ts'
 import { downloadBlob } from '../../kit/files.ts'
@@ -30,13 +30,16 @@ import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import type { Name } from '../../../../model/name.ts'
 
-/** The "Disk" panel: one file of a member's data dir down to the bytes, and disk faults and limits. */
+/** The "Disk" panel: one file of a member's data dir down to the bytes, with its copies and limits. */
 export function DiskPanel() {
   const t = useT('diskPanel')
   const world = useApp(({ moment }) => moment?.world ?? null)
   const [selection, inside] = useApp(({ view }) => [view.selection, view.inside] as const)
   const emphasis = useEmphasis()
-  const name = inside ?? (world && pickDisplayedMember(world, selection, emphasis.members[0]))
+  // A fault closes the member's card, and the panel goes on showing its effect.
+  const [chosen, setChosen] = useState<Name>()
+  if (selection !== null && 'member' in selection && selection.member !== chosen) setChosen(selection.member)
+  const name = inside ?? (world && pickDisplayedMember(world, selection, emphasis.members[0] ?? chosen))
   const member = world?.members.find((one) => one.name === name)
   return (
     <section className={styles.panel} aria-label={t('wal')}>
@@ -99,7 +102,7 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
           )}
           <DiskSelectionDetails disk={disk} />
           <div className={styles.controls}>
-            <DiskFaultButtons disk={disk} member={member} />
+            <DiskFileButtons disk={disk} member={member} />
             <DiskSettingSliders disk={disk} member={member.name} />
             <DataDirDownload member={member.name} />
           </div>

@@ -1,4 +1,4 @@
-import { useApp, useSession, useCoarseWorld } from '../../../session/session-context.tsx'
+import { useActionsLocked, useApp, useSession, useCoarseWorld } from '../../../session/session-context.tsx'
 import type { SelectableStageItem } from '../../../../model/frames/emphasis.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
@@ -7,6 +7,7 @@ import { CardDock } from './CardDock.tsx'
 import { useIsSequenceShown } from './use-stage-controls.ts'
 import { DockedSelectionToolbar } from './SelectionToolbar.tsx'
 import { EntryCard } from '../../selection-card/EntryCard.tsx'
+import { MemberCard } from '../../selection-card/MemberCard.tsx'
 import { WalRecordCard } from '../../selection-card/WalRecordCard.tsx'
 import { ClientForm } from './ClientForm.tsx'
 
@@ -30,6 +31,7 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const locked = embed?.lock === 'act' || embed?.lock === 'all'
+  const isLocked = useActionsLocked()
   const target = selectionToStageItem(selection)
   // The sequence view shows a message's card itself.
   if (useIsSequenceShown() && target?.kind === 'message') return null
@@ -51,6 +53,13 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
     return (
       <CardDock>
         <WalRecordCard selected={selection} />
+      </CardDock>
+    )
+  // An opened member fills the stage, so its card has nowhere to float.
+  if (target?.kind === 'member' && stage === null && !isLocked)
+    return (
+      <CardDock>
+        <MemberCard name={target.member} />
       </CardDock>
     )
   if (locked || !docked) return null

@@ -7,11 +7,10 @@ import type { Input } from '../../../../model/input/input.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './DiskPanel.module.css'
 
-const SLOW_MICROS = 200_000
 const LENGTH_BYTES = 8
 
-/** Buttons that inject faults into a member's disk and process. */
-export function DiskFaultButtons({
+/** Buttons that corrupt the selected bytes, and save and restore a member's files. Its other faults are in its card. */
+export function DiskFileButtons({
   disk,
   member,
 }: {
@@ -23,11 +22,9 @@ export function DiskFaultButtons({
   const othersRun = useApp(({ moment }) =>
     (moment?.world.members ?? []).some((one) => one.status === 'running' && one.name !== member.name),
   )
-  const configured = session.recording().config.fsyncMs * 1000
   if (useActionsLocked() || member.unstarted) return null
   const { name } = member
   const down = member.status === 'down'
-  const slow = disk.fsyncMicros >= SLOW_MICROS && disk.fsyncMicros > configured
   const flip = flipInput(disk, name)
   const record = disk.card?.kind === 'record' ? disk.card.record.item.entry : null
   const act = (input: Input): void => void session.act(input)
@@ -38,44 +35,19 @@ export function DiskFaultButtons({
     else if (exit === 0 && successMessage !== null) session.showNotice('info', successMessage)
   }
   return (
-    <div className={styles.faults} role="group" aria-label={t('faults')}>
-      {down ? (
-        <FaultButton label={t('restart')} onPress={() => act({ kind: 'restart', member: name })} />
-      ) : (
-        <>
-          <FaultButton label={t('crash')} onPress={() => act({ kind: 'crash', member: name })} />
-          <FaultButton label={t('stop')} onPress={() => act({ kind: 'stop', member: name })} />
-          <FaultButton
-            label={t(disk.tearsNextWrite ? 'tears' : 'tear')}
-            disabled={disk.tearsNextWrite}
-            onPress={() => act({ kind: 'torn-write', member: name })}
-          />
-        </>
-      )}
-      <FaultButton
+    <div className={styles.fileButtons} role="group" aria-label={t('fileActions')}>
+      <FileButton
         label={record === null ? t('flip') : t('flipOf', { index: record.index })}
         hint={flip === null ? t('flipHint') : undefined}
         disabled={flip === null}
         onPress={() => flip !== null && act(flip)}
       />
-      <FaultButton
-        label={t(disk.full ? 'notFull' : 'full')}
-        onPress={() => act({ kind: 'disk-full', member: name, full: !disk.full })}
-      />
-      <FaultButton
-        label={t(disk.fsyncLies ? 'honest' : 'lies')}
-        onPress={() => act({ kind: 'fsync-lies', member: name, lies: !disk.fsyncLies })}
-      />
-      <FaultButton
-        label={t(slow ? 'notSlow' : 'slow')}
-        onPress={() => act({ kind: 'slow-disk', member: name, micros: slow ? configured : SLOW_MICROS })}
-      />
-      <FaultButton
+      <FileButton
         label={t('copy')}
         onPress={() => act({ kind: 'copy-dir', member: name, as: nextCopyName(disk.copies) })}
       />
       {disk.copies.map((copy) => (
-        <FaultButton
+        <FileButton
           key={copy}
           label={t('putBack', { copy })}
           disabled={!down}
@@ -84,7 +56,7 @@ export function DiskFaultButtons({
         />
       ))}
       {down ? (
-        <FaultButton
+        <FileButton
           label={t('restoreBackup')}
           disabled={!disk.backup}
           hint={disk.backup ? undefined : t('noBackup')}
@@ -93,24 +65,18 @@ export function DiskFaultButtons({
           }
         />
       ) : (
-        <FaultButton
+        <FileButton
           label={t('saveBackup')}
           onPress={() =>
             void runLine(`etcdctl snapshot save ${BACKUP_FILE}`, t('savedBackup', { file: BACKUP_FILE }))
           }
         />
       )}
-      <FaultButton
-        label={t('wipe')}
-        disabled={!down}
-        hint={down ? undefined : t('onlyDown')}
-        onPress={() => act({ kind: 'wipe', member: name })}
-      />
     </div>
   )
 }
 
-function FaultButton({
+function FileButton({
   label,
   hint,
   disabled = false,

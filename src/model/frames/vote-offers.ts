@@ -1,0 +1,31 @@
+import { isLogBehind } from '../events/elections.ts'
+import type { Name } from '../name.ts'
+import { summarizeCluster } from './cluster-status.ts'
+import { isLeftBehind } from './reachability.ts'
+import type { MemberView, World } from './world.ts'
+
+/** An offer of *Ask for votes*: the member `name` comes back, campaigns, and is rejected for its stale log. */
+export interface VoteOffer {
+  readonly name: Name
+  /** The leader that has to crash first, because it would catch the member up. */
+  readonly crashed: Name | null
+}
+
+/** Returns the offers that can be carried out, that of the member with the shortest log first. */
+export function listVoteOffers(world: World): readonly VoteOffer[] {
+  const behind = world.members.filter((member) => isLeftBehind(member, world) && canCampaignStale(member))
+  if (behind.length === 0 || summarizeCluster(world).status === 'electing') return []
+  const crashed = world.cluster.leader
+  const voters = world.members.filter(
+    ({ name, isVoter, status }) => isVoter && status === 'running' && name !== crashed,
+  )
+  return behind
+    .filter(({ last }) => voters.some((voter) => isLogBehind(last, voter.last)))
+    .sort((a, b) => a.last.index - b.last.index)
+    .map(({ name }) => ({ name, crashed }))
+}
+
+/** A paused member finds the missing entries in its queue, and one without a log does not know that it votes. */
+function canCampaignStale({ status, last, disk }: MemberView): boolean {
+  return status !== 'paused' && last.index > 0 && disk.isFull !== true
+}
