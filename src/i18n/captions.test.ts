@@ -4,8 +4,10 @@ import { TRACE_EVENT_SPECS as KINDS } from '../model/events/event-specs.ts'
 import type { EntrySummary } from '../model/events/entry-summary.ts'
 import type { TraceEventData } from '../model/events/trace.ts'
 import { LANGS } from '../base/lang.ts'
-import { partsToPlainText } from './text-part.ts'
-import type { IdleClusterStatus, EntryCommitStatus, EntryReplicationStatus } from '../model/claims/claim.ts'
+import { asCaptionData, partsToPlainText } from './text-part.ts'
+import { getLanguagePack } from './translator.ts'
+import type { ClusterCondition } from '../model/frames/cluster-condition.ts'
+import type { EntryCommitStatus, EntryReplicationStatus } from '../model/claims/claim.ts'
 import { formatClusterStateClaim } from './format-why-card.ts'
 import { formatCompletedUserAction, formatEventCaption } from './captions.ts'
 
@@ -422,21 +424,26 @@ test.each(LANGS)('entry status captions in %s match the snapshot', (lang) => {
   ).toMatchSnapshot()
 })
 
-test.each(LANGS)('idle captions in %s distinguish a stable leader, no leader and no quorum', (lang) => {
-  const idleStatuses: readonly IdleClusterStatus[] = [
-    { kind: 'idle', state: 'led', leader: 'n2', term: 3, staleLeaders: [] },
-    { kind: 'idle', state: 'led', leader: 'n2', term: 3, staleLeaders: ['n1'] },
-    { kind: 'idle', state: 'stuck', leader: 'n2', term: 3 },
-    { kind: 'idle', state: 'isolated-leader', leader: 'n2', term: 3, followers: 1, voters: 5, quorum: 3 },
-    { kind: 'idle', state: 'asked', candidates: ['n1', 'n4'] },
-    { kind: 'idle', state: 'waiting', stuck: [] },
-    { kind: 'idle', state: 'waiting', stuck: ['n2', 'n3'] },
-    { kind: 'idle', state: 'no-quorum', running: 2, voters: 5, quorum: 3 },
-    { kind: 'idle', state: 'no-quorum', running: 1, voters: 5, quorum: 3 },
-    { kind: 'idle', state: 'apart', together: 2, voters: 4, quorum: 3 },
-    { kind: 'idle', state: 'apart', together: 1, voters: 3, quorum: 2 },
+test.each(LANGS)('each condition of the cluster has its own caption in %s', (lang) => {
+  const outage = { severity: 'outage', voters: 5, quorum: 3, unaware: null } as const
+  const fault = { severity: 'fault', leader: 'n2', term: 3, members: ['n1'] } as const
+  const conditions: readonly Exclude<ClusterCondition, { state: 'healthy' }>[] = [
+    { ...outage, state: 'too-few', counted: 2 },
+    { ...outage, state: 'too-few', counted: 1, unaware: 'n2' },
+    { ...outage, state: 'apart', counted: 2 },
+    { ...outage, state: 'apart', counted: 1 },
+    { ...outage, state: 'electing', candidates: ['n1', 'n4'] },
+    { ...outage, state: 'leader-cut-off', leader: 'n2' },
+    { ...outage, state: 'no-leader', stalled: [] },
+    { ...outage, state: 'no-leader', stalled: ['n2', 'n3'] },
+    { ...outage, state: 'stalled-leader', leader: 'n2', term: 3 },
+    { ...outage, state: 'alarm', alarm: 'NOSPACE' },
+    { ...fault, state: 'stale-leaders' },
+    { ...fault, state: 'cut-off' },
+    { ...fault, state: 'down', members: ['n1', 'n4'] },
   ]
-  expect(idleStatuses.map((one) => partsToPlainText(formatClusterStateClaim(one, lang)))).toMatchSnapshot()
+  const { condition } = getLanguagePack(lang).states
+  expect(conditions.map((one) => partsToPlainText(condition(asCaptionData(one))))).toMatchSnapshot()
 })
 
 test.each(LANGS)('user action summaries in %s match the snapshot', (lang) => {

@@ -11,9 +11,7 @@ import {
 import { getLanguagePack, type Translator, getTranslator } from './translator.ts'
 import type { Input } from '../model/input/input.ts'
 import type { StorageEvent } from '../model/events/storage-topics.ts'
-import type { CloseUp } from '../model/frames/storage.ts'
 import type { World } from '../model/frames/world.ts'
-import { getIdleClusterStatus } from '../model/frames/idle-status.ts'
 import type { StepCaption, StepCaptionFacts } from '../model/steps/captions.ts'
 import type { SafetyRule } from '../model/recording/config.ts'
 import type { PlayedStory } from '../story/story.ts'
@@ -81,29 +79,6 @@ export function formatStorageText(
 ): readonly RichTextPart[] {
   const template = getLanguagePack(lang).storage[event.kind][text] as StateClaimTemplate<StorageEvent>
   return template(asCaptionData(event))
-}
-
-const IDLE_CAPTIONS = { inside: 'idle', wal: 'idleWal', revisions: 'idleRevisions', db: 'idleDb' } as const
-
-/**
- * Returns the caption for when there is no event to narrate. It describes the cluster's state, or the opened member `inside`
- * if that is down while the others form a majority, or the cluster has nothing to report. `focus` is its close-up.
- */
-export function formatIdleCaption(
-  world: World,
-  lang: Lang,
-  inside: string | null = null,
-  focus: CloseUp = 'inside',
-): readonly RichTextPart[] {
-  const { idleStatus, storage } = getLanguagePack(lang)
-  const member = world.members.find(({ name, unstarted }) => name === inside && !unstarted)
-  const status = getIdleClusterStatus(world)
-  // A lone member's crash needs no word about the quorum.
-  const lacksQuorum = (status.state === 'no-quorum' || status.state === 'apart') && world.members.length > 1
-  if (member?.status === 'down' && !lacksQuorum) return storage.down(asCaptionData(member.name))
-  if (member?.status === 'running' && status.state === 'led' && member.lead === status.leader)
-    return storage[IDLE_CAPTIONS[focus]](asCaptionData(member.name))
-  return idleStatus(asCaptionData(status))
 }
 
 export function formatStepCaption<K extends keyof StepCaptionFacts>(

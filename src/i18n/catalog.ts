@@ -17,6 +17,7 @@ import type * as staticPages from './en/static-pages.ts'
 import type * as views from './en/views.ts'
 import type {
   ExplainedClaimKind,
+  StateTexts,
   StorageTexts,
   WhyCardTemplate,
   WhyCardRuleText,
@@ -72,7 +73,7 @@ export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
   readonly inputs: UserActionTextsByKind
   readonly storage: StorageTexts
   readonly summaries: SummaryTexts
-  readonly idleStatus: ClaimTemplates['idle']
+  readonly states: StateTexts
   readonly glossary: Readonly<Record<GlossaryTermId, GlossaryEntry>>
   readonly explanations: { readonly [K in ExplainedClaimKind]: WhyCardTemplate<K> }
   readonly citedRules: Readonly<Record<WhyCardRuleId, WhyCardRuleText>>

@@ -7,6 +7,9 @@ import type { Name } from '../model/name.ts'
 import type { Claim, ClaimOfKind } from '../model/claims/claim.ts'
 import type { ExplainableEventKind } from '../model/events/event-specs.ts'
 import type { StorageEventKind } from '../model/events/storage-topics.ts'
+import type { ClusterCondition } from '../model/frames/cluster-condition.ts'
+import type { CloseUp } from '../model/frames/storage.ts'
+import type { RequestObstacle } from '../model/frames/world.ts'
 import type { Consequence } from '../model/frames/consequence.ts'
 import type { StepCaptionFacts } from '../model/steps/captions.ts'
 
@@ -220,12 +223,26 @@ export type WhyCardTemplate<K extends Claim['kind']> = {
 /** Why-card templates for one topic, keyed by the kind of claim they explain. */
 export type WhyCardTemplatesByKind = { readonly [K in Claim['kind']]?: WhyCardTemplate<K> }
 
-/** The texts of the inside view: a caption and a why-card for each storage event, and the captions of an idle member. */
+/** The texts of the inside view: a caption and a why-card for each storage event. */
 export type StorageTexts = {
   readonly [K in StorageEventKind]: WhyCardTemplate<K> & {
     readonly caption: StateClaimTemplate<ClaimOfKind<K>>
   }
-} & Readonly<Record<'idle' | 'idleWal' | 'idleRevisions' | 'idleDb' | 'down', StateClaimTemplate<string>>>
+}
+
+/** The captions that describe the present, and not an event. */
+export interface StateTexts {
+  readonly request: StateClaimTemplate<RequestObstacle & { readonly action: 'read' | 'write' | 'request' }>
+  readonly condition: StateClaimTemplate<Exclude<ClusterCondition, { readonly state: 'healthy' }>>
+  readonly openedDown: StateClaimTemplate<Name>
+  /** What each view shows of a healthy cluster. `member` is the opened one. */
+  readonly hints: Readonly<
+    Record<
+      'cluster' | 'logs' | 'sequence' | CloseUp,
+      StateClaimTemplate<{ readonly leader: Name; readonly term: number; readonly member: Name }>
+    >
+  >
+}
 
 /** The captions that stand for a whole action, or for `count` events of which the given one is the latest. */
 export interface SummaryTexts {

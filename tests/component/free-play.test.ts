@@ -146,7 +146,7 @@ test('an isolated leader can be written to while it is selected, and undo report
   await chooseFromMenu(page, 'More actions', 'Custom request…')
   expect(page.getByRole('combobox', { name: 'To' })).toHaveValue(leader)
   await putKey(page, 'fruit', 'mango')
-  expect(getNarration(page)).toHaveTextContent(`Your write cannot commit. ${leader} does not know yet`)
+  expect(getNarration(page)).toHaveTextContent(`Your write cannot commit. ${leader} cannot reach a majority`)
   expect(readInputs(page).at(-1)).toMatchObject({ request: { key: 'fruit' }, to: [leader] })
   await page.user.keyboard('{Escape}{Control>}z{/Control}')
   expect(getNarration(page)).toHaveTextContent(/Undone: .*put fruit mango/)

@@ -4,7 +4,7 @@ import { BURST_MICROS } from '../../src/model/input/burst.ts'
 import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
-import type { MemberView } from '../../src/model/frames/world.ts'
+import { STORAGE_CLAIMS } from '../support/captions/storage-claims.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
@@ -19,42 +19,6 @@ import { TRAFFIC_RECORDING } from '../support/runs.ts'
  * numbers at the moment of the event.
  */
 
-/** What each caption claims about the displayed member. `n` is the number that its pattern captured. */
-const CLAIMS: readonly (readonly [RegExp, (member: MemberView, n: number) => boolean])[] = [
-  [/appends entr\w+ (?:\d+ to )?(\d+) to its log/, ({ last, durable }, n) => durable < n && last.index >= n],
-  [/entry (\d+) will survive a crash/, ({ durable }, n) => durable >= n],
-  [/gets revision (\d+)/, ({ revision }, n) => revision >= n],
-  [/tombstone at revision (\d+)\. A delete/, ({ revision }, n) => revision >= n],
-  [/created again at revision (\d+)/, ({ revision }, n) => revision >= n],
-  [/as one revision, (\d+)/, ({ revision }, n) => revision >= n],
-  [/lease has ended.* revision (\d+)/, ({ revision }, n) => revision >= n],
-  [/db file catches up to entry (\d+)/, ({ applied }, n) => applied >= n],
-  [/segment is full.* first entry, (\d+)/, ({ last }, n) => last.index >= n - 1],
-  [/entries up to (\d+) leave memory/, ({ firstIndex }, n) => firstIndex > n],
-  [/deletes old WAL segments/, isUp],
-  [/a copy of its db as of entry (\d+)/, ({ applied }, n) => applied >= n],
-  [/crashed: .* WAL has everything up to (\d+)/, (member, n) => !isUp(member) && member.last.index === n],
-  [/torn record after entry (\d+)/, (member, n) => !isUp(member) && member.last.index === n],
-  [/its memory is (?:gone|empty)/, (member) => !isUp(member)],
-  [/restarts: .* lacks entr\w+ (?:\d+ to )?(\d+)/, (member, n) => isUp(member) && member.applied < n],
-  [/cuts the torn record/, isUp],
-  [/last change up to there is revision (\d+)/, ({ revision }, n) => revision >= n],
-  [/is the tombstone at revision (\d+)/, ({ revision }, n) => revision >= n],
-  [/At revision (\d+), .* no change/, ({ revision }, n) => revision >= n],
-  [/can still read is (\d+)/, ({ revision }, n) => revision >= n],
-  [/compacts at revision (\d+)/, ({ revision }, n) => revision >= n],
-  [/has defragmented/, isUp],
-  [/is full, so it splits/, isUp],
-  [/The WAL erases nothing/, isUp],
-  [/sends a watcher .* revision (\d+)/, ({ revision }, n) => revision >= n],
-  [/cancels a watch/, isUp],
-  [/logs each write first/, ({ status, lead }) => status === 'running' && lead !== null],
-]
-
-function isUp({ status }: MemberView): boolean {
-  return status !== 'down'
-}
-
 /** Plays a recording with n1 open. Returns the captions that are false of their frame, and the patterns that occurred. */
 function check(
   recording: Recording,
@@ -67,7 +31,7 @@ function check(
     (sample) => [sample, { ...sample, caption: sample.captionIfPaused() }],
   )
   for (const { caption, world, at } of samples) {
-    const [pattern, holds] = CLAIMS.find(([one]) => one.test(caption.text)) ?? []
+    const [pattern, holds] = STORAGE_CLAIMS.find(([one]) => one.test(caption.text)) ?? []
     if (pattern === undefined || holds === undefined) continue
     seen.add(pattern)
     if (caption.text.length > maxLength) wrong.add(caption.text)
@@ -86,7 +50,7 @@ test.each(MINOR_VERSIONS)('on etcd %s, every motion has a true caption', (releas
   // The caption bar shrinks the font of anything longer than 150 characters.
   const views = CLOSE_UPS.map((focus) => check(recording, end, 150, focus))
   expect(views.flatMap(({ wrong }) => wrong)).toEqual([])
-  expect(CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
+  expect(STORAGE_CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
 })
 
 test('over random runs, the inside caption is true of every sampled frame', () => {

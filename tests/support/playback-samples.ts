@@ -87,6 +87,7 @@ export function* samplePlayback(
           moment,
           run: { ...runState, segments, userActions },
           at,
+          stage: 'cluster',
           inside,
           focus,
           pacing: head,

@@ -18,16 +18,6 @@ const count = (n: BrandedCaptionNumber, singular: string, plural: string): reado
   p`${n} ${pluralize(n, singular, plural)}`
 
 export const storageTexts: StorageTexts = {
-  idle: (member) =>
-    p`${b`${memberTextPart(member)} logs each write first, and then applies it to its keys.`} Write a key to follow it from the Raft log and the WAL to the index and the db.`,
-  idleWal: (member) =>
-    p`${b`${memberTextPart(member)} appends every entry to its write-ahead log.`} When the open segment is full, it starts a new one.`,
-  idleRevisions: (member) =>
-    p`${b`${memberTextPart(member)} stores every change as a new revision.`} Old values stay readable until you compact them.`,
-  idleDb: (member) =>
-    p`${b`${memberTextPart(member)} keeps its rows in a B+tree of pages, in one file.`} Write enough, and a leaf splits.`,
-  down: (member) =>
-    p`${b`${memberTextPart(member)} is down, so its memory is empty.`} Only its disk remains. A restart rebuilds the rest from the WAL and the db.`,
   written: {
     caption: (e) =>
       e.last === 0
@@ -50,7 +40,7 @@ export const storageTexts: StorageTexts = {
   },
   synced: {
     caption: (e) =>
-      p`${b`After the fsync, entry ${e.durable} will survive a crash.`} It is committed once a majority has stored it, as ${memberTextPart(e.member)} has.`,
+      p`${b`After the fsync, entry ${e.durable} will survive a crash.`} Only then does ${memberTextPart(e.member)} acknowledge it.`,
     question: () => p`What does fsync do?`,
     answer: (e) =>
       p`Writing to a file only fills the operating system’s cache, which a power failure erases. An fsync waits until the disk has the bytes. ${memberTextPart(e.member)}’s WAL is now durable up to entry ${e.durable}.`,

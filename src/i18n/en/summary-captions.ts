@@ -73,8 +73,6 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
       return p`${name(c.member)} asks for votes, but cannot win.`
     case 'second-leader':
       return p`${name(c.member)} is elected leader of ${termPart(c.term)}.`
-    case 'write':
-      return p`Your write cannot commit.`
   }
 }
 
@@ -86,7 +84,6 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
     case 'no-quorum':
       if (c.cause === 'crash' && !c.isDecisive && c.leader === null)
         return p`${name(c.member)} loses its memory, and keeps its disk.`
-      if (c.cause === 'write') return p`It needs a majority, and waits until it times out.`
       return c.leader === null
         ? p`Without a majority, there is no leader either.`
         : p`${name(c.leader)} does not know yet.`
@@ -97,7 +94,6 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
     case 'no-leader':
       return p`The first to time out starts an election.`
     case 'led':
-      if (c.cause === 'write') return p`Its member cannot reach the leader, ${name(c.leader)}.`
       if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
         return p`No heartbeat reaches ${name(c.starved)}.`
       if (c.tolerance === null) return p`${name(c.leader)} still has a majority.`

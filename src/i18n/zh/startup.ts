@@ -7,13 +7,8 @@ import {
   processCaptions,
   violationCaption,
 } from './cluster-captions.ts'
-import {
-  electionCaptions,
-  voteCaption,
-  replicationCaptions,
-  membershipCaptions,
-  idleCaption,
-} from './raft-captions.ts'
+import { electionCaptions, voteCaption, replicationCaptions, membershipCaptions } from './raft-captions.ts'
+import { stateTexts } from './state-captions.ts'
 import { storageTexts } from './storage-captions.ts'
 import {
   clientInputTexts,
@@ -88,13 +83,12 @@ export const texts: StartupTexts = {
   },
   storage: storageTexts,
   summaries: summaryTexts,
-  idleStatus: idleCaption,
+  states: stateTexts,
   glossary: glossaryEntries,
   explanations: { ...electionExplanations, ...logExplanations, ...memberAndClientExplanations },
   citedRules: CITED_RULE_TEXTS,
   facts: {
     entry: entryStatusCaption,
-    idle: idleCaption,
     sends: logExplanations.sends.answer,
     /** A tally is drawn as a graphic and has no text. */
     count: () => [],

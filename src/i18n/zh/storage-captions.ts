@@ -16,16 +16,6 @@ const range = (first: BrandedCaptionNumber, last: BrandedCaptionNumber): readonl
   first === last ? p`条目 ${first}` : p`条目 ${first} 到 ${last}`
 
 export const storageTexts: StorageTexts = {
-  idle: (member) =>
-    p`${b`${memberTextPart(member)} 先把每次写入记进日志，再应用到键值存储。`}写一个键，看它怎样从 Raft 日志和 WAL 走到索引和 db。`,
-  idleWal: (member) =>
-    p`${b`${memberTextPart(member)} 把每个条目追加到预写式日志（WAL）。`}当前的段写满后，它会切分出一个新的。`,
-  idleRevisions: (member) =>
-    p`${b`${memberTextPart(member)} 把每次改动存成一个新的修订号。`}压缩之前，旧值一直可读。`,
-  idleDb: (member) =>
-    p`${b`${memberTextPart(member)} 把各行存在一棵由页组成的 B+ 树里，整棵树在一个文件中。`}写得够多，叶子页就会分裂。`,
-  down: (member) =>
-    p`${b`${memberTextPart(member)} 未运行，内存是空的。`}只剩下磁盘。重启时，其余部分都从 WAL 和 db 重建。`,
   written: {
     caption: (e) =>
       e.last === 0
@@ -48,7 +38,7 @@ export const storageTexts: StorageTexts = {
   },
   synced: {
     caption: (e) =>
-      p`${b`fsync 完成，${memberTextPart(e.member)} 宕机也不会丢失条目 ${e.durable}。`}过半成员都这样落盘后，条目才能提交。`,
+      p`${b`fsync 完成，${memberTextPart(e.member)} 宕机也不会丢失条目 ${e.durable}。`}落盘之后，它才会确认这个条目。`,
     question: () => p`fsync 做了什么？`,
     answer: (e) =>
       p`写文件只是写进操作系统的缓存，断电就没了。fsync 会等到数据真正写上磁盘。${memberTextPart(e.member)} 的 WAL 现在已落盘到条目 ${e.durable}。`,

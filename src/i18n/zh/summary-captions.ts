@@ -61,8 +61,6 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
       return p`${name(c.member)} 请求投票，但不可能当选。`
     case 'second-leader':
       return p`${name(c.member)} 当选${termPart(c.term)}的领导者。`
-    case 'write':
-      return p`你的写入无法提交。`
   }
 }
 
@@ -74,7 +72,6 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
     case 'no-quorum':
       if (c.cause === 'crash' && !c.isDecisive && c.leader === null)
         return p`${name(c.member)} 的内存清空了，磁盘还在。`
-      if (c.cause === 'write') return p`它需要过半成员确认，只能等到超时。`
       return c.leader === null ? p`不够过半，也就选不出领导者。` : p`${name(c.leader)} 还不知道。`
     case 'leader-cut-off':
       if (c.cause === 'return' || c.cause === 'reconnect') return p`但领导者 ${name(c.leader)} 不在其中。`
@@ -82,7 +79,6 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
     case 'no-leader':
       return p`最先超时的成员会发起选举。`
     case 'led':
-      if (c.cause === 'write') return p`收到它的成员连不上领导者 ${name(c.leader)}。`
       if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
         return p`${name(c.starved)} 收不到心跳了。`
       if (c.tolerance === null) return p`跟随 ${name(c.leader)} 的成员仍然过半。`

@@ -28,7 +28,6 @@ export type EventClaim = TraceEventOf<ClaimEventKind>
  */
 export type ClusterStateClaim =
   | EntryReplicationStatus
-  | IdleClusterStatus
   | PeerProgress
   | VoterTally
   | UnansweredWriteStatus
@@ -143,58 +142,6 @@ export type EntryCommitStatus =
   | 'old-term'
   | 'contested'
   | 'leaderless'
-
-/** The cluster's status while there is no event to narrate: which member is leader, or why there is none. */
-export type IdleClusterStatus = { readonly kind: 'idle' } & (
-  | {
-      readonly state: 'no-quorum'
-      readonly running: number
-      readonly voters: number
-      readonly quorum: number
-    }
-  /** The newest member list has a quorum running, but no running voter knows that list. By `member`'s own, too few are. */
-  | {
-      readonly state: 'outdated-list'
-      readonly member: Name
-      readonly voters: number
-      readonly quorum: number
-    }
-  /** A quorum is running but partitioned: no voter can reach more than `together` voters, including itself. */
-  | {
-      readonly state: 'apart'
-      readonly together: number
-      readonly voters: number
-      readonly quorum: number
-    }
-  /** The cluster has a leader. `staleLeaders` are stalled or partitioned members that still believe they are leader. */
-  | {
-      readonly state: 'led'
-      readonly leader: Name
-      readonly term: number
-      readonly staleLeaders: readonly Name[]
-    }
-  /** The leader is blocked on an fsync that takes longer than the heartbeat interval, so it sends no heartbeats. */
-  | { readonly state: 'stuck'; readonly leader: Name; readonly term: number }
-  /**
-   * The leader lacks a quorum. `followers` counts the voters that follow it or have just voted for it, including
-   * itself; in a joint configuration, those of the half that falls short.
-   */
-  | {
-      readonly state: 'isolated-leader'
-      readonly leader: Name
-      readonly term: number
-      readonly followers: number
-      readonly voters: number
-      readonly quorum: number
-    }
-  /** An election is in progress, and no candidate has a majority yet. */
-  | { readonly state: 'asked'; readonly candidates: readonly Name[] }
-  /**
-   * No member is campaigning yet. `stuck` lists members whose election timer is frozen because they are blocked on the
-   * disk.
-   */
-  | { readonly state: 'waiting'; readonly stuck: readonly Name[] }
-)
 
 /** The leader's replication progress for one follower (etcd's `tracker.Progress`). */
 export interface PeerProgress {

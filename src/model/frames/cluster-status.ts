@@ -58,7 +58,7 @@ export function summarizeCluster(world: World): ClusterSummary {
   const findStatus = (): ClusterStatus => {
     if (majorities.length === 0) return 'no-quorum'
     if (led !== undefined)
-      return running.some((one) => isCutOff(one, led.member, world)) ? 'split' : 'healthy'
+      return running.some((one) => isCutOffFrom(one, led.member, world)) ? 'split' : 'healthy'
     return majorities.some(({ member }) => member.ballots !== null) ? 'electing' : 'no-leader'
   }
   const { group = [] } = led ?? majorities[0] ?? reaches[0] ?? {}
@@ -80,7 +80,8 @@ function namesIn(members: readonly MemberView[], names: readonly Name[]): readon
   return names.filter((name) => members.some((member) => member.name === name))
 }
 
-function isCutOff(member: MemberView, { name: leader }: MemberView, { links }: World): boolean {
+/** Returns whether messages between a current member and a leader are lost in either direction. */
+export function isCutOffFrom(member: MemberView, { name: leader }: MemberView, { links }: World): boolean {
   const isLinked = isNetworkLinkUp(links, leader, member.name) && isNetworkLinkUp(links, member.name, leader)
   return !isLinked && !isRemovedMember(member)
 }

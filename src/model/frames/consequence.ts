@@ -30,7 +30,7 @@ type Cause =
   | { readonly cause: 'partition'; readonly cutOff: readonly Name[] }
   /** `member` has won an election of which the old leader, `rival`, knows nothing. */
   | { readonly cause: 'second-leader'; readonly member: Name; readonly term: number; readonly rival: Name }
-  | { readonly cause: 'reconnect' | 'write' }
+  | { readonly cause: 'reconnect' }
 
 export type Consequence = Cause &
   Availability & {
@@ -122,10 +122,6 @@ function findCause(event: TraceEvent, world: World): Cause | null {
         ? { cause: 'second-leader', member, term, rival }
         : null
     }
-    case 'client-sent':
-      return event.byUser && event.what.verb === 'put' && isWriteStuck(event.to, world)
-        ? { cause: 'write' }
-        : null
     default:
       return null
   }

@@ -1,7 +1,7 @@
 /** Why a pending request cannot finish, as an observer sees it. Its client only sees that no reply comes. */
 import { needsQuorum } from '../input/client-request.ts'
 import { getAvailability } from './consequence.ts'
-import { isBlockedOnFsync } from './idle-status.ts'
+import { isBlockedOnFsync } from './cluster-condition.ts'
 import { isNetworkLinkUp, reachableVoters } from './reachability.ts'
 import { memberVoterSets } from './voter-sets.ts'
 import type { ClientRequestView, MemberView, RequestObstacle, World } from './world.ts'

@@ -235,6 +235,8 @@ export interface ClusterView {
   readonly leader: Name | null
   /** True when a quorum of voters follows `leader`. */
   readonly leaderHasQuorum: boolean
+  /** The first alarm that `leader` knows of, if any. */
+  readonly alarm?: string
   readonly term: number
   readonly revision: number
   readonly voters: number

@@ -84,9 +84,7 @@ export class SlowMotionEpisodeBuilder {
     this.latestPut = trackLatestPut(this.latestPut, event)
     const burst = this.burstAt(event)
     if (burst === null) this.keyTracker.observe(abridgeEvent(event))
-    else if (burst.gap === 0) this.keyTracker.forgetUserRequests()
-    else if (!burst.isPlanned && event.kind === 'client-sent' && event.byUser)
-      this.keyTracker.continueBurst(abridgeEvent(event))
+    else if (event.kind === 'client-sent') this.keyTracker.continueBurst(abridgeEvent(event), burst.isPlanned)
     this.elections.observe(event, root)
     this.observeOthers(event, root)
   }
@@ -264,7 +262,9 @@ type LatestPut = { readonly at: SimMicros; readonly burst: Burst | null } | null
 /** Returns the latest put after an event. */
 function trackLatestPut(latest: LatestPut, event: TraceEvent): LatestPut {
   if (event.kind !== 'input') return latest
-  if (event.input.kind !== 'client' || event.input.request.verb !== 'put') return null
+  // A planned burst goes on, whatever else the user does meanwhile.
+  if (event.input.kind !== 'client' || event.input.request.verb !== 'put')
+    return latest?.burst?.isPlanned === true && latest.at < event.at ? latest : null
   const gap = event.at - (latest?.at ?? -Infinity)
   const isPlanned = gap === 0 || latest?.burst?.isPlanned === true
   return { at: event.at, burst: gap <= MAX_BURST_GAP_MICROS ? { gap, isPlanned } : null }

@@ -8,6 +8,7 @@ import { StorageKeyEventTracker } from './storage-key-events.ts'
 import type { KeyEvent } from '../../model/frames/episode.ts'
 import type { SimInputKind } from '../../model/input/input.ts'
 import { isMemberChange } from '../../model/input/client-request.ts'
+import { BURST_MICROS } from '../../model/input/burst.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 /** How an event is timed the first time that its `group` occurs after a user action. */
@@ -62,6 +63,8 @@ export class KeyEventTracker {
   /** The open requests of the latest action, and how many that action has sent and completed in all. */
   private latestRequests = new Set<number>()
   private requestCounts = { sent: 0, succeeded: 0 }
+  /** Until this time, a planned burst may still send another write. */
+  private plannedUntil: SimMicros = 0
   /** The uncommitted entries that hold a user's write or a membership change: the request for each index, or 0 for a change. */
   private watchedEntries = new Map<number, number>()
   /** The number of voters that have rejected each candidate's stale log in its latest campaign. */
@@ -107,17 +110,20 @@ export class KeyEventTracker {
     this.found.push({ event, holdMs: 0, readMs: READ_ACTION_MS })
   }
 
-  /** Observes a write that the user has sent soon after another. The writes of such a burst share their captions. */
-  continueBurst(event: TraceEventOf<'client-sent'>): void {
+  /**
+   * Observes a write that is sent soon after another. The writes of such a burst share their captions. Playback follows
+   * none of a planned burst's in detail, not even the first.
+   */
+  continueBurst(event: TraceEventOf<'client-sent'>, isPlanned: boolean): void {
+    if (isPlanned) this.userRequests.clear()
+    if (!event.byUser) return
+    this.plannedUntil = isPlanned ? event.at + BURST_MICROS : 0
+    // The first write of a planned burst has the same instant, and gives up its own caption.
+    if (this.requestCounts.sent === 1 && isPlanned)
+      this.found = this.found.filter((key) => key.event.at < event.at)
     this.latestRequests.add(event.request)
     this.requestCounts = { ...this.requestCounts, sent: this.requestCounts.sent + 1 }
     this.found.push({ event, holdMs: 0, readMs: 0, count: this.requestCounts.sent })
-  }
-
-  /** Gives the user's open requests no further key events. */
-  forgetUserRequests(): void {
-    this.userRequests.clear()
-    this.latestRequests.clear()
   }
 
   /** Returns the key events in trace order. */
@@ -131,6 +137,7 @@ export class KeyEventTracker {
     copy.counts = new Map(this.counts)
     copy.userRequests = new Set(this.userRequests)
     copy.latestRequests = new Set(this.latestRequests)
+    copy.plannedUntil = this.plannedUntil
     copy.requestCounts = this.requestCounts
     copy.watchedEntries = new Map(this.watchedEntries)
     copy.rejections = new Map(this.rejections)
@@ -151,7 +158,8 @@ export class KeyEventTracker {
       if (!this.latestRequests.has(event.request)) return false
       const count = this.requestCounts.succeeded + 1
       // Only the last response is captioned.
-      if (this.latestRequests.size === 1) this.found.push({ event, holdMs: 0, readMs: READ_MS, count })
+      const readMs = event.at < this.plannedUntil ? 0 : READ_MS
+      if (this.latestRequests.size === 1) this.found.push({ event, holdMs: 0, readMs, count })
       return true
     }
     if (event.kind !== 'vote' || event.reason !== 'stale-log') return false
@@ -268,6 +276,7 @@ export class KeyEventTracker {
         this.roundAt.clear()
         if (event.input.kind === 'campaign' || event.input.kind === 'client') this.staleCampaigns = 0
         if (!SUPERSEDING_INPUTS.has(event.input.kind)) return
+        if (event.input.kind !== 'client' && event.at < this.plannedUntil) return
         this.latestRequests.clear()
         this.requestCounts = { sent: 0, succeeded: 0 }
         return

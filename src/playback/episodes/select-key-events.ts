@@ -2,7 +2,6 @@
 import type { KeyEvent } from '../../model/frames/episode.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { Name } from '../../model/name.ts'
 import { adaptHoldToCloseUp } from './storage-key-events.ts'
 
 /** Returns the key events for one view: the inside of a member, or with null the cluster. */
@@ -15,10 +14,10 @@ export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember |
         (inside.onlyIn?.some((focus) => focus === opened.focus) ?? true)),
   )
   if (opened === null) return own
-  const { member, focus } = opened
+  const { focus } = opened
   const shown = new Set(own.map(({ inside }) => inside?.request))
   const distinct = own.filter(
-    ({ event, inside }) => inside !== undefined || !isShownInside(event, member, shown),
+    ({ event, inside }) => inside !== undefined || !isShownInside(event, opened, shown),
   )
   return distinct.flatMap((keyEvent) => {
     const { event, inside } = keyEvent
@@ -33,7 +32,11 @@ export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember |
 }
 
 /** Returns whether a member's storage events make a key event of the cluster redundant. They serve the requests `shown`. */
-function isShownInside(event: TraceEvent, member: Name, shown: ReadonlySet<number | undefined>): boolean {
+function isShownInside(
+  event: TraceEvent,
+  { member, focus }: OpenedMember,
+  shown: ReadonlySet<number | undefined>,
+): boolean {
   switch (event.kind) {
     case 'committed':
     case 'compacted':
@@ -43,7 +46,9 @@ function isShownInside(event: TraceEvent, member: Name, shown: ReadonlySet<numbe
     case 'defragmented':
       return event.member === member
     case 'client-done':
+      // The WAL shows that an entry is durable, but not what becomes of its request.
       return (
+        focus !== 'wal' &&
         event.status === 'ok' &&
         (shown.has(event.request) || ['compaction', 'defragment'].includes(event.what.verb))
       )

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { getIdleClusterStatus } from '../../model/frames/idle-status.ts'
+import { findClusterCondition } from '../../model/frames/cluster-condition.ts'
 import { WriteOutcomeIndex } from '../../worker/explain/write-outcomes.ts'
 import { buildWorldFromSim } from '../../worker/frames/world.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
@@ -169,7 +169,7 @@ test.each(['3.5', '3.6'])(
       checkers: null,
       outcomes: new WriteOutcomeIndex(),
     })
-    expect(getIdleClusterStatus(world)).toMatchObject({
+    expect(findClusterCondition(world)).toMatchObject({
       state: 'outdated-list',
       member: 'n2',
       voters: 2,

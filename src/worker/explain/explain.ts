@@ -13,7 +13,7 @@ import {
   type WhyCardInputs,
   type PastEvents,
 } from './explain-context.ts'
-import { isBlockedOnFsync } from '../../model/frames/idle-status.ts'
+import { isBlockedOnFsync } from '../../model/frames/cluster-condition.ts'
 import { explainFailedRequest } from './explain-failed-request.ts'
 import {
   tallyVotersWithEntry,

@@ -5,7 +5,8 @@ import { LabScriptRunner } from '../../sim/script/lab-runner.ts'
 import { Simulation } from '../../sim/cluster/simulation.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { formatWhyCard } from '../../i18n/format-why-card.ts'
-import { formatIdleCaption, formatEventCaption } from '../../i18n/captions.ts'
+import { findClusterCondition } from '../../model/frames/cluster-condition.ts'
+import { formatEventCaption } from '../../i18n/captions.ts'
 import type { World } from '../../model/frames/world.ts'
 import type { WhyCardData } from '../../model/claims/why-card.ts'
 import type { EntryReplicationStatus } from '../../model/claims/claim.ts'
@@ -130,16 +131,21 @@ test("a candidate's own vote is not counted until it is on disk", () => {
 
 test('while two members campaign, the caption does not say that anyone is waiting for a timeout', () => {
   const seekable = runScript('crash n1\ncampaign n2\ncampaign n3\nwait 5ms')
-  expect(partsToPlainText(formatIdleCaption(worldOf(seekable), 'en'))).toBe(
-    'n2 and n3 are requesting votes. There is no leader until a candidate wins a majority.',
-  )
+  expect(findClusterCondition(worldOf(seekable))).toMatchObject({
+    state: 'electing',
+    candidates: ['n2', 'n3'],
+  })
 })
 
-test('the idle caption says that a leader in a minority partition is still leader of its term', () => {
+test('the caption says that a leader in a minority partition is still leader of its term', () => {
   const seekable = runScript('partition n1 n2 | n3 | n4 | n5\nwait 3s', { ...FIVE, checkQuorum: false })
-  expect(partsToPlainText(formatIdleCaption(worldOf(seekable), 'en'))).toBe(
-    'n1 leads term 2 without a majority. It has 2 of 5 voters, including itself, and the quorum is 3.',
-  )
+  expect(findClusterCondition(worldOf(seekable))).toMatchObject({
+    state: 'apart',
+    unaware: 'n1',
+    counted: 2,
+    voters: 5,
+    quorum: 3,
+  })
 })
 
 test('in Figure 8, an entry stored on three of five members is truncated, and every statement about it is true', () => {

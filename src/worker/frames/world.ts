@@ -182,8 +182,10 @@ function projectCluster(
     membership: membershipStatus,
     unstarted,
   }))
+  const alarm = leader?.server?.api.alarms[0]?.alarm
   return {
     leader: view?.name ?? null,
+    ...(alarm !== undefined && { alarm }),
     leaderHasQuorum: view !== undefined && followers.length >= quorum,
     joint,
     term: Math.max(0, ...running.map(({ term }) => term)),

@@ -1,5 +1,5 @@
 /** Reads a caption's English text, and compares it with the displayed members. It shares nothing with the code that chose it. */
-import { reachableVoters } from '../../../src/model/frames/reachability.ts'
+import { isNetworkLinkUp, reachableVoters } from '../../../src/model/frames/reachability.ts'
 import type { MemberView } from '../../../src/model/frames/world.ts'
 import type { PlaybackSample } from '../playback-samples.ts'
 
@@ -34,8 +34,85 @@ const hasMajority = (reading: Reading): boolean =>
 const hasNoMajorityLeader = (reading: Reading): boolean =>
   !running(reading).some((one) => one.role === 'leader' && reachesMajority(one, reading))
 
+/** Checks that the reader has such a request, and the reason why it waits. */
+function isReasonTrue(reading: Reading): boolean {
+  const {
+    caption: { text },
+    named: [a],
+    world,
+  } = reading
+  const waiting = world.clients
+    .flatMap(({ requests }) => requests)
+    .filter(
+      ({ byUser, state, what }) =>
+        byUser && state === 'waiting' && (what.verb === 'get') === text.startsWith('Your read'),
+    )
+  const isContact = waiting.some(({ to }) => text.includes(to))
+  const leaders = running(reading).filter(({ role }) => role === 'leader')
+  if (/is (?:down|paused)/.test(text)) return isContact && text.includes(`is ${a.status}`)
+  if (text.includes('reach a majority')) return isContact && !reachesMajority(a, reading)
+  if (text.includes('cut off')) return isContact && leaders.some((leader) => !areLinked(a, leader, reading))
+  if (text.includes('needs a leader'))
+    return isContact && (hasNoMajorityLeader(reading) || leaders.some(({ name }) => name !== a.lead))
+  if (text.includes('disk is slow'))
+    return waiting.length > 0 && (a.disk.fsyncMicros > 10_000 || a.disk.sync !== null)
+  return waiting.length > 0
+}
+
+/** Checks that every member in the headline has the fault, and that the rest have a leader. */
+function isFaultTrue(reading: Reading): boolean {
+  const [headline = ''] = reading.caption.text.split('.')
+  const leaders = running(reading).filter((one) => one.role === 'leader' && reachesMajority(one, reading))
+  const hasFault = (one: MemberView): boolean =>
+    headline.includes('cut off')
+      ? leaders.some((leader) => !areLinked(one, leader, reading))
+      : headline.endsWith(one.unstarted ? 'yet' : one.status)
+  return leaders.length > 0 && reading.named.filter(({ name }) => headline.includes(name)).every(hasFault)
+}
+
+function areLinked(a: MemberView, b: MemberView, { world: { links } }: Reading): boolean {
+  return isNetworkLinkUp(links, a.name, b.name) && isNetworkLinkUp(links, b.name, a.name)
+}
+
+type Claim = readonly [RegExp, (reading: Reading) => boolean]
+
+/** The claims of rare states and of the close-ups. These cannot go stale unnoticed, because a state without a pattern fails. */
+const STATE_CLAIMS: readonly Claim[] = [
+  [/^Your \w+ (?:has to wait|cannot)/, isReasonTrue],
+  [
+    /^n\d.* (?:is|are) (?:cut off from the leader|down|paused|not started yet)\.(?:$| \S+ leads a majority)/,
+    isFaultTrue,
+  ],
+  [/alarm is raised/, ({ world }) => world.cluster.alarm !== undefined],
+  [
+    /still counts (\d+) voters/,
+    ({ named: [a], numbers: [n] }) => a.voterSets.some(({ names }) => names.length === n),
+  ],
+  [/its memory is empty/, ({ named: [a] }) => !isUp(a)],
+  [
+    /logs each write first|appends every entry|stores every change|keeps its rows/,
+    ({ named: [a] }) => isUp(a),
+  ],
+  [
+    /^The majority has no leader/,
+    (reading) => hasMajority(reading) && hasNoMajorityLeader(reading) && !hasNoLeader(reading),
+  ],
+  [
+    /^No majority: at most (\d+) of (\d+)/,
+    (reading) =>
+      !hasMajority(reading) &&
+      running(reading).some(({ name, voterSets }) =>
+        voterSets.some(
+          (set) =>
+            set.names.length === reading.numbers[1] &&
+            reachableVoters(name, reading.world, [set]).length === reading.numbers[0],
+        ),
+      ),
+  ],
+]
+
 /** The claim that each caption makes. The first matching pattern applies. */
-export const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])[] = [
+export const CLAIMS: readonly Claim[] = [
   [/[Nn]o write can commit|but cannot win/, (reading) => !hasMajority(reading)],
   [
     /is down\. (?:The rest carry on|Writes must wait)/,
@@ -45,7 +122,7 @@ export const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])
       reading.caption.text.includes('carry on') !== hasNoMajorityLeader(reading),
   ],
   [/The rest carry on|Writes still commit/, (reading) => !hasNoMajorityLeader(reading)],
-  [/Writes must wait|There is a majority/, hasMajority],
+  [/Writes must wait\.|There is a majority/, hasMajority],
   [
     /says? no: \S+ log is (?:shorter|older)/,
     ({ caption: { event }, world, isHeld }) =>
@@ -64,20 +141,6 @@ export const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])
   ],
   [/(?:rejects|ignores) \S+ vote request/, ({ named: [, b], isHeld }) => isHeld || is(b, 'candidate')],
   [/loses the|steps down/, ({ named: [a] }) => is(a, 'follower')],
-  [
-    /leads term (\d+) without a majority/,
-    (reading) => {
-      const { named, numbers, events, world } = reading
-      const won = events.findLast((event) => event.kind === 'election' && event.member === named[0].name)
-      const isFresh =
-        won !== undefined && reading.at - won.at < 1 && running(reading).length === world.members.length
-      return (
-        is(named[0], 'leader', numbers[0]) &&
-        !isFresh &&
-        (world.cluster.joint !== null || !world.cluster.leaderHasQuorum)
-      )
-    },
-  ],
   [
     /(?:is elected leader of|leads) term (\d+)/,
     (reading) =>
@@ -107,7 +170,10 @@ export const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])
       event?.kind === 'client-sent' &&
       !events.some((later) => later.kind === 'client-done' && later.request === event.request),
   ],
-  [/requesting votes/, (reading) => hasNoLeader(reading) && reading.named[0].role.endsWith('candidate')],
+  [
+    /requesting votes/,
+    (reading) => hasNoMajorityLeader(reading) && reading.named[0].role.endsWith('candidate'),
+  ],
   [/^The cluster has no leader/, hasNoLeader],
   [
     /^No majority: only (\d+) of (\d+)/,
@@ -132,7 +198,7 @@ export function checkClaim(sample: CaptionSample): {
 } {
   const { text, event } = sample.caption
   if (event !== null && event.at > sample.at) return { pattern: null, isTrue: false }
-  for (const [pattern, holds] of CLAIMS) {
+  for (const [pattern, holds] of [...STATE_CLAIMS, ...CLAIMS]) {
     const match = pattern.exec(text)
     if (match === null) continue
     const named = text

@@ -29,75 +29,6 @@ type StateCheckers = {
  */
 export const stateClaimCheckers: StateCheckers = {
   entry: verifyEntryStatus,
-  idle: (claim, { sim }) => {
-    switch (claim.state) {
-      case 'no-quorum':
-        return voterSetsOf(sim).some(
-          (names) =>
-            names.length === claim.voters &&
-            configuredQuorum(sim.config, names.length) === claim.quorum &&
-            names.filter((name) => isRunning(sim, name)).length === claim.running &&
-            claim.running < claim.quorum,
-        )
-      case 'outdated-list': {
-        const { voters = [], quorum = 0 } = raftStatusOf(sim, claim.member) ?? {}
-        const running = voters.filter((id) => sim.memberById(id)?.status === 'running')
-        return voters.length === claim.voters && quorum === claim.quorum && running.length < quorum
-      }
-      case 'apart':
-        return voterSetsOf(sim).some(
-          (names, _, voterSets) =>
-            names.length === claim.voters &&
-            configuredQuorum(sim.config, names.length) === claim.quorum &&
-            claim.together < claim.quorum &&
-            largestReachableGroup(sim, names, voterSets.flat()) === claim.together,
-        )
-      case 'led':
-        return (
-          sim.leader()?.name === claim.leader &&
-          raftStatusOf(sim, claim.leader)?.term === claim.term &&
-          voterSetsOf(sim).every(
-            (names) => countFollowers(sim, claim.leader, names) >= configuredQuorum(sim.config, names.length),
-          ) &&
-          !isBlockedOnFsync(sim.member(claim.leader)) &&
-          JSON.stringify(claim.staleLeaders) === JSON.stringify(staleLeaders(sim))
-        )
-      case 'stuck':
-        return (
-          sim.leader()?.name === claim.leader &&
-          raftStatusOf(sim, claim.leader)?.term === claim.term &&
-          isBlockedOnFsync(sim.member(claim.leader))
-        )
-      case 'isolated-leader':
-        return (
-          sim.leader()?.name === claim.leader &&
-          raftStatusOf(sim, claim.leader)?.term === claim.term &&
-          voterSetsOf(sim).some(
-            (names) =>
-              names.length === claim.voters &&
-              configuredQuorum(sim.config, names.length) === claim.quorum &&
-              countFollowers(sim, claim.leader, names) === claim.followers &&
-              claim.followers < claim.quorum,
-          )
-        )
-      case 'asked':
-        return (
-          sim.leader() === null &&
-          claim.candidates.length > 0 &&
-          claim.candidates.join() === candidatesOf(sim).join()
-        )
-      case 'waiting':
-        return (
-          sim.leader() === null &&
-          candidatesOf(sim).length === 0 &&
-          claim.stuck.join() ===
-            sim.members
-              .filter((one) => one.status === 'running' && isBlockedOnFsync(one))
-              .map(({ name }) => name)
-              .join()
-        )
-    }
-  },
   sends: ({ member, peer, state, match, next, paused, inflight, maxInflight }, { sim }) => {
     const known = raftStatusOf(sim, member)?.progress.find(({ id }) => memberNameOf(sim, id) === peer)
     return (
@@ -344,12 +275,6 @@ function verifyTally({ of, by, pips, quorum, index }: VoterTally, { sim }: Claim
   return quorum === needed && pips.every(({ name, state }) => state !== 'acked' || acked(name))
 }
 
-function candidatesOf(sim: Simulation): readonly Name[] {
-  const isAsking = ({ name, status }: SimMember): boolean =>
-    status === 'running' && ['candidate', 'pre-candidate'].includes(raftStatusOf(sim, name)?.role ?? '')
-  return sim.members.filter(isAsking).map(({ name }) => name)
-}
-
 /** Returns whether a member's Raft loop is blocked on an fsync that takes longer than a heartbeat interval. */
 function isBlockedOnFsync({ server, sync, tickMicros }: SimMember): boolean {
   return server?.syncingReady != null && sync !== null && sync.doneAt - sync.startedAt > tickMicros
@@ -360,34 +285,6 @@ function staleLeaders(sim: Simulation): readonly Name[] {
   return sim.members
     .filter((member) => member !== leader && member.server?.isLeader === true)
     .map(({ name }) => name)
-}
-
-/** Counts the running members among `names` that follow the leader in its term, including the leader itself. */
-function countFollowers(sim: Simulation, leader: Name, names: readonly Name[]): number {
-  const term = raftStatusOf(sim, leader)?.term
-  return names.filter((name) => {
-    const raft = isRunning(sim, name) ? raftStatusOf(sim, name) : null
-    if (raft === null || raft.term !== term) return false
-    const hasJustVoted =
-      raft.role === 'follower' &&
-      memberNameOf(sim, raft.vote) === leader &&
-      memberTermAtIndex(sim, name, raft.lastIndex) < term
-    return hasJustVoted || memberNameOf(sim, raft.lead) === leader
-  }).length
-}
-
-/** Returns the largest number of `names` that one running voter can exchange messages with, including itself. */
-function largestReachableGroup(sim: Simulation, names: readonly Name[], voters: readonly Name[]): number {
-  const counts = voters
-    .filter((by) => isRunning(sim, by))
-    .map((by) => names.filter((name) => name === by || canCommunicate(sim, by, name)).length)
-  return Math.max(0, ...counts)
-}
-
-function canCommunicate(sim: Simulation, one: Name, other: Name): boolean {
-  return (
-    isReached(sim, one, other) && sim.member(one).identity.clusterId === sim.member(other).identity.clusterId
-  )
 }
 
 function isReached(sim: Simulation, from: Name, to: Name): boolean {

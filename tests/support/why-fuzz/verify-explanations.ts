@@ -23,7 +23,6 @@ import type { InputRejection } from '../../../src/model/errors/user-error.ts'
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../src/model/position.ts'
 import type { Recording } from '../../../src/model/recording/recording.ts'
 import type { TraceEvent } from '../../../src/model/events/trace.ts'
-import { getIdleClusterStatus } from '../../../src/model/frames/idle-status.ts'
 import { getEntryReplicationStatus } from '../../../src/model/frames/entry-status.ts'
 import { explainStorageEvent } from '../../../src/worker/explain/explain.ts'
 import { isStorageEvent } from '../../../src/model/events/storage-topics.ts'
@@ -137,13 +136,12 @@ class ExplanationVerifier {
   }
 
   /**
-   * Verifies the state at one moment: the idle caption, the entries, the leaders' progress, and the outcomes of client
+   * Verifies the state at one moment: the entries, the leaders' progress, and the outcomes of client
    * requests.
    */
   private verifyMoment(sim: Simulation): void {
     const context = buildWhyCardInputs(this.run, sim)
     const { world } = context
-    this.verify(getIdleClusterStatus(world), sim.pos)
     const seen = new Set<string>()
     for (const { last, firstIndex, runs } of world.members)
       for (let index = Math.max(firstIndex, last.index - VISIBLE_ROWS); index <= last.index; index++) {

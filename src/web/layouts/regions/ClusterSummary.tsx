@@ -5,7 +5,7 @@ import type { World } from '../../../model/frames/world.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { formatDisabledRules } from '../../../i18n/captions.ts'
 import type { Translator } from '../../../i18n/translator.ts'
-import { getIdleClusterStatus } from '../../../model/frames/idle-status.ts'
+import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { useApp } from '../../session/session-context.tsx'
 import { termLineCssColor } from '../../ui/shared/term-colors.ts'
@@ -21,7 +21,7 @@ export function ClusterSummary() {
   const violations = useApp((state) => state.moment?.world.violations.length ?? 0)
   // Without a leader, what counts is the list of the members that could elect one.
   const [ownVoters, ownQuorum] = useApp(({ moment }) => {
-    const status = moment === null ? null : getIdleClusterStatus(moment.world)
+    const status = moment === null ? null : findClusterCondition(moment.world)
     return status?.state === 'outdated-list' ? [status.voters, status.quorum] : [null, null]
   })
   const config = useApp(({ run }) => run.recording?.config ?? null)

@@ -42,7 +42,7 @@ export function CaptionBar() {
   const invitation = useInvitation()
   const split = splitCaption(caption.parts)
   const { headline, detail } =
-    invitation === null || caption.event !== null || caption.text === ''
+    invitation === null || caption.subject !== 'hint' || caption.text === ''
       ? split
       : { headline: p`${split.headline}${t('why.invite')}`, detail: p`${invitation}` }
   const isViolation = caption.event?.kind === 'violation'
@@ -89,8 +89,8 @@ export function CaptionBar() {
               <WriteStepper />
             ) : (
               <CaptionLinks
-                event={caption.event}
                 room={Math.max(0, MAX_LINKS - [explainable, isViolation, blockedRead].filter(Boolean).length)}
+                caption={caption}
               />
             )}
             {explainable !== null && (

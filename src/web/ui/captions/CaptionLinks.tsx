@@ -20,6 +20,7 @@ import { findReplayView, replayEvent, type ReplayView } from '../../session/step
 import { useVoteOffer } from '../shared/use-vote-offer.ts'
 import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
+import type { FrameCaption } from './frame-caption.ts'
 import { passFocusToMember } from '../kit/focus.ts'
 
 interface CaptionLink {
@@ -27,17 +28,18 @@ interface CaptionLink {
   readonly onClick: () => void
 }
 
-/** Shows the links that fit the caption's `event`, the most useful first, but no more than `room`. */
-export function CaptionLinks({ event, room }: { readonly event: TraceEvent | null; readonly room: number }) {
+/** Shows the links that belong to the caption's subject, the most useful first, but no more than `room`. */
+export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption; readonly room: number }) {
+  const { event } = caption
   const follow = useFollowLink(event)
   const isEntrySelected = useApp(({ view }) => view.selection?.kind === 'entry')
   // A refused addition has two remedies, and both are always offered.
   const repairs = useRepairLinks()
   const links = [
     ...repairs,
+    useRotationLink(caption),
     useReplayLink(event),
     useAskForVotesLink(event),
-    useRotationLink(event),
     useBytesLink(event ?? undefined),
   ]
   return (isEntrySelected ? [follow, ...links] : [...links, follow])
@@ -146,24 +148,26 @@ function replay(session: Session, event: TraceEvent, view: ReplayView): void {
   void replayEvent(session, event, view)
 }
 
-/** Offers to replay a WAL rotation that the latest action has caused, while the caption is about something else. */
-function useRotationLink(event: TraceEvent | null): CaptionLink | null {
+/** Offers to replay a WAL rotation under the success of the writes that caused it, or under the WAL's own hint. */
+function useRotationLink({ subject, event, text }: FrameCaption): CaptionLink | null {
   const t = useT('why')
   const session = useSession()
   const { hasTabs } = useStageControls()
   const rotation = useApp(selectRecentRotation)
-  const isStoryOver = event === null || event.kind === 'client-done' || event.kind === 'election'
-  if (rotation === null || !hasTabs || !isStoryOver) return null
+  const isWalOpen = useApp(({ view }) => view.inside !== null && view.focus === 'wal')
+  const isSuccess = event?.kind === 'client-done' && event.status === 'ok' && WRITES.has(event.what.verb)
+  const isWalHint = isWalOpen && subject === 'hint' && text !== ''
+  if (rotation === null || !hasTabs || !(isSuccess || isWalHint)) return null
   return { label: t('replayRotation'), onClick: () => replay(session, rotation, 'wal') }
 }
 
-/** Returns the latest rotation since the last input: that of the member whose WAL is shown, or in the cluster anyone's. */
+/** Returns the latest rotation since the last action began: that of the member whose WAL is shown, or in the cluster anyone's. */
 function selectRecentRotation(state: AppState): TraceEvent | null {
   const { inside, focus } = state.view
   if (!selectCanSeek(state) || (inside !== null && focus !== 'wal')) return null
-  const events = state.moment?.events ?? []
-  const input = events.findLastIndex(({ kind }) => kind === 'input')
-  const since = input < 0 ? [] : events.slice(input)
+  const { pos, events = [] } = state.moment ?? {}
+  const action = state.run.userActions.findLast((one) => one.pos.at <= (pos?.at ?? 0))
+  const since = events.filter(({ at }) => at >= (action?.pos.at ?? Infinity))
   return since.findLast((one) => one.kind === 'wal-cut' && (inside === null || one.member === inside)) ?? null
 }
 

@@ -90,10 +90,7 @@ test.each<[string, Input[]]>([
     [crash('n1'), split('n1 n4 n5', 'n2 n3'), { kind: 'restart', member: 'n1' }],
   ],
   ['n4 and n5 are cut off. The rest carry on. No heartbeat reaches n4.', [split('n1 n2 n3', 'n4 n5')]],
-  [
-    'Your write cannot commit. It needs a majority, and waits until it times out.',
-    [split('n1 n2', 'n3 n4', 'n5'), PUT],
-  ],
+  ['Your write cannot commit. n3 cannot reach a majority.', [split('n1 n2', 'n3 n4', 'n5'), PUT]],
 ])('on the click: %s', (expected, inputs) => {
   expect(captionsAfter(inputs, 0, 1)).toEqual([expected])
 })

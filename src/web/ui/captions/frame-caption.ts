@@ -7,10 +7,8 @@ import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { groupByInstant } from '../../../playback/episodes/key-events.ts'
 import { afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, posAtEndOfInstant } from '../../../model/position.ts'
-import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { World } from '../../../model/frames/world.ts'
 import {
-  formatIdleCaption,
   formatEventCaption,
   formatStorageText,
   readingMs,
@@ -25,25 +23,28 @@ import { frameIndexAt } from '../../../playback/loaded-frames.ts'
 import { splitCaption } from './split-caption.ts'
 import { isStillTrue } from './still-true.ts'
 import { type Consequence, findConsequence, getAvailability } from '../../../model/frames/consequence.ts'
-import { getIdleClusterStatus } from '../../../model/frames/idle-status.ts'
+import { BURST_MICROS } from '../../../model/input/burst.ts'
+import {
+  type CaptionSubject,
+  type CaptionView,
+  describeState,
+  findEventSubject,
+  outranks,
+} from './caption-subject.ts'
 
 /** Everything that the caption depends on. */
-export interface CaptionFrame {
+export interface CaptionFrame extends CaptionView {
   readonly moment: Pick<DisplayedMoment, 'pos' | 'world' | 'events'>
   readonly run: Pick<RunState, 'segments' | 'frames' | 'simulatedTo' | 'userActions'>
   readonly at: PlayheadTime
   readonly isPaused: boolean
-  /** The opened member, or null in the cluster view. */
-  readonly inside: string | null
-  readonly focus: CloseUp
   readonly pacing: Pick<PlaybackPacing, 'viewMs' | 'atViewMs'>
   readonly speed: PlaybackSpeed
   readonly tempo: number
-  /** Set to leave out the quorum and how many more crashes the cluster survives, which may be the answer to an exercise. */
-  readonly hidesHints?: boolean
 }
 
 export interface FrameCaption {
+  readonly subject: CaptionSubject
   /** The headline and, if there is time to read it, the second line. Empty if there is no time for either. */
   readonly parts: readonly RichTextPart[]
   /** The same as plain text. */
@@ -58,12 +59,21 @@ type Context = CaptionFrame & { readonly lang: Lang; readonly actionAt: number }
 
 /** The caption of one instant. `isHeld` is set if playback holds to draw its event, and `consequence` if the caption states one. It stands for `count` events. */
 type Candidate = EventCaption & {
+  readonly subject: CaptionSubject
+  /** The real ms at which it may appear. */
+  readonly startMs: number
   readonly isHeld: boolean
   readonly consequence: Consequence | null
   readonly count: number
 }
 
-export const NO_CAPTION: FrameCaption = { parts: [], text: '', event: null, hasWhyCard: false }
+export const NO_CAPTION: FrameCaption = {
+  subject: 'hint',
+  parts: [],
+  text: '',
+  event: null,
+  hasWhyCard: false,
+}
 /** Playback ms after its hold at which an event is no longer news, even if it is still true. */
 const MAX_AGE_MS = 7000
 /** An expired caption stays if the next event's is due within this many real ms. */
@@ -77,7 +87,7 @@ const consequenceCache = new WeakMap<
   { readonly world: World; readonly found: Consequence | null }
 >()
 const STORAGE_KINDS = Object.keys(STORAGE_TOPICS)
-const idleCache = new WeakMap<World, { readonly view: string; readonly caption: FrameCaption }>()
+const stateCache = new WeakMap<World, { readonly view: string; readonly caption: FrameCaption }>()
 
 /**
  * Returns the caption of a frame (docs/pacing.md). It never describes an event after the playhead, but it looks ahead to
@@ -87,26 +97,50 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const { moment, run, at } = frame
   const segment = run.segments.findLast(({ from }) => comparePos(from, moment.pos) < 0)
   const instants = listInstants(segment?.keyEvents ?? [], frame)
-  const stepped = findSteppedCaption(instants.flat(), frame, lang)
-  if (stepped !== null) {
-    const { parts, event, hasWhyCard } = summarize(stepped, instants.flat(), frame, lang)
-    return { parts, text: partsToPlainText(parts), event, hasWhyCard }
-  }
-
   // The run after the next action has no say, because a user who acts live could not have been foreseen.
   const context = { ...frame, lang, actionAt: segment?.to?.at ?? Infinity }
-  const candidates = instants
+  const stepped = findSteppedCaption(instants.flat(), frame, lang)
+  if (stepped !== null) {
+    const state = describeWorld(moment.world, context)
+    if (stepped.event.kind === 'client-sent' && state.subject === 'request') return state
+    const { parts, event, hasWhyCard } = summarize(stepped, instants.flat(), frame, lang)
+    return { subject: 'action', parts, text: partsToPlainText(parts), event, hasWhyCard }
+  }
+
+  const found = instants
     .flatMap((keys) => toCandidate(keys, frame, lang) ?? [])
     .filter((one, _, all) => frame.inside !== null || !isUpstaged(one, all))
-  const isPast = ({ event }: Candidate): boolean => comparePos(event, moment.pos) <= 0
+  const candidates = letActionBeRead(found, segment?.from.at, context)
+  const isPast = ({ event, startMs }: Candidate): boolean =>
+    comparePos(event, moment.pos) <= 0 && startMs <= realMs(frame, at)
   const isShown = (one: Candidate, i: number): boolean =>
     fitEvent(one, candidates[i + 1], context).caption !== NO_CAPTION
   const latest = candidates.findLast((one, i) => isPast(one) && isShown(one, i))
   const next = candidates.find((one, i) => !isPast(one) && isShown(one, i))
-  const nextMs = realMs(frame, next?.event.at ?? Infinity)
-  if (latest === undefined) return fitIdle(realMs(frame, segment?.from.at ?? 0), nextMs, context)
+  const nextMs = next?.startMs ?? Infinity
+  if (latest === undefined) return fitState(realMs(frame, segment?.from.at ?? 0), nextMs, context)
   const { caption, endMs } = fitEvent(latest, next, context)
-  return realMs(frame, at) < endMs ? caption : fitIdle(endMs, nextMs, context)
+  return realMs(frame, at) < endMs ? caption : fitState(endMs, nextMs, context)
+}
+
+/**
+ * Delays the captions that follow the action at `actedAt` until its headline has been read, or drops them if the action
+ * is a burst that goes on. A caption for which playback holds stays where it is.
+ */
+function letActionBeRead(
+  candidates: readonly Candidate[],
+  actedAt: number | undefined,
+  { actionAt }: Context,
+): readonly Candidate[] {
+  const [action, ...rest] = candidates
+  if (action === undefined || action.event.at !== actedAt) return candidates
+  if (action.count > 1 && actionAt - actedAt <= BURST_MICROS)
+    return [action, ...rest.filter(({ isHeld }) => isHeld)]
+  if (action.subject !== 'action') return candidates
+  const readMs = action.startMs + readingMs(partsToPlainText(splitCaption(action.parts).headline)) + 1
+  const mustWait = (one: Candidate): boolean =>
+    !one.isHeld && one.event.kind !== 'violation' && one.startMs < readMs
+  return [action, ...rest.map((one) => (mustWait(one) ? { ...one, startMs: readMs } : one))]
 }
 
 /** Converts a simulated time to real ms since the start of the run, at the present speed setting. */
@@ -124,16 +158,17 @@ function fitEvent(
   const { event, parts, isHeld, consequence } = candidate
   const isTrue = (world: World): boolean =>
     isStillTrue(event, world) &&
+    !outranks(describeWorld(world, context).subject, candidate.subject) &&
     (consequence === null ||
       (consequence.state === getAvailability(world).state &&
         consequence.leader === getAvailability(world).leader))
   const { pacing, run, actionAt } = context
-  const [heldMs, nextMs] = [realMs(context, afterHold(event.at)), realMs(context, next?.event.at ?? Infinity)]
+  const [heldMs, nextMs] = [realMs(context, afterHold(event.at)), next?.startMs ?? Infinity]
   const expiryMs = Math.max(
     realMs(context, pacing.atViewMs(pacing.viewMs(afterHold(event.at)) + MAX_AGE_MS)),
     heldMs + Math.max(MAX_AGE_MS, readingMs(partsToPlainText(parts))),
   )
-  // Old news is better than an idle caption that cannot be read.
+  // Old news is better than a state's caption that cannot be read.
   let endMs = nextMs < expiryMs + MIN_IDLE_MS ? nextMs : expiryMs
   for (let i = Math.max(0, frameIndexAt(run.frames, posAtEndOfInstant(event.at))); ; i++) {
     const step = run.frames[i]
@@ -144,11 +179,11 @@ function fitEvent(
     endMs = Math.max(realMs(context, step.pos.at), isHeld ? heldMs : 0)
     break
   }
-  return { caption: fit(candidate, realMs(context, event.at), endMs, context), endMs }
+  return { caption: fit(candidate, candidate.startMs, endMs, context), endMs }
 }
 
-/** Returns as much of the idle caption as can be read while its text stays the same, within a span of real ms. */
-function fitIdle(fromMs: number, toMs: number, context: Context): FrameCaption {
+/** Returns as much of the state's caption as can be read while its text stays the same, within a span of real ms. */
+function fitState(fromMs: number, toMs: number, context: Context): FrameCaption {
   const { run, moment, at, actionAt } = context
   const idle = describeWorld(moment.world, context)
   const [here, nowMs, neededMs] = [
@@ -171,7 +206,7 @@ function fitIdle(fromMs: number, toMs: number, context: Context): FrameCaption {
 
 /** Returns the whole caption, its headline or nothing, whichever is the most that can be read in a span of real ms. */
 function fit(
-  { parts, event, hasWhyCard }: Omit<FrameCaption, 'text'>,
+  { subject, parts, event, hasWhyCard }: Omit<FrameCaption, 'text'>,
   startMs: number,
   endMs: number,
   context: Context,
@@ -181,24 +216,23 @@ function fit(
   // A second line waits until the worker has simulated far enough to be sure of it.
   const knownMs = run.simulatedTo < actionAt ? realMs(context, run.simulatedTo) : Infinity
   if (isPaused || event?.kind === 'violation' || Math.min(endMs, knownMs) - startMs >= readingMs(text))
-    return { parts, text, event, hasWhyCard }
+    return { subject, parts, text, event, hasWhyCard }
   // Alone, a headline that introduces the second line ends with a period instead of a colon.
   const headline = splitCaption(parts).headline.map((part, i, { length }) =>
     i < length - 1 ? part : { ...part, text: part.text.replace(/:$/, '.').replace(/：$/, '。') },
   )
-  const brief = { parts: headline, text: partsToPlainText(headline), event, hasWhyCard }
+  const brief = { subject, parts: headline, text: partsToPlainText(headline), event, hasWhyCard }
   return endMs - startMs >= readingMs(brief.text) ? brief : NO_CAPTION
 }
 
-/** Returns the idle caption of a world. It is cached, because every animation frame compares hundreds of them. */
-function describeWorld(world: World, { lang, inside, focus, hidesHints = false }: Context): FrameCaption {
-  const [view, known] = [`${lang} ${inside} ${focus} ${hidesHints}`, idleCache.get(world)]
+/** Returns the caption of a world's state. It is cached, because every animation frame compares hundreds of them. */
+function describeWorld(world: World, context: Context): FrameCaption {
+  const { lang, stage, inside, focus, hidesHints } = context
+  const [view, known] = [`${lang} ${stage} ${inside} ${focus} ${hidesHints}`, stateCache.get(world)]
   if (known?.view === view) return known.caption
-  const whole = formatIdleCaption(world, lang, inside, focus)
-  // Where a quorum is lacking, the second line gives its size.
-  const parts = hidesHints && 'quorum' in getIdleClusterStatus(world) ? splitCaption(whole).headline : whole
-  const caption = { ...NO_CAPTION, parts, text: partsToPlainText(parts) }
-  idleCache.set(world, { view, caption })
+  const { subject, parts } = describeState(world, context, lang)
+  const caption = { ...NO_CAPTION, subject, parts, text: partsToPlainText(parts) }
+  stateCache.set(world, { view, caption })
   return caption
 }
 
@@ -274,6 +308,8 @@ function summarize(
       : formatConsequence(frame.hidesHints === true ? { ...consequence, tolerance: null } : consequence, lang)
   return {
     ...caption,
+    subject: findEventSubject(keys),
+    startMs: realMs(frame, event.at),
     parts:
       parts ??
       (frame.hidesHints === true && statesQuorum(event)

@@ -73,6 +73,8 @@ export function isStillTrue(event: TraceEvent, world: World): boolean {
       return event.status !== 'ok' || event.what.verb === 'get' || hasQuorum()
     case 'written':
       return isUp && (event.overwritten > 0 || member.durable < event.last)
+    case 'synced':
+      return isUp && member.durable >= event.durable
     case 'replayed':
       return isUp && (event.next > event.last || member.applied < event.last)
     case 'memory-lost':

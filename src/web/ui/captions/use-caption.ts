@@ -49,9 +49,21 @@ export function computeCaption(
   const { moment, run, view, playback } = session.store.getState()
   if (moment === null) return NO_CAPTION
   const { at, tempo } = session.clock()
-  const { inside, focus } = view
+  const { stage, inside, focus } = view
   return describeFrame(
-    { moment, run, at, isPaused, inside, focus, pacing: session, speed: playback.speed, tempo, hidesHints },
+    {
+      moment,
+      run,
+      at,
+      isPaused,
+      stage,
+      inside,
+      focus,
+      pacing: session,
+      speed: playback.speed,
+      tempo,
+      hidesHints,
+    },
     lang,
   )
 }

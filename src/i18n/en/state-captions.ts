@@ -1,0 +1,96 @@
+/** The captions of free play that describe the present: a waiting request, the cluster's condition, or the view. */
+import { b, memberTextPart as name, p, type StateTexts } from '../text-part.ts'
+import { memberListParts, pluralize, termPart } from './phrases.ts'
+
+const request: StateTexts['request'] = ({ action, kind, member }) => {
+  const waits = b`Your ${action} has to wait.`
+  const stuck = b`Your ${action} cannot ${action === 'write' ? 'commit' : 'finish'}.`
+  switch (kind) {
+    case 'down':
+    case 'paused':
+      return p`${waits} ${name(member)} is ${kind}.`
+    case 'no-majority':
+      return p`${stuck} ${name(member)} cannot reach a majority.`
+    case 'leader-unreachable':
+      return p`${b`Your ${action} cannot finish.`} ${name(member)} is cut off from the leader.`
+    case 'no-leader':
+      return p`${waits} ${name(member)} needs a leader first.`
+    case 'slow-disk':
+      return p`${waits} ${name(member)}’s disk is slow.`
+    case 'overwritten':
+      return p`${stuck} A new leader’s entry has taken its place.`
+    case 'proposal-lost':
+      return p`${stuck} It never reached the leader, and is not resent.`
+    case 'read-index-lost':
+      return p`${waits} ${name(member)} got no answer from the leader.`
+  }
+}
+
+const FAULTS = {
+  'cut-off': 'cut off from the leader',
+  down: 'down',
+  paused: 'paused',
+  unstarted: 'not started yet',
+} as const
+
+const condition: StateTexts['condition'] = (c) => {
+  switch (c.state) {
+    case 'too-few':
+    case 'apart': {
+      const running =
+        c.counted === 0
+          ? p`no voter is running`
+          : p`only ${c.counted} of ${c.voters} voters ${pluralize(c.counted, 'is', 'are')} running`
+      const apart =
+        c.counted === 1
+          ? p`none of the ${c.voters} voters can reach another`
+          : p`at most ${c.counted} of ${c.voters} voters can reach each other`
+      const effect =
+        c.unaware === null
+          ? p`the cluster cannot elect a leader or commit writes`
+          : p`${name(c.unaware)} can commit nothing, although it is still the leader`
+      return p`${b`No majority: ${c.state === 'apart' ? apart : running}.`} The quorum is ${c.quorum}, so ${effect}.`
+    }
+    case 'outdated-list':
+      return p`${b`${name(c.member)} still counts ${c.voters} voters, so it needs ${c.quorum} votes.`} Too few of them are running. It never learned that a later membership change was committed.`
+    case 'electing':
+      return p`${b`${memberListParts(c.candidates)} ${pluralize(c.candidates.length, 'is', 'are')} requesting votes.`} Writes must wait until a candidate wins a majority.`
+    case 'leader-cut-off':
+      return p`${b`The majority has no leader.`} ${name(c.leader)} still acts as one, but it can commit nothing.`
+    case 'no-leader':
+      return c.stalled.length > 0
+        ? p`${b`The cluster has no leader.`} No election timer runs on ${memberListParts(c.stalled)} while ${pluralize(c.stalled.length, 'it waits', 'they wait')} for the disk.`
+        : p`${b`The cluster has no leader.`} The first follower whose election timer runs out becomes a candidate.`
+    case 'stalled-leader':
+      return p`${b`${name(c.leader)} leads ${termPart(c.term)}, but is waiting for its disk.`} It sends no heartbeats until the fsync completes.`
+    case 'alarm':
+      return p`${b`The ${c.alarm} alarm is raised.`} The cluster rejects new values until it is disarmed.`
+    case 'stale-leaders':
+      return p`${b`${name(c.leader)} leads ${termPart(c.term)}.`} ${memberListParts(c.members)} still ${pluralize(c.members.length, 'believes that it leads', 'believe that they lead')}.`
+    default:
+      return p`${b`${memberListParts(c.members)} ${pluralize(c.members.length, 'is', 'are')} ${FAULTS[c.state]}.`} ${name(c.leader)} leads a majority, so writes commit without ${pluralize(c.members.length, 'that member', 'them')}.`
+  }
+}
+
+export const stateTexts: StateTexts = {
+  request,
+  condition,
+  openedDown: (member) =>
+    p`${b`${name(member)} is down, so its memory is empty.`} Only its disk remains. A restart rebuilds the rest from the WAL and the db.`,
+  hints: {
+    cluster: ({ leader, term }) =>
+      p`${b`${name(leader)} leads ${termPart(term)}.`} Its heartbeats reset the election timer, the ring around each follower.`,
+    logs: ({ leader, term }) =>
+      p`${b`${name(leader)} leads ${termPart(term)}.`} Each row is a member’s log, and the leader makes them all match its own.`,
+    sequence: ({ leader, term }) =>
+      p`${b`${name(leader)} leads ${termPart(term)}.`} Each arrow is a message. Between writes, there are only heartbeats.`,
+    inside: ({ member }) =>
+      p`${b`${name(member)} logs each write first, and then applies it to its keys.`} Write a key to follow it from the Raft log and the WAL to the index and the db.`,
+    wal: ({ member }) =>
+      p`${b`${name(member)} appends every entry to its write-ahead log.`} When the open segment is full, it starts a new one.`,
+    revisions: ({ member }) =>
+      p`${b`${name(member)} stores every change as a new revision.`} Old values stay readable until you compact them.`,
+    db: ({ member }) =>
+      p`${b`${name(member)} keeps its rows in a B+tree of pages, in one file.`} Write enough, and a leaf splits.`,
+  },
+}

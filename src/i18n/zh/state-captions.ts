@@ -1,0 +1,90 @@
+import { b, memberTextPart as name, p, type StateTexts } from '../text-part.ts'
+import { memberListParts, termPart } from './phrases.ts'
+
+const ACTIONS = { read: '读取', write: '写入', request: '请求' } as const
+const FAULTS = {
+  'cut-off': '与领导者断开了',
+  down: '已宕机',
+  paused: '已暂停',
+  unstarted: '尚未启动',
+} as const
+
+const request: StateTexts['request'] = ({ action, kind, member }) => {
+  const waits = b`你的${ACTIONS[action]}只能等待。`
+  const stuck = b`你的${ACTIONS[action]}无法${action === 'write' ? '提交' : '完成'}。`
+  switch (kind) {
+    case 'down':
+    case 'paused':
+      return p`${waits}${name(member)} ${FAULTS[kind]}。`
+    case 'no-majority':
+      return p`${stuck}${name(member)} 连不上过半成员。`
+    case 'leader-unreachable':
+      return p`${b`你的${ACTIONS[action]}无法完成。`}${name(member)} 与领导者断开了。`
+    case 'no-leader':
+      return p`${waits}${name(member)} 要先有领导者。`
+    case 'slow-disk':
+      return p`${waits}${name(member)} 的磁盘很慢。`
+    case 'overwritten':
+      return p`${stuck}新领导者的条目已经取代了它。`
+    case 'proposal-lost':
+      return p`${stuck}它没有送达领导者，也不会重发。`
+    case 'read-index-lost':
+      return p`${waits}${name(member)} 没有收到领导者的回复。`
+  }
+}
+
+const condition: StateTexts['condition'] = (c) => {
+  switch (c.state) {
+    case 'too-few':
+    case 'apart': {
+      const running = p`${c.counted === 0 ? '没有投票成员' : p`${c.voters} 个投票成员中只有 ${c.counted} 个`}在运行`
+      const apart = p`${c.voters} 个投票成员${c.counted === 1 ? '互不连通' : p`中最多 ${c.counted} 个互相连通`}`
+      const effect =
+        c.unaware === null
+          ? p`集群无法选出领导者，也无法提交写入`
+          : p`${name(c.unaware)} 虽然还是领导者，却无法提交任何写入`
+      return p`${b`不够过半：${c.state === 'apart' ? apart : running}。`}法定人数是 ${c.quorum}，${effect}。`
+    }
+    case 'outdated-list':
+      return p`${b`${name(c.member)} 仍然按 ${c.voters} 个投票成员计算，需要 ${c.quorum} 票。`}其中在运行的不够。它一直不知道后来的成员变更已经提交。`
+    case 'electing':
+      return p`${b`${memberListParts(c.candidates)} 正在请求投票。`}在候选人得票过半之前，写入只能等待。`
+    case 'leader-cut-off':
+      return p`${b`过半的一方没有领导者。`}${name(c.leader)} 仍以为自己是领导者，但它无法提交任何写入。`
+    case 'no-leader':
+      return c.stalled.length > 0
+        ? p`${b`集群没有领导者。`}${memberListParts(c.stalled)} 正在等待磁盘，这期间选举计时器不走。`
+        : p`${b`集群没有领导者。`}谁的选举计时器先到期，谁就成为候选人。`
+    case 'stalled-leader':
+      return p`${b`${name(c.leader)} 是${termPart(c.term)}的领导者，但正在等待磁盘。`}fsync 完成之前，它发不出心跳。`
+    case 'alarm':
+      return p`${b`${c.alarm} 告警已触发。`}解除之前，集群拒绝写入新值。`
+    case 'stale-leaders':
+      return p`${b`${name(c.leader)} 是${termPart(c.term)}的领导者。`}${memberListParts(c.members)} 仍以为自己是领导者。`
+    default:
+      return p`${b`${memberListParts(c.members)} ${FAULTS[c.state]}。`}跟随 ${name(c.leader)} 的成员仍然过半，写入照常提交。`
+  }
+}
+
+export const stateTexts: StateTexts = {
+  request,
+  condition,
+  openedDown: (member) =>
+    p`${b`${name(member)} 未运行，内存是空的。`}只剩下磁盘。重启时，其余部分都从 WAL 和 db 重建。`,
+  hints: {
+    cluster: ({ leader, term }) =>
+      p`${b`${name(leader)} 是${termPart(term)}的领导者。`}它的心跳会重置选举计时器，也就是跟随者外面的圆环。`,
+    logs: ({ leader, term }) =>
+      p`${b`${name(leader)} 是${termPart(term)}的领导者。`}每一行是一个成员的日志，领导者让它们都与自己的一致。`,
+    sequence: ({ leader, term }) =>
+      p`${b`${name(leader)} 是${termPart(term)}的领导者。`}每个箭头是一条消息。没有写入时，只有心跳。`,
+    inside: ({ member }) =>
+      p`${b`${name(member)} 先把每次写入记进日志，再应用到键值存储。`}写一个键，看它怎样从 Raft 日志和 WAL 走到索引和 db。`,
+    wal: ({ member }) =>
+      p`${b`${name(member)} 把每个条目追加到预写式日志（WAL）。`}当前的段写满后，它会切分出一个新的。`,
+    revisions: ({ member }) =>
+      p`${b`${name(member)} 把每次改动存成一个新的修订号。`}压缩之前，旧值一直可读。`,
+    db: ({ member }) =>
+      p`${b`${name(member)} 把各行存在一棵由页组成的 B+ 树里，整棵树在一个文件中。`}写得够多，叶子页就会分裂。`,
+  },
+}

@@ -1,0 +1,92 @@
+/** The one rule that chooses what the caption is about (docs/pacing.md). `frame-caption.ts` then fits it to the time that there is. */
+import type { Lang } from '../../../base/lang.ts'
+import { asCaptionData, type RichTextPart } from '../../../i18n/text-part.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
+import { getCaptionPriority } from '../../../model/events/event-display.ts'
+import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
+import type { KeyEvent } from '../../../model/frames/episode.ts'
+import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
+import type { World } from '../../../model/frames/world.ts'
+import { isStreamingRequest } from '../../../model/input/client-request.ts'
+import type { UiViewState } from '../../session/store/app-state.ts'
+import { splitCaption } from './split-caption.ts'
+
+/** The subjects of a caption. The first that has something true to say wins. */
+const PRECEDENCE = [
+  // The reader's action, its result, or a decision at which playback holds.
+  'action',
+  // A request of the reader's that cannot finish.
+  'request',
+  // Why no write succeeds, or a change of leader or members.
+  'outage',
+  // Any other key event.
+  'event',
+  // A fault that the majority survives. It lasts until it is repaired, so it must not hide what happens meanwhile.
+  'fault',
+  // What the view shows.
+  'hint',
+] as const
+export type CaptionSubject = (typeof PRECEDENCE)[number]
+
+export interface CaptionView extends Pick<UiViewState, 'stage' | 'inside' | 'focus'> {
+  /** Set to leave out the quorum and how many more crashes the cluster survives, which may be the answer to an exercise. */
+  readonly hidesHints?: boolean
+}
+
+export function outranks(subject: CaptionSubject, other: CaptionSubject): boolean {
+  return PRECEDENCE.indexOf(subject) < PRECEDENCE.indexOf(other)
+}
+
+/** Returns the subject of the key events of one instant. */
+export function findEventSubject(keys: readonly KeyEvent[]): CaptionSubject {
+  // The reason why a request waits says more than that it was sent.
+  if (keys.some(({ event }) => event.kind === 'client-sent')) return 'outage'
+  if (keys.some(isReadersConcern)) return 'action'
+  const isRoutine = ({ event }: KeyEvent): boolean =>
+    event.kind === 'wal-cut' || event.kind === 'snapshot-saved'
+  return keys.every(isRoutine) ? 'event' : 'outage'
+}
+
+function isReadersConcern({ event, holdMs }: KeyEvent): boolean {
+  const priority = getCaptionPriority(event)
+  return (
+    holdMs > 0 ||
+    priority === 'violation' ||
+    priority === 'action' ||
+    ['input', 'client-done', 'proposal-dropped', 'truncated'].includes(event.kind)
+  )
+}
+
+/** Returns the most important thing to say about a world, regardless of how it came about. */
+export function describeState(
+  world: World,
+  { stage, inside, focus, hidesHints = false }: CaptionView,
+  lang: Lang,
+): { readonly subject: CaptionSubject; readonly parts: readonly RichTextPart[] } {
+  const { states } = getLanguagePack(lang)
+  const waiting = world.clients
+    .flatMap(({ requests }) => requests)
+    .filter(({ byUser, state, what }) => byUser && state === 'waiting' && !isStreamingRequest(what))
+  for (const request of waiting.toSorted((a, b) => b.request - a.request)) {
+    const obstacle = findRequestObstacle(request, world)
+    if (obstacle === null) continue
+    const { verb } = request.what
+    const action = verb === 'get' ? 'read' : verb === 'put' || verb === 'del' ? 'write' : 'request'
+    return { subject: 'request', parts: states.request(asCaptionData({ ...obstacle, action } as const)) }
+  }
+
+  const condition = findClusterCondition(world)
+  const opened = world.members.find(({ name }) => name === inside)
+  // A lone member's crash needs no word about the quorum.
+  const isOutage = condition.severity === 'outage' && world.members.length > 1
+  if (opened?.status === 'down' && !opened.unstarted && !isOutage)
+    return { subject: 'fault', parts: states.openedDown(asCaptionData(opened.name)) }
+  if (condition.severity !== 'none') {
+    const parts = states.condition(asCaptionData(condition))
+    // Where a quorum is lacking, the second line gives its size.
+    const isBrief = hidesHints && 'quorum' in condition
+    return { subject: condition.severity, parts: isBrief ? splitCaption(parts).headline : parts }
+  }
+  const hint = states.hints[inside === null ? stage : focus]
+  return { subject: 'hint', parts: hint(asCaptionData({ ...condition, member: inside ?? condition.leader })) }
+}

@@ -1,0 +1,90 @@
+/** Finds what a caption contradicts, from its English text alone. It imports nothing from the code that chose it. */
+import { isNetworkLinkUp } from '../../../src/model/frames/reachability.ts'
+import { checkClaim } from './claims.ts'
+import { STORAGE_CLAIMS } from './storage-claims.ts'
+import type { PageSample } from './random-play.tsx'
+
+/** The captions that only describe a view, and so imply that all is well. */
+const HINT =
+  /ring around each follower|Each row is a member’s log|Each arrow is a message|logs each write first|appends every entry|stores every change|keeps its rows/
+const LED = /^(?:Split|Learner cut off|\d)/
+
+/** What the pill must say beside each caption. */
+const PILLS: readonly (readonly [caption: RegExp, pill: RegExp])[] = [
+  [/[Nn]o write can commit|^No majority|but cannot win|still counts \d+ voters/, /^No quorum/],
+  [/Writes must wait|There is a majority|majority has no leader/, /^(?:No leader|Electing)/],
+  [/requesting votes/, /^Electing/],
+  [/^The cluster has no leader/, /^No leader/],
+  [
+    /The rest carry on|Writes still commit|leads term \d+[.,]|leads a majority|is elected leader|commits entr/,
+    LED,
+  ],
+  [/(?:is|are) cut off(?:\. The rest| from the leader)/, /^(?:Split|Learner cut off)/],
+  [HINT, /^(\d+) of \1 up/],
+]
+
+/** The views that have what a caption points to. */
+const VIEWS: readonly (readonly [caption: RegExp, view: PageSample['view']])[] = [
+  [/the ring around/, 'cluster'],
+  [/Each row is a member’s log/, 'logs'],
+  [/Each arrow is a message/, 'sequence'],
+]
+
+/** What a caption must be about, to have each link. */
+const LINKS: readonly (readonly [link: RegExp, caption: RegExp])[] = [
+  [/WAL rotation|in the WAL/, /WAL|write-ahead log|snapshot|succeeded/],
+  [/and retry$|^Remove/, /refuses to add|member add|down/],
+  [/Follow this write/, /put|write|[Ee]ntr|lost the connection/],
+]
+
+const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
+  'the world': (sample) => checkClaim(sample).isTrue,
+  'the opened member': ({ caption, opened }) =>
+    STORAGE_CLAIMS.every(([pattern, holds]) => {
+      const match = pattern.exec(caption.text)
+      return match === null || opened === undefined || holds(opened, Number(match[1]))
+    }),
+  'the count in the pill': ({ caption, pill }) => {
+    const [counted = 0, voters, quorum = 0] = /(\d+) of (\d+) \w+, (\d+) needed/
+      .exec(pill)!
+      .slice(1)
+      .map(Number)
+    const spare = /(One|\d+) more crash(?: is|es are) survivable/.exec(caption.text)?.[1]
+    const size = /^No majority: .* (\d+) voters.* quorum is (\d+)/.exec(caption.text)
+    if (size !== null) return Number(size[1]) === voters && Number(size[2]) === quorum
+    // With a link cut, another member may reach more voters than the leader does.
+    return spare === undefined || pill.startsWith('Split') || counted - quorum >= (Number(spare) || 1)
+  },
+  'the pill': ({ caption, pill }) =>
+    PILLS.every(([says, needs]) => !says.test(caption.text) || needs.test(pill)),
+  'the view': ({ caption, view }) =>
+    VIEWS.every(([says, needs]) => !says.test(caption.text) || view === needs),
+  'its links': ({ caption, links }) =>
+    LINKS.every(([link, needs]) => !links.some((one) => link.test(one)) || needs.test(caption.text)),
+  'a stuck request': (sample) =>
+    !hasStuckRequest(sample) || sample.caption.event !== null || sample.caption.text.startsWith('Your '),
+}
+
+/** Returns what the caption disagrees with. Playback may leave a caption out, but a pause always shows one. */
+export function listContradictions(sample: PageSample): readonly string[] {
+  if (sample.caption.text === '' && !sample.isPaused) return []
+  return Object.keys(CHECKS).filter((name) => !CHECKS[name]!(sample))
+}
+
+/** Returns whether the reader has waited a second for a request that needs a majority, at a member that no message reaches. */
+function hasStuckRequest({ world: { clients, members, links }, at }: PageSample): boolean {
+  const isAlone = (to: string): boolean =>
+    members.every(({ name, status, voterSets }) =>
+      name === to
+        ? voterSets.some(({ quorum }) => quorum > 1)
+        : status !== 'running' || !isNetworkLinkUp(links, name, to),
+    )
+  return clients[0]!.requests.some(
+    ({ byUser, state, what, to, sentAt }) =>
+      byUser &&
+      state === 'waiting' &&
+      at - sentAt > 1_000_000 &&
+      (what.verb === 'put' || (what.verb === 'get' && what.serializable !== true)) &&
+      isAlone(to),
+  )
+}
