@@ -42,9 +42,11 @@ test('the caption of a lost quorum offers to bring a member back', async () => {
   expect(readInputs(page).at(-1)).toMatchObject({ kind: 'restart', member: 'n4' })
 })
 
-test('a rotation can be replayed after its caption has gone', async () => {
+test('after its caption has gone, a rotation can be replayed from the WAL view only', async () => {
   const page = await openPage(DEFAULT_RUN)
   await writeKeys(page, [0.3, 0.3, 1.5])
+  expect(page.queryByRole('button', { name: 'Replay the WAL rotation' })).toBeNull()
+  await clickTab(page, 'WAL')
   await clickButton(page, 'Replay the WAL rotation')
   expect(page.api.drawn().caption).toContain('The WAL segment is full')
 })

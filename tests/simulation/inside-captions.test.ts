@@ -104,14 +104,11 @@ test.each(['n3', 'n1'])('inside %s, a write has four holds and takes about twelv
 })
 
 test('a burst that starts with two writes at once follows none of them', () => {
-  expect(playWrites(10, 'n3', 0).kinds.filter((kind) => kind !== 'input' && kind !== 'client-sent')).toEqual(
-    [],
-  )
+  expect(new Set(playWrites(10, 'n3', 0).kinds)).toEqual(new Set(['client-sent', 'client-done']))
 })
 
-test('the later writes of such a burst have no key events, and take half a second each', () => {
-  const [two, ten, twenty] = [2, 10, 20].map((count) => playWrites(count, 'n3', 0))
-  expect(ten!.kinds).toEqual(two!.kinds)
+test('the writes of such a burst take half a second each', () => {
+  const [ten, twenty] = [10, 20].map((count) => playWrites(count, 'n3', 0))
   expect((twenty!.seconds - ten!.seconds) / 10).toBeCloseTo(0.5, 1)
 })
 
