@@ -108,6 +108,33 @@ test('quick writes report their success after a rotation that they cause', () =>
   expect(captions).toContainEqual(expect.stringContaining('Your 16 writes succeeded'))
 })
 
+test('a planned burst is counted in full, whatever the user does meanwhile', () => {
+  const limit: Input = { kind: 'limit', setting: 'snapshotCount', value: 25 }
+  const inputs = [PUT, PUT, PUT, limit, PUT].map((input, i) => ({
+    pos: i < 2 ? { at: START, seq: i } : { at: START + i * 10_000, seq: 0 },
+    input,
+  }))
+  const span = { from: START, to: START + 300_000, stepMs: STEP_MS }
+  const samples = samplePlayback({ ...DEFAULT_RECORDING, inputs }, span)
+  expect(Array.from(samples, ({ caption }) => caption.text).join()).toContain('Your 4 writes succeeded')
+})
+
+test('a request that cannot finish outranks the election on the other side', () => {
+  expect(captionsAfter([split('n1 n4 n5', 'n2 n3'), PUT], 1000, 2_500_000)).toEqual([
+    'Your write cannot commit. n3 cannot reach a majority.',
+    expect.stringContaining('Your write is lost.'),
+    'Your write cannot commit. A new leader’s entry has taken its place.',
+  ])
+})
+
+test('a fault that the majority survives gives way to a write, and then returns', () => {
+  const captions = captionsAfter([crash('n2'), PUT], 1000, 2_000_000)
+  expect(captions.slice(-2)).toEqual([
+    expect.stringContaining('put a 1 succeeded'),
+    expect.stringContaining('n2 is down'),
+  ])
+})
+
 test('a second leader is captioned with the first', () => {
   expect(captionsAfter([split('n1 n4 n5', 'n2 n3')], 0, 2_000_000)).toContainEqual(
     expect.stringMatching(/is elected leader of term 3\. n3 was not told/),
