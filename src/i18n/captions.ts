@@ -32,7 +32,7 @@ export function formatConsequence(consequence: Consequence, lang: Lang): readonl
 
 /**
  * Returns the caption of `count` events of which `event` is the latest, or null if the event's own caption will do.
- * A refused `member add` says which members are down in `world`.
+ * A refused `member add` says which members are down in `world`, and a read gives its verdict.
  */
 export function formatEventSeries(
   event: TraceEvent,
@@ -51,6 +51,13 @@ export function formatEventSeries(
     const down = world.members.filter(({ name, status }) => status === 'down' && event.missing.includes(name))
     if (down.length === event.missing.length)
       return summaries.addRefused(asCaptionData({ ...event, missing: down.map(({ name }) => name) }))
+  }
+  if (event.kind === 'client-done' && event.what.verb === 'get') {
+    const read = world.clients
+      .flatMap(({ requests }) => requests)
+      .find(({ request }) => request === event.request)
+    if (read?.verdict === undefined) return null
+    return summaries.readDone(asCaptionData({ ...event, to: read.to, verdict: read.verdict }))
   }
   if (count === 1) return null
   if (event.kind === 'client-sent') return summaries.writesSent(asCaptionData({ count }))

@@ -9,7 +9,7 @@ import type { ExplainableEventKind } from '../model/events/event-specs.ts'
 import type { StorageEventKind } from '../model/events/storage-topics.ts'
 import type { ClusterCondition } from '../model/frames/cluster-condition.ts'
 import type { CloseUp } from '../model/frames/storage.ts'
-import type { RequestObstacle } from '../model/frames/world.ts'
+import type { RequestObstacle, RequestVerdict } from '../model/frames/world.ts'
 import type { Consequence } from '../model/frames/consequence.ts'
 import type { StepCaptionFacts } from '../model/steps/captions.ts'
 
@@ -250,6 +250,12 @@ export interface SummaryTexts {
   readonly rejections: StateClaimTemplate<TraceEventOf<'vote'> & { readonly count: number }>
   /** A `member add` that is refused only because of members that are down. */
   readonly addRefused: StateClaimTemplate<TraceEventOf<'member-change-rejected'>>
+  /** The result of a read that the member `to` served, with what only an observer knows. Null if that adds nothing. */
+  readonly readDone: (
+    read: BrandedCaptionData<
+      TraceEventOf<'client-done'> & { readonly to: string; readonly verdict: RequestVerdict }
+    >,
+  ) => readonly RichTextPart[] | null
   readonly writesSent: StateClaimTemplate<{ readonly count: number }>
   readonly writesDone: StateClaimTemplate<TraceEventOf<'client-done'> & { readonly count: number }>
 }

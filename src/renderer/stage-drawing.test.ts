@@ -333,15 +333,38 @@ describe('a write', () => {
         { ...createHealthyTestWorld(5), clients },
         { isFreePlay: true, at: after(ms), ...overrides },
       )
-      return find(items, 'client:you')?.text
+      return items.find(({ kind }) => kind === 'client')?.text
     }
     expect(cardAfter(3000, 'ok')).toContain('Saved')
     expect(cardAfter(3000, 'ok', { isStill: true })).toContain('Saved')
     expect(cardAfter(9000, 'ok')).toBeUndefined()
     expect(cardAfter(9000, 'ok', { hover: { kind: 'client', client: 'you' } })).toContain('Saved')
     expect(cardAfter(9000, 'ok', { isFreePlay: false })).toContain('ok')
-    expect(cardAfter(9000, 'timeout')).toContain('outcome unknown')
-    expect(cardAfter(9000, 'error')).toContain('refused')
+    expect(cardAfter(9000, 'timeout')).toMatch(/outcome unknown/i)
+    expect(cardAfter(9000, 'error')).toContain('Refused')
+  })
+
+  test('in free play, has one of three cards, by its member, which says if it is lost', () => {
+    const requests = ['n1', 'n2', 'n4', 'n5'].map((to, i) => ({
+      ...request,
+      request: i + 1,
+      to,
+      ...(to === 'n4' && { lostAt: FIXTURE_TIME }),
+    }))
+    const world = { ...createHealthyTestWorld(5), clients: [{ name: 'you', requests }] }
+    const items = draw(world, { isFreePlay: true, at: after(1000) })
+    const members = items.filter(({ kind }) => kind === 'member')
+    const cards = items
+      .filter(({ kind }) => kind === 'client')
+      .map(({ box, text }) => {
+        const gap = (one: DrawnItem): number => -circleOverlapDepth(box, boxCenter(one.box), 0)
+        return [members.toSorted((a, b) => gap(a) - gap(b))[0]?.id, text?.includes('Write lost')]
+      })
+    expect(cards).toEqual([
+      ['member:n2', false],
+      ['member:n4', true],
+      ['member:n5', false],
+    ])
   })
 
   test('is shown whole on its client’s card, which covers no member', () => {

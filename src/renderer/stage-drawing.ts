@@ -23,7 +23,7 @@ import { partitionLabelsPass, partitionPass, slashPass } from './ring/partition.
 import { liftPass } from './ring/storage.ts'
 import { calloutPass, hideCoveredText, notesPass, selectionPass } from './ring/overlays.ts'
 import { quorumCardPass } from './ring/quorum-card.ts'
-import { talliesPass } from './ring/tallies.ts'
+import { READ_ROUND_MS, talliesPass } from './ring/tallies.ts'
 import type { StageLayout } from './layout/layout.ts'
 import { arcsPass, partitionLinesPass } from './logs/arcs.ts'
 import { bracketPass, countedColumnPass } from './logs/bracket.ts'
@@ -146,7 +146,7 @@ export function buildStageDrawing(
       (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < instantOf(at)) &&
       (flightEnd(flight) >= instantOf(at) ||
         (resetsTimer(flight) && at - flight.arrivesAt < 2 * options.electionMicros) ||
-        nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
+        nowMs - viewMs(flightEnd(flight)) < (flight.reads ? READ_ROUND_MS : MAX_EFFECT_MS)),
   )
   // The Logs view can be simplified only in the paper's notation, or as a list of writes.
   const ignoresLayers = options.logs?.notation === false && !showsWritesOnly(options)

@@ -31,10 +31,11 @@ import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
   'client-sent': (e) =>
-    p`${b`${clientWithVerb(e.client, 'sends', 'send')} ${codeTextPart(formatClientCommand(e.what))} to ${memberTextPart(e.to)}.`}`,
+    p`${b`${clientWithVerb(e.client, 'sends', 'send')} ${codeTextPart(formatClientCommand(e.what))} to ${memberTextPart(e.to)}.`}${e.what.verb === 'get' && !e.what.serializable ? ' It needs a read index from the leader first.' : ''}`,
   'client-done': (e) => {
     const request = codeTextPart(formatClientCommand(e.what))
     const client = clientPart(e.client)
+    const unknown = e.what.verb === 'get' ? '' : ', so the outcome is unknown'
     switch (e.status) {
       case 'ok':
         if (isStreamingRequest(e.what)) return p`${b`${request} ended for ${client}.`} ${e.text}`
@@ -46,10 +47,10 @@ export const clientCaptions = {
           : p`${b`${request} succeeded.`} The response tells ${client} that the store is at revision ${e.revision}.`
       case 'timeout':
         if (isServerTimeout(e))
-          return p`${b`${request} timed out.`} The member stopped waiting for it, so the outcome is unknown.`
-        return p`${b`${request} timed out.`} No response reached ${client} in time, so the outcome is unknown.`
+          return p`${b`${request} timed out.`} The member stopped waiting for it${unknown}.`
+        return p`${b`${request} timed out.`} No response reached ${client} in time${unknown}.`
       case 'lost':
-        return p`${b`${clientPart(e.client, true)} lost the connection.`} There was no response to ${request}, so the outcome is unknown.`
+        return p`${b`${clientPart(e.client, true)} lost the connection.`} There was no response to ${request}${unknown}.`
       case 'unavailable':
         return p`${b`${request} failed.`} ${clientPart(e.client, true)} could not reach any member.`
       case 'error':

@@ -1,3 +1,4 @@
+import type { RequestObstacle } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { EntryLabelFields } from '../phrases.ts'
 import { formatEntryLabel, formatInteger, pluralize } from './phrases.ts'
@@ -108,8 +109,54 @@ export const picture = {
   okRevision: (p: { revision: number }) => `ok · revision ${p.revision}`,
   savedAs: (p: { revision: number }) => `Saved as revision ${p.revision}`,
   savedBrief: (p: { revision: number }) => `Saved as rev ${p.revision}`,
-  willNeverCommit: 'Lost to a newer leader',
-  cannotCommit: 'Cannot commit',
+  saved: 'Saved',
+  savedAnyway: 'Saved anyway',
+  writeLost: 'Write lost',
+  writeLostBrief: 'Lost',
+  lostAfterAck: 'It was saved',
+  neverCommitted: 'Uncommitted',
+  sentTo: (p: { to: string }) => `Sent to ${p.to}`,
+  obstacle: ({ kind, member, isPast }: RequestObstacle & { isPast: boolean }) => {
+    const [is, cannot, has] = isPast ? ['was', 'could not', 'had'] : ['is', 'cannot', 'has']
+    return {
+      down: `${member} ${is} down`,
+      paused: `${member} ${is} paused`,
+      'no-majority': `${member} ${cannot} reach a majority`,
+      'leader-unreachable': `${member} ${cannot} reach the leader`,
+      'no-leader': `${member} ${has} no leader`,
+      'slow-disk': `${member}’s disk ${is} slow`,
+      overwritten: 'Lost to a newer leader',
+      'proposal-lost': 'Lost on its way to the leader',
+      'read-index-lost': `${member}’s ReadIndex was lost`,
+      'message-loss': `The network ${is} losing messages`,
+    }[kind]
+  },
+  obstacleBrief: ({ kind, member }: RequestObstacle) =>
+    ({
+      down: `${member}: down`,
+      paused: `${member}: paused`,
+      'no-majority': `${member}: no majority`,
+      'leader-unreachable': `${member}: cut off`,
+      'no-leader': `${member}: no leader`,
+      'slow-disk': `${member}: slow disk`,
+      overwritten: 'Overwritten',
+      'proposal-lost': 'Message lost',
+      'read-index-lost': 'Message lost',
+      'message-loss': 'Lossy network',
+    })[kind],
+  readConfirmed: 'A majority confirmed the leader',
+  readConfirmedBrief: (p: { to: string }) => `${p.to}: confirmed`,
+  ownCopy: (p: { to: string }) => `From ${p.to}’s own copy`,
+  ownCopyBrief: (p: { to: string }) => `${p.to}’s own copy`,
+  stale: 'Stale',
+  staleValue: (p: { value: string }) => `${p.value}: stale`,
+  missedValue: (p: { value: string }) => `${p.value} was saved before you asked`,
+  missedWrite: (p: { to: string }) => `${p.to} missed a newer write`,
+  missedDelete: (p: { to: string }) => `${p.to} missed its deletion`,
+  readAcks: (p: { n: number; of: number }) => `still leader? ${p.n} of ${p.of}`,
+  leaderConfirmed: 'Leader confirmed',
+  leaderConfirmedBrief: 'Confirmed',
+  readIndexIs: (p: { index: number }) => `read index ${p.index}`,
   noSuchKey: 'no such key',
   conditionFailed: 'condition not met',
   ended: 'ended',

@@ -21,6 +21,8 @@ const request: StateTexts['request'] = ({ action, kind, member }) => {
       return p`${stuck} A new leader’s entry has taken its place.`
     case 'proposal-lost':
       return p`${stuck} It never reached the leader, and is not resent.`
+    case 'message-loss':
+      return p`${waits} The network is losing messages.`
     case 'read-index-lost':
       return p`${waits} ${name(member)} got no answer from the leader.`
   }

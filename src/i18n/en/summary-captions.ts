@@ -2,6 +2,8 @@
 import type { Consequence } from '../../model/frames/consequence.ts'
 import {
   b,
+  codeTextPart,
+  formatClientCommand,
   memberTextPart as name,
   p,
   type BrandedCaptionData,
@@ -31,6 +33,22 @@ export const summaryTexts: SummaryTexts = {
     return own.term === theirs.term
       ? p`${b`${who} no: ${name(candidate)}’s log is shorter.`} It ends at ${theirs.index}, and a leader needs every committed entry.`
       : p`${b`${who} no: ${name(candidate)}’s log is older.`} It ends in ${termPart(theirs.term)}, and ${name(member)}’s in ${termPart(own.term)}.`
+  },
+  readDone: ({ what, value, to, verdict }) => {
+    const request = codeTextPart(formatClientCommand(what))
+    const result = value === null ? 'no key' : codeTextPart(value)
+    switch (verdict.kind) {
+      case 'confirmed':
+        return p`${b`${request} returned ${result}.`} It is linearizable: a majority confirmed the leader first.`
+      case 'own-copy':
+        return p`${b`${name(to)} returned ${result} from its own copy.`} A serializable read asks nobody else, so it can be stale.`
+      case 'stale':
+        return p`${b`${name(to)} answered from its own copy, which was stale.`} ${what.verb === 'get' && what.serializable ? 'A serializable read asks nobody else.' : 'A linearizable read must never do that.'}`
+      case 'blocked':
+        return ['no-majority', 'leader-unreachable', 'no-leader'].includes(verdict.obstacle.kind)
+          ? p`${b`${request} got no answer.`} ${name(to)} could not confirm that its copy was up to date.`
+          : null
+    }
   },
   writesSent: ({ count }) => b`You send ${count} writes.`,
   writesDone: ({ count, revision }) =>

@@ -29,10 +29,11 @@ import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
   'client-sent': (e) =>
-    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发送${quote(formatClientCommand(e.what))}。`}`,
+    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发送${quote(formatClientCommand(e.what))}。`}${e.what.verb === 'get' && !e.what.serializable ? '这次读取要先从领导者取得读索引。' : ''}`,
   'client-done': (e) => {
     const request = quote(formatClientCommand(e.what))
     const client = clientPart(e.client)
+    const unknown = e.what.verb === 'get' ? '' : '，结果未知'
     switch (e.status) {
       case 'ok':
         if (isStreamingRequest(e.what)) return p`${b`${client}的${request}结束了。`}${e.text}`
@@ -42,10 +43,10 @@ export const clientCaptions = {
           ? p`${b`${request}${e.value === null ? '没有找到这个键' : p`返回${quote(e.value)}`}。`}${client}读到的是修订号 ${e.what.revision || e.revision}。`
           : p`${b`${request}执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
       case 'timeout':
-        if (isServerTimeout(e)) return p`${b`${request}超时。`}成员已放弃等待，结果未知。`
-        return p`${b`${request}超时。`}${client}没有按时收到响应，结果未知。`
+        if (isServerTimeout(e)) return p`${b`${request}超时。`}成员已放弃等待${unknown}。`
+        return p`${b`${request}超时。`}${client}没有按时收到响应${unknown}。`
       case 'lost':
-        return p`${b`${client}的连接断开了。`}${request}还没有收到响应，结果未知。`
+        return p`${b`${client}的连接断开了。`}${request}还没有收到响应${unknown}。`
       case 'unavailable':
         return p`${b`${request}失败。`}${client}连不上任何成员。`
       case 'error':

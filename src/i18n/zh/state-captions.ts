@@ -28,6 +28,8 @@ const request: StateTexts['request'] = ({ action, kind, member }) => {
       return p`${stuck}新领导者的条目已经取代了它。`
     case 'proposal-lost':
       return p`${stuck}它没有送达领导者，也不会重发。`
+    case 'message-loss':
+      return p`${waits}网络正在大量丢包。`
     case 'read-index-lost':
       return p`${waits}${name(member)} 没有收到领导者的回复。`
   }

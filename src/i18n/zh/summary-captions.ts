@@ -1,13 +1,14 @@
 import type { Consequence } from '../../model/frames/consequence.ts'
 import {
   b,
+  formatClientCommand,
   memberTextPart as name,
   p,
   type BrandedCaptionData,
   type RichTextPart,
   type SummaryTexts,
 } from '../text-part.ts'
-import { memberListParts, termPart } from './phrases.ts'
+import { memberListParts, quote, termPart } from './phrases.ts'
 
 type Facts = BrandedCaptionData<Consequence>
 
@@ -20,6 +21,22 @@ export const summaryTexts: SummaryTexts = {
     return own.term === theirs.term
       ? p`${b`${who}拒绝投票：${name(candidate)} 的日志更短。`}它只到条目 ${theirs.index}，而领导者必须有全部已提交的条目。`
       : p`${b`${who}拒绝投票：${name(candidate)} 的日志更旧。`}它停在${termPart(theirs.term)}，${name(member)} 的已经到了${termPart(own.term)}。`
+  },
+  readDone: ({ what, value, to, verdict }) => {
+    const request = quote(formatClientCommand(what))
+    const result = value === null ? '没有找到这个键' : p`读到${quote(value)}`
+    switch (verdict.kind) {
+      case 'confirmed':
+        return p`${b`${request}${result}。`}这是线性一致读：过半成员先确认了领导者。`
+      case 'own-copy':
+        return p`${b`${name(to)} 在自己的副本中${result}。`}串行读不询问其他成员，结果可能过时。`
+      case 'stale':
+        return p`${b`${name(to)} 用自己的副本作答，结果已过时。`}${what.verb === 'get' && what.serializable ? '串行读不询问其他成员。' : '线性一致读绝不应该这样。'}`
+      case 'blocked':
+        return ['no-majority', 'leader-unreachable', 'no-leader'].includes(verdict.obstacle.kind)
+          ? p`${b`${request}没有得到结果。`}${name(to)} 当时无法确认自己的副本是最新的。`
+          : null
+    }
   },
   writesSent: ({ count }) => b`你发出了 ${count} 次写入。`,
   writesDone: ({ count, revision }) =>

@@ -59,13 +59,6 @@ function findAvailability(world: World): Availability {
     : { state: 'leader-cut-off', leader: unaware }
 }
 
-/** Returns whether a write that is sent to a member cannot commit: there is no quorum, or that member is cut off from it. */
-export function isWriteStuck(to: Name, world: World): boolean {
-  const { state, leader } = getAvailability(world)
-  if (state === 'led') return !isNetworkLinkUp(world.links, to, leader)
-  return state === 'no-quorum' || (state === 'leader-cut-off' && to === leader)
-}
-
 /** Returns the consequence of an event in the world just after it, or null if the event's own caption says more. */
 export function findConsequence(event: TraceEvent, world: World): Consequence | null {
   const cause = findCause(event, world)

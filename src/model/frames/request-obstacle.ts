@@ -6,6 +6,8 @@ import { isNetworkLinkUp, reachableVoters } from './reachability.ts'
 import { memberVoterSets } from './voter-sets.ts'
 import type { ClientRequestView, MemberView, RequestObstacle, World } from './world.ts'
 
+const HEAVY_LOSS_PERMILLE = 500
+
 /** Returns why a request cannot finish now, or null if it is done or nothing is in its way. */
 export function findRequestObstacle(request: ClientRequestView, world: World): RequestObstacle | null {
   const { state, what, to, outcome, transit } = request
@@ -24,6 +26,8 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   if (!isLinked && isLed) return { kind: 'leader-unreachable', member: to }
   const isRead = what.verb === 'get'
   if (transit === 'lost' && !isRead) return { kind: 'proposal-lost', member: to }
+  if (world.links.lossPermille >= HEAVY_LOSS_PERMILLE && world.cluster.voters > 1)
+    return { kind: 'message-loss', member: to }
 
   // A write needs an fsync of its own. A read only waits for one that is under way.
   const isStalled = (one: MemberView): boolean =>

@@ -197,7 +197,22 @@ export interface ClientRequestView {
   readonly outcome: WriteOutcome | null
   /** Set while the user waits, if the reply is on its way, or if the proposal or the latest ReadIndex request was lost. */
   readonly transit?: 'answered' | 'lost'
+  readonly verdict?: RequestVerdict
+  /** When a write of the user's was reported as lost. */
+  readonly lostAt?: SimMicros
 }
+
+/** What an observer can add to the result of a finished request of the user's. */
+export type RequestVerdict =
+  /** A linearizable read, for which a majority confirmed the leader, or a serializable one that is not known to be stale. */
+  | { readonly kind: 'confirmed' | 'own-copy' }
+  /**
+   * A newer write of the key was acknowledged before the read began. `value` is what it wrote, if that differs from what
+   * the read returned. A read of a range or of a past revision is never stale.
+   */
+  | { readonly kind: 'stale'; readonly missed: 'put' | 'del'; readonly value: string | null }
+  /** No reply came, and this was in the way at the end. */
+  | { readonly kind: 'blocked'; readonly obstacle: RequestObstacle }
 
 /** Why a request cannot finish. `member` is the one that it was sent to or, for `slow-disk`, the one with that disk. */
 export interface RequestObstacle {
@@ -216,6 +231,8 @@ export interface RequestObstacle {
     | 'proposal-lost'
     /** The member resends its ReadIndex request after half a second. */
     | 'read-index-lost'
+    /** The network loses at least half of all messages. */
+    | 'message-loss'
   readonly member: Name
 }
 

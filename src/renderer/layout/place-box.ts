@@ -22,6 +22,8 @@ export interface BoxRequest {
   readonly height: number
   /** The point that the box should be closest to. */
   readonly near: Point
+  /** For a box that may not fit on one side of a partition: a point on the side where most of it should be. */
+  readonly side?: Point
   /** Boxes placed earlier. */
   readonly taken: readonly Box[]
   /** If set, only these members must stay visible. The box may cover the others in order to be closer. */
@@ -51,6 +53,7 @@ const COST = {
   perControlPixel: 3,
   perLinkPixel: 0.5,
   partition: 300,
+  perCornerAcross: 100,
 }
 
 /**
@@ -60,7 +63,7 @@ const COST = {
  */
 export function placeBox(
   layout: StageLayout,
-  { width, height, near, taken, spare, clearance = GAP, replacesQuorum = false }: BoxRequest,
+  { width, height, near, side, taken, spare, clearance = GAP, replacesQuorum = false }: BoxRequest,
 ): PlacedBox {
   const { size, positions, partitionLines, k, quorumCard } = layout
   const cards = quorumCard === undefined || replacesQuorum ? [] : [quorumCard]
@@ -80,13 +83,17 @@ export function placeBox(
       else bystanders += depthIn(box, center) * COST.perBystanderPixel
     return bystanders + (cost > 0 ? cost + COST.covering : 0)
   }
-  const crossingCost = (box: Box): number => {
+  const partitionCost = (box: Box): number => {
+    if (side !== undefined) return countCornersAcross(layout, box, side) * COST.perCornerAcross
     const route = lineBetween(boxCenter(box), near)
     const isCutOff = partitionLines.some(
       (line) => lineLengthInBox(line, inflateBox(box, GAP)) > 0 || segmentIntersection(line, route) !== null,
     )
+    return isCutOff ? COST.partition : 0
+  }
+  const crossingCost = (box: Box): number => {
     const length = links.reduce((sum, link) => sum + lineLengthInBox(link, box), 0)
-    return (isCutOff ? COST.partition : 0) + length * COST.perLinkPixel
+    return partitionCost(box) + length * COST.perLinkPixel
   }
   let best = clampBoxToStage({ x: near.x - width / 2, y: near.y - height / 2, width, height }, size)
   let least = Infinity
@@ -107,6 +114,16 @@ export function placeBox(
       }
   }
   return { box: best, isFree: least < Infinity && coverCost(best) === 0 }
+}
+
+/** Returns how many corners of a box a partition separates from a point. */
+export function countCornersAcross({ partitionLines }: StageLayout, box: Box, point: Point): number {
+  let count = 0
+  for (const x of [box.x, box.x + box.width])
+    for (const y of [box.y, box.y + box.height])
+      if (partitionLines.some((line) => segmentIntersection(line, lineBetween({ x, y }, point)) !== null))
+        count++
+  return count
 }
 
 /** Returns a lower bound on the cost of a box that spans `length` pixels from `start` on one axis. */

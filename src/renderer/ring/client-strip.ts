@@ -1,12 +1,18 @@
-import type { ClientView } from '../../model/frames/world.ts'
+import type { ClientRequestView, ClientView } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
 import { showsWritesOnly } from '../shared/emphasis.ts'
 import { clamp } from '../graphics/geometry.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { describeStuckWrite, formatRequestState, listCommandForms } from '../shared/request-text.ts'
+import {
+  describeUserRequest,
+  formatRequestState,
+  listCommandForms,
+  type RequestReport,
+} from '../shared/request-text.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { FONT_SIZE, WEIGHT } from '../graphics/measures.ts'
+import { requestOpacity } from './request-cards.ts'
 import { clientDisplayName } from '../../i18n/translator.ts'
 
 /** The height of a card and the gap between its texts, in pixels. */
@@ -88,11 +94,14 @@ export function placeClientStrips(
     .sort((a, b) => b.name.localeCompare(a.name))
   let end = right
   return latest.flatMap(({ name, request }, row) => {
-    const stuck = isFreePlay && name === USER_CLIENT_NAME ? describeStuckWrite(request, context) : null
-    const states = stuck ?? [
-      ...(showsWritesOnly(context) ? [] : [formatRequestState(request, at, t)]),
-      formatRequestState(request, at, t, 'brief'),
-    ]
+    const report = isFreePlay && name === USER_CLIENT_NAME ? describeUserRequest(request, context) : null
+    const states =
+      report !== null
+        ? listOneLineReports(report, request)
+        : [
+            ...(showsWritesOnly(context) ? [] : [formatRequestState(request, at, t)]),
+            formatRequestState(request, at, t, 'brief'),
+          ]
     const forms = listCommandForms(request)
     const variants = [...forms, forms[0]?.split(' ')[0] ?? ''].flatMap((form) =>
       states.map((state) => [form, state] as const),
@@ -103,7 +112,7 @@ export function placeClientStrips(
         [
           [clientDisplayName(name, t.lang), 'name'],
           [command, 'command'],
-          [result, stuck === null ? 'state' : 'alert'],
+          [result, report?.isAlert === true ? 'alert' : 'state'],
         ] as const
       ).map(([text, style]) => {
         const indent = width - GAP
@@ -125,8 +134,24 @@ export function placeClientStrips(
         height: HEIGHT,
       }
       if (isRow) end = box.x - GAP
-      return { client: name, box, lines, fontSize }
+      return {
+        client: name,
+        box,
+        lines,
+        fontSize,
+        ...(report && { request, opacity: requestOpacity(request, context) }),
+      }
     }
     return []
   })
+}
+
+/** Returns ever shorter forms of a result with its reason. A stuck request keeps its reason, and any other its result. */
+function listOneLineReports(
+  { results, reasons, isAlert }: RequestReport,
+  { state, verdict, lostAt }: ClientRequestView,
+): readonly string[] {
+  if (!isAlert && verdict === undefined) return results
+  const both = reasons.map((reason) => `${results[0]} · ${reason}`)
+  return [...both, ...(state === 'waiting' && lostAt === undefined ? reasons : results)]
 }

@@ -15,7 +15,9 @@ import {
   lerp,
   lerpPoint,
   lineBetween,
+  lineLengthInBox,
   linePath,
+  pointToward,
   type Box,
   type Point,
   distanceToLine,
@@ -26,7 +28,7 @@ import type { StageLayout } from '../layout/layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint } from '../layout/place-box.ts'
 import { placeBoxCached } from '../shared/placement.ts'
-import { describeStuckWrite, formatRequestState, listCommandForms } from '../shared/request-text.ts'
+import { formatRequestState, hasFailed, isSuccess, listCommandForms } from '../shared/request-text.ts'
 import {
   BASELINE_EMS,
   estimateTextWidth,
@@ -34,15 +36,13 @@ import {
   truncateText,
   wrapText,
 } from '../graphics/text-width.ts'
+import { CARD_EMS, CARD_LINGER, placeRequestCards } from './request-cards.ts'
 import { lineAxis } from './network.ts'
 import { isSpotlight, outcomeScale } from '../shared/emphasis.ts'
 import { RADIUS, WEIGHT, NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 import { findStarredRequest, starMark } from '../shared/stars.ts'
 
-/** Line height and padding, as multiples of the font size. */
-const [LEADING, PAD] = [1.45, 0.7]
-
-const STAR_EMS = 1.3
+const { leading: LEADING, pad: PAD, star: STAR_EMS } = CARD_EMS
 const LINE_COLORS = {
   name: 'i3',
   command: 'i1',
@@ -56,8 +56,6 @@ const NARROW_COLUMNS = 15
 /** The background client's card goes this many simulated microseconds after its last write. */
 const WORKLOAD_CARD_MICROS = 1_500_000
 
-/** How long a card stays open after a success. */
-const LINGER: Linger = { stayMs: 6000, fadeMs: 700 }
 const WORKLOAD_LINGER: Linger = { stayMs: 700, fadeMs: 700 }
 /** Playback milliseconds in which a card opens for a new request. */
 const OPEN_MS = 250
@@ -84,34 +82,50 @@ const CARD_SIZES: readonly CardSize[] = [
   { requests: 0, columns: 7, commandLines: 0, isTight: true },
 ]
 
-/** Draws the clients' cards, each with a line to the member that it is waiting for. Discs are painted over the lines. */
-export const clientsPass: DrawPass = (context) => [
-  ...context.cards.flatMap(({ client, box }) => {
-    const request = context.world.clients.find(({ name }) => name === client)?.requests.at(-1)
-    const target =
-      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && context.layout.lineup === undefined
-        ? context.layout.positions.get(request.to)
-        : undefined
-    if (target === undefined) return []
-    const line = lineBetween(boxCenter(box), target)
-    // It would seem to end at the member that it passes behind.
-    const isHidden = (center: Point): boolean =>
-      center !== target && distanceToLine(center, line) < context.disc.radius
-    if ([...context.layout.positions.values()].some(isHidden)) return []
-    return shapeMark(`client:${client}:line`, linePath(line), {
-      stroke: 'l2',
-      opacity: cardOpenness(client, context),
-    })
-  }),
-  ...context.cards.flatMap((card) => cardMarks(card, cardOpenness(card.client, context), context)),
-]
+/** Draws the clients' cards, with the latest request on top. Discs are painted over their lines. */
+export const clientsPass: DrawPass = (context) => {
+  const opennessOf = (card: PlacedCard): number => card.opacity ?? cardOpenness(card.client, context)
+  const cards = context.cards.toSorted((a, b) => (a.request?.request ?? 0) - (b.request?.request ?? 0))
+  return [
+    ...cards.flatMap((card) => tetherMarks(card, opennessOf(card), context)),
+    ...cards.flatMap((card) => cardMarks(card, opennessOf(card), context)),
+  ]
+}
+
+function cardId({ client, request }: PlacedCard): string {
+  return request === undefined ? `client:${client}` : `client:${client}:${request.request}`
+}
+
+/** Ties a request's card to its member, and a client's card to the member that it is waiting for. */
+function tetherMarks(
+  card: PlacedCard,
+  opacity: number,
+  { world, layout, disc }: DrawContext,
+): readonly Mark[] {
+  const latest = world.clients.find(({ name }) => name === card.client)?.requests.at(-1)
+  const request = card.request ?? (latest?.state === 'waiting' ? latest : undefined)
+  const target = layout.positions.get(request?.to ?? '')
+  if (
+    target === undefined ||
+    opacity === 0 ||
+    card.client === WORKLOAD_CLIENT_NAME ||
+    layout.lineup !== undefined
+  )
+    return []
+  const line = lineBetween(boxCenter(card.box), target)
+  // It would seem to end at the member that it passes behind.
+  const isHidden = (center: Point): boolean => center !== target && distanceToLine(center, line) < disc.radius
+  if ([...layout.positions.values()].some(isHidden)) return []
+  const edge = pointToward(boxCenter(card.box), target, lineLengthInBox(line, card.box))
+  return [shapeMark(`${cardId(card)}:line`, linePath(lineBetween(edge, target)), { stroke: 'l3', opacity })]
+}
 
 /**
  * Returns how far a card is open, from 0 to 1. It closes a while after its requests have succeeded, and opens again while
  * it is hovered or selected. In a story, whose captions may be about a response, cards stay open.
  */
 function cardOpenness(name: Name, context: DrawContext): number {
-  const { world, isFreePlay, inside, selection, hover, age, viewMs } = context
+  const { world, isFreePlay, selection, hover, age, viewMs } = context
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
   if (client === undefined) return 1
@@ -119,45 +133,28 @@ function cardOpenness(name: Name, context: DrawContext): number {
   const isWorkload = name === WORKLOAD_CLIENT_NAME
   // A card that opened again for each request of a busy client would never be readable.
   const [previous, latest] = client.requests.slice(-2).map(({ sentAt }) => viewMs(sentAt))
-  const isBusy = isRemoteClientName(name) && (latest ?? Infinity) - (previous ?? 0) < LINGER.stayMs
+  const isBusy = isRemoteClientName(name) && (latest ?? Infinity) - (previous ?? 0) < CARD_LINGER.stayMs
   return Math.max(
-    ...client.requests
-      .slice(isSpotlight(context) || name === USER_CLIENT_NAME ? -1 : 0)
-      .map((request, i, all) => {
-        const { state, sentAt, doneAt } = request
-        // The user's card answers the click, before playback has the frames to move on.
-        const isClicked = name === USER_CLIENT_NAME && !isSpotlight(context) && inside === undefined
-        const opened = isBusy || isClicked ? 1 : clamp(age(sentAt) / OPEN_MS)
-        // A failure stays until a later request is done.
-        const endedAt =
-          state === 'waiting' || isSuccess(request) || isSpotlight(context)
-            ? doneAt
-            : (all[i + 1]?.doneAt ?? null)
-        if (endedAt === null) return opened
-        return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : LINGER, context))
-      }),
+    ...client.requests.slice(isSpotlight(context) ? -1 : 0).map((request, i, all) => {
+      const { state, sentAt, doneAt } = request
+      const opened = isBusy ? 1 : clamp(age(sentAt) / OPEN_MS)
+      // A failure stays until a later request is done.
+      const endedAt =
+        state === 'waiting' || isSuccess(request) || isSpotlight(context)
+          ? doneAt
+          : (all[i + 1]?.doneAt ?? null)
+      if (endedAt === null) return opened
+      return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : CARD_LINGER, context))
+    }),
   )
 }
 
-/** Returns whether a request has ended in an error or without a reply, unless it is known to have been committed anyway. */
-function hasFailed({ state, what, outcome, text }: ClientRequestView): boolean {
-  const isStreamEnd = what.verb === 'watch' || text.endsWith('interrupted')
-  return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
-}
-
-function isSuccess({ state, what, text }: ClientRequestView): boolean {
-  return state === 'ok' && !(what.verb === 'txn' && text.startsWith('FAILURE'))
-}
-
 /** Draws a card. A closed one is just the client's name, which still leads to its form. The user's and the background client's disappear, as do all in the Logs view and in a spotlight. */
-function cardMarks(
-  { client, box: full, lines: all, fontSize: size }: PlacedCard,
-  openness: number,
-  { layout, emphasis }: DrawContext,
-): readonly Mark[] {
-  const id = `client:${client}`
+function cardMarks(card: PlacedCard, openness: number, { layout, emphasis }: DrawContext): readonly Mark[] {
+  const { client, request, box: full, lines: all, fontSize: size } = card
+  const id = cardId(card)
   const isQuiet = client === WORKLOAD_CLIENT_NAME
-  const isAlert = !isQuiet && all.at(-1)?.style === 'alert'
+  const isAlert = !isQuiet && all.slice(request === undefined ? -1 : 0).some(({ style }) => style === 'alert')
   const disappears =
     isQuiet || client === USER_CLIENT_NAME || layout.lineup !== undefined || emphasis.mode === 'spotlight'
   const unfolded = disappears ? 1 : easeCubicInOut(progressIn(CARD_UNFOLD, openness))
@@ -175,15 +172,15 @@ function cardMarks(
       stroke: isQuiet ? 'l1' : isAlert ? 'bad' : 'l2',
       item,
     }),
-    ...lines.map(({ text, style, indent }, i) =>
+    ...lines.map(({ text, style, indent, scale = 1 }, i) =>
       textMark(`${id}:${style}:${i}`, text, {
         x: box.x + (PAD + (style === 'starred' ? STAR_EMS : 0)) * size + (indent ?? 0),
         y:
           box.y +
-          BASELINE_EMS * size +
+          BASELINE_EMS * size * scale +
           (indent === undefined ? (PAD / 2 + LEADING * (i + 0.5)) * size : box.height / 2),
         anchor: 'start',
-        size,
+        size: size * scale,
         mono: style === 'command' || style === 'starred',
         weight: style === 'name' || style === 'state' || isQuiet ? WEIGHT.regular : WEIGHT.bold,
         fill: isQuiet ? 'i3' : LINE_COLORS[style],
@@ -211,12 +208,15 @@ export function layoutClientCards(
 ): readonly PlacedCard[] {
   const clients = clientsWithCards(context)
   const place = (): readonly PlacedCard[] => placeClientCards(context, to)
-  // Only a waiting request shows the time.
-  const isWaiting = clients.some(({ requests }) => requests.some(({ state }) => state === 'waiting'))
-  const cards = isWaiting ? place() : reuse(`cards ${clients.map(({ name }) => name).join()}`, place)
+  // Only a waiting request shows the time, and only the cards of requests move.
+  const isChanging = clients.some(
+    ({ name, requests }) =>
+      (context.isFreePlay && name === USER_CLIENT_NAME) || requests.some(({ state }) => state === 'waiting'),
+  )
+  const cards = isChanging ? place() : reuse(`cards ${clients.map(({ name }) => name).join()}`, place)
   const before = from === to ? [] : placeClientCards(context, from)
   return cards.map((card) => {
-    const start = before.find(({ client }) => client === card.client)?.box
+    const start = before.find((one) => cardId(one) === cardId(card))?.box
     return start === undefined
       ? card
       : { ...card, box: { ...card.box, ...lerpPoint(start, card.box, share) } }
@@ -233,15 +233,13 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
   for (const client of clientsWithCards(context)) {
     const isScripted = client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
     const taken = [...crownBoxes(context, layout), ...cards.map(({ box }) => box)]
+    if (context.isFreePlay && client.name === USER_CLIENT_NAME) {
+      cards.push(...placeRequestCards(client.requests, taken, fontSize, layout, context))
+      continue
+    }
     const near = cardAnchor(client, layout)
     const most =
-      isNarrow || !context.has('index') || layout.size.isPresenting === true
-        ? 1
-        : isScripted
-          ? 3
-          : context.isFreePlay
-            ? 1
-            : 2
+      isNarrow || !context.has('index') || layout.size.isPresenting === true ? 1 : isScripted ? 3 : 2
     const sizes = CARD_SIZES.filter(
       ({ requests, columns, isTight }) =>
         requests <= most &&
@@ -364,22 +362,17 @@ function cardLines(
   size: number,
   context: DrawInputs,
 ): PlacedCard['lines'] {
-  const { t, has, at, isFreePlay } = context
-  const isOwn = isFreePlay && client.name === USER_CLIENT_NAME && count > 0
+  const { t, has, at } = context
   const titles = [t('clientTitle', { name: client.name, isStalled: client.stalled === true }), client.name]
   const name =
     titles.find((text) => estimateTextWidth(text, size) <= width) ?? truncateText(client.name, width, size)
   const requests = requestsToShow(client, count).flatMap((request) => {
     const { what } = request
-    const stuck = isOwn ? describeStuckWrite(request, context) : null
     const forms = what.verb === 'put' && !has('value') ? [`put ${what.key}`] : listCommandForms(request)
     const wrapped =
       commandLines === 0 ? [] : forms.map((form) => wrapText(form, width, size, commandLines, true))
     const command = wrapped.find((lines) => lines.at(-1)?.endsWith('…') !== true) ?? wrapped[0] ?? []
-    const states = stuck ?? [
-      ...(isOwn && what.verb === 'put' && request.state === 'ok'
-        ? [t('savedAs', request), t('savedBrief', request)]
-        : []),
+    const states = [
       ...(has('index') ? [formatRequestState(request, at, t)] : []),
       formatRequestState(request, at, t, 'brief'),
     ]
@@ -398,11 +391,11 @@ function cardLines(
       })),
       ...wrapText(fitting ?? '', width, size, isTight === true ? 1 : 2).map((text) => ({
         text,
-        style: stuck !== null || hasFailed(request) ? ('alert' as const) : style,
+        style: hasFailed(request) ? ('alert' as const) : style,
       })),
     ]
   })
-  return isOwn ? requests : [{ text: name, style: 'name' }, ...requests]
+  return [{ text: name, style: 'name' }, ...requests]
 }
 
 /** Picks up to `count` requests, oldest first. Open ones come before failed ones, and newer before older. */

@@ -170,13 +170,14 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       return has('heartbeat') || isAboutTimers(context) ? { shape: 'heart' } : null
     case 'MsgHeartbeatResp':
       return flight.reads
-        ? ifRead({ shape: 'answer', text: t('yes'), counts: false })
+        ? ifRead({ shape: 'answer', text: t('yes'), counts: context.isFreePlay })
         : ifAll({ shape: 'dot', isResponse: true })
     case 'MsgReadIndex':
       return ifRead({ shape: 'tag', text: showsAll ? 'ReadIndex' : t('askCommitted') })
     case 'MsgReadIndexResp': {
       const [label] = entryLabels(from && entryAt(index, termAtIndex(from, index), flight.from), context)
-      const text = showsAll || label === undefined ? 'ReadIndexResp' : t('committedUpTo', { label })
+      const text =
+        showsAll || label === undefined ? t('readIndexIs', { index }) : t('committedUpTo', { label })
       return ifRead({ shape: 'tag', text })
     }
     case 'MsgSnap':
@@ -241,7 +242,8 @@ function shortLabel({ type, from, to }: Flight, style: MessageStyle, context: Dr
   const isListening = (name: string): boolean =>
     name !== from && world.members.some((one) => one.name === name && one.status === 'running')
   if ([...seats, ...seats, ...seats].slice(opposite).find(isListening) === to) return null
-  if (type === 'MsgVote' || type === 'MsgPreVote') return '?'
+  if (type === 'MsgVote' || type === 'MsgPreVote' || type === 'MsgHeartbeat') return '?'
+  if (type === 'MsgHeartbeatResp') return ''
   return type === 'MsgApp' && style.shape === 'token' ? String(style.index) : null
 }
 

@@ -416,7 +416,8 @@ function findTrack(flight: Flight, style: MessageStyle, glyph: Box, context: Dra
     const center = layout.positions.get(name)
     if (center !== undefined) return { center, box: null }
     const client = world.clients.find((one) => one.name === name)
-    const box = cards.find((card) => card.client === name)?.box
+    const own = cards.filter((card) => card.client === name)
+    const box = (own.find(({ request }) => request?.request === flight.request) ?? own[0])?.box
     // A client without a card sends from where its card would be.
     if (box === undefined)
       return client && { center: keepOnStage(cardAnchor(client, layout), layout.size), box: glyph }

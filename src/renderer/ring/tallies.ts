@@ -2,7 +2,7 @@ import { lingerOpacity, type Linger } from '../shared/effects.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { Name } from '../../model/name.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
-import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
+import { flightEnd, isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { type DrawContext, type DrawPass, oncePerDrawing } from '../shared/draw-context.ts'
 import {
   boxAround,
@@ -50,6 +50,7 @@ import {
   countVotes,
   type QuorumCounts,
 } from '../../model/frames/voter-tallies.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { instantOf } from '../../model/playhead-time.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
@@ -64,6 +65,10 @@ const SUBJECT_SCALE = 1.7
 const LESSON_SCALE = { wide: 3, narrow: 1.7 }
 /** How long the acks of an entry stay after its commit. */
 const ACKS_LINGER: Linger = { stayMs: 900, fadeMs: 600 }
+
+/** The playback milliseconds for which the heartbeats of a read and their responses are counted after they end. */
+export const READ_ROUND_MS = 4000
+const READ_FADE_IN_MS = 250
 
 /** The playback milliseconds for which a featured election keeps the tally of its pre-vote. */
 const PRE_VOTE_LINGER_MS = 450
@@ -326,8 +331,51 @@ function tallyOf(member: MemberView, context: DrawContext): Tally | null {
     return votesTally(false, [createUnnamedCount(incoming.names.length, victory.quorum, victory.grants)])
   // Two counts of the same voters would compete.
   return has('quorum') && !isFeatured(context, 'quorum') && motion.quorumChange === null
-    ? fadingAcks(member, context)
+    ? (readTally(member, context) ?? fadingAcks(member, context))
     : null
+}
+
+/** Counts the voters that have confirmed a leader for the user's latest request, if that is a linearizable read. */
+function readTally(leader: MemberView, context: DrawContext): Tally | null {
+  const { world, flights, at, viewMs, age, t } = context
+  const read = world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests.at(-1)
+  if (!context.isFreePlay || read?.what.verb !== 'get' || read.what.serializable) return null
+  const round = flights.filter(
+    (one) => one.reads && one.sent.at >= read.sentAt && viewMs(at) - viewMs(flightEnd(one)) < READ_ROUND_MS,
+  )
+  const asked = round.find(({ from, type }) => from === leader.name && type === 'MsgHeartbeat')
+  if (asked === undefined) return null
+  const answers = round.filter((one) => one.to === leader.name && one.dropped === null && one.arrivesAt <= at)
+  const countBy = (time: number): QuorumCounts =>
+    countQuorum(memberVoterSets(leader, world), (voter) =>
+      voter === leader.name || answers.some((one) => one.from === voter && one.arrivesAt <= time)
+        ? 'acked'
+        : 'missing',
+    )
+  const confirmedAt = answers
+    .map(({ arrivesAt }) => arrivesAt)
+    .toSorted((a, b) => a - b)
+    .find((time) => countBy(time).every((count) => countPips(count) >= count.quorum))
+  if (confirmedAt === undefined && read.state === 'ok') return null
+  const endedAt = confirmedAt ?? read.doneAt
+  const opacity =
+    endedAt === null
+      ? clamp(age(asked.sent.at) / READ_FADE_IN_MS)
+      : lingerOpacity(endedAt, ACKS_LINGER, context)
+  if (opacity === 0) return null
+  const counts = countBy(at)
+  const numbers = { n: countPips(counts[0]), of: counts[0].pips.length }
+  return {
+    member: leader.name,
+    kind: 'ack',
+    counts,
+    texts:
+      confirmedAt === undefined
+        ? [t('readAcks', numbers), t('count', numbers)]
+        : [t('leaderConfirmed'), t('leaderConfirmedBrief')],
+    isHopeless: confirmedAt === undefined && context.hidesHints !== true && isLeaderCutOff(leader, world),
+    opacity,
+  }
 }
 
 /** Returns the acks of the picked entry, or else of a leader's last other than housekeeping. They appear with it, and fade after its commit. */

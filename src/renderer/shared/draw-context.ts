@@ -2,7 +2,7 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StageLayer } from '../../model/frames/layers.ts'
-import type { Flight } from '../../model/frames/world.ts'
+import type { ClientRequestView, Flight } from '../../model/frames/world.ts'
 import type { Callout } from './callout.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
 import type { Box } from '../graphics/geometry.ts'
@@ -54,12 +54,17 @@ export interface DrawContext extends DrawInputs {
 /** A client's card: its lines of text, and its box in this frame. */
 export interface PlacedCard {
   readonly client: Name
+  /** These two are set in free play, where each of the user's requests has its own card. */
+  readonly request?: ClientRequestView
+  readonly opacity?: number
   readonly box: Box
   /** The texts, stacked. In a one-line card they are side by side, each `indent` pixels from the first. */
   readonly lines: readonly {
     readonly text: string
     readonly style: 'name' | 'command' | 'starred' | 'state' | 'answer' | 'alert'
     readonly indent?: number
+    /** The size of the text, as a multiple of `fontSize`. */
+    readonly scale?: number
   }[]
   readonly fontSize: number
 }

@@ -1,7 +1,7 @@
 import { formatSeconds, toPrintableText } from '../../base/text.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
-import { isWriteStuck } from '../../model/frames/consequence.ts'
+import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
 import type { DrawInputs } from './draw-context.ts'
 import type { PictureTexts } from './input.ts'
 
@@ -37,14 +37,82 @@ export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'abou
   return [full, withoutIds, `txn: ${success}`, 'txn']
 }
 
-/** Returns the texts, longest first, for a waiting write that lacks a majority or has been overwritten. Null for any other request. */
-export function describeStuckWrite(
-  { state, what, to, outcome }: ClientRequestView,
-  { world, hidesHints, t }: DrawInputs,
-): readonly string[] | null {
-  if (state !== 'waiting' || (what.verb !== 'put' && what.verb !== 'del') || hidesHints === true) return null
-  if (outcome === null) return isWriteStuck(to, world) ? [t('cannotCommit')] : null
-  return outcome.outcome === 'committed' ? null : [t('willNeverCommit'), t('cannotCommit')]
+/** Returns whether a request has ended in an error or without a reply, unless it is known to have been committed anyway. */
+export function hasFailed({ state, what, outcome, text }: ClientRequestView): boolean {
+  const isStreamEnd = what.verb === 'watch' || text.endsWith('interrupted')
+  return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
+}
+
+export function isSuccess({ state, what, text }: ClientRequestView): boolean {
+  return state === 'ok' && !(what.verb === 'txn' && text.startsWith('FAILURE'))
+}
+
+/** The result of a request and the reason for it, each in ever shorter forms. */
+export interface RequestReport {
+  readonly results: readonly string[]
+  readonly reasons: readonly string[]
+  readonly isAlert: boolean
+}
+
+/** Describes one of the user's requests in free play, including what only an observer can know. */
+export function describeUserRequest(request: ClientRequestView, context: DrawInputs): RequestReport {
+  const { state, what, to, verdict, outcome, lostAt } = request
+  const { world, hidesHints, at, t } = context
+  const [full, brief] = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
+  const obstacle = verdict?.kind === 'blocked' ? verdict.obstacle : findRequestObstacle(request, world)
+  const isBlocked = obstacle !== null && hidesHints !== true
+  const reasons = isBlocked
+    ? [t('obstacle', { ...obstacle, isPast: state !== 'waiting' }), t('obstacleBrief', obstacle)]
+    : [t('sentTo', { to })]
+  const plain = { results: [full, brief].map(capitalize), reasons, isAlert: isBlocked || hasFailed(request) }
+  if (lostAt !== undefined && hidesHints !== true)
+    return {
+      results: [t('writeLost'), t('writeLostBrief')],
+      reasons:
+        state === 'ok'
+          ? [t('lostAfterAck')]
+          : outcome?.outcome === 'superseded'
+            ? [t('obstacle', { kind: 'overwritten', member: to, isPast: true }), t('neverCommitted')]
+            : isBlocked
+              ? reasons
+              : [t('neverCommitted')],
+      isAlert: true,
+    }
+  if (state === 'timeout' || state === 'lost') {
+    const result = capitalize(t(state === 'timeout' ? 'timedOut' : 'noReply'))
+    if (outcome?.outcome === 'committed')
+      return { results: [result], reasons: [t('savedAnyway')], isAlert: false }
+    // Only a write can still take effect.
+    return { ...plain, results: what.verb === 'get' ? [result] : [capitalize(full), result] }
+  }
+  if (state !== 'ok') return plain
+  if (what.verb === 'put')
+    return { ...plain, results: [t('savedAs', request), t('savedBrief', request), t('saved')] }
+  if (what.verb !== 'get') return plain
+  if (verdict?.kind === 'stale') {
+    const value =
+      verdict.value === null
+        ? []
+        : [t('missedValue', { value: toPrintableText(verdict.value, MAX_DISPLAYED_LENGTH) })]
+    return {
+      results: [t('staleValue', { value: brief }), t('stale')],
+      reasons: [
+        ...value,
+        t(verdict.missed === 'del' ? 'missedDelete' : 'missedWrite', { to }),
+        t('ownCopyBrief', { to }),
+      ],
+      isAlert: true,
+    }
+  }
+  const sources =
+    verdict?.kind === 'confirmed'
+      ? [t('readConfirmed'), t('readConfirmedBrief', { to })]
+      : [t('ownCopy', { to }), t('ownCopyBrief', { to })]
+  return { results: [brief], reasons: verdict === undefined ? reasons : sources, isAlert: false }
+}
+
+function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
 /**

@@ -167,9 +167,10 @@ export class Simulation {
     return [...this.cluster.clients.values()]
   }
 
-  /** Returns whether one of the user's writes can never commit, or has been lost since it did. */
-  isWriteLost(request: number): boolean {
-    return this.cluster.userWrites.findLast((write) => write.request === request)?.fate === 'lost'
+  /** Returns when one of the user's writes was lost, before or after its commit, or null if it has not been. */
+  writeLostAt(request: number): SimMicros | null {
+    const write = this.cluster.userWrites.findLast((one) => one.request === request)
+    return write?.fate === 'lost' ? write.decidedAt : null
   }
 
   /** Number of client requests so far, which is also the number of the latest one. */

@@ -11,6 +11,9 @@ import type { ApplicationView, Exchange, RevisionRow } from '../../model/frames/
 import { isResponseShown, toObjectRequest, isForegroundKey } from '../../model/application.ts'
 import { buildWorldFromSim } from './world.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
+import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
+import type { RequestObstacle } from '../../model/frames/world.ts'
+import { RequestVerdictIndex } from './request-verdicts.ts'
 
 type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
@@ -40,6 +43,7 @@ export class RunHistory {
   /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
   readonly revisions: RevisionSourceEntry[] = []
   readonly outcomes = new WriteOutcomeIndex()
+  readonly verdicts = new RequestVerdictIndex()
   readonly exchanges = new ExchangeLog()
   /** The time at which each client request was sent, by request number. After a fork, replaying overwrites it. */
   readonly requestTimes = new Map<number, SimMicros>()
@@ -65,6 +69,7 @@ export class RunHistory {
     )
     this.forgottenMarkers = count - this.markers.length
     this.outcomes.forgetBefore(id)
+    this.verdicts.forgetBefore(id)
     this.exchanges.forgetBefore(id)
     for (const request of this.requestTimes.keys())
       if (request <= start.requestCount) this.requestTimes.delete(request)
@@ -76,6 +81,7 @@ export class RunHistory {
   observe(event: TraceEvent, sim: Simulation): void {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
+    this.verdicts.observe(event, sim, (request) => this.findLastObstacle(request, sim))
     this.exchanges.observe(event)
     if (mayChangeQuorum(event)) this.checkQuorum(event, sim)
     if (event.kind === 'stopped' && event.why === 'fatal')
@@ -122,12 +128,22 @@ export class RunHistory {
   /** Discards everything from trace event `id` on. */
   truncateFrom(id: number): void {
     this.outcomes.truncateFrom(id)
+    this.verdicts.truncateFrom(id)
     this.exchanges.truncateFrom(id)
     while ((this.markers.at(-1)?.id ?? -1) >= id) this.markers.pop()
     this.entries.truncateFrom(id)
     while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()
     this.lanes = new Map()
     for (const marker of this.markers) if (marker.kind === 'lane') this.lanes.set(marker.member, marker)
+  }
+
+  /** Returns what would be in the way of a request that has just ended, if its client were still waiting. */
+  private findLastObstacle(request: number, sim: Simulation): RequestObstacle | null {
+    const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes: this.outcomes })
+    const ended = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
+    if (ended === undefined) return null
+    const isLost = this.outcomes.isLost(request, sim.trace.length)
+    return findRequestObstacle({ ...ended, state: 'waiting', ...(isLost && { transit: 'lost' }) }, world)
   }
 
   /** Adds a marker if the cluster has just lost or regained its quorum, as the status pill counts it. */

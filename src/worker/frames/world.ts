@@ -18,6 +18,7 @@ import type { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import type { PickedRequest } from '../run/picked-request.ts'
 import { abridge } from '../../model/events/abridge.ts'
 import { buildMemberView, namesInMemberOrder } from './member.ts'
+import type { RequestVerdictIndex } from './request-verdicts.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
 
 /** Data derived from a run that is not part of its simulation state: violations, checker count and write outcomes. */
@@ -25,6 +26,7 @@ export interface RunAnalysis {
   readonly violations: readonly InvariantViolationView[]
   readonly checkers: number | null
   readonly outcomes: WriteOutcomeIndex
+  readonly verdicts?: RequestVerdictIndex
   readonly picked?: PickedRequest | undefined
 }
 
@@ -56,11 +58,11 @@ export function buildWorldFromSim(
       ? known
       : reuseIfEqual(known, buildMemberView(sim, member))
   })
-  const { outcomes, violations, picked } = known
+  const { violations, picked } = known
   const clients = clientsOf(sim).map((client, i) =>
     reuseIfEqual(
       before?.clients[i],
-      withOutcomes(projectClient(picked?.narrow(client) ?? client, sim), sim, outcomes),
+      withOutcomes(projectClient(picked?.narrow(client) ?? client, sim), sim, known),
     ),
   )
   const world: World = {
@@ -136,14 +138,21 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
   return view
 }
 
-/** Adds what the client cannot know: where a request is, and whether a write without a response was committed. */
-function withOutcomes(client: ClientView, sim: Simulation, outcomes: WriteOutcomeIndex): ClientView {
+/** Adds what the client cannot know: where a request is, its verdict, and whether a write was committed or lost. */
+function withOutcomes(client: ClientView, sim: Simulation, { outcomes, verdicts }: RunAnalysis): ClientView {
   const until = sim.trace.length
-  const requests = client.requests.map((one): ClientRequestView => {
-    const { request, state, byUser } = one
-    if (state === 'timeout' || state === 'lost')
-      return { ...one, outcome: outcomes.outcomeOf(request, until) }
-    if (state !== 'waiting' || !byUser) return one
+  const requests = client.requests.map((sent): ClientRequestView => {
+    const { request, state, byUser } = sent
+    const lostAt = byUser ? sim.writeLostAt(request) : null
+    const one = lostAt === null ? sent : { ...sent, lostAt }
+    if (state !== 'waiting') {
+      const outcome = state === 'timeout' || state === 'lost' ? outcomes.outcomeOf(request, until) : null
+      const verdict = verdicts?.get(request)
+      return outcome === null && verdict === undefined
+        ? one
+        : { ...one, outcome, ...(verdict && { verdict }) }
+    }
+    if (!byUser) return one
     const isAnswered = [...sim.flights.values()].some(
       (flight) => flight.type === 'ClientReply' && flight.request === request,
     )

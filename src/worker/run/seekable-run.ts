@@ -154,6 +154,7 @@ export class SeekableRun {
       // The invariants no longer apply once a disk was tampered with or imported.
       checkers: this.sim.tampered ? null : this.analyzer.checkerCount,
       outcomes: this.history.outcomes,
+      verdicts: this.history.verdicts,
       picked: this.pickedAt(pos),
     }
   }

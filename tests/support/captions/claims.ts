@@ -54,6 +54,7 @@ function isReasonTrue(reading: Reading): boolean {
   if (text.includes('cut off')) return isContact && leaders.some((leader) => !areLinked(a, leader, reading))
   if (text.includes('needs a leader'))
     return isContact && (hasNoMajorityLeader(reading) || leaders.some(({ name }) => name !== a.lead))
+  if (text.includes('losing messages')) return waiting.length > 0 && world.links.lossPermille > 0
   if (text.includes('disk is slow'))
     return waiting.length > 0 && (a.disk.fsyncMicros > 10_000 || a.disk.sync !== null)
   return waiting.length > 0

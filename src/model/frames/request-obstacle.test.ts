@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+
+import { createHealthyTestWorld } from '../../../tests/support/worlds.ts'
+import { findRequestObstacle } from './request-obstacle.ts'
+import type { ClientRequestView } from './world.ts'
+
+/** The leader is n2. */
+const healthy = createHealthyTestWorld(3)
+
+test.each([
+  ['n2', null, undefined],
+  ['n2', [['n1', 'n3'], ['n2']], 'no-majority'],
+  ['n1', [['n1', 'n3'], ['n2']], 'no-leader'],
+  ['n1', [['n1'], ['n2', 'n3']], 'no-majority'],
+  ['n3', [['n1'], ['n2', 'n3']], undefined],
+])('a write to %s with the partition %j has the obstacle %s', (to, groups, kind) => {
+  const write = { to, state: 'waiting', what: { verb: 'put', key: 'a', value: '1' } } as ClientRequestView
+  expect(findRequestObstacle(write, { ...healthy, links: { ...healthy.links, groups } })?.kind).toBe(kind)
+})

@@ -1,0 +1,196 @@
+/** Lays out the cards of the user's latest requests in free play, each by its member. `clients.ts` draws them. */
+import { easeCubicInOut } from 'd3'
+
+import type { ClientRequestView } from '../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import { boxCenter, clamp, lerpPoint, ORIGIN, pointToward, type Box } from '../graphics/geometry.ts'
+import { NARROW_STAGE_WIDTH, WEIGHT } from '../graphics/measures.ts'
+import { estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
+import type { StageLayout } from '../layout/layout.ts'
+import { countCornersAcross, outerRimPoint } from '../layout/place-box.ts'
+import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
+import { lingerOpacity, type Linger } from '../shared/effects.ts'
+import { isSpotlight } from '../shared/emphasis.ts'
+import { placeBoxCached } from '../shared/placement.ts'
+import { describeUserRequest, isSuccess, listCommandForms } from '../shared/request-text.ts'
+import { findStarredRequest } from '../shared/stars.ts'
+
+/** A card's line height and padding, the room for its star, and the size of its result, as multiples of the font size. */
+export const CARD_EMS = { leading: 1.45, pad: 0.7, star: 1.3, result: 1.25 } as const
+/** How long a card stays after a success. */
+export const CARD_LINGER: Linger = { stayMs: 6000, fadeMs: 700 }
+/** Reads and failures stay longer, to be compared with the next ones. */
+const COMPARISON_LINGER: Linger = { stayMs: 30_000, fadeMs: 700 }
+/** Playback milliseconds in which the cards make room for a new one. */
+const SHIFT_MS = 400
+/** The length of the line from a member to its card, in multiples of the font size. The request travels along it. */
+const TETHER_EMS = 6
+
+/** A card keeps its size while its text changes. `ems` is the width of that text, and `clearance` that of `placeBox`. */
+interface CardSize {
+  readonly ems: number
+  readonly reasonLines: number
+  readonly clearance?: number
+}
+
+/** The sizes to try, largest first. Only the latest request settles for one without a reason. */
+const SIZES: readonly CardSize[] = [
+  { ems: 16.5, reasonLines: 1 },
+  { ems: 11.5, reasonLines: 2 },
+  { ems: 9.5, reasonLines: 2, clearance: 2 },
+  { ems: 8, reasonLines: 1, clearance: 0 },
+  { ems: 6, reasonLines: 0, clearance: 0 },
+]
+
+interface Slot {
+  readonly request: ClientRequestView
+  readonly size: CardSize
+  readonly box: Box
+}
+
+/** Returns the cards, latest first. When a request is sent, the earlier ones move aside, and the oldest fades. */
+export function placeRequestCards(
+  requests: readonly ClientRequestView[],
+  taken: readonly Box[],
+  fontSize: number,
+  layout: StageLayout,
+  context: DrawInputs,
+): readonly PlacedCard[] {
+  const place = (sent: readonly ClientRequestView[]): readonly Slot[] =>
+    placeSlots(pickRequests(sent, context), taken, fontSize, layout)
+  const shift = easeCubicInOut(clamp(context.age(requests.at(-1)?.sentAt ?? 0) / SHIFT_MS))
+  const [slots, before] = [place(requests), shift < 1 ? place(requests.slice(0, -1)) : []]
+  const leaving = before.filter(({ request }) => slots.every((slot) => slot.request !== request))
+  return [...slots, ...leaving].map((slot) => {
+    const { request, box } = slot
+    const start = before.find((one) => one.request === request)?.box ?? box
+    return {
+      client: USER_CLIENT_NAME,
+      request,
+      opacity: requestOpacity(request, context) * (leaving.includes(slot) ? 1 - shift : 1),
+      box: { ...box, ...lerpPoint(start, box, shift) },
+      lines: requestLines(slot, fontSize, context),
+      fontSize,
+    }
+  })
+}
+
+/** Returns the opacity of a request's card. It is there at once, to answer the click, and stays while it is pointed at. */
+export function requestOpacity(request: ClientRequestView, context: DrawInputs): number {
+  const { selection, hover, age } = context
+  if ([selection, hover].some((target) => target?.kind === 'client' && target.client === USER_CLIENT_NAME))
+    return 1
+  const isClicked = !isSpotlight(context) && context.inside === undefined
+  const opened = isClicked ? 1 : clamp(age(request.sentAt) / SHIFT_MS)
+  return Math.min(opened, remainingOpacity(request, context))
+}
+
+/** Returns how much of a card has not faded yet. It comes back if its write turns out to be lost. */
+function remainingOpacity(request: ClientRequestView, context: DrawInputs): number {
+  const { doneAt, lostAt } = request
+  if (doneAt === null) return 1
+  const linger = isSpotlight(context) || !isCompared(request, context) ? CARD_LINGER : COMPARISON_LINGER
+  const opacity = lingerOpacity(doneAt, linger, context)
+  if (lostAt === undefined) return opacity
+  return Math.max(
+    opacity,
+    clamp(context.age(lostAt) / SHIFT_MS) * lingerOpacity(lostAt, COMPARISON_LINGER, context),
+  )
+}
+
+/** Returns false for a successful write, unless it follows a read or a failure, or another request joins it before it fades. */
+function isCompared(request: ClientRequestView, { world, viewMs }: DrawInputs): boolean {
+  const all = world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests ?? []
+  const previous = all.findLast((one) => one.request < request.request)
+  const next = all.find((one) => one.request > request.request)
+  if ([previous ?? request, request].some((one) => one.what.verb === 'get' || !isSuccess(one))) return true
+  return next !== undefined && viewMs(next.sentAt) - viewMs(request.doneAt ?? 0) < CARD_LINGER.stayMs
+}
+
+/** Returns the requests that have a card once the last one is sent, latest first. A series of writes to a member shares one. */
+function pickRequests(
+  requests: readonly ClientRequestView[],
+  context: DrawInputs,
+): readonly ClientRequestView[] {
+  const then = { ...context, at: requests.at(-1)?.sentAt ?? 0 }
+  return requests
+    .filter((one, i) => {
+      const next = requests[i + 1]
+      const isRepeated =
+        one.what.verb !== 'get' &&
+        next?.what.verb === one.what.verb &&
+        next.to === one.to &&
+        (one.lostAt === undefined || next.lostAt !== undefined)
+      return !isRepeated && remainingOpacity(one, then) > 0
+    })
+    .slice(context.size.width < NARROW_STAGE_WIDTH ? -2 : -3)
+    .toReversed()
+}
+
+/** Gives each request the largest card that covers nothing, on its member's side of a partition if there is room. */
+function placeSlots(
+  requests: readonly ClientRequestView[],
+  taken: readonly Box[],
+  fontSize: number,
+  layout: StageLayout,
+): readonly Slot[] {
+  const slots: Slot[] = []
+  for (const request of requests) {
+    const rim = outerRimPoint(layout, request.to)
+    const center = layout.positions.get(request.to) ?? ORIGIN
+    const later = slots.findLast((slot) => slot.request.to === request.to)?.box
+    const options = SIZES.filter(({ reasonLines }) => reasonLines > 0 || slots.length === 0)
+    let best: Slot | undefined
+    let leastTrespass = Infinity
+    for (const size of options.slice(layout.size.width < NARROW_STAGE_WIDTH ? 2 : 0)) {
+      if (best !== undefined && size.reasonLines === 0) break
+      const width = Math.ceil((size.ems + 2 * CARD_EMS.pad) * fontSize)
+      const height = Math.ceil(((2 + size.reasonLines) * CARD_EMS.leading + CARD_EMS.pad) * fontSize)
+      const end = pointToward(rim, center, -TETHER_EMS * fontSize)
+      const { box, isFree } = placeBoxCached(layout, {
+        width,
+        height,
+        // The cards of one member are stacked, oldest on top.
+        near:
+          later === undefined
+            ? { x: end.x + (Math.sign(end.x - center.x) * width) / 2, y: end.y }
+            : { x: boxCenter(later).x, y: later.y },
+        side: center,
+        taken: [...taken, ...slots.map((slot) => slot.box)],
+        ...(size.clearance !== undefined && { clearance: size.clearance }),
+      })
+      // One corner over the line is no reason to say less.
+      const trespass = isFree ? Math.max(0, countCornersAcross(layout, box, center) - 1) : Infinity
+      if (trespass < leastTrespass) [best, leastTrespass] = [{ request, size, box }, trespass]
+      if (trespass === 0) break
+    }
+    if (best !== undefined) slots.push(best)
+  }
+  return slots
+}
+
+function requestLines({ request, size }: Slot, fontSize: number, context: DrawInputs): PlacedCard['lines'] {
+  const { results, reasons, isAlert } = describeUserRequest(request, context)
+  const hasStar = request === findStarredRequest(context)
+  const fit = (texts: readonly string[], ems: number, isMono = false): string =>
+    // Choose by the widest digits, so that a running clock does not switch between two texts.
+    texts.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), 1, WEIGHT.bold, isMono) <= ems) ??
+    truncateText(texts.at(-1) ?? '', ems * fontSize, fontSize, isMono)
+  const wrapped =
+    size.reasonLines === 0
+      ? []
+      : reasons.map((text) => wrapText(text, size.ems * fontSize, fontSize, size.reasonLines))
+  const reason = wrapped.find((lines) => lines.at(-1)?.endsWith('…') !== true) ?? wrapped.at(-1) ?? []
+  return [
+    {
+      text: fit(listCommandForms(request), size.ems - (hasStar ? CARD_EMS.star : 0), true),
+      style: hasStar ? 'starred' : 'command',
+    },
+    {
+      text: fit(results, size.ems / CARD_EMS.result),
+      style: isAlert ? 'alert' : 'answer',
+      scale: CARD_EMS.result,
+    },
+    ...reason.map((text) => ({ text, style: 'state' as const })),
+  ]
+}
