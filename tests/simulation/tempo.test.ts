@@ -14,6 +14,8 @@ import { coveringSeeds } from '../support/seeds.ts'
 import { CLOSE_UPS } from '../../src/model/frames/storage.ts'
 import { afterHold } from '../../src/model/playhead-time.ts'
 import { sampleWrite } from '../../src/worker/plan/storage-actions.ts'
+import { findRequestObstacle } from '../../src/model/frames/request-obstacle.ts'
+import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 
 /** Measures how long the reader waits after each action at the Auto speed, in seconds of playback (docs/pacing.md). */
 
@@ -38,11 +40,26 @@ interface Row {
 const crash = ({ cluster }: Scene, ...members: readonly Name[]): boolean =>
   members.every((member) => cluster.act({ kind: 'crash', member }))
 
+const READ = { verb: 'get', key: 'pet', serializable: false } as const
+
 const ROWS: readonly Row[] = [
   {
     name: 'write: the reply',
     aim: 5,
     act: ({ cluster, leader }) => cluster.send(sampleWrite(cluster), leader)() !== undefined,
+    isDone: ({ kind }) => kind === 'client-done',
+  },
+  {
+    name: 'read from a follower: the reply',
+    aim: 5.5,
+    act: ({ cluster, followers }) => cluster.send(READ, followers[0])() !== undefined,
+    isDone: ({ kind }) => kind === 'client-done',
+  },
+  {
+    name: 'read its own copy: the reply',
+    aim: 2.5,
+    act: ({ cluster, followers }) =>
+      cluster.send({ ...READ, serializable: true }, followers[0])() !== undefined,
     isDone: ({ kind }) => kind === 'client-done',
   },
   {
@@ -98,11 +115,16 @@ const scenes = coveringSeeds(20).map((seed) => {
   return { seed, cluster }
 })
 
-function measure({ prepare, act, isDone }: Row, seed: number, from: Rehearsal): number {
+function createScene(from: Rehearsal): Scene {
   const cluster = from.clone()
   const leader = cluster.sim.leader()?.name ?? ''
   const followers = cluster.voters.flatMap(({ name }) => (name === leader ? [] : name))
-  const scene = { cluster, leader, followers: followers as unknown as Scene['followers'] }
+  return { cluster, leader, followers: followers as unknown as Scene['followers'] }
+}
+
+function measure({ prepare, act, isDone }: Row, seed: number, from: Rehearsal): number {
+  const scene = createScene(from)
+  const { cluster } = scene
   prepare?.(scene)
   const [clickedAt, since] = [cluster.now, cluster.sim.trace.length]
   const result = act(scene)
@@ -125,6 +147,115 @@ test.each(ROWS)('$name, within $aim s', (row) => {
   console.log(`${row.name}: median ${median.toFixed(1)} s, worst ${worst.toFixed(1)} s`)
   expect(median).toBeLessThanOrEqual(row.aim)
 })
+
+const isolate = ({ cluster, leader, followers }: Scene, member: Name): boolean =>
+  cluster.act({
+    kind: 'partition',
+    groups: [[member], [leader, ...followers].filter((name) => name !== member)],
+  })
+
+interface StuckRow {
+  readonly name: string
+  readonly to: 'leader' | 'follower'
+  readonly fault: (scene: Scene, member: Name) => unknown
+  /** Set if a read would succeed. Otherwise, every other seed sends a read. */
+  readonly isWriteOnly?: true
+  /** An action while the request waits. The time to the timeout is measured from it. */
+  readonly meanwhile?: (scene: Scene) => unknown
+}
+
+const STUCK_ROWS: readonly StuckRow[] = [
+  { name: 'an isolated follower', to: 'follower', fault: isolate },
+  { name: 'an isolated leader, during the election', to: 'leader', fault: isolate },
+  {
+    name: 'a leader whose majority is down',
+    to: 'leader',
+    fault: (scene) => crash(scene, ...scene.followers.slice(1)),
+  },
+  { name: 'a member that is down', to: 'leader', fault: crash },
+  {
+    name: 'a paused member',
+    to: 'follower',
+    fault: ({ cluster }, member) => cluster.act({ kind: 'pause', member }),
+  },
+  {
+    name: 'a follower that cannot reach the leader',
+    to: 'follower',
+    fault: ({ cluster, leader }, from) => cluster.act({ kind: 'cut', from, to: leader }),
+  },
+  {
+    name: 'a follower whose leader has just crashed',
+    to: 'follower',
+    isWriteOnly: true,
+    fault: (scene) => crash(scene, scene.leader),
+  },
+  {
+    name: 'a leader with a stalled disk',
+    to: 'leader',
+    isWriteOnly: true,
+    fault: ({ cluster }, member) => cluster.act({ kind: 'slow-disk', member, micros: 6 * SECOND }),
+  },
+  {
+    name: 'a leader that loses every message',
+    to: 'leader',
+    fault: ({ cluster }) => cluster.act({ kind: 'loss', permille: 1000 }),
+  },
+  {
+    name: 'an isolated follower, and then a write to the leader',
+    to: 'follower',
+    fault: isolate,
+    meanwhile: ({ cluster, leader }) => cluster.send(sampleWrite(cluster), leader),
+  },
+  {
+    name: 'an isolated follower, and then the leader crashes',
+    to: 'follower',
+    fault: isolate,
+    meanwhile: (scene) => crash(scene, scene.leader),
+  },
+]
+
+test.each(STUCK_ROWS)(
+  'a request to $name says why within 2 s and times out within 8, in every view',
+  (row) => {
+    const samples = scenes.flatMap(({ seed, cluster: from }) => {
+      const scene = createScene(from)
+      const { cluster, leader, followers } = scene
+      const member = row.to === 'leader' ? leader : followers[0]
+      row.fault(scene, member)
+      cluster.wait(10_000)
+      const what = row.isWriteOnly === true || seed % 2 === 0 ? sampleWrite(cluster) : READ
+      const { request, sentAt, deadline } = cluster.send(what, member)()!
+      if (row.meanwhile !== undefined) cluster.wait(20_000)
+      row.meanwhile?.(scene)
+      const run = new SeekableRun(
+        { ...DEFAULT_RECORDING, seed, inputs: [...DEFAULT_RECORDING.inputs, ...cluster.inputs] },
+        [],
+      )
+      const lookAt = (at: number) => {
+        run.moveTo(posAtEndOfInstant(at))
+        const world = buildWorldFromSim(run.sim, run.analysisAt(run.sim.pos))
+        return [world.clients[0]!.requests.find((one) => one.request === request)!, world] as const
+      }
+      let explainedAt = sentAt
+      while (explainedAt < deadline && findRequestObstacle(...lookAt(explainedAt)) === null)
+        explainedAt += 5000
+      expect(lookAt(deadline + SECOND)[0]).toMatchObject({ doneAt: deadline, verdict: { kind: 'blocked' } })
+      return [null, ...CLOSE_UPS.map((focus) => ({ member: leader, focus }))].map((opened) => {
+        const pacing = buildPlaybackPacing(run.segmentsFor(opened), true)
+        const between = (start: number, end: number): number =>
+          (pacing.viewMs(end) - pacing.viewMs(start)) / 1000
+        return { why: between(sentAt, explainedAt), timeout: between(cluster.now, deadline) }
+      })
+    })
+    const why = Math.max(...samples.map((one) => one.why))
+    const timeouts = samples.map((one) => one.timeout)
+    console.log(
+      `${row.name}: why ${why.toFixed(1)} s, timeout median ${medianOf(timeouts)!.toFixed(1)} s, worst ${Math.max(...timeouts).toFixed(1)} s`,
+    )
+    expect(why).toBeLessThanOrEqual(2)
+    expect(Math.max(...timeouts)).toBeLessThanOrEqual(8)
+  },
+)
 
 // The overview shows a write's way through two views, one after the other.
 test.each(CLOSE_UPS.map((focus) => [focus, focus === 'inside' ? 13 : 6.5] as const))(

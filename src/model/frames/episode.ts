@@ -59,6 +59,15 @@ export interface PacingSegment {
   readonly keyEvents: readonly KeyEvent[]
   /** Intervals [from, to) in which a leader hears from a quorum and no timeout is due. The last may be open-ended (`to` is null). */
   readonly leaderIntervals: readonly { readonly from: SimMicros; readonly to: SimMicros | null }[]
+  /** The user's requests that are open at `from`. Playback skips the wait for those that are stuck. */
+  readonly waits?: readonly RequestWait[]
+}
+
+/** `id` is the trace ID of the request's `client-sent` event. While it is open, its `end` is its deadline. */
+export interface RequestWait {
+  readonly id: number
+  readonly end: SimMicros
+  readonly deadline: SimMicros
 }
 
 /** An event that is captioned during playback, and for which playback may hold (docs/pacing.md). */

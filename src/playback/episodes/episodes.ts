@@ -1,7 +1,7 @@
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { ElectionEpisodeTracker } from './election-tracker.ts'
 import { OMITTED_EPISODE, SlowMotionEpisodeList } from './episode-list.ts'
-import type { SlowMotionEpisode, KeyEvent } from '../../model/frames/episode.ts'
+import type { SlowMotionEpisode, KeyEvent, RequestWait } from '../../model/frames/episode.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimInputKind } from '../../model/input/input.ts'
 import { KeyEventTracker } from './key-events.ts'
@@ -9,6 +9,7 @@ import { LeaderIntervalTracker, type LeaderInterval } from './leader-intervals.t
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
+import { isStreamingRequest } from '../../model/input/client-request.ts'
 import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import { abridgeEvent } from '../../model/events/abridge.ts'
 
@@ -20,6 +21,8 @@ const ISOLATION_MICROS: SimMicros = 2_000_000
 const ISOLATED_REQUEST_BUDGET = 3_800_000
 /** The playback time of a write that the user sends soon after another. */
 const QUICK_WRITE_BUDGET = 2_500_000
+/** The playback time of the user's read, with and without the round trip of a read index. */
+const READ_BUDGETS = { linearizable: 4_800_000, serializable: 2_200_000 }
 /** The length given to episodes for instantaneous events. */
 const INSTANT_MICROS: SimMicros = 5000
 
@@ -57,6 +60,8 @@ export class SlowMotionEpisodeBuilder {
   private truncations = new Map<Name, number>()
   /** The time of each remote client's latest request. */
   private lastRequestAt = new Map<Name, SimMicros>()
+  /** The user's requests that were open at the latest input or sent since, by request number. */
+  private userWaits = new Map<number, RequestWait>()
   private replays = new Map<Name, number>()
 
   /** @param picked The only remote request to pace, instead of those that are isolated. */
@@ -81,6 +86,7 @@ export class SlowMotionEpisodeBuilder {
       return this.observeRemoteRequest(event, root)
     if (event.kind === 'input') this.list.repeats.reset()
     this.leaderTracker.observe(event)
+    this.trackWaits(event)
     this.latestPut = trackLatestPut(this.latestPut, event)
     const burst = this.burstAt(event)
     if (burst === null) this.keyTracker.observe(abridgeEvent(event))
@@ -98,6 +104,10 @@ export class SlowMotionEpisodeBuilder {
     return this.keyTracker.keyEvents()
   }
 
+  waits(): readonly RequestWait[] {
+    return [...this.userWaits.values()]
+  }
+
   leaderIntervals(): readonly LeaderInterval[] {
     return this.leaderTracker.intervals()
   }
@@ -112,12 +122,24 @@ export class SlowMotionEpisodeBuilder {
     copy.latestPut = this.latestPut
     copy.lastHeartbeatAt = this.lastHeartbeatAt
     copy.writes = new Map(this.writes)
+    copy.userWaits = new Map(this.userWaits)
     copy.flights = new Map(this.flights)
     copy.staleRejecters = new Set(this.staleRejecters)
     copy.truncations = new Map(this.truncations)
     copy.replays = new Map(this.replays)
     copy.lastRequestAt = new Map(this.lastRequestAt)
     return copy
+  }
+
+  private trackWaits(event: TraceEvent): void {
+    const { id, at } = event
+    if (event.kind === 'input')
+      for (const [request, { end }] of this.userWaits) if (end <= at) this.userWaits.delete(request)
+    if (event.kind === 'client-sent' && event.byUser && !isStreamingRequest(event.what))
+      this.userWaits.set(event.request, { id, end: event.deadline, deadline: event.deadline })
+    if (event.kind !== 'client-done') return
+    const wait = this.userWaits.get(event.request)
+    if (wait !== undefined) this.userWaits.set(event.request, { ...wait, end: at })
   }
 
   /** Paces an isolated or picked request like one of the user's, and leaves steady traffic alone. */
@@ -174,6 +196,10 @@ export class SlowMotionEpisodeBuilder {
         const burst = this.burstAt(event)
         const index = this.list.open('write', event, root, event.to, {
           byUser: event.byUser,
+          ...(event.byUser &&
+            event.what.verb === 'get' && {
+              budget: READ_BUDGETS[event.what.serializable ? 'serializable' : 'linearizable'],
+            }),
           ...(burst?.isPlanned === true && { burstGap: burst.gap }),
           ...(burst?.isPlanned === false && event.byUser && { budget: QUICK_WRITE_BUDGET }),
         })

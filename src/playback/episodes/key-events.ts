@@ -29,7 +29,7 @@ const READ_WRITE_STAGE_MS: { readonly [K in TraceEventKind]?: number } = {
 }
 /** Enough for the second line too, which says why a stale log is rejected. */
 const READ_REJECTIONS_MS = 5000
-/** Enough for both lines on what became of the user's writes. */
+/** Enough for both lines on what became of the user's reads and writes. */
 const READ_FATE_MS = 5000
 const BRIEF_HOLD_MS = 700
 /** Members that campaign, vote, rotate their WAL or take a snapshot within this time of each other do so in one round. */
@@ -212,14 +212,14 @@ export class KeyEventTracker {
       case 'input':
         return caption(event.kind, READ_ACTION_MS)
       case 'client-sent':
-        return event.byUser ? caption(event.kind, READ_ACTION_MS) : null
-      case 'client-done':
+        return event.byUser ? caption(event.kind, event.what.verb === 'get' ? READ_MS : READ_ACTION_MS) : null
+      case 'client-done': {
+        const timing = caption(event.kind, event.what.verb === 'get' ? READ_FATE_MS : READ_MS)
         // A membership change is captioned when it takes effect.
         if (event.status === 'ok')
-          return this.latestRequests.has(event.request) && !isMemberChange(event.what)
-            ? caption(event.kind)
-            : null
-        return this.isOpen(event.request) ? caption(event.kind) : null
+          return this.latestRequests.has(event.request) && !isMemberChange(event.what) ? timing : null
+        return this.isOpen(event.request) ? timing : null
+      }
       case 'write-lost':
       case 'write-committed':
         return caption(event.kind, READ_FATE_MS)

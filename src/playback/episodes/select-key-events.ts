@@ -46,6 +46,8 @@ function isShownInside(
     case 'defragmented':
       return event.member === member
     case 'client-done':
+      // A lookup does not show whether its result is current.
+      if (event.what.verb === 'get' && (event.what.revision ?? 0) === 0) return false
       // The WAL shows that an entry is durable, but not what becomes of its request.
       return (
         focus !== 'wal' &&

@@ -1,5 +1,6 @@
 import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 import { insertHolds, planHolds } from './holds.ts'
+import { skipWait } from './skip-wait.ts'
 import {
   truncateSpeedCurve,
   smoothPlaybackSpeeds,
@@ -34,7 +35,8 @@ export interface PlaybackPacing {
 /**
  * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
  * changes anything more than 1 s before the simulated time.
- * With `hasHolds`, playback also holds at key events, plays bursts of writes briskly, and slows down for each heartbeat.
+ * With `hasHolds`, playback also holds at key events, plays bursts of writes briskly, skips the wait for a stuck
+ * request, and slows down for each heartbeat.
  */
 export function buildPlaybackPacing(segments: readonly PacingSegment[], hasHolds = false): PlaybackPacing {
   return pacingOf(allPieces(segments, hasHolds))
@@ -68,15 +70,13 @@ function allPieces(segments: readonly PacingSegment[], hasHolds: boolean): reado
   for (const [i, segment] of segments.entries()) {
     const to = i === segments.length - 1 ? Infinity : (segment.to?.at ?? Infinity)
     if (to <= segment.from.at) continue
-    const plateaus = targetPlaybackSpeeds(
-      hasHolds ? speedUpBursts(segment) : withoutHeartbeats(segment),
-      to + PACING_HORIZON_MICROS,
-      to,
-      ordinals,
-    )
+    const { segment: paced, until } = hasHolds
+      ? skipWait(speedUpBursts(segment))
+      : { segment: withoutHeartbeats(segment), until: 0 }
+    const plateaus = targetPlaybackSpeeds(paced, to + PACING_HORIZON_MICROS, to, ordinals, until)
     const curve = smoothPlaybackSpeeds(plateaus, anchor)
     const unheld = pacingOf(curve)
-    const holds = hasHolds ? planHolds(segment.keyEvents, (at) => unheld.viewMs(at)) : []
+    const holds = hasHolds ? planHolds(paced.keyEvents, (at) => unheld.viewMs(at)) : []
     const used = truncateSpeedCurve(curve, to)
     anchor = used.at(-1)?.s1 ?? null
     pieces.push(...insertHolds(used, holds))

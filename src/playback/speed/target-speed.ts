@@ -7,7 +7,7 @@ import {
 import type { SimMicros } from '../../model/position.ts'
 
 /** The reason for the current automatic playback speed. */
-export type PacingReason = SlowMotionEpisodeKind | 'idle' | 'leaderless' | 'event-hold'
+export type PacingReason = SlowMotionEpisodeKind | 'idle' | 'leaderless' | 'waiting' | 'event-hold'
 
 /** An interval with a constant target playback speed, in simulated seconds per second of playback. */
 export interface SpeedPlateau {
@@ -25,6 +25,8 @@ const FASTEST = 1 / 2
 const IDLE_SPEED_WITH_LEADER = 1 / 10
 /** The speed while the cluster waits for a timeout. */
 export const MAX_AUTO_SPEED = 0.7
+/** The speed while a request of the user's is stuck. */
+export const WAITING_SPEED = 2
 /** The playback microseconds in which a heartbeat crosses its link, and the speed from then until the next one. */
 const HEARTBEAT_FLIGHT = 0.5 * SECOND
 const SPEED_BETWEEN_HEARTBEATS = 0.3
@@ -71,13 +73,14 @@ export type EpisodeOrdinalsByTraceId = Map<number, number>
 
 /**
  * Computes the target playback speeds of a segment, without gaps, from its start to `until` (which may be Infinity).
- * Adds the episodes that start before `countUntil` to `ordinals`.
+ * Adds the episodes that start before `countUntil` to `ordinals`. The time before `waitsUntil` is skipped.
  */
 export function targetPlaybackSpeeds(
   segment: PacingSegment,
   until: SimMicros,
   countUntil: SimMicros,
   ordinals: EpisodeOrdinalsByTraceId,
+  waitsUntil: SimMicros = 0,
 ): readonly SpeedPlateau[] {
   const from = segment.from.at
   const episodes = assignBudgets(segment, countUntil, ordinals).filter(
@@ -88,6 +91,7 @@ export function targetPlaybackSpeeds(
   const mark = (at: SimMicros | null): void => {
     if (at !== null && at > from && at < until) edges.add(at)
   }
+  mark(waitsUntil)
   for (const { start, end } of episodes) [start, end].forEach(mark)
   for (const interval of [...segment.leaderIntervals, ...heartbeats])
     [interval.from, interval.to].forEach(mark)
@@ -116,7 +120,10 @@ export function targetPlaybackSpeeds(
       nextInterval++
     const hasLeader = (segment.leaderIntervals[nextInterval]?.from ?? Infinity) <= at
     while ((heartbeats[nextHeartbeat]?.to ?? Infinity) <= at) nextHeartbeat++
-    const idle = idleSpeed(hasLeader, at, heartbeats[nextHeartbeat])
+    const idle =
+      at < waitsUntil
+        ? { speed: WAITING_SPEED, reason: 'waiting' as const }
+        : idleSpeed(hasLeader, at, heartbeats[nextHeartbeat])
     const slowest = slowestOf(active, at, delays)
     const pace = slowest ?? idle
     const to = sorted[i + 1] ?? until

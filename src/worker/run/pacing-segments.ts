@@ -79,6 +79,7 @@ function buildPacingSegment(episodes: SlowMotionEpisodeBuilder, from: Pos, to: P
     to,
     episodes: episodes.episodes().filter(({ start, end }) => (end ?? start + SECOND) >= since),
     keyEvents: episodes.keyEvents().filter(({ event }) => event.at >= from.at),
+    waits: episodes.waits().filter(({ end }) => end > from.at),
     leaderIntervals: episodes.leaderIntervals().filter((period) => (period.to ?? Infinity) >= since),
   }
 }
