@@ -69,7 +69,9 @@ function findMissing(
   const isHeld = event?.at === Math.floor(at) && at % 1 > 0.3 && at % 1 < 0.7
   if (
     isHeld &&
-    /rejects \S+ (pre-vote|vote|AppendEntries)|truncates|has to catch up/.test(text) &&
+    /rejects \S+ (pre-vote|vote)|for earlier entries|no longer has the entries|truncates|has to catch up/.test(
+      text,
+    ) &&
     !isDrawn('callout', first)
   )
     missing.push('a callout')

@@ -7,8 +7,8 @@ import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import { RecordingPlayer } from '../player.ts'
 
-const put = (key: string, member = 1): string =>
-  `as you etcdctl --endpoints=127.0.0.1:${member}2379 put ${key} 1 &`
+const put = (key: string, port = 2379): string =>
+  `as you etcdctl --endpoints=127.0.0.1:${port} put ${key} 1 &`
 const all = (verb: string, flags = ''): string =>
   ['n1', 'n2', 'n3'].map((name) => `${verb} ${name}${flags}`).join('; ')
 const ISOLATE = 'partition n1 | n2 n3'
@@ -22,9 +22,9 @@ test.each([
   ],
   ['a minority’s crash is no outage', `${put('a')}; wait 1s; crash n1; wait 3s; restart n1; wait 1s`, []],
   [
-    'a new leader’s first commit dooms all writes of the old one',
+    'a new leader’s first commit dooms all writes of the old one, and each timeout repeats that',
     `${ISOLATE}; ${put('a')}; ${put('b')}; wait 4s`,
-    [{ kind: 'write-lost', count: 2, why: 'uncommitted' }],
+    [{ kind: 'write-lost', count: 2, why: 'uncommitted' }, { what: { key: 'a' } }, { what: { key: 'b' } }],
   ],
   ['a timeout alone loses nothing', `crash n2; crash n3; ${put('a')}; wait 9s`, []],
   [
@@ -39,7 +39,7 @@ test.each([
   ],
   [
     'a write that never reaches the leader is lost at its timeout',
-    `partition n2 | n1 n3; ${put('a', 2)}; wait 5100ms`,
+    `partition n2 | n1 n3; ${put('a', 22379)}; wait 5100ms`,
     [{ why: 'never-appended' }],
   ],
   [
