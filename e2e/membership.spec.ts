@@ -71,7 +71,9 @@ test('by keyboard: Enter leads into a member’s card, which transfers leadershi
   const other = await findFollower(page)
   await tabTo(page, new RegExp(`^${other}, `))
   await page.keyboard.press('Enter')
-  await expect(page.locator('[data-actions]').getByRole('button', { name: 'Write' })).toBeFocused()
+  await expect(
+    page.locator('[data-actions]').getByRole('button', { name: 'Write', exact: true }),
+  ).toBeFocused()
   await tabTo(page, /^Campaign$/, 4)
   await page.keyboard.press('ArrowRight')
   await expect(page.getByRole('button', { name: 'Transfer leadership' })).toBeFocused()

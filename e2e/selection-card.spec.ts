@@ -96,4 +96,6 @@ for (const [width, height, embed] of [
     await open('cluster&select=member:n3:state')
     await page.getByRole('region', { name: 'State of n3' }).getByText('Why?').first().click()
     await expectClear(page.getByRole('article'), members)
+    // The stage is still high enough to keep the top member clear of the tabs.
+    await locateMemberButton(page, 'n1').click({ trial: true })
   })

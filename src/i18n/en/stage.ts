@@ -160,9 +160,7 @@ export const stage = {
   delay: 'Delay 50 ms',
   cancel: 'Cancel',
   power: 'Power buttons',
-  askForVotes: (p: { crashed: string | null }) =>
-    p.crashed === null ? 'Ask for votes' : 'Crash the leader and ask for votes',
-  askForVotesAs: (p: { name: string; crashed: string | null }) =>
+  askForVotes: (p: { name: string; crashed: string | null }) =>
     `${p.crashed === null ? 'Ask' : `Crash ${p.crashed}, ask`} for votes as ${p.name}`,
   askForVotesHint: (p: { name: string }) => `See whether ${p.name} can be elected with entries missing`,
   healPartition: 'Heal the partition',

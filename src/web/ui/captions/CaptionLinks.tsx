@@ -18,7 +18,7 @@ import { createPowerInput, isNetworkFaulty } from '../../session/fault-inputs.ts
 import type { Input } from '../../../model/input/input.ts'
 import { findReplayView, replayEvent, type ReplayView } from '../../session/steps/replay-event.ts'
 import { useVoteOffer } from '../shared/use-vote-offer.ts'
-import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import type { FrameCaption } from './frame-caption.ts'
 import { passFocusToMember } from '../kit/focus.ts'
@@ -110,17 +110,21 @@ function selectBlockingMember({ moment, route }: AppState): Name | null {
   )
 }
 
-/** Stands in for the stage's *Ask for votes* button on a phone and in the Logs view. */
+/** Stands in for the stage's *Ask for votes* button on a small stage and in the Logs view. */
 function useAskForVotesLink(event: TraceEvent | null): CaptionLink | null {
   const t = useT('stage')
   const session = useSession()
-  const [hasActions, isNarrow, offer] = [useHasActionBar(), useMediaQuery(NARROW_MEDIA_QUERY), useVoteOffer()]
-  const standsIn = useApp(({ view }) => view.inside === null && (isNarrow || view.stage === 'logs'))
+  const [hasActions, isHandheld, offer] = [
+    useHasActionBar(),
+    useMediaQuery(HANDHELD_MEDIA_QUERY),
+    useVoteOffer(),
+  ]
+  const standsIn = useApp(({ view }) => view.inside === null && (isHandheld || view.stage === 'logs'))
   const isVoting = event?.kind === 'campaign' || event?.kind === 'vote'
   if (offer === null || !standsIn || !hasActions || isVoting) return null
   const { name } = offer
   return {
-    label: t('askForVotesAs', offer),
+    label: t('askForVotes', offer),
     onClick: () => {
       passFocusToMember(name)
       playAction(session, () => session.askForVotes(name))

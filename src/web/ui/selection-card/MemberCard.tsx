@@ -28,17 +28,24 @@ export function FloatingMemberCard({ name }: { readonly name: Name }) {
   const frame = useRef<HTMLDivElement>(null)
   const viewport = useViewport()
   const isRow = useApp(({ view }) => view.stage !== 'cluster')
-  // A change of the world may resize the card or move the member, and so may a render of the stage.
+  // A change of the world may move the member, and so may a render of the stage.
   useWorldWithoutTimers()
   useLayoutEffect(() => {
     const element = frame.current
     const button = document.querySelector('button:is([data-member], [data-lane])[aria-pressed=true]')
-    if (element?.parentElement == null || button === null) return
+    if (element?.parentElement == null || element.firstElementChild === null || button === null) return
     if (!element.matches(':popover-open')) element.showPopover()
     const zoom = element.currentCSSZoom || 1
     const [member, stage] = [button.getBoundingClientRect(), element.parentElement.getBoundingClientRect()]
-    const box = placeMemberCard(member, stage, element.scrollHeight * zoom, viewport, isRow)
-    for (const [key, pixels] of Object.entries(box)) element.style.setProperty(key, `${pixels / zoom}px`)
+    const place = (): void => {
+      const box = placeMemberCard(member, stage, element.scrollHeight * zoom, viewport, isRow)
+      for (const [key, pixels] of Object.entries(box)) element.style.setProperty(key, `${pixels / zoom}px`)
+    }
+    place()
+    // The card's height changes when its rows wrap at the new width, and when its state arrives.
+    const observer = new ResizeObserver(place)
+    observer.observe(element.firstElementChild)
+    return () => observer.disconnect()
   })
   return (
     <div ref={frame} className={styles.frame} popover="manual">

@@ -6,7 +6,7 @@ import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import { isBoxFree } from '../../../../renderer/layout/place-box.ts'
 import { placeBoxCached } from '../../../../renderer/shared/placement.ts'
 import { useApp, useSession, useStepSelector } from '../../../session/session-context.tsx'
-import { NARROW_MEDIA_QUERY } from '../../kit/breakpoints.ts'
+import { HANDHELD_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { useT } from '../../kit/use-t.ts'
 import { playAction } from '../../shared/session-actions.ts'
@@ -22,7 +22,7 @@ const TAG_ROOM = 15
 
 /**
  * Offers *Ask for votes* beside the member that is furthest behind. Every member that is behind also has the action in its
- * card. A phone's stage and the Logs view have no room for it, so there it is a link under the caption.
+ * card. A small stage and the Logs view have no room for it, so there it is a link under the caption.
  */
 export function AskForVotesButton({
   layout,
@@ -39,10 +39,10 @@ export function AskForVotesButton({
     ({ view }) => view.slash !== null || view.selection?.kind === 'member' || view.inside !== null,
   )
   const height = useMediaQuery('(pointer: coarse)') ? 44 : HEIGHT
-  const isNarrow = useMediaQuery(NARROW_MEDIA_QUERY)
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   // Nothing may cover a verdict, or the votes on their way.
   const isDeciding = items.some(({ kind }) => kind === 'callout')
-  if (offer === null || isNarrow || layout.logs !== undefined || isPlayingSteps || isBusy || isDeciding)
+  if (offer === null || isHandheld || layout.logs !== undefined || isPlayingSteps || isBusy || isDeciding)
     return null
   const { name } = offer
   const box = placeButton(name, height, layout, items)
