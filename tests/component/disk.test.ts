@@ -136,7 +136,7 @@ test('every fault button sends its fault, and each toggle can be switched off ag
     ['Slow', { kind: 'slow-disk', micros: defaultAppClusterConfig(3).fsyncMs * 1000 }],
     ['Keep a copy', { kind: 'copy-dir', as: 'A' }],
     ['Torn write', { kind: 'torn-write' }],
-    ['Stop cleanly', { kind: 'stop' }],
+    ['Shut down', { kind: 'stop' }],
     ['Wipe', { kind: 'wipe' }],
     ['Restore copy A', { kind: 'restore-dir', copy: 'A' }],
     ['Restart', { kind: 'restart' }],

@@ -135,7 +135,7 @@ export const stage = {
   'power.crash': 'Crash',
   'power.restart': 'Restart',
   'power.start': 'Start',
-  stop: 'Stop cleanly',
+  stop: 'Shut down',
   slowDisk: 'Slow',
   slowDiskHint: 'Each fsync takes 100 ms',
   fullDisk: 'Full',

@@ -36,7 +36,7 @@ function listActions(
   ]
 }
 
-const RUNNING_FAULTS = 'Crash, Pause, Stop cleanly, Torn write, Isolate, Slow, Full, Lying fsync'
+const RUNNING_FAULTS = 'Crash, Pause, Shut down, Torn write, Isolate, Slow, Full, Lying fsync'
 
 test.each<[Partial<MemberView>, string]>([
   [{}, `Campaign, Transfer leadership, Remove, ${RUNNING_FAULTS}`],
@@ -45,7 +45,7 @@ test.each<[Partial<MemberView>, string]>([
   [{ status: 'paused' }, 'Remove, Crash, Resume, Torn write, Isolate, Slow, Full, Lying fsync'],
   [{ isVoter: false, isLearner: true }, `Promote, Remove, ${RUNNING_FAULTS}`],
   [{ status: 'down', unstarted: true }, 'Remove, Start'],
-  [{ isVoter: false }, 'Crash, Pause, Stop cleanly, Torn write'],
+  [{ isVoter: false }, 'Crash, Pause, Shut down, Torn write'],
 ])('a member with %j offers "%s"', (changes, labels) => {
   expect(
     listActions(changes)
