@@ -12,8 +12,13 @@ import { parseArgs } from 'node:util'
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
 import { serveStaticFiles } from '../src/node/static-files.ts'
 
+const WRITTEN = ['traffic off', 'press Write a key', 'wait 2s']
+/** Steps that cut off `<follower>`, and then write without it. */
+const LEFT_BEHIND = [...WRITTEN, 'partition <follower> | <others>', 'press Write a key', 'wait 300ms']
+
 /**
- * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `choose MENU ITEM`, `seek TIME` or `rewind SECONDS`, and starts once a drawn mark's `kind text`
+ * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `ask MEMBER BUTTON` (in its card),
+ * `choose MENU ITEM`, `seek TIME` or `rewind SECONDS`, and starts once a drawn mark's `kind text`
  * matches `from`, or in the inside view the caption. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
  * `<followers>` stand for the members that had those roles at first. `<others>` are all but `<follower>`, `<spare>` is another
  * follower, and `<endpoint>` is `<follower>`'s client URL. A step with `<each>` runs once for every member.
@@ -36,6 +41,24 @@ const STRIPS = {
     ],
     from: 'member .*down',
     ms: [500, 400, 400, 1500, 4000, 3500, 3500],
+  },
+  read: { steps: [...WRITTEN, 'ask <follower> Read'], from: 'client get', ms: Array(7).fill(750) },
+  'read-timeout': {
+    steps: [...LEFT_BEHIND, 'ask <follower> Read'],
+    from: 'client get',
+    ms: Array(7).fill(900),
+  },
+  'read-stale': {
+    steps: [
+      ...LEFT_BEHIND,
+      'press Read',
+      'wait 200ms',
+      'ask <follower> Read',
+      'wait 5100ms',
+      'ask <follower> Read its own copy',
+    ],
+    from: 'client get.*\\nWaiting',
+    ms: Array(7).fill(400),
   },
   'add-member': {
     maxMembers: 8,
@@ -388,6 +411,7 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
     step.includes('<each>') ? members.map(({ name }) => step.replace('<each>', name)) : step
   for (const step of steps.flatMap(expand).map(fillIn))
     if (step.startsWith('press ')) await press(page, step.slice(6))
+    else if (step.startsWith('ask ')) await pressInCard(page, step.split(' ').slice(1))
     else if (step.startsWith('choose ')) await page.getByRole('menuitem', { name: step.slice(7) }).click()
     else if (step.startsWith('rewind '))
       await page.evaluate(
@@ -515,6 +539,14 @@ async function press(page, name) {
   if ((await button.count()) > 0) return button.click()
   await page.getByRole('button', { name: 'More actions' }).click()
   await page.getByRole('menuitem', { name, exact: true }).click()
+}
+
+async function pressInCard(page, [member, ...words]) {
+  await page.getByRole('button', { name: new RegExp(`^${member}, `) }).press('Enter')
+  await page
+    .getByRole('toolbar', { name: 'Requests' })
+    .getByRole('button', { name: words.join(' '), exact: true })
+    .click()
 }
 
 async function saveSheet(frames, path) {
