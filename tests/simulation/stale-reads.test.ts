@@ -8,10 +8,10 @@ import type { ClientRequest } from '../../src/model/input/client-request.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
-import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
+import { RunHistory } from '../../src/worker/frames/history.ts'
 import { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
-import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { coveringSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
@@ -69,20 +69,21 @@ test('a read is stale exactly if it missed a write that was acknowledged before 
       cluster.wait(1 + rng.below(rng.pick([20_000, 250_000])))
     }
     const events = cluster.sim.trace.since(0)
-    const run = new SeekableRun({ ...DEFAULT_RECORDING, seed, inputs: cluster.inputs }, [])
-    // Every read is then reached by a seek, with its future already known.
-    run.moveTo(posAtEndOfInstant(cluster.now))
-    for (const { what, request, revision, at } of events.filter(isReply)) {
+    const player = RecordingPlayer.start({ ...DEFAULT_RECORDING, seed, inputs: cluster.inputs })
+    const history = new RunHistory()
+    let traced = 0
+    player.runTo(posAtEndOfInstant(cluster.now), () => {
+      for (const event of player.sim.trace.since(traced)) history.observe(event, player.sim)
+      traced = player.sim.trace.length
+    })
+    for (const { what, request, revision } of events.filter(isReply)) {
       if (what.verb !== 'get') continue
       const began = events.findIndex((event) => event.kind === 'client-sent' && event.request === request)
       const missed = events
         .slice(0, began)
         .filter(isReply)
         .filter((one) => changedKey(one) === what.key && one.revision > revision)
-      run.moveTo(posAtEndOfInstant(at))
-      const { clients } = buildWorldFromSim(run.sim, run.analysisAt(run.sim.pos))
-      const kind = clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
-        ?.verdict?.kind
+      const kind = history.verdicts.get(request)?.kind
       const expected = missed.length > 0 ? 'stale' : what.serializable ? 'own-copy' : 'confirmed'
       expect(kind, `seed ${seed}, request ${request}`).toBe(
         what.revision === undefined ? expected : undefined,
