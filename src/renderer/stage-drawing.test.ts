@@ -70,6 +70,35 @@ describe('a member', () => {
     expect(texts).toEqual(['17', 'no-op', '18', 'n2 URLs', '19', 'k=19'])
   })
 
+  test('has a cross on each of your writes that is lost, in place of the star', () => {
+    const listBadges = (fate: Partial<ClientRequestView>) => {
+      const what = { verb: 'put', key: 'k', value: 'v' }
+      const requests = [18, 19].map(
+        (request) =>
+          ({
+            request,
+            what,
+            state: 'timeout',
+            text: '',
+            to: 'n1',
+            sentAt: 0,
+            doneAt: 0, outcome: null,
+            ...fate,
+          }) as ClientRequestView,
+      )
+      const { marks } = drawTestStage(
+        { ...worldWith({}), clients: [{ name: 'you', requests }] },
+        {
+          hasStar: true,
+          entryAt: (index, term) => ({ ...entryAt(index, term)!, asked: { client: 'you', request: index } }),
+        },
+      )
+      return marks.map(({ id }) => id).filter((id) => /^(star|lost):entry:n1:\d+$/.test(id))
+    }
+    expect(listBadges({})).toEqual(['star:entry:n1:19'])
+    expect(listBadges({ lostAt: 0 })).toEqual(['lost:entry:n1:18', 'lost:entry:n1:19'])
+  })
+
   test('keeps its log in view while it is down, and shows a snapshot in place of compacted entries', () => {
     const items = draw(worldWith({ n1: { status: 'down', timer: null }, n3: { firstIndex: 19 } }))
     const textsOf = (name: string) => items.filter(({ member }) => member === name).map(({ text }) => text)

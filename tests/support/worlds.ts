@@ -62,6 +62,7 @@ export function createTestWorld(members: readonly MemberView[], overrides: Parti
     clients: [{ name: 'c1', requests: [] }],
     cluster: {
       leader: 'n2',
+      maxLogEntries: 30,
       leaderHasQuorum: true,
       term: 4,
       revision: 6,

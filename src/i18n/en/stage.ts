@@ -210,6 +210,7 @@ export const why = {
   gestures: (p: { canSlash: boolean }) =>
     `Press a power button to crash a member${p.canSlash ? ', or draw a line to split the network' : ''}.`,
   bringBackAndRetry: (p: { name: string }) => `Bring ${p.name} back and retry`,
+  writeUntilSnapshot: (p: { name: string }) => `Write until ${p.name} needs a snapshot`,
   bringBack: (p: { name: string }) => `Bring ${p.name} back`,
   reconnect: 'Reconnect the members',
   'replay.logs': 'Compare the logs',

@@ -186,6 +186,7 @@ export const why: Catalog<'why'> = {
   invite: '试着制造一些故障吧。',
   gestures: (p) => `按电源按钮让成员宕机${p.canSlash ? '，或者画一条线把网络分开' : ''}。`,
   bringBackAndRetry: (p) => `恢复 ${p.name} 后重试`,
+  writeUntilSnapshot: (p) => `一直写到 ${p.name} 需要快照`,
   bringBack: (p) => `恢复 ${p.name}`,
   reconnect: '重新连通所有成员',
   'replay.logs': '比较日志',

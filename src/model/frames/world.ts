@@ -252,6 +252,8 @@ export interface ClusterView {
   readonly leader: Name | null
   /** True when a quorum of voters follows `leader`. */
   readonly leaderHasQuorum: boolean
+  /** The most applied entries that a member's log keeps, by the cluster's snapshot settings. */
+  readonly maxLogEntries: number
   /** The first alarm that `leader` knows of, if any. */
   readonly alarm?: string
   readonly term: number

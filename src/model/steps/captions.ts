@@ -11,6 +11,7 @@ export interface StepCaptionFacts {
   'wait-leader': { readonly joining?: Name }
   'wait-connections': { readonly joining?: Name }
   'wait-expiry': object
+  'compact-entry': { readonly index: number }
   /** The inputs that prepare a campaign of `member`. `crashed` is the leader, and `delaysOthers` stands for `long-timers`. */
   'ask-for-votes': {
     readonly member: Name

@@ -4,6 +4,9 @@ import type { PlannedStep } from './step.ts'
 /** The actions of the inside view that take several timed inputs. */
 export type StorageAction = 'write-ten' | 'lease' | 'fill-page' | 'torn-write'
 
+/** The most writes that a `compact-entry` goal sends. */
+export const MAX_COMPACTING_WRITES = 40
+
 /** A user action that takes several timed inputs, which the worker plans on a copy of the simulation. */
 export type PlanGoal =
   /** `restarts` is a member to bring back first. */
@@ -15,6 +18,8 @@ export type PlanGoal =
     }
   | { readonly kind: 'remove-member'; readonly member: Name; readonly replace?: boolean }
   | { readonly kind: 'storage'; readonly action: StorageAction; readonly member: Name }
+  /** Writes until the leader's log no longer has an entry. */
+  | { readonly kind: 'compact-entry'; readonly index: number }
   /** Has a member that is behind campaign, so that the others reject it. */
   | { readonly kind: 'ask-for-votes'; readonly member: Name }
 

@@ -3,14 +3,17 @@ import type { ClientRequestView, EntryView } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { clamp, overlapArea, type Point } from '../graphics/geometry.ts'
 import { listDrawnItems, shapeMark, type Mark, type MarkItem } from '../graphics/mark.ts'
+import { STROKE } from '../graphics/measures.ts'
 import type { DrawInputs } from './draw-context.ts'
-import { STAR } from './glyphs.ts'
+import { CROSS, STAR } from './glyphs.ts'
 
 const STARRED_KINDS: ReadonlySet<MarkItem['kind']> = new Set(['entry', 'wal-record', 'revision', 'db-row'])
 /** The least and the largest radius of a star, in pixels. */
 const RADIUS = { least: 6.5, most: 11 }
 /** A flat row of this size in pixels has room for the star beside its text. */
 const ROW = { minWidth: 116, maxHeight: 32 }
+/** Playback milliseconds in which a lost write's star turns into a cross. */
+const LOSS_MS = 300
 
 /** Returns the request that has the star, if any. */
 export function findStarredRequest({
@@ -37,23 +40,47 @@ export function starMark(id: string, center: Point, radius: number, opacity = 1)
   })
 }
 
-/** Returns a star for everything that is or holds the starred entry, unless a callout covers it. */
+/** Returns a star for everything that is or holds the starred entry, and a cross for each lost write, unless a callout covers it. */
 export function entryStarMarks(marks: readonly Mark[], context: DrawInputs): readonly Mark[] {
-  if (findStarredRequest(context) === undefined) return []
-  const starred = marks.filter(
+  const starred = findStarredRequest(context)
+  if (starred === undefined) return []
+  return context.world.clients
+    .flatMap(({ requests }) => requests)
+    .filter((write) => write === starred || write.lostAt !== undefined)
+    .flatMap(({ request, lostAt }) => {
+      const lost = lostAt === undefined ? 0 : context.isStill ? 1 : clamp(context.age(lostAt) / LOSS_MS)
+      const hasStar = request === starred.request && lost < 1
+      return findSpots(marks, request, context).flatMap(({ id, center, radius, opacity }) => [
+        ...(hasStar ? [starMark(`star:${id}`, center, radius, opacity * (1 - lost))] : []),
+        ...(lost > 0 ? lossMarks(`lost:${id}`, center, radius * lost, opacity) : []),
+      ])
+    })
+}
+
+function lossMarks(id: string, center: Point, radius: number, opacity: number): readonly Mark[] {
+  const pose = { ...center, scale: radius / RADIUS.least, opacity, round: true }
+  return [
+    shapeMark(`${id}:halo`, CROSS, { ...pose, stroke: 'bg2', width: 2 * STROKE.highlight }),
+    shapeMark(id, CROSS, { ...pose, stroke: 'bad', width: STROKE.highlight }),
+  ]
+}
+
+/** Returns where to mark each drawn copy of a request's entry. */
+function findSpots(marks: readonly Mark[], request: number, { entryAt }: DrawInputs) {
+  const copies = marks.filter(
     ({ item }) =>
       item?.entry !== undefined &&
       STARRED_KINDS.has(item.kind) &&
-      isStarredEntry(context.entryAt(item.entry.index, item.entry.term, item.member), context),
+      entryAt(item.entry.index, item.entry.term, item.member)?.asked?.request === request,
   )
   const callouts = listDrawnItems(marks.filter(({ item }) => item?.kind === 'callout'))
-  return listDrawnItems(starred).flatMap(({ id, box }, i) => {
+  return listDrawnItems(copies).flatMap(({ id, box }, i) => {
     if (callouts.some((callout) => overlapArea(callout.box, box) > 0)) return []
     const radius = clamp(box.height / 4, RADIUS.least, RADIUS.most)
     const center =
       box.width >= ROW.minWidth && box.height <= ROW.maxHeight
         ? { x: box.x + box.width - 1.3 * radius, y: box.y + box.height / 2 }
         : { x: box.x + box.width - radius / 4, y: box.y + radius / 3 }
-    return starMark(`star:${id}`, center, radius, starred[i]?.opacity)
+    return { id, center, radius, opacity: copies[i]?.opacity ?? 1 }
   })
 }

@@ -196,6 +196,7 @@ function projectCluster(
     leader: view?.name ?? null,
     ...(alarm !== undefined && { alarm }),
     leaderHasQuorum: view !== undefined && followers.length >= quorum,
+    maxLogEntries: sim.config.snapshotCount + sim.config.snapshotCatchUpEntries,
     joint,
     term: Math.max(0, ...running.map(({ term }) => term)),
     revision: Math.max(0, ...running.map(({ revision }) => revision)),

@@ -3,6 +3,7 @@ import type { SimMicros } from '../../model/position.ts'
 import type { Name } from '../../model/name.ts'
 import type { PlanGoal } from '../../model/steps/plan.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { planCompactEntry } from './compact-entry.ts'
 import { planAddMember, planRemoveMember } from './membership.ts'
 import { IDLE_MS, Rehearsal, type PlanResult } from './rehearsal.ts'
 import { STORAGE_ACTIONS } from './storage-actions.ts'
@@ -48,6 +49,8 @@ export function planGoal(
       return planRemoveMember(rehearsal, goal, joining)
     case 'ask-for-votes':
       return planAskForVotes(rehearsal, goal)
+    case 'compact-entry':
+      return planCompactEntry(rehearsal, goal.index)
     case 'storage':
       return STORAGE_ACTIONS[goal.action](rehearsal, goal.member)
   }

@@ -67,6 +67,8 @@ export interface CommandMethods {
    * leader, this crashes it first.
    */
   askForVotes(member: Name): Promise<void>
+  /** Writes until the leader has compacted the entry at `index`. */
+  compactEntry(index: number): Promise<void>
   /** Performs an action on a member's storage. */
   actOnStorage(action: StorageAction, member: Name): Promise<void>
   play(speed?: PlaybackSpeed): void
@@ -159,6 +161,7 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
     addMember: (options) => plan({ kind: 'add-member', learner: false, start: true, ...options }),
     removeMember: (member, options) => plan({ kind: 'remove-member', member, ...options }),
     askForVotes: (member) => plan({ kind: 'ask-for-votes', member }),
+    compactEntry: (index) => plan({ kind: 'compact-entry', index }),
     actOnStorage: (action, member) => plan({ kind: 'storage', action, member }),
     play: (speed) => {
       if (speed !== undefined) post({ type: 'chooseSpeed', speed })

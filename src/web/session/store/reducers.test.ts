@@ -57,6 +57,7 @@ const world: World = {
   clients: [],
   cluster: {
     leader: null,
+    maxLogEntries: 30,
     leaderHasQuorum: false,
     term: 1,
     revision: 1,

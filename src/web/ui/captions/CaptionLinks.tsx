@@ -9,7 +9,10 @@ import styles from './CaptionBar.module.css'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import type { Session } from '../../session/session.ts'
-import { termAtIndex, type MemberView } from '../../../model/frames/world.ts'
+import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
+import { countEntriesBehind, findCompactedNeed, isLeftBehind } from '../../../model/frames/reachability.ts'
+import { MAX_COMPACTING_WRITES } from '../../../model/steps/plan.ts'
+import { isRemovedMember, termAtIndex, type MemberView } from '../../../model/frames/world.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { useHidesHints } from '../shared/session-hooks.ts'
@@ -37,6 +40,7 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
   const repairs = useRepairLinks()
   const links = [
     ...repairs,
+    useSnapshotLink(caption),
     useRotationLink(caption),
     useReplayLink(event),
     useAskForVotesLink(event),
@@ -132,6 +136,50 @@ function useAskForVotesLink(event: TraceEvent | null): CaptionLink | null {
   }
 }
 
+/** Offers the next step toward a snapshot's transfer, under the caption of a crashed member or of further writes that it misses. */
+export function useSnapshotLink({
+  subject,
+  event,
+}: Pick<FrameCaption, 'subject' | 'event'>): CaptionLink | null {
+  const t = useT('why')
+  const session = useSession()
+  const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
+  const [name, next, lacksSeveral, isCompacted] = useApp(selectMissedEntry)
+  const isRelated =
+    subject === 'fault' || (lacksSeveral && (isWriteSuccess(event) || event?.kind === 'snapshot-saved'))
+  if (!isRelated || name === null || !hasActions || hidesHints || session.isLive) return null
+  return {
+    label: t(isCompacted ? 'bringBack' : 'writeUntilSnapshot', { name }),
+    onClick: () => {
+      passFocusToMember(name)
+      playAction(session, () =>
+        isCompacted ? session.act({ kind: 'restart', member: name }) : session.compactEntry(next),
+      )
+    },
+  }
+}
+
+/** Returns a crashed member whose next entry the leader has compacted, or would after a burst of writes. */
+function selectMissedEntry({
+  moment,
+}: AppState): readonly [member: Name | null, index: number, lacksSeveral: boolean, isCompacted: boolean] {
+  const none = [null, 0, false, false] as const
+  if (moment === null) return none
+  const { world } = moment
+  if (findClusterCondition(world).state !== 'down') return none
+  const member = world.members.find(
+    (one) => one.status === 'down' && !isRemovedMember(one) && canBringBack(one) && isLeftBehind(one, world),
+  )
+  if (member === undefined) return none
+  const isCompacted = findCompactedNeed(member, world) !== null
+  if (!isCompacted && world.cluster.maxLogEntries >= MAX_COMPACTING_WRITES) return none
+  return [member.name, member.last.index + 1, countEntriesBehind(member, world) > 1, isCompacted]
+}
+
+function isWriteSuccess(event: TraceEvent | null): boolean {
+  return event?.kind === 'client-done' && event.status === 'ok' && WRITES.has(event.what.verb)
+}
+
 /** Offers to play the caption's event again, in the view that shows it best. */
 function useReplayLink(event: TraceEvent | null): CaptionLink | null {
   const t = useT('why')
@@ -159,9 +207,8 @@ function useRotationLink({ subject, event, text }: FrameCaption): CaptionLink | 
   const { hasTabs } = useStageControls()
   const rotation = useApp(selectRecentRotation)
   const isWalOpen = useApp(({ view }) => view.inside !== null && view.focus === 'wal')
-  const isSuccess = event?.kind === 'client-done' && event.status === 'ok' && WRITES.has(event.what.verb)
   const isWalHint = isWalOpen && subject === 'hint' && text !== ''
-  if (rotation === null || !hasTabs || !(isSuccess || isWalHint)) return null
+  if (rotation === null || !hasTabs || !(isWriteSuccess(event) || isWalHint)) return null
   return { label: t('replayRotation'), onClick: () => replay(session, rotation, 'wal') }
 }
 

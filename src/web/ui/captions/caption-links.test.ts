@@ -1,8 +1,10 @@
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 
 import { driveSession } from '../../../../tests/support/session-driver.ts'
 import { renderHook } from '../../../../tests/support/static-session.tsx'
-import { useRepairLinks } from './CaptionLinks.tsx'
+import { useRepairLinks, useSnapshotLink } from './CaptionLinks.tsx'
+
+vi.mock('../kit/focus.ts')
 
 const ADD = 'etcdctl member add n6 --peer-urls=http://127.0.0.1:62380'
 
@@ -19,4 +21,22 @@ test.each([
   // On a server, zustand renders the initial state.
   session.store.getInitialState = session.store.getState
   expect(renderHook(useRepairLinks, session).map(({ label }) => label)).toEqual(links)
+})
+
+test.each([0, 4, 9])('after %i writes, a crash and a write, two links lead to a snapshot', async (writes) => {
+  const { session, playFor } = await driveSession({ play: false })
+  onTestFinished(() => session.dispose())
+  session.store.getInitialState = session.store.getState
+  const findLink = () => renderHook(() => useSnapshotLink({ subject: 'fault', event: null }), session)
+  const put = () => session.runLine('etcdctl put a b', false)
+  for (let i = 0; i < writes; i++) await put()
+  for (const line of ['wait 100ms', 'crash n5']) await session.runLine(line, false)
+  expect(findLink()).toBeNull()
+  await put()
+  for (const label of ['Write until n5 needs a snapshot', 'Bring n5 back']) {
+    expect(findLink()?.label).toBe(label)
+    findLink()?.onClick()
+    await playFor(7000)
+  }
+  expect(session.store.getState().moment?.events.map(({ kind }) => kind)).toContain('snapshot-sent')
 })
