@@ -82,7 +82,8 @@ describe('a member', () => {
             text: '',
             to: 'n1',
             sentAt: 0,
-            doneAt: 0, outcome: null,
+            doneAt: 0,
+            outcome: null,
             ...fate,
           }) as ClientRequestView,
       )

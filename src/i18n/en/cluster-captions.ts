@@ -72,7 +72,7 @@ export const clientCaptions = {
     p`${b`${e.count === 1 ? 'Your write is' : p`${e.count} of your writes are`} lost.`} ${formatLoss(e)}`,
   'write-committed': (e) =>
     p`${b`Your write committed after all.`} ${codeTextPart(formatClientCommand(e.what))} got no response, but a majority has it.`,
-  'outage-ended': ({ survived, lost, undecided }) => {
+  'outage-ended': ({ survived, lost, others }) => {
     if (lost !== null) {
       const rest = survived === null ? '' : p`, and ${survived.count} survived`
       return p`${b`${lost.count} of your writes ${pluralize(lost.count, 'is', 'are')} lost${rest}.`} ${formatLoss(lost)}`
@@ -81,9 +81,9 @@ export const clientCaptions = {
       return p`${b`The outage is over.`} The cluster carries on with the log that its disks kept.`
     const { count, what, isLate } = survived
     const writes =
-      undecided > 0 ? p`${count} of your writes` : count === 1 ? 'Your write' : p`Your ${count} writes`
+      others > 0 ? p`${count} of your writes` : count === 1 ? 'Your write' : p`Your ${count} writes`
     const command = codeTextPart(formatClientCommand(what))
-    return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} got no response, but committed after all.` : p`${count === 1 ? '' : 'Everything up to '}${command} was on disk.`}`
+    return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} got no response, but committed after all.` : count === 1 ? p`${command} was on disk.` : p`They were on disk, including ${command}.`}`
   },
   'client-retry': (e) => {
     const retries = p`${clientWithVerb(e.client, 'retries', 'retry')} ${codeTextPart(formatClientCommand(e.what))}`

@@ -65,13 +65,13 @@ export const clientCaptions = {
   'write-lost': (e) => p`${b`你的${e.count === 1 ? '' : p` ${e.count} 次`}写入丢失了。`}${formatLoss(e)}`,
   'write-committed': (e) =>
     p`${b`你的写入最终还是提交了。`}${codeTextPart(formatClientCommand(e.what))} 没有收到响应，但过半成员已经保存了它。`,
-  'outage-ended': ({ survived, lost, undecided }) => {
+  'outage-ended': ({ survived, lost, others }) => {
     if (lost !== null)
       return p`${b`你的写入有 ${lost.count} 次丢失${survived === null ? '' : p`，${survived.count} 次保住`}了。`}${formatLoss(lost)}`
     if (survived === null) return p`${b`集群恢复了。`}它用磁盘上保存的日志继续工作。`
     const { count, what, isLate } = survived
     const writes =
-      undecided > 0 ? p`你的写入有 ${count} 次` : count === 1 ? '你的写入' : p`你的 ${count} 次写入都`
+      others > 0 ? p`你的写入有 ${count} 次` : count === 1 ? '你的写入' : p`你的 ${count} 次写入都`
     const command = codeTextPart(formatClientCommand(what))
     return p`${b`集群恢复了，${writes}还在。`}${isLate ? p`${command} 没有收到响应，但最终提交了。` : p`磁盘保存了${count === 1 ? '' : '它们，包括'} ${command}。`}`
   },

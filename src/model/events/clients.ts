@@ -104,7 +104,8 @@ export type ClientEvent =
       /** `isLate` is set if the described write got no response, and has committed since the outage began. */
       readonly survived: (WriteGroup & { readonly isLate: boolean }) | null
       readonly lost: LostWrites | null
-      readonly undecided: number
+      /** The number of writes that are not among the survivors: undecided, or lost at any time. */
+      readonly others: number
     }
   /** One response on a stream, such as a watch or a lease keep-alive. */
   | {

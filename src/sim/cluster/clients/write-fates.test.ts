@@ -18,13 +18,18 @@ test.each([
   [
     'acknowledged writes survive a full outage',
     `${put('a')}; ${put('b')}; wait 1s; ${OUTAGE}`,
-    [{ survived: { count: 2, isLate: false }, lost: null, undecided: 0 }],
+    [{ survived: { count: 2, isLate: false }, lost: null, others: 0 }],
   ],
   ['a minority’s crash is no outage', `${put('a')}; wait 1s; crash n1; wait 3s; restart n1; wait 1s`, []],
   [
     'a new leader’s first commit dooms all writes of the old one, and each timeout repeats that',
     `${ISOLATE}; ${put('a')}; ${put('b')}; wait 4s`,
     [{ kind: 'write-lost', count: 2, why: 'uncommitted' }, { what: { key: 'a' } }, { what: { key: 'b' } }],
+  ],
+  [
+    'a write that was lost earlier is no survivor',
+    `${put('a')}; wait 1s; ${ISOLATE}; ${put('b')}; wait 6s; heal; ${OUTAGE}`,
+    [{ kind: 'write-lost' }, { kind: 'write-lost' }, { survived: { count: 1 }, lost: null, others: 1 }],
   ],
   ['a timeout alone loses nothing', `crash n2; crash n3; ${put('a')}; wait 9s`, []],
   [

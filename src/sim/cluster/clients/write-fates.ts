@@ -237,6 +237,6 @@ function reportOutage(cluster: SimClusterState, since: number): void {
     kind: 'outage-ended',
     survived,
     lost,
-    undecided: userWrites.filter(({ fate }) => fate === 'open').length,
+    others: userWrites.length - kept.length,
   })
 }
