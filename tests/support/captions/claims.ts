@@ -81,7 +81,7 @@ type Claim = readonly [RegExp, (reading: Reading) => boolean]
 const STATE_CLAIMS: readonly Claim[] = [
   [/^Your \w+ (?:has to wait|cannot)/, isReasonTrue],
   [
-    /^n\d.* (?:is|are) (?:cut off from the leader|down|paused|not started yet)\.(?:$| \S+ leads a majority)/,
+    /^[a-z]\d.* (?:is|are) (?:cut off from the leader|down|paused|not started yet)\.(?:$| \S+ leads a majority)/,
     isFaultTrue,
   ],
   [/alarm is raised/, ({ world }) => world.cluster.alarm !== undefined],
