@@ -232,7 +232,9 @@ export type StorageTexts = {
 
 /** The captions that describe the present, and not an event. */
 export interface StateTexts {
-  readonly request: StateClaimTemplate<RequestObstacle & { readonly action: 'read' | 'write' | 'request' }>
+  readonly request: StateClaimTemplate<
+    RequestObstacle & { readonly action: 'read' | 'write' | 'request'; readonly isEarlier: boolean }
+  >
   readonly condition: StateClaimTemplate<Exclude<ClusterCondition, { readonly state: 'healthy' }>>
   readonly openedDown: StateClaimTemplate<Name>
   /** What each view shows of a healthy cluster. `member` is the opened one. */

@@ -2,9 +2,10 @@
 import { b, memberTextPart as name, p, type StateTexts } from '../text-part.ts'
 import { memberListParts, pluralize, termPart } from './phrases.ts'
 
-const request: StateTexts['request'] = ({ action, kind, member }) => {
-  const waits = b`Your ${action} has to wait.`
-  const stuck = b`Your ${action} cannot ${action === 'write' ? 'commit' : 'finish'}.`
+const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => {
+  const yours = p`Your ${isEarlier ? 'earlier ' : ''}${action}`
+  const waits = b`${yours} has to wait.`
+  const stuck = b`${yours} cannot ${action === 'write' ? 'commit' : 'finish'}.`
   switch (kind) {
     case 'down':
     case 'paused':
@@ -12,7 +13,7 @@ const request: StateTexts['request'] = ({ action, kind, member }) => {
     case 'no-majority':
       return p`${stuck} ${name(member)} cannot reach a majority.`
     case 'leader-unreachable':
-      return p`${b`Your ${action} cannot finish.`} ${name(member)} is cut off from the leader.`
+      return p`${b`${yours} cannot finish.`} ${name(member)} is cut off from the leader.`
     case 'no-leader':
       return p`${waits} ${name(member)} needs a leader first.`
     case 'slow-disk':

@@ -50,7 +50,7 @@ export const summaryTexts: SummaryTexts = {
           : null
     }
   },
-  writesSent: ({ count }) => b`You send ${count} writes.`,
+  writesSent: ({ count }) => b`You have sent ${count} writes so far.`,
   writesDone: ({ count, revision }) =>
     p`${b`Your ${count} writes succeeded.`} Each has its own revision, up to ${revision}.`,
 }

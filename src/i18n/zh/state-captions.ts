@@ -9,9 +9,10 @@ const FAULTS = {
   unstarted: '尚未启动',
 } as const
 
-const request: StateTexts['request'] = ({ action, kind, member }) => {
-  const waits = b`你的${ACTIONS[action]}只能等待。`
-  const stuck = b`你的${ACTIONS[action]}无法${action === 'write' ? '提交' : '完成'}。`
+const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => {
+  const yours = p`你${isEarlier ? '之前' : ''}的${ACTIONS[action]}`
+  const waits = b`${yours}只能等待。`
+  const stuck = b`${yours}无法${action === 'write' ? '提交' : '完成'}。`
   switch (kind) {
     case 'down':
     case 'paused':
@@ -19,7 +20,7 @@ const request: StateTexts['request'] = ({ action, kind, member }) => {
     case 'no-majority':
       return p`${stuck}${name(member)} 连不上过半成员。`
     case 'leader-unreachable':
-      return p`${b`你的${ACTIONS[action]}无法完成。`}${name(member)} 与领导者断开了。`
+      return p`${b`${yours}无法完成。`}${name(member)} 与领导者断开了。`
     case 'no-leader':
       return p`${waits}${name(member)} 要先有领导者。`
     case 'slow-disk':

@@ -38,7 +38,7 @@ export const summaryTexts: SummaryTexts = {
           : null
     }
   },
-  writesSent: ({ count }) => b`你发出了 ${count} 次写入。`,
+  writesSent: ({ count }) => b`你已发出 ${count} 次写入。`,
   writesDone: ({ count, revision }) =>
     p`${b`你的 ${count} 次写入都成功了。`}每次写入各有一个修订号，最新的是 ${revision}。`,
 }

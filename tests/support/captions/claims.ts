@@ -45,7 +45,7 @@ function isReasonTrue(reading: Reading): boolean {
     .flatMap(({ requests }) => requests)
     .filter(
       ({ byUser, state, what }) =>
-        byUser && state === 'waiting' && (what.verb === 'get') === text.startsWith('Your read'),
+        byUser && state === 'waiting' && (what.verb === 'get') === /^Your (?:earlier )?read/.test(text),
     )
   const isContact = waiting.some(({ to }) => text.includes(to))
   const leaders = running(reading).filter(({ role }) => role === 'leader')
@@ -79,7 +79,7 @@ type Claim = readonly [RegExp, (reading: Reading) => boolean]
 
 /** The claims of rare states and of the close-ups. These cannot go stale unnoticed, because a state without a pattern fails. */
 const STATE_CLAIMS: readonly Claim[] = [
-  [/^Your \w+ (?:has to wait|cannot)/, isReasonTrue],
+  [/^Your (?:earlier )?\w+ (?:has to wait|cannot)/, isReasonTrue],
   [
     /^[a-z]\d.* (?:is|are) (?:cut off from the leader|down|paused|not started yet)\.(?:$| \S+ leads a majority)/,
     isFaultTrue,

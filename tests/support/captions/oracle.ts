@@ -84,7 +84,7 @@ function hasStuckRequest({ world: { clients, members, links }, at }: PageSample)
       byUser &&
       state === 'waiting' &&
       at - sentAt > 1_000_000 &&
-      (what.verb === 'put' || (what.verb === 'get' && what.serializable !== true)) &&
+      (what.verb === 'put' || (what.verb === 'get' && !what.serializable)) &&
       isAlone(to),
   )
 }

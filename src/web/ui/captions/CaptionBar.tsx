@@ -19,7 +19,6 @@ import { useShortcuts } from '../shared/use-shortcuts.ts'
 import { p } from '../../../i18n/text-part.ts'
 import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
 import { ViolationActions } from './ViolationActions.tsx'
-import { OwnCopyOffer, useBlockedRead } from './OwnCopyOffer.tsx'
 import { WriteStepper } from './WriteStepper.tsx'
 
 const MAX_LINKS = 2
@@ -55,7 +54,6 @@ export function CaptionBar() {
   const toggle = (event: typeof explainable): void =>
     isOpen ? why.close() : event !== null ? why.open({ kind: 'event', event }) : undefined
   useShortcuts(KEYMAP, () => ({ toggleWhyCard: () => toggle(explainable ?? last) }))
-  const blockedRead = useBlockedRead()
   const isFollowing = useStepSelector(({ context }) => context.sequence?.kind === 'write')
   return (
     <section
@@ -84,12 +82,11 @@ export function CaptionBar() {
             </span>
           </p>
           <div className={styles.links}>
-            {blockedRead !== null && !isFollowing && <OwnCopyOffer read={blockedRead} />}
             {isFollowing ? (
               <WriteStepper />
             ) : (
               <CaptionLinks
-                room={Math.max(0, MAX_LINKS - [explainable, isViolation, blockedRead].filter(Boolean).length)}
+                room={MAX_LINKS - Number(explainable !== null) - Number(isViolation)}
                 caption={caption}
               />
             )}

@@ -13,7 +13,8 @@ import { findClusterCondition } from '../../../model/frames/cluster-condition.ts
 import { countEntriesBehind, findCompactedNeed, isLeftBehind } from '../../../model/frames/reachability.ts'
 import { MAX_COMPACTING_WRITES } from '../../../model/steps/plan.ts'
 import { isRemovedMember, termAtIndex, type MemberView } from '../../../model/frames/world.ts'
-import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
+import { USER_CLIENT_NAME, WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { useHidesHints } from '../shared/session-hooks.ts'
 import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
@@ -39,11 +40,12 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
   // A refused addition has two remedies, and both are always offered.
   const repairs = useRepairLinks()
   const links = [
+    useOwnCopyLink(caption),
     ...repairs,
     useSnapshotLink(caption),
     useRotationLink(caption),
     useReplayLink(event),
-    useAskForVotesLink(event),
+    useAskForVotesLink(caption),
     useBytesLink(event ?? undefined),
   ]
   return (isEntrySelected ? [follow, ...links] : [...links, follow])
@@ -54,6 +56,43 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
         {label}
       </button>
     ))
+}
+
+/** Offers to send a read that cannot finish again as a serializable one, under its caption or that of the fault in its way. */
+function useOwnCopyLink({ event }: FrameCaption): CaptionLink | null {
+  const t = useT('stage')
+  const session = useSession()
+  const [hasActions, hidesHints, read] = [useHasActionBar(), useHidesHints(), useApp(selectBlockedRead)]
+  if (read === null || !hasActions || hidesHints) return null
+  const { request, what, to } = read
+  if (event !== null && !('request' in event && event.request === request)) return null
+  const input: Input = {
+    kind: 'client',
+    client: USER_CLIENT_NAME,
+    request: { ...what, serializable: true },
+    to: [to],
+  }
+  return {
+    label: t('readOwnCopyOf', { name: to }),
+    onClick: () => {
+      passFocusToMember(to)
+      playAction(session, () => session.act(input))
+    },
+  }
+}
+
+/** Returns the user's last request if it is a linearizable read that its running member cannot finish, even after a timeout. */
+function selectBlockedRead({ moment }: AppState) {
+  const last = moment?.world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests.at(-1)
+  if (moment === null || last?.what.verb !== 'get' || last.what.serializable || last.state === 'ok')
+    return null
+  const { transit: _, ...sent } = last
+  const obstacle = findRequestObstacle(
+    last.state === 'waiting' ? last : { ...sent, state: 'waiting' },
+    moment.world,
+  )
+  if (obstacle === null || obstacle.kind === 'down' || obstacle.kind === 'paused') return null
+  return { request: last.request, what: last.what, to: last.to }
 }
 
 /** Offers a step toward a lost quorum, or to restart or remove the member because of which etcd has refused a new one. */
@@ -115,7 +154,7 @@ function selectBlockingMember({ moment, route }: AppState): Name | null {
 }
 
 /** Stands in for the stage's *Ask for votes* button on a small stage and in the Logs view. */
-function useAskForVotesLink(event: TraceEvent | null): CaptionLink | null {
+function useAskForVotesLink({ subject, event }: FrameCaption): CaptionLink | null {
   const t = useT('stage')
   const session = useSession()
   const [hasActions, isHandheld, offer] = [
@@ -124,8 +163,9 @@ function useAskForVotesLink(event: TraceEvent | null): CaptionLink | null {
     useVoteOffer(),
   ]
   const standsIn = useApp(({ view }) => view.inside === null && (isHandheld || view.stage === 'logs'))
-  const isVoting = event?.kind === 'campaign' || event?.kind === 'vote'
-  if (offer === null || !standsIn || !hasActions || isVoting) return null
+  // A member falls behind through faults and the writes that it misses.
+  const isRelated = event === null ? subject !== 'request' : event.kind === 'crashed' || isWriteSuccess(event)
+  if (offer === null || !standsIn || !hasActions || !isRelated) return null
   const { name } = offer
   return {
     label: t('askForVotes', offer),

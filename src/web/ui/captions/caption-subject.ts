@@ -15,9 +15,9 @@ import { splitCaption } from './split-caption.ts'
 const PRECEDENCE = [
   // The reader's action, its result, or a decision at which playback holds.
   'action',
-  // A request of the reader's that cannot finish.
+  // The reader's latest request, if it cannot finish.
   'request',
-  // Why no write succeeds, or a change of leader or members.
+  // Why an earlier request or every write is stuck, or a change of leader or members.
   'outage',
   // Any other key event.
   'event',
@@ -64,15 +64,17 @@ export function describeState(
   lang: Lang,
 ): { readonly subject: CaptionSubject; readonly parts: readonly RichTextPart[] } {
   const { states } = getLanguagePack(lang)
-  const waiting = world.clients
+  const sent = world.clients
     .flatMap(({ requests }) => requests)
-    .filter(({ byUser, state, what }) => byUser && state === 'waiting' && !isStreamingRequest(what))
-  for (const request of waiting.toSorted((a, b) => b.request - a.request)) {
+    .filter(({ byUser, what }) => byUser && !isStreamingRequest(what))
+  for (const [age, request] of sent.toSorted((a, b) => b.request - a.request).entries()) {
     const obstacle = findRequestObstacle(request, world)
     if (obstacle === null) continue
     const { verb } = request.what
     const action = verb === 'get' ? 'read' : verb === 'put' || verb === 'del' ? 'write' : 'request'
-    return { subject: 'request', parts: states.request(asCaptionData({ ...obstacle, action } as const)) }
+    const isEarlier = age > 0
+    const parts = states.request(asCaptionData({ ...obstacle, action, isEarlier } as const))
+    return { subject: isEarlier ? 'outage' : 'request', parts }
   }
 
   const condition = findClusterCondition(world)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 
+import { BURST_MICROS } from '../../../model/input/burst.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { samplePlayback } from '../../../../tests/support/playback-samples.ts'
@@ -97,7 +98,7 @@ test.each<[string, Input[]]>([
 
 test('quick writes share their captions', () => {
   expect(captionsAfter(Array<Input>(5).fill(PUT), 5000, 200_000)).toEqual([
-    'You send 5 writes.',
+    'You have sent 5 writes so far.',
     'Your 5 writes succeeded. Each has its own revision, up to 6.',
   ])
 })
@@ -114,9 +115,21 @@ test('a planned burst is counted in full, whatever the user does meanwhile', () 
     pos: i < 2 ? { at: START, seq: i } : { at: START + i * 10_000, seq: 0 },
     input,
   }))
-  const span = { from: START, to: START + 300_000, stepMs: STEP_MS }
+  const span = { from: START, to: START + 400_000, stepMs: STEP_MS }
   const samples = samplePlayback({ ...DEFAULT_RECORDING, inputs }, span)
   expect(Array.from(samples, ({ caption }) => caption.text).join()).toContain('Your 4 writes succeeded')
+})
+
+test('between the writes of a planned burst, the caption keeps their total', () => {
+  const inputs = [0, 0, 1, 2].map((gaps, i) => ({
+    pos: { at: START + gaps * BURST_MICROS, seq: i === 1 ? 1 : 0 },
+    input: PUT,
+  }))
+  const span = { from: START + 1, to: START + 2 * BURST_MICROS - 1, stepMs: 50 }
+  const samples = samplePlayback({ ...DEFAULT_RECORDING, inputs }, span)
+  expect(new Set(Array.from(samples, ({ caption }) => caption.text))).toEqual(
+    new Set([2, 3].map((count) => `You have sent ${count} writes so far.`)),
+  )
 })
 
 test('a request that cannot finish outranks the election on the other side', () => {
@@ -125,6 +138,16 @@ test('a request that cannot finish outranks the election on the other side', () 
     expect.stringContaining('Your write is lost.'),
     'Your write cannot commit. A new leader’s entry has taken its place.',
   ])
+})
+
+test('a stuck request is not mistaken for a later one that succeeds', () => {
+  const captions = captionsAfter(
+    [split('n1', 'n2 n3 n4 n5'), { ...PUT, to: ['n1'] }, PUT],
+    200_000,
+    4_000_000,
+  )
+  expect(captions[0]).toBe('You send put a 1 to n3.')
+  expect(captions.join()).not.toContain('Your write cannot')
 })
 
 test('a fault that the majority survives gives way to a write, and then returns', () => {

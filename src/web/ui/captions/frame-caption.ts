@@ -155,9 +155,11 @@ function fitEvent(
   next: Candidate | undefined,
   context: Context,
 ): { readonly caption: FrameCaption; readonly endMs: number } {
-  const { event, parts, isHeld, consequence } = candidate
+  const { event, parts, isHeld, consequence, count } = candidate
+  // The running total of a burst does not end with the reply to its latest write.
+  const isTotal = event.kind === 'client-sent' && count > 1
   const isTrue = (world: World): boolean =>
-    isStillTrue(event, world) &&
+    (isTotal || isStillTrue(event, world)) &&
     !outranks(describeWorld(world, context).subject, candidate.subject) &&
     (consequence === null ||
       (consequence.state === getAvailability(world).state &&
