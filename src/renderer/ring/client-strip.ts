@@ -97,7 +97,7 @@ export function placeClientStrips(
     const report = isFreePlay && name === USER_CLIENT_NAME ? describeUserRequest(request, context) : null
     const states =
       report !== null
-        ? listOneLineReports(report, request)
+        ? listOneLineReports(report, request).slice(showsWritesOnly(context) && !report.isAlert ? -1 : 0)
         : [
             ...(showsWritesOnly(context) ? [] : [formatRequestState(request, at, t)]),
             formatRequestState(request, at, t, 'brief'),

@@ -6,6 +6,7 @@ import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { boxCenter, clamp, lerpPoint, ORIGIN, pointToward, type Box } from '../graphics/geometry.ts'
 import { NARROW_STAGE_WIDTH, WEIGHT } from '../graphics/measures.ts'
 import { estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
+import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { countCornersAcross, outerRimPoint } from '../layout/place-box.ts'
 import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
@@ -139,6 +140,14 @@ function placeSlots(
     const rim = outerRimPoint(layout, request.to)
     const center = layout.positions.get(request.to) ?? ORIGIN
     const later = slots.findLast((slot) => slot.request.to === request.to)?.box
+    // Leave room for the badge below the member.
+    const radius = DISC_RADIUS * layout.k
+    const badge = {
+      x: center.x - 0.8 * radius,
+      y: center.y + radius,
+      width: 1.6 * radius,
+      height: fontSize,
+    }
     const options = SIZES.filter(({ reasonLines }) => reasonLines > 0 || slots.length === 0)
     let best: Slot | undefined
     let leastTrespass = Infinity
@@ -156,7 +165,7 @@ function placeSlots(
             ? { x: end.x + (Math.sign(end.x - center.x) * width) / 2, y: end.y }
             : { x: boxCenter(later).x, y: later.y },
         side: center,
-        taken: [...taken, ...slots.map((slot) => slot.box)],
+        taken: [...taken, ...(size.reasonLines > 0 ? [badge] : []), ...slots.map((slot) => slot.box)],
         ...(size.clearance !== undefined && { clearance: size.clearance }),
       })
       // One corner over the line is no reason to say less.
