@@ -156,7 +156,7 @@ function fitEvent(
   context: Context,
 ): { readonly caption: FrameCaption; readonly endMs: number } {
   const { event, parts, isHeld, consequence, count } = candidate
-  // The running total of a burst does not end with the reply to its latest write.
+  // The running total of a burst does not end with the reply to its latest write. Only its number is new, so it always fits.
   const isTotal = event.kind === 'client-sent' && count > 1
   const isTrue = (world: World): boolean =>
     (isTotal || isStillTrue(event, world)) &&
@@ -181,7 +181,7 @@ function fitEvent(
     endMs = Math.max(realMs(context, step.pos.at), isHeld ? heldMs : 0)
     break
   }
-  return { caption: fit(candidate, candidate.startMs, endMs, context), endMs }
+  return { caption: fit(candidate, isTotal ? -Infinity : candidate.startMs, endMs, context), endMs }
 }
 
 /** Returns as much of the state's caption as can be read while its text stays the same, within a span of real ms. */
