@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
+import { PACING_HORIZON_MICROS } from '../../src/model/frames/episode.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
 import { type Box, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
@@ -143,7 +144,8 @@ test.each(DEMO_RESULTS)(
       if (inside == null || focus == null) throw new Error('not a close-up')
       const [sample] = samplePlayback(recording!, {
         from: to.at,
-        to: to.at + 1,
+        // Pacing looks this far ahead. A request that is still open at the end would count as stuck.
+        to: to.at + PACING_HORIZON_MICROS,
         stepMs: 1e6,
         inside,
         focus,
