@@ -26,7 +26,7 @@ const MIN_CELL_SIDE = 10
 
 function findProblems(marks: readonly Mark[], { members, cluster }: World): readonly string[] {
   const texts = marks.filter((mark) => mark.kind === 'text').filter(({ text }) => text !== '')
-  const hasCount = texts.some(
+  const count = texts.find(
     ({ id, text }) =>
       /^index:|^entry:.*:index$/.test(id) || /^(\d+ .*behind|\d+ entries|entry \d+.*)$/.test(text),
   )
@@ -45,8 +45,8 @@ function findProblems(marks: readonly Mark[], { members, cluster }: World): read
       if (fill !== 'bg2' && !isKnown && !isCommitted) problems.push(`${id} looks committed`)
     }
     const ends = own.flatMap(({ item }) => item!.range?.last ?? item!.entry?.index ?? [])
-    if (hasCount && ends.length > 0 && Math.max(...ends) < member.last.index)
-      problems.push(`${member.name}'s last entry is counted, but hidden`)
+    if (count !== undefined && ends.length > 0 && Math.max(...ends) < member.last.index)
+      problems.push(`${member.name}'s last entry is counted by ${count.id}, but hidden`)
   }
   return problems
 }

@@ -417,7 +417,7 @@ function fadingAcks(member: MemberView, context: DrawContext): Tally | null {
 /** Returns a leader's tally of the acks of an entry, by default its last. Null if the count would mislead. */
 function ackTally(
   member: MemberView,
-  { t, world, hidesHints }: DrawContext,
+  { t, has, world, hidesHints }: DrawContext,
   index = member.last.index,
 ): Tally | null {
   const counts = countAcks(member, index, world)
@@ -429,10 +429,12 @@ function ackTally(
     member: member.name,
     kind: 'ack',
     counts,
-    texts: [
-      isHopeless ? t('acksAndNeed', { ...numbers, quorum: counts[0].quorum }) : t('acks', numbers),
-      t('entryNumber', numbers),
-    ],
+    texts: has('index')
+      ? [
+          isHopeless ? t('acksAndNeed', { ...numbers, quorum: counts[0].quorum }) : t('acks', numbers),
+          t('entryNumber', numbers),
+        ]
+      : [t('count', numbers)],
     isHopeless,
     opacity: 1,
   }
