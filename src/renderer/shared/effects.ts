@@ -18,7 +18,7 @@ import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 import { instantOf, phaseOf, afterHold, measureHold } from '../../model/playhead-time.ts'
 import { showsWritesOnly } from './emphasis.ts'
-import { seatMembers, type Seating } from './seating.ts'
+import { seatMembers, showsGoneMembers, type Seating } from './seating.ts'
 
 /** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
 interface Effect<E> {
@@ -63,16 +63,11 @@ const regroup: Effect<TraceEventOf<'partitioned' | 'healed'>> = {
   },
 }
 
-/** Where the members stand in a line, a removed one is there only while it runs. Glides the others as that begins or ends. */
-function moveRemovedRow(
-  member: Name,
-  progress: number,
-  { reseatings }: Motion,
-  { world, logs, inside }: DrawInputs,
-): void {
+/** Outside a story's ring, a removed member is there only while it runs. Glides the others as that begins or ends. */
+function reseatRemoved(member: Name, progress: number, { reseatings }: Motion, context: DrawInputs): void {
   if (
-    (logs ?? inside) === undefined ||
-    !world.members.some((one) => one.name === member && isRemovedMember(one))
+    showsGoneMembers(context) ||
+    !context.world.members.some((one) => one.name === member && isRemovedMember(one))
   )
     return
   const toggle = (gone: readonly Name[]): readonly Name[] =>
@@ -167,7 +162,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
     animate: ({ member, role, lostEntries }, progress, motion, context) => {
       const own = Object.assign(motion.of(member), { stopping: progress })
       if (role === 'leader') own.dethroning = progress
-      moveRemovedRow(member, progress, motion, context)
+      reseatRemoved(member, progress, motion, context)
       if (lostEntries === 0) return
       const last = context.world.members.find(({ name }) => name === member)?.last.index ?? 0
       // Some of the lost entries may have replaced others, so their number does not say where the log ended.
@@ -182,7 +177,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
     ms: 700,
     animate: ({ member }, progress, motion, context) => {
       motion.of(member).stopping = progress
-      moveRemovedRow(member, progress, motion, context)
+      reseatRemoved(member, progress, motion, context)
     },
   },
   started: {
@@ -192,7 +187,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
       const starting = (progress * MAX_EFFECT_MS) / START_MS
       if (starting >= 1) return
       if (at > 0) Object.assign(motion.of(member), { starting, ripple: starting })
-      moveRemovedRow(member, starting, motion, context)
+      reseatRemoved(member, starting, motion, context)
     },
   },
   'snapshot-received': {
@@ -248,7 +243,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
         !hasStoppedSince &&
         world.members.some(({ name, status }) => name === subject && status === 'down')
       )
-        moveRemovedRow(subject, progress, motion, context)
+        reseatRemoved(subject, progress, motion, context)
       if (isNewMachine !== true) return
       motion.of(subject).ripple = progress
       const wasGhost = world.clients.some(({ requests }) =>

@@ -18,11 +18,16 @@ import { splitStageForQuorum } from '../layout/quorum-layout.ts'
 export interface Seating {
   readonly members: readonly Name[]
   readonly groups: NetworkLinksView['groups']
-  /** The members that were removed and have stopped. They keep their seats in the ring, but not in a line. */
+  /** The members that were removed and have stopped. See `showsGoneMembers`. */
   readonly gone: readonly Name[]
 }
 
-/** Seats the members in order. A removed member keeps its seat until a newcomer takes it, so that no one else moves. */
+type SeatingOptions = Pick<
+  StageOptions,
+  'size' | 'reserved' | 'emphasis' | 'inside' | 'logs' | 'rulesOff' | 'isFreePlay'
+>
+
+/** Seats the members in order. A newcomer takes the seat of a removed member. */
 export function seatMembers({ members, links, clients }: World, joining?: StageOptions['joining']): Seating {
   const isGone = (member: MemberView): boolean => isRemovedMember(member) && member.status === 'down'
   const seats: Name[] = []
@@ -47,24 +52,21 @@ export function seatMembers({ members, links, clients }: World, joining?: StageO
   return { members: seats, groups, gone }
 }
 
+/** Returns whether removed members stay after they stop. They do in a story's ring, whose captions refer to them. */
+export function showsGoneMembers({ isFreePlay, emphasis, logs, inside }: SeatingOptions): boolean {
+  return (logs ?? inside) === undefined && !(isFreePlay && emphasis.mode === 'plain')
+}
+
 /** The layers that count something at the end of the rows. */
 const COUNTING_LAYERS = ['quorum', 'votes', 'brace'] as const
 
 const layouts = new MemoCache<StageLayout>(32)
 
 /** Returns the layout of a seating. Equal arguments give the same object, as long as it is cached. */
-export function layoutSeating(
-  { gone, ...seating }: Seating,
-  {
-    size,
-    reserved,
-    emphasis: { arrangement, isWritesOnly, isBare, layers, parts, truncations, appends },
-    inside,
-    logs,
-    rulesOff,
-  }: Pick<StageOptions, 'size' | 'reserved' | 'emphasis' | 'inside' | 'logs' | 'rulesOff'>,
-): StageLayout {
-  const members = seating.members.filter((name) => !gone.includes(name))
+export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOptions): StageLayout {
+  const { size, reserved, emphasis, inside, logs, rulesOff } = options
+  const { arrangement, isWritesOnly, isBare, layers, parts, truncations, appends } = emphasis
+  const members = seating.members.filter((name) => showsGoneMembers(options) || !gone.includes(name))
   if (inside !== undefined) {
     const { member, focus, canAct = false } = inside
     const closeUp = { ...seating, members, size, reserved, member, focus, canAct, isBare: isBare === true }
@@ -90,7 +92,7 @@ export function layoutSeating(
     }
     return layouts.getOrCompute(JSON.stringify(rows), () => layoutLogs(rows))
   }
-  const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
+  const params = { ...seating, members, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
   if (!parts.includes('quorum'))
     return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))
   const { ring, card } = splitStageForQuorum(params.size, reserved)
