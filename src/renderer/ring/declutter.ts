@@ -7,6 +7,8 @@ const TEXT_SCALE: Interval = { from: 0.8, to: 0.95 }
 const TEXT_OPACITY: Interval = { from: 0.7, to: 1 }
 /** The height in pixels below which a message does not shrink. */
 const MIN_HEIGHT = 10
+/** The opacity of a chip that lies on resting text, which stays legible through it. */
+const MIN_OPACITY = 0.2
 
 /**
  * Keeps moving messages from printing over other text. A message without room shrinks to a blank chip, and opens again
@@ -31,9 +33,12 @@ export function declutterMessages(
     if (isTight ? item.box.height <= MIN_HEIGHT : marks.every(({ kind }) => kind !== 'text')) return marks
     resting ??= below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 1) : []))
     const { box } = item
-    const obstacles = item.kind === 'token' && !isTight ? opened : [...resting, ...opened]
-    const room = Math.min(1, ...obstacles.map((other) => scaleToClear(box, other)))
+    const roomAmong = (others: readonly Box[]): number =>
+      Math.min(1, ...others.map((other) => scaleToClear(box, other)))
+    const restingRoom = item.kind === 'token' && !isTight ? 1 : roomAmong(resting)
+    const room = Math.min(restingRoom, roomAmong(opened))
     const scale = clamp(room, Math.min(1, MIN_HEIGHT / box.height))
+    const opacity = isTight ? 1 : clamp(restingRoom / scale, MIN_OPACITY)
     const legibility = progressIn(TEXT_SCALE, room * body.scale) * progressIn(TEXT_OPACITY, body.opacity)
     const center = boxCenter(box)
     // The room that a message claims grows with its text, so that its neighbors give way gradually.
@@ -44,7 +49,7 @@ export function declutterMessages(
       // Marks before the body, such as the cross where it was dropped, are not part of the message.
       i < marks.indexOf(body)
         ? mark
-        : transformMarks([mark], { ...pose, opacity: mark.kind === 'text' ? legibility : 1 }),
+        : transformMarks([mark], { ...pose, opacity: mark.kind === 'text' ? legibility : opacity }),
     )
   })
   return decluttered.toReversed().flat()

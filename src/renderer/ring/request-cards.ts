@@ -3,7 +3,15 @@ import { easeCubicInOut } from 'd3'
 
 import type { ClientRequestView } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
-import { boxCenter, clamp, lerpPoint, ORIGIN, pointToward, type Box } from '../graphics/geometry.ts'
+import {
+  boxCenter,
+  clamp,
+  lerpPoint,
+  ORIGIN,
+  pointToward,
+  type Box,
+  type Point,
+} from '../graphics/geometry.ts'
 import { NARROW_STAGE_WIDTH, WEIGHT } from '../graphics/measures.ts'
 import { estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
@@ -140,14 +148,7 @@ function placeSlots(
     const rim = outerRimPoint(layout, request.to)
     const center = layout.positions.get(request.to) ?? ORIGIN
     const later = slots.findLast((slot) => slot.request.to === request.to)?.box
-    // Leave room for the badge below the member.
-    const radius = DISC_RADIUS * layout.k
-    const badge = {
-      x: center.x - 0.8 * radius,
-      y: center.y + radius,
-      width: 1.6 * radius,
-      height: fontSize,
-    }
+    const badges = reserveBadgeBoxes(center, fontSize, layout)
     const options = SIZES.filter(({ reasonLines }) => reasonLines > 0 || slots.length === 0)
     let best: Slot | undefined
     let leastTrespass = Infinity
@@ -165,7 +166,7 @@ function placeSlots(
             ? { x: end.x + (Math.sign(end.x - center.x) * width) / 2, y: end.y }
             : { x: boxCenter(later).x, y: later.y },
         side: center,
-        taken: [...taken, ...(size.reasonLines > 0 ? [badge] : []), ...slots.map((slot) => slot.box)],
+        taken: [...taken, ...(size.reasonLines > 0 ? badges : []), ...slots.map((slot) => slot.box)],
         ...(size.clearance !== undefined && { clearance: size.clearance }),
       })
       // One corner over the line is no reason to say less.
@@ -176,6 +177,14 @@ function placeSlots(
     if (best !== undefined) slots.push(best)
   }
   return slots
+}
+
+/** Returns the room for the flag below a member, and on a narrow stage for its votes above it. */
+function reserveBadgeBoxes({ x, y }: Point, fontSize: number, { k, size }: StageLayout): readonly Box[] {
+  const radius = DISC_RADIUS * k
+  const flag = { x: x - 0.8 * radius, y: y + radius, width: 1.6 * radius, height: fontSize }
+  const votes = { ...flag, x: x - radius, y: y - radius - 1.3 * fontSize }
+  return size.width < NARROW_STAGE_WIDTH ? [flag, votes] : [flag]
 }
 
 function requestLines({ request, size }: Slot, fontSize: number, context: DrawInputs): PlacedCard['lines'] {

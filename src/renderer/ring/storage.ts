@@ -2,13 +2,15 @@
 import { easeBackOut, easeCubicInOut, easeCubicOut, scaleBand } from 'd3'
 
 import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
+import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import {
   boxAround,
   boxCenter,
   boxPath,
   clamp,
-  distanceToLine,
+  clampBoxToStage,
+  distance,
   lerp,
   lerpPoint,
   lineBetween,
@@ -194,21 +196,10 @@ export const liftPass: DrawPass = (context) => {
   const text = event.kind === 'wal-cut' ? t('walRotates', event) : t('snapshotAt', event)
   const card = boxAround(
     ORIGIN,
-    Math.ceil(Math.max(estimateTextWidth(text, size, WEIGHT.bold) + size, 11 * size)),
+    Math.ceil(Math.max(estimateTextWidth(text, size, WEIGHT.bold) + size, 10 * size)),
     4.8 * size,
   )
-  const taken = [...crownBoxes(context, context.glide.to), ...context.cards.map((one) => one.box)]
-  const { box } = placeBoxCached(context.glide.to, {
-    width: card.width,
-    height: card.height,
-    // Beside a member, a narrow ring has room only on the links.
-    near: isNarrowStage(context)
-      ? { x: layout.size.width, y: 0 }
-      : outerRimPoint(context.glide.to, member.name),
-    taken: [...taken, reserveTallyBox(member.name, taken, context)],
-    spare: [...layout.positions.keys()],
-    clearance: (isNarrowStage(context) ? 0.05 : 0.2) * disc.radius,
-  })
+  const box = placeLift(member.name, card, context)
   const inDisc = (slot: Box) => ({ x: center.x + boxCenter(slot).x, y: center.y + boxCenter(slot).y })
   const closed = Math.max(1, segments.length - 1)
   const [start, end] = [measureWal(disc, closed - 1).open, measureWal(disc, closed).closedAt(closed - 1)]
@@ -250,16 +241,35 @@ export const liftPass: DrawPass = (context) => {
   ]
   const edge = nearestPointInBox(box, center)
   const tether = lineBetween(pointToward(center, edge, disc.radius), edge)
-  const isBlocked = [...layout.positions.values()].some(
-    (other) => other !== center && distanceToLine(other, tether) < disc.radius,
-  )
   return [
     ...transformMarks(
       [shapeMark('lift:tether', linePath(tether), { stroke: 'i2', width: STROKE.thin, dash: DASH.short })],
-      { ...ORIGIN, opacity: isBlocked ? 0 : isOut },
+      { ...ORIGIN, opacity: distance(center, edge) > disc.radius ? isOut : 0 },
     ),
     ...transformMarks(marks, { ...at, scale }),
   ]
+}
+
+/** Places a lifted file beside its member, or else on it. Further away, it would seem to be another member's. */
+function placeLift(member: Name, { width, height }: Box, context: DrawContext): Box {
+  const [layout, { radius }] = [context.glide.to, context.disc]
+  const center = layout.positions.get(member) ?? ORIGIN
+  const taken = [...crownBoxes(context, layout), ...context.cards.map((one) => one.box)]
+  const isNarrow = isNarrowStage(context)
+  const { box, isFree } = placeBoxCached(layout, {
+    width,
+    height,
+    near: outerRimPoint(layout, member),
+    taken: [...taken, reserveTallyBox(member, taken, context)],
+    spare: [...layout.positions.keys()],
+    clearance: (isNarrow ? 0.05 : 0.2) * radius,
+  })
+  const gapTo = (point: Point): number => distance(point, nearestPointInBox(box, point))
+  const isBeside = [...layout.positions.values()].every((other) => gapTo(center) < gapTo(other) + radius / 2)
+  // The name, the role and the power button are in the disc's upper half.
+  return isFree && isBeside
+    ? box
+    : clampBoxToStage({ x: center.x - width / 2, y: center.y + 4, width, height }, layout.size)
 }
 
 /** Fills `area` with the cells of a file that has the entries from `first` to `last`: a fold, and the newest entry. */
