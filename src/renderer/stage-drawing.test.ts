@@ -52,6 +52,52 @@ describe('a member', () => {
     expect(marks.filter(({ id }) => id.endsWith(':hatch')).map(({ id }) => id)).toEqual(['entry:n1:19:hatch'])
   })
 
+  test.each([
+    [{ isFull: true }, 'disk full'],
+    [{ fsyncLies: true }, 'lying fsync'],
+    [{ tearsNextWrite: true }, 'torn write'],
+    [{ isFull: true, fsyncMicros: 100_000 }, 'disk full +1'],
+  ] as const)('flags the disk fault %o among six on a phone, also while it is down', (fault, text) => {
+    const world = createHealthyTestWorld(6)
+    for (const status of ['running', 'down'] as const) {
+      const members = world.members.map((one) => ({ ...one, status, disk: { ...one.disk, ...fault } }))
+      const items = draw({ ...world, members }, { size: { width: 390, height: 440 } })
+      expect(find(items, 'member:n1:flag').text).toBe(text)
+    }
+  })
+
+  test('is red in the first frame of its crash', () => {
+    const events = happened({
+      kind: 'crashed',
+      member: 'n1',
+      role: 'follower',
+      lostEntries: 0,
+    } as TraceEventData)
+    const { marks } = drawTestStage(worldWith({ n1: { status: 'down' } }), { events, at: after(0) })
+    expect(marks.find(({ id }) => id === 'member:n1:failure')?.opacity).toBeGreaterThan(0.5)
+  })
+
+  test('glides out of the ring in free play once it is removed and has stopped', () => {
+    const events = happened({ kind: 'stopped', member: 'n5' } as TraceEventData)
+    const positionsOf = (world: World, overrides: Overrides = {}) =>
+      drawTestStage(world, { isFreePlay: true, ...overrides }).layout.positions
+    const world = worldWith({ n5: { status: 'down', isVoter: false } })
+    expect(positionsOf(world, { events, at: after(0) })).toEqual(positionsOf(createHealthyTestWorld(5)))
+    expect(positionsOf(world, { events, at: after(700) })).toEqual(positionsOf(createHealthyTestWorld(4)))
+  })
+
+  test('lifts a file out without covering another member, among six on a phone', () => {
+    const world = createHealthyTestWorld(6)
+    for (const { name } of world.members) {
+      const events = happened({ kind: 'snapshot-saved', member: name, index: 19 } as TraceEventData)
+      const items = draw(world, { events, at: after(1500), size: { width: 390, height: 400 } })
+      for (const { box } of items.filter(({ kind, member }) => kind === 'member' && member !== name))
+        expect(circleOverlapDepth(find(items, 'lift').box, boxCenter(box), box.width / 2)).toBeLessThan(
+          box.width / 10,
+        )
+    }
+  })
+
   test('labels the entries that etcd writes for itself, in rows like any other', () => {
     const kinds = { 17: 'no-op', 18: 'attributes' } as const
     const { marks } = drawTestStage(createHealthyTestWorld(5), {
@@ -67,7 +113,7 @@ describe('a member', () => {
     const texts = marks.flatMap((mark) =>
       mark.kind === 'text' && mark.id.startsWith('entry:n1:') ? mark.text : [],
     )
-    expect(texts).toEqual(['17', 'no-op', '18', 'n2 URLs', '19', 'k=19'])
+    expect(texts).toEqual(['17', 'no-op', '18', 'n2 starts', '19', 'k=19'])
   })
 
   test('has a cross on each of your writes that is lost, in place of the star', () => {

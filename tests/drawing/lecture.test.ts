@@ -147,7 +147,7 @@ test.each(LECTURE)('on a projector, %s has no entry that is shortened or under a
 })
 
 test('the entries that etcd writes for itself have labels', () => {
-  expect(readTexts('replace-member', 1, /^entry:n1:.*label/)).toContain('n2 URLs')
+  expect(readTexts('replace-member', 1, /^entry:n1:.*label/)).toContain('n2 starts')
 })
 
 test.each(SIZES)('a resting vote request covers no member at $width px', (size) => {

@@ -143,7 +143,7 @@ test('the default playground opens on its clients’ writes, in cells of one wid
     const marks = drawWal(run, run.sim.members[2]!, size)
     const text = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ')
     expect(text).toMatch(/dog.*rome/)
-    expect(text).not.toContain('URLs')
+    expect(text).not.toContain('starts')
     const widths = listDrawnItems(marks).flatMap(({ kind, box }) => (kind === 'wal-record' ? box.width : []))
     expect(new Set(widths).size).toBe(1)
   }

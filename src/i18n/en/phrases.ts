@@ -34,7 +34,7 @@ export const phrases = createPhraseFormatters(locale, {
     },
     joint: 'joint',
     leaveJoint: 'leave joint',
-    attributes: (name) => `${name} URLs`,
+    attributes: (name) => `${name} starts`,
     noOp: 'no-op',
     granted: (id, ttl) => `lease ${id} ${ttl}s`,
     revoked: (id) => `revoke ${id}`,

@@ -113,7 +113,8 @@ export const picture = {
   savedAnyway: 'Saved anyway',
   writeLost: 'Write lost',
   writeLostBrief: 'Lost',
-  lostAfterAck: 'It was saved',
+  lostAfterAck: 'It was acknowledged',
+  lostAfterAckBrief: 'Acknowledged',
   neverCommitted: 'Uncommitted',
   sentTo: (p: { to: string }) => `Sent to ${p.to}`,
   obstacle: ({ kind, member, isPast }: RequestObstacle & { isPast: boolean }) => {
@@ -164,6 +165,10 @@ export const picture = {
   secondsLeft: (p: { seconds: string }) => `${p.seconds} s`,
   votedFor: (p: { name: string }) => `voted for ${p.name}`,
   timedOut: 'timed out',
+  fullDisk: 'disk full',
+  lyingFsync: 'lying fsync',
+  tornWrite: 'next write tears',
+  tornWriteBrief: 'torn write',
   slowDisk: 'slow disk',
   slowDiskBy: (p: { ms: number }) => `slow disk: ${p.ms} ms`,
   outcomeUnknown: 'outcome unknown',
@@ -309,7 +314,7 @@ export const picture = {
   nextPurge: (p: { seconds: number }) => `purge in ${p.seconds} s`,
   purgeNow: 'purging now',
   snapshotRule: 'it lets a restart skip what the db already has',
-  snapshotLimit: (p: { n: number }) => `every ${formatInteger(p.n)} entries`,
+  snapshotLimit: (p: { n: number }) => `snapshot every ${formatInteger(p.n)}`,
   hollowNote: 'hollow: not yet known to be committed',
   dbHasUpTo: (p: { index: number }) => `saved in the db up to ${p.index}`,
   dbAt: (p: { index: number }) => `db up to ${p.index}`,
@@ -359,7 +364,7 @@ export const picture = {
   dbCopy: (p: { index: number }) => `the leader’s db, up to entry ${p.index}`,
   snapshotIn: (p: { n: number }) =>
     `next snapshot in ${formatInteger(p.n)} ${pluralize(p.n, 'entry', 'entries')}`,
-  snapshotInBrief: (p: { n: number }) => `snapshot in ${p.n}`,
+  snapshotInBrief: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'entry', 'entries')} to go`,
   snapshotNow: 'snapshot now',
   // The revisions close-up
   leaseTitle: (p: { key: string; ttl: number }) => `${p.key}: a ${p.ttl} s lease`,

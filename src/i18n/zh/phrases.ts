@@ -35,7 +35,7 @@ export const phrases = createPhraseFormatters(locale, {
     change: { added: '加入', 'learner-added': '学习者', removed: '移除', promoted: '提升', updated: '更新' },
     joint: '联合',
     leaveJoint: '退出联合',
-    attributes: (name) => `${name} 地址`,
+    attributes: (name) => `${name} 启动`,
     noOp: '空条目',
     granted: (id, ttl) => `租约 ${id} ${ttl} 秒`,
     revoked: (id) => `撤销 ${id}`,

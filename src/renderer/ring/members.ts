@@ -39,6 +39,8 @@ const BADGE_FADE_OUT: Interval = { from: 5 / 6, to: 1 }
 const CROWN_FADE_IN: Interval = { from: 0, to: 0.16 }
 const CROWN_FADE_OUT: Interval = { from: 0.6, to: 1 }
 
+/** The share of its transition at which a stopped member is first drawn. Playback waits while further clicks are simulated. */
+const STOP_HEAD_START = 0.3
 const CROWN_START_OPACITY = 0.2
 const CROWN_DROP_RADII = 0.5
 const CROWN_FALL_RADII = 0.9
@@ -90,7 +92,8 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   const motion = context.motion.of(name)
   const id = `member:${name}`
   const isOut = status === 'down' || isRemovedMember(member)
-  const gone = isOut ? easeCubicOut(motion.stopping ?? 1) : 1 - easeCubicOut(motion.starting ?? 1)
+  const stopped = lerp(STOP_HEAD_START, 1, motion.stopping ?? 1)
+  const gone = isOut ? easeCubicOut(stopped) : 1 - easeCubicOut(motion.starting ?? 1)
   const hasFailed = status === 'down' && !member.unstarted && !isRemovedMember(member)
   const isBystander = callout?.others != null && name !== callout.member && !callout.others.includes(name)
   const opacity = Math.min(
@@ -142,7 +145,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   ]
   const ornaments = [
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...(hasFailed ? crashMarks(id, has('name') ? name : '', easeBackOut(motion.stopping ?? 1), disc) : []),
+    ...(hasFailed ? crashMarks(id, has('name') ? name : '', easeBackOut(stopped), disc) : []),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
     ...flagMarks(member, hue, context),
     ...powerButtonMarks(member, context),
@@ -240,7 +243,7 @@ interface Flag {
   readonly scale?: number
 }
 
-/** Returns the most notable thing about a member: a timeout, a replay, a featured vote, a slow disk, or the entries that it lacks. */
+/** Returns the most notable thing about a member: a timeout, a replay, a featured vote, a disk fault, or the entries that it lacks. */
 function chooseFlag(member: MemberView, context: DrawContext): Flag | null {
   const { world, motion, disc, has, t, layout } = context
   if (!has('message') || member.unstarted || isRemovedMember(member)) return null
@@ -252,10 +255,9 @@ function chooseFlag(member: MemberView, context: DrawContext): Flag | null {
       return { texts: [t('replayingWal'), t('replayingWalBrief')], progress: replay.progress }
     const vote = context.draws('MsgVoteResp') ? findOpenVote(member, context) : null
     if (vote !== null) return { texts: [t('votedFor', { name: vote }), `→ ${vote}`] }
-    const { fsyncMicros } = member.disk
-    if (fsyncMicros >= MIN_SLOW_FSYNC_MICROS)
-      return { texts: [t('slowDiskBy', { ms: Math.round(fsyncMicros / 1000) }), t('slowDisk')] }
   }
+  const faults = diskFaultTexts(member, context)
+  if (faults.length > 0) return { texts: faults }
   // The count includes etcd's own entries, which only the `index` layer shows.
   if (!has('index') || layout.logs !== undefined || context.hidesHints === true) return null
   const [n, isStale] = [countEntriesBehind(member, world), isLeftBehind(member, world)]
@@ -265,6 +267,18 @@ function chooseFlag(member: MemberView, context: DrawContext): Flag | null {
       ? [t('behindBy', { n }), t('behindBrief', { n })]
       : [t('needsSnapshot'), t('needsSnapshotBrief')]
   return { texts, ink: isStale ? 'bad' : 'i1' }
+}
+
+/** Returns the texts for a disk's most urgent fault and the number of its others, longest first. Empty for a healthy disk. */
+function diskFaultTexts({ disk }: MemberView, { t }: DrawContext): readonly string[] {
+  const faults: (readonly string[])[] = []
+  if (disk.tearsNextWrite) faults.push([t('tornWrite'), t('tornWriteBrief')])
+  if (disk.isFull) faults.push([t('fullDisk')])
+  if (disk.fsyncLies) faults.push([t('lyingFsync')])
+  if (disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS)
+    faults.push([t('slowDiskBy', { ms: Math.round(disk.fsyncMicros / 1000) }), t('slowDisk')])
+  const [first = [], ...others] = faults
+  return others.length === 0 ? first : first.map((text) => `${text} +${others.length}`)
 }
 
 function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): readonly Mark[] {

@@ -70,7 +70,7 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
       results: [t('writeLost'), t('writeLostBrief')],
       reasons:
         state === 'ok'
-          ? [t('lostAfterAck')]
+          ? [t('lostAfterAck'), t('lostAfterAckBrief')]
           : outcome?.outcome === 'superseded'
             ? [t('obstacle', { kind: 'overwritten', member: to, isPast: true }), t('neverCommitted')]
             : isBlocked

@@ -48,7 +48,8 @@ export function entryStarMarks(marks: readonly Mark[], context: DrawInputs): rea
     .flatMap(({ requests }) => requests)
     .filter((write) => write === starred || write.lostAt !== undefined)
     .flatMap(({ request, lostAt }) => {
-      const lost = lostAt === undefined ? 0 : context.isStill ? 1 : clamp(context.age(lostAt) / LOSS_MS)
+      const lost =
+        lostAt === undefined || context.hidesHints === true ? 0 : clamp(context.age(lostAt) / LOSS_MS)
       const hasStar = request === starred.request && lost < 1
       return findSpots(marks, request, context).flatMap(({ id, center, radius, opacity }) => [
         ...(hasStar ? [starMark(`star:${id}`, center, radius, opacity * (1 - lost))] : []),
