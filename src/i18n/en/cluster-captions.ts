@@ -69,21 +69,24 @@ export const clientCaptions = {
       : p`${b`${clientWithVerb(e.client, 'receives', 'receive')} a watch event.`} ${watch} reports a change.`
   },
   'write-lost': (e) =>
-    p`${b`${e.count === 1 ? 'Your write is' : p`${e.count} of your writes are`} lost.`} ${formatLoss(e)}`,
+    p`${b`${formatLostWrites(e)} ${pluralize(e.count, 'is', 'are')} lost.`} ${formatLoss(e)}`,
   'write-committed': (e) =>
-    p`${b`Your write committed after all.`} ${codeTextPart(formatClientCommand(e.what))} got no response, but a majority has it.`,
+    p`${b`${codeTextPart(formatClientCommand(e.what))} committed after all.`} It got no response, but a majority has it.`,
   'outage-ended': ({ survived, lost, others }) => {
     if (lost !== null) {
-      const rest = survived === null ? '' : p`, and ${survived.count} survived`
-      return p`${b`${lost.count} of your writes ${pluralize(lost.count, 'is', 'are')} lost${rest}.`} ${formatLoss(lost)}`
+      const rest =
+        survived === null
+          ? ''
+          : p` ${survived.count} ${pluralize(survived.count, 'other', 'others')} survived.`
+      return p`${b`${formatLostWrites(lost)} ${pluralize(lost.count, 'was', 'were')} lost in this outage.`} ${formatLoss(lost)}${rest}`
     }
-    if (survived === null)
-      return p`${b`The outage is over.`} The cluster carries on with the log that its disks kept.`
+    if (survived === null) return p`${b`The outage is over.`} A majority is back, and has committed an entry.`
     const { count, what, isLate } = survived
-    const writes =
-      others > 0 ? p`${count} of your writes` : count === 1 ? 'Your write' : p`Your ${count} writes`
     const command = codeTextPart(formatClientCommand(what))
-    return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} got no response, but committed after all.` : count === 1 ? p`${command} was on disk.` : p`They were on disk, including ${command}.`}`
+    const late = 'got no response, but committed after all'
+    if (count === 1) return p`${b`${command} survived the outage.`} It ${isLate ? late : 'was on disk'}.`
+    const writes = others > 0 ? p`${count} of your writes` : p`Your ${count} writes`
+    return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} ${late}.` : p`They were on disk, including ${command}.`}`
   },
   'client-retry': (e) => {
     const retries = p`${clientWithVerb(e.client, 'retries', 'retry')} ${codeTextPart(formatClientCommand(e.what))}`
@@ -130,8 +133,12 @@ const LOSS_REASONS = {
   acknowledged: 'was acknowledged, but the cluster no longer has it',
 } as const
 
-function formatLoss({ what, why }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
-  return p`${codeTextPart(formatClientCommand(what))} ${LOSS_REASONS[why]}.`
+function formatLostWrites({ what, count }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return count === 1 ? p`${codeTextPart(formatClientCommand(what))}` : p`${count} of your writes`
+}
+
+function formatLoss({ what, why, count }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return p`${count === 1 ? 'It' : codeTextPart(formatClientCommand(what))} ${LOSS_REASONS[why]}.`
 }
 
 /** Formats a client name with the matching English verb form: `c1 asks`, `You ask`. */

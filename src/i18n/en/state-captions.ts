@@ -19,7 +19,7 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => 
     case 'slow-disk':
       return p`${waits} ${name(member)}’s disk is slow.`
     case 'overwritten':
-      return p`${stuck} A new leader’s entry has taken its place.`
+      return p`${stuck} A new leader has committed without it.`
     case 'proposal-lost':
       return p`${stuck} It never reached the leader, and is not resent.`
     case 'message-loss':

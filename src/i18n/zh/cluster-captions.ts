@@ -62,18 +62,19 @@ export const clientCaptions = {
       ? p`${b`${clientPart(e.client)}正在监听`}：${quote(formatClientCommand(e.what))}。`
       : p`${b`${clientPart(e.client)}收到了改动通知`}：${quote(formatClientCommand(e.what))}。`
   },
-  'write-lost': (e) => p`${b`你的${e.count === 1 ? '' : p` ${e.count} 次`}写入丢失了。`}${formatLoss(e)}`,
+  'write-lost': (e) => p`${b`${formatLostWrites(e)}丢失了。`}${formatLoss(e)}`,
   'write-committed': (e) =>
-    p`${b`你的写入最终还是提交了。`}${codeTextPart(formatClientCommand(e.what))} 没有收到响应，但过半成员已经保存了它。`,
+    p`${b`${codeTextPart(formatClientCommand(e.what))} 最终还是提交了。`}它没有收到响应，但过半成员已经保存了它。`,
   'outage-ended': ({ survived, lost, others }) => {
     if (lost !== null)
-      return p`${b`你的写入有 ${lost.count} 次丢失${survived === null ? '' : p`，${survived.count} 次保住`}了。`}${formatLoss(lost)}`
-    if (survived === null) return p`${b`集群恢复了。`}它用磁盘上保存的日志继续工作。`
+      return p`${b`${formatLostWrites(lost)}在这次故障中丢失了。`}${formatLoss(lost)}${survived === null ? '' : p`另外 ${survived.count} 次写入还在。`}`
+    if (survived === null) return p`${b`集群恢复了。`}过半成员已经恢复运行，并提交了条目。`
     const { count, what, isLate } = survived
-    const writes =
-      others > 0 ? p`你的写入有 ${count} 次` : count === 1 ? '你的写入' : p`你的 ${count} 次写入都`
     const command = codeTextPart(formatClientCommand(what))
-    return p`${b`集群恢复了，${writes}还在。`}${isLate ? p`${command} 没有收到响应，但最终提交了。` : p`磁盘保存了${count === 1 ? '' : '它们，包括'} ${command}。`}`
+    const late = '没有收到响应，但最终提交了'
+    if (count === 1) return p`${b`集群恢复了，${command} 还在。`}它${isLate ? late : '保存在磁盘上'}。`
+    const writes = others > 0 ? p`你的写入有 ${count} 次` : p`你的 ${count} 次写入都`
+    return p`${b`集群恢复了，${writes}还在。`}${isLate ? p`${command} ${late}。` : p`磁盘保存了它们，包括 ${command}。`}`
   },
   'client-retry': (e) => {
     const request = quote(formatClientCommand(e.what))
@@ -121,8 +122,12 @@ const LOSS_REASONS = {
   acknowledged: '曾经得到确认，但集群里已经没有它了',
 } as const
 
-function formatLoss({ what, why }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
-  return p`${codeTextPart(formatClientCommand(what))} ${LOSS_REASONS[why]}。`
+function formatLostWrites({ what, count }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return count === 1 ? p`${codeTextPart(formatClientCommand(what))} ` : p`你的 ${count} 次写入`
+}
+
+function formatLoss({ what, why, count }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return p`${count === 1 ? '它' : p`${codeTextPart(formatClientCommand(what))} `}${LOSS_REASONS[why]}。`
 }
 
 export const keySpaceCaptions = {

@@ -26,7 +26,7 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => 
     case 'slow-disk':
       return p`${waits}${name(member)} 的磁盘很慢。`
     case 'overwritten':
-      return p`${stuck}新领导者的条目已经取代了它。`
+      return p`${stuck}新领导者提交的日志里没有它。`
     case 'proposal-lost':
       return p`${stuck}它没有送达领导者，也不会重发。`
     case 'message-loss':

@@ -101,10 +101,10 @@ export type ClientEvent =
   /** The first commit after a majority was down. It decides the user's writes, in place of the two events above. */
   | {
       readonly kind: 'outage-ended'
-      /** `isLate` is set if the described write got no response, and has committed since the outage began. */
+      /** The committed writes that were on a disk meanwhile. `isLate` is set if the described one got no response, and commits only now. */
       readonly survived: (WriteGroup & { readonly isLate: boolean }) | null
       readonly lost: LostWrites | null
-      /** The number of writes that are not among the survivors: undecided, or lost at any time. */
+      /** The number of writes that were lost at any time, or were on a disk and are still undecided. */
       readonly others: number
     }
   /** One response on a stream, such as a watch or a lease keep-alive. */

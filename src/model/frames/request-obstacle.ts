@@ -10,13 +10,14 @@ const HEAVY_LOSS_PERMILLE = 500
 
 /** Returns why a request cannot finish now, or null if it is done or nothing is in its way. */
 export function findRequestObstacle(request: ClientRequestView, world: World): RequestObstacle | null {
-  const { state, what, to, outcome, transit } = request
+  const { state, what, to, outcome, transit, lostAt } = request
   const member = world.members.find(({ name }) => name === to)
   if (state !== 'waiting' || transit === 'answered' || member === undefined) return null
+  // Only the user's writes of keys have `lostAt`. Other proposals are decided once their index is committed.
+  if (lostAt !== undefined || outcome?.outcome === 'superseded') return { kind: 'overwritten', member: to }
   if (member.status !== 'running') return { kind: member.status, member: to }
   // A learner refuses at once.
   if (!needsQuorum(what) || member.isLearner) return null
-  if (outcome?.outcome === 'superseded') return { kind: 'overwritten', member: to }
 
   const leader = world.members.find(({ name }) => name === getAvailability(world).leader)
   const isLed = leader !== undefined && getAvailability(world).state === 'led'

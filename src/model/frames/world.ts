@@ -225,7 +225,7 @@ export interface RequestObstacle {
     /** The member reaches a majority, which has no leader yet, or none that the member knows of. */
     | 'no-leader'
     | 'slow-disk'
-    /** Another entry was committed in place of the write's. */
+    /** A later leader has committed without the write's entry. */
     | 'overwritten'
     /** The write never reached the current leader. etcd does not resend it. */
     | 'proposal-lost'

@@ -52,8 +52,8 @@ export class SimClusterState {
   clients: ReadonlyMap<Name, SimClient> = new Map()
   /** The user's latest writes, oldest first. */
   userWrites: readonly UserWrite[] = []
-  /** When a majority of the voters went down, or null if a leader has committed since. */
-  outageSince: SimMicros | null = null
+  /** Set from when a majority is down until the next commit. */
+  isInOutage = false
   flights = new Map<number, SimFlight>()
   trace = new TraceLog()
   hash = new TraceHash()
@@ -176,7 +176,7 @@ export class SimClusterState {
     copy.members = this.members.map((member) => member.clone())
     copy.clients = this.clients
     copy.userWrites = this.userWrites
-    copy.outageSince = this.outageSince
+    copy.isInOutage = this.isInOutage
     copy.flights = new Map(this.flights)
     copy.trace = this.trace.clone()
     copy.hash = this.hash.clone()

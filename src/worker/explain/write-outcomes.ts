@@ -52,7 +52,7 @@ export class WriteOutcomeIndex {
       case 'sent': {
         const { id, type, request } = event
         if (type === 'MsgProp' || type === 'MsgReadIndex') this.forwards.push({ id, request })
-        if (type === 'MsgReadIndex' && this.isLost(request, id))
+        if (type === 'MsgReadIndex' && this.isDropped(request, id))
           this.losses.push({ id, request, isLost: false })
         return
       }
@@ -119,13 +119,10 @@ export class WriteOutcomeIndex {
     return this.writes.get(request)?.findLast(({ id }) => id < until) ?? null
   }
 
-  /** Returns whether a request was lost on its way to the leader, or a later leader has committed without its entry. */
-  isLost(request: number, until: number): boolean {
-    const entry = this.entryOf(request, until)
-    if (entry === null)
-      return this.losses.findLast((one) => one.request === request && one.id < until)?.isLost === true
-    const { last, runs } = this.committed(until)
-    return entry.index > last && entry.term < (runs.at(-1)?.term ?? 0)
+  /** Returns whether a request was dropped on its way to the leader. */
+  isDropped(request: number, until: number): boolean {
+    if (this.entryOf(request, until) !== null) return false
+    return this.losses.findLast((one) => one.request === request && one.id < until)?.isLost === true
   }
 
   /** Returns the trace ID of the first entry applied after time `at`, or Infinity if there is none. */

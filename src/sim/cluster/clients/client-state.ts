@@ -57,6 +57,8 @@ export interface UserWrite extends Pick<SimRequest, 'request' | 'what'> {
   readonly fate: 'open' | 'committed' | 'lost'
   /** When `fate` last changed. */
   readonly decidedAt: SimMicros
+  /** Whether a disk had it while a majority was down. Only such a write can survive an outage. */
+  readonly wasOnDiskInOutage: boolean
 }
 
 export interface StreamResponses {

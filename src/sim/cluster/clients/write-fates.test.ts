@@ -22,14 +22,34 @@ test.each([
   ],
   ['a minority’s crash is no outage', `${put('a')}; wait 1s; crash n1; wait 3s; restart n1; wait 1s`, []],
   [
-    'a new leader’s first commit dooms all writes of the old one, and each timeout repeats that',
-    `${ISOLATE}; ${put('a')}; ${put('b')}; wait 4s`,
-    [{ kind: 'write-lost', count: 2, why: 'uncommitted' }, { what: { key: 'a' } }, { what: { key: 'b' } }],
+    'a new leader’s first commit dooms all writes of the old one, and no timeout repeats that',
+    `${ISOLATE}; ${put('a')}; ${put('b')}; wait 6s`,
+    [{ kind: 'write-lost', count: 2, why: 'uncommitted' }],
   ],
   [
     'a write that was lost earlier is no survivor',
     `${put('a')}; wait 1s; ${ISOLATE}; ${put('b')}; wait 6s; heal; ${OUTAGE}`,
-    [{ kind: 'write-lost' }, { kind: 'write-lost' }, { survived: { count: 1 }, lost: null, others: 1 }],
+    [{ kind: 'write-lost' }, { survived: { count: 1 }, lost: null, others: 1 }],
+  ],
+  [
+    'the end of an outage does not repeat a loss',
+    `crash n2; crash n3; wait 3s; ${put('a')}; wait 6s; restart n2; wait 4s`,
+    [{ why: 'never-appended' }, { survived: null, lost: null }],
+  ],
+  [
+    'a write that is sent once the majority is back is no survivor',
+    `crash n2; crash n3; restart n2; ${put('a')}; wait 2s`,
+    [{ survived: null, lost: null, others: 0 }],
+  ],
+  [
+    'an acknowledged write is lost with all disks',
+    `${put('a')}; wait 1s; ${all('crash')}; ${all('wipe')}; ${all('restart')}; wait 4s`,
+    [{ survived: null, lost: { why: 'acknowledged' } }],
+  ],
+  [
+    'a write is lost as soon as a resumed member discards it',
+    `pause n2; ${put('a', 22379)}; wait 6s; resume n2; wait 1ms`,
+    [{ why: 'never-appended' }],
   ],
   ['a timeout alone loses nothing', `crash n2; crash n3; ${put('a')}; wait 9s`, []],
   [

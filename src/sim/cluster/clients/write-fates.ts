@@ -20,6 +20,7 @@ const DECIDING_KINDS: ReadonlySet<TraceEventKind> = new Set<TraceEventKind>([
   'snapshot-restored',
   'client-done',
   'crashed',
+  'stopped',
   'synced',
   'dropped',
 ])
@@ -32,17 +33,24 @@ export function reportWriteFates(cluster: SimClusterState, since: number): void 
     const event = cluster.trace.at(id)
     observe(cluster, event)
     mayDecide ||= DECIDING_KINDS.has(event.kind)
+    // A member may discard a write that it receives, without any other event.
+    mayDecide ||= event.kind === 'received' && (event.type === 'ClientRequest' || event.type === 'MsgProp')
     hasCommitted ||= event.kind === 'committed' && event.leads
   }
-  if (!mayDecide || (cluster.userWrites.length === 0 && cluster.outageSince === null)) return
+  if (!mayDecide || (cluster.userWrites.length === 0 && !cluster.isInOutage)) return
   const leader = findEstablishedLeader(cluster)
   update(cluster, (write) => {
     const fate = write.fate === 'lost' ? 'lost' : decideFate(write, leader, cluster)
     return fate === write.fate ? null : { fate, decidedAt: cluster.at }
   })
-  if (cluster.outageSince !== null && hasCommitted && leader !== null && isQuorumUp(cluster))
-    reportOutage(cluster, cluster.outageSince)
-  else if (cluster.userWrites !== before) reportChanges(cluster, before)
+  const isDown = cluster.isInOutage && !isQuorumUp(cluster)
+  if (isDown)
+    update(cluster, (write) =>
+      !write.wasOnDiskInOutage && isOnDisk(write, cluster) ? { wasOnDiskInOutage: true } : null,
+    )
+  const endsOutage = cluster.isInOutage && !isDown && hasCommitted && leader !== null
+  if (endsOutage) cluster.isInOutage = false
+  if (endsOutage || cluster.userWrites !== before) reportChanges(cluster, before, endsOutage)
 }
 
 /** Applies `change` to each write. The list keeps its identity if that returns null for all. */
@@ -57,6 +65,7 @@ function observe(cluster: SimClusterState, event: TraceEvent): void {
   switch (event.kind) {
     case 'client-sent': {
       const { client, request, what } = event
+      // This includes the console. `byUser` would add the clients of scripts, whose writes are not the reader's.
       if (client !== USER_CLIENT_NAME || !['put', 'del', 'txn'].includes(what.verb)) return
       const write = {
         request,
@@ -66,6 +75,7 @@ function observe(cluster: SimClusterState, event: TraceEvent): void {
         row: null,
         fate: 'open',
         decidedAt: 0,
+        wasOnDiskInOutage: false,
       } as const
       cluster.userWrites = [...cluster.userWrites.slice(1 - MAX_FOLLOWED_WRITES), write]
       return
@@ -94,7 +104,7 @@ function observe(cluster: SimClusterState, event: TraceEvent): void {
     }
     case 'crashed':
     case 'stopped':
-      if (!isQuorumUp(cluster)) cluster.outageSince ??= event.at
+      cluster.isInOutage ||= !isQuorumUp(cluster)
       return
     default:
   }
@@ -141,7 +151,8 @@ function decideFate(write: UserWrite, leader: Leader | null, cluster: SimCluster
   if (fate === 'committed' && entries.some(({ index }) => index < server.node.firstIndex)) return fate
   // A restored backup has the keys without the log.
   if (hasRow(server, write)) return 'committed'
-  if (isInFlight(write, cluster)) return fate
+  // A write that was once committed is not proposed again.
+  if (fate === 'open' && isInFlight(write, cluster)) return fate
   if (isSafe(cluster)) return entries.every((entry) => entry.term < term) ? 'lost' : fate
   // Without Raft's guarantees, any remaining copy may come back.
   return cluster.members.some((member) => mayHaveCopy(member, write)) ? 'open' : 'lost'
@@ -174,6 +185,14 @@ function mayHaveCopy({ server, diskState }: SimMember, write: UserWrite): boolea
         entry.index <= diskState.snapshot.index || diskState.entries.some((one) => isSame(one, entry)),
     )
   )
+}
+
+function isOnDisk(write: UserWrite, { members }: SimClusterState): boolean {
+  if (write.fate !== 'open') return write.fate === 'committed'
+  return members.some((member) => {
+    const durable = member.server?.durableIndex ?? Infinity
+    return write.entries?.some(({ index }) => index <= durable) === true && mayHaveCopy(member, write)
+  })
 }
 
 /** Returns whether a message may be carrying a write to a leader. A proposal that is forwarded again has no request number. */
@@ -210,33 +229,31 @@ function describeLoss(lost: readonly UserWrite[]) {
   return { request, what, why, count: lost.length }
 }
 
-/** Reports the writes that have just been decided, and again those whose client has just given up, since it cannot tell. */
-function reportChanges(cluster: SimClusterState, before: readonly UserWrite[]): void {
-  const old = new Map(before.map((write) => [write.request, write]))
-  const changed = cluster.userWrites.filter(
-    ({ request, fate, reply }) => old.get(request)?.fate !== fate || old.get(request)?.reply !== reply,
-  )
-  const loss = describeLoss(changed.filter(({ fate }) => fate === 'lost'))
-  if (loss !== null) cluster.emit({ kind: 'write-lost', ...loss })
-  const late = changed.findLast(({ fate, reply }) => fate === 'committed' && reply === 'none')
-  if (late !== undefined) cluster.emit({ kind: 'write-committed', request: late.request, what: late.what })
+function isLateCommit({ fate, reply }: UserWrite): boolean {
+  return fate === 'committed' && reply === 'none'
 }
 
-function reportOutage(cluster: SimClusterState, since: number): void {
-  cluster.outageSince = null
-  const { userWrites } = cluster
-  const kept = userWrites.filter(({ fate }) => fate === 'committed')
-  const lost = describeLoss(userWrites.filter(({ fate, decidedAt }) => fate === 'lost' && decidedAt >= since))
-  const isLate = ({ reply, decidedAt }: UserWrite): boolean => reply === 'none' && decidedAt >= since
-  const shown = kept.findLast(isLate) ?? kept.at(-1)
+/** Reports each loss once, and each commit once its client has given up. */
+function reportChanges(cluster: SimClusterState, before: readonly UserWrite[], endsOutage: boolean): void {
+  const listNew = (matches: (write: UserWrite) => boolean): readonly UserWrite[] => {
+    const known = new Set(before.filter(matches).map(({ request }) => request))
+    return cluster.userWrites.filter((write) => matches(write) && !known.has(write.request))
+  }
+  const lost = describeLoss(listNew(({ fate }) => fate === 'lost'))
+  const late = listNew(isLateCommit)
+  if (endsOutage) cluster.emit({ kind: 'outage-ended', lost, ...describeSurvivors(cluster.userWrites, late) })
+  else if (lost !== null) cluster.emit({ kind: 'write-lost', ...lost })
+  const shown = late.findLast(({ wasOnDiskInOutage }) => !(endsOutage && wasOnDiskInOutage))
+  if (shown !== undefined) cluster.emit({ kind: 'write-committed', request: shown.request, what: shown.what })
+}
+
+function describeSurvivors(writes: readonly UserWrite[], late: readonly UserWrite[]) {
+  const counted = writes.filter(({ fate, wasOnDiskInOutage }) => wasOnDiskInOutage || fate === 'lost')
+  const kept = counted.filter(({ fate }) => fate === 'committed')
+  const shown = kept.findLast((write) => late.includes(write)) ?? kept.at(-1)
   const survived =
     shown === undefined
       ? null
-      : { request: shown.request, what: shown.what, count: kept.length, isLate: isLate(shown) }
-  cluster.emit({
-    kind: 'outage-ended',
-    survived,
-    lost,
-    others: userWrites.length - kept.length,
-  })
+      : { request: shown.request, what: shown.what, count: kept.length, isLate: late.includes(shown) }
+  return { survived, others: counted.length - kept.length }
 }

@@ -135,9 +135,14 @@ test('between the writes of a planned burst, the caption keeps their total', () 
 test('a request that cannot finish outranks the election on the other side', () => {
   expect(captionsAfter([split('n1 n4 n5', 'n2 n3'), PUT], 1000, 2_500_000)).toEqual([
     'Your write cannot commit. n3 cannot reach a majority.',
-    expect.stringContaining('Your write is lost.'),
-    'Your write cannot commit. A new leader’s entry has taken its place.',
+    expect.stringContaining('put a 1 is lost.'),
+    'Your write cannot commit. A new leader has committed without it.',
   ])
+})
+
+test('a lost write says so even if nothing is committed at its index yet', () => {
+  const captions = captionsAfter([split('n1 n4 n5', 'n2 n3'), PUT, PUT], 1000, 2_500_000)
+  expect(captions.at(-1)).toBe('Your write cannot commit. A new leader has committed without it.')
 })
 
 test('a stuck request is not mistaken for a later one that succeeds', () => {
