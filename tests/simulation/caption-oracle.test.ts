@@ -1,8 +1,9 @@
 import { expect, test, vi } from 'vitest'
 
 import { listContradictions } from '../support/captions/oracle.ts'
-import { playRandomly } from '../support/captions/random-play.tsx'
+import { playRandomly, samplePage } from '../support/captions/random-play.tsx'
 import { fuzzSeeds } from '../support/seeds.ts'
+import { driveSession } from '../support/session-driver.ts'
 
 // Node has no window to measure.
 vi.mock('../../src/web/ui/kit/use-media.ts', () => ({ useMediaQuery: () => false }))
@@ -13,4 +14,48 @@ test.each(fuzzSeeds(16))('in free play with seed %i, no caption contradicts the 
     for (const other of listContradictions(sample))
       found.add(`“${sample.caption.text}” contradicts ${other} (${sample.view}; ${sample.pill})`)
   expect([...found]).toEqual([])
+})
+
+test('the oracle rejects invented verdicts', async () => {
+  const { session, playFor } = await driveSession()
+  session.store.getInitialState = session.store.getState
+  for (const request of [
+    { verb: 'put', key: 'a', value: '1' },
+    { verb: 'get', key: 'a', serializable: true },
+  ] as const) {
+    await session.act({ kind: 'client', client: 'you', request, to: ['n3'] })
+    await playFor(10_000)
+  }
+  await session.isolate('n3')
+  await session.act({
+    kind: 'client',
+    client: 'you',
+    request: { verb: 'put', key: 'b', value: '2' },
+    to: ['n3'],
+  })
+  await playFor(2000)
+  const sample = samplePage(session, true)
+  session.dispose()
+  expect(listContradictions(sample)).toEqual([])
+
+  // The first write has succeeded, the second is undecided, and the third was never sent.
+  const invented = ['put a 1', 'put b 2', 'put c 3'].flatMap((write) => [
+    `${write} is lost. It is not in the new leader’s log, so it can never commit.`,
+    `${write} is lost. It got no response, and never reached a log.`,
+    `${write} was lost in this outage. It was acknowledged, but the cluster no longer has it.`,
+    `${write} committed after all. It got no response, but a majority has it.`,
+    `${write} survived the outage. It was on disk.`,
+    `Your 2 writes survived the outage. They were on disk, including ${write}.`,
+  ])
+  invented.push(
+    'Your write is lost.',
+    'The outage is over.',
+    'n3 answered from its own copy, which was stale.',
+    'Your write cannot commit. It never reached the leader, and is not resent.',
+    'Your write cannot commit. A new leader has committed without it.',
+  )
+  for (const text of invented)
+    expect(listContradictions({ ...sample, caption: { ...sample.caption, text } }), text).toContain(
+      'the history of the requests',
+    )
 })

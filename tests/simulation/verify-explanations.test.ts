@@ -225,6 +225,29 @@ etcdctl --endpoints=http://127.0.0.1:32379 get a
 `,
     {},
   ],
+  // The user's writes survive an outage, commit after their timeout, and are lost.
+  [
+    `wait 50ms
+campaign n1
+wait 300ms
+as you etcdctl put a 1
+as you etcdctl put b 2
+crash n2
+crash n3
+restart n2
+restart n3
+wait 300ms
+partition n1 | n2 n3
+as you etcdctl --command-timeout=100ms put c 3
+heal
+wait 300ms
+partition n1 | n2 n3
+as you etcdctl --endpoints=127.0.0.1:22379 --command-timeout=100ms put d 4
+as you etcdctl --command-timeout=100ms put e 5
+wait 3s
+`,
+    {},
+  ],
   // A late, shorter append.
   [
     `wait 50ms

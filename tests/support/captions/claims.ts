@@ -16,7 +16,7 @@ interface Reading extends CaptionSample {
 const isUp = ({ status }: MemberView): boolean => status !== 'down'
 const is = (member: MemberView, role: MemberView['role'], term = member.term): boolean =>
   isUp(member) && member.role === role && member.term === term
-const termAt = ({ runs, last }: MemberView, index: number): number | undefined =>
+export const termAt = ({ runs, last }: MemberView, index: number): number | undefined =>
   index > last.index ? undefined : runs.findLast((run) => run.index <= index)?.term
 const running = ({ world }: Reading): readonly MemberView[] =>
   world.members.filter(({ status }) => status === 'running')
@@ -211,6 +211,6 @@ export function checkClaim(sample: CaptionSample): {
   }
   if (text.startsWith('No majority: no voter'))
     return { pattern: null, isTrue: sample.world.cluster.running === 0 }
-  // Any other caption reports something that has happened, such as a response. Every state has a pattern.
+  // Any other caption reports something that has happened, such as a response or a verdict (`verdict-claims.ts`). Every state has a pattern.
   return { pattern: null, isTrue: event !== null }
 }

@@ -2,6 +2,7 @@
 import { isNetworkLinkUp } from '../../../src/model/frames/reachability.ts'
 import { checkClaim } from './claims.ts'
 import { STORAGE_CLAIMS } from './storage-claims.ts'
+import { areVerdictsTrue } from './verdict-claims.ts'
 import type { PageSample } from './random-play.tsx'
 
 /** The captions that only describe a view, and so imply that all is well. */
@@ -39,6 +40,7 @@ const LINKS: readonly (readonly [link: RegExp, caption: RegExp])[] = [
 
 const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
   'the world': (sample) => checkClaim(sample).isTrue,
+  'the history of the requests': areVerdictsTrue,
   'the opened member': ({ caption, opened }) =>
     STORAGE_CLAIMS.every(([pattern, holds]) => {
       const match = pattern.exec(caption.text)

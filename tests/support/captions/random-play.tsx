@@ -1,9 +1,11 @@
 /** Plays the playground as an impatient reader would, and reports what the page says meanwhile. */
 import { Rng } from '../../../src/base/rng.ts'
+import type { TraceEvent } from '../../../src/model/events/trace.ts'
 import { CLOSE_UPS } from '../../../src/model/frames/storage.ts'
 import type { MemberView, World } from '../../../src/model/frames/world.ts'
 import type { ClientRequest } from '../../../src/model/input/client-request.ts'
 import { getSimInputSpec, SIM_INPUT_KINDS } from '../../../src/model/input/input.ts'
+import { comparePos, type Pos } from '../../../src/model/position.ts'
 import { configWithPaper } from '../../../src/model/raft-logs/config.ts'
 import {
   type ClusterConfig,
@@ -15,7 +17,9 @@ import {
   createPlaygroundRecording,
   DEFAULT_RECORDING,
 } from '../../../src/model/recording/default-recordings.ts'
+import type { Recording } from '../../../src/model/recording/recording.ts'
 import { MINOR_VERSIONS } from '../../../src/model/releases/releases.ts'
+import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import { createLinkCutFaults, createPowerInput } from '../../../src/web/session/fault-inputs.ts'
 import type { Session } from '../../../src/web/session/session.ts'
 import { CaptionLinks } from '../../../src/web/ui/captions/CaptionLinks.tsx'
@@ -33,6 +37,8 @@ export interface PageSample extends CaptionSample {
   readonly pill: string
   readonly links: readonly string[]
   readonly isPaused: boolean
+  /** Returns all events so far. `events` has only the recent ones. */
+  readonly listHistory: () => readonly TraceEvent[]
 }
 
 const VIEWS = ['cluster', 'logs', 'sequence', ...CLOSE_UPS] as const
@@ -111,8 +117,8 @@ function listActions(session: Session, { members }: World, rng: Rng): readonly (
   ]
 }
 
-function samplePage(session: Session, isPaused: boolean): PageSample {
-  const { moment, view } = session.store.getState()
+export function samplePage(session: Session, isPaused: boolean): PageSample {
+  const { moment, view, run } = session.store.getState()
   const caption = computeCaption(session, 'en', { isPaused })
   return {
     world: moment!.world,
@@ -124,7 +130,19 @@ function samplePage(session: Session, isPaused: boolean): PageSample {
     links: renderTexts(<CaptionLinks caption={caption} room={2} />, session),
     caption,
     isPaused,
+    listHistory: () => replayUntil(run.recording!, moment!.pos),
   }
+}
+
+const PLAYERS = new WeakMap<Recording, RecordingPlayer>()
+
+function replayUntil(recording: Recording, pos: Pos): readonly TraceEvent[] {
+  const last = PLAYERS.get(recording)
+  const player =
+    last !== undefined && comparePos(last.sim.pos, pos) <= 0 ? last : RecordingPlayer.start(recording)
+  PLAYERS.set(recording, player)
+  player.runTo(pos)
+  return player.sim.trace.since(0)
 }
 
 function withMembers(config: ClusterConfig, count: number): ClusterConfig {

@@ -1,5 +1,8 @@
 import { ID_NONE } from '../../../src/base/id64.ts'
 import { findDisabledPrerequisiteRules } from '../../../src/model/claims/why-card.ts'
+import type { LostWrites, ReplyStatus } from '../../../src/model/events/clients.ts'
+import type { TraceEventOf } from '../../../src/model/events/trace.ts'
+import { USER_CLIENT_NAME } from '../../../src/model/input/client-name.ts'
 import type { ClientRequest } from '../../../src/model/input/client-request.ts'
 import type { Name } from '../../../src/model/name.ts'
 import type { SimRequest } from '../../../src/sim/cluster/clients/client-state.ts'
@@ -40,12 +43,14 @@ export const clientClaimCheckers = {
       (why === 'no-leader') === (raft.role !== 'leader')
     )
   },
-  'write-lost': ({ request }, seen) => hasCommitStatus(request, false, seen),
-  'write-committed': ({ request }, seen) => hasCommitStatus(request, true, seen),
-  'outage-ended': ({ survived, lost }, seen) =>
+  'write-lost': isLossTrue,
+  'write-committed': (write, seen) => hasCommitStatus(write, true, seen) && isUnanswered(write.request, seen),
+  'outage-ended': ({ survived, lost, others }, seen) =>
     seen.sim.leader() !== null &&
-    (survived === null || hasCommitStatus(survived.request, true, seen)) &&
-    (lost === null || hasCommitStatus(lost.request, false, seen)),
+    (survived?.count ?? 0) + others <= listUserRequests(seen).length &&
+    (survived === null ||
+      (isGroupTrue(survived, true, seen) && (!survived.isLate || isUnanswered(survived.request, seen)))) &&
+    (lost === null || isLossTrue(lost, seen)),
   'read-index': ({ stage, member, request, index, cause, unconfirmed, byHalf }, seen) => {
     const isUnasked = seen.sim.config.rulesOff.includes('read-index-confirmation')
     const isByHalf = seen.sim.config.rulesOff.includes('majority-quorum')
@@ -116,8 +121,46 @@ function findRequest(sim: Simulation, client: Name, request: number): SimRequest
   return sim.clients.find(({ name }) => name === client)?.requests.find((one) => one.request === request)
 }
 
+function listUserRequests({ sim }: ClaimCheckEvidence): readonly TraceEventOf<'client-sent'>[] {
+  return sim.trace
+    .since(0)
+    .flatMap((event) => (event.kind === 'client-sent' && event.client === USER_CLIENT_NAME ? event : []))
+}
+
+function findReplyStatus(request: number, { sim }: ClaimCheckEvidence): ReplyStatus | undefined {
+  return sim.trace
+    .since(0)
+    .flatMap((event) => (event.kind === 'client-done' && event.request === request ? event.status : []))[0]
+}
+
+function isUnanswered(request: number, seen: ClaimCheckEvidence): boolean {
+  const status = findReplyStatus(request, seen)
+  return status === 'timeout' || status === 'lost'
+}
+
+function isLossTrue(lost: LostWrites, seen: ClaimCheckEvidence): boolean {
+  const unacknowledged = seen.entryOf(lost.request) === null ? 'never-appended' : 'uncommitted'
+  const why = findReplyStatus(lost.request, seen) === 'ok' ? 'acknowledged' : unacknowledged
+  return lost.why === why && isGroupTrue(lost, false, seen)
+}
+
+function isGroupTrue(
+  group: Omit<LostWrites, 'why'>,
+  isCommitted: boolean,
+  seen: ClaimCheckEvidence,
+): boolean {
+  const alike = listUserRequests(seen).filter((sent) => hasCommitStatus(sent, isCommitted, seen))
+  return hasCommitStatus(group, isCommitted, seen) && group.count > 0 && group.count <= alike.length
+}
+
 /** Compares a write with the committed log. Only a run with Raft's guarantees has a single such log. */
-function hasCommitStatus(request: number, isCommitted: boolean, seen: ClaimCheckEvidence): boolean {
+function hasCommitStatus(
+  { request, what }: Pick<LostWrites, 'request' | 'what'>,
+  isCommitted: boolean,
+  seen: ClaimCheckEvidence,
+): boolean {
+  const sent = seen.requestSent(request)
+  if (sent === undefined || !isSame(sent.what, what)) return false
   if (seen.sim.tampered || seen.sim.config.rulesOff.length > 0) return true
   const entry = seen.entryOf(request)
   return isCommitted === (entry != null && seen.committed.term(entry.index) === entry.term)
