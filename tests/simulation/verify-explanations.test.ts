@@ -262,6 +262,18 @@ wait 300ms
   ],
   // Fatal errors.
   [
+    `wait 6s
+etcdctl member add n2 --learner --peer-urls=http://127.0.0.1:22380
+start n2
+wait 1s
+stop n1
+stop n2
+start n2 --force-new-cluster
+wait 100ms
+`,
+    { initialCluster: ONE },
+  ],
+  [
     `wait 50ms
 campaign n1
 wait 300ms
