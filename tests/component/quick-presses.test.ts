@@ -66,7 +66,7 @@ test.each(CASES)(
         expect(sent).toEqual(inputs.slice(0, Math.max(1, sent.length)).toSorted())
         await runLine(page, 'wait 5.1s')
         expect(page.getByRole('main')).toHaveTextContent(
-          /member (add|remove) n\d.{0,20}(outcome unknown|no reply|timed out|unhealthy)/,
+          /member (add|remove) n\d.{0,20}(outcome unknown|no reply|timed out|unhealthy)/i,
         )
       }
       await page.user.keyboard('{Escape}')

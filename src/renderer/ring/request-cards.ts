@@ -99,7 +99,11 @@ function remainingOpacity(request: ClientRequestView, context: DrawInputs): numb
   const { doneAt, lostAt } = request
   if (doneAt === null) return 1
   const linger = isSpotlight(context) || !isCompared(request, context) ? CARD_LINGER : COMPARISON_LINGER
-  const opacity = lingerOpacity(doneAt, linger, context)
+  // A failure may be the only sign of why an action had no effect, so it stays until the user sends something else.
+  const next = listUserRequests(context).find((one) => one.request > request.request)
+  const since = isSuccess(request) || isSpotlight(context) ? doneAt : next?.sentAt
+  if (since === undefined) return 1
+  const opacity = lingerOpacity(Math.max(doneAt, since), linger, context)
   if (lostAt === undefined) return opacity
   return Math.max(
     opacity,
@@ -107,9 +111,14 @@ function remainingOpacity(request: ClientRequestView, context: DrawInputs): numb
   )
 }
 
+function listUserRequests({ world }: DrawInputs): readonly ClientRequestView[] {
+  return world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests ?? []
+}
+
 /** Returns false for a successful write, unless it follows a read or a failure, or another request joins it before it fades. */
-function isCompared(request: ClientRequestView, { world, viewMs }: DrawInputs): boolean {
-  const all = world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests ?? []
+function isCompared(request: ClientRequestView, context: DrawInputs): boolean {
+  const { viewMs } = context
+  const all = listUserRequests(context)
   const previous = all.findLast((one) => one.request < request.request)
   const next = all.find((one) => one.request > request.request)
   if ([previous ?? request, request].some((one) => one.what.verb === 'get' || !isSuccess(one))) return true
