@@ -115,7 +115,7 @@ forEachInputDevice(0, ({ press }) => {
     await actAndSkip(page, () => press(button(page, 'Crash n5')), 0.2)
     await actAndSkip(page, () => press(button(page, 'Write a key')), 0.3)
     await expect(page.getByTestId('stage').getByText(/^1 (entry )?behind$/)).toBeVisible()
-    await press(page.getByRole('button', { name: /^Crash .*ask for votes/ }))
+    await press(page.getByRole('button', { name: /^Crash n\d: can n\d be elected/ }))
     await expect
       .poll(() =>
         page.evaluate(() => window.etcdscope!.drawn().marks.find(({ kind }) => kind === 'callout')?.text),

@@ -88,7 +88,7 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
 test('after one flipped byte, the restart fails with etcd’s CRC error, and the why-card explains it', async () => {
   const page = await openPage(SMALL_WAL)
   const { name } = readMemberInRole(page, 'follower')
-  await chooseMemberAction(page, name, 'Corrupt…')
+  await showDiskOf(page, name)
   await page.user.selectOptions(getSelect(page, 'Record'), 'Entry 5, term 2 · committed and applied')
   const getCard = () => within(getPanel(page)).getByRole('region', { name: /^Entry 5, term 2/ })
   expect(getCard()).toHaveTextContent('the chain is valid')
@@ -101,6 +101,16 @@ test('after one flipped byte, the restart fails with etcd’s CRC error, and the
   expect(page.getByRole('region', { name: 'Narration' })).toHaveTextContent('walpb: crc mismatch')
   await clickButton(page, /^why\?/i, getPanel(page))
   expect(page.getByRole('article')).toHaveTextContent('CRC')
+})
+
+test('Corrupt in a member’s card makes its next restart fail', async () => {
+  const page = await openPage('#motion=reduced')
+  const getNarration = () => page.getByRole('region', { name: 'Narration' })
+  await chooseMemberAction(page, 'n1', 'Corrupt')
+  expect(getNarration()).toHaveTextContent('A byte of n1’s WAL is corrupted.')
+  await clickButton(page, 'Crash n1')
+  await clickButton(page, 'Restart n1')
+  expect(getNarration()).toHaveTextContent('n1 exits: its WAL is damaged.')
 })
 
 test('restoring a backup on every crashed member brings back the old value', async () => {

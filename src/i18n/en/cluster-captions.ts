@@ -218,6 +218,17 @@ const REPAIR_NOTES = {
   snapshot: ' It skipped a corrupt snapshot file.',
 } as const
 
+const FATAL_CAUSES = {
+  'acked-entries-kept': ': its disk lost entries that it had acknowledged',
+  'empty-dir': ': it cannot rejoin without its data',
+  'no-room': ': its disk is full',
+  'only-copy': ': its db file is damaged or missing',
+  'last-voter': ': its cluster would have no voter left',
+  'hard-state': ': its log lacks entries that it had committed',
+  'torn-end': ': its WAL is damaged',
+  other: ' with a fatal error',
+} as const
+
 export const processCaptions = {
   started: (e) =>
     e.restart
@@ -236,7 +247,7 @@ export const processCaptions = {
       return p`${b`${memberTextPart(e.member)} shuts down.`} It was permanently removed from the cluster.`
     return e.why === 'clean'
       ? p`${b`${memberTextPart(e.member)} shuts down cleanly.`} Everything that it applied is on disk.`
-      : p`${b`${memberTextPart(e.member)} exits with a fatal error.`} ${e.text}${classifyFatalError(e.text) === 'last-voter' ? '. A learner cannot form a cluster on its own.' : ''}`
+      : p`${b`${memberTextPart(e.member)} exits${FATAL_CAUSES[classifyFatalError(e.text) ?? 'other']}.`} ${e.text}`
   },
   closing: (e) =>
     p`${b`${memberTextPart(e.member)} is shutting down.`} It accepts no new requests, and waits up to ${formatLocalizedDuration(e.until - e.at)} for ${clientListParts(e.clients)} to disconnect.`,

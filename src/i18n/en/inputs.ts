@@ -170,7 +170,9 @@ export const diskInputTexts = {
   'flip-byte': {
     ...DAMAGED,
     caption: (i) =>
-      p`${b`Byte ${i.offset} of ${memberTextPart(i.member)}’s ${codeTextPart(i.file)} is corrupted.`} This goes unnoticed until it is read.`,
+      i.file.endsWith('wal')
+        ? p`${b`A byte of ${memberTextPart(i.member)}’s WAL is corrupted.`} Only a restart reads it. If it is not yet fsynced, a crash may discard it first.`
+        : p`${b`Byte ${i.offset} of ${memberTextPart(i.member)}’s ${codeTextPart(i.file)} is corrupted.`} This goes unnoticed until it is read.`,
   },
   'bit-rot': {
     ...DAMAGED,

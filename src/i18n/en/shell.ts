@@ -264,6 +264,7 @@ export const showMe = {
   reset: 'Reset to defaults',
   'not-voter': (p: { member: string }) =>
     `${p.member} is not a voter, or does not know it yet, so it cannot ask for votes.`,
+  'nothing-to-corrupt': (p: { member: string }) => `${p.member}’s WAL has no intact, fsynced record left.`,
   'cannot-start': (p: { member: string }) =>
     `${p.member} cannot run, because its data is lost or its disk fails.`,
   'nobody-ahead': (p: { member: string; leader: string | null }) =>

@@ -146,8 +146,8 @@ export const stage = {
   tornWriteHint: 'The power fails halfway through the next write',
   wipe: 'Wipe',
   wipeHint: 'Delete the data directory',
-  corrupt: 'Corrupt…',
-  corruptHint: 'Choose a record, and flip one of its bytes',
+  corrupt: 'Corrupt',
+  corruptHint: 'Flip a byte of an fsynced WAL record, which a restart has to read',
   campaign: 'Campaign',
   state: 'State',
   serverLog: 'Server log',
@@ -161,7 +161,9 @@ export const stage = {
   cancel: 'Cancel',
   power: 'Power buttons',
   askForVotes: (p: { name: string; crashed: string | null }) =>
-    `${p.crashed === null ? 'Ask' : `Crash ${p.crashed}, ask`} for votes as ${p.name}`,
+    p.crashed === null
+      ? `Ask for votes: can ${p.name} win?`
+      : `Crash ${p.crashed}: can ${p.name} be elected?`,
   askForVotesHint: (p: { name: string }) => `See whether ${p.name} can be elected with entries missing`,
   healPartition: 'Heal the partition',
   slashBetween: 'Draw a line between members to split the network.',
@@ -211,6 +213,7 @@ export const why = {
     `Press a power button to crash a member${p.canSlash ? ', or draw a line to split the network' : ''}.`,
   bringBackAndRetry: (p: { name: string }) => `Bring ${p.name} back and retry`,
   writeUntilSnapshot: (p: { name: string }) => `Write until ${p.name} needs a snapshot`,
+  freeSpace: (p: { name: string }) => `Free space and restart ${p.name}`,
   bringBack: (p: { name: string }) => `Bring ${p.name} back`,
   reconnect: 'Reconnect the members',
   'replay.logs': 'Compare the logs',

@@ -204,6 +204,17 @@ const REPAIR_NOTES = {
   snapshot: '有个快照文件坏了，启动时没有用它。',
 } as const
 
+const FATAL_CAUSES = {
+  'acked-entries-kept': '磁盘丢失了它确认过的条目',
+  'empty-dir': '没有原来的数据，无法重新加入',
+  'no-room': '磁盘已满',
+  'only-copy': 'db 文件损坏或丢失',
+  'last-voter': '集群将不剩任何投票成员',
+  'hard-state': '日志缺少它已提交的条目',
+  'torn-end': 'WAL 已损坏',
+  other: '发生致命错误',
+} as const
+
 export const processCaptions = {
   started: (e) =>
     e.restart
@@ -220,7 +231,7 @@ export const processCaptions = {
     if (e.why === 'removed') return p`${b`${memberTextPart(e.member)} 自行停止。`}它已被永久移出集群。`
     return e.why === 'clean'
       ? p`${b`${memberTextPart(e.member)} 正常停止。`}应用过的内容都已写入磁盘。`
-      : p`${b`${memberTextPart(e.member)} 因致命错误退出。`}${e.text}${classifyFatalError(e.text) === 'last-voter' ? '。学习者不能独自组成集群。' : ''}`
+      : p`${b`${memberTextPart(e.member)} 退出了：${FATAL_CAUSES[classifyFatalError(e.text) ?? 'other']}。`}${e.text}`
   },
   closing: (e) =>
     p`${b`${memberTextPart(e.member)} 正在停止。`}它不再接受新请求，并等待${clientListParts(e.clients)}断开，最多 ${formatLocalizedDuration(e.until - e.at)}。`,

@@ -162,7 +162,9 @@ export const diskInputTexts = {
   'flip-byte': {
     ...DAMAGED,
     caption: (i) =>
-      p`${b`${memberTextPart(i.member)} 的 ${codeTextPart(i.file)} 第 ${i.offset} 字节变了，不再是当初写下的。`}读到它之前，谁也不知道。`,
+      i.file.endsWith('wal')
+        ? p`${b`${memberTextPart(i.member)} 的 WAL 损坏了一个字节。`}重启时才会读到它。如果它还没 fsync，宕机可能先把它丢掉。`
+        : p`${b`${memberTextPart(i.member)} 的 ${codeTextPart(i.file)} 第 ${i.offset} 字节变了，不再是当初写下的。`}读到它之前，谁也不知道。`,
   },
   'bit-rot': {
     ...DAMAGED,

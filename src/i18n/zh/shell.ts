@@ -247,6 +247,7 @@ export const showMe: Catalog<'showMe'> = {
   back: '回到我的集群',
   reset: '恢复默认集群',
   'not-voter': (p) => `${p.member} 不是投票成员，或者还不知道自己是，所以不能请求投票。`,
+  'nothing-to-corrupt': (p) => `${p.member} 的 WAL 里没有完好且已 fsync 的记录。`,
   'cannot-start': (p) => `${p.member} 的数据已丢失或磁盘有故障，无法运行。`,
   'nobody-ahead': (p) =>
     `${p.leader === null ? `在线投票成员的日志都不比 ${p.member} 新` : `在线的成员中，只有领导者 ${p.leader} 的日志比 ${p.member} 新`}，所以没有成员会拒绝它。请先重启一个条目更多的成员。`,

@@ -26,6 +26,6 @@ export function listVoteOffers(world: World): readonly VoteOffer[] {
 }
 
 /** A paused member finds the missing entries in its queue, and one without a log does not know that it votes. */
-function canCampaignStale({ status, last, disk }: MemberView): boolean {
-  return status !== 'paused' && last.index > 0 && disk.isFull !== true
+function canCampaignStale({ status, last, disk, needsRepair }: MemberView): boolean {
+  return status !== 'paused' && last.index > 0 && disk.isFull !== true && needsRepair !== true
 }

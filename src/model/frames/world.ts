@@ -32,6 +32,8 @@ export interface MemberView {
   readonly isVoter: boolean
   /** Whether the member was added but has never been started. */
   readonly unstarted: boolean
+  /** Set if its last process exited with a fatal error other than a full disk, which a restart alone does not fix. */
+  readonly needsRepair?: true
   /** The removed member whose place this one took when it was added, if any. */
   readonly replaces?: Name
   readonly role: RaftRole

@@ -7,7 +7,7 @@ export type StorageAction = 'write-ten' | 'lease' | 'fill-page' | 'torn-write'
 /** The most writes that a `compact-entry` goal sends. */
 export const MAX_COMPACTING_WRITES = 40
 
-/** A user action that takes several timed inputs, which the worker plans on a copy of the simulation. */
+/** A user action that takes several timed inputs or needs a member's files, which the worker plans on a copy of the simulation. */
 export type PlanGoal =
   /** `restarts` is a member to bring back first. */
   | {
@@ -20,6 +20,8 @@ export type PlanGoal =
   | { readonly kind: 'storage'; readonly action: StorageAction; readonly member: Name }
   /** Writes until the leader's log no longer has an entry. */
   | { readonly kind: 'compact-entry'; readonly index: number }
+  /** Flips a byte of an fsynced WAL record. */
+  | { readonly kind: 'corrupt-wal'; readonly member: Name }
   /** Has a member that is behind campaign, so that the others reject it. */
   | { readonly kind: 'ask-for-votes'; readonly member: Name }
 
@@ -30,6 +32,8 @@ export type PlanObstacle =
   | { readonly why: 'nobody-ahead'; readonly member: Name; readonly leader: Name | null }
   /** `member` cannot campaign, its missing entries are on their way (`catches-up`), or other faults get in the way (`no-answer`). */
   | { readonly why: 'not-voter' | 'cannot-start' | 'catches-up' | 'no-answer'; readonly member: Name }
+  /** `member`'s WAL has no intact, fsynced record. */
+  | { readonly why: 'nothing-to-corrupt'; readonly member: Name }
   /** etcd rejects the user's writes with the error `text`, for example because authentication is enabled. */
   | { readonly why: 'write-rejected'; readonly text: string }
 

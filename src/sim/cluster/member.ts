@@ -66,6 +66,8 @@ export class SimMember {
   peerUrlReplacedAt: SimMicros = -1
   /** True if the power will fail in the middle of the next fsync. */
   tearNextSync = false
+  /** The fatal error that ended its last process, or null if it ended otherwise or still runs. */
+  fatalError: string | null = null
   /** The member's own --quota-backend-bytes, or null to use the cluster's. */
   quotaBytes: number | null = null
   /** Server flags that apply to this member only. */

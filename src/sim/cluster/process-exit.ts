@@ -71,6 +71,7 @@ export function exitWithFatalError(
   const { name } = member
   const text = formatFatalLogLine(line, cluster.config.release)
   cluster.emit({ kind: 'stopped', member: name, why: 'fatal', text })
+  member.fatalError = text
   for (const one of lines ?? [fatalLogLine(text)]) emitLogLine(cluster, member, one)
   endProcess(cluster, member, readPersistedRaftState(member.disk))
 }

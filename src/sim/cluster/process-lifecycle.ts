@@ -38,6 +38,7 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
   member.incarnation++
   member.status = 'running'
   member.startedAt = cluster.at
+  member.fatalError = null
   member.lastPause = null
   member.diskState = null
   if (!member.hasOwnPeerUrls) member.listenPeerUrls = listenUrlsFor(cluster, member)

@@ -1,5 +1,6 @@
 import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
+import { isDiskFullError } from '../../etcd/server/storage/no-space.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
@@ -92,6 +93,7 @@ function projectDown(sim: Simulation, member: SimMember): MemberView {
     isVoter: member.membershipStatus === 'voter',
     unstarted: member.unstarted,
     ...(member.identity.replaces !== undefined && { replaces: member.identity.replaces }),
+    ...(member.fatalError !== null && !isDiskFullError(member.fatalError) && { needsRepair: true }),
     role: 'follower',
     term: kept?.hardState.term ?? 0,
     vote: kept === null ? null : nameOf(sim, kept.hardState.vote),

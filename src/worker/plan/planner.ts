@@ -4,6 +4,7 @@ import type { Name } from '../../model/name.ts'
 import type { PlanGoal } from '../../model/steps/plan.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { planCompactEntry } from './compact-entry.ts'
+import { planCorruptWal } from './corrupt-wal.ts'
 import { planAddMember, planRemoveMember } from './membership.ts'
 import { IDLE_MS, Rehearsal, type PlanResult } from './rehearsal.ts'
 import { STORAGE_ACTIONS } from './storage-actions.ts'
@@ -51,6 +52,8 @@ export function planGoal(
       return planAskForVotes(rehearsal, goal)
     case 'compact-entry':
       return planCompactEntry(rehearsal, goal.index)
+    case 'corrupt-wal':
+      return planCorruptWal(rehearsal, goal.member)
     case 'storage':
       return STORAGE_ACTIONS[goal.action](rehearsal, goal.member)
   }

@@ -22,7 +22,10 @@ export const CLOSE_CODES = {
   tooManyPages: 4002,
 } as const
 
-export type LivePlanGoal = Extract<PlanGoal, { readonly kind: 'add-member' | 'remove-member' | 'storage' }>
+export type LivePlanGoal = Extract<
+  PlanGoal,
+  { readonly kind: 'add-member' | 'remove-member' | 'corrupt-wal' | 'storage' }
+>
 
 /** An action that Node applies at the present. */
 export type PageAction =

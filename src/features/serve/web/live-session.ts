@@ -100,8 +100,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
       return ok(pos)
     }
     const { goal } = request
-    if (goal.kind !== 'add-member' && goal.kind !== 'remove-member' && goal.kind !== 'storage')
-      return err({ why: 'live-run' })
+    if (goal.kind === 'ask-for-votes' || goal.kind === 'compact-entry') return err({ why: 'live-run' })
     const outcome = await this.apply({ kind: 'plan', goal })
     if (!outcome.ok) return outcome
     const { obstacle } = outcome.value

@@ -69,6 +69,8 @@ export interface CommandMethods {
   askForVotes(member: Name): Promise<void>
   /** Writes until the leader has compacted the entry at `index`. */
   compactEntry(index: number): Promise<void>
+  /** Flips a byte of a WAL record that survives a crash, and that a restart reads. */
+  corruptWal(member: Name): Promise<void>
   /** Performs an action on a member's storage. */
   actOnStorage(action: StorageAction, member: Name): Promise<void>
   play(speed?: PlaybackSpeed): void
@@ -162,6 +164,7 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
     removeMember: (member, options) => plan({ kind: 'remove-member', member, ...options }),
     askForVotes: (member) => plan({ kind: 'ask-for-votes', member }),
     compactEntry: (index) => plan({ kind: 'compact-entry', index }),
+    corruptWal: (member) => plan({ kind: 'corrupt-wal', member }),
     actOnStorage: (action, member) => plan({ kind: 'storage', action, member }),
     play: (speed) => {
       if (speed !== undefined) post({ type: 'chooseSpeed', speed })

@@ -53,6 +53,7 @@ function describeObstacle(t: CatalogTranslator<'showMe'>, obstacle: PlanObstacle
       return t('nobody-ahead', obstacle)
     case 'not-voter':
     case 'cannot-start':
+    case 'nothing-to-corrupt':
     case 'catches-up':
     case 'no-answer':
       return t(obstacle.why, obstacle)

@@ -42,6 +42,7 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
   const links = [
     useOwnCopyLink(caption),
     ...repairs,
+    useFreeSpaceLink(caption),
     useSnapshotLink(caption),
     useRotationLink(caption),
     useReplayLink(event),
@@ -135,9 +136,44 @@ export function useRepairLinks(): readonly CaptionLink[] {
   return [link(t('why.bringBack', stopped), stopped.name, () => session.act(input))]
 }
 
-/** Returns whether a member is stopped and may run again. One that has lost its WAL must be replaced instead. */
-function canBringBack({ status, unstarted, disk }: MemberView): boolean {
+/** Returns whether a member is stopped and would keep running. One whose data is lost or damaged must be replaced instead. */
+function canBringBack({ status, unstarted, disk, needsRepair }: MemberView): boolean {
+  if (status === 'down' && (disk.isFull === true || needsRepair === true)) return false
   return status === 'paused' || (status === 'down' && (unstarted || disk.segments.length > 0))
+}
+
+/** Offers the remedy for a member that is down with a full disk, under its exit or the fault or outage that it leaves. */
+export function useFreeSpaceLink({
+  subject,
+  event,
+}: Pick<FrameCaption, 'subject' | 'event'>): CaptionLink | null {
+  const t = useT('why')
+  const session = useSession()
+  const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
+  const member = useApp(
+    ({ moment }) =>
+      moment?.world.members.find(
+        (one) =>
+          one.status === 'down' &&
+          one.disk.isFull === true &&
+          one.needsRepair !== true &&
+          !isRemovedMember(one),
+      )?.name,
+  )
+  const isRelated =
+    event === null
+      ? subject === 'fault' || subject === 'outage'
+      : event.kind === 'stopped' && event.member === member
+  if (member === undefined || !isRelated || !hasActions || hidesHints) return null
+  return {
+    label: t('freeSpace', { name: member }),
+    onClick: () => {
+      passFocusToMember(member)
+      playAction(session, () =>
+        session.act({ kind: 'disk-full', member, full: false }, { kind: 'restart', member }),
+      )
+    },
+  }
 }
 
 function selectBlockingMember({ moment, route }: AppState): Name | null {

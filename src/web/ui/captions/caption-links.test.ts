@@ -2,7 +2,8 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 
 import { driveSession } from '../../../../tests/support/session-driver.ts'
 import { renderHook } from '../../../../tests/support/static-session.tsx'
-import { useRepairLinks, useSnapshotLink } from './CaptionLinks.tsx'
+import { useFreeSpaceLink, useRepairLinks, useSnapshotLink } from './CaptionLinks.tsx'
+import { computeCaption } from './use-caption.ts'
 
 vi.mock('../kit/focus.ts')
 
@@ -12,6 +13,8 @@ test.each([
   [['crash n4'], ['Bring n4 back']],
   [['crash n4', 'wipe n4'], ['Bring n2 back']],
   [['crash n4', 'wipe n1', 'wipe n2', 'wipe n4'], []],
+  [['crash n4', 'disk-full n4'], ['Bring n2 back']],
+  [['crash n4', 'flip-byte n4 wal 40', 'restart n4'], ['Bring n2 back']],
   [[ADD], ['Bring n1 back and retry', 'Remove n1']],
   [['wipe n1', ADD], ['Remove n1']],
 ])('with n1 and n2 down, %j offers %j', async (lines, links) => {
@@ -39,4 +42,21 @@ test.each([0, 4, 9])('after %i writes, a crash and a write, two links lead to a 
     await playFor(7000)
   }
   expect(session.store.getState().moment?.events.map(({ kind }) => kind)).toContain('snapshot-sent')
+})
+
+test('a member with a full disk says so as it exits, and a link gets it running again', async () => {
+  const { session, playFor } = await driveSession({ play: false })
+  onTestFinished(() => session.dispose())
+  session.store.getInitialState = session.store.getState
+  const readStatus = () => session.store.getState().moment?.world.members[1]?.status
+  await session.runLine('disk-full n2', false)
+  session.playFreely()
+  await session.actOnStorage('write-ten', 'n3')
+  for (let i = 0; i < 50 && readStatus() === 'running'; i++) await playFor(200)
+  await playFor(3000)
+  const caption = computeCaption(session, 'en', { isPaused: false })
+  expect(caption.text).toMatch(/^n2 exits: its disk is full\./)
+  renderHook(() => useFreeSpaceLink(caption), session)?.onClick()
+  await playFor(15_000)
+  expect(readStatus()).toBe('running')
 })

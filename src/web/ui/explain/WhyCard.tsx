@@ -169,7 +169,7 @@ function Sources({ why }: { readonly why: WhyCardData }) {
 /** Returns etcd's own error message for a rejected member change or a fatal exit, or null. */
 function etcdErrorMessage(of: Claim): string | null {
   if (of.kind === 'member-change-rejected') return MEMBER_CHANGE_ERROR_MESSAGES[of.reason]
-  return of.kind === 'stopped' ? of.text : null
+  return of.kind === 'stopped' && of.why === 'fatal' ? of.text : null
 }
 
 /** Compares the last log entries of a voter and a candidate by term and index. The deciding row is highlighted. */

@@ -113,13 +113,6 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
       {peer ?? label}
     </Button>
   )
-  // The Disk panel shows the bytes to choose from.
-  const canCorrupt = useStageControls().hasDetails && member.disk.segments.length > 0
-  const showBytes = (): void => {
-    passFocusToMember(name)
-    const path = `member/wal/${member.disk.segments.at(-1)}`
-    session.setView({ panel: 'disk', selection: { kind: 'file', member: name, path, offset: null } })
-  }
   const groups = {
     ...listMemberFaults(member, world, t, fsyncMs * 1000),
     role: listRoleActions(member, world, t, mode),
@@ -133,14 +126,7 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
         {GROUPS.filter((id) => groups[id].length > 0).map((id) => (
           <div key={id} className={styles.group}>
             <span aria-hidden>{t(`stage.${id}Group`)}</span>
-            <Toolbar aria-label={t(`stage.${id}Group`)}>
-              {groups[id].map(renderButton)}
-              {id === 'disk' && canCorrupt && (
-                <Button className={styles.plain} title={t('stage.corruptHint')} onClick={showBytes}>
-                  {t('stage.corrupt')}
-                </Button>
-              )}
-            </Toolbar>
+            <Toolbar aria-label={t(`stage.${id}Group`)}>{groups[id].map(renderButton)}</Toolbar>
           </div>
         ))}
       </div>

@@ -36,13 +36,13 @@ function listActions(
   ]
 }
 
-const RUNNING_FAULTS = 'Crash, Pause, Shut down, Torn write, Isolate, Slow, Full, Lying fsync'
+const RUNNING_FAULTS = 'Crash, Pause, Shut down, Torn write, Isolate, Slow, Full, Lying fsync, Corrupt'
 
 test.each<[Partial<MemberView>, string]>([
   [{}, `Campaign, Transfer leadership, Remove, ${RUNNING_FAULTS}`],
   [{ role: 'leader' }, `Remove, ${RUNNING_FAULTS}`],
-  [{ status: 'down' }, 'Remove, Replace, Restart, Isolate, Slow, Full, Lying fsync, Wipe'],
-  [{ status: 'paused' }, 'Remove, Crash, Resume, Torn write, Isolate, Slow, Full, Lying fsync'],
+  [{ status: 'down' }, 'Remove, Replace, Restart, Isolate, Slow, Full, Lying fsync, Corrupt, Wipe'],
+  [{ status: 'paused' }, 'Remove, Crash, Resume, Torn write, Isolate, Slow, Full, Lying fsync, Corrupt'],
   [{ isVoter: false, isLearner: true }, `Promote, Remove, ${RUNNING_FAULTS}`],
   [{ status: 'down', unstarted: true }, 'Remove, Start'],
   [{ isVoter: false }, 'Crash, Pause, Shut down, Torn write'],

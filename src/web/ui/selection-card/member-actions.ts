@@ -95,10 +95,16 @@ function listDiskFaults(
     hint: t(`stage.${id}Hint`),
     isOn,
   })
+  const corrupt: MemberAction = {
+    label: t('stage.corrupt'),
+    hint: t('stage.corruptHint'),
+    run: (session) => session.corruptWal(member),
+  }
   return [
     fault('slowDisk', createSlowDiskFault(member, isSlow ? fsyncMicros : SLOW_FSYNC_MICROS), isSlow),
     fault('fullDisk', { kind: 'disk-full', member, full: !isFull }, isFull),
     fault('lyingFsync', { kind: 'fsync-lies', member, lies: !fsyncLies }, fsyncLies),
+    ...(disk.segments.length > 0 ? [corrupt] : []),
     ...(status === 'down' ? [fault('wipe', { kind: 'wipe', member })] : []),
   ]
 }

@@ -44,6 +44,7 @@ const MESSAGE_SCHEMA = objectSchema({
       goal: taggedUnionSchema<LivePlanGoal>('kind', {
         'add-member': { learner: booleanSchema, start: booleanSchema },
         'remove-member': { member: stringSchema(), replace: optional(booleanSchema) },
+        'corrupt-wal': { member: stringSchema() },
         storage: {
           action: enumSchema(['write-ten', 'lease', 'fill-page', 'torn-write']),
           member: stringSchema(),
