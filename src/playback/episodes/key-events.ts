@@ -31,8 +31,6 @@ const READ_WRITE_STAGE_MS: { readonly [K in TraceEventKind]?: number } = {
 const READ_REJECTIONS_MS = 5000
 /** Enough for both lines on what became of the user's reads and writes. */
 const READ_FATE_MS = 5000
-/** Enough for the cause of a fatal exit, and for a short error from etcd. */
-const READ_FATAL_MS = 5000
 const BRIEF_HOLD_MS = 700
 /** Members that campaign, vote, rotate their WAL or take a snapshot within this time of each other do so in one round. */
 const SAME_ROUND_MICROS = 60_000
@@ -242,7 +240,9 @@ export class KeyEventTracker {
         // A won pre-vote is captioned by the campaign that it starts. A new leader is never a repeat.
         return event.pre ? null : caption(`leader ${event.term}`)
       case 'stopped':
-        return caption(event.kind, event.why === 'fatal' ? READ_FATAL_MS : READ_ACTION_MS)
+        return event.why === 'fatal'
+          ? { ...decision('fatal', 3000), readMs: 4000 }
+          : caption(event.kind, READ_ACTION_MS)
       case 'started':
         return event.at > 0 ? caption(event.kind, READ_ACTION_MS) : null
       default: {

@@ -28,8 +28,6 @@ const BUDGETS: Partial<Record<SlowMotionEpisode['kind'], number>> = {
 const ROUND_TRIP = { micros: 40_000, budget: 1.3 * SECOND }
 /** Enough to read the headline of another request's result. */
 const RESULT_HOLD_MS = 2500
-/** Enough to read the cause of a fatal exit. */
-const FATAL_HOLD_MS = 3000
 const COUNTDOWN = { micros: 400_000, budget: 1.5 * SECOND }
 
 /**
@@ -62,8 +60,7 @@ export function skipWait(segment: PacingSegment): {
         // There is time for a read's result or for its lookup, but not for both.
         if (key.event.kind === 'read-served') return []
         if (key.inside !== undefined || key.event.kind === 'truncated') return key
-        if (key.event.kind === 'stopped' && key.event.why === 'fatal')
-          return { ...key, holdMs: FATAL_HOLD_MS }
+        if (key.event.kind === 'stopped' && key.event.why === 'fatal') return key
         return key.event.kind === 'client-done' ? { ...key, holdMs: RESULT_HOLD_MS } : []
       }),
     {

@@ -53,7 +53,7 @@ test('a member with a full disk says so as it exits, and a link gets it running 
   session.playFreely()
   await session.actOnStorage('write-ten', 'n3')
   for (let i = 0; i < 50 && readStatus() === 'running'; i++) await playFor(200)
-  await playFor(3000)
+  await playFor(2500)
   const caption = computeCaption(session, 'en', { isPaused: false })
   expect(caption.text).toMatch(/^n2 exits: its disk is full\./)
   renderHook(() => useFreeSpaceLink(caption), session)?.onClick()
