@@ -140,6 +140,20 @@ test('a request that cannot finish outranks the election on the other side', () 
   ])
 })
 
+test('the loss of a write outranks the resumption of the member that discards it', () => {
+  const at = START + 5_100_000
+  const inputs = [
+    { pos: { at: START, seq: 0 }, input: { kind: 'pause', member: 'n1' } },
+    { pos: { at: START, seq: 1 }, input: { ...PUT, to: ['n1'] } },
+    { pos: { at, seq: 0 }, input: { kind: 'resume', member: 'n1' } },
+  ] as const
+  const samples = samplePlayback(
+    { ...DEFAULT_RECORDING, inputs },
+    { from: at, to: at + 200_000, stepMs: STEP_MS },
+  )
+  expect(Array.from(samples, ({ caption }) => caption.text).join()).toContain('put a 1 is lost.')
+})
+
 test('a lost write says so even if nothing is committed at its index yet', () => {
   const captions = captionsAfter([split('n1 n4 n5', 'n2 n3'), PUT, PUT], 1000, 2_500_000)
   expect(captions.at(-1)).toBe('Your write cannot commit. A new leader has committed without it.')
