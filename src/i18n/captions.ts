@@ -11,6 +11,7 @@ import {
 import { getLanguagePack, type Translator, getTranslator } from './translator.ts'
 import type { Input } from '../model/input/input.ts'
 import type { StorageEvent } from '../model/events/storage-topics.ts'
+import { readsOneValue } from '../model/input/client-request.ts'
 import type { World } from '../model/frames/world.ts'
 import type { StepCaption, StepCaptionFacts } from '../model/steps/captions.ts'
 import type { SafetyRule } from '../model/recording/config.ts'
@@ -32,7 +33,7 @@ export function formatConsequence(consequence: Consequence, lang: Lang): readonl
 
 /**
  * Returns the caption of `count` events of which `event` is the latest, or null if the event's own caption will do.
- * A refused `member add` says which members are down in `world`, and a read gives its verdict.
+ * A refused `member add` says which members are down in `world`, and a read or a lost write gives its verdict.
  */
 export function formatEventSeries(
   event: TraceEvent,
@@ -52,12 +53,14 @@ export function formatEventSeries(
     if (down.length === event.missing.length)
       return summaries.addRefused(asCaptionData({ ...event, missing: down.map(({ name }) => name) }))
   }
-  if (event.kind === 'client-done' && event.what.verb === 'get') {
-    const read = world.clients
+  if (event.kind === 'client-done') {
+    const done = world.clients
       .flatMap(({ requests }) => requests)
       .find(({ request }) => request === event.request)
-    if (read?.verdict === undefined) return null
-    return summaries.readDone(asCaptionData({ ...event, to: read.to, verdict: read.verdict }))
+    if (done?.verdict !== undefined && readsOneValue(event.what))
+      return summaries.readDone(asCaptionData({ ...event, to: done.to, verdict: done.verdict }))
+    if (event.status !== 'ok' && (done?.lostAt ?? Infinity) <= event.at)
+      return summaries.lostWriteDone(asCaptionData(event))
   }
   if (count === 1) return null
   if (event.kind === 'client-sent') return summaries.writesSent(asCaptionData({ count }))

@@ -258,6 +258,8 @@ export interface SummaryTexts {
       TraceEventOf<'client-done'> & { readonly to: string; readonly verdict: RequestVerdict }
     >,
   ) => readonly RichTextPart[] | null
+  /** The client gives up on a write that an observer knows to be lost. */
+  readonly lostWriteDone: StateClaimTemplate<TraceEventOf<'client-done'>>
   readonly writesSent: StateClaimTemplate<{ readonly count: number }>
   readonly writesDone: StateClaimTemplate<TraceEventOf<'client-done'> & { readonly count: number }>
 }

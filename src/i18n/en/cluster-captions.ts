@@ -1,4 +1,4 @@
-import { isKeyRequest, isStreamingRequest } from '../../model/input/client-request.ts'
+import { isKeyRequest, isStreamingRequest, readsOneValue } from '../../model/input/client-request.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import {
   b,
@@ -31,7 +31,7 @@ import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
   'client-sent': (e) =>
-    p`${b`${clientWithVerb(e.client, 'sends', 'send')} ${codeTextPart(formatClientCommand(e.what))} to ${memberTextPart(e.to)}.`}${e.what.verb === 'get' && !e.what.serializable ? ' It needs a read index from the leader first.' : ''}`,
+    p`${b`${clientWithVerb(e.client, 'sends', 'send')} ${codeTextPart(formatClientCommand(e.what))} to ${memberTextPart(e.to)}.`}${e.what.verb === 'get' && !e.what.serializable ? ' First, a majority must confirm the leader.' : ''}`,
   'client-done': (e) => {
     const request = codeTextPart(formatClientCommand(e.what))
     const client = clientPart(e.client)
@@ -42,7 +42,7 @@ export const clientCaptions = {
         if (!isKeyRequest(e.what)) return p`${b`${request} succeeded.`} The response has reached ${client}.`
         if (e.what.verb === 'put')
           return p`${b`${request} succeeded.`} It is committed, and saved as revision ${e.revision}.`
-        return e.what.verb === 'get'
+        return e.what.verb === 'get' && readsOneValue(e.what)
           ? p`${b`${request} returned ${e.value === null ? 'no key' : codeTextPart(e.value)}.`} ${clientPart(e.client, true)} read revision ${e.what.revision || e.revision}.`
           : p`${b`${request} succeeded.`} The response tells ${client} that the store is at revision ${e.revision}.`
       case 'timeout':
@@ -52,7 +52,7 @@ export const clientCaptions = {
       case 'lost':
         return p`${b`${clientPart(e.client, true)} lost the connection.`} There was no response to ${request}${unknown}.`
       case 'unavailable':
-        return p`${b`${request} failed.`} ${clientPart(e.client, true)} could not reach any member.`
+        return p`${b`${request} failed.`} No member that it was addressed to could be reached.`
       case 'error':
         if (e.text === INTERRUPTED_ERROR_TEXT) return null
         if (e.client === USER_CLIENT_NAME) return p`${b`${request} failed.`} ${e.text}`

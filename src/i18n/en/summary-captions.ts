@@ -43,13 +43,17 @@ export const summaryTexts: SummaryTexts = {
       case 'own-copy':
         return p`${b`${name(to)} returned ${result} from its own copy.`} A serializable read asks nobody else, so it can be stale.`
       case 'stale':
-        return p`${b`${name(to)} answered from its own copy, which was stale.`} ${what.verb === 'get' && what.serializable ? 'A serializable read asks nobody else.' : 'A linearizable read must never do that.'}`
+        return what.verb === 'get' && what.serializable
+          ? p`${b`${name(to)} answered from its own copy, which was stale.`} A serializable read asks nobody else.`
+          : p`${b`The result of ${request} is stale.`} ${name(to)} lacks a write that was acknowledged.`
       case 'blocked':
         return ['no-majority', 'leader-unreachable', 'no-leader'].includes(verdict.obstacle.kind)
           ? p`${b`${request} got no answer.`} ${name(to)} could not confirm that its copy was up to date.`
           : null
     }
   },
+  lostWriteDone: ({ what }) =>
+    p`${b`${codeTextPart(formatClientCommand(what))} got no response, and is lost.`} It can never commit, but its client cannot know that.`,
   writesSent: ({ count }) => b`You have sent ${count} writes so far.`,
   writesDone: ({ count, revision }) =>
     p`${b`Your ${count} writes succeeded.`} Each has its own revision, up to ${revision}.`,

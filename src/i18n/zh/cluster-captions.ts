@@ -1,4 +1,4 @@
-import { isKeyRequest, isStreamingRequest } from '../../model/input/client-request.ts'
+import { isKeyRequest, isStreamingRequest, readsOneValue } from '../../model/input/client-request.ts'
 import {
   b,
   codeTextPart,
@@ -29,7 +29,7 @@ import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
   'client-sent': (e) =>
-    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发送${quote(formatClientCommand(e.what))}。`}${e.what.verb === 'get' && !e.what.serializable ? '这次读取要先从领导者取得读索引。' : ''}`,
+    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发送${quote(formatClientCommand(e.what))}。`}${e.what.verb === 'get' && !e.what.serializable ? '先要由过半成员确认领导者。' : ''}`,
   'client-done': (e) => {
     const request = quote(formatClientCommand(e.what))
     const client = clientPart(e.client)
@@ -39,7 +39,7 @@ export const clientCaptions = {
         if (isStreamingRequest(e.what)) return p`${b`${client}的${request}结束了。`}${e.text}`
         if (!isKeyRequest(e.what)) return p`${b`${request}执行成功。`}${client}收到了响应。`
         if (e.what.verb === 'put') return p`${b`${request}执行成功。`}它已提交，保存为修订号 ${e.revision}。`
-        return e.what.verb === 'get'
+        return e.what.verb === 'get' && readsOneValue(e.what)
           ? p`${b`${request}${e.value === null ? '没有找到这个键' : p`返回${quote(e.value)}`}。`}${client}读到的是修订号 ${e.what.revision || e.revision}。`
           : p`${b`${request}执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
       case 'timeout':
@@ -48,7 +48,7 @@ export const clientCaptions = {
       case 'lost':
         return p`${b`${client}的连接断开了。`}${request}还没有收到响应${unknown}。`
       case 'unavailable':
-        return p`${b`${request}失败。`}${client}连不上任何成员。`
+        return p`${b`${request}失败。`}${client}连不上指定的成员。`
       case 'error':
         if (e.text === INTERRUPTED_ERROR_TEXT) return null
         return p`${b`${client}的${request}失败。`}${e.text}`

@@ -31,13 +31,17 @@ export const summaryTexts: SummaryTexts = {
       case 'own-copy':
         return p`${b`${name(to)} 在自己的副本中${result}。`}串行读不询问其他成员，结果可能过时。`
       case 'stale':
-        return p`${b`${name(to)} 用自己的副本作答，结果已过时。`}${what.verb === 'get' && what.serializable ? '串行读不询问其他成员。' : '线性一致读绝不应该这样。'}`
+        return what.verb === 'get' && what.serializable
+          ? p`${b`${name(to)} 用自己的副本作答，结果已过时。`}串行读不询问其他成员。`
+          : p`${b`${request}的结果已过时。`}${name(to)} 缺少一次已确认的写入。`
       case 'blocked':
         return ['no-majority', 'leader-unreachable', 'no-leader'].includes(verdict.obstacle.kind)
           ? p`${b`${request}没有得到结果。`}${name(to)} 当时无法确认自己的副本是最新的。`
           : null
     }
   },
+  lostWriteDone: ({ what }) =>
+    p`${b`${quote(formatClientCommand(what))}没有收到响应，已经丢失。`}它永远不会提交，但客户端无从得知。`,
   writesSent: ({ count }) => b`你已发出 ${count} 次写入。`,
   writesDone: ({ count, revision }) =>
     p`${b`你的 ${count} 次写入都成功了。`}每次写入各有一个修订号，最新的是 ${revision}。`,

@@ -199,6 +199,14 @@ export function needsQuorum(request: ClientRequest): boolean {
   )
 }
 
+/** Returns whether a request asks for the value of a single key. */
+export function readsOneValue(request: ClientRequest): boolean {
+  return (
+    request.verb === 'get' &&
+    [request.span, request.keysOnly, request.countOnly].every((option) => option === undefined)
+  )
+}
+
 /** Returns whether a request adds or removes a member. */
 export function isMemberChange(request: ClientRequest): request is MembershipRequest {
   return request.verb === 'member-add' || request.verb === 'member-remove'

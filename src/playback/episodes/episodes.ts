@@ -134,7 +134,8 @@ export class SlowMotionEpisodeBuilder {
   private trackWaits(event: TraceEvent): void {
     const { id, at } = event
     if (event.kind === 'input')
-      for (const [request, { end }] of this.userWaits) if (end <= at) this.userWaits.delete(request)
+      for (const [request, { end }] of this.userWaits)
+        if (end <= at || this.keyTracker.isJustLost(request)) this.userWaits.delete(request)
     if (event.kind === 'client-sent' && event.byUser && !isStreamingRequest(event.what))
       this.userWaits.set(event.request, { id, end: event.deadline, deadline: event.deadline })
     if (event.kind !== 'client-done') return

@@ -60,6 +60,8 @@ export class KeyEventTracker {
   /** The number of events in each group since the last user action. */
   private counts = new Map<string, number>()
   private userRequests = new Set<number>()
+  /** The writes that were reported as lost since the last action. After the next, their timeouts are no news. */
+  private lostRequests: readonly number[] = []
   /** The open requests of the latest action, and how many that action has sent and completed in all. */
   private latestRequests = new Set<number>()
   private requestCounts = { sent: 0, succeeded: 0 }
@@ -126,6 +128,11 @@ export class KeyEventTracker {
     this.found.push({ event, holdMs: 0, readMs: 0, count: this.requestCounts.sent })
   }
 
+  /** Returns whether a write was reported as lost since the last action. */
+  isJustLost(request: number): boolean {
+    return this.lostRequests.includes(request)
+  }
+
   /** Returns the key events in trace order. */
   keyEvents(): readonly KeyEvent[] {
     return this.found
@@ -137,6 +144,7 @@ export class KeyEventTracker {
     copy.counts = new Map(this.counts)
     copy.userRequests = new Set(this.userRequests)
     copy.latestRequests = new Set(this.latestRequests)
+    copy.lostRequests = this.lostRequests
     copy.plannedUntil = this.plannedUntil
     copy.requestCounts = this.requestCounts
     copy.watchedEntries = new Map(this.watchedEntries)
@@ -278,6 +286,11 @@ export class KeyEventTracker {
     switch (event.kind) {
       case 'input':
         this.roundAt.clear()
+        for (const request of this.lostRequests) {
+          this.userRequests.delete(request)
+          this.latestRequests.delete(request)
+        }
+        this.lostRequests = []
         if (event.input.kind === 'campaign' || event.input.kind === 'client') this.staleCampaigns = 0
         if (!SUPERSEDING_INPUTS.has(event.input.kind)) return
         if (event.input.kind !== 'client' && event.at < this.plannedUntil) return
@@ -294,6 +307,9 @@ export class KeyEventTracker {
         this.userRequests.delete(event.request)
         if (this.latestRequests.delete(event.request) && event.status === 'ok')
           this.requestCounts = { ...this.requestCounts, succeeded: this.requestCounts.succeeded + 1 }
+        return
+      case 'write-lost':
+        this.lostRequests = [...this.lostRequests, event.request]
         return
       case 'appended':
         if (event.own) this.isWriting = event.entries.some(isClientWrite)

@@ -1,4 +1,5 @@
 /** Fits the wait for a stuck request into a few seconds of playback (docs/pacing.md). */
+import type { TraceEventKind } from '../../model/events/trace.ts'
 import {
   type KeyEvent,
   PACING_HORIZON_MICROS,
@@ -26,6 +27,9 @@ const BUDGETS: Partial<Record<SlowMotionEpisode['kind'], number>> = {
 }
 /** The simulated time in which a request gets as far as it can, or finishes once it is free, and its playback time. */
 const ROUND_TRIP = { micros: 40_000, budget: 1.3 * SECOND }
+/** The key events that are worth interrupting a wait. */
+const DECISIONS: ReadonlySet<TraceEventKind> = new Set(['truncated', 'snapshot-sent', 'stopped'])
+const RESULTS: ReadonlySet<TraceEventKind> = new Set(['client-done', 'outage-ended'])
 /** Enough to read the headline of another request's result. */
 const RESULT_HOLD_MS = 2500
 const COUNTDOWN = { micros: 400_000, budget: 1.5 * SECOND }
@@ -59,9 +63,8 @@ export function skipWait(segment: PacingSegment): {
       .flatMap((key) => {
         // There is time for a read's result or for its lookup, but not for both.
         if (key.event.kind === 'read-served') return []
-        if (key.inside !== undefined || key.event.kind === 'truncated') return key
-        if (key.event.kind === 'stopped' && key.event.why === 'fatal') return key
-        return key.event.kind === 'client-done' ? { ...key, holdMs: RESULT_HOLD_MS } : []
+        if (key.inside !== undefined || DECISIONS.has(key.event.kind)) return key
+        return RESULTS.has(key.event.kind) && key.readMs > 0 ? { ...key, holdMs: RESULT_HOLD_MS } : []
       }),
     {
       kind: 'write',

@@ -31,8 +31,17 @@ const hasMajority = (reading: Reading): boolean =>
     (one) =>
       one.isVoter && one.voterSets.some(({ names }) => names.length > 0) && reachesMajority(one, reading),
   )
+/** A voter that has moved on to a later term no longer follows a leader that it can reach. */
+const leadsMajority = (leader: MemberView, { world }: Reading): boolean =>
+  leader.voterSets.every((set) => {
+    const reached = reachableVoters(leader.name, world, [set])
+    return (
+      world.members.filter(({ name, term }) => reached.includes(name) && term <= leader.term).length >=
+      set.quorum
+    )
+  })
 const hasNoMajorityLeader = (reading: Reading): boolean =>
-  !running(reading).some((one) => one.role === 'leader' && reachesMajority(one, reading))
+  !running(reading).some((one) => one.role === 'leader' && leadsMajority(one, reading))
 
 /** Checks that the reader has such a request, and the reason why it waits. */
 function isReasonTrue(reading: Reading): boolean {

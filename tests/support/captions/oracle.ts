@@ -82,8 +82,9 @@ function hasStuckRequest({ world: { clients, members, links }, at }: PageSample)
         : status !== 'running' || !isNetworkLinkUp(links, name, to),
     )
   return clients[0]!.requests.some(
-    ({ byUser, state, what, to, sentAt }) =>
+    ({ byUser, state, what, to, sentAt, lostAt }) =>
       byUser &&
+      lostAt === undefined &&
       state === 'waiting' &&
       at - sentAt > 1_000_000 &&
       (what.verb === 'put' || (what.verb === 'get' && !what.serializable)) &&

@@ -38,7 +38,7 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
   const follow = useFollowLink(event)
   const isEntrySelected = useApp(({ view }) => view.selection?.kind === 'entry')
   // A refused addition has two remedies, and both are always offered.
-  const repairs = useRepairLinks()
+  const repairs = useRepairLinks(event)
   const links = [
     useOwnCopyLink(caption),
     ...repairs,
@@ -97,7 +97,7 @@ function selectBlockedRead({ moment }: AppState) {
 }
 
 /** Offers a step toward a lost quorum, or to restart or remove the member because of which etcd has refused a new one. */
-export function useRepairLinks(): readonly CaptionLink[] {
+export function useRepairLinks(event: TraceEvent | null = null): readonly CaptionLink[] {
   const t = useT()
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
@@ -110,7 +110,11 @@ export function useRepairLinks(): readonly CaptionLink[] {
     },
   })
   if (!hasActions || hidesHints || world === null) return []
-  if (blocking !== null)
+  const isOfAddition =
+    event === null ||
+    event.kind === 'member-change-rejected' ||
+    (event.kind === 'client-done' && event.what.verb === 'member-add')
+  if (blocking !== null && isOfAddition)
     return [
       ...(session.isLive || !world.members.some((one) => one.name === blocking && canBringBack(one))
         ? []

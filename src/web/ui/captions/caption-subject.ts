@@ -29,7 +29,7 @@ const PRECEDENCE = [
 export type CaptionSubject = (typeof PRECEDENCE)[number]
 
 export interface CaptionView extends Pick<UiViewState, 'stage' | 'inside' | 'focus'> {
-  /** Set to leave out the quorum and how many more crashes the cluster survives, which may be the answer to an exercise. */
+  /** Set to leave out the quorum, how many more crashes the cluster survives and why a request waits, which may be the answer to an exercise. */
   readonly hidesHints?: boolean
 }
 
@@ -69,10 +69,13 @@ export function describeState(
     .filter(({ byUser, what }) => byUser && !isStreamingRequest(what))
   for (const [age, request] of sent.toSorted((a, b) => b.request - a.request).entries()) {
     const obstacle = findRequestObstacle(request, world)
-    if (obstacle === null) continue
-    const { verb } = request.what
-    const action = verb === 'get' ? 'read' : verb === 'put' || verb === 'del' ? 'write' : 'request'
     const isEarlier = age > 0
+    // A loss has a caption of its own, and leaves nothing to wait for.
+    if (obstacle === null || hidesHints || request.lostAt !== undefined) continue
+    const { verb } = request.what
+    // Of a committed write, only the reply is stuck.
+    const mustCommit = (verb === 'put' || verb === 'del') && request.outcome?.outcome !== 'committed'
+    const action = verb === 'get' ? 'read' : mustCommit ? 'write' : 'request'
     const parts = states.request(asCaptionData({ ...obstacle, action, isEarlier } as const))
     return { subject: isEarlier ? 'outage' : 'request', parts }
   }

@@ -109,7 +109,7 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
 
   const found = instants
     .flatMap((keys) => toCandidate(keys, frame, lang) ?? [])
-    .filter((one, _, all) => frame.inside !== null || !isUpstaged(one, all))
+    .filter((one, i, all) => frame.inside !== null || !isUpstaged(one, all.slice(0, i)))
   const candidates = letActionBeRead(found, segment?.from.at, context)
   const isPast = ({ event, startMs }: Candidate): boolean =>
     comparePos(event, moment.pos) <= 0 && startMs <= realMs(frame, at)
@@ -124,7 +124,7 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
 }
 
 /**
- * Delays the captions that follow the action at `actedAt` until its headline has been read, or drops them if the action
+ * Delays the captions that follow the action at `actedAt` until its headline has been read, or drops the minor ones if the action
  * is a burst that goes on. A caption for which playback holds stays where it is.
  */
 function letActionBeRead(
@@ -135,7 +135,7 @@ function letActionBeRead(
   const [action, ...rest] = candidates
   if (action === undefined || action.event.at !== actedAt) return candidates
   if (action.count > 1 && actionAt - actedAt <= BURST_MICROS)
-    return [action, ...rest.filter(({ isHeld }) => isHeld)]
+    return [action, ...rest.filter(({ isHeld, subject }) => isHeld || subject === 'outage')]
   if (action.subject !== 'action') return candidates
   const readMs = action.startMs + readingMs(partsToPlainText(splitCaption(action.parts).headline)) + 1
   const mustWait = (one: Candidate): boolean =>
@@ -341,11 +341,12 @@ function getConsequence(event: TraceEvent, { run: { frames }, moment }: CaptionF
 }
 
 /** Returns whether a caption reports the success of a single write that has caused a rotation or a snapshot, which is rarer news. */
-function isUpstaged({ event, count }: Candidate, all: readonly Candidate[]): boolean {
-  const isSuccess = event.kind === 'committed' || (event.kind === 'client-done' && event.status === 'ok')
-  const isRare = ({ event: { kind, at } }: Candidate): boolean =>
-    (kind === 'wal-cut' || kind === 'snapshot-saved') && at <= event.at && event.at - at < WRITE_MICROS
-  return isSuccess && count === 1 && all.some(isRare)
+function isUpstaged({ event, count }: Candidate, earlier: readonly Candidate[]): boolean {
+  const isSuccess = (one: TraceEvent): boolean =>
+    one.kind === 'committed' || (one.kind === 'client-done' && one.status === 'ok')
+  const before = earlier.findLast((one) => !isSuccess(one.event))?.event
+  const isRare = before?.kind === 'wal-cut' || before?.kind === 'snapshot-saved'
+  return isSuccess(event) && count === 1 && isRare && event.at - before.at < WRITE_MICROS
 }
 
 /** Returns the caption of the first event with the highest priority, among those that have one. */
