@@ -124,8 +124,8 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
 }
 
 /**
- * Delays the captions that follow the action at `actedAt` until its headline has been read, or drops the minor ones if the action
- * is a burst that goes on. A caption for which playback holds stays where it is.
+ * Delays the captions that follow the action at `actedAt`, or the loss of a write, until its headline has been read. If
+ * the action is a burst that goes on, this drops the minor ones instead. A caption for which playback holds stays put.
  */
 function letActionBeRead(
   candidates: readonly Candidate[],
@@ -136,11 +136,14 @@ function letActionBeRead(
   if (action === undefined || action.event.at !== actedAt) return candidates
   if (action.count > 1 && actionAt - actedAt <= BURST_MICROS)
     return [action, ...rest.filter(({ isHeld, subject }) => isHeld || subject === 'outage')]
-  if (action.subject !== 'action') return candidates
-  const readMs = action.startMs + readingMs(partsToPlainText(splitCaption(action.parts).headline)) + 1
-  const mustWait = (one: Candidate): boolean =>
-    !one.isHeld && one.event.kind !== 'violation' && one.startMs < readMs
-  return [action, ...rest.map((one) => (mustWait(one) ? { ...one, startMs: readMs } : one))]
+  let readMs = -Infinity
+  return candidates.map((one) => {
+    const mayWait = !one.isHeld && one.event.kind !== 'violation'
+    const startMs = mayWait ? Math.max(one.startMs, readMs) : one.startMs
+    if (one === action ? one.subject === 'action' : one.event.kind === 'write-lost')
+      readMs = startMs + readingMs(partsToPlainText(splitCaption(one.parts).headline)) + 1
+    return { ...one, startMs }
+  })
 }
 
 /** Converts a simulated time to real ms since the start of the run, at the present speed setting. */
