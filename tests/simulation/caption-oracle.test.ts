@@ -45,7 +45,7 @@ test('the oracle rejects invented verdicts', async () => {
     `${write} was lost in this outage. It was acknowledged, but the cluster no longer has it.`,
     `${write} committed after all. It got no response, but a majority has it.`,
     `${write} survived the outage. It was on disk.`,
-    `Your 2 writes survived the outage. They were on disk, including ${write}.`,
+    `Your 2 writes survived the outage. The leader’s disk has them, including ${write}.`,
   ])
   invented.push(
     'Your write is lost.',

@@ -31,7 +31,7 @@ import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
   'client-sent': (e) =>
-    p`${b`${clientWithVerb(e.client, 'sends', 'send')} ${codeTextPart(formatClientCommand(e.what))} to ${memberTextPart(e.to)}.`}${e.what.verb === 'get' && !e.what.serializable ? ' First, a majority must confirm the leader.' : ''}`,
+    p`${b`${clientWithVerb(e.client, 'sends', 'send')} ${codeTextPart(formatClientCommand(e.what))} ${e.what.verb.startsWith('member-') && 'id' in e.what ? 'via' : 'to'} ${memberTextPart(e.to)}.`}${e.what.verb === 'get' && !e.what.serializable ? ' First, a majority must confirm the leader.' : ''}`,
   'client-done': (e) => {
     const request = codeTextPart(formatClientCommand(e.what))
     const client = clientPart(e.client)
@@ -86,7 +86,7 @@ export const clientCaptions = {
     const late = 'got no response, but committed after all'
     if (count === 1) return p`${b`${command} survived the outage.`} It ${isLate ? late : 'was on disk'}.`
     const writes = others > 0 ? p`${count} of your writes` : p`Your ${count} writes`
-    return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} ${late}.` : p`They were on disk, including ${command}.`}`
+    return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} ${late}.` : p`The leader’s disk has them, including ${command}.`}`
   },
   'client-retry': (e) => {
     const retries = p`${clientWithVerb(e.client, 'retries', 'retry')} ${codeTextPart(formatClientCommand(e.what))}`
@@ -174,7 +174,7 @@ export const diskCaptions = {
   'snapshot-saved': (e) =>
     p`${b`${memberTextPart(e.member)}’s snapshot at entry ${entryTextPart(e.index, e.term)} is on disk.`} ${e.compacted === 0 ? 'It keeps its whole log in memory for now' : p`It compacts its in-memory log up to entry ${e.compacted}`}.`,
   'snapshot-sent': (e) =>
-    p`${b`${memberTextPart(e.member)} sends ${memberTextPart(e.to)} a snapshot at entry ${entryTextPart(e.index, e.term)}.`} ${e.ahead === true ? p`${memberTextPart(e.to)} has acknowledged entries that the leader does not have` : p`Its log no longer has the entries before ${e.first}`}.`,
+    p`${b`${memberTextPart(e.member)} sends ${memberTextPart(e.to)} a snapshot at entry ${entryTextPart(e.index, e.term)}.`} ${e.ahead === true ? p`${memberTextPart(e.to)} has acknowledged entries that the leader does not have` : p`${memberTextPart(e.to)} needs entries before ${e.first}, which were compacted`}.`,
   'snapshot-received': (e) =>
     p`${b`${memberTextPart(e.member)} receives ${memberTextPart(e.from)}’s snapshot at entry ${entryTextPart(e.index, e.term)}.`} It is saved next to the member’s own db until it is installed.`,
   'snapshot-restored': (e) =>

@@ -157,7 +157,7 @@ export const diskInputTexts = {
     done: (i) => p`${memberTextPart(i.member)} ${i.full ? 'disk full' : 'disk has space'}`,
     caption: (i) =>
       i.full
-        ? p`${b`${memberTextPart(i.member)}’s disk is full:`} no file can grow.`
+        ? p`${b`${memberTextPart(i.member)}’s disk is full.`} It can still write to preallocated space, and exits when it needs more.`
         : p`${b`${memberTextPart(i.member)}’s disk has space again`}.`,
   },
   limit: {

@@ -122,6 +122,7 @@ export const stage = {
   /** `revision` is null for a member that is down. */
   memberFacts: (p: { last: number; commit: number; revision: number | null }) =>
     `Log ends at ${p.last} · commit ${p.commit}${p.revision === null ? '' : ` · revision ${p.revision}`}`,
+  memberDamaged: 'It cannot run with the data on its disk',
   isolate: 'Isolate',
   write: 'Write',
   readOwnCopy: 'Read its own copy',
@@ -213,6 +214,7 @@ export const why = {
     `Press a power button to crash a member${p.canSlash ? ', or draw a line to split the network' : ''}.`,
   bringBackAndRetry: (p: { name: string }) => `Bring ${p.name} back and retry`,
   writeUntilSnapshot: (p: { name: string }) => `Write until ${p.name} needs a snapshot`,
+  replaceDamaged: (p: { name: string }) => `Replace ${p.name}`,
   freeSpace: (p: { name: string }) => `Free space and restart ${p.name}`,
   bringBack: (p: { name: string }) => `Bring ${p.name} back`,
   reconnect: 'Reconnect the members',

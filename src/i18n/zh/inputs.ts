@@ -149,7 +149,7 @@ export const diskInputTexts = {
     done: (i) => p`${memberTextPart(i.member)} ${i.full ? '磁盘已满' : '磁盘有空间了'}`,
     caption: (i) =>
       i.full
-        ? p`${b`${memberTextPart(i.member)} 的磁盘满了：`}任何文件都无法再变大。`
+        ? p`${b`${memberTextPart(i.member)} 的磁盘满了。`}预分配的空间还能写入，一旦不够用，它就会退出。`
         : p`${b`${memberTextPart(i.member)} 的磁盘又有空间了`}。`,
   },
   limit: {

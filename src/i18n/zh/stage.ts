@@ -111,6 +111,7 @@ export const stage: Catalog<'stage'> = {
   cutLinkOf: (p) => `断开与 ${p.name} 的链路`,
   memberFacts: (p) =>
     `日志到 ${p.last} · 提交到 ${p.commit}${p.revision === null ? '' : ` · 修订号 ${p.revision}`}`,
+  memberDamaged: '它无法用磁盘上现有的数据运行',
   isolate: '隔离',
   write: '写入',
   readOwnCopy: '读它自己的副本',
@@ -187,6 +188,7 @@ export const why: Catalog<'why'> = {
   gestures: (p) => `按电源按钮让成员宕机${p.canSlash ? '，或者画一条线把网络分开' : ''}。`,
   bringBackAndRetry: (p) => `恢复 ${p.name} 后重试`,
   writeUntilSnapshot: (p) => `一直写到 ${p.name} 需要快照`,
+  replaceDamaged: (p) => `替换 ${p.name}`,
   freeSpace: (p) => `腾出空间并重启 ${p.name}`,
   bringBack: (p) => `恢复 ${p.name}`,
   reconnect: '重新连通所有成员',

@@ -23,6 +23,8 @@ export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember |
     const { event, inside } = keyEvent
     // In the WAL, a write's record follows its request at once.
     if (focus === 'wal' && event.kind === 'client-sent' && shown.has(event.request)) return []
+    // A fatal exit holds in every view, so that the next write of a burst cannot cut it short.
+    if (inside === undefined && event.kind === 'stopped') return keyEvent
     // A close-up has no callouts, so the cluster's decisions only need time to be read.
     if (inside === undefined)
       return { ...keyEvent, holdMs: 0, readMs: Math.max(keyEvent.readMs, keyEvent.holdMs) }

@@ -1,3 +1,4 @@
+import { findCompactedNeed } from '../../model/frames/reachability.ts'
 import { easeCubicInOut } from 'd3'
 
 import { progressIn, type Interval } from '../graphics/animation.ts'
@@ -289,9 +290,18 @@ function snapshotGapMarks(grid: LogGrid, context: DrawContext): readonly Mark[] 
       (name) => grid.rows.find(({ member }) => member.name === name)?.member,
     )
     if (leader === undefined || follower === undefined) return []
-    const next = follower.last.index + 1
-    if (next >= leader.firstIndex) return []
-    const marks = neededMarks(`needed:${flight.id}`, follower.name, next, leader.firstIndex, grid, context)
+    const next = findCompactedNeed(follower, context.world)
+    if (next === null) return []
+    const [id, { name, last }] = [`needed:${flight.id}`, follower]
+    const rest = last.index < leader.last.index ? grid.boxOf(name, last.index + 1, leader.last.index) : null
+    const conflict = [
+      context.t('needsInstead', { name, index: next }),
+      context.t('needsBrief', { index: next }),
+    ]
+    const marks =
+      next > last.index
+        ? neededMarks(id, name, next, leader.firstIndex, grid, context)
+        : gapMarks(id, rest, conflict, grid, context)
     // The subject's gap is already marked.
     return transformMarks(marks, {
       ...ORIGIN,

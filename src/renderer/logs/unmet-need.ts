@@ -1,6 +1,7 @@
 /** Shows why a member gets a snapshot: the entry that it needs next lies in the leader's compacted block. */
 import { easeCubicInOut } from 'd3'
 
+import { findCompactedNeed } from '../../model/frames/reachability.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
@@ -35,8 +36,8 @@ function findUnmetNeed({ rows }: LogGrid, context: DrawContext): UnmetNeed | nul
   const subject = rows.find(({ member }) => member.name === (context.emphasis.subject ?? flight?.to))?.member
   const leader = rows.find(({ member }) => member.name === context.world.cluster.leader)?.member
   if (subject?.status !== 'running' || leader === undefined) return null
-  const [next, first] = [subject.last.index + 1, leader.firstIndex]
-  if (next >= first) return null
+  const [next, first] = [findCompactedNeed(subject, context.world), leader.firstIndex]
+  if (next === null) return null
   const started = context.events.findLast(
     (event) => event.kind === 'started' && event.member === subject.name,
   )

@@ -258,6 +258,8 @@ function chooseFlag(member: MemberView, context: DrawContext): Flag | null {
   }
   const faults = diskFaultTexts(member, context)
   if (faults.length > 0) return { texts: faults }
+  // Catching up would not help it, and its log may be unreadable.
+  if (member.needsRepair === true) return { texts: [t('fatalError')], ink: 'bad' }
   // The count includes etcd's own entries, which only the `index` layer shows.
   if (!has('index') || layout.logs !== undefined || context.hidesHints === true) return null
   const [n, isStale] = [countEntriesBehind(member, world), isLeftBehind(member, world)]

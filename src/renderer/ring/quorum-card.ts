@@ -196,7 +196,14 @@ function cardMarks(
   const spare = up - Math.round(quorum)
   const hasFailure = seats.some(({ state }) => state === 'down')
   const isCritical = spare < 0 || (spare === 0 && hasFailure)
-  const verdict = spare < 0 ? t('noMajority') : t(hasFailure ? 'moreMayFail' : 'mayFail', { n: spare })
+  // The status pill counts a new member as soon as it runs, but it adds no margin until it has a log.
+  const isTemporary = isCritical && isHypothetical !== true && seats.some(({ state }) => state === 'new')
+  const verdict =
+    spare < 0
+      ? t('noMajority')
+      : isTemporary
+        ? t('noneMayFailYet')
+        : t(hasFailure ? 'moreMayFail' : 'mayFail', { n: spare })
   const title =
     titles.find((text) => estimateTextWidth(text, size, WEIGHT.bold) <= width - size) ?? titles.at(-1) ?? ''
   const [top, bottom] = [left.y - 0.8 * side, left.y + 0.8 * side]

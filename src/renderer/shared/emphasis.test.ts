@@ -58,19 +58,27 @@ test('a featured cut link is a wall with a cross for each lost entry', () => {
 })
 
 test.each([
-  [4, false],
-  [5, true],
-])('a subject that needs entry 4 of a log that starts at %i finds it gone: %s', (firstIndex, isGone) => {
-  const world = withMembers(createHealthyTestWorld(5), {
-    n2: { firstIndex },
-    n5: { last: { index: 3, term: 1 }, commit: 3, durable: 3 },
-  })
-  const { marks } = drawTestStage(world, {
-    emphasis: spotlight({ messages: [], subject: 'n5' }),
-    logs: LOGS,
-  })
-  expect(marks.some(({ id }) => id === 'need:gone')).toBe(isGone)
-})
+  [4, 3, false],
+  [5, 3, true],
+  // Its own entry 4 conflicts with the committed one.
+  [5, 4, true],
+])(
+  'if the leader’s log starts at %i, a subject with %i entries finds entry 4 gone: %s',
+  (firstIndex, last, isGone) => {
+    const runs = [{ index: 1, term: 1, leader: 'n5' }]
+    const behind = withMembers(createHealthyTestWorld(5), {
+      n2: { firstIndex },
+      n5: { last: { index: last, term: 1 }, runs, commit: 3, durable: last },
+    })
+    const committed = { last: 6, runs: [...runs, { index: 4, term: 2, leader: 'n2' }], lost: [] }
+    const world = { ...behind, cluster: { ...behind.cluster, committed } }
+    const { marks } = drawTestStage(world, {
+      emphasis: spotlight({ messages: [], subject: 'n5' }),
+      logs: LOGS,
+    })
+    expect(marks.some(({ id }) => id === 'need:gone')).toBe(isGone)
+  },
+)
 
 test('a heartbeat that is not drawn still refills the timer', () => {
   const ids = drawIds(spotlight({ messages: [] }), [createTestFlight(1, { arrivesAt: FIXTURE_TIME - 500 })])

@@ -42,7 +42,7 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
   const links = [
     useOwnCopyLink(caption),
     ...repairs,
-    useFreeSpaceLink(caption),
+    useRemedyLink(caption),
     useSnapshotLink(caption),
     useRotationLink(caption),
     useReplayLink(event),
@@ -146,35 +146,36 @@ function canBringBack({ status, unstarted, disk, needsRepair }: MemberView): boo
   return status === 'paused' || (status === 'down' && (unstarted || disk.segments.length > 0))
 }
 
-/** Offers the remedy for a member that is down with a full disk, under its exit or the fault or outage that it leaves. */
-export function useFreeSpaceLink({
+/** Offers the remedy for a member that is down with a full disk or damaged data, under its exit or the fault or outage that it leaves. */
+export function useRemedyLink({
   subject,
   event,
 }: Pick<FrameCaption, 'subject' | 'event'>): CaptionLink | null {
   const t = useT('why')
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
-  const member = useApp(
-    ({ moment }) =>
-      moment?.world.members.find(
-        (one) =>
-          one.status === 'down' &&
-          one.disk.isFull === true &&
-          one.needsRepair !== true &&
-          !isRemovedMember(one),
-      )?.name,
-  )
-  const isRelated =
-    event === null
-      ? subject === 'fault' || subject === 'outage'
-      : event.kind === 'stopped' && event.member === member
+  const [member, isDamaged] = useApp(({ moment }) => {
+    // A replacement has to be committed.
+    const canReplace = moment?.world.cluster.leaderHasQuorum === true
+    const found = moment?.world.members.find(
+      (one) =>
+        one.status === 'down' &&
+        !isRemovedMember(one) &&
+        (one.needsRepair === true ? canReplace : one.disk.isFull === true) &&
+        (event?.kind !== 'stopped' || event.member === one.name),
+    )
+    return [found?.name, found?.needsRepair === true] as const
+  })
+  const isRelated = event === null ? subject === 'fault' || subject === 'outage' : event.kind === 'stopped'
   if (member === undefined || !isRelated || !hasActions || hidesHints) return null
   return {
-    label: t('freeSpace', { name: member }),
+    label: t(isDamaged ? 'replaceDamaged' : 'freeSpace', { name: member }),
     onClick: () => {
       passFocusToMember(member)
       playAction(session, () =>
-        session.act({ kind: 'disk-full', member, full: false }, { kind: 'restart', member }),
+        isDamaged
+          ? session.removeMember(member, { replace: true })
+          : session.act({ kind: 'disk-full', member, full: false }, { kind: 'restart', member }),
       )
     },
   }

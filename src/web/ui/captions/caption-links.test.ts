@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 
 import { driveSession } from '../../../../tests/support/session-driver.ts'
 import { renderHook } from '../../../../tests/support/static-session.tsx'
-import { useFreeSpaceLink, useRepairLinks, useSnapshotLink } from './CaptionLinks.tsx'
+import { useRemedyLink, useRepairLinks, useSnapshotLink } from './CaptionLinks.tsx'
 import { computeCaption } from './use-caption.ts'
 
 vi.mock('../kit/focus.ts')
@@ -44,19 +44,36 @@ test.each([0, 4, 9])('after %i writes, a crash and a write, two links lead to a 
   expect(session.store.getState().moment?.events.map(({ kind }) => kind)).toContain('snapshot-sent')
 })
 
-test('a member with a full disk says so as it exits, and a link gets it running again', async () => {
+test('a member with a damaged WAL is replaced by a link', async () => {
   const { session, playFor } = await driveSession({ play: false })
   onTestFinished(() => session.dispose())
   session.store.getInitialState = session.store.getState
-  const readStatus = () => session.store.getState().moment?.world.members[1]?.status
-  await session.runLine('disk-full n2', false)
-  session.playFreely()
-  await session.actOnStorage('write-ten', 'n3')
-  for (let i = 0; i < 50 && readStatus() === 'running'; i++) await playFor(200)
-  await playFor(2500)
-  const caption = computeCaption(session, 'en', { isPaused: false })
-  expect(caption.text).toMatch(/^n2 exits: its disk is full\./)
-  renderHook(() => useFreeSpaceLink(caption), session)?.onClick()
-  await playFor(15_000)
-  expect(readStatus()).toBe('running')
+  await session.corruptWal('n1')
+  for (const line of ['crash n1', 'restart n1', 'wait 6s']) await session.runLine(line, false)
+  const link = renderHook(() => useRemedyLink({ subject: 'fault', event: null }), session)
+  expect(link?.label).toBe('Replace n1')
+  link?.onClick()
+  await playFor(25_000)
+  expect(session.store.getState().moment?.world.cluster).toMatchObject({ voters: 5, running: 5 })
 })
+
+test.each(['cluster', 'revisions'] as const)(
+  'in %s, a member with a full disk says so as it exits, and a link gets it running again',
+  async (view) => {
+    const { session, playFor } = await driveSession({ play: false })
+    onTestFinished(() => session.dispose())
+    session.store.getInitialState = session.store.getState
+    const readStatus = () => session.store.getState().moment?.world.members[1]?.status
+    await session.runLine('disk-full n2', false)
+    session.switchView(view, 'n3')
+    session.playFreely()
+    await session.actOnStorage('write-ten', 'n3')
+    for (let i = 0; i < 50 && readStatus() === 'running'; i++) await playFor(200)
+    await playFor(2500)
+    const caption = computeCaption(session, 'en', { isPaused: false })
+    expect(caption.text).toMatch(/^n2 exits: its disk is full\./)
+    renderHook(() => useRemedyLink(caption), session)?.onClick()
+    await playFor(15_000)
+    expect(readStatus()).toBe('running')
+  },
+)

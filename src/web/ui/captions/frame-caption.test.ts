@@ -155,6 +155,7 @@ test('the loss of a write outranks the resumption of the member that discards it
 
 test('a lost write says so even if nothing is committed at its index yet', () => {
   const captions = captionsAfter([split('n1 n4 n5', 'n2 n3'), PUT, PUT], 1000, 2_500_000)
+  expect(captions).toContainEqual(expect.stringContaining('2 of your writes are lost.'))
 })
 
 test('a stuck request is not mistaken for a later one that succeeds', () => {

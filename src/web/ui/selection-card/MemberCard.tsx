@@ -73,11 +73,13 @@ export function MemberCard({ name }: { readonly name: Name }) {
     >
       <div className={styles.content} data-actions="">
         <p className={styles.facts}>
-          {t('stage.memberFacts', {
-            last: member.last.index,
-            commit: member.commit,
-            revision: member.status === 'down' ? null : member.revision,
-          })}
+          {member.needsRepair === true
+            ? t('stage.memberDamaged')
+            : t('stage.memberFacts', {
+                last: member.last.index,
+                commit: member.commit,
+                revision: member.status === 'down' ? null : member.revision,
+              })}
         </p>
         <Actions member={member} world={world} />
         <Links member={member} showsState={showsState} />
