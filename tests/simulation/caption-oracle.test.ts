@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 
 import { listContradictions } from '../support/captions/oracle.ts'
 import { playRandomly, samplePage } from '../support/captions/random-play.tsx'
@@ -6,7 +6,8 @@ import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
 
 // Node has no window to measure.
-vi.mock('../../src/web/ui/kit/use-media.ts', () => ({ useMediaQuery: () => false }))
+beforeAll(() => void vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false })))
+afterAll(() => void vi.unstubAllGlobals())
 
 test.each(fuzzSeeds(16))('in free play with seed %i, no caption contradicts the page', async (seed) => {
   const found = new Set<string>()

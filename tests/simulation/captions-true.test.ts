@@ -48,6 +48,12 @@ const MINORITY: Recording = {
   })),
 }
 
+/** A majority that uses up its captioned campaigns, because every message is lost. */
+const UNHEARD: Recording = {
+  ...MINORITY,
+  inputs: [{ pos: { at: 1000, seq: 0 }, input: { kind: 'loss', permille: 1000 } }],
+}
+
 /** A follower that campaigns while the others hear their leader. */
 const DISRUPTIVE: Recording = {
   ...ISOLATED,
@@ -58,7 +64,7 @@ const DISRUPTIVE: Recording = {
 }
 
 /** Random runs that between them have every other caption. */
-const SEEDS_WITH_RARE_CAPTIONS = [2, 9, 10, 11, 17, 23, 24, 29, 31, 50, 84]
+const SEEDS_WITH_RARE_CAPTIONS = [2, 9, 10, 11, 17, 23, 24, 29, 31, 41, 50, 84]
 
 test('over random runs, the caption is true of every sampled frame', () => {
   const falseCaptions = new Set<string>()
@@ -66,7 +72,7 @@ test('over random runs, the caption is true of every sampled frame', () => {
   // Sparse inputs leave time for elections, and each input costs a simulated second of look-ahead.
   const seeds = new Set([...SEEDS_WITH_RARE_CAPTIONS, ...fuzzSeeds(12)])
   const recordings = [...seeds].map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
-  for (const recording of [...recordings, ISOLATED, LATE_APPEND, MINORITY, DISRUPTIVE]) {
+  for (const recording of [...recordings, ISOLATED, LATE_APPEND, MINORITY, UNHEARD, DISRUPTIVE]) {
     for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
       for (const caption of [sample.caption, sample.captionIfPaused()]) {
         // Playback may leave a caption out, but a pause always shows one.

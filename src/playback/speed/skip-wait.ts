@@ -64,6 +64,7 @@ export function skipWait(segment: PacingSegment): {
         // There is time for a read's result or for its lookup, but not for both.
         if (key.event.kind === 'read-served') return []
         if (key.inside !== undefined || DECISIONS.has(key.event.kind)) return key
+        if (key.event.kind === 'vote' && key.event.reason === 'stale-log') return key
         return RESULTS.has(key.event.kind) && key.readMs > 0 ? { ...key, holdMs: RESULT_HOLD_MS } : []
       }),
     {

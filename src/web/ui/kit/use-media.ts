@@ -10,7 +10,7 @@ const queries = new Map<string, WatchedQuery>()
 /** Returns whether a media query matches, and re-renders when that changes. */
 export function useMediaQuery(query: string): boolean {
   const { subscribe, read } = getWatcher(query)
-  return useSyncExternalStore(subscribe, read)
+  return useSyncExternalStore(subscribe, read, read)
 }
 
 /** Returns the cached watcher for a media query, since calling `matchMedia` on every render is slow. */
