@@ -9,13 +9,19 @@ import { driveSession } from '../support/session-driver.ts'
 beforeAll(() => void vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false })))
 afterAll(() => void vi.unstubAllGlobals())
 
-test.each(fuzzSeeds(16))('in free play with seed %i, no caption contradicts the page', async (seed) => {
-  const found = new Set<string>()
-  for await (const sample of playRandomly(seed))
-    for (const other of listContradictions(sample))
-      found.add(`“${sample.caption.text}” contradicts ${other} (${sample.view}; ${sample.pill})`)
-  expect([...found]).toEqual([])
-})
+/** In these, a leader removes itself, and a member exits under a caption that counts the survivable crashes. */
+const REGRESSION_SEEDS = [196, 216]
+
+test.each([...fuzzSeeds(16), ...REGRESSION_SEEDS])(
+  'in free play with seed %i, no caption contradicts the page',
+  async (seed) => {
+    const found = new Set<string>()
+    for await (const sample of playRandomly(seed))
+      for (const other of listContradictions(sample))
+        found.add(`“${sample.caption.text}” contradicts ${other} (${sample.view}; ${sample.pill})`)
+    expect([...found]).toEqual([])
+  },
+)
 
 test('the oracle rejects invented verdicts', async () => {
   const { session, playFor } = await driveSession()

@@ -70,9 +70,8 @@ export function isBlockedOnFsync({ disk: { sync }, tickMicros }: MemberView): bo
   return sync !== null && sync.doneAt - sync.startedAt > tickMicros
 }
 
-function explainMissingLeader({ status, sets }: ClusterSummary, world: World): Outage {
+function explainMissingLeader({ status, sets, unaware }: ClusterSummary, world: World): Outage {
   const running = world.members.filter((one) => one.status === 'running')
-  const { leader: unaware } = world.cluster
   if (status === 'electing')
     return { state: 'electing', candidates: namesOf(running.filter(({ ballots }) => ballots !== null)) }
   if (status === 'no-leader')

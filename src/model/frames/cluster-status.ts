@@ -25,6 +25,8 @@ export interface ClusterSummary {
   readonly status: ClusterStatus
   /** The leader of the connected majority, or null. A leader that is cut off does not count. */
   readonly leader: Name | null
+  /** Without such a leader, the member that still acts as one, or null. One that has removed itself knows better. */
+  readonly unaware: Name | null
   /** One count, or the incoming and the outgoing one of a joint configuration. */
   readonly sets: readonly [VoterCount, ...VoterCount[]]
   /** The member whose list is counted, or null if all members that have one agree. */
@@ -71,6 +73,10 @@ export function summarizeCluster(world: World): ClusterSummary {
   return {
     status: findStatus(),
     leader: led?.member.name ?? null,
+    unaware:
+      led === undefined
+        ? (sets.flatMap(({ names }) => names).find((name) => name === world.cluster.leader) ?? null)
+        : null,
     sets: [count(first), ...rest.map(count)],
     countedBy: new Set(informed.map(memberListKey)).size > 1 ? (source?.name ?? null) : null,
   }

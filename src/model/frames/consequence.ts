@@ -50,8 +50,7 @@ export function getAvailability(world: World): Availability {
 }
 
 function findAvailability(world: World): Availability {
-  const { status, leader } = summarizeCluster(world)
-  const { leader: unaware } = world.cluster
+  const { status, leader, unaware } = summarizeCluster(world)
   if (leader !== null) return { state: 'led', leader }
   if (status === 'no-quorum') return { state: 'no-quorum', leader: unaware }
   return unaware === null

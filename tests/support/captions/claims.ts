@@ -1,6 +1,6 @@
 /** Reads a caption's English text, and compares it with the displayed members. It shares nothing with the code that chose it. */
 import { isNetworkLinkUp, reachableVoters } from '../../../src/model/frames/reachability.ts'
-import type { MemberView } from '../../../src/model/frames/world.ts'
+import { isRemovedMember, type MemberView } from '../../../src/model/frames/world.ts'
 import type { PlaybackSample } from '../playback-samples.ts'
 
 export type CaptionSample = Pick<PlaybackSample, 'world' | 'events' | 'at' | 'caption'>
@@ -18,13 +18,19 @@ const is = (member: MemberView, role: MemberView['role'], term = member.term): b
   isUp(member) && member.role === role && member.term === term
 export const termAt = ({ runs, last }: MemberView, index: number): number | undefined =>
   index > last.index ? undefined : runs.findLast((run) => run.index <= index)?.term
+/** A member that has applied its own removal drops every proposal, and is about to exit. */
+const hasLeft = (member: MemberView): boolean =>
+  isRemovedMember(member) && member.voterSets.every(({ names }) => !names.includes(member.name))
 const running = ({ world }: Reading): readonly MemberView[] =>
-  world.members.filter(({ status }) => status === 'running')
+  world.members.filter((one) => one.status === 'running' && !hasLeft(one))
 const hasNoLeader = (reading: Reading): boolean => running(reading).every(({ role }) => role !== 'leader')
 /** Returns whether a member exchanges messages with a majority of each half of its own configuration. */
 const reachesMajority = (member: MemberView, { world }: Reading): boolean =>
   member.voterSets.every(
-    ({ names, quorum }) => reachableVoters(member.name, world, [{ names, quorum }]).length >= quorum,
+    ({ names, quorum }) =>
+      reachableVoters(member.name, world, [{ names, quorum }]).filter(
+        (name) => !world.members.some((one) => one.name === name && hasLeft(one)),
+      ).length >= quorum,
   )
 const hasMajority = (reading: Reading): boolean =>
   running(reading).some(

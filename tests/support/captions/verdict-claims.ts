@@ -26,7 +26,9 @@ interface Evidence {
 
 type Predicate = (request: Request, evidence: Evidence) => boolean
 
+/** The headline of several writes names none of them. */
 const isNamed: Predicate = ({ sent }, { text }) =>
+  /^[^.]*\d+ (?:of your )?writes [^.]*\.$/.test(text) ||
   text.includes(codeTextPart(formatClientCommand(abridge(sent.what))).text)
 const isWaiting: Predicate = ({ sent, done }) => done === undefined && sent.what.verb !== 'get'
 const isAcknowledged: Predicate = ({ done }) => done?.status === 'ok'
@@ -42,7 +44,12 @@ const isCommitted: Predicate = ({ entries }, { members, history }) =>
           ? history.findLast(
               (one): one is TraceEventOf<'applied'> => one.kind === 'applied' && one.index === index,
             )?.term === term
-          : member.commit >= index && termAt(member, index) === term,
+          : // A leader that crashes may forget its commit index.
+            (member.commit >= index ||
+              history.some(
+                (one) => one.kind === 'committed' && one.leads && one.term === term && one.to >= index,
+              )) &&
+            termAt(member, index) === term,
       ),
   )
 

@@ -161,13 +161,16 @@ function fitEvent(
   const { event, parts, isHeld, consequence, count } = candidate
   // The running total of a burst does not end with the reply to its latest write. Only its number is new, so it always fits.
   const isTotal = event.kind === 'client-sent' && count > 1
+  const { pacing, run, actionAt } = context
+  const first = Math.max(0, frameIndexAt(run.frames, posAtEndOfInstant(event.at)))
+  const running = run.frames[first]?.world.cluster.running ?? 0
   const isTrue = (world: World): boolean =>
     (isTotal || isStillTrue(event, world)) &&
     !outranks(describeWorld(world, context).subject, candidate.subject) &&
     (consequence === null ||
-      (consequence.state === getAvailability(world).state &&
+      (world.cluster.running >= running &&
+        consequence.state === getAvailability(world).state &&
         consequence.leader === getAvailability(world).leader))
-  const { pacing, run, actionAt } = context
   const [heldMs, nextMs] = [realMs(context, afterHold(event.at)), next?.startMs ?? Infinity]
   const expiryMs = Math.max(
     realMs(context, pacing.atViewMs(pacing.viewMs(afterHold(event.at)) + MAX_AGE_MS)),
@@ -175,7 +178,7 @@ function fitEvent(
   )
   // Old news is better than a state's caption that cannot be read.
   let endMs = nextMs < expiryMs + MIN_IDLE_MS ? nextMs : expiryMs
-  for (let i = Math.max(0, frameIndexAt(run.frames, posAtEndOfInstant(event.at))); ; i++) {
+  for (let i = first; ; i++) {
     const step = run.frames[i]
     if (step === undefined || step.pos.at >= actionAt || realMs(context, step.pos.at) >= endMs) break
     // A batched frame may be from before the event.
