@@ -4,12 +4,7 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import { RAFT_VARIABLES } from '../../model/frames/emphasis.ts'
 import { formatRaftVariable } from '../shared/raft-variables.ts'
 import type { Name } from '../../model/name.ts'
-import {
-  isLeaderCutOff,
-  countEntriesBehind,
-  findCompactedNeed,
-  isLeftBehind,
-} from '../../model/frames/reachability.ts'
+import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { measurePowerButton } from '../layout/layout-constraints.ts'
 import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
@@ -33,9 +28,8 @@ import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { CROWN, CROSS } from '../shared/glyphs.ts'
 import { powerButtonMarks } from './power-button.ts'
 import { storageMarks } from './storage.ts'
+import { flagMarks } from './member-flag.ts'
 
-const BADGE_GROW: Interval = { from: 0, to: 1 / 6 }
-const BADGE_FADE_OUT: Interval = { from: 5 / 6, to: 1 }
 const CROWN_FADE_IN: Interval = { from: 0, to: 0.16 }
 const CROWN_FADE_OUT: Interval = { from: 0.6, to: 1 }
 
@@ -45,7 +39,6 @@ const CROWN_START_OPACITY = 0.2
 const CROWN_DROP_RADII = 0.5
 const CROWN_FALL_RADII = 0.9
 const CROWN_TILT_DEGREES = 110
-const TIMEOUT_BADGE_SCALE = 1.3
 const RIPPLE_GROWTH = 0.3
 const RIPPLE_OPACITY = 0.7
 
@@ -53,10 +46,6 @@ const RIPPLE_OPACITY = 0.7
 const OPACITY = { down: 0.72, removed: 0.5, dimmed: 0.68 }
 /** The width of a leader's halo, in disc radii. */
 const HALO_RADII = 0.12
-/** A member that the leader can reach is labeled once it lacks this many committed entries. One is normal while a write spreads. */
-const MIN_LAG = 2
-/** A disk is labeled as slow from this fsync duration on. */
-const MIN_SLOW_FSYNC_MICROS = 50_000
 
 /** Draws each member as a disc, and the ghost of a member that is about to be added. */
 export const membersPass: DrawPass = (context) =>
@@ -231,97 +220,6 @@ function crashMarks(
 function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Mark[] {
   const copies = contents.map((mark) => ({ ...mark, id: `tail:${mark.id}`, item: undefined }))
   return transformMarks(copies, { ...ORIGIN, opacity: 1 - progressIn(TAIL_FADE_OUT, openness) })
-}
-
-/** A label on a member's lower rim. */
-interface Flag {
-  /** Longest first. */
-  readonly texts: readonly string[]
-  readonly ink?: ColorToken
-  /** Set for a flag that announces an event, and fades as this runs from 0 to 1. */
-  readonly progress?: number
-  readonly scale?: number
-}
-
-/** Returns the most notable thing about a member: a timeout, a replay, a featured vote, a disk fault, or the entries that it lacks. */
-function chooseFlag(member: MemberView, context: DrawContext): Flag | null {
-  const { world, motion, disc, has, t, layout } = context
-  if (!has('message') || member.unstarted || isRemovedMember(member)) return null
-  if (member.status !== 'down') {
-    const { timingOut, replay } = motion.of(member.name)
-    if (timingOut !== undefined)
-      return { texts: [t('timedOut')], progress: timingOut, scale: TIMEOUT_BADGE_SCALE }
-    if (replay !== undefined && disc.walY !== null)
-      return { texts: [t('replayingWal'), t('replayingWalBrief')], progress: replay.progress }
-    const vote = context.draws('MsgVoteResp') ? findOpenVote(member, context) : null
-    if (vote !== null) return { texts: [t('votedFor', { name: vote }), `→ ${vote}`] }
-  }
-  const faults = diskFaultTexts(member, context)
-  if (faults.length > 0) return { texts: faults }
-  // Catching up would not help it, and its log may be unreadable.
-  if (member.needsRepair === true) return { texts: [t('fatalError')], ink: 'bad' }
-  // The count includes etcd's own entries, which only the `index` layer shows.
-  if (!has('index') || layout.logs !== undefined || context.hidesHints === true) return null
-  const [n, isStale] = [countEntriesBehind(member, world), isLeftBehind(member, world)]
-  if (!isStale && n < MIN_LAG) return null
-  const texts =
-    findCompactedNeed(member, world) === null
-      ? [t('behindBy', { n }), t('behindBrief', { n })]
-      : [t('needsSnapshot'), t('needsSnapshotBrief')]
-  return { texts, ink: isStale ? 'bad' : 'i1' }
-}
-
-/** Returns the texts for a disk's most urgent fault and the number of its others, longest first. Empty for a healthy disk. */
-function diskFaultTexts({ disk }: MemberView, { t }: DrawContext): readonly string[] {
-  const faults: (readonly string[])[] = []
-  if (disk.tearsNextWrite) faults.push([t('tornWrite'), t('tornWriteBrief')])
-  if (disk.isFull) faults.push([t('fullDisk')])
-  if (disk.fsyncLies) faults.push([t('lyingFsync')])
-  if (disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS)
-    faults.push([t('slowDiskBy', { ms: Math.round(disk.fsyncMicros / 1000) }), t('slowDisk')])
-  const [first = [], ...others] = faults
-  return others.length === 0 ? first : first.map((text) => `${text} +${others.length}`)
-}
-
-function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): readonly Mark[] {
-  const [{ disc }, { name }] = [context, member]
-  const flag = chooseFlag(member, context)
-  if (disc.status === null || flag === null) return []
-  const { texts, ink = 'i1', progress, scale = 1 } = flag
-  const { size } = disc.status
-  const text =
-    texts.find((one) => estimateTextWidth(one, size, WEIGHT.bold) < 1.5 * disc.radius) ?? texts.at(-1) ?? ''
-  const box = boxAround(ORIGIN, estimateTextWidth(text, size, WEIGHT.bold) + size, 1.45 * size)
-  const id = `member:${name}:flag`
-  const paint =
-    progress === undefined
-      ? ({ fill: ink === 'bad' ? 'bad-fill' : 'bg0', stroke: ink, width: STROKE.thin } as const)
-      : { fill: hue }
-  const marks = [
-    shapeMark(id, boxPath(box, size), { ...paint, item: { kind: 'annotation', member: name, text, box } }),
-    textMark(`${id}:text`, text, {
-      y: 0.36 * size,
-      size,
-      weight: WEIGHT.bold,
-      fill: progress === undefined ? ink : 'on-term',
-    }),
-  ]
-  return transformMarks(marks, {
-    x: 0,
-    y: disc.radius + 1,
-    scale: scale * easeBackOut(progressIn(BADGE_GROW, progress ?? 1)),
-    opacity: 1 - progressIn(BADGE_FADE_OUT, progress ?? 0),
-  })
-}
-
-/** Returns the candidate or leader of a member's own term that it has voted for, or null. */
-function findOpenVote({ vote, term }: MemberView, { world, emphasis }: DrawContext): Name | null {
-  const chosen = world.members.find(({ name }) => name === vote)
-  const isOpen =
-    chosen?.status === 'running' &&
-    chosen.term === term &&
-    (chosen.role === 'candidate' || (chosen.role === 'leader' && emphasis.mode !== 'plain'))
-  return isOpen && emphasis.parts.includes('votes') ? vote : null
 }
 
 function ghostMarks(name: string, { disc, t, events, joining }: DrawContext): readonly Mark[] {
