@@ -25,6 +25,8 @@ async function write(page: Page, key: string, value: string, to: string | null =
   const form = page.getByRole('form', { name: /you/ })
   await tabTo(page, /^More actions$/)
   await page.keyboard.press('Enter')
+  await expect(page.getByRole('menuitem', { name: 'Write 10 times' })).toBeFocused()
+  await page.keyboard.press('ArrowDown')
   await expect(page.getByRole('menuitem', { name: 'Custom request…' })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(form.getByLabel('Key')).toBeFocused()
