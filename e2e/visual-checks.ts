@@ -48,7 +48,7 @@ function inspectLayout(touch: boolean): readonly string[] {
   for (const duplicate of forms.filter((name, i) => forms.indexOf(name) < i))
     problems.add(`duplicate form: ${duplicate}`)
   for (const member of document.querySelectorAll('main [data-member]')) {
-    const cover = findCoveringPanel(member.getBoundingClientRect())
+    const cover = findCoveringPanel(member)
     if (cover !== null) problems.add(`${describeElement(member)} is covered by ${describeElement(cover)}`)
   }
 
@@ -75,9 +75,10 @@ function inspectLayout(touch: boolean): readonly string[] {
 
   /**
    * Returns the floating panel that covers a member glyph, or null. A panel that fills most of the window does not
-   * count.
+   * count. A member's card floats over the ring by design, but must leave its own member clear.
    */
-  function findCoveringPanel(box: DOMRect): Element | null {
+  function findCoveringPanel(member: Element): Element | null {
+    const box = member.getBoundingClientRect()
     const [x, y] = [box.left + box.width / 2, box.top + box.height / 2]
     const [dx, dy] = [box.width * 0.44, box.height * 0.44]
     for (const [px, py] of [
@@ -88,7 +89,9 @@ function inspectLayout(touch: boolean): readonly string[] {
     ] as const) {
       const top = document.elementsFromPoint(px, py)[0] ?? null
       const panel = top?.closest('[role=toolbar], form, [role=alert], [role=status], article') ?? null
-      if (panel === null) continue
+      const card = top?.closest('[popover]:has([data-actions])') ?? null
+      if (card !== null && member.matches('[aria-pressed=true]')) return card
+      if (panel === null || card !== null) continue
       const panelBox = panel.getBoundingClientRect()
       if (panelBox.width * panelBox.height < 0.7 * innerWidth * innerHeight) return panel
     }
