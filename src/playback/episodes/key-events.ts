@@ -8,6 +8,7 @@ import { StorageKeyEventTracker } from './storage-key-events.ts'
 import type { KeyEvent } from '../../model/frames/episode.ts'
 import type { SimInputKind } from '../../model/input/input.ts'
 import { isMemberChange } from '../../model/input/client-request.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { BURST_MICROS } from '../../model/input/burst.ts'
 import type { SimMicros } from '../../model/position.ts'
 
@@ -119,6 +120,8 @@ export class KeyEventTracker {
   continueBurst(event: TraceEventOf<'client-sent'>, isPlanned: boolean): void {
     if (isPlanned) this.userRequests.clear()
     if (!event.byUser) return
+    // The planned writes of a script, or of the playground's opening, are not the reader's to count.
+    if (isPlanned && event.client !== USER_CLIENT_NAME) return this.latestRequests.clear()
     this.plannedUntil = isPlanned ? event.at + BURST_MICROS : 0
     // The first write of a planned burst has the same instant, and gives up its own caption.
     if (this.requestCounts.sent === 1 && isPlanned)
