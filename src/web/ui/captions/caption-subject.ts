@@ -7,6 +7,7 @@ import { findClusterCondition } from '../../../model/frames/cluster-condition.ts
 import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
 import type { World } from '../../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { isStreamingRequest } from '../../../model/input/client-request.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
 import { splitCaption } from './split-caption.ts'
@@ -65,8 +66,9 @@ export function describeState(
 ): { readonly subject: CaptionSubject; readonly parts: readonly RichTextPart[] } {
   const { states } = getLanguagePack(lang)
   const sent = world.clients
+    .filter(({ name }) => name === USER_CLIENT_NAME)
     .flatMap(({ requests }) => requests)
-    .filter(({ byUser, what }) => byUser && !isStreamingRequest(what))
+    .filter(({ what }) => !isStreamingRequest(what))
   for (const [age, request] of sent.toSorted((a, b) => b.request - a.request).entries()) {
     const obstacle = findRequestObstacle(request, world)
     const isEarlier = age > 0
