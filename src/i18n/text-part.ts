@@ -237,7 +237,7 @@ export interface StateTexts {
   >
   readonly condition: StateClaimTemplate<Exclude<ClusterCondition, { readonly state: 'healthy' }>>
   readonly openedDown: StateClaimTemplate<Name>
-  /** What each view shows of a healthy cluster. `member` is the opened one. */
+  /** The hint for each view of a healthy cluster. `member` is the opened one. */
   readonly hints: Readonly<
     Record<
       'cluster' | 'logs' | 'sequence' | CloseUp,

@@ -204,7 +204,7 @@ export interface ClientRequestView {
   readonly lostAt?: SimMicros
 }
 
-/** What an observer can add to the result of a finished request of the user's. */
+/** An observer's assessment of a finished user request. */
 export type RequestVerdict =
   /** A linearizable read, for which a majority confirmed the leader, or a serializable one that is not known to be stale. */
   | { readonly kind: 'confirmed' | 'own-copy' }

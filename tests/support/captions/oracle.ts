@@ -10,7 +10,7 @@ const HINT =
   /ring around each follower|Each row is a member’s log|Each arrow is a message|logs each write first|appends every entry|stores every change|keeps its rows/
 const LED = /^(?:Split|Learner cut off|\d)/
 
-/** What the pill must say beside each caption. */
+/** The pill text that each caption requires. */
 const PILLS: readonly (readonly [caption: RegExp, pill: RegExp])[] = [
   [/[Nn]o write can commit|^No majority|but cannot win|still counts \d+ voters/, /^No quorum/],
   [/Writes must wait|There is a majority|majority has no leader/, /^(?:No leader|Electing)/],
@@ -31,7 +31,7 @@ const VIEWS: readonly (readonly [caption: RegExp, view: PageSample['view']])[] =
   [/Each arrow is a message/, 'sequence'],
 ]
 
-/** What a caption must be about, to have each link. */
+/** The caption text that each link requires. */
 const LINKS: readonly (readonly [link: RegExp, caption: RegExp])[] = [
   [/WAL rotation|in the WAL/, /WAL|write-ahead log|snapshot|succeeded/],
   [/and retry$|^Remove/, /refuses to add|member add|down/],

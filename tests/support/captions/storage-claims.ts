@@ -1,6 +1,6 @@
 import type { MemberView } from '../../../src/model/frames/world.ts'
 
-/** What each caption claims about the displayed member. `n` is the number that its pattern captured. */
+/** Each caption's claim about the displayed member. `n` is the number that its pattern captured. */
 export const STORAGE_CLAIMS: readonly (readonly [RegExp, (member: MemberView, n: number) => boolean])[] = [
   [/appends entr\w+ (?:\d+ to )?(\d+) to its log/, ({ last, durable }, n) => durable < n && last.index >= n],
   [/entry (\d+) will survive a crash/, ({ durable }, n) => durable >= n],

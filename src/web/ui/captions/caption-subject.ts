@@ -24,7 +24,7 @@ const PRECEDENCE = [
   'event',
   // A fault that the majority survives. It lasts until it is repaired, so it must not hide what happens meanwhile.
   'fault',
-  // What the view shows.
+  // A description of the current view.
   'hint',
 ] as const
 export type CaptionSubject = (typeof PRECEDENCE)[number]
