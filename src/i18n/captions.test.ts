@@ -311,7 +311,7 @@ const EVENTS: readonly TraceEventData[] = [
     request: 7,
     to: 'n2',
     what: { verb: 'get', key: 'a', serializable: true },
-    byUser: true,
+    isForeground: true,
     deadline: 0,
   },
   { ...done, status: 'ok' },

@@ -390,7 +390,7 @@ describe('a write', () => {
     request: 1,
     what,
     to: 'n2',
-    byUser: true,
+    isForeground: true,
     sentAt: FIXTURE_TIME,
     deadline: FIXTURE_TIME + 5_000_000,
     state: 'waiting',

@@ -160,8 +160,8 @@ function firstEpisodes({ seekable }: PacedRun, kind: SlowMotionEpisodeKind): rea
   return seekable.segmentsFor(null).flatMap(({ from, to, episodes }) => {
     const until = Math.min(to?.at ?? END, END - 2 * SECOND)
     const first = episodes.find(
-      ({ kind: its, start, byUser }) =>
-        its === kind && (byUser || kind !== 'write') && start >= from.at && start < until,
+      ({ kind: its, start, isForeground }) =>
+        its === kind && (isForeground || kind !== 'write') && start >= from.at && start < until,
     )
     return first === undefined ? [] : [first]
   })

@@ -64,7 +64,11 @@ export type ClientEvent =
       readonly request: number
       readonly to: Name
       readonly what: ClientRequest
-      readonly byUser: boolean
+      /**
+       * Whether playback follows the request: it is the user's or a script's, and not the workload's or a remote client's.
+       * Only `client` says whether it is the user's own.
+       */
+      readonly isForeground: boolean
       readonly deadline: SimMicros
     }
   | {
@@ -143,7 +147,7 @@ export const CLIENT_EVENT_SPECS = {
   'client-sent': {
     hashed: ['client', 'request', 'to', 'deadline'],
     display: 'captioned',
-    priority: ({ byUser }) => (byUser ? 'action' : 'other'),
+    priority: ({ isForeground }) => (isForeground ? 'action' : 'other'),
   },
   'client-done': {
     hashed: ['client', 'request', 'status', 'text', 'revision', 'value'],

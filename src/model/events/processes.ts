@@ -76,7 +76,8 @@ export const PROCESS_EVENT_SPECS = {
   },
   closing: { hashed: null, display: 'captioned', priority: 'action' },
   paused: { hashed: ['member'], display: 'captioned', priority: 'action' },
-  resumed: { hashed: ['member'], display: 'captioned', priority: 'action' },
+  // The member handles its backlog in the same instant, which may be bigger news.
+  resumed: { hashed: ['member'], display: 'captioned', priority: 'change' },
 } satisfies TraceEventSpecTable<ProcessLifecycleEvent>
 
 /** Classifies the last log line of a crashed etcd process. Returns the ID of the rule that explains it, or null. */

@@ -35,9 +35,10 @@ export interface SlowMotionEpisode {
   /** The trace ID of the root of its causal chain. Episodes with the same root can nest. */
   readonly root: number
   readonly member: Name | null
-  /** Whether this is the run's first election. For a write, `byUser` says whether the user sent it. */
+  /** Whether this is the run's first election. */
   readonly first: boolean
-  readonly byUser: boolean
+  /** Whether it belongs to a request of the user's or of a script's. */
+  readonly isForeground: boolean
   /** For a write that continues a planned burst, the time since the previous one. */
   readonly burstGap?: SimMicros
   /** Playback microseconds that replace the budget for the episode's kind. It then does not count as a repeat. */

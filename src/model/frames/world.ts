@@ -178,7 +178,8 @@ export interface ClientRequestView {
   readonly to: Name
   /** The member that the request refers to by ID, if it still exists. */
   readonly about?: Name
-  readonly byUser: boolean
+  /** As in the `client-sent` event. */
+  readonly isForeground: boolean
   readonly sentAt: SimMicros
   readonly deadline: SimMicros
   readonly state: 'waiting' | ReplyStatus

@@ -20,12 +20,12 @@ export class SlowMotionEpisodeList {
     root: number,
     member: Name | null,
     {
-      byUser = false,
+      isForeground = false,
       burstGap,
       budget,
-    }: { readonly byUser?: boolean; readonly burstGap?: SimMicros; readonly budget?: number } = {},
+    }: { readonly isForeground?: boolean; readonly burstGap?: SimMicros; readonly budget?: number } = {},
   ): number {
-    if (!byUser && !this.repeats.admit(kind)) return OMITTED_EPISODE
+    if (!isForeground && !this.repeats.admit(kind)) return OMITTED_EPISODE
     const first = kind === 'election' && !this.electionSeen
     this.electionSeen ||= kind === 'election'
     this.list.push({
@@ -36,7 +36,7 @@ export class SlowMotionEpisodeList {
       root,
       member,
       first,
-      byUser,
+      isForeground,
       ...(burstGap !== undefined && { burstGap }),
       ...(budget !== undefined && { budget }),
     })

@@ -100,7 +100,7 @@ test('a write lasts from request to reply, or 300 ms if there is no reply', () =
     12 * SECOND,
   )
   const [answered, unanswered] = kinds('write')
-  expect(answered).toMatchObject({ start: 4 * SECOND, byUser: true })
+  expect(answered).toMatchObject({ start: 4 * SECOND, isForeground: true })
   expect((answered?.end ?? 0) - 4 * SECOND).toBeLessThan(200_000)
   expect(unanswered).toMatchObject({ start: 9 * SECOND, end: 9 * SECOND + 300_000 })
 })

@@ -136,7 +136,7 @@ export class SlowMotionEpisodeBuilder {
     if (event.kind === 'input')
       for (const [request, { end }] of this.userWaits)
         if (end <= at || this.keyTracker.isJustLost(request)) this.userWaits.delete(request)
-    if (event.kind === 'client-sent' && event.byUser && !isStreamingRequest(event.what))
+    if (event.kind === 'client-sent' && event.isForeground && !isStreamingRequest(event.what))
       this.userWaits.set(event.request, { id, end: event.deadline, deadline: event.deadline })
     if (event.kind !== 'client-done') return
     const wait = this.userWaits.get(event.request)
@@ -196,13 +196,13 @@ export class SlowMotionEpisodeBuilder {
       case 'client-sent': {
         const burst = this.burstAt(event)
         const index = this.list.open('write', event, root, event.to, {
-          byUser: event.byUser,
-          ...(event.byUser &&
+          isForeground: event.isForeground,
+          ...(event.isForeground &&
             event.what.verb === 'get' && {
               budget: READ_BUDGETS[event.what.serializable ? 'serializable' : 'linearizable'],
             }),
           ...(burst?.isPlanned === true && { burstGap: burst.gap }),
-          ...(burst?.isPlanned === false && event.byUser && { budget: QUICK_WRITE_BUDGET }),
+          ...(burst?.isPlanned === false && event.isForeground && { budget: QUICK_WRITE_BUDGET }),
         })
         this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
         return

@@ -119,7 +119,7 @@ export class KeyEventTracker {
    */
   continueBurst(event: TraceEventOf<'client-sent'>, isPlanned: boolean): void {
     if (isPlanned) this.userRequests.clear()
-    if (!event.byUser) return
+    if (!event.isForeground) return
     // The planned writes of a script, or of the playground's opening, are not the reader's to count.
     if (isPlanned && event.client !== USER_CLIENT_NAME) return this.latestRequests.clear()
     this.plannedUntil = isPlanned ? event.at + BURST_MICROS : 0
@@ -223,7 +223,9 @@ export class KeyEventTracker {
       case 'input':
         return caption(event.kind, READ_ACTION_MS)
       case 'client-sent':
-        return event.byUser ? caption(event.kind, event.what.verb === 'get' ? READ_MS : READ_ACTION_MS) : null
+        return event.isForeground
+          ? caption(event.kind, event.what.verb === 'get' ? READ_MS : READ_ACTION_MS)
+          : null
       case 'client-done': {
         const timing = caption(event.kind, event.what.verb === 'get' ? READ_FATE_MS : READ_MS)
         // A membership change is captioned when it takes effect.
@@ -301,7 +303,7 @@ export class KeyEventTracker {
         this.requestCounts = { sent: 0, succeeded: 0 }
         return
       case 'client-sent':
-        if (!event.byUser) return
+        if (!event.isForeground) return
         this.userRequests.add(event.request)
         this.latestRequests.add(event.request)
         this.requestCounts = { sent: 1, succeeded: 0 }

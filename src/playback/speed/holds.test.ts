@@ -68,7 +68,7 @@ test('even the first background write takes only 1.2 s', () => {
   const [start, end] = [SECOND, SECOND + 60_000]
   const pacing = pace(
     [],
-    [{ kind: 'write', start, end, id: 1, root: 1, member: 'n1', first: false, byUser: false }],
+    [{ kind: 'write', start, end, id: 1, root: 1, member: 'n1', first: false, isForeground: false }],
   )
   expect(pacing.viewMs(end) - pacing.viewMs(start)).toBeCloseTo(1200)
 })

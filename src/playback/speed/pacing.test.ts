@@ -16,7 +16,7 @@ function episode(
   more: Partial<SlowMotionEpisode> = {},
 ): SlowMotionEpisode {
   const id = ++ids
-  return { kind, start, end, id, root: id, member: 'n1', first: false, byUser: true, ...more }
+  return { kind, start, end, id, root: id, member: 'n1', first: false, isForeground: true, ...more }
 }
 
 function segment(episodes: readonly SlowMotionEpisode[], more: Partial<PacingSegment> = {}): PacingSegment {

@@ -75,7 +75,7 @@ export function skipWait(segment: PacingSegment): {
       root: -1,
       member: null,
       first: false,
-      byUser: true,
+      isForeground: true,
       budget: ending.budget,
     },
   ]
@@ -115,9 +115,9 @@ export function skipWait(segment: PacingSegment): {
 }
 
 /** Returns false for background writes, and for elections that fail or drag on, which a stuck cluster repeats endlessly. */
-function isNews({ kind, byUser, failed, start, end }: SlowMotionEpisode): boolean {
+function isNews({ kind, isForeground, failed, start, end }: SlowMotionEpisode): boolean {
   const isBrief = end !== null && end - start < PACING_HORIZON_MICROS / 2
-  return isBrief && failed !== true && (kind !== 'write' || byUser)
+  return isBrief && failed !== true && (kind !== 'write' || isForeground)
 }
 
 function startOf(one: SlowMotionEpisode | KeyEvent): SimMicros {

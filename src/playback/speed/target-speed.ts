@@ -238,8 +238,8 @@ function rounded(speed: number): number {
   return Math.round(speed * 1e9) / 1e9
 }
 
-function hasFixedBudget({ kind, byUser, budget }: SlowMotionEpisode): boolean {
-  return budget !== undefined || (kind === 'write' && !byUser)
+function hasFixedBudget({ kind, isForeground, budget }: SlowMotionEpisode): boolean {
+  return budget !== undefined || (kind === 'write' && !isForeground)
 }
 
 function maxDelayOf(episode: SlowMotionEpisode, ordinal: number): number {

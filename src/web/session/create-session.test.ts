@@ -213,7 +213,7 @@ test('the client form sends to the leader and reports a missing key', async () =
   expect(request).toMatchObject({
     to: 'n3',
     what: { verb: 'put', key: 'colour', value: 'blue' },
-    byUser: true,
+    isForeground: true,
   })
   expect(session.store.getState().view.clientForm).toMatchObject({ verb: 'put', key: '', value: '' })
 })

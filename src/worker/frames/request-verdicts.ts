@@ -46,7 +46,7 @@ export class RequestVerdictIndex {
     if (status === 'ok')
       for (const write of listWrites(what, done?.response))
         this.writes.push({ id, sentId: done?.id ?? 0, revision, write })
-    if (done?.byUser !== true || isRemoteClientName(client) || status === 'error') return
+    if (done?.isForeground !== true || isRemoteClientName(client) || status === 'error') return
     const obstacle = status === 'ok' ? null : findObstacle(request)
     const verdict =
       status === 'ok' ? this.judgeRead(done, sim) : obstacle && { kind: 'blocked' as const, obstacle }

@@ -75,8 +75,10 @@ export function findRecentUserRequest(
   let latest: SimRequest | undefined
   for (const { name: client, requests } of sim.clients) {
     const isRemote = isRemoteClientName(client)
-    const last = requests.findLast(({ request, byUser, what }) =>
-      picked === undefined ? byUser || (isRemote && what.verb !== 'lease-keep-alive') : request === picked,
+    const last = requests.findLast(({ request, isForeground, what }) =>
+      picked === undefined
+        ? isForeground || (isRemote && what.verb !== 'lease-keep-alive')
+        : request === picked,
     )
     if (last !== undefined && last.request > (latest?.request ?? 0)) latest = last
   }

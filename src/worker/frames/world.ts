@@ -103,9 +103,9 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
   const known = CLIENT_VIEWS.get(client)
   if (known !== undefined) return known
   const from = client.requests.length - REQUESTS_SHOWN
-  const shown = client.requests.filter(({ byUser }, i) => byUser || i >= from)
+  const shown = client.requests.filter(({ isForeground }, i) => isForeground || i >= from)
   const requests = shown.map((one): ClientRequestView => {
-    const { request, what, to, byUser, sentAt, deadline, state, doneAt, text, value, revision } = one
+    const { request, what, to, isForeground, sentAt, deadline, state, doneAt, text, value, revision } = one
     const { count: responseCount, last } = one.received
     const eventCount = last.flatMap((response) => (response.kind === 'watch' ? response.events : [])).length
     const about = 'id' in what ? members.find(({ id }) => idToHex(id) === what.id)?.name : undefined
@@ -114,7 +114,7 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
       what,
       to,
       ...(about !== undefined && { about }),
-      byUser,
+      isForeground,
       sentAt,
       deadline,
       state,
@@ -127,7 +127,7 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
       outcome: null,
     }
     // The request form shows the whole reply to the user's own request.
-    return byUser ? view : abridge(view)
+    return isForeground ? view : abridge(view)
   })
   const view = {
     name: client.name,
@@ -142,8 +142,8 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
 function withOutcomes(client: ClientView, sim: Simulation, { outcomes, verdicts }: RunAnalysis): ClientView {
   const until = sim.trace.length
   const requests = client.requests.map((sent): ClientRequestView => {
-    const { request, state, byUser } = sent
-    const lostAt = byUser ? sim.writeLostAt(request) : null
+    const { request, state, isForeground } = sent
+    const lostAt = isForeground ? sim.writeLostAt(request) : null
     const one = lostAt === null ? sent : { ...sent, lostAt }
     if (state !== 'waiting') {
       const outcome = state === 'timeout' || state === 'lost' ? outcomes.outcomeOf(request, until) : null
@@ -152,7 +152,7 @@ function withOutcomes(client: ClientView, sim: Simulation, { outcomes, verdicts 
         ? one
         : { ...one, outcome, ...(verdict && { verdict }) }
     }
-    if (!byUser) return one
+    if (!isForeground) return one
     const isAnswered = [...sim.flights.values()].some(
       (flight) => flight.type === 'ClientReply' && flight.request === request,
     )

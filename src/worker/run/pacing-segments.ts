@@ -92,7 +92,7 @@ export function adaptSegmentToView(segment: PacingSegment, opened: OpenedMember 
   const keyEvents = selectKeyEvents(segment.keyEvents, opened)
   if (opened === null) return { ...segment, keyEvents }
   const episodes = segment.episodes.map((episode) =>
-    episode.byUser || episode.budget !== undefined || episode.kind === 'replay'
+    episode.isForeground || episode.budget !== undefined || episode.kind === 'replay'
       ? { ...episode, budget: 1.5 * SECOND }
       : episode,
   )

@@ -59,8 +59,8 @@ function isReasonTrue(reading: Reading): boolean {
   const waiting = world.clients
     .flatMap(({ requests }) => requests)
     .filter(
-      ({ byUser, state, what }) =>
-        byUser && state === 'waiting' && (what.verb === 'get') === /^Your (?:earlier )?read/.test(text),
+      ({ isForeground, state, what }) =>
+        isForeground && state === 'waiting' && (what.verb === 'get') === /^Your (?:earlier )?read/.test(text),
     )
   const isContact = waiting.some(({ to }) => text.includes(to))
   const leaders = running(reading).filter(({ role }) => role === 'leader')

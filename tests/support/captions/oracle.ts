@@ -82,8 +82,8 @@ function hasStuckRequest({ world: { clients, members, links }, at }: PageSample)
         : status !== 'running' || !isNetworkLinkUp(links, name, to),
     )
   return clients[0]!.requests.some(
-    ({ byUser, state, what, to, sentAt, lostAt }) =>
-      byUser &&
+    ({ isForeground, state, what, to, sentAt, lostAt }) =>
+      isForeground &&
       lostAt === undefined &&
       state === 'waiting' &&
       at - sentAt > 1_000_000 &&

@@ -106,7 +106,7 @@ export function areVerdictsTrue({ caption: { text }, world: { members }, listHis
   const evidence = { text, members, history, requests: listRequests(history) }
   return claims.every(([pattern, ...predicates]) => {
     const found = evidence.requests.filter(
-      (one) => one.sent.byUser && predicates.every((holds) => holds(one, evidence)),
+      (one) => one.sent.isForeground && predicates.every((holds) => holds(one, evidence)),
     )
     return found.length >= Number(pattern.exec(text)?.[1] ?? 1)
   })

@@ -22,7 +22,7 @@ const SEGMENTS: readonly PacingSegment[] = [
         root: 1,
         member: 'n1',
         first: false,
-        byUser: false,
+        isForeground: false,
       },
     ],
     keyEvents: [],

@@ -49,7 +49,7 @@ export class RecentTraffic {
     return first
   }
 
-  private isWorthSlowMotion({ kind, start, byUser }: SlowMotionEpisode): boolean {
+  private isWorthSlowMotion({ kind, start, isForeground }: SlowMotionEpisode): boolean {
     // Heartbeats never end, so slowing down for them would leave the playhead ever further behind.
     if (kind === 'heartbeat') return false
     // Failures and elections are rare, so they are worth falling behind steady traffic for.
@@ -57,7 +57,7 @@ export class RecentTraffic {
     const near = this.near(start, SPARSE.micros)
     if (near.filter(({ isRoutine }) => !isRoutine).length > SPARSE.requests) return false
     const request = near.find(({ at }) => at === start)
-    return request === undefined ? byUser : !request.isRoutine
+    return request === undefined ? isForeground : !request.isRoutine
   }
 
   private near(time: SimMicros, micros: SimMicros) {

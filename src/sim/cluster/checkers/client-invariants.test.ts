@@ -19,7 +19,7 @@ const sent = (request: number, what: typeof get | typeof put): TraceEventData =>
   request,
   to: 'n1',
   what,
-  byUser: true,
+  isForeground: true,
   deadline: 5_000_000,
 })
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 
 import { createSimClient, clientWithRequest, type SimClient, type SimRequest } from './client-state.ts'
 
-function request(number: number, byUser: boolean, state: SimRequest['state']): SimRequest {
-  return { request: number, byUser, state } as SimRequest
+function request(number: number, isForeground: boolean, state: SimRequest['state']): SimRequest {
+  return { request: number, isForeground, state } as SimRequest
 }
 
 function retainedAfter(requests: readonly SimRequest[]): readonly number[] {

@@ -21,7 +21,8 @@ export interface SimRequest {
   readonly to: Name
   /** Members that the client can fail over to when its connection breaks. */
   readonly endpoints: readonly Name[]
-  readonly byUser: boolean
+  /** As in the `client-sent` event. */
+  readonly isForeground: boolean
   readonly sentAt: SimMicros
   /** Time at which the client gives up, regardless of retries by its library. Streams and remote clients never do. */
   readonly deadline: SimMicros
@@ -113,9 +114,9 @@ export function clientWithRequest(client: SimClient, request: SimRequest): SimCl
   // A response on an open stream adds nothing to evict.
   if (surplus <= 0 || (index >= 0 && request.state === 'waiting')) return { ...client, requests }
   const userRequests = requests
-    .filter(({ byUser, state }) => byUser && state !== 'waiting')
+    .filter(({ isForeground, state }) => isForeground && state !== 'waiting')
     .slice(-USER_REQUESTS_KEPT)
-  if (request.byUser) userRequests.push(request)
+  if (request.isForeground) userRequests.push(request)
   return {
     ...client,
     requests: requests.filter(

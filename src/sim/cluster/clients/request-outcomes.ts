@@ -54,7 +54,7 @@ export function endClientRequest(
   // On failure the workload moves to the next member, once, no matter how many of its requests are pending on this one.
   if (
     client === cluster.config.workloadClient &&
-    !opened.byUser &&
+    !opened.isForeground &&
     status !== 'ok' &&
     members[workload.to]?.name === opened.to
   )

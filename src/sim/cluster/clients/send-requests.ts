@@ -37,7 +37,7 @@ export function beginClientRequest(
   client: Name,
   what: ClientRequest,
   to: readonly Name[],
-  byUser: boolean,
+  isForeground: boolean,
   timeoutMicros = COMMAND_TIMEOUT_MICROS,
   token: string | null = null,
 ): void {
@@ -51,14 +51,14 @@ export function beginClientRequest(
   const sentAt = cluster.at
   const deadline =
     isRemote || isStreamingRequest(what) ? NEVER : sentAt + Math.min(timeoutMicros, retryLimit(cluster))
-  const id = cluster.emit({ kind: 'client-sent', client, request, to: target, what, byUser, deadline })
+  const id = cluster.emit({ kind: 'client-sent', client, request, to: target, what, isForeground, deadline })
   const opened: SimRequest = {
     request,
     what,
     token,
     to: target,
     endpoints: to,
-    byUser,
+    isForeground,
     sentAt,
     deadline,
     state: 'waiting',

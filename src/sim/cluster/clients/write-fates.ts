@@ -65,7 +65,7 @@ function observe(cluster: SimClusterState, event: TraceEvent): void {
   switch (event.kind) {
     case 'client-sent': {
       const { client, request, what } = event
-      // This includes the console. `byUser` would add the clients of scripts, whose writes are not the reader's.
+      // The user's client also sends the console's requests.
       if (client !== USER_CLIENT_NAME || !['put', 'del', 'txn'].includes(what.verb)) return
       const write = {
         request,

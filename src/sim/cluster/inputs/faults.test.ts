@@ -243,7 +243,7 @@ it('the workload starts with the first leader and sends its puts to a responsive
   const from = sim.pos.at
   runSimFor(sim, 4)
   const sent = traceEventsOfKind(sim, 'client-sent')
-  expect([sent.length, sent[0]?.at, sent[0]?.byUser]).toEqual([20, from + 200_000, false])
+  expect([sent.length, sent[0]?.at, sent[0]?.isForeground]).toEqual([20, from + 200_000, false])
   expect(traceEventsOfKind(sim, 'client-done').every(({ status }) => status === 'ok')).toBe(true)
   expect(first.name).toBe(leaderOf(sim).name)
   sim.apply({ kind: 'crash', member: 'n1' })

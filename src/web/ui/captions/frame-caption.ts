@@ -370,8 +370,6 @@ function rank(event: TraceEvent, inside: string | null): number {
     if (event.kind === 'snapshot-restored' || event.kind === 'defragmented') return 0.01
     if (isStorageEvent(event)) return (STORAGE_KINDS.indexOf(event.kind) + 1) / (STORAGE_KINDS.length + 1)
   }
-  // A member that resumes may discard a write of the user's in the same instant.
-  if (event.kind === 'resumed') return CAPTION_PRIORITIES.indexOf('action') + 0.5
   const priority = event.kind === 'input' ? null : getCaptionPriority(event)
   return priority === null ? CAPTION_PRIORITIES.length : CAPTION_PRIORITIES.indexOf(priority)
 }
