@@ -146,8 +146,8 @@ test('correct answers are spread across the answer positions', () => {
     expect(places.filter((one) => one === index).length).toBeGreaterThan(places.length / 5)
 })
 
-test('docs/stories.md documents every condition, placeholder and `show` argument', () => {
-  const actual = readFileSync(`${root}docs/stories.md`, 'utf8')
+test('docs/story-reference.md documents every condition, placeholder and `show` argument', () => {
+  const actual = readFileSync(`${root}docs/story-reference.md`, 'utf8')
   const rows = [...STORY_MEMBER_PREDICATES, ...STORY_CLUSTER_CONDITIONS]
     .filter(({ example }) => !/^MsgVote (?!from n2 to n3)/.test(example))
     .map(
