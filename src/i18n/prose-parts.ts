@@ -1,3 +1,4 @@
+import { splitAtHostNames } from '../model/input/member-name.ts'
 import { assertNever } from '../base/assert.ts'
 import type { CaptionValue, CaptionValues } from '../story/caption-value.ts'
 import type { StoryProse, ProseSpan } from '../story/page/page.ts'
@@ -43,10 +44,15 @@ function spanParts(
   // Never elide code here: the user may need to type it.
   if (kind === 'code') return [{ kind: 'key', text, strong: false }]
   if (kind === 'placeholder') return captionValueParts(text, facts, lang, isSentenceStart(before))
-  return text
-    .split(/(?<![\w.-])([nc][1-9])(?![\w=-]|\.\w)/)
-    .filter((piece) => piece !== '')
-    .map((piece) => (/^[nc][1-9]$/.test(piece) ? memberTextPart(asCaptionData(piece)) : plainText(piece)))
+  const parts: RichTextPart[] = []
+  for (const piece of splitAtHostNames(text)) {
+    const [fact, last] = [facts[piece], parts.at(-1)]
+    if (/^[nc][1-9]$/.test(piece) || (piece.length > 1 && fact?.kind === 'member' && fact.member === piece))
+      parts.push(memberTextPart(asCaptionData(piece)))
+    else if (last?.kind === 'text') parts[parts.length - 1] = plainText(last.text + piece)
+    else if (piece !== '') parts.push(plainText(piece))
+  }
+  return parts
 }
 
 function plainText(text: string): RichTextPart {

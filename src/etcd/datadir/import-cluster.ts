@@ -1,3 +1,4 @@
+import { isValidMemberName } from '../../model/input/member-name.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { computeInitialMemberId, type Member } from '../pb/membership.ts'
@@ -9,7 +10,7 @@ import {
 } from '../../model/recording/config.ts'
 import type { DataDirFileBytes, DataDirMember, DataDirProblem } from '../../model/recording/data-dirs.ts'
 import { encodeDataDirs } from './parse-data-dirs.ts'
-import { isValidMemberName, validateClusterConfig } from '../../model/recording/settings.ts'
+import { validateClusterConfig } from '../../model/recording/settings.ts'
 import { type ParsedMemberDir, findMemberName, isEntryKindReleaseDependent } from './parsed-member.ts'
 import { listFilesToCopy } from './member-dirs.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'

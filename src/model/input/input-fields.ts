@@ -1,5 +1,6 @@
 import { check, pipe, record, string } from 'valibot'
 
+import { isHostName, MAX_NAME_LENGTH } from './member-name.ts'
 import type { Rng } from '../../base/rng.ts'
 import { MESSAGE_TYPES, type MessageType } from '../raft-state.ts'
 import { isClientName } from './client-name.ts'
@@ -52,7 +53,7 @@ export function optionalFieldSpec<T>(field: InputFieldSpec<T>): OptionalInputFie
 
 const MAX_MICROS = 3_600_000_000
 const MAX_LIST_LENGTH = 16
-const NAME = s.stringSchema(64)
+const NAME = s.stringSchema(MAX_NAME_LENGTH)
 
 export const RELEASE_SCHEMA = s.transformSchema(s.stringSchema(40), parseRelease)
 export const CLIENT_NAME_SCHEMA = s.refineSchema(
@@ -94,7 +95,7 @@ export const partitionGroupsFieldSpec: InputFieldSpec<readonly (readonly Name[])
       else taken.at(-1)?.push(word)
     }
     const isValid = taken.length > 1 && taken.every((group) => group.length > 0)
-    return isValid && taken.flat().every(isRef) ? taken : null
+    return isValid && taken.flat().every(isHostName) ? taken : null
   },
   format: (value) => value.map((group) => group.join(' ')).join(' | '),
   resolveNames: (value, resolveMember) => value.map((group) => group.map((name) => resolveMember(name))),
@@ -109,7 +110,7 @@ export const votersFieldSpec: InputFieldSpec<readonly Name[]> = {
   example: 'n1 n4 n5',
   schema: s.listSchema(NAME, MAX_LIST_LENGTH),
   parse(words) {
-    const end = words.findIndex((word) => !isRef(word))
+    const end = words.findIndex((word) => !isHostName(word))
     const names = words.splice(0, end < 0 ? words.length : end)
     return names.length === 0 ? null : names
   },
@@ -333,9 +334,5 @@ function repeatedName(lists: readonly (readonly Name[])[]): Name | undefined {
 }
 
 function parseRef(word: string | undefined): Name | null {
-  return word !== undefined && isRef(word) ? word : null
-}
-
-function isRef(word: string): boolean {
-  return /^[A-Za-z][A-Za-z0-9_.-]*$/.test(word)
+  return word !== undefined && isHostName(word) ? word : null
 }

@@ -4,7 +4,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 import type { Name } from '../name.ts'
 import { SIM_INPUT_KINDS, getSimInputSpec, type Input, type SimInputKind } from './input.ts'
 import { taggedUnionSchema, validateWithSchema, refineSchema } from './schema.ts'
-import { uniqueMachineName } from './client-name.ts'
+import { uniqueMachineName } from './member-name.ts'
 
 const fieldSchemas = (kind: SimInputKind) =>
   Object.fromEntries(

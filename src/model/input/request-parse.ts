@@ -1,5 +1,6 @@
 import { optional, type ObjectEntries } from 'valibot'
 
+import { MAX_NAME_LENGTH } from './member-name.ts'
 import type { ClientRequest } from './client-request.ts'
 import {
   booleanSchema,
@@ -23,7 +24,7 @@ export const MAX_TOKEN_LENGTH = 64
 
 const key = stringSchema(MAX_REQUEST_MESSAGE_BYTES)
 const value = key
-const name = stringSchema(32)
+const name = stringSchema(MAX_NAME_LENGTH)
 const isId = (text: string): boolean => /^[0-9a-f]{1,16}$/.test(text)
 const id = refineSchema(stringSchema(16), isId, (text) => `is "${text}", which is not a hexadecimal ID`)
 const urls = listSchema(stringSchema(256), 4)

@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../base/result.ts'
-import { isClientName } from '../input/client-name.ts'
+import { isValidMemberName } from '../input/member-name.ts'
 import type { Name } from '../name.ts'
 
 /** The logs of some Raft servers, as Figure 7 of the paper draws them. It has 1 to `MAX_ROWS` rows with distinct names. */
@@ -203,8 +203,7 @@ function joinCells(line: string): string {
 export function memberNamesOf(table: LogTable): readonly Name[] {
   const taken = new Set(table.map(({ name }) => name))
   return table.map(({ name }) => {
-    if (/^[a-z]/i.test(name) && !isClientName(name) && !['follower', 'next', 'lease'].includes(name))
-      return name
+    if (/^[a-z]/i.test(name) && (name === 'leader' || isValidMemberName(name))) return name
     let renamed = `s${name}`
     while (taken.has(renamed)) renamed = `s${renamed}`
     taken.add(renamed)

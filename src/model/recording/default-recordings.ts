@@ -15,18 +15,20 @@ const PLAYGROUND_CONFIG: ClusterConfig = {
 }
 
 /**
- * The writes that give a new cluster a past, after any first election. They leave the default cluster three writes from a
+ * Returns the writes that give a new cluster a past, after any first election. They leave the default cluster three writes from a
  * WAL rotation. The first two go together, so that playback treats them all as one burst (docs/pacing.md).
  */
-const HISTORY = Array.from({ length: 7 }, (_, i): RecordedInput => ({
-  pos: { at: 3_000_000 + Math.max(0, i - 1) * 50_000, seq: i === 1 ? 1 : 0 },
-  input: {
-    kind: 'client',
-    client: WORKLOAD_CLIENT_NAME,
-    request: { verb: 'put', ...samplePair(i) },
-    to: ['n1'],
-  },
-}))
+function createHistory({ initialCluster }: ClusterConfig): readonly RecordedInput[] {
+  return Array.from({ length: 7 }, (_, i): RecordedInput => ({
+    pos: { at: 3_000_000 + Math.max(0, i - 1) * 50_000, seq: i === 1 ? 1 : 0 },
+    input: {
+      kind: 'client',
+      client: WORKLOAD_CLIENT_NAME,
+      request: { verb: 'put', ...samplePair(i) },
+      to: initialCluster.slice(0, 1).map(({ name }) => name),
+    },
+  }))
+}
 
 /**
  * Returns the run of a new cluster in the playground. It has a history, unless it has its own traffic, is the paper's Raft,
@@ -37,9 +39,8 @@ export function createPlaygroundRecording(seed: number, config: ClusterConfig): 
     config.workload === 0 &&
     config.paper !== true &&
     config.autoStart &&
-    config.electionMs <= PLAYGROUND_CONFIG.electionMs &&
-    config.initialCluster.some(({ name }) => name === 'n1')
-  return { version: RECORDING_VERSION, seed, config, inputs: hasHistory ? HISTORY : [] }
+    config.electionMs <= PLAYGROUND_CONFIG.electionMs
+  return { version: RECORDING_VERSION, seed, config, inputs: hasHistory ? createHistory(config) : [] }
 }
 
 /** The run shown when the URL does not specify one. n3 wins the first election. */

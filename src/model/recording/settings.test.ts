@@ -40,7 +40,8 @@ test("a script's leading set lines are applied to the config in order", () => {
   })
   expect(parseLabScriptHeader('\nset members=12', CONFIG)).toEqual({
     ok: false,
-    error: 'line 2: members must be an integer from 1 to 9, not "12"',
+    error:
+      'line 2: members must be an integer from 1 to 9, or up to 9 names such as cp-1,cp-2,cp-3, not "12"',
   })
 })
 
@@ -81,7 +82,7 @@ test('rejects a config that etcd would not start with, using etcd’s message', 
       ...CONFIG,
       initialCluster: [...CONFIG.initialCluster, ...CONFIG.initialCluster],
     }),
-  ).toContain('same name')
+  ).toContain('two members are named "n1"')
   expect(validateClusterConfig(CONFIG)).toBeNull()
 })
 

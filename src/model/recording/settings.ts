@@ -1,8 +1,9 @@
 import { optional } from 'valibot'
 
+import { initialMemberUrls, MAX_PLAYGROUND_MEMBERS } from './default-members.ts'
+import { formatMemberNameError, MAX_NAME_LENGTH, validateMemberNames } from '../input/member-name.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { AUTO_COMPACTION_MODES, parseAutoCompaction } from './auto-compaction.ts'
-import { isClientName } from '../input/client-name.ts'
 import {
   defaultClusterConfig,
   ENDPOINT_MODES,
@@ -46,7 +47,10 @@ const SETTINGS = {
     },
   },
   initialCluster: {
-    schema: s.listSchema(s.objectSchema({ name: s.stringSchema(64), peerURLs: URLS, clientURLs: URLS }), 16),
+    schema: s.listSchema(
+      s.objectSchema({ name: s.stringSchema(MAX_NAME_LENGTH), peerURLs: URLS, clientURLs: URLS }),
+      16,
+    ),
     parse: parseMembers,
   },
   logs: { schema: optional(s.stringSchema(4000)), parse: ok },
@@ -128,9 +132,8 @@ export function applyClusterSetting(config: ClusterConfig, key: string, text: st
     return ok({ ...config, snapshotCount, walSegmentBytes })
   }
   if (key === 'members') {
-    return /^[1-9]$/.test(text)
-      ? ok({ ...config, initialCluster: defaultClusterConfig(Number(text)).initialCluster })
-      : err(`members must be an integer from 1 to 9, not "${text}"`)
+    const members = parseMemberList(text)
+    return members.ok ? ok({ ...config, initialCluster: members.value }) : members
   }
   const setting: Setting<unknown> | undefined = isField(key) ? SETTINGS[key] : undefined
   if (setting?.parse === undefined)
@@ -194,31 +197,17 @@ export function validateClusterConfig(config: ClusterConfig): string | null {
   if (!compaction.ok) return compaction.error
   if (members.length < 1 || members.length > 9)
     return `a cluster must have 1 to 9 members, not ${members.length}`
-  const names = new Set(members.map(({ name }) => name))
-  if (names.size < members.length) return 'two members of initialCluster have the same name'
   const logsError = validateGivenLogs(config)
   if (logsError !== null) return logsError
   // A table of logs may have a row named "leader".
-  const wrong = members.find(({ name }) => !isValidMemberName(name) && config.logs === undefined)
-  if (wrong !== undefined) return `"${wrong.name}" is not a valid member name`
+  const nameError = config.logs === undefined ? validateMemberNames(members.map(({ name }) => name)) : null
+  if (nameError !== null) return formatMemberNameError(nameError)
   const urls = members.flatMap(({ peerURLs }) => peerURLs)
   if (new Set(urls).size < urls.length) return 'two members of initialCluster have the same peer URL'
   if (members.some(({ peerURLs, clientURLs }) => peerURLs.length === 0 || clientURLs.length === 0)) {
     return 'a member of initialCluster has no peer URL or no client URL'
   }
   return null
-}
-
-/**
- * Returns whether a member name is valid: a letter followed by letters, digits, `_`, `.` or `-`, and neither a client
- * name nor a lab script keyword.
- */
-export function isValidMemberName(name: string): boolean {
-  return (
-    /^[A-Za-z][A-Za-z0-9_.-]{0,30}$/.test(name) &&
-    !['leader', 'follower', 'next', 'lease'].includes(name) &&
-    !isClientName(name)
-  )
 }
 
 export function isSafetyRule(name: string): name is SafetyRule {
@@ -253,6 +242,25 @@ function booleanSetting(): Setting<boolean> {
         ? ok(text === 'true')
         : err(`${key} must be true or false, not "${text}"`),
   }
+}
+
+/** Parses the `members` setting: a number of members, or their names, as in `cp-1,cp-2,cp-3`. */
+function parseMemberList(text: string): Result<readonly ConfiguredMember[]> {
+  if (/^[1-9]$/.test(text)) return ok(defaultClusterConfig(Number(text)).initialCluster)
+  const names = text.split(',').map((name) => name.trim())
+  if (/^-?\d*$/.test(text) || names.length > MAX_PLAYGROUND_MEMBERS)
+    return err(
+      `members must be an integer from 1 to 9, or up to 9 names such as cp-1,cp-2,cp-3, not "${text}"`,
+    )
+  const error = validateMemberNames(names)
+  if (error !== null) return err(formatMemberNameError(error))
+  return ok(names.map((name, i) => ({ name, ...initialMemberUrls(i + 1) })))
+}
+
+/** Formats the `members` setting: the number of members if they are n1, n2 and so on, or else their names. */
+export function formatMemberList({ initialCluster }: ClusterConfig): string {
+  const names = initialCluster.map(({ name }) => name)
+  return names.every((name, i) => name === `n${i + 1}`) ? String(names.length) : names.join(',')
 }
 
 /**
@@ -303,7 +311,7 @@ export function changedSettings(
   }
   const { initialCluster: members } = config
   if (config.logs !== undefined) set('logs', config.logs)
-  if (members.length !== current.initialCluster.length) set('members', String(members.length))
+  if (formatMemberList(config) !== formatMemberList(current)) set('members', formatMemberList(config))
   if (formatInitialCluster(members) !== formatInitialCluster(current.initialCluster))
     set('initialCluster', formatInitialCluster(members))
   for (const key of CLUSTER_SETTING_KEYS) {

@@ -1,4 +1,4 @@
-import { uniqueMachineName } from '../../model/input/client-name.ts'
+import { uniqueMachineName } from '../../model/input/member-name.ts'
 import { parseId64, type Id64 } from '../../base/id64.ts'
 import type { ConfState, Message } from '../../etcd/pb/raftpb.ts'
 import type { ResponseHeader } from '../../etcd/pb/rpcpb.ts'

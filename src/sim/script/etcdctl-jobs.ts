@@ -302,9 +302,9 @@ export class EtcdctlJobRunner {
     const wanted = normalizeHostPort(endpoint)
     // An https endpoint cannot connect to a member that serves plain HTTP.
     const secure = endpoint.trim().startsWith('https:')
-    const matching = this.sim.members.filter(({ identity }) =>
+    const matching = this.sim.members.filter(({ name, identity }) =>
       identity.clientURLs.some(
-        (url) => normalizeHostPort(url) === wanted && (!secure || url.startsWith('https:')),
+        (url) => listAddresses(name, url).includes(wanted) && (!secure || url.startsWith('https:')),
       ),
     )
     return matching.at(-1)?.name
@@ -383,4 +383,10 @@ export class EtcdctlJobRunner {
 
 function splitLines(text: string): string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? []
+}
+
+/** Returns the addresses that reach a member's client URL. Its name is a host name, with the URL's port, etcd's usual one, or none. */
+function listAddresses(name: Name, url: string): readonly string[] {
+  const address = normalizeHostPort(url)
+  return [address, name, `${name}:2379`, name + address.slice(address.lastIndexOf(':'))]
 }

@@ -1,3 +1,4 @@
+import { resolveMemberRef } from '../script/lab-inputs.ts'
 import { abridgeEvent } from '../../model/events/abridge.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import { isClientName } from '../../model/input/client-name.ts'
@@ -9,6 +10,7 @@ import { toBinaryString, encodeUtf8 } from '../../base/bytes.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
 import { StoryError } from '../../story/page/page.ts'
 import {
+  getStoryInsideView,
   getStoryLogsView,
   type StorySideViewSpec,
   type WalExcerpt,
@@ -32,10 +34,12 @@ const CONTEXT_BYTES = 480
 /** Completes a caption's `show` line with what it needs from the run. Throws `StoryError` if that is missing. */
 function evaluateSideView({ line, ...shown }: CaptionOutline['shown'], sim: Simulation): StorySideViewSpec {
   const { view, args } = shown
-  if (view !== 'bytes') return shown
-  const [name = '', text = ''] = args
-  const member = sim.members.find((one) => one.name === name)
-  const excerpt = member === undefined ? null : findInWal(member, text)
+  if (args.length === 0 && getStoryInsideView(shown) === null) return shown
+  const [name = sim.members[0]?.name ?? '', text = ''] = args
+  const known = resolveMemberRef(name, sim)
+  if (!known.ok) throw new StoryError(line, known.error)
+  if (view !== 'bytes') return { ...shown, args: [known.value, ...args.slice(1)] }
+  const excerpt = findInWal(sim.member(known.value), text)
   if (excerpt === null) throw new StoryError(line, `the WAL of ${name} does not contain "${text}"`)
   return { view, args, excerpt }
 }
@@ -162,9 +166,16 @@ export class CaptionRecorder {
     this.chosenEnd = null
   }
 
+  private isOccurrence(event: TraceEvent, motion: NamedMotion): boolean {
+    return isMotionEvent(
+      event,
+      motion.member === '' ? { ...motion, member: this.sim.members[0]?.name } : motion,
+    )
+  }
+
   /** Returns the first occurrence of a motion that has not been shown, or undefined. Each event is examined only once. */
   findMotion(motion: NamedMotion): TraceEvent | undefined {
-    const event = this.listEventsFrom(this.searchFrom).find((one) => isMotionEvent(one, motion))
+    const event = this.listEventsFrom(this.searchFrom).find((one) => this.isOccurrence(one, motion))
     this.searchFrom = event?.id ?? this.sim.trace.length
     return event
   }
@@ -190,7 +201,7 @@ export class CaptionRecorder {
   /** Offers the why-card of a motion's latest occurrence. Throws `StoryError` if there is none. */
   explain(motion: NamedMotion, line: number): void {
     const { at } = this.end.pos
-    const event = this.listEventsFrom(0).findLast((one) => one.at <= at && isMotionEvent(one, motion))
+    const event = this.listEventsFrom(0).findLast((one) => one.at <= at && this.isOccurrence(one, motion))
     if (event === undefined) throw new StoryError(line, `there has been no ${motion.name} to explain`)
     this.details = { ...this.details, why: abridgeEvent(event) }
   }

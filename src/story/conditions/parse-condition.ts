@@ -4,6 +4,8 @@ import { STORY_METRICS } from './story-metrics.ts'
 import type { HighlightTarget } from '../highlight-target.ts'
 import type { MemberAtMoment, StoryEvalContext } from './moment.ts'
 import {
+  isMemberWord,
+  isObviousName,
   fillConditionPattern,
   fillPatternForSuggestion,
   fillPatternForScoring,
@@ -15,7 +17,7 @@ import {
   type ConditionOperandAst,
 } from './syntax.ts'
 import { STORY_CLUSTER_CONDITIONS } from './cluster-conditions.ts'
-import { parseConditionSubject, type ConditionSubject } from './subject.ts'
+import { parseConditionSubject } from './subject.ts'
 
 /** A true-or-false statement about a run at one moment, as used in a story's `wait until`, `check` and `goal` lines. */
 export interface StoryCondition {
@@ -299,13 +301,16 @@ function formatPattern(pattern: string, slots: PatternSlotValues): string {
 }
 
 function throwUnknownCondition(words: readonly string[]): never {
-  const subject: ConditionSubject | null = parseConditionSubject(words)
+  const [first = ''] = words
+  const clusterRows = STORY_CLUSTER_CONDITIONS.map((row) => ({ words: row.pattern, example: row.example }))
+  const isAboutCluster = isMemberWord(first) && !isObviousName(first) && nearest(words, clusterRows) !== null
+  const subject = isAboutCluster ? null : parseConditionSubject(words)
   const text = words.join(' ')
   const subjectText = subject === null ? '' : words.slice(0, words.length - subject.rest.length).join(' ')
   const isMany = subject?.isPlural === true
   const rows =
     subject === null
-      ? STORY_CLUSTER_CONDITIONS.map((row) => ({ words: row.pattern, example: row.example }))
+      ? clusterRows
       : STORY_MEMBER_PREDICATES.map(({ singular, plural, example }) => ({
           words: isMany ? plural : singular,
           example,

@@ -1,5 +1,6 @@
+import { STORY_MEMBER_PREDICATES } from './predicates.ts'
 import { type MemberAtMoment, isCurrentMember, type StoryEvalContext } from './moment.ts'
-import { MEMBER_NAME, unquote, type ConditionSubjectAst } from './syntax.ts'
+import { isMemberWord, isObviousName, unquote, type ConditionSubjectAst } from './syntax.ts'
 
 /** The subject of a story condition, such as `everybody` or `n1 n2`, with the words that follow it. */
 export interface ConditionSubject {
@@ -12,6 +13,12 @@ export interface ConditionSubject {
   /** Returns whether the subject refers to this member. Always true if it names no particular members. */
   readonly refersTo: (context: StoryEvalContext, member: MemberAtMoment) => boolean
 }
+
+const VERBS = new Set(
+  STORY_MEMBER_PREDICATES.flatMap(({ singular, plural }) =>
+    [singular, plural].map((pattern) => pattern.split(' ')[0]),
+  ),
+)
 
 const ANY = { isPlural: false, isSomebody: false, refersTo: () => true }
 
@@ -61,7 +68,10 @@ export function parseConditionSubject(words: readonly string[]): ConditionSubjec
 function parseNamedSubject(words: readonly string[]): ConditionSubject | null {
   const isOnly = words[0] === 'only'
   const from = isOnly ? 1 : 0
-  const end = words.findIndex((word, i) => i >= from && !MEMBER_NAME.test(word))
+  const verb = words.findIndex((word, i) => i > from && VERBS.has(word))
+  // The names end at the verb. If there is none, a plain word after the first name is probably a misspelled one.
+  const certain = verb < 0 ? from + 1 : verb
+  const end = words.findIndex((word, i) => i >= from && !(i < certain ? isMemberWord : isObviousName)(word))
   const names = words.slice(from, end < 0 ? words.length : end).map(unquote)
   if (names.length === 0) return null
   return {

@@ -1,18 +1,26 @@
+import { isClientName } from '../../model/input/client-name.ts'
+import { isHostName, isValidMemberName } from '../../model/input/member-name.ts'
+
 /**
  * The values captured by the slots of a pattern such as `has WRITE on disk`. Uppercase words are slots; all others are
  * literal.
  */
 export type PatternSlotValues = readonly string[]
 
-/** A member's name: one of the usual ones, one that a table of logs is likely to use, or any other in quotes. */
-export const MEMBER_NAME = /^(n\d{1,2}|[a-i]|[sS]\d|"\w+")$/
+/** Returns whether a word can be a member's name. In quotes, even a keyword can, such as a table's row `"leader"`. */
+export function isMemberWord(word: string): boolean {
+  return word.startsWith('"') ? isHostName(unquote(word)) : isValidMemberName(word)
+}
 
-const MEMBER = new RegExp(`${MEMBER_NAME.source}|^the leader$`)
+/** Returns whether a word can only be meant as a name. `alice` could also be a misspelled keyword. */
+export function isObviousName(word: string): boolean {
+  return isMemberWord(word) && !/^[A-Za-z]{2,}$/.test(word)
+}
 
-/** The regular expression that each slot accepts. */
-const SLOTS: Readonly<Record<string, RegExp>> = {
-  MEMBER,
-  NODE: new RegExp(`${MEMBER_NAME.source}|^c\\d{1,2}$`),
+/** The words that each slot accepts. */
+const SLOTS: Readonly<Record<string, Pick<RegExp, 'test'>>> = {
+  MEMBER: { test: (word) => isMemberWord(word) || word === 'the leader' },
+  NODE: { test: (word) => isMemberWord(word) || isClientName(word) },
   WRITE: /^[^\s="<>]+=\S+$/,
   KEY: /^[^\s="<>]+$/,
   WORD: /^(?!(nothing|and|or)$)\S+$/,
@@ -70,16 +78,56 @@ export function fillPatternForSuggestion(
   example: PatternSlotValues,
 ): string {
   const left = [...words]
-  const slots = pattern.split(' ').filter((part) => part in SLOTS)
+  const parts = pattern.split(' ')
+  const slots = parts.filter((part) => part in SLOTS)
   return fillConditionPattern(
     pattern,
     slots.map((slot, i) => {
-      const at = left.findIndex((word) => SLOTS[slot]?.test(word))
+      // A plain word is taken for a name only if the pattern has its name in the same place.
+      const isInPlace = (word: string): boolean =>
+        parts.length === words.length && parts[words.indexOf(word)] === slot
+      const at = left.findIndex(
+        (word) =>
+          SLOTS[slot]?.test(word) === true &&
+          (!isNameSlot(slot) || !isMemberWord(word) || isObviousName(word) || isInPlace(word)),
+      )
       if (at >= 0) return left.splice(at, 1)[0] ?? ''
       const shown = example[i] ?? slot
       return slot === 'TEXT' ? `"${shown}"` : shown
     }),
   )
+}
+
+function isNameSlot(slot: string | undefined): boolean {
+  return slot === 'MEMBER' || slot === 'NODE'
+}
+
+/** Returns the members and clients that a condition or a metric names. */
+export function listNamesInSyntax(
+  node: StoryConditionAst | ConditionOperandAst | ConditionPatternMatch,
+): readonly string[] {
+  if ('pattern' in node) {
+    const slots = node.pattern.split(' ').filter((part) => part in SLOTS)
+    return node.slots.filter((value, i) => isNameSlot(slots[i]) && value !== 'the leader')
+  }
+  switch (node.kind) {
+    case 'and':
+    case 'or':
+      return node.parts.flatMap(listNamesInSyntax)
+    case 'not':
+      return listNamesInSyntax(node.operand)
+    case 'comparison':
+      return [node.left, node.right].flatMap(listNamesInSyntax)
+    case 'member':
+      return [
+        ...(node.subject.kind === 'names' ? node.subject.names : []),
+        ...listNamesInSyntax(node.predicate),
+      ]
+    case 'how-many':
+      return listNamesInSyntax(node.predicate)
+    default:
+      return []
+  }
 }
 
 export function unquote(word: string): string {
@@ -91,7 +139,11 @@ export function unquote(word: string): string {
  * anything.
  */
 export function fillPatternForScoring(pattern: string, words: readonly string[]): string {
-  return fillPatternForSuggestion(pattern.replaceAll(/\b(KEY|WORD)\b/g, ''), words, [])
+  return fillPatternForSuggestion(
+    pattern.replaceAll(/\b(KEY|WORD)\b/g, ''),
+    words.filter((word) => !/^[a-z]{2,}$/.test(word)),
+    [],
+  )
 }
 
 /** Returns the similarity of typed words to a phrase from 0 to 1, by edit distance and ignoring stop words. */

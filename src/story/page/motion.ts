@@ -37,7 +37,7 @@ export interface NamedMotion {
   readonly kind: TraceEventKind
   /** The phase after which to stop, or null for the whole motion. */
   readonly phase: string | null
-  /** The member that is open at that line, whose events alone count. */
+  /** The member that is open at that line, whose events alone count. Empty for the first member. */
   readonly member?: Name | undefined
 }
 

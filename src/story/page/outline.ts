@@ -1,3 +1,4 @@
+import { StoryMembers } from './story-members.ts'
 import type { Emphasis } from '../../model/frames/emphasis.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { ConditionSyntaxError } from '../conditions/parse-condition.ts'
@@ -149,6 +150,7 @@ class Outliner {
   private readonly solved: StoryProse[] = []
   private readonly solvedPlaceholders = new Map<string, CaptionPlaceholderEvaluator>()
   private readonly writes: readonly string[]
+  private readonly members: StoryMembers
   private shown: CaptionOutline['shown'] = { ...DEFAULT_STORY_SIDE_VIEW, line: 0 }
   private layers: CaptionLayers['layers'] = null
   private emphasis: Readonly<Record<'spotlight' | 'messages', Partial<Emphasis>>> = {
@@ -160,7 +162,10 @@ class Outliner {
   private routeToQuestion: readonly PlaythroughItem[] | null = null
 
   constructor(blocks: readonly StoryMarkdownBlock[]) {
-    this.writes = writesIn(blocks)
+    const lines = linesIn(blocks)
+    this.writes = lines.flatMap((line) => extractPutKeyValue(line) ?? [])
+    this.members = new StoryMembers(lines)
+    for (const line of lines) this.members.verify(line)
     const summaryStart = findSummaryStart(blocks)
     const steps = this.walk(blocks.slice(0, summaryStart), [], 'main')
     const lastPlaceholders =
@@ -435,9 +440,10 @@ class Outliner {
     into: Map<string, CaptionPlaceholderEvaluator>,
   ): void {
     for (const { kind, text } of prose) {
-      if (kind !== 'placeholder') continue
+      if (kind === 'code') continue
       try {
-        into.set(text, parseCaptionPlaceholder(text, this.writes))
+        for (const one of kind === 'placeholder' ? [text] : this.members.findIn(text))
+          into.set(one, parseCaptionPlaceholder(one, this.writes, this.members))
       } catch (error) {
         throw error instanceof ConditionSyntaxError ? new StoryError(line, error.message) : error
       }
@@ -468,14 +474,10 @@ function findSummaryStart(blocks: readonly StoryMarkdownBlock[]): number {
   return blocks[index]?.kind === 'heading' && blocks[index - 1]?.kind !== 'lab' ? index : blocks.length
 }
 
-/** Returns every write that the page's script lines make, in the form shown in the log. */
-function writesIn(blocks: readonly StoryMarkdownBlock[]): readonly string[] {
-  return blocks.flatMap((block): readonly string[] => {
-    if (block.kind === 'list') return block.items.flatMap((item) => writesIn(item.blocks))
-    if (block.kind !== 'lab') return []
-    return block.lines.flatMap((line) => {
-      const parsed = parseStoryLine(line)
-      return (parsed === null ? null : extractPutKeyValue(parsed)) ?? []
-    })
+/** Returns all of the page's script lines. */
+function linesIn(blocks: readonly StoryMarkdownBlock[]): readonly ParsedStoryLine[] {
+  return blocks.flatMap((block) => {
+    if (block.kind === 'list') return block.items.flatMap((item) => linesIn(item.blocks))
+    return block.kind === 'lab' ? block.lines.flatMap((line) => parseStoryLine(line) ?? []) : []
   })
 }

@@ -1,7 +1,7 @@
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import { RAFT_VARIABLES, type FeaturedPart } from '../../model/frames/emphasis.ts'
 import { CLOSE_UPS, type OpenedMember } from '../../model/frames/storage.ts'
-import { matchConditionPattern, MEMBER_NAME, unquote } from '../conditions/syntax.ts'
+import { matchConditionPattern, isMemberWord, unquote } from '../conditions/syntax.ts'
 
 /** The arguments of a `show` line, in suggestion order. Uppercase words are slots (`conditions/syntax.ts`). */
 const SIDE_VIEW_PATTERNS = [
@@ -42,7 +42,7 @@ const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
 /** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'city'] }`. */
 export interface StorySideViewSpec {
   readonly view: string
-  /** The view's arguments: a member's name, and then a key. */
+  /** The view's arguments: a member's name, and then a key. Playing a line fills in the first member if it names none. */
   readonly args: readonly string[]
   /** The parts after `with`. An opened member then has no others. */
   readonly parts?: readonly FeaturedPart[]
@@ -91,9 +91,9 @@ export interface StoryInsideView extends OpenedMember {
 
 /** Returns the member that a `show` line opens, or null if the stage shows the whole cluster. */
 export function getStoryInsideView({ view, args }: StorySideViewSpec): StoryInsideView | null {
-  if (view === 'bytes') return { member: args[0] ?? 'n1', focus: 'revisions', key: null }
+  if (view === 'bytes') return { member: args[0] ?? '', focus: 'revisions', key: null }
   const focus = CLOSE_UPS.find((one) => one === view)
-  return focus === undefined ? null : { member: args[0] ?? 'n1', focus, key: args[1] ?? null }
+  return focus === undefined ? null : { member: args[0] ?? '', focus, key: args[1] ?? null }
 }
 
 /** The Logs view, as a step shows it. */
@@ -128,7 +128,7 @@ const HIGHLIGHT_KINDS = ['timers', 'quorum', 'log'] as const
 
 export function parseHighlightDirective([first, ...members]: readonly string[]): HighlightDirective | null {
   const what = HIGHLIGHT_KINDS.find((one) => one === first)
-  return what === undefined || members.some((name) => !MEMBER_NAME.test(name))
+  return what === undefined || members.some((name) => !isMemberWord(name))
     ? null
     : { what, members: members.map(unquote) }
 }

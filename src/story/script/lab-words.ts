@@ -1,3 +1,4 @@
+import { HOST_NAME, isHostName } from '../../model/input/member-name.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { Name } from '../../model/name.ts'
 
@@ -10,6 +11,8 @@ export type LabShellWord = readonly (string | { readonly idOf: Name })[]
 export type LabToken =
   | { readonly kind: 'word'; readonly word: LabShellWord }
   | { readonly kind: 'operator'; readonly text: '|' | '&' | '<<<' | '<<' | '</dev/null' }
+
+const LEADING_NAME = new RegExp(`^${HOST_NAME.source}`)
 
 /** The redirections of stdin. Any other `<` is text, as in the placeholder `<ID>`. */
 const STDIN_REDIRECTION = /^(?:<<<?|< *\/dev\/null(?![^\s|&]))/
@@ -36,8 +39,7 @@ export function tokenizeLabLine(line: string): Result<readonly LabToken[]> {
   for (let i = 0; i < line.length; i++) {
     const c = line.charAt(i)
     const next = line.charAt(i + 1)
-    const member =
-      c === '$' && quote !== "'" ? /^[A-Za-z][A-Za-z0-9_]*/.exec(line.slice(i + 1))?.[0] : undefined
+    const member = c === '$' && quote !== "'" ? LEADING_NAME.exec(line.slice(i + 1))?.[0] : undefined
     const redirection = c === '<' && parts === null ? STDIN_REDIRECTION.exec(line.slice(i))?.[0] : undefined
     if (c === quote) quote = null
     else if (quote === "'") add(c)
@@ -49,7 +51,7 @@ export function tokenizeLabLine(line: string): Result<readonly LabToken[]> {
       if (next === '') return err('the line ends in a backslash')
       add(next)
       i++
-    } else if (member !== undefined) {
+    } else if (member !== undefined && isHostName(member)) {
       add('')
       ;(parts ??= []).push({ idOf: member })
       i += member.length

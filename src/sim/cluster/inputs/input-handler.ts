@@ -1,6 +1,6 @@
 import type { Name } from '../../../model/name.ts'
 import type { SimInputKind, SimInputOfKind } from '../../../model/input/input.ts'
-import { isMachineName } from '../../../model/input/client-name.ts'
+import { isValidMemberName } from '../../../model/input/member-name.ts'
 import type { InputRejection } from '../../../model/errors/user-error.ts'
 import type { SimClusterState } from '../cluster-state.ts'
 import { isMachineReusable } from '../membership.ts'
@@ -64,7 +64,7 @@ const MAX_MEMBERS = 16
  * exited.
  */
 export function validateNewMemberName(cluster: SimClusterState, name: Name): InputRejection | null {
-  if (!isMachineName(name)) return { why: 'no-member-name', name }
+  if (!isValidMemberName(name)) return { why: 'no-member-name', name }
   const known = cluster.find(name)
   if (cluster.clients.has(name) || (known !== undefined && known.membershipStatus !== 'removed'))
     return { why: 'name-taken', name }

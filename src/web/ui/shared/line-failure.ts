@@ -9,7 +9,7 @@ export function showLineFailure(session: Session, label: string, stderr: string)
   // etcdctl prints its client's log before the error.
   const reason = (stderr.trim().split('\n').at(-1) ?? '').replace(/^Error: /, '')
   const explain = (): string | undefined => {
-    const name = /there is no member "(\w+)"/.exec(reason)?.[1]
+    const name = /there is no member "([^"]+)"/.exec(reason)?.[1]
     if (name !== undefined) return t('embed.notAdded', { name })
     if (reason === 'there is no leader now') return t('embed.needsLeader')
     if (reason === 'there is no follower now') return t('embed.needsFollower')
