@@ -32,6 +32,8 @@ export interface PlayedStory {
   /** Set if these are the introductory steps of an exercise, which follows them. */
   readonly beforeTask?: true
   readonly slider?: StorySlider
+  /** Set if its views, emphasis and timing were chosen automatically. */
+  readonly isPlain?: true
 }
 
 /** A story's slider. Every value has been played in advance, so that moving it only swaps the story. */
@@ -73,9 +75,9 @@ export interface PlayedStoryCaption extends CaptionLayers {
   readonly values: CaptionValues
   readonly highlights: readonly HighlightTarget[]
   readonly sideView: StorySideViewSpec
-  /** The result of its `spotlight` and `messages` lines. Absent if it has neither. */
+  /** The result of its `spotlight` and `messages` lines, or in a plain story of its events. */
   readonly emphasis?: Partial<Emphasis>
-  /** Set on the first caption of a `lab playground` run, which plays from this position. */
+  /** Set on the first caption of a `lab playground` run or a plain story, which plays from this position. */
   readonly begins?: Pos
   /** Set if the step ends within the hold at `pos`. */
   readonly stop?: MotionStop

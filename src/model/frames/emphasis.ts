@@ -23,6 +23,8 @@ export interface Emphasis extends StageDetailLevel {
   readonly messages: readonly FlightMessageType[] | null
   /** If set, only this member's messages are drawn, and the Logs view marks its row and the entries that it lacks. */
   readonly subject?: Name
+  /** If set, these requests and any open ones have cards, which do not fade. */
+  readonly requests?: readonly number[]
   /** The revisions close-up keeps slots free for these revisions, so that no column moves when they arrive. */
   readonly upcomingRevisions?: { readonly first: number; readonly last: number }
   /** The members that the caption names. */

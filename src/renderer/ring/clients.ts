@@ -129,7 +129,7 @@ function cardOpenness(name: Name, context: DrawContext): number {
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
   if (client === undefined) return 1
-  if (!isFreePlay || isPointedAt) return 1
+  if (!isFreePlay || isPointedAt || context.emphasis.requests !== undefined) return 1
   const isWorkload = name === WORKLOAD_CLIENT_NAME
   // A card that opened again for each request of a busy client would never be readable.
   const [previous, latest] = client.requests.slice(-2).map(({ sentAt }) => viewMs(sentAt))
@@ -310,7 +310,7 @@ export function cardAnchor({ name, requests }: ClientView, layout: StageLayout):
 
 /**
  * Returns the clients that get a card, most important first. In a lesson, a finished card goes once another client sends
- * a request or its member fails. A spotlight shows only the user's latest request.
+ * a request or its member fails. A spotlight shows the requests that it names, or else the user's latest.
  */
 function clientsWithCards({
   world,
@@ -323,6 +323,14 @@ function clientsWithCards({
   draws,
 }: DrawInputs): readonly ClientView[] {
   if (!has('client') || !draws('ClientRequest')) return []
+  const chosen = emphasis.requests
+  if (chosen !== undefined)
+    return world.clients.flatMap((client) => {
+      const requests = client.requests.filter(
+        ({ request, doneAt }) => doneAt === null || chosen.includes(request),
+      )
+      return client.name === WORKLOAD_CLIENT_NAME || requests.length === 0 ? [] : { ...client, requests }
+    })
   if (emphasis.messages !== null)
     return world.clients.flatMap((client) =>
       client.name === USER_CLIENT_NAME && client.requests.length > 0

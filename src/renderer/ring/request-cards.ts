@@ -97,7 +97,7 @@ export function requestOpacity(request: ClientRequestView, context: DrawInputs):
 /** Returns how much of a card has not faded yet. It comes back if its write turns out to be lost. */
 function remainingOpacity(request: ClientRequestView, context: DrawInputs): number {
   const { doneAt, lostAt } = request
-  if (doneAt === null) return 1
+  if (doneAt === null || context.emphasis.requests !== undefined) return 1
   const linger = isSpotlight(context) || !isCompared(request, context) ? CARD_LINGER : COMPARISON_LINGER
   // A failure may be the only sign of why an action had no effect, so it stays until the user sends something else.
   const next = listUserRequests(context).find((one) => one.request > request.request)

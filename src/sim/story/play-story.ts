@@ -249,6 +249,7 @@ function playOnce(
       followUps: followUps.map(branch),
     })),
     summary: outline.summary,
+    ...(outline.isPlain && { isPlain: true }),
     task: task && { ...task, ...(solution && { solution }) },
     ...(session && { session: { programs: session.programs, commands: session.commands } }),
   }

@@ -36,6 +36,7 @@ import {
   asReadersLine,
 } from './playground-run.ts'
 import { CaptionRecorder, type EvaluatedStoryCaption } from './step-captions.ts'
+import { PlainDirector, withReadersClient } from './plain-director.ts'
 import { ComparisonRun, type OwnRun } from './play-comparison.ts'
 import { SessionReplay } from './session-replay.ts'
 import { StoryRunObserver } from './run-observer.ts'
@@ -160,11 +161,13 @@ class PlaythroughPlayer {
   }
 
   play(): PlaythroughResult {
-    const { items, playthrough } = this
+    const { items, playthrough, outline, recorder, options } = this
+    const director = outline.isPlain ? new PlainDirector(items, this.runner, recorder, options.budget) : null
     this.trackNextWait(0)
     for (const [i, item] of items.entries()) {
       if (i === playthrough.from) this.blameLine(lineOf(this.outline, item), () => this.beginOwnPart())
       if (item.kind !== 'caption') this.currentLine = item.line
+      this.blameLine(this.currentLine, () => director?.prepare(i, () => this.readContext()))
       if (item.kind === 'caption') this.blameLine(this.currentLine, () => this.recordCaption(item.caption, i))
       else if (item.kind === 'playground') this.blameLine(item.line, () => this.openPlayground(item.line))
       else if (item.kind === 'beside') {
@@ -177,6 +180,7 @@ class PlaythroughPlayer {
     const { recording, lines, captions, runner, begun } = this
     if (this.startRevision !== null)
       reserveRevisions(captions, this.startRevision + 1, this.now.moment.leader?.revision ?? 0)
+    director?.direct(captions, outline, this.now)
     const inputs = this.replay === null ? runner.inputs : recording.inputs
     return { recording: { ...recording, inputs }, lines, captions, begun, ends: this.sim.pos }
   }
@@ -232,7 +236,9 @@ class PlaythroughPlayer {
     while ((this.scheduled[0]?.at ?? Infinity) <= this.sim.pos.at)
       for (const due of this.scheduled.splice(0, 1)) this.runner.runLine(due.line)
     if (['lab', 'write', 'wait', 'at'].includes(action.kind)) this.recorder.startLine()
-    const isAtStepStart = isOnPlayground(this.playthrough) && this.sim.pos.at === this.recorder.startPos.at
+    const isAtStepStart =
+      (this.outline.isPlain || isOnPlayground(this.playthrough)) &&
+      this.sim.pos.at === this.recorder.startPos.at
     if (isAtStepStart && (action.kind === 'lab' || action.kind === 'write'))
       this.runner.runTo(posAtEndOfInstant(this.sim.pos.at + STEP_GAP_MICROS))
     const from = this.sim.pos
@@ -354,7 +360,11 @@ class PlaythroughPlayer {
   /** Runs a lab-script line and returns its output. */
   private runLabLine(parsed: LabScriptLine, i: number): string {
     const { runner, playthrough, options } = this
-    const own = isOnPlayground(playthrough) ? asReadersLine(parsed, this.sim) : parsed
+    const own = isOnPlayground(playthrough)
+      ? asReadersLine(parsed, this.sim)
+      : this.outline.isPlain
+        ? withReadersClient(parsed)
+        : parsed
     const line = this.isWaitedFor(i) ? asBackgroundLabLine(own) : own
     options.budget.spendLine(this.sim)
     const started = this.commands.start(line, this.sim.pos.at)

@@ -156,7 +156,8 @@ export class CaptionRecorder {
 
   /** Makes the run's first step play from the current position. */
   begin(): void {
-    this.startNextCaption()
+    this.start = this.end
+    this.searchFrom = this.start.nextEvent
     this.details = { begins: this.sim.pos }
   }
 
@@ -217,7 +218,7 @@ export class CaptionRecorder {
     const { subject } = caption.emphasis
     if (subject !== undefined && !isClientName(subject) && this.sim.findMember(subject) === undefined)
       throw new StoryError(caption.line, `"messages" names ${subject}, which is not a member at this step`)
-    const events = getStoryLogsView(caption.shown) === null ? [] : this.listEventsFrom(this.start.nextEvent)
+    const events = getStoryLogsView(caption.shown) === null ? [] : this.listStepEvents()
     const truncations = events.flatMap((event) => (event.kind === 'truncated' ? [abridgeEvent(event)] : []))
     const { emphasis } = caption
     return {
@@ -236,6 +237,11 @@ export class CaptionRecorder {
     this.searchFrom = this.start.nextEvent
     this.checks = []
     this.details = {}
+  }
+
+  /** Returns the events since the previous caption. */
+  listStepEvents(): readonly TraceEvent[] {
+    return this.listEventsFrom(this.start.nextEvent)
   }
 
   private listEventsFrom(id: number): readonly TraceEvent[] {

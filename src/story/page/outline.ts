@@ -12,6 +12,7 @@ import {
   type StoryProse,
 } from './page.ts'
 import { parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
+import { isPlainStory } from './plain-story.ts'
 import {
   parseStoryLine,
   extractPutKeyValue,
@@ -77,6 +78,8 @@ export interface StoryPlaythrough {
 }
 
 export interface StoryOutline {
+  /** Whether the story is directed automatically (`isPlainStory`). */
+  readonly isPlain: boolean
   /** The seed from `set seed=12` or of the playground, or null if any seed will do. */
   readonly seed: number | null
   readonly captions: readonly CaptionOutline[]
@@ -96,8 +99,8 @@ export interface StoryOutline {
 }
 
 /** Builds a page's outline: its captions, its steps and the runs that they need. Throws `StoryError`. */
-export function buildStoryOutline({ blocks }: ParsedStoryPage): StoryOutline {
-  return new Outliner(blocks).outline
+export function buildStoryOutline(page: ParsedStoryPage): StoryOutline {
+  return { ...new Outliner(page.blocks).outline, isPlain: isPlainStory(page) }
 }
 
 /** Returns the scripted actions that occur while the user works on an exercise, earliest first. */
@@ -139,7 +142,7 @@ interface WalkState {
 }
 
 class Outliner {
-  readonly outline: StoryOutline
+  readonly outline: Omit<StoryOutline, 'isPlain'>
   private readonly captions: CaptionOutline[] = []
   private readonly playthroughs: StoryPlaythrough[] = []
   private readonly goals: ParsedStoryLine[] = []

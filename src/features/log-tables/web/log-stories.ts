@@ -11,6 +11,9 @@ import { formatAuthorName } from '../../../story/story-ref.ts'
 import { formatStoryMarkdown } from '../../../story/format-story.ts'
 import type { Catalog } from '../../../i18n/catalog.ts'
 
+/** Ends the setup. With a `layers` line the story is not plain, so each step stops exactly where its script does. */
+const OPENING = ['wait 1ms', 'show terms', 'layers all']
+
 /** Returns a story in which a server runs for election and, if it wins, repairs the other logs. */
 export function electionStory(table: LogTable, election: PredictedElection, t: Catalog<'logTable'>): string {
   const { candidate, end, votes, wins } = election
@@ -23,7 +26,7 @@ export function electionStory(table: LogTable, election: PredictedElection, t: C
     ({ name, loses }) => loses > 0 && votes.some(({ voter }) => voter === name),
   )
   return formatStoryMarkdown(t.run(candidate), [
-    { lines: [...lines.slice(0, campaign), 'wait 1ms', 'show terms'], texts: [t.runStart(candidate, end)] },
+    { lines: [...lines.slice(0, campaign), ...OPENING], texts: [t.runStart(candidate, end)] },
     {
       lines: [...lines.slice(campaign, write), `check ${wins ? 'somebody' : 'nobody'} leads`],
       texts: [t.runResult(election, voters, majorityOf(table)), rejections.slice(0, 2).join(' ')],
@@ -38,7 +41,7 @@ export function electionStory(table: LogTable, election: PredictedElection, t: C
 export function historyStory(table: LogTable, history: LogHistory, t: Catalog<'logTable'>): string {
   const { setup, terms, ending } = historyScriptParts(table, history)
   return formatStoryMarkdown(t.historyTitle, [
-    { lines: [...setup, 'wait 1ms', 'show terms'], texts: [t.historyStart] },
+    { lines: [...setup, ...OPENING], texts: [t.historyStart] },
     ...history.map((step, i) => {
       const groups = [...new Set(step.replicates.map(({ length }) => length))]
         .sort((a, b) => b - a)

@@ -39,10 +39,13 @@ export function timeBeats(step: Step, viewMs: Pacing['viewMs']): readonly number
 }
 
 /** Returns the real milliseconds for which a step that plays by itself rests, so that its captions can be read. */
-export function timeRest({ caption, subcaption, isContinuous }: Step, hasMoved: boolean): number {
+export function timeRest(
+  { caption, subcaption, isContinuous, restsOnResult }: Step,
+  hasMoved: boolean,
+): number {
   const shareRead = !hasMoved ? 0 : isContinuous ? 1 : SHARE_READ_IN_MOTION
   const ms = (1 - shareRead) * timeReading(caption) + timeReading(subcaption)
-  return ms === 0 ? 0 : Math.max(MIN_REST_MS, ms)
+  return ms === 0 && restsOnResult !== true ? 0 : Math.max(MIN_REST_MS, ms)
 }
 
 function timeReading(text: Step['caption']): number {

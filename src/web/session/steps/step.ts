@@ -23,6 +23,8 @@ export interface Step extends StepSpan {
   readonly holds: HoldKinds
   /** Whether the motion lasts until its caption has been read, so that the next step can follow without a rest. */
   readonly isContinuous: boolean
+  /** Whether it rests even with nothing left to read, because the next step does not show its result. */
+  readonly restsOnResult?: boolean
   /** The indexes of the steps that Next and Back lead to, or null at either end. */
   readonly next: number | null
   readonly previous: number | null

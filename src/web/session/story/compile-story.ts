@@ -37,6 +37,10 @@ const MAX_MOTION_MS = {
 }
 /** The same for a stretch that is fast-forwarded. A shorter one plays in real time. */
 const MAX_IDLE_MS = 3000
+/** The real milliseconds for which a plain story shows its opening picture, and the most that a step spends idle. */
+const PLAIN_MS = { opening: 800, idle: 1600 }
+/** The simulated time of that opening, which is less than the gap before the first action. */
+const OPENING_MICROS = 100
 
 /** Compiles a story. Its own steps keep their indexes, and the captions of its answers follow them. */
 export function compileStory(
@@ -66,7 +70,7 @@ export function compileStory(
       ...describeCaption(story, caption),
       from,
       to,
-      beats: listBeats(caption, from, to, embed !== null),
+      beats: listBeats(caption, from, to, embed !== null, story.isPlain === true),
       next: clip !== undefined && step >= last ? null : indexOf(positionAfter(story, position)),
       previous: indexOf(positionBefore(position)),
       choices: [...answers, ...followUps].map((_, i) => indexOf(positionOfAnswer(story, step, i)) ?? index),
@@ -105,7 +109,7 @@ function listPositions({ steps }: PlayedStory): readonly StoryPosition[] {
   return [...steps.map((_, step) => positionOfStep(step)), ...asides]
 }
 
-function describeCaption({ runs, lang }: PlayedStory, caption: PlayedStoryCaption) {
+function describeCaption({ runs, lang, isPlain }: PlayedStory, caption: PlayedStoryCaption) {
   const { run, headline, note, values, layers, sideView, emphasis } = caption
   // Without callouts or an opened member, nothing would move during a hold.
   const hasHolds = (layers?.includes('decision') ?? true) || getStoryInsideView(sideView) !== null
@@ -116,6 +120,7 @@ function describeCaption({ runs, lang }: PlayedStory, caption: PlayedStoryCaptio
     subcaption: proseToTextParts(note ?? [], values, lang),
     holds: hasHolds ? 'motion' : 'none',
     isContinuous: emphasis?.mode === 'spotlight',
+    restsOnResult: isPlain === true,
   } satisfies Partial<Step>
 }
 
@@ -155,23 +160,27 @@ function matchingPos(one: PlayedStoryRun, pos: Pos, other: PlayedStoryRun): Pos 
 }
 
 function listBeats(
-  { idle = [], emphasis, layers, sideView }: PlayedStoryCaption,
+  { idle = [], begins, emphasis, layers, sideView }: PlayedStoryCaption,
   from: Pos,
   to: Pos,
   isFigure: boolean,
+  isPlain: boolean,
 ): readonly Beat[] {
   const picture =
     emphasis?.mode === 'spotlight' ? 'spotlight' : isFigure && layers !== null ? 'simple' : 'full'
   const maxMs = MAX_MOTION_MS[picture][getStoryInsideView(sideView) === null ? 'cluster' : 'inside']
   // Playing into the last instant would show all of it, including the inputs of the next step.
   const end = to.seq === END_OF_INSTANT_SEQ ? to.at : atLastPhase(to.at - 1)
+  const idleMs = isPlain ? PLAIN_MS.idle / idle.length : MAX_IDLE_MS
+  const opening = { until: from.at + OPENING_MICROS, minMs: PLAIN_MS.opening, maxMs: PLAIN_MS.opening }
   return [
+    ...(isPlain && begins !== undefined && idle[0]?.from !== from.at ? [opening] : []),
     ...idle.flatMap((stretch) => [
       { until: stretch.from, maxMs },
-      { until: stretch.to, maxMs: Math.min(MAX_IDLE_MS, (stretch.to - stretch.from) / 1000) },
+      { until: stretch.to, maxMs: Math.min(idleMs, (stretch.to - stretch.from) / 1000) },
     ]),
     { until: end, maxMs },
   ]
-    .map((beat) => ({ ...beat, until: Math.min(beat.until, end), minMs: 0 }))
+    .map((beat) => ({ minMs: 0, ...beat, until: Math.min(beat.until, end) }))
     .filter(({ until }) => until > from.at)
 }

@@ -1,0 +1,71 @@
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import type { LabScriptLine } from '../../story/script/lab-script.ts'
+import { type SimMicros, posAtEndOfInstant } from '../../model/position.ts'
+import type { StoryEvalContext } from '../../story/conditions/moment.ts'
+import type { PlaythroughItem, StoryOutline } from '../../story/page/outline.ts'
+import type { LabScriptRunner } from '../script/lab-runner.ts'
+import type { WorkBudget } from './budget.ts'
+import { chooseEmphasis, chooseViews, type PlainStep } from './plain-emphasis.ts'
+import { findOpening, findSettledTime, findTimeBefore, listIdleStretches } from './plain-timing.ts'
+import { reserveRevisions } from './playground-run.ts'
+import type { CaptionRecorder, EvaluatedStoryCaption } from './step-captions.ts'
+
+/** Makes a line the reader's own, whose requests have cards with their results, unless it names a client. */
+export function withReadersClient(line: LabScriptLine): LabScriptLine {
+  const { action } = line
+  if (!('client' in action) || action.kind === 'interrupt') return line
+  return { ...line, action: { ...action, client: action.client ?? USER_CLIENT_NAME } }
+}
+
+/** Does for a plain story (`isPlainStory`) what a demo's author does with `wait`, `fast-forward`, `spotlight` and `messages`. */
+export class PlainDirector {
+  private readonly opening: number
+  private startRevision = 1
+  /** What happened before each caption, by its index in the outline. */
+  private readonly steps = new Map<number, Omit<PlainStep, 'sideView'> & { readonly from: SimMicros }>()
+
+  constructor(
+    private readonly items: readonly PlaythroughItem[],
+    private readonly runner: LabScriptRunner,
+    private readonly recorder: CaptionRecorder,
+    private readonly budget: WorkBudget,
+  ) {
+    this.opening = findOpening(items)
+  }
+
+  /** Call it before each item. It opens the story after its setup, and lets each step settle before its caption. */
+  prepare(index: number, readContext: () => StoryEvalContext): void {
+    const { items, recorder, budget } = this
+    const [item, { sim }] = [items[index], this.runner]
+    const settle = (): void => this.runTo(findSettledTime(items, index, { sim, now: readContext(), budget }))
+    if (index === this.opening) {
+      settle()
+      if (item?.kind === 'line') this.runTo(findTimeBefore(item) ?? 0)
+      recorder.begin()
+      this.startRevision = readContext().moment.leader?.revision ?? 1
+    }
+    if (item?.kind !== 'caption') return
+    settle()
+    const events = recorder.listStepEvents().filter(({ kind }) => kind !== 'sent' && kind !== 'log-line')
+    this.steps.set(item.caption, { events, leader: sim.leader()?.name, from: recorder.startPos.at })
+  }
+
+  /** Adds the view, the emphasis and the idle stretches to the captions of the finished run. */
+  direct(captions: Map<number, EvaluatedStoryCaption>, outline: StoryOutline, now: StoryEvalContext): void {
+    const written = [...this.steps].flatMap(([index, step]) => {
+      const caption = captions.get(index)
+      return caption === undefined ? [] : { ...step, index, caption, sideView: caption.sideView }
+    })
+    const steps = outline.captions.some(({ shown }) => shown.line > 0) ? written : chooseViews(written)
+    for (const step of steps) {
+      const { index, caption, sideView, events, from } = step
+      const idle = listIdleStretches(events, { from, to: caption.pos.at })
+      captions.set(index, { ...caption, sideView, idle, emphasis: chooseEmphasis(step, steps) })
+    }
+    reserveRevisions(captions, this.startRevision + 1, now.moment.leader?.revision ?? 0)
+  }
+
+  private runTo(at: SimMicros): void {
+    if (at > this.runner.pos.at) this.runner.runTo(posAtEndOfInstant(at))
+  }
+}

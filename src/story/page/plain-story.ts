@@ -1,0 +1,35 @@
+import type { ParsedStoryPage, StoryMarkdownBlock } from './page.ts'
+import { parseStoryLine, type StoryLineAction } from './script-line.ts'
+
+/** The lines with which an author takes charge of the picture and its timing. */
+const DIRECTIVES: ReadonlySet<StoryLineAction['kind'] | undefined> = new Set([
+  'layers',
+  'spotlight',
+  'messages',
+  'play',
+  'fast-forward',
+  'light',
+  'explain',
+  'goal',
+] as const)
+
+/**
+ * Returns whether a page is a **plain story**: one run from top to bottom, which only says what happens, and is
+ * directed automatically. A question or a goal rules that out, since playing on could give its answer away.
+ */
+export function isPlainStory({ blocks, recording }: ParsedStoryPage): boolean {
+  const restarts = blocks
+    .filter((block) => block.kind === 'lab')
+    .some(({ modifier }, i) => modifier !== null && (i > 0 || modifier !== 'playground'))
+  return recording === null && !restarts && blocks.every(isPlainBlock)
+}
+
+function isPlainBlock(block: StoryMarkdownBlock): boolean {
+  if (block.kind === 'list')
+    return block.items.every(
+      ({ isCorrect, blocks }) => isCorrect === null && blocks.every(({ kind }) => kind !== 'lab'),
+    )
+  return (
+    block.kind !== 'lab' || !block.lines.some((line) => DIRECTIVES.has(parseStoryLine(line)?.action.kind))
+  )
+}
