@@ -13,8 +13,8 @@ import { STEP_GAP_MICROS } from './playground-run.ts'
 import { StoryRunObserver } from './run-observer.ts'
 
 const SETTLE = {
-  /** A step plays on for this long after its last activity, so that the motion of that can finish. */
-  tail: 70_000,
+  /** A step plays on for at least this long after its last activity, so that the motion of that can finish. */
+  tail: 50_000,
   /** The cluster has settled after this long without activity. It spans a heartbeat and a backend commit. */
   quiet: 160_000,
   /** A busy cluster never settles. */
@@ -99,6 +99,7 @@ export function findSettledTime(
   const observer = new StoryRunObserver(copy, copy.trace.firstRetainedId)
   let limit = Math.min(start + SETTLE.max, findTimeBefore(exact) ?? Infinity)
   let activeAt = start
+  const heartbeats: SimMicros[] = []
   while ((copy.nextAt() ?? Infinity) <= Math.min(limit, activeAt + SETTLE.quiet)) {
     const seen = copy.trace.length
     copy.step()
@@ -111,8 +112,11 @@ export function findSettledTime(
     if (events.some(({ kind }) => kind === 'timer-fired' || kind === 'quorum-lost'))
       limit = at - 2 * STEP_GAP_MICROS
     else if (events.some(isActivity)) activeAt = at
+    if (events.some((event) => event.kind === 'sent' && event.type === 'MsgHeartbeat')) heartbeats.push(at)
   }
-  return Math.max(start, Math.min(limit, activeAt + SETTLE.tail))
+  // Just before a round of heartbeats, none hangs in the air.
+  const calmAt = heartbeats.find((at) => at >= activeAt + SETTLE.tail) ?? activeAt + SETTLE.quiet
+  return Math.max(start, Math.min(limit, calmAt - 2 * STEP_GAP_MICROS))
 }
 
 /** Returns the time just before an `at` line, or null for any other line. */
