@@ -7,7 +7,7 @@ import type { Recording } from '../model/recording/recording.ts'
 import type { CaptionValues } from './caption-value.ts'
 import type { HighlightTarget } from './highlight-target.ts'
 import type { MotionStop } from './page/motion.ts'
-import type { StoryProse } from './page/page.ts'
+import type { StoryErrorInfo, StoryProse } from './page/page.ts'
 import type { RecordedSession } from './recorded-session.ts'
 import type { StorySideViewSpec } from './page/side-view.ts'
 import type { CaptionLayers } from './page/story-layers.ts'
@@ -21,6 +21,10 @@ export interface PlayedStory {
   readonly next: readonly string[]
   /** The seed with which the story was played. */
   readonly seed: number
+  /** Set if that is not the first seed tried: the first one, and why it did not fit. */
+  readonly skippedSeed?: StoryErrorInfo & { readonly seed: number }
+  /** Lines that play, but probably not as their author meant. Set only if the story was verified. */
+  readonly warnings?: readonly StoryErrorInfo[]
   readonly runs: readonly PlayedStoryRun[]
   readonly steps: readonly StoryStep[]
   /** The paragraphs under the page's final heading, shown after the last step and filled in with its values. */
@@ -130,6 +134,20 @@ export function storyAtSliderIndex(story: PlayedStory, index: number | null): Pl
 /** Returns the story of each value of a story's slider, or else the story itself. */
 export function listStoryVariants(story: PlayedStory): readonly PlayedStory[] {
   return story.slider?.options.map((option) => option.story) ?? [story]
+}
+
+/** Returns what an author should know about a verified story: its warnings, and any seed that was skipped. */
+export function listAuthorNotes(story: PlayedStory): AuthorNotes {
+  const variants = listStoryVariants(story)
+  const warnings = new Map(variants.flatMap((one) => one.warnings ?? []).map((one) => [one.line, one]))
+  const { seed, skippedSeed = null } = [story, ...variants].find((one) => one.skippedSeed) ?? story
+  return { warnings: [...warnings.values()], seed, skippedSeed }
+}
+
+export interface AuthorNotes {
+  readonly warnings: readonly StoryErrorInfo[]
+  readonly seed: number
+  readonly skippedSeed: NonNullable<PlayedStory['skippedSeed']> | null
 }
 
 /** Returns a story's **what-if**: the only follow-up question of its last step. Null if it has none. */

@@ -65,13 +65,13 @@ test('a story’s placeholders are filled in from its run', () => {
 test.each([
   [
     'a write to an address that no member has',
-    [['crash n1  ', 'etcdctl put size 4 --endpoints=n1\ncrash n1  ']],
-    'line 13: this command fails without reaching any member: --endpoints takes a client URL, such as http://127.0.0.1:2379 for n1',
+    [['crash n1  ', 'etcdctl put size 4 --endpoints=n9\ncrash n1  ']],
+    /^line 13: .* It reaches no member: --endpoints takes a name, such as n1/,
   ],
   [
     'the same in the background',
     [['crash n1  ', 'etcdctl watch size --endpoints=127.0.0.1:9 &\ncrash n1  ']],
-    'line 13: this command fails without reaching any member: --endpoints takes a client URL, such as http://127.0.0.1:2379 for n1',
+    /^line 13: .* It reaches no member: --endpoints takes a name, such as n1/,
   ],
   [
     'a word that its placeholder repeats',
@@ -116,11 +116,6 @@ test.each([
     'line 13: "set" is allowed only at the start of a run: in its first block, under an answer, or after "lab again"',
   ],
   ['an invalid line', [['crash n1 ', 'restart n2\ncrash n1 ']], 'line 13: n2 is already running'],
-  [
-    'a wait that is already true',
-    [['the leader has color=red', 'n1 is down']],
-    'line 31: "n1 is down" has been true since line 13: there is nothing for this line to wait for',
-  ],
   [
     'never true',
     [
@@ -186,6 +181,14 @@ test('in an untrusted page, HTML is plain text, images are not loaded and links 
 })
 
 test('a command that reaches no member is accepted if the story checks for that', () => {
-  const lines = 'etcdctl put size 4 --endpoints=n1\ncheck "put size" fails with "deadline"\ncrash n1  '
+  const lines = 'etcdctl put size 4 --endpoints=n9\ncheck "put size" fails with "deadline"\ncrash n1  '
   expect(errorAfter(['crash n1  ', lines])).toBe('')
+})
+
+test('a wait that is already true only warns the author', () => {
+  const text = STORY.replace('wait until the leader', 'wait until n1 is down\nwait until the leader')
+  expect(checkStory(text, { seed: 1 })).toMatchObject({
+    fault: null,
+    notes: { warnings: [{ line: 31, text: '"n1 is down" is already true, so this line waits for nothing' }] },
+  })
 })

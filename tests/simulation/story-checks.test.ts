@@ -17,7 +17,9 @@ const STORIES = [...english.values()].map(({ name, text }, index) => ({ name, te
 describe.each(STORIES)('$name', ({ name, text, index }) => {
   // Both languages have the same scripts (stories.test.ts), so checking one is enough.
   test('passes its checks, its solutions work, and it fails if any essential line is removed', () => {
-    expect(checkStory(text, { seed: FIRST_FUZZ_SEED, verify: true, readSession }).fault).toBeNull()
+    const { fault, notes } = checkStory(text, { seed: FIRST_FUZZ_SEED, verify: true, readSession })
+    expect(fault).toBeNull()
+    expect(notes?.warnings).toEqual([])
   })
 
   // A recorded story has only its own seed and release, so for it this checks the language alone.

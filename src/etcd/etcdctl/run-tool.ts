@@ -1,3 +1,4 @@
+import { editDistance } from '../../base/text.ts'
 import { withAuthentication } from './authenticated-clients.ts'
 import { commandName, fullCommandName, type EtcdctlCommandSpec, type CliTool } from './command-spec.ts'
 import { resolveEtcdctlCommand } from './find-command.ts'
@@ -87,20 +88,6 @@ function reportUnknownCommand(
   const text = `Error: unknown command "${name}" for "${tool}"\n${hint}`
   shell.err(`${text}Run '${tool} --help' for usage.\n${repeatsErrors ? text : ''}`)
   return EXIT_ERROR
-}
-
-/** Returns the Levenshtein distance between two strings. */
-function editDistance(one: string, other: string): number {
-  let row = Array.from({ length: other.length + 1 }, (_, i) => i)
-  for (let i = 1; i <= one.length; i++) {
-    const next = [i]
-    for (let j = 1; j <= other.length; j++) {
-      const change = one.charAt(i - 1) === other.charAt(j - 1) ? 0 : 1
-      next.push(Math.min((row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1, (row[j - 1] ?? 0) + change))
-    }
-    row = next
-  }
-  return row[other.length] ?? 0
 }
 
 /** The shell's exit code for "command not found". */

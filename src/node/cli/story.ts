@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { formatSeconds } from '../../base/text.ts'
 import { type Lang, LANGS, isLang } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { checkStory, type StoryCheckResult } from '../../sim/story/check-story.ts'
+import { checkStory, formatAuthorNotes, type StoryCheckResult } from '../../sim/story/check-story.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { findStoryMarkdown } from '../../story/guide/guide.ts'
@@ -71,11 +71,8 @@ function readStory(file: string, lang: Lang): Result<string> {
   }
 }
 
-function formatCheck(
-  file: string,
-  { title, lang, fault, captions, has }: StoryCheckResult,
-  proves: boolean,
-): string {
+function formatCheck(file: string, result: StoryCheckResult, proves: boolean): string {
+  const { title, lang, fault, captions, has } = result
   const lines = captions.map((one, i) => {
     const heading = one.slider === captions[i - 1]?.slider ? '' : `  ${one.slider}\n`
     const { say, note } = captionTexts(one, lang)
@@ -83,13 +80,15 @@ function formatCheck(
     return `${heading}  line ${String(one.line).padStart(3)}  ${formatSeconds(one.pos.at, 2).padStart(7)} s  ${'answers' in one || fault !== null ? '' : '↳ '}${say}${note === '' ? '' : `\n              ${note}`}${checks}\n`
   })
   const state = fault === null ? 'ok' : 'BROKEN'
-  const errorLine = fault === null ? '' : `  ${formatStoryError(fault)}\n`
-  return `${state.padEnd(6)} ${file}  ${title}\n${lines.join('')}${errorLine}${proves && fault === null && has.decidingLine ? '  ✓ it fails without any one of its deciding lines\n' : ''}`
+  const findings = (fault === null ? formatAuthorNotes(result) : [formatStoryError(fault)]).map(
+    (text) => `  ${text}\n`,
+  )
+  return `${state.padEnd(6)} ${file}  ${title}\n${lines.join('')}${findings.join('')}${proves && fault === null && has.decidingLine ? '  ✓ it fails without any one of its deciding lines\n' : ''}`
 }
 
 function checkToJson(
   file: string,
-  { title, lang, fault, captions, seedsSkipped, has }: StoryCheckResult,
+  { title, lang, fault, captions, seedsSkipped, notes, has }: StoryCheckResult,
   proves: boolean,
 ): object {
   const isProved = proves && fault === null
@@ -99,6 +98,7 @@ function checkToJson(
     passed: fault === null,
     ...(fault === null ? {} : { error: { line: fault.line, text: fault.text } }),
     seedsSkipped,
+    ...notes,
     ...(isProved && has.decidingLine && { needsItsLine: true }),
     ...(isProved && has.nearMiss && { nearMissStaysFalse: true }),
     stops: captions.map((one) => ({

@@ -449,7 +449,7 @@ function withDefaultClient(action: LabScriptAction, client: Name): LabScriptActi
     : action
 }
 
-function isFatalExit(event: TraceEvent): event is Extract<TraceEvent, { readonly kind: 'stopped' }> {
+export function isFatalExit(event: TraceEvent): event is Extract<TraceEvent, { readonly kind: 'stopped' }> {
   return event.kind === 'stopped' && event.why === 'fatal'
 }
 

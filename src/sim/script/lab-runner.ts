@@ -11,6 +11,7 @@ import {
 import type { RecordedInput } from '../../model/recording/recording.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import {
+  isFatalExit,
   LAB_LINE_EXIT_ERROR,
   LabLineExecutor,
   MAX_LAB_WAIT_MICROS,
@@ -31,12 +32,22 @@ export interface LabLineResult {
   readonly refused?: string
 }
 
+/** The immediate effect of an input that was applied without a line. */
+export interface AppliedInput {
+  /** The number of the request that it sent, if any. */
+  readonly request: number | null
+  /** The error with which a server exited at once, if any. */
+  readonly fatal: string | null
+}
+
 /**
  * Runs lab-script lines in sequence, stepping the simulation itself in simulated time. Records every input it applies
  * in `inputs`, with its position.
  */
 export class LabScriptRunner {
   readonly inputs: RecordedInput[] = []
+  /** One entry for each valid input given to `act`. */
+  readonly applied: AppliedInput[] = []
   private readonly lines: LabLineExecutor
   private isStopped = false
 
@@ -54,6 +65,11 @@ export class LabScriptRunner {
 
   get pos(): Pos {
     return this.sim.pos
+  }
+
+  /** All started lines, in order. The list and its lines are updated in place. */
+  get started(): readonly StartedLabLine[] {
+    return this.lines.all
   }
 
   /** True once `until` is reached, after which no more lines start. */
@@ -115,7 +131,14 @@ export class LabScriptRunner {
 
   /** Applies one input now without waiting. Returns the error message if it is invalid, or else null. */
   act(input: Input): string | null {
+    const { sim } = this
+    const { length } = sim.trace
     const error = this.attempt(input)
+    if (error === null)
+      this.applied.push({
+        request: input.kind === 'client' ? sim.requestCount : null,
+        fatal: sim.trace.since(length).find(isFatalExit)?.text ?? null,
+      })
     this.lines.settle()
     return error
   }
@@ -134,15 +157,6 @@ export class LabScriptRunner {
   /** Returns one result per line, in order. */
   results(): readonly LabLineResult[] {
     return this.lines.all.map(toLineResult)
-  }
-
-  /** Returns the etcdctl lines that failed without sending a request, for example to an address that no member has. */
-  unsent(): readonly LabScriptLine[] {
-    return this.lines.all.flatMap(({ line, exit, requests }) =>
-      line.action.kind === 'etcdctl' && line.action.tool === 'etcdctl' && exit !== 0 && requests.length === 0
-        ? line
-        : [],
-    )
   }
 
   private abortLine(lineId: number): void {

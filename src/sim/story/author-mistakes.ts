@@ -1,6 +1,5 @@
-import type { PlaythroughItem, StoryOutline } from '../../story/page/outline.ts'
+import type { StoryOutline } from '../../story/page/outline.ts'
 import { StoryError, type StoryProse } from '../../story/page/page.ts'
-import type { LabScriptRunner } from '../script/lab-runner.ts'
 
 /** Placeholders that print their own noun, such as `term 4`, and that noun in English and Chinese. */
 const SELF_NAMING = { placeholder: /^term\b/, word: /(\bterm|\u4efb\u671f)\s*$/i }
@@ -29,20 +28,4 @@ function verifyPlaceholders(prose: StoryProse, line: number): void {
     if (word !== undefined)
       throw new StoryError(line, `{${text}} already prints "${word}": remove the word before it`)
   }
-}
-
-/** Throws `StoryError` for a command that failed without reaching a member, unless the story checks for that. */
-export function verifyCommandsArrived(items: readonly PlaythroughItem[], runner: LabScriptRunner): void {
-  const checked = items.flatMap((item) =>
-    item.kind === 'line' && (item.action.kind === 'check' || item.action.kind === 'wait')
-      ? Array.from(item.text.matchAll(/"([^"]+)" (?:fails|got no)/g), ([, command = '']) => command)
-      : [],
-  )
-  const lost = runner.unsent().find(({ text }) => !checked.some((command) => text.includes(command)))
-  if (lost === undefined) return
-  const [member] = runner.sim.members
-  const advice = lost.text.includes('--endpoints')
-    ? `: --endpoints takes a client URL, such as ${member?.identity.clientURLs[0] ?? ''} for ${member?.name ?? ''}`
-    : ''
-  throw new StoryError(lost.lineNumber, `this command fails without reaching any member${advice}`)
 }

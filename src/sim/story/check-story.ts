@@ -1,6 +1,12 @@
 import type { Lang } from '../../base/lang.ts'
-import type { StoryErrorInfo } from '../../story/page/page.ts'
-import { allStoryCaptions, type PlayedStory, type PlayedStoryCaption } from '../../story/story.ts'
+import { formatStoryError, type StoryErrorInfo } from '../../story/page/page.ts'
+import {
+  allStoryCaptions,
+  type AuthorNotes,
+  listAuthorNotes,
+  type PlayedStory,
+  type PlayedStoryCaption,
+} from '../../story/story.ts'
 import { parseStory, playParsedStory, type PlayStoryOptions } from './play-story.ts'
 
 /** The result of verifying a story against its simulated runs. */
@@ -17,6 +23,8 @@ export interface StoryCheckResult {
   readonly captions: readonly (PlayedStoryCaption & { readonly slider?: string })[]
   /** Number of seeds tried before one matched the story. */
   readonly seedsSkipped: number
+  /** Null if the story failed. */
+  readonly notes: AuthorNotes | null
   /** Which extra checks the story defines. They were played, and passed unless there is an error. */
   readonly has: { readonly decidingLine: boolean; readonly nearMiss: boolean }
 }
@@ -29,7 +37,7 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
   const opened = parseStory(text)
   if (!opened.ok) {
     const has = { decidingLine: false, nearMiss: false }
-    return { title: '', lang: 'en', fault: opened.error, captions: [], seedsSkipped: 0, has }
+    return { title: '', lang: 'en', fault: opened.error, captions: [], seedsSkipped: 0, notes: null, has }
   }
   const { page, outline } = opened.value
   const { title, lang } = page
@@ -41,7 +49,7 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
     nearMiss: playthroughs.some(({ role }) => role === 'near-miss'),
   }
   const played = playParsedStory(opened.value, { verify: true, ...options })
-  if (!played.ok) return { title, lang, ...played.error, seedsSkipped: 0, has }
+  if (!played.ok) return { title, lang, ...played.error, seedsSkipped: 0, notes: null, has }
   const listCaptions = (story: PlayedStory) => allStoryCaptions(story).toSorted((a, b) => a.line - b.line)
   const captions =
     played.value.slider?.options.flatMap(({ label, story }) =>
@@ -53,6 +61,19 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
     fault: null,
     captions,
     seedsSkipped: played.value.seed - (outline.seed ?? options.seed),
+    notes: listAuthorNotes(played.value),
     has,
   }
+}
+
+/** Formats a story's warnings and its choice of seed for a terminal, one line each. */
+export function formatAuthorNotes({ notes }: StoryCheckResult): readonly string[] {
+  if (notes === null) return []
+  const { warnings, seed, skippedSeed } = notes
+  const lines = warnings.map((warning) => `warning: ${formatStoryError(warning)}`)
+  if (skippedSeed === null) return lines
+  return [
+    ...lines,
+    `note: it plays with seed ${seed}, because seed ${skippedSeed.seed} stops at ${formatStoryError(skippedSeed)}`,
+  ]
 }

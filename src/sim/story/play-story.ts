@@ -50,8 +50,8 @@ export interface PlayStoryOptions {
   /** Returns the session that a page names with `recording:`, or undefined if there is none. */
   readonly readSession?: (name: string) => RecordedSession | undefined
   /**
-   * Also verifies the story: looks for common mistakes, and plays its solutions, its near misses and a variant without
-   * each `# decides` line.
+   * Also verifies the story: looks for failed commands and other common mistakes, and plays its solutions, its near
+   * misses and a variant without each `# decides` line. This never changes the seed.
    */
   readonly verify?: boolean
   /** Also records an exercise's `solution`. */
@@ -159,14 +159,25 @@ function playVariant(
   for (let seed = outline.seed ?? options.seed; seed <= last; seed++) {
     const captions: EvaluatedCaptionsByIndex = new Map()
     const budget = new WorkBudget(options.limits)
+    let isSeedSettled = false
     try {
-      return ok(playOnce(page, outline, { ...options, seed }, { budget, captions }))
+      const { story, verify } = playOnce(page, outline, { ...options, seed }, { budget, captions })
+      isSeedSettled = true
+      return ok({
+        ...story,
+        ...(first && { skippedSeed: { ...first.fault, seed: options.seed } }),
+        ...(options.verify === true && { warnings: verify() }),
+      })
     } catch (error) {
       if (!(error instanceof StoryError)) throw error
-      first ??= {
+      const failure = {
         fault: error.info,
-        captions: [...captions].map(([index, moment]) => toPlayedCaption(outline, index, moment, 0)),
+        captions: [...captions]
+          .map(([index, moment]) => toPlayedCaption(outline, index, moment, 0))
+          .filter(({ line }) => line < error.line),
       }
+      if (isSeedSettled) return err(failure)
+      first ??= failure
       // All seeds together may use little more than one budget.
       used += budget.used
       if (budget.isExceeded || used > 1) break
@@ -185,12 +196,13 @@ function toPlayedCaption(
   return { line, run, headline, note, more, layers, explains, ...moment }
 }
 
+/** Plays a story on one seed. `verify` returns its warnings. Both throw `StoryError`. */
 function playOnce(
   page: ParsedStoryPage,
   outline: StoryOutline,
-  { seed, release, settings = {}, verify = false, withSolution = false, readSession }: PlayStoryOptions,
+  { seed, release, settings = {}, withSolution = false, readSession }: PlayStoryOptions,
   { budget, captions }: Pick<PlaythroughOptions, 'budget'> & { readonly captions: EvaluatedCaptionsByIndex },
-): PlayedStory {
+): { readonly story: PlayedStory; readonly verify: () => readonly StoryErrorInfo[] } {
   const session = page.recording === null ? undefined : readSession?.(page.recording)
   if (page.recording !== null && (session === undefined || outline.goals.length > 0))
     throw new StoryError(
@@ -204,7 +216,6 @@ function playOnce(
     session,
     budget,
     settings,
-    verify,
     ...(release === undefined ? {} : { release }),
   }
   const played = outline.playthroughs.filter(({ role }) => role === 'main' || role === 'branch')
@@ -215,7 +226,8 @@ function playOnce(
   const runs = playthroughs.map((playthrough) =>
     runStoryPlaythrough(outline, playthrough, { ...playthroughOptions, captions }),
   )
-  if (verify) verifyStory(outline, { ...playthroughOptions, budget: WorkBudget.forVerification(budget) })
+  const verify = () =>
+    verifyStory(outline, runs, { ...playthroughOptions, budget: WorkBudget.forVerification(budget) })
   const captionAt = (index: number): PlayedStoryCaption => {
     const run = runs.findIndex((one) => one.captions.has(index))
     const [result, shown] = [runs[run], outline.captions[index]?.shown]
@@ -236,7 +248,7 @@ function playOnce(
   })
   const task = buildAssignment(outline, runs[0])
   const solution = withSolution && task !== null ? recordSolution(outline, playthroughOptions) : null
-  return {
+  const story: PlayedStory = {
     title: page.title,
     lang: page.lang,
     next: page.next,
@@ -253,6 +265,7 @@ function playOnce(
     task: task && { ...task, ...(solution && { solution }) },
     ...(session && { session: { programs: session.programs, commands: session.commands } }),
   }
+  return { story, verify }
 }
 
 function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefined): StoryExercise | null {
@@ -297,13 +310,23 @@ function recordSolution(
   }
 }
 
-/** Verifies that solutions reach the goal, near misses do not, and every `# decides` line affects the outcome. */
-function verifyStory(outline: StoryOutline, options: PlaythroughOptions): void {
+/**
+ * Verifies that commands end as expected, solutions reach the goal, near misses do not, and every `# decides` line
+ * affects the outcome. Returns the warnings.
+ */
+function verifyStory(
+  outline: StoryOutline,
+  runs: readonly PlaythroughResult[],
+  options: PlaythroughOptions,
+): readonly StoryErrorInfo[] {
+  const [mistake] = runs.flatMap((run) => run.mistake ?? []).toSorted((a, b) => a.line - b.line)
+  if (mistake !== undefined) throw new StoryError(mistake.line, mistake.text)
+  const warnings = runs.flatMap((run) => run.warnings)
   verifyProse(outline)
   const { playthroughs } = outline
   for (const playthrough of playthroughs)
     if (playthrough.role === 'solution' || playthrough.role === 'near-miss')
-      runStoryPlaythrough(outline, playthrough, options)
+      warnings.push(...runStoryPlaythrough(outline, playthrough, options).warnings)
   const deciding = new Set(
     playthroughs.flatMap(({ items }) =>
       items.flatMap((step) => (step.kind === 'line' && step.decides ? [step.line] : [])),
@@ -312,15 +335,19 @@ function verifyStory(outline: StoryOutline, options: PlaythroughOptions): void {
   for (const skipLine of deciding) {
     const isNeeded = playthroughs
       .filter(({ items }) => items.some((step) => step.kind === 'line' && step.line === skipLine))
-      .some((playthrough) => fails(() => runStoryPlaythrough(outline, playthrough, { ...options, skipLine })))
+      .some((playthrough) =>
+        goesWrong(() => runStoryPlaythrough(outline, playthrough, { ...options, skipLine }), warnings),
+      )
     if (!isNeeded) throw new StoryError(skipLine, 'this line has no effect: the story also holds without it')
   }
+  return warnings
 }
 
-function fails(play: () => void): boolean {
+/** Returns whether a playthrough fails, or has a warning other than the known ones. */
+function goesWrong(play: () => PlaythroughResult, known: readonly StoryErrorInfo[]): boolean {
   try {
-    play()
-    return false
+    const { mistake, warnings } = play()
+    return mistake !== null || warnings.some(({ line }) => known.every((one) => one.line !== line))
   } catch (error) {
     if (error instanceof StoryError) return true
     throw error

@@ -1,6 +1,6 @@
 import { hasInvariantViolatingBug } from '../../model/releases/bugs.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { RunMoment } from '../../story/conditions/moment.ts'
+import type { RequestAtMoment, RunMoment } from '../../story/conditions/moment.ts'
 import { InvariantCheckerSet } from '../cluster/checkers/checker-set.ts'
 import { INVARIANT_CHECKERS } from '../cluster/checkers/index.ts'
 import type { Simulation } from '../cluster/simulation.ts'
@@ -29,6 +29,11 @@ export class StoryRunObserver {
     const watched =
       alwaysCheck || rulesOff.length > 0 || hasInvariantViolatingBug(release) ? INVARIANT_CHECKERS : []
     this.checkers = InvariantCheckerSet.of(watched)
+  }
+
+  /** Returns a request by its number, as of the last `read`. */
+  findRequest(request: number): RequestAtMoment | null {
+    return this.index.findRequest(request)
   }
 
   /** Returns a view of the run's current state. Call it after every step, with the same simulation. */

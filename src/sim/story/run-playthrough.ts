@@ -19,14 +19,15 @@ import {
   type PlaythroughItem,
   isOnPlayground,
 } from '../../story/page/outline.ts'
-import { StoryError } from '../../story/page/page.ts'
+import { StoryError, type StoryErrorInfo } from '../../story/page/page.ts'
 import { validateRecordedLineInput, type RecordedInputLine } from '../../story/recorded-line.ts'
 import type { ParsedStoryLine } from '../../story/page/script-line.ts'
 import type { PlayedScriptLine } from '../../story/story.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { verifyCommandsArrived } from './author-mistakes.ts'
+import { CommandOutcomes } from './command-outcomes.ts'
+import { explainNeverHealthy } from './remedies.ts'
 import { WorkBudgetExceededError, type WorkBudget } from './budget.ts'
 import {
   reserveRevisions,
@@ -49,7 +50,6 @@ const WAIT_TIMEOUT: SimMicros = 60_000_000
 const GOAL_GRACE: SimMicros = 3_000_000
 /** Searching this many trace events costs about as much as one simulation step. */
 const EVENTS_PER_STEP = 50
-const EXIT_BAD_ARGUMENTS = 128
 const RECORDED_ERROR = 'a recorded run cannot be changed: use "replay", "wait" and "check"'
 
 export interface PlaythroughOptions {
@@ -61,12 +61,8 @@ export interface PlaythroughOptions {
   readonly budget: WorkBudget
   /** The session to replay, in place of a new cluster. */
   readonly session?: RecordedSession | undefined
-  /** Whether to reject a command that fails without reaching a member, unless the story checks its result. */
-  readonly verify?: boolean
   /** Number of a line to skip. */
   readonly skipLine?: number
-  /** A condition to track, only to find the line since which it has been true. */
-  readonly trackCondition?: StoryCondition
   /** An extra map that also receives each caption's state. */
   readonly captions?: EvaluatedCaptionsByIndex
 }
@@ -86,6 +82,9 @@ export interface PlaythroughResult {
   readonly begun: { readonly pos: Pos; readonly inputs: number }
   /** Position at which the playthrough ends. */
   readonly ends: Pos
+  /** The first command that did not end as the story expects. A reader can still play such a story. */
+  readonly mistake: StoryErrorInfo | null
+  readonly warnings: readonly StoryErrorInfo[]
 }
 
 /** Runs one playthrough of a story from the start and verifies every condition. Throws at the first error. */
@@ -127,8 +126,8 @@ class PlaythroughPlayer {
   private startRevision: number | null = null
   private hasBegun: boolean
   private currentLine = 0
-  /** The line since which `options.trackCondition` has been true, or null while it is false. */
-  private tracked: { readonly since: number } | null = null
+  private readonly outcomes: CommandOutcomes
+  private readonly warnings: StoryErrorInfo[] = []
 
   constructor(
     private readonly outline: StoryOutline,
@@ -152,6 +151,7 @@ class PlaythroughPlayer {
     this.recorder = new CaptionRecorder(sim)
     this.observer = new StoryRunObserver(sim)
     this.runner = new LabScriptRunner(sim, () => this.afterStep())
+    this.outcomes = new CommandOutcomes(this.runner, this.observer)
     this.goals = new ExerciseGoalTracker(outline)
     this.hasBegun = false
     this.now = this.readContext()
@@ -172,17 +172,25 @@ class PlaythroughPlayer {
       else if (item.kind === 'playground') this.blameLine(item.line, () => this.openPlayground(item.line))
       else if (item.kind === 'beside') {
         if (i >= playthrough.from) this.blameLine(item.line, () => this.playComparison(item))
-      } else if (item.line !== this.options.skipLine) this.blameLine(item.line, () => this.playLine(item, i))
+      } else if (item.line !== this.options.skipLine)
+        this.blameLine(item.line, () => this.outcomes.track(item, () => this.playLine(item, i)))
     }
+    const end = this.sim.pos
     this.blameLine(lineOf(this.outline, items.at(-1)), () => this.finish())
-    if (this.options.verify === true && this.options.skipLine === undefined)
-      verifyCommandsArrived(items, this.runner)
+    const findings = { mistake: this.findMistake(end), warnings: this.warnings }
     const { recording, lines, captions, runner, begun } = this
     if (this.startRevision !== null)
       reserveRevisions(captions, this.startRevision + 1, this.now.moment.leader?.revision ?? 0)
     director?.direct(captions, outline, this.now)
     const inputs = this.replay === null ? runner.inputs : recording.inputs
-    return { recording: { ...recording, inputs }, lines, captions, begun, ends: this.sim.pos }
+    return { recording: { ...recording, inputs }, lines, captions, begun, ends: this.sim.pos, ...findings }
+  }
+
+  private findMistake(end: Pos): StoryErrorInfo | null {
+    const { role, from } = this.playthrough
+    // An attempt at an exercise is judged by its goal alone.
+    if (role === 'solution' || role === 'near-miss') return null
+    return this.outcomes.findMistake(this.outline, end, lineOf(this.outline, this.items[from]))
   }
 
   private openPlayground(line: number): void {
@@ -316,10 +324,7 @@ class PlaythroughPlayer {
   private waitUntil(condition: StoryCondition, line: number): void {
     const { text, past } = condition
     if (condition.test(this.now) && this.nextWait?.wasFalse !== true)
-      throw new StoryError(
-        line,
-        `${quoted(text)} has been true ${this.describeTrueSince(condition)}: there is nothing for this line to wait for`,
-      )
+      this.warnings.push({ line, text: `${quoted(text)} is already true, so this line waits for nothing` })
     if (
       !(this.replay ?? this.runner).runUntil(
         () => condition.test(this.now),
@@ -378,8 +383,10 @@ class PlaythroughPlayer {
     const isMistake = kind === 'input' && (redundant === 'running-already' || redundant === 'leads-already')
     if (isMistake && playthrough.role !== 'solution' && playthrough.role !== 'near-miss')
       throw new StoryError(parsed.lineNumber, stdout.trim())
-    if (exit === EXIT_BAD_ARGUMENTS || (exit !== 0 && kind.startsWith('wait-')))
-      throw new StoryError(parsed.lineNumber, stderr.trim())
+    if (exit !== 0 && kind.startsWith('wait-')) {
+      const reason = line.text.endsWith('healthy') ? explainNeverHealthy(this.sim) : null
+      throw new StoryError(parsed.lineNumber, reason ?? stderr.trim())
+    }
     if (kind.startsWith('wait')) this.trackNextWait(i + 1)
     return stdout + stderr
   }
@@ -450,9 +457,6 @@ class PlaythroughPlayer {
     const { nextWait } = this
     if (nextWait !== null && !nextWait.wasFalse) nextWait.wasFalse = !nextWait.condition.test(this.now)
     if (this.hasBegun) this.goals.update(this.now)
-    const { trackCondition } = this.options
-    if (trackCondition !== undefined)
-      this.tracked = trackCondition.test(this.now) ? (this.tracked ?? { since: this.currentLine }) : null
   }
 
   private readContext(): StoryEvalContext {
@@ -467,27 +471,14 @@ class PlaythroughPlayer {
     }
   }
 
-  /** Replays the playthrough to find when a condition became true, and returns a phrase such as `since line 4`. */
-  private describeTrueSince(condition: StoryCondition): string {
-    const { outline, playthrough, options } = this
-    if (options.trackCondition !== undefined) return ''
-    const again = new PlaythroughPlayer(outline, playthrough, { ...options, trackCondition: condition })
-    try {
-      again.play()
-    } catch (error) {
-      // Expected: the replay fails at the same point as this run.
-      if (!(error instanceof StoryError)) throw error
-    }
-    const line = again.tracked?.since ?? 0
-    return line === 0 ? 'from the beginning' : `since line ${line}`
-  }
-
-  /** Runs `act`, and reports an exceeded budget as an error at `line`. */
+  /** Runs `act`, and reports an exceeded budget at `line`. Other errors yield to an earlier failed command. */
   private blameLine(line: number, act: () => void): void {
     try {
       act()
     } catch (error) {
-      throw error instanceof WorkBudgetExceededError ? new StoryError(line, error.message) : error
+      if (error instanceof WorkBudgetExceededError) throw new StoryError(line, error.message)
+      const cause = error instanceof StoryError ? this.findMistake(this.sim.pos) : null
+      throw cause === null ? error : new StoryError(cause.line, cause.text)
     }
   }
 }

@@ -33,6 +33,10 @@ export class TraceIndex {
     return (this.kinds.get(kind) ?? []) as readonly TraceEvent[] as readonly TraceEventOf<K>[]
   }
 
+  findRequest(request: number): RequestAtMoment | null {
+    return this.requests.get(request) ?? null
+  }
+
   requestsMatching(command: string): readonly RequestAtMoment[] {
     return [...this.requests.values()].filter((one) => startsWithWords(one.command, command))
   }

@@ -1,5 +1,6 @@
 import { isClientName } from '../../model/input/client-name.ts'
 import { isHostName, isValidMemberName } from '../../model/input/member-name.ts'
+import { editDistance } from '../../base/text.ts'
 
 /**
  * The values captured by the slots of a pattern such as `has WRITE on disk`. Uppercase words are slots; all others are
@@ -156,24 +157,6 @@ export function phraseSimilarity(typed: readonly string[], phrase: string): numb
     Math.max(0, ...known.map((other) => 1 - editDistance(word, other) / Math.max(word.length, other.length))),
   )
   return best.reduce((sum, one) => sum + one, 0) / Math.max(typedWords.length, known.length)
-}
-
-/** Returns the Levenshtein distance between two strings. */
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i)
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i]
-    for (let j = 1; j <= b.length; j++)
-      next.push(
-        Math.min(
-          (row[j] ?? 0) + 1,
-          (next[j - 1] ?? 0) + 1,
-          (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1),
-        ),
-      )
-    row = next
-  }
-  return row.at(-1) ?? 0
 }
 
 /** Syntax tree of a story condition, as plain data, from which a language can build its translation. */

@@ -62,7 +62,22 @@ export interface ParsedStoryLine {
   readonly action: StoryLineAction
   /** Whether the line is marked `# decides`, meaning that some condition must fail if it is removed. */
   readonly decides: boolean
+  /** Whether the line is marked `# fails`, meaning that its command is expected to fail. */
+  readonly fails: boolean
 }
+
+/** The story verbs to suggest for a mistyped one. */
+const SUGGESTED_VERBS = [
+  'check',
+  'show',
+  'write',
+  'play',
+  'layers',
+  'spotlight',
+  'messages',
+  'explain',
+  'goal',
+]
 
 /** Matches the `wait until` forms that lab script handles itself. */
 const LAB_WAIT_FORMS = /^wait until (leader|healthy|committed)$/
@@ -73,8 +88,15 @@ const ANY_MEMBER = /^(somebody|everybody|nobody)$/
 export function parseStoryLine({ text: typed, line }: LabBlockLine): ParsedStoryLine | null {
   const text = withoutComment(typed)
   if (text === '') return null
+  const comment = typed.trim().slice(text.length)
   try {
-    return { text, line, action: actionOf(text, line), decides: /#\s*decides\b/.test(typed) }
+    return {
+      text,
+      line,
+      action: actionOf(text, line),
+      decides: /#\s*decides\b/.test(comment),
+      fails: /#\s*fails\b/.test(comment),
+    }
   } catch (error) {
     throw error instanceof ConditionSyntaxError ? new StoryError(line, error.message) : error
   }
@@ -141,7 +163,7 @@ function actionOf(text: string, line: number): StoryLineAction {
     if (!after.ok) throw new StoryError(line, 'usage: after 6m restart n2')
     return { kind: 'after', after: after.value, line: labLine(later, line) }
   }
-  return { kind: 'lab', line: labLine(text, line) }
+  return { kind: 'lab', line: labLine(text, line, SUGGESTED_VERBS) }
 }
 
 function parsePlay([how, ...words]: readonly string[], line: number): StoryLineAction {
@@ -161,8 +183,8 @@ function parseWrite(text: string, line: number): StoryLineAction {
   return { kind: 'write', count: Number(count), bytes: bytes === undefined ? null : Number(bytes) }
 }
 
-function labLine(text: string, line: number): LabScriptLine {
-  const parsed = parseLabLine(text, line)
+function labLine(text: string, line: number, otherVerbs?: readonly string[]): LabScriptLine {
+  const parsed = parseLabLine(text, line, otherVerbs)
   if (!parsed.ok) throw new StoryError(line, parsed.error)
   return parsed.value
 }

@@ -4,6 +4,7 @@ import { LAB_INPUT_VERBS, parseLabLineToInput } from '../../model/input/input-li
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import { labWordToLiteral, tokenizeLabLine, type LabToken, type LabShellWord } from './lab-words.ts'
+import { describeUnknownVerb } from './suggest-verb.ts'
 import { type SimMicros, parseDurationToMicros } from '../../model/position.ts'
 
 export interface LabScriptLine {
@@ -88,11 +89,15 @@ export function isLabVerb(word: string): boolean {
   return beginsCommand(word) || ['printf', 'echo', ...LAB_VERBS].includes(word)
 }
 
-/** Parses one lab script line. The error message does not include the line number. */
-export function parseLabLine(text: string, lineNumber: number): Result<LabScriptLine> {
+/** Parses one lab script line. An error has no line number, and may suggest one of the caller's `otherVerbs`. */
+export function parseLabLine(
+  text: string,
+  lineNumber: number,
+  otherVerbs: readonly string[] = [],
+): Result<LabScriptLine> {
   const tokens = tokenizeLabLine(text)
   if (!tokens.ok) return tokens
-  const action = parseAction(tokens.value)
+  const action = parseAction(tokens.value, otherVerbs)
   return action.ok ? ok({ lineNumber, text: text.trim(), action: action.value }) : action
 }
 
@@ -110,16 +115,15 @@ export function parseLabScript(text: string): Result<readonly LabScriptLine[]> {
   return ok(lines)
 }
 
-function parseAction(tokens: readonly LabToken[]): Parsed {
+function parseAction(tokens: readonly LabToken[], otherVerbs: readonly string[]): Parsed {
   const [first] = tokens
   if (first === undefined) return ok({ kind: 'nothing' })
   const verb = first.kind === 'word' ? labWordToLiteral(first.word) : first.text
   if (beginsCommand(verb)) return parseCommand(tokens, null)
   if (verb === 'printf' || verb === 'echo') return parsePipe(verb, tokens)
   if (verb === null) return err('a line must start with a verb')
-  if (!LAB_VERBS.includes(verb)) {
-    return err(`there is no verb "${verb}": the verbs are etcdctl, ${LAB_VERBS.join(', ')}`)
-  }
+  if (!LAB_VERBS.includes(verb))
+    return err(describeUnknownVerb(verb, [...ETCD_TOOLS, ...LAB_VERBS, ...otherVerbs]))
   const args: string[] = []
   for (const token of tokens.slice(1)) {
     const arg = token.kind === 'word' ? labWordToLiteral(token.word) : token.text

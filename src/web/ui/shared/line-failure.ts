@@ -1,13 +1,13 @@
 import { quorumSize } from '../../../base/quorum.ts'
 import { getTranslator } from '../../../i18n/translator.ts'
+import { extractErrorMessage } from '../../../story/script/error-message.ts'
 import type { Session } from '../../session/session.ts'
 
 /** Shows the error of a button's line of lab script as it was printed, with a plain explanation if there is one. */
 export function showLineFailure(session: Session, label: string, stderr: string): void {
   const { view, moment } = session.store.getState()
   const t = getTranslator(view.lang)
-  // etcdctl prints its client's log before the error.
-  const reason = (stderr.trim().split('\n').at(-1) ?? '').replace(/^Error: /, '')
+  const reason = extractErrorMessage(stderr)
   const explain = (): string | undefined => {
     const name = /there is no member "([^"]+)"/.exec(reason)?.[1]
     if (name !== undefined) return t('embed.notAdded', { name })

@@ -1,0 +1,96 @@
+/** Advice for an author whose command failed. */
+import { quorumSize } from '../../base/quorum.ts'
+import type { Name } from '../../model/name.ts'
+import type { Simulation } from '../cluster/simulation.ts'
+import { hasStableLeader } from '../script/lab-inputs.ts'
+
+/** The state of the cluster when a command started. */
+export interface Circumstances {
+  readonly voters: readonly Name[]
+  readonly learners: readonly Name[]
+  /** The voters and learners that are not running. */
+  readonly down: readonly Name[]
+  readonly hasLeader: boolean
+}
+
+interface Failure extends Circumstances {
+  readonly command: string
+  readonly error: string
+  /** Whether etcdctl gave up without sending a request. */
+  readonly isUnsent: boolean
+}
+
+export function readCircumstances(sim: Simulation): Circumstances {
+  const listNames = (role: string): readonly Name[] =>
+    sim.members.filter(({ membershipStatus }) => membershipStatus === role).map(({ name }) => name)
+  const [voters, learners] = [listNames('voter'), listNames('learner')]
+  const down = [...voters, ...learners].filter((name) => sim.member(name).status !== 'running')
+  return { voters, learners, down, hasLeader: hasStableLeader(sim) }
+}
+
+const REMEDIES: readonly (readonly [RegExp, string | ((failure: Failure) => string)])[] = [
+  [/etcdserver: unhealthy cluster/, adviseOnUnhealthy],
+  [/in sync with leader/, adviseOnLearner],
+  [
+    /not enough started members/,
+    'Too few voters would be running: start those that you added, or add this one with --learner',
+  ],
+  [/too many learner/, 'Promote or remove the other learner first'],
+  [/Peer URLs already exists/, 'Remove the member that has this URL first, or choose another URL'],
+  [
+    /member not found|bad member ID/,
+    ({ voters }) => `Write the ID of a current member as $ and its name, such as $${voters[0]}`,
+  ],
+  [/has been compacted/, 'Use a revision after the last compaction'],
+  [/future revision/, 'Use an earlier revision: {revision} in a caption prints the current one'],
+  [
+    /space exceeded/,
+    'Free space first with "etcdctl compact REVISION", "etcdctl defrag --cluster" and "etcdctl alarm disarm"',
+  ],
+  [/lease not found/, 'Write $lease for the latest lease, and use it before it expires'],
+  [/not supported for learner/, 'Send it to a voter with --endpoints'],
+  [
+    /reading from server: EOF/,
+    'Its member went down before it responded: let it finish first, or choose another with --endpoints',
+  ],
+  [/had not ended/, 'End the line with "&" to leave it running'],
+  [/deadline exceeded|timed out|no leader|leader changed|connection|Unavailable/, adviseOnTimeout],
+]
+
+/** Returns a sentence, without its period, that says how to make a command succeed. Null for an uncommon error. */
+export function suggestRemedy(failure: Failure): string | null {
+  const remedy = REMEDIES.find(([pattern]) => pattern.test(failure.error))?.[1] ?? null
+  return typeof remedy === 'function' ? remedy(failure) : remedy
+}
+
+function adviseOnUnhealthy({ command, voters, down }: Failure): string {
+  const dead = down.find((name) => voters.includes(name) && !command.split(/[\s$]/).includes(name))
+  const rule = 'Members must have been connected for 5 seconds'
+  if (dead === undefined || !/\badd\b|\$/.test(command)) return `${rule}: write "wait 6s" before this line`
+  return `${rule}, and ${dead} is down: remove or restart it first, with "wait 6s" before each change`
+}
+
+function adviseOnLearner({ command, learners, down }: Failure): string {
+  const name = learners.find((one) => command.includes(one)) ?? learners[0] ?? ''
+  const start = down.includes(name) ? `"start ${name}" and ` : ''
+  return `Write ${start}"wait until ${name} is up to date" before this line`
+}
+
+function adviseOnTimeout({ voters, down, hasLeader, isUnsent }: Failure): string {
+  if (isUnsent) return `It reaches no member: --endpoints takes a name, such as ${voters[0]}, or a client URL`
+  const dead = voters.filter((name) => down.includes(name))
+  const [up, quorum] = [voters.length - dead.length, quorumSize(voters.length)]
+  if (up < quorum)
+    return `A quorum is ${quorum} of ${voters.length} voters, with only ${up} up: bring back ${dead.slice(0, quorum - up).join(' and ')}, and then "wait until leader"`
+  return hasLeader
+    ? 'Its member must reach a leader with a quorum: choose one on the majority\'s side with --endpoints, after "wait 5s" for any election'
+    : 'There is no leader yet: write "wait until leader" before this line'
+}
+
+/** Explains why `wait until healthy` timed out. Returns null if every member is running. */
+export function explainNeverHealthy(sim: Simulation): string | null {
+  const [dead] = readCircumstances(sim).down
+  return dead === undefined
+    ? null
+    : `the cluster cannot be healthy while ${dead} is not running: start or remove it first, or write "wait until leader"`
+}

@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest'
+
+import { checkStory } from '../../src/sim/story/check-story.ts'
+import { playStory } from '../../src/sim/story/play-story.ts'
+
+/** Returns a story of three members that n1 leads. `script` has semicolons between its lines. */
+const toStory = (script: string): string =>
+  `# A\n\n~~~lab\nset quotaBytes=65536\ncampaign n1\nwait until everybody is up\n${script.replaceAll('; ', '\n')}\n~~~\n\nB.`
+
+/** Returns the line that is blamed and its error, or '' if the story passes. */
+function verify(script: string): string {
+  const text = toStory(script)
+  const { fault } = checkStory(text, { seed: 1 })
+  return fault === null ? '' : `${text.split('\n')[fault.line - 1]}: ${fault.text}`
+}
+
+const ADD = 'etcdctl member add n4 --learner --peer-urls=http://10.0.0.4:2380'
+const PUT = 'etcdctl put tea hot'
+const NO_QUORUM = 'crash n2; crash n3'
+const JSON_PUT =
+  'at 2s {"kind":"client","client":"c1","request":{"verb":"put","key":"a","value":"b"},"to":["n1"]}'
+
+test.each([
+  ['heal', ADD, /"etcdserver: unhealthy cluster".*"wait 6s"/, 'wait 6s'],
+  ['crash n2', ADD, /n2 is down: remove or restart/, 'wait 6s; etcdctl member remove $n2; wait 6s'],
+  [
+    `wait 6s; ${ADD}`,
+    'etcdctl member promote $n4',
+    /"start n4" and "wait until n4 is up to date"/,
+    'start n4; wait until n4 is up to date',
+  ],
+  [NO_QUORUM, PUT, /"context deadline exceeded".*bring back n2/, 'restart n2; wait until leader'],
+  ['crash n1', PUT, /no leader yet: write "wait until leader"/, 'wait until leader'],
+  [
+    'write 20 of 5000 bytes # fails; wait 1s',
+    PUT,
+    /space exceeded.*compact.*defrag.*disarm/,
+    'etcdctl compact 12; etcdctl defrag --cluster; etcdctl alarm disarm',
+  ],
+])('after "%s", "%s" fails with a remedy that works', (before, command, error, remedy) => {
+  expect(verify(`${before}; ${command}`)).toMatch(error)
+  expect(verify(`${before}; ${remedy}; ${command}`)).toBe('')
+})
+
+test.each([
+  [NO_QUORUM, `${PUT} &`, 'deadline exceeded'],
+  [NO_QUORUM, 'write 3', 'A quorum is 2 of 3'],
+  [NO_QUORUM, JSON_PUT, 'A quorum is 2 of 3'],
+  ['wait 6s', 'etcdctl member remove abc', 'such as $n1'],
+  ['wait 6s', 'etcdctl member remove n2', 'such as $n1'],
+  [`${PUT}; etcdctl compact 2`, 'etcdctl get tea --rev=1', 'after the last compaction'],
+  ['crash n2; wipe n2', 'restart n2', 'bootstrapped'],
+  ['crash n2; wipe n2', 'at 2s restart n2', 'bootstrapped'],
+])('after "%s", "%s" is blamed unless it is marked', (before, command, error) => {
+  const found = verify(`${before}; ${command}; wait 8s`)
+  expect(found).toContain(`${command}: this command fails with`)
+  expect(found).toContain(error)
+  expect(found).not.toContain('"level"')
+  expect(verify(`${before}; ${command}; wait 8s; start n9`)).toBe(found)
+  expect(verify(`${before}; ${command} # fails; wait 8s`)).toBe('')
+})
+
+test.each([
+  `${PUT}; check "put tea" got no answer`,
+  `${PUT}; wait until "put tea" got no answer`,
+  `${PUT} &`,
+  `${PUT} & # fails`,
+  `${PUT} &; interrupt; wait 8s`,
+  `${JSON_PUT}; at 3s {"kind":"interrupt","client":"c1","request":1}; wait 8s`,
+])('without a quorum, "%s" is no mistake', (script) => {
+  expect(verify(`${NO_QUORUM}; ${script}`)).toBe('')
+})
+
+test.each([
+  [`${PUT} # fails`, 'succeeds, but it is marked'],
+  [`${NO_QUORUM}; ${PUT}; etcdctl put tea iced; check "put tea" got no answer`, `${PUT}: this command fails`],
+  ['crash n2; wait until healthy', 'cannot be healthy while n2 is not running'],
+  ['kill n2', 'Did you mean "crash"?'],
+  ['chekc n1 leads', 'Did you mean "check"?'],
+  ['promote n2', 'Did you mean "etcdctl member promote"?'],
+])('"%s" is reported', (script, error) => {
+  expect(verify(script)).toContain(error)
+})
+
+test('a reader can still play a story whose command fails, on the seed that was verified', () => {
+  expect(playStory(toStory(ADD), { seed: 1 })).toMatchObject({ value: { seed: 1 } })
+})
