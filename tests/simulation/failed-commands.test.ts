@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { checkStory } from '../../src/sim/story/check-story.ts'
+import { checkStory, formatAuthorNotes } from '../../src/sim/story/check-story.ts'
 import { playStory } from '../../src/sim/story/play-story.ts'
 
 /** Returns a story of three members that n1 leads. `script` has semicolons between its lines. */
@@ -32,7 +33,7 @@ test.each([
   [NO_QUORUM, PUT, /"context deadline exceeded".*bring back n2/, 'restart n2; wait until leader'],
   ['crash n1', PUT, /no leader yet: write "wait until leader"/, 'wait until leader'],
   [
-    'write 20 of 5000 bytes # fails; wait 1s',
+    'write 11 of 2000 bytes; wait 1s; write 4 of 9999 bytes # fails; wait 1s',
     PUT,
     /space exceeded.*compact.*defrag.*disarm/,
     'etcdctl compact 12; etcdctl defrag --cluster; etcdctl alarm disarm',
@@ -84,4 +85,24 @@ test.each([
 
 test('a reader can still play a story whose command fails, on the seed that was verified', () => {
   expect(playStory(toStory(ADD), { seed: 1 })).toMatchObject({ value: { seed: 1 } })
+})
+
+const readRunbook = (name: string): string =>
+  readFileSync(new URL(`../fixtures/reports/own-runbook/${name}.md`, import.meta.url), 'utf8')
+
+test.each([
+  ['false-ok', 12, 'wait until leader'],
+  ['hidden-refusal', 18, 'etcdserver: unhealthy cluster'],
+])('the runbook %s fails on line %i', (name, line, error) => {
+  const { fault } = checkStory(readRunbook(name), { seed: 1 })
+  expect(fault?.line).toBe(line)
+  expect(fault?.text).toContain(error)
+})
+
+test.each(['hyphens', 'works'])('the runbook %s names its seed, which readers get too', (name) => {
+  const result = checkStory(readRunbook(name), { seed: 1 })
+  expect(formatAuthorNotes(result)).toEqual([
+    expect.stringContaining('seed 3, because seed 1 stops at line 12'),
+  ])
+  expect(playStory(readRunbook(name), { seed: 1 })).toMatchObject({ value: { seed: 3 } })
 })

@@ -109,7 +109,8 @@ export class CommandOutcomes {
       if (request === null) return fatal === null ? 'ok' : { error: fatal }
       const sent = this.observer.findRequest(request)
       if (sent === null || (sent.doneAt ?? Infinity) > end.at) return 'open'
-      return sent.status === 'ok' ? 'ok' : { error: sent.text }
+      if (sent.status === 'ok') return 'ok'
+      return sent.text.trim().endsWith('interrupted') ? 'open' : { error: sent.text }
     }
     return [...lines.map(ofLine), ...inputs.map(ofInput)]
   }

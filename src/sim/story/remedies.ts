@@ -53,7 +53,10 @@ const REMEDIES: readonly (readonly [RegExp, string | ((failure: Failure) => stri
     /reading from server: EOF/,
     'Its member went down before it responded: let it finish first, or choose another with --endpoints',
   ],
-  [/had not ended/, 'End the line with "&" to leave it running'],
+  [
+    /had not ended/,
+    (failure) => (failure.isUnsent ? adviseOnTimeout(failure) : 'End the line with "&" to leave it running'),
+  ],
   [/deadline exceeded|timed out|no leader|leader changed|connection|Unavailable/, adviseOnTimeout],
 ]
 
