@@ -6,7 +6,7 @@ import { playStory } from '../../src/sim/story/play-story.ts'
 
 /** Returns a story of three members that n1 leads. `script` has semicolons between its lines. */
 const toStory = (script: string): string =>
-  `# A\n\n~~~lab\nset quotaBytes=65536\ncampaign n1\nwait until everybody is up\n${script.replaceAll('; ', '\n')}\n~~~\n\nB.`
+  `# A\n\n~~~lab\nset quotaBytes=300000\ncampaign n1\nwait until everybody is up\n${script.replaceAll('; ', '\n')}\n~~~\n\nB.`
 
 /** Returns the line that is blamed and its error, or '' if the story passes. */
 function verify(script: string): string {
@@ -33,7 +33,7 @@ test.each([
   [NO_QUORUM, PUT, /"context deadline exceeded".*bring back n2/, 'restart n2; wait until leader'],
   ['crash n1', PUT, /no leader yet: write "wait until leader"/, 'wait until leader'],
   [
-    'write 11 of 2000 bytes; wait 1s; write 4 of 9999 bytes # fails; wait 1s',
+    'write 11 of 9999 bytes; wait 1s; write 20 of 9999 bytes # fails; wait 1s',
     PUT,
     /space exceeded.*compact.*defrag.*disarm/,
     'etcdctl compact 12; etcdctl defrag --cluster; etcdctl alarm disarm',
