@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useApp, useSession } from '../../../web/session/session-context.tsx'
 import controls from '../../../web/ui/kit/controls.module.css'
+import { toStoryFileName } from '../model/draft-preview.ts'
 import styles from './Authoring.module.css'
 import { PLAYGROUND_ROUTE } from '../../../web/session/pages/route.ts'
 import { downloadBlob } from '../../../web/ui/kit/files.ts'
@@ -55,12 +56,18 @@ export function EditorPanelFrame({
 
 /** Strip below the stage with an authoring tool's status and its primary button. */
 export function EditorStatusStrip({
+  caption,
+  isQuiet = false,
   headline,
   detail = '',
   note,
   links,
   children,
 }: {
+  /** The caption of the previewed step, shown above the status. */
+  readonly caption?: ReactNode
+  /** Sets the status in body text, because it is long or follows a caption. */
+  readonly isQuiet?: boolean
   readonly headline: ReactNode
   readonly detail?: ReactNode
   readonly note: ReactNode
@@ -70,7 +77,12 @@ export function EditorStatusStrip({
   return (
     <section className={styles.strip}>
       <div>
-        <p className={styles.status} data-testid="task-status" aria-live="polite">
+        {caption !== undefined && (
+          <p className={styles.caption} data-testid="draft-caption">
+            {caption}
+          </p>
+        )}
+        <p className={isQuiet ? styles.note : styles.status} data-testid="task-status" aria-live="polite">
           <b>{headline}</b> {detail}
         </p>
         <p className={styles.note} data-testid="task-note">
@@ -151,7 +163,13 @@ export function CopyLinkButton({
 }
 
 /** Links to open a finished story page in a new tab or save it as Markdown. */
-export function OpenOrSaveStoryLinks({ page }: { readonly page: string | null }) {
+export function OpenOrSaveStoryLinks({
+  page,
+  title,
+}: {
+  readonly page: string | null
+  readonly title: string
+}) {
   const t = useT('authoring')
   const isPrivate = useApp(isRunPrivate)
   if (page === null || isPrivate) return null
@@ -160,7 +178,11 @@ export function OpenOrSaveStoryLinks({ page }: { readonly page: string | null })
       <a className={controls.link} href={storyPageUrl(page)} target="_blank" rel="noopener">
         {t('playIt')}
       </a>
-      <button type="button" className={controls.link} onClick={() => downloadTextFile('story.md', page)}>
+      <button
+        type="button"
+        className={controls.link}
+        onClick={() => downloadTextFile(toStoryFileName(title), page)}
+      >
         {t('saveMd')}
       </button>
     </>

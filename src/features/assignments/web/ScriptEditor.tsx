@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react'
 
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
@@ -8,16 +8,18 @@ import {
   placeholderCompletions,
   type StoryEditorCompletions,
 } from '../model/completions.ts'
-import type { StoryErrorInfo } from '../../../story/page/page.ts'
+import type { StoryErrorInfo, StoryProse } from '../../../story/page/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { useWorkerQuery } from '../../../web/ui/shared/use-worker-query.ts'
 import { CopyLinkButton, OpenOrSaveStoryLinks, EditorPanelFrame, EditorStatusStrip } from './EditorFrame.tsx'
 import { createDraftStore } from './draft-store.ts'
 import styles from './Authoring.module.css'
 import { storyPageUrl } from '../../../web/ui/shared/links.ts'
-import type { PlayedStory } from '../../../story/story.ts'
-import type { Pos } from '../../../model/position.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
+import { listAuthorNotes } from '../../../story/story.ts'
+import { proseToTextParts } from '../../../i18n/prose-parts.ts'
+import { RichText } from '../../../web/ui/shared/RichText.tsx'
+import { sideViewToViewState } from '../../../web/session/store/side-view-state.ts'
+import { findPreview } from '../model/draft-preview.ts'
 
 const SAMPLE_SCRIPT = `set members=5
 wait until everybody is up
@@ -34,20 +36,22 @@ interface Draft {
   readonly caret: number
   /** The current error, with its line number relative to the typed text, or null. */
   readonly error: StoryErrorInfo | null
+  /** The numbers of the typed lines that have a warning. */
+  readonly warnedLines: readonly number[]
   /** Output of the line that the caret is on. */
   readonly printed: string
 }
 
 const useDraft = createDraftStore<Draft>(
   'script',
-  { typed: SAMPLE_SCRIPT, caret: SAMPLE_SCRIPT.length, error: null, printed: '' },
+  { typed: SAMPLE_SCRIPT, caret: SAMPLE_SCRIPT.length, error: null, warnedLines: [], printed: '' },
   ['typed', 'caret'],
 )
 
 export function ScriptEditorPanel() {
   const t = useT('authoring')
   const session = useSession()
-  const { typed, caret, error, printed } = useDraft()
+  const { typed, caret, error, warnedLines, printed } = useDraft()
   const field = useRef<HTMLTextAreaElement>(null)
   const [{ from, words }, suggest] = useState(NONE)
   const lines = typed.split('\n')
@@ -75,30 +79,34 @@ export function ScriptEditorPanel() {
   return (
     <EditorPanelFrame title={t('scriptHead')}>
       <div className={styles.editor}>
-        <ol aria-hidden>
-          {lines.map((_, index) => (
-            <li key={index} data-fault={error?.line === index + 1 || undefined}>
-              {index + 1}
-            </li>
-          ))}
-        </ol>
-        <textarea
-          ref={field}
-          aria-label={t('scriptHead')}
-          aria-invalid={error !== null}
-          rows={lines.length + 1}
-          wrap="off"
-          spellCheck={false}
-          autoCapitalize="off"
-          value={typed}
-          onChange={({ target }) => write(target.value, target.selectionStart)}
-          onSelect={({ currentTarget: { selectionStart } }) => {
-            if (selectionStart === useDraft.getState().caret) return
-            useDraft.setState({ caret: selectionStart })
-            suggest(NONE)
-          }}
-          onKeyDown={press}
-        />
+        <div>
+          {/* An invisible copy of the text wraps as the field does, which places the line numbers. */}
+          <ol aria-hidden>
+            {lines.map((line, index) => (
+              <li
+                key={index}
+                data-fault={error?.line === index + 1 || undefined}
+                data-warning={warnedLines.includes(index + 1) || undefined}
+                data-text={line}
+              />
+            ))}
+          </ol>
+          <textarea
+            ref={field}
+            aria-label={t('scriptHead')}
+            aria-invalid={error !== null}
+            spellCheck={false}
+            autoCapitalize="off"
+            value={typed}
+            onChange={({ target }) => write(target.value, target.selectionStart)}
+            onSelect={({ currentTarget: { selectionStart } }) => {
+              if (selectionStart === useDraft.getState().caret) return
+              useDraft.setState({ caret: selectionStart })
+              suggest(NONE)
+            }}
+            onKeyDown={press}
+          />
+        </div>
       </div>
       {words.length > 0 ? (
         <p className={styles.under} role="group" aria-label={t('suggestions')}>
@@ -158,20 +166,56 @@ export function ScriptEditorStrip() {
         : null
     useDraft.setState({ error: lateSet === null ? found : { line: lateSet, text: late } })
   }, [result, isFresh, lineOffset, lateSet, late])
+  // While the author types, the previous preview stays.
+  const latest = result?.ok === true ? result.value : null
+  const isInBlock = isCaretInLabScript(typed.slice(0, caret), typed)
+  const preview = useMemo(() => latest && findPreview(latest, line, isInBlock), [latest, line, isInBlock])
+  const notes = useMemo(() => latest && listAuthorNotes(latest), [latest])
   useEffect(() => {
-    const moment = story === null ? null : findMomentAtScriptLine(story, line)
-    useDraft.setState({ printed: moment?.printed ?? '' })
-    if (moment === null) return
+    useDraft.setState({ warnedLines: notes?.warnings.map((one) => one.line - lineOffset) ?? [] })
+  }, [notes, lineOffset])
+  useEffect(() => {
+    useDraft.setState({ printed: preview?.printed ?? '' })
+    if (preview === null || !isFresh) return
     session.pause()
-    void session.load(moment.recording, moment.pos)
-  }, [session, story, line])
+    // A bare script leaves the choice of view to its author, unless it has a `show` line.
+    if (lineOffset === 0 || preview.caption.sideView.view !== 'nothing') {
+      const { stage, inside, focus, showsNotation } = sideViewToViewState(preview.caption.sideView)
+      session.setView({ stage, inside, focus, showsNotation })
+    }
+    void session.load(preview.recording, preview.pos)
+  }, [session, preview, isFresh, lineOffset])
   const page = story === null || story.steps.length === 0 ? null : text
+  const caption = lineOffset === 0 ? preview?.caption : undefined
+  const render = (prose: StoryProse | null) => (
+    <RichText parts={proseToTextParts(prose ?? [], caption?.values ?? {}, latest?.lang ?? t.lang)} />
+  )
+  const remarks = [
+    ...(notes?.warnings ?? []).map((one) => t('warningAt', { ...one, line: one.line - lineOffset })),
+    ...(notes?.skippedSeed
+      ? [
+          t('seedSkipped', {
+            ...notes.skippedSeed,
+            line: notes.skippedSeed.line - lineOffset,
+            used: notes.seed,
+          }),
+        ]
+      : []),
+  ]
   return (
     <EditorStatusStrip
+      caption={
+        caption && (
+          <>
+            {render(caption.headline)} {render(caption.note)}
+          </>
+        )
+      }
+      isQuiet={error !== null || caption !== undefined || remarks.length > 0}
       headline={error !== null ? t('faultAt', error) : story === null ? '' : t('plays')}
-      detail={error?.text ?? (story === null ? t('playing') : '')}
-      note={error === null ? t('playsHow') : ''}
-      links={<OpenOrSaveStoryLinks page={page} />}
+      detail={error?.text ?? (story === null ? t('playing') : remarks.join(' '))}
+      note={error === null && caption === undefined ? t('playsHow') : ''}
+      links={<OpenOrSaveStoryLinks page={page} title={story?.title ?? ''} />}
     >
       <CopyLinkButton link={page === null ? null : storyPageUrl(page)} />
     </EditorStatusStrip>
@@ -211,20 +255,4 @@ function isCaretInLabScript(before: string, typed: string): boolean {
       .slice(0, -1)
       .findLast((line) => FENCE.test(line)) ?? '',
   )
-}
-
-/** Returns the moment and output of the last script line or caption at or before a line of the page. */
-function findMomentAtScriptLine(
-  { runs, steps }: PlayedStory,
-  line: number,
-): { readonly recording: Recording; readonly pos: Pos | null; readonly printed: string } | null {
-  const all = runs.flatMap(({ recording, lines }, run) => [
-    ...lines.map((one) => ({ line: one.line, recording, pos: one.to, printed: one.printed })),
-    ...steps
-      .filter((storyStep) => storyStep.run === run)
-      .map((storyStep) => ({ line: storyStep.line, recording, pos: storyStep.pos, printed: '' })),
-  ])
-  const reached = all.filter((one) => one.line <= line).sort((a, b) => b.line - a.line)[0]
-  const [first] = runs
-  return reached ?? (first === undefined ? null : { recording: first.recording, pos: null, printed: '' })
 }

@@ -50,6 +50,9 @@ const authoring = {
   scriptEnd: 'The script has ended.',
   lateSet: '"set" must come first, because it configures the cluster',
   faultAt: (p: { line: number }) => `Line ${p.line}:`,
+  warningAt: (p: { line: number; text: string }) => `Warning, line ${p.line}: ${p.text}.`,
+  seedSkipped: (p: { used: number; seed: number; line: number; text: string }) =>
+    `It plays with seed ${p.used}, because seed ${p.seed} stops at line ${p.line}: ${p.text}.`,
   plays: 'It runs.',
   playsHow: 'The stage shows the cluster after the line with the cursor.',
 

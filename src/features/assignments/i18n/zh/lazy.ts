@@ -47,6 +47,8 @@ const authoring: Catalog<'authoring'> = {
   scriptEnd: '脚本运行完了。',
   lateSet: 'set 用来创建集群，要写在最前面',
   faultAt: (p) => `第 ${p.line} 行：`,
+  warningAt: (p) => `警告，第 ${p.line} 行：${p.text}。`,
+  seedSkipped: (p) => `使用了种子 ${p.used}，因为种子 ${p.seed} 停在第 ${p.line} 行：${p.text}。`,
   plays: '可以运行。',
   playsHow: '画面显示的是光标所在行执行之后的集群。',
 
