@@ -26,6 +26,7 @@ test.each([
   [['out', '--lang', 'fr'], '--lang is en or zh'],
   [['out', 'two-leadres'], 'did you mean "two-leaders"?'],
   [['out', 'story.md'], 'story.md, line 4'],
+  [['out', `${ROOT}tests/fixtures/reports/own-runbook/false-ok.md`], 'line 12: this command fails'],
 ])('%j is refused with one sentence', (args, sentence) => {
   writeFileSync(join(site, 'story.md'), OWN_STORY.replace('wait 2s', 'wiat 2s'))
   const { status, stderr } = embed(...args)
@@ -60,6 +61,7 @@ describe('with one language, a built-in story and the author’s own', () => {
   test('its snippets play on a Chinese page, in English, and so does a linked story', async (context) => {
     const figures = printed.match(/^<etcd-scope .* alt="[^"]{20,}".*/gm) ?? []
     expect(figures).toHaveLength(5 + 14 + 2)
+    expect(printed).toMatch(/Your figures:\s+.*"votes".*\s+.*"outage".*\s+Wrote/)
     const shown = [
       ...figures.filter((figure) => /"(election|votes|outage)"/.test(figure)),
       '<etcd-scope demo="wal-rotation"></etcd-scope>',

@@ -17,14 +17,23 @@ export function guessUrlPath(folder: string): string {
   return `/${served.map((part) => `${encodeURIComponent(part)}/`).join('')}`
 }
 
-/** Returns a snippet for each figure, and what else the author has to do. `folder` and `cwd` are absolute. */
-export function formatInstructions(folder: string, cwd: string, figures: readonly Figure[]): string {
+/**
+ * Returns a snippet for each figure, and what else the author has to do. The `named` figures come last, where a terminal
+ * still shows them. `folder` and `cwd` are absolute.
+ */
+export function formatInstructions(
+  folder: string,
+  cwd: string,
+  figures: readonly Figure[],
+  named: readonly Figure[],
+): string {
   const site = guessUrlPath(folder)
-  const snippets = figures.map(({ attributes, still }) => ({
+  const toSnippet = ({ attributes, still }: Figure) => ({
     site,
     attributes,
     still: { path: still.path, alt: still.draw().alt },
-  }))
+  })
+  const snippets = figures.filter((figure) => !named.includes(figure)).map(toSnippet)
   const paragraphs = [
     'Paste any of these figures into a page, as HTML or MDX:',
     ...snippets.map(formatElement),
@@ -33,10 +42,10 @@ export function formatInstructions(folder: string, cwd: string, figures: readonl
     `The snippets expect this folder at ${site}. If your site has a base path, put it in front: /my-docs${site}.`,
   ]
   const hugoSite = dirname(dirname(folder))
-  if (
+  const isHugo =
     folder === join(hugoSite, 'static/etcdscope') &&
     HUGO_CONFIGS.some((file) => existsSync(join(hugoSite, file)))
-  ) {
+  if (isHugo) {
     const layouts = fileURLToPath(new URL('../../hugo/layouts', import.meta.url))
     const paths = [layouts, hugoSite].map((path) => quote(relative(cwd, path) || '.'))
     paragraphs.push(
@@ -45,6 +54,11 @@ export function formatInstructions(folder: string, cwd: string, figures: readonl
       snippets.map((snippet) => formatSnippet('hugo', snippet)).join('\n'),
     )
   }
+  if (named.length > 0)
+    paragraphs.push(
+      named.length === 1 ? 'Your figure:' : 'Your figures:',
+      ...named.map((figure) => formatSnippet(isHugo ? 'hugo' : 'mdx', toSnippet(figure))),
+    )
   return paragraphs.join('\n\n')
 }
 

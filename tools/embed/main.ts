@@ -10,7 +10,7 @@ import { prepareRendering } from '../../src/node/prerender/site-files.ts'
 import { collectLicenses, LICENSES_PATH } from '../build/licenses.ts'
 import { formatInstructions } from './instructions.ts'
 import { readManifest, replaceOwnFiles, type Files } from './owned-folder.ts'
-import { playStories } from './stories.ts'
+import { listFigures, verifyOwnStories } from './stories.ts'
 import { UsageError } from './usage-error.ts'
 
 const USAGE = `npm run embed -- DIR [--lang ${LANGS.join('|')}] [STORY…]`
@@ -40,12 +40,14 @@ async function embed(args: readonly string[], cwd: string): Promise<string> {
   const folder = resolve(cwd, dir)
   // Fail before the slow part, if possible.
   readManifest(folder)
+  const langs = values.lang === undefined ? LANGS : [values.lang]
+  const ownStories = verifyOwnStories(names, cwd, langs)
 
   await prepareRendering()
-  const langs = values.lang === undefined ? LANGS : [values.lang]
   const translations = langs.map((lang) => {
-    const stories = playStories(names, cwd, lang, langs)
-    return { lang, stories, figures: [...listPlaygroundFigures(lang), ...stories] }
+    const { demos, named } = listFigures(names, ownStories, lang)
+    const stories = [...demos, ...named]
+    return { lang, named, stories, figures: [...listPlaygroundFigures(lang), ...stories] }
   })
   const files = new Map(await bundle(values.lang)).set(LICENSES_PATH, collectLicenses())
   for (const { lang, stories, figures } of translations)
@@ -57,7 +59,8 @@ async function embed(args: readonly string[], cwd: string): Promise<string> {
   const removed = replaceOwnFiles(folder, files)
 
   return [
-    formatInstructions(folder, cwd, translations[0]?.figures ?? []),
+    formatInstructions(folder, cwd, translations[0]?.figures ?? [], translations[0]?.named ?? []),
+    ...[...ownStories.values()].flatMap(({ notes }) => notes),
     formatSummary(dir, files, removed),
   ].join('\n\n')
 }

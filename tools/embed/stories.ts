@@ -9,37 +9,58 @@ import {
   listPlaygroundFigures,
 } from '../../src/node/prerender/figures.ts'
 import { listStoryFigures } from '../../src/node/prerender/site-files.ts'
-import { readGuide } from '../../src/node/read-guide.ts'
+import { readGuide, readSession } from '../../src/node/read-guide.ts'
 import { phraseSimilarity } from '../../src/story/conditions/syntax.ts'
+import { checkStory, formatAuthorNotes } from '../../src/sim/story/check-story.ts'
+import { formatStoryError } from '../../src/story/page/page.ts'
 import { listDemos } from '../../src/story/guide/list-demos.ts'
 import { UsageError } from './usage-error.ts'
 
+/** An author's own story that has passed verification. */
+interface OwnStory {
+  readonly name: string
+  readonly text: string
+  /** Its warnings, and any note about its seed. */
+  readonly notes: readonly string[]
+}
+
 /**
- * Plays the stories that the command names, and returns their figures in `lang`, after the demos. Throws `UsageError` if one does not
- * exist or fails to play.
+ * Verifies the Markdown files among `names`, and returns them by path. Throws `UsageError` if one fails.
  * @param names Built-in IDs, and paths of Markdown files relative to `cwd`.
  * @param langs Every language that the site will have.
  */
-export function playStories(
+export function verifyOwnStories(
   names: readonly string[],
   cwd: string,
-  lang: Lang,
   langs: readonly Lang[],
-): readonly StoryFigure[] {
+): ReadonlyMap<string, OwnStory> {
+  return new Map(
+    names.filter((name) => /[./\\]/.test(name)).map((file) => [file, verifyOwnStory(file, cwd, langs)]),
+  )
+}
+
+/** Returns the figures in `lang` of the demos, and of the other named stories. Throws `UsageError` for a bad name. */
+export function listFigures(
+  names: readonly string[],
+  ownStories: ReadonlyMap<string, OwnStory>,
+  lang: Lang,
+): Record<'demos' | 'named', readonly StoryFigure[]> {
   const builtIn = listStoryFigures(lang)
   const demos = listDemos(readGuide(DEFAULT_LANG).cards.values()).flatMap(
     ({ id }) => builtIn.get(`demo-${id}`) ?? [],
   )
   const taken = new Set([...listPlaygroundFigures(lang), ...demos].map(({ still }) => still.path))
   const named = [...new Set(names)].flatMap((name) => {
-    const figure = /[./\\]/.test(name) ? readOwnStory(name, cwd, lang, langs) : findBuiltIn(name, builtIn)
+    const own = ownStories.get(name)
+    const figure =
+      own === undefined ? findBuiltIn(name, builtIn) : createStoryFigure(own.name, own.text, lang)
     if (demos.includes(figure)) return []
     if (taken.has(figure.still.path))
       throw new UsageError(`${name} has the same name as another figure, so rename it or leave one out.`)
     taken.add(figure.still.path)
     return figure
   })
-  return [...demos, ...named]
+  return { demos, named }
 }
 
 /** Looks for a scene, then a lesson, then an exercise, then a demo. */
@@ -55,7 +76,7 @@ function findBuiltIn(id: string, stories: ReadonlyMap<string, StoryFigure>): Sto
   throw new UsageError(`There is no built-in story "${id}": ${hint}`)
 }
 
-function readOwnStory(file: string, cwd: string, lang: Lang, langs: readonly Lang[]): StoryFigure {
+function verifyOwnStory(file: string, cwd: string, langs: readonly Lang[]): OwnStory {
   const [, name] = /^([a-z\d-]{1,80})\.md$/.exec(basename(file)) ?? []
   if (name === undefined)
     throw new UsageError(
@@ -67,14 +88,11 @@ function readOwnStory(file: string, cwd: string, lang: Lang, langs: readonly Lan
   } catch {
     throw new UsageError(`${file} cannot be read.`)
   }
-  const figure = createStoryFigure(name, text, lang)
-  let written: Lang
-  try {
-    written = figure.play().lang
-  } catch (error) {
-    throw new UsageError((error as Error).message, { cause: error })
-  }
-  if (!langs.includes(written))
-    throw new UsageError(`${file} is written in ${LANGUAGES[written].name}, which --lang ${lang} leaves out.`)
-  return figure
+  const result = checkStory(text, { seed: 1, readSession })
+  if (result.fault !== null) throw new UsageError(`${file}, ${formatStoryError(result.fault)}`)
+  if (!langs.includes(result.lang))
+    throw new UsageError(
+      `${file} is written in ${LANGUAGES[result.lang].name}, which --lang ${langs.join()} leaves out.`,
+    )
+  return { name, text, notes: formatAuthorNotes(result).map((note) => `${file}, ${note}`) }
 }

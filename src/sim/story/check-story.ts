@@ -1,5 +1,5 @@
 import type { Lang } from '../../base/lang.ts'
-import { formatStoryError, type StoryErrorInfo } from '../../story/page/page.ts'
+import { formatStoryError, NO_CAPTION_ERROR, type StoryErrorInfo } from '../../story/page/page.ts'
 import {
   allStoryCaptions,
   type AuthorNotes,
@@ -7,6 +7,7 @@ import {
   type PlayedStory,
   type PlayedStoryCaption,
 } from '../../story/story.ts'
+import { parseFrontMatter } from '../../story/page/parse-page.ts'
 import { parseStory, playParsedStory, type PlayStoryOptions } from './play-story.ts'
 
 /** The result of verifying a story against its simulated runs. */
@@ -50,6 +51,8 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
   }
   const played = playParsedStory(opened.value, { verify: true, ...options })
   if (!played.ok) return { title, lang, ...played.error, seedsSkipped: 0, notes: null, has }
+  const fault = findMissingStep(text, played.value)
+  if (fault !== null) return { title, lang, fault, captions: [], seedsSkipped: 0, notes: null, has }
   const listCaptions = (story: PlayedStory) => allStoryCaptions(story).toSorted((a, b) => a.line - b.line)
   const captions =
     played.value.slider?.options.flatMap(({ label, story }) =>
@@ -64,6 +67,15 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
     notes: listAuthorNotes(played.value),
     has,
   }
+}
+
+/** Returns the error for a story that has no step to draw as its still, or else null. */
+function findMissingStep(text: string, { steps }: PlayedStory): StoryErrorInfo | null {
+  if (steps.length === 0) return NO_CAPTION_ERROR
+  const still = Number(parseFrontMatter(text).head.still?.[0] ?? 1)
+  return steps[still - 1] === undefined
+    ? { line: 1, text: `"still" takes a step from 1 to ${steps.length}` }
+    : null
 }
 
 /** Formats a story's warnings and its choice of seed for a terminal, one line each. */

@@ -78,6 +78,11 @@ export interface StoryErrorInfo {
   readonly text: string
 }
 
+export const NO_CAPTION_ERROR: StoryErrorInfo = {
+  line: 1,
+  text: 'the story has no caption: write a paragraph after a block that begins with ```lab',
+}
+
 /** Formats a story error, such as `line 7: n2 is already running`. */
 export function formatStoryError({ line, text }: StoryErrorInfo): string {
   return `line ${line}: ${text}`

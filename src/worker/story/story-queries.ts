@@ -5,16 +5,14 @@ import { gradeExerciseRun } from '../../sim/story/grade-run.ts'
 import { parseStory, playStory } from '../../sim/story/play-story.ts'
 import type { GoalCheckQuery, GoalCheckResult } from '../../story/queries.ts'
 import { ExerciseGoalTracker } from '../../sim/story/goal-tracker.ts'
-import { formatStoryError } from '../../story/page/page.ts'
+import { NO_CAPTION_ERROR, formatStoryError } from '../../story/page/page.ts'
 import { buildStoryStillFrames } from './stills.ts'
 import type { QueryHandler } from '../query-handler.ts'
 
 export const handlePlayStory: QueryHandler<'play-story'> = (query) => {
   const played = playStory(query.text, { ...query, readSession: () => query.session })
   if (!played.ok) return err(formatStoryError(played.error))
-  return played.value.steps.length === 0
-    ? err('line 1: the story has no caption: write a paragraph after a block that begins with ```lab')
-    : played
+  return played.value.steps.length === 0 ? err(formatStoryError(NO_CAPTION_ERROR)) : played
 }
 
 export const handleGradeRun: QueryHandler<'grade-run'> = ({ text, recording, until }) =>
