@@ -97,6 +97,23 @@ test('a moment’s embed code keeps its time and its close-up', async ({ page, s
   await docs.close()
 })
 
+test('a run’s embed code plays all its actions by itself, from the host’s own files', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#play=0`)
+  await page.waitForSelector('html[data-etcdscope=ready]')
+  for (const line of ['crash n1', 'wait 3s', 'crash n2', 'wait 60s'])
+    await page.evaluate(`etcdscope.act('${line}')`)
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  const { code, docs } = await pasteEmbedCode(page)
+  expect(code).not.toContain('http')
+  expect(code).toContain('t=5.400s')
+  const caption = page.frameLocator('etcd-scope >> iframe').locator('[data-narration]')
+  await expect(caption).toContainText('n2', { timeout: 25_000 })
+  await docs.close()
+})
+
 test('hostile attributes inject no URL key and request no missing file', async ({ page, site }) => {
   const docs = await serveEmbedHostPage(
     `<!doctype html><html lang="en"><title>Docs</title><script src="${site}etcd-scope.js"></script>

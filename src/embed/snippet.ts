@@ -5,6 +5,9 @@ export const SNIPPET_FORMATS = { html: 'HTML', hugo: 'Hugo', mdx: 'MDX' } as con
 export type SnippetFormat = keyof typeof SNIPPET_FORMATS
 export const SNIPPET_FORMAT_IDS = Object.keys(SNIPPET_FORMATS) as readonly SnippetFormat[]
 
+/** The path at which the documentation has authors serve the files of `npm run embed`. */
+export const INSTALL_PATH = '/etcdscope/'
+
 /** An attribute of `<etcd-scope>`. A boolean attribute, such as `playground`, has the empty string as its value. */
 export type EmbedAttribute = readonly [name: string, value: string]
 

@@ -45,6 +45,7 @@ export const shell = {
   share: 'Share',
   copyLink: 'Copy link',
   copyEmbedCode: 'Copy embed code',
+  embedNeedsFiles: (p: { command: string }) => `Add its files to your site with “${p.command}”.`,
   embedCodeCopied: 'Embed code copied. Paste it into the HTML of your page.',
   privateOpen: 'Sharing is off, because this run starts from your files.',
   linkCopied: 'Link copied: it opens at this moment.',

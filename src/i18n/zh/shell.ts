@@ -41,6 +41,7 @@ export const shell: Catalog<'shell'> = {
   share: '分享',
   copyLink: '复制链接',
   copyEmbedCode: '复制嵌入代码',
+  embedNeedsFiles: (p) => `请用“${p.command}”把所需文件加入你的网站。`,
   embedCodeCopied: '嵌入代码已复制，粘贴到网页的 HTML 中即可。',
   privateOpen: '这次运行是从你的文件开始的，所以不能分享。',
   linkCopied: '链接已复制，打开就是这一刻。',

@@ -3,6 +3,7 @@ import type { Lang } from '../../base/lang.ts'
 import { figureName, PLAYGROUND_VIEWS, stillPath } from '../../embed/frame-url.ts'
 import {
   formatSnippet,
+  INSTALL_PATH,
   playgroundAttributes,
   SNIPPET_FORMATS,
   SNIPPET_FORMAT_IDS,
@@ -14,8 +15,6 @@ import { pageNameToStoryRef } from '../../story/story-ref.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { html, type SafeHtml, type StaticGuidePage } from './page-template.ts'
 
-/** The path at which `docs/embed.md` has authors serve the site. */
-const INSTALL_PATH = '/etcdscope/'
 const EMBED_COMMAND = 'npm run embed -- DIR'
 
 interface GalleryFigure {

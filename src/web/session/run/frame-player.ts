@@ -279,8 +279,14 @@ export class FramePlayer {
   private isWaitingForAction(): boolean {
     if (this.direction !== null || this.head.boost !== 1 || this.runningPace().reason !== 'idle') return false
     const now = this.head.micros()
-    let next = Infinity
-    for (const { pos, tasks = [] } of this.store.getState().run.userActions)
+    const { run, view } = this.store.getState()
+    // An embedded recording also hurries to its author's next action.
+    const recorded =
+      view.embed !== null && view.embed.playground === undefined && !this.isTask
+        ? run.recording?.inputs
+        : undefined
+    let next = recorded?.find(({ pos }) => pos.at > now)?.pos.at ?? Infinity
+    for (const { pos, tasks = [] } of run.userActions)
       for (const task of tasks) if (pos.at <= now && task.pos.at > now) next = Math.min(next, task.pos.at)
     return next < Infinity && next - now > WAIT.leadMicros
   }

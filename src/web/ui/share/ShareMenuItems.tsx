@@ -1,5 +1,5 @@
 import { figureName, stillPath } from '../../../embed/frame-url.ts'
-import { formatSnippet } from '../../../embed/snippet.ts'
+import { formatSnippet, INSTALL_PATH } from '../../../embed/snippet.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { isFaqEntry } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
@@ -7,7 +7,7 @@ import { selectHasCluster } from '../../session/pages/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { copyText, useLinkCheck } from '../shared/links.ts'
 import { MenuItem } from '../kit/Menu.tsx'
-import { toEmbedAttributes, toShareUrl } from './share-url.ts'
+import { findEmbedSite, rewindToFirstAction, toEmbedAttributes, toShareUrl } from './share-url.ts'
 
 /**
  * The items of the Share menu. A story's menu has them too, because a lesson may hide the header's tools.
@@ -31,12 +31,14 @@ export function ShareMenuItems() {
   const copyEmbedCode = (): void => {
     if (!checkLink()) return
     const link = toShareUrl(session.link(), session.recording())
-    const site = new URL('./', link).href
-    const attributes = new Map(toEmbedAttributes(link))
+    const site = findEmbedSite(link)
+    const attributes = new Map(toEmbedAttributes(rewindToFirstAction(link, session.recording())))
     const name = figureName((key) => attributes.get(key) ?? null)
     const alt = session.story.getSnapshot().context.story?.title ?? ''
     const still = name === null || isFaqEntry(name) ? undefined : { path: stillPath(t.lang, name), alt }
-    copy(formatSnippet('html', { site, attributes, still }), t('shell.embedCodeCopied'))
+    const command = `npm run embed -- DIR/etcdscope ${name ?? ''}`.trim()
+    const note = site === INSTALL_PATH ? ` ${t('shell.embedNeedsFiles', { command })}` : ''
+    copy(formatSnippet('html', { site, attributes, still }), t('shell.embedCodeCopied') + note)
   }
   return (
     <>

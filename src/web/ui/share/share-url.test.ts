@@ -5,7 +5,7 @@ import type { AppSelection } from '../../session/store/app-state.ts'
 import { resolveRunFromUrlHash, parseUrlHash } from '../../session/url/parse-url.ts'
 import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
-import { toEmbedAttributes, toShareUrl } from './share-url.ts'
+import { findEmbedSite, rewindToFirstAction, toEmbedAttributes, toShareUrl } from './share-url.ts'
 
 const linkTo = (selection: AppSelection | null): string =>
   `https://example.org/#${formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, seed: 3, selection, play: false })}`
@@ -48,4 +48,18 @@ test('embed code names a built-in story, and links to anything else', () => {
     href: '#v=1&seed=7&t=2.000s&view=logs',
   })
   expect(attributesOf('story=abc&step=2')).toEqual({ href: '#story=abc&step=2' })
+})
+
+test('embed code starts just before the first action, after the playground’s history', () => {
+  const crash = { pos: { at: 7_000_000, seq: 0 }, input: { kind: 'crash', member: 'n1' } } as const
+  const recording = { ...DEFAULT_RECORDING, inputs: [...DEFAULT_RECORDING.inputs, crash] }
+  expect(rewindToFirstAction('#t=9s&expect=n3,2,9&r=x', recording)).toBe('#t=6.900s&r=x')
+  expect(rewindToFirstAction('#t=9s', DEFAULT_RECORDING)).toBe('#t=9s')
+  expect(rewindToFirstAction('#scene=learner', recording)).toBe('#scene=learner')
+})
+
+test('embed code has no local address', () => {
+  for (const link of ['http://127.0.0.1:4173/', 'https://localhost/', 'https://10.0.0.1/', 'https://[::1]/'])
+    expect(findEmbedSite(link)).toBe('/etcdscope/')
+  expect(findEmbedSite('https://example.org/e/#t=2s')).toBe('https://example.org/e/')
 })

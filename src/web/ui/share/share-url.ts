@@ -1,5 +1,7 @@
 import { parseHashParams, withHashParams } from '../../../base/hash-params.ts'
-import type { EmbedAttribute } from '../../../embed/snippet.ts'
+import { type EmbedAttribute, INSTALL_PATH } from '../../../embed/snippet.ts'
+import { formatPos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
+import { createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/url/format-url.ts'
@@ -26,6 +28,27 @@ export function toShareUrl(link: string, recording: Recording): string {
   if (run.recording != null || isAttempt || !params.has('r')) return shared
   const shortForm = parseHashParams(formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...run }))
   return withHashParams(shared, { r: null, ...Object.fromEntries(shortForm) })
+}
+
+/** About a second of idle playback. */
+const LEAD_IN_MICROS: SimMicros = 100_000
+
+/** Moves a link to just before the first action of its run. A link to a story, or without actions, stays as it is. */
+export function rewindToFirstAction(link: string, { seed, config, inputs }: Recording): string {
+  const params = parseHashParams(link)
+  const history = createPlaygroundRecording(seed, config).inputs
+  const first = inputs.find(({ pos }, i) => pos.at !== history[i]?.pos.at)
+  if (first === undefined || [...STORY_KEYS, 'story'].some((key) => params.has(key))) return link
+  const t = formatPos(posAtEndOfInstant(Math.max(0, first.pos.at - LEAD_IN_MICROS)))
+  // The fingerprint describes the moment that was shared.
+  return withHashParams(link, { t, engine: null, expect: null })
+}
+
+/** Returns where an embed loads its files: from this site if it is public, or else from the author's own. */
+export function findEmbedSite(link: string): string {
+  const { protocol, hostname, href } = new URL('./', link)
+  const isLocal = /^[^.]*$|^[\d.]+$|\.(localhost|local|internal)$/.test(hostname)
+  return protocol === 'https:' && !isLocal ? href : INSTALL_PATH
 }
 
 /** The URL keys of a built-in story that are also attributes of `<etcd-scope>`. */
