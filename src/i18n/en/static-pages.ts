@@ -7,7 +7,13 @@ export interface AltTextFacts {
   readonly term: number
   /** Whether the leader has lost contact with a majority. */
   readonly alone: boolean
+  readonly staleLeaders: readonly string[]
   readonly down: readonly string[]
+  readonly unstarted: readonly string[]
+  readonly paused: readonly string[]
+  readonly learners: readonly string[]
+  /** The removed members that are still drawn. `members` does not count them. */
+  readonly removed: readonly string[]
   /** Member names on each side of a partition. Empty if there is no partition. */
   readonly sides: readonly (readonly string[])[]
 }
@@ -91,6 +97,8 @@ export const poster = {
           : `${name} has ${formatList(ranges)}, and its commit index is ${commit}.`
       }),
     ].join(' '),
+  withSequence: (p: { picture: string; types: readonly string[] }) =>
+    `${p.picture} A sequence diagram shows its messages${p.types.length > 0 ? `: ${formatList(p.types)}` : ''}.`,
   drawnItem: (p: { kind: string; text: string }) => `${ITEM_NOUNS[p.kind] ?? 'the label'} “${p.text}”`,
   alsoShows: (p: { alt: string; phrases: readonly string[] }) =>
     `${p.alt} The picture shows ${formatList(p.phrases)}.`,
@@ -100,6 +108,15 @@ export const poster = {
         ? `An etcd cluster of ${p.members} without a leader.`
         : `An etcd cluster of ${p.members}: ${p.leader} leads in term ${p.term}${p.alone ? ', without a majority' : ''}.`,
       p.down.length > 0 && `${formatList(p.down)} ${pluralize(p.down.length, 'is', 'are')} down.`,
+      p.staleLeaders.length > 0 &&
+        `${formatList(p.staleLeaders)} ${pluralize(p.staleLeaders.length, 'still acts as a leader', 'still act as leaders')}.`,
+      p.paused.length > 0 && `${formatList(p.paused)} ${pluralize(p.paused.length, 'is', 'are')} paused.`,
+      p.learners.length > 0 &&
+        `${formatList(p.learners)} ${pluralize(p.learners.length, 'is a learner', 'are learners')}.`,
+      p.unstarted.length > 0 &&
+        `${formatList(p.unstarted)} ${pluralize(p.unstarted.length, 'has', 'have')} not started.`,
+      p.removed.length > 0 &&
+        `${formatList(p.removed)} ${pluralize(p.removed.length, 'has', 'have')} been removed.`,
       p.sides.length > 1 && `A partition separates ${p.sides.map(formatList).join(' from ')}.`,
     ]
       .filter((sentence) => sentence !== false)

@@ -46,6 +46,8 @@ export const poster: Catalog<'poster'> = {
           : `${name} 有${ranges.join('、')}，提交索引是 ${commit}。`
       }),
     ].join(''),
+  withSequence: (p) =>
+    `${p.picture}时序图显示其中的消息${p.types.length > 0 ? `：${formatList(p.types)}` : ''}。`,
   drawnItem: (p) => `${ITEM_NOUNS[p.kind] ?? '文字'}“${p.text}”`,
   alsoShows: (p) => `${p.alt}图中有${p.phrases.join('、')}。`,
   picture: (p) =>
@@ -54,6 +56,11 @@ export const poster: Catalog<'poster'> = {
         ? `${p.members} 个成员的 etcd 集群，没有领导者。`
         : `${p.members} 个成员的 etcd 集群，${p.leader} 是任期 ${p.term} 的领导者${p.alone ? '，但跟随它的成员不过半' : ''}。`,
       p.down.length > 0 && `${formatList(p.down)} 未运行。`,
+      p.staleLeaders.length > 0 && `${formatList(p.staleLeaders)} 仍以为自己是领导者。`,
+      p.paused.length > 0 && `${formatList(p.paused)} 已暂停。`,
+      p.learners.length > 0 && `${formatList(p.learners)} 是学习者。`,
+      p.unstarted.length > 0 && `${formatList(p.unstarted)} 尚未启动。`,
+      p.removed.length > 0 && `${formatList(p.removed)} 已移除。`,
       p.sides.length > 1 && `网络分区把 ${p.sides.map(formatList).join(' 与 ')} 隔开。`,
     ]
       .filter((sentence) => sentence !== false)

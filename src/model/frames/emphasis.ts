@@ -61,6 +61,8 @@ export const SPOTLIGHT_PARTS = [
   'commit',
   /** Beside the ring, a card has a seat for each voter, and says how many more may fail. The discs show only their logs. */
   'quorum',
+  /** With `quorum`, while a voter is down, a second card warns if adding one would raise the quorum. */
+  'add-first',
   /** The lanes of the revisions close-up have the values, even if no key is selected. */
   'history',
   /** The revisions close-up has the db's rows. Without `history` or a selected key, the lanes above them are the key index. The WAL has them too, and the db's marker. */

@@ -17,6 +17,7 @@ import {
   type SvgPoster,
 } from '../../renderer/poster/poster.ts'
 import { drawStepPoster } from '../../renderer/poster/step-poster.ts'
+import { hasFailed } from '../../renderer/shared/request-text.ts'
 import { playStory } from '../../sim/story/play-story.ts'
 import { formatStoryError } from '../../story/page/page.ts'
 import { parseFrontMatter } from '../../story/page/parse-page.ts'
@@ -99,7 +100,7 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
   const draw = (sizes?: PosterSizes, stepNumber?: number): PosterDrawing => {
     const story = play()
     const chosen = stepNumber ?? parseFrontMatter(text).head.still?.[0]
-    const index = chosen === undefined ? findKeyStep(story) : Number(chosen) - 1
+    const index = chosen === undefined ? (findTrouble(story) ?? findKeyStep(story)) : Number(chosen) - 1
     const step = defined(story.steps[index], `${name} has a step ${index + 1}`)
     const frame = buildStoryStillFrames({ ...story, steps: story.steps.slice(0, index + 1) })[index]
     const still = defined(frame, 'every step has a still frame')
@@ -120,7 +121,12 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
   }
   const fitStill: StoryFigure['fitStill'] = (height, step) =>
     createStill(lang, name, () => draw(measureStill(height, play().slider !== undefined), step))
-  const still = kind === 'demo' ? fitStill(DEMO_HEIGHTS[id] ?? DEFAULT_HEIGHT) : createStill(lang, name, draw)
+  const still =
+    kind === 'demo'
+      ? fitStill(DEMO_HEIGHTS[id] ?? DEFAULT_HEIGHT)
+      : createStill(lang, name, () =>
+          draw(play().isPlain && measureStill(DEFAULT_HEIGHT, play().slider !== undefined)),
+        )
   return { name, attributes: [[kind, id]], still, play, prebuild, fitStill }
 }
 
@@ -134,6 +140,32 @@ export function findKeyStep({ steps, task }: PlayedStory): number {
   const countAlike = (step: StoryStep): number =>
     statements.filter(({ sideView }) => sideView.view === step.sideView.view).length
   return steps.indexOf(defined(greatest(statements.toReversed(), countAlike), 'there is a statement'))
+}
+
+/**
+ * Returns the index of a plain story's last step with a failed or stale request, or else with a fault in the ring. Its
+ * end is often just a healthy cluster again.
+ */
+function findTrouble(story: PlayedStory): number | undefined {
+  if (story.isPlain !== true) return undefined
+  const frames = buildStoryStillFrames(story)
+  const failure = frames.findLastIndex(({ world }, i) =>
+    world.clients
+      .flatMap(({ requests }) => requests)
+      .some(
+        (one) =>
+          story.steps[i]?.emphasis?.requests?.includes(one.request) === true &&
+          (hasFailed(one) || one.verdict?.kind === 'stale'),
+      ),
+  )
+  const fault = frames.findLastIndex(
+    ({ world: { links, members }, inside, logs }) =>
+      (inside ?? logs) === undefined &&
+      (links.groups !== null ||
+        links.cuts.length > 0 ||
+        members.some(({ isVoter, status }) => isVoter && status !== 'running')),
+  )
+  return [failure, fault].find((index) => index >= 0)
 }
 
 export function toStillFile({ path, draw }: Still): SiteFile {

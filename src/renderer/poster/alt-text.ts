@@ -1,11 +1,12 @@
 import type { Lang } from '../../base/lang.ts'
 import type { StillFrame } from '../../story/queries.ts'
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
-import type { MemberView } from '../../model/frames/world.ts'
+import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import type { LogAltTextFacts } from '../../i18n/en/static-pages.ts'
 import { formatClientCommand } from '../../i18n/text-part.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../graphics/mark.ts'
+import { seatMembers } from '../shared/seating.ts'
 
 const MAX_REVISIONS = 4
 const MAX_TERMS = 8
@@ -13,7 +14,7 @@ const MAX_TERMS = 8
 const PREFERRED_KINDS: readonly DrawnItem['kind'][] = ['revision', 'entry', 'wal-record', 'key', 'client']
 
 /** Describes a still frame for people who cannot see it. */
-export function buildAltText({ world, inside, logs }: StillFrame, lang: Lang): string {
+export function buildAltText({ world, inside, logs, sequence }: StillFrame, lang: Lang): string {
   const t = createCatalogTranslator('poster', lang)
   if (inside !== undefined) {
     const { member, memory, wal, db, snapshot } = inside.storage
@@ -41,16 +42,31 @@ export function buildAltText({ world, inside, logs }: StillFrame, lang: Lang): s
       store: inside.focus === 'wal' ? null : store,
     })
   }
-  const { members, cluster, links } = world
+  const { cluster, links } = world
+  const members = world.members.filter((member) => !isRemovedMember(member))
+  const listNames = (test: (member: MemberView) => boolean): readonly string[] =>
+    members.filter(test).map(({ name }) => name)
+  const { members: seated, gone } = seatMembers(world)
   const leader = members.find(({ name }) => name === cluster.leader)
   const picture = t('picture', {
     members: members.length,
     leader: leader?.name ?? null,
     term: leader?.term ?? cluster.term,
     alone: leader !== undefined && isLeaderCutOff(leader, world),
-    down: members.filter(({ status }) => status === 'down').map(({ name }) => name),
-    sides: links.groups ?? [],
+    staleLeaders: listNames((one) => one !== leader && one.status === 'running' && one.role === 'leader'),
+    down: listNames(({ status, unstarted }) => status === 'down' && !unstarted),
+    unstarted: listNames(({ status, unstarted }) => status === 'down' && unstarted),
+    paused: listNames(({ status }) => status === 'paused'),
+    learners: listNames(({ isLearner }) => isLearner),
+    removed: logs === undefined ? gone.filter((name) => seated.includes(name)) : [],
+    sides: (links.groups ?? [])
+      .map((side) => side.filter((name) => !gone.includes(name)))
+      .filter((side) => side.length > 0),
   })
+  if (sequence !== undefined) {
+    const types = new Set(sequence.data.flights.map(({ type }) => type))
+    return t('withSequence', { picture, types: [...types].filter((type) => type.startsWith('Msg')) })
+  }
   return logs === undefined ? picture : t('withLogs', { picture, logs: members.map(summarizeLog) })
 }
 
@@ -61,6 +77,15 @@ function summarizeLog({ name, runs, last, commit }: MemberView): LogAltTextFacts
     last: (runs[i + 1]?.index ?? last.index + 1) - 1,
   }))
   return { name, commit, terms: terms.filter((run) => run.last >= run.first).slice(-MAX_TERMS) }
+}
+
+/** Extends an alt text with the clients' cards, which have the results of their requests. */
+export function addCards(alt: string, marks: readonly Mark[], lang: Lang): string {
+  const t = createCatalogTranslator('poster', lang)
+  const phrases = listDrawnItems(marks).flatMap(({ kind, text = '' }) =>
+    kind === 'client' && text !== '' ? t('drawnItem', { kind, text: text.replaceAll(/\s+/g, ' ') }) : [],
+  )
+  return phrases.length === 0 ? alt : t('alsoShows', { alt, phrases })
 }
 
 /**

@@ -69,6 +69,8 @@ export function drawStagePoster(
       size,
       emphasis,
       hidesHints,
+      // These cards report what only an observer knows, as in the running figure.
+      isFreePlay: emphasis.requests !== undefined,
       events: still.events ?? [],
     })
   return {

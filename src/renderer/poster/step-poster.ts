@@ -5,7 +5,7 @@ import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { addCaptionSubjects } from './alt-text.ts'
+import { addCards, addCaptionSubjects } from './alt-text.ts'
 import {
   drawStagePoster,
   NARROW_POSTER_SIZE,
@@ -58,7 +58,13 @@ export function drawStepPoster(
   return {
     ...drawing,
     caption,
-    alt: addCaptionSubjects(drawing.alt, caption, still, drawing.wide, lang),
+    alt: addCaptionSubjects(
+      story.isPlain ? addCards(drawing.alt, drawing.wide, lang) : drawing.alt,
+      caption,
+      still,
+      drawing.wide,
+      lang,
+    ),
   }
 }
 

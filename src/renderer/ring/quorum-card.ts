@@ -17,6 +17,7 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
+import { isFeatured } from '../shared/emphasis.ts'
 import { placeBoxCached } from '../shared/placement.ts'
 import {
   quorumBarWidth,
@@ -99,9 +100,9 @@ export const quorumCardPass: DrawPass = (context, below) => {
   return []
 }
 
-/** Draws the featured card. While a voter is down and another would raise the quorum, a second card warns of that. */
+/** Draws the featured card. While a voter is down and another would raise the quorum, a second card can warn of that. */
 function featuredMarks(area: Box, context: DrawContext): readonly Mark[] {
-  const { t, motion, has } = context
+  const { t, motion } = context
   const isBeside = area.x > area.y
   const width = (isBeside ? 0.92 : 1) * area.width
   const whole = boxAround(boxCenter(area), width, Math.min(area.height, MAX_ASPECT * width))
@@ -118,7 +119,7 @@ function featuredMarks(area: Box, context: DrawContext): readonly Mark[] {
   const failed = max(seats, (seat) => seat.presence * (1 - seat.upShare)) ?? 0
   const added = max(card.seats, (seat) => (seat.state === 'new' ? seat.presence : 0)) ?? 0
   const isRisky = quorum > quorumSize(seats.length) && seats.some(({ state }) => state === 'down')
-  const share = isRisky && has('decision') ? failed * (1 - added) : 0
+  const share = isRisky && isFeatured(context, 'add-first') ? failed * (1 - added) : 0
   const warning: QuorumCard = {
     titles: [t('ifAddedFirst')],
     seats: [...seats, { state: 'new', upShare: 0 } as const].map((seat) => ({

@@ -297,12 +297,9 @@ export function computeMotion(context: DrawInputs): Motion {
     // Like the caption, show the last step that the user stepped to, or else the first decision of the highest priority.
     const rank = event.at === context.restedAt ? -event.seq : rankOf(event)
     const content = presence > 0 && rank < bestRank ? callout?.(event, context) : undefined
-    // In free play, the leader's tally shows a commit without covering anything.
-    if (
-      content === undefined ||
-      (content.isRoutine && context.emphasis.mode === 'plain' && event.at !== context.restedAt)
-    )
-      continue
+    // The leader's tally or the request's card shows a commit without covering anything.
+    const hasOutcome = context.emphasis.mode === 'plain' || context.emphasis.requests !== undefined
+    if (content === undefined || (content.isRoutine && hasOutcome && event.at !== context.restedAt)) continue
     motion.callout = { ...content, key: `callout:${event.id}`, presence }
     bestRank = rank
   }

@@ -2,6 +2,7 @@
 import type { FlightMessageType } from '../../model/events/network.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
+import type { OpenedMember } from '../../model/frames/storage.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
 import { getStoryInsideView, getStoryLogsView, type StorySideViewSpec } from '../../story/page/side-view.ts'
@@ -9,8 +10,6 @@ import { getStoryInsideView, getStoryLogsView, type StorySideViewSpec } from '..
 /** Something that a step can be about. */
 interface Topic {
   readonly test: (event: TraceEvent) => boolean
-  /** The parts that are featured in this step. */
-  readonly parts?: readonly FeaturedPart[]
   /** The parts that need room. All steps have them, so that the layout stays. */
   readonly room?: readonly FeaturedPart[]
   readonly messages?: readonly FlightMessageType[]
@@ -25,16 +24,16 @@ const APPENDS = ['MsgProp', 'MsgApp', 'MsgAppResp'] as const
 const VOTES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVoteResp', 'MsgTimeoutNow'] as const
 
 const CLUSTER_TOPICS = {
-  election: { test: is('campaign', 'election'), parts: ['votes'], messages: [...VOTES, 'MsgHeartbeat'] },
-  failure: { test: is('crashed', 'paused'), room: ['quorum'] },
-  lostQuorum: { test: is('quorum-lost'), messages: ['MsgHeartbeat'] },
-  partition: { test: is('partitioned', 'link-cut') },
-  membership: { test: is('configured', 'member-change-rejected'), room: ['quorum'], messages: APPENDS },
+  election: { test: (event) => event.kind === 'election' && event.result === 'won', messages: VOTES },
+  failure: { test: is('crashed', 'paused', 'stopped', 'quorum-lost'), room: ['quorum'] },
+  partition: { test: is('partitioned') },
+  cut: { test: is('link-cut'), room: ['cuts'] },
+  membership: { test: isMemberChange, room: ['quorum'], messages: APPENDS },
   catchUp: {
     test: is('started', 'append-rejected', 'truncated', 'snapshot-sent', 'snapshot-restored'),
     messages: ['MsgApp', 'MsgSnap'],
   },
-  write: { test: (event) => event.kind === 'proposed' || isClientEntry(event), messages: APPENDS },
+  write: { test: is('proposed'), messages: APPENDS },
   read: {
     test: is('read-index'),
     messages: ['MsgReadIndex', 'MsgReadIndexResp', 'MsgHeartbeat', 'MsgHeartbeatResp'],
@@ -49,7 +48,6 @@ const STORAGE_TOPICS: readonly (Topic & { readonly view: string })[] = [
   { view: 'wal', test: is('snapshot-saved'), room: ['snapshot'] },
   { view: 'wal', test: is('wal-cut'), room: ['rotation'] },
 ]
-const REPLAY: Topic = { test: is('memory-lost', 'replayed'), room: ['replay'] }
 
 /** In a story about the cluster, a step with fewer requests fills a WAL only by chance. */
 const MIN_BURST = 5
@@ -66,19 +64,22 @@ export function chooseViews<Step extends PlainStep>(steps: readonly Step[]): rea
   const all = steps.flatMap(({ events }) => events)
   const { election, partition, membership } = CLUSTER_TOPICS
   const needsRing = all.some(partition.test) || all.some(membership.test)
-  if (!needsRing && all.some(is('snapshot-sent')))
-    return steps.map((step) => ({ ...step, sideView: { view: 'log', args: [] } }))
+  const isAboutLogs = !needsRing && all.some(is('snapshot-sent'))
 
   const restarted = all.find((event) => event.kind === 'replayed')?.member
   const isAboutCluster =
     needsRing ||
+    isAboutLogs ||
     all.some((event) => election.test(event) || (event.kind === 'crashed' && event.member !== restarted))
   const preferred = restarted ?? steps[0]?.leader
   const views = steps.map(({ events }): StorySideViewSpec | undefined => {
+    // A member that catches up only repeats what the others have done.
+    if (events.some(CLUSTER_TOPICS.catchUp.test) && listRequests(events).length === 0) return undefined
     const topic = STORAGE_TOPICS.find(({ test }) => events.some(test))
     if (topic === undefined) return undefined
     const isBurst = listRequests(events).length >= MIN_BURST
-    if (isAboutCluster && topic.view === 'wal' && (!isBurst || events.some(election.test))) return undefined
+    if (isAboutCluster && topic.view === 'wal' && (!isBurst || isAboutLogs || events.some(election.test)))
+      return undefined
     const members = events.flatMap((event) => (topic.test(event) && 'member' in event ? event.member : []))
     return { view: topic.view, args: [members.find((name) => name === preferred) ?? members[0] ?? ''] }
   })
@@ -87,58 +88,90 @@ export function chooseViews<Step extends PlainStep>(steps: readonly Step[]): rea
     const nearest = isAboutCluster
       ? views[i]
       : (views.slice(0, i + 1).findLast(Boolean) ?? views.find(Boolean))
-    return { ...step, sideView: nearest ?? step.sideView }
+    return { ...step, sideView: nearest ?? (isAboutLogs ? { view: 'log', args: [] } : step.sideView) }
   })
 }
 
 /** Returns the emphasis of one of a story's steps. */
 export function chooseEmphasis(step: PlainStep, steps: readonly PlainStep[]): Partial<Emphasis> {
   const { sideView } = step
+  const index = steps.indexOf(step)
   // A step in which nothing happens comments on the picture before it.
-  const { events } = steps.slice(0, steps.indexOf(step) + 1).findLast((one) => one.events.length > 0) ?? step
+  const { events } = steps.slice(0, index + 1).findLast((one) => one.events.length > 0) ?? step
   const all = steps.flatMap((one) => (one.sideView.view === sideView.view ? one.events : []))
-  const requests = listRequests(events)
   const opened = getStoryInsideView(sideView)
-  if (opened !== null) {
-    const own = all.filter((event) => 'member' in event && event.member === opened.member)
-    const parts: readonly FeaturedPart[] =
-      opened.focus === 'revisions' ? ['history', 'db-rows'] : listRoom([...STORAGE_TOPICS, REPLAY], own)
-    const hasFailure = events.some((event) => event.kind === 'client-done' && event.status !== 'ok')
-    return {
-      mode: 'spotlight',
-      parts: sideView.parts ?? parts,
-      messages: hasFailure ? ['ClientRequest'] : [],
-      requests,
-    }
-  }
-
-  const { election, partition, membership, catchUp, write } = CLUSTER_TOPICS
-  const topics = Object.values<Topic>(CLUSTER_TOPICS).filter(({ test }) => events.some(test))
-  const messages = topics.flatMap((topic) => topic.messages ?? [])
-  const isRing = getStoryLogsView(sideView) === null
-  // Each side of a partition has a count of its own, and a figure has taken the room beside the ring.
-  const hasRoom = sideView.view === 'nothing' && (all.some(membership.test) || !all.some(partition.test))
-  const isLeaderless = topics.includes(election) || step.leader === undefined
-  const isAboutLogs = requests.length > 0 || topics.includes(catchUp) || topics.includes(write)
-  const behind = new Set(events.flatMap(findMemberBehind))
-  const [subject] = behind.size === 1 && requests.length === 0 && !topics.includes(election) ? behind : []
+  const isElectionNext = step.leader === undefined && isAboutTimers(steps[index + 1]?.events ?? [])
+  const chosen =
+    opened === null
+      ? emphasizeCluster(sideView, events, all, isElectionNext)
+      : emphasizeMember(opened, events, all)
   return {
     mode: 'spotlight',
-    parts: [
-      'cuts',
-      ...(sideView.parts ?? []),
-      ...topics.flatMap((topic) => topic.parts ?? []),
-      ...(hasRoom ? listRoom(Object.values(CLUSTER_TOPICS), all) : []),
-      ...(isLeaderless && !isAboutLogs ? (['timers'] as const) : []),
-    ],
-    messages: [
-      ...new Set(messages.length + requests.length === 0 && isRing ? (['MsgHeartbeat'] as const) : messages),
-      'ClientRequest',
-      'ClientReply',
-    ],
-    requests,
+    requests: listRequests(events),
+    ...chosen,
+    ...(sideView.parts && { parts: sideView.parts }),
+  }
+}
+
+/** `events` are those of the step, and `all` those of every step in this view. */
+function emphasizeMember(
+  { member, focus }: OpenedMember,
+  events: readonly TraceEvent[],
+  all: readonly TraceEvent[],
+): Partial<Emphasis> {
+  if (focus === 'revisions') return { parts: ['history', 'db-rows'], messages: [] }
+  const isOwn = (event: TraceEvent): boolean => 'member' in event && event.member === member
+  const restarts = is('memory-lost', 'replayed')
+  const room = listRoom(STORAGE_TOPICS, all.filter(isOwn))
+  const hasAnswer = events.some(
+    (event) => event.kind === 'client-done' && (event.status !== 'ok' || event.what.verb === 'get'),
+  )
+  // A figure is too low for both the Raft log and what triggers a snapshot or a purge.
+  const hasLog = (room.every((part) => part === 'rotation') ? all : events).filter(isOwn).some(restarts)
+  return {
+    parts: ['rotation', ...(hasLog ? (['replay'] as const) : room)],
+    messages: hasAnswer ? ['ClientRequest'] : [],
+  }
+}
+
+function emphasizeCluster(
+  sideView: StorySideViewSpec,
+  events: readonly TraceEvent[],
+  all: readonly TraceEvent[],
+  isElectionNext: boolean,
+): Partial<Emphasis> {
+  const { election, partition, membership } = CLUSTER_TOPICS
+  const topics = Object.values<Topic>(CLUSTER_TOPICS)
+  const isLogs = getStoryLogsView(sideView) !== null
+  // Each side of a partition has a count of its own, and a figure takes the room beside the ring.
+  const hasSeats = sideView.view === 'nothing' && (all.some(membership.test) || !all.some(partition.test))
+  const room = listRoom(topics, all).filter((part) => hasSeats || part !== 'quorum')
+  if (!isAboutEntries(events))
+    return {
+      parts: isElectionNext || isAboutTimers(events) ? [...room, 'timers', 'votes'] : room,
+      messages: ['ClientRequest', ...VOTES, ...(isLogs ? [] : (['MsgHeartbeat'] as const))],
+    }
+  const count = listRequests(events).length
+  const messages = topics.flatMap((topic) => (events.some(topic.test) ? (topic.messages ?? []) : []))
+  const behind = new Set(events.flatMap(findMemberBehind))
+  const [subject] = behind.size === 1 && count === 0 && !events.some(election.test) ? behind : []
+  return {
+    parts: room,
+    // The responses to a burst would only flicker.
+    messages: [...new Set(['ClientRequest', 'ClientReply', ...messages] as const)].filter(
+      (type) => count < MIN_BURST || (type !== 'ClientReply' && type !== 'MsgAppResp'),
+    ),
     ...(subject !== undefined && { subject }),
   }
+}
+
+function isAboutEntries(events: readonly TraceEvent[]): boolean {
+  const { catchUp, membership, write } = CLUSTER_TOPICS
+  return listRequests(events).length > 0 || [catchUp, membership, write].some(({ test }) => events.some(test))
+}
+
+function isAboutTimers(events: readonly TraceEvent[]): boolean {
+  return events.some(is('campaign', 'election')) && !isAboutEntries(events)
 }
 
 function listRoom(topics: readonly Topic[], events: readonly TraceEvent[]): readonly FeaturedPart[] {
@@ -156,8 +189,9 @@ function listRequests(events: readonly TraceEvent[]): readonly number[] {
   return [...new Set(requests)]
 }
 
-function isClientEntry(event: TraceEvent): boolean {
-  return event.kind === 'applied' && event.change !== undefined
+/** A `configured` event would not do, since a member that starts applies the old changes again. */
+function isMemberChange(event: TraceEvent): boolean {
+  return event.kind === 'client-sent' && event.what.verb.startsWith('member-')
 }
 
 function findMemberBehind(event: TraceEvent): readonly Name[] {

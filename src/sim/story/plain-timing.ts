@@ -23,7 +23,10 @@ const SETTLE = {
   brief: 10_000,
 } satisfies Record<string, SimMicros>
 /** A stretch is idle if it lasts at least `min`, without the margins that belong to the events on either side. */
-const IDLE = { min: 200_000, before: 1000, after: 80_000 } satisfies Record<string, SimMicros>
+const IDLE = { min: 200_000, minAtEnd: 20_000, before: 1000, after: 80_000 } satisfies Record<
+  string,
+  SimMicros
+>
 /** A campaign that wins does so within this time. */
 const ELECTION_MICROS: SimMicros = 300_000
 /** The events that are worth watching, besides campaigns and requests. */
@@ -140,7 +143,9 @@ export function listIdleStretches(
   const times = events.filter(isNews).map(({ at }) => at)
   return [...times, to]
     .map((at, i) => ({ from: (times[i - 1] ?? from - IDLE.after) + IDLE.after, to: at - IDLE.before }))
-    .filter((stretch) => stretch.to - stretch.from >= IDLE.min)
+    .filter(
+      (stretch, i) => stretch.to - stretch.from >= (i > 0 && i === times.length ? IDLE.minAtEnd : IDLE.min),
+    )
 }
 
 function isActivity(event: TraceEvent): boolean {

@@ -37,8 +37,8 @@ const MAX_MOTION_MS = {
 }
 /** The same for a stretch that is fast-forwarded. A shorter one plays in real time. */
 const MAX_IDLE_MS = 3000
-/** The real milliseconds for which a plain story shows its opening picture, and the most that a step spends idle. */
-const PLAIN_MS = { opening: 800, idle: 1600 }
+/** The real milliseconds for which a plain story shows its opening picture, and the least and most that a step spends idle. */
+const PLAIN_MS = { opening: 800, minIdle: 400, idle: 1600 }
 /** The simulated time of that opening, which is less than the gap before the first action. */
 const OPENING_MICROS = 100
 
@@ -168,7 +168,9 @@ function listBeats(
 ): readonly Beat[] {
   const picture =
     emphasis?.mode === 'spotlight' ? 'spotlight' : isFigure && layers !== null ? 'simple' : 'full'
-  const maxMs = MAX_MOTION_MS[picture][getStoryInsideView(sideView) === null ? 'cluster' : 'inside']
+  // A plain step has a whole action, which a demo spreads over several steps.
+  const maxMs =
+    MAX_MOTION_MS[isPlain ? 'full' : picture][getStoryInsideView(sideView) === null ? 'cluster' : 'inside']
   // Playing into the last instant would show all of it, including the inputs of the next step.
   const end = to.seq === END_OF_INSTANT_SEQ ? to.at : atLastPhase(to.at - 1)
   const idleMs = isPlain ? PLAIN_MS.idle / idle.length : MAX_IDLE_MS
@@ -177,7 +179,10 @@ function listBeats(
     ...(isPlain && begins !== undefined && idle[0]?.from !== from.at ? [opening] : []),
     ...idle.flatMap((stretch) => [
       { until: stretch.from, maxMs },
-      { until: stretch.to, maxMs: Math.min(idleMs, (stretch.to - stretch.from) / 1000) },
+      {
+        until: stretch.to,
+        maxMs: Math.min(idleMs, Math.max(isPlain ? PLAIN_MS.minIdle : 0, (stretch.to - stretch.from) / 1000)),
+      },
     ]),
     { until: end, maxMs },
   ]
