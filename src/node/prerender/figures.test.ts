@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { LANGS, type Lang } from '../../base/lang.ts'
+import { lab, page, playground } from '../../../tests/support/story-text.ts'
 import { readGuide } from '../read-guide.ts'
 import { createStoryFigure, findKeyStep, listPrebuiltFiles } from './figures.ts'
 import { decodePrebuiltFile } from '../../web/session/story/prebuilt-story.ts'
@@ -59,4 +60,22 @@ test.each([
     new Map(figures.map(({ name, play }) => [name, { text: textOf(name), story: play() }])),
   )
   for (const damaged of ['', '<!doctype html>']) expect(decodePrebuiltFile(Buffer.from(damaged))).toBeNull()
+})
+
+test.each([
+  [['etcdctl member remove $n5'], /^An etcd cluster of 4: n3 leads in term 2\. n5 has been removed\./],
+  [['crash n5', 'restart n5'], /n5 is down/],
+  [
+    [
+      'partition n5 | n1 n2 n3 n4',
+      'etcdctl put city bern',
+      'etcdctl --endpoints=n5 get city --consistency=s',
+      'heal',
+    ],
+    /rome: stale/,
+  ],
+  [['show sequence\netcdctl put tea hot'], /sequence diagram.*MsgApp/],
+])('the still of the plain story %j is described as %s', (steps, alt) => {
+  const text = page(...steps.flatMap((line, i) => [(i === 0 ? playground : lab)(line), 'Text.']))
+  expect(createStoryFigure('own', text, 'en').still.draw().alt).toMatch(alt)
 })

@@ -58,7 +58,9 @@ export function buildAltText({ world, inside, logs, sequence }: StillFrame, lang
     unstarted: listNames(({ status, unstarted }) => status === 'down' && unstarted),
     paused: listNames(({ status }) => status === 'paused'),
     learners: listNames(({ isLearner }) => isLearner),
-    removed: logs === undefined ? gone.filter((name) => seated.includes(name)) : [],
+    removed: seated.filter(
+      (name) => members.every((one) => one.name !== name) && (logs === undefined || !gone.includes(name)),
+    ),
     sides: (links.groups ?? [])
       .map((side) => side.filter((name) => !gone.includes(name)))
       .filter((side) => side.length > 0),

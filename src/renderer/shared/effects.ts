@@ -298,13 +298,21 @@ export function computeMotion(context: DrawInputs): Motion {
     const rank = event.at === context.restedAt ? -event.seq : rankOf(event)
     const content = presence > 0 && rank < bestRank ? callout?.(event, context) : undefined
     // The leader's tally or the request's card shows a commit without covering anything.
-    const hasOutcome = context.emphasis.mode === 'plain' || context.emphasis.requests !== undefined
-    if (content === undefined || (content.isRoutine && hasOutcome && event.at !== context.restedAt)) continue
+    if (
+      content === undefined ||
+      (content.isRoutine && playsThrough(context) && event.at !== context.restedAt)
+    )
+      continue
     motion.callout = { ...content, key: `callout:${event.id}`, presence }
     bestRank = rank
   }
   if (motion.lift?.event.kind === 'wal-cut') of(motion.lift.event.member).rotating = motion.lift.progress
   return motion
+}
+
+/** Returns whether playback passes through decisions without dwelling on them, as in free play and a plain story. */
+function playsThrough({ emphasis }: Pick<DrawInputs, 'emphasis'>): boolean {
+  return emphasis.mode === 'plain' || emphasis.requests !== undefined
 }
 
 function rankOf(event: TraceEvent): number {
@@ -323,7 +331,7 @@ function calloutPresence(
   const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
   if (isSmall && logs === undefined) return 0
   if (event.at === restedAt) return 1
-  const coversRing = isFreePlay && emphasis.mode === 'plain' && logs === undefined
+  const coversRing = isFreePlay && playsThrough({ emphasis }) && logs === undefined
   if (coversRing && measureHold(event.at, viewMs) < MIN_CALLOUT_MS) return 0
   // A spotlight may dwell on a decision for which playback does not hold.
   if (emphasis.mode === 'spotlight' && measureHold(event.at, viewMs) < CALLOUT_FADE_MS)

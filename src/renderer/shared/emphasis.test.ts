@@ -100,7 +100,7 @@ test.each([
 ])('a featured quorum of %i voters with %j down says %j, and seats those last', (count, down, texts) => {
   const crashes = Object.fromEntries(down.map((name) => [name, { status: 'down' } as const]))
   const world = withMembers(createHealthyTestWorld(count), crashes)
-  const { marks } = drawTestStage(world, { emphasis: spotlight({ parts: ['quorum'] }) })
+  const { marks } = drawTestStage(world, { emphasis: spotlight({ parts: ['quorum', 'add-first'] }) })
   expect(marks.flatMap(({ id, item }) => (id.startsWith('seats') ? (item?.text ?? []) : []))).toEqual(texts)
   const names = marks
     .toSorted((a, b) => a.x - b.x)

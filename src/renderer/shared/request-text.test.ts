@@ -43,10 +43,7 @@ test.each<[Partial<ClientRequestView>, string, string]>([
 
 test.each<[Parameters<typeof listCommandForms>[0], string[]]>([
   [{ what: { ...GET, revision: 3 } }, ['get a --rev=3', 'get a']],
-  [
-    { what: { verb: 'member-remove', id: 'abc' }, about: 'n3' },
-    ['member remove n3', 'member remove', 'member'],
-  ],
+  [{ what: { verb: 'member-remove', id: 'abc' }, about: 'n3' }, ['member remove n3', 'remove n3', 'remove']],
   [{ what: TXN }, ['txn put a 1', 'txn: put a 1', 'txn']],
 ])('a command is shortened step by step, but never loses its key: %j', (request, forms) => {
   expect([...new Set(listCommandForms(request))]).toEqual(forms)

@@ -26,10 +26,11 @@ export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'abou
   const full = formatCommand(request)
   const withoutIds = full.replace(/ (--lease=)?[\da-f]{15,16}\b/g, '')
   if (request.what.verb !== 'txn') {
-    const words = withoutIds.split(' ')
+    const withoutFlags = withoutIds.replace(/ --\S+/g, '')
+    const words = withoutFlags.replace(/^member (?=\S+ )/, '').split(' ')
     // A command on a key is never shown without it. Others may end at their subcommand.
     const heads = 'key' in request.what ? [] : [2, 1].map((count) => words.slice(0, count).join(' '))
-    return [full, withoutIds, withoutIds.replace(/ --\S+/g, ''), ...heads]
+    return [full, withoutIds, withoutFlags, ...heads]
   }
   // A write to a stored object loses its name, and then its kind.
   if (!full.startsWith('txn')) return [3, 2, 1].map((count) => full.split(' ', count).join(' '))

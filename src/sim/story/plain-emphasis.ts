@@ -51,6 +51,8 @@ const STORAGE_TOPICS: readonly (Topic & { readonly view: string })[] = [
 
 /** In a story about the cluster, a step with fewer requests fills a WAL only by chance. */
 const MIN_BURST = 5
+/** More heartbeats than this per follower are hurried so much that they would only flicker. */
+const MAX_HEARTBEATS = 8
 
 export interface PlainStep {
   readonly events: readonly TraceEvent[]
@@ -142,14 +144,18 @@ function emphasizeCluster(
 ): Partial<Emphasis> {
   const { election, partition, membership } = CLUSTER_TOPICS
   const topics = Object.values<Topic>(CLUSTER_TOPICS)
-  const isLogs = getStoryLogsView(sideView) !== null
+  const heartbeats = events.flatMap((event) =>
+    event.kind === 'received' && event.type === 'MsgHeartbeat' ? event.to : [],
+  )
+  const hidesHeartbeats =
+    getStoryLogsView(sideView) !== null || heartbeats.length > MAX_HEARTBEATS * new Set(heartbeats).size
   // Each side of a partition has a count of its own, and a figure takes the room beside the ring.
   const hasSeats = sideView.view === 'nothing' && (all.some(membership.test) || !all.some(partition.test))
   const room = listRoom(topics, all).filter((part) => hasSeats || part !== 'quorum')
   if (!isAboutEntries(events))
     return {
       parts: isElectionNext || isAboutTimers(events) ? [...room, 'timers', 'votes'] : room,
-      messages: ['ClientRequest', ...VOTES, ...(isLogs ? [] : (['MsgHeartbeat'] as const))],
+      messages: ['ClientRequest', ...VOTES, ...(hidesHeartbeats ? [] : (['MsgHeartbeat'] as const))],
     }
   const count = listRequests(events).length
   const messages = topics.flatMap((topic) => (events.some(topic.test) ? (topic.messages ?? []) : []))

@@ -100,7 +100,7 @@ export function findSettledTime(
   budget.spendLine(sim, sim.trace.length / EVENTS_PER_STEP)
   const copy = sim.clone()
   const observer = new StoryRunObserver(copy, copy.trace.firstRetainedId)
-  let limit = Math.min(start + SETTLE.max, findTimeBefore(exact) ?? Infinity)
+  const limit = Math.min(start + SETTLE.max, findTimeBefore(exact) ?? Infinity)
   let activeAt = start
   const heartbeats: SimMicros[] = []
   while ((copy.nextAt() ?? Infinity) <= Math.min(limit, activeAt + SETTLE.quiet)) {
@@ -111,10 +111,9 @@ export function findSettledTime(
     const then = { ...now, moment: observer.read(copy) }
     if (isRace && events.some(({ kind }) => kind === 'client-done')) return stopShortOf(sim.nextAt() ?? start)
     if (conditions.some((condition, i) => condition.test(then) !== truths[i])) return stopShortOf(at)
-    // A timeout starts something new.
-    if (events.some(({ kind }) => kind === 'timer-fired' || kind === 'quorum-lost'))
-      limit = at - 2 * STEP_GAP_MICROS
-    else if (events.some(isActivity)) activeAt = at
+    // A step that waits for a stage of an election is not about its winner.
+    if (last.action.kind === 'wait' && events.some(({ kind }) => kind === 'election')) return stopShortOf(at)
+    if (events.some(isActivity)) activeAt = at
     if (events.some((event) => event.kind === 'sent' && event.type === 'MsgHeartbeat')) heartbeats.push(at)
   }
   // Just before a round of heartbeats, none hangs in the air.
@@ -150,7 +149,9 @@ export function listIdleStretches(
 
 function isActivity(event: TraceEvent): boolean {
   if (event.kind === 'received') return !event.type.startsWith('MsgHeartbeat')
-  return ['started', 'stopped', 'synced', 'applied', 'rows-compacted', 'db-committed'].includes(event.kind)
+  return ['campaign', 'started', 'stopped', 'synced', 'applied', 'rows-compacted', 'db-committed'].includes(
+    event.kind,
+  )
 }
 
 function listLines(items: readonly PlaythroughItem[]): readonly ParsedStoryLine[] {

@@ -10,6 +10,7 @@ import {
 } from '../../session/story/story-state.ts'
 import { useSession, useStepSelector } from '../../session/session-context.tsx'
 import type { StoryBranch } from '../../../story/story.ts'
+import { splitCaption } from '../captions/split-caption.ts'
 import { GlossaryText } from '../shared/GlossaryText.tsx'
 import { RichText } from '../shared/RichText.tsx'
 import { getCurrentStoryCaption } from '../shared/use-emphasis.ts'
@@ -34,6 +35,8 @@ export function StoryCaption({ now, asks = true }: { readonly now: StoryState; r
   // A question's note is its prompt, which comes with the answers.
   const isPrompt = context.answer === null && (getCurrentStoryStep(context)?.answers.length ?? 0) > 0
   const hasNote = note !== null && (!isPrompt || (isQuiz && asks))
+  const { headline, detail } =
+    context.story?.isPlain === true ? splitCaption(text) : { headline: text, detail: [] }
   return (
     <>
       {asks && <ChosenAnswer context={context} />}
@@ -43,7 +46,12 @@ export function StoryCaption({ now, asks = true }: { readonly now: StoryState; r
         plainText={partsToPlainText(text)}
         short={isPrompt && asks}
       >
-        <GlossaryText parts={text} skipped={skipped} />
+        <GlossaryText parts={headline} skipped={skipped} />
+        {detail.length > 0 && (
+          <span className={styles.detail}>
+            <GlossaryText parts={detail} skipped={skipped} />
+          </span>
+        )}
       </CaptionLine>
       {isQuiz && asks && (
         <QuizAnswers

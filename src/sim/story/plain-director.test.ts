@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest'
+
+import { branch, lab, page, playground } from '../../../tests/support/story-text.ts'
+import type { PlayedStory } from '../../story/story.ts'
+import { playStory } from './play-story.ts'
+
+function play(...parts: readonly string[]): PlayedStory {
+  const played = playStory(page(...parts), { seed: 1 })
+  if (!played.ok) throw new Error(played.error.text)
+  return played.value
+}
+
+/** Plays a story on the playground. Each step is its lines, separated by semicolons. */
+const playSteps = (...steps: readonly string[]): PlayedStory =>
+  play(...steps.flatMap((step, i) => [(i === 0 ? playground : lab)(...step.split('; ')), 'Text.']))
+
+/** Returns the simulated milliseconds from the end of a line to the end of the first step. */
+const measureSettling = ({ steps, runs }: PlayedStory, text: string): number =>
+  (steps[0]!.pos.at - runs[0]!.lines.find((line) => line.text === text)!.to.at) / 1000
+
+test('it opens after its setup, and each action is strictly within its own step', () => {
+  const { steps, runs } = play(lab('wait until healthy', 'crash n2'), 'Down.', lab('restart n2'), 'Up.')
+  const [crash, restart] = runs[0]!.recording.inputs.map(({ pos }) => pos.at)
+  const times = [
+    runs[0]!.lines[0]!.to.at,
+    steps[0]!.begins!.at,
+    crash!,
+    steps[0]!.pos.at,
+    restart!,
+    steps[1]!.pos.at,
+  ]
+  expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
+})
+
+test.each([
+  ['a directive', [playground('messages all', 'crash n2'), 'Down.']],
+  ['a question', [playground('crash n2'), 'Down.', 'Lost?', branch('[x] No')]],
+  ['lab new', [lab('wait until healthy', 'crash n2').replace('lab', 'lab new'), 'Down.']],
+])('a story with %s is left as it is written', (_, parts) => {
+  const story = play(...parts)
+  expect([measureSettling(story, 'crash n2'), story.steps[0]!.emphasis]).toEqual([0, undefined])
+})
+
+test.each([
+  ['its own condition', 'crash n3; wait until somebody asks for votes', 'wait 1s'],
+  ['what the next step awaits', 'etcdctl put tea hot &', 'wait until somebody has tea=hot'],
+  ['a race', 'etcdctl put tea hot; wait until n3 has tea=hot in the log', 'crash n3'],
+  ['an exact wait', 'etcdctl put tea hot &; wait 1ms', 'wait 1s'],
+  ['an exact time', 'at 9s crash n1', 'at 9.005s crash n2'],
+])('a step does not play past %s', (_, first, second) => {
+  const last = first.split('; ').at(-1)!.replace('at 9s ', '')
+  expect(measureSettling(playSteps(first, second), last)).toBeLessThanOrEqual(10)
+})
+
+test('exact times stay, and the wait between them is hurried', () => {
+  const { steps, runs } = playSteps('at 9s crash n1', 'at 15s restart n1')
+  expect(runs[0]!.recording.inputs.slice(-2).map(({ pos }) => pos.at)).toEqual([9e6, 15e6])
+  expect(steps[0]!.begins!.at).toBeCloseTo(9e6, -3)
+  expect(steps[1]!.idle![0]).toEqual({ from: steps[0]!.pos.at, to: 14_999_000 })
+})
+
+test.each([
+  [['crash n3', 'wait until somebody leads'], 'nothing quorum timers votes'],
+  [['etcdctl put tea hot', 'etcdctl member remove $n5'], 'nothing quorum'],
+  [['crash n5', 'write 10', 'restart n5'], 'log'],
+  [['etcdctl put tea hot', 'write 10'], 'wal rotation snapshot'],
+  [['etcdctl put tea hot', 'etcdctl compaction 9'], 'revisions history db-rows'],
+  [['show nothing; write 10'], 'nothing'],
+  [['show wal n1 with purge; write 10'], 'wal purge'],
+])('all steps of %j show %s', (steps, picture) => {
+  for (const { sideView, emphasis } of playSteps(...steps).steps)
+    expect([sideView.view, ...new Set(emphasis!.parts)].join(' ')).toBe(picture)
+})
