@@ -1,7 +1,9 @@
 /** Finds the things that a word of the host page names, so that the stage can light them up. See `docs/embed.md`. */
+import { isValidMemberName } from '../model/input/member-name.ts'
 import type { FlightMessageType } from '../model/events/network.ts'
 import { trueCommitIndex } from '../model/frames/entry-status.ts'
 import type { EntryView, MemberView } from '../model/frames/world.ts'
+import type { Name } from '../model/name.ts'
 import { boxPath } from './graphics/geometry.ts'
 import { listDrawnItems, shapeMark, textBox } from './graphics/mark.ts'
 import type { ColorToken, Mark, MarkItem, MarkRole, ShapeMark } from './graphics/mark.ts'
@@ -49,13 +51,15 @@ const LIGHTS: Readonly<Record<string, Light>> = {
  * Returns the light with this name: a kind of thing such as `leader`, a member such as `n2`, or a write such as `tea=hot`.
  * Throws an error that lists the names if there is none.
  */
-export function getLight(name: string): Light {
-  if (/^n\d+$/.test(name)) return { color: 'i1', matches: isMember((member) => member.name === name) }
+export function getLight(name: string, members: readonly Name[] = []): Light {
+  // A member that has not joined yet is known by the digit or punctuation in its name, which no kind of thing has.
+  if (members.includes(name) || (isValidMemberName(name) && /[\d.-]/.test(name)))
+    return { color: 'i1', matches: isMember((member) => member.name === name) }
   if (/^[^=]+=/.test(name)) return { color: 'i1', matches: isWrite(name) }
   const light = Object.hasOwn(LIGHTS, name) ? LIGHTS[name] : undefined
   if (light !== undefined) return light
   const known = Object.keys(LIGHTS).join(', ')
-  throw new Error(`"${name}" names nothing to light up. Use n2, key=value, or one of ${known}.`)
+  throw new Error(`"${name}" names nothing to light up. Use a member's name, key=value, or one of ${known}.`)
 }
 
 /** Returns the marks that a light matches, and a lit member's ornaments. Their silhouettes cover whatever is drawn on them. */

@@ -1,3 +1,4 @@
+import { getNameShortener, withShortNames } from '../model/frames/short-names.ts'
 import { applyEmphasis } from './shared/apply-emphasis.ts'
 import { easeCubicInOut } from 'd3'
 
@@ -154,10 +155,12 @@ export function buildStageDrawing(
     (options.emphasis.layers.includes(layer) || (ignoresLayers && layer !== 'menu')) &&
     (options.inside === undefined || !CLUSTER_LAYERS.has(layer)) &&
     (layer !== 'wal' || !isFeatured(options, 'quorum'))
+  const shorten = getNameShortener(world)
   const drawInputs: DrawInputs = {
     ...options,
     ...moment,
-    t,
+    t: withShortNames(t, shorten),
+    shorten,
     // While the user places a line, the member stands still.
     ...(options.inside?.line != null && { storage: moment.storage?.slice(-1) ?? [] }),
     ...(options.inside?.entry === null &&

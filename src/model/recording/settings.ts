@@ -245,7 +245,7 @@ function booleanSetting(): Setting<boolean> {
 }
 
 /** Parses the `members` setting: a number of members, or their names, as in `cp-1,cp-2,cp-3`. */
-function parseMemberList(text: string): Result<readonly ConfiguredMember[]> {
+export function parseMemberList(text: string): Result<readonly ConfiguredMember[]> {
   if (/^[1-9]$/.test(text)) return ok(defaultClusterConfig(Number(text)).initialCluster)
   const names = text.split(',').map((name) => name.trim())
   if (/^-?\d*$/.test(text) || names.length > MAX_PLAYGROUND_MEMBERS)
@@ -258,7 +258,7 @@ function parseMemberList(text: string): Result<readonly ConfiguredMember[]> {
 }
 
 /** Formats the `members` setting: the number of members if they are n1, n2 and so on, or else their names. */
-export function formatMemberList({ initialCluster }: ClusterConfig): string {
+export function formatMemberList({ initialCluster }: Pick<ClusterConfig, 'initialCluster'>): string {
   const names = initialCluster.map(({ name }) => name)
   return names.every((name, i) => name === `n${i + 1}`) ? String(names.length) : names.join(',')
 }

@@ -44,7 +44,7 @@ export const LANG_FLAG = { '--lang <code>': `language: ${LANGS.join(', ')}` }
 export const RUN_FLAGS = {
   '--script <file>': 'lab script to play',
   '--seed <n>': 'random seed (default: 1)',
-  '--members <n>': 'cluster size, 1 to 9 (default: 3)',
+  '--members <n>': 'cluster size, 1 to 9, or names such as cp-1,cp-2,cp-3 (default: 3)',
   '--release <version>': 'etcd release, such as 3.6 or 3.5.12 (default: the newest)',
   '--set <key=value>': 'change a cluster setting; repeatable',
 }

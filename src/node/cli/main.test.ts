@@ -130,7 +130,7 @@ const bad: readonly (readonly [string, readonly string[], string])[] = [
   ['an unknown flag', ['run', '--colour'], "unknown option '--colour'"],
   ['a flag without its value', ['run', '--seed'], "'--seed <n>' argument missing"],
   ['an invalid seed', ['run', '--seed', 'x'], '--seed is a whole number'],
-  ['too many members', ['run', '--members', '10'], '--members is a whole number from 1 to 9'],
+  ['too many members', ['run', '--members', '10'], 'members must be an integer from 1 to 9'],
   ['a time without a unit', ['run', '--until', '30'], '"30" is not a time'],
   ['an unknown setting', ['run', '--set', 'colour=red'], 'there is no setting "colour"'],
   ['a setting without a value', ['run', '--set', 'preVote'], '"preVote" is not key=value'],

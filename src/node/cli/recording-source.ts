@@ -15,7 +15,11 @@ import { decodeRecording } from '../../model/recording/recording-link.ts'
 import { RECORDING_LIMITS, RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
-import { applyClusterSetting, validateClusterConfig } from '../../model/recording/settings.ts'
+import {
+  parseMemberList,
+  applyClusterSetting,
+  validateClusterConfig,
+} from '../../model/recording/settings.ts'
 import { URL_KEYS } from '../../web/session/url/parse-url.ts'
 
 /** A recording given on the command line, and the position that its link names, if any. */
@@ -132,12 +136,11 @@ function fromSettings(keys: ReadonlyMap<string, string>): Result<Recording> {
   if (!release.ok) return err(`release: ${release.error}`)
   if (named === undefined && !keys.has('seed') && !keys.has('members') && settings.length === 0)
     return err('this link names no run')
-  const members = parseDigits(keys.get('members') ?? '5')
+  const members = parseMemberList(keys.get('members') ?? '5')
   const seed = parseDigits(keys.get('seed') ?? '1')
-  if (!Number.isInteger(members) || members < 1 || members > 9)
-    return err('members is a whole number from 1 to 9')
+  if (!members.ok) return members
   if (!Number.isSafeInteger(seed) || seed < 0) return err('seed is a whole number from 0')
-  let config: ClusterConfig = defaultAppClusterConfig(members, release.value)
+  let config: ClusterConfig = { ...defaultAppClusterConfig(1, release.value), initialCluster: members.value }
   for (const [key, value] of settings) {
     const changed = applyClusterSetting(config, key.slice(4), value)
     if (!changed.ok) return changed

@@ -11,7 +11,11 @@ import { parseLabScript, type LabScriptLine } from '../../story/script/lab-scrip
 import { END_OF_INSTANT_SEQ, posAtEndOfInstant, type Pos, parsePos } from '../../model/position.ts'
 import { validateDataDirs } from '../../etcd/datadir/parse-data-dirs.ts'
 import { recordingToJson, RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { applyKeyValueSetting, validateClusterConfig } from '../../model/recording/settings.ts'
+import {
+  applyClusterSetting,
+  applyKeyValueSetting,
+  validateClusterConfig,
+} from '../../model/recording/settings.ts'
 import {
   getFlag,
   parseReleaseFlag,
@@ -141,9 +145,7 @@ function sourceFromArgument(args: ParsedArgs, given: string): Result<LoadedRecor
 function sourceFromFlags(args: ParsedArgs, script: string): Result<LoadedRecordingArg> {
   const seed = parseIntegerFlag(args, 'seed', 0, Number.MAX_SAFE_INTEGER)
   if (!seed.ok) return seed
-  const members = parseIntegerFlag(args, 'members', 1, 9)
-  if (!members.ok) return members
-  const cluster = configFromFlags(args, members.value)
+  const cluster = configFromFlags(args)
   if (!cluster.ok) return cluster
   let config = cluster.value
   for (const assignment of args.flags.get('set') ?? []) {
@@ -167,14 +169,19 @@ function sourceFromFlags(args: ParsedArgs, script: string): Result<LoadedRecordi
 }
 
 /** Returns the config of a new cluster, or of the cluster whose data dirs were given. */
-function configFromFlags(args: ParsedArgs, members: number | null): Result<ClusterConfig> {
+function configFromFlags(args: ParsedArgs): Result<ClusterConfig> {
+  const members = getFlag(args, 'members')
   const paths = args.flags.get('data-dir') ?? []
   const alone = getFlag(args, 'force-new-cluster')
   const release = parseReleaseFlag(args)
   if (!release.ok) return release
   if (paths.length === 0) {
     return alone === null
-      ? ok(defaultClusterConfig(members ?? DEFAULT_MEMBERS, release.value ?? DEFAULT_RELEASE))
+      ? applyClusterSetting(
+          defaultClusterConfig(1, release.value ?? DEFAULT_RELEASE),
+          'members',
+          members ?? String(DEFAULT_MEMBERS),
+        )
       : err('--force-new-cluster names the member of a --data-dir that starts alone')
   }
   const dirs = loadConfigFromDataDirs(paths, alone)

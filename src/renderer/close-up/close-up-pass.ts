@@ -3,7 +3,7 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import { boxPath, ORIGIN } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { WEIGHT } from '../graphics/measures.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { placeTitleButton, measureCloseUpPresence, type CloseUpLayout } from '../layout/close-up-layout.ts'
 import { statusTexts } from '../ring/members.ts'
 import { powerButtonMarks } from '../ring/power-button.ts'
@@ -73,7 +73,7 @@ function titleMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark
   const button = view === undefined ? [] : powerButtonMarks(view, context, place)
   const indent = button.length === 0 ? 0 : 2 * place.radius + 6
   const size = space.isNarrow || header.height < 40 ? 16 : 20
-  const name = truncateText(member, 5 * size, size)
+  const name = context.shorten(member)
   const room = header.width - actionsWidth - indent
   const style = { x: header.x + indent, y: header.y + header.height / 2 + 2 + BASELINE_EMS * size, size }
   const texts = [t(`${focus}Of`, { name }), t(`${focus}OfBrief`, { name }), name]

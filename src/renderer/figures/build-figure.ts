@@ -1,5 +1,6 @@
 import { group } from 'd3'
 
+import { getNameShortener } from '../../model/frames/short-names.ts'
 import { formatKeyForDisplay } from '../shared/key-text.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { LeasesAndWatchers, LeaseView } from '../../model/panels/leases-and-watchers.ts'
@@ -95,7 +96,7 @@ function buildKeys({ world }: FigureMoment, t: FigureTranslator): Figure {
   const revisions = members.map(({ status, revision }) => (status === 'down' ? t('down') : String(revision)))
   const table: FigureBlock = {
     kind: 'table',
-    columns: members.map(({ name }) => name),
+    columns: members.map(({ name }) => name).map(getNameShortener(world)),
     rows: keys.map((key) => [key, ...members.map((member) => formatMemberValue(member, key))]),
     footer: [t('revision'), ...revisions],
   }
@@ -122,11 +123,12 @@ function buildLeases({ world, pos, leasesAndWatchers }: FigureMoment, t: FigureT
     const seconds = Math.max(0, (expiry - pos.at) / MICROS_PER_SECOND)
     return { name, label, value: seconds.toFixed(1), share: Math.min(1, seconds / ttl) }
   }
+  const shorten = getNameShortener(world)
   const rows = world.members.filter(isVoterOrLearner).flatMap(({ name }) => {
     const leases = leasesAndWatchers?.leases[name]
-    const bars = leases?.slice(0, MAX_LEASES_PER_MEMBER).map((lease) => toBar(name, lease)) ?? []
+    const bars = leases?.slice(0, MAX_LEASES_PER_MEMBER).map((lease) => toBar(shorten(name), lease)) ?? []
     const value = leasesAndWatchers === undefined ? '' : t(leases === undefined ? 'down' : 'noLease')
-    return bars.length > 0 ? bars : [{ name, label: '', value, share: null }]
+    return bars.length > 0 ? bars : [{ name: shorten(name), label: '', value, share: null }]
   })
   return { title: t('leases'), aside: t('secondsLeft'), blocks: [{ kind: 'bars', rows }] }
 }
@@ -141,7 +143,10 @@ function buildMembership({ world }: FigureMoment, t: FigureTranslator): Figure {
     (world.members.find(({ name, role }) => name === one.lead && role === 'leader') ?? one).voterSets
   const configured = world.members.filter(({ voterSets }) => voterSets.length > 0)
   const lists = [...group(configured, (one) => JSON.stringify(configOf(one))).values()].map((users) => ({
-    names: users.map(({ name }) => name).join(getLanguagePack(t.lang).locale.listSeparator),
+    names: users
+      .map(({ name }) => name)
+      .map(getNameShortener(world))
+      .join(getLanguagePack(t.lang).locale.listSeparator),
     sets: users.slice(0, 1).flatMap(configOf),
   }))
   if (lists.length > 1) {
@@ -155,7 +160,9 @@ function buildMembership({ world }: FigureMoment, t: FigureTranslator): Figure {
   const sets = lists[0]?.sets ?? clusterVoterSets(world)
   const cards = world.members
     .filter(({ name }) => !sets.some(({ names }) => names.includes(name)))
-    .map((one) => toCard(one, one.isLearner ? [t('learner'), t(learnerState(one, world))] : [t('removed')]))
+    .map((one) =>
+      toCard(one, world, one.isLearner ? [t('learner'), t(learnerState(one, world))] : [t('removed')]),
+    )
   const others: readonly FigureBlock[] = cards.length === 0 ? [] : [{ kind: 'cards', cards }]
   return { title: t('listOfAll'), blocks: [...listVoterCards(sets, world, t), ...others] }
 }
@@ -171,7 +178,7 @@ function listVoterCards(
     const voters = world.members.filter(({ name }) => names.includes(name))
     return {
       kind: 'cards',
-      cards: voters.map((one) => toCard(one, [t(voterState(one))])),
+      cards: voters.map((one) => toCard(one, world, [t(voterState(one))])),
       bracket: t(needs, { n: quorum, of: names.length }),
     }
   })
@@ -188,6 +195,10 @@ function learnerState(learner: MemberView, { cluster }: World) {
   return learner.last.index >= cluster.committed.last ? 'copied' : 'copies'
 }
 
-function toCard(member: MemberView, notes: readonly string[]): FigureCard {
-  return { name: member.name, notes, isAbsent: member.status === 'down' || !isVoterOrLearner(member) }
+function toCard(member: MemberView, world: World, notes: readonly string[]): FigureCard {
+  return {
+    name: getNameShortener(world)(member.name),
+    notes,
+    isAbsent: member.status === 'down' || !isVoterOrLearner(member),
+  }
 }

@@ -1,3 +1,4 @@
+import { getNameShortener } from '../../model/frames/short-names.ts'
 import type { MemberView, World } from '../../model/frames/world.ts'
 import { boxAround, boxPath, ORIGIN } from '../graphics/geometry.ts'
 import { CROWN } from '../shared/glyphs.ts'
@@ -9,13 +10,13 @@ import {
   transformMarks,
   type Mark,
 } from '../graphics/mark.ts'
-import { estimateTextWidth, truncateText } from '../graphics/text-width.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import type { FigureDrawing } from './draw-figure.ts'
 import type { FigureTranslator } from './requests.ts'
 import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** Sizes in px. */
-const [ROW_HEIGHT, DISC_SIZE, CENTER_Y, GAP, FONT_SIZE, MAX_NAME_WIDTH] = [48, 32, 28, 10, 14, 80]
+const [ROW_HEIGHT, DISC_SIZE, CENTER_Y, GAP, FONT_SIZE] = [48, 32, 28, 10, 14]
 
 export function isVoterOrLearner({ isVoter, isLearner }: MemberView): boolean {
   return isVoter || isLearner
@@ -36,7 +37,7 @@ export function drawMemberRow(world: World): FigureDrawing {
       )
       x += 4 + GAP
     }
-    const name = truncateText(member.name, MAX_NAME_WIDTH, FONT_SIZE)
+    const name = getNameShortener(world)(member.name)
     const width = Math.max(DISC_SIZE, Math.round(estimateTextWidth(name, FONT_SIZE, WEIGHT.bold)) + GAP)
     marks.push(...transformMarks(drawDisc(member, name, width), { x: x + width / 2, y: CENTER_Y }))
     x += width + GAP

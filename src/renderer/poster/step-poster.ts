@@ -1,3 +1,4 @@
+import { getNameShortener } from '../../model/frames/short-names.ts'
 import type { Lang } from '../../base/lang.ts'
 import type { StillFrame } from '../../story/queries.ts'
 import type { PlayedStory, StoryStep } from '../../story/story.ts'
@@ -44,7 +45,7 @@ export function drawStepPoster(
   const content: PosterContent = {
     still,
     emphasis: buildCaptionEmphasis(step, captionParts),
-    caption,
+    caption: getNameShortener(still.world)(caption),
     note: formatRecordingNote(story, lang),
     hidesHints: step.answers.length > 0,
   }

@@ -102,7 +102,7 @@ export function placeClientStrips(
             ...(showsWritesOnly(context) ? [] : [formatRequestState(request, at, t)]),
             formatRequestState(request, at, t, 'brief'),
           ]
-    const forms = listCommandForms(request)
+    const forms = listCommandForms(request).map(context.shorten)
     const variants = [...forms, forms[0]?.split(' ')[0] ?? ''].flatMap((form) =>
       states.map((state) => [form, state] as const),
     )

@@ -376,7 +376,10 @@ function cardLines(
     titles.find((text) => estimateTextWidth(text, size) <= width) ?? truncateText(client.name, width, size)
   const requests = requestsToShow(client, count).flatMap((request) => {
     const { what } = request
-    const forms = what.verb === 'put' && !has('value') ? [`put ${what.key}`] : listCommandForms(request)
+    const forms =
+      what.verb === 'put' && !has('value')
+        ? [`put ${what.key}`]
+        : listCommandForms(request).map(context.shorten)
     const wrapped =
       commandLines === 0 ? [] : forms.map((form) => wrapText(form, width, size, commandLines, true))
     const command = wrapped.find((lines) => lines.at(-1)?.endsWith('…') !== true) ?? wrapped[0] ?? []

@@ -41,7 +41,7 @@ function chooseFlag(member: MemberView, context: DrawContext): Flag | null {
     if (replay !== undefined && disc.walY !== null)
       return { texts: [t('replayingWal'), t('replayingWalBrief')], progress: replay.progress }
     const vote = context.draws('MsgVoteResp') ? findOpenVote(member, context) : null
-    if (vote !== null) return { texts: [t('votedFor', { name: vote }), `→ ${vote}`] }
+    if (vote !== null) return { texts: [t('votedFor', { name: vote }), `→ ${context.shorten(vote)}`] }
   }
   const faults = diskFaultTexts(member, context)
   if (faults.length > 0) return { texts: faults }

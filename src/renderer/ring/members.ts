@@ -1,5 +1,6 @@
 import { easeBackOut, easeBounceOut, easeCubicOut, easeQuadIn } from 'd3'
 
+import { fitNames } from '../shared/fit-names.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { RAFT_VARIABLES } from '../../model/frames/emphasis.ts'
 import { formatRaftVariable } from '../shared/raft-variables.ts'
@@ -22,7 +23,7 @@ import {
   type Pose,
   termFillColor,
 } from '../graphics/mark.ts'
-import { estimateTextWidth, truncateText, BASELINE_EMS } from '../graphics/text-width.ts'
+import { estimateTextWidth, BASELINE_EMS } from '../graphics/text-width.ts'
 import { timerMarks } from './timers.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { CROWN, CROSS } from '../shared/glyphs.ts'
@@ -76,7 +77,9 @@ function isAtRest(name: Name, motion: Motion): boolean {
 
 function drawMember(member: MemberView, pose: Pose, context: DrawContext): MemberDrawing {
   const { name, status } = member
-  const { disc, has } = context
+  const { has } = context
+  const { disc, labelOf } = fitDiscNames(context)
+  const label = has('name') ? labelOf(name) : ''
   const { callout } = context.motion
   const motion = context.motion.of(name)
   const id = `member:${name}`
@@ -103,7 +106,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   const body = [
     ...labelMarks(
       id,
-      has('name') ? name : '',
+      label,
       statuses,
       member.role !== 'follower' || isOut,
       disc,
@@ -134,7 +137,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   ]
   const ornaments = [
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...(hasFailed ? crashMarks(id, has('name') ? name : '', easeBackOut(stopped), disc) : []),
+    ...(hasFailed ? crashMarks(id, label, easeBackOut(stopped), disc) : []),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
     ...flagMarks(member, hue, context),
     ...powerButtonMarks(member, context),
@@ -222,7 +225,9 @@ function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Ma
   return transformMarks(copies, { ...ORIGIN, opacity: 1 - progressIn(TAIL_FADE_OUT, openness) })
 }
 
-function ghostMarks(name: string, { disc, t, events, joining }: DrawContext): readonly Mark[] {
+function ghostMarks(name: string, context: DrawContext): readonly Mark[] {
+  const { t, events, joining } = context
+  const { disc, labelOf } = fitDiscNames(context)
   const id = `member:${name}`
   const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
   const latest = events.findLast((event) => 'what' in event && event.what.verb === 'member-add')
@@ -231,7 +236,7 @@ function ghostMarks(name: string, { disc, t, events, joining }: DrawContext): re
     (latest?.kind === 'member-change-rejected' || latest?.kind === 'client-done')
   const [status, ink] = isRefused ? ([t('notAdded'), 'bad'] as const) : ([t('joining'), 'i3'] as const)
   const item = { kind: 'member', member: name, text: `${name} ${status}`, box } as const
-  const labels = labelMarks(id, name, [status], false, disc, ink)
+  const labels = labelMarks(id, labelOf(name), [status], false, disc, ink)
   return [
     shapeMark(id, circlePath(disc.radius), {
       fill: 'bg0',
@@ -280,6 +285,23 @@ function variableMarks(member: MemberView, { disc, emphasis, world, t }: DrawCon
   })
 }
 
+/** Labels the discs, and returns their metrics with the font size at which every label fits. Type shrinks before names do. */
+function fitDiscNames({ disc, layout, shorten, reuse }: DrawContext) {
+  return reuse('names', () => {
+    const names = [...layout.positions.keys()]
+    const { y, size: fullSize } = disc.name
+    const roomAt = (size: number): number => {
+      const reach = Math.max(Math.abs(y), Math.abs(y - 2 * BASELINE_EMS * size))
+      return 2 * Math.sqrt(Math.max(0, (disc.radius - disc.timer.width) ** 2 - reach ** 2))
+    }
+    const minSize = Math.min(fullSize, layout.minFontSize)
+    const labelOf = fitNames(names, roomAt(minSize), minSize, shorten)
+    const ems = Math.max(...names.map((name) => estimateTextWidth(labelOf(name), 1, WEIGHT.bold)))
+    const size = Math.max(minSize, Math.min(fullSize, (0.92 * roomAt(fullSize)) / ems))
+    return { labelOf, disc: { ...disc, name: { y, size } } }
+  })
+}
+
 function labelMarks(
   id: string,
   name: string,
@@ -292,14 +314,13 @@ function labelMarks(
   const { y, size, width } = disc.status ?? { ...disc.name, width: name === '' ? 2 * disc.radius : 0 }
   const weight = isBold ? WEIGHT.bold : WEIGHT.regular
   const status = statuses.find((text) => estimateTextWidth(text, size, weight) <= width)
-  const shortName = truncateText(name, Math.max(20, 1.1 * disc.radius), disc.name.size)
   // Above a single key, the name moves down into the place of a missing status.
   const drop = statuses.length === 0 && disc.slots === 1 && disc.status?.y === 0 ? 0.8 * size : 0
   return [
     ...(name === ''
       ? []
       : [
-          textMark(`${id}:name`, shortName, {
+          textMark(`${id}:name`, name, {
             ...disc.name,
             y: disc.name.y + drop,
             weight: WEIGHT.bold,

@@ -210,7 +210,11 @@ function requestLines({ request, size }: Slot, fontSize: number, context: DrawIn
   const reason = wrapped.find((lines) => lines.at(-1)?.endsWith('…') !== true) ?? wrapped.at(-1) ?? []
   return [
     {
-      text: fit(listCommandForms(request), size.ems - (hasStar ? CARD_EMS.star : 0), true),
+      text: fit(
+        listCommandForms(request).map(context.shorten),
+        size.ems - (hasStar ? CARD_EMS.star : 0),
+        true,
+      ),
       style: hasStar ? 'starred' : 'command',
     },
     {

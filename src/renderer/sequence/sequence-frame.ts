@@ -1,3 +1,4 @@
+import { fitNames } from '../shared/fit-names.ts'
 import type { Name } from '../../model/name.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import { clamp } from '../graphics/geometry.ts'
@@ -54,7 +55,7 @@ export function defaultSequenceScale(width: number): number {
 
 /** Lays out a frame. With `fit`, the camera is replaced by one that shows exactly that stretch. */
 export function layoutSequence(
-  { axis, data, lanes: all }: SequenceModel,
+  { axis, data, lanes: all, shorten }: SequenceModel,
   size: StageSize,
   at: number,
   camera: SequenceCamera,
@@ -65,8 +66,15 @@ export function layoutSequence(
   const bottom = size.height - AXIS_HEIGHT
   const pitch = Math.min(MAX_PITCH, (bottom - 36) / Math.max(1, present.length - 0.6))
   const top = 36 + (bottom - 36 - pitch * (present.length - 0.6)) / 2
+  const members = all.flatMap(({ name, isClient }) => (isClient ? [] : [name]))
+  const labelOf = fitNames(members, size.width / 5, FONT_SIZE.label, shorten)
   const lanes = present.map(({ name, isClient }, i) => {
-    return { name, isClient, label: isClient ? clientDisplayName(name, lang) : name, y: top + i * pitch }
+    return {
+      name,
+      isClient,
+      label: isClient ? clientDisplayName(name, lang) : labelOf(name),
+      y: top + i * pitch,
+    }
   })
   const names = Math.max(
     pitch < MIN_TERM_PITCH ? 0 : 46,

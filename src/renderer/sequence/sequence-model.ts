@@ -1,3 +1,4 @@
+import { createNameShortener, type NameShortener } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
 import type { SequenceData, TimeStretch } from '../../model/panels/sequence.ts'
 import type { TimelineMarker } from '../../model/frames/event-log.ts'
@@ -16,6 +17,7 @@ import { partitionPoint } from '../../base/partition-point.ts'
 /** Everything in the sequence view that depends neither on the playhead nor on the size of the stage. */
 export interface SequenceModel {
   readonly data: SequenceData
+  readonly shorten: NameShortener
   readonly axis: FoldedAxis
   /** The clients and then the members, each with the time from which it has a lane. */
   readonly lanes: readonly { readonly name: Name; readonly since: number; readonly isClient: boolean }[]
@@ -48,8 +50,10 @@ export function buildSequenceModel(
       if (name !== client) members.set(name, Math.min(members.get(name) ?? Infinity, sent.at))
   }
   const instants = partitions.flatMap(({ from, to }) => [from, to]).filter((at) => at <= data.to)
+  const shorten = createNameShortener([...members.keys()])
   return {
     data,
+    shorten,
     axis: buildFoldedAxis(data, instants, 1000 * Math.max(1, latencyMs, Math.min(fsyncMs, 2 * latencyMs))),
     lanes: [
       ...[...clients].map(([name, since]) => ({ name, since, isClient: true })),
@@ -58,7 +62,7 @@ export function buildSequenceModel(
     spans,
     partitions,
     notes: listLaneNotes(data, t),
-    nameMessage: createMessageNamer(data, t),
+    nameMessage: createMessageNamer(data, t, shorten),
   }
 }
 

@@ -1,3 +1,4 @@
+import type { NameShortener } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { SequenceData, SequenceEvent } from '../../model/panels/sequence.ts'
@@ -53,7 +54,11 @@ export function listLaneNotes({ events }: SequenceData, t: SequenceTexts): reado
 }
 
 /** Returns a function that names a message as the Raft paper does, a client's request by its command, and a read's response by its value. */
-export function createMessageNamer({ events }: SequenceData, t: SequenceTexts): (flight: Flight) => string {
+export function createMessageNamer(
+  { events }: SequenceData,
+  t: SequenceTexts,
+  shorten: NameShortener,
+): (flight: Flight) => string {
   const requests = new Map(events.flatMap((one) => (one.kind === 'client-sent' ? [[one.request, one]] : [])))
   const results = new Map(events.flatMap((one) => (one.kind === 'client-done' ? [[one.request, one]] : [])))
   const nameSuccess = (request: number): string => {
@@ -86,7 +91,9 @@ export function createMessageNamer({ events }: SequenceData, t: SequenceTexts): 
         return t.forward
       case 'ClientRequest': {
         const sent = requests.get(request)
-        return sent === undefined ? t.request : truncateText(formatCommand(sent), MAX_LABEL_WIDTH, 14)
+        return sent === undefined
+          ? t.request
+          : truncateText(shorten(formatCommand(sent)), MAX_LABEL_WIDTH, 14)
       }
       case 'ClientReply':
         return reject ? t.error : nameSuccess(request)

@@ -1,3 +1,4 @@
+import { fitNames } from './fit-names.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
@@ -187,11 +188,10 @@ function numbersMarks(
 ): readonly Mark[] {
   const pitch = Math.min(44, (width - 2 * PAD) / 5.6)
   const xOf = (column: number): number => width - PAD - 14 - (2 - column) * pitch
-  // Members' names tend to differ at the end.
-  const shorten = (name: Name): string => (estimateTextWidth(name, 12.5) <= 44 ? name : `…${name.slice(-4)}`)
+  const labelOf = fitNames(names, 48, FONT_SIZE.note)
   return [
     ...names.map((name, i) =>
-      textMark(`${id}:name:${i}`, shorten(name), {
+      textMark(`${id}:name:${i}`, labelOf(name), {
         x: xOf(2 * i),
         y: top + 12,
         size: FONT_SIZE.note,

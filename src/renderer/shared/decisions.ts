@@ -18,7 +18,7 @@ import { termLineColor } from '../graphics/mark.ts'
  * explains a granted one.
  */
 export function voteCallout(event: TraceEventOf<'vote'>, context: DrawInputs): Callout | undefined {
-  const { t, world, logs } = context
+  const { t, world, logs, shorten } = context
   const { member, candidate, own, theirs, reason, pre } = event
   const isBrief = showsWritesOnly(context)
   if (reason === null && (logs === undefined || isBrief || member === candidate)) return undefined
@@ -36,12 +36,12 @@ export function voteCallout(event: TraceEventOf<'vote'>, context: DrawInputs): C
     const leader = world.members.find(({ name }) => name === member)?.lead ?? ''
     const why =
       reason === 'lower-term'
-        ? numbers([candidate, member], [t('term'), event.term, event.ownTerm])
+        ? numbers([shorten(candidate), shorten(member)], [t('term'), event.term, event.ownTerm])
         : reason === 'already-voted'
-          ? fact(t('votedIn', { term: event.ownTerm }), event.votedFor ?? '')
+          ? fact(t('votedIn', { term: event.ownTerm }), shorten(event.votedFor ?? ''))
           : leader === member
             ? fact(t('iAmLeader'), '')
-            : fact(t('currentLeader'), leader)
+            : fact(t('currentLeader'), shorten(leader))
     return { ...about, title: t('canVote', { candidate }), blocks: [why] }
   }
   const termRow = [t('lastTerm'), theirs.term, own.term] as const
@@ -58,7 +58,7 @@ export function voteCallout(event: TraceEventOf<'vote'>, context: DrawInputs): C
     title: t('isUpToDate', { candidate }),
     ...(isBrief && { verdict: t('rejectsStaleLog', { candidate }) }),
     blocks: [
-      numbers([candidate, member], termRow, ...(termDecides ? [] : [indexRow])),
+      numbers([shorten(candidate), shorten(member)], termRow, ...(termDecides ? [] : [indexRow])),
       ...(isLongerLogOlder ? [fact(t('termOutranksLength'), '', false)] : []),
     ],
     compared: {
@@ -74,7 +74,10 @@ export function voteCallout(event: TraceEventOf<'vote'>, context: DrawInputs): C
 }
 
 /** Explains an append that fails the consistency check (Raft paper, §5.3). */
-export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world }: DrawInputs): Callout {
+export function appendCallout(
+  event: TraceEventOf<'append-rejected'>,
+  { t, world, shorten }: DrawInputs,
+): Callout {
   const { member, leader, prev, ownTerm, hint } = event
   const { last = hint, term = prev.term } = world.members.find(({ name }) => name === member) ?? {}
   const retryAt = findNextProbe(event, world)
@@ -85,7 +88,7 @@ export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world
     blocks: [
       ownTerm === 0
         ? fact(t('myLogEndsAt'), comparison(last.index, prev.index))
-        : termMismatch([leader, member], t('term'), prev.term, ownTerm),
+        : termMismatch([shorten(leader), shorten(member)], t('term'), prev.term, ownTerm),
     ],
     verdict: t('askForEarlier'),
     tone: termLineColor(term),

@@ -1,4 +1,5 @@
 import type { TraceEventOf } from '../../model/events/trace.ts'
+import type { NameShortener } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StageLayer } from '../../model/frames/layers.ts'
@@ -20,6 +21,8 @@ export interface DrawInputs extends StageOptions, Omit<StageMoment, 'flights'> {
   /** Returns whether a type of message is part of the picture. */
   readonly draws: (type: Flight['type']) => boolean
   readonly t: PictureTexts
+  /** Shortens the members' names in a text. Those from `t` are already short. */
+  readonly shorten: NameShortener
   readonly has: (layer: StageLayer) => boolean
   /** Returns the term whose color stands for `term`. Without the `term` layer, all terms have the same color. */
   readonly colorTerm: (term: number) => number

@@ -45,7 +45,8 @@ export function createElementCalls(session: Session): ElementCalls {
     light(name) {
       // An unknown name turns the light off too.
       stageLight.setState(null, true)
-      if (name !== null) stageLight.setState(getLight(v.parse(v.string(), name)), true)
+      const members = session.store.getState().moment?.world.members.map((member) => member.name)
+      if (name !== null) stageLight.setState(getLight(v.parse(v.string(), name), members), true)
     },
     showFailure: (line, stderr) =>
       showLineFailure(session, v.parse(v.string(), line), v.parse(v.string(), stderr)),

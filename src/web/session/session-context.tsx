@@ -4,6 +4,12 @@ import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
 import { useShallow } from 'zustand/react/shallow'
 
+import {
+  getNameShortener,
+  KEEP_NAMES,
+  withShortNames,
+  type NameShortener,
+} from '../../model/frames/short-names.ts'
 import type { StageDetailLevel } from '../../model/frames/layers.ts'
 import type { World } from '../../model/frames/world.ts'
 import type { AppState, UiViewState } from './store/app-state.ts'
@@ -18,6 +24,7 @@ import { isCloseUp } from '../../model/frames/storage.ts'
 import { isStoryRecorded, type StoryState, getDetailLevel } from './story/story-state.ts'
 
 const SessionContext = createContext<Session | null>(null)
+const NameShortenerContext = createContext(KEEP_NAMES)
 
 export function SessionProvider({
   session,
@@ -26,7 +33,24 @@ export function SessionProvider({
   readonly session: Session
   readonly children: ReactNode
 }) {
-  return <SessionContext value={session}>{children}</SessionContext>
+  const shorten = useStore(session.store, ({ moment }) =>
+    moment === null ? KEEP_NAMES : getNameShortener(moment.world),
+  )
+  return (
+    <SessionContext value={session}>
+      <NameShortenerContext value={shorten}>{children}</NameShortenerContext>
+    </SessionContext>
+  )
+}
+
+/** Returns a function that shortens the members' names in a text, as the stage does. */
+export function useNameShortener(): NameShortener {
+  return use(NameShortenerContext)
+}
+
+/** Returns a translator whose texts have short member names. */
+export function useShortNames<T extends (...args: never[]) => string>(t: T): T {
+  return withShortNames(t, useNameShortener())
 }
 
 /** Returns the current session. Throws outside a `SessionProvider`. */

@@ -7,14 +7,14 @@ import { formatDisabledRules } from '../../../i18n/captions.ts'
 import type { Translator } from '../../../i18n/translator.ts'
 import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
 import { useT } from '../../ui/kit/use-t.ts'
-import { useApp } from '../../session/session-context.tsx'
+import { useShortNames, useApp } from '../../session/session-context.tsx'
 import { termLineCssColor } from '../../ui/shared/term-colors.ts'
 import { ViolationIcon } from '../../ui/shared/ViolationIcon.tsx'
 import styles from './ClusterSummary.module.css'
 
 /** One line at the top of Details: the term, the leader, the quorum, the invariants and the revision. */
 export function ClusterSummary() {
-  const t = useT()
+  const t = useShortNames(useT())
   const cluster = useApp((state) => state.moment?.world.cluster ?? null)
   const tolerance = useApp(({ moment }) => (moment === null ? 0 : remainingFailureTolerance(moment.world)))
   const [leaderTerm, alone] = useApp(({ moment }) => leadership(moment?.world))

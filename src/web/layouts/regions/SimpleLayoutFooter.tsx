@@ -3,6 +3,7 @@ import { hasLayer } from '../../../model/frames/layers.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { buildTimelineLaneSpans } from '../../../renderer/sequence/lanes.ts'
 import {
+  useShortNames,
   useApp,
   useIsPlaying,
   useSession,
@@ -50,7 +51,7 @@ function ExerciseToolbar() {
 
 /** Draws the latest leader change to scale: the old leader, the leaderless gap and the new leader. */
 function LeaderChangeTimeline() {
-  const t = useT('guide')
+  const t = useShortNames(useT('guide'))
   const [markers, now] = useApp(({ run, moment }) => [run.markers, moment?.pos.at ?? 0])
   const [before, after] = buildTimelineLaneSpans(markers, now + 1)
     .filter(({ role, status }) => role === 'leader' && status === 'running')

@@ -8,8 +8,12 @@ import {
   formatLinkFingerprint,
   type ShareLinkFingerprint,
 } from '../../../model/recording/link-fingerprint.ts'
-import { getDisabledSafetyRules, defaultAppClusterConfig } from '../../../model/recording/config.ts'
-import type { EtcdRelease } from '../../../model/releases/releases.ts'
+import {
+  type ClusterConfig,
+  getDisabledSafetyRules,
+  defaultAppClusterConfig,
+} from '../../../model/recording/config.ts'
+import type { EtcdRelease, ReleaseName } from '../../../model/releases/releases.ts'
 import { type Recording, ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import {
@@ -21,7 +25,7 @@ import {
   type PanelId,
 } from '../store/app-state.ts'
 import { DEFAULT_RECORDING, createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
-import { changedSettings, applyClusterSetting } from '../../../model/recording/settings.ts'
+import { formatMemberList, changedSettings, applyClusterSetting } from '../../../model/recording/settings.ts'
 import { CLOSE_UPS } from '../../../model/frames/storage.ts'
 
 /** Everything that the URL hash can express. A field is null or empty when its key is absent. */
@@ -55,7 +59,8 @@ export interface UrlHashParams {
   readonly demo: string | null
   readonly release: EtcdRelease | null
   readonly seed: number | null
-  readonly members: number | null
+  /** The number of members, or their names. */
+  readonly members: string | null
   /** The `set.key=value` pairs, in URL order. */
   readonly settings: readonly (readonly [key: string, value: string])[]
   /** Whether the new run begins with the playground's sample writes. */
@@ -256,6 +261,13 @@ export function formatMomentUrlHash(
   })
 }
 
+/** Returns the config to which a URL's `set.*` keys apply. */
+export function createUrlConfig(members: string | null, release: ReleaseName): ClusterConfig {
+  const config = defaultAppClusterConfig(5, release)
+  const named = applyClusterSetting(config, 'members', members ?? '5')
+  return named.ok ? named.value : config
+}
+
 /** Returns the shortest URL keys for a run. Without actions it needs no recording: its seed and settings are enough. */
 export function runToUrlFields(recording: Recording): Partial<UrlHashParams> {
   const { seed, config, inputs, typed } = recording
@@ -267,10 +279,10 @@ export function runToUrlFields(recording: Recording): Partial<UrlHashParams> {
     isSame(inputs, DEFAULT_RECORDING.inputs)
   )
     return {}
-  const members = config.initialCluster.length
+  const members = config.logs === undefined ? formatMemberList(config) : String(config.initialCluster.length)
   const history = inputs.length > 0
   if (history && !isSame(inputs, createPlaygroundRecording(seed, config).inputs)) return { recording }
-  let rebuilt = defaultAppClusterConfig(members, config.release)
+  let rebuilt = createUrlConfig(members, config.release)
   const settings = changedSettings(config, rebuilt)
   for (const [key, text] of settings) {
     const next = applyClusterSetting(rebuilt, key, text)

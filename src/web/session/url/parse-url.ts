@@ -1,9 +1,8 @@
 import { fromBase64url, toBinaryString } from '../../../base/bytes.ts'
 import { shorten } from '../../../base/text.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
-import { defaultAppClusterConfig, type ClusterConfig } from '../../../model/recording/config.ts'
+import type { ClusterConfig } from '../../../model/recording/config.ts'
 import { parseLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
-import { MAX_PLAYGROUND_MEMBERS } from '../../../model/recording/default-members.ts'
 import {
   DEFAULT_RECORDING,
   PLAYGROUND_START_POS,
@@ -15,7 +14,12 @@ import { decodeRecording } from '../../../model/recording/recording-link.ts'
 import { parseClusterConfig } from '../../../model/recording/recording-parse.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { UrlError, UserError } from '../../../model/errors/user-error.ts'
-import { applyClusterSetting, validateClusterConfig } from '../../../model/recording/settings.ts'
+import {
+  formatMemberList,
+  parseMemberList,
+  applyClusterSetting,
+  validateClusterConfig,
+} from '../../../model/recording/settings.ts'
 import {
   type EmbedSettings,
   type UiViewState,
@@ -23,7 +27,7 @@ import {
   EMBEDDABLE_PANEL_IDS,
   PANEL_IDS,
 } from '../store/app-state.ts'
-import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, URL_VIEWS } from './format-url.ts'
+import { createUrlConfig, EMPTY_URL_HASH_PARAMS, type UrlHashParams, URL_VIEWS } from './format-url.ts'
 import { MAX_STORY_STEP, PLAYGROUND_VIEWS, type PlaygroundView } from '../../../embed/frame-url.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../../story/guide/embedded-playgrounds.ts'
 import { LANGS } from '../../../base/lang.ts'
@@ -149,7 +153,8 @@ export function resolveRunFromUrlHash(state: UrlHashParams): {
   }
   // Embeds and explicit seeds show the first election, and a story loads its own run.
   const isPlayground = state.embed === null && parseRoute(state).page !== 'story'
-  const startsSettled = isPlayground && (!isCustom || state.history)
+  const named = findNamedPlayground(state)
+  const startsSettled = isPlayground && (!isCustom || state.history || named !== null)
   const playground = state.embed?.playground
   const at = state.at ?? (startsSettled || playground !== undefined ? PLAYGROUND_START_POS : null)
   if (!isCustom) {
@@ -157,12 +162,22 @@ export function resolveRunFromUrlHash(state: UrlHashParams): {
       playground === undefined ? DEFAULT_RECORDING : EMBEDDED_PLAYGROUNDS[playground].recording
     return { recording, at, warnings, errors: [] }
   }
+  if (named !== null) return { recording: named, at, warnings, errors: [] }
   const { config, rejected } = applyUrlSettings(
-    defaultAppClusterConfig(members ?? 5, release ?? DEFAULT_RELEASE),
+    createUrlConfig(members, release ?? DEFAULT_RELEASE),
     settings,
   )
   const recording = { ...createPlaygroundRecording(seed ?? 1, config), ...(!state.history && { inputs: [] }) }
   return { recording, at, warnings, errors: rejected }
+}
+
+/** Returns the playground's run with the URL's member names, or null unless they are all that the URL says about the run. */
+function findNamedPlayground({ release, seed, members, settings }: UrlHashParams): Recording | null {
+  const names = settings.at(-1)?.[1] ?? members ?? ''
+  if (release !== null || seed !== null || /^\d*$/.test(names) || settings.some(([key]) => key !== 'members'))
+    return null
+  const config = applyClusterSetting(DEFAULT_RECORDING.config, 'members', names)
+  return config.ok ? createPlaygroundRecording(DEFAULT_RECORDING.seed, config.value) : null
 }
 
 /** Applies the `set.*` keys in order, and rejects those with which the cluster could not start. */
@@ -252,7 +267,10 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   // Informational only: the recording determines which rules are off.
   off: () => null,
   seed: keyParser(integerIn(0, Number.MAX_SAFE_INTEGER), (draft, value) => (draft.seed = value)),
-  members: keyParser(integerIn(1, MAX_PLAYGROUND_MEMBERS), (draft, value) => (draft.members = value)),
+  members: keyParser(
+    withUrlError(parseMemberList),
+    (draft, initialCluster) => (draft.members = formatMemberList({ initialCluster })),
+  ),
   speed: keyParser(parseSpeed, (draft, value) => (draft.speed = value)),
   play: keyParser(oneOf(['0', '1']), (draft, value) => (draft.play = value === '1')),
   lang: keyParser(oneOf(LANGS), (draft, value) => (draft.lang = value)),

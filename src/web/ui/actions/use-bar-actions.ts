@@ -1,5 +1,11 @@
 import { useT } from '../kit/use-t.ts'
-import { useApp, useIsLive, usePendingCommands, useSession } from '../../session/session-context.tsx'
+import {
+  useShortNames,
+  useApp,
+  useIsLive,
+  usePendingCommands,
+  useSession,
+} from '../../session/session-context.tsx'
 import { playAction, sendSample, togglePartition } from '../shared/session-actions.ts'
 import { isNetworkFaulty, canPartition } from '../../session/fault-inputs.ts'
 import { selectSelectedMember } from '../../session/store/app-state.ts'
@@ -21,7 +27,7 @@ export interface BarAction {
  * `reset` are empty in a live run.
  */
 export function useBarActions() {
-  const t = useT()
+  const t = useShortNames(useT())
   const session = useSession()
   const [canReset, isFaulty, isAlone, canUndo, canRedo] = useApp(({ route, view, moment, run }) => [
     route.page === 'playground' && view.embed === null,

@@ -6,11 +6,11 @@ import styles from './CaptionBar.module.css'
 import { useBorrowedFocus } from '../kit/focus.ts'
 import { KEYMAP } from '../../session/keymap.ts'
 import { useShortcuts, isTargetIn } from '../shared/use-shortcuts.ts'
-import { useSession, useStepSelector } from '../../session/session-context.tsx'
+import { useShortNames, useSession, useStepSelector } from '../../session/session-context.tsx'
 
 /** Moves the step player through the stages of a followed write, with buttons or the arrow keys. Escape closes it. */
 export function WriteStepper() {
-  const t = useT('why')
+  const t = useShortNames(useT('why'))
   const session = useSession()
   const { sequence, index: current } = useStepSelector(({ context }) => context)
   const stages = sequence?.kind === 'write' ? sequence.stages : []

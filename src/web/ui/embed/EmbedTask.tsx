@@ -6,6 +6,7 @@ import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
 import {
+  useShortNames,
   useActionsLocked,
   useApp,
   useSession,
@@ -148,7 +149,7 @@ function useHasActed(): boolean {
 
 /** Says what is happening since the reader acted, and whether it is their turn again. Returns null before that. */
 function useProgress(): { readonly text: string; readonly needsReader: boolean } | null {
-  const t = useT('embed')
+  const t = useShortNames(useT('embed'))
   const world = useWorldWithoutTimers()
   const last = useApp(({ run }) => run.recording?.inputs.at(-1)?.input)
   if (!useHasActed() || world === null) return null

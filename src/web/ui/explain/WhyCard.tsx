@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react'
 
+import { MemberName } from '../shared/MemberName.tsx'
 import { findSceneForEvent } from '../../../model/events/event-display.ts'
 import { pageNameToStoryRef } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
@@ -187,9 +188,13 @@ function LastEntryComparison({ vote }: { readonly vote: ClaimOfKind<'vote'> }) {
       <thead>
         <tr>
           <th scope="row">{t('why.lastEntry')}</th>
-          <th scope="col">{left.name}</th>
+          <th scope="col">
+            <MemberName name={left.name} />
+          </th>
           <td />
-          <th scope="col">{right.name}</th>
+          <th scope="col">
+            <MemberName name={right.name} />
+          </th>
         </tr>
       </thead>
       <tbody>

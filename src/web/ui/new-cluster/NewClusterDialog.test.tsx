@@ -4,7 +4,7 @@ import { assert } from '../../../base/assert.ts'
 import { resolveRunFromUrlHash, parseUrlHash } from '../../session/url/parse-url.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { DEFAULT_RELEASE } from '../../../model/releases/releases.ts'
-import { parseClusterForm, recordingToClusterForm } from './NewClusterDialog.tsx'
+import { parseClusterForm, recordingToClusterForm, resizeNames } from './NewClusterDialog.tsx'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/url/format-url.ts'
 
@@ -13,7 +13,13 @@ const hashFor = (recording: Recording): string =>
   formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...runToUrlFields(recording) })
 
 test('the URL of a new cluster opens the same run', () => {
-  const parsed = parseClusterForm({ ...FORM, members: '7', seed: '40', workload: '0', electionMs: '2000' })
+  const parsed = parseClusterForm({
+    ...FORM,
+    names: resizeNames('cp-1 cp-2', 7),
+    seed: '40',
+    workload: '0',
+    electionMs: '2000',
+  })
   assert(parsed.ok, 'these settings go together')
   expect(hashFor(parsed.value)).toContain('set.electionMs=2000')
   const { state, warnings, errors } = parseUrlHash(hashFor(parsed.value))
@@ -37,7 +43,21 @@ test('default settings are omitted from the URL', () => {
   expect(hashFor(parsed.value)).toBe(`v=1&release=${DEFAULT_RELEASE}&seed=12&members=5`)
 })
 
+test.each(['members', 'set.members'])('%s alone names the members of the usual playground', (key) => {
+  const { recording, at } = resolveRunFromUrlHash(parseUrlHash(`${key}=cp-1,cp-2`).state)
+  expect(recordingToClusterForm(recording)).toEqual({
+    ...recordingToClusterForm(DEFAULT_RECORDING),
+    names: 'cp-1, cp-2',
+  })
+  expect([recording.inputs.length, at?.at]).toEqual([7, 5_500_000])
+  expect(resolveRunFromUrlHash(parseUrlHash(hashFor(recording)).state).recording).toEqual(recording)
+})
+
 test.each([
+  [{ names: 'a, b, a' }, { why: 'duplicate', name: 'a' }],
+  [{ names: 'app' }, { why: 'reserved', name: 'app' }],
+  [{ names: '3' }, { why: 'malformed', name: '3' }],
+  [{ names: ' ' }, { why: 'name-count' }],
   [{ heartbeatMs: '300' }, { why: 'too-short', min: 1500 }],
   [{ electionMs: '499' }, { why: 'too-short', min: 500 }],
   [{ workload: '' }, { why: 'not-integer', field: 'workload', min: 0, max: 1000 }],

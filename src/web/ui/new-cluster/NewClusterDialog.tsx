@@ -1,5 +1,7 @@
 import { useId, useState, type ReactNode } from 'react'
 
+import { MAX_PLAYGROUND_MEMBERS, nextMemberName } from '../../../model/recording/default-members.ts'
+import { validateMemberNames, type MemberNameError } from '../../../model/input/member-name.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import {
@@ -57,8 +59,8 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
             <select
               id={id}
               className={controls.select}
-              value={form.members}
-              onChange={(event) => update({ members: event.target.value })}
+              value={Math.min(splitNames(form.names).length, MAX_PLAYGROUND_MEMBERS)}
+              onChange={(event) => update({ names: resizeNames(form.names, Number(event.target.value)) })}
             >
               {SIZES.map((n) => (
                 <option key={n} value={n}>
@@ -66,6 +68,22 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
                 </option>
               ))}
             </select>
+          )}
+        </Row>
+        <Row label={t('names')} hint={t('namesHint')}>
+          {(id) => (
+            <input
+              id={id}
+              aria-describedby={`${id}-hint`}
+              type="text"
+              className={controls.field}
+              autoCapitalize="none"
+              autoComplete="off"
+              autoCorrect="off"
+              spellCheck={false}
+              value={form.names}
+              onChange={({ target }) => update({ names: target.value })}
+            />
           )}
         </Row>
         <Row label={t('release')}>
@@ -139,6 +157,8 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
 function FormErrorText({ problem }: { readonly problem: ClusterFormError }) {
   const t = useT('newCluster')
   if (problem.why === 'too-short') return t('tooShort', { least: problem.min })
+  if (problem.why === 'name-count') return t('nameCount', { most: MAX_PLAYGROUND_MEMBERS })
+  if (problem.why !== 'not-integer') return t(`${problem.why}Name`, problem)
   const { field, min, max } = problem
   return t('notWhole', { field: t(field), least: min, most: max })
 }
@@ -210,7 +230,7 @@ const CLUSTER_FORM_SETTINGS = [
 type ClusterFormSetting = (typeof CLUSTER_FORM_SETTINGS)[number]
 
 /** Raw field values of the new-cluster form. */
-type NewClusterFormValues = Readonly<Record<ClusterFormSetting | 'members' | 'seed', string>> & {
+type NewClusterFormValues = Readonly<Record<ClusterFormSetting | 'names' | 'seed', string>> & {
   readonly release: EtcdRelease
   readonly isPaper: boolean
   /** Whether an append carries one entry. It applies only with `isPaper`. */
@@ -219,6 +239,8 @@ type NewClusterFormValues = Readonly<Record<ClusterFormSetting | 'members' | 'se
 
 /** A validation error of the new-cluster form. */
 type ClusterFormError =
+  | MemberNameError
+  | { readonly why: 'name-count' }
   | {
       readonly why: 'not-integer'
       readonly field: ClusterFormSetting | 'seed'
@@ -236,7 +258,11 @@ export function recordingToClusterForm({ config, seed }: Recording): NewClusterF
   >
   return {
     ...chosen,
-    members: String(config.initialCluster.length),
+    // The names of a table's rows go with the table.
+    names:
+      config.logs === undefined
+        ? config.initialCluster.map(({ name }) => name).join(', ')
+        : resizeNames('', config.initialCluster.length),
     seed: String(seed),
     release: config.release,
     isPaper: config.paper === true,
@@ -244,11 +270,26 @@ export function recordingToClusterForm({ config, seed }: Recording): NewClusterF
   }
 }
 
+/** Splits names at spaces and commas, including Chinese ones. */
+function splitNames(text: string): readonly string[] {
+  return text.match(/[^\s,\uff0c\u3001]+/g) ?? []
+}
+
+/** Drops the last of the typed names, or continues their pattern, until there are `count`. */
+export function resizeNames(text: string, count: number): string {
+  const names = splitNames(text).slice(0, count)
+  while (names.length < count) names.push(nextMemberName(names))
+  return names.join(', ')
+}
+
 /** Builds the run that the New cluster form describes. */
 export function parseClusterForm(form: NewClusterFormValues): Result<Recording, ClusterFormError> {
-  const members = Number(form.members)
-  const { release } = form
-  let config: ClusterConfig = configWithPaper(defaultAppClusterConfig(members, release), form.isPaper)
+  const names = splitNames(form.names)
+  const nameError = validateMemberNames(names)
+  if (nameError !== null) return err(nameError)
+  const named = applyClusterSetting(defaultAppClusterConfig(1, form.release), 'members', names.join())
+  if (!named.ok) return err({ why: 'name-count' })
+  let config: ClusterConfig = configWithPaper(named.value, form.isPaper)
   if (form.isPaper && form.isOneEntry) config = { ...config, maxSizePerMsg: 1 }
   for (const field of CLUSTER_FORM_SETTINGS) {
     const next = applyClusterSetting(config, field, form[field])

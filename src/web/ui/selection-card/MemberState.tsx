@@ -1,3 +1,4 @@
+import { MemberName } from '../shared/MemberName.tsx'
 import type { Name } from '../../../model/name.ts'
 import { useTexts } from '../kit/use-t.ts'
 import { useApp } from '../../session/session-context.tsx'
@@ -48,7 +49,9 @@ export function MemberState({ name }: { readonly name: Name }) {
             <tbody>
               {progress.map(({ peer, next, match }) => (
                 <tr key={peer}>
-                  <th scope="row">{peer}</th>
+                  <th scope="row">
+                    <MemberName name={peer} />
+                  </th>
                   <td className={styles.value}>{next}</td>
                   <td className={styles.value}>{match}</td>
                   <td className={styles.why}>

@@ -1,3 +1,4 @@
+import { useNameShortener } from '../../session/session-context.tsx'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
 import styles from './RichText.module.css'
 import { termLineCssColor, termColorStyle } from './term-colors.ts'
@@ -17,15 +18,17 @@ export function RichText({ parts }: { readonly parts: readonly RichTextPart[] })
 
 function PartSpan({ part }: { readonly part: RichTextPart }) {
   const name = [styles[part.kind], part.strong ? styles.strong : ''].join(' ')
-  if (part.kind === 'text' && !part.strong) return part.text
+  const text = useNameShortener()(part.text)
+  if (part.kind === 'text' && !part.strong) return text
   if (part.kind === 'write') return <WriteChip part={part} />
   return (
     <span
       className={name}
+      title={part.kind === 'member' && text !== part.text ? part.member : undefined}
       data-strong={part.strong || undefined}
       style={part.kind === 'term' ? { color: termLineCssColor(part.term) } : undefined}
     >
-      {part.kind === 'key' ? <CodeText text={part.text} /> : part.text}
+      {part.kind === 'key' ? <CodeText text={part.text} /> : text}
     </span>
   )
 }

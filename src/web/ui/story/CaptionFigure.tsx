@@ -1,7 +1,8 @@
+import { MemberName } from '../shared/MemberName.tsx'
 import type { TermAndIndex } from '../../../model/raft-state.ts'
 import { formatEntryLabel, getLanguagePack } from '../../../i18n/translator.ts'
 import { useT } from '../kit/use-t.ts'
-import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import { useShortNames, useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import type { StoryContext } from '../../session/story/story-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import type { VoterTally } from '../../../model/claims/claim.ts'
@@ -61,7 +62,7 @@ function Figure({ content }: { readonly content: CaptionContent }) {
 }
 
 function TallyFigure({ count, write }: { readonly count: VoterTally; readonly write: string | null }) {
-  const t = useT('guide')
+  const t = useShortNames(useT('guide'))
   const { pips, quorum, term, of, by } = count
   const have = (of === 'disks' ? ['acked', 'stored'] : ['acked']).flatMap((state) =>
     pips.filter((pip) => pip.state === state),
@@ -101,7 +102,9 @@ function LogEndComparison({ ends }: { readonly ends: readonly MemberLogEnd[] }) 
           const is = after === undefined ? 0 : at.term - after.term || at.index - after.index
           return (
             <span key={name} className={styles.end} style={termColorStyle(at.term)}>
-              <span>{name}</span>
+              <span>
+                <MemberName name={name} />
+              </span>
               <code>
                 {at.term}·{at.index}
               </code>

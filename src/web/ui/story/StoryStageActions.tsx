@@ -1,3 +1,4 @@
+import { MemberName } from '../shared/MemberName.tsx'
 import { isRemovedMember } from '../../../model/frames/world.ts'
 import { useT } from '../kit/use-t.ts'
 import {
@@ -57,7 +58,7 @@ function CampaignButtons() {
           disabled={!isAttempting || status !== 'running' || role === 'leader'}
           onClick={() => campaign(name)}
         >
-          {name}
+          <MemberName name={name} />
         </button>
       ))}
     </div>

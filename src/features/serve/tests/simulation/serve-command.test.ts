@@ -34,7 +34,7 @@ test.each([
   ['--port 2376', 'port 2379 is left to real etcd'],
   ['--port 65534', 'beyond 65535'],
   ['--port x', '--port is a whole number'],
-  ['--members 0', '--members is a whole number'],
+  ['--members 0', 'members must be an integer'],
   ['--release 2.3', '--release'],
   ['--set nonsense=1', 'nonsense'],
   ['--host 0.0.0.0', 'unknown option'],

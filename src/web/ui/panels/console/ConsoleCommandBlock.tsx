@@ -1,7 +1,7 @@
 import { memo, useState } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useShortNames, useApp, useSession } from '../../../session/session-context.tsx'
 import { type ConsoleLine, type RequestLifecycleStep, CTRL_C } from '../../../../model/panels/console.ts'
 import { type SimMicros, formatSimTime, formatPos, comparePos } from '../../../../model/position.ts'
 import { copyText } from '../../shared/links.ts'
@@ -26,7 +26,7 @@ export const ConsoleCommandBlock = memo(function ConsoleCommandBlock({
   readonly onSelect: () => void
   readonly type: ((text: string) => void) | null
 }) {
-  const t = useT('consolePanel')
+  const t = useShortNames(useT('consolePanel'))
   const { text, pieces, number, state } = line
   const open = state !== 'ended' && state !== 'queues'
   const at = formatPos(line.startedAt ?? line.typedAt)

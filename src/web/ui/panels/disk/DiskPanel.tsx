@@ -1,9 +1,10 @@
 import { useState } from 'react'
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 
+import { MemberName } from '../../shared/MemberName.tsx'
 import { pathBaseName } from '../../../../i18n/text-part.ts'
 import { useT } from '../../kit/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useShortNames, useApp, useSession } from '../../../session/session-context.tsx'
 import type {
   DiskFileInfo,
   DiskPanelSelection,
@@ -134,7 +135,7 @@ function MemberPicker({ world, shown }: { readonly world: World; readonly shown:
               : session.select({ kind: 'file', member: name, path: 'member', offset: null })
           }
         >
-          {name}
+          <MemberName name={name} />
         </button>
       ))}
     </div>
@@ -182,7 +183,7 @@ function toDiskSelection(selection: AppSelection | null, member: string): DiskPa
 
 /** Buttons that download a data dir as a zip that a real etcd can boot from, and then show the commands to start it. */
 function DataDirDownload({ member }: { readonly member: string }) {
-  const t = useT('diskPanel')
+  const t = useShortNames(useT('diskPanel'))
   const session = useSession()
   const [done, setDone] = useState<Pick<DataDirExportView, 'name' | 'commands'> | null>(null)
   const load = async (of: string | null): Promise<void> => {

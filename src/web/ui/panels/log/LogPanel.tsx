@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState, type RefObject, type UIEvent } from 'react'
 
+import { MemberName } from '../../shared/MemberName.tsx'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { MemberView } from '../../../../model/frames/world.ts'
@@ -106,7 +107,7 @@ function ServerLogFilter({
           <option value="">{m('allMembers')}</option>
           {members.map(({ name }) => (
             <option key={name} value={name}>
-              {name}
+              <MemberName name={name} />
             </option>
           ))}
         </select>
@@ -142,7 +143,11 @@ function Line({
       >
         {time}
       </button>
-      {showsMember && <b>{line.member}</b>}
+      {showsMember && (
+        <b>
+          <MemberName name={line.member} />
+        </b>
+      )}
       <span>{line.level === 'INFO' ? 'I' : line.level === 'WARN' ? 'W' : 'E'}</span>
       <code>
         {formatText(line.text)}

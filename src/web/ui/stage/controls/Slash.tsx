@@ -6,7 +6,7 @@ import { isRemovedMember, type World } from '../../../../model/frames/world.ts'
 import { distance, isRightOf, lineBetween, type Point } from '../../../../renderer/graphics/geometry.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import type { Slash } from '../../../../renderer/shared/input.ts'
-import { useApp, useCoarseWorld, useSession } from '../../../session/session-context.tsx'
+import { useShortNames, useApp, useCoarseWorld, useSession } from '../../../session/session-context.tsx'
 import { toLocalPoint } from '../../kit/use-size.ts'
 import { useT } from '../../kit/use-t.ts'
 import { createPartitionFault } from '../../../session/fault-inputs.ts'
@@ -80,7 +80,7 @@ function swallowClick(element: HTMLElement): void {
 
 /** Says, in place of the caption, what the line that the user is drawing would do. */
 export function SlashPrompt() {
-  const t = useT('stage')
+  const t = useShortNames(useT('stage'))
   const sides = useApp(({ view }) => view.slash?.sides ?? null)
   const world = useCoarseWorld()
   const hidesHints = useHidesHints()

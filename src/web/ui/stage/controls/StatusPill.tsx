@@ -1,5 +1,5 @@
 import { summarizeCluster } from '../../../../model/frames/cluster-status.ts'
-import { useCoarseWorld } from '../../../session/session-context.tsx'
+import { useShortNames, useCoarseWorld } from '../../../session/session-context.tsx'
 import { useT } from '../../kit/use-t.ts'
 import { useHidesHints } from '../../shared/session-hooks.ts'
 import { termColorStyle } from '../../shared/term-colors.ts'
@@ -11,7 +11,7 @@ import styles from './StatusPill.module.css'
  * it also draws a red frame around the nearest positioned ancestor, which should cover the stage.
  */
 export function StatusPill({ className = '' }: { readonly className?: string | undefined }) {
-  const t = useT('status')
+  const t = useShortNames(useT('status'))
   const shell = useT('shell')
   const world = useCoarseWorld()
   const hidesHints = useHidesHints()
