@@ -5,7 +5,8 @@ export const consolePanel = {
   empty:
     'A terminal connected to the cluster. Type etcdctl commands, with or without the word etcdctl. Without --endpoints, a command goes to the first running member, whose name appears next to it. Endpoints lists each member’s address.',
   emptyKeys: 'Tab completes, ↑ recalls earlier commands, Ctrl-C interrupts, Esc goes back.',
-  emptyAlso: 'These work, too: crash n1, restart n1, partition n1 | n2 n3, heal, wait 2s.',
+  emptyAlso: (p: { name: string; others: string }) =>
+    `These work, too: crash ${p.name}, restart ${p.name}, ${p.others && `partition ${p.name} | ${p.others}, heal, `}wait 2s.`,
   tryThis: 'Try:',
   prompt: 'Command line',
   promptInput: 'Command input',

@@ -5,7 +5,8 @@ export const consolePanel: Catalog<'consolePanel'> = {
   empty:
     '连着这个集群的终端。输入 etcdctl 命令，etcdctl 这个词可以省掉。不加 --endpoints，命令就发给第一个在运行的成员，旁边会标明是哪一个。各成员的地址见“端点”。',
   emptyKeys: 'Tab 补全，↑ 找回之前的命令，Ctrl-C 结束命令，Esc 离开。',
-  emptyAlso: '这些也能用：crash n1、restart n1、partition n1 | n2 n3、heal、wait 2s。',
+  emptyAlso: (p) =>
+    `这些也能用：crash ${p.name}、restart ${p.name}、${p.others && `partition ${p.name} | ${p.others}、heal、`}wait 2s。`,
   tryThis: '试试：',
   prompt: '命令行',
   promptInput: '给命令的输入',

@@ -69,9 +69,10 @@ function listForms(names: readonly Name[]): readonly (readonly string[])[] {
     ...differing.map((from) => pick((i) => i >= from && i <= last)),
     ...differing.map((only) => pick((i) => i === only)),
   ]
-  const cuts = [8, 6, 4, 3, 2, 1].flatMap((length) => [
+  const cuts = [9, 6, 4, 3, 2, 1].flatMap((length) => [
     cores.map((core) => (core.length > length + 1 ? `${core.slice(0, length)}…` : core)),
     cores.map((core) => (core.length > length + 1 ? `…${core.slice(-length)}` : core)),
+    names.map((name) => (name.length > length + 1 ? `${name.slice(0, length)}…` : name)),
   ])
   return [
     names,

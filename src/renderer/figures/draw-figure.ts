@@ -1,5 +1,6 @@
 import { max, sum } from 'd3'
 
+import { fitNames } from '../shared/fit-names.ts'
 import { boxPath, clamp } from '../graphics/geometry.ts'
 import { textBox, type Mark, shapeMark, textMark, type ShapeMark, type TextMark } from '../graphics/mark.ts'
 import { wrapText, BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
@@ -147,6 +148,7 @@ function drawTable(pen: Pen, { columns, rows, footer }: FigureTable): void {
   const room = pen.width - GAP
   const size = sum(measure(MAX_CELL_FONT_SIZE)) <= room ? MAX_CELL_FONT_SIZE : TEXT.output.size
   const widths = shareWidth(measure(size), room)
+  const labelOf = fitNames(columns, Math.max(...widths.slice(1)) - GAP + 0.01, TEXT.note.size)
   for (const [r, { cells, first, rest }] of layOut(size).entries()) {
     const isBody = r > 0 && r <= rows.length
     const height = isBody ? ROW_HEIGHT : LINE_HEIGHT + GAP
@@ -156,7 +158,7 @@ function drawTable(pen: Pen, { columns, rows, footer }: FigureTable): void {
     }
     for (const [i, cell] of cells.entries()) {
       const place = { x: GAP + sum(widths.slice(0, i)), dy: height / 2, room: (widths[i] ?? 0) - GAP }
-      pen.write(cell, i === 0 ? first : rest, place)
+      pen.write(r === 0 ? labelOf(cell) : cell, i === 0 ? first : rest, place)
     }
     pen.y += height
   }

@@ -1,6 +1,6 @@
 import { easeBackOut, easeBounceOut, easeCubicOut, easeQuadIn } from 'd3'
 
-import { fitNames } from '../shared/fit-names.ts'
+import { fitDiscNames } from './disc-names.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { RAFT_VARIABLES } from '../../model/frames/emphasis.ts'
 import { formatRaftVariable } from '../shared/raft-variables.ts'
@@ -78,8 +78,8 @@ function isAtRest(name: Name, motion: Motion): boolean {
 function drawMember(member: MemberView, pose: Pose, context: DrawContext): MemberDrawing {
   const { name, status } = member
   const { has } = context
-  const { disc, labelOf } = fitDiscNames(context)
-  const label = has('name') ? labelOf(name) : ''
+  const { disc, linesOf } = context.reuse('names', () => fitDiscNames(context))
+  const label = has('name') ? linesOf(name) : []
   const { callout } = context.motion
   const motion = context.motion.of(name)
   const id = `member:${name}`
@@ -137,7 +137,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   ]
   const ornaments = [
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...(hasFailed ? crashMarks(id, label, easeBackOut(stopped), disc) : []),
+    ...(hasFailed ? crashMarks(id, label.join('-'), easeBackOut(stopped), disc) : []),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
     ...flagMarks(member, hue, context),
     ...powerButtonMarks(member, context),
@@ -227,7 +227,7 @@ function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Ma
 
 function ghostMarks(name: string, context: DrawContext): readonly Mark[] {
   const { t, events, joining } = context
-  const { disc, labelOf } = fitDiscNames(context)
+  const { disc, linesOf } = context.reuse('names', () => fitDiscNames(context))
   const id = `member:${name}`
   const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
   const latest = events.findLast((event) => 'what' in event && event.what.verb === 'member-add')
@@ -236,7 +236,7 @@ function ghostMarks(name: string, context: DrawContext): readonly Mark[] {
     (latest?.kind === 'member-change-rejected' || latest?.kind === 'client-done')
   const [status, ink] = isRefused ? ([t('notAdded'), 'bad'] as const) : ([t('joining'), 'i3'] as const)
   const item = { kind: 'member', member: name, text: `${name} ${status}`, box } as const
-  const labels = labelMarks(id, labelOf(name), [status], false, disc, ink)
+  const labels = labelMarks(id, linesOf(name), [status], false, disc, ink)
   return [
     shapeMark(id, circlePath(disc.radius), {
       fill: 'bg0',
@@ -285,48 +285,29 @@ function variableMarks(member: MemberView, { disc, emphasis, world, t }: DrawCon
   })
 }
 
-/** Labels the discs, and returns their metrics with the font size at which every label fits. Type shrinks before names do. */
-function fitDiscNames({ disc, layout, shorten, reuse }: DrawContext) {
-  return reuse('names', () => {
-    const names = [...layout.positions.keys()]
-    const { y, size: fullSize } = disc.name
-    const roomAt = (size: number): number => {
-      const reach = Math.max(Math.abs(y), Math.abs(y - 2 * BASELINE_EMS * size))
-      return 2 * Math.sqrt(Math.max(0, (disc.radius - disc.timer.width) ** 2 - reach ** 2))
-    }
-    const minSize = Math.min(fullSize, layout.minFontSize)
-    const labelOf = fitNames(names, roomAt(minSize), minSize, shorten)
-    const ems = Math.max(...names.map((name) => estimateTextWidth(labelOf(name), 1, WEIGHT.bold)))
-    const size = Math.max(minSize, Math.min(fullSize, (0.92 * roomAt(fullSize)) / ems))
-    return { labelOf, disc: { ...disc, name: { y, size } } }
-  })
-}
-
 function labelMarks(
   id: string,
-  name: string,
+  lines: readonly string[],
   statuses: readonly string[],
   isBold: boolean,
   disc: DiscMetrics,
   ink?: ColorToken,
 ): readonly Mark[] {
   // The smallest discs have room for one line only.
-  const { y, size, width } = disc.status ?? { ...disc.name, width: name === '' ? 2 * disc.radius : 0 }
+  const { y, size, width } = disc.status ?? { ...disc.name, width: lines.length === 0 ? 2 * disc.radius : 0 }
   const weight = isBold ? WEIGHT.bold : WEIGHT.regular
   const status = statuses.find((text) => estimateTextWidth(text, size, weight) <= width)
   // Above a single key, the name moves down into the place of a missing status.
   const drop = statuses.length === 0 && disc.slots === 1 && disc.status?.y === 0 ? 0.8 * size : 0
   return [
-    ...(name === ''
-      ? []
-      : [
-          textMark(`${id}:name`, name, {
-            ...disc.name,
-            y: disc.name.y + drop,
-            weight: WEIGHT.bold,
-            fill: ink ?? 'i1',
-          }),
-        ]),
+    ...lines.map((line, i) =>
+      textMark(i === 0 ? `${id}:name` : `${id}:name:${i}`, line, {
+        ...disc.name,
+        y: disc.name.y + drop + (i - (lines.length - 1) / 2) * disc.name.size,
+        weight: WEIGHT.bold,
+        fill: ink ?? 'i1',
+      }),
+    ),
     ...(status === undefined
       ? []
       : [textMark(`${id}:status`, status, { y, size, weight, fill: ink ?? 'i2', roles: ['status'] })]),

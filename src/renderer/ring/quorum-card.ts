@@ -142,7 +142,7 @@ function featuredMarks(area: Box, context: DrawContext): readonly Mark[] {
 }
 
 /** Describes the voters at `progress`, from 0 to 1, of their latest change. */
-function describeQuorum({ t, world, motion }: DrawContext, progress: number): QuorumCard {
+function describeQuorum({ t, world, motion, shorten }: DrawContext, progress: number): QuorumCard {
   const change = motion.quorumChange
   const changed = easeCubicInOut(progressIn(SEAT_CHANGE, progress))
   const seats = world.members.flatMap(({ name, status, unstarted, last, isVoter }): Seat | [] => {
@@ -151,7 +151,7 @@ function describeQuorum({ t, world, motion }: DrawContext, progress: number): Qu
       unstarted || (status === 'running' && last.index === 0) ? 'new' : status === 'running' ? 'up' : 'down'
     const { starting = 1, stopping = 1 } = motion.of(name)
     const upShare = easeCubicInOut({ up: starting, down: 1 - stopping, new: 0 }[state])
-    return presence > 0 ? { name, state, presence, upShare } : []
+    return presence > 0 ? { name: shorten(name), state, presence, upShare } : []
   })
   if (change === null) {
     const { voters, quorum } = world.cluster

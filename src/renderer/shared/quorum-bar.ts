@@ -134,7 +134,8 @@ export function seatMarks(
     } as const
   )[state]
   const scale = side / UNITS
-  const [y, size] = [-2.2 * scale, Math.max(minFontSize, 0.4 * side)]
+  const y = -2.2 * scale
+  const size = Math.max(minFontSize, side * Math.min(0.4, 0.68 / estimateTextWidth(name, 1, WEIGHT.bold)))
   const isNamed = name !== '' && estimateTextWidth(name, size, WEIGHT.bold) <= 0.75 * side
   const marks = [
     shapeMark(id, SEAT_BACK, { scale, fill, stroke, width: 0.7, dash: state === 'up' ? [] : [1.8, 1.3] }),

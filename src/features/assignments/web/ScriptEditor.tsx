@@ -138,7 +138,10 @@ async function completionsAt(
   const begins = before.lastIndexOf('\n') + 1
   const line = before.slice(begins)
   if (line.trim() === '') return NONE
-  let found = isCaretInLabScript(before, typed) ? labLineCompletions(line) : placeholderCompletions(line)
+  const names = /^\s*set members=(?!\d\s)(\S+)/m.exec(typed)?.[1]?.split(',')
+  let found = isCaretInLabScript(before, typed)
+    ? labLineCompletions(line, names)
+    : placeholderCompletions(line, names)
   if (found === null) {
     const response = await session.queryPanel({ about: 'completion', text: line, caret: line.length })
     found = response.ok ? response.value.view.completion : NONE

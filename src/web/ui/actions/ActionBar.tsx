@@ -1,10 +1,10 @@
 import { Ellipsis } from 'lucide-react'
-import { useState, type ComponentProps } from 'react'
+import { useState, type ComponentProps, type CSSProperties } from 'react'
 import { createPortal } from 'react-dom'
 
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { chooseContact, nextSampleWrite } from '../../session/sample-requests.ts'
-import { useApp, useIsLive, useSession } from '../../session/session-context.tsx'
+import { useNameShortener, useApp, useIsLive, useSession } from '../../session/session-context.tsx'
 import { selectIsTrafficOn, selectSelectedMember } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../kit/Menu.tsx'
@@ -23,8 +23,17 @@ export function ActionBar({
 }) {
   const t = useT('actions')
   const { write, read, addMember, partition, undo, redo, reset } = useBarActions()
+  const shorten = useNameShortener()
+  const nameLength = useApp(({ moment }) =>
+    Math.max(2, ...(moment?.world.members ?? []).map(({ name }) => shorten(name).length)),
+  )
   return (
-    <section id="actions" className={styles.bar} aria-label={t('title')}>
+    <section
+      id="actions"
+      style={{ '--name-length': nameLength } as CSSProperties}
+      className={styles.bar}
+      aria-label={t('title')}
+    >
       <BarButton
         className={controls.solid}
         title={`${write.hint} ( N )`}
@@ -32,10 +41,10 @@ export function ActionBar({
         data-action={write.id}
         onClick={write.run}
       >
-        {write.label}
+        {keepNamesWhole(write.label)}
       </BarButton>
       <BarButton title={`${read.hint} ( R )`} aria-keyshortcuts="r" data-action={read.id} onClick={read.run}>
-        {read.label}
+        {keepNamesWhole(read.label)}
       </BarButton>
       {[addMember, partition, ...(isCompact ? [] : [...undo, ...reset])].map(
         ({ id, label, hint, isDisabled, run }) => (
@@ -54,6 +63,11 @@ export function ActionBar({
       <MoreActions history={isCompact ? [...undo, ...redo, ...reset] : redo} />
     </section>
   )
+}
+
+/** Puts a word joiner after each hyphen, so that a label on two lines does not break within cp-1. */
+function keepNamesWhole(label: string): string {
+  return label.replaceAll('-', '-\u2060')
 }
 
 /** The menu at the end of the row. `history` has those of Undo, Redo and Reset that got no button. */

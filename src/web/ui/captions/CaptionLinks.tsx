@@ -1,6 +1,6 @@
 import type { Name } from '../../../model/name.ts'
 import { useT } from '../kit/use-t.ts'
-import { useApp, useSession, useCoarseWorld } from '../../session/session-context.tsx'
+import { useShortNames, useApp, useSession, useCoarseWorld } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { useHasActionBar, useStageControls } from '../stage/controls/use-stage-controls.ts'
@@ -61,7 +61,7 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
 
 /** Offers to send a read that cannot finish again as a serializable one, under its caption or that of the fault in its way. */
 function useOwnCopyLink({ event }: FrameCaption): CaptionLink | null {
-  const t = useT('stage')
+  const t = useShortNames(useT('stage'))
   const session = useSession()
   const [hasActions, hidesHints, read] = [useHasActionBar(), useHidesHints(), useApp(selectBlockedRead)]
   if (read === null || !hasActions || hidesHints) return null
@@ -98,7 +98,7 @@ function selectBlockedRead({ moment }: AppState) {
 
 /** Offers a step toward a lost quorum, or to restart or remove the member because of which etcd has refused a new one. */
 export function useRepairLinks(event: TraceEvent | null = null): readonly CaptionLink[] {
-  const t = useT()
+  const t = useShortNames(useT())
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
   const [blocking, world] = [useApp(selectBlockingMember), useCoarseWorld()]
@@ -151,7 +151,7 @@ export function useRemedyLink({
   subject,
   event,
 }: Pick<FrameCaption, 'subject' | 'event'>): CaptionLink | null {
-  const t = useT('why')
+  const t = useShortNames(useT('why'))
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
   const [member, isDamaged] = useApp(({ moment }) => {
@@ -196,7 +196,7 @@ function selectBlockingMember({ moment, route }: AppState): Name | null {
 
 /** Stands in for the stage's *Ask for votes* button on a small stage and in the Logs view. */
 function useAskForVotesLink({ subject, event }: FrameCaption): CaptionLink | null {
-  const t = useT('stage')
+  const t = useShortNames(useT('stage'))
   const session = useSession()
   const [hasActions, isHandheld, offer] = [
     useHasActionBar(),
@@ -222,7 +222,7 @@ export function useSnapshotLink({
   subject,
   event,
 }: Pick<FrameCaption, 'subject' | 'event'>): CaptionLink | null {
-  const t = useT('why')
+  const t = useShortNames(useT('why'))
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
   const [name, next, lacksSeveral, isCompacted] = useApp(selectMissedEntry)

@@ -1,3 +1,4 @@
+import { getNameShortener } from '../../../model/frames/short-names.ts'
 import { type Lang, LANGS } from '../../../base/lang.ts'
 import { getCaptionPriority, getStepPredicate, hasWhyCard } from '../../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../../model/events/event-spec.ts'
@@ -130,18 +131,18 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
 function letActionBeRead(
   candidates: readonly Candidate[],
   actedAt: number | undefined,
-  { actionAt }: Context,
+  context: Context,
 ): readonly Candidate[] {
   const [action, ...rest] = candidates
   if (action === undefined || action.event.at !== actedAt) return candidates
-  if (action.count > 1 && actionAt - actedAt <= BURST_MICROS)
+  if (action.count > 1 && context.actionAt - actedAt <= BURST_MICROS)
     return [action, ...rest.filter(({ isHeld, subject }) => isHeld || subject === 'outage')]
   let readMs = -Infinity
   return candidates.map((one) => {
     const mayWait = !one.isHeld && one.event.kind !== 'violation'
     const startMs = mayWait ? Math.max(one.startMs, readMs) : one.startMs
     if (one === action ? one.subject === 'action' : one.event.kind === 'write-lost')
-      readMs = startMs + readingMs(partsToPlainText(splitCaption(one.parts).headline)) + 1
+      readMs = startMs + shownReadingMs(context, partsToPlainText(splitCaption(one.parts).headline)) + 1
     return { ...one, startMs }
   })
 }
@@ -174,7 +175,7 @@ function fitEvent(
   const [heldMs, nextMs] = [realMs(context, afterHold(event.at)), next?.startMs ?? Infinity]
   const expiryMs = Math.max(
     realMs(context, pacing.atViewMs(pacing.viewMs(afterHold(event.at)) + MAX_AGE_MS)),
-    heldMs + Math.max(MAX_AGE_MS, readingMs(partsToPlainText(parts))),
+    heldMs + Math.max(MAX_AGE_MS, shownReadingMs(context, partsToPlainText(parts))),
   )
   // Old news is better than a state's caption that cannot be read.
   let endMs = nextMs < expiryMs + MIN_IDLE_MS ? nextMs : expiryMs
@@ -197,7 +198,7 @@ function fitState(fromMs: number, toMs: number, context: Context): FrameCaption 
   const [here, nowMs, neededMs] = [
     frameIndexAt(run.frames, moment.pos),
     realMs(context, at),
-    readingMs(idle.text),
+    shownReadingMs(context, idle.text),
   ]
   const differs = (i: number): boolean => {
     const step = run.frames[i]
@@ -223,14 +224,18 @@ function fit(
   const text = partsToPlainText(parts)
   // A second line waits until the worker has simulated far enough to be sure of it.
   const knownMs = run.simulatedTo < actionAt ? realMs(context, run.simulatedTo) : Infinity
-  if (isPaused || event?.kind === 'violation' || Math.min(endMs, knownMs) - startMs >= readingMs(text))
+  if (
+    isPaused ||
+    event?.kind === 'violation' ||
+    Math.min(endMs, knownMs) - startMs >= shownReadingMs(context, text)
+  )
     return { subject, parts, text, event, hasWhyCard }
   // Alone, a headline that introduces the second line ends with a period instead of a colon.
   const headline = splitCaption(parts).headline.map((part, i, { length }) =>
     i < length - 1 ? part : { ...part, text: part.text.replace(/:$/, '.').replace(/：$/, '。') },
   )
   const brief = { subject, parts: headline, text: partsToPlainText(headline), event, hasWhyCard }
-  return endMs - startMs >= readingMs(brief.text) ? brief : NO_CAPTION
+  return endMs - startMs >= shownReadingMs(context, brief.text) ? brief : NO_CAPTION
 }
 
 /** Returns the caption of a world's state. It is cached, because every animation frame compares hundreds of them. */
@@ -400,4 +405,9 @@ export function captionForEvent(
   const caption = parts === null ? null : { event, parts, hasWhyCard: isStorage || hasWhyCard(event) }
   cache?.set(event, caption)
   return caption
+}
+
+/** Returns the time to read a text as it is shown, with short member names. */
+function shownReadingMs({ moment }: Context, text: string): number {
+  return readingMs(getNameShortener(moment.world)(text))
 }

@@ -1,4 +1,4 @@
-import { useId, useState, type ReactNode } from 'react'
+import { useId, useState, type KeyboardEvent, type ReactNode } from 'react'
 
 import { MAX_PLAYGROUND_MEMBERS, nextMemberName } from '../../../model/recording/default-members.ts'
 import { validateMemberNames, type MemberNameError } from '../../../model/input/member-name.ts'
@@ -72,10 +72,11 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
         </Row>
         <Row label={t('names')} hint={t('namesHint')}>
           {(id) => (
-            <input
+            <textarea
               id={id}
               aria-describedby={`${id}-hint`}
-              type="text"
+              enterKeyHint="go"
+              onKeyDown={submitOnEnter}
               className={controls.field}
               autoCapitalize="none"
               autoComplete="off"
@@ -152,6 +153,12 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
       </form>
     </Dialog>
   )
+}
+
+function submitOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  if (event.key !== 'Enter' || event.nativeEvent.isComposing) return
+  event.preventDefault()
+  event.currentTarget.form?.requestSubmit()
 }
 
 function FormErrorText({ problem }: { readonly problem: ClusterFormError }) {

@@ -1,6 +1,7 @@
 import { ChevronDown, ChevronUp, Scissors } from 'lucide-react'
 import { useLayoutEffect, useRef, type ComponentProps } from 'react'
 
+import { MemberName } from '../shared/MemberName.tsx'
 import type { MemberView, World } from '../../../model/frames/world.ts'
 import type { Name } from '../../../model/name.ts'
 import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
@@ -112,7 +113,7 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
       onClick={() => perform(run)}
     >
       {peer !== undefined && <Scissors size={12} aria-hidden />}
-      {peer ?? label}
+      {peer === undefined ? label : <MemberName name={peer} />}
     </Button>
   )
   const groups = {

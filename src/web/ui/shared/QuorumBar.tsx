@@ -1,3 +1,4 @@
+import { useNameShortener } from '../../session/session-context.tsx'
 import type { QuorumCount } from '../../../model/frames/voter-tallies.ts'
 import { quorumBarSlots } from '../../../renderer/shared/quorum-bar.ts'
 import styles from './QuorumBar.module.css'
@@ -16,16 +17,20 @@ interface QuorumBarProps extends QuorumCount {
 
 /** Shows the renderer's quorum bar with the voters' names. It wraps like text, and `--quorum-bar-height` sets its size. */
 export function QuorumBar({ pips, quorum, term, label, note }: QuorumBarProps) {
+  const shorten = useNameShortener()
+  const labeled = pips.map((pip) => ({ ...pip, name: shorten(pip.name) }))
   return (
     <span className={styles.bar} role="img" aria-label={label}>
-      {quorumBarSlots('bar', { kind: 'name', pips, quorum, term }, SIDE).map(({ x, width, marks }, i) => (
-        <span key={i}>
-          <svg viewBox={`${x} ${-HEIGHT / 2} ${width} ${HEIGHT}`} style={{ aspectRatio: width / HEIGHT }}>
-            <SvgMarks marks={marks} isIcon />
-          </svg>
-          {i + 1 === quorum && note !== undefined && <small>{note}</small>}
-        </span>
-      ))}
+      {quorumBarSlots('bar', { kind: 'name', pips: labeled, quorum, term }, SIDE).map(
+        ({ x, width, marks }, i) => (
+          <span key={i}>
+            <svg viewBox={`${x} ${-HEIGHT / 2} ${width} ${HEIGHT}`} style={{ aspectRatio: width / HEIGHT }}>
+              <SvgMarks marks={marks} isIcon />
+            </svg>
+            {i + 1 === quorum && note !== undefined && <small>{note}</small>}
+          </span>
+        ),
+      )}
     </span>
   )
 }

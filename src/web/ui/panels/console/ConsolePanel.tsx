@@ -9,7 +9,7 @@ import {
 } from 'react'
 
 import { selectPlaybackMode } from '../../../session/modes/modes.ts'
-import { useActionsLocked, useUiModeSelector } from '../../../session/session-context.tsx'
+import { useApp, useActionsLocked, useUiModeSelector } from '../../../session/session-context.tsx'
 import { useT } from '../../kit/use-t.ts'
 import type { ConsoleView } from '../../../../model/panels/console.ts'
 import { requestConsoleFocus } from '../../kit/focus.ts'
@@ -121,6 +121,7 @@ const SUGGESTED_COMMANDS = ['endpoint status -w table', 'put tea hot', 'watch te
 
 function EmptyConsole({ type, locked }: { readonly type: (text: string) => void; readonly locked: boolean }) {
   const t = useT('consolePanel')
+  const [name = '', ...others] = useApp(({ moment }) => moment?.world.members.map((one) => one.name) ?? [])
   if (locked) return <p className={styles.note}>{keepFlagsUnbroken(t('empty'))}</p>
   return (
     <div className={styles.note}>
@@ -128,7 +129,7 @@ function EmptyConsole({ type, locked }: { readonly type: (text: string) => void;
 
       <p>
         <span className={styles.keyboard}>{t('emptyKeys')} </span>
-        {t('emptyAlso')}
+        {t('emptyAlso', { name, others: others.join(' ') })}
       </p>
       <p className={styles.suggestions}>
         {t('tryThis')}{' '}

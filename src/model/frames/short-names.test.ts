@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+
+import { createNameShortener } from './short-names.ts'
+
+test.each([
+  ['etcd-0 etcd-1', 'etcd-0 etcd-1'],
+  ['cp-1.example.com cp-2.example.com', 'cp-1 cp-2'],
+  ['control-plane-1 control-plane-2', 'plane-1 plane-2'],
+  ['kubernetesmaster1 kubernetesmaster2', '…1 …2'],
+  ['ip-10-0-12-34.ec2.internal', '12-34'],
+  ['ip-10-0-12-34.ec2.internal ip-10-0-13-34.ec2.internal bob', '12-34 13-34 bob'],
+  ['192.168.100.11 192.168.100.12', '100.11 100.12'],
+  ['etcd.paris.example.com etcd.frankfurt.example.com', 'paris frankfurt'],
+  ['prod-control-plane-x7k2p prod-control-plane-9fzqm', 'x7k2p 9fzqm'],
+  ['kind-control-plane kind-control-plane2 kind-control-plane3', 'plane plane2 plane3'],
+  ['cp-1 cp-1.example.com', 'cp-1 cp-1.exam…'],
+  ['constantinople alexandria', 'constanti… alexandria'],
+])('%s is shortened to %s', (names, labels) => {
+  expect(createNameShortener(names.split(' '))(`With ${names}.`)).toBe(`With ${labels}.`)
+})

@@ -1,0 +1,55 @@
+import { abbreviateNames } from '../../model/frames/short-names.ts'
+import type { Name } from '../../model/name.ts'
+import { WEIGHT } from '../graphics/measures.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
+import type { DiscMetrics } from '../layout/disc.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
+
+/** The smallest font size of a name on two lines, and its size as a share of the disc's radius. */
+const STACKED = { minSize: 8.5, share: 0.58 }
+
+interface DiscNames {
+  /** The discs' metrics, with the font size at which every name fits. */
+  readonly disc: DiscMetrics
+  /** Returns a member's label, as one or two lines. */
+  readonly linesOf: (name: Name) => readonly string[]
+}
+
+/** Fits the members' names into their discs: in smaller type, then on two lines if a disc has nothing else, and then with fewer parts. */
+export function fitDiscNames({ disc, layout, shorten }: DrawContext): DiscNames {
+  const names = [...layout.positions.keys()].map(shorten)
+  if (names.every(({ length }) => length <= 2)) return { disc, linesOf: (name) => [shorten(name)] }
+  const { y, size: fullSize } = disc.name
+  const chordAt = (offset: number): number =>
+    2 * Math.sqrt(Math.max(1, (disc.radius - disc.timer.width) ** 2 - offset ** 2))
+  const roomAt = (size: number): number =>
+    chordAt(Math.max(Math.abs(y), Math.abs(y - 2 * BASELINE_EMS * size)))
+  const minSize = Math.min(fullSize, layout.minFontSize)
+  const fitsLine = (label: string): boolean =>
+    label.length <= 2 || measureEms([label]) * minSize <= roomAt(minSize)
+  const stackedSize = Math.min(minSize, STACKED.share * disc.radius)
+  const stackedRoom = chordAt(0.7 * stackedSize)
+  const canStack = disc.status === null && y > 0 && stackedSize >= STACKED.minSize
+  const fitsStack = (label: string): boolean =>
+    canStack && measureEms(splitLabel(label)) * STACKED.minSize <= stackedRoom
+  const labels = abbreviateNames(names, (label) => fitsLine(label) || fitsStack(label))
+  const labelOf = (name: Name): string => labels.get(shorten(name)) ?? name
+  const all = [...labels.values()]
+  if (disc.status === null && y > 0 && !all.every(fitsLine)) {
+    const size = Math.min(stackedSize, stackedRoom / measureEms(all.flatMap(splitLabel)))
+    return { disc: { ...disc, name: { y, size } }, linesOf: (name) => splitLabel(labelOf(name)) }
+  }
+  const ems = measureEms(all)
+  const smallest = all.every(fitsLine) ? minSize : roomAt(minSize) / ems
+  const size = Math.max(smallest, Math.min(fullSize, (0.92 * roomAt(fullSize)) / ems))
+  return { disc: { ...disc, name: { y, size } }, linesOf: (name) => [labelOf(name)] }
+}
+
+function measureEms(lines: readonly string[]): number {
+  return Math.max(...lines.map((line) => estimateTextWidth(line, 1, WEIGHT.bold)))
+}
+
+/** Breaks a label at its last punctuation, or else before its number. */
+function splitLabel(label: string): readonly string[] {
+  return (/^(.+)[_.-](.+)$/.exec(label) ?? /^(.*[a-z])(\d+)$/i.exec(label))?.slice(1) ?? [label]
+}

@@ -1,0 +1,46 @@
+import { describe, expect, test } from 'vitest'
+
+import { createNameShortener } from '../../src/model/frames/short-names.ts'
+import { listDrawnItems, textBox } from '../../src/renderer/graphics/mark.ts'
+import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
+import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
+import { playStoryOrThrow } from '../support/play-story.ts'
+
+const OCTETS = ['12-34', '12-35', '13-34', '14-201', '27-8', '31-77', '112-134', '45-19', '45-190']
+const VIEWS = ['nothing', 'log', 'sequence', 'inside', 'wal', 'revisions', 'db']
+
+describe.each([
+  [OCTETS.map((octets) => `ip-10-0-${octets}.ec2.internal`)],
+  [['etcd-0', 'etcd-1', 'etcd-2', 'etcd-3', 'etcd-4']],
+])('with %j', (names) => {
+  const start = `~~~lab playground\nset members=${names.join()}\ncrash leader\nwait until somebody leads\n~~~\n\nText.`
+  const steps = VIEWS.map((view) => `~~~lab\nshow ${view}\nwrite 1\nwait 100ms\n~~~\n\nText.`)
+  const stills = buildStoryStillFrames(playStoryOrThrow(['# Title', start, ...steps].join('\n\n'))).slice(1)
+
+  test.each(VIEWS.flatMap((view) => [[view, 1182, 490] as const, [view, 390, 440] as const]))(
+    'show %s at %i×%i gives each member a label of its own, and no text overflows',
+    (view, width, height) => {
+      const marks = buildStillFrameDrawing(stills[VIEWS.indexOf(view)]!, 'en', { size: { width, height } })
+      const texts = marks.filter((mark) => mark.kind === 'text')
+      for (const mark of texts) {
+        const box = textBox(mark)
+        expect(mark.text).not.toContain('ip-')
+        expect(box.x > -1 && box.x + box.width < width + 1, mark.text).toBe(true)
+      }
+      const labels = names.map((name) => {
+        const lines = texts.filter(({ id }) => id.startsWith(`member:${name}:name`) || id === `lane:${name}`)
+        const [owner] = listDrawnItems(
+          marks.filter(({ item }) => item?.kind === 'member' && item.member === name),
+        )
+        for (const line of lines) expect(textBox(line).width, line.text).toBeLessThan(owner!.box.width)
+        return lines.map(({ text }) => text).join('-')
+      })
+      const expected = names.map(createNameShortener(names))
+      expect(new Set(expected).size).toBe(names.length)
+      // A narrow close-up may have no room for the members, and names its own in its title.
+      if (labels.join('') === '')
+        expect(texts.find(({ id }) => id.startsWith('panel:title'))?.text).toContain(expected[0])
+      else expect(labels).toEqual(expected)
+    },
+  )
+})
