@@ -70,9 +70,9 @@ function listForms(names: readonly Name[]): readonly (readonly string[])[] {
     ...differing.map((only) => pick((i) => i === only)),
   ]
   const cuts = [9, 6, 4, 3, 2, 1].flatMap((length) => [
+    names.map((name) => (name.length > length + 1 ? `${name.slice(0, length)}…` : name)),
     cores.map((core) => (core.length > length + 1 ? `${core.slice(0, length)}…` : core)),
     cores.map((core) => (core.length > length + 1 ? `…${core.slice(-length)}` : core)),
-    names.map((name) => (name.length > length + 1 ? `${name.slice(0, length)}…` : name)),
   ])
   return [
     names,
