@@ -29,6 +29,8 @@ wait until somebody leads
 etcdctl get city
 `
 const MAX_SUGGESTIONS = 8
+/** Lines that the caret passes more quickly are not loaded. */
+const PREVIEW_DELAY_MS = 120
 const NONE: StoryEditorCompletions = { from: 0, words: [] }
 
 interface Draft {
@@ -180,13 +182,22 @@ export function ScriptEditorStrip() {
   useEffect(() => {
     useDraft.setState({ printed: preview?.printed ?? '' })
     if (preview === null || !isFresh) return
-    session.pause()
-    // A bare script leaves the choice of view to its author, unless it has a `show` line.
-    if (lineOffset === 0 || preview.caption.sideView.view !== 'nothing') {
-      const { stage, inside, focus, showsNotation } = sideViewToViewState(preview.caption.sideView)
+    let isCurrent = true
+    const show = async (): Promise<void> => {
+      session.pause()
+      // The view comes second, because its member may exist only at the new moment.
+      await session.load(preview.recording, preview.pos)
+      const { sideView } = preview.caption
+      // A bare script leaves the choice of view to its author, unless it has a `show` line.
+      if (!isCurrent || (lineOffset > 0 && sideView.view === 'nothing')) return
+      const { stage, inside, focus, showsNotation } = sideViewToViewState(sideView)
       session.setView({ stage, inside, focus, showsNotation })
     }
-    void session.load(preview.recording, preview.pos)
+    const timer = setTimeout(() => void show(), PREVIEW_DELAY_MS)
+    return () => {
+      isCurrent = false
+      clearTimeout(timer)
+    }
   }, [session, preview, isFresh, lineOffset])
   const page = story === null || story.steps.length === 0 ? null : text
   const caption = lineOffset === 0 ? preview?.caption : undefined
