@@ -60,7 +60,7 @@ test('long words in a story fit the page and an embed', async ({ page, site }) =
       lab(`show ${figure}`, 'wait 1ms'),
       `${figure} ${WORD}`,
     ]),
-    lab('show nothing', 'wait 1ms'),
+    lab('show cluster', 'wait 1ms'),
     `question ${WORD}`,
     `**${WORD}?**`,
     `- [ ] ${WORD}\n\n  answer ${WORD}\n- [x] ${WORD}!`,

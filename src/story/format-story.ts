@@ -1,9 +1,17 @@
 const MAX_TITLE_LENGTH = 60
 
-/** A step of a generated story: its `lab` lines, then its caption and subcaption as plain text. */
+/** A step of a generated story: its `lab` lines, then its caption and subcaption as plain text or spans. */
 export interface GeneratedStep {
   readonly lines: readonly string[]
-  readonly texts: readonly string[]
+  readonly texts: readonly (string | readonly GeneratedSpan[])[]
+  /** Whether the block is `lab playground`. */
+  readonly isPlayground?: boolean
+}
+
+export interface GeneratedSpan {
+  readonly text: string
+  readonly strong: boolean
+  readonly isCode: boolean
 }
 
 /** Generates a story page from its steps. `head` holds the lines of its front matter. */
@@ -14,16 +22,18 @@ export function formatStoryMarkdown(
 ): string {
   return joinStoryBlocks([
     formatStoryHeading(title, head),
-    ...steps.flatMap(({ lines, texts }) => [
-      formatFencedBlock('lab', lines),
-      ...texts.map((text) => escapeMarkdown(text, Infinity)),
+    ...steps.flatMap(({ lines, texts, isPlayground = false }) => [
+      formatFencedBlock(isPlayground ? 'lab playground' : 'lab', lines),
+      ...texts.map((text) =>
+        typeof text === 'string' ? escapeMarkdown(toOneLine(text).trim()) : formatSpans(text),
+      ),
     ]),
   ])
 }
 
 /** Formats the title of a page, after the lines of its front matter. */
 function formatStoryHeading(title: string, head: readonly string[]): string {
-  return `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title, MAX_TITLE_LENGTH)}`
+  return `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title.slice(0, MAX_TITLE_LENGTH).trim())}`
 }
 
 /** Joins Markdown blocks into a page, skipping empty ones. */
@@ -36,12 +46,31 @@ function formatFencedBlock(language: string, lines: readonly string[]): string {
   return ['```' + language, ...lines, '```'].join('\n')
 }
 
-/** Escapes user text as one literal paragraph, with no markup, links or placeholders. */
-function escapeMarkdown(text: string, maxLength: number): string {
-  return text
-    .slice(0, maxLength)
-    .replaceAll(/[\s\p{Cc}\p{Cs}]+/gu, ' ')
-    .trim()
-    .replaceAll(/[\\`*_[\]<>#&|~@]|^[-+=]|(?<=^\d+)[.)]|:(?=\/\/)|(?<=www)\./gi, '\\$&')
+/** Formats a paragraph. Only its leading strong spans are bold, as in a caption's headline. */
+function formatSpans(spans: readonly GeneratedSpan[]): string {
+  const plain = spans.findIndex(({ strong }) => !strong)
+  const end = plain < 0 ? spans.length : plain
+  const [headline = '', rest = ''] = [spans.slice(0, end), spans.slice(end)].map((some) =>
+    some
+      .map(({ text, isCode }) => (isCode ? formatCode(text) : escapeMarkdown(text)))
+      .join('')
+      .trim(),
+  )
+  // After punctuation, only a space or more punctuation lets `**` close.
+  return headline === '' ? rest : `**${headline}**${/^([.,:。，：]|$)/.test(rest) ? '' : ' '}${rest}`
+}
+
+function formatCode(text: string): string {
+  return text === '' || text.includes('`') ? escapeMarkdown(text) : `\`${toOneLine(text)}\``
+}
+
+function toOneLine(text: string): string {
+  return text.replaceAll(/[\s\p{Cc}\p{Cs}]+/gu, ' ')
+}
+
+/** Escapes user text as one literal line, with no markup, links or placeholders. */
+function escapeMarkdown(text: string): string {
+  return toOneLine(text)
+    .replaceAll(/[\\`*_[\]<>#&|~@]|^[-+=]|(?<=^\d+)[.)](?!\d)|:(?=\/\/)|(?<=www)\./gi, '\\$&')
     .replaceAll(/[{}]+/g, '`$&`')
 }

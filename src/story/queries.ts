@@ -1,3 +1,4 @@
+import type { StoryDraftQuery, StoryDraftResult } from './draft.ts'
 import type { RecordedCommand, RecordedSession } from './recorded-session.ts'
 import type { StoryInsideView, StoryLogsView, WalExcerpt } from './page/side-view.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
@@ -16,6 +17,7 @@ import type { EntryView, Flight, World } from '../model/frames/world.ts'
 declare module '../model/protocol/queries.ts' {
   interface WorkerQueries {
     'play-story': { request: PlayStoryQuery; response: PlayedStory }
+    'draft-story': { request: StoryDraftQuery; response: StoryDraftResult }
     'check-goal': { request: GoalCheckQuery; response: GoalCheckResult }
     /** Grades a user's run of an exercise. `text` is the exercise's page. */
     'grade-run': { request: { text: string; recording: Recording; until: Pos }; response: ExerciseGrade }

@@ -40,6 +40,7 @@ const CORE_LOADERS: ChunkLoaders = {
   'grade-run': async () => (await import('./story/story-queries.ts')).handleGradeRun,
   'story-stills': async () => (await import('./story/story-queries.ts')).handleStoryStills,
   'check-goal': async () => (await import('./story/story-queries.ts')).handleCheckGoal,
+  'draft-story': async () => (await import('./draft/draft-story.ts')).handleDraftStory,
   'find-divergence': async () => (await import('./story/divergence-query.ts')).handleFindDivergence,
 }
 

@@ -68,6 +68,15 @@ export const assignments: WebFeature = {
   pages: [page],
   LayoutWrapper,
   commands: [
+    {
+      places: ['share-menu'],
+      label: (lang) => getLanguagePack(lang).assignmentLabels.editAsStory,
+      run: (session) =>
+        void import('./web/Authoring.tsx').then(
+          ({ editRunAsStory }) => editRunAsStory(session),
+          () => session.showError({ why: 'not-loaded' }),
+        ),
+    },
     ...EDITORS.map((editor): FeatureCommand => ({
       places: ['teach'],
       order: editor === 'grades' ? 0 : 2,

@@ -65,7 +65,7 @@ test.each([
   [['crash n5', 'write 10', 'restart n5'], 'log'],
   [['etcdctl put tea hot', 'write 10'], 'wal rotation snapshot'],
   [['etcdctl put tea hot', 'etcdctl compaction 9'], 'revisions history db-rows'],
-  [['show nothing; write 10'], 'nothing'],
+  [['show nothing; write 10'], 'cluster'],
   [['show wal n1 with purge; write 10'], 'wal purge'],
 ])('all steps of %j show %s', (steps, picture) => {
   for (const { sideView, emphasis } of playSteps(...steps).steps)

@@ -150,7 +150,7 @@ function emphasizeCluster(
   const hidesHeartbeats =
     getStoryLogsView(sideView) !== null || heartbeats.length > MAX_HEARTBEATS * new Set(heartbeats).size
   // Each side of a partition has a count of its own, and a figure takes the room beside the ring.
-  const hasSeats = sideView.view === 'nothing' && (all.some(membership.test) || !all.some(partition.test))
+  const hasSeats = sideView.view === 'cluster' && (all.some(membership.test) || !all.some(partition.test))
   const room = listRoom(topics, all).filter((part) => hasSeats || part !== 'quorum')
   if (!isAboutEntries(events))
     return {

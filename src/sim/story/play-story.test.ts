@@ -22,7 +22,7 @@ test('an answer plays in a run of its own, and the story continues from the ques
   expect(wrong).toMatchObject({ values: { 'who is down': { members: ['n2'] } }, sideView: { view: 'log' } })
   expect(next).toMatchObject({
     values: { 'who is down': { members: ['n3'] } },
-    sideView: { view: 'nothing' },
+    sideView: { view: 'cluster' },
   })
   expect(runs[wrong?.run ?? 0]?.recording.inputs.at(-1)?.input).toEqual({ kind: 'crash', member: 'n2' })
   expect([next?.chapter ?? [], ...summary].map(proseToText)).toEqual(['Later', 'Done.'])

@@ -14,9 +14,10 @@ import {
   type StoryErrorInfo,
   type StoryMarkdownBlock,
   type StoryProse,
+  MAX_PAGE_LENGTH,
 } from '../../story/page/page.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
-import { MAX_PAGE_LENGTH, parseStoryPage } from '../../story/page/parse-page.ts'
+import { parseStoryPage } from '../../story/page/parse-page.ts'
 import {
   fillInSliderValue,
   findSlider,

@@ -280,7 +280,7 @@ class PlaythroughPlayer {
       case 'fast-forward':
         return this.recorder.fastForward()
       case 'at':
-        return this.applyRecordedInput(action, item)
+        return this.applyRecordedInput(action, item, i)
       default:
         return
     }
@@ -304,12 +304,14 @@ class PlaythroughPlayer {
     return next?.kind === 'line' && /^(wait until|play) /.test(next.text)
   }
 
-  private applyRecordedInput({ pos, rawInput }: RecordedInputLine, { text, line }: ParsedStoryLine): void {
+  private applyRecordedInput(at: RecordedInputLine, { text, line }: ParsedStoryLine, i: number): void {
+    const { pos, rawInput, command } = at
     const { sim, runner, memberNames } = this
     if (pos.at < sim.pos.at)
       throw new StoryError(line, `this moment has passed: the run is at ${formatSimTime(sim.pos.at)}`)
     runner.runTo(pos)
-    const done = { text, line, printed: '', from: sim.pos }
+    const done = { text: command?.text ?? text, line, printed: '', from: sim.pos }
+    if (command !== undefined) this.runLabLine(asBackgroundLabLine(command), i)
     if (rawInput === null) return void this.lines.push({ ...done, to: sim.pos })
     for (const { name } of sim.members) memberNames.add(name)
     const input = validateRecordedLineInput(rawInput, [...memberNames])
@@ -365,11 +367,8 @@ class PlaythroughPlayer {
   /** Runs a lab-script line and returns its output. */
   private runLabLine(parsed: LabScriptLine, i: number): string {
     const { runner, playthrough, options } = this
-    const own = isOnPlayground(playthrough)
-      ? asReadersLine(parsed, this.sim)
-      : this.outline.isPlain
-        ? withReadersClient(parsed)
-        : parsed
+    const sent = this.outline.isPlain ? withReadersClient(parsed) : parsed
+    const own = isOnPlayground(playthrough) ? asReadersLine(sent, this.sim) : sent
     const line = this.isWaitedFor(i) ? asBackgroundLabLine(own) : own
     options.budget.spendLine(this.sim)
     const started = this.commands.start(line, this.sim.pos.at)

@@ -30,7 +30,7 @@ function createPlayground(writes: number, view: string, pairAt = samplePair): Em
   return {
     recording: { ...DEFAULT_RECORDING, inputs },
     at: PLAYGROUND_START_POS,
-    sideView: { view, args: view === 'nothing' || view === 'log' ? [] : [LEADER] },
+    sideView: { view, args: view === 'cluster' || view === 'log' ? [] : [LEADER] },
   }
 }
 
@@ -38,7 +38,7 @@ function createPlayground(writes: number, view: string, pairAt = samplePair): Em
 const TEAS = ['iced', 'cold', 'warm']
 
 export const EMBEDDED_PLAYGROUNDS = {
-  cluster: createPlayground(TEAS.length, 'nothing', (i) => ({ key: 'tea', value: TEAS[i] ?? '' })),
+  cluster: createPlayground(TEAS.length, 'cluster', (i) => ({ key: 'tea', value: TEAS[i] ?? '' })),
   logs: createPlayground(3, 'log'),
   wal: createPlayground(6, 'wal'),
   revisions: createPlayground(5, 'revisions'),

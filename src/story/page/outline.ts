@@ -118,7 +118,7 @@ export function isOnPlayground({ items }: StoryPlaythrough): boolean {
 }
 
 /** The maximum number of captions in a story. Built-in stories have at most forty. */
-const MAX_CAPTIONS = 200
+export const MAX_CAPTIONS = 200
 
 type MutableStepOutline = { -readonly [K in keyof StoryStepOutline]: StoryStepOutline[K] }
 

@@ -12,11 +12,10 @@ import {
   type StoryErrorInfo,
   type StoryProse,
   type ProseSpan,
+  MAX_PAGE_LENGTH,
 } from './page.ts'
 import { detectLang } from '../../base/lang.ts'
 
-/** The maximum length of a page. Built-in pages have at most ten thousand characters. */
-export const MAX_PAGE_LENGTH = 200_000
 /** Matches a line that is nested too deeply in lists or quotes. Built-in pages nest two levels deep. */
 const TOO_DEEP = /^[ \t>*+\-\d.)]{80}/
 const FRONT_MATTER_KEYS = ['next', 'recording', 'by', 'variant', 'still', 'order', 'icon'] as const

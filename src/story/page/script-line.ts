@@ -119,7 +119,7 @@ function actionOf(text: string, line: number): StoryLineAction {
     throw new StoryError(line, 'a seed is a whole number, like this: set seed=12')
   }
   if (verb === 'at') {
-    const recorded = parseRecordedInputLine(text.slice(verb.length).trim())
+    const recorded = parseRecordedInputLine(text.slice(verb.length).trim(), line)
     if (recorded.ok) return { kind: 'at', ...recorded.value }
     throw new StoryError(line, recorded.error)
   }
@@ -194,7 +194,8 @@ function withoutComment(text: string): string {
   let quote = ''
   for (let i = 0; i < text.length; i++) {
     const letter = text.charAt(i)
-    if (quote !== '') {
+    if (letter === '\\' && quote !== "'") i++
+    else if (quote !== '') {
       if (letter === quote) quote = ''
     } else if (letter === '"' || letter === "'") quote = letter
     else if (letter === '#' && (i === 0 || /\s/.test(text.charAt(i - 1)))) return text.slice(0, i).trim()

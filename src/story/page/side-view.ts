@@ -5,7 +5,7 @@ import { matchConditionPattern, isMemberWord, unquote } from '../conditions/synt
 
 /** The arguments of a `show` line, in suggestion order. Uppercase words are slots (`conditions/syntax.ts`). */
 const SIDE_VIEW_PATTERNS = [
-  'nothing',
+  'cluster',
   'inside',
   'inside MEMBER',
   'wal',
@@ -31,7 +31,7 @@ const SIDE_VIEW_PATTERNS = [
 
 /** The parts that a `show` line can name after `with`, by view. */
 const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
-  nothing: ['currentTerm', 'votedFor'],
+  cluster: ['currentTerm', 'votedFor'],
   log: RAFT_VARIABLES,
   terms: RAFT_VARIABLES,
   inside: ['replay', 'db-rows'],
@@ -64,10 +64,12 @@ export interface WalExcerpt {
   readonly after: string
 }
 
-export const DEFAULT_STORY_SIDE_VIEW: StorySideViewSpec = { view: 'nothing', args: [] }
+export const DEFAULT_STORY_SIDE_VIEW: StorySideViewSpec = { view: 'cluster', args: [] }
 
 /** Parses the arguments of a `show` line, or returns null for an unknown view or part. */
 export function parseStorySideView(words: readonly string[]): StorySideViewSpec | null {
+  // Earlier stories say `show nothing`.
+  if (words[0] === 'nothing') return parseStorySideView(['cluster', ...words.slice(1)])
   for (const pattern of SIDE_VIEW_PATTERNS) {
     const args = matchConditionPattern(pattern, words)
     if (args !== null) return { view: pattern.replace(/ [A-Z ]+$/, ''), args }
@@ -114,7 +116,7 @@ export function replacesCluster(shown: StorySideViewSpec): boolean {
 
 /** Returns whether a `show` line asks for a figure beside the stage. */
 export function hasStoryFigure(shown: StorySideViewSpec): boolean {
-  return shown.view !== 'nothing' && !replacesCluster(shown)
+  return shown.view !== 'cluster' && !replacesCluster(shown)
 }
 
 /** Extra highlights from a `light` line, in addition to what the caption and its block refer to. */

@@ -1,3 +1,4 @@
+import { shellQuote } from '../../story/script/lab-words.ts'
 import { idToHex } from '../../base/id64.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { commandName, type CliTool } from '../../etcd/etcdctl/command-spec.ts'
@@ -138,9 +139,4 @@ function mostAppliedServer(sim: Simulation): SimMember['server'] {
 
 function flagWord({ name, type }: FlagSpec): string {
   return type === 'bool' ? `--${name}` : `--${name}=`
-}
-
-/** Quotes an argument for a POSIX shell, only if it needs quoting. */
-export function shellQuote(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`
 }

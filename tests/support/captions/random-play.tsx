@@ -41,7 +41,7 @@ export interface PageSample extends CaptionSample {
   readonly listHistory: () => readonly TraceEvent[]
 }
 
-const VIEWS = ['cluster', 'logs', 'sequence', ...CLOSE_UPS] as const
+export const VIEWS = ['cluster', 'logs', 'sequence', ...CLOSE_UPS] as const
 const ACTIONS_PER_RUN = 12
 const SAMPLE_MS = 400
 /** The number of samples between two actions. Most actions begin before the last one has played out. */
@@ -49,7 +49,7 @@ const GAPS = [0, 1, 2, 4, 8, 16, 30]
 const FAULTS = SIM_INPUT_KINDS.filter((kind) => kind !== 'client' && getSimInputSpec(kind).fuzzWeight > 0)
 
 /** The clusters that *New cluster* and the URL can set up. Seeds take them in turn. */
-const PRESETS: readonly ((config: ClusterConfig, rng: Rng) => ClusterConfig)[] = [
+export const PRESETS: readonly ((config: ClusterConfig, rng: Rng) => ClusterConfig)[] = [
   (config) => config,
   (config) => withMembers(config, 3),
   (config, rng) => withMembers(config, rng.pick([1, 2, 4, 7, 9])),
@@ -84,7 +84,11 @@ export async function* playRandomly(seed: number): AsyncGenerator<PageSample> {
   }
 }
 
-function listActions(session: Session, { members }: World, rng: Rng): readonly (() => Promise<void>)[] {
+export function listActions(
+  session: Session,
+  { members }: World,
+  rng: Rng,
+): readonly (() => Promise<void>)[] {
   const names = members.map(({ name }) => name)
   const member = rng.pick(members)
   const { name } = member

@@ -1,5 +1,5 @@
 import { ok, err, type Result } from '../../../src/base/result.ts'
-import { shellQuote } from '../../../src/worker/panels/completion.ts'
+import { shellQuote } from '../../../src/story/script/lab-words.ts'
 import { labWordToLiteral, tokenizeLabLine } from '../../../src/story/script/lab-words.ts'
 import type { EtcdctlTestCase } from './etcdctl-case.ts'
 

@@ -12,6 +12,8 @@ import type { StoryErrorInfo, StoryProse } from '../../../story/page/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { useWorkerQuery } from '../../../web/ui/shared/use-worker-query.ts'
 import { CopyLinkButton, OpenOrSaveStoryLinks, EditorPanelFrame, EditorStatusStrip } from './EditorFrame.tsx'
+import { getLanguagePack } from '../../../i18n/translator.ts'
+import { draftStory } from '../../../web/ui/share/draft-story.ts'
 import { createDraftStore } from './draft-store.ts'
 import styles from './Authoring.module.css'
 import { storyPageUrl } from '../../../web/ui/shared/links.ts'
@@ -35,6 +37,8 @@ const NONE: StoryEditorCompletions = { from: 0, words: [] }
 
 interface Draft {
   readonly typed: string
+  /** The text that the editor began with. Anything else is the author's work. */
+  readonly original: string
   readonly caret: number
   /** The current error, with its line number relative to the typed text, or null. */
   readonly error: StoryErrorInfo | null
@@ -46,9 +50,28 @@ interface Draft {
 
 const useDraft = createDraftStore<Draft>(
   'script',
-  { typed: SAMPLE_SCRIPT, caret: SAMPLE_SCRIPT.length, error: null, warnedLines: [], printed: '' },
-  ['typed', 'caret'],
+  {
+    typed: SAMPLE_SCRIPT,
+    original: SAMPLE_SCRIPT,
+    caret: SAMPLE_SCRIPT.length,
+    error: null,
+    warnedLines: [],
+    printed: '',
+  },
+  ['typed', 'original', 'caret'],
 )
+
+/** Opens the editor on the session's run as a story. If the author has edited another text, they may keep that instead. */
+export async function editRunAsStory(session: Session): Promise<void> {
+  const draft = await draftStory(session)
+  if (draft === null) return
+  session.dismissNotice()
+  const { typed, original } = useDraft.getState()
+  const { replaceDraft } = getLanguagePack(session.store.getState().view.lang).assignmentLabels
+  if (typed === original || confirm(replaceDraft))
+    useDraft.setState({ typed: draft.text, original: draft.text, caret: draft.text.length })
+  session.navigate({ page: 'editor', editor: 'script' })
+}
 
 export function ScriptEditorPanel() {
   const t = useT('authoring')

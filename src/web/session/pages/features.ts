@@ -36,6 +36,8 @@ export type SlotName =
 export type CommandPlace =
   /** The header's More menu, while a cluster is shown. */
   | 'run-menu'
+  /** The Share menu, while a cluster is shown. */
+  | 'share-menu'
   /** The menu of a narrated story. */
   | 'story-menu'
   /** The Teach page, as a tile. */

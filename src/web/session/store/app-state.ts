@@ -62,6 +62,8 @@ export interface RunState {
   readonly undoable: boolean
   /** The user's own actions in this run. */
   readonly userActions: readonly UndoPoint[]
+  /** The view in which each action was taken, as a `show` line names it, by formatted position. It outlasts undo and demos. */
+  readonly actionViews: ReadonlyMap<string, string>
   readonly redoable: boolean
   /** Whether the last action displaced later ones, to which an undo returns. */
   readonly hasLeftBranch: boolean

@@ -37,6 +37,7 @@ const EMPTY_RUN_STATE: RunState = {
   maxMicros: MAX_RUN_MICROS,
   undoable: false,
   userActions: [],
+  actionViews: new Map(),
   redoable: false,
   hasLeftBranch: false,
   undone: null,

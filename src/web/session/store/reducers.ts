@@ -1,6 +1,7 @@
+import { formatShownView } from './side-view-state.ts'
 import { isInEventLog } from '../../../model/events/event-display.ts'
 import { instantOf } from '../../../model/playhead-time.ts'
-import { comparePos, type Pos } from '../../../model/position.ts'
+import { formatPos, comparePos, type Pos } from '../../../model/position.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type {
   SimFrameBatch,
@@ -42,6 +43,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     events: recent,
   }
   const seenTo = Math.max(reset.pos.at, playedExtentOf(before, reset))
+  const action = reset.reason === 'act' ? reset.undoPoints.at(-1) : undefined
   const run: RunState = {
     epoch: reset.epoch,
     version: reset.reason === 'seek' ? before.version : before.version + 1,
@@ -50,6 +52,10 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     maxMicros: reset.maxMicros,
     undoable: reset.undoable,
     userActions: reset.undoPoints,
+    actionViews:
+      action === undefined
+        ? before.actionViews
+        : new Map(before.actionViews).set(formatPos(action.pos), formatShownView(state.view)),
     redoable: reset.redoable,
     hasLeftBranch: reset.hasLeftBranch,
     undone: reset.undone,

@@ -34,3 +34,9 @@ export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
     showsSideView: true,
   }
 }
+
+/** Returns the words after `show` that display a view, such as `wal n3`. */
+export function formatShownView({ inside, focus, stage, showsNotation }: SideViewState): string {
+  if (inside !== null) return `${focus} ${inside}`
+  return stage !== 'logs' ? stage : showsNotation ? 'terms' : 'log'
+}

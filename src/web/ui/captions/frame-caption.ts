@@ -21,7 +21,7 @@ import type { PlaybackPacing } from '../../../playback/speed/pacing.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { DisplayedMoment, RunState } from '../../session/store/app-state.ts'
 import { frameIndexAt } from '../../../playback/loaded-frames.ts'
-import { splitCaption } from './split-caption.ts'
+import { splitCaption, toHeadline } from './split-caption.ts'
 import { isStillTrue } from './still-true.ts'
 import { type Consequence, findConsequence, getAvailability } from '../../../model/frames/consequence.ts'
 import { BURST_MICROS } from '../../../model/input/burst.ts'
@@ -68,6 +68,14 @@ type Candidate = EventCaption & {
   readonly count: number
 }
 
+type UntimedCandidate = Omit<Candidate, 'startMs'>
+
+/** The part of a frame that decides a caption's words. */
+interface UntimedFrame extends Pick<CaptionView, 'inside' | 'hidesHints'> {
+  readonly moment: Pick<DisplayedMoment, 'world'>
+  readonly run: Pick<RunState, 'frames'>
+}
+
 export const NO_CAPTION: FrameCaption = {
   subject: 'hint',
   parts: [],
@@ -110,6 +118,7 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
 
   const found = instants
     .flatMap((keys) => toCandidate(keys, frame, lang) ?? [])
+    .map((one): Candidate => ({ ...one, startMs: realMs(frame, one.event.at) }))
     .filter((one, i, all) => frame.inside !== null || !isUpstaged(one, all.slice(0, i)))
   const candidates = letActionBeRead(found, segment?.from.at, context)
   const isPast = ({ event, startMs }: Candidate): boolean =>
@@ -230,10 +239,7 @@ function fit(
     Math.min(endMs, knownMs) - startMs >= shownReadingMs(context, text)
   )
     return { subject, parts, text, event, hasWhyCard }
-  // Alone, a headline that introduces the second line ends with a period instead of a colon.
-  const headline = splitCaption(parts).headline.map((part, i, { length }) =>
-    i < length - 1 ? part : { ...part, text: part.text.replace(/:$/, '.').replace(/：$/, '。') },
-  )
+  const headline = toHeadline(parts)
   const brief = { subject, parts: headline, text: partsToPlainText(headline), event, hasWhyCard }
   return endMs - startMs >= shownReadingMs(context, brief.text) ? brief : NO_CAPTION
 }
@@ -290,7 +296,17 @@ function findSteppedCaption(keys: readonly KeyEvent[], frame: CaptionFrame, lang
   )
 }
 
-function toCandidate(keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang): Candidate | null {
+/** Returns the whole caption of one instant's key events, or null if they have none. `world` is the state after them. */
+export function describeInstant(
+  keys: readonly KeyEvent[],
+  world: World,
+  inside: string | null,
+  lang: Lang,
+): readonly RichTextPart[] | null {
+  return toCandidate(keys, { moment: { world }, run: { frames: [] }, inside }, lang)?.parts ?? null
+}
+
+function toCandidate(keys: readonly KeyEvent[], frame: UntimedFrame, lang: Lang): UntimedCandidate | null {
   const events = keys.map(({ event }) => event)
   // A lost quorum matters more than what the crash does to the opened member's storage.
   const losesQuorum = events.some(
@@ -308,9 +324,9 @@ function toCandidate(keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang)
 function summarize(
   caption: EventCaption,
   keys: readonly KeyEvent[],
-  frame: CaptionFrame,
+  frame: UntimedFrame,
   lang: Lang,
-): Candidate {
+): UntimedCandidate {
   const { event } = caption
   const own = keys.filter((key) => key.event.id === event.id)
   const count = own[0]?.count ?? 1
@@ -322,7 +338,6 @@ function summarize(
   return {
     ...caption,
     subject: findEventSubject(keys),
-    startMs: realMs(frame, event.at),
     parts:
       parts ??
       (frame.hidesHints === true && statesQuorum(event)
@@ -342,7 +357,7 @@ function statesQuorum(event: TraceEvent): boolean {
 }
 
 /** Returns an event's consequence at the end of its instant, or in the oldest loaded frame if that is later. */
-function getConsequence(event: TraceEvent, { run: { frames }, moment }: CaptionFrame): Consequence | null {
+function getConsequence(event: TraceEvent, { run: { frames }, moment }: UntimedFrame): Consequence | null {
   const { world } = frames[Math.max(0, frameIndexAt(frames, posAtEndOfInstant(event.at)))] ?? moment
   const known = consequenceCache.get(event)
   if (known?.world === world) return known.found

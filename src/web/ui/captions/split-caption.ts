@@ -21,3 +21,10 @@ export function splitCaption(parts: readonly RichTextPart[]): {
     detail: [{ ...first, text: first.text.slice(1) }, ...rest],
   }
 }
+
+/** Returns a caption's headline for use on its own. One that introduces the second line ends with a period instead of a colon. */
+export function toHeadline(parts: readonly RichTextPart[]): readonly RichTextPart[] {
+  return splitCaption(parts).headline.map((part, i, { length }) =>
+    i < length - 1 ? part : { ...part, text: part.text.replace(/:$/, '.').replace(/：$/, '。') },
+  )
+}

@@ -5,7 +5,10 @@ import { isFaqEntry } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectHasCluster } from '../../session/pages/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { copyText, useLinkCheck } from '../shared/links.ts'
+import { copyText, checkShareable } from '../shared/links.ts'
+import { CommandMenuItems } from '../shared/commands.tsx'
+import { downloadBlob } from '../kit/files.ts'
+import { draftStory } from './draft-story.ts'
 import { MenuItem } from '../kit/Menu.tsx'
 import { findEmbedSite, rewindToFirstAction, toEmbedAttributes, toShareUrl } from './share-url.ts'
 
@@ -16,20 +19,19 @@ import { findEmbedSite, rewindToFirstAction, toEmbedAttributes, toShareUrl } fro
 export function ShareMenuItems() {
   const t = useT()
   const session = useSession()
-  const checkLink = useLinkCheck()
   const hasRun = useApp(selectHasCluster)
   const copy = (text: string, confirmation: string): void =>
     void copyText(text).then((isCopied) => session.showNotice('info', isCopied ? confirmation : text))
 
   const copyLink = (): void => {
-    if (!checkLink()) return
+    if (!checkShareable(session)) return
     if (!hasRun) return copy(location.href, t('shell.pageLinkCopied'))
     const recording = session.recording()
     const note = getDisabledSafetyRules(recording.config).length > 0 ? ` ${t('rules.linkNote')}` : ''
     copy(toShareUrl(session.link(), recording), t('shell.linkCopied') + note)
   }
   const copyEmbedCode = (): void => {
-    if (!checkLink()) return
+    if (!checkShareable(session)) return
     const link = toShareUrl(session.link(), session.recording())
     const site = findEmbedSite(link)
     const attributes = new Map(toEmbedAttributes(rewindToFirstAction(link, session.recording())))
@@ -40,10 +42,21 @@ export function ShareMenuItems() {
     const note = site === INSTALL_PATH ? ` ${t('shell.embedNeedsFiles', { command })}` : ''
     copy(formatSnippet('html', { site, attributes, still }), t('shell.embedCodeCopied') + note)
   }
+  const copyStory = async (): Promise<void> => {
+    const draft = await draftStory(session)
+    if (draft === null) return
+    // Some browsers allow copying only right after a click.
+    const isCopied = await copyText(draft.text)
+    if (!isCopied) downloadBlob(new Blob([draft.text], { type: 'text/markdown' }), 'story.md')
+    const note = draft.isExact ? ` ${t('shell.exactTimes')}` : ''
+    session.showNotice('info', t(isCopied ? 'shell.storyCopied' : 'shell.storySaved') + note)
+  }
   return (
     <>
       <MenuItem onSelect={copyLink}>{t('shell.copyLink')}</MenuItem>
       {hasRun && <MenuItem onSelect={copyEmbedCode}>{t('shell.copyEmbedCode')}</MenuItem>}
+      {hasRun && <MenuItem onSelect={() => void copyStory()}>{t('shell.copyStory')}</MenuItem>}
+      {hasRun && <CommandMenuItems place="share-menu" />}
     </>
   )
 }

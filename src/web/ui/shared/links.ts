@@ -2,6 +2,8 @@ import { useState } from 'react'
 
 import { formatHashParams } from '../../../base/hash-params.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
+import type { Session } from '../../session/session.ts'
 import { useT } from '../kit/use-t.ts'
 import { isRunPrivate } from '../../session/store/app-state.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -72,14 +74,11 @@ export function useCopyLink(onCopied?: () => void): readonly [boolean, (link: st
   return [isCopied, copy]
 }
 
-/** Returns a function that returns whether the run has a link, and otherwise shows the user why not. */
-export function useLinkCheck(): () => boolean {
-  const t = useT('shell')
-  const session = useSession()
-  return () => {
-    const obstacle = findLinkObstacle(session)
-    if (obstacle === PRIVATE_DATA_OPEN_MESSAGE) session.showNotice('error', t('privateOpen'))
-    else if (obstacle !== null) session.showError({ why: 'live-run' })
-    return obstacle === null
-  }
+/** Returns whether the run may leave the page, as a link or a story, and otherwise shows the user why not. */
+export function checkShareable(session: Session): boolean {
+  const obstacle = findLinkObstacle(session)
+  const { shell } = getLanguagePack(session.store.getState().view.lang)
+  if (obstacle === PRIVATE_DATA_OPEN_MESSAGE) session.showNotice('error', shell.privateOpen)
+  else if (obstacle !== null) session.showError({ why: 'live-run' })
+  return obstacle === null
 }

@@ -28,7 +28,7 @@ export function CaptionFigure({ context }: { readonly context: StoryContext }) {
   if (now === null || getStoryLogsView(now.source.sideView) !== null) return null
   const placeholders = now.source.headline.flatMap(({ kind, text }) => (kind === 'placeholder' ? [text] : []))
   // Next to the keys, members or leases views, count a write's copies only if the caption names it.
-  const isStageAlone = now.source.sideView.view === 'nothing'
+  const isStageAlone = now.source.sideView.view === 'cluster'
   const highlighted = now.source.highlights.filter(({ kind }) => isStageAlone || kind !== 'entry')
   return <Figure content={{ text: now.text, placeholders, highlighted }} />
 }

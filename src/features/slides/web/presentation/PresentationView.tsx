@@ -16,7 +16,7 @@ import { getPlaylistLinks, type Guide } from '../../../../story/guide/guide.ts'
 import { storyRefToPageName } from '../../../../story/story-ref.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { lazyComponent } from '../../../../web/ui/kit/lazy-component.tsx'
-import { useLinkCheck } from '../../../../web/ui/shared/links.ts'
+import { checkShareable } from '../../../../web/ui/shared/links.ts'
 import { LessonSummary } from '../../../../web/ui/story/LessonSummary.tsx'
 import {
   goToPreviousStep,
@@ -101,9 +101,8 @@ export function PresentationView({
     if (!isNarrating) narration.back()
     else goToPreviousStep(session, now, guide)
   }
-  const checkLink = useLinkCheck()
   const showQrCode = (): void => {
-    if (checkLink()) setBlank('qr')
+    if (checkShareable(session)) setBlank('qr')
   }
   useShortcuts(PRESENTATION_KEYMAP, () => ({
     step: (key) => (key === 'PageUp' ? back() : next()),

@@ -1,0 +1,72 @@
+import type { Lang } from '../../../base/lang.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
+import { formatPos } from '../../../model/position.ts'
+import type { StoryDraft } from '../../../story/draft.ts'
+import { formatStoryMarkdown, type GeneratedSpan } from '../../../story/format-story.ts'
+import { MAX_PAGE_LENGTH } from '../../../story/page/page.ts'
+import type { Session } from '../../session/session.ts'
+import { formatShownView, sideViewToViewState } from '../../session/store/side-view-state.ts'
+import { describeState } from '../captions/caption-subject.ts'
+import { describeInstant } from '../captions/frame-caption.ts'
+import { toHeadline } from '../captions/split-caption.ts'
+import { checkShareable } from '../shared/links.ts'
+
+/**
+ * Returns the session's run as a Markdown story, and whether that needs exact times. If the run cannot be a story, a
+ * notice says why, and the result is null.
+ */
+export async function draftStory(
+  session: Session,
+): Promise<{ readonly text: string; readonly isExact: boolean } | null> {
+  await session.settled()
+  if (!checkShareable(session)) return null
+  const { run, view } = session.store.getState()
+  const { shell } = getLanguagePack(view.lang)
+  session.showNotice('info', shell.draftingStory)
+  const response = await session.query({
+    kind: 'draft-story',
+    recording: session.recording(),
+    actions: run.userActions.map((action) => ({
+      ...action,
+      shown: run.actionViews.get(formatPos(action.pos)),
+    })),
+    shown: formatShownView(view),
+    seenTo: Math.max(run.seenTo, session.clock().at),
+  })
+  if (!response.ok) session.showError(response.error)
+  else if ('obstacle' in response.value)
+    session.showNotice('error', shell[`draft.${response.value.obstacle}`])
+  else {
+    const text = formatDraft(response.value, view.lang)
+    if (text.length <= MAX_PAGE_LENGTH) return { text, isExact: response.value.isExact }
+    session.showNotice('error', shell['draft.too-long'])
+  }
+  return null
+}
+
+/** Adds the page's own captions to a draft: that of each action, and that of its outcome as the subcaption. */
+function formatDraft({ steps, isOnPlayground, isExact }: StoryDraft, lang: Lang): string {
+  const { shell } = getLanguagePack(lang)
+  const written = steps.map(({ lines, sideView, moments }, i) => {
+    const view = sideViewToViewState(sideView)
+    const [action = [], outcome] = moments.map(
+      ({ keys, world }) =>
+        describeInstant(keys, world, view.inside, lang) ?? describeState(world, view, lang).parts,
+    )
+    const texts =
+      outcome === undefined
+        ? [action]
+        : [toHeadline(action), outcome.map((part) => ({ ...part, strong: false }))]
+    return {
+      lines: i === 0 && isExact ? [`# ${shell.exactTimes}`, ...lines] : lines,
+      texts: texts.map((parts) => parts.map(toSpan)),
+      isPlayground: i === 0 && isOnPlayground,
+    }
+  })
+  return formatStoryMarkdown(shell.draftTitle, written)
+}
+
+function toSpan({ kind, text, strong }: RichTextPart): GeneratedSpan {
+  return { text, strong, isCode: kind === 'key' }
+}

@@ -1,0 +1,82 @@
+import { parseId64 } from '../../base/id64.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import type { ClientRequest } from '../../model/input/client-request.ts'
+import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
+import { formatInputAsLabLine } from '../../model/input/input-line.ts'
+import { formatPos, posAtEndOfInstant, type Pos } from '../../model/position.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { shellQuote } from '../../story/script/lab-words.ts'
+import type { ObservedInput } from './observe-run.ts'
+
+/** The requests that have an etcdctl command of their own, which needs no input and no password. */
+const COMMAND_VERBS =
+  /^(put|get|del|watch|compaction|defragment|move-leader|snapshot|alarm-list|member-.*|lease-.*)$/
+
+/**
+ * Formats an input as a line of a story, or returns null if it has none. In a `lab playground` run, requests
+ * go to the leader by default.
+ */
+export function formatInputLine({ input, before }: ObservedInput, isOnPlayground: boolean): string | null {
+  if (input.kind !== 'client') return formatInputAsLabLine(input)
+  const { client, request, to, token, timeoutMicros } = input
+  const command = token === undefined ? formatCommand(request, before) : null
+  if (command === null) return null
+  const endpoints = to.join(',')
+  return [
+    ...(client === USER_CLIENT_NAME ? [] : [`as ${client}`]),
+    'etcdctl',
+    ...(isOnPlayground && endpoints === before.leader()?.name ? [] : [`--endpoints=${endpoints}`]),
+    ...(timeoutMicros === undefined || request.verb === 'snapshot'
+      ? []
+      : [`--command-timeout=${timeoutMicros / 1000}ms`]),
+    command,
+  ].join(' ')
+}
+
+/** Formats etcdctl's arguments, quoted for a shell, and with `$name` or `$lease` for an ID. */
+function formatCommand(request: ClientRequest, sim: Simulation): string | null {
+  if (!COMMAND_VERBS.test(request.verb)) return null
+  const words = new Map<string, string>()
+  for (const [field, text] of Object.entries(request)) {
+    if (typeof text !== 'string') continue
+    // A line cannot hold a control character, and etcdctl would take a leading hyphen for a flag.
+    if (/^-|[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text)) return null
+    const isId = field === 'id' || field === 'lease'
+    words.set(field, isId ? formatId(text, sim) : shellQuote(text))
+  }
+  return formatRequestAsEtcdctl({ ...request, ...Object.fromEntries(words) })
+}
+
+function formatId(hex: string, { lastLease, members }: Simulation): string {
+  const id = parseId64(hex)
+  const name = id === lastLease ? 'lease' : members.find((member) => member.id === id)?.name
+  return name === undefined ? hex : `$${name}`
+}
+
+/** Appends `# fails` to the line of some inputs, if one of their requests failed or a member exited as it started. */
+export function markFailure(line: string, inputs: readonly ObservedInput[]): string {
+  return inputs.some(hasFailed) ? `${line}  # fails` : line
+}
+
+function hasFailed({ input, request, after }: ObservedInput): boolean {
+  if (input.kind === 'start' || input.kind === 'restart' || input.kind === 'launch')
+    return after.member(input.member).status === 'down'
+  return (request?.reply?.status ?? 'ok') !== 'ok'
+}
+
+/**
+ * Formats a step as `at` lines, which last until `end`. An input for which `format` returns null is
+ * written as in a recording.
+ */
+export function formatExactStep(
+  inputs: readonly ObservedInput[],
+  end: Pos,
+  format: (input: ObservedInput) => string | null,
+): readonly string[] {
+  const lines = inputs.map((one) => {
+    // The step's number matters only if the instant has further steps.
+    const pos = one.before.nextAt() === one.pos.at ? one.pos : posAtEndOfInstant(one.pos.at)
+    return markFailure(`at ${formatPos(pos)} ${format(one) ?? JSON.stringify(one.input)}`, [one])
+  })
+  return inputs.every(({ pos }) => pos.at < end.at) ? [...lines, `at ${formatPos(end)}`] : lines
+}

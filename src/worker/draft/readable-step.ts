@@ -1,0 +1,169 @@
+/** Writes a step as a person would: commands, and waits for the states that the user saw, in place of times. */
+import { encodeUtf8 } from '../../base/bytes.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
+import { samplePair } from '../../model/input/example-words.ts'
+import type { Name } from '../../model/name.ts'
+import { PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { formatInputLine, markFailure } from './input-lines.ts'
+import type { ObservedInput, ObservedRequest } from './observe-run.ts'
+
+/** The inputs from the start of one user action to the start of the next. */
+export interface ObservedAction {
+  readonly inputs: readonly ObservedInput[]
+  /** The console line that began it, if any. */
+  readonly typed: string | undefined
+}
+
+/** The most writes of one `write` line. */
+const MAX_BURST = 99
+/** Matches text that a condition can quote as it is. */
+const PLAIN_WORDS = /^[\w ./-]{1,40}$/
+
+/** Returns an action's lines, or null if one of its inputs has none. `earlier` are all inputs before the action. */
+export function formatReadableStep(
+  { inputs, typed }: ObservedAction,
+  earlier: readonly ObservedInput[],
+  isOnPlayground: boolean,
+): readonly string[] | null {
+  const own = inputs.map((one) => formatInputLine(withOneEndpoint(one), isOnPlayground))
+  if (typed !== undefined && own.includes(null)) return formatWithWait(formatTypedLine(typed, inputs), inputs)
+  const lines: string[] = []
+  for (let i = 0; i < inputs.length;) {
+    const count = Math.max(1, countSampleWrites(inputs.slice(i, i + MAX_BURST)))
+    const [line, next] = [count > 1 ? `write ${count}` : own[i], inputs[i]]
+    if (line == null || next === undefined) return null
+    const since = [...earlier, ...inputs.slice(0, i)].findLast(checksHealth)?.pos.at
+    if (hasAwaitedHealth(next, since ?? (isOnPlayground ? PLAYGROUND_START_POS.at : 0)))
+      lines.push('wait 5s  # etcd counts only connections that are this old')
+    lines.push(...formatWithWait(line, inputs.slice(i, i + count)))
+    i += count
+  }
+  return lines
+}
+
+/** Returns a console line without its `&`, and with the members that it went to if they were several. */
+function formatTypedLine(typed: string, inputs: readonly ObservedInput[]): string {
+  const line = typed.replace(/\s*&\s*$/, '')
+  const targets = new Set(
+    inputs.flatMap(({ input }) => (input.kind === 'client' ? input.to.slice(0, 1) : [])),
+  )
+  return targets.size < 2 || /--(endpoints|cluster)/.test(line)
+    ? line
+    : line.replace('etcdctl', `etcdctl --endpoints=${[...targets].join(',')}`)
+}
+
+/** The console lists every running member as an endpoint. This picks the leader, unless another member could respond differently. */
+function withOneEndpoint(observed: ObservedInput): ObservedInput {
+  const { input, before, request } = observed
+  if (input.kind !== 'client' || input.to.length === 1) return observed
+  const leader = before.leader()?.name
+  const isAnyFine =
+    leader !== undefined &&
+    request?.reply?.status === 'ok' &&
+    input.to.every((name) => !before.links.isCut(leader, name))
+  return { ...observed, input: { ...input, to: isAnyFine ? [leader] : input.to.slice(0, 1) } }
+}
+
+/** Counts the leading inputs that a `write` line would send. */
+function countSampleWrites(inputs: readonly ObservedInput[]): number {
+  const other = inputs.findIndex(({ input, before }) => {
+    if (input.kind !== 'client' || input.request.verb !== 'put') return true
+    const { key, value } = samplePair(before.requestCount)
+    return (
+      input.client !== USER_CLIENT_NAME ||
+      input.request.key !== key ||
+      input.request.value !== value ||
+      before.leader() === null
+    )
+  })
+  return other < 0 ? inputs.length : other
+}
+
+function checksHealth({ request }: ObservedInput): boolean {
+  return request?.what.verb === 'member-add' || request?.what.verb === 'member-remove'
+}
+
+/** Returns whether a membership change relies on a connection that reached etcd's health interval after `since`. */
+function hasAwaitedHealth(observed: ObservedInput, since: number): boolean {
+  const { input, before, pos } = observed
+  if (input.kind !== 'client' || !checksHealth(observed)) return false
+  const [contact = ''] = input.to
+  return before.members.some(({ name, membershipStatus }) => {
+    const healthyAt = name === contact ? null : before.connectionHealthyAt(contact, name)
+    return membershipStatus === 'voter' && healthyAt !== null && healthyAt > since && healthyAt <= pos.at
+  })
+}
+
+/** Returns the line of some consecutive inputs, and a `wait until` for whatever happened between them and the next. */
+function formatWithWait(line: string, inputs: readonly ObservedInput[]): readonly string[] {
+  const last = inputs.at(-1)
+  if (last === undefined) return []
+  const { request, ended, after, settled } = last
+  const isCommand = request !== undefined && !line.startsWith('write ')
+  const states = [...listLeaderChanges(after, settled), ...listMemberChanges(last), ...listExpiredKeys(last)]
+  // A command waits for its own reply, unless a `wait until` follows it.
+  const latest = ended.at(-1)
+  const isAwaited = latest === request && states.length === 0 && (isCommand || latest?.reply?.status === 'ok')
+  if (latest !== undefined && !isAwaited) states.unshift(formatReplyCondition(latest))
+  if (states.length > 0) return [markFailure(line, inputs), `wait until ${states.join(' and ')}`]
+  return [markFailure(isCommand && latest !== request ? `${line} &` : line, inputs)]
+}
+
+function formatReplyCondition({ what, reply }: ObservedRequest): string {
+  const command = formatRequestAsEtcdctl(what)
+    .replace(/ --.*/s, '')
+    .replace('id' in what ? ` ${what.id}` : '', '')
+  const quoted = `"${PLAIN_WORDS.test(command) ? command : command.split(' ')[0]}"`
+  if (reply?.status === 'ok') return `${quoted} is answered`
+  return reply?.status === 'error' ? `not ${quoted} waits` : `${quoted} got no answer`
+}
+
+function listLeaderChanges(from: Simulation, to: Simulation): readonly string[] {
+  const [old, current] = [listLeaders(from), listLeaders(to)]
+  if (old.length === 0) return current.length === 0 ? [] : ['somebody leads']
+  if (current.length === 0) return ['nobody leads']
+  if (old.join() === current.join()) return []
+  return [current.length === 1 ? `only ${current.join('')} leads` : `${current.length} lead`]
+}
+
+/** Returns the running members that consider themselves the leader. */
+function listLeaders({ members }: Simulation): readonly Name[] {
+  return members.flatMap(({ name, status, server }) =>
+    status === 'running' && server?.isLeader === true ? name : [],
+  )
+}
+
+/** Returns conditions for the members that have stopped, caught up or begun to serve. */
+function listMemberChanges({ input, after, settled }: ObservedInput): readonly string[] {
+  const newest = Math.max(...after.members.map(({ server }) => server?.applied ?? 0))
+  const commit = settled.leader()?.server?.applied ?? Infinity
+  const changes = after.members.map(({ name, status, server }) => {
+    const now = settled.member(name)
+    // `stop` waits by itself.
+    if (now.status === 'down') return status === 'down' || input.kind === 'stop' ? null : 'down'
+    if (now.status === 'paused' || now.server === null || server === null) return null
+    // Right after a request, such as the `member add` before a start, every follower is a little behind.
+    const isRoutine = isServing(server) && (input.kind === 'client' || input.kind === 'start')
+    const wasBehind = server.applied < newest && !isRoutine
+    if (wasBehind && now.server.applied >= commit) return 'up to date'
+    return isServing(now.server) && !isServing(server) ? 'up' : null
+  })
+  return [...new Set(changes)].flatMap((state) => {
+    const names = after.members.flatMap(({ name }, i) => (changes[i] === state ? name : []))
+    return state === null ? [] : `${names.join(' ')} ${names.length === 1 ? 'is' : 'are'} ${state}`
+  })
+}
+
+function isServing({ api }: NonNullable<Simulation['members'][number]['server']>): boolean {
+  return api.earlyRequests === null
+}
+
+/** Returns a condition if the input wrote a key whose lease has expired since. */
+function listExpiredKeys({ request, settled }: ObservedInput): readonly string[] {
+  if (request?.what.verb !== 'put' || request.reply?.status !== 'ok') return []
+  const { key, lease } = request.what
+  const isGone = lease !== undefined && settled.leader()?.server?.kv.range(encodeUtf8(key)).count === 0
+  return isGone ? [`not the leader has ${key}`] : []
+}

@@ -1,0 +1,211 @@
+/** Plays the page, copies the run as a story, and compares that story's run with the page's. */
+import { expect, onTestFinished, test } from 'vitest'
+
+import { decodeUtf8 } from '../../src/base/bytes.ts'
+import { Rng } from '../../src/base/rng.ts'
+import { type Pos, posAtEndOfInstant } from '../../src/model/position.ts'
+import { createPlaygroundRecording, DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
+import { applyKeyValueSetting } from '../../src/model/recording/settings.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
+import { playStory } from '../../src/sim/story/play-story.ts'
+import type { Session } from '../../src/web/session/session.ts'
+import { draftStory } from '../../src/web/ui/share/draft-story.ts'
+import { listActions, PRESETS, VIEWS } from '../support/captions/random-play.tsx'
+import { fuzzSeeds } from '../support/seeds.ts'
+import { driveSession } from '../support/session-driver.ts'
+
+async function open(recording = DEFAULT_RECORDING): Promise<Session> {
+  const { session } = await driveSession({ recording, play: false })
+  onTestFinished(() => session.dispose())
+  return session
+}
+
+async function wait(session: Session, ms: number): Promise<void> {
+  await session.seek(posAtEndOfInstant(Math.floor(session.clock().at) + ms * 1000))
+}
+
+function readEnd(recording: Recording, pos: Pos) {
+  const player = RecordingPlayer.start(recording)
+  player.runTo(pos)
+  const { sim } = player
+  const [newest] = sim.members.flatMap(({ server }) => server?.kv ?? []).sort((a, b) => b.rev - a.rev)
+  return {
+    members: sim.members.map(({ name, status, membershipStatus }) => `${name} ${status} ${membershipStatus}`),
+    leader: sim.leader()?.name,
+    keys: newest
+      ?.range(Uint8Array.of(0), Uint8Array.of(0))
+      .kvs.map(({ key, value }) => `${decodeUtf8(key)}=${decodeUtf8(value)}`),
+    replies: sim.trace
+      .since(0)
+      .filter((event) => event.kind === 'client-done')
+      .filter(({ client, what }) => client !== 'app' && what.verb !== 'member-list')
+      .sort((a, b) => a.request - b.request)
+      .map(({ what, status, value }) => `${what.verb} ${status} ${what.verb === 'get' ? value : ''}`),
+  }
+}
+
+/** Lets the run's requests end, copies it, and expects a story that verifies and ends as the page does. */
+async function copyAndVerify(session: Session) {
+  const lastAt = Math.max(
+    session.recording().inputs.at(-1)?.pos.at ?? 0,
+    session.store.getState().run.seenTo,
+    Math.floor(session.clock().at),
+  )
+  const end = posAtEndOfInstant(Math.floor(lastAt) + 6_000_000)
+  await session.seek(end)
+  const draft = await draftStory(session)
+  if (draft === null) throw new Error('the run was refused')
+  const story = playStory(draft.text, { seed: 1, verify: true })
+  if (!story.ok) throw new Error(`${story.error.text}\n${draft.text}`)
+  const { runs, steps } = story.value
+  expect(readEnd(runs[0]!.recording, steps.at(-1)!.pos), draft.text).toEqual(
+    readEnd(session.recording(), end),
+  )
+  return { ...draft, steps }
+}
+
+test('the runbook is short, and names its members', async () => {
+  const config = applyKeyValueSetting(DEFAULT_RECORDING.config, 'members=cp-1,cp-2,cp-3')
+  if (!config.ok) throw new Error(config.error)
+  const session = await open(createPlaygroundRecording(DEFAULT_RECORDING.seed, config.value))
+  for (const act of [
+    () => session.act({ kind: 'crash', member: 'cp-2' }),
+    () => session.removeMember('cp-2'),
+    () => session.addMember({ learner: true }),
+    () => session.runLine('etcdctl member promote $cp-4', false, true),
+  ]) {
+    await act()
+    await wait(session, 4000)
+  }
+  const { text, isExact, steps } = await copyAndVerify(session)
+  expect([isExact, steps.length]).toEqual([false, 4])
+  expect(text).toContain('\netcdctl member promote $cp-4\n')
+  expect(text).not.toMatch(/[\da-f]{12}/)
+  expect(text.split('\n').filter((line) => line !== '').length).toBeLessThanOrEqual(30)
+})
+
+test('each step has the view of its action, also after an undo', async () => {
+  const session = await open()
+  for (const view of ['logs', 'db', 'wal', 'cluster'] as const) {
+    session.switchView(view, 'n2')
+    await (view === 'wal' ? session.actOnStorage('write-ten', 'n2') : session.writeSample())
+    await wait(session, 2000)
+    if (view === 'db') await session.undo()
+  }
+  const { text } = await copyAndVerify(session)
+  expect(text.match(/^(show|write) .*/gm)).toEqual(['show log', 'show wal n2', 'write 10', 'show cluster'])
+})
+
+test.each(["it's #1", '"a # b"', '$n1 {leader} **', '```', 'a\n```\nb', '--help', '', '茶 \\'])(
+  'the value %j survives',
+  async (value) => {
+    const session = await open()
+    await session.act({
+      kind: 'client',
+      client: 'you',
+      request: { verb: 'put', key: `k${value}`, value },
+      to: ['n1'],
+    })
+    await copyAndVerify(session)
+  },
+)
+
+test.each([
+  ['etcdctl lease grant 60', 'etcdctl put a b --lease=$lease', 'etcdctl lease revoke $lease'],
+  ['etcdctl watch a &', 'etcdctl put a b'],
+  ['etcdctl compaction 5', 'etcdctl get pet --rev=2', 'etcdctl defrag'],
+  [String.raw`printf '\nput a b\n\n\n' | etcdctl txn`, 'etcdctl get "" --prefix'],
+  ['crash n3', 'restart n3', 'etcdctl member remove $n1'],
+  [
+    'partition n3 | n1 n2 n4 n5',
+    'etcdctl --endpoints=n1 put pet owl',
+    'etcdctl --endpoints=n3 get pet --consistency=s',
+    'etcdctl --endpoints=n3 put a b',
+    'heal',
+  ],
+  ['etcdctl --endpoints=n1 snapshot save a.db', 'crash n1', 'restore n1 from a.db'],
+])('console lines need no exact times: %s, %s', async (...lines) => {
+  const session = await open()
+  for (const line of lines) {
+    await session.runLine(line, false, true)
+    await wait(session, 6000)
+  }
+  const { isExact, steps } = await copyAndVerify(session)
+  expect([isExact, steps.length]).toEqual([false, lines.length])
+})
+
+test('a run from a link has a step for each action too', async () => {
+  const original = await open()
+  await original.addMember({ learner: true })
+  await wait(original, 2000)
+  await original.actOnStorage('lease', 'n3')
+  expect(await copyAndVerify(await open(original.recording()))).toMatchObject({
+    isExact: false,
+    steps: { length: 2 },
+  })
+})
+
+test('a race gets exact times throughout, and says so', async () => {
+  const session = await open()
+  await session.writeSample()
+  await wait(session, 30)
+  await session.act({ kind: 'crash', member: 'n3' })
+  const { text, isExact } = await copyAndVerify(session)
+  expect(isExact).toBe(true)
+  expect(text).toMatch(/depends on timing.*\nat \S+ etcdctl put tea hot {2}# fails\n/)
+})
+
+test('a run without actions, or with too many, is refused in one sentence', async () => {
+  const inputs = Array.from({ length: 201 }, (_, i) => ({
+    pos: { at: 6_000_000 + i * 90_000, seq: 0 },
+    input: { kind: 'jitter', micros: i } as const,
+  }))
+  for (const [more, reason] of [
+    [[], 'crash a member first'],
+    [inputs, 'exceeds a story’s limits'],
+  ] as const) {
+    const session = await open({ ...DEFAULT_RECORDING, inputs: [...DEFAULT_RECORDING.inputs, ...more] })
+    expect(await draftStory(session)).toBeNull()
+    expect(session.store.getState().notice?.text).toContain(reason)
+  }
+})
+
+test('a live run and a private one are refused', async () => {
+  const session = await open()
+  await session.writeSample()
+  expect(await draftStory({ ...session, isLive: true })).toBeNull()
+  const recording = { ...session.recording(), config: { ...DEFAULT_RECORDING.config, dataDirs: '' } }
+  session.store.setState(({ run }) => ({ run: { ...run, recording } }))
+  expect(await draftStory(session)).toBeNull()
+  expect(session.store.getState().notice?.text).toContain('starts from your files')
+})
+
+test('actions from before the playground’s opening get a cluster of their own', async () => {
+  const inputs = [{ pos: { at: 2_500_000, seq: 0 }, input: { kind: 'crash', member: 'n1' } as const }]
+  const { text } = await copyAndVerify(await open({ ...DEFAULT_RECORDING, inputs }))
+  expect(text).toContain('\nwait until everybody is up\ncrash n1\n')
+})
+
+test('random runs with undo verify, and end as the page does', async () => {
+  const counts = { patient: { runs: 0, exact: 0 }, hasty: { runs: 0, exact: 0 } }
+  for (const seed of fuzzSeeds(20)) {
+    const rng = Rng.fromSeed(seed).fork('story')
+    const config = rng.chance(1, 2)
+      ? DEFAULT_RECORDING.config
+      : rng.pick(PRESETS)(DEFAULT_RECORDING.config, rng)
+    const session = await open(createPlaygroundRecording(seed, config))
+    const pace = seed % 2 === 0 ? 'patient' : 'hasty'
+    for (const length = 2 + rng.below(7); session.store.getState().run.userActions.length < length;) {
+      const { world } = session.store.getState().moment!
+      if (rng.chance(1, 5)) session.switchView(rng.pick(VIEWS), rng.pick(world.members).name)
+      await rng.pick(listActions(session, world, rng))()
+      await wait(session, pace === 'patient' ? 3000 + rng.below(4000) : rng.below(rng.pick([1, 100, 2000])))
+      if (rng.chance(1, 6)) await session.undo()
+    }
+    counts[pace].runs++
+    if ((await copyAndVerify(session)).isExact) counts[pace].exact++
+    session.dispose()
+  }
+  console.log(counts)
+})
