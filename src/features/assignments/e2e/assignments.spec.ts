@@ -7,7 +7,13 @@ import { RECORDING_VERSION, type Recording } from '../../../model/recording/reco
 import { ONE_RESTART_ASSIGNMENT } from '../tests/sample-assignment.ts'
 import { holdHttpRequests } from '../../../../e2e/hold-requests.ts'
 import { expect, test } from '../../../../e2e/site.ts'
-import { actAndSkip, locatePageLink, pressUntilFocused, copyLink } from '../../../../e2e/user-actions.ts'
+import {
+  actAndSkip,
+  chooseFromMenu,
+  locatePageLink,
+  pressUntilFocused,
+  copyLink,
+} from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -113,4 +119,17 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await expect(page.getByTestId('task-note')).toHaveText(
     /^Ada Müller, on the stage: restart n1 \(\d+\.\d s\)$/,
   )
+})
+
+test('a run is copied as a story, and the editor opens the same text', async ({ page, context, site }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.goto(site)
+  await button(page, 'Crash n1').click()
+  await chooseFromMenu(page, 'Share', 'Copy as story')
+  await expect(page.getByText('Story copied.').first()).toBeVisible()
+  const text = await page.evaluate(() => navigator.clipboard.readText())
+  expect(text).toContain('\ncrash n1\n')
+  await chooseFromMenu(page, 'Share', 'Edit as story')
+  await expect(page.getByRole('textbox', { name: /^A script/ })).toHaveValue(text)
+  await expect(page.getByRole('button', { name: /^Save/ })).toBeVisible()
 })

@@ -212,7 +212,7 @@ export function ScriptEditorStrip() {
       await session.load(preview.recording, preview.pos)
       const { sideView } = preview.caption
       // A bare script leaves the choice of view to its author, unless it has a `show` line.
-      if (!isCurrent || (lineOffset > 0 && sideView.view === 'nothing')) return
+      if (!isCurrent || (lineOffset > 0 && sideView.view === 'cluster')) return
       const { stage, inside, focus, showsNotation } = sideViewToViewState(sideView)
       session.setView({ stage, inside, focus, showsNotation })
     }

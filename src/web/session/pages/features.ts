@@ -36,7 +36,7 @@ export type SlotName =
 export type CommandPlace =
   /** The header's More menu, while a cluster is shown. */
   | 'run-menu'
-  /** The Share menu, while a cluster is shown. */
+  /** The playground's Share menu. */
   | 'share-menu'
   /** The menu of a narrated story. */
   | 'story-menu'

@@ -20,6 +20,8 @@ export function ShareMenuItems() {
   const t = useT()
   const session = useSession()
   const hasRun = useApp(selectHasCluster)
+  // Elsewhere the run already has a story, whose words a draft would lose.
+  const isPlayground = useApp(({ route }) => route.page === 'playground' && route.demo === undefined)
   const copy = (text: string, confirmation: string): void =>
     void copyText(text).then((isCopied) => session.showNotice('info', isCopied ? confirmation : text))
 
@@ -55,8 +57,8 @@ export function ShareMenuItems() {
     <>
       <MenuItem onSelect={copyLink}>{t('shell.copyLink')}</MenuItem>
       {hasRun && <MenuItem onSelect={copyEmbedCode}>{t('shell.copyEmbedCode')}</MenuItem>}
-      {hasRun && <MenuItem onSelect={() => void copyStory()}>{t('shell.copyStory')}</MenuItem>}
-      {hasRun && <CommandMenuItems place="share-menu" />}
+      {isPlayground && <MenuItem onSelect={() => void copyStory()}>{t('shell.copyStory')}</MenuItem>}
+      {isPlayground && <CommandMenuItems place="share-menu" />}
     </>
   )
 }
