@@ -143,6 +143,7 @@ test.each(['full', 'reduced'])(
   'a step that opens a member stays in the story, with %s motion',
   async (motion) => {
     const page = await openPage(`#story=${compressTextForUrl(OPENS_TWO_MEMBERS)}&motion=${motion}`)
+    await playToRest(page)
     for (const member of ['n1', 'n3']) {
       await page.user.keyboard('{ArrowRight}')
       await playToRest(page)

@@ -283,6 +283,8 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
         type: 'navigate',
         route: routeToStoryPage(storySource, embed?.clip?.first ?? 0),
       })
+      // While paused, the slider would skip to the end of a first step that moves.
+      modes.send({ type: 'PLAY' })
       if (slider !== null) story.send({ type: 'SLIDE', index: slider.index })
     } else {
       player.send({ type: 'CLOSE' })
