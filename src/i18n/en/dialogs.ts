@@ -52,7 +52,7 @@ export const newCluster = {
   membersOf: (p: { n: number; spare: number }) =>
     p.spare === 0 ? `${p.n}: none can fail` : `${p.n}: any ${p.spare === 1 ? 'one' : p.spare} can fail`,
   names: 'Names',
-  namesHint: 'Any host names, such as cp-1, cp-2, cp-3.',
+  namesHint: 'For example: cp-1, cp-2, cp-3',
   nameCount: (p: { most: number }) => `Enter 1 to ${p.most} names.`,
   malformedName: (p: { name: string }) => `“${p.name}” is not a host name, such as cp-1.`,
   reservedName: (p: { name: string }) => `“${p.name}” is reserved, so choose another name.`,

@@ -53,7 +53,7 @@ export const newCluster: Catalog<'newCluster'> = {
   members: '成员',
   membersOf: (p) => (p.spare === 0 ? `${p.n} 个，一个也不能宕机` : `${p.n} 个，任意 ${p.spare} 个宕机都行`),
   names: '名称',
-  namesHint: '任意主机名，例如 cp-1、cp-2、cp-3。',
+  namesHint: '例如：cp-1, cp-2, cp-3',
   nameCount: (p) => `请输入 1 到 ${p.most} 个名称。`,
   malformedName: (p) => `“${p.name}”不是 cp-1 这样的主机名。`,
   reservedName: (p) => `“${p.name}”是保留名称，请换一个。`,

@@ -4,7 +4,13 @@ import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { useIsWhyCardInline } from '../explain/use-inline-why-card.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
-import { useApp, useUiModeSelector, useSession, useStepSelector } from '../../session/session-context.tsx'
+import {
+  useNameShortener,
+  useApp,
+  useUiModeSelector,
+  useSession,
+  useStepSelector,
+} from '../../session/session-context.tsx'
 import { ViolationIcon } from '../shared/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../shared/RichText.tsx'
@@ -39,6 +45,7 @@ export function CaptionBar() {
   const covered = useApp(({ notice }) => notice !== null)
   const showsCardInline = useIsWhyCardInline()
   const invitation = useInvitation()
+  const shorten = useNameShortener()
   const split = splitCaption(caption.parts)
   const { headline, detail } =
     invitation === null || caption.subject !== 'hint' || caption.text === ''
@@ -68,7 +75,11 @@ export function CaptionBar() {
         <WhyCard />
       ) : (
         <div className={styles.row} inert={covered}>
-          <p className={styles.caption} data-narration="" data-long={isLong(caption.text) || undefined}>
+          <p
+            className={styles.caption}
+            data-narration=""
+            data-long={isLong(shorten(caption.text)) || undefined}
+          >
             <span className={styles.headline}>
               {isViolation && (
                 <span className={styles.violation}>
