@@ -1,4 +1,4 @@
-import { getNameShortener } from '../../../model/frames/short-names.ts'
+import { splitAtHostNames } from '../../../model/input/member-name.ts'
 import { type Lang, LANGS } from '../../../base/lang.ts'
 import { getCaptionPriority, getStepPredicate, hasWhyCard } from '../../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../../model/events/event-spec.ts'
@@ -422,7 +422,13 @@ export function captionForEvent(
   return caption
 }
 
-/** Returns the time to read a text as it is shown, with short member names. */
+/** Returns the time to read a text. Any member's name takes one glance, so the names do not decide which captions appear. */
 function shownReadingMs({ moment }: Context, text: string): number {
-  return readingMs(getNameShortener(moment.world)(text))
+  const isName = (word: string): boolean =>
+    word.length > 2 && moment.world.members.some(({ name }) => name === word)
+  return readingMs(
+    splitAtHostNames(text)
+      .map((word) => (isName(word) ? 'n1' : word))
+      .join(''),
+  )
 }
