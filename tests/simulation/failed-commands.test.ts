@@ -46,6 +46,7 @@ test.each([
 test.each([
   [NO_QUORUM, `${PUT} &`, 'deadline exceeded'],
   [NO_QUORUM, 'write 3', 'A quorum is 2 of 3'],
+  [NO_QUORUM, `at 2s ${PUT}`, 'A quorum is 2 of 3'],
   [NO_QUORUM, JSON_PUT, 'A quorum is 2 of 3'],
   ['wait 6s', 'etcdctl member remove abc', 'such as $n1'],
   ['wait 6s', 'etcdctl member remove n2', 'such as $n1'],
