@@ -251,6 +251,7 @@ export const picture = {
   noneMayFailYet: 'no more may fail yet',
   moreMayFail: (p: { n: number }) => `${p.n === 0 ? 'no' : p.n} more may fail`,
   voterAdded: (p: { name: string; voters: string }) => `add ${p.name}: ${p.voters}`,
+  voterPromoted: (p: { name: string; voters: string }) => `promote ${p.name}: ${p.voters}`,
   voterRemoved: (p: { name: string; voters: string }) => `remove ${p.name}: ${p.voters}`,
   votersChange: (p: { from: number; to: number }) => `${p.from} → ${p.to} voters`,
   acksAt: (p: { member: string }) => `acks at ${p.member}`,

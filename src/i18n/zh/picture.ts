@@ -226,6 +226,7 @@ export const picture: Catalog<'picture'> = {
   noneMayFailYet: '暂时不能再有故障',
   moreMayFail: (p) => (p.n === 0 ? '不能再有宕机' : `还能宕机 ${p.n} 个`),
   voterAdded: (p) => `添加 ${p.name}：${p.voters}`,
+  voterPromoted: (p) => `提升 ${p.name}：${p.voters}`,
   voterRemoved: (p) => `移除 ${p.name}：${p.voters}`,
   votersChange: (p) => `${p.from} → ${p.to} 个投票成员`,
   acksAt: (p) => `已向 ${p.member} 确认`,

@@ -158,9 +158,10 @@ function describeQuorum({ t, world, motion, shorten }: DrawContext, progress: nu
     return { titles: [t('voterCount', { n: voters })], seats, quorum, quorumText: t('needed', { n: quorum }) }
   }
   const { from, to, subject: name } = change
+  const added = change.isPromotion ? 'voterPromoted' : 'voterAdded'
   const voters = t('votersChange', { from: from.voters, to: to.voters })
   return {
-    titles: [t(to.voters > from.voters ? 'voterAdded' : 'voterRemoved', { name, voters }), voters],
+    titles: [t(to.voters > from.voters ? added : 'voterRemoved', { name, voters }), voters],
     seats,
     quorum: lerp(from.quorum, to.quorum, easeCubicInOut(progressIn(LINE_MOVE, progress))),
     quorumText: t('quorumChange', { from: from.quorum, to: to.quorum }),

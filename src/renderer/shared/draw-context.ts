@@ -99,6 +99,7 @@ export interface QuorumChange {
   readonly from: { readonly voters: number; readonly quorum: number }
   readonly to: { readonly voters: number; readonly quorum: number }
   readonly subject: Name
+  readonly isPromotion: boolean
   readonly progress: number
 }
 

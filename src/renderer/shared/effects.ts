@@ -356,6 +356,7 @@ function findQuorumChange({ events, world, at, restedAt, viewMs, isStill }: Draw
     from: before,
     to: { voters, quorum },
     subject,
+    isPromotion: event.change === 'promoted',
     progress: isStill ? SETTLED : event.at === restedAt ? Math.max(SETTLED, progress) : progress,
   }
 }
