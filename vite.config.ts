@@ -34,7 +34,9 @@ const WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   { name: 'checkers', test: /checkers.index[.]ts$/ },
   { name: 'actions', test: /(planner|storage-steps)[.]ts$/ },
   { name: 'console', test: /(run-line|handle-panel-query)[.]ts$/ },
-  { name: 'more', test: (id) => !id.endsWith('/main.ts') },
+  { name: 'more', test: /(story-queries|divergence-query|parse-data-dirs)[.]ts$/ },
+  // No figure sends the remaining queries, so `npm run embed` leaves this one out.
+  { name: 'app-only', test: (id) => !id.endsWith('/main.ts') },
 ]
 
 /** The modules that `embed.html` replaces, each with a lighter one in the same folder. */

@@ -26,7 +26,7 @@ test.each([
   [['out', '--lang', 'fr'], '--lang is en or zh'],
   [['out', 'two-leadres'], 'did you mean "two-leaders"?'],
   [['out', 'story.md'], 'story.md, line 4'],
-  [['out', `${ROOT}tests/fixtures/reports/own-runbook/false-ok.md`], 'line 12: this command fails'],
+  [['out', `${ROOT}tests/fixtures/own-runbook/false-ok.md`], 'line 12: this command fails'],
 ])('%j is refused with one sentence', (args, sentence) => {
   writeFileSync(join(site, 'story.md'), OWN_STORY.replace('wait 2s', 'wiat 2s'))
   const { status, stderr } = embed(...args)
@@ -42,6 +42,18 @@ describe('with one language, a built-in story and the author’s own', () => {
     const { status, stdout, stderr } = embed('static/etcdscope', '--lang', 'en', 'votes', 'outage.md')
     expect(status, stderr).toBe(0)
     printed = stdout
+  })
+
+  test('the worker’s chunk that it leaves out has no query that a figure sends', () => {
+    const read = (prefix: string): string =>
+      listFilesRecursively(folder)
+        .flatMap((file) => (file.startsWith(prefix) ? readFileSync(join(folder, file), 'utf8') : []))
+        .join('')
+    const [worker, page] = [read('assets/worker/'), read('assets/embed/')]
+    const kinds = Array.from(worker.matchAll(/([\w-]+)"?:async[^:]{0,30}app-only/g), ([, kind = '']) => kind)
+    expect(kinds).toHaveLength(worker.split('app-only').length - 1)
+    expect(kinds).toContain('draft-story')
+    expect(kinds.filter((kind) => page.includes(kind))).toEqual([])
   })
 
   test('it writes at most 50 files and 3 MB, with the licenses and without a page to index', () => {

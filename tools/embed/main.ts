@@ -86,7 +86,8 @@ async function bundle(onlyLang: Lang | undefined): Promise<Files> {
     build: { write: false },
   })) as Rolldown.RolldownOutput
   const isNeeded = (path: string): boolean =>
-    onlyLang === undefined || !path.includes('/lang/') || path.includes(`/lang/${onlyLang}-`)
+    !path.includes('/worker/app-only-') &&
+    (onlyLang === undefined || !path.includes('/lang/') || path.includes(`/lang/${onlyLang}-`))
   const files = new Map(
     output
       .filter(({ fileName }) => isNeeded(fileName))
