@@ -89,7 +89,7 @@ test('a reader can still play a story whose command fails, on the seed that was 
 })
 
 const readRunbook = (name: string): string =>
-  readFileSync(new URL(`../fixtures/reports/own-runbook/${name}.md`, import.meta.url), 'utf8')
+  readFileSync(new URL(`../fixtures/own-runbook/${name}.md`, import.meta.url), 'utf8')
 
 test.each([
   ['false-ok', 12, 'wait until leader'],

@@ -10,7 +10,8 @@ function submissionLink(id: string, studentLines: string, seed: number, settings
   const [, start = ''] =
     /```lab\n([^]*?)^goal/m.exec(readGuide('en').cards.get(`exercise-${id}`)?.text ?? '') ?? []
   const [run] = playStoryOrThrow(
-    `# An attempt\n\n~~~lab\n${start.replace(/^free .*/m, '')}${studentLines}\n~~~`,
+    // `layers` keeps the story from being plain, so that its setup has the exercise's timing.
+    `# An attempt\n\n~~~lab\nlayers all\n${start.replace(/^free .*/m, '')}${studentLines}\n~~~`,
     {
       seed,
       settings,
