@@ -43,8 +43,6 @@ interface InsideAltTextFacts {
     readonly revision: number | null
     readonly rows: number
     readonly compacted: number
-    /** The file's size and the shape of its `key` bucket, in the db close-up. */
-    readonly tree: { readonly bytes: number; readonly depth: number; readonly leaves: number } | null
     /** The newest rows. A tombstone's value is null. */
     readonly newest: readonly { readonly main: number; readonly key: string; readonly value: string | null }[]
   } | null
@@ -65,6 +63,10 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
 
 export const poster = {
   demo: (p: { title: string; caption: string }) => `etcd demo: ${p.title}. ${p.caption}`,
+  story: (p: { parts: readonly string[] }) =>
+    p.parts.map((part) => (/[.!?…:]["”)]?$/.test(part) ? part : `${part}.`)).join(' '),
+  dbPicture: (p: { member: string; size: string; pages: number; free: number }) =>
+    `The db file of ${p.member} is ${p.size}, with ${p.free} of its ${p.pages} pages free.`,
   insidePicture: ({ member, isDown, log, store }: InsideAltTextFacts) =>
     [
       `Inside the etcd member ${member}.`,
@@ -76,8 +78,6 @@ export const poster = {
       store?.revision != null && `Its key index is at revision ${store.revision}.`,
       store !== null && store.compacted > 0 && `It is compacted to revision ${store.compacted}.`,
       store !== null && `Its db has ${store.rows} ${pluralize(store.rows, 'row', 'rows')}.`,
-      store?.tree != null &&
-        `The file has ${store.tree.bytes} bytes, and its B+tree has ${store.tree.depth} ${pluralize(store.tree.depth, 'level', 'levels')} and ${store.tree.leaves} ${pluralize(store.tree.leaves, 'leaf', 'leaves')}.`,
       ...(store?.newest ?? []).map(({ main, key, value }) =>
         value === null ? `Revision ${main} deletes ${key}.` : `Revision ${main} sets ${key} to ${value}.`,
       ),

@@ -15,6 +15,8 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
 
 export const poster: Catalog<'poster'> = {
   demo: (p) => `etcd 演示：${p.title}。${p.caption}`,
+  story: (p) => p.parts.map((part) => (/[。！？…：.!?][”）]?$/.test(part) ? part : `${part}。`)).join(''),
+  dbPicture: (p) => `${p.member} 的 db 文件大小为 ${p.size}，共 ${p.pages} 页，其中 ${p.free} 页空闲。`,
   insidePicture: ({ member, isDown, log, store }) =>
     [
       `etcd 成员 ${member} 的内部。`,
@@ -26,8 +28,6 @@ export const poster: Catalog<'poster'> = {
       store?.revision != null && `键索引到修订号 ${store.revision}。`,
       store !== null && store.compacted > 0 && `历史压缩到了修订号 ${store.compacted}。`,
       store !== null && `db 有 ${store.rows} 行。`,
-      store?.tree != null &&
-        `文件有 ${store.tree.bytes} 字节，B+ 树有 ${store.tree.depth} 层、${store.tree.leaves} 个叶子页。`,
       ...(store?.newest ?? []).map(({ main, key, value }) =>
         value === null ? `修订号 ${main} 删除了“${key}”。` : `修订号 ${main} 把“${key}”设为“${value}”。`,
       ),

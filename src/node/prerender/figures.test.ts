@@ -63,7 +63,10 @@ test.each([
 })
 
 test.each([
-  [['etcdctl member remove $n5'], /^An etcd cluster of 4: n3 leads in term 2\. n5 has been removed\./],
+  [
+    ['etcdctl member remove $n5'],
+    /^Title\. Step 1\. An etcd cluster of 4: n3 leads in term 2\. n5 has been removed\./,
+  ],
   [['crash n5', 'restart n5'], /n5 is down/],
   [
     [
@@ -72,10 +75,14 @@ test.each([
       'etcdctl --endpoints=n5 get city --consistency=s',
       'heal',
     ],
-    /rome: stale/,
+    /Step 3\..*A partition separates [^.]+\.$/,
+  ],
+  [
+    ['show db n1\netcdctl defrag --cluster'],
+    /1\. The db file of n1 is \d+ kB, with \d of its \d pages free\.$/,
   ],
   [['show sequence\netcdctl put tea hot'], /sequence diagram.*MsgApp/],
 ])('the still of the plain story %j is described as %s', (steps, alt) => {
-  const text = page(...steps.flatMap((line, i) => [(i === 0 ? playground : lab)(line), 'Text.']))
+  const text = page(...steps.flatMap((line, i) => [(i === 0 ? playground : lab)(line), `Step ${i + 1}.`]))
   expect(createStoryFigure('own', text, 'en').still.draw().alt).toMatch(alt)
 })

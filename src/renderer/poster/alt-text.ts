@@ -7,6 +7,7 @@ import { formatClientCommand } from '../../i18n/text-part.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../graphics/mark.ts'
 import { seatMembers } from '../shared/seating.ts'
+import { formatSize } from '../storage/piece-marks.ts'
 
 const MAX_REVISIONS = 4
 const MAX_TERMS = 8
@@ -18,6 +19,13 @@ export function buildAltText({ world, inside, logs, sequence }: StillFrame, lang
   const t = createCatalogTranslator('poster', lang)
   if (inside !== undefined) {
     const { member, memory, wal, db, snapshot } = inside.storage
+    if (inside.focus === 'db' && db !== null)
+      return t('dbPicture', {
+        member,
+        size: formatSize(db.bytes),
+        pages: db.pages.count,
+        free: db.pages.freeCount,
+      })
     const rows = db?.rows.filter(({ key }) => inside.key === null || key === inside.key) ?? []
     const log = {
       lastIndex: memory?.lastIndex ?? null,
@@ -30,10 +38,6 @@ export function buildAltText({ world, inside, logs, sequence }: StillFrame, lang
       rows: db?.rowCount ?? 0,
       compacted: db?.compacted ?? 0,
       newest: rows.slice(-MAX_REVISIONS),
-      tree:
-        inside.focus === 'db' && db !== null
-          ? { bytes: db.bytes, depth: db.depth, leaves: db.leafCount }
-          : null,
     }
     return t('insidePicture', {
       member,
@@ -79,15 +83,6 @@ function summarizeLog({ name, runs, last, commit }: MemberView): LogAltTextFacts
     last: (runs[i + 1]?.index ?? last.index + 1) - 1,
   }))
   return { name, commit, terms: terms.filter((run) => run.last >= run.first).slice(-MAX_TERMS) }
-}
-
-/** Extends an alt text with the clients' cards, which have the results of their requests. */
-export function addCards(alt: string, marks: readonly Mark[], lang: Lang): string {
-  const t = createCatalogTranslator('poster', lang)
-  const phrases = listDrawnItems(marks).flatMap(({ kind, text = '' }) =>
-    kind === 'client' && text !== '' ? t('drawnItem', { kind, text: text.replaceAll(/\s+/g, ' ') }) : [],
-  )
-  return phrases.length === 0 ? alt : t('alsoShows', { alt, phrases })
 }
 
 /**

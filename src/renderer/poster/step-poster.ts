@@ -6,7 +6,7 @@ import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { addCards, addCaptionSubjects } from './alt-text.ts'
+import { addCaptionSubjects } from './alt-text.ts'
 import {
   drawStagePoster,
   NARROW_POSTER_SIZE,
@@ -56,17 +56,12 @@ export function drawStepPoster(
     (figure === undefined
       ? drawStagePoster(content, lang, size, narrowSize)
       : drawFigurePoster(figure, isCovered ? null : content, lang, size))
-  return {
-    ...drawing,
-    caption,
-    alt: addCaptionSubjects(
-      story.isPlain ? addCards(drawing.alt, drawing.wide, lang) : drawing.alt,
-      caption,
-      still,
-      drawing.wide,
-      lang,
-    ),
-  }
+  const note = partsToPlainText(proseToTextParts(step.note ?? [], step.values, lang))
+  const parts = [story.title, caption, note, drawing.alt].filter((part) => part !== '')
+  const alt = story.isPlain
+    ? createCatalogTranslator('poster', lang)('story', { parts })
+    : addCaptionSubjects(drawing.alt, caption, still, drawing.wide, lang)
+  return { ...drawing, caption, alt }
 }
 
 /** Returns the figure of a story's step, or undefined if it shows none, or a panel that has no static form. */
