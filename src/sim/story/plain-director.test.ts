@@ -32,6 +32,18 @@ test('it opens after its setup, and each action is strictly within its own step'
   expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
 })
 
+test.each([['crash n2'], ['check n1 leads'], []])(
+  'a first block without a caption is setup before %s',
+  (...lines) => {
+    const setup = playground('transfer n1', 'wait until n1 leads', 'etcdctl put tea hot')
+    const { steps, runs } = play(setup, lab(...lines), 'Text.')
+    const put = runs[0]!.lines.find(({ text }) => text.includes('tea'))!
+    expect(steps[0]!.begins!.at).toBeGreaterThan(put.to.at)
+    expect(steps[0]!.emphasis!.requests).toEqual([])
+    expect(steps[0]!.emphasis!.parts).not.toContain('votes')
+  },
+)
+
 test.each([
   ['a directive', [playground('messages all', 'crash n2'), 'Down.']],
   ['a question', [playground('crash n2'), 'Down.', 'Lost?', branch('[x] No')]],

@@ -25,12 +25,13 @@ export class PlainDirector {
   private readonly steps = new Map<number, Omit<PlainStep, 'sideView'> & { readonly from: SimMicros }>()
 
   constructor(
+    private readonly outline: StoryOutline,
     private readonly items: readonly PlaythroughItem[],
     private readonly runner: LabScriptRunner,
     private readonly recorder: CaptionRecorder,
     private readonly budget: WorkBudget,
   ) {
-    this.opening = findOpening(items)
+    this.opening = findOpening(items, outline.setupEnd)
   }
 
   /** Call it before each item. It opens the story after its setup, and lets each step settle before its caption. */
@@ -51,12 +52,12 @@ export class PlainDirector {
   }
 
   /** Adds the view, the emphasis and the idle stretches to the captions of the finished run. */
-  direct(captions: Map<number, EvaluatedStoryCaption>, outline: StoryOutline, now: StoryEvalContext): void {
+  direct(captions: Map<number, EvaluatedStoryCaption>, now: StoryEvalContext): void {
     const written = [...this.steps].flatMap(([index, step]) => {
       const caption = captions.get(index)
       return caption === undefined ? [] : { ...step, index, caption, sideView: caption.sideView }
     })
-    const steps = outline.captions.some(({ shown }) => shown.line > 0) ? written : chooseViews(written)
+    const steps = this.outline.captions.some(({ shown }) => shown.line > 0) ? written : chooseViews(written)
     for (const step of steps) {
       const { index, caption, sideView, events, from } = step
       const idle = listIdleStretches(events, { from, to: caption.pos.at })

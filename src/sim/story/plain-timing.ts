@@ -52,13 +52,15 @@ const NEWS: ReadonlySet<TraceEvent['kind']> = new Set([
 const EVENTS_PER_STEP = 50
 
 /** Returns the index of the item before which a plain story opens. What precedes it is setup. */
-export function findOpening(items: readonly PlaythroughItem[]): number {
+export function findOpening(items: readonly PlaythroughItem[], setupEnd: number | null): number {
   const isNew = items[0]?.kind !== 'playground'
   const index = items.findIndex(
     (item) =>
       item.kind === 'caption' ||
       (item.kind === 'line' && isAction(item) && !(isNew && /^(campaign|limit) /.test(item.text))),
   )
+  const afterSetup = items.findIndex((item) => item.kind === 'caption' || item.line > (setupEnd ?? 0))
+  if (afterSetup > index) return afterSetup
   const last = items[index - 1]
   if (items[index]?.kind !== 'caption') return index
   if (!isNew) return 1

@@ -162,7 +162,9 @@ class PlaythroughPlayer {
 
   play(): PlaythroughResult {
     const { items, playthrough, outline, recorder, options } = this
-    const director = outline.isPlain ? new PlainDirector(items, this.runner, recorder, options.budget) : null
+    const director = outline.isPlain
+      ? new PlainDirector(outline, items, this.runner, recorder, options.budget)
+      : null
     this.trackNextWait(0)
     for (const [i, item] of items.entries()) {
       if (i === playthrough.from) this.blameLine(lineOf(this.outline, item), () => this.beginOwnPart())
@@ -181,7 +183,7 @@ class PlaythroughPlayer {
     const { recording, lines, captions, runner, begun } = this
     if (this.startRevision !== null)
       reserveRevisions(captions, this.startRevision + 1, this.now.moment.leader?.revision ?? 0)
-    director?.direct(captions, outline, this.now)
+    director?.direct(captions, this.now)
     const inputs = this.replay === null ? runner.inputs : recording.inputs
     return { recording: { ...recording, inputs }, lines, captions, begun, ends: this.sim.pos, ...findings }
   }

@@ -12,7 +12,7 @@ import {
   type StoryProse,
 } from './page.ts'
 import { parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
-import { isPlainStory } from './plain-story.ts'
+import { findSetupEnd, isPlainStory } from './plain-story.ts'
 import {
   parseStoryLine,
   extractPutKeyValue,
@@ -80,6 +80,8 @@ export interface StoryPlaythrough {
 export interface StoryOutline {
   /** Whether the story is directed automatically (`isPlainStory`). */
   readonly isPlain: boolean
+  /** The line after a plain story's setup block, or null if it has none. */
+  readonly setupEnd: number | null
   /** The seed from `set seed=12` or of the playground, or null if any seed will do. */
   readonly seed: number | null
   readonly captions: readonly CaptionOutline[]
@@ -100,7 +102,7 @@ export interface StoryOutline {
 
 /** Builds a page's outline: its captions, its steps and the runs that they need. Throws `StoryError`. */
 export function buildStoryOutline(page: ParsedStoryPage): StoryOutline {
-  return { ...new Outliner(page.blocks).outline, isPlain: isPlainStory(page) }
+  return { ...new Outliner(page.blocks).outline, isPlain: isPlainStory(page), setupEnd: findSetupEnd(page) }
 }
 
 /** Returns the scripted actions that occur while the user works on an exercise, earliest first. */
@@ -142,7 +144,7 @@ interface WalkState {
 }
 
 class Outliner {
-  readonly outline: Omit<StoryOutline, 'isPlain'>
+  readonly outline: Omit<StoryOutline, 'isPlain' | 'setupEnd'>
   private readonly captions: CaptionOutline[] = []
   private readonly playthroughs: StoryPlaythrough[] = []
   private readonly goals: ParsedStoryLine[] = []

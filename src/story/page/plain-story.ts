@@ -24,6 +24,13 @@ export function isPlainStory({ blocks, recording }: ParsedStoryPage): boolean {
   return recording === null && !restarts && blocks.every(isPlainBlock)
 }
 
+/** Returns the line at which a plain story's setup block has ended: a first block that another follows directly. */
+export function findSetupEnd({ blocks }: ParsedStoryPage): number | null {
+  const [first, second] = blocks
+  // A `lab if` block only continues the step for some values of a slider.
+  return first?.kind === 'lab' && second?.kind === 'lab' && second.onlyFor === undefined ? second.line : null
+}
+
 function isPlainBlock(block: StoryMarkdownBlock): boolean {
   if (block.kind === 'list')
     return block.items.every(
