@@ -24,8 +24,17 @@ const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclud
 })
   .split('\n')
   .filter((file) => existsSync(join(root, file)) && !file.startsWith('tests/fixtures/'))
-/** File names that the docs use as examples, or that a test creates, and that therefore need not exist. */
-const EXAMPLE_FILES = ['outage.md', 'FILE.md', 'story.md', 'my-story.md', '_index.md', 'docs/index.md']
+/** File names that the docs use as examples, or that a test creates or has as a fixture, and that therefore need not exist. */
+const EXAMPLE_FILES = [
+  'replace-cp-2-then-a-cafe.md',
+  'false-ok.md',
+  'outage.md',
+  'FILE.md',
+  'story.md',
+  'my-story.md',
+  '_index.md',
+  'docs/index.md',
+]
 /** The Markdown documents to check. Stories in `guide/` are verified by `etcdscope story` instead. */
 const documents = files.filter((file) => file.endsWith('.md') && !file.startsWith('guide/'))
 

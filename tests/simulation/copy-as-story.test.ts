@@ -146,6 +146,15 @@ test('a run from a link has a step for each action too', async () => {
   })
 })
 
+test('a request whose reply was still on its way ends in its own step, if that changes nothing', async () => {
+  const session = await open()
+  await session.writeSample()
+  await wait(session, 60)
+  await session.act({ kind: 'crash', member: 'n1' })
+  const { text } = await copyAndVerify(session)
+  expect(text).not.toMatch(/&|wait until|^at /m)
+})
+
 test('a race gets exact times throughout, and says so', async () => {
   const session = await open()
   await session.writeSample()
@@ -153,7 +162,7 @@ test('a race gets exact times throughout, and says so', async () => {
   await session.act({ kind: 'crash', member: 'n3' })
   const { text, isExact } = await copyAndVerify(session)
   expect(isExact).toBe(true)
-  expect(text).toMatch(/depends on timing.*\nat \S+ etcdctl put tea hot {2}# fails\n/)
+  expect(text).toMatch(/depends on timing.*\nshow cluster\nat \S+ etcdctl put tea hot {2}# fails\n/)
 })
 
 test('a run without actions, or with too many, is refused in one sentence', async () => {

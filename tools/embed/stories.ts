@@ -12,7 +12,7 @@ import { listStoryFigures } from '../../src/node/prerender/site-files.ts'
 import { readGuide, readSession } from '../../src/node/read-guide.ts'
 import { phraseSimilarity } from '../../src/story/conditions/syntax.ts'
 import { checkStory, formatAuthorNotes } from '../../src/sim/story/check-story.ts'
-import { formatStoryError } from '../../src/story/page/page.ts'
+import { formatStoryError, NO_CAPTION_ERROR } from '../../src/story/page/page.ts'
 import { listDemos } from '../../src/story/guide/list-demos.ts'
 import { UsageError } from './usage-error.ts'
 
@@ -89,7 +89,8 @@ function verifyOwnStory(file: string, cwd: string, langs: readonly Lang[]): OwnS
     throw new UsageError(`${file} cannot be read.`)
   }
   const result = checkStory(text, { seed: 1, readSession })
-  if (result.fault !== null) throw new UsageError(`${file}, ${formatStoryError(result.fault)}`)
+  const fault = result.fault ?? (result.captions.length === 0 ? NO_CAPTION_ERROR : null)
+  if (fault !== null) throw new UsageError(`${file}, ${formatStoryError(fault)}`)
   if (!langs.includes(result.lang))
     throw new UsageError(
       `${file} is written in ${LANGUAGES[result.lang].name}, which --lang ${langs.join()} leaves out.`,

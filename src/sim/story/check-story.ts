@@ -70,8 +70,9 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
 }
 
 /** Returns the error for a story that has no step to draw as its still, or else null. */
-function findMissingStep(text: string, { steps }: PlayedStory): StoryErrorInfo | null {
-  if (steps.length === 0) return NO_CAPTION_ERROR
+function findMissingStep(text: string, { steps, runs }: PlayedStory): StoryErrorInfo | null {
+  // A page without a script, such as a playlist, is only text.
+  if (steps.length === 0) return runs.some(({ lines }) => lines.length > 0) ? NO_CAPTION_ERROR : null
   const still = Number(parseFrontMatter(text).head.still?.[0] ?? 1)
   return steps[still - 1] === undefined
     ? { line: 1, text: `"still" takes a step from 1 to ${steps.length}` }

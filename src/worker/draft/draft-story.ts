@@ -24,7 +24,7 @@ import type { QueryHandler } from '../query-handler.ts'
 import { SeekableRun } from '../run/seekable-run.ts'
 import { formatExactStep, formatInputLine } from './input-lines.ts'
 import { describeOutcome, listElectionWinners, type ObservedInput, observeRun } from './observe-run.ts'
-import { formatReadableStep, type ObservedAction } from './readable-step.ts'
+import { awaitReplies, formatReadableStep, type ObservedAction } from './readable-step.ts'
 import { findStepMoments } from './step-moments.ts'
 
 /** The seeds on which the readable form is played, and the most that are searched for ones with the same first leader. */
@@ -116,18 +116,20 @@ function* listCandidates(
   isOnPlayground: boolean,
 ): Generator<Candidate> {
   const start = defined(actions[0]?.inputs[0], 'there is an action').before
-  const readable = actions.map((action, i) => {
-    const lines = formatReadableStep(
-      action,
-      actions.slice(0, i).flatMap(({ inputs }) => inputs),
-      isOnPlayground,
-    )
-    const mustBoot = i === 0 && !isOnPlayground && start.leader() !== null
-    return lines && [...(mustBoot ? ['wait until everybody is up'] : []), ...lines]
+  const boot = !isOnPlayground && start.leader() !== null ? ['wait until everybody is up'] : []
+  const forms = [awaitReplies(actions), actions].flatMap((all) => {
+    const steps = all.map((action, i) => {
+      const earlier = all.slice(0, i).flatMap(({ inputs }) => inputs)
+      const lines = formatReadableStep(action, earlier, isOnPlayground)
+      return lines && [...(i === 0 ? boot : []), ...lines]
+    })
+    return steps.every((lines) => lines !== null) ? [steps] : []
   })
+  const readable = new Map(forms.map((steps) => [steps.join('\n'), steps]))
   // With background writes, the keys depend on the time that has passed.
-  if (readable.every((lines) => lines !== null) && recording.config.workload === 0)
-    for (const seed of listSeeds(start)) yield { seed, isExact: false, steps: readable }
+  if (readable.size > 0 && recording.config.workload === 0)
+    for (const seed of listSeeds(start))
+      for (const steps of readable.values()) yield { seed, isExact: false, steps }
 
   // Some commands send further requests, which would change the run.
   const formats = [

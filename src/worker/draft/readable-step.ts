@@ -21,6 +21,30 @@ const MAX_BURST = 99
 /** Matches text that a condition can quote as it is. */
 const PLAIN_WORDS = /^[\w ./-]{1,40}$/
 
+/** A request that succeeds within this many microseconds has met no obstacle. */
+const PROMPT_REPLY_MICROS = 300_000
+
+/**
+ * Returns the actions as if the user had waited for each prompt reply. In slow motion, a user often goes on once they
+ * have seen a request's effect.
+ */
+export function awaitReplies(actions: readonly ObservedAction[]): readonly ObservedAction[] {
+  const awaited = new Set<ObservedRequest>()
+  return actions.map((action) => {
+    const inputs = action.inputs.map((one, i, { length }) => {
+      const ended = one.ended.filter((request) => !awaited.has(request))
+      if (i < length - 1) return { ...one, ended }
+      const open = action.inputs.flatMap(({ request, pos }) => {
+        if (request?.reply?.status !== 'ok' || request.reply.id < one.settled.trace.length) return []
+        return request.reply.at - pos.at < PROMPT_REPLY_MICROS ? request : []
+      })
+      for (const request of open) awaited.add(request)
+      return { ...one, ended: [...ended, ...open] }
+    })
+    return { ...action, inputs }
+  })
+}
+
 /** Returns an action's lines, or null if one of its inputs has none. `earlier` are all inputs before the action. */
 export function formatReadableStep(
   { inputs, typed }: ObservedAction,

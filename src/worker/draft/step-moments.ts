@@ -1,9 +1,8 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { KeyEvent } from '../../model/frames/episode.ts'
-import { isMemberChange } from '../../model/input/client-request.ts'
 import { comparePos, type Pos, posAtEndOfInstant } from '../../model/position.ts'
 import type { StoryDraftMoment } from '../../story/draft.ts'
-import type { OpenedMember } from '../../model/frames/storage.ts'
+import type { CloseUp, OpenedMember } from '../../model/frames/storage.ts'
 import { buildWorldFromSim } from '../frames/world.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 
@@ -25,14 +24,13 @@ const OUTCOMES: readonly TraceEvent['kind'][] = [
   'quorum-lost',
   'progress',
 ]
-/** Inside a member, these come first. */
-const STORAGE_OUTCOMES: readonly TraceEvent['kind'][] = [
-  'purged',
-  'snapshot-saved',
-  'wal-cut',
-  'rows-compacted',
-  'defragmented',
-]
+/** Inside a member, those that its close-up shows come first. */
+const STORAGE_OUTCOMES: Readonly<Record<CloseUp, readonly TraceEvent['kind'][]>> = {
+  inside: ['snapshot-saved', 'wal-cut', 'rows-compacted'],
+  wal: ['purged', 'snapshot-saved', 'wal-cut'],
+  revisions: ['rows-compacted'],
+  db: ['defragmented', 'rows-compacted', 'leaf-split'],
+}
 
 /** Returns the key events that say best what the action at `actedAt` was. */
 function findAction(keys: readonly KeyEvent[], actedAt: number): readonly KeyEvent[] {
@@ -40,8 +38,8 @@ function findAction(keys: readonly KeyEvent[], actedAt: number): readonly KeyEve
   const sent = first.map(({ event }) => event).find((event) => event.kind === 'client-sent')
   if (sent === undefined) return first
   // The caption of a membership request lacks its member, and only a burst's last has its total.
-  const better = isMemberChange(sent.what)
-    ? keys.find(({ event }) => event.kind === 'configured')
+  const better = sent.what.verb.startsWith('member-')
+    ? keys.find(({ event }) => event.kind === 'configured' || event.kind === 'member-change-rejected')
     : keys.findLast(({ event, count }) => event.kind === 'client-sent' && count !== undefined)
   return better === undefined ? first : [better]
 }
@@ -71,7 +69,7 @@ export function findStepMoments(
     .filter((key) => isWithin(key, from, to))
   const actedAt = run.recording.inputs.find(({ pos }) => comparePos(pos, from) >= 0)?.pos.at ?? from.at
   const action = findAction(keys, actedAt)
-  const outcome = [...(opened === null ? [] : STORAGE_OUTCOMES), ...OUTCOMES]
+  const outcome = [...(opened === null ? [] : STORAGE_OUTCOMES[opened.focus]), ...OUTCOMES]
     .flatMap(
       (kind) =>
         keys.findLast(

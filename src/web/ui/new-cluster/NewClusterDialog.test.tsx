@@ -37,6 +37,10 @@ test('a new cluster runs the chosen patch release, also when opened from its URL
   expect(resolveRunFromUrlHash(parseUrlHash(hashFor(parsed.value)).state).recording).toEqual(parsed.value)
 })
 
+test('an unchanged form starts the playground’s own run', () => {
+  expect(parseClusterForm(FORM)).toEqual({ ok: true, value: DEFAULT_RECORDING })
+})
+
 test('default settings are omitted from the URL', () => {
   const parsed = parseClusterForm({ ...FORM, workload: '1', snapshotCount: '50', walSegmentBytes: '4096' })
   assert(parsed.ok, 'the defaults are valid')

@@ -7,6 +7,7 @@ import { useSession } from '../../session/session-context.tsx'
 import {
   PLAYGROUND_START_POS,
   createPlaygroundRecording,
+  DEFAULT_RECORDING,
 } from '../../../model/recording/default-recordings.ts'
 import { START_POS } from '../../../model/position.ts'
 import {
@@ -304,6 +305,10 @@ export function parseClusterForm(form: NewClusterFormValues): Result<Recording, 
     if (!next.ok) return err({ why: 'not-integer', field, min, max })
     config = next.value
   }
+  // The playground's small limits come with a short retention, which the form does not offer.
+  const { walSegmentBytes, maxWals, snapshotCount, snapshotCatchUpEntries } = DEFAULT_RECORDING.config
+  if (config.walSegmentBytes <= walSegmentBytes) config = { ...config, maxWals }
+  if (config.snapshotCount <= snapshotCount && !form.isPaper) config = { ...config, snapshotCatchUpEntries }
   if (!/^\d{1,9}$/.test(form.seed))
     return err({ why: 'not-integer', field: 'seed', min: 0, max: MAX_RANDOM_SEED })
   // Each value is valid on its own, so the only possible conflict is an election timeout that is too short.
