@@ -89,6 +89,8 @@ export interface PlayedStoryCaption extends CaptionLayers {
   readonly why?: TraceEvent
   /** The stretches of the way here that are fast-forwarded, in order. */
   readonly idle?: readonly TimeStretch[]
+  /** The stretches that get their own time, however much else happens in the step. */
+  readonly slow?: readonly TimeStretch[]
   /** The comparison run, present from a `lab beside` block to the end of this run. Otherwise null. */
   readonly beside: SideBySideRun | null
   /** The conditions that were checked on the way to this caption. All of them held. */

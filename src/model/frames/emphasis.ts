@@ -75,6 +75,8 @@ export const SPOTLIGHT_PARTS = [
   'purge',
   /** The WAL has the Raft log in memory above it. */
   'replay',
+  /** The db close-up has no notes of its own, and gives their room to the file and its size. */
+  'db-file',
 ] as const
 
 /** A part of the picture that can be featured. */

@@ -96,7 +96,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   const hue = termLineColor(context.colorTerm(member.term))
   const statuses = statusTexts(member, context)
   const contents = [
-    ...(member.unstarted ? [] : storageMarks(member, context)),
+    ...(member.unstarted ? unstartedMarks(member, disc, context) : storageMarks(member, context)),
     ...transformMarks(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, context), {
       ...ORIGIN,
       opacity: lerp(1, OPACITY.down, gone),
@@ -269,6 +269,19 @@ export function statusTexts(member: MemberView, { t, has, world, disc }: DrawCon
     ...terms,
     role,
   ]
+}
+
+/** In a spotlight, says in a learner's empty log that it has not started, if its status has no room for that. */
+function unstartedMarks(
+  member: MemberView,
+  { status, log, slots }: DiscMetrics,
+  context: DrawContext,
+): readonly Mark[] {
+  if (!member.isLearner || status === null || slots === 0 || context.emphasis.mode !== 'spotlight') return []
+  const [[full = ''], text, { size }] = [statusTexts(member, context), context.t('notStarted'), status]
+  if (estimateTextWidth(full, size, WEIGHT.bold) <= status.width || estimateTextWidth(text, size) > log.width)
+    return []
+  return [textMark(`member:${member.name}:unstarted`, text, { y: status.y + 1.4 * size, size, fill: 'i2' })]
 }
 
 /** Lists the featured Raft variables in a disc, such as "term: 2" and "vote: n4". */

@@ -77,9 +77,23 @@ test.each([
   [['crash n5', 'write 10', 'restart n5'], 'log'],
   [['etcdctl put tea hot', 'write 10'], 'wal rotation snapshot'],
   [['etcdctl put tea hot', 'etcdctl compaction 9'], 'revisions history db-rows'],
+  [['etcdctl defrag'], 'db db-file'],
   [['show nothing; write 10'], 'cluster'],
   [['show wal n1 with purge; write 10'], 'wal purge'],
 ])('all steps of %j show %s', (steps, picture) => {
   for (const { sideView, emphasis } of playSteps(...steps).steps)
     expect([sideView.view, ...new Set(emphasis!.parts)].join(' ')).toBe(picture)
+})
+
+test.each([
+  ['crash n3; wait until somebody leads; etcdctl put tea hot', 1],
+  ['show db n1; etcdctl compaction 8; etcdctl defrag --cluster', 2],
+  ['show db n1; etcdctl put tea hot', 0],
+])('"%s" has %i slow stretches', (step, count) => {
+  expect(playSteps(step).steps[0]!.slow).toHaveLength(count)
+})
+
+test('only a story that opens a member has WAL gauges', () => {
+  expect(playSteps('crash n1').steps[0]!.emphasis!.layers).not.toContain('wal')
+  expect(playSteps('crash n1', 'show wal n2').steps[0]!.emphasis!.layers).toBeUndefined()
 })

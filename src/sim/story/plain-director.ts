@@ -3,10 +3,17 @@ import type { LabScriptLine } from '../../story/script/lab-script.ts'
 import { type SimMicros, posAtEndOfInstant } from '../../model/position.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
 import type { PlaythroughItem, StoryOutline } from '../../story/page/outline.ts'
+import { getStoryInsideView } from '../../story/page/side-view.ts'
 import type { LabScriptRunner } from '../script/lab-runner.ts'
 import type { WorkBudget } from './budget.ts'
 import { chooseEmphasis, chooseViews, type PlainStep } from './plain-emphasis.ts'
-import { findOpening, findSettledTime, findTimeBefore, listIdleStretches } from './plain-timing.ts'
+import {
+  findOpening,
+  findSettledTime,
+  findTimeBefore,
+  listIdleStretches,
+  listSlowStretches,
+} from './plain-timing.ts'
 import { reserveRevisions } from './playground-run.ts'
 import type { CaptionRecorder, EvaluatedStoryCaption } from './step-captions.ts'
 
@@ -61,7 +68,8 @@ export class PlainDirector {
     for (const step of steps) {
       const { index, caption, sideView, events, from } = step
       const idle = listIdleStretches(events, { from, to: caption.pos.at })
-      captions.set(index, { ...caption, sideView, idle, emphasis: chooseEmphasis(step, steps) })
+      const slow = listSlowStretches(events, getStoryInsideView(sideView))
+      captions.set(index, { ...caption, sideView, idle, slow, emphasis: chooseEmphasis(step, steps) })
     }
     reserveRevisions(captions, this.startRevision + 1, now.moment.leader?.revision ?? 0)
   }

@@ -2,6 +2,7 @@
 import type { FlightMessageType } from '../../model/events/network.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
+import { STAGE_LAYERS } from '../../model/frames/layers.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
@@ -107,8 +108,10 @@ export function chooseEmphasis(step: PlainStep, steps: readonly PlainStep[]): Pa
     opened === null
       ? emphasizeCluster(sideView, events, all, isElectionNext)
       : emphasizeMember(opened, events, all)
+  const isAboutStorage = steps.some((one) => getStoryInsideView(one.sideView) !== null)
   return {
     mode: 'spotlight',
+    ...(!isAboutStorage && { layers: STAGE_LAYERS.filter((layer) => layer !== 'wal') }),
     requests: listRequests(events),
     ...chosen,
     ...(sideView.parts && { parts: sideView.parts }),
@@ -131,7 +134,7 @@ function emphasizeMember(
   // A figure is too low for both the Raft log and what triggers a snapshot or a purge.
   const hasLog = (room.every((part) => part === 'rotation') ? all : events).filter(isOwn).some(restarts)
   return {
-    parts: ['rotation', ...(hasLog ? (['replay'] as const) : room)],
+    parts: focus === 'db' ? ['db-file'] : ['rotation', ...(hasLog ? (['replay'] as const) : room)],
     messages: hasAnswer ? ['ClientRequest'] : [],
   }
 }

@@ -1,5 +1,6 @@
 /** Decides where a plain story opens, how far each step plays on after its last line, and what is hurried. */
 import type { TraceEvent } from '../../model/events/trace.ts'
+import type { OpenedMember } from '../../model/frames/storage.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import type { SimMicros } from '../../model/position.ts'
@@ -147,6 +148,26 @@ export function listIdleStretches(
     .filter(
       (stretch, i) => stretch.to - stretch.from >= (i > 0 && i === times.length ? IDLE.minAtEnd : IDLE.min),
     )
+}
+
+/** Returns the parts of a step that must not be rushed: elections in the cluster, and what frees space in a db file. */
+export function listSlowStretches(
+  events: readonly TraceEvent[],
+  opened: OpenedMember | null,
+): readonly TimeStretch[] {
+  if (opened !== null) {
+    if (opened.focus !== 'db') return []
+    const own = events.filter((event) => 'member' in event && event.member === opened.member)
+    const compaction = own.find(({ kind }) => kind === 'rows-compacted')
+    const defrag = own.find((event) => event.kind === 'defragmented' && event.stage === 'done')
+    return [compaction, defrag].flatMap((event) => (event ? { from: event.at - 1, to: event.at + 1 } : []))
+  }
+  const win = events.findLast((event) => event.kind === 'election' && event.result === 'won')
+  if (win === undefined) return []
+  const start = events.find(
+    ({ kind, at }) => kind === 'campaign' && at > win.at - ELECTION_MICROS && at < win.at,
+  )
+  return start === undefined ? [] : [{ from: start.at - 1, to: win.at + 1 }]
 }
 
 function isActivity(event: TraceEvent): boolean {

@@ -7,7 +7,12 @@ import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 export interface Bands {
   readonly isNarrow: boolean
   /** Font sizes in pixels. */
-  readonly font: { readonly small: number; readonly note: number; readonly title: number }
+  readonly font: {
+    readonly small: number
+    readonly note: number
+    readonly title: number
+    readonly fileSize: number
+  }
   /** The current meta page and the root bucket. */
   readonly top: Box
   /** The room for all levels of branch pages and their edges. */
@@ -28,7 +33,7 @@ const HEIGHTS = [150, 280, 480]
 /** The tallest picture in pixels. It is centered in a taller area. */
 const MAX_HEIGHT = 600
 
-export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace): Bands {
+export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace, featuresFile: boolean): Bands {
   const height = Math.min(area.height, MAX_HEIGHT)
   const size = (...heights: readonly number[]): number =>
     Math.round(scaleLinear(HEIGHTS, heights).clamp(true)(height))
@@ -39,7 +44,14 @@ export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace): Ban
     fileTitle: size(22, 22, 30),
     strip: size(16, 22, 56),
     below: size(20, 30, 62),
+    ...(featuresFile && {
+      note: 0,
+      fileTitle: size(22, 36, 48),
+      strip: size(16, 38, 56),
+      below: size(20, 46, 62),
+    }),
   }
+  const title = minFontSize + (isNarrow ? 2 : 4)
   const treeHeight = height - Object.values(fixed).reduce((sum, one) => sum + one)
   let y = area.y + (area.height - height) / 2
   const take = (own: number): Box => ({ x: area.x, y: (y += own) - own, width: area.width, height: own })
@@ -48,7 +60,8 @@ export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace): Ban
     font: {
       small: minFontSize,
       note: minFontSize + (isNarrow ? 0 : 3),
-      title: minFontSize + (isNarrow ? 2 : 4),
+      title,
+      fileSize: featuresFile ? title + size(0, 7, 9) : title,
     },
     top: take(fixed.top),
     branches: take(Math.round(0.42 * treeHeight)),

@@ -3,6 +3,7 @@ import { blendStates, findPhase, memoizeLayout } from '../../storage/choreograph
 import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
 import { transformMarks, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
+import { isFeatured } from '../../shared/emphasis.ts'
 import type { CloseUpInput } from '../input.ts'
 import { measureBands, type Bands } from './bands.ts'
 import { defragMarks, findRecentDefrag } from './defrag.ts'
@@ -43,7 +44,7 @@ export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   return [
     ...treeTitleMarks(picture),
     ...treeMarks(picture),
-    ...noteMarks(picture),
+    ...(isFeatured(input.context, 'db-file') ? [] : noteMarks(picture)),
     ...rowsMarks(picture),
     ...fileTitleMarks(picture),
     ...fileMarks(picture, input),
@@ -53,7 +54,7 @@ export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 
 /** Returns null if the member has no readable db file. */
 function buildPicture({ context, space, steps }: CloseUpInput): DbPicture | null {
-  const bands = measureBands(space)
+  const bands = measureBands(space, isFeatured(context, 'db-file'))
   const layout = layoutPieces(bands)
   const held = listHeldViews(steps, context)
   const blend = blendStates(steps, layout, choreographyOf(held), context)

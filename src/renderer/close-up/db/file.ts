@@ -145,7 +145,7 @@ export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
   const { count, freeCount, pagesPerCell } = (stateAt(picture, ['free', 'replace']).db ?? picture.db).pages
   const title = context.t('dbFile', { size: formatSize(bytes) })
   const y = box.y + box.height - 0.5 * font.title
-  const x = box.x + estimateTextWidth(title, font.title, WEIGHT.bold) + 10
+  const x = box.x + estimateTextWidth(title, font.fileSize, WEIGHT.bold) + 10
   const free = context.t('freePages', { n: freeCount, of: count })
   const facts = [free, ...(pagesPerCell > 1 ? [context.t('pagesPerCell', { n: pagesPerCell })] : [])].join(
     ' · ',
@@ -155,7 +155,7 @@ export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
     ...factLabel('db:size', [title], box.width, {
       x: box.x,
       y,
-      size: font.title,
+      size: font.fileSize,
       weight: WEIGHT.bold,
       fill: 'i1',
     }),

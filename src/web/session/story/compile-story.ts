@@ -39,7 +39,11 @@ const MAX_MOTION_MS = {
 const MAX_IDLE_MS = 3000
 /** The real milliseconds for which a plain story shows its opening picture, and the least and most that a step spends idle. */
 const PLAIN_MS = { opening: 800, minIdle: 400, idle: 1600 }
-/** The simulated time of that opening, which is less than the gap before the first action. */
+/** The real milliseconds of a slow stretch. */
+const SLOW_MS = { minMs: 3500, maxMs: 4500 }
+/** The most for the routine commits in a plain story's db close-up: alone in their step, or beside a slow stretch. */
+const DB_COMMITS_MS = { alone: 5000, beside: 1000 }
+/** The simulated time of a plain story's opening, which is less than the gap before the first action. */
 const OPENING_MICROS = 100
 
 /** Compiles a story. Its own steps keep their indexes, and the captions of its answers follow them. */
@@ -160,7 +164,7 @@ function matchingPos(one: PlayedStoryRun, pos: Pos, other: PlayedStoryRun): Pos 
 }
 
 function listBeats(
-  { idle = [], begins, emphasis, layers, sideView }: PlayedStoryCaption,
+  { idle = [], slow = [], begins, emphasis, layers, sideView }: PlayedStoryCaption,
   from: Pos,
   to: Pos,
   isFigure: boolean,
@@ -168,9 +172,12 @@ function listBeats(
 ): readonly Beat[] {
   const picture =
     emphasis?.mode === 'spotlight' ? 'spotlight' : isFigure && layers !== null ? 'simple' : 'full'
+  const opened = getStoryInsideView(sideView)
   // A plain step has a whole action, which a demo spreads over several steps.
   const maxMs =
-    MAX_MOTION_MS[isPlain ? 'full' : picture][getStoryInsideView(sideView) === null ? 'cluster' : 'inside']
+    isPlain && opened?.focus === 'db'
+      ? DB_COMMITS_MS[slow.length > 0 ? 'beside' : 'alone']
+      : MAX_MOTION_MS[isPlain ? 'full' : picture][opened === null ? 'cluster' : 'inside']
   // Playing into the last instant would show all of it, including the inputs of the next step.
   const end = to.seq === END_OF_INSTANT_SEQ ? to.at : atLastPhase(to.at - 1)
   const idleMs = isPlain ? PLAIN_MS.idle / idle.length : MAX_IDLE_MS
@@ -184,8 +191,13 @@ function listBeats(
         maxMs: Math.min(idleMs, Math.max(isPlain ? PLAIN_MS.minIdle : 0, (stretch.to - stretch.from) / 1000)),
       },
     ]),
+    ...slow.flatMap((stretch) => [
+      { until: stretch.from, maxMs },
+      { until: stretch.to, ...SLOW_MS },
+    ]),
     { until: end, maxMs },
   ]
     .map((beat) => ({ minMs: 0, ...beat, until: Math.min(beat.until, end) }))
     .filter(({ until }) => until > from.at)
+    .toSorted((a, b) => a.until - b.until)
 }
