@@ -16,7 +16,7 @@ export interface StoryDraftQuery {
   readonly seenTo: SimMicros
 }
 
-export type StoryDraftResult = StoryDraft | { readonly obstacle: 'no-actions' | 'too-long' }
+export type StoryDraftResult = StoryDraft | { readonly obstacle: 'no-actions' | 'too-long' | 'unplayable' }
 
 /**
  * A run as a story that lacks only its words. It has been verified, and has the run's leaders, request outcomes, and

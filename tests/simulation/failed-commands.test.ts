@@ -107,3 +107,17 @@ test.each(['hyphens', 'works'])('the runbook %s names its seed, which readers ge
   ])
   expect(playStory(readRunbook(name), { seed: 1 })).toMatchObject({ value: { seed: 3 } })
 })
+
+test.each([
+  ['crash n1; crash n2; crash n4; etcdctl put a b; wait until nobody leads', 'this command fails'],
+  ['crash n1; crash n2; crash n4; write 3', 'this command fails'],
+  ['crash n1; crash n2; crash n4; etcdctl put a b; wait until nobody leads; check "put" waits', undefined],
+  ['etcdctl get a --rev=99; etcdctl put k v; etcdctl get k; check "get k" says v', 'this command fails'],
+  ['set members=cp-1,cp-2,cp-3; check not n2 is up', 'there is no member'],
+  ['etcdctl member add --peer-urls "http://10.0.0.4:2380" --learner delta; check delta is down', undefined],
+])('the error of the plain story "%s" is: %s', (lines, error) => {
+  const { fault } = checkStory(`# A\n\n~~~lab playground\n${lines.replaceAll('; ', '\n')}\n~~~\n\nB.`, {
+    seed: 1,
+  })
+  expect(fault?.text.slice(0, error?.length)).toBe(error)
+})

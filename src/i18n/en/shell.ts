@@ -54,6 +54,8 @@ export const shell = {
   exactTimes: 'The outcome depends on timing, so each line has its exact time.',
   draftTitle: 'My etcd story',
   'draft.no-actions': 'Write a key or crash a member first: each action becomes a step of the story.',
+  'draft.unplayable':
+    'A story cannot replay this run within its limits: play a shorter one, or copy the link.',
   'draft.too-long': 'This run exceeds a story’s limits: reset it, and play only the part that you need.',
   privateOpen: 'Sharing is off, because this run starts from your files.',
   linkCopied: 'Link copied: it opens at this moment.',

@@ -50,6 +50,7 @@ export const shell: Catalog<'shell'> = {
   exactTimes: '结果取决于时机，所以每一行都带有精确的时间。',
   draftTitle: '我的 etcd 故事',
   'draft.no-actions': '请先写一个键或让一个成员宕机：每个操作都会成为故事的一步。',
+  'draft.unplayable': '故事无法在限制内重放这次运行：请演示得短一些，或者复制链接。',
   'draft.too-long': '这次运行超出了故事的限制：请重置，只演示需要的部分。',
   privateOpen: '这次运行是从你的文件开始的，所以不能分享。',
   linkCopied: '链接已复制，打开就是这一刻。',

@@ -12,7 +12,8 @@ const HOST_NAME_IN_PROSE = new RegExp(String.raw`(?<![\w.-])(${HOST_NAME.source}
 const NUMBER_OR_DURATION = /^\d+(\.\d+)?(us|ms|s|m|h)?$/
 
 /** The words that have a meaning of their own where a script or a story expects a member. */
-const KEYWORDS = /^(leader|follower|next|lease|somebody|everybody|nobody|nothing|only|the|not|and|or|with)$/
+const KEYWORDS =
+  /^(leader|follower|next|lease|somebody|everybody|nobody|nothing|only|the|not|and|or|with|candidate|quorum|revision|term|voters)$/
 
 /** Why a name cannot be given to a member. */
 export interface MemberNameError {

@@ -41,7 +41,8 @@ export function newMemberPeerUrl(name: Name, taken: readonly string[]): string {
  */
 export function nextMemberName(used: readonly Name[]): Name {
   const isFree = (name: Name): boolean => isValidMemberName(name) && !used.includes(name)
-  const next = used.flatMap((name) => incrementName(name, used) ?? []).findLast(isFree)
+  const latest = used.slice(-2 * MAX_PLAYGROUND_MEMBERS).map((name) => name.split(COUNTER))
+  const next = latest.flatMap((parts) => incrementName(parts, latest) ?? []).findLast(isFree)
   const hasDefaultNames = used.length === 0 || used.some(isDefaultMemberName)
   if (next !== undefined && !hasDefaultNames) return next
   for (let n = used.length + 1; ; n++) {
@@ -55,12 +56,11 @@ const COUNTER = /(\d+|(?<![a-z])[a-y](?![a-z\d]))/i
 
 /**
  * Increments the last counter in which a name differs from the others, or else its last one. The host's counters come
- * before the domain's. Returns null if it has none.
+ * before the domain's. Each name is split at its counters. Returns null if it has none.
  */
-function incrementName(name: Name, others: readonly Name[]): Name | null {
-  const parts = name.split(COUNTER)
+function incrementName([...parts]: readonly string[], others: readonly (readonly string[])[]): Name | null {
   const counters = [...parts.keys()].filter((i) => i % 2 === 1)
-  const differing = counters.filter((i) => others.some((other) => other.split(COUNTER)[i] !== parts[i]))
+  const differing = counters.filter((i) => others.some((other) => other[i] !== parts[i]))
   const isInHost = (i: number): boolean => !/\.[a-z]/i.test(parts.slice(0, i + 1).join(''))
   const at = differing.findLast(isInHost) ?? differing.at(-1) ?? counters.findLast(isInHost)
   if (at === undefined) return null

@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../base/partition-point.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { StoryOutline } from '../../story/page/outline.ts'
 import type { StoryErrorInfo } from '../../story/page/page.ts'
@@ -22,8 +23,17 @@ type Outcome = 'ok' | 'open' | { readonly error: string; readonly isUnsent?: boo
 
 /** Conditions that expect a request to fail. The one group that matches is the start of its command. */
 const EXPECTS_FAILURE = /"([^"]*)" (?:fails|got no)|not "([^"]*)" is answered/g
-/** Conditions that quote a command's output or a server's last words, which may be an error. */
-const QUOTES_OUTPUT = /(?:" says|stops? with) (?:"([^"]+)"|(\S+))/g
+/** Conditions that expect a request to be stuck. They excuse only a failure after the story's end, which `STILL_WAITING` marks. */
+const EXPECTS_WAIT = /"([^"]*)" waits/g
+const STILL_WAITING = '(still waiting)'
+/** Conditions that quote a command and then its output, which may be an error. */
+const QUOTES_OUTPUT = /"([^"]*)" says (?:"([^"]+)"|(\S+))/g
+/** Conditions that quote a server's last words. */
+const QUOTES_EXIT = /stops? with (?:"([^"]+)"|(\S+))/g
+/** A condition can refer to this many commands before it, which bounds the work for an untrusted story. */
+const MAX_LOOKBACK = 50
+/** The time within which the request of a `write` line ends, in microseconds. */
+const REPLY_MICROS = 6_000_000
 
 /** Follows the commands of one playthrough, to find those that do not end as their author expects. */
 export class CommandOutcomes {
@@ -54,19 +64,22 @@ export class CommandOutcomes {
     const conditions = [...new Set(outline.playthroughs.flatMap(({ items }) => items))].flatMap((item) =>
       item.kind === 'line' && 'condition' in item.action ? [item] : [],
     )
-    const checked = new Set(conditions.flatMap((condition) => this.listExpectedToFail(condition)))
+    let expected: ReadonlyMap<Command, readonly string[]> | undefined
     for (const command of this.commands) {
       const { source, circumstances } = command
       const { line } = source
       const outcomes = this.listOutcomes(command, end)
+      // A plain story's author has not chosen to end within a request, unless the line says so.
+      const isAwaited = outline.isPlain && source.action.kind !== 'at' && !source.text.endsWith('&')
+      const eventual = isAwaited ? this.listOutcomes(command, this.runner.pos) : outcomes
       if (source.fails && line >= ownLine && outcomes.every((outcome) => outcome === 'ok'))
         return { line, text: 'this command succeeds, but it is marked "# fails"' }
-      const failure = outcomes.find((outcome) => typeof outcome === 'object')
-      if (failure === undefined || source.fails || checked.has(command)) continue
+      const failure = eventual.find((outcome) => typeof outcome === 'object')
+      if (failure === undefined || source.fails) continue
       const { error, isUnsent = false } = failure
-      const quotesError = ({ text }: ParsedStoryLine): boolean =>
-        listMatches(text, QUOTES_OUTPUT).some((words) => error.includes(words))
-      if (conditions.some((condition) => condition.line > line && quotesError(condition))) continue
+      expected ??= this.collectExpectedErrors(conditions)
+      const observed = outcomes.includes('open') ? error + STILL_WAITING : error
+      if (expected.get(command)?.some((words) => observed.includes(words)) === true) continue
       const remedy = suggestRemedy({ ...circumstances, command: source.text, error, isUnsent })
       const sentences = [
         `this command fails with "${extractErrorMessage(error)}"`,
@@ -78,11 +91,36 @@ export class CommandOutcomes {
     return null
   }
 
-  /** Returns the commands whose failure a condition tests: for each one that it quotes, the latest before it. */
-  private listExpectedToFail({ text, line }: ParsedStoryLine): readonly Command[] {
-    return listMatches(text, EXPECTS_FAILURE).flatMap(
-      (words) => this.commands.findLast((one) => one.source.line < line && this.isNamedBy(one, words)) ?? [],
-    )
+  /** Runs on until the requests of `write` lines have ended. */
+  awaitReplies(): void {
+    const deadline = this.runner.pos.at + REPLY_MICROS
+    for (const { request } of this.commands.flatMap(({ source, inputs }) =>
+      source.action.kind === 'write' ? inputs : [],
+    ))
+      this.runner.runUntil(() => this.observer.findRequest(request ?? 0)?.status !== 'waiting', deadline)
+  }
+
+  /** Returns the words that conditions expect in each command's error. A condition is about the latest command that it quotes. */
+  private collectExpectedErrors(
+    conditions: readonly ParsedStoryLine[],
+  ): ReadonlyMap<Command, readonly string[]> {
+    const expected = new Map(this.commands.map((command): [Command, string[]] => [command, []]))
+    for (const { text, line } of conditions) {
+      const count = partitionPoint(this.commands, ({ source }) => source.line < line)
+      const recent = this.commands.slice(Math.max(0, count - MAX_LOOKBACK), count)
+      const expect = (name: string, words: string): void => {
+        const command = recent.findLast((one) => this.isNamedBy(one, name))
+        if (command !== undefined) expected.get(command)?.push(words)
+      }
+      for (const name of listMatches(text, EXPECTS_FAILURE)) expect(name, '')
+      for (const name of listMatches(text, EXPECTS_WAIT)) expect(name, STILL_WAITING)
+      for (const [, name = '', phrase, word = ''] of text.matchAll(QUOTES_OUTPUT))
+        expect(name, phrase ?? word)
+      for (const words of listMatches(text, QUOTES_EXIT))
+        for (const command of recent)
+          if (!command.source.text.includes('etcdctl')) expected.get(command)?.push(words)
+    }
+    return expected
   }
 
   private isNamedBy({ source, lines, inputs }: Command, words: string): boolean {

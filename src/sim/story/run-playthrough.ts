@@ -224,8 +224,9 @@ class PlaythroughPlayer {
   private finish(): void {
     const { role } = this.playthrough
     const { sim, runner, goals, outline } = this
-    if (role !== 'solution' && role !== 'near-miss') return runner.finish()
     runner.finish()
+    if (outline.isPlain) this.outcomes.awaitReplies()
+    if (role !== 'solution' && role !== 'near-miss') return
     for (let next = this.scheduled[0]; next !== undefined && !goals.areReached; next = this.scheduled[0]) {
       runner.runUntil(() => goals.areReached, next.at)
       this.scheduled.shift()

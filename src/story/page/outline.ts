@@ -102,7 +102,8 @@ export interface StoryOutline {
 
 /** Builds a page's outline: its captions, its steps and the runs that they need. Throws `StoryError`. */
 export function buildStoryOutline(page: ParsedStoryPage): StoryOutline {
-  return { ...new Outliner(page.blocks).outline, isPlain: isPlainStory(page), setupEnd: findSetupEnd(page) }
+  const isPlain = isPlainStory(page)
+  return { ...new Outliner(page.blocks, isPlain).outline, isPlain, setupEnd: findSetupEnd(page) }
 }
 
 /** Returns the scripted actions that occur while the user works on an exercise, earliest first. */
@@ -166,10 +167,10 @@ class Outliner {
   /** The playthrough to the latest quiz question, or to the start of the exercise. */
   private routeToQuestion: readonly PlaythroughItem[] | null = null
 
-  constructor(blocks: readonly StoryMarkdownBlock[]) {
+  constructor(blocks: readonly StoryMarkdownBlock[], isPlain: boolean) {
     const lines = linesIn(blocks)
     this.writes = lines.flatMap((line) => extractPutKeyValue(line) ?? [])
-    this.members = new StoryMembers(lines)
+    this.members = new StoryMembers(lines, isPlain)
     for (const line of lines) this.members.verify(line)
     const summaryStart = findSummaryStart(blocks)
     const steps = this.walk(blocks.slice(0, summaryStart), [], 'main')

@@ -15,31 +15,37 @@ import type { ParsedStoryLine } from './script-line.ts'
 
 /** Matches the name that a command or a recorded input gives to a new member. */
 const NEW_MEMBER = new RegExp(
-  String.raw`(?:\bmember add(?: +--\S+(?: +http\S+)?)* +|--name[= ]|ETCD_NAME=|"(?:name|member)": ?)["']?(${HOST_NAME.source})`,
+  String.raw`(?:\bmember add(?: +--\S+(?: +["']?http\S+)?)* +|--name[= ]|ETCD_NAME=|"(?:name|member)": ?)["']?(${HOST_NAME.source})`,
   'g',
 )
 
 /** The names of a story's members, in any of its runs. Almost any word can be a name, so only these tell one from a typo. */
 export class StoryMembers {
   /** The names that the story's lines give to members. */
-  private readonly declared: readonly Name[]
+  private readonly declared: ReadonlySet<Name>
   /** The names of the members that a reader could add. */
   private readonly upcoming: Name[] = []
+  /** Whether there are no members but the declared ones. */
+  private readonly isComplete: boolean
 
-  constructor(lines: readonly ParsedStoryLine[]) {
-    this.declared = [...new Set(lines.flatMap(listDeclaredNames))].filter(isValidMemberName)
+  /** A plain story has one run and no exercise, so once it names its members, it has no n1. */
+  constructor(lines: readonly ParsedStoryLine[], isPlain: boolean) {
+    this.declared = new Set(lines.flatMap(listDeclaredNames).filter(isValidMemberName))
+    const initial = lines.filter(({ action }) => action.kind === 'set').flatMap(listDeclaredNames)
+    this.isComplete = isPlain && !initial.every(isDefaultMemberName)
     while (this.upcoming.length < MAX_PLAYGROUND_MEMBERS)
       this.upcoming.push(nextMemberName([...this.declared, ...this.upcoming]))
   }
 
   has(name: string): boolean {
-    return isDefaultMemberName(name) || this.declared.includes(name) || this.upcoming.includes(name)
+    if (this.declared.has(name)) return true
+    return !this.isComplete && (isDefaultMemberName(name) || this.upcoming.includes(name))
   }
 
   /** Returns the author's own names in a text, which count as placeholders. A single letter is more likely a word. */
   findIn(text: string): readonly Name[] {
     return splitAtHostNames(text).filter(
-      (word) => word.length > 1 && !isDefaultMemberName(word) && this.declared.includes(word),
+      (word) => word.length > 1 && !isDefaultMemberName(word) && this.declared.has(word),
     )
   }
 
@@ -49,7 +55,8 @@ export class StoryMembers {
       (name) => !this.has(name) && !isClientName(name) && !text.includes(`"${name}"`),
     )
     if (unknown === undefined) return null
-    const known = this.declared.length > 1 ? this.declared.join(', ') : 'n1, n2 and so on'
+    const known =
+      this.isComplete || this.declared.size > 1 ? [...this.declared].join(', ') : 'n1, n2 and so on'
     return `there is no member "${unknown}": the members are ${known}`
   }
 

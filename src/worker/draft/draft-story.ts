@@ -81,7 +81,7 @@ function draftStory(query: StoryDraftQuery): StoryDraftResult {
     if (describeOutcome(player.sim) === outcome)
       return { isOnPlayground, isExact, steps: captionBlocks(played.blocks, played.story, isOnPlayground) }
   }
-  return { obstacle: 'too-long' }
+  return { obstacle: 'unplayable' }
 }
 
 /** Splits the inputs wherever a user action begins. Those that came with a link have no actions, so pauses split them. */

@@ -61,7 +61,8 @@ export function markFailure(line: string, inputs: readonly ObservedInput[]): str
 function hasFailed({ input, request, after }: ObservedInput): boolean {
   if (input.kind === 'start' || input.kind === 'restart' || input.kind === 'launch')
     return after.member(input.member).status === 'down'
-  return (request?.reply?.status ?? 'ok') !== 'ok'
+  const { status = 'ok', text = '' } = request?.reply ?? {}
+  return status !== 'ok' && !text.trim().endsWith('interrupted')
 }
 
 /**

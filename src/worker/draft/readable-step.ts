@@ -184,10 +184,15 @@ function isServing({ api }: NonNullable<Simulation['members'][number]['server']>
   return api.earlyRequests === null
 }
 
-/** Returns a condition if the input wrote a key whose lease has expired since. */
-function listExpiredKeys({ request, settled }: ObservedInput): readonly string[] {
-  if (request?.what.verb !== 'put' || request.reply?.status !== 'ok') return []
-  const { key, lease } = request.what
-  const isGone = lease !== undefined && settled.leader()?.server?.kv.range(encodeUtf8(key)).count === 0
-  return isGone ? [`not the leader has ${key}`] : []
+/** Returns a condition for a key whose lease has expired since the input, if there is one. */
+function listExpiredKeys({ after, settled }: ObservedInput): readonly string[] {
+  if (!settled.trace.since(after.trace.length).some(({ kind }) => kind === 'lease-expired')) return []
+  const kv = settled.leader()?.server?.kv
+  const key = settled.clients
+    .flatMap(({ requests }) => requests)
+    .flatMap(({ what, state }) =>
+      what.verb === 'put' && what.lease !== undefined && state === 'ok' ? what.key : [],
+    )
+    .findLast((one) => kv?.range(encodeUtf8(one)).count === 0)
+  return key === undefined ? [] : [`not the leader has ${key}`]
 }
