@@ -116,7 +116,10 @@ export const picture = {
   writeLostBrief: 'Lost',
   lostAfterAck: 'It was acknowledged',
   lostAfterAckBrief: 'Acknowledged',
-  neverCommitted: 'Uncommitted',
+  lostToLeader: (p: { to: string }) => `${p.to} lost it to a newer leader`,
+  lostBecause: (p: { reason: string }) => `Write lost: ${p.reason}`,
+  lostVia: (p: { to: string }) => `Write lost via ${p.to}`,
+  lostViaBrief: (p: { to: string }) => `${p.to}: lost`,
   sentTo: (p: { to: string }) => `Sent to ${p.to}`,
   obstacle: ({ kind, member, isPast }: RequestObstacle & { isPast: boolean }) => {
     const [is, cannot, has] = isPast ? ['was', 'could not', 'had'] : ['is', 'cannot', 'has']
@@ -150,6 +153,8 @@ export const picture = {
   readConfirmedBrief: (p: { to: string }) => `${p.to}: confirmed`,
   ownCopy: (p: { to: string }) => `From ${p.to}’s own copy`,
   ownCopyBrief: (p: { to: string }) => `${p.to}’s own copy`,
+  ownCopyLacks: (p: { to: string; value: string }) => `${p.to}’s own copy lacks ${p.value}`,
+  serializableRead: (p: { to: string }) => `Serializable read from ${p.to}`,
   stale: 'Stale',
   staleValue: (p: { value: string }) => `${p.value}: stale`,
   missedValue: (p: { value: string }) => `${p.value} was saved before you asked`,

@@ -98,7 +98,10 @@ export const picture: Catalog<'picture'> = {
   writeLostBrief: '已丢失',
   lostAfterAck: '此前已向客户端确认',
   lostAfterAckBrief: '此前已确认',
-  neverCommitted: '从未提交',
+  lostToLeader: (p) => `${p.to} 的写入被新领导者取代`,
+  lostBecause: (p) => `写入已丢失：${p.reason}`,
+  lostVia: (p) => `发给 ${p.to} 的写入已丢失`,
+  lostViaBrief: (p) => `${p.to}：丢失`,
   sentTo: (p) => `发给 ${p.to}`,
   obstacle: ({ kind, member, isPast }) => {
     const who = isPast ? `当时 ${member}` : member
@@ -132,6 +135,8 @@ export const picture: Catalog<'picture'> = {
   readConfirmedBrief: (p) => `${p.to} 已确认`,
   ownCopy: (p) => `来自 ${p.to} 自己的副本`,
   ownCopyBrief: (p) => `${p.to} 的副本`,
+  ownCopyLacks: (p) => `${p.to} 的副本里没有 ${p.value}`,
+  serializableRead: (p) => `串行读，发给 ${p.to}`,
   stale: '已过时',
   staleValue: (p) => `${p.value}：已过时`,
   missedValue: (p) => `读取之前已写入 ${p.value}`,

@@ -7,6 +7,7 @@ import type { StageLayout } from '../layout/layout.ts'
 import {
   describeUserRequest,
   formatRequestState,
+  isSerializableRead,
   listCommandForms,
   type RequestReport,
 } from '../shared/request-text.ts'
@@ -103,9 +104,8 @@ export function placeClientStrips(
             formatRequestState(request, at, t, 'brief'),
           ]
     const forms = listCommandForms(request).map(context.shorten)
-    const variants = [...forms, forms[0]?.split(' ')[0] ?? ''].flatMap((form) =>
-      states.map((state) => [form, state] as const),
-    )
+    const verbs = isSerializableRead(request) ? [] : [forms[0]?.split(' ')[0] ?? '']
+    const variants = [...forms, ...verbs].flatMap((form) => states.map((state) => [form, state] as const))
     for (const [command, result] of variants) {
       let width = GAP
       const lines = (
@@ -146,12 +146,12 @@ export function placeClientStrips(
   })
 }
 
-/** Returns ever shorter forms of a result with its reason. A stuck request keeps its reason, and any other its result. */
+/** Returns ever shorter forms of a result with its reason. A stuck or lost request keeps its reason, and any other its result. */
 function listOneLineReports(
   { results, reasons, isAlert }: RequestReport,
   { state, verdict, lostAt }: ClientRequestView,
 ): readonly string[] {
   if (!isAlert && verdict === undefined) return results
   const both = reasons.map((reason) => `${results[0]} · ${reason}`)
-  return [...both, ...(state === 'waiting' && lostAt === undefined ? reasons : results)]
+  return [...both, ...(state === 'waiting' || (state !== 'ok' && lostAt !== undefined) ? reasons : results)]
 }

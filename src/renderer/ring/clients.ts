@@ -20,7 +20,6 @@ import {
   pointToward,
   type Box,
   type Point,
-  distanceToLine,
 } from '../graphics/geometry.ts'
 import { findStripArea, placeClientStrips } from './client-strip.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
@@ -36,7 +35,7 @@ import {
   truncateText,
   wrapText,
 } from '../graphics/text-width.ts'
-import { CARD_EMS, CARD_LINGER, placeRequestCards } from './request-cards.ts'
+import { canTether, CARD_EMS, CARD_LINGER, placeRequestCards } from './request-cards.ts'
 import { lineAxis } from './network.ts'
 import { isSpotlight, outcomeScale } from '../shared/emphasis.ts'
 import { RADIUS, WEIGHT, NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
@@ -97,11 +96,7 @@ function cardId({ client, request }: PlacedCard): string {
 }
 
 /** Ties a request's card to its member, and a client's card to the member that it is waiting for. */
-function tetherMarks(
-  card: PlacedCard,
-  opacity: number,
-  { world, layout, disc }: DrawContext,
-): readonly Mark[] {
+function tetherMarks(card: PlacedCard, opacity: number, { world, layout }: DrawContext): readonly Mark[] {
   const latest = world.clients.find(({ name }) => name === card.client)?.requests.at(-1)
   const request = card.request ?? (latest?.state === 'waiting' ? latest : undefined)
   const target = layout.positions.get(request?.to ?? '')
@@ -113,9 +108,7 @@ function tetherMarks(
   )
     return []
   const line = lineBetween(boxCenter(card.box), target)
-  // It would seem to end at the member that it passes behind.
-  const isHidden = (center: Point): boolean => center !== target && distanceToLine(center, line) < disc.radius
-  if ([...layout.positions.values()].some(isHidden)) return []
+  if (!canTether(card.box, target, layout)) return []
   const edge = pointToward(boxCenter(card.box), target, lineLengthInBox(line, card.box))
   return [shapeMark(`${cardId(card)}:line`, linePath(lineBetween(edge, target)), { stroke: 'l3', opacity })]
 }

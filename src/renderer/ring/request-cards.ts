@@ -6,7 +6,9 @@ import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import {
   boxCenter,
   clamp,
+  distanceToLine,
   lerpPoint,
+  lineBetween,
   ORIGIN,
   pointToward,
   type Box,
@@ -21,7 +23,12 @@ import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
 import { lingerOpacity, type Linger } from '../shared/effects.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
 import { placeBoxCached } from '../shared/placement.ts'
-import { describeUserRequest, isSuccess, listCommandForms } from '../shared/request-text.ts'
+import {
+  describeUserRequest,
+  isSerializableRead,
+  isSuccess,
+  listCommandForms,
+} from '../shared/request-text.ts'
 import { findStarredRequest } from '../shared/stars.ts'
 
 /** A card's line height and padding, the room for its star, and the size of its result, as multiples of the font size. */
@@ -78,7 +85,7 @@ export function placeRequestCards(
       request,
       opacity: requestOpacity(request, context) * (leaving.includes(slot) ? 1 - shift : 1),
       box: { ...box, ...lerpPoint(start, box, shift) },
-      lines: requestLines(slot, fontSize, context),
+      lines: requestLines(slot, fontSize, layout, context),
       fontSize,
     }
   })
@@ -196,27 +203,48 @@ function reserveBadgeBoxes({ x, y }: Point, fontSize: number, { k, size }: Stage
   return size.width < NARROW_STAGE_WIDTH ? [flag, votes] : [flag]
 }
 
-function requestLines({ request, size }: Slot, fontSize: number, context: DrawInputs): PlacedCard['lines'] {
+/** Returns false if a line from a card to `target` would pass behind another member, and so seem to end there. */
+export function canTether(card: Box, target: Point, { positions, k }: StageLayout): boolean {
+  const line = lineBetween(boxCenter(card), target)
+  return [...positions.values()].every(
+    (center) => center === target || distanceToLine(center, line) >= DISC_RADIUS * k,
+  )
+}
+
+function requestLines(
+  { request, size, box }: Slot,
+  fontSize: number,
+  layout: StageLayout,
+  context: DrawInputs,
+): PlacedCard['lines'] {
   const { results, reasons, isAlert } = describeUserRequest(request, context)
   const hasStar = request === findStarredRequest(context)
   const fit = (texts: readonly string[], ems: number, isMono = false): string =>
     // Choose by the widest digits, so that a running clock does not switch between two texts.
     texts.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), 1, WEIGHT.bold, isMono) <= ems) ??
     truncateText(texts.at(-1) ?? '', ems * fontSize, fontSize, isMono)
+  const command = fit(
+    listCommandForms(request).map(context.shorten),
+    size.ems - (hasStar ? CARD_EMS.star : 0),
+    true,
+  )
+  const member = context.shorten(request.to)
+  const isTethered = canTether(box, layout.positions.get(request.to) ?? ORIGIN, layout)
+  const texts = [
+    ...(isSerializableRead(request) && isSuccess(request) && command.startsWith('local')
+      ? [context.t('serializableRead', request)]
+      : []),
+    // Without a line, only the text says where the request went.
+    ...reasons.map((text) => (isTethered || text.includes(member) ? text : `${member} · ${text}`)),
+    ...(isTethered && !reasons.at(-1)?.includes(member) ? [] : [member]),
+  ]
   const wrapped =
     size.reasonLines === 0
       ? []
-      : reasons.map((text) => wrapText(text, size.ems * fontSize, fontSize, size.reasonLines))
+      : texts.map((text) => wrapText(text, size.ems * fontSize, fontSize, size.reasonLines))
   const reason = wrapped.find((lines) => lines.at(-1)?.endsWith('…') !== true) ?? wrapped.at(-1) ?? []
   return [
-    {
-      text: fit(
-        listCommandForms(request).map(context.shorten),
-        size.ems - (hasStar ? CARD_EMS.star : 0),
-        true,
-      ),
-      style: hasStar ? 'starred' : 'command',
-    },
+    { text: command, style: hasStar ? 'starred' : 'command' },
     {
       text: fit(results, size.ems / CARD_EMS.result),
       style: isAlert ? 'alert' : 'answer',

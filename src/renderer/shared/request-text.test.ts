@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 
 import type { ClientRequestView } from '../../model/frames/world.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { formatRequestState, listCommandForms } from './request-text.ts'
+import type { DrawInputs } from './draw-context.ts'
+import { describeUserRequest, formatRequestState, listCommandForms } from './request-text.ts'
 
 const PUT = { verb: 'put', key: 'a', value: '1' } as const
 const GET = { verb: 'get', key: 'a', serializable: false } as const
@@ -44,7 +45,32 @@ test.each<[Partial<ClientRequestView>, string, string]>([
 test.each<[Parameters<typeof listCommandForms>[0], string[]]>([
   [{ what: { ...GET, revision: 3 } }, ['get a --rev=3', 'get a']],
   [{ what: { verb: 'member-remove', id: 'abc' }, about: 'n3' }, ['member remove n3', 'remove n3', 'remove']],
+  [{ what: { ...PUT, key: '/app/release' } }, ['put /app/release 1', 'put …release 1', 'put …ease 1']],
   [{ what: TXN }, ['txn put a 1', 'txn: put a 1', 'txn']],
 ])('a command is shortened step by step, but never loses its key: %j', (request, forms) => {
   expect([...new Set(listCommandForms(request))]).toEqual(forms)
 })
+
+test('a serializable read never looks like a default one', () => {
+  expect(listCommandForms({ what: { ...GET, serializable: true } })).toEqual([
+    'get a --consistency=s',
+    'serializable get a',
+    'local get a',
+    'local get',
+  ])
+})
+
+test.each([
+  ['waiting', 'Waiting'],
+  ['timeout', 'Timed out'],
+])(
+  'a lost write whose state is %s has the result that its client knows, and names its member',
+  (state, result) => {
+    const verdict = { kind: 'blocked', obstacle: { kind: 'overwritten', member: 'n2' } }
+    const request = { ...SENT, responseCount: 0, state, lostAt: 2e6, verdict } as ClientRequestView
+    const context = { at: 3e6, t: createCatalogTranslator('picture', 'en') } as DrawInputs
+    const { results, reasons } = describeUserRequest(request, context)
+    expect(results.at(-1)).toBe(result)
+    expect(reasons).toEqual(['n2 lost it to a newer leader', 'Write lost via n2', 'n2: lost'])
+  },
+)

@@ -21,16 +21,27 @@ export function formatCommand({ what, about }: Pick<ClientRequestView, 'what' | 
   return about !== undefined && 'id' in what ? command.replace(what.id, about) : command
 }
 
+export function isSerializableRead({ what }: Pick<ClientRequestView, 'what'>): boolean {
+  return what.verb === 'get' && what.serializable
+}
+
 /** Returns ever shorter forms of a request's command, for a card that has no room for the whole. */
 export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'about'>): readonly string[] {
   const full = formatCommand(request)
   const withoutIds = full.replace(/ (--lease=)?[\da-f]{15,16}\b/g, '')
   if (request.what.verb !== 'txn') {
     const withoutFlags = withoutIds.replace(/ --\S+/g, '')
+    // It must never pass for a default read, which cannot be stale. etcd's API also calls it "member-local".
+    if (isSerializableRead(request))
+      return [full, `serializable ${withoutFlags}`, `local ${withoutFlags}`, 'local get']
     const words = withoutFlags.replace(/^member (?=\S+ )/, '').split(' ')
     // A command on a key is never shown without it. Others may end at their subcommand.
     const heads = 'key' in request.what ? [] : [2, 1].map((count) => words.slice(0, count).join(' '))
-    return [full, withoutIds, withoutFlags, ...heads]
+    // A long key loses its start before a short value is cut off.
+    const [, key, value] = /^put (\S{9,}) (\S{1,4})$/.exec(withoutFlags) ?? []
+    const tails =
+      key === undefined ? [] : [7, 4].map((n) => `put …${Array.from(key).slice(-n).join('')} ${value}`)
+    return [full, withoutIds, withoutFlags, ...heads, ...tails]
   }
   // A write to a stored object loses its name, and then its kind.
   if (!full.startsWith('txn')) return [3, 2, 1].map((count) => full.split(' ', count).join(' '))
@@ -66,19 +77,28 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
     ? [t('obstacle', { ...obstacle, isPast: state !== 'waiting' }), t('obstacleBrief', obstacle)]
     : [t('sentTo', { to })]
   const plain = { results: [full, brief].map(capitalize), reasons, isAlert: isBlocked || hasFailed(request) }
-  if (lostAt !== undefined && hidesHints !== true)
+  if (lostAt !== undefined && hidesHints !== true) {
+    if (state === 'ok')
+      return {
+        results: [t('writeLost'), t('writeLostBrief')],
+        reasons: [t('lostAfterAck'), t('lostAfterAckBrief')],
+        isAlert: true,
+      }
+    const causes =
+      outcome?.outcome === 'superseded' || obstacle?.kind === 'overwritten'
+        ? [t('lostToLeader', { to })]
+        : reasons
+            .slice(0, Number(isBlocked))
+            .map((reason) => (obstacle?.kind === 'proposal-lost' ? reason : t('lostBecause', { reason })))
+    // The client is never told of the loss, so the result says only what it knows.
     return {
-      results: [t('writeLost'), t('writeLostBrief')],
-      reasons:
-        state === 'ok'
-          ? [t('lostAfterAck'), t('lostAfterAckBrief')]
-          : outcome?.outcome === 'superseded'
-            ? [t('obstacle', { kind: 'overwritten', member: to, isPast: true }), t('neverCommitted')]
-            : isBlocked
-              ? reasons
-              : [t('neverCommitted')],
+      results: (state === 'timeout' ? [t('timedOut')] : state === 'lost' ? [brief] : [full, brief]).map(
+        capitalize,
+      ),
+      reasons: [...causes, t('lostVia', { to }), t('lostViaBrief', { to })],
       isAlert: true,
     }
+  }
   if (state === 'timeout' || state === 'lost') {
     const result = capitalize(t(state === 'timeout' ? 'timedOut' : 'noReply'))
     if (outcome?.outcome === 'committed')
@@ -94,7 +114,12 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
     const value =
       verdict.value === null
         ? []
-        : [t('missedValue', { value: toPrintableText(verdict.value, MAX_DISPLAYED_LENGTH) })]
+        : [
+            t(isSerializableRead(request) ? 'ownCopyLacks' : 'missedValue', {
+              to,
+              value: toPrintableText(verdict.value, MAX_DISPLAYED_LENGTH),
+            }),
+          ]
     return {
       results: [t('staleValue', { value: brief }), t('stale')],
       reasons: [
