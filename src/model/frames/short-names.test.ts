@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { createNameShortener } from './short-names.ts'
+import { abbreviateNames, createNameShortener } from './short-names.ts'
 
 test.each([
   ['etcd-0 etcd-1', 'etcd-0 etcd-1'],
@@ -17,4 +17,15 @@ test.each([
   ['constantinople alexandria', 'constanti… alexandria'],
 ])('%s is shortened to %s', (names, labels) => {
   expect(createNameShortener(names.split(' '))(`With ${names}.`)).toBe(`With ${labels}.`)
+})
+
+test.each([
+  [7, 'fra-1 fra-2 ams-1'],
+  [2, 'f1 f2 a1'],
+])('names that are numbered per site keep their site in %i characters', (length, expected) => {
+  const labels = abbreviateNames(
+    ['fra-etcd-1', 'fra-etcd-2', 'ams-etcd-1'],
+    (label) => label.length <= length,
+  )
+  expect([...labels.values()].join(' ')).toBe(expected)
 })

@@ -25,6 +25,8 @@ export function abbreviateNames(
 ): ReadonlyMap<Name, string> {
   const labels = new Map(names.map((name) => [name, name]))
   if (names.every(fits)) return labels
+  const bySite = listSiteForms(names).find((form) => form.every(fits))
+  if (bySite !== undefined) return new Map(names.map((name, i) => [name, bySite[i] ?? name]))
   const stemOf = (name: Name): string => /^[a-z]*/i.exec(name)?.[0] ?? ''
   for (const stem of new Set(names.map(stemOf))) {
     const family = [...labels.keys()].filter((name) => stemOf(name) === stem)
@@ -37,6 +39,14 @@ export function abbreviateNames(
     for (const [i, name] of family.entries()) labels.set(name, chosen?.[i] ?? name)
   }
   return labels
+}
+
+/** Returns distinct labels such as `fra-1` and `f1` for names that are numbered per site, where a number alone is ambiguous. */
+function listSiteForms(names: readonly Name[]): readonly (readonly string[])[] {
+  const pattern = /^([a-z])([a-z]*)[^.]*?(\d+)(\.[a-z].*)?$/i
+  const format = (template: string) => names.map((name) => name.replace(pattern, template))
+  const isDistinct = (form: readonly string[]): boolean => new Set(form).size === new Set(names).size
+  return isDistinct(format('$3')) ? [] : ['$1$2-$3', '$1$3'].map(format).filter(isDistinct)
 }
 
 function maxLength(items: readonly { readonly length: number }[]): number {

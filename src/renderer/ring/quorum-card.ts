@@ -23,9 +23,11 @@ import {
   quorumBarWidth,
   quorumCellOffset,
   quorumLineMark,
+  SEAT_NAME_WIDTH,
   seatMarks,
   type SeatState,
 } from '../shared/quorum-bar.ts'
+import { fitNames } from '../shared/fit-names.ts'
 import { takenBoxes } from './overlays.ts'
 
 /** The phases of a change: a card opens, a seat comes or goes, and then the line moves. */
@@ -183,7 +185,7 @@ function cardMarks(
   id: string,
   { titles, seats, quorum, quorumText, isHypothetical }: QuorumCard,
   { width, height }: Box,
-  { t, world, colorTerm, layout: { minFontSize } }: DrawContext,
+  { t, world, colorTerm, shorten, layout: { minFontSize } }: DrawContext,
 ): readonly Mark[] {
   const box = boxAround(ORIGIN, width, height)
   const size = Math.max(minFontSize, Math.min(height / 9, width / 15))
@@ -213,6 +215,11 @@ function cardMarks(
   const footerHeight = Math.min(1.6 * size, height / 2 - bottom - 1.35 * size - 2)
   const footer = boxAround({ x: 0, y: (height - footerHeight) / 2 - 2 }, width - 4, footerHeight)
   const term = colorTerm(world.cluster.term)
+  const labelOf = fitNames(
+    world.members.map(({ name }) => shorten(name)),
+    SEAT_NAME_WIDTH * side,
+    minFontSize,
+  )
   return [
     shapeMark(id, boxPath(box, RADIUS.card), {
       fill: isHypothetical ? 'bg0' : 'bg2',
@@ -226,7 +233,10 @@ function cardMarks(
     ...seats.flatMap((seat, i) => {
       const x =
         left.x + quorumCellOffset({ quorum }, countSeatsBefore(seat, seats) - (1 - seat.presence) / 2, side)
-      const marks = seatMarks(`${id}:${i}`, seat.state, ORIGIN, side, term, { name: seat.name, minFontSize })
+      const marks = seatMarks(`${id}:${i}`, seat.state, ORIGIN, side, term, {
+        name: labelOf(seat.name),
+        minFontSize,
+      })
       return transformMarks(marks, { x, y: left.y, scale: seat.presence })
     }),
     line,

@@ -1,6 +1,7 @@
 /** Says what kind a log entry is and what it contains, for its cell and for the messages that carry it. */
 import type { EntryLabelFields } from '../../i18n/phrases.ts'
 import type { EntryKind } from '../../model/events/entry-summary.ts'
+import { abbreviateNames } from '../../model/frames/short-names.ts'
 import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { labelObjectPut } from '../../model/stored-objects.ts'
 import type { DrawContext, DrawInputs } from './draw-context.ts'
@@ -50,7 +51,29 @@ export function entryLabels(entry: EntryView | undefined, context: DrawInputs): 
   if (entry === undefined) return []
   // A tile has room for the stored object of a transaction, but rarely for its verb as well.
   if (entry.kind === 'txn' && entry.subject !== '') return [entry.value]
-  return entry.kind === 'put' ? putLabels(entry, context) : [context.t('entry', entry)]
+  if (entry.kind === 'put') return putLabels(entry, context)
+  const label = context.t('entry', entry)
+  return entry.kind === 'conf-change' || entry.kind === 'attributes'
+    ? listMemberLabels(label, entry.subject, context)
+    : [label]
+}
+
+/** Returns a label with ever shorter forms of the member's name in it, which keep the part that tells members apart. */
+function listMemberLabels(label: string, member: string, { world, shorten }: DrawInputs): readonly string[] {
+  if (member.length <= 2) return [label]
+  const names = [...new Set([...world.members.map(({ name }) => name), member])]
+  const forms = [5, 2].map(
+    (length) => abbreviateNames(names, (one) => one.length <= length).get(member) ?? member,
+  )
+  return [
+    label,
+    ...forms.map((form) =>
+      label
+        .split(' ')
+        .map((word) => (word === shorten(member) ? form : word))
+        .join(' '),
+    ),
+  ]
 }
 
 /** Returns up to two short lines that say what an entry does: a put's key and value, or else its kind and subject, or its object's. */

@@ -68,6 +68,8 @@ const MIN_LABELED_EMS = 4.3
 const [MIN_TWO_LINE_EMS, MIN_THREE_LINE_EMS] = [2.6, 3.25]
 /** The pixels that a label leaves free in its cell, on both sides together. */
 const LABEL_MARGIN = 6
+/** A key up to this length is a word, which is recognized by its start. */
+const MAX_SHORT_KEY_LENGTH = 6
 /** A cell that is filled beyond this share is drawn as one solid shape. */
 const SOLID_THRESHOLD = 0.99
 
@@ -158,15 +160,19 @@ function rowTextMarks(
     )
   if (label !== undefined)
     marks.push(
-      textMark(`${id}:label`, truncateText(label, room, size, isData), {
-        y,
-        size,
-        mono: isData,
-        x: index === '' ? 0 : box.x + pad + indent,
-        anchor: index === '' ? 'middle' : 'start',
-        weight: isFaint || !isData ? WEIGHT.regular : WEIGHT.bold,
-        fill: isFaint ? 'i4' : 'i1',
-      }),
+      textMark(
+        `${id}:label`,
+        truncateText(isData ? shortenLongKey(label, room, size) : label, room, size, isData),
+        {
+          y,
+          size,
+          mono: isData,
+          x: index === '' ? 0 : box.x + pad + indent,
+          anchor: index === '' ? 'middle' : 'start',
+          weight: isFaint || !isData ? WEIGHT.regular : WEIGHT.bold,
+          fill: isFaint ? 'i4' : 'i1',
+        },
+      ),
     )
   return marks
 }
@@ -205,7 +211,9 @@ function termTextMarks(id: string, box: Box, text: TermText, termColor: ColorTok
     const size = Math.max(minFontSize, sizeOf(label))
     // Under a term, there is rarely room for more than the value.
     const brief = notation && sizeOf(label) < minFontSize ? label.slice(label.indexOf('=') + 1) : label
-    const text = isData ? shortenWrite(brief, room, size) : truncateText(label, room + 4, size)
+    const text = isData
+      ? shortenWrite(shortenLongKey(brief, room + 0.5, size), room, size)
+      : truncateText(label, room + 4, size)
     return textMark(`${id}:label`, text, {
       x: indent / 2,
       y: y + BASELINE_EMS * size,
@@ -282,6 +290,16 @@ export function measureLabeledCell(
     estimateTextWidth(label, minFontSize, isData ? WEIGHT.bold : WEIGHT.regular, isData) +
     LABEL_MARGIN
   )
+}
+
+/** Cuts the start off a long key, where paths are alike, so that `key=value` shows its value in `room` pixels of monospace text. */
+function shortenLongKey(label: string, room: number, size: number): string {
+  const split = label.indexOf('=')
+  if (split <= MAX_SHORT_KEY_LENGTH || truncateText(label, room, size, true) === label) return label
+  const reverse = (text: string): string => Array.from(text).toReversed().join('')
+  const value = truncateText(label.slice(split), 0.65 * room, size, true)
+  const keyRoom = room - estimateTextWidth(value, size, WEIGHT.bold, true)
+  return reverse(truncateText(reverse(label.slice(0, split)), keyRoom, size, true)) + value
 }
 
 /** Shortens `key=value` to `room` pixels of monospace text, at the key's expense first, since values tell writes apart. */

@@ -113,6 +113,9 @@ export function ballotMarks(
   return transformMarks(marks, { ...center, scale: side / UNITS })
 }
 
+/** The room for a name on a seat, as a share of its side. */
+export const SEAT_NAME_WIDTH = 0.75
+
 /** A `new` voter raises the quorum, but has no log yet with which to help commit. */
 export type SeatState = 'up' | 'down' | 'new'
 
@@ -136,7 +139,7 @@ export function seatMarks(
   const scale = side / UNITS
   const y = -2.2 * scale
   const size = Math.max(minFontSize, side * Math.min(0.4, 0.68 / estimateTextWidth(name, 1, WEIGHT.bold)))
-  const isNamed = name !== '' && estimateTextWidth(name, size, WEIGHT.bold) <= 0.75 * side
+  const isNamed = name !== '' && estimateTextWidth(name, size, WEIGHT.bold) <= SEAT_NAME_WIDTH * side
   const marks = [
     shapeMark(id, SEAT_BACK, { scale, fill, stroke, width: 0.7, dash: state === 'up' ? [] : [1.8, 1.3] }),
     shapeMark(`${id}:frame`, SEAT_FRAME, { scale, stroke: 'i3', width: 1, round: true }),
