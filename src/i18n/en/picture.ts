@@ -117,6 +117,7 @@ export const picture = {
   lostAfterAck: 'It was acknowledged',
   lostAfterAckBrief: 'Acknowledged',
   lostToLeader: (p: { to: string }) => `${p.to} lost it to a newer leader`,
+  lostInTransit: (p: { to: string }) => `Write lost from ${p.to} to the leader`,
   lostBecause: (p: { reason: string }) => `Write lost: ${p.reason}`,
   lostVia: (p: { to: string }) => `Write lost via ${p.to}`,
   lostViaBrief: (p: { to: string }) => `${p.to}: lost`,

@@ -67,7 +67,8 @@ test.each([
   'a lost write whose state is %s has the result that its client knows, and names its member',
   (state, result) => {
     const verdict = { kind: 'blocked', obstacle: { kind: 'overwritten', member: 'n2' } }
-    const request = { ...SENT, responseCount: 0, state, lostAt: 2e6, verdict } as ClientRequestView
+    const outcome = { outcome: 'superseded' }
+    const request = { ...SENT, responseCount: 0, state, outcome, lostAt: 2e6, verdict } as ClientRequestView
     const context = { at: 3e6, t: createCatalogTranslator('picture', 'en') } as DrawInputs
     const { results, reasons } = describeUserRequest(request, context)
     expect(results.at(-1)).toBe(result)

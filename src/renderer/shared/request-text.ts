@@ -85,11 +85,13 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
         isAlert: true,
       }
     const causes =
-      outcome?.outcome === 'superseded' || obstacle?.kind === 'overwritten'
+      outcome?.outcome === 'superseded'
         ? [t('lostToLeader', { to })]
-        : reasons
-            .slice(0, Number(isBlocked))
-            .map((reason) => (obstacle?.kind === 'proposal-lost' ? reason : t('lostBecause', { reason })))
+        : obstacle?.kind === 'proposal-lost'
+          ? [t('lostInTransit', { to })]
+          : isBlocked && obstacle.kind !== 'overwritten'
+            ? reasons.map((reason) => t('lostBecause', { reason }))
+            : []
     // The client is never told of the loss, so the result says only what it knows.
     return {
       results: (state === 'timeout' ? [t('timedOut')] : state === 'lost' ? [brief] : [full, brief]).map(
