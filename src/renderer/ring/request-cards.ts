@@ -217,7 +217,10 @@ function requestLines(
   layout: StageLayout,
   context: DrawInputs,
 ): PlacedCard['lines'] {
-  const { results, reasons, isAlert } = describeUserRequest(request, context)
+  const { reasons, isAlert, ...report } = describeUserRequest(request, context)
+  // A loss is normally the reason, for which the smallest card has no line.
+  const isLossUnsaid = size.reasonLines === 0 && request.lostAt !== undefined && context.hidesHints !== true
+  const results = isLossUnsaid ? [context.t('writeLost'), context.t('writeLostBrief')] : report.results
   const hasStar = request === findStarredRequest(context)
   const fit = (texts: readonly string[], ems: number, isMono = false): string =>
     // Choose by the widest digits, so that a running clock does not switch between two texts.
