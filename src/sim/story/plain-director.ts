@@ -28,7 +28,7 @@ export function withReadersClient(line: LabScriptLine): LabScriptLine {
 export class PlainDirector {
   private readonly opening: number
   private startRevision = 1
-  /** What happened before each caption, by its index in the outline. */
+  /** The events and leader of each step, by caption index in the outline. */
   private readonly steps = new Map<number, Omit<PlainStep, 'sideView'> & { readonly from: SimMicros }>()
 
   constructor(
