@@ -164,6 +164,7 @@ test.each([
   ['a condition without an end', `~~~lab\ncheck ${'not '.repeat(30_000)}n1 leads\n~~~`, 'characters at most'],
   ['thousands of steps', '~~~lab\nheal\n~~~\n\nx\n\n'.repeat(3000), 'steps and answers at most'],
   ['thousands of clusters', '~~~lab new\nset members=9\n~~~\n\n'.repeat(3000), 'too much work'],
+  ['thousands of commands at once', `~~~lab\n${'etcdctl put a b &\n'.repeat(8000)}~~~`, 'already running'],
   ['thousands of starts', `~~~lab\n${'crash n1\nrestart n1\n'.repeat(5000)}~~~`, 'too much work'],
 ])('an untrusted page with %s fails with a single error message', (_, rest, text) => {
   const { fault } = checkStory(PREAMBLE + rest, { seed: 1, limits: { ...COSTS, steps: 15_000 } })

@@ -32,6 +32,8 @@ import {
 } from './server-start.ts'
 
 export const MAX_LAB_WAIT_MICROS: SimMicros = 60_000_000
+/** Every running command is polled after every simulation step, so an untrusted script may start only this many at once. */
+const MAX_RUNNING_COMMANDS = 100
 export const LAB_LINE_EXIT_ERROR = 1
 
 /** The state of a running line from `pos` on: waiting for a response, reading stdin or listening to a stream. */
@@ -317,6 +319,8 @@ export class LabLineExecutor {
     lineId: number,
     terminal: boolean,
   ): void {
+    if (this.open.size > MAX_RUNNING_COMMANDS)
+      return this.reject(lineId, `${MAX_RUNNING_COMMANDS} commands are already running: wait for some to end`)
     const argv = this.resolveWords(words)
     const input = stdin === null ? ok(null) : this.resolveWords([stdin])
     if (!argv.ok || !input.ok) {
