@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { createNameShortener } from '../../src/model/frames/short-names.ts'
+import { drawFigure } from '../../src/renderer/figures/draw-figure.ts'
 import { listDrawnItems, textBox } from '../../src/renderer/graphics/mark.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
@@ -8,6 +9,17 @@ import { playStoryOrThrow } from '../support/play-story.ts'
 
 const OCTETS = ['12-34', '12-35', '13-34', '14-201', '27-8', '31-77', '112-134', '45-19', '45-190']
 const VIEWS = ['nothing', 'log', 'sequence', 'inside', 'wal', 'revisions', 'db']
+
+test('a table of nine members on a phone cuts neither their names nor their values', () => {
+  const row = ['city', ...OCTETS.map(() => 'rome')]
+  const { marks } = drawFigure(
+    { title: '', blocks: [{ kind: 'table', columns: OCTETS, rows: [row], footer: row }] },
+    358,
+  )
+  const texts = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : []))
+  expect(texts).toEqual(expect.arrayContaining(OCTETS))
+  expect(texts.join()).not.toContain('…')
+})
 
 describe.each([
   [OCTETS.map((octets) => `ip-10-0-${octets}.ec2.internal`)],

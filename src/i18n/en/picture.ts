@@ -156,6 +156,7 @@ export const picture = {
   ownCopyBrief: (p: { to: string }) => `${p.to}’s own copy`,
   ownCopyLacks: (p: { to: string; value: string }) => `${p.to}’s own copy lacks ${p.value}`,
   serializableRead: (p: { to: string }) => `Serializable read from ${p.to}`,
+  serializableReadBrief: 'Serializable',
   stale: 'Stale',
   staleValue: (p: { value: string }) => `${p.value}: stale`,
   missedValue: (p: { value: string }) => `${p.value} was saved before you asked`,

@@ -129,7 +129,28 @@ function writeLines(pen: Pen, text: string, style: TextStyle, x = 0): number {
   return x + measureText(lines.at(-1) ?? '', style)
 }
 
-function drawTable(pen: Pen, { columns, rows, footer }: FigureTable): void {
+/** A table of up to this many members stays in one part, and shortens their names instead. */
+const MIN_TABLE_COLUMNS = 5
+
+/** Draws a table, in several parts below each other if its columns are too narrow for the members' names. */
+function drawTable(pen: Pen, table: FigureTable): void {
+  const { columns, rows, footer } = table
+  const pitch = GAP + (max(columns, (name) => measureText(name, { ...TEXT.note, weight: WEIGHT.bold })) ?? 0)
+  const fitting = Math.max(MIN_TABLE_COLUMNS, Math.floor((pen.width - GAP) / pitch) - 1)
+  if (columns.length <= fitting) return drawTablePart(pen, table)
+  const count = Math.ceil(columns.length / Math.ceil(columns.length / fitting))
+  for (let from = 0; from < columns.length; from += count) {
+    const slice = ([head = '', ...cells]: readonly string[]) => [head, ...cells.slice(from, from + count)]
+    drawTablePart(pen, {
+      ...table,
+      columns: columns.slice(from, from + count),
+      rows: rows.map(slice),
+      footer: slice(footer),
+    })
+  }
+}
+
+function drawTablePart(pen: Pen, { columns, rows, footer }: FigureTable): void {
   const layOut = (size: number) => [
     { cells: ['', ...columns], first: TEXT.note, rest: { ...TEXT.note, weight: WEIGHT.bold } },
     ...rows.map((cells) => ({

@@ -57,7 +57,9 @@ interface LogRows {
 export const LINE_HEIGHT = 28
 const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT] = [24, 32, 156]
 /** A narrow stage gets a gutter only if its rows keep this pitch, in pixels. */
-const MIN_PITCH_WITH_GUTTER = 40
+const MIN_PITCH_WITH_GUTTER = { usual: 40, longNames: 56 }
+/** A name with more characters than this needs a larger disc. */
+const MAX_SHORT_NAME_LENGTH = 6
 /** The width in pixels of the ticks and the bracket on a narrow stage. */
 const NARROW_BRACKET_WIDTH = 38
 /** The sizes in pixels of the table of Raft variables beside the logs. */
@@ -111,7 +113,9 @@ export function layoutLogRows(
   const controlsBottom = Math.max(4, ...reserved.filter(isAtTop).map((box) => box.y + box.height))
   const top = controlsBottom + (hasNote ? NOTE_HEIGHT : 0) + HEADER_HEIGHT
   const count = Math.max(1, members.length)
-  const hasGutterBelow = isNarrow && height - top - CARD_HEIGHT >= count * MIN_PITCH_WITH_GUTTER
+  const hasLongNames = members.some(({ length }) => length > MAX_SHORT_NAME_LENGTH)
+  const minPitch = MIN_PITCH_WITH_GUTTER[hasLongNames ? 'longNames' : 'usual']
+  const hasGutterBelow = isNarrow && height - top - CARD_HEIGHT >= count * minPitch
   const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : LINE_HEIGHT + 4)
   const { length: slots, centerOf, dividers } = assignSlots(groups)
   const evenPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))

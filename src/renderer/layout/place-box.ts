@@ -26,6 +26,8 @@ export interface BoxRequest {
   readonly side?: Point
   /** Boxes placed earlier. */
   readonly taken: readonly Box[]
+  /** Labels that the box covers, and so hides, only to avoid a much worse position. */
+  readonly avoided?: readonly Box[]
   /** If set, only these members must stay visible. The box may cover the others in order to be closer. */
   readonly spare?: readonly Name[]
   /** The distance in pixels to keep from the discs. If negative, the box may cover that much of a rim. */
@@ -45,6 +47,8 @@ const [GRID, MARGIN, GAP] = [6, 4, 6]
 /** Costs, in pixels of distance from `near`. */
 const COST = {
   covering: 600,
+  /** For more than one corner across a partition. Covering something costs a box with a `side` this much more. */
+  wrongSide: 1000,
   perCenterPixel: 0.3,
   perDiscPixel: 30,
   perBystanderPixel: 1.5,
@@ -54,6 +58,7 @@ const COST = {
   perLinkPixel: 0.5,
   partition: 300,
   perCornerAcross: 100,
+  perHiddenLabel: 150,
 }
 
 /**
@@ -63,7 +68,17 @@ const COST = {
  */
 export function placeBox(
   layout: StageLayout,
-  { width, height, near, side, taken, spare, clearance = GAP, replacesQuorum = false }: BoxRequest,
+  {
+    width,
+    height,
+    near,
+    side,
+    taken,
+    avoided = [],
+    spare,
+    clearance = GAP,
+    replacesQuorum = false,
+  }: BoxRequest,
 ): PlacedBox {
   const { size, positions, partitionLines, k, quorumCard } = layout
   const cards = quorumCard === undefined || replacesQuorum ? [] : [quorumCard]
@@ -74,6 +89,7 @@ export function placeBox(
   )
   const depthIn = (box: Box, center: Point): number =>
     Math.max(0, circleOverlapDepth(box, center, DISC_RADIUS * k + clearance))
+  const covering = COST.covering + (side === undefined ? 0 : COST.wrongSide)
   const coverCost = (box: Box): number => {
     let [cost, bystanders] = [0, 0]
     for (const [i, other] of boxes.entries())
@@ -81,10 +97,13 @@ export function placeBox(
     for (const [name, center] of discs)
       if (spare === undefined || spare.includes(name)) cost += depthIn(box, center) * COST.perDiscPixel
       else bystanders += depthIn(box, center) * COST.perBystanderPixel
-    return bystanders + (cost > 0 ? cost + COST.covering : 0)
+    return bystanders + (cost > 0 ? cost + covering : 0)
   }
   const partitionCost = (box: Box): number => {
-    if (side !== undefined) return countCornersAcross(layout, box, side) * COST.perCornerAcross
+    if (side !== undefined) {
+      const corners = countCornersAcross(layout, box, side)
+      return corners * COST.perCornerAcross + (corners > 1 ? COST.wrongSide : 0)
+    }
     const route = lineBetween(boxCenter(box), near)
     const isCutOff = partitionLines.some(
       (line) => lineLengthInBox(line, inflateBox(box, GAP)) > 0 || segmentIntersection(line, route) !== null,
@@ -93,7 +112,8 @@ export function placeBox(
   }
   const crossingCost = (box: Box): number => {
     const length = links.reduce((sum, link) => sum + lineLengthInBox(link, box), 0)
-    return partitionCost(box) + length * COST.perLinkPixel
+    const hidden = avoided.filter((label) => overlapArea(box, inflateBox(label, 2)) > 0)
+    return partitionCost(box) + hidden.length * COST.perHiddenLabel + length * COST.perLinkPixel
   }
   let best = clampBoxToStage({ x: near.x - width / 2, y: near.y - height / 2, width, height }, size)
   let least = Infinity

@@ -5,24 +5,22 @@ import type { Name } from '../../model/name.ts'
 import type { ClientRequestView, ClientView } from '../../model/frames/world.ts'
 import { lingerOpacity, type Linger } from '../shared/effects.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { crownBox } from '../layout/disc.ts'
+import { crownBoxes } from './badge-boxes.ts'
+import { placeSideLabels } from './side-labels.ts'
 import type { DrawContext, DrawInputs, DrawPass, PlacedCard } from '../shared/draw-context.ts'
 import {
   boxCenter,
   boxPath,
   clamp,
-  inflateBox,
   lerp,
   lerpPoint,
   lineBetween,
   lineLengthInBox,
   linePath,
   pointToward,
-  type Box,
   type Point,
 } from '../graphics/geometry.ts'
 import { findStripArea, placeClientStrips } from './client-strip.ts'
-import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint } from '../layout/place-box.ts'
@@ -223,11 +221,12 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
   const isNarrow = layout.size.width < NARROW_STAGE_WIDTH
   const fontSize = clamp(10.5 * layout.k * outcomeScale(context), layout.minFontSize, 17)
   const cards: PlacedCard[] = []
+  const avoided = placeSideLabels(context, layout).map(({ box }) => box)
   for (const client of clientsWithCards(context)) {
     const isScripted = client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
     const taken = [...crownBoxes(context, layout), ...cards.map(({ box }) => box)]
     if (context.isFreePlay && client.name === USER_CLIENT_NAME) {
-      cards.push(...placeRequestCards(client.requests, taken, fontSize, layout, context))
+      cards.push(...placeRequestCards(client.requests, { taken, avoided }, fontSize, layout, context))
       continue
     }
     const near = cardAnchor(client, layout)
@@ -260,6 +259,7 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
         height,
         near,
         taken,
+        avoided,
         ...(size.isTight && { clearance: -7 }),
       })
       if (isFree) cards.push({ client: client.name, box, lines, fontSize })
@@ -267,14 +267,6 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
     }
   }
   return cards
-}
-
-/** Returns the room that the crown of each member would need, so that no box has to move when the leader changes. */
-export function crownBoxes({ has }: DrawInputs, { positions, k }: StageLayout): readonly Box[] {
-  const crown = inflateBox(crownBox(DISC_RADIUS * k), -3)
-  return has('crown')
-    ? [...positions.values()].map(({ x, y }) => ({ ...crown, x: x + crown.x, y: y + crown.y }))
-    : []
 }
 
 /**

@@ -1,3 +1,5 @@
+import { least } from 'd3'
+
 import { abbreviateNames } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
 import { WEIGHT } from '../graphics/measures.ts'
@@ -7,6 +9,9 @@ import type { DrawContext } from '../shared/draw-context.ts'
 
 /** The smallest font size of a name on two lines, and its size as a share of the disc's radius. */
 const STACKED = { minSize: 8.5, share: 0.58 }
+
+/** The share of the usual minimum font size down to which a name beside a row shrinks in order to stay whole. */
+const ROW_NAME_SHRINK = 0.78
 
 interface DiscNames {
   /** The discs' metrics, with the font size at which every name fits. */
@@ -24,7 +29,8 @@ export function fitDiscNames({ disc, layout, shorten }: DrawContext): DiscNames 
     2 * Math.sqrt(Math.max(1, (disc.radius - disc.timer.width) ** 2 - offset ** 2))
   const roomAt = (size: number): number =>
     chordAt(Math.max(Math.abs(y), Math.abs(y - 2 * BASELINE_EMS * size)))
-  const minSize = Math.min(fullSize, layout.minFontSize)
+  const isAboveStatus = layout.lineup !== undefined && disc.status !== null
+  const minSize = Math.min(fullSize, layout.minFontSize) * (isAboveStatus ? ROW_NAME_SHRINK : 1)
   const fitsLine = (label: string): boolean =>
     label.length <= 2 || measureEms([label]) * minSize <= roomAt(minSize)
   const stackedSize = Math.min(minSize, STACKED.share * disc.radius)
@@ -49,7 +55,11 @@ function measureEms(lines: readonly string[]): number {
   return Math.max(...lines.map((line) => estimateTextWidth(line, 1, WEIGHT.bold)))
 }
 
-/** Breaks a label at its last punctuation, or else before its number. */
+/** Breaks a label at the punctuation that leaves it narrowest, or else before its number. */
 function splitLabel(label: string): readonly string[] {
-  return (/^(.+)[_.-](.+)$/.exec(label) ?? /^(.*[a-z])(\d+)$/i.exec(label))?.slice(1) ?? [label]
+  const breaks = [...label.matchAll(/\b[.-]\b|_/g)].map(({ index }) => [
+    label.slice(0, index),
+    label.slice(index + 1),
+  ])
+  return least(breaks, measureEms) ?? /^(.*[a-z])(\d+)$/i.exec(label)?.slice(1) ?? [label]
 }

@@ -25,7 +25,8 @@ import { placeBoxCached } from '../shared/placement.ts'
 import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
 import { findTargetBox, linkBetween } from '../shared/selection.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
-import { crownBoxes } from './clients.ts'
+import { crownBoxes } from './badge-boxes.ts'
+import { placeSideLabels } from './side-labels.ts'
 import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const CALLOUT_START_SCALE = 0.6
@@ -59,7 +60,10 @@ export const notesPass: DrawPass = (context, below) => {
     const box =
       glide.to.logs !== undefined
         ? { ...glide.to.logs.note, width, height: 26 }
-        : placeNote(glide.to, width, taken)
+        : placeNote(glide.to, width, [
+            ...taken,
+            ...placeSideLabels(context, glide.to).map((label) => label.box),
+          ])
     marks.push(
       shapeMark('rules-off', boxPath(box, RADIUS.medium), {
         fill: 'bg2',

@@ -1,6 +1,5 @@
 /** A partition in the ring: its line, the sizes of its sides, and the line that the user is drawing. */
-import { polygonHull, mean } from 'd3'
-import type { Name } from '../../model/name.ts'
+import { polygonHull } from 'd3'
 import { findQuorumSide } from '../../model/frames/reachability.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
@@ -36,9 +35,7 @@ import { STROKE, WEIGHT, FONT_SIZE, RADIUS } from '../graphics/measures.ts'
 import { lineAxis } from './network.ts'
 import { takenBoxes } from './overlays.ts'
 import { isBoxFree } from '../layout/place-box.ts'
-import { DISC_RADIUS } from '../layout/layout-constraints.ts'
-import { isCrampedStage, isNarrowStage } from '../shared/emphasis.ts'
-import { placeBoxCached } from '../shared/placement.ts'
+import { placeSideLabels, type SideLabel } from './side-labels.ts'
 import { formatPartitionLabel } from '../shared/selection.ts'
 
 const LINE = { stroke: 'bad', width: 4.5, round: true } as const
@@ -141,7 +138,7 @@ function braceMarks({
 
 /** Labels a partition's line with the way to heal it, and each side with its size. */
 export const partitionLabelsPass: DrawPass = (context, below) => {
-  const { glide, world, slash } = context
+  const { glide, slash } = context
   const [line] = glide.to.partitionLines
   if (
     line === undefined ||
@@ -156,7 +153,9 @@ export const partitionLabelsPass: DrawPass = (context, below) => {
     { x: line.x1, y: line.y1 },
     { x: line.x2, y: line.y2 },
   ]
-  const taken = takenBoxes(context, below)
+  const covers = takenBoxes(context, below)
+  const sides = placeSideLabels(context, glide.to, covers)
+  const taken = [...covers, ...sides.map(({ box }) => box)]
   const spots = LABEL_SHARES.map((share) => boxAround(lerpPoint(start, end, share), width, height))
   const box = spots.find((spot) => isBoxFree(glide.to, spot, taken))
   // Without room for the label, the line itself can still be clicked.
@@ -165,9 +164,7 @@ export const partitionLabelsPass: DrawPass = (context, below) => {
     box === undefined
       ? [shapeMark('partition', '', { item })]
       : pillMarks('partition', box, text, FONT_SIZE.note, { fill: 'bg0', stroke: 'bad', ink: 'bad' }, item)
-  // The sides' labels would lie on the links, and the status pill has the same count.
-  if (isCrampedStage(context)) return label
-  return [...label, ...sideLabelMarks(world.links.groups ?? [], [...taken, item.box], context)]
+  return [...label, ...sideLabelMarks(sides, context)]
 }
 
 /** Where to try a line's label, as shares of its length. */
@@ -189,45 +186,18 @@ export const slashPass: DrawPass = (context, below) => {
   return [
     shapeMark('slash:extended', linePath(extended), { ...LINE, width: STROKE.regular, opacity: 0.45 }),
     shapeMark('slash', linePath(line), LINE),
-    ...sideLabelMarks(sides, takenBoxes(context, below), context),
+    ...sideLabelMarks(
+      placeSideLabels(context, context.glide.to, takenBoxes(context, below), { line: extended, sides }),
+      context,
+    ),
   ]
 }
 
-/** Says how many members each side has, and whether they are a majority. A label without room is left out. */
-function sideLabelMarks(
-  sides: readonly (readonly Name[])[],
-  taken: readonly Box[],
-  context: DrawContext,
-): readonly Mark[] {
-  const {
-    world,
-    t,
-    hidesHints,
-    has,
-    glide: { to: layout },
-  } = context
-  if (hidesHints === true || !has('link')) return []
-  const majority = findQuorumSide(sides, world)
-  const size = isNarrowStage(context) ? FONT_SIZE.tiny : FONT_SIZE.label
-  const middle = centroid([...layout.positions.values()])
-  const boxes = [...taken]
-  const lines = context.slash == null ? layout.partitionLines : [context.slash.line]
-  return sides.flatMap((side, i) => {
-    const voters = world.members.filter(({ name, isVoter }) => isVoter && side.includes(name))
-    const n = voters.filter(({ status }) => status === 'running').length
-    const count = { n, isAll: n === side.length }
-    const key = side === majority ? 'sideMajority' : 'sideMinority'
-    const text = isNarrowStage(context) ? t(`${key}Brief`, count) : t(key, count)
-    const center = centroid(side.flatMap((name) => layout.positions.get(name) ?? []))
-    const near = pointToward(center, middle, -2 * DISC_RADIUS * layout.k)
-    const width = Math.ceil(estimateTextWidth(text, size, WEIGHT.bold) + 1.6 * size)
-    const { box, isFree } = placeBoxCached(layout, { width, height: 2 * size, near, taken: [...boxes] })
-    const isAcross = lines.some((line) => isRightOf(line, boxCenter(box)) !== isRightOf(line, center))
-    if (!isFree || n === 0 || (lines.length === 1 && isAcross)) return []
-    boxes.push(box)
-    const fill = side === majority ? termLineColor(context.colorTerm(world.cluster.term)) : 'bad'
+function sideLabelMarks(labels: readonly SideLabel[], { world, colorTerm }: DrawContext): readonly Mark[] {
+  return labels.flatMap(({ id, text, size, isMajority, box }) => {
+    const fill = isMajority ? termLineColor(colorTerm(world.cluster.term)) : 'bad'
     return pillMarks(
-      `side:${i}`,
+      id,
       box,
       text,
       size,
@@ -235,10 +205,6 @@ function sideLabelMarks(
       { kind: 'annotation', text, box },
     )
   })
-}
-
-function centroid(points: readonly Point[]): Point {
-  return { x: mean(points, ({ x }) => x) ?? 0, y: mean(points, ({ y }) => y) ?? 0 }
 }
 
 function pillMarks(

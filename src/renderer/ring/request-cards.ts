@@ -18,18 +18,14 @@ import { NARROW_STAGE_WIDTH, WEIGHT } from '../graphics/measures.ts'
 import { estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { countCornersAcross, outerRimPoint } from '../layout/place-box.ts'
+import { countCornersAcross, outerRimPoint, type BoxRequest } from '../layout/place-box.ts'
 import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
 import { lingerOpacity, type Linger } from '../shared/effects.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
 import { placeBoxCached } from '../shared/placement.ts'
-import {
-  describeUserRequest,
-  isSerializableRead,
-  isSuccess,
-  listCommandForms,
-} from '../shared/request-text.ts'
+import { describeUserRequest, isSuccess, listCommandForms } from '../shared/request-text.ts'
 import { findStarredRequest } from '../shared/stars.ts'
+import { flagBox } from './badge-boxes.ts'
 
 /** A card's line height and padding, the room for its star, and the size of its result, as multiples of the font size. */
 export const CARD_EMS = { leading: 1.45, pad: 0.7, star: 1.3, result: 1.25 } as const
@@ -55,8 +51,13 @@ const SIZES: readonly CardSize[] = [
   { ems: 11.5, reasonLines: 2 },
   { ems: 9.5, reasonLines: 2, clearance: 2 },
   { ems: 8, reasonLines: 1, clearance: 0 },
-  { ems: 6, reasonLines: 0, clearance: 0 },
+  { ems: 7.5, reasonLines: 1, clearance: -5 },
+  { ems: 14.5, reasonLines: 0, clearance: 0 },
+  { ems: 7.5, reasonLines: 0, clearance: -5 },
+  { ems: 6, reasonLines: 0, clearance: -5 },
 ]
+
+type Obstacles = Pick<BoxRequest, 'taken' | 'avoided'>
 
 interface Slot {
   readonly request: ClientRequestView
@@ -67,13 +68,13 @@ interface Slot {
 /** Returns the cards, latest first. When a request is sent, the earlier ones move aside, and the oldest fades. */
 export function placeRequestCards(
   requests: readonly ClientRequestView[],
-  taken: readonly Box[],
+  obstacles: Obstacles,
   fontSize: number,
   layout: StageLayout,
   context: DrawInputs,
 ): readonly PlacedCard[] {
   const place = (sent: readonly ClientRequestView[]): readonly Slot[] =>
-    placeSlots(pickRequests(sent, context), taken, fontSize, layout)
+    placeSlots(pickRequests(sent, context), obstacles, fontSize, layout)
   const shift = easeCubicInOut(clamp(context.age(requests.at(-1)?.sentAt ?? 0) / SHIFT_MS))
   const [slots, before] = [place(requests), shift < 1 ? place(requests.slice(0, -1)) : []]
   const leaving = before.filter(({ request }) => slots.every((slot) => slot.request !== request))
@@ -155,7 +156,7 @@ function pickRequests(
 /** Gives each request the largest card that covers nothing, on its member's side of a partition if there is room. */
 function placeSlots(
   requests: readonly ClientRequestView[],
-  taken: readonly Box[],
+  { taken, avoided = [] }: Obstacles,
   fontSize: number,
   layout: StageLayout,
 ): readonly Slot[] {
@@ -169,7 +170,6 @@ function placeSlots(
     let best: Slot | undefined
     let leastTrespass = Infinity
     for (const size of options.slice(layout.size.width < NARROW_STAGE_WIDTH ? 2 : 0)) {
-      if (best !== undefined && size.reasonLines === 0) break
       const width = Math.ceil((size.ems + 2 * CARD_EMS.pad) * fontSize)
       const height = Math.ceil(((2 + size.reasonLines) * CARD_EMS.leading + CARD_EMS.pad) * fontSize)
       const end = pointToward(rim, center, -TETHER_EMS * fontSize)
@@ -182,6 +182,7 @@ function placeSlots(
             ? { x: end.x + (Math.sign(end.x - center.x) * width) / 2, y: end.y }
             : { x: boxCenter(later).x, y: later.y },
         side: center,
+        avoided,
         taken: [...taken, ...(size.reasonLines > 0 ? badges : []), ...slots.map((slot) => slot.box)],
         ...(size.clearance !== undefined && { clearance: size.clearance }),
       })
@@ -190,15 +191,17 @@ function placeSlots(
       if (trespass < leastTrespass) [best, leastTrespass] = [{ request, size, box }, trespass]
       if (trespass === 0) break
     }
-    if (best !== undefined) slots.push(best)
+    // An earlier card is left out if it would lie across the partition.
+    if (best !== undefined && (slots.length === 0 || leastTrespass === 0)) slots.push(best)
   }
   return slots
 }
 
 /** Returns the room for the flag below a member, and on a narrow stage for its votes above it. */
-function reserveBadgeBoxes({ x, y }: Point, fontSize: number, { k, size }: StageLayout): readonly Box[] {
+function reserveBadgeBoxes({ x, y }: Point, fontSize: number, layout: StageLayout): readonly Box[] {
+  const { k, size } = layout
   const radius = DISC_RADIUS * k
-  const flag = { x: x - 0.8 * radius, y: y + radius, width: 1.6 * radius, height: fontSize }
+  const flag = flagBox({ x, y }, fontSize, layout)
   const votes = { ...flag, x: x - radius, y: y - radius - 1.3 * fontSize }
   return size.width < NARROW_STAGE_WIDTH ? [flag, votes] : [flag]
 }
@@ -226,17 +229,24 @@ function requestLines(
     // Choose by the widest digits, so that a running clock does not switch between two texts.
     texts.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), 1, WEIGHT.bold, isMono) <= ems) ??
     truncateText(texts.at(-1) ?? '', ems * fontSize, fontSize, isMono)
-  const command = fit(
-    listCommandForms(request).map(context.shorten),
-    size.ems - (hasStar ? CARD_EMS.star : 0),
-    true,
+  const fitCommand = (forms: readonly string[]): string =>
+    fit(forms.map(context.shorten), size.ems - (hasStar ? CARD_EMS.star : 0), true)
+  const { what } = request
+  const forms = listCommandForms(request)
+  // If its flag does not fit, a serializable read keeps its key, and the reason names its consistency.
+  const isFlagInReason =
+    what.verb === 'get' &&
+    what.serializable &&
+    isSuccess(request) &&
+    size.reasonLines > 0 &&
+    fitCommand(forms) !== forms[0]
+  const command = fitCommand(
+    isFlagInReason ? listCommandForms({ what: { ...what, serializable: false } }) : forms,
   )
   const member = context.shorten(request.to)
   const isTethered = canTether(box, layout.positions.get(request.to) ?? ORIGIN, layout)
   const texts = [
-    ...(isSerializableRead(request) && isSuccess(request) && command.startsWith('local')
-      ? [context.t('serializableRead', request)]
-      : []),
+    ...(isFlagInReason ? [context.t('serializableRead', request), context.t('serializableReadBrief')] : []),
     // Without a line, only the text says where the request went.
     ...reasons.map((text) => (isTethered || text.includes(member) ? text : `${member} · ${text}`)),
     ...(isTethered && !reasons.at(-1)?.includes(member) ? [] : [member]),

@@ -42,7 +42,9 @@ import {
   createUnnamedCount,
 } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
-import { crownBoxes, placeClientCards } from './clients.ts'
+import { crownBoxes, flagBox } from './badge-boxes.ts'
+import { placeSideLabels } from './side-labels.ts'
+import { placeClientCards } from './clients.ts'
 import {
   countAcks,
   countPips,
@@ -53,7 +55,7 @@ import {
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { instantOf } from '../../model/playhead-time.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
-import { isLeaderCutOff } from '../../model/frames/reachability.ts'
+import { isLeaderCutOff, isLeftBehind } from '../../model/frames/reachability.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
 const BADGE_FADE_OUT: Interval = { from: 0.5, to: 1 }
@@ -197,6 +199,7 @@ export function reserveTallyBox(member: Name, taken: readonly Box[], context: Dr
 
 function layoutTallies(context: DrawContext): readonly PlacedTally[] {
   const tallies: PlacedTally[] = []
+  const behind = context.world.members.filter((member) => isLeftBehind(member, context.world))
   const taken = new Map<StageLayout, Box[]>()
   for (const tally of context.world.members.flatMap((member) => tallyOf(member, context) ?? [])) {
     if (tally.kind !== 'ack' && isCrampedStage(context)) {
@@ -207,7 +210,13 @@ function layoutTallies(context: DrawContext): readonly PlacedTally[] {
     const { fontSize, side, height, widths } = measureTally(voters, context)
     const { box, isFree } = placeGlidingBox(context.glide, (layout) => {
       const cards = context.glide.share === 1 ? context.cards : placeClientCards(context, layout)
-      const boxes = taken.get(layout) ?? [...crownBoxes(context, layout), ...cards.map((card) => card.box)]
+      const covers = cards.map((card) => card.box)
+      const boxes = taken.get(layout) ?? [
+        ...crownBoxes(context, layout),
+        ...behind.map(({ name }) => flagBox(layout.positions.get(name) ?? ORIGIN, fontSize / 2, layout)),
+        ...covers,
+        ...placeSideLabels(context, layout, covers).map((label) => label.box),
+      ]
       const found = placeBeside(tally.member, layout, widths, height, boxes)
       taken.set(layout, found.isFree ? [...boxes, found.box] : boxes)
       return found

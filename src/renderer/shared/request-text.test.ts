@@ -55,8 +55,8 @@ test('a serializable read never looks like a default one', () => {
   expect(listCommandForms({ what: { ...GET, serializable: true } })).toEqual([
     'get a --consistency=s',
     'serializable get a',
-    'local get a',
-    'local get',
+    'serializable get',
+    'serializable',
   ])
 })
 

@@ -31,9 +31,9 @@ export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'abou
   const withoutIds = full.replace(/ (--lease=)?[\da-f]{15,16}\b/g, '')
   if (request.what.verb !== 'txn') {
     const withoutFlags = withoutIds.replace(/ --\S+/g, '')
-    // It must never pass for a default read, which cannot be stale. etcd's API also calls it "member-local".
+    // It must never pass for a default read, which cannot be stale.
     if (isSerializableRead(request))
-      return [full, `serializable ${withoutFlags}`, `local ${withoutFlags}`, 'local get']
+      return [full, `serializable ${withoutFlags}`, 'serializable get', 'serializable']
     const words = withoutFlags.replace(/^member (?=\S+ )/, '').split(' ')
     // A command on a key is never shown without it. Others may end at their subcommand.
     const heads = 'key' in request.what ? [] : [2, 1].map((count) => words.slice(0, count).join(' '))

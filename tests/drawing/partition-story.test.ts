@@ -1,0 +1,73 @@
+import { describe, expect, test } from 'vitest'
+
+import { boxCenter, isRightOf, type Box } from '../../src/renderer/graphics/geometry.ts'
+import { listDrawnItems } from '../../src/renderer/graphics/mark.ts'
+import { layoutStage } from '../../src/renderer/layout/layout.ts'
+import { countCornersAcross } from '../../src/renderer/layout/place-box.ts'
+import { drawStepPoster } from '../../src/renderer/poster/step-poster.ts'
+import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
+import { playStoryOrThrow } from '../support/play-story.ts'
+
+const MEMBERS = ['zone-a-1', 'zone-a-2', 'zone-b-1', 'zone-b-2', 'zone-c-1']
+/** The stages of a figure in a column of text, on a phone, and in its narrow poster. */
+const SIZES = [
+  { width: 690, height: 432 },
+  { width: 358, height: 490 },
+  { width: 320, height: 420 },
+]
+
+describe.each(MEMBERS.map((name, i) => [name, MEMBERS.at(i - 1)!]))('with %s and %s cut off', (a, b) => {
+  const groups = [[a, b], MEMBERS.filter((name) => name !== a && name !== b)]
+  const endpoints = [a, b, groups[1]![0]!]
+  const blocks = [
+    ` playground\nset members=${MEMBERS.join()}\npartition ${groups.map((side) => side.join(' ')).join(' | ')}`,
+    ...['put tea hot  # fails', 'get tea --consistency=s', 'put tea cold'].map(
+      (command, i) => `\netcdctl --endpoints=${endpoints[i]!} ${command}`,
+    ),
+    '\nshow log\nheal\nwait 200ms',
+  ]
+  const story = playStoryOrThrow(
+    `# Title${blocks.map((block) => `\n\n~~~lab${block}\n~~~\n\nText.`).join('')}`,
+  )
+  const stills = buildStoryStillFrames(story)
+
+  describe.each(SIZES)('at $width px', (size) => {
+    const frames = stills.map((still, i) => drawStepPoster(story, story.steps[i]!, still, size).wide)
+    const layout = layoutStage({
+      members: MEMBERS,
+      groups: stills[0]!.world.links.groups,
+      size,
+      reserved: [],
+    })
+    const seatOf = (name: string) => layout.positions.get(name)!
+
+    test('the labels of the sides stay in place, on their own side', () => {
+      const labels = listDrawnItems(frames.flat()).filter(({ id }) => id.startsWith('side:'))
+      const places = new Map<string, Box>(labels.map(({ id, box }) => [id, box]))
+      expect(places.size).toBeGreaterThan(0)
+      for (const { id, box, text = '' } of labels) {
+        expect(box).toEqual(places.get(id))
+        expect(countCornersAcross(layout, box, seatOf(text.startsWith('2') ? a : endpoints[2]!))).toBe(0)
+      }
+    })
+
+    test('each request has a card on the side of its member', () => {
+      const line = layout.partitionLines[0]!
+      for (const [i, member] of endpoints.entries()) {
+        const { box, text } = listDrawnItems(frames[i + 1]!).findLast(({ kind }) => kind === 'client')!
+        expect(isRightOf(line, boxCenter(box)), text).toBe(isRightOf(line, seatOf(member)))
+        expect(text).toMatch(
+          member === b ? /^get tea( --consistency=s|\n.*\nSerializable)|^serializable\n/ : /^put tea/,
+        )
+      }
+    })
+
+    test('the rows of the Logs view have whole names', () => {
+      const texts = frames.at(-1)!.filter((mark) => mark.kind === 'text')
+      for (const name of MEMBERS)
+        expect(
+          texts.flatMap(({ id, text }) => (id.startsWith(`member:${name}:name`) ? text : [])).join('-'),
+        ).toBe(name)
+    })
+  })
+})
