@@ -25,6 +25,7 @@ describe.each(MEMBERS.map((name, i) => [name, MEMBERS.at(i - 1)!]))('with %s and
       (command, i) => `\netcdctl --endpoints=${endpoints[i]!} ${command}`,
     ),
     '\nshow log\nheal\nwait 200ms',
+    '\nshow terms with votedFor\nwait 1ms',
   ]
   const story = playStoryOrThrow(
     `# Title${blocks.map((block) => `\n\n~~~lab${block}\n~~~\n\nText.`).join('')}`,
@@ -62,8 +63,19 @@ describe.each(MEMBERS.map((name, i) => [name, MEMBERS.at(i - 1)!]))('with %s and
       }
     })
 
+    test('the votedFor column has a whole name', () => {
+      const lines = frames
+        .at(-1)!
+        .flatMap((mark) =>
+          mark.kind === 'text' && mark.id.startsWith(`votedFor:${stills.at(-1)!.world.cluster.leader!}`)
+            ? mark.text
+            : [],
+        )
+      expect(lines.join('-')).toBe(stills.at(-1)!.world.cluster.leader)
+    })
+
     test('the rows of the Logs view have whole names', () => {
-      const texts = frames.at(-1)!.filter((mark) => mark.kind === 'text')
+      const texts = frames.at(-2)!.filter((mark) => mark.kind === 'text')
       for (const name of MEMBERS)
         expect(
           texts.flatMap(({ id, text }) => (id.startsWith(`member:${name}:name`) ? text : [])).join('-'),

@@ -1,8 +1,10 @@
+import { abbreviateNames } from '../../model/frames/short-names.ts'
 import type { DrawPass } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, circlePath, ORIGIN } from '../graphics/geometry.ts'
 import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { WEIGHT } from '../graphics/measures.ts'
-import { BASELINE_EMS, truncateText } from '../graphics/text-width.ts'
+import { BASELINE_EMS } from '../graphics/text-width.ts'
+import { measureEms, splitLabel } from '../shared/fit-names.ts'
 import { formatRaftVariable } from '../shared/raft-variables.ts'
 import { findOverwritten } from './overwritten.ts'
 import { getLogGrid, headingBaseline, showsProgress } from './grid.ts'
@@ -42,32 +44,42 @@ export const progressPass: DrawPass = (context) => {
   })
 }
 
+/** The font size in pixels down to which a name in the votedFor column shrinks before it is abbreviated. */
+const MIN_NAME_SIZE = 8.5
+
 /** Writes the featured Raft variables in columns between the discs and the rows. */
 export const variablesPass: DrawPass = (context) => {
   const grid = getLogGrid(context)
   if (grid?.layout.table === undefined) return []
   const { variables, pitch, isBrief } = grid.layout.table
   const { minFontSize } = context.layout
-  const size = grid.fontSize + 1
+  const fullSize = grid.fontSize + 1
+  const labels = abbreviateNames(
+    context.world.members.map(({ name }) => context.shorten(name)),
+    (label) => measureEms(splitLabel(label)) * MIN_NAME_SIZE <= pitch,
+  )
   const marks = variables.flatMap((variable, i) => {
     const x = grid.layout.cells.x - 2 - (variables.length - i - 0.5) * pitch
     const heading = isBrief ? context.t(`${variable}Brief`) : variable
     return [
       textMark(variable, heading, { x, y: headingBaseline(grid.layout), size: minFontSize, fill: 'i2' }),
-      ...grid.rows.map(({ member, y, presence }) =>
-        textMark(
-          `${variable}:${member.name}:value`,
-          truncateText(formatRaftVariable(variable, member, context.world), pitch, size),
-          {
+      ...grid.rows.flatMap(({ member, y, presence }) => {
+        const value = formatRaftVariable(variable, member, context.world)
+        const label = labels.get(value) ?? value
+        const lines =
+          label.length <= 2 || measureEms([label]) * minFontSize <= pitch ? [label] : splitLabel(label)
+        const size = Math.min(lines.length > 1 ? minFontSize : fullSize, pitch / measureEms(lines))
+        return lines.map((line, n) =>
+          textMark(`${variable}:${member.name}:value${n === 0 ? '' : `:${n}`}`, line, {
             x,
-            y: y + BASELINE_EMS * size,
+            y: y + (BASELINE_EMS + n - (lines.length - 1) / 2) * size,
             size,
             weight: WEIGHT.bold,
             fill: variable === 'currentTerm' ? termLineColor(member.term) : 'i1',
             opacity: presence,
-          },
-        ),
-      ),
+          }),
+        )
+      }),
     ]
   })
   return transformMarks(marks, { ...ORIGIN, opacity: grid.opacity })

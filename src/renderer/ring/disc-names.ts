@@ -1,11 +1,9 @@
-import { least } from 'd3'
-
 import { abbreviateNames } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
-import { WEIGHT } from '../graphics/measures.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
+import { BASELINE_EMS } from '../graphics/text-width.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
+import { measureEms, splitLabel } from '../shared/fit-names.ts'
 
 /** The smallest font size of a name on two lines, and its size as a share of the disc's radius. */
 const STACKED = { minSize: 8.5, share: 0.58 }
@@ -49,17 +47,4 @@ export function fitDiscNames({ disc, layout, shorten }: DrawContext): DiscNames 
   const smallest = all.every(fitsLine) ? minSize : roomAt(minSize) / ems
   const size = Math.max(smallest, Math.min(fullSize, (0.92 * roomAt(fullSize)) / ems))
   return { disc: { ...disc, name: { y, size } }, linesOf: (name) => [labelOf(name)] }
-}
-
-function measureEms(lines: readonly string[]): number {
-  return Math.max(...lines.map((line) => estimateTextWidth(line, 1, WEIGHT.bold)))
-}
-
-/** Breaks a label at the punctuation that leaves it narrowest, or else before its number. */
-function splitLabel(label: string): readonly string[] {
-  const breaks = [...label.matchAll(/\b[.-]\b|_/g)].map(({ index }) => [
-    label.slice(0, index),
-    label.slice(index + 1),
-  ])
-  return least(breaks, measureEms) ?? /^(.*[a-z])(\d+)$/i.exec(label)?.slice(1) ?? [label]
 }

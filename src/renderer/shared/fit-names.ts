@@ -1,3 +1,5 @@
+import { least } from 'd3'
+
 import { abbreviateNames, KEEP_NAMES } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
 import { WEIGHT } from '../graphics/measures.ts'
@@ -15,4 +17,18 @@ export function fitNames(
     (label) => label.length <= 2 || estimateTextWidth(label, size, WEIGHT.bold) <= width,
   )
   return (name) => labels.get(shorten(name)) ?? shorten(name)
+}
+
+/** Returns the width of the widest line in bold, in multiples of the font size. */
+export function measureEms(lines: readonly string[]): number {
+  return Math.max(...lines.map((line) => estimateTextWidth(line, 1, WEIGHT.bold)))
+}
+
+/** Breaks a label at the punctuation that leaves it narrowest, or else before its number. */
+export function splitLabel(label: string): readonly string[] {
+  const breaks = [...label.matchAll(/\b[.-]\b|_/g)].map(({ index }) => [
+    label.slice(0, index),
+    label.slice(index + 1),
+  ])
+  return least(breaks, measureEms) ?? /^(.*[a-z])(\d+)$/i.exec(label)?.slice(1) ?? [label]
 }
