@@ -7,3 +7,7 @@ export const playground = (...lines: readonly string[]): string =>
 /** Returns a list item: an answer such as `[x] Yes`, or a follow-up question. */
 export const branch = (label: string, ...parts: readonly string[]): string =>
   [`- ${label}`, ...parts.map((part) => part.replaceAll(/^/gm, '  '))].join('\n\n')
+
+/** Returns the parts of a story on the playground. Each step is its lines, separated by semicolons. */
+export const plainSteps = (...steps: readonly string[]): readonly string[] =>
+  steps.flatMap((step, i) => [(i === 0 ? playground : lab)(...step.split('; ')), 'Text.'])

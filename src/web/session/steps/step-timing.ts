@@ -8,6 +8,8 @@ import type { Step } from './step.ts'
 
 /** The least time for which a story shows the result of a motion. */
 const MIN_REST_MS = 1500
+/** The same for a step that rests only on its result. Its motion has already come to an end by then. */
+const RESULT_REST_MS = 800
 /** A brisk motion takes most of the reader's attention, so only this share of its caption counts as read. */
 const SHARE_READ_IN_MOTION = 0.5
 
@@ -34,7 +36,10 @@ export function timeBeats(step: Step, viewMs: Pacing['viewMs']): readonly number
     return Math.min(maxMs, Math.max(minMs, pacedMs))
   })
   const totalMs = sum(durations)
-  const stretch = step.isContinuous && totalMs > 0 ? Math.max(1, timeReading(step.caption) / totalMs) : 1
+  // The caption stays during a rest on the result, unless a subcaption takes the reader's attention.
+  const restMs = step.restsOnResult === true && step.subcaption.length === 0 ? RESULT_REST_MS : 0
+  const stretch =
+    step.isContinuous && totalMs > 0 ? Math.max(1, (timeReading(step.caption) - restMs) / totalMs) : 1
   return durations.map((ms) => ms * stretch)
 }
 
@@ -45,7 +50,8 @@ export function timeRest(
 ): number {
   const shareRead = !hasMoved ? 0 : isContinuous ? 1 : SHARE_READ_IN_MOTION
   const ms = (1 - shareRead) * timeReading(caption) + timeReading(subcaption)
-  return ms === 0 && restsOnResult !== true ? 0 : Math.max(MIN_REST_MS, ms)
+  if (ms > 0) return Math.max(MIN_REST_MS, ms)
+  return restsOnResult === true ? RESULT_REST_MS : 0
 }
 
 function timeReading(text: Step['caption']): number {

@@ -1,12 +1,15 @@
+import { sum } from 'd3-array'
 import { assert, expect, test } from 'vitest'
 
 import { playStoryOrThrow, playBuiltInStory } from '../../../../tests/support/play-story.ts'
-import { branch, lab, page, playground } from '../../../../tests/support/story-text.ts'
+import { branch, lab, page, plainSteps, playground } from '../../../../tests/support/story-text.ts'
+import { readingMs } from '../../../i18n/captions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
 import { shareAtStop } from '../../../playback/motions.ts'
 import { CLOSE_UPS } from '../../../model/frames/storage.ts'
 import { STORY_MOTIONS } from '../../../story/page/motion.ts'
+import { timeBeats, timeRest } from '../steps/step-timing.ts'
 import type { EmbedSettings } from '../store/app-state.ts'
 import { compileStory } from './compile-story.ts'
 
@@ -119,4 +122,19 @@ test('a `lab again` step plays from the question that it goes back to', () => {
   const { steps } = compileStory(playBuiltInStory('figure-8'), null, false)
   expect(steps[4]?.from).toEqual(steps[2]?.to)
   expect(steps[4]?.beats).not.toEqual([])
+})
+
+test.each([
+  ['etcdctl put tea hot', 5500],
+  ['crash n1; wait 2s; restart n1; wait 2s; crash n2', 7000],
+  ['etcdctl defrag --cluster', 7500],
+])('the plain step "%s" takes at most %i ms, however slow the automatic pace', (lines, maxMs) => {
+  const step = compile(page(...plainSteps('wait 1ms', lines)))[1]!
+  expect(sum(timeBeats(step, (at) => at * 1e6)) + timeRest(step, true)).toBeLessThanOrEqual(maxMs)
+})
+
+test('a plain step with a long caption lasts just long enough to read it', () => {
+  const caption = 'A member crashes. '.repeat(9).trim()
+  const step = compile(page(playground('crash n1'), caption))[0]!
+  expect(sum(timeBeats(step, (at) => at)) + timeRest(step, true)).toBeCloseTo(readingMs(caption))
 })

@@ -3,7 +3,7 @@ import { shallow } from 'zustand/shallow'
 
 import { defined } from '../../../base/assert.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
-import { atPhase, atLastPhase } from '../../../model/playhead-time.ts'
+import { atPhase, atLastPhase, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { type Pos, END_OF_INSTANT_SEQ } from '../../../model/position.ts'
 import type { Beat } from '../../../model/steps/step.ts'
 import { shareAtStop } from '../../../playback/motions.ts'
@@ -17,6 +17,7 @@ import {
 import { type StepSequence, type CompiledStoryStep, type Step, NOTHING_SELECTED } from '../steps/step.ts'
 import type { EmbedSettings } from '../store/app-state.ts'
 import { sideViewToViewState } from '../store/side-view-state.ts'
+import { listPlainBeats } from './plain-beats.ts'
 import {
   type StoryPosition,
   getStoryCaptionAt,
@@ -37,14 +38,6 @@ const MAX_MOTION_MS = {
 }
 /** The same for a stretch that is fast-forwarded. A shorter one plays in real time. */
 const MAX_IDLE_MS = 3000
-/** The real milliseconds for which a plain story shows its opening picture, and the least and most that a step spends idle. */
-const PLAIN_MS = { opening: 800, minIdle: 400, idle: 1600 }
-/** The real milliseconds of a slow stretch. */
-const SLOW_MS = { minMs: 3500, maxMs: 4500 }
-/** The most for the routine commits in a plain story's db close-up: alone in their step, or beside a slow stretch. */
-const DB_COMMITS_MS = { alone: 5000, beside: 1000 }
-/** The simulated time of a plain story's opening, which is less than the gap before the first action. */
-const OPENING_MICROS = 100
 
 /** Compiles a story. Its own steps keep their indexes, and the captions of its answers follow them. */
 export function compileStory(
@@ -164,40 +157,33 @@ function matchingPos(one: PlayedStoryRun, pos: Pos, other: PlayedStoryRun): Pos 
 }
 
 function listBeats(
-  { idle = [], slow = [], begins, emphasis, layers, sideView }: PlayedStoryCaption,
+  caption: PlayedStoryCaption,
   from: Pos,
   to: Pos,
   isFigure: boolean,
   isPlain: boolean,
 ): readonly Beat[] {
-  const picture =
-    emphasis?.mode === 'spotlight' ? 'spotlight' : isFigure && layers !== null ? 'simple' : 'full'
-  const opened = getStoryInsideView(sideView)
-  // A plain step has a whole action, which a demo spreads over several steps.
-  const maxMs =
-    isPlain && opened?.focus === 'db'
-      ? DB_COMMITS_MS[slow.length > 0 ? 'beside' : 'alone']
-      : MAX_MOTION_MS[isPlain ? 'full' : picture][opened === null ? 'cluster' : 'inside']
   // Playing into the last instant would show all of it, including the inputs of the next step.
   const end = to.seq === END_OF_INSTANT_SEQ ? to.at : atLastPhase(to.at - 1)
-  const idleMs = isPlain ? PLAIN_MS.idle / idle.length : MAX_IDLE_MS
-  const opening = { until: from.at + OPENING_MICROS, minMs: PLAIN_MS.opening, maxMs: PLAIN_MS.opening }
-  return [
-    ...(isPlain && begins !== undefined && idle[0]?.from !== from.at ? [opening] : []),
-    ...idle.flatMap((stretch) => [
-      { until: stretch.from, maxMs },
-      {
-        until: stretch.to,
-        maxMs: Math.min(idleMs, Math.max(isPlain ? PLAIN_MS.minIdle : 0, (stretch.to - stretch.from) / 1000)),
-      },
-    ]),
-    ...slow.flatMap((stretch) => [
-      { until: stretch.from, maxMs },
-      { until: stretch.to, ...SLOW_MS },
-    ]),
-    { until: end, maxMs },
-  ]
-    .map((beat) => ({ minMs: 0, ...beat, until: Math.min(beat.until, end) }))
+  return (isPlain ? listPlainBeats(caption, from.at, end) : listDirectedBeats(caption, end, isFigure))
+    .map((beat) => ({ ...beat, until: Math.min(beat.until, end) }))
     .filter(({ until }) => until > from.at)
     .toSorted((a, b) => a.until - b.until)
+}
+
+function listDirectedBeats(
+  { idle = [], emphasis, layers, sideView }: PlayedStoryCaption,
+  end: PlayheadTime,
+  isFigure: boolean,
+): readonly Beat[] {
+  const picture =
+    emphasis?.mode === 'spotlight' ? 'spotlight' : isFigure && layers !== null ? 'simple' : 'full'
+  const maxMs = MAX_MOTION_MS[picture][getStoryInsideView(sideView) === null ? 'cluster' : 'inside']
+  return [
+    ...idle.flatMap(({ from, to }) => [
+      { until: from, minMs: 0, maxMs },
+      { until: to, minMs: 0, maxMs: Math.min(MAX_IDLE_MS, (to - from) / 1000) },
+    ]),
+    { until: end, minMs: 0, maxMs },
+  ]
 }
