@@ -153,9 +153,6 @@ function pieceToParts(piece: Piece | undefined): readonly RichTextPart[] {
 
 // Helpers and types for the templates in the language folders.
 
-/** Error text of a request canceled with Ctrl-C. It gets no caption, because the user action already has one. */
-export const INTERRUPTED_ERROR_TEXT = 'Error: interrupted'
-
 /** Returns whether a request ended with a member's timeout error, before its client's own deadline. */
 export function isServerTimeout({
   status,

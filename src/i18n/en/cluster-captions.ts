@@ -11,7 +11,6 @@ import {
   entryTextPart,
   type BrandedCaptionData,
   type EventCaptionTemplate,
-  INTERRUPTED_ERROR_TEXT,
   isServerTimeout,
   formatClientCommand,
   pathBaseName,
@@ -26,7 +25,7 @@ import {
   termPart,
 } from './phrases.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
-import type { LostWrites } from '../../model/events/clients.ts'
+import { isInterrupted, type LostWrites } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -54,7 +53,8 @@ export const clientCaptions = {
       case 'unavailable':
         return p`${b`${request} failed.`} No member that it was addressed to could be reached.`
       case 'error':
-        if (e.text === INTERRUPTED_ERROR_TEXT) return null
+        // The user action already has a caption.
+        if (isInterrupted(e.text)) return null
         if (e.client === USER_CLIENT_NAME) return p`${b`${request} failed.`} ${e.text}`
         return p`${b`${request} failed for ${client}.`} ${e.text}`
     }

@@ -9,7 +9,6 @@ import {
   type BrandedCaptionData,
   type RichTextPart,
   type EventCaptionTemplate,
-  INTERRUPTED_ERROR_TEXT,
   isServerTimeout,
   formatClientCommand,
   pathBaseName,
@@ -24,7 +23,7 @@ import {
   termPart,
 } from './phrases.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
-import type { LostWrites } from '../../model/events/clients.ts'
+import { isInterrupted, type LostWrites } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -50,7 +49,8 @@ export const clientCaptions = {
       case 'unavailable':
         return p`${b`${request}失败。`}${client}连不上指定的成员。`
       case 'error':
-        if (e.text === INTERRUPTED_ERROR_TEXT) return null
+        // The user action already has a caption.
+        if (isInterrupted(e.text)) return null
         return p`${b`${client}的${request}失败。`}${e.text}`
     }
   },

@@ -10,6 +10,14 @@ import type { TraceEventSpecTable } from './event-spec.ts'
  */
 export type ReplyStatus = 'ok' | 'error' | 'timeout' | 'lost' | 'unavailable'
 
+/** The error of a request that was canceled, as with Ctrl-C. */
+export const INTERRUPTED_ERROR = 'interrupted'
+
+/** Returns whether a request's output says that it was canceled. */
+export function isInterrupted(text: string): boolean {
+  return text.trim() === `Error: ${INTERRUPTED_ERROR}`
+}
+
 /** The member that dropped a client's proposal, and the reason. */
 export interface DroppedProposal {
   readonly request: number
@@ -155,7 +163,7 @@ export const CLIENT_EVENT_SPECS = {
     priority: 'other',
     why: {
       // A request that the user interrupted needs no explanation.
-      when: ({ status, text }) => status !== 'ok' && text !== 'Error: interrupted',
+      when: ({ status, text }) => status !== 'ok' && !isInterrupted(text),
       scene: ({ status, text }) => {
         if (text.includes('database space exceeded')) return 'space-quota'
         if (text.includes('has been compacted')) return 'lesson-compaction'

@@ -1,4 +1,5 @@
 import { formatSeconds, toPrintableText } from '../../base/text.ts'
+import { isInterrupted } from '../../model/events/clients.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
 import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
@@ -51,7 +52,7 @@ export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'abou
 
 /** Returns whether a request has ended in an error or without a reply, unless it is known to have been committed anyway. */
 export function hasFailed({ state, what, outcome, text }: ClientRequestView): boolean {
-  const isStreamEnd = what.verb === 'watch' || text.endsWith('interrupted')
+  const isStreamEnd = what.verb === 'watch' || isInterrupted(text)
   return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
 }
 
@@ -185,6 +186,6 @@ export function formatRequestState(
       return t(isBrief ? 'noReply' : 'noConnection')
     case 'error':
       if (what.verb === 'watch' && request.responseCount > 0) return t('ended')
-      return t(request.text.endsWith('interrupted') ? 'canceled' : 'refused')
+      return t(isInterrupted(request.text) ? 'canceled' : 'refused')
   }
 }

@@ -1,4 +1,5 @@
 import { parseId64 } from '../../base/id64.ts'
+import { isInterrupted } from '../../model/events/clients.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
@@ -62,7 +63,7 @@ function hasFailed({ input, request, after }: ObservedInput): boolean {
   if (input.kind === 'start' || input.kind === 'restart' || input.kind === 'launch')
     return after.member(input.member).status === 'down'
   const { status = 'ok', text = '' } = request?.reply ?? {}
-  return status !== 'ok' && !text.trim().endsWith('interrupted')
+  return status !== 'ok' && !isInterrupted(text)
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isInterrupted } from '../../../model/events/clients.ts'
 import type { ApplicationCodec, ObjectRequest, KeyWrite, ObjectChange } from '../../../model/application.ts'
 import { isObjectKey, OBJECT_KEY_PREFIX, isSecretKey } from '../../../model/stored-objects.ts'
 import { APPLICATION_NAME } from '../model/constants.ts'
@@ -89,7 +90,7 @@ function findSubject(what: ClientRequest): Pick<ObjectRequest, 'verb' | 'key' | 
 
 function findOutcome({ status, what, text }: TraceEventOf<'client-done'>): ObjectRequest['state'] {
   if (status === 'ok') return what.verb === 'txn' && text.startsWith('FAILURE') ? 'conflict' : 'ok'
-  return text.endsWith('interrupted') ? 'abandoned' : 'error'
+  return isInterrupted(text) ? 'abandoned' : 'error'
 }
 
 export const kubernetes: ApplicationCodec = {

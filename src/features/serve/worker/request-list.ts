@@ -1,6 +1,7 @@
 import { defined } from '../../../base/assert.ts'
 import { toPrintableText } from '../../../base/text.ts'
 import { err, ok } from '../../../base/result.ts'
+import { isInterrupted } from '../../../model/events/clients.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../../model/input/command-text.ts'
@@ -108,7 +109,7 @@ class RemoteRequestCollector {
     else if (event.kind === 'client-done') {
       const { request, at: doneAt, status, text } = event
       const ending = this.requests.get(request)?.state === 'listening' ? 'canceled' : 'abandoned'
-      const state = status === 'error' && text.endsWith('interrupted') ? ending : status
+      const state = status === 'error' && isInterrupted(text) ? ending : status
       const error =
         state === 'error'
           ? toPrintableText(maskObjectOutput(text), MAX_DISPLAYED_LENGTH).replace(

@@ -1,4 +1,5 @@
 import { defined } from '../../../base/assert.ts'
+import { INTERRUPTED_ERROR } from '../../../model/events/clients.ts'
 import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import { isStreamingRequest, type ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
@@ -29,7 +30,6 @@ const DEADLINE_TEXT = 'context deadline exceeded'
 const MAX_ATTEMPTS = 100
 /** Deadline for requests that never time out. */
 const NEVER: SimMicros = Number.MAX_SAFE_INTEGER
-const INTERRUPTED_TEXT = 'interrupted'
 
 /** Sends a client request to the first running member in `to`, or to the first one listed if none is running. */
 export function beginClientRequest(
@@ -175,7 +175,7 @@ export function interruptRequest(cluster: SimClusterState, request: number): voi
   const open = findClientRequest(cluster, request)
   if (open?.opened.state !== 'waiting') return
   cancelRequestTasks(cluster, request)
-  const ending = { status: 'error', response: null, error: INTERRUPTED_TEXT, revision: 0 } as const
+  const ending = { status: 'error', response: null, error: INTERRUPTED_ERROR, revision: 0 } as const
   endClientRequest(cluster, open.client, open.opened, ending)
   withMemberServer(cluster, cluster.member(open.opened.to), (server) => cancelRequest(server, request))
 }
