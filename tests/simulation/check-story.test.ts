@@ -190,6 +190,13 @@ test('a wait that is already true only warns the author', () => {
   const text = STORY.replace('wait until the leader', 'wait until n1 is down\nwait until the leader')
   expect(checkStory(text, { seed: 1 })).toMatchObject({
     fault: null,
-    notes: { warnings: [{ line: 31, text: '"n1 is down" is already true, so this line waits for nothing' }] },
+    notes: {
+      warnings: [
+        {
+          line: 31,
+          text: '"n1 is down" is already true, so this line waits for nothing. It became true during line 13 (crash n1): move this line directly below that one, or write "check" in place of "wait until"',
+        },
+      ],
+    },
   })
 })

@@ -26,6 +26,8 @@ const DISK_CHECK_INTERVAL = 20_000
  */
 const STEPS_PER_MEMBER = 500
 const BYTES_PER_STEP = 4000
+/** Reading this many trace events costs about as much as one simulation step. */
+const EVENTS_PER_STEP = 50
 
 /** Thrown when runs exceed their work budget. */
 export class WorkBudgetExceededError extends Error {}
@@ -58,6 +60,11 @@ export class WorkBudget {
   spendLine(sim: Simulation, extraSteps = 0): void {
     this.steps += extraSteps + Math.ceil(totalDiskBytes(sim) / BYTES_PER_STEP)
     this.spend(sim)
+  }
+
+  /** Charges for a line that reads the whole trace. Throws `WorkBudgetExceededError`. */
+  spendTraceScan(sim: Simulation): void {
+    this.spendLine(sim, sim.trace.length / EVENTS_PER_STEP)
   }
 
   /** Charges for one step of any run, after it. Throws `WorkBudgetExceededError`. */

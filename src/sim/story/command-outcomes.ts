@@ -1,4 +1,5 @@
 import { partitionPoint } from '../../base/partition-point.ts'
+import { isInterrupted } from '../../model/events/clients.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { StoryOutline } from '../../story/page/outline.ts'
 import type { StoryErrorInfo } from '../../story/page/page.ts'
@@ -21,11 +22,13 @@ interface Command {
 /** `open` also covers a command that was interrupted. */
 type Outcome = 'ok' | 'open' | { readonly error: string; readonly isUnsent?: boolean }
 
+/** A condition's claim about a command: its error contains some words, or it is still waiting. */
+type Expectation = { readonly kind: 'error'; readonly words: string } | { readonly kind: 'waiting' }
+
 /** Conditions that expect a request to fail. The one group that matches is the start of its command. */
 const EXPECTS_FAILURE = /"([^"]*)" (?:fails|got no)|not "([^"]*)" is answered/g
-/** Conditions that expect a request to be stuck. They excuse only a failure after the story's end, which `STILL_WAITING` marks. */
+/** Conditions that expect a request to be stuck. They excuse only a failure after the story's end. */
 const EXPECTS_WAIT = /"([^"]*)" waits/g
-const STILL_WAITING = '(still waiting)'
 /** Conditions that quote a command and then its output, which may be an error. */
 const QUOTES_OUTPUT = /"([^"]*)" says (?:"([^"]+)"|(\S+))/g
 /** Conditions that quote a server's last words. */
@@ -64,7 +67,7 @@ export class CommandOutcomes {
     const conditions = [...new Set(outline.playthroughs.flatMap(({ items }) => items))].flatMap((item) =>
       item.kind === 'line' && 'condition' in item.action ? [item] : [],
     )
-    let expected: ReadonlyMap<Command, readonly string[]> | undefined
+    let expected: ReadonlyMap<Command, readonly Expectation[]> | undefined
     for (const command of this.commands) {
       const { source, circumstances } = command
       const { line } = source
@@ -72,14 +75,21 @@ export class CommandOutcomes {
       // A plain story's author has not chosen to end within a request, unless the line says so.
       const isAwaited = outline.isPlain && source.action.kind !== 'at' && !source.text.endsWith('&')
       const eventual = isAwaited ? this.listOutcomes(command, this.runner.pos) : outcomes
-      if (source.fails && line >= ownLine && outcomes.every((outcome) => outcome === 'ok'))
-        return { line, text: 'this command succeeds, but it is marked "# fails"' }
+      if (source.fails && line >= ownLine && eventual.every((outcome) => outcome === 'ok')) {
+        const remedy = command.lines.some(
+          ({ line: { action } }) => action.kind === 'etcdctl' && action.background,
+        )
+          ? '. If a later line unblocks it, let it time out first with "wait 5s"'
+          : ''
+        return { line, text: `this command succeeds, but it is marked "# fails"${remedy}` }
+      }
       const failure = eventual.find((outcome) => typeof outcome === 'object')
       if (failure === undefined || source.fails) continue
       const { error, isUnsent = false } = failure
-      expected ??= this.collectExpectedErrors(conditions)
-      const observed = outcomes.includes('open') ? error + STILL_WAITING : error
-      if (expected.get(command)?.some((words) => observed.includes(words)) === true) continue
+      expected ??= this.collectExpectations(conditions)
+      const isMet = (one: Expectation): boolean =>
+        one.kind === 'waiting' ? outcomes.includes('open') : error.includes(one.words)
+      if (expected.get(command)?.some(isMet) === true) continue
       const remedy = suggestRemedy({ ...circumstances, command: source.text, error, isUnsent })
       const sentences = [
         `this command fails with "${extractErrorMessage(error)}"`,
@@ -100,25 +110,25 @@ export class CommandOutcomes {
       this.runner.runUntil(() => this.observer.findRequest(request ?? 0)?.status !== 'waiting', deadline)
   }
 
-  /** Returns the words that conditions expect in each command's error. A condition is about the latest command that it quotes. */
-  private collectExpectedErrors(
+  /** Returns what the conditions expect of each command. A condition is about the latest command that it quotes. */
+  private collectExpectations(
     conditions: readonly ParsedStoryLine[],
-  ): ReadonlyMap<Command, readonly string[]> {
-    const expected = new Map(this.commands.map((command): [Command, string[]] => [command, []]))
+  ): ReadonlyMap<Command, readonly Expectation[]> {
+    const expected = new Map(this.commands.map((command): [Command, Expectation[]] => [command, []]))
     for (const { text, line } of conditions) {
       const count = partitionPoint(this.commands, ({ source }) => source.line < line)
       const recent = this.commands.slice(Math.max(0, count - MAX_LOOKBACK), count)
-      const expect = (name: string, words: string): void => {
+      const expect = (name: string, expectation: Expectation): void => {
         const command = recent.findLast((one) => this.isNamedBy(one, name))
-        if (command !== undefined) expected.get(command)?.push(words)
+        if (command !== undefined) expected.get(command)?.push(expectation)
       }
-      for (const name of listMatches(text, EXPECTS_FAILURE)) expect(name, '')
-      for (const name of listMatches(text, EXPECTS_WAIT)) expect(name, STILL_WAITING)
+      for (const name of listMatches(text, EXPECTS_FAILURE)) expect(name, { kind: 'error', words: '' })
+      for (const name of listMatches(text, EXPECTS_WAIT)) expect(name, { kind: 'waiting' })
       for (const [, name = '', phrase, word = ''] of text.matchAll(QUOTES_OUTPUT))
-        expect(name, phrase ?? word)
+        expect(name, { kind: 'error', words: phrase ?? word })
       for (const words of listMatches(text, QUOTES_EXIT))
         for (const command of recent)
-          if (!command.source.text.includes('etcdctl')) expected.get(command)?.push(words)
+          if (!command.source.text.includes('etcdctl')) expected.get(command)?.push({ kind: 'error', words })
     }
     return expected
   }
@@ -148,7 +158,7 @@ export class CommandOutcomes {
       const sent = this.observer.findRequest(request)
       if (sent === null || (sent.doneAt ?? Infinity) > end.at) return 'open'
       if (sent.status === 'ok') return 'ok'
-      return sent.text.trim().endsWith('interrupted') ? 'open' : { error: sent.text }
+      return isInterrupted(sent.text) ? 'open' : { error: sent.text }
     }
     return [...lines.map(ofLine), ...inputs.map(ofInput)]
   }

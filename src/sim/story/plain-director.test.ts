@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { branch, lab, page, playground } from '../../../tests/support/story-text.ts'
+import { branch, lab, page, plainSteps, playground } from '../../../tests/support/story-text.ts'
 import type { PlayedStory } from '../../story/story.ts'
+import { checkStory } from './check-story.ts'
 import { playStory } from './play-story.ts'
 
 function play(...parts: readonly string[]): PlayedStory {
@@ -10,9 +11,8 @@ function play(...parts: readonly string[]): PlayedStory {
   return played.value
 }
 
-/** Plays a story on the playground. Each step is its lines, separated by semicolons. */
-const playSteps = (...steps: readonly string[]): PlayedStory =>
-  play(...steps.flatMap((step, i) => [(i === 0 ? playground : lab)(...step.split('; ')), 'Text.']))
+const playSteps = (...steps: readonly string[]): PlayedStory => play(...plainSteps(...steps))
+const checkSteps = (...steps: readonly string[]) => checkStory(page(...plainSteps(...steps)), { seed: 1 })
 
 /** Returns the simulated milliseconds from the end of a line to the end of the first step. */
 const measureSettling = ({ steps, runs }: PlayedStory, text: string): number =>
@@ -96,4 +96,38 @@ test.each([
 test('only a story that opens a member has WAL gauges', () => {
   expect(playSteps('crash n1').steps[0]!.emphasis!.layers).not.toContain('wal')
   expect(playSteps('crash n1', 'show wal n2').steps[0]!.emphasis!.layers).toBeUndefined()
+})
+
+const SPLIT = 'partition n3 n4 | n1 n2 n5'
+const BLOCKED = 'etcdctl --endpoints=n3 put tea hot # fails'
+const ELECT = 'wait until n1 leads or n2 leads or n5 leads'
+
+test.each(['', '; check "put tea" waits'])(
+  'a blocked write leaves the election to the step that awaits it%s',
+  (check) => {
+    const steps = [SPLIT, BLOCKED + check, `show cluster; ${ELECT}`, 'heal; wait until n3 is up to date']
+    expect(playSteps(...steps).steps.map(({ slow }) => slow!.length)).toEqual([0, 0, 1, 0])
+    expect(checkSteps(...steps)).toMatchObject({ fault: null, notes: { warnings: [] } })
+  },
+)
+
+test('a write that is left waiting must still fail', () => {
+  const { fault } = checkSteps(SPLIT, BLOCKED, 'wait until heartbeats go out; heal; wait 1ms')
+  expect(fault?.text).toMatch(/succeeds, but it is marked.*time out first/)
+})
+
+test.each([
+  [
+    `${BLOCKED}; check "put tea" got no answer`,
+    ELECT,
+    /during line \d+ \(etcdctl.*hot\): end that line with "&"/,
+  ],
+  ['wait 5s; crash n4', ELECT, /\(wait 5s\): shorten/],
+  ['wait until not n3 leads', ELECT, /\(wait until not n3 leads\): move this line directly above/],
+  ['crash n4', 'wait until n1 is up', /nothing\. Wait for something that changes/],
+])('after "%s", "%s" is already true, and has a remedy', (step, wait, remedy) => {
+  expect(checkSteps(SPLIT, step, wait)).toMatchObject({
+    fault: null,
+    notes: { warnings: [{ text: expect.stringMatching(remedy) as string }] },
+  })
 })

@@ -49,8 +49,8 @@ const NEWS: ReadonlySet<TraceEvent['kind']> = new Set([
   'lease-expired',
   'write-lost',
 ] as const)
-/** Indexing this many trace events costs about as much as one simulation step. */
-const EVENTS_PER_STEP = 50
+/** Matches a condition that needs a request to have ended. */
+const TESTS_RESULT = /" (fails|got no|says)|not "[^"]*" waits|writes are answered/
 
 /** Returns the index of the item before which a plain story opens. What precedes it is setup. */
 export function findOpening(items: readonly PlaythroughItem[], setupEnd: number | null): number {
@@ -100,7 +100,7 @@ export function findSettledTime(
   ].flatMap(({ action }): StoryCondition[] => ('condition' in action ? [action.condition] : []))
   const truths = conditions.map((condition) => condition.test(now))
 
-  budget.spendLine(sim, sim.trace.length / EVENTS_PER_STEP)
+  budget.spendTraceScan(sim)
   const copy = sim.clone()
   const observer = new StoryRunObserver(copy, copy.trace.firstRetainedId)
   const limit = Math.min(start + SETTLE.max, findTimeBefore(exact) ?? Infinity)
@@ -122,6 +122,19 @@ export function findSettledTime(
   // Just before a round of heartbeats, none hangs in the air.
   const calmAt = heartbeats.find((at) => at >= activeAt + SETTLE.tail) ?? activeAt + SETTLE.quiet
   return Math.max(start, Math.min(limit, calmAt - 2 * STEP_GAP_MICROS))
+}
+
+/**
+ * Returns whether item `index` is a `# fails` line that the story's next `wait until` follows, even in the next step.
+ * Waiting for its timeout would play what that step awaits under the wrong caption.
+ */
+export function isLeftPending(items: readonly PlaythroughItem[], index: number): boolean {
+  const item = items[index]
+  if (item?.kind !== 'line' || !item.fails) return false
+  const next = listLines(items.slice(index + 1)).find(
+    (line) => takesTime(line) || (line.action.kind === 'check' && TESTS_RESULT.test(line.text)),
+  )
+  return next?.text.startsWith('wait until ') === true
 }
 
 /** Returns the time just before an `at` line, or null for any other line. */
@@ -181,7 +194,7 @@ function listLines(items: readonly PlaythroughItem[]): readonly ParsedStoryLine[
   return items.filter((item) => item.kind === 'line')
 }
 
-function takesTime({ action }: ParsedStoryLine): boolean {
+export function takesTime({ action }: ParsedStoryLine): boolean {
   return ['lab', 'write', 'wait', 'at'].includes(action.kind)
 }
 

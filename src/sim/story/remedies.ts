@@ -1,6 +1,7 @@
-/** Advice for an author whose command failed. */
+/** Advice for an author whose line did not do what they meant. */
 import { quorumSize } from '../../base/quorum.ts'
 import type { Name } from '../../model/name.ts'
+import type { ParsedStoryLine } from '../../story/page/script-line.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { hasStableLeader } from '../script/lab-inputs.ts'
 
@@ -88,6 +89,19 @@ function adviseOnTimeout({ voters, down, hasLeader, isUnsent }: Failure): string
   return hasLeader
     ? 'Its member must reach a leader with a quorum: choose one on the majority\'s side with --endpoints, after "wait 5s" for any election'
     : 'There is no leader yet: write "wait until leader" before this line'
+}
+
+/** Says what to do about a `wait until` that is already true. `cause` is the line during which it became true. */
+export function adviseOnNeedlessWait(cause: ParsedStoryLine | undefined): string {
+  if (cause === undefined) return 'Wait for something that changes, or write "check" in place of "wait until"'
+  const action = cause.action.kind === 'lab' ? cause.action.line.action : null
+  const remedy =
+    action?.kind === 'etcdctl' && !action.background
+      ? 'end that line with "&" to go on without its reply'
+      : action?.kind === 'wait'
+        ? 'shorten that wait'
+        : `move this line directly ${cause.text.startsWith('wait') ? 'above' : 'below'} that one`
+  return `It became true during line ${cause.line} (${cause.text}): ${remedy}, or write "check" in place of "wait until"`
 }
 
 /** Explains why `wait until healthy` timed out. Returns null if every member is running. */

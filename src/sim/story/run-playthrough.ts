@@ -27,7 +27,9 @@ import { LabScriptRunner } from '../script/lab-runner.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { CommandOutcomes } from './command-outcomes.ts'
-import { explainNeverHealthy } from './remedies.ts'
+import { isLeftPending, takesTime } from './plain-timing.ts'
+import { adviseOnNeedlessWait, explainNeverHealthy } from './remedies.ts'
+import { WaitTracker } from './wait-tracker.ts'
 import { WorkBudgetExceededError, type WorkBudget } from './budget.ts'
 import {
   reserveRevisions,
@@ -48,8 +50,6 @@ import { configFromSetLines, asBackgroundLabLine } from './playthrough-config.ts
 const WAIT_TIMEOUT: SimMicros = 60_000_000
 /** Time after an attempt within which its goal may still be reached. */
 const GOAL_GRACE: SimMicros = 3_000_000
-/** Searching this many trace events costs about as much as one simulation step. */
-const EVENTS_PER_STEP = 50
 const RECORDED_ERROR = 'a recorded run cannot be changed: use "replay", "wait" and "check"'
 
 export interface PlaythroughOptions {
@@ -117,8 +117,7 @@ class PlaythroughPlayer {
   private comparison: ComparisonRun | null = null
   /** Scheduled `after` actions that run while the user works, earliest first. */
   private scheduled: { readonly at: SimMicros; readonly line: LabScriptLine }[] = []
-  /** The condition of the next `wait until`, and whether it has been false since the previous one. */
-  private nextWait: { readonly condition: StoryCondition; wasFalse: boolean } | null = null
+  private readonly waits: WaitTracker
   private begun: PlaythroughResult['begun']
   /** Member names that recorded lines may use: existing members and those requested to be added. */
   private readonly memberNames = new Set<string>()
@@ -135,6 +134,7 @@ class PlaythroughPlayer {
     private readonly options: PlaythroughOptions,
   ) {
     this.items = playthrough.items
+    this.waits = new WaitTracker(this.items, options.skipLine)
     this.setLines = this.items.flatMap((item) =>
       item.kind === 'line' && item.action.kind === 'set' ? [item] : [],
     )
@@ -165,7 +165,7 @@ class PlaythroughPlayer {
     const director = outline.isPlain
       ? new PlainDirector(outline, items, this.runner, recorder, options.budget)
       : null
-    this.trackNextWait(0)
+    this.waits.trackNext(0, this.now)
     for (const [i, item] of items.entries()) {
       if (i === playthrough.from) this.blameLine(lineOf(this.outline, item), () => this.beginOwnPart())
       if (item.kind !== 'caption') this.currentLine = item.line
@@ -201,7 +201,7 @@ class PlaythroughPlayer {
     this.recorder.begin()
     this.now = this.readContext()
     this.startRevision = this.now.moment.leader?.revision ?? 1
-    this.trackNextWait(1)
+    this.waits.trackNext(1, this.now)
   }
 
   /** Marks the start of the part of the playthrough that earlier playthroughs have not played. */
@@ -246,7 +246,9 @@ class PlaythroughPlayer {
     const { action, text, line } = item
     while ((this.scheduled[0]?.at ?? Infinity) <= this.sim.pos.at)
       for (const due of this.scheduled.splice(0, 1)) this.runner.runLine(due.line)
-    if (['lab', 'write', 'wait', 'at'].includes(action.kind)) this.recorder.startLine()
+    if (takesTime(item)) this.recorder.startLine()
+    if (takesTime(item) || action.kind === 'play' || action.kind === 'replay')
+      this.waits.startLine(item, i, this.now)
     const isAtStepStart =
       (this.outline.isPlain || isOnPlayground(this.playthrough)) &&
       this.sim.pos.at === this.recorder.startPos.at
@@ -263,7 +265,7 @@ class PlaythroughPlayer {
         break
       case 'wait':
         this.waitUntil(action.condition, line)
-        this.trackNextWait(i + 1)
+        this.waits.trackNext(i + 1, this.now)
         break
       case 'check':
         if (i >= this.playthrough.from) this.verifyCheck(action.condition, line)
@@ -278,7 +280,7 @@ class PlaythroughPlayer {
         this.playToMotion(action.motion, action.isThrough, line)
         break
       case 'why':
-        this.options.budget.spendLine(this.sim, this.sim.trace.length / EVENTS_PER_STEP)
+        this.options.budget.spendTraceScan(this.sim)
         return this.recorder.explain(action.motion, line)
       case 'fast-forward':
         return this.recorder.fastForward()
@@ -298,11 +300,12 @@ class PlaythroughPlayer {
       replay.replayCommand(action.prefix, action.isBackground || this.isWaitedFor(i) ? 'from' : 'to') === null
     )
       throw new StoryError(line, `no further command of the recording starts with "${action.prefix}"`)
-    this.trackNextWait(i + 1)
+    this.waits.trackNext(i + 1, this.now)
   }
 
   /** Returns whether the line after item `i` is `wait until` or `play`, so that the item only starts its command. */
   private isWaitedFor(i: number): boolean {
+    if (this.outline.isPlain && isLeftPending(this.items, i)) return true
     const next = this.items[i + 1]
     return next?.kind === 'line' && /^(wait until|play) /.test(next.text)
   }
@@ -328,8 +331,13 @@ class PlaythroughPlayer {
 
   private waitUntil(condition: StoryCondition, line: number): void {
     const { text, past } = condition
-    if (condition.test(this.now) && this.nextWait?.wasFalse !== true)
-      this.warnings.push({ line, text: `${quoted(text)} is already true, so this line waits for nothing` })
+    if (condition.test(this.now) && !this.waits.wasFalse) {
+      const remedy = adviseOnNeedlessWait(this.waits.findCause(condition))
+      this.warnings.push({
+        line,
+        text: `${quoted(text)} is already true, so this line waits for nothing. ${remedy}`,
+      })
+    }
     if (
       !(this.replay ?? this.runner).runUntil(
         () => condition.test(this.now),
@@ -350,7 +358,7 @@ class PlaythroughPlayer {
 
   private playToMotion(motion: NamedMotion, isThrough: boolean, line: number): void {
     const { sim, runner, recorder } = this
-    this.options.budget.spendLine(sim, sim.trace.length / EVENTS_PER_STEP)
+    this.options.budget.spendTraceScan(sim)
     runner.runUntil(() => recorder.findMotion(motion) !== undefined, sim.pos.at + WAIT_TIMEOUT)
     const event = recorder.findMotion(motion)
     if (event === undefined) throw new StoryError(line, `a minute passed, and there was no ${motion.name}`)
@@ -389,7 +397,7 @@ class PlaythroughPlayer {
       const reason = line.text.endsWith('healthy') ? explainNeverHealthy(this.sim) : null
       throw new StoryError(parsed.lineNumber, reason ?? stderr.trim())
     }
-    if (kind.startsWith('wait')) this.trackNextWait(i + 1)
+    if (kind.startsWith('wait')) this.waits.trackNext(i + 1, this.now)
     return stdout + stderr
   }
 
@@ -414,7 +422,7 @@ class PlaythroughPlayer {
     }
     this.recorder.startNextCaption()
     this.now = this.readContext()
-    this.trackNextWait(i + 1)
+    this.waits.trackNext(i + 1, this.now)
   }
 
   private captureOwnRun(): OwnRun {
@@ -440,24 +448,11 @@ class PlaythroughPlayer {
     }
   }
 
-  /** Starts tracking whether the next `wait until` condition is ever false. */
-  private trackNextWait(i: number): void {
-    this.nextWait = null
-    for (const item of this.items.slice(i)) {
-      if (item.kind !== 'line') return
-      if (item.action.kind !== 'wait' || item.line === this.options.skipLine) continue
-      const { condition } = item.action
-      this.nextWait = { condition, wasFalse: !condition.test(this.now) }
-      return
-    }
-  }
-
   /** Updates the budget, the context and the tracked conditions. Called after every simulation step. */
   private afterStep(): void {
     this.options.budget.spend(this.sim)
     this.now = this.readContext()
-    const { nextWait } = this
-    if (nextWait !== null && !nextWait.wasFalse) nextWait.wasFalse = !nextWait.condition.test(this.now)
+    this.waits.update(this.now)
     if (this.hasBegun) this.goals.update(this.now)
   }
 
