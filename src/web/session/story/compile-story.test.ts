@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { sum } from 'd3'
 import { assert, expect, test } from 'vitest'
 
 import { playStoryOrThrow, playBuiltInStory } from '../../../../tests/support/play-story.ts'

@@ -1,5 +1,5 @@
 /** Divides the real time of a plain story's step among its parts (docs/pacing.md). */
-import { sum } from 'd3-array'
+import { sum } from 'd3'
 
 import type { PlayheadTime } from '../../../model/playhead-time.ts'
 import type { Beat } from '../../../model/steps/step.ts'
