@@ -131,3 +131,8 @@ test.each([
     notes: { warnings: [{ text: expect.stringMatching(remedy) as string }] },
   })
 })
+
+test.each(['n1', 'n3'])('the setup can choose %s as the leader, whether or not it leads already', (name) => {
+  const text = page(playground(`transfer ${name}`, `wait until ${name} leads`), lab('crash n2'), 'Text.')
+  expect(checkStory(text, { seed: 1 })).toMatchObject({ fault: null, notes: { warnings: [] } })
+})

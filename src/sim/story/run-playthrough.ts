@@ -331,7 +331,7 @@ class PlaythroughPlayer {
 
   private waitUntil(condition: StoryCondition, line: number): void {
     const { text, past } = condition
-    if (condition.test(this.now) && !this.waits.wasFalse) {
+    if (condition.test(this.now) && !this.waits.wasFalse && !this.isSetup(line)) {
       const remedy = adviseOnNeedlessWait(this.waits.findCause(condition))
       this.warnings.push({
         line,
@@ -354,6 +354,11 @@ class PlaythroughPlayer {
     // The motions of an instant play only if the step goes beyond it.
     this.replay?.runUntil(() => false, this.sim.pos.at + 1)
     this.recorder.addCheck(text)
+  }
+
+  /** A plain story's setup only has to reach a state, such as a certain leader, which may hold already. */
+  private isSetup(line: number): boolean {
+    return this.outline.isPlain && line <= (this.outline.setupEnd ?? 0)
   }
 
   private playToMotion(motion: NamedMotion, isThrough: boolean, line: number): void {
@@ -391,7 +396,8 @@ class PlaythroughPlayer {
     if (refused !== null) throw new StoryError(parsed.lineNumber, refused)
     const { kind } = line.action
     const isMistake = kind === 'input' && (redundant === 'running-already' || redundant === 'leads-already')
-    if (isMistake && playthrough.role !== 'solution' && playthrough.role !== 'near-miss')
+    const isAttempt = playthrough.role === 'solution' || playthrough.role === 'near-miss'
+    if (isMistake && !isAttempt && !this.isSetup(parsed.lineNumber))
       throw new StoryError(parsed.lineNumber, stdout.trim())
     if (exit !== 0 && kind.startsWith('wait-')) {
       const reason = line.text.endsWith('healthy') ? explainNeverHealthy(this.sim) : null
