@@ -118,6 +118,14 @@ test('on a phone, three answers share a row, which leaves room for the picture',
   expect(new Set(tops).size).toBe(1)
 })
 
+test('Space plays and pauses while the slider has the focus', async ({ page, site }) => {
+  await open(page, site, 390, 'playground=cluster')
+  for (const name of ['Pause', 'Play']) {
+    await locateSlider(page).press('Space')
+    await expect(locateButton(page, name)).toBeVisible()
+  }
+})
+
 test('a story’s slider changes the picture and the caption, and moves nothing else', async ({
   page,
   site,

@@ -142,7 +142,7 @@ function useTakesSpace(): (target: EventTarget | null) => boolean {
 /** Returns the closest control at or around `target` that Space would activate, or null. */
 function closestControl(target: EventTarget | null): Element | null {
   return target instanceof Element
-    ? target.closest('button, a[href], summary, [role=button], [role=tab], input')
+    ? target.closest('button, a[href], summary, [role=button], [role=tab], input:not([type=range])')
     : null
 }
 
