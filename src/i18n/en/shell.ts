@@ -222,6 +222,8 @@ export const actions = {
   leaseShort: 'Lease',
   lookUpShort: 'Look up',
   shrink: 'Shrink the file',
+  shrinkShort: 'Shrink',
+  growShort: 'Grow',
   'fill-page': 'Grow the tree',
   lookUp: (p: { key: string }) => `Look up “${p.key}”`,
   compactAll: 'Compact all history',

@@ -211,6 +211,8 @@ export const actions: Catalog<'actions'> = {
   leaseShort: '租约',
   lookUpShort: '查找',
   shrink: '缩小文件',
+  shrinkShort: '缩小',
+  growShort: '长大',
   'fill-page': '让 B+ 树长大',
   lookUp: (p) => `查找“${p.key}”`,
   compactAll: '压缩全部历史',

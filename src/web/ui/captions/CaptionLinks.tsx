@@ -44,6 +44,7 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
     ...repairs,
     useRemedyLink(caption),
     useSnapshotLink(caption),
+    useDefragmentLink(caption),
     useRotationLink(caption),
     useReplayLink(event),
     useAskForVotesLink(caption),
@@ -259,6 +260,45 @@ function selectMissedEntry({
 
 function isWriteSuccess(event: TraceEvent | null): boolean {
   return event?.kind === 'client-done' && event.status === 'ok' && WRITES.has(event.what.verb)
+}
+
+/** Offers to defragment the opened member in the db view, under a compaction's captions, and then while it has free pages. */
+export function useDefragmentLink({ event }: Pick<FrameCaption, 'event'>): CaptionLink | null {
+  const t = useT('actions')
+  const session = useSession()
+  const { hasTabs } = useStageControls()
+  const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
+  const [name, isFragmented] = useApp(selectFragmentation)
+  const isRelated =
+    event?.kind === 'rows-compacted' ||
+    (event?.kind === 'client-done' && event.what.verb === 'compaction') ||
+    (isFragmented && (event === null || event.kind === 'db-committed'))
+  if (name === null || !isRelated || !hasActions || hidesHints) return null
+  const input: Input = {
+    kind: 'client',
+    client: USER_CLIENT_NAME,
+    request: { verb: 'defragment' },
+    to: [name],
+  }
+  return {
+    label: t('defragment'),
+    onClick: () => {
+      passFocusToMember(name)
+      if (hasTabs) session.switchView('db', name)
+      playAction(session, () => session.act(input))
+    },
+  }
+}
+
+/** Commits copy the pages that they change, so even a new db file has this many free. */
+const MIN_FREE_PAGES = 2
+
+/** Returns the opened member if it can defragment, and whether its db has been compacted and has pages to return. */
+function selectFragmentation(state: AppState): readonly [member: Name | null, isFragmented: boolean] {
+  const { member: name, db } = selectStorage(state) ?? {}
+  const member = state.moment?.world.members.find((one) => one.name === name)
+  if (member?.status !== 'running' || member.isLearner || db == null) return [null, false]
+  return [member.name, db.compacted > 0 && db.pages.freeCount > MIN_FREE_PAGES]
 }
 
 /** Offers to play the caption's event again, in the view that shows it best. */

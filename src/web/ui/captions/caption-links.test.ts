@@ -1,11 +1,12 @@
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 
 import { driveSession } from '../../../../tests/support/session-driver.ts'
 import { renderHook } from '../../../../tests/support/static-session.tsx'
-import { useRemedyLink, useRepairLinks, useSnapshotLink } from './CaptionLinks.tsx'
+import { useDefragmentLink, useRemedyLink, useRepairLinks, useSnapshotLink } from './CaptionLinks.tsx'
 import { computeCaption } from './use-caption.ts'
 
 vi.mock('../kit/focus.ts')
+beforeAll(() => void vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false })))
 
 const ADD = 'etcdctl member add n6 --peer-urls=http://127.0.0.1:62380'
 
@@ -75,5 +76,25 @@ test.each(['cluster', 'revisions'] as const)(
     renderHook(() => useRemedyLink(caption), session)?.onClick()
     await playFor(15_000)
     expect(readStatus()).toBe('running')
+  },
+)
+
+test.each(['revisions', 'db'] as const)(
+  'the %s view offers Defragment from a compaction until it is done',
+  async (view) => {
+    const { session, playFor } = await driveSession({ play: false })
+    onTestFinished(() => session.dispose())
+    session.store.getInitialState = session.store.getState
+    const findLink = () => renderHook(() => useDefragmentLink({ event: null }), session)
+    await session.actOnStorage('fill-page', 'n2')
+    await playFor(10_000)
+    session.switchView(view, 'n2')
+    await session.settled()
+    expect(findLink()).toBeNull()
+    for (const line of ['etcdctl compact 14', 'wait 10s']) await session.runLine(line, false)
+    expect(findLink()?.label).toBe('Defragment')
+    findLink()?.onClick()
+    await playFor(10_000)
+    expect([findLink(), session.store.getState().view.focus]).toEqual([null, 'db'])
   },
 )

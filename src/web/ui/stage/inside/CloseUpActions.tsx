@@ -1,5 +1,3 @@
-import { Ellipsis } from 'lucide-react'
-
 import type { CloseUpLayout } from '../../../../renderer/layout/close-up-layout.ts'
 import { Menu, MenuItem } from '../../kit/Menu.tsx'
 import { useT } from '../../kit/use-t.ts'
@@ -38,9 +36,7 @@ export function CloseUpActions({
         <Menu
           trigger={
             <button type="button" aria-label={t('shrink')} title={t('shrink')}>
-              <span>
-                <Ellipsis size={16} aria-hidden />
-              </span>
+              <span>{t('shrinkShort')}</span>
             </button>
           }
         >

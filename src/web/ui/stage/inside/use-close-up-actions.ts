@@ -91,7 +91,7 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
       { ...plan('lease'), shortLabel: t('leaseShort') },
     ],
     db: [
-      plan('fill-page'),
+      { ...plan('fill-page'), shortLabel: t('growShort') },
       {
         ...ask(t('lookUp', { key: labelKey(lookupKey) }), {
           verb: 'get',
