@@ -133,3 +133,14 @@ test('a run is copied as a story, and the editor opens the same text', async ({ 
   await expect(page.getByRole('textbox', { name: /^A script/ })).toHaveValue(text)
   await expect(page.getByRole('button', { name: /^Save/ })).toBeVisible()
 })
+
+test('on a phone, the editor previews a whole close-up', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&t=5.8s&view=db&select=member:n3`)
+  await button(page, 'Grow the tree').click()
+  await chooseFromMenu(page, 'Share', 'Edit as story')
+  await expect(page.getByTestId('draft-caption')).toContainText('splits')
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expect(button(page, 'Write a key')).toBeHidden()
+  await expect(page.getByTestId('draft-caption')).toContainText('splits')
+  await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.99 })
+})

@@ -19,14 +19,16 @@ import { listReservedBoxes } from './reserved-boxes.ts'
 
 /**
  * Returns whether the user is offered the action bar: not in a presentation, or in a narrated story other than a demo. An embed has it only as a
- * playground or an exercise.
+ * playground or an exercise. On a phone, the script editor's preview needs the room.
  */
 export function useHasActionBar(): boolean {
+  const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isNarrating = useStorySelector(isStoryNarrating)
   const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
   const isLocked = useActionsLocked()
   const hasMenu = hasLayer(useDetailLevel(), 'menu')
   const isOffered = useApp(({ route, view: { present, embed } }) => {
+    if (isPhone && route.page === 'editor' && route.editor === 'script') return false
     const isPlayground = route.page === 'playground'
     // A simple picture has actions only in the playground, or in a figure that the reader has taken over.
     if ((!hasMenu && !isPlayground) || present) return false
