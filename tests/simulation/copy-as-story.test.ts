@@ -10,10 +10,20 @@ import { applyKeyValueSetting } from '../../src/model/recording/settings.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { playStory } from '../../src/sim/story/play-story.ts'
 import type { Session } from '../../src/web/session/session.ts'
+import { useBarActions } from '../../src/web/ui/actions/use-bar-actions.ts'
+import { useT } from '../../src/web/ui/kit/use-t.ts'
 import { draftStory } from '../../src/web/ui/share/draft-story.ts'
+import {
+  listMemberFaults,
+  listRequests,
+  listRoleActions,
+  type MemberAction,
+} from '../../src/web/ui/selection-card/member-actions.ts'
+import { useCloseUpActions } from '../../src/web/ui/stage/inside/use-close-up-actions.ts'
 import { listActions, PRESETS, VIEWS } from '../support/captions/random-play.tsx'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
+import { renderHook } from '../support/static-session.tsx'
 
 async function open(recording = DEFAULT_RECORDING): Promise<Session> {
   const { session } = await driveSession({ recording, play: false })
@@ -82,8 +92,65 @@ test('the runbook is short, and names its members', async () => {
   expect([isExact, steps.length]).toEqual([false, 4])
   expect(text).toContain('\netcdctl member promote $cp-4\n')
   expect(text).not.toMatch(/[\da-f]{12}/)
+  expect(text).not.toContain('succeeded')
   expect(text.split('\n').filter((line) => line !== '').length).toBeLessThanOrEqual(30)
 })
+
+test.each([20, 100, 200])('a promotion %i ms after the learner starts needs no exact times', async (ms) => {
+  const session = await open()
+  await session.addMember({ learner: true })
+  await session.seek(posAtEndOfInstant(session.recording().inputs.at(-1)!.pos.at + ms * 1000))
+  const { id } = session.store.getState().moment!.world.members.at(-1)!
+  await session.act({ kind: 'client', client: 'you', request: { verb: 'member-promote', id }, to: ['n3'] })
+  const { text, isExact } = await copyAndVerify(session)
+  expect(isExact, text).toBe(false)
+})
+
+/** Returns the actions of the bar, of n2's close-ups and card, and of the captions' links. */
+function listPageActions(session: Session): readonly MemberAction[] {
+  const { world } = session.store.getState().moment!
+  const member = world.members[1]!
+  // On a server, zustand renders the initial state.
+  session.store.getInitialState = session.store.getState
+  const [t, bar, closeUps] = renderHook(
+    () => [useT(), useBarActions(), useCloseUpActions('n2')] as const,
+    session,
+  )
+  const buttons = [bar.write, bar.read, bar.addMember, bar.partition, ...Object.values(closeUps).flat()]
+  return [
+    ...buttons.map((button) => ({ ...button, run: () => Promise.resolve().then(button.run) })),
+    ...listRequests(member, t),
+    ...Object.values(listMemberFaults(member, world, t, 1000)).flat(),
+    ...listRoleActions(member, world, t, { hidesHints: false, voteOffer: null }),
+    { label: 'Add a learner', run: () => session.addMember({ learner: true }) },
+    { label: 'Write until a snapshot', run: () => session.compactEntry(member.last.index + 1) },
+    { label: 'Ask for votes', isDisabled: member.status !== 'down', run: () => session.askForVotes('n2') },
+  ].filter(({ isDisabled }) => isDisabled !== true)
+}
+
+test.each([[[]], [['crash n2', 'etcdctl put a b']]])(
+  'after %j, every action copies as a few short lines',
+  async (setup) => {
+    const session = await open()
+    session.switchView('db', 'n2')
+    for (const line of setup) {
+      await session.runLine(line, false, true)
+      await wait(session, 6000)
+    }
+    await wait(session, 1000)
+    for (const { label, run } of listPageActions(session)) {
+      await run(session)
+      await session.settled()
+      const { text, isExact, steps } = await copyAndVerify(session)
+      const lines = text.split('```').at(-2)!.trim().split('\n').slice(1)
+      const message = `${label}\n${text}`
+      expect.soft([isExact, steps.length], message).toEqual([false, setup.length + 1])
+      expect.soft(lines.length, message).toBeLessThanOrEqual(8)
+      expect.soft(Math.max(...lines.map(({ length }) => length)), message).toBeLessThanOrEqual(80)
+      await session.undo()
+    }
+  },
+)
 
 test('each step has the view of its action, also after an undo', async () => {
   const session = await open()

@@ -10,7 +10,7 @@ test.each([2, 3])('%i writes on a paused page are captioned, and so is their res
   const caption = () => computeCaption(session, 'en').text
   await Promise.all(Array.from({ length: count }, () => session.writeSample()))
   await driver.playFor(200)
-  expect(caption()).toBe(`You have sent ${count} writes so far.`)
+  expect(caption()).toBe(`You have sent ${count} writes.`)
   session.play()
   await driver.playUntil(() => caption().startsWith(`Your ${count} writes succeeded.`))
 })

@@ -54,7 +54,7 @@ export const summaryTexts: SummaryTexts = {
   },
   lostWriteDone: ({ what }) =>
     p`${b`${codeTextPart(formatClientCommand(what))} got no response, and is lost.`} It can never commit, but its client cannot know that.`,
-  writesSent: ({ count }) => b`You have sent ${count} writes so far.`,
+  writesSent: ({ count }) => b`You have sent ${count} writes.`,
   writesDone: ({ count, revision }) =>
     p`${b`Your ${count} writes succeeded.`} Each has its own revision, up to ${revision}.`,
 }

@@ -1,8 +1,7 @@
 /** The parts of a story's run that imitate the playground: its past, its client and its sample writes. */
 import type { Recording } from '../../model/recording/recording.ts'
-import { gapAfter } from '../../model/input/burst.ts'
+import { burstWrite, gapAfter } from '../../model/input/burst.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
-import { samplePair } from '../../model/input/example-words.ts'
 import { type SimMicros, posAtEndOfInstant } from '../../model/position.ts'
 import { createPlaygroundRecording, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import { StoryError } from '../../story/page/page.ts'
@@ -43,12 +42,10 @@ export function sendSampleWrites(
   for (let i = 0; i < count; i++) {
     const leader = sim.leader()?.name
     if (leader === undefined) throw new StoryError(line, 'there is no leader to write to')
-    const pair =
-      bytes === null ? samplePair(sim.requestCount) : { ...samplePair(0), value: 'x'.repeat(bytes) }
     const error = runner.act({
       kind: 'client',
       client: USER_CLIENT_NAME,
-      request: { verb: 'put', ...pair },
+      request: burstWrite(sim.requestCount, bytes),
       to: [leader],
     })
     if (error !== null) throw new StoryError(line, error)

@@ -24,7 +24,7 @@ import type { QueryHandler } from '../query-handler.ts'
 import { SeekableRun } from '../run/seekable-run.ts'
 import { formatExactStep, formatInputLine } from './input-lines.ts'
 import { describeOutcome, listElectionWinners, type ObservedInput, observeRun } from './observe-run.ts'
-import { awaitReplies, formatReadableStep, type ObservedAction } from './readable-step.ts'
+import { awaitReplies, formatReadableStep, joinEarlyRequests, type ObservedAction } from './readable-step.ts'
 import { findStepMoments } from './step-moments.ts'
 
 /** The seeds on which the readable form is played, and the most that are searched for ones with the same first leader. */
@@ -69,11 +69,8 @@ function draftStory(query: StoryDraftQuery): StoryDraftResult {
 
   const outcome = describeOutcome(sim)
   for (const { seed, isExact, steps } of listCandidates(recording, actions, end, isOnPlayground)) {
-    const blocks = actions.map(({ shown }, i) => [
-      ...(i === 0 ? formatSettings({ ...recording, seed }, isOnPlayground) : []),
-      ...(shown === actions[i - 1]?.shown ? [] : [`show ${shown}`]),
-      ...(steps[i] ?? []),
-    ])
+    const settings = formatSettings({ ...recording, seed }, isOnPlayground)
+    const blocks = steps.map((lines, i) => (i === 0 ? [...settings, ...lines] : lines))
     const played = playBlocks(blocks, isOnPlayground)
     if (played === null) continue
     const player = RecordingPlayer.start(getRecording(played.story))
@@ -88,7 +85,7 @@ function draftStory(query: StoryDraftQuery): StoryDraftResult {
 function groupIntoActions(
   inputs: readonly ObservedInput[],
   { recording, actions, shown }: StoryDraftQuery,
-): readonly (ObservedAction & { readonly shown: string })[] {
+): readonly ObservedAction[] {
   // An action that has waited its turn begins with its first task.
   const starts = actions.map((action) => ({ ...action, pos: action.tasks?.[0]?.pos ?? action.pos }))
   const groups: { inputs: ObservedInput[]; typed: string | undefined; shown: string }[] = []
@@ -117,13 +114,13 @@ function* listCandidates(
 ): Generator<Candidate> {
   const start = defined(actions[0]?.inputs[0], 'there is an action').before
   const boot = !isOnPlayground && start.leader() !== null ? ['wait until everybody is up'] : []
-  const forms = [awaitReplies(actions), actions].flatMap((all) => {
+  const forms = [awaitReplies(actions), actions, joinEarlyRequests(awaitReplies(actions))].flatMap((all) => {
     const steps = all.map((action, i) => {
       const earlier = all.slice(0, i).flatMap(({ inputs }) => inputs)
       const lines = formatReadableStep(action, earlier, isOnPlayground)
       return lines && [...(i === 0 ? boot : []), ...lines]
     })
-    return steps.every((lines) => lines !== null) ? [steps] : []
+    return steps.every((lines) => lines !== null) ? [addViews(steps, all)] : []
   })
   const readable = new Map(forms.map((steps) => [steps.join('\n'), steps]))
   // With background writes, the keys depend on the time that has passed.
@@ -147,8 +144,16 @@ function* listCandidates(
         format,
       )
     })
-    yield { seed: recording.seed, isExact: true, steps }
+    yield { seed: recording.seed, isExact: true, steps: addViews(steps, actions) }
   }
+}
+
+/** Begins the step of each action that changes the view with a `show` line. */
+function addViews(steps: Candidate['steps'], actions: readonly ObservedAction[]): Candidate['steps'] {
+  return actions.map(({ shown }, i) => [
+    ...(shown === actions[i - 1]?.shown ? [] : [`show ${shown}`]),
+    ...(steps[i] ?? []),
+  ])
 }
 
 /** Yields a run's seed, and then others with the same first leader, so that each action still hits the same role. */

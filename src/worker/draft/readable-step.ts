@@ -1,8 +1,8 @@
 /** Writes a step as a person would: commands, and waits for the states that the user saw, in place of times. */
 import { encodeUtf8 } from '../../base/bytes.ts'
+import { burstWrite } from '../../model/input/burst.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
-import { samplePair } from '../../model/input/example-words.ts'
 import type { Name } from '../../model/name.ts'
 import { PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
@@ -14,6 +14,8 @@ export interface ObservedAction {
   readonly inputs: readonly ObservedInput[]
   /** The console line that began it, if any. */
   readonly typed: string | undefined
+  /** Its view, as a `show` line names it. */
+  readonly shown: string
 }
 
 /** The most writes of one `write` line. */
@@ -45,6 +47,23 @@ export function awaitReplies(actions: readonly ObservedAction[]): readonly Obser
   })
 }
 
+/**
+ * Joins each request that etcd rejected right after another action to that action, such as a promotion that came too early.
+ * The cluster settles between two steps, so in a step of its own, it would succeed.
+ */
+export function joinEarlyRequests(actions: readonly ObservedAction[]): readonly ObservedAction[] {
+  return actions.reduce<readonly ObservedAction[]>((joined, action) => {
+    const [previous, first] = [joined.at(-1), action.inputs[0]]
+    const isEarly =
+      previous?.shown === action.shown &&
+      first?.request?.reply?.status === 'error' &&
+      previous.inputs.some(({ pos }) => first.pos.at - pos.at < PROMPT_REPLY_MICROS)
+    return isEarly
+      ? joined.with(-1, { ...previous, inputs: [...previous.inputs, ...action.inputs], typed: undefined })
+      : [...joined, action]
+  }, [])
+}
+
 /** Returns an action's lines, or null if one of its inputs has none. `earlier` are all inputs before the action. */
 export function formatReadableStep(
   { inputs, typed }: ObservedAction,
@@ -55,8 +74,8 @@ export function formatReadableStep(
   if (typed !== undefined && own.includes(null)) return formatWithWait(formatTypedLine(typed, inputs), inputs)
   const lines: string[] = []
   for (let i = 0; i < inputs.length;) {
-    const count = Math.max(1, countSampleWrites(inputs.slice(i, i + MAX_BURST)))
-    const [line, next] = [count > 1 ? `write ${count}` : own[i], inputs[i]]
+    const { line, count } = findBurst(inputs.slice(i, i + MAX_BURST)) ?? { line: own[i], count: 1 }
+    const next = inputs[i]
     if (line == null || next === undefined) return null
     const since = [...earlier, ...inputs.slice(0, i)].findLast(checksHealth)?.pos.at
     if (hasAwaitedHealth(next, since ?? (isOnPlayground ? PLAYGROUND_START_POS.at : 0)))
@@ -90,19 +109,28 @@ function withOneEndpoint(observed: ObservedInput): ObservedInput {
   return { ...observed, input: { ...input, to: isAnyFine ? [leader] : input.to.slice(0, 1) } }
 }
 
-/** Counts the leading inputs that a `write` line would send. */
-function countSampleWrites(inputs: readonly ObservedInput[]): number {
-  const other = inputs.findIndex(({ input, before }) => {
-    if (input.kind !== 'client' || input.request.verb !== 'put') return true
-    const { key, value } = samplePair(before.requestCount)
-    return (
-      input.client !== USER_CLIENT_NAME ||
-      input.request.key !== key ||
-      input.request.value !== value ||
-      before.leader() === null
-    )
-  })
-  return other < 0 ? inputs.length : other
+/** Returns the `write` line that sends the first `count` of these inputs, or null if they begin with no burst. */
+function findBurst(
+  inputs: readonly ObservedInput[],
+): { readonly line: string; readonly count: number } | null {
+  const first = inputs[0]?.request?.what
+  if (first?.verb !== 'put') return null
+  for (const bytes of [null, first.value.length]) {
+    const other = inputs.findIndex((one) => !isBurstWrite(one, bytes))
+    const count = other < 0 ? inputs.length : other
+    if (count > 1)
+      return { line: bytes === null ? `write ${count}` : `write ${count} of ${bytes} bytes`, count }
+  }
+  return null
+}
+
+function isBurstWrite({ input, before }: ObservedInput, bytes: number | null): boolean {
+  return (
+    input.kind === 'client' &&
+    input.client === USER_CLIENT_NAME &&
+    before.leader() !== null &&
+    formatRequestAsEtcdctl(input.request) === formatRequestAsEtcdctl(burstWrite(before.requestCount, bytes))
+  )
 }
 
 function checksHealth({ request }: ObservedInput): boolean {
@@ -130,7 +158,12 @@ function formatWithWait(line: string, inputs: readonly ObservedInput[]): readonl
   // A command waits for its own reply, unless a `wait until` follows it.
   const latest = ended.at(-1)
   const isAwaited = latest === request && states.length === 0 && (isCommand || latest?.reply?.status === 'ok')
-  if (latest !== undefined && !isAwaited) states.unshift(formatReplyCondition(latest))
+  // A prompt rejection arrives before the states that follow it.
+  const isImplied =
+    states.length > 0 &&
+    latest?.reply?.status === 'error' &&
+    latest.reply.at - last.pos.at < PROMPT_REPLY_MICROS
+  if (latest !== undefined && !isAwaited && !isImplied) states.unshift(formatReplyCondition(latest))
   if (states.length > 0) return [markFailure(line, inputs), `wait until ${states.join(' and ')}`]
   return [markFailure(isCommand && latest !== request ? `${line} &` : line, inputs)]
 }

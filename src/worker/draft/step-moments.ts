@@ -45,6 +45,9 @@ function findAction(keys: readonly KeyEvent[], actedAt: number): readonly KeyEve
 }
 
 function isRoutine(event: TraceEvent): boolean {
+  // The action's caption has already announced the new membership.
+  if (event.kind === 'client-done')
+    return event.status === 'ok' && /^member-(add|remove|promote)$/.test(event.what.verb)
   return event.kind === 'vote'
     ? event.reason !== 'stale-log'
     : event.kind === 'election' && event.result !== 'won'

@@ -1,7 +1,6 @@
 import { err, ok } from '../../base/result.ts'
-import { gapAfter, BURST_MICROS } from '../../model/input/burst.ts'
+import { burstWrite, gapAfter, BURST_MICROS } from '../../model/input/burst.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import { samplePair } from '../../model/input/example-words.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StorageAction, PlanObstacle } from '../../model/steps/plan.ts'
@@ -71,20 +70,13 @@ function showLease(rehearsal: Rehearsal, member: Name): PlanResult {
   return end(rehearsal)
 }
 
-/**
- * Writes more than a page of values, so that a leaf splits. The first goes to a key of its own, for a lookup to find. The
- * others overwrite one key, so that a compaction can free their pages.
- */
+/** Writes more than a page of values, so that a leaf splits. */
 function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   const contact = contactFor(rehearsal, member) ?? member
-  const ownKey = `doc${(rehearsal.sim.member(member).server?.kv.rev ?? 0) % 10}`
   const find = recordEvents(rehearsal, member)
   // The writes go together, so that one backend commit splits the leaf.
-  const sent = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter, i) =>
-    rehearsal.send(
-      { verb: 'put', key: i === 0 ? ownKey : 'blob', value: letter.repeat(LARGE_VALUE_BYTES) },
-      contact,
-    ),
+  const sent = Array.from({ length: 6 }, () =>
+    rehearsal.send(burstWrite(rehearsal.sim.requestCount, LARGE_VALUE_BYTES), contact),
   )
   const last = (): SimRequest | undefined => sent.at(-1)?.()
   rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
@@ -118,7 +110,7 @@ function end(rehearsal: Rehearsal): PlanResult {
 
 /** Returns a put of the next sample pair, chosen by the number of requests so far. */
 export function sampleWrite({ sim }: Rehearsal): ClientRequest {
-  return { verb: 'put', ...samplePair(sim.requestCount) }
+  return burstWrite(sim.requestCount)
 }
 
 function obstacleOf({ error, text }: SimRequest): PlanObstacle {

@@ -98,7 +98,7 @@ test.each<[string, Input[]]>([
 
 test('quick writes share their captions', () => {
   expect(captionsAfter(Array<Input>(5).fill(PUT), 5000, 200_000)).toEqual([
-    'You have sent 5 writes so far.',
+    'You have sent 5 writes.',
     'Your 5 writes succeeded. Each has its own revision, up to 6.',
   ])
 })
@@ -128,7 +128,7 @@ test('between the writes of a planned burst, the caption keeps their total', () 
   const span = { from: START + 1, to: START + 2 * BURST_MICROS - 1, stepMs: 50 }
   const samples = samplePlayback({ ...DEFAULT_RECORDING, inputs }, span)
   expect(new Set(Array.from(samples, ({ caption }) => caption.text))).toEqual(
-    new Set([2, 3].map((count) => `You have sent ${count} writes so far.`)),
+    new Set([2, 3].map((count) => `You have sent ${count} writes.`)),
   )
 })
 
