@@ -72,7 +72,7 @@ async function copyAndVerify(session: Session) {
   expect(readEnd(runs[0]!.recording, steps.at(-1)!.pos), draft.text).toEqual(
     readEnd(session.recording(), end),
   )
-  return { ...draft, steps }
+  return { ...draft, runs, steps }
 }
 
 test('the runbook is short, and names its members', async () => {
@@ -151,6 +151,25 @@ test.each([[[]], [['crash n2', 'etcdctl put a b']]])(
     }
   },
 )
+
+test('a grown db has the size that its author saw', async () => {
+  const session = await open()
+  session.switchView('db', 'n3')
+  for (let i = 0; i < 3; i++) {
+    await session.actOnStorage('fill-page', 'n3')
+    await wait(session, 1030)
+  }
+  const { runs, steps } = await copyAndVerify(session)
+  const measureDb = (recording: Recording, pos: Pos): number => {
+    const player = RecordingPlayer.start(recording)
+    player.runTo(pos)
+    const files = player.sim.member('n3').disk.list()
+    return files.find(({ path }) => path.endsWith('/db'))!.bytes
+  }
+  expect(measureDb(runs[0]!.recording, steps.at(-1)!.pos)).toBe(
+    measureDb(session.recording(), session.store.getState().moment!.pos),
+  )
+})
 
 test('each step has the view of its action, also after an undo', async () => {
   const session = await open()

@@ -4,6 +4,8 @@ import { samplePair } from './example-words.ts'
 
 /** The time between two writes of a burst. Pacing treats writes up to 100 ms apart as one burst. */
 export const BURST_MICROS: SimMicros = 80_000
+/** Writes with a size go together in batches of this many, so that one backend commit has them all. */
+export const SIZED_BATCH_LENGTH = 6
 
 /**
  * Returns the put that a burst sends after `requestCount` requests, for a button or a story's `write` line. Values with a
@@ -17,6 +19,7 @@ export function burstWrite(requestCount: number, bytes: number | null = null): C
 }
 
 /** Returns the pause after write `i` of a burst. The first two go together, so that playback follows neither in detail. */
-export function gapAfter(i: number): SimMicros {
+export function gapAfter(i: number, bytes: number | null = null): SimMicros {
+  if (bytes !== null && (i + 1) % SIZED_BATCH_LENGTH !== 0) return 0
   return i === 0 ? 0 : BURST_MICROS
 }

@@ -49,7 +49,8 @@ export function sendSampleWrites(
       to: [leader],
     })
     if (error !== null) throw new StoryError(line, error)
-    if (gapAfter(i) > 0) runner.runTo(posAtEndOfInstant(sim.pos.at + gapAfter(i)))
+    const gap = gapAfter(i, bytes)
+    if (gap > 0) runner.runTo(posAtEndOfInstant(sim.pos.at + gap))
   }
 }
 

@@ -1,5 +1,5 @@
 import { err, ok } from '../../base/result.ts'
-import { burstWrite, gapAfter, BURST_MICROS } from '../../model/input/burst.ts'
+import { burstWrite, SIZED_BATCH_LENGTH, gapAfter, BURST_MICROS } from '../../model/input/burst.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
@@ -75,7 +75,7 @@ function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   const contact = contactFor(rehearsal, member) ?? member
   const find = recordEvents(rehearsal, member)
   // The writes go together, so that one backend commit splits the leaf.
-  const sent = Array.from({ length: 6 }, () =>
+  const sent = Array.from({ length: SIZED_BATCH_LENGTH }, () =>
     rehearsal.send(burstWrite(rehearsal.sim.requestCount, LARGE_VALUE_BYTES), contact),
   )
   const last = (): SimRequest | undefined => sent.at(-1)?.()
