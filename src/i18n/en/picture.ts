@@ -116,7 +116,7 @@ export const picture = {
   writeLostBrief: 'Lost',
   lostAfterAck: 'It was acknowledged',
   lostAfterAckBrief: 'Acknowledged',
-  lostToLeader: (p: { to: string }) => `${p.to} lost it to a newer leader`,
+  neverCommits: (p: { to: string }) => `Sent to ${p.to}, it can never commit`,
   lostInTransit: (p: { to: string }) => `Write lost from ${p.to} to the leader`,
   lostBecause: (p: { reason: string }) => `Write lost: ${p.reason}`,
   lostVia: (p: { to: string }) => `Write lost via ${p.to}`,

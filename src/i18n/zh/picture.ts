@@ -98,7 +98,7 @@ export const picture: Catalog<'picture'> = {
   writeLostBrief: '已丢失',
   lostAfterAck: '此前已向客户端确认',
   lostAfterAckBrief: '此前已确认',
-  lostToLeader: (p) => `${p.to} 的写入被新领导者取代`,
+  neverCommits: (p) => `发给了 ${p.to}，已不可能提交`,
   lostInTransit: (p) => `在 ${p.to} 发往领导者的途中丢失`,
   lostBecause: (p) => `写入已丢失：${p.reason}`,
   lostVia: (p) => `发给 ${p.to} 的写入已丢失`,

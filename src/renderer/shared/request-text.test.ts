@@ -72,6 +72,6 @@ test.each([
     const context = { at: 3e6, t: createCatalogTranslator('picture', 'en') } as DrawInputs
     const { results, reasons } = describeUserRequest(request, context)
     expect(results.at(-1)).toBe(result)
-    expect(reasons).toEqual(['n2 lost it to a newer leader', 'Write lost via n2', 'n2: lost'])
+    expect(reasons).toEqual(['Sent to n2, it can never commit', 'Write lost via n2', 'n2: lost'])
   },
 )

@@ -87,7 +87,7 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
       }
     const causes =
       outcome?.outcome === 'superseded'
-        ? [t('lostToLeader', { to })]
+        ? [t('neverCommits', { to })]
         : obstacle?.kind === 'proposal-lost'
           ? [t('lostInTransit', { to })]
           : isBlocked && obstacle.kind !== 'overwritten'

@@ -111,9 +111,20 @@ test.each(['', '; check "put tea" waits'])(
   },
 )
 
-test('a write that is left waiting must still fail', () => {
-  const { fault } = checkSteps(SPLIT, BLOCKED, 'wait until heartbeats go out; heal; wait 1ms')
+test('a write that is left waiting times out before the next action, or the end', () => {
+  expect(checkSteps(SPLIT, BLOCKED, ELECT, 'heal; check "put tea" got no answer').fault).toBeNull()
+  const [, blocked, last] = playSteps(SPLIT, BLOCKED, ELECT).steps
+  expect(last!.pos.at - blocked!.pos.at).toBeGreaterThan(4_500_000)
+})
+
+test('a write in the background must still fail', () => {
+  const { fault } = checkSteps(SPLIT, `${BLOCKED}; wait until heartbeats go out; heal; wait 1ms`)
   expect(fault?.text).toMatch(/succeeds, but it is marked.*time out first/)
+})
+
+test('a step about a request has no tallies of campaigns that cannot win', () => {
+  const { steps } = playSteps(SPLIT, ELECT, BLOCKED)
+  expect(steps.slice(1).map(({ emphasis }) => emphasis!.layers!.includes('votes'))).toEqual([true, false])
 })
 
 test.each([
@@ -123,7 +134,7 @@ test.each([
     /during line \d+ \(etcdctl.*hot\): end that line with "&"/,
   ],
   ['wait 5s; crash n4', ELECT, /\(wait 5s\): shorten/],
-  ['wait until not n3 leads', ELECT, /\(wait until not n3 leads\): move this line directly above/],
+  ['wait until not n3 leads', ELECT, /\(wait until not n3 leads\): join the two conditions/],
   ['crash n4', 'wait until n1 is up', /nothing\. Wait for something that changes/],
 ])('after "%s", "%s" is already true, and has a remedy', (step, wait, remedy) => {
   expect(checkSteps(SPLIT, step, wait)).toMatchObject({

@@ -4,6 +4,7 @@ import { type SimMicros, posAtEndOfInstant } from '../../model/position.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
 import type { PlaythroughItem, StoryOutline } from '../../story/page/outline.ts'
 import { getStoryInsideView } from '../../story/page/side-view.ts'
+import { MAX_LAB_WAIT_MICROS, type StartedLabLine } from '../script/lab-line-executor.ts'
 import type { LabScriptRunner } from '../script/lab-runner.ts'
 import type { WorkBudget } from './budget.ts'
 import { chooseEmphasis, chooseViews, type PlainStep } from './plain-emphasis.ts'
@@ -11,6 +12,8 @@ import {
   findOpening,
   findSettledTime,
   findTimeBefore,
+  isAction,
+  isLeftPending,
   listIdleStretches,
   listSlowStretches,
 } from './plain-timing.ts'
@@ -28,6 +31,8 @@ export function withReadersClient(line: LabScriptLine): LabScriptLine {
 export class PlainDirector {
   private readonly opening: number
   private startRevision = 1
+  /** The command that was last left waiting (`isLeftPending`). */
+  private pending: StartedLabLine | undefined
   /** The events and leader of each step, by caption index in the outline. */
   private readonly steps = new Map<number, Omit<PlainStep, 'sideView'> & { readonly from: SimMicros }>()
 
@@ -46,6 +51,7 @@ export class PlainDirector {
     const { items, recorder, budget } = this
     const [item, { sim }] = [items[index], this.runner]
     const settle = (): void => this.runTo(findSettledTime(items, index, { sim, now: readContext(), budget }))
+    this.finishPendingCommand(index)
     if (index === this.opening) {
       settle()
       if (item?.kind === 'line') this.runTo(findTimeBefore(item) ?? 0)
@@ -72,6 +78,18 @@ export class PlainDirector {
       captions.set(index, { ...caption, sideView, idle, slow, emphasis: chooseEmphasis(step, steps) })
     }
     reserveRevisions(captions, this.startRevision + 1, now.moment.leader?.revision ?? 0)
+  }
+
+  /** Lets a command that was left waiting time out before the next action, or before the story ends. */
+  private finishPendingCommand(index: number): void {
+    const { items, runner } = this
+    if (isLeftPending(items, index - 1)) this.pending = runner.started.at(-1)
+    const [item, { pending }] = [items[index], this]
+    const isDue =
+      item?.kind === 'line' ? isAction(item) && item.action.kind !== 'at' : index === items.length - 1
+    if (pending === undefined || !isDue) return
+    runner.runUntil(() => pending.endedAt !== null, runner.pos.at + MAX_LAB_WAIT_MICROS)
+    this.pending = undefined
   }
 
   private runTo(at: SimMicros): void {

@@ -109,9 +109,13 @@ export function chooseEmphasis(step: PlainStep, steps: readonly PlainStep[]): Pa
       ? emphasizeCluster(sideView, events, all, isElectionNext)
       : emphasizeMember(opened, events, all)
   const isAboutStorage = steps.some((one) => getStoryInsideView(one.sideView) !== null)
+  // Campaigns that cannot win would distract from a request.
+  const hidesVotes =
+    opened === null && listRequests(events).length > 0 && !events.some(CLUSTER_TOPICS.election.test)
+  const hidden = [!isAboutStorage && 'wal', hidesVotes && 'votes'].filter(Boolean)
   return {
     mode: 'spotlight',
-    ...(!isAboutStorage && { layers: STAGE_LAYERS.filter((layer) => layer !== 'wal') }),
+    ...(hidden.length > 0 && { layers: STAGE_LAYERS.filter((layer) => !hidden.includes(layer)) }),
     requests: listRequests(events),
     ...chosen,
     ...(sideView.parts && { parts: sideView.parts }),

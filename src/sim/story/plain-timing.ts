@@ -125,16 +125,18 @@ export function findSettledTime(
 }
 
 /**
- * Returns whether item `index` is a `# fails` line that the story's next `wait until` follows, even in the next step.
+ * Returns whether item `index` is a `# fails` line that would block a later `wait until`, as in the next step.
  * Waiting for its timeout would play what that step awaits under the wrong caption.
  */
 export function isLeftPending(items: readonly PlaythroughItem[], index: number): boolean {
   const item = items[index]
-  if (item?.kind !== 'line' || !item.fails) return false
+  if (item?.kind !== 'line' || !item.fails || item.action.kind !== 'lab' || item.text.endsWith('&'))
+    return false
   const next = listLines(items.slice(index + 1)).find(
     (line) => takesTime(line) || (line.action.kind === 'check' && TESTS_RESULT.test(line.text)),
   )
-  return next?.text.startsWith('wait until ') === true
+  // Directly above a `wait until`, any command runs in the background.
+  return next !== items[index + 1] && next?.text.startsWith('wait until ') === true
 }
 
 /** Returns the time just before an `at` line, or null for any other line. */
@@ -202,6 +204,6 @@ function isTimedWait({ text }: ParsedStoryLine): boolean {
   return /^(wait|at)\s+\S+$/.test(text)
 }
 
-function isAction(line: ParsedStoryLine): boolean {
+export function isAction(line: ParsedStoryLine): boolean {
   return takesTime(line) && !isTimedWait(line) && !line.text.startsWith('wait')
 }

@@ -100,7 +100,9 @@ export function adviseOnNeedlessWait(cause: ParsedStoryLine | undefined): string
       ? 'end that line with "&" to go on without its reply'
       : action?.kind === 'wait'
         ? 'shorten that wait'
-        : `move this line directly ${cause.text.startsWith('wait') ? 'above' : 'below'} that one`
+        : cause.action.kind === 'wait'
+          ? 'join the two conditions with "and"'
+          : `move this line directly ${cause.text.startsWith('wait') ? 'above' : 'below'} that one`
   return `It became true during line ${cause.line} (${cause.text}): ${remedy}, or write "check" in place of "wait until"`
 }
 
