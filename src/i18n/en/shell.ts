@@ -297,7 +297,7 @@ export const tour = {
   progress: (p: { n: number; of: number }) => `Step ${p.n} of ${p.of}`,
   skip: 'Skip the tour',
   finish: 'End the tour',
-  'write fact': (p: TourFacts) => `This is etcd: ${p.voters} members that keep the same data.`,
+  'write fact': (p: TourFacts) => `This is etcd: ${p.memberCount} members that keep the same data.`,
   'write task': (p: TourFacts) =>
     `The leader, ${p.member}, sends the others heartbeats. Press “Write a key” to store something.`,
   'crash fact': 'A write succeeds once a majority has it on disk.',
@@ -313,4 +313,4 @@ export const tour = {
   'end task': 'Open the WAL tab to find your ★ write on disk, or crash a majority and see what happens.',
 }
 
-type TourFacts = { readonly member: string; readonly voters: number }
+type TourFacts = { readonly member: string; readonly memberCount: number }

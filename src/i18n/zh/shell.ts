@@ -275,7 +275,7 @@ export const tour: Catalog<'tour'> = {
   progress: (p) => `第 ${p.n} 步，共 ${p.of} 步`,
   skip: '跳过导览',
   finish: '结束导览',
-  'write fact': (p) => `这就是 etcd：${p.voters} 个成员保存同一份数据。`,
+  'write fact': (p) => `这就是 etcd：${p.memberCount} 个成员保存同一份数据。`,
   'write task': (p) => `领导者 ${p.member} 不断向其他成员发送心跳。点“写入一个键”存点东西试试。`,
   'crash fact': '过半成员存到磁盘上，写入才算成功。',
   'crash task': (p) => `领导者宕机了会怎样？按一下 ${p.member} 的电源按钮。`,

@@ -14,7 +14,7 @@ test('the tour asks for each gesture once its last one has played, follows Undo,
     return step()
   }
   await session.startTour()
-  expect(step()).toEqual({ kind: 'write', member: 'n3', voters: 5 })
+  expect(step()).toEqual({ kind: 'write', member: 'n3', memberCount: 5 })
   expect(await nextAfter(session.writeSample())).toMatchObject({ kind: 'crash', member: 'n3' })
   await session.act({ kind: 'crash', member: 'n3' })
   await driver.playFor(200)

@@ -20,7 +20,7 @@ export interface TourStep {
   readonly kind: (typeof TOUR_STEPS)[number]
   /** The member to restart, or else the leader. */
   readonly member: Name
-  readonly voters: number
+  readonly memberCount: number
 }
 
 export interface TourState {
@@ -88,7 +88,7 @@ export function createTourMethods(
 export function selectTourStep({ run: { recording, userActions }, moment }: AppState): TourStep | null {
   if (recording === null || moment === null) return null
   const { members, clients } = moment.world
-  const { status, leader, sets } = summarizeCluster(moment.world)
+  const { status, leader } = summarizeCluster(moment.world)
   const requests = clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests ?? []
   if (leader === null || requests.some(({ state, what }) => state === 'waiting' && what.verb !== 'watch'))
     return null
@@ -98,7 +98,7 @@ export function selectTourStep({ run: { recording, userActions }, moment }: AppS
   const step = (kind: TourStep['kind'], member = leader): TourStep => ({
     kind,
     member,
-    voters: sets[0].names.length,
+    memberCount: members.filter((one) => one.isVoter || one.isLearner).length,
   })
   // Old requests leave the client's list, so a put counts unless it is known to have failed.
   const puts = inputs.filter(({ input }) => input.kind === 'client' && input.request.verb === 'put')
