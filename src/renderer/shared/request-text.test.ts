@@ -51,6 +51,11 @@ test.each<[Parameters<typeof listCommandForms>[0], string[]]>([
   expect([...new Set(listCommandForms(request))]).toEqual(forms)
 })
 
+test('adding a learner never looks like adding a voter', () => {
+  const what = { verb: 'member-add', name: 'n4', peerURLs: [], learner: true } as const
+  for (const form of listCommandForms({ what })) expect(form).toContain('learner')
+})
+
 test('a serializable read never looks like a default one', () => {
   expect(listCommandForms({ what: { ...GET, serializable: true } })).toEqual([
     'get a --consistency=s',

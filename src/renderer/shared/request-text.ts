@@ -35,6 +35,9 @@ export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'abou
     // It must never pass for a default read, which cannot be stale.
     if (isSerializableRead(request))
       return [full, `serializable ${withoutFlags}`, 'serializable get', 'serializable']
+    // Without its flag, this would add a voter.
+    if (request.what.verb === 'member-add' && full.includes(' --learner'))
+      return [full, `${withoutFlags.replace('member ', '')} --learner`, 'add --learner', 'learner']
     const words = withoutFlags.replace(/^member (?=\S+ )/, '').split(' ')
     // A command on a key is never shown without it. Others may end at their subcommand.
     const heads = 'key' in request.what ? [] : [2, 1].map((count) => words.slice(0, count).join(' '))

@@ -149,7 +149,7 @@ function emphasizeCluster(
   all: readonly TraceEvent[],
   isElectionNext: boolean,
 ): Partial<Emphasis> {
-  const { election, partition, membership } = CLUSTER_TOPICS
+  const { election, partition, cut, membership } = CLUSTER_TOPICS
   const topics = Object.values<Topic>(CLUSTER_TOPICS)
   const heartbeats = events.flatMap((event) =>
     event.kind === 'received' && event.type === 'MsgHeartbeat' ? event.to : [],
@@ -159,9 +159,11 @@ function emphasizeCluster(
   // Each side of a partition has a count of its own, and a figure takes the room beside the ring.
   const hasSeats = sideView.view === 'cluster' && (all.some(membership.test) || !all.some(partition.test))
   const room = listRoom(topics, all).filter((part) => hasSeats || part !== 'quorum')
+  // The old leader would show the votes of its own election: beside a rival, or against voters that have since changed.
+  const votes = [partition, cut, membership].some(({ test }) => all.some(test)) ? [] : (['votes'] as const)
   if (!isAboutEntries(events))
     return {
-      parts: isElectionNext || isAboutTimers(events) ? [...room, 'timers', 'votes'] : room,
+      parts: isElectionNext || isAboutTimers(events) ? [...room, 'timers', ...votes] : room,
       messages: ['ClientRequest', ...VOTES, ...(hidesHeartbeats ? [] : (['MsgHeartbeat'] as const))],
     }
   const count = listRequests(events).length
@@ -184,7 +186,8 @@ function isAboutEntries(events: readonly TraceEvent[]): boolean {
 }
 
 function isAboutTimers(events: readonly TraceEvent[]): boolean {
-  return events.some(is('campaign', 'election')) && !isAboutEntries(events)
+  const isTransfer = events.some((event) => event.kind === 'received' && event.type === 'MsgTimeoutNow')
+  return events.some(is('campaign', 'election')) && !isTransfer && !isAboutEntries(events)
 }
 
 function listRoom(topics: readonly Topic[], events: readonly TraceEvent[]): readonly FeaturedPart[] {
