@@ -113,15 +113,17 @@ test.each(['', '; check "put tea" waits'])(
   },
 )
 
-test('a write that is left waiting times out before the next action, or the end', () => {
+test('a write that is left waiting times out before the next action, or a check of its result', () => {
   expect(checkSteps(SPLIT, BLOCKED, ELECT, 'heal; check "put tea" got no answer').fault).toBeNull()
-  const [, blocked, last] = playSteps(SPLIT, BLOCKED, ELECT).steps
-  expect(last!.pos.at - blocked!.pos.at).toBeGreaterThan(4_500_000)
+  expect(checkSteps(SPLIT, BLOCKED, ELECT, 'check "put tea" got no answer').fault).toBeNull()
+  const [, blocked, last] = playSteps(SPLIT, BLOCKED, 'wait until 2 lead').steps
+  expect(last!.pos.at - blocked!.pos.at).toBeLessThan(2_000_000)
 })
 
 test('a write in the background must still fail', () => {
   const { fault } = checkSteps(SPLIT, `${BLOCKED}; wait until heartbeats go out; heal; wait 1ms`)
   expect(fault?.text).toMatch(/succeeds, but it is marked.*time out first/)
+  expect(checkSteps(BLOCKED, 'wait until heartbeats go out').fault?.text).toMatch(/marked "# fails"$/)
 })
 
 test('a step about a request has no tallies of campaigns that cannot win', () => {

@@ -12,10 +12,10 @@ import {
   findOpening,
   findSettledTime,
   findTimeBefore,
-  isAction,
   isLeftPending,
   listIdleStretches,
   listSlowStretches,
+  needsReplies,
 } from './plain-timing.ts'
 import { reserveRevisions } from './playground-run.ts'
 import type { CaptionRecorder, EvaluatedStoryCaption } from './step-captions.ts'
@@ -80,15 +80,13 @@ export class PlainDirector {
     reserveRevisions(captions, this.startRevision + 1, now.moment.leader?.revision ?? 0)
   }
 
-  /** Lets a command that was left waiting time out before the next action, or before the story ends. */
+  /** Lets a command that was left waiting time out before the next line that depends on it. */
   private finishPendingCommand(index: number): void {
     const { items, runner } = this
     if (isLeftPending(items, index - 1)) this.pending = runner.started.at(-1)
     const [item, { pending }] = [items[index], this]
-    const isDue =
-      item?.kind === 'line' ? isAction(item) && item.action.kind !== 'at' : index === items.length - 1
-    if (pending === undefined || !isDue) return
-    runner.runUntil(() => pending.endedAt !== null, runner.pos.at + MAX_LAB_WAIT_MICROS)
+    if (pending === undefined || item?.kind !== 'line' || !needsReplies(item)) return
+    runner.runUntil(() => pending.endedAt !== null || pending.streaming, runner.pos.at + MAX_LAB_WAIT_MICROS)
     this.pending = undefined
   }
 

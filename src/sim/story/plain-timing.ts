@@ -132,11 +132,19 @@ export function isLeftPending(items: readonly PlaythroughItem[], index: number):
   const item = items[index]
   if (item?.kind !== 'line' || !item.fails || item.action.kind !== 'lab' || item.text.endsWith('&'))
     return false
-  const next = listLines(items.slice(index + 1)).find(
-    (line) => takesTime(line) || (line.action.kind === 'check' && TESTS_RESULT.test(line.text)),
-  )
-  // Directly above a `wait until`, any command runs in the background.
-  return next !== items[index + 1] && next?.text.startsWith('wait until ') === true
+  for (let i = index + 1; i < items.length; i++) {
+    const next = items[i]
+    // Directly above a `wait until`, any command runs in the background.
+    if (next?.kind === 'line' && (takesTime(next) || needsReplies(next)))
+      return i > index + 1 && next.text.startsWith('wait until ')
+  }
+  return false
+}
+
+/** Returns whether a command that was left waiting must end before this line: an action, or a check of a result. */
+export function needsReplies(line: ParsedStoryLine): boolean {
+  const { kind } = line.action
+  return kind === 'check' ? TESTS_RESULT.test(line.text) : kind !== 'at' && isAction(line)
 }
 
 /** Returns the time just before an `at` line, or null for any other line. */
@@ -204,6 +212,6 @@ function isTimedWait({ text }: ParsedStoryLine): boolean {
   return /^(wait|at)\s+\S+$/.test(text)
 }
 
-export function isAction(line: ParsedStoryLine): boolean {
+function isAction(line: ParsedStoryLine): boolean {
   return takesTime(line) && !isTimedWait(line) && !line.text.startsWith('wait')
 }
