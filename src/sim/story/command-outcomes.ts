@@ -76,8 +76,8 @@ export class CommandOutcomes {
       const isAwaited = outline.isPlain && source.action.kind !== 'at' && !source.text.endsWith('&')
       const eventual = isAwaited ? this.listOutcomes(command, this.runner.pos) : outcomes
       if (source.fails && line >= ownLine && eventual.every((outcome) => outcome === 'ok')) {
-        const next = this.commands[this.commands.indexOf(command) + 1]?.lines[0]?.startedAt ?? end
-        const remedy = command.lines.some(({ endedAt }) => endedAt !== null && endedAt.at > next.at)
+        const next = this.commands[this.commands.indexOf(command) + 1]?.lines[0]?.startedAt.at ?? Infinity
+        const remedy = command.lines.some(({ endedAt }) => endedAt !== null && endedAt.at > next)
           ? '. If a later line unblocks it, let it time out first with "wait 5s"'
           : ''
         return { line, text: `this command succeeds, but it is marked "# fails"${remedy}` }
