@@ -74,6 +74,10 @@ export class Figure implements ScheduledFigure {
     return this.frame !== null
   }
 
+  get isLoading(): boolean {
+    return this.isAlive && this.phase === 'loading'
+  }
+
   get hasFailed(): boolean {
     return this.failure !== null
   }
@@ -173,11 +177,10 @@ export class Figure implements ScheduledFigure {
   private async open(frame: FrameConnection): Promise<void> {
     this.phase = 'loading'
     try {
-      await frame.call('ready')
+      await Promise.all([frame.call('ready'), this.sendStyle(frame, this.readStyle())])
     } catch (error) {
       return this.fail(error as Error, this.texts.storyMissing)
     }
-    await this.sendStyle(frame, this.readStyle())
     if (this.savedState !== null) await frame.call('restore', this.savedState).catch(console.warn)
     this.savedState = null
     this.phase = 'live'
@@ -191,6 +194,7 @@ export class Figure implements ScheduledFigure {
     this.litName = null
     this.sendLight()
     for (const call of this.pendingCalls) this.send(frame, call)
+    reschedule()
   }
 
   private send(frame: FrameConnection, call: PendingCall): void {

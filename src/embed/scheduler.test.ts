@@ -1,11 +1,19 @@
 import { expect, test } from 'vitest'
 
-import { chooseAlive, type Candidate } from './scheduler.ts'
+import { canLoad, chooseAlive, type Candidate } from './scheduler.ts'
+
+const UNSEEN: Candidate = {
+  position: 'away',
+  isAlive: false,
+  isLoading: false,
+  isInUse: false,
+  distance: 0,
+  lastUsedMs: 0,
+}
 
 /** Returns the indexes of the figures that get a frame, in ascending order. */
 function choose(...partials: readonly Partial<Candidate>[]): readonly number[] {
-  const unseen: Candidate = { position: 'away', isAlive: false, isInUse: false, distance: 0, lastUsedMs: 0 }
-  return chooseAlive(partials.map((partial, index) => ({ ...unseen, ...partial, index })))
+  return chooseAlive(partials.map((partial, index) => ({ ...UNSEEN, ...partial, index })))
     .map(({ index }) => index)
     .toSorted((a, b) => a - b)
 }
@@ -25,6 +33,15 @@ test('the furthest figure gives up its frame for one that comes near', () => {
 test('of many figures in view, the first ones load, and those that run keep running', () => {
   expect(choose({ position: 'atEdge' }, SHOWN, SHOWN, SHOWN, SHOWN)).toEqual([1, 2, 3])
   expect(choose(SHOWN, SHOWN, RUNNING, RUNNING, RUNNING)).toEqual([2, 3, 4])
+})
+
+test('a figure waits for one that is loading, unless it has a stronger claim or a call', () => {
+  const shown = { ...UNSEEN, ...SHOWN }
+  const loading = { ...shown, isAlive: true, isLoading: true }
+  expect(canLoad(shown, [loading])).toBe(false)
+  expect(canLoad(shown, [{ ...loading, isLoading: false }])).toBe(true)
+  expect(canLoad(shown, [{ ...loading, position: 'near' }])).toBe(true)
+  expect(canLoad({ ...UNSEEN, isInUse: true }, [{ ...loading, isInUse: true }])).toBe(true)
 })
 
 test('a call takes the frame of the least recently used figure, but never of one in use', () => {

@@ -15,6 +15,7 @@ export interface Candidate {
   readonly position: Position
   /** Whether it has a frame, even one that is still loading or being saved. */
   readonly isAlive: boolean
+  readonly isLoading: boolean
   /** Whether it has the focus or a pending call. */
   readonly isInUse: boolean
   /** CSS pixels to the viewport, or 0 if they overlap. */
@@ -32,10 +33,12 @@ export interface ScheduledFigure extends Candidate {
   unload(): void
 }
 
+function claim({ isInUse, position }: Candidate): number {
+  return isInUse ? POSITIONS.length : POSITIONS.indexOf(position)
+}
+
 /** Returns the figures that should have a frame. A frame is only given up for a stronger claim, so they never thrash. */
 export function chooseAlive<T extends Candidate>(figures: readonly T[]): readonly T[] {
-  const claim = ({ isInUse, position }: T): number =>
-    isInUse ? POSITIONS.length : POSITIONS.indexOf(position)
   return figures
     .filter((figure) => figure.isAlive || claim(figure) > 0)
     .sort(
@@ -48,11 +51,18 @@ export function chooseAlive<T extends Candidate>(figures: readonly T[]): readonl
     .slice(0, MAX_ALIVE)
 }
 
+/** Frames share the network and the CPU, so they load one at a time. Only a stronger claim or a call does not wait. */
+export function canLoad(figure: Candidate, figures: readonly Candidate[]): boolean {
+  if (figure.isAlive || figures.filter(({ isAlive }) => isAlive).length >= MAX_ALIVE) return false
+  return figure.isInUse || !figures.some((other) => other.isLoading && claim(other) >= claim(figure))
+}
+
 const figures = new Set<ScheduledFigure>()
 let isWaiting = false
 
 /** Tracks a figure's position, and loads and unloads it, until `signal` aborts. */
 export function schedule(figure: ScheduledFigure, signal: AbortSignal): void {
+  let isNew = true
   let isNear = false
   let visible: Position | null = null
   const observe = (options: IntersectionObserverInit, note: (entry: IntersectionObserverEntry) => void) => {
@@ -68,6 +78,9 @@ export function schedule(figure: ScheduledFigure, signal: AbortSignal): void {
   observe({ threshold: [0, 0.1, 0.2, 0.3, 0.4, 0.5] }, (entry) => {
     const isMostlyShown = entry.intersectionRatio >= 0.5 || entry.intersectionRect.height >= innerHeight / 2
     visible = entry.isIntersecting ? (isMostlyShown ? 'inView' : 'atEdge') : null
+    // A figure that starts out in view was not scrolled to, so it only waits for the others' positions.
+    if (isNew && visible !== null) setTimeout(assignFrames)
+    isNew = false
   })
   figures.add(figure)
   signal.addEventListener('abort', () => {
@@ -96,6 +109,5 @@ function assignFrames(): void {
   const candidates = [...figures].filter(({ hasFailed }) => !hasFailed)
   const chosen = chooseAlive(candidates)
   for (const figure of candidates) if (figure.isAlive && !chosen.includes(figure)) figure.unload()
-  for (const figure of chosen)
-    if (!figure.isAlive && candidates.filter(({ isAlive }) => isAlive).length < MAX_ALIVE) figure.load()
+  for (const figure of chosen) if (canLoad(figure, candidates)) figure.load()
 }
