@@ -1,3 +1,4 @@
+import { chromium } from '@playwright/test'
 import { spawn } from 'node:child_process'
 import { EventEmitter, once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
@@ -55,10 +56,70 @@ await report('left')`
 export async function run(): Promise<BenchResult[]> {
   const site = await loadSite(DIST)
   return [
+    ...(await measureArticle(site)),
     ...(await measure(site, `${FIGURE_COUNT} figures`, [])),
     // With memory to spare, Chromium lets a dozen removed frames pile up before it collects them. This shows what is needed.
     ...(await measure(site, `${FIGURE_COUNT} figures, low memory`, ['--enable-low-end-device-mode'])),
   ]
+}
+
+/**
+ * Scrolls to the end and back at one screen in five seconds, once the first figure runs. Evaluates to the milliseconds of
+ * each stretch in which any part of a figure was in view without running.
+ */
+const ARTICLE_SCRIPT = `(async () => {
+  const nextFrame = () => new Promise(requestAnimationFrame)
+  const figures = [...document.querySelectorAll('etcd-scope')]
+  const isLive = (figure) => figure.shadowRoot?.querySelector('iframe:not([inert])')
+  while (!isLive(figures[0])) await nextFrame()
+  const end = document.documentElement.scrollHeight - innerHeight
+  const [waits, waiting, start] = [[], new Map(), await nextFrame()]
+  for (let scrolled = 0; scrolled < 2 * end; ) {
+    const now = await nextFrame()
+    scrolled = ((now - start) / 5000) * innerHeight
+    scrollTo({ top: end - Math.abs(end - scrolled), behavior: 'instant' })
+    for (const figure of figures) {
+      const { top, bottom } = figure.getBoundingClientRect()
+      if (top >= innerHeight || bottom <= 0 || isLive(figure)) waiting.delete(figure)
+      else if (waiting.has(figure)) waiting.get(figure).to = now
+      else {
+        waits.push({ from: now, to: now })
+        waiting.set(figure, waits.at(-1))
+      }
+    }
+  }
+  return waits.map(({ from, to }) => to - from)
+})()`
+
+/** Measures how often a reader of the article meets a figure that is still loading. */
+async function measureArticle({
+  paths,
+  renderFile,
+}: Awaited<ReturnType<typeof loadSite>>): Promise<BenchResult[]> {
+  // Rendering on request would count as loading time.
+  const missing = paths.filter(
+    (path) => /^guide\/|\/en\/.*(article|playground)/.test(path) && !existsSync(join(DIST, path)),
+  )
+  const files = new Map(missing.map((path) => [path, renderFile(path)]))
+  const site = await serveStaticFiles({
+    root: DIST,
+    render: (path) => files.get(path) ?? null,
+    headers: { 'cache-control': 'max-age=600' },
+  })
+  const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
+  try {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 800 } })
+    await page.goto(`${site.url}guide/en/how-etcd-works.html`)
+    const waits = await page.evaluate<number[]>(ARTICLE_SCRIPT)
+    return [
+      { name: 'seen loading', value: waits.length, unit: 'figures', max: 1 },
+      { name: 'total wait', value: waits.reduce((sum, ms) => sum + ms, 0), unit: 'ms', max: 1000 },
+      { name: 'longest wait', value: Math.max(0, ...waits), unit: 'ms' },
+    ].map((result) => ({ ...result, name: `article, scrolled down and back: ${result.name}` }))
+  } finally {
+    await browser.close()
+    await site.close()
+  }
 }
 
 async function measure(

@@ -34,7 +34,57 @@ test('a figure shows its still and says that it is loading, however long that ta
   release()
   await expect(locateFrame(figure).getByRole('button', { name: 'Pause' })).toBeFocused()
   await expect(figure.locator('iframe')).toBeFocused()
-  await expect(figure.getByRole('img')).toBeHidden()
+  await expect(figure.locator('#still')).toHaveCSS('opacity', '0')
+})
+
+test('a loading demo does not give away its ending, except in print, and plays after a press anywhere', async ({
+  page,
+  site,
+}) => {
+  const release = await holdHttpRequests(page, /embed\.html/)
+  await openHostPage(page, site, FIGURE)
+  const figure = page.locator('etcd-scope')
+  await expect(figure.locator('#still')).toHaveCSS('filter', /blur/)
+  await page.emulateMedia({ media: 'print' })
+  await expect(figure.locator('#still')).toHaveCSS('filter', 'none')
+  await page.emulateMedia({ media: null })
+  await figure.click()
+  release()
+  await expect(locateFrame(figure).getByRole('button', { name: 'Pause' })).toBeVisible()
+})
+
+test('a press on a member of a loading playground selects it', async ({ page, site }) => {
+  const release = await holdHttpRequests(page, /embed\.html/)
+  await openHostPage(page, site, '<etcd-scope playground></etcd-scope>')
+  const figure = page.locator('etcd-scope')
+  await expect(figure.locator('#still')).toHaveCSS('filter', 'none')
+  await figure.click({ position: { x: 344, y: 100 } })
+  release()
+  await expect.poll(async () => (await readFigureState(figure)).selection).toBe('member:n1')
+})
+
+test('running figures have distinct titles, keep their alternative text, and fit a short window', async ({
+  page,
+  site,
+}) => {
+  await page.setViewportSize({ width: 640, height: 360 })
+  await openHostPage(page, site, `${FIGURE}<etcd-scope playground></etcd-scope>`)
+  await expect(page.locator('iframe').first()).toHaveAttribute('title', 'etcd: An election')
+  await expect(page.locator('iframe').last()).toHaveAttribute('title', /^An etcd cluster.* \(2\)$/)
+  await expect(page.getByRole('img', { name: 'An election.' })).toBeAttached()
+  await expect(page.locator('etcd-scope').first()).toBeInViewport({ ratio: 1 })
+})
+
+test('with forced colors, a figure keeps the colors of the system’s theme', async ({ page, site }) => {
+  await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' })
+  await openHostPage(page, site, FIGURE)
+  const figure = page.locator('etcd-scope')
+  await expectLive(figure)
+  const root = locateFrame(figure).locator('html')
+  await expect(root).toHaveAttribute('data-theme', 'dark')
+  await expect(root).not.toHaveAttribute('style', /--bg0/)
+  await page.emulateMedia({ forcedColors: 'none' })
+  await expect(root).toHaveCSS('--bg0', 'rgb(255, 255, 255)')
 })
 
 /** Asserts that the page's figure keeps its still, gives this reason and a link, and rejects calls. */
@@ -44,6 +94,7 @@ async function expectFailure(page: Page, reason: string): Promise<void> {
   await expect(figure.getByRole('status')).toContainText(`This figure could not be loaded, because ${reason}`)
   await expect(figure.getByRole('link')).toHaveAttribute('href', /embed\.html#v=1&(demo|scene)=/)
   await expect(figure.getByRole('img', { name: 'An election.' })).toBeVisible()
+  await expect(figure.locator('#still')).toHaveCSS('filter', 'none')
   await expect(figure.locator('iframe')).toHaveCount(0)
   await expect(readFigureState(figure)).rejects.toThrow()
 }

@@ -42,6 +42,39 @@ test('a figure loads when it comes near, plays in view, and sleeps out of view, 
   await expect.poll(() => isPlaying(figure)).toBe(true)
 })
 
+test('a figure in the viewport plays only while it can be seen', async ({ page, site }) => {
+  await openHostPage(page, site, `<details open style="opacity:0">${PLAYGROUND}</details>`)
+  const [figure, slide] = [page.locator('etcd-scope'), page.locator('details')]
+  const setStyle = (css: string) =>
+    slide.evaluate((element, text) => element.setAttribute('style', text), css)
+  await expectLive(figure)
+  expect(await isPlaying(figure)).toBe(false)
+  for (const css of ['opacity:0', 'visibility:hidden', 'display:none', null]) {
+    await setStyle('')
+    await expect.poll(() => isPlaying(figure)).toBe(true)
+    await (css === null ? slide.evaluate((element) => element.removeAttribute('open')) : setStyle(css))
+    await expect.poll(() => isPlaying(figure)).toBe(false)
+  }
+})
+
+test('after a click in a figure, the page gets Page Down, and the focus once the figure is hidden', async ({
+  page,
+  site,
+}) => {
+  await openHostPage(page, site, PLAYGROUND)
+  const figure = page.locator('etcd-scope')
+  await expectLive(figure)
+  await figure.evaluate(({ style }) =>
+    addEventListener('keydown', ({ key }) => (style.opacity = key === 'PageDown' ? '0' : '1')),
+  )
+  await locateFrame(figure).getByRole('slider', { name: 'Progress' }).click()
+  await page.keyboard.press('PageDown')
+  await expect(figure).toHaveCSS('opacity', '0')
+  await expect(figure.locator('iframe')).not.toBeFocused()
+  await page.keyboard.press('ArrowLeft')
+  await expect(figure).toHaveCSS('opacity', '1')
+})
+
 test('an unloaded figure keeps its picture, and resumes where it was, with the reader’s actions', async ({
   page,
   site,
@@ -63,10 +96,11 @@ test('an unloaded figure keeps its picture, and resumes where it was, with the r
   for (const figure of [changed, watched]) {
     await expect(figure.locator('iframe')).toHaveCount(0)
     await expect(figure.locator('canvas')).toBeVisible()
-    await expect(figure.locator('img')).toBeHidden()
+    await expect(figure.locator('#still')).toHaveCSS('opacity', '0')
   }
   await page.emulateMedia({ media: 'print' })
   await expect(changed.locator('img')).toBeVisible()
+  await expect(changed.locator('#still')).toHaveCSS('opacity', '1')
   await expect(changed.locator('canvas')).toBeHidden()
   await page.emulateMedia({ media: null })
 

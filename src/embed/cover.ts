@@ -2,12 +2,16 @@
 import type { Catalog } from '../i18n/catalog.ts'
 import { PROBE_CSS } from './page-style.ts'
 import type { LastPicture, PageStyle } from './protocol.ts'
+import { PLACEHOLDER_CSS, STARTS_AT_STILL } from './style-sheet.ts'
 
-/** The bar has the height of the frame's control bar, and `etcd-scope.css` keeps a child image clear of it. */
+/**
+ * The bar has the height of the frame's control bar, and `etcd-scope.css` keeps a child image clear of it. A covered still
+ * is only transparent, so that screen readers keep its alternative text.
+ */
 const SHADOW_CSS = `
 #probe{display:none;${PROBE_CSS}}
 #cover,#still,#last,iframe{position:absolute;inset:0}
-#cover{color:var(--etcdscope-text);background:var(--etcdscope-background);font-family:var(--etcdscope-font)}
+#cover{outline:0;color:var(--etcdscope-text);background:var(--etcdscope-background);font-family:var(--etcdscope-font)}
 iframe{width:100%;height:100%;border:0;color-scheme:normal}
 iframe[inert]{opacity:0}
 img{position:absolute;inset:0;width:100%;height:calc(100% - 44px)}
@@ -24,7 +28,10 @@ button::before{inset:15px 14px 15px 18px;border:0;border-radius:0;background:cur
 [data-state=failed] button{display:none}
 @media(prefers-reduced-motion:no-preference){[data-state=loading] button::after{animation:spin 1s linear infinite}}
 @keyframes spin{to{rotate:1turn}}
-@media screen{[data-state=live],#still:has(~#last){visibility:hidden}}
+@media screen{
+:host(:not(${STARTS_AT_STILL})) :is([data-state=idle],[data-state=loading])[data-has-still] #still{${PLACEHOLDER_CSS}}
+[data-state=live] #still,#still:has(~#last){opacity:0}
+[data-state=live] #bar,:is([data-state=live],#still:has(~#last)) ::slotted(:not(img,svg,picture)){visibility:hidden}}
 @media print{#cover{color-scheme:light!important;background:none}#bar,[data-has-still] #last,[data-has-still]~iframe{display:none}}`
 
 export type CoverState = 'idle' | 'loading' | 'live' | 'failed'
@@ -35,13 +42,15 @@ export interface CoverOptions {
   readonly stillUrl: string | null
   readonly title: string
   readonly onPlay: () => void
+  /** Reports a press on a picture that the frame will start with, in CSS pixels from the figure's corner. */
+  readonly onPress: (x: number, y: number) => void
 }
 
 /** Shows a figure's still or its last picture, above a bar with a play button and a status. Leaves the light DOM alone. */
 export class Cover {
   /** For `readPageStyle`. */
   readonly probe = create('div', { id: 'probe' })
-  private readonly box = create('div', { id: 'cover' })
+  private readonly box = create('div', { id: 'cover', tabIndex: -1 })
   private readonly still = create('div', { id: 'still' })
   private readonly button = create('button', { type: 'button' })
   private readonly status = create('p', { role: 'status' })
@@ -57,7 +66,8 @@ export class Cover {
     private readonly options: CoverOptions,
   ) {
     const bar = create('div', { id: 'bar' })
-    Object.assign(this.button, { ariaLabel: options.texts.play, onclick: options.onPlay })
+    this.button.ariaLabel = options.texts.play
+    this.box.onclick = (event) => this.handleClick(event)
     bar.append(this.button, this.status)
     this.box.append(this.still, bar)
     root.adoptedStyleSheets = [createStyleSheet(SHADOW_CSS), this.widthSheet]
@@ -71,6 +81,11 @@ export class Cover {
 
   get hasFocus(): boolean {
     return this.root.activeElement === this.button
+  }
+
+  /** Takes the focus from the frame, and keeps the reader's place in the tab order. */
+  holdFocus(): void {
+    this.box.focus({ preventScroll: true })
   }
 
   setState(state: CoverState): void {
@@ -119,6 +134,15 @@ export class Cover {
   matchTextWidth(): void {
     const text = this.root.host.parentElement?.querySelector(':scope>p')
     if (text != null) this.widthSheet.replaceSync(`:host{max-width:${getComputedStyle(text).maxWidth}}`)
+  }
+
+  private handleClick({ target, clientX, clientY }: MouseEvent): void {
+    const showsStart = this.last.isConnected || this.root.host.matches(STARTS_AT_STILL)
+    if (target === this.button || !showsStart) return this.options.onPlay()
+    const { left, top, width } = this.box.getBoundingClientRect()
+    // A slide deck scales its slides.
+    const scale = width / this.box.offsetWidth
+    this.options.onPress((clientX - left) / scale, (clientY - top) / scale)
   }
 
   /** Uses a canvas, because an `<img>` would need `blob:` in the page's CSP. */

@@ -6,8 +6,8 @@ import { FrameConnection } from './frame-connection.ts'
 import { buildEmbedIframeUrl, figureName, stillPath } from './frame-url.ts'
 import { getLitName, watchLitName } from './lit-word.ts'
 import { readPageStyle, watchPageStyle } from './page-style.ts'
-import type { PageStyle, SavedFigure } from './protocol.ts'
-import { reschedule, schedule, type Position, type ScheduledFigure } from './scheduler.ts'
+import { PAGING_KEYS, type PageStyle, type SavedFigure } from './protocol.ts'
+import { isSeen, reschedule, schedule, type Position, type ScheduledFigure } from './scheduler.ts'
 
 const TEXTS = import.meta.glob<Catalog<'element'>>('../i18n/*/standalone.ts', {
   eager: true,
@@ -19,7 +19,7 @@ const PLAYBACK_CALLS: readonly PendingCall['name'][] = ['play', 'pause', 'step',
 
 /** A call to the frame that has no response yet. It outlives a frame, and a figure, that goes away first. */
 export interface PendingCall {
-  readonly name: Call | 'showFailure'
+  readonly name: Call | 'showFailure' | 'press'
   readonly args: readonly unknown[]
   readonly resolve: (value: unknown) => void
   readonly reject: (error: unknown) => void
@@ -31,6 +31,7 @@ export interface PendingCall {
  */
 export class Figure implements ScheduledFigure {
   position: Position = 'away'
+  arrivedMs = 0
   lastUsedMs = 0
   private readonly cover: Cover
   private readonly lifetime = new AbortController()
@@ -62,6 +63,7 @@ export class Figure implements ScheduledFigure {
       title: this.title,
       stillUrl: name === null ? null : site + stillPath(this.lang, name),
       onPlay: () => this.call({ name: 'play', args: [], resolve: ignore, reject: ignore }),
+      onPress: (x, y) => this.call({ name: 'press', args: [x, y], resolve: ignore, reject: ignore }),
     })
     this.cover.matchTextWidth()
     watchPageStyle(element, () => this.followPage(), this.lifetime.signal)
@@ -86,11 +88,6 @@ export class Figure implements ScheduledFigure {
     return this.pendingCalls.size > 0 || this.hasFocus
   }
 
-  get distance(): number {
-    const { top, bottom } = this.element.getBoundingClientRect()
-    return Math.max(0, top - innerHeight, -bottom)
-  }
-
   /** Sends a call to the frame, after waking the figure if necessary. */
   call(call: PendingCall): void {
     if (this.failure !== null) return call.reject(this.failure)
@@ -103,6 +100,12 @@ export class Figure implements ScheduledFigure {
 
   moveTo(position: Position): void {
     const hasReturned = this.position === 'away' && position !== 'away'
+    if (isSeen(position) && this.position !== 'inView') this.arrivedMs = performance.now()
+    // Out of sight, the frame would still get the reader's keys, and could never be unloaded.
+    if (isSeen(this.position) && !isSeen(position) && this.hasFocus) {
+      this.frame?.iframe.blur()
+      this.cover.holdFocus()
+    }
     this.position = position
     this.cover.setNear(position !== 'away')
     if (hasReturned) {
@@ -110,6 +113,7 @@ export class Figure implements ScheduledFigure {
       this.failure = null
       this.followPage()
     }
+    this.sendVisibility()
     this.autoplay()
     this.sendLight()
   }
@@ -121,6 +125,10 @@ export class Figure implements ScheduledFigure {
         // The page has already had the events that lead up to a saved state.
         if (this.savedState !== null) return
         this.element.dispatchEvent(new CustomEvent(`etcdscope:${name}`, { bubbles: true, detail }))
+      },
+      onPagingKey: (key) => {
+        const init = { key, code: key, keyCode: PAGING_KEYS[key], bubbles: true, composed: true }
+        this.element.dispatchEvent(new KeyboardEvent('keydown', init))
       },
       // A frame that is on show reports a missing file itself, and keeps the reader's work.
       onFailure: (error) => this.phase === 'loading' && this.fail(error, this.texts.failed),
@@ -153,7 +161,8 @@ export class Figure implements ScheduledFigure {
   }
 
   private get title(): string {
-    return this.element.getAttribute('title') ?? this.texts.title
+    const number = [...document.querySelectorAll<Element>('etcd-scope')].indexOf(this.element) + 1
+    return this.element.title || (number > 1 ? `${this.texts.title} (${number})` : this.texts.title)
   }
 
   private get hasFocus(): boolean {
@@ -187,6 +196,7 @@ export class Figure implements ScheduledFigure {
     frame.iframe.inert = false
     // The play button is about to disappear. The frame takes the focus in no other case.
     const passesFocus = this.cover.hasFocus
+    this.sendVisibility()
     this.autoplay()
     if (passesFocus) frame.iframe.focus({ preventScroll: true })
     this.cover.setState('live')
@@ -195,6 +205,13 @@ export class Figure implements ScheduledFigure {
     this.sendLight()
     for (const call of this.pendingCalls) this.send(frame, call)
     reschedule()
+    const storyTitle = await frame.call('storyTitle').catch(ignore)
+    if (this.element.title === '' && typeof storyTitle === 'string')
+      frame.iframe.title = `etcd: ${storyTitle}`
+  }
+
+  private sendVisibility(): void {
+    if (this.phase !== 'loading') this.frame?.call('setHidden', !isSeen(this.position)).catch(ignore)
   }
 
   private send(frame: FrameConnection, call: PendingCall): void {
@@ -207,7 +224,7 @@ export class Figure implements ScheduledFigure {
       })
   }
 
-  /** Plays the figure the first time that it is in view. After that, the frame itself sleeps and wakes as it scrolls. */
+  /** Plays the figure the first time that it is in view. After that, the frame sleeps whenever it cannot be seen. */
   private autoplay(): void {
     if (!this.shouldAutoplay || this.phase !== 'live' || this.position !== 'inView') return
     this.shouldAutoplay = false
@@ -218,7 +235,7 @@ export class Figure implements ScheduledFigure {
 
   /** Passes the lit word on to a running figure in view. Unlike a call, this wakes nothing. */
   private sendLight(): void {
-    const name = this.position === 'inView' || this.position === 'atEdge' ? getLitName() : null
+    const name = isSeen(this.position) ? getLitName() : null
     if (this.phase === 'loading' || name === this.litName) return
     this.litName = name
     this.frame?.call('light', name).catch(console.warn)

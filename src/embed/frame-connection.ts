@@ -1,4 +1,4 @@
-import { FRAME_STARTED } from './protocol.ts'
+import { FRAME_STARTED, isPagingKey, type PagingKey } from './protocol.ts'
 
 /**
  * How long after its `load` event a frame may stay silent. The app posts `FRAME_STARTED` before that event, so this only
@@ -10,6 +10,7 @@ export interface FrameListener {
   /** The app has started and accepts calls. It starts again if the reader reloads the frame. */
   onStart(): void
   onEvent(name: string, detail: unknown): void
+  onPagingKey(key: PagingKey): void
   /** The frame was blocked, shows some other page, or lacks one of its files. */
   onFailure(error: Error): void
 }
@@ -22,6 +23,7 @@ interface FrameMessage {
   readonly error?: string
   readonly event?: string
   readonly data?: unknown
+  readonly key?: string
 }
 
 /** An iframe with the app in it, and the calls to it over `postMessage`. */
@@ -90,6 +92,7 @@ export class FrameConnection {
     const message = (data ?? {}) as FrameMessage
     if (message.etcdscope !== 1) return
     if (message.event !== undefined) this.listener.onEvent(message.event, message.data)
+    else if (message.key !== undefined && isPagingKey(message.key)) this.listener.onPagingKey(message.key)
     else if (message.id == null) this.listener.onFailure(new Error(message.error))
     else {
       this.replyHandlers.get(message.id)?.(message)

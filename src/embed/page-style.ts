@@ -17,7 +17,7 @@ export function readPageStyle(element: Element, probe: Element): PageStyle {
   )
   // The text is the better sign of the page's theme, because its background may be an image.
   const looksDark = isSet('background') ? isDark(background) : !isDark(blend([style.color]))
-  const forced = element.getAttribute('theme')
+  const forced = matchMedia('(forced-colors: active)').matches ? null : element.getAttribute('theme')
   const theme = forced === 'light' || forced === 'dark' ? forced : looksDark ? 'dark' : 'light'
   return {
     theme,
@@ -42,7 +42,8 @@ export function watchPageStyle(element: Element, onChange: () => void, signal: A
   }
   addEventListener('transitionend', onTransitionEnd, { signal })
   addEventListener('resize', onChange, { signal })
-  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', onChange, { signal })
+  for (const query of ['(prefers-color-scheme: dark)', '(forced-colors: active)'])
+    matchMedia(query).addEventListener('change', onChange, { signal })
 }
 
 /** Returns the element and its ancestors, innermost first, also across shadow roots. */

@@ -6,7 +6,23 @@
 /** The frame posts this while its script runs, so before its `load` event. Any other page in the frame does not. */
 export const FRAME_STARTED = 'etcdscope:started'
 
+/**
+ * The keys of a presentation remote, with the `keyCode` that reveal.js reads. The frame posts `{ etcdscope: 1, key }`,
+ * and the element repeats the key in the page.
+ */
+export const PAGING_KEYS = { PageUp: 33, PageDown: 34 }
+export type PagingKey = keyof typeof PAGING_KEYS
+
+export function isPagingKey(key: string): key is PagingKey {
+  return Object.hasOwn(PAGING_KEYS, key)
+}
+
 export interface ElementCalls {
+  /** Puts the frame to sleep or wakes it. A frame cannot detect that the page has made it invisible. */
+  setHidden(isHidden: boolean): void
+  /** Presses the stage's control at a point, in CSS pixels from the frame's corner. Plays if there is none. */
+  press(x: number, y: number): Promise<void>
+  storyTitle(): string | null
   /** Makes the frame look like the page around it. */
   adopt(style: PageStyle): void
   /** Lights up what a word of the page names, or nothing for null. Throws if the name is unknown. */

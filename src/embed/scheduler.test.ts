@@ -7,7 +7,7 @@ const UNSEEN: Candidate = {
   isAlive: false,
   isLoading: false,
   isInUse: false,
-  distance: 0,
+  arrivedMs: 0,
   lastUsedMs: 0,
 }
 
@@ -26,8 +26,17 @@ test('a figure that is far away gets no frame, but keeps one that nobody needs',
 })
 
 test('the furthest figure gives up its frame for one that comes near', () => {
-  const passed = [900, 2700, 1800].map((distance) => ({ isAlive: true, distance }))
-  expect(choose(...passed, { position: 'near', distance: 300 })).toEqual([0, 2, 3])
+  const passed = [1, 2, 3].map((arrivedMs) => ({ isAlive: true, arrivedMs }))
+  expect(choose(...passed, { position: 'near' })).toEqual([1, 2, 3])
+})
+
+test('the spare frame goes to the figure that comes next, in either direction', () => {
+  const [next, passed] = [{ position: 'near' }, { position: 'near', isAlive: true }] as const
+  const entering = { position: 'atEdge', isAlive: true, arrivedMs: 2 } as const
+  expect(choose(passed, RUNNING, entering, next)).toEqual([1, 2, 3])
+  expect(choose(next, entering, RUNNING, passed)).toEqual([0, 1, 2])
+  // The reader has turned back.
+  expect(choose(next, RUNNING, { ...entering, ...passed }, passed)).toEqual([0, 1, 2])
 })
 
 test('of many figures in view, the first ones load, and those that run keep running', () => {
@@ -47,7 +56,7 @@ test('a figure waits for one that is loading, unless it has a stronger claim or 
 test('a call takes the frame of the least recently used figure, but never of one in use', () => {
   const running = [2, 1, 3].map((lastUsedMs) => ({ ...RUNNING, lastUsedMs }))
   expect(choose(...running, { isInUse: true })).toEqual([0, 2, 3])
-  const focused = { isAlive: true, isInUse: true, distance: 9000 }
+  const focused = { isAlive: true, isInUse: true }
   expect(choose(focused, RUNNING, RUNNING, SHOWN)).toEqual([0, 1, 2])
   expect(choose({ ...SHOWN, isInUse: true }, focused, focused, focused)).toEqual([1, 2, 3])
 })

@@ -1,15 +1,19 @@
 /** The frame's side of the private calls of `<etcd-scope>`. See `src/embed/protocol.ts`. */
 import * as v from 'valibot'
 
-import type { ElementCalls, LastPicture, PageStyle } from '../../embed/protocol.ts'
+import { isPagingKey, type ElementCalls, type LastPicture, type PageStyle } from '../../embed/protocol.ts'
 import { getLight } from '../../renderer/light.ts'
-import { keepAwake } from '../session/activity.ts'
+import { keepAwake, setHiddenByHost } from '../session/activity.ts'
 import type { SavedEmbed } from '../session/embed/saved-embed.ts'
 import type { Session } from '../session/session.ts'
 import { showLineFailure } from '../ui/shared/line-failure.ts'
 import { captureStageDrawing } from '../ui/stage/drawing-capture.ts'
 import { paintCanvas, readCanvasPalette } from '../ui/stage/painter/canvas-painter.ts'
 import { stageLight } from '../ui/stage/StageLight.tsx'
+
+const FORCED_COLORS = '(forced-colors: active)'
+/** The stage places its controls once it has been measured and drawn, which takes a few animation frames. */
+const MAX_LAYOUT_FRAMES = 20
 
 const COLOR = v.nullable(v.string())
 const PAGE_STYLE = v.object({
@@ -35,8 +39,18 @@ export function createElementCalls(session: Session): ElementCalls {
     if (pageStyle !== null) applyColorsAndFont(pageStyle)
   }
   new MutationObserver(applyStyle).observe(document.documentElement, { attributeFilter: ['data-theme'] })
+  matchMedia(FORCED_COLORS).addEventListener('change', applyStyle)
   return {
+    setHidden: (isHidden) => setHiddenByHost(v.parse(v.boolean(), isHidden)),
+    async press(x, y) {
+      const control = await findStageControl(x, y)
+      if (control === null) session.embed.play()
+      else
+        control.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: x, clientY: y, detail: 1 }))
+    },
+    storyTitle: () => session.story.getSnapshot().context.story?.title ?? null,
     adopt(style) {
+      if (pageStyle === null) forwardPagingKeys()
       const hasSameFont = style.font === pageStyle?.font
       pageStyle = v.parse(PAGE_STYLE, style)
       applyStyle()
@@ -59,13 +73,41 @@ export function createElementCalls(session: Session): ElementCalls {
   }
 }
 
+async function findStageControl(x: number, y: number): Promise<Element | null> {
+  for (let i = 0; i < MAX_LAYOUT_FRAMES; i++) {
+    await new Promise(requestAnimationFrame)
+    const control = document.elementFromPoint(x, y)?.closest('button, [role=button]') ?? null
+    if (captureStageDrawing()?.element.contains(control) === true) return control
+  }
+  return null
+}
+
+/** Passes a presentation remote's keys on to the host page. A control keeps them only for a reader who uses the keyboard. */
+function forwardPagingKeys(): void {
+  let usesPointer = false
+  const forward = ({ key }: KeyboardEvent): void => parent.postMessage({ etcdscope: 1, key }, '*')
+  const intercept = (event: KeyboardEvent): void => {
+    usesPointer &&= isPagingKey(event.key)
+    if (!usesPointer) return
+    event.stopPropagation()
+    if (event.target instanceof HTMLInputElement) event.preventDefault()
+    forward(event)
+  }
+  addEventListener('pointerdown', () => (usesPointer = true), { capture: true })
+  addEventListener('keydown', intercept, { capture: true })
+  addEventListener('keydown', (event) => {
+    const isUsed = event.defaultPrevented || event.target instanceof HTMLInputElement
+    if (isPagingKey(event.key) && !isUsed) forward(event)
+  })
+}
+
 /** Overrides the design tokens through the CSSOM, which a strict CSP allows. */
 function applyColorsAndFont({ theme, background, text, accent, font }: PageStyle): void {
   const root = document.documentElement
   root.style.cssText = ''
   root.style.setProperty('--caption-font', `${font}, var(--ui)`)
-  // The page's colors suit only its own theme, which a script or forced colors can override.
-  if (root.dataset.theme !== theme) return
+  // The page's colors suit only its own theme, which a script can override. Forced colors would all compute to one.
+  if (root.dataset.theme !== theme || matchMedia(FORCED_COLORS).matches) return
   /** Stores the computed color, because a canvas cannot resolve `var()`, nor `color-mix()` in every browser. */
   const setColor = (token: string, color: string | null): void => {
     if (color === null) return

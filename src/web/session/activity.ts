@@ -2,13 +2,13 @@
 import { createStore } from 'zustand/vanilla'
 
 /**
- * An embed sleeps while its frame is scrolled out of view: playback is suspended and the frame loop stops, so it costs
- * the host page nothing. A page that is not in a frame never sleeps.
+ * An embed sleeps while its frame is scrolled out of view or hidden: playback is suspended and the frame loop stops, so it
+ * costs the host page nothing. A page that is not in a frame never sleeps.
  */
-const store = createStore(() => ({ isOffScreen: false, wakeLocks: 0 }))
+const store = createStore(() => ({ isOffScreen: false, isHidden: false, wakeLocks: 0 }))
 
-export function isAsleep({ isOffScreen, wakeLocks } = store.getState()): boolean {
-  return isOffScreen && wakeLocks === 0
+export function isAsleep({ isOffScreen, isHidden, wakeLocks } = store.getState()): boolean {
+  return (isOffScreen || isHidden) && wakeLocks === 0
 }
 
 /** Calls `listener` whenever `isAsleep` changes. Returns an unsubscribe function. */
@@ -22,6 +22,11 @@ export function subscribeToSleep(listener: () => void): () => void {
 export function keepAwake(): () => void {
   store.setState(({ wakeLocks }) => ({ wakeLocks: wakeLocks + 1 }))
   return () => store.setState(({ wakeLocks }) => ({ wakeLocks: wakeLocks - 1 }))
+}
+
+/** Records whether the host page hides this frame, as on another slide. */
+export function setHiddenByHost(isHidden: boolean): void {
+  store.setState({ isHidden })
 }
 
 /** Starts watching whether this frame is in the top-level viewport, which also works across origins. */
