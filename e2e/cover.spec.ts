@@ -58,7 +58,7 @@ test('a press on a member of a loading playground selects it', async ({ page, si
   await openHostPage(page, site, '<etcd-scope playground></etcd-scope>')
   const figure = page.locator('etcd-scope')
   await expect(figure.locator('#still')).toHaveCSS('filter', 'none')
-  await figure.click({ position: { x: 344, y: 100 } })
+  await figure.dblclick({ position: { x: 344, y: 100 } })
   release()
   await expect.poll(async () => (await readFigureState(figure)).selection).toBe('member:n1')
 })

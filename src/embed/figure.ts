@@ -63,7 +63,7 @@ export class Figure implements ScheduledFigure {
       title: this.title,
       stillUrl: name === null ? null : site + stillPath(this.lang, name),
       onPlay: () => this.call({ name: 'play', args: [], resolve: ignore, reject: ignore }),
-      onPress: (x, y) => this.call({ name: 'press', args: [x, y], resolve: ignore, reject: ignore }),
+      onPress: (x, y) => this.press(x, y),
     })
     this.cover.matchTextWidth()
     watchPageStyle(element, () => this.followPage(), this.lifetime.signal)
@@ -208,6 +208,12 @@ export class Figure implements ScheduledFigure {
     const storyTitle = await frame.call('storyTitle').catch(ignore)
     if (this.element.title === '' && typeof storyTitle === 'string')
       frame.iframe.title = `etcd: ${storyTitle}`
+  }
+
+  /** Keeps only the last press, because an impatient second one would switch a member back on. */
+  private press(x: number, y: number): void {
+    for (const call of this.pendingCalls) if (call.name === 'press') this.pendingCalls.delete(call)
+    this.call({ name: 'press', args: [x, y], resolve: ignore, reject: ignore })
   }
 
   private sendVisibility(): void {

@@ -75,7 +75,11 @@ export function createElementCalls(session: Session): ElementCalls {
 
 async function findStageControl(x: number, y: number): Promise<Element | null> {
   for (let i = 0; i < MAX_LAYOUT_FRAMES; i++) {
-    await new Promise(requestAnimationFrame)
+    await new Promise((resolve) => {
+      requestAnimationFrame(resolve)
+      // A frame from another origin gets no animation frames while it is out of view.
+      setTimeout(resolve, 200)
+    })
     const control = document.elementFromPoint(x, y)?.closest('button, [role=button]') ?? null
     if (captureStageDrawing()?.element.contains(control) === true) return control
   }
