@@ -1,6 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { createHash } from 'node:crypto'
-import { basename, dirname, relative } from 'node:path'
+import { basename, dirname, posix, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build, defineConfig, mergeConfig, type Plugin, type Rolldown, type UserConfig } from 'vite'
 
@@ -18,11 +18,10 @@ const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
 )
 
 /**
- * The lazy chunks of `embed.html`. Authors commit every file, so there are few: one for each kind of figure, and one for
+ * The lazy chunks of `embed.html`. Authors commit every file, so there are few: one for the close-ups, and one for
  * the rest. A chunk also takes its modules' imports, unless an earlier one has them.
  */
 const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
-  { name: 'story', test: /story-loader[.]ts$/ },
   { name: 'inside', test: /(inside-view[.]ts|features.pictures[.]ts)$/ },
   { name: 'more' },
 ]
@@ -31,7 +30,6 @@ const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
 const WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   // Safari runs a worker's entry again when a chunk imports it, so the entry must hold no shared code.
   { ...STARTUP_CHUNK, test: (id) => !id.endsWith('/main.ts') },
-  { name: 'checkers', test: /checkers.index[.]ts$/ },
   { name: 'actions', test: /(planner|storage-steps)[.]ts$/ },
   { name: 'console', test: /(run-line|handle-panel-query)[.]ts$/ },
   { name: 'more', test: /(story-queries|divergence-query|parse-data-dirs)[.]ts$/ },
@@ -56,6 +54,7 @@ const COMMON: UserConfig = {
   plugins: [react(), guideChunksPlugin()],
   worker: {
     format: 'es',
+    plugins: () => [hoistImportsPlugin()],
     rolldownOptions: {
       output: {
         entryFileNames: 'assets/worker-[name]-[hash].js',
@@ -124,6 +123,18 @@ function embedBuildPlugin(): Plugin {
     apply: 'build',
     async writeBundle({ dir }) {
       await build({ root: ROOT, mode: 'embed', logLevel: 'warn', build: { outDir: dir ?? 'dist' } })
+    },
+  }
+}
+
+/** Has an entry import its chunks' imports too, so that the browser requests them all at once. A worker has no preload links. */
+function hoistImportsPlugin(): Plugin {
+  return {
+    name: 'hoist-imports',
+    renderChunk(code, { isEntry, fileName, imports }, _options, { chunks }) {
+      if (!isEntry) return null
+      const paths = imports.flatMap((name) => chunks[name]?.imports ?? [])
+      return paths.map((path) => `import './${posix.relative(dirname(fileName), path)}'\n`).join('') + code
     },
   }
 }

@@ -1,6 +1,5 @@
 import type { validateDataDirs } from '../etcd/datadir/parse-data-dirs.ts'
 import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
-import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
 import { isMembershipInput } from './actions/backlog.ts'
 import type { RunBeforeAction } from './actions/undo-history.ts'
 import type * as planner from './plan/planner.ts'
@@ -16,8 +15,6 @@ export interface WorkerChunks extends QueryHandlers {
   readonly plan: typeof planner
   /** Follows the member that the inside view shows. */
   readonly storage: typeof StorageRecorder
-  /** The invariant checkers for Raft and etcd. */
-  readonly checkers: readonly InvariantDefinition[]
   /** Validates the data dirs that a run starts from. */
   readonly dirs: typeof validateDataDirs
 }
@@ -31,7 +28,6 @@ const CORE_LOADERS: ChunkLoaders = {
   line: () => import('./actions/run-line.ts'),
   plan: () => import('./plan/planner.ts'),
   storage: async () => (await import('./frames/storage-steps.ts')).StorageRecorder,
-  checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
   dirs: async () => (await import('../etcd/datadir/parse-data-dirs.ts')).validateDataDirs,
   panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanel,
   'forecast-line': async () => (await import('./actions/run-line.ts')).handleForecastLine,
@@ -58,11 +54,9 @@ const COMMAND_CHUNKS: {
     current: CurrentRun | null,
   ) => readonly (ChunkName | false)[]
 } = {
-  load: ({ at, opened, isLive = false, recording: { config } }) => [
+  load: ({ opened, recording: { config } }) => [
     opened != null && 'storage',
     config.dataDirs !== undefined && 'dirs',
-    // Unless the first frame can show a violation, the checkers load after it. Imported data dirs are never checked.
-    config.dataDirs === undefined && (at !== null || isLive || config.rulesOff.length > 0) && 'checkers',
   ],
   'open-member': ({ opened }) => [opened !== null && 'storage'],
   park: () => [],

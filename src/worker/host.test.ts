@@ -24,7 +24,6 @@ const PARTS: WorkerHostOptions['chunks'] = {
   plan: () => import('./plan/planner.ts'),
   panel: () => Promise.resolve(handlePanel),
   storage: () => Promise.resolve(StorageRecorder),
-  checkers: () => Promise.resolve(INVARIANT_CHECKERS),
 }
 
 /** A worker host that runs its slices synchronously and records all its reports. */
@@ -36,7 +35,6 @@ class TestHost {
     post: (report) => this.reports.push(report),
     defer: (go) => this.waiting.push(go),
     chunks: { ...PARTS, line: () => this.lines },
-    preloaded: { checkers: INVARIANT_CHECKERS },
   })
 
   constructor(private readonly lines = Promise.resolve(runLine)) {}
@@ -381,44 +379,6 @@ test('a panel query is answered for its own position without moving the run', as
   expect(worker.reset.hash).toBe(hash)
 })
 
-test('checkers can load after the first frame, and then recheck the run from the start', async () => {
-  const reports: MessageFromWorker[] = []
-  const waiting: (() => void)[] = []
-  const host = new WorkerHost({
-    post: (report) => reports.push(report),
-    defer: (go) => waiting.push(go),
-    chunks: PARTS,
-  })
-  host.handleMessage({
-    kind: 'request',
-    id: 1,
-    request: { kind: 'load', recording: TRAFFIC_RECORDING, at: null },
-  })
-  const first = reports.find((report) => report.kind === 'reset')
-  expect(first?.world.cluster.checkers).toBe(0)
-  for (let i = 0; i < 5; i++) await Promise.resolve()
-  host.handleMessage({ kind: 'simulate-ahead', playhead: START_POS, until: 1_000_000, grain: 0 })
-  for (let go = waiting.shift(); go !== undefined; go = waiting.shift()) go()
-  const frames = reports.flatMap((report) => (report.kind === 'frames' ? report.frames : []))
-  expect(frames.findLast(({ patch }) => patch.cluster)?.patch.cluster?.checkers).toBe(
-    INVARIANT_CHECKERS.length,
-  )
-})
-
-test('a run that may violate an invariant loads its checkers before it is shown', async () => {
-  const reports: MessageFromWorker[] = []
-  const host = new WorkerHost({
-    post: (report) => reports.push(report),
-    defer: () => undefined,
-    chunks: PARTS,
-  })
-  const recording = {
-    ...TRAFFIC_RECORDING,
-    config: { ...TRAFFIC_RECORDING.config, rulesOff: ['majority-quorum' as const] },
-  }
-  host.handleMessage({ kind: 'request', id: 1, request: { kind: 'load', recording, at: null } })
-  expect(reports).toEqual([])
-  for (let i = 0; i < 5; i++) await Promise.resolve()
-  const reset = reports.find((report) => report.kind === 'reset')
-  expect(reset?.world.cluster.checkers).toBe(INVARIANT_CHECKERS.length)
+test('a run is checked from its first frame', () => {
+  expect(loaded(TRAFFIC_RECORDING).reset.world.cluster.checkers).toBe(INVARIANT_CHECKERS.length)
 })

@@ -1,3 +1,4 @@
+import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
 import { assertNever, defined } from '../base/assert.ts'
 import type { OpenedMember } from '../model/frames/storage.ts'
 import { ok, err, type Result } from '../base/result.ts'
@@ -220,29 +221,18 @@ export class WorkerHost {
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'message', text })
     const live = isLive ? new LiveFeed(recording) : null
-    const run = new SeekableRun(live?.recording ?? recording, this.chunks.checkers ?? [], {
+    const run = new SeekableRun(live?.recording ?? recording, INVARIANT_CHECKERS, {
       limits: this.options.limits,
       live,
     })
     if (stopsAtEnd) run.stopsAt = recording.end?.at ?? null
     if (!advanceWithinBudget(run, at ?? posAtEndOfInstant(0))) return err({ why: 'too-costly' })
-    // Runs that start from data dirs are not checked.
-    if (this.chunks.checkers === undefined && recording.config.dataDirs === undefined)
-      void this.loadCheckersLazily()
     const again = this.run !== null && sameInputs(this.run.recording, recording)
     this.run = run
     this.opened = opened
     this.undoHistory = new UndoHistory(again ? this.undoHistory : null)
     if (undo !== undefined) this.undoHistory.restoreActions(undo)
     return this.postReset('load')
-  }
-
-  /** Loads the checkers in the background. If that fails, nothing is checked and the page shows zero invariants. */
-  private async loadCheckersLazily(): Promise<void> {
-    const checkers = await this.loadChunk('checkers')
-    if (checkers === undefined || this.chunks.checkers !== undefined) return
-    this.chunks = { ...this.chunks, checkers }
-    this.guarded(() => this.run?.installCheckers(checkers))
   }
 
   private seek(run: SeekableRun, target: SeekTarget): WorkerResult<'seek'> {

@@ -6,20 +6,27 @@ import { omitRepeatedRecordings } from './omit-recording.ts'
 import { collectChunkLoaders } from './chunks.ts'
 import type { WorkerFeature } from './query-handler.ts'
 import { installCodecs } from '../model/application.ts'
+import { warmUp } from './warm-up.ts'
 
 /** Schedules simulation slices through a separate channel, so that they run after pending messages from the page. */
 const channel = new MessageChannel()
 const waiting: (() => void)[] = []
 channel.port1.onmessage = () => waiting.shift()?.()
 
+function defer(callback: () => void): void {
+  waiting.push(callback)
+  channel.port2.postMessage(null)
+}
+
 installCodecs(codecs)
 const host = new WorkerHost({
   post: omitRepeatedRecordings((message) => self.postMessage(message)),
-  defer: (callback) => {
-    waiting.push(callback)
-    channel.port2.postMessage(null)
-  },
+  defer,
   chunks: collectChunkLoaders(Object.values<WorkerFeature>(features)),
 })
 self.addEventListener('message', (event: MessageEvent<MessageToWorker>) => host.handleMessage(event.data))
 host.start()
+
+const idle = new AbortController()
+self.addEventListener('message', () => idle.abort(), { once: true })
+warmUp(defer, idle.signal)

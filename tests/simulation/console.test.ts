@@ -26,7 +26,6 @@ class Page {
       plan: () => Promise.resolve(plan),
       panel: () => Promise.resolve(handlePanel),
       storage: () => Promise.resolve(StorageRecorder),
-      checkers: () => Promise.resolve([]),
     },
   })
   private requests = 0

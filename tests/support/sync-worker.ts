@@ -6,7 +6,6 @@ import type {
   RunResetMessage,
   WorkerRequest,
 } from '../../src/model/protocol/messages.ts'
-import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import type { WorkerChunks } from '../../src/worker/chunks.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
 import { handlePanel } from '../../src/worker/panels/handle-panel-query.ts'
@@ -23,7 +22,7 @@ export function startSyncWorker(limits: RunLimits = RUN_LIMITS, chunks: Partial<
     post: (report) => reports.push(report),
     defer: (callback) => deferred.push(callback),
     chunks: {},
-    preloaded: { checkers: INVARIANT_CHECKERS, panel: handlePanel, storage: StorageRecorder, ...chunks },
+    preloaded: { panel: handlePanel, storage: StorageRecorder, ...chunks },
     limits,
   })
   /** Returns the reports that a message causes. */

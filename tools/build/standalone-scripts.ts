@@ -35,7 +35,7 @@ export async function bundleElementScript(define: Defines = {}): Promise<string>
 }
 
 /**
- * Builds a page's boot script, and adds it and the fonts of the first picture to the page.
+ * Builds a page's boot script, and adds it to the page.
  * @param entry Relative to `src/`.
  */
 export function bootScriptPlugin(html: string, entry: string): Plugin {
@@ -60,12 +60,7 @@ export function bootScriptPlugin(html: string, entry: string): Plugin {
         }
         const source = await bundleScript(entry, { ...define, SCRIPT_URLS: JSON.stringify(urls) })
         const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
-        const fonts = ['inter-latin', 'jetbrains-mono-latin'].map(
-          (name) => `<link rel="preload" as="font" type="font/woff2" crossorigin href="${urlOf(name)}">`,
-        )
-        page.source = String(page.source)
-          .replace('<link rel="stylesheet"', `${fonts.join('')}$&`)
-          .replace('<body>', `$&<script src="./${script}"></script>`)
+        page.source = String(page.source).replace('<body>', `$&<script src="./${script}"></script>`)
       },
     },
   }

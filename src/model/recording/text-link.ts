@@ -1,4 +1,4 @@
-import { deflateSync, Inflate } from 'fflate'
+import { deflateSync, inflateSync, Inflate } from 'fflate'
 
 import { fromBase64url, toBase64url, decodeUtf8, encodeUtf8, concatBytes } from '../../base/bytes.ts'
 
@@ -16,6 +16,15 @@ export function decompressTextFromUrl(encoded: string, maxBytes: number): string
   const deflated = fromBase64url(encoded)
   const bytes = deflated === null ? 'broken' : inflateBounded(deflated, maxBytes)
   return typeof bytes === 'string' ? null : decodeUtf8(bytes)
+}
+
+/** Inflates one of the site's own files, many times faster than `inflateBounded`. Returns '' if it is damaged. */
+export function inflateTrustedText(deflated: Uint8Array): string {
+  try {
+    return decodeUtf8(inflateSync(deflated))
+  } catch {
+    return ''
+  }
 }
 
 /** Deflate expands at most 1032-fold, so one slice can exceed the limit by at most half a megabyte. */

@@ -24,11 +24,8 @@ import { parseFrontMatter } from '../../story/page/parse-page.ts'
 import { findRecordingName } from '../../story/recorded-session.ts'
 import { pageNameToStoryRef } from '../../story/story-ref.ts'
 import type { PlayedStory, StoryStep } from '../../story/story.ts'
-import {
-  prebuiltStoryPath,
-  type PrebuiltStory,
-  encodePrebuiltFile,
-} from '../../web/session/story/prebuilt-story.ts'
+import { type PrebuiltStory, encodePrebuiltFile } from '../../web/session/story/prebuilt-story.ts'
+import { prebuiltStoryPath } from '../../web/session/story/prebuilt-request.ts'
 import { buildStoryStillFrames } from '../../worker/story/stills.ts'
 import { readSession } from '../read-guide.ts'
 import type { FileContent } from '../static-files.ts'

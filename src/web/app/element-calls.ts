@@ -8,7 +8,7 @@ import type { SavedEmbed } from '../session/embed/saved-embed.ts'
 import type { Session } from '../session/session.ts'
 import { showLineFailure } from '../ui/shared/line-failure.ts'
 import { captureStageDrawing } from '../ui/stage/drawing-capture.ts'
-import { paintCanvas, readCanvasPalette } from '../ui/stage/painter/canvas-painter.ts'
+import { paintCanvas, readCanvasPalette } from '../ui/stage/painter/paint-canvas.ts'
 import { stageLight } from '../ui/stage/StageLight.tsx'
 
 const FORCED_COLORS = '(forced-colors: active)'

@@ -9,6 +9,8 @@ import { canRunHere } from '../boot/handoff.ts'
 import { EmbedScreen } from '../layouts/EmbedScreen.tsx'
 import { setPictureImporter } from '../session/pages/features.ts'
 import { startPage } from './start-page.tsx'
+// Most figures play a story, so its loader is no chunk here.
+import '../session/story/story-loader.ts'
 
 if (canRunHere()) {
   if (!parseHashParams(location.hash).has('embed'))

@@ -10,6 +10,7 @@ import type { Session } from '../session/session.ts'
 import { App } from './App.tsx'
 import { markPendingPresses } from './pending-presses.ts'
 import { createSessionFromUrl } from './open-page.ts'
+import { startPaintWorker } from '../ui/stage/painter/remote-canvas.ts'
 import './tokens.css'
 import './page.css'
 
@@ -18,6 +19,8 @@ export function startPage(
   screen: ReactNode,
   createElementCalls?: (session: Session) => ElementCalls,
 ): Session {
+  // It loads, and fetches the fonts, while the first picture is being prepared.
+  startPaintWorker()
   const root = createRoot(defined(document.getElementById('root'), 'the page has a #root'))
   const session = withSender(createSessionFromUrl(createElementCalls), 'reader')
   markPendingPresses(session)

@@ -16,9 +16,9 @@ const MAX_HELD_MESSAGES = 1000
 
 /**
  * Starts the worker while the page script loads, and reports any file that fails to load. Runs before the first paint.
- * @param showPoster Called unless the page cannot run here.
+ * @param prepare Called unless the page cannot run here.
  */
-export function boot(showPoster?: () => void): void {
+export function boot(prepare: () => void): void {
   if (!canRunHere()) return showNeedsServerNotice()
   const handoff: BootHandoff = {
     worker: waitForWorker(new Worker(SCRIPT_URLS.worker, { type: 'module' })),
@@ -31,7 +31,9 @@ export function boot(showPoster?: () => void): void {
 
   // Download the language alongside the page script, which would request it only once it runs.
   preload(SCRIPT_URLS[getReaderLang()])
-  showPoster?.()
+  prepare()
+  // The first use of `Intl` loads the browser's locale data, which is best done while the page script downloads.
+  setTimeout(() => new Intl.ListFormat())
   showNoticeOnSlowLoad()
   watchLoadFailures(handoff.reportLoadFailure)
 }

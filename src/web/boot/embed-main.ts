@@ -1,4 +1,14 @@
 /** The boot script of `embed.html`. It shows no poster, because the host page has the figure's still. */
+import { parseHashParams } from '../../base/hash-params.ts'
+import { STORY_KINDS, storyRefToPageName } from '../../story/story-ref.ts'
+import { prebuiltStoryPath, preloadPrebuiltFile } from '../session/story/prebuilt-request.ts'
 import { boot } from './boot.ts'
+import { getReaderLang } from './loading-notice.ts'
 
-boot()
+boot(() => {
+  const params = parseHashParams(location.hash)
+  const kind = STORY_KINDS.find((one) => params.has(one))
+  if (kind === undefined) return
+  const name = storyRefToPageName({ kind, id: params.get(kind) ?? '' })
+  if (/^[\w-]+$/.test(name)) preloadPrebuiltFile(prebuiltStoryPath(getReaderLang(), name))
+})

@@ -142,12 +142,7 @@ test('playing, seeking and stepping to a position give the same state', async ()
   const pos = watched.store.getState().moment!.pos
   const sought = await started({ at: pos })
   expect(sought.traceHash()).toBe(watched.traceHash())
-  // Checkers load asynchronously, so their count is not part of the run's state.
-  const uncounted = (session: Session) => ({
-    ...world(session)!,
-    cluster: { ...world(session)!.cluster, checkers: 0 },
-  })
-  expect(uncounted(sought)).toEqual(uncounted(watched))
+  expect(world(sought)).toEqual(world(watched))
   await sought.step(-3, 'message')
   await sought.step(3, 'message')
   expect(sought.playhead()).toBeLessThanOrEqual(pos.at)
@@ -179,7 +174,6 @@ test('an action changes the world at the playhead and can be undone and redone',
 })
 
 test('a link opens the same moment of the same run in another session', async () => {
-  // A run that opens at a position waits for the invariant checkers, as the linked one will.
   const session = await started({ at: seconds(0) })
   await session.seek(seconds(1.5))
   await session.act({

@@ -77,13 +77,6 @@ export class RunAnalyzer {
     this.checkpoints = [this.observers.clone()]
   }
 
-  /** Returns to the start of the run, with other checkers. */
-  restart(recording: Recording, invariants: readonly InvariantDefinition[]): void {
-    this.observers = RunObservers.start(recording, invariants)
-    this.checkpoints = [this.observers.clone()]
-    this.found = []
-  }
-
   /** The position of the last step observed. */
   get pos(): Pos {
     return this.observers.pos

@@ -70,13 +70,6 @@ export class SeekableRun {
     this.analyzer = new RunAnalyzer(recording, invariants)
   }
 
-  /** Installs lazily loaded checkers and rechecks everything simulated so far. */
-  installCheckers(invariants: readonly InvariantDefinition[]): void {
-    const { pos } = this.analyzer
-    this.analyzer.restart(this.recording, invariants)
-    RecordingPlayer.start(this.recording, this.limits).runTo(pos, (sim) => this.analyzer.observe(sim))
-  }
-
   get sim(): Simulation {
     return this.player.sim
   }

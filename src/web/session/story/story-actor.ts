@@ -68,6 +68,7 @@ export function createStoryActor({
 
   const staging: StoryLoaderDeps = { store, client, commands, currentPos: () => frames.currentPos() }
   const stage = async (request: StoryLoadRequest): Promise<LoadedStory> => {
+    prefetchStory(request.source, store.getState().view.lang)
     const [loaded] = await Promise.all([importLoader(), run.opened()])
     return loaded.loadAndSimulateStory(staging, request)
   }

@@ -4,7 +4,7 @@ import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
 import { listDrawnItems, type Mark, type ColorToken } from '../../../renderer/graphics/mark.ts'
 import { getCssZoom } from '../kit/use-size.ts'
 import { marksToSvg } from '../../../renderer/to-svg-string.ts'
-import { readCanvasPalette } from './painter/canvas-painter.ts'
+import { readCanvasPalette } from './painter/paint-canvas.ts'
 
 /** A capture of the marks that are on the stage right now, used for exporting, printing and `drawn()`. */
 export interface CapturedDrawing {

@@ -1,8 +1,8 @@
-import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { useEffectEvent, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
 
 import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
 import { subscribeToAnimationFrame } from '../../shared/frame-loop.ts'
-import { RemoteCanvas, startPaintWorker } from './remote-canvas.ts'
+import { RemoteCanvas } from './remote-canvas.ts'
 import type { StageDrawer, StageSnapshot } from '../stage-drawer.ts'
 import styles from '../Stage.module.css'
 import { SvgMarks } from '../../shared/SvgMarks.tsx'
@@ -27,8 +27,6 @@ export function StagePicture({ drawer, size, snapshot: { isPlaying, marks } }: P
   const viewport = useViewport()
   const currentMarks = useEffectEvent(() => drawer.marks())
   const marksToPaint = useEffectEvent((nowMs: number) => drawer.marksToPaint(nowMs))
-  // So that the first playback does not wait for it.
-  useEffect(() => void startPaintWorker(), [])
   useLayoutEffect(() => {
     if (!isPlaying || parent.current === null) return
     const canvas = new RemoteCanvas(parent.current, size, () => setCanvasShown(true))

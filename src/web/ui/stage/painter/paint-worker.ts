@@ -5,7 +5,8 @@
 import type { Mark } from '../../../../renderer/graphics/mark.ts'
 import uiFont from '../../fonts/inter-latin-wght-normal.woff2?url'
 import monoFont from '../../fonts/jetbrains-mono-latin-wght-normal.woff2?url'
-import { CanvasPainter, type CanvasPalette, type CanvasSetup } from './canvas-painter.ts'
+import { CanvasPainter, type CanvasSetup } from './canvas-painter.ts'
+import type { CanvasPalette } from './paint-canvas.ts'
 import { applyDelta, type DrawingDelta, type PaintRequest, type PaintResponse } from './paint-protocol.ts'
 
 /** The worker's `FontFaceSet`, which the DOM's typings do not declare. */

@@ -1,7 +1,7 @@
 import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
 import type { Mark } from '../../../../renderer/graphics/mark.ts'
 import { getCssZoom } from '../../kit/use-size.ts'
-import { readCanvasPalette } from './canvas-painter.ts'
+import { readCanvasPalette } from './paint-canvas.ts'
 import { diffDrawings, type PaintRequest, type PaintResponse } from './paint-protocol.ts'
 
 const MAX_PIXEL_RATIO = 3
