@@ -1,5 +1,6 @@
 import { holdHttpRequests } from './hold-requests.ts'
 import { chooseFromMenu, locateMemberCard } from './user-actions.ts'
+import { serveSite } from './servers.ts'
 import { expect, readLeaderName, test } from './site.ts'
 
 const WORKER_SCRIPT = '**/assets/worker-main-*.js'
@@ -22,6 +23,31 @@ for (const [lang, notice] of [
     release()
     await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
     await expect(page.getByText(notice)).toHaveCount(0)
+  })
+
+for (const [path, needed] of [
+  ['#t=2s&play=1', ['/worker/start-', '/en-startup-']],
+  ['embed.html#demo=election&play=1', ['/worker/start-', '/en-startup-', '/demos.bin']],
+] as const)
+  test(`${path} requests its files alongside its script, and then needs only the paint worker`, async ({
+    page,
+  }) => {
+    const requested: string[] = []
+    const site = await serveSite({ onRequest: (url) => requested.push(url) })
+    const script = /\/(page|embed)-[\w-]+\.js$/
+    const release = await holdHttpRequests(page, script)
+    await page.goto(site.url + path, { waitUntil: 'commit' })
+    for (const part of needed) await expect.poll(() => requested.join()).toContain(part)
+    await page.evaluate('etcdscopeBoot.worker.then(Boolean)')
+    expect(requested.join()).not.toContain('.woff2')
+    await page.context().route(
+      ({ pathname }) => !script.test(pathname) && !pathname.includes('paint-worker'),
+      () => undefined,
+    )
+    release()
+    await expect(page.getByTestId('stage').locator('canvas')).toBeVisible({ timeout: 0 })
+    await page.close()
+    await site.close()
   })
 
 test('a lazy view appears as soon as its chunk arrives, without waiting for a timer', async ({
