@@ -1,4 +1,4 @@
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 
 import type { Route } from '../../../web/session/pages/route.ts'
 import { LogTablePage } from './LogTablePage.tsx'
@@ -13,6 +13,7 @@ import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
 import { useTexts } from '../../../web/ui/kit/use-t.ts'
 import { MAX_STUDENT_NAME_LENGTH } from '../../../story/story-ref.ts'
+import { Form } from '../../../web/ui/kit/Form.tsx'
 
 /** The page "Start from these logs", or the start of a class's exercise on it. */
 export function LogTableScreen({ route }: { readonly route: Route<'logs'> }) {
@@ -32,15 +33,14 @@ function StudentStart({ classSeed, author }: { readonly classSeed: number; reado
   const t = useTexts('logTable')
   const session = useSession()
   const [student, setStudent] = useState(() => readBrowserStorage('name') ?? '')
-  const start = (event: SyntheticEvent): void => {
-    event.preventDefault()
+  const start = (): void => {
     const variant = { classSeed, student }
     const exercise = buildStudentExercise(variant)
     writeBrowserStorage('name', student)
     session.openStory({ kind: 'story', id: compressTextForUrl(exerciseStory(exercise, author, variant, t)) })
   }
   return (
-    <form className={`${styles.page} ${styles.student}`} onSubmit={start}>
+    <Form className={`${styles.page} ${styles.student}`} onSubmit={start}>
       <h2>{t.exerciseTitle}</h2>
       <p>{t.classIntro}</p>
       <NameField
@@ -56,6 +56,6 @@ function StudentStart({ classSeed, author }: { readonly classSeed: number; reado
       >
         {t.start}
       </button>
-    </form>
+    </Form>
   )
 }

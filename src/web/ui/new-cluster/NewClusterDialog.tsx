@@ -24,6 +24,7 @@ import { configWithPaper } from '../../../model/raft-logs/config.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from '../../../model/recording/config.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { EtcdRelease } from '../../../model/releases/releases.ts'
+import { Form } from '../kit/Form.tsx'
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 
@@ -45,10 +46,9 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     setForm((before) => ({ ...before, ...change }))
   return (
     <Dialog label={t('title')} className={styles.dialog} onClose={onClose}>
-      <form
+      <Form
         noValidate
-        onSubmit={(event) => {
-          event.preventDefault()
+        onSubmit={() => {
           if (!parsed.ok) return
           onClose()
           void session.startRun(parsed.value, form.isPaper ? START_POS : PLAYGROUND_START_POS)
@@ -151,7 +151,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
             {t('start')}
           </button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   )
 }
@@ -159,7 +159,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
 function submitOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
   if (event.key !== 'Enter' || event.nativeEvent.isComposing) return
   event.preventDefault()
-  event.currentTarget.form?.requestSubmit()
+  event.currentTarget.form?.querySelector<HTMLElement>('[type=submit]')?.click()
 }
 
 function FormErrorText({ problem }: { readonly problem: ClusterFormError }) {

@@ -14,6 +14,7 @@ import { onConsoleFocusRequest } from '../../kit/focus.ts'
 import controls from '../../kit/controls.module.css'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import styles from './ConsolePanel.module.css'
+import { Form } from '../../kit/Form.tsx'
 
 /**
  * The console's input line, with buttons for terminal keys. Playback is held while the user types a command.
@@ -135,13 +136,7 @@ export function ConsolePrompt({
   const hint =
     next === 'input' ? t('placeholderInput') : next === 'waits' ? t('placeholderWaits') : t('placeholder')
   return (
-    <form
-      className={styles.prompt}
-      onSubmit={(event) => {
-        event.preventDefault()
-        run(draft)
-      }}
-    >
+    <Form className={styles.prompt} onSubmit={() => run(draft)}>
       {choices !== null && (
         <div className={styles.choices} role="group" aria-label={t('choices')}>
           {choices.length === 0 && <span role="status">{t('noCompletion')}</span>}
@@ -215,7 +210,7 @@ export function ConsolePrompt({
           </button>
         )}
       </div>
-    </form>
+    </Form>
   )
 }
 

@@ -6,11 +6,12 @@ import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { ClientView, World } from '../../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
-import type { ClientFormFields as Form } from '../../../session/store/app-state.ts'
+import type { ClientFormFields } from '../../../session/store/app-state.ts'
 import controls from '../../kit/controls.module.css'
 import { usePlayheadEffect } from '../../shared/frame-loop.ts'
 import styles from './ClientForm.module.css'
 import { formatCommand, formatRequestState } from '../../../../renderer/shared/request-text.ts'
+import { Form } from '../../kit/Form.tsx'
 
 /** Number of requests that are visible without scrolling. */
 const VISIBLE_REQUESTS = 3
@@ -54,11 +55,10 @@ function OpenForm({
     return () => session.setFormOpen(false)
   }, [session, canSend])
   return (
-    <form
+    <Form
       className={styles.form}
       aria-label={t(canSend ? 'stage.formName' : 'stage.requestsOf', { name })}
-      onSubmit={(event) => {
-        event.preventDefault()
+      onSubmit={() => {
         const { key } = session.store.getState().view.clientForm
         void session.sendForm()
         if (key !== '') onSent?.()
@@ -93,7 +93,7 @@ function OpenForm({
         </button>
       </div>
       <RequestList client={client} />
-    </form>
+    </Form>
   )
 }
 
@@ -106,7 +106,7 @@ function Fields({ world }: { readonly world: World }) {
     first.current?.focus({ preventScroll: true })
     first.current?.select()
   }, [])
-  const set = (change: Partial<Form>): void => {
+  const set = (change: Partial<ClientFormFields>): void => {
     session.updateForm(change)
     session.setFormOpen(true)
   }
@@ -223,6 +223,6 @@ function RequestList({ client }: { readonly client: ClientView }) {
   )
 }
 
-function parseVerb(text: string): Form['verb'] {
+function parseVerb(text: string): ClientFormFields['verb'] {
   return text === 'get' || text === 'del' ? text : 'put'
 }
