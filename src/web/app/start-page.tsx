@@ -24,10 +24,19 @@ export function startPage(
   const root = createRoot(defined(document.getElementById('root'), 'the page has a #root'))
   const session = withSender(createSessionFromUrl(createElementCalls), 'reader')
   markPendingPresses(session)
+  addEventListener('keydown', hideComposingKey, { capture: true })
   const render = (): void => root.render(<App session={session}>{screen}</App>)
   const { lang, embed } = session.store.getState().view
   // Without any language there is nothing to render. The boot script reports the failure.
   loadFirstLanguage(lang).then(render, () => undefined)
   if (embed !== null) sleepWhileOffScreen()
   return session
+}
+
+/** The `keyCode` of a key that an input method has handled. In Safari, nothing else marks the Enter that ends a composition. */
+const IME_KEY_CODE = 229
+
+/** Keeps an input method's keys, such as Enter to accept a word and Escape to discard it, from every handler of the page. */
+function hideComposingKey(event: Event & { readonly isComposing: boolean; readonly keyCode: number }): void {
+  if (event.isComposing || event.keyCode === IME_KEY_CODE) event.stopImmediatePropagation()
 }

@@ -14,7 +14,7 @@ function findConflicts(keymaps: readonly Keymap[]): readonly string[] {
 
 function match(press: Partial<KeyPress>): readonly string[] {
   const items = Object.entries(KEYMAP).map(([name, binding]) => ({ name, binding }))
-  const plain = { key: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false }
+  const plain = { key: '', code: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false }
   return matchBindings(items, { ...plain, ...press }).map(({ name }) => name)
 }
 
@@ -44,5 +44,17 @@ test.each([
   [{ key: 'k', ctrlKey: true }, []],
   [{ key: 'ArrowLeft', altKey: true }, []],
 ])('%j is offered to %j, in that order', (press, names) => {
+  expect(match(press)).toEqual(names)
+})
+
+test.each([
+  ['Russian', { key: 'т', code: 'KeyN' }, ['write']],
+  ['Russian', { key: 'Я', code: 'KeyZ', ctrlKey: true, shiftKey: true }, ['redo', 'undo']],
+  ['Russian', { key: 'ю', code: 'Period' }, ['stepEvent']],
+  ['Persian', { key: '۲', code: 'Digit2' }, ['answerQuiz', 'selectMember']],
+  ['Arabic', { key: '؟', code: 'Slash', shiftKey: true }, ['openHelp']],
+  ['Dvorak', { key: 'n', code: 'KeyL' }, ['write']],
+  ['Turkish', { key: 'ç', code: 'Period' }, []],
+])('only a non-Latin key matches by its position: %s %o', (_, press, names) => {
   expect(match(press)).toEqual(names)
 })

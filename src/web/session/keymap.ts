@@ -89,7 +89,7 @@ export const KEYMAP = {
   closeWhyCard: { keys: ['Escape'], scope: 'why-card', worksInTextFields: true },
 } as const satisfies Keymap
 
-export type KeyPress = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
+export type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
 /** Returns a binding's keys, including its aliases. */
 export function listKeys({ keys, aliases = [] }: KeyBinding): readonly string[] {
@@ -112,11 +112,24 @@ export function matchBindings<T extends { readonly binding: KeyBinding }>(
 }
 
 /** Returns the keys, in the notation of `KeyBinding.keys`, that a key press matches. An earlier one takes precedence. */
-function listMatchingKeys({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyPress): readonly string[] {
+function listMatchingKeys(press: KeyPress): readonly string[] {
+  const { shiftKey, ctrlKey, metaKey, altKey } = press
   if (altKey) return []
+  const key = toLatinKey(press)
   const name = key === ' ' ? 'Space' : key
   const withShift = (plain: string) => (shiftKey ? [`Shift+${plain}`, plain] : [plain])
   if (!ctrlKey && !metaKey) return ['Any', ...withShift(name)]
   // With Ctrl or Cmd held, browsers disagree on whether Shift changes a letter's case.
   return withShift(name.length === 1 ? name.toLowerCase() : name).map((one) => `Mod+${one}`)
+}
+
+/** The punctuation keys that have shortcuts, by `KeyboardEvent.code`: without and with Shift. */
+const US_PUNCTUATION: Readonly<Record<string, string>> = { Comma: ',<', Period: '.>', Slash: '/?' }
+
+/** Returns the pressed key. For a character of a non-Latin layout, returns the one in its place on a US keyboard. */
+export function toLatinKey({ key, code, shiftKey }: KeyPress): string {
+  if (/[\p{ASCII}\p{Script=Latin}]/u.test(key)) return key
+  const character = /^(?:Key|Digit)(.)$/.exec(code)?.[1]
+  if (character === undefined) return US_PUNCTUATION[code]?.[Number(shiftKey)] ?? key
+  return shiftKey ? character : character.toLowerCase()
 }

@@ -289,8 +289,8 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
             maxLength={MAX_STUDENT_NAME_LENGTH}
             value={name}
             onChange={({ target }) => setName(target.value)}
-            onKeyDown={({ key, nativeEvent }) => {
-              if (key === 'Enter' && !nativeEvent.isComposing) send.current?.click()
+            onKeyDown={({ key }) => {
+              if (key === 'Enter') send.current?.click()
             }}
           />
           <button type="button" className={controls.link} onClick={again}>

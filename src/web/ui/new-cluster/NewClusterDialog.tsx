@@ -157,7 +157,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
 }
 
 function submitOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
-  if (event.key !== 'Enter' || event.nativeEvent.isComposing) return
+  if (event.key !== 'Enter') return
   event.preventDefault()
   event.currentTarget.form?.querySelector<HTMLElement>('[type=submit]')?.click()
 }

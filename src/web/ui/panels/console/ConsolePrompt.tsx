@@ -15,6 +15,7 @@ import controls from '../../kit/controls.module.css'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import styles from './ConsolePanel.module.css'
 import { Form } from '../../kit/Form.tsx'
+import { toLatinKey } from '../../../session/keymap.ts'
 
 /**
  * The console's input line, with buttons for terminal keys. Playback is held while the user types a command.
@@ -93,8 +94,8 @@ export function ConsolePrompt({
     handler()
   }
   const keyHandler = (event: KeyboardEvent<HTMLInputElement>): (() => void) | null => {
-    if (event.nativeEvent.isComposing || event.altKey || event.metaKey) return null
-    if (event.ctrlKey) return controlKey(event.key.toLowerCase())
+    if (event.altKey || event.metaKey) return null
+    if (event.ctrlKey) return controlKey(toLatinKey(event).toLowerCase())
     switch (event.key) {
       case 'Enter':
         return () => run(draft)
