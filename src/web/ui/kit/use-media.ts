@@ -31,6 +31,12 @@ function getWatcher(query: string): WatchedQuery {
   return watcher
 }
 
+/** Returns `devicePixelRatio`, and re-renders when it changes. Zooming changes it without resizing a frame of fixed size. */
+export function usePixelRatio(): number {
+  useMediaQuery(`(resolution: ${devicePixelRatio}dppx)`)
+  return devicePixelRatio
+}
+
 export interface Viewport {
   readonly width: number
   readonly height: number

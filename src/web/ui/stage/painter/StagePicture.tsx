@@ -6,7 +6,7 @@ import { RemoteCanvas } from './remote-canvas.ts'
 import type { StageDrawer, StageSnapshot } from '../stage-drawer.ts'
 import styles from '../Stage.module.css'
 import { SvgMarks } from '../../shared/SvgMarks.tsx'
-import { useViewport } from '../../kit/use-media.ts'
+import { usePixelRatio, useViewport } from '../../kit/use-media.ts'
 
 interface PictureProps {
   readonly drawer: StageDrawer
@@ -23,8 +23,9 @@ export function StagePicture({ drawer, size, snapshot: { isPlaying, marks } }: P
   const parent = useRef<HTMLDivElement>(null)
   const [isCanvasShown, setCanvasShown] = useState(false)
   const theme = useSyncExternalStore(watchTheme, () => themeVersion)
-  // Resizing or zooming the window can change the pixel ratio and the stage's CSS zoom.
+  // Resizing or zooming the window can change the stage's CSS zoom.
   const viewport = useViewport()
+  const pixelRatio = usePixelRatio()
   const currentMarks = useEffectEvent(() => drawer.marks())
   const marksToPaint = useEffectEvent((nowMs: number) => drawer.marksToPaint(nowMs))
   useLayoutEffect(() => {
@@ -40,7 +41,7 @@ export function StagePicture({ drawer, size, snapshot: { isPlaying, marks } }: P
       canvas.close()
       setCanvasShown(false)
     }
-  }, [isPlaying, size, viewport, theme])
+  }, [isPlaying, size, viewport, pixelRatio, theme])
   return (
     <>
       {!isCanvasShown && (
