@@ -91,7 +91,8 @@ export const shell = {
   openAtStart: 'Open this run at its start',
   startAgain: 'Start again',
   partFailed: 'This part of the page could not be loaded.',
-  crashedTitle: 'The page has stopped: part of it failed to render.',
+  renderFailed: 'This part of the page failed to render. Your cluster is not affected.',
+  retry: 'Try again',
   /** `text` is the English error message. Other languages format their own from the structured error. */
   userError: (p: { text: string; error: UserError | null }) => p.text,
   lineFailed: (p: { label: string; reason: string }) => `“${p.label}” failed: ${p.reason}`,

@@ -1,24 +1,22 @@
-import { useEffect, useState, Component, type ReactNode } from 'react'
+import { useEffect, useState, type ReactNode } from 'react'
 
-import { type Lang, LANGUAGES, langFromTag } from '../../base/lang.ts'
+import { type Lang, LANGUAGES } from '../../base/lang.ts'
 import { getTranslator, resolveLoadedLang, tryLoadTranslations } from '../../i18n/translator.ts'
 import { LangContext, useT } from '../ui/kit/use-t.ts'
 import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { WhyCardProvider } from '../ui/shared/why-context.tsx'
-import styles from '../layouts/regions/StatusPanel.module.css'
 import { watchElectionWinners, type ElectionWinner } from '../session/election-winners.ts'
 import kit from '../ui/kit/controls.module.css'
+import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
 
 /** Provides the session and its language to a screen, and keeps the document's attributes in sync with them. */
 export function App({ session, children }: { readonly session: Session; readonly children: ReactNode }) {
   return (
-    <ErrorBoundary>
-      <SessionProvider session={session}>
-        <Page>{children}</Page>
-      </SessionProvider>
-    </ErrorBoundary>
+    <SessionProvider session={session}>
+      <Page>{children}</Page>
+    </SessionProvider>
   )
 }
 
@@ -27,8 +25,10 @@ function Page({ children }: { readonly children: ReactNode }) {
   useDocumentAttributes(lang)
   return (
     <LangContext value={lang}>
-      <ElectionAnnouncer />
-      <WhyCardProvider>{children}</WhyCardProvider>
+      <ErrorBoundary>
+        <ElectionAnnouncer />
+        <WhyCardProvider>{children}</WhyCardProvider>
+      </ErrorBoundary>
     </LangContext>
   )
 }
@@ -72,29 +72,6 @@ function useDocumentAttributes(lang: Lang): void {
   useEffect(() => {
     document.documentElement.dataset.etcdscope = status === 'failed' ? 'halted' : status
   }, [status])
-}
-
-/** Top-level React error boundary: shows the error message and a reload button. */
-class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly failed: string | null }> {
-  override state: { readonly failed: string | null } = { failed: null }
-
-  static getDerivedStateFromError(error: unknown): { readonly failed: string } {
-    return { failed: error instanceof Error ? error.message : String(error) }
-  }
-
-  override render(): ReactNode {
-    if (this.state.failed === null) return this.props.children
-    const t = getTranslator(resolveLoadedLang(langFromTag(document.documentElement.lang)))
-    return (
-      <section className={styles.panel} role="alert">
-        <h2>{t('shell.crashedTitle')}</h2>
-        <p lang="en">{this.state.failed}</p>
-        <button type="button" className={styles.reload} onClick={() => location.reload()}>
-          {t('shell.reload')}
-        </button>
-      </section>
-    )
-  }
 }
 
 /** Live region for the winner of each election. The caption's own is throttled, and some layouts have no caption. */

@@ -21,6 +21,7 @@ import { selectOpenStoryKind, CaptionArea } from './regions/CaptionArea.tsx'
 import { StageBody } from './regions/StageBody.tsx'
 import { useIsSimpleLayout } from './use-simple-layout.ts'
 import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
+import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
 
 /** Layout for wide screens: the stage and any side panel, above the timeline, the caption and the action bar. */
 export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
@@ -59,17 +60,23 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
       {/* The actions and the story navigation precede the stage's many controls in tab order. */}
       {hasActions && !isPlayground && (
         <div className={styles.actions}>
-          <ActionBar />
+          <ErrorBoundary>
+            <ActionBar />
+          </ErrorBoundary>
         </div>
       )}
       <div className={styles.bottom}>
         {hasActions && isPlayground && (
           <div className={styles.actions}>
-            <ActionBar />
+            <ErrorBoundary>
+              <ActionBar />
+            </ErrorBoundary>
           </div>
         )}
         <section id="caption" className={styles.narration} aria-label={t('shell.narration')}>
-          <CaptionArea />
+          <ErrorBoundary>
+            <CaptionArea />
+          </ErrorBoundary>
           {isPlayground && isClientSelected && (
             <div className={styles.form}>
               <ClientForm onSent={() => session.select(null)} />
@@ -91,15 +98,21 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
           {isSimple && subject !== null && !hasChosenPanel ? (
             <LazyStoryFigure shown={subject} />
           ) : (
-            <SidePanelBody
-              showsWhyCard={showsWhyCard}
-              hasSummary={page !== 'story'}
-              hasEvents={storyKind !== 'story' && task?.renderCaption === undefined}
-            />
+            <ErrorBoundary>
+              <SidePanelBody
+                showsWhyCard={showsWhyCard}
+                hasSummary={page !== 'story'}
+                hasEvents={storyKind !== 'story' && task?.renderCaption === undefined}
+              />
+            </ErrorBoundary>
           )}
         </aside>
       )}
-      {!isSimple && <TimelineFooter />}
+      {!isSimple && (
+        <ErrorBoundary>
+          <TimelineFooter />
+        </ErrorBoundary>
+      )}
     </div>
   )
 }

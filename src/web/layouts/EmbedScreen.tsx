@@ -33,6 +33,7 @@ import { useIsSimpleLayout } from './use-simple-layout.ts'
 import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { ExerciseStrip } from '../ui/story/ExerciseStrip.tsx'
 import { EmbedTaskCaption, EmbedTaskControls } from '../ui/embed/EmbedTask.tsx'
+import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
 
 // Few figures have panels. The tabs and their contents appear together.
 const PanelTabs = lazyComponent(async () => (await import('../ui/panels/PanelTabs.tsx')).PanelTabs)
@@ -72,11 +73,19 @@ export function EmbedScreen() {
         )}
         {hasActions && (
           <div className={styles.actions}>
-            <ActionBar isCompact={isNarrow} />
+            <ErrorBoundary>
+              <ActionBar isCompact={isNarrow} />
+            </ErrorBoundary>
           </div>
         )}
         <div className={styles.caption} data-reserved={parts.includes('narration') || undefined}>
-          {parts.includes('narration') ? <Caption /> : <Notices />}
+          {parts.includes('narration') ? (
+            <ErrorBoundary>
+              <Caption />
+            </ErrorBoundary>
+          ) : (
+            <Notices />
+          )}
         </div>
         <Main className={styles.stage} aria-label={isFramed ? undefined : t('shell.stage')}>
           {!isFramed && <h1 className={kit.srOnly}>{title ?? 'etcdscope'}</h1>}
@@ -91,7 +100,9 @@ export function EmbedScreen() {
         </Main>
         {why.target !== null && (
           <div className={styles.whyCard}>
-            <WhyCard />
+            <ErrorBoundary>
+              <WhyCard />
+            </ErrorBoundary>
           </div>
         )}
         {(hasPanel || isFigureBeside) && (

@@ -12,6 +12,7 @@ import { PanelPortalHost } from './regions/SidePanelBody.tsx'
 import { PhoneLayout } from './PhoneLayout.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 import { selectHasCluster } from '../session/pages/pages.ts'
+import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
 
 const LearnPage = lazyComponent(async () => (await import('../ui/learn/LearnPage.tsx')).LearnPage)
 const TeachPage = lazyComponent(async () => (await import('./TeachPage.tsx')).TeachPage)
@@ -33,7 +34,11 @@ export function MainLayout() {
         )}
       </PanelPortalHost>
       <DropTarget />
-      {help && <HelpDialog onClose={() => setHelp(false)} />}
+      {help && (
+        <ErrorBoundary>
+          <HelpDialog onClose={() => setHelp(false)} />
+        </ErrorBoundary>
+      )}
     </>
   )
 }

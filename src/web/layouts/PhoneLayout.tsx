@@ -20,6 +20,7 @@ import { StageBody } from './regions/StageBody.tsx'
 import { useIsSimpleLayout } from './use-simple-layout.ts'
 import { selectOpenStoryKind, CaptionArea } from './regions/CaptionArea.tsx'
 import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
+import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
 
 /** The height of the sheet's tabs in pixels. Matches `PanelTabs.module.css`. */
 const TABS_HEIGHT = 44
@@ -79,7 +80,9 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       {/* The actions precede the stage's many controls in tab order. */}
       {hasActions && (
         <div className={styles.actions}>
-          <ActionBar isCompact={isHandheld} />
+          <ErrorBoundary>
+            <ActionBar isCompact={isHandheld} />
+          </ErrorBoundary>
         </div>
       )}
       <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
@@ -97,7 +100,9 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         aria-label={t('shell.narration')}
         tabIndex={page === 'playground' ? 0 : undefined}
       >
-        <CaptionArea />
+        <ErrorBoundary>
+          <CaptionArea />
+        </ErrorBoundary>
       </section>
       {hasSheet && (
         <aside
@@ -109,14 +114,20 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           <div className={styles.grab}>
             <ResizeHandle label={t('shell.sheet')} orientation="horizontal" {...sheet} />
           </div>
-          <SidePanelBody
-            showsWhyCard={showsWhyCard}
-            hasSummary={page === 'playground' && !isHandheld}
-            hasEvents={sheet.value >= 340 && task?.renderCaption === undefined}
-          />
+          <ErrorBoundary>
+            <SidePanelBody
+              showsWhyCard={showsWhyCard}
+              hasSummary={page === 'playground' && !isHandheld}
+              hasEvents={sheet.value >= 340 && task?.renderCaption === undefined}
+            />
+          </ErrorBoundary>
         </aside>
       )}
-      {!isSimple && <TimelineFooter />}
+      {!isSimple && (
+        <ErrorBoundary>
+          <TimelineFooter />
+        </ErrorBoundary>
+      )}
       {hasActions && isHandheld && (
         <section className={styles.dock} aria-label={t('actions.selection')}>
           <StageFooter docked />

@@ -19,6 +19,7 @@ import { StoryStageActions } from '../../ui/story/StoryStageActions.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
 import { useIsSimpleLayout } from '../use-simple-layout.ts'
 import { SimpleLayoutFooter } from './SimpleLayoutFooter.tsx'
+import { ErrorBoundary } from '../../ui/kit/ErrorBoundary.tsx'
 
 const SequenceView = lazyComponent(
   async () => (await import('../../ui/sequence/SequenceView.tsx')).SequenceView,
@@ -27,6 +28,20 @@ const SideBySideStages = lazyComponent(async () => (await import('./SideBySideSt
 
 /** Renders the stage once there is a moment to show, along with any loading or error status. */
 export function StageBody() {
+  return (
+    <ErrorBoundary fallback={<Playback />}>
+      <StageContent />
+    </ErrorBoundary>
+  )
+}
+
+/** Advances the playhead in place of the stage. */
+function Playback() {
+  usePlayback()
+  return null
+}
+
+function StageContent() {
   useEffect(installPrintRenderer, [])
   // An embed shows nothing until it reaches the moment its author chose.
   const isLoading = useStorySelector(isStoryLoading)

@@ -1,6 +1,7 @@
 import { lazy, Suspense, useEffect, useReducer, type ComponentType } from 'react'
 
 import { loadLazyTexts } from '../../../i18n/translator.ts'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
 
 /**
  * `React.lazy` with its own Suspense boundary. Renders nothing while the chunk and its texts load, or if that fails,
@@ -21,7 +22,9 @@ export function lazyComponent<P extends object>(
     const [, rerender] = useReducer((count: number) => count + 1, 0)
     return (
       <Suspense fallback={<Loading load={load} onLoad={rerender} />}>
-        <Body {...props} />
+        <ErrorBoundary>
+          <Body {...props} />
+        </ErrorBoundary>
       </Suspense>
     )
   }

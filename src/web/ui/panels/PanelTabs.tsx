@@ -13,6 +13,7 @@ import { useSideViewTab } from '../shared/use-side-view.ts'
 import { LazyStoryFigure } from './LazyStoryFigure.tsx'
 import styles from './PanelTabs.module.css'
 import { PanelBody } from './index.ts'
+import { ErrorBoundary } from '../kit/ErrorBoundary.tsx'
 
 /** The tab bar of all panels, above the body of the selected one. Fills its container. */
 export function PanelTabs() {
@@ -79,7 +80,9 @@ export function PanelTabs() {
         ) : isSubject && subject !== null ? (
           <LazyStoryFigure shown={subject} />
         ) : (
-          <PanelBody id={panel} />
+          <ErrorBoundary key={panel}>
+            <PanelBody id={panel} />
+          </ErrorBoundary>
         )}
       </Tabs.Content>
     </Tabs.Root>
