@@ -153,7 +153,7 @@ export function buildFaqPage(card: GuidePageInfo, { faq, cards, lang }: Guide): 
         `[${t('playAnswer')}](${name}.md)`,
         html`<details>
           <summary>${t('answerScript')}</summary>
-          <pre>${script}</pre>
+          <pre translate="no">${script}</pre>
         </details>`.html,
       ]
     }),

@@ -99,7 +99,7 @@ function renderFigure({ title, attributes, isStory }: GalleryFigure, lang: Lang)
     ${SNIPPET_FORMAT_IDS.map((format) => html`<pre data-format="${format}">${formatSnippet(format, { site: INSTALL_PATH, attributes, still })}</pre>`)}
     <footer>
       <button type="button" data-copy aria-live="polite">${t('copy')}</button>
-      ${isStory ? html`<p>${t('addStory')} <code>${EMBED_COMMAND} ${name}</code></p>` : ''}
+      ${isStory ? html`<p>${t('addStory')} <code translate="no">${EMBED_COMMAND} ${name}</code></p>` : ''}
     </footer>
   </article>`
 }

@@ -7,6 +7,7 @@ import {
   showNoticeOnSlowLoad,
   watchLoadFailures,
 } from './loading-notice.ts'
+import { supportPageTranslation } from './page-translation.ts'
 
 /** Defined by `tools/build/standalone-scripts.ts`. */
 declare const SCRIPT_URLS: Readonly<Record<'worker' | Lang, string>>
@@ -34,6 +35,7 @@ export function boot(prepare: () => void): void {
   prepare()
   // The first use of `Intl` loads the browser's locale data, which is best done while the page script downloads.
   setTimeout(() => new Intl.ListFormat())
+  supportPageTranslation()
   showNoticeOnSlowLoad()
   watchLoadFailures(handoff.reportLoadFailure)
 }

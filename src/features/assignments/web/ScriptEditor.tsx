@@ -137,12 +137,17 @@ export function ScriptEditorPanel() {
         <p className={styles.under} role="group" aria-label={t('suggestions')}>
           {words.slice(0, MAX_SUGGESTIONS).map((word, index) => (
             <button key={word} type="button" className={controls.button} onClick={() => accept(word)}>
-              <code>{word}</code> {index === 0 && <small>Tab</small>}
+              <code translate="no">{word}</code> {index === 0 && <small>Tab</small>}
             </button>
           ))}
         </p>
       ) : (
-        <pre className={styles.under} data-testid="script-output" tabIndex={printed === '' ? undefined : 0}>
+        <pre
+          translate="no"
+          className={styles.under}
+          data-testid="script-output"
+          tabIndex={printed === '' ? undefined : 0}
+        >
           {printed}
         </pre>
       )}

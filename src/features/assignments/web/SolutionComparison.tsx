@@ -70,7 +70,7 @@ export function SolutionComparison({ solutions }: { readonly solutions: readonly
               ))}
             </div>
             <p>
-              <code>
+              <code translate="no">
                 {actions
                   .slice(0, MAX_LISTED_ACTIONS)
                   .map(({ text }) => text)

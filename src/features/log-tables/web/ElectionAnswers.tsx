@@ -57,7 +57,9 @@ export function ElectionAnswers({
               onClick={select(null)}
               onFocus={select(null)}
             >
-              <b className={styles.name}>{name} </b>
+              <b className={styles.name} translate="no">
+                {name}{' '}
+              </b>
               <b>{t.wins(election.wins)}</b>
               {t.votes(election.votes.filter(({ isGranted }) => isGranted).length)}
             </button>

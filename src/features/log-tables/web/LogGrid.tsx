@@ -125,7 +125,7 @@ export function LogGrid({
           >
             <span role="rowheader">
               <button {...cellProps(row, 0)} className={styles.name}>
-                <b>{one.name}</b> <small>{t.rowState(one)}</small>
+                <b translate="no">{one.name}</b> <small>{t.rowState(one)}</small>
               </button>
             </span>
             {one.terms.map((term, i) => {

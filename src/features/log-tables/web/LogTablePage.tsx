@@ -288,8 +288,8 @@ function TableText({
       />
       <p id={id}>
         {t.textHint}
-        <code>b (down): 1 1 2</code>
-        <code>c (term 8, commit 2): 1 1 3</code>
+        <code translate="no">b (down): 1 1 2</code>
+        <code translate="no">c (term 8, commit 2): 1 1 3</code>
       </p>
     </div>
   )

@@ -92,7 +92,7 @@ function ConnectHelp() {
       <h2>{t('connectTitle')}</h2>
       <p>{t('connectText')}</p>
       <div className={styles.command}>
-        <code>{command.split(/(?<=[,=])/).flatMap((part, i) => [part, <wbr key={i} />])}</code>
+        <code translate="no">{command.split(/(?<=[,=])/).flatMap((part, i) => [part, <wbr key={i} />])}</code>
         <button type="button" className={kit.button} onClick={() => void copyText(command).then(setCopied)}>
           <span role="status">{t(isCopied ? 'copied' : 'copy')}</span>
         </button>
@@ -101,7 +101,7 @@ function ConnectHelp() {
       <ul>
         {endpoints.split(',').map((endpoint) => (
           <li key={endpoint}>
-            <code>{endpoint}</code>
+            <code translate="no">{endpoint}</code>
           </li>
         ))}
       </ul>
@@ -207,7 +207,9 @@ const Row = memo(function Row({
     <tr aria-current={isPicked || undefined} onClick={pick}>
       <td className={styles.time}>{formatClock(sentAt)}</td>
       <td title={client}>{client}</td>
-      <td className={styles.member}>{member}</td>
+      <td className={styles.member} translate="no">
+        {member}
+      </td>
       <td>
         <button type="button" tabIndex={isTabStop ? 0 : -1} title={command}>
           {command}

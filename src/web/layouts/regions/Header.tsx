@@ -60,7 +60,7 @@ export function Header({
     <>
       <SkipLinks targets={skipTo} />
       <header className={styles.header}>
-        <h1 className={hasLogo ? styles.name : kit.srOnly} aria-label="etcdscope">
+        <h1 translate="no" className={hasLogo ? styles.name : kit.srOnly} aria-label="etcdscope">
           {hasLogo ? (
             <a {...linkTo('playground')}>
               <Logo />

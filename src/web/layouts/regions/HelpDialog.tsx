@@ -70,7 +70,9 @@ function ShortcutList({ section, title }: { readonly section: string; readonly t
           <div key={i}>
             <dt>
               {formatKeys(keys).map((key) => (
-                <kbd key={key}>{key === 'Space' ? tHelp('keySpace') : key}</kbd>
+                <kbd translate="no" key={key}>
+                  {key === 'Space' ? tHelp('keySpace') : key}
+                </kbd>
               ))}
             </dt>
             <dd>{typeof label === 'string' ? tHelp(label) : label(tHelp.lang)}</dd>

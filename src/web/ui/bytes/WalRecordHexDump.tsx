@@ -23,11 +23,17 @@ export function WalRecordHexDump({ card }: { readonly card: WalRecordDetails }) 
     <section className={styles.card} aria-label={walRecordTitle(item, t)} style={termColorStyle(term)}>
       <header className={styles.head}>
         <strong>{walRecordTitle(item, t)}</strong>{' '}
-        <code>{t('position', { offset: item.offset, bytes: item.bytes })}</code>{' '}
+        <code translate="no">{t('position', { offset: item.offset, bytes: item.bytes })}</code>{' '}
         <span>{t(card.crcValid ? item.status : 'damaged')}</span>
       </header>
       <div className={styles.columns}>
-        <p className={styles.hex} aria-label={t('hex')} role="group" onMouseLeave={() => setHovered(null)}>
+        <p
+          className={styles.hex}
+          translate="no"
+          aria-label={t('hex')}
+          role="group"
+          onMouseLeave={() => setHovered(null)}
+        >
           {fields.map((field, i) => (
             <HexSpan
               key={field.from}

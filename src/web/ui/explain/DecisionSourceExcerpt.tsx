@@ -43,9 +43,9 @@ function SourceExcerpt({ code }: { readonly code: SourceLineDecision }) {
   return (
     <figure className={styles.excerpt} ref={scrollIntoView}>
       <figcaption>
-        <code>src/etcd/{file}</code>
+        <code translate="no">src/etcd/{file}</code>
       </figcaption>
-      <pre>
+      <pre translate="no">
         {excerpt.lines.map((line, i) => (
           <div key={i} data-decides={i === excerpt.decisionIndex || undefined}>
             <span className={styles.number} aria-hidden="true">
@@ -57,7 +57,7 @@ function SourceExcerpt({ code }: { readonly code: SourceLineDecision }) {
         ))}
       </pre>
       <p>
-        {t('why.codeGives')} <code>{formatCodeValue(code.result)}</code>
+        {t('why.codeGives')} <code translate="no">{formatCodeValue(code.result)}</code>
       </p>
     </figure>
   )

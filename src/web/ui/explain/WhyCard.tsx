@@ -76,7 +76,10 @@ export function WhyCard() {
           <RichText parts={title} />
         </h2>
         <button type="button" className={controls.quiet} onClick={close}>
-          {t('why.close')} <kbd className={controls.key}>{t('why.escape')}</kbd>
+          {t('why.close')}{' '}
+          <kbd translate="no" className={controls.key}>
+            {t('why.escape')}
+          </kbd>
         </button>
       </header>
       <div className={styles.body}>
@@ -134,7 +137,7 @@ function Sources({ why }: { readonly why: WhyCardData }) {
         <>
           <dt>{t('why.answer')}</dt>
           <dd>
-            <code>{errorMessage}</code>
+            <code translate="no">{errorMessage}</code>
           </dd>
         </>
       )}
@@ -155,7 +158,7 @@ function Sources({ why }: { readonly why: WhyCardData }) {
       </dd>
       <dt>{t('why.source')}</dt>
       <dd>
-        {formatRuleCitation(why.rule, t.lang)}; <code>{WHY_CARD_RULES[why.rule].code}</code>
+        {formatRuleCitation(why.rule, t.lang)}; <code translate="no">{WHY_CARD_RULES[why.rule].code}</code>
       </dd>
       {etcdDifference !== undefined && (
         <>

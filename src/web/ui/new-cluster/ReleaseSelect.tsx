@@ -30,7 +30,9 @@ export function ReleaseSelect({
           {all
             .filter((one) => minorVersionOf(one) === minor)
             .map((one) => (
-              <option key={one}>{one}</option>
+              <option key={one} value={one}>
+                {one}
+              </option>
             ))}
         </optgroup>
       ))}

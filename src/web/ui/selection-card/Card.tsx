@@ -33,7 +33,7 @@ export function Card({
         <p>
           <b>{title}</b> <span>{subtitle}</span>
         </p>
-        <code>{tag}</code>
+        <code translate="no">{tag}</code>
         <button
           type="button"
           className={controls.quiet}
@@ -80,7 +80,7 @@ export function FieldTable({ fields }: { readonly fields: readonly Field[] }) {
         const text = String(value)
         const isLong = text.length > 9
         return (
-          <tbody key={`${paper} ${etcd}`}>
+          <tbody translate="no" key={`${paper} ${etcd}`}>
             <tr>
               <th scope="row">{paper ?? '–'}</th>
               <td>{etcd ?? '–'}</td>

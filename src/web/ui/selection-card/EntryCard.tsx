@@ -31,7 +31,11 @@ export function EntryCard({ selected }: { readonly selected: Extract<AppSelectio
   return (
     <Card label={title} title={title} subtitle={term === 0 ? '' : texts.entryTerm({ term })}>
       <div>
-        {entry !== undefined && <code className={styles.content}>{formatEntryLabel(entry, t.lang)}</code>}
+        {entry !== undefined && (
+          <code translate="no" className={styles.content}>
+            {formatEntryLabel(entry, t.lang)}
+          </code>
+        )}
         {purpose !== undefined && <p>{purpose}</p>}
       </div>
       <div className={styles.outcome}>

@@ -4,5 +4,9 @@ import { useNameShortener } from '../../session/session-context.tsx'
 /** A member's name, as short as on the stage. Its tooltip has the full name. */
 export function MemberName({ name }: { readonly name: Name }) {
   const label = useNameShortener()(name)
-  return label === name ? name : <span title={name}>{label}</span>
+  return (
+    <span translate="no" title={label === name ? undefined : name}>
+      {label}
+    </span>
+  )
 }

@@ -24,6 +24,7 @@ function PartSpan({ part }: { readonly part: RichTextPart }) {
   return (
     <span
       className={name}
+      translate={part.kind === 'member' || part.kind === 'key' ? 'no' : undefined}
       title={part.kind === 'member' && text !== part.text ? part.member : undefined}
       data-strong={part.strong || undefined}
       style={part.kind === 'term' ? { color: termLineCssColor(part.term) } : undefined}
@@ -52,7 +53,7 @@ function WriteChip({ part }: { readonly part: RichTextPart & { readonly kind: 'w
   return (
     <>
       {text === part.text ? '' : ' '}
-      <span className={styles.write} style={termColorStyle(part.term)}>
+      <span className={styles.write} translate="no" style={termColorStyle(part.term)}>
         {text}
       </span>
     </>

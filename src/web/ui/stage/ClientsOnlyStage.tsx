@@ -20,7 +20,7 @@ export function ClientsOnlyStage() {
         <dl key={name} data-drawn="client" aria-label={clientDisplayName(name, t.lang)}>
           {requests.slice(-3).map((request) => (
             <div key={request.request}>
-              <dt>
+              <dt translate="no">
                 <b>{clientDisplayName(name, t.lang)}</b> {formatCommand(request)}
               </dt>
               <dd>{formatRequestState({ ...request, outcome: null }, session.playhead(), texts)}</dd>

@@ -105,7 +105,7 @@ function LogEndComparison({ ends }: { readonly ends: readonly MemberLogEnd[] }) 
               <span>
                 <MemberName name={name} />
               </span>
-              <code>
+              <code translate="no">
                 {at.term}·{at.index}
               </code>
               {after !== undefined && <b>{is === 0 ? '=' : is > 0 ? '>' : '<'}</b>}

@@ -112,7 +112,7 @@ function QuizAnswers({ choices }: { readonly choices: readonly (readonly RichTex
           aria-keyshortcuts={String(answer + 1)}
           onClick={() => session.sendToPlayer({ type: 'CHOOSE', choice: answer })}
         >
-          <kbd>{answer + 1}</kbd>
+          <kbd translate="no">{answer + 1}</kbd>
           <span>
             <RichText parts={parts} />
           </span>

@@ -20,7 +20,9 @@ export function StorySourceDialog({
     <Dialog label={t('script')} className={styles.dialog} onClose={onClose}>
       <h2>{t('script')}</h2>
       <p>{t('scriptHint')}</p>
-      <pre tabIndex={0}>{text}</pre>
+      <pre translate="no" tabIndex={0}>
+        {text}
+      </pre>
       <div className={styles.actions}>
         <span role="status">{copied ? t('copied') : ''}</span>
         <button

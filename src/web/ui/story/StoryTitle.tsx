@@ -103,7 +103,10 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
           <MenuItem onSelect={explore}>{t('leave')}</MenuItem>
           <MenuItem onSelect={close}>
             <span>
-              {t('leaveStory')} <kbd className={styles.key}>Esc</kbd>
+              {t('leaveStory')}{' '}
+              <kbd translate="no" className={styles.key}>
+                Esc
+              </kbd>
             </span>
           </MenuItem>
         </Menu>

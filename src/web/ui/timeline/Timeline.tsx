@@ -53,7 +53,7 @@ function SimTimeDisplay() {
   }, 2)
   return (
     <div className={styles.clock} role="timer" aria-label={t('timeline.virtual')} aria-live="off">
-      <span className={styles.digits}>
+      <span className={styles.digits} translate="no">
         <span className={styles.sizer} ref={sizer} aria-hidden="true">
           {formatShortClock(0)}
         </span>

@@ -32,7 +32,7 @@ export function Slides({ story, stills, isUnverified }: HandoutStory & { readonl
       <section key={step.line} className={styles.slide} data-slide="">
         <div className={styles.picture}>
           {still.serverLog !== undefined ? (
-            <pre>
+            <pre translate="no">
               <b>{step.sideView.args[0]}</b>
               {still.serverLog.map((line) => `\n${line}`)}
             </pre>

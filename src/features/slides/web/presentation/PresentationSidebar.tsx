@@ -33,7 +33,7 @@ function RecentRequests() {
     <dl className={styles.requests}>
       {last.map((request) => (
         <div key={request.request}>
-          <dt>{formatCommand(request)}</dt>
+          <dt translate="no">{formatCommand(request)}</dt>
           <dd>{formatRequestState({ ...request, outcome: null }, session.playhead(), texts)}</dd>
         </div>
       ))}

@@ -50,6 +50,7 @@ export const ConsoleCommandBlock = memo(function ConsoleCommandBlock({
       </div>
       {pieces.length > 0 && (
         <pre
+          translate="no"
           className={styles.output}
           data-table={isTable(pieces) || undefined}
           {...(isWide(pieces) && { tabIndex: 0 })}
@@ -90,12 +91,18 @@ function Command({
       {text}
     </>
   )
-  if (!sendsRequest || startedAt === null) return <code className={styles.command}>{shown}</code>
+  if (!sendsRequest || startedAt === null)
+    return (
+      <code translate="no" className={styles.command}>
+        {shown}
+      </code>
+    )
   return (
     <button
       type="button"
       className={styles.command}
       aria-pressed={isSelected}
+      translate="no"
       aria-label={t('choose', { line: text })}
       title={title}
       onClick={() => {

@@ -134,7 +134,14 @@ function EmptyConsole({ type, locked }: { readonly type: (text: string) => void;
       <p className={styles.suggestions}>
         {t('tryThis')}{' '}
         {SUGGESTED_COMMANDS.map((line) => (
-          <button key={line} type="button" lang="en" className={styles.choice} onClick={() => type(line)}>
+          <button
+            key={line}
+            type="button"
+            lang="en"
+            className={styles.choice}
+            translate="no"
+            onClick={() => type(line)}
+          >
             {line}
           </button>
         ))}
@@ -170,5 +177,13 @@ function useStickToBottom(content: string) {
 
 /** Wraps command-line flags in `<code>`, so that the text does not break at their hyphens. */
 function keepFlagsUnbroken(text: string): ReactNode {
-  return text.split(/(--[a-z-]+)/).map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>))
+  return text.split(/(--[a-z-]+)/).map((part, i) =>
+    i % 2 === 0 ? (
+      part
+    ) : (
+      <code translate="no" key={i}>
+        {part}
+      </code>
+    ),
+  )
 }

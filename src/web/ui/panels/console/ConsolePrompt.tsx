@@ -142,7 +142,13 @@ export function ConsolePrompt({
         <div className={styles.choices} role="group" aria-label={t('choices')}>
           {choices.length === 0 && <span role="status">{t('noCompletion')}</span>}
           {choices.map((word) => (
-            <button key={word} type="button" className={styles.choice} onClick={() => choose(word)}>
+            <button
+              key={word}
+              type="button"
+              className={styles.choice}
+              translate="no"
+              onClick={() => choose(word)}
+            >
               {tabCompletionLabel(word, endpoints)}
             </button>
           ))}
@@ -249,6 +255,7 @@ function EndpointList({
           key={endpoint.address}
           type="button"
           className={styles.choice}
+          translate="no"
           title={t('writeEndpoint', endpoint)}
           onClick={() => onInsert(endpoint.address)}
         >

@@ -153,6 +153,7 @@ function FileSelect({ files, shown, onSelect }: FileSelectProps) {
   return (
     <select
       className={`${controls.select} ${styles.file}`}
+      translate="no"
       aria-label={t('file')}
       value={shown}
       onChange={({ target }) => onSelect(target.value)}
@@ -207,7 +208,7 @@ function DataDirDownload({ member }: { readonly member: string }) {
       {done !== null && (
         <div className={styles.commands} role="status">
           <p>{t('downloaded', { name: done.name })}</p>
-          <pre>{done.commands.join('\n')}</pre>
+          <pre translate="no">{done.commands.join('\n')}</pre>
           <button type="button" className={controls.button} onClick={() => setDone(null)}>
             {t('closeCommand')}
           </button>
@@ -231,7 +232,7 @@ function FatalErrorBanner({ disk, member }: { readonly disk: DiskFilesView; read
   if (disk.fatalError === null) return null
   return (
     <div className={styles.fatalError} role="status">
-      {t('died', { member })} <code>{disk.fatalError.text}</code>{' '}
+      {t('died', { member })} <code translate="no">{disk.fatalError.text}</code>{' '}
       {event !== null && (
         <button type="button" className={controls.button} onClick={() => open({ kind: 'event', event })}>
           {t('why')}

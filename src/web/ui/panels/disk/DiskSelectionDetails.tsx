@@ -94,7 +94,10 @@ interface DetailsCardProps {
 function DetailsCard({ path, title, rows }: DetailsCardProps) {
   return (
     <section className={`${styles.slot} ${styles.card}`} aria-label={title}>
-      <strong>{title}</strong> <code className={styles.path}>{path}</code>
+      <strong>{title}</strong>{' '}
+      <code translate="no" className={styles.path}>
+        {path}
+      </code>
       <dl className={styles.facts}>
         {rows.map(([name, value], i) => (
           <div key={i}>

@@ -149,7 +149,7 @@ function Line({
         </b>
       )}
       <span>{line.level === 'INFO' ? 'I' : line.level === 'WARN' ? 'W' : 'E'}</span>
-      <code>
+      <code translate="no">
         {formatText(line.text)}
         {line.fields !== undefined && line.fields.length > 0 && (
           <i>{formatText(` ${formatLogFields(line.fields)}`)}</i>

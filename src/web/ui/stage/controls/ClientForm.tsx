@@ -121,9 +121,15 @@ function Fields({ world }: { readonly world: World }) {
             value={form.verb}
             onChange={(event) => set({ verb: parseVerb(event.currentTarget.value) })}
           >
-            <option>put</option>
-            <option>get</option>
-            <option>del</option>
+            <option value="put" translate="no">
+              put
+            </option>
+            <option value="get" translate="no">
+              get
+            </option>
+            <option value="del" translate="no">
+              del
+            </option>
           </select>
         )}
       </Field>
@@ -165,7 +171,9 @@ function Fields({ world }: { readonly world: World }) {
               {leader === null ? t('stage.toLeader') : t('stage.toLeaderNow', { name: leader })}
             </option>
             {world.members.map(({ name }) => (
-              <option key={name}>{name}</option>
+              <option key={name} value={name} translate="no">
+                {name}
+              </option>
             ))}
           </select>
         )}
@@ -215,7 +223,7 @@ function RequestList({ client }: { readonly client: ClientView }) {
         .slice(0, MAX_LISTED_REQUESTS)
         .map((request) => (
           <li key={request.request}>
-            <code>{formatCommand(request)}</code>
+            <code translate="no">{formatCommand(request)}</code>
             <span>{formatRequestState(request, at, texts)}</span>
           </li>
         ))}

@@ -113,7 +113,9 @@ export const LogsTable = memo(function LogsTable({
           return (
             <tr key={member.name}>
               <th scope="row">
-                <span className={controls.srOnly}>{member.name}</span>
+                <span className={controls.srOnly} translate="no">
+                  {member.name}
+                </span>
               </th>
               {columns.map((column) => {
                 const own = row.filter((item) => overlaps(item, column))
