@@ -7,7 +7,7 @@ import { build, defineConfig, mergeConfig, type Plugin, type Rolldown, type User
 import { LANGS } from './src/base/lang.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
 import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
-import { bootScriptPlugin, elementScriptPlugin } from './tools/build/standalone-scripts.ts'
+import { bootScriptPlugin, elementScriptPlugin, frameCopyPlugin } from './tools/build/standalone-scripts.ts'
 
 /** Everything that an entry needs at startup. The default splitting makes 60 chunks of it, which waste bytes on importing each other. */
 const STARTUP_CHUNK: Rolldown.CodeSplittingGroup = { name: 'start', tags: ['$initial'] }
@@ -97,6 +97,7 @@ const EMBED: UserConfig = {
     bootScriptPlugin('embed.html', 'web/boot/embed-main.ts'),
     elementScriptPlugin(),
     replacementsPlugin(),
+    frameCopyPlugin(),
   ],
   publicDir: false,
   build: {

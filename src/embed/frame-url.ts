@@ -86,3 +86,9 @@ export function galleryPath(lang: string): string {
 export type PlaygroundView = NonNullable<EtcdScopeAttributes['view']>
 
 export const PLAYGROUND_VIEWS: readonly PlaygroundView[] = ['cluster', 'logs', 'wal', 'revisions', 'inside']
+
+/**
+ * The copy of `embed.html` that the element loads. Hosts with clean URLs redirect a `.html` file, sometimes to where its
+ * relative URLs break, but serve a `.htm` file as it is.
+ */
+export const FRAME_FILE = 'embed.htm'

@@ -66,6 +66,7 @@ describe('with one language, a built-in story and the author’s own', () => {
     )
     expect(files.filter((file) => file.endsWith('.html'))).toEqual(['embed.html'])
     const frame = readFileSync(join(folder, 'embed.html'), 'utf8')
+    expect(readFileSync(join(folder, 'embed.htm'), 'utf8')).toBe(frame)
     expect([frame.includes('noindex'), frame.includes('data-app')]).toEqual([true, false])
     expect(readFileSync(join(folder, 'licences.txt'), 'utf8')).toMatch(/^react-dom \d/m)
   })

@@ -7,6 +7,7 @@ import { build, type Plugin, type Rolldown } from 'vite'
 
 import { LANGS } from '../../src/base/lang.ts'
 import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
+import { FRAME_FILE } from '../../src/embed/frame-url.ts'
 
 /** Global names, with the expressions that replace them. */
 type Defines = Record<string, string>
@@ -21,6 +22,20 @@ export function elementScriptPlugin(): Plugin {
     async generateBundle() {
       this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source: await bundleElementScript(define) })
       this.emitFile({ type: 'asset', fileName: 'etcd-scope.css', source: buildElementStyleSheet() })
+    },
+  }
+}
+
+/** Copies the finished `embed.html` to `FRAME_FILE`. It must follow the plugins that change the page. */
+export function frameCopyPlugin(): Plugin {
+  return {
+    name: 'frame-copy',
+    generateBundle: {
+      order: 'post',
+      handler(_options, { 'embed.html': page }) {
+        if (page?.type === 'asset')
+          this.emitFile({ type: 'asset', fileName: FRAME_FILE, source: page.source })
+      },
     },
   }
 }

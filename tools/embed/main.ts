@@ -12,6 +12,7 @@ import { formatInstructions } from './instructions.ts'
 import { readManifest, replaceOwnFiles, type Files } from './owned-folder.ts'
 import { listFigures, verifyOwnStories } from './stories.ts'
 import { UsageError } from './usage-error.ts'
+import { FRAME_FILE } from '../../src/embed/frame-url.ts'
 
 const USAGE = `npm run embed -- DIR [--lang ${LANGS.join('|')}] [STORY…]`
 const HELP = `Usage: ${USAGE}
@@ -94,7 +95,8 @@ async function bundle(onlyLang: Lang | undefined): Promise<Files> {
       .map((file) => [file.fileName, file.type === 'chunk' ? file.code : file.source]),
   )
   // The folder has no app for a figure to link to.
-  return files.set('embed.html', String(files.get('embed.html')).replace(' data-app', ''))
+  const frame = String(files.get('embed.html')).replace(' data-app', '')
+  return files.set('embed.html', frame).set(FRAME_FILE, frame)
 }
 
 function formatSummary(dir: string, files: Files, removed: readonly string[]): string {

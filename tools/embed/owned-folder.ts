@@ -21,7 +21,7 @@ export type Files = ReadonlyMap<string, string | Uint8Array>
 
 /** The paths that a manifest may list. Even in an edited manifest, they cannot leave the folder. */
 const OWN_PATH =
-  /^(embed\.html|etcd-scope\.(js|css)|licences\.txt|(assets|stills|stories)(\/[\w-]+)*\/[\w-]+(\.[\w-]+)+)$/
+  /^(embed\.html?|etcd-scope\.(js|css)|licences\.txt|(assets|stills|stories)(\/[\w-]+)*\/[\w-]+(\.[\w-]+)+)$/
 
 /**
  * Replaces the files of an earlier run with `files`, and returns the paths of those that it removed. Throws `UsageError`,
