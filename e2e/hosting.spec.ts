@@ -155,3 +155,44 @@ test('a link that replays differently offers to open in the version that created
   )
   await docs.close()
 })
+
+test('Send, Enter and Run work in a sandbox without allow-forms', async ({ page, site }) => {
+  const src = `${site}embed.html#playground=cluster&embed=stage+narration+console&controls=full`
+  const docs = await serveEmbedHostPage(
+    `<!doctype html><iframe width="1200" height="800" sandbox="allow-scripts allow-same-origin" src="${src}"></iframe>`,
+  )
+  await page.goto(docs.url)
+  const frame = page.frameLocator('iframe')
+  const expectSent = (key: string) =>
+    expect
+      .poll(async () => JSON.stringify(await page.frames()[1]?.evaluate('etcdscope.recording()')))
+      .toContain(key)
+  const field = frame.getByRole('form').getByLabel('Key')
+  for (const key of ['clicked', 'entered']) {
+    if (!(await field.isVisible())) {
+      await frame.getByRole('button', { name: 'More actions' }).click()
+      await frame.getByRole('menuitem', { name: 'Custom request…' }).click()
+    }
+    await field.fill(key)
+    await (key === 'clicked'
+      ? frame.getByRole('button', { name: 'Send', exact: true }).click()
+      : field.press('Enter'))
+    await expectSent(key)
+  }
+  await frame.locator('[data-prompt]').fill('etcdctl put typed 1')
+  await frame.getByRole('button', { name: 'Run', exact: true }).click()
+  await expectSent('typed')
+  await docs.close()
+})
+
+test('a figure plays on a host that redirects .html files to clean URLs', async ({ page }) => {
+  const docs = await serveEmbedHostPage(
+    '<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js"></script><etcd-scope playground></etcd-scope>',
+  )
+  await page.route(/\.html$/, (route) =>
+    route.fulfill({ status: 301, headers: { location: route.request().url().replace('.html', '/') } }),
+  )
+  await page.goto(docs.url)
+  await expect(page.frameLocator('iframe').getByRole('button', { name: /, leader/ })).toBeVisible()
+  await docs.close()
+})
