@@ -5,8 +5,8 @@ import { useNameShortener } from '../../session/session-context.tsx'
 export function MemberName({ name }: { readonly name: Name }) {
   const label = useNameShortener()(name)
   return (
-    <span translate="no" title={label === name ? undefined : name}>
+    <bdi translate="no" title={label === name ? undefined : name}>
       {label}
-    </span>
+    </bdi>
   )
 }
