@@ -33,8 +33,8 @@ function getWatcher(query: string): WatchedQuery {
 
 /** Returns `devicePixelRatio`, and re-renders when it changes. Zooming changes it without resizing a frame of fixed size. */
 export function usePixelRatio(): number {
-  useMediaQuery(`(resolution: ${devicePixelRatio}dppx)`)
-  return devicePixelRatio
+  const { subscribe } = getWatcher(`(resolution: ${devicePixelRatio}dppx)`)
+  return useSyncExternalStore(subscribe, () => devicePixelRatio)
 }
 
 export interface Viewport {
