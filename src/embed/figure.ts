@@ -161,7 +161,7 @@ export class Figure implements ScheduledFigure {
   }
 
   private get title(): string {
-    const number = [...document.querySelectorAll<Element>('etcd-scope')].indexOf(this.element) + 1
+    const number = [...document.querySelectorAll(this.element.localName)].indexOf(this.element) + 1
     return this.element.title || (number > 1 ? `${this.texts.title} (${number})` : this.texts.title)
   }
 
