@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { build, defineConfig, mergeConfig, type Plugin, type Rolldown, type UserConfig } from 'vite'
 
 import { LANGS } from './src/base/lang.ts'
+import { CONTROLS_CHUNK, deferredControlsPlugin } from './tools/build/deferred-controls.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
 import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
 import { bootScriptPlugin, elementScriptPlugin, frameCopyPlugin } from './tools/build/standalone-scripts.ts'
@@ -18,10 +19,11 @@ const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
 )
 
 /**
- * The lazy chunks of `embed.html`. Authors commit every file, so there are few: one for the close-ups, and one for
+ * The lazy chunks of `embed.html`. Authors commit every file, so there are few: the controls, the close-ups and
  * the rest. A chunk also takes its modules' imports, unless an earlier one has them.
  */
 const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
+  CONTROLS_CHUNK,
   { name: 'inside', test: /(inside-view[.]ts|features.pictures[.]ts)$/ },
   { name: 'more' },
 ]
@@ -94,10 +96,11 @@ const APP: UserConfig = {
 
 const EMBED: UserConfig = {
   plugins: [
-    bootScriptPlugin('embed.html', 'web/boot/embed-main.ts'),
+    bootScriptPlugin('embed.html', 'web/boot/embed-main.ts', ['controls']),
     elementScriptPlugin(),
     replacementsPlugin(),
     frameCopyPlugin(),
+    deferredControlsPlugin(),
   ],
   publicDir: false,
   build: {

@@ -52,8 +52,9 @@ export async function bundleElementScript(define: Defines = {}): Promise<string>
 /**
  * Builds a page's boot script, and adds it to the page.
  * @param entry Relative to `src/`.
+ * @param chunks The chunks that it may preload, besides the languages.
  */
-export function bootScriptPlugin(html: string, entry: string): Plugin {
+export function bootScriptPlugin(html: string, entry: string, chunks: readonly string[] = []): Plugin {
   let define: Defines = {}
   return {
     name: 'boot-script',
@@ -71,6 +72,7 @@ export function bootScriptPlugin(html: string, entry: string): Plugin {
         }
         const urls = {
           worker: urlOf('worker-main'),
+          ...Object.fromEntries(chunks.map((name) => [name, urlOf(name)])),
           ...Object.fromEntries(LANGS.map((lang) => [lang, urlOf(`lang/${lang}-startup`)])),
         }
         const source = await bundleScript(entry, { ...define, SCRIPT_URLS: JSON.stringify(urls) })

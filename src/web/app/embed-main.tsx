@@ -9,6 +9,8 @@ import { canRunHere } from '../boot/handoff.ts'
 import { EmbedScreen } from '../layouts/EmbedScreen.tsx'
 import { setPictureImporter } from '../session/pages/features.ts'
 import { startPage } from './start-page.tsx'
+import { STORY_KINDS } from '../../story/story-ref.ts'
+import { loadDeferredComponents } from '../ui/kit/deferred-component.tsx'
 // Most figures play a story, so its loader is no chunk here.
 import '../session/story/story-loader.ts'
 
@@ -18,6 +20,12 @@ if (canRunHere()) {
   // The features' other texts are for their pages and commands, which a figure lacks.
   installFeatureTexts({ startup: [], lazy: featureTexts.figure })
   setPictureImporter(() => import('../../features/pictures.ts'))
-  startPage(<EmbedScreen />, createElementCalls)
-  parent.postMessage(FRAME_STARTED, '*')
+  const start = (): void => {
+    startPage(<EmbedScreen />, createElementCalls)
+    parent.postMessage(FRAME_STARTED, '*')
+  }
+  const controls = loadDeferredComponents()
+  // A playground needs its controls at once, so the boot script has requested them.
+  if (STORY_KINDS.some((kind) => parseHashParams(location.hash).has(kind))) start()
+  else void controls.then(start)
 }

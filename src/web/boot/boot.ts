@@ -9,8 +9,10 @@ import {
 } from './loading-notice.ts'
 import { supportPageTranslation } from './page-translation.ts'
 
+/** Only `embed.html` has `controls`. */
+type ScriptName = 'worker' | 'controls' | Lang
 /** Defined by `tools/build/standalone-scripts.ts`. */
-declare const SCRIPT_URLS: Readonly<Record<'worker' | Lang, string>>
+declare const SCRIPT_URLS: Readonly<Record<ScriptName, string>>
 
 /** More than the API accepts as pending, so that a flood is still answered with errors. */
 const MAX_HELD_MESSAGES = 1000
@@ -31,7 +33,7 @@ export function boot(prepare: () => void): void {
   globalThis.etcdscopeBoot = handoff
 
   // Download the language alongside the page script, which would request it only once it runs.
-  preload(SCRIPT_URLS[getReaderLang()])
+  preload(getReaderLang())
   prepare()
   // The first use of `Intl` loads the browser's locale data, which is best done while the page script downloads.
   setTimeout(() => new Intl.ListFormat())
@@ -54,7 +56,7 @@ function holdMessages(): BootHandoff['takeMessages'] {
 }
 
 /** Starts to download a module. Its request must match that of the later `import()`, which uses CORS. */
-function preload(href: string): void {
-  const attributes = { rel: 'preload', as: 'script', crossOrigin: 'anonymous', href }
+export function preload(name: ScriptName): void {
+  const attributes = { rel: 'preload', as: 'script', crossOrigin: 'anonymous', href: SCRIPT_URLS[name] }
   document.head.append(Object.assign(document.createElement('link'), attributes))
 }

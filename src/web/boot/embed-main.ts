@@ -2,13 +2,13 @@
 import { parseHashParams } from '../../base/hash-params.ts'
 import { STORY_KINDS, storyRefToPageName } from '../../story/story-ref.ts'
 import { prebuiltStoryPath, preloadPrebuiltFile } from '../session/story/prebuilt-request.ts'
-import { boot } from './boot.ts'
+import { boot, preload } from './boot.ts'
 import { getReaderLang } from './loading-notice.ts'
 
 boot(() => {
   const params = parseHashParams(location.hash)
   const kind = STORY_KINDS.find((one) => params.has(one))
-  if (kind === undefined) return
+  if (kind === undefined) return preload('controls')
   const name = storyRefToPageName({ kind, id: params.get(kind) ?? '' })
   if (/^[\w-]+$/.test(name)) preloadPrebuiltFile(prebuiltStoryPath(getReaderLang(), name))
 })
