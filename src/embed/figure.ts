@@ -6,6 +6,7 @@ import { FrameConnection } from './frame-connection.ts'
 import { buildEmbedIframeUrl, figureName, FRAME_FILE, stillPath } from './frame-url.ts'
 import { getLitName, watchLitName } from './lit-word.ts'
 import { readPageStyle, watchPageStyle } from './page-style.ts'
+import { prefetchEngine } from './prefetch-engine.ts'
 import { PAGING_KEYS, type PageStyle, type SavedFigure } from './protocol.ts'
 import { isSeen, reschedule, schedule, type Position, type ScheduledFigure } from './scheduler.ts'
 
@@ -119,6 +120,7 @@ export class Figure implements ScheduledFigure {
   }
 
   load(): void {
+    prefetchEngine(this.site)
     const frame: FrameConnection = new FrameConnection(this.buildUrl(location.origin), {
       onStart: () => void this.open(frame),
       onEvent: (name, detail) => {

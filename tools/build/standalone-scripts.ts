@@ -19,8 +19,11 @@ export function elementScriptPlugin(): Plugin {
     name: 'element-script',
     apply: 'build',
     configResolved: (config) => void (define = { ...config.define }),
-    async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source: await bundleElementScript(define) })
+    enforce: 'post',
+    async generateBundle(_options, bundle) {
+      const ENGINE_PATH = JSON.stringify(findFile(bundle, 'worker/start'))
+      const source = await bundleElementScript({ ...define, ENGINE_PATH })
+      this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source })
       this.emitFile({ type: 'asset', fileName: 'etcd-scope.css', source: buildElementStyleSheet() })
     },
   }
@@ -65,11 +68,7 @@ export function bootScriptPlugin(html: string, entry: string, chunks: readonly s
       async handler(_options, bundle) {
         const page = bundle[html]
         if (page?.type !== 'asset') return
-        const urlOf = (name: string): string => {
-          const file = Object.keys(bundle).find((one) => one.includes(`/${name}-`) && !one.endsWith('.css'))
-          if (file === undefined) throw new Error(`The build has no ${name}`)
-          return `./${file}`
-        }
+        const urlOf = (name: string): string => `./${findFile(bundle, name)}`
         const urls = {
           worker: urlOf('worker-main'),
           ...Object.fromEntries(chunks.map((name) => [name, urlOf(name)])),
@@ -81,6 +80,13 @@ export function bootScriptPlugin(html: string, entry: string, chunks: readonly s
       },
     },
   }
+}
+
+/** Returns the path of the script with this name, which ends in a hash. Throws if there is none. */
+function findFile(bundle: Rolldown.OutputBundle, name: string): string {
+  const file = Object.keys(bundle).find((one) => one.includes(`/${name}-`) && one.endsWith('.js'))
+  if (file === undefined) throw new Error(`The build has no ${name}`)
+  return file
 }
 
 /**
