@@ -50,6 +50,16 @@ for (const [path, needed] of [
     await site.close()
   })
 
+test('a figure carries out Take over while its controls are still loading', async ({ page, site }) => {
+  const release = await holdHttpRequests(page, /embed\/controls-/)
+  await page.goto(`${site}embed.html#demo=election&controls=play`, { waitUntil: 'commit' })
+  await readLeaderName(page)
+  await page.getByRole('button', { name: 'Take over' }).click()
+  await expect(page.getByRole('button', { name: 'Start over' })).toBeVisible()
+  release()
+  await expect(page.getByRole('button', { name: 'Write a key' })).toBeVisible()
+})
+
 test('a lazy view appears as soon as its chunk arrives, without waiting for a timer', async ({
   page,
   site,

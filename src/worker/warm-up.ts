@@ -1,23 +1,34 @@
-import { posAtEndOfInstant, type SimMicros } from '../model/position.ts'
+import { START_POS } from '../model/position.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../model/recording/default-recordings.ts'
-import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
-import { SeekableRun } from './run/seekable-run.ts'
-
-/** A request waits for at most this much of the run. */
-const SLICE_MICROS: SimMicros = 50_000
+import { WorkerHost } from './host.ts'
 
 /**
- * Simulates the playground's opening and discards it, until `signal` aborts. The worker is ready before the page has
- * loaded, and its first run is several times faster once the browser has compiled the engine.
+ * Plays the playground's opening and discards it, until `signal` aborts. On a first visit, the worker is ready before the
+ * page has loaded, and its first run is faster once the browser has compiled the engine.
  */
 export function warmUp(defer: (callback: () => void) => void, signal: AbortSignal): void {
-  let run: SeekableRun | undefined
-  const advanceTo = (at: SimMicros): void =>
+  const deferWhileIdle = (callback: () => void): void =>
     defer(() => {
-      if (signal.aborted || at > PLAYGROUND_START_POS.at) return
-      run ??= new SeekableRun(DEFAULT_RECORDING, INVARIANT_CHECKERS)
-      run.advance(posAtEndOfInstant(at))
-      advanceTo(at + SLICE_MICROS)
+      if (!signal.aborted) callback()
     })
-  advanceTo(0)
+  const host: WorkerHost = new WorkerHost({
+    post: ({ kind }) => {
+      if (kind === 'frames') deferWhileIdle(() => host.handleMessage({ kind: 'ack' }))
+    },
+    defer: deferWhileIdle,
+    chunks: {},
+  })
+  deferWhileIdle(() => {
+    host.handleMessage({
+      kind: 'request',
+      id: 1,
+      request: { kind: 'load', recording: DEFAULT_RECORDING, at: null },
+    })
+    host.handleMessage({
+      kind: 'simulate-ahead',
+      playhead: START_POS,
+      until: PLAYGROUND_START_POS.at,
+      grain: 100_000,
+    })
+  })
 }
