@@ -17,7 +17,7 @@ test('a figure shows its still and says that it is loading, however long that ta
   site,
 }) => {
   await page.clock.install()
-  const release = await holdHttpRequests(page, /embed\.htm/)
+  const release = await holdHttpRequests(page, /embed\.html/)
   await openHostPage(
     page,
     site,
@@ -41,7 +41,7 @@ test('a loading demo does not give away its ending, except in print, and plays a
   page,
   site,
 }) => {
-  const release = await holdHttpRequests(page, /embed\.htm/)
+  const release = await holdHttpRequests(page, /embed\.html/)
   await openHostPage(page, site, FIGURE)
   const figure = page.locator('etcd-scope')
   await expect(figure.locator('#still')).toHaveCSS('filter', /blur/)
@@ -54,7 +54,7 @@ test('a loading demo does not give away its ending, except in print, and plays a
 })
 
 test('a press on a member of a loading playground selects it', async ({ page, site }) => {
-  const release = await holdHttpRequests(page, /embed\.htm/)
+  const release = await holdHttpRequests(page, /embed\.html/)
   await openHostPage(page, site, '<etcd-scope playground></etcd-scope>')
   const figure = page.locator('etcd-scope')
   await expect(figure.locator('#still')).toHaveCSS('filter', 'none')
@@ -92,7 +92,7 @@ async function expectFailure(page: Page, reason: string): Promise<void> {
   const figure = page.locator('etcd-scope')
   await expect(figure.evaluate((element: EtcdScopeElement) => element.ready())).rejects.toThrow()
   await expect(figure.getByRole('status')).toContainText(`This figure could not be loaded, because ${reason}`)
-  await expect(figure.getByRole('link')).toHaveAttribute('href', /embed\.htm#v=1&(demo|scene)=/)
+  await expect(figure.getByRole('link')).toHaveAttribute('href', /embed\.html#v=1&(demo|scene)=/)
   await expect(figure.getByRole('img', { name: 'An election.' })).toBeVisible()
   await expect(figure.locator('#still')).toHaveCSS('filter', 'none')
   await expect(figure.locator('iframe')).toHaveCount(0)
@@ -106,16 +106,16 @@ const withHeader = (name: string, value: string) => async (route: Route) => {
 const answerWithHtml = (route: Route) => route.fulfill({ contentType: 'text/html', body: '<h1>Home</h1>' })
 
 const OBSTACLES: Readonly<Record<string, readonly [RegExp, (route: Route) => Promise<void>]>> = {
-  'embed.htm is missing': [/embed\.html/, (route) => route.fulfill({ status: 404, body: 'Not found' })],
-  'the server answers every URL with its home page': [/embed\.htm/, answerWithHtml],
+  'embed.html is missing': [/embed\.html/, (route) => route.fulfill({ status: 404, body: 'Not found' })],
+  'the server answers every URL with its home page': [/embed\.html/, answerWithHtml],
   'the worker is missing': [/worker-main/, (route) => route.abort()],
-  'the server forbids framing': [/embed\.htm/, withHeader('x-frame-options', 'DENY')],
-  'a policy blocks workers': [/embed\.htm/, withHeader('content-security-policy', "worker-src 'none'")],
+  'the server forbids framing': [/embed\.html/, withHeader('x-frame-options', 'DENY')],
+  'a policy blocks workers': [/embed\.html/, withHeader('content-security-policy', "worker-src 'none'")],
 }
 
 for (const [obstacle, [url, handler]] of Object.entries(OBSTACLES))
   test(`a figure says that it failed if ${obstacle}`, async ({ page, site, allowNotFound }) => {
-    allowNotFound(/embed\.htm/)
+    allowNotFound(/embed\.html/)
     await page.route(url, handler)
     await openHostPage(page, site, FIGURE)
     await expectFailure(page, 'a file is missing or blocked.')

@@ -185,7 +185,8 @@ test('Send, Enter and Run work in a sandbox without allow-forms', async ({ page,
   await docs.close()
 })
 
-test('a figure plays on a host that redirects .html files to clean URLs', async ({ page }) => {
+test('a figure plays on a host that redirects .html files to clean URLs', async ({ page, allowNotFound }) => {
+  allowNotFound(/\/embed\//)
   const docs = await serveEmbedHostPage(
     '<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js"></script><etcd-scope playground></etcd-scope>',
   )

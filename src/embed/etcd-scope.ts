@@ -1,6 +1,6 @@
 /**
  * Defines `<etcd-scope demo="election">`, which embeds a figure in any page. Built as `dist/etcd-scope.js`, a classic
- * script with no dependencies, next to the `embed.htm` that it loads in a frame.
+ * script with no dependencies, next to the `embed.html` that it loads in a frame.
  */
 import type { Call, EtcdScopeAttributes, PrintedLine } from './api.d.ts'
 import { createStyleSheet } from './cover.ts'

@@ -3,7 +3,7 @@ import type { Catalog } from '../i18n/catalog.ts'
 import type { Call } from './api.d.ts'
 import { Cover } from './cover.ts'
 import { FrameConnection } from './frame-connection.ts'
-import { buildEmbedIframeUrl, figureName, FRAME_FILE, stillPath } from './frame-url.ts'
+import { buildEmbedIframeUrl, figureName, stillPath } from './frame-url.ts'
 import { getLitName, watchLitName } from './lit-word.ts'
 import { readPageStyle, watchPageStyle } from './page-style.ts'
 import { prefetchEngine } from './prefetch-engine.ts'
@@ -176,7 +176,7 @@ export class Figure implements ScheduledFigure {
   }
 
   private buildUrl(allow: string): string {
-    return buildEmbedIframeUrl(`${this.site}${FRAME_FILE}`, {
+    return buildEmbedIframeUrl(`${this.site}embed.html`, {
       attribute: (name) => this.element.getAttribute(name),
       theme: this.readStyle().theme,
       lang: this.lang,

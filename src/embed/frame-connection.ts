@@ -1,3 +1,4 @@
+import { FRAME_COPY } from './frame-url.ts'
 import { FRAME_STARTED, isPagingKey, type PagingKey } from './protocol.ts'
 
 /**
@@ -5,6 +6,9 @@ import { FRAME_STARTED, isPagingKey, type PagingKey } from './protocol.ts'
  * covers the message's delivery, and does not depend on the network.
  */
 const SILENCE_MS = 2000
+
+/** Whether the site has redirected a frame to another folder, so that all frames load `FRAME_COPY`. */
+let isRedirected = false
 
 export interface FrameListener {
   /** The app has started and accepts calls. It starts again if the reader reloads the frame. */
@@ -47,10 +51,16 @@ export class FrameConnection {
         'sandbox',
         'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads',
       )
-    iframe.src = url
+    const copy = new URL(FRAME_COPY + new URL(url).hash, url).href
+    iframe.src = isRedirected ? copy : url
     addEventListener('message', (event) => this.handleMessage(event), { signal })
     // Browsers also fire `load` for an error page, and for a response that forbids framing.
-    iframe.addEventListener('load', () => this.expectStart(), { signal })
+    const onLoad = (): void => {
+      if (iframe.src === copy || !this.hasLeftFolder()) return this.expectStart()
+      isRedirected = true
+      iframe.src = copy
+    }
+    iframe.addEventListener('load', onLoad, { signal })
     // Not all of them do for a frame that the page's own policy blocks.
     const onViolation = ({ disposition, effectiveDirective, blockedURI }: SecurityPolicyViolationEvent) => {
       if (disposition === 'enforce' && effectiveDirective === 'frame-src' && url.startsWith(blockedURI))
@@ -74,6 +84,13 @@ export class FrameConnection {
   close(): void {
     this.listening.abort()
     this.iframe.remove()
+  }
+
+  /** Returns false for a frame on a separate host, whose URL cannot be read. */
+  private hasLeftFolder(): boolean {
+    const { contentDocument, src } = this.iframe
+    const shown = contentDocument?.URL ?? ''
+    return shown.startsWith('http') && new URL('./', shown).href !== new URL('./', src).href
   }
 
   private expectStart(): void {

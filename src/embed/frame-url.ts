@@ -88,7 +88,7 @@ export type PlaygroundView = NonNullable<EtcdScopeAttributes['view']>
 export const PLAYGROUND_VIEWS: readonly PlaygroundView[] = ['cluster', 'logs', 'wal', 'revisions', 'inside']
 
 /**
- * The copy of `embed.html` that the element loads. Hosts with clean URLs redirect a `.html` file, sometimes to where its
- * relative URLs break, but serve a `.htm` file as it is.
+ * A copy of `embed.html`. Hosts with clean URLs redirect a `.html` file, sometimes to where its relative URLs break, but serve
+ * a `.htm` file as it is. It is only the fallback, because a server that does not know that extension starts a download.
  */
-export const FRAME_FILE = 'embed.htm'
+export const FRAME_COPY = 'embed.htm'

@@ -4,7 +4,7 @@ import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
 import type * as SiteFiles from '../../src/node/prerender/site-files.ts'
 import { sendContent, type FileContent } from '../../src/node/static-files.ts'
 import { bundleElementScript } from './standalone-scripts.ts'
-import { FRAME_FILE } from '../../src/embed/frame-url.ts'
+import { FRAME_COPY } from '../../src/embed/frame-url.ts'
 
 /** Makes the dev server render the element's files and the prerendered ones on request, from the current sources. */
 export function devSitePlugin(fontUrl: string): Plugin {
@@ -27,7 +27,7 @@ export function devSitePlugin(fontUrl: string): Plugin {
       }
       server.middlewares.use((request, response, next) => {
         const path = new URL(request.url ?? '/', 'http://localhost').pathname.slice(1)
-        if (path === FRAME_FILE) request.url = '/embed.html'
+        if (path === FRAME_COPY) request.url = '/embed.html'
         render(path).then((content) => {
           if (content === null) next()
           else sendContent(response, path, content)

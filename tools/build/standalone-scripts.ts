@@ -7,7 +7,7 @@ import { build, type Plugin, type Rolldown } from 'vite'
 
 import { LANGS } from '../../src/base/lang.ts'
 import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
-import { FRAME_FILE } from '../../src/embed/frame-url.ts'
+import { FRAME_COPY } from '../../src/embed/frame-url.ts'
 
 /** Global names, with the expressions that replace them. */
 type Defines = Record<string, string>
@@ -29,7 +29,7 @@ export function elementScriptPlugin(): Plugin {
   }
 }
 
-/** Copies the finished `embed.html` to `FRAME_FILE`. It must follow the plugins that change the page. */
+/** Copies the finished `embed.html` to `FRAME_COPY`. It must follow the plugins that change the page. */
 export function frameCopyPlugin(): Plugin {
   return {
     name: 'frame-copy',
@@ -37,7 +37,7 @@ export function frameCopyPlugin(): Plugin {
       order: 'post',
       handler(_options, { 'embed.html': page }) {
         if (page?.type === 'asset')
-          this.emitFile({ type: 'asset', fileName: FRAME_FILE, source: page.source })
+          this.emitFile({ type: 'asset', fileName: FRAME_COPY, source: page.source })
       },
     },
   }

@@ -12,7 +12,7 @@ import { formatInstructions } from './instructions.ts'
 import { readManifest, replaceOwnFiles, type Files } from './owned-folder.ts'
 import { listFigures, verifyOwnStories } from './stories.ts'
 import { UsageError } from './usage-error.ts'
-import { FRAME_FILE } from '../../src/embed/frame-url.ts'
+import { FRAME_COPY } from '../../src/embed/frame-url.ts'
 
 const USAGE = `npm run embed -- DIR [--lang ${LANGS.join('|')}] [STORY…]`
 const HELP = `Usage: ${USAGE}
@@ -96,7 +96,7 @@ async function bundle(onlyLang: Lang | undefined): Promise<Files> {
   )
   // The folder has no app for a figure to link to.
   const frame = String(files.get('embed.html')).replace(' data-app', '')
-  return files.set('embed.html', frame).set(FRAME_FILE, frame)
+  return files.set('embed.html', frame).set(FRAME_COPY, frame)
 }
 
 function formatSummary(dir: string, files: Files, removed: readonly string[]): string {
