@@ -78,3 +78,19 @@ test('a task reports success and a failed button, and can show how', async () =>
   expect(page.document.body).toHaveTextContent('there is no member "n4"')
   expect(page.document.body).toHaveTextContent('n4 has to be added')
 })
+
+test('a figure’s document and its slider say what they show', async () => {
+  const page = await openFigure('playground=wal&motion=reduced')
+  expect(page.document.title).toBe('WAL · Playground · etcdscope')
+  expect(getSlider(page).getAttribute('aria-valuetext')).toMatch(/^[\d.]+ s of [\d.]+ s played$/)
+})
+
+test('a story names the document, and keeps one live region for all its captions', async () => {
+  const page = await openFigure('lesson=votes')
+  expect(page.document.title).toBe('Votes and stale logs · etcdscope')
+  const region = page.document.querySelector('[data-narration][aria-live=polite]')!
+  const first = region.textContent
+  await moveSlider(page, getSlider(page), WHOLE_SLIDER)
+  expect(region).toBeInTheDocument()
+  expect(region.textContent).not.toBe(first)
+})

@@ -2,8 +2,10 @@ import { useEffect, useState, type ReactNode } from 'react'
 
 import { type Lang, LANGUAGES } from '../../base/lang.ts'
 import { getTranslator, resolveLoadedLang, tryLoadTranslations } from '../../i18n/translator.ts'
+import { useLiveMode } from '../ui/kit/use-live-mode.ts'
 import { LangContext, useT } from '../ui/kit/use-t.ts'
-import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
+import { SessionProvider, useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import { getPage } from '../session/pages/pages.ts'
 import type { Session } from '../session/session.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { WhyCardProvider } from '../ui/shared/why-context.tsx'
@@ -47,6 +49,18 @@ function useLoadedLang(): Lang {
   return shown
 }
 
+/** Returns the document's title, which names the story, the view of an embedded playground, or the site's section. */
+function useTitle(lang: Lang): string {
+  const t = getTranslator(lang)
+  const story = useStorySelector(({ context }) => context.story?.title)
+  const [page, view] = useApp((state) => [getPage(state.route.page), state.view.embed?.playground] as const)
+  const name =
+    (page.run !== 'none' && story) ||
+    (view !== undefined && `${t(`stage.${view}View`)} · ${t('shell.playground')}`) ||
+    (page.section !== 'playground' && getPage(page.section).headerLabel?.(lang))
+  return name ? `${name} · etcdscope` : `etcdscope: ${t('shell.tagline')}`
+}
+
 /**
  * Syncs the document title and the `<html>` attributes with the language, theme, motion setting and simulation status.
  */
@@ -55,6 +69,7 @@ function useDocumentAttributes(lang: Lang): void {
   const status = useApp(({ status, isOpeningUrl }) =>
     status.kind === 'ready' && isOpeningUrl ? 'loading' : status.kind,
   )
+  const title = useTitle(lang)
   const dark = useMediaQuery('(prefers-color-scheme: dark)')
   // In forced colors the system paints the background, so only its own scheme keeps the pictures legible.
   const followsSystem = useMediaQuery('(forced-colors: active)') || theme === 'auto'
@@ -64,8 +79,10 @@ function useDocumentAttributes(lang: Lang): void {
   }, [theme, dark, followsSystem])
   useEffect(() => {
     document.documentElement.lang = LANGUAGES[lang].tag
-    document.title = `etcdscope: ${getTranslator(lang)('shell.tagline')}`
   }, [lang])
+  useEffect(() => {
+    document.title = title
+  }, [title])
   useEffect(() => {
     document.documentElement.dataset.motion = motion
   }, [motion])
@@ -77,11 +94,12 @@ function useDocumentAttributes(lang: Lang): void {
 /** Live region for the winner of each election. The caption's own is throttled, and some layouts have no caption. */
 function ElectionAnnouncer() {
   const t = useT('shell')
+  const live = useLiveMode()
   const session = useSession()
   const [winner, setWinner] = useState<ElectionWinner | null>(null)
   useEffect(() => watchElectionWinners(session, setWinner), [session])
   return (
-    <span className={kit.srOnly} aria-live="polite" aria-atomic>
+    <span className={kit.srOnly} aria-live={live} aria-atomic>
       {winner !== null && t('elected', winner)}
     </span>
   )

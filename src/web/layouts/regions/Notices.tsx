@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useState, type PointerEvent } from 'react'
 import { flushSync } from 'react-dom'
 
+import { useLiveMode } from '../../ui/kit/use-live-mode.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
 import { ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
@@ -19,6 +20,7 @@ import type { AppState, Notice } from '../../session/store/app-state.ts'
  */
 export function Notices({ children }: { readonly children?: ReactNode }) {
   const t = useT()
+  const live = useLiveMode()
   const session = useSession()
   const notice = useApp((state) => state.notice)
   const { continues } = notice ?? {}
@@ -28,7 +30,7 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
   return (
     <div className={styles.stack}>
       {children}
-      <div className={styles.slot} role="status">
+      <div className={styles.slot} role="status" aria-live={live}>
         {notice !== null && (
           <p
             key={notice.id}

@@ -1,6 +1,7 @@
 import { useState, type ReactNode } from 'react'
 
 import { withHashParams } from '../../../base/hash-params.ts'
+import { useLiveMode } from '../../ui/kit/use-live-mode.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { formatSimTime } from '../../../model/position.ts'
@@ -13,13 +14,14 @@ import styles from './StatusPanel.module.css'
  */
 export function SimulationStatusMessage() {
   const t = useT()
+  const live = useLiveMode()
   const status = useApp((state) => state.status)
   switch (status.kind) {
     case 'ready':
       return null
     case 'loading':
       return (
-        <div className={styles.loading} role="status">
+        <div className={styles.loading} role="status" aria-live={live}>
           <b>{t('shell.tagline')}</b>
           {t('loading.starting')}
         </div>

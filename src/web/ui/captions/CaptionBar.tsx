@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 
 import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { useIsWhyCardInline } from '../explain/use-inline-why-card.ts'
+import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import {
@@ -169,6 +170,7 @@ const ANNOUNCE_PAUSED_MS = 400
  * Live region that announces the caption: at most once every four seconds during playback, and never while scrubbing.
  */
 export function CaptionAnnouncer({ text }: { readonly text: string }) {
+  const live = useLiveMode()
   const mode = useUiModeSelector(selectPlaybackMode)
   const [isScrubbing, isPlaying] = [mode === 'scrubbing', mode === 'playing']
   const line = useRef<HTMLSpanElement>(null)
@@ -183,5 +185,5 @@ export function CaptionAnnouncer({ text }: { readonly text: string }) {
     }, wait)
     return () => clearTimeout(timer)
   }, [isScrubbing, isPlaying, text])
-  return <span className={controls.srOnly} ref={line} aria-live="polite" role="status" />
+  return <span className={controls.srOnly} ref={line} aria-live={live} role="status" />
 }

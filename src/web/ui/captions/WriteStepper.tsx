@@ -1,5 +1,6 @@
 import { useRef } from 'react'
 
+import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT } from '../kit/use-t.ts'
 import controls from '../kit/controls.module.css'
 import styles from './CaptionBar.module.css'
@@ -11,6 +12,7 @@ import { useShortNames, useSession, useStepSelector } from '../../session/sessio
 /** Moves the step player through the stages of a followed write, with buttons or the arrow keys. Escape closes it. */
 export function WriteStepper() {
   const t = useShortNames(useT('why'))
+  const live = useLiveMode()
   const session = useSession()
   const { sequence, index: current } = useStepSelector(({ context }) => context)
   const stages = sequence?.kind === 'write' ? sequence.stages : []
@@ -49,7 +51,9 @@ export function WriteStepper() {
       >
         →
       </button>
-      <span role="status">{t('stageOf', { number: current + 1, count: stages.length, label })}</span>
+      <span role="status" aria-live={live}>
+        {t('stageOf', { number: current + 1, count: stages.length, label })}
+      </span>
       <button type="button" className={button} aria-label={t('stopFollowing')} onClick={close}>
         ×
       </button>

@@ -9,6 +9,7 @@ import { useT } from '../kit/use-t.ts'
 import { toFullPageUrl } from '../share/share-url.ts'
 import { subscribeToAnimationFrame, subscribeToBeat } from '../shared/frame-loop.ts'
 import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
+import { describePlayhead } from '../timeline/TimeSlider.tsx'
 import styles from './EmbedBar.module.css'
 
 /**
@@ -108,6 +109,18 @@ function ProgressSlider() {
     ]
     return () => stops.forEach((stop) => stop())
   }, [session, embed, track, input])
+  useEffect(() => {
+    const describe = (): void => {
+      const text =
+        stepCount === 0
+          ? describePlayhead(session, t.lang)
+          : t('guide.stepOf', { n: step + 1, of: stepCount })
+      if (input.current?.getAttribute('aria-valuetext') !== text)
+        input.current?.setAttribute('aria-valuetext', text)
+    }
+    describe()
+    return subscribeToBeat(session, describe, 2)
+  }, [session, t, step, stepCount, input])
   const stepByKey = (event: KeyboardEvent): void => {
     const direction = KEY_DIRECTIONS[event.key]
     if (direction === undefined || event.altKey || event.metaKey) return
@@ -125,7 +138,6 @@ function ProgressSlider() {
         defaultValue={0}
         disabled={isLocked}
         aria-label={t('embed.progress')}
-        aria-valuetext={stepCount === 0 ? undefined : t('guide.stepOf', { n: step + 1, of: stepCount })}
         // Unlike React's `onChange`, this also reports a return to a value that the input had before.
         onInput={({ currentTarget }) => {
           embed.scrub(currentTarget.valueAsNumber)

@@ -13,6 +13,7 @@ import {
   useStorySelector,
   useWorldWithoutTimers,
 } from '../../session/session-context.tsx'
+import { useLiveMode } from '../kit/use-live-mode.ts'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { RichText } from '../shared/RichText.tsx'
@@ -24,6 +25,7 @@ import styles from './EmbedCaption.module.css'
 /** Shows the task with its latest hint or its note, then what the reader has caused, and on success the solved text. */
 export function EmbedTaskCaption() {
   const t = useT('guide')
+  const live = useLiveMode()
   const now = useStorySelector((state) => state)
   const { source, story, hints: opened, captionValues, setupDiffers } = now.context
   const [step] = story?.steps ?? []
@@ -49,7 +51,7 @@ export function EmbedTaskCaption() {
           data-note={partsToPlainText(format(prose))}
         />
       ))}
-      <div aria-live="polite">
+      <div aria-live={live}>
         {source?.kind === 'story' && window.top === window && <small>{t('unverifiedAuthor')}</small>}
         {now.phase === 'solved' ? (
           <p key="solved" className={`${styles.caption} ${styles.solved}`} data-narration="">

@@ -2,6 +2,7 @@ import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { MessageDelivery, MessageDetails } from '../../../model/panels/message.ts'
 import { clientDisplayName, formatEntryLabel } from '../../../i18n/translator.ts'
+import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT, useTexts } from '../kit/use-t.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
@@ -30,6 +31,7 @@ export function MessageCard({ id }: { readonly id: number }) {
 
 function LoadedCard({ details }: { readonly details: MessageDetails }) {
   const t = useT()
+  const live = useLiveMode()
   const texts = useTexts('selectionCard')
   const session = useSession()
   const isLocked = useActionsLocked()
@@ -56,7 +58,7 @@ function LoadedCard({ details }: { readonly details: MessageDetails }) {
       </div>
       <div className={styles.outcome}>
         <p>
-          <span aria-live="polite">{describeFate({ ...details, sent: { ...sent, from, to } }, texts)}</span>{' '}
+          <span aria-live={live}>{describeFate({ ...details, sent: { ...sent, from, to } }, texts)}</span>{' '}
           {fate.kind === 'in-flight' && canSeek && (
             <button
               type="button"

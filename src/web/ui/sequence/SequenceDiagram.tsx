@@ -19,6 +19,7 @@ import {
 import { type SequenceModel, buildSequenceModel } from '../../../renderer/sequence/sequence-model.ts'
 import { buildSequenceDrawing } from '../../../renderer/sequence/sequence-drawing.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
+import { useLiveMode } from '../kit/use-live-mode.ts'
 import controls from '../kit/controls.module.css'
 import { subscribeToAnimationFrame } from '../shared/frame-loop.ts'
 import { useElementSize } from '../kit/use-size.ts'
@@ -63,6 +64,7 @@ export function SequenceDiagram({
   hasHeartbeats,
 }: DiagramProps) {
   const t = useTexts('sequence')
+  const live = useLiveMode()
   const { lang } = useT()
   const session = useSession()
   const keysId = useId()
@@ -133,7 +135,7 @@ export function SequenceDiagram({
       <p id={keysId} className={styles.keys}>
         {t.keys}
       </p>
-      <p className={controls.srOnly} aria-live="polite">
+      <p className={controls.srOnly} aria-live={live}>
         {opened && `${model.nameMessage(opened)}, ${opened.from} → ${opened.to}`}
       </p>
       {!isLocked &&

@@ -4,6 +4,7 @@ import { useRef } from 'react'
 import { useSession, useStorySelector, useStepSelector } from '../../session/session-context.tsx'
 import { getStoryStep } from '../../session/steps/step-machine.ts'
 import { splitCaption } from '../captions/split-caption.ts'
+import { useLiveMode } from '../kit/use-live-mode.ts'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { RichText } from '../shared/RichText.tsx'
@@ -17,6 +18,7 @@ import { closeDemo } from './close-demo.ts'
 /** Shows the caption and the controls of the story that plays in the playground. */
 export function DemoStrip() {
   const t = useT()
+  const live = useLiveMode()
   const session = useSession()
   const next = useRef<HTMLButtonElement>(null)
   const { phase, context } = useStorySelector((now) => now)
@@ -32,7 +34,7 @@ export function DemoStrip() {
       data-story={phase}
       data-last={isLast || undefined}
     >
-      <p className={styles.caption} data-narration="" aria-live="polite">
+      <p className={styles.caption} data-narration="" aria-live={live}>
         <span key={`${source?.line} headline`} className={styles.headline}>
           <RichText parts={headline} />
         </span>

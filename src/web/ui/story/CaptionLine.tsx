@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 
+import { useLiveMode } from '../kit/use-live-mode.ts'
 import styles from './StoryStrip.module.css'
 
 /** Renders a caption with an optional smaller note below it. */
@@ -19,6 +20,7 @@ export function CaptionLine({
   /** Whether the note only reserves its space for now. */
   readonly isNoteHidden?: boolean
 }) {
+  const live = useLiveMode()
   return (
     <>
       <p
@@ -26,13 +28,15 @@ export function CaptionLine({
         className={styles.caption}
         data-caption=""
         data-long={overflowScope(lengthOf(plainText ?? ''), short ? MAX_CHARS_WITH_QUIZ : MAX_CHARS)}
-        aria-live="polite"
-        key={plainText}
+        aria-live={live}
       >
-        {children}
+        {/* The paragraph stays, because a screen reader ignores the text that a new live region starts with. */}
+        <span key={plainText} className={styles.fadeIn}>
+          {children}
+        </span>
       </p>
       {note !== null && (
-        <p className={styles.note} aria-live="polite" data-hidden={isNoteHidden || undefined}>
+        <p className={styles.note} aria-live={live} data-hidden={isNoteHidden || undefined}>
           {note}
         </p>
       )}

@@ -4,6 +4,7 @@ import { useState, type ReactNode } from 'react'
 import { formatLocalizedDuration, getLanguagePack } from '../../../i18n/translator.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { type StoryState, isAttemptingTask } from '../../session/story/story-state.ts'
+import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT } from '../kit/use-t.ts'
 import { useApp, useSession, useWorldWithoutTimers, useDetailLevel } from '../../session/session-context.tsx'
 import { findExerciseDeadEnd, type ExerciseDeadEnd } from './dead-end.ts'
@@ -27,6 +28,7 @@ interface ExerciseProps {
 /** Strip with an exercise's instructions and goal progress. `children` is the live narration of the user's run. */
 export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readonly children: ReactNode }) {
   const t = useT('guide')
+  const live = useLiveMode()
   const { hints: opened, story, problem, solved: at, goalsReached, captionValues, setupDiffers } = now.context
   const [storyStep] = story?.steps ?? []
   const { goals = [], hints = [], solved = [], free = [] } = story?.task ?? {}
@@ -60,7 +62,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
     >
       <div className={styles.task}>
         <div className={styles.instructions}>
-          <p className={styles.caption} aria-live="polite" data-caption="">
+          <p className={styles.caption} aria-live={live} data-caption="">
             {failed ? (
               t('failed')
             ) : isSolved ? (
@@ -74,7 +76,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
           {!failed && !isAttemptingTask(now) && <p className={styles.hint}>{t('staging')}</p>}
           {problem !== null && <p className={styles.hint}>{problem}</p>}
           {now.phase === 'attempting' && (setupDiffers || opened > 0 || storyStep?.note != null) && (
-            <p className={styles.hint} aria-live="polite">
+            <p className={styles.hint} aria-live={live}>
               {opened > 0 && <small>{t('hintOf', { n: opened, of: hints.length })}</small>}
               {setupDiffers ? t('otherwise') : renderProse(opened > 0 ? hints[opened - 1] : storyStep?.note)}
             </p>

@@ -5,6 +5,8 @@ import { useSession } from '../../session/session-context.tsx'
 import { usePlayheadEffect } from '../shared/frame-loop.ts'
 import { toLocalPoint } from '../kit/use-size.ts'
 import type { Session } from '../../session/session.ts'
+import type { Lang } from '../../../base/lang.ts'
+import { getTranslator } from '../../../i18n/translator.ts'
 import { formatSeconds } from '../../../base/text.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
@@ -29,13 +31,7 @@ export function TimeSlider({
       slider.current?.setAttribute(`aria-${name}`, String(value))
     setAria('valuemax', Math.round(seen / 1000))
     setAria('valuenow', Math.round(at / 1000))
-    setAria(
-      'valuetext',
-      t('timeline.sliderValue', {
-        time: formatTimeForScreenReader(at),
-        seen: formatTimeForScreenReader(seen),
-      }),
-    )
+    setAria('valuetext', describePlayhead(session, t.lang))
   }, 2)
   return (
     <div
@@ -116,7 +112,12 @@ export function furthestPlayedTime(session: Session, at: number): number {
   return Math.max(at, session.store.getState().run.seenTo)
 }
 
-/** Formats a simulated time for screen readers: `12.462 s`. */
-function formatTimeForScreenReader(at: SimMicros): string {
-  return `${formatSeconds(at, 3)} s`
+/** Returns the playhead as a slider's value text: `2.500 s of 12.462 s played`. */
+export function describePlayhead(session: Session, lang: Lang): string {
+  const at = session.playhead()
+  const format = (time: SimMicros): string => `${formatSeconds(time, 3)} s`
+  return getTranslator(lang)('timeline.sliderValue', {
+    time: format(at),
+    seen: format(furthestPlayedTime(session, at)),
+  })
 }

@@ -10,6 +10,7 @@ import {
 
 import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 import { useApp, useActionsLocked, useUiModeSelector } from '../../../session/session-context.tsx'
+import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
 import type { ConsoleView } from '../../../../model/panels/console.ts'
 import { requestConsoleFocus } from '../../kit/focus.ts'
@@ -90,9 +91,10 @@ function Transcript({
   readonly type: ((text: string) => void) | null
 }) {
   const t = useT('consolePanel')
+  const live = useLiveMode()
   const scrubbing = useUiModeSelector(selectPlaybackMode) === 'scrubbing'
   return (
-    <div role="log" aria-label={t('transcript')} aria-live={scrubbing ? 'off' : 'polite'}>
+    <div role="log" aria-label={t('transcript')} aria-live={scrubbing ? 'off' : live}>
       <ol className={styles.lines}>
         {lines.map((line) => (
           <ConsoleCommandBlock

@@ -3,6 +3,7 @@ import { ChevronLeft, ChevronRight } from 'lucide-react'
 
 import { MemberName } from '../../shared/MemberName.tsx'
 import { pathBaseName } from '../../../../i18n/text-part.ts'
+import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useShortNames, useApp, useSession } from '../../../session/session-context.tsx'
 import type {
@@ -185,6 +186,7 @@ function toDiskSelection(selection: AppSelection | null, member: string): DiskPa
 /** Buttons that download a data dir as a zip that a real etcd can boot from, and then show the commands to start it. */
 function DataDirDownload({ member }: { readonly member: string }) {
   const t = useShortNames(useT('diskPanel'))
+  const live = useLiveMode()
   const session = useSession()
   const [done, setDone] = useState<Pick<DataDirExportView, 'name' | 'commands'> | null>(null)
   const load = async (of: string | null): Promise<void> => {
@@ -206,7 +208,7 @@ function DataDirDownload({ member }: { readonly member: string }) {
         </button>
       </span>
       {done !== null && (
-        <div className={styles.commands} role="status">
+        <div className={styles.commands} role="status" aria-live={live}>
           <p>{t('downloaded', { name: done.name })}</p>
           <pre translate="no">{done.commands.join('\n')}</pre>
           <button type="button" className={controls.button} onClick={() => setDone(null)}>
@@ -226,12 +228,13 @@ function downloadZip(bytes: Uint8Array, name: string): void {
 /** Shows the fatal error with which a member's process exited, as etcd prints it. */
 function FatalErrorBanner({ disk, member }: { readonly disk: DiskFilesView; readonly member: string }) {
   const t = useT('diskPanel')
+  const live = useLiveMode()
   const { open } = useWhyCard()
   const id = disk.fatalError?.event ?? -1
   const event = useApp(({ moment }) => moment?.events.find((one) => one.id === id) ?? null)
   if (disk.fatalError === null) return null
   return (
-    <div className={styles.fatalError} role="status">
+    <div className={styles.fatalError} role="status" aria-live={live}>
       {t('died', { member })} <code translate="no">{disk.fatalError.text}</code>{' '}
       {event !== null && (
         <button type="button" className={controls.button} onClick={() => open({ kind: 'event', event })}>

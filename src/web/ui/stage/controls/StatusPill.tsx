@@ -1,5 +1,6 @@
 import { summarizeCluster } from '../../../../model/frames/cluster-status.ts'
 import { useShortNames, useCoarseWorld } from '../../../session/session-context.tsx'
+import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useHidesHints } from '../../shared/session-hooks.ts'
 import { termColorStyle } from '../../shared/term-colors.ts'
@@ -12,6 +13,7 @@ import styles from './StatusPill.module.css'
  */
 export function StatusPill({ className = '' }: { readonly className?: string | undefined }) {
   const t = useShortNames(useT('status'))
+  const live = useLiveMode()
   const shell = useT('shell')
   const world = useCoarseWorld()
   const hidesHints = useHidesHints()
@@ -33,7 +35,7 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
   return (
     <>
       {status === 'no-quorum' && <div className={styles.frame} />}
-      <div className={`${styles.status} ${className}`} role="status" aria-label={t('label')}>
+      <div className={`${styles.status} ${className}`} role="status" aria-live={live} aria-label={t('label')}>
         <p className={styles.pill} data-status={status} style={termColorStyle(term)}>
           <span className={styles.dots} aria-hidden>
             {names.map((name, i) => (

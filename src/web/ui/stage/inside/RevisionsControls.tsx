@@ -72,6 +72,7 @@ interface LineHandleProps {
 function LineHandle(props: LineHandleProps) {
   const { kind, box, history } = props
   const t = useT('stage')
+  const shell = useT('shell')
   const session = useSession()
   const line = useApp(({ view }) => (view.line?.kind === kind ? view.line : null))
   const key = useInsideOptions()?.key ?? null
@@ -121,7 +122,11 @@ function LineHandle(props: LineHandleProps) {
       aria-valuemin={min}
       aria-valuemax={max}
       aria-valuenow={Math.max(min, revision)}
-      aria-valuetext={line === null ? undefined : t(`confirm ${kind}`, { ...line, key: keyToRead })}
+      aria-valuetext={
+        line === null
+          ? shell('revision', { n: Math.max(min, revision) })
+          : t(`confirm ${kind}`, { ...line, key: keyToRead })
+      }
       onKeyDown={handleKeyDown}
       onPointerDown={handlePointerDown}
       onPointerMove={(event) => drag.current && moveRevisionLine(session, kind, drag.current(event.clientX))}
