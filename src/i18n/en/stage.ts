@@ -84,6 +84,8 @@ export const stage = {
   'part db-row': (p: { text: string }) => `Revision ${p.text}`,
   'drag read': 'Drag the line to see the values at another revision.',
   'drag compact': 'Drag the line to choose where history begins. The struck-out revisions will be deleted.',
+  earlierRevision: 'Earlier revision',
+  laterRevision: 'Later revision',
   'line read': 'Revision to read',
   'line compact': 'Revision to compact at',
   'confirm read': (p: { revision: number; key: string }) => `Read ${p.key} at ${p.revision}`,

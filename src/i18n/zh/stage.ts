@@ -82,6 +82,8 @@ export const stage: Catalog<'stage'> = {
   'part db-row': (p) => `修订号 ${p.text}`,
   'drag read': '拖动竖线，查看其他修订号时的值。',
   'drag compact': '拖动竖线，选择历史从哪里开始。划掉的修订号会被删除。',
+  earlierRevision: '上一个修订号',
+  laterRevision: '下一个修订号',
   'line read': '要读取的修订号',
   'line compact': '要压缩到的修订号',
   'confirm read': (p) => `读取修订号 ${p.revision} 的“${p.key}”`,

@@ -11,7 +11,7 @@ import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
 import { EmbedBar } from '../ui/embed/EmbedBar.tsx'
 import { EmbedStoryCaption } from '../ui/embed/EmbedCaption.tsx'
 import { WhyCard } from '../ui/explain/WhyCard.tsx'
-import { NARROW_MEDIA_QUERY, WIDE_EMBED_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
+import { NARROW_MEDIA_QUERY, SHORT_EMBED_MEDIA_QUERY, WIDE_EMBED_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
@@ -52,6 +52,7 @@ export function EmbedScreen() {
   // Until an exercise has loaded, its layers are unknown.
   const hasActions = useHasActionBar() && !(isTask && title === undefined)
   const isNarrow = useMediaQuery(NARROW_MEDIA_QUERY)
+  const isShort = useMediaQuery(SHORT_EMBED_MEDIA_QUERY)
   const sideView = useStorySideView()
   const figure = hasPanel ? null : sideView
   const hasTwoRuns = useStorySelector((now) => selectSideBySideRun(now) !== null)
@@ -78,7 +79,11 @@ export function EmbedScreen() {
             </ErrorBoundary>
           </div>
         )}
-        <div className={styles.caption} data-reserved={parts.includes('narration') || undefined}>
+        <div
+          className={styles.caption}
+          data-reserved={parts.includes('narration') || undefined}
+          tabIndex={isShort && parts.includes('narration') ? 0 : undefined}
+        >
           {parts.includes('narration') ? (
             <ErrorBoundary>
               <Caption />

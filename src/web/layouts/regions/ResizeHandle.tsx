@@ -16,7 +16,10 @@ export interface ResizeHandleProps {
   readonly onDone: (value: number) => void
 }
 
-/** Divider between two panes that the user can drag or move with the arrow keys. */
+/** A press that moves fewer pixels than this is a click. */
+const CLICK_TOLERANCE = 3
+
+/** Divider between two panes that the user can drag, move with the arrow keys, or click to cycle through sizes. */
 export function ResizeHandle(props: ResizeHandleProps) {
   const drag = useRef<{ readonly from: number; readonly value: number } | null>(null)
   const vertical = props.orientation === 'vertical'
@@ -38,8 +41,12 @@ export function ResizeHandle(props: ResizeHandleProps) {
   }
   const onPointerUp = (event: PointerEvent<HTMLDivElement>): void => {
     const value = draggedSize(event)
+    const isClick = Math.abs(coordinate(event) - (drag.current?.from ?? Infinity)) < CLICK_TOLERANCE
+    const start = drag.current?.value ?? props.value
     drag.current = null
-    if (value !== null) props.onDone(value)
+    if (isClick)
+      props.onDone(start < props.max ? clamp(start + Math.ceil((props.max - props.min) / 3)) : props.min)
+    else if (value !== null) props.onDone(value)
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     const value = sizeAfterKey(event, vertical, props)
@@ -55,6 +62,7 @@ export function ResizeHandle(props: ResizeHandleProps) {
       aria-label={props.label}
       aria-orientation={props.orientation}
       aria-valuenow={props.value}
+      aria-valuetext={`${props.value} px`}
       aria-valuemin={props.min}
       aria-valuemax={props.max}
       tabIndex={0}

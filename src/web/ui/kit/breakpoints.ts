@@ -24,5 +24,7 @@ export const HANDHELD_MEDIA_QUERY = `${NARROW_MEDIA_QUERY}, ${PHONE_MEDIA_QUERY}
 export const SHORT_SCREEN_MEDIA_QUERY = `(height < ${HEIGHTS.tall}px)`
 /** Embeds in which a story's figure fits beside the stage. The limit is just above the width of the article's column. */
 export const WIDE_EMBED_MEDIA_QUERY = '(width >= 700px)'
+/** Embeds in which the caption and the picture may scroll, as at 400% zoom. */
+export const SHORT_EMBED_MEDIA_QUERY = `(height < ${CONTAINER_HEIGHTS.s}px)`
 /** Touch-only devices, which get no keyboard hints. */
 export const TOUCH_MEDIA_QUERY = '(hover: none) and (pointer: coarse)'

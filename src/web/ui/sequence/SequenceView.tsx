@@ -57,7 +57,7 @@ export function SequenceView() {
   const { hasTabs } = useStageControls()
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
   const isWide = size.width >= MIN_WIDE_WIDTH
-  const hasLabels = size.width - (hasTabs ? 400 : 0) >= 760
+  const hasLabels = size.width - (hasTabs ? 440 : 0) >= 760
   const select = (): void => {
     if (isSelecting || hasStretch) session.setView({ stretch: null })
     setSelecting(!isSelecting && !hasStretch)

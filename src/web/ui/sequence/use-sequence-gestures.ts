@@ -102,9 +102,14 @@ export function useSequenceGestures(ref: RefObject<HTMLElement | null>, target: 
     },
     onPointerUp(event: PointerEvent<HTMLElement>): void {
       if (press.current?.isDrag === false) {
-        const flight = hit(press.current.start, event.pointerType === 'touch' ? 22 : 10)
-        target.open(flight)
-        if (flight === null) choose(null)
+        const { start } = press.current
+        const flight = hit(start, event.pointerType === 'touch' ? 22 : 10)
+        // A click on the axis centers that time, which pans without dragging.
+        if (flight === null && start.y > frame.bottom) target.move((frame.left + frame.right) / 2 - start.x)
+        else {
+          target.open(flight)
+          if (flight === null) choose(null)
+        }
       }
       pointers.current.delete(event.pointerId)
       press.current = null

@@ -27,7 +27,7 @@ import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
-import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { HANDHELD_MEDIA_QUERY, SHORT_EMBED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { SelectionToolbar } from './controls/SelectionToolbar.tsx'
 import { InsideControls } from './inside/InsideControls.tsx'
@@ -78,6 +78,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
     [measured, isPresenting],
   )
   const embed = useApp(({ view }) => view.embed !== null)
+  const isShortEmbed = useMediaQuery(SHORT_EMBED_MEDIA_QUERY) && embed
   const isInside = useApp(({ view }) => view.inside !== null)
   const minHeight = minCloseUpHeight(useReservedBoxes(size), useCanDragLines())
   const world = useCoarseWorld()
@@ -90,12 +91,12 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const shouldDock = isHandheld || isNarrow || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
-      <div className={styles.scroller}>
+      <div className={styles.scroller} tabIndex={isShortEmbed ? 0 : undefined}>
         <div
           ref={ref}
           className={styles.stage}
-          // An embed that scrolled would capture the page's wheel.
-          style={isInside && !embed ? { minHeight } : undefined}
+          // An embed that scrolled would capture the page's wheel, so only a short one does.
+          style={isInside && (!embed || isShortEmbed) ? { minHeight } : undefined}
           data-testid="stage"
         >
           {world !== null && size.width > 80 && size.height > 40 && (

@@ -1,3 +1,5 @@
+import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { useMediaQuery } from '../kit/use-media.ts'
 import { useT } from '../kit/use-t.ts'
 import styles from './StepDots.module.css'
 
@@ -18,9 +20,11 @@ export function StepDots({
   readonly current: number
 }) {
   const t = useT('guide')
+  // Too small to tap, or too many for the width. Back and Next reach the same steps.
+  const isCompact = useMediaQuery(`(pointer: coarse), ${NARROW_MEDIA_QUERY}`)
   if (steps.length === 0) return null
   return (
-    <ol className={styles.dots} aria-label={t('steps')}>
+    <ol className={styles.dots} aria-label={t('steps')} data-compact={isCompact || undefined}>
       {steps.map(({ name, go }, index) => (
         <li key={index}>
           <button
@@ -29,7 +33,7 @@ export function StepDots({
             aria-current={index === current ? 'step' : undefined}
             aria-label={name ?? t('step', { n: index + 1, of: steps.length })}
             title={name ?? undefined}
-            disabled={go === null}
+            disabled={go === null || isCompact}
             onClick={go ?? undefined}
           />
         </li>

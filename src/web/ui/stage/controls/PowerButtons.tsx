@@ -14,6 +14,8 @@ import styles from '../Stage.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
 
 const TOUCH_TARGET_PX = 44
+/** Leaves 24 px of the smallest member's own target uncovered (WCAG 2.5.8). */
+const MIN_OFFSET_PX = 15
 
 /**
  * Invisible buttons over the power buttons that the renderer draws. With `isWholeDisc`, as on a lesson's simplified stage,
@@ -40,12 +42,12 @@ export function PowerButtons({
     ? Math.max(TOUCH_TARGET_PX, aroundDisc)
     : Math.max(drawn, isTouch ? TOUCH_TARGET_PX : 24)
   // A large target grows away from the member, which has to stay a target too.
-  const offset = isWholeDisc ? 0 : button.x + (side - drawn) / 4
+  const offset = isWholeDisc ? 0 : Math.max(MIN_OFFSET_PX, button.x + (side - drawn) / 4)
   const rowPitch = isWholeDisc ? undefined : layout.logs?.rowPitch
   const findTargetCenter = ({ x, y }: Point): Point => {
     if (rowPitch === undefined) return { x: x + offset, y: y - offset }
     // In the Logs view, it must stay clear of the row above, and of the middle of its own small disc.
-    const top = y - Math.max(rowPitch / 2, button.x + button.radius)
+    const top = y - Math.max(rowPitch / 2, button.x + 2)
     return { x: x + Math.max(offset, side / 2 + 2), y: Math.max(y - offset, top + side / 2) }
   }
   const labelOf = ({ name, status, unstarted, list }: MemberView): string => {

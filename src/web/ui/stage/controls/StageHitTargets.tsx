@@ -93,6 +93,7 @@ const MemberButton = memo(function MemberButton({
   const spot = layout.positions.get(name)
   if (spot === undefined) return null
   const wide = Math.max(44, 148 * layout.k)
+  const high = Math.min(wide, layout.logs?.rowPitch ?? wide)
   const choose = (): void => {
     // The picture may still show the previous member, so ask the view which one is open.
     const { inside } = session.store.getState().view
@@ -103,7 +104,7 @@ const MemberButton = memo(function MemberButton({
     <button
       type="button"
       className={`${styles.target} ${styles.round}`}
-      style={boxStyle(clampBoxToStage(boxAround(spot, wide, wide), layout.size))}
+      style={boxStyle(clampBoxToStage(boxAround(spot, wide, high), layout.size))}
       aria-label={memberAriaLabel(t, member)}
       aria-pressed={pressed}
       aria-current={layout.closeUps?.at(-1)?.member === name || undefined}

@@ -1,7 +1,15 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import { selectKeyToRead, sendRevisionLine } from './revision-line.ts'
+import { moveRevisionLine, selectKeyToRead, sendRevisionLine } from './revision-line.ts'
 import styles from '../Stage.module.css'
+
+/** Buttons that move the line without dragging. */
+const STEPS = [
+  [-1, 'earlierRevision', ChevronLeft],
+  [1, 'laterRevision', ChevronRight],
+] as const
 
 /** While the user places the read line or the compaction line, says how, in place of the caption. */
 export function LinePrompt() {
@@ -13,6 +21,18 @@ export function LinePrompt() {
   return (
     <div className={`${styles.hint} ${styles.linePrompt}`}>
       <span>{t(`drag ${line.kind}`)}</span>
+      {STEPS.map(([by, label, Icon]) => (
+        <button
+          key={by}
+          type="button"
+          className={styles.act}
+          aria-label={t(label)}
+          title={t(label)}
+          onClick={() => moveRevisionLine(session, line.kind, line.revision + by)}
+        >
+          <Icon size={16} aria-hidden />
+        </button>
+      ))}
       <button
         type="button"
         className={`${styles.act} ${styles.solid}`}

@@ -52,7 +52,9 @@ export function LogsControls({
   const firstIndex = listColumnIndexes(items)[0] ?? 0
   const firstCell = items.find(({ kind, entry }) => kind === 'entry' && entry?.index === firstIndex)
   const hasOlder = isInteractive && firstCell !== undefined && firstIndex > getIndexBounds(world).first
-  const headingTop = layout.cells.y - HEADING_HEIGHT + (layout.rowPitch - layout.cellHeight) / 4
+  // On a narrow stage, the first row's power button is right below.
+  const overhang = layout.isNarrow ? 0 : (layout.rowPitch - layout.cellHeight) / 4
+  const headingTop = layout.cells.y - HEADING_HEIGHT + overhang
   // The button may be wider than the fold, and must not cover the variables' headings.
   const minOlderRight = layout.table === undefined ? 0 : layout.cells.x + MIN_BUTTON_WIDTH
   return (

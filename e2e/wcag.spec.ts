@@ -1,0 +1,114 @@
+/** WCAG 2.2 AA in every view, in a window of 1280×720 at 100%, 200% and 400% zoom. */
+import type { Page } from '@playwright/test'
+
+import { axeViolations } from './axe.ts'
+import { expectLive, locateFrame, openHostPage } from './host-page.ts'
+import { waitForQuiet } from './quiet-page.ts'
+import { expect, test } from './site.ts'
+
+const WCAG_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
+const WINDOW = { width: 1280, height: 720 }
+/** WCAG asks for reflow down to a height of 256 px. */
+const SIZES = [WINDOW, { width: 640, height: 360 }, { width: 320, height: 256 }]
+const VIEWS = ['cluster', 'logs', 'inside', 'wal', 'revisions', 'db', 'sequence']
+const FIGURE = 'embed.html#embed=stage+narration&controls=play'
+
+async function open(page: Page, url: string): Promise<void> {
+  await page.setViewportSize(WINDOW)
+  await page.goto(`${url}&play=0&motion=reduced`)
+  await page.waitForSelector('html[data-etcdscope=ready]')
+}
+
+async function expectConformance(page: Page): Promise<void> {
+  const { width } = page.viewportSize()!
+  expect.soft(await axeViolations(page, WCAG_TAGS), `${width} px`).toEqual([])
+  expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+}
+
+// The exercise starts at rest. Messages in flight can overlap, which WCAG 2.5.8 allows where the position is essential.
+for (const hash of [...VIEWS.map((view) => `view=${view}`), 'lesson=votes&step=3', 'exercise=lost-write'])
+  test(`#${hash} passes axe and keeps its stage at every zoom`, async ({ page, site }) => {
+    await open(page, `${site}#${hash}`)
+    for (const size of SIZES) {
+      await page.setViewportSize(size)
+      await waitForQuiet(page)
+      await expectConformance(page)
+      expect((await page.getByRole('main').boundingBox())!.height).toBeGreaterThan(200)
+    }
+  })
+
+for (const hash of ['demo=election&step=99', 'playground=cluster', 'exercise=article-replace-member'])
+  test(`the figure ${hash} passes axe and keeps its caption and Play in a short frame`, async ({
+    page,
+    site,
+  }) => {
+    await open(page, `${site}${FIGURE}&${hash}`)
+    for (const size of [
+      { width: 844, height: 340 },
+      { width: 320, height: 256 },
+    ]) {
+      await page.setViewportSize(size)
+      await waitForQuiet(page)
+      await expectConformance(page)
+      await expect(page.locator('[data-embed-play]')).toBeInViewport({ ratio: 1 })
+      await expect(page.locator('[data-narration]')).toBeInViewport({ ratio: 1 })
+    }
+  })
+
+test('the Learn and Teach pages have their own titles, and pass axe', async ({ page, site }) => {
+  for (const name of ['Learn', 'Teach']) {
+    await page.goto(`${site}#page=${name.toLowerCase()}`)
+    await expect(page).toHaveTitle(`${name} · etcdscope`)
+    await expect(page.getByRole('main').getByRole('link').first()).toBeVisible()
+    for (const size of SIZES) {
+      await page.setViewportSize(size)
+      await expectConformance(page)
+    }
+  }
+})
+
+test('in a low window, the stage is much wider than the caption', async ({ page, site }) => {
+  await open(page, `${site}#view=cluster`)
+  await page.setViewportSize({ width: 640, height: 400 })
+  await waitForQuiet(page)
+  expect((await page.getByRole('main').boundingBox())!.width).toBeGreaterThan(400)
+})
+
+test('a figure has live regions only while it has the focus', async ({ page, site }) => {
+  await openHostPage(page, site, '<button>Outside</button><etcd-scope demo="election"></etcd-scope>')
+  await expectLive(page.locator('etcd-scope'))
+  const frame = locateFrame(page.locator('etcd-scope'))
+  const regions = frame.locator(
+    ':is([aria-live], [role=status], [role=log], [role=alert]):not([aria-live=off])',
+  )
+  await expect(regions).toHaveCount(0)
+  await frame.locator('[data-embed-play]').click()
+  await expect(frame.locator('[data-narration]')).toHaveAttribute('aria-live', 'polite')
+  await page.getByRole('button', { name: 'Outside' }).click()
+  await expect(regions).toHaveCount(0)
+})
+
+test('a revision line, a divider and the sequence diagram move without dragging', async ({ page, site }) => {
+  await open(page, `${site}#view=revisions&panel=console`)
+  const line = page.getByRole('slider', { name: 'Revision to read' })
+  await expect(line).toHaveAttribute('aria-valuetext', 'revision 8')
+  await line.click()
+  await waitForQuiet(page)
+  const revision = Number(await line.getAttribute('aria-valuenow'))
+  await page.getByRole('button', { name: 'Earlier revision' }).click()
+  await expect(line).toHaveAttribute('aria-valuenow', String(revision - 1))
+  await page.getByRole('button', { name: 'Cancel' }).click()
+
+  const divider = page.getByRole('separator', { name: 'Panel width' })
+  const width = await divider.getAttribute('aria-valuenow')
+  await divider.click()
+  await expect(divider).not.toHaveAttribute('aria-valuenow', width!)
+
+  await page.evaluate(() => window.etcdscope!.show({ view: 'sequence' }))
+  const diagram = page.getByRole('application')
+  await expect(diagram).toContainText('n1')
+  await waitForQuiet(page)
+  const labels = await diagram.textContent()
+  await diagram.click({ position: { x: 80, y: (await diagram.boundingBox())!.height - 6 } })
+  await expect(diagram).not.toHaveText(labels!)
+})
