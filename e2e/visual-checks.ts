@@ -60,8 +60,6 @@ function inspectLayout(touch: boolean): readonly string[] {
       continue
     // A glossary term is a word in a sentence, which WCAG 2.5.8 exempts.
     if (element.matches('[type=checkbox], p [data-term]')) continue
-    // On a touchscreen, the dots of the steps are only an indicator.
-    if (element.matches('ol [data-position]') && getComputedStyle(element).pointerEvents === 'none') continue
     // Targets positioned by the data (entries, messages, links) need only the WCAG minimum of 24 px.
     const isDataPositioned = element.closest('[role=tabpanel], main [role=group]') !== null
     const minSize = touch && !isDataPositioned ? 44 : 24

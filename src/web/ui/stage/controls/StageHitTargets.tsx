@@ -93,7 +93,7 @@ const MemberButton = memo(function MemberButton({
   const spot = layout.positions.get(name)
   if (spot === undefined) return null
   const wide = Math.max(44, 148 * layout.k)
-  const high = Math.min(wide, layout.logs?.rowPitch ?? wide)
+  const high = Math.min(wide, Math.max(24, layout.logs?.rowPitch ?? wide))
   const choose = (): void => {
     // The picture may still show the previous member, so ask the view which one is open.
     const { inside } = session.store.getState().view
