@@ -158,6 +158,8 @@ test('the visual checks detect a covered entry, an unlisted one and an off-scree
   browser,
 }) => {
   const page = await openVisualTestPage(browser)
+  // A new window can inherit its size from an earlier test.
+  await page.setViewportSize({ width: 780, height: 493 })
   await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=console&view=logs`)
   await page.locator('[data-row=n1][data-index="13"]').waitFor()
   await waitForQuiet(page)
