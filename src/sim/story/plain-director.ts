@@ -84,7 +84,7 @@ export class PlainDirector {
   private finishPendingCommand(index: number): void {
     const { items, runner } = this
     if (isLeftPending(items, index - 1)) this.pending = runner.started.at(-1)
-    const [item, { pending }] = [items[index], this]
+    const [item, pending] = [items[index], this.pending]
     if (pending === undefined || item?.kind !== 'line' || !needsReplies(item)) return
     runner.runUntil(() => pending.endedAt !== null || pending.streaming, runner.pos.at + MAX_LAB_WAIT_MICROS)
     this.pending = undefined

@@ -61,7 +61,6 @@ export function createPageWindow(host: WindowHost): { window: PageWindow; close:
     origin: history.location.origin,
     localStorage: host.localStorage,
     sessionStorage: host.sessionStorage,
-    reportError: host.onError,
     fetch: (path: string | URL) => trackLoad(fetchSiteFile(new URL(path, history.location), host.onError)),
     // Happy DOM also calls this for a click on a link.
     open: (href: string, target: string) => {
