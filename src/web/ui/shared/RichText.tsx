@@ -2,6 +2,7 @@ import { useNameShortener } from '../../session/session-context.tsx'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
 import styles from './RichText.module.css'
 import { termLineCssColor, termColorStyle } from './term-colors.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 
 /** Renders text parts with their styles: Raft terms in their color, keys in monospace. Only built-in pages have links. */
 export function RichText({ parts }: { readonly parts: readonly RichTextPart[] }) {
@@ -21,10 +22,11 @@ function PartSpan({ part }: { readonly part: RichTextPart }) {
   const text = useNameShortener()(part.text)
   if (part.kind === 'text' && !part.strong) return text
   if (part.kind === 'write') return <WriteChip part={part} />
+  const isName = part.kind === 'member' && part.member !== USER_CLIENT_NAME
   return (
     <span
       className={name}
-      translate={part.kind === 'member' || part.kind === 'key' ? 'no' : undefined}
+      translate={isName || part.kind === 'key' ? 'no' : undefined}
       title={part.kind === 'member' && text !== part.text ? part.member : undefined}
       data-strong={part.strong || undefined}
       style={part.kind === 'term' ? { color: termLineCssColor(part.term) } : undefined}
