@@ -115,3 +115,30 @@ test('Escape during a composition belongs to the input method', async ({ page, s
   await page.keyboard.press('Escape')
   await expect(field).toBeHidden()
 })
+
+test('text stays current after a second translation, and an element that returns revives no text', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + PAUSED)
+  const texts = await page.evaluate(async () => {
+    const create = (textContent: string) => Object.assign(document.createElement('span'), { textContent })
+    const [translated, reused, portal] = [create('one'), create('old'), create('portal')]
+    const text = translated.firstChild!
+    reused.append(portal)
+    for (const change of [
+      () => document.body.append(translated, reused),
+      () => translated.replaceChildren(create('uno')),
+      () => translated.replaceChildren(create('eins')),
+      () => (text.nodeValue = 'two'),
+      () => reused.replaceChildren('new'),
+      () => reused.appendChild(portal),
+      () => reused.removeChild(portal),
+    ]) {
+      change()
+      await new Promise((resolve) => setTimeout(resolve))
+    }
+    return [translated.textContent, reused.textContent]
+  })
+  expect(texts).toEqual(['two', 'new'])
+})

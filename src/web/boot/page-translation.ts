@@ -14,13 +14,15 @@ interface Edit {
   readonly original: readonly Node[]
   /** The original children that were moved or removed. */
   readonly displaced: ReadonlySet<Node>
-  readonly added: ReadonlySet<Node>
+  readonly added: Set<Node>
   /** The previous text of each rewritten node. */
   readonly texts: ReadonlyMap<Node, string | null>
 }
 
 /** The edit that removed or rewrote a node. React's own removals are here too, but it never touches those nodes again. */
 const edits = new WeakMap<Node, Edit>()
+/** The edit that added a node. */
+const origins = new WeakMap<Node, Edit>()
 /** The text that the page last wrote to a node. Any other text is a translator's. */
 const ownTexts = new WeakMap<Node, string | null>()
 
@@ -33,11 +35,11 @@ export function supportPageTranslation(): void {
   const { appendChild, insertBefore, removeChild, nodeValue } = Object.getOwnPropertyDescriptors(prototype)
   Object.assign(prototype, {
     appendChild(this: Node, node: Node) {
-      if (node instanceof Text) revertEdit(node)
+      prepareInsertion(node)
       return appendChild.value?.call(this, node)
     },
     insertBefore(this: Node, node: Node, next: Node | null) {
-      if (node instanceof Text) revertEdit(node)
+      prepareInsertion(node)
       if (next && edits.get(next)?.parent === this) revertEdit(next)
       return insertBefore.value?.call(this, node, next)
     },
@@ -55,6 +57,12 @@ export function supportPageTranslation(): void {
   })
 }
 
+function prepareInsertion(node: Node): void {
+  if (node instanceof Text) revertEdit(node)
+  // An element that returns, such as a portal's container, was removed by the page itself.
+  else edits.delete(node)
+}
+
 function recordEdits(records: readonly MutationRecord[]): void {
   const byParent = new Map<Node | null, MutationRecord[]>()
   for (const record of records) {
@@ -64,7 +72,25 @@ function recordEdits(records: readonly MutationRecord[]): void {
     if (!byParent.has(parent)) byParent.set(parent, [])
     byParent.get(parent)?.push(record)
   }
-  for (const [parent, group] of byParent) if (parent && group.some(changesText)) recordEdit(parent, group)
+  for (const [parent, group] of byParent) {
+    if (parent && group.some(changesText)) recordEdit(parent, group)
+    else extendEdit(group)
+  }
+}
+
+/** Follows a translator that replaces its own elements, as for another language or for the original. */
+function extendEdit(records: readonly MutationRecord[]): void {
+  const [edit] = records.flatMap(({ removedNodes }) =>
+    [...removedNodes].flatMap((node) => origins.get(node) ?? []),
+  )
+  // It may have been reverted.
+  if (edit?.original.some((node) => edits.get(node) === edit) !== true) return
+  for (const node of edit.added) if (!node.isConnected) edit.added.delete(node)
+  for (const node of records.flatMap(({ addedNodes }) => [...addedNodes])) {
+    if (edit.original.includes(node)) continue
+    edit.added.add(node)
+    origins.set(node, edit)
+  }
 }
 
 function changesText({ target, removedNodes }: MutationRecord): boolean {
@@ -85,6 +111,7 @@ function recordEdit(parent: Node, records: readonly MutationRecord[]): void {
   }
   const added = new Set([...parent.childNodes].filter((node) => !original.includes(node)))
   const edit = { parent, original, displaced, added, texts }
+  for (const node of added) origins.set(node, edit)
   for (const node of original) if (node.parentNode !== parent || texts.has(node)) edits.set(node, edit)
 }
 
