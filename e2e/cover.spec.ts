@@ -53,6 +53,17 @@ test('a loading demo does not give away its ending, except in print, and plays a
   await expect(locateFrame(figure).getByRole('button', { name: 'Pause' })).toBeVisible()
 })
 
+test('a stalled figure does not block the next, and one that gets no frame has a readable still', async ({
+  page,
+  site,
+}) => {
+  await holdHttpRequests(page, /demos\.bin/)
+  await page.setViewportSize({ width: 800, height: 2400 })
+  await openHostPage(page, site, `${FIGURE}<etcd-scope playground></etcd-scope>${FIGURE}${FIGURE}`)
+  await expectLive(page.locator('etcd-scope').nth(1))
+  await expect(page.locator('#still').last()).toHaveCSS('filter', 'none')
+})
+
 test('a press on a member of a loading playground selects it', async ({ page, site }) => {
   const release = await holdHttpRequests(page, /embed\.html/)
   await openHostPage(page, site, '<etcd-scope playground></etcd-scope>')

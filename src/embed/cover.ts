@@ -29,7 +29,7 @@ button::before{inset:15px 14px 15px 18px;border:0;border-radius:0;background:cur
 @media(prefers-reduced-motion:no-preference){[data-state=loading] button::after{animation:spin 1s linear infinite}}
 @keyframes spin{to{rotate:1turn}}
 @media screen{
-:host(:not(${STARTS_AT_STILL})) :is([data-state=idle],[data-state=loading])[data-has-still] #still{${PLACEHOLDER_CSS}}
+:host(:not(${STARTS_AT_STILL})) :is([data-state=idle]:not([data-left-out]),[data-state=loading])[data-has-still] #still{${PLACEHOLDER_CSS}}
 [data-state=live] #still,#still:has(~#last){opacity:0}
 [data-state=live] #bar,:is([data-state=live],#still:has(~#last)) ::slotted(:not(img,svg,picture)){visibility:hidden}}
 @media print{#cover{color-scheme:light!important;background:none}#bar,[data-has-still] #last,[data-has-still]~iframe{display:none}}`
@@ -86,6 +86,11 @@ export class Cover {
   /** Takes the focus from the frame, and keeps the reader's place in the tab order. */
   holdFocus(): void {
     this.box.focus({ preventScroll: true })
+  }
+
+  /** A figure in view that gets no frame keeps a readable still. */
+  setLeftOut(isLeftOut: boolean): void {
+    this.box.toggleAttribute('data-left-out', isLeftOut)
   }
 
   setState(state: CoverState): void {

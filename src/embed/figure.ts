@@ -18,6 +18,9 @@ const TEXTS = import.meta.glob<Catalog<'element'>>('../i18n/*/standalone.ts', {
 /** Calls with which the page takes charge of playback, so that the figure no longer starts by itself. */
 const PLAYBACK_CALLS: readonly PendingCall['name'][] = ['play', 'pause', 'step', 'seek']
 
+/** Other figures wait at most this long for one that is loading. */
+const STALLED_MS = 6000
+
 /** A call to the frame that has no response yet. It outlives a frame, and a figure, that goes away first. */
 export interface PendingCall {
   readonly name: Call | 'showFailure' | 'press'
@@ -41,6 +44,7 @@ export class Figure implements ScheduledFigure {
   private phase: 'loading' | 'live' | 'saving' = 'loading'
   /** The state to resume from in the next frame, or null to start from the beginning. */
   private savedState: unknown = null
+  private stalledFrame: FrameConnection | null = null
   private shouldAutoplay = true
   private failure: Error | null = null
   /** The page's style and language when they were last read, as JSON. */
@@ -78,7 +82,7 @@ export class Figure implements ScheduledFigure {
   }
 
   get isLoading(): boolean {
-    return this.isAlive && this.phase === 'loading'
+    return this.isAlive && this.phase === 'loading' && this.frame !== this.stalledFrame
   }
 
   get hasFailed(): boolean {
@@ -119,6 +123,10 @@ export class Figure implements ScheduledFigure {
     this.sendLight()
   }
 
+  setLeftOut(isLeftOut: boolean): void {
+    this.cover.setLeftOut(isLeftOut)
+  }
+
   load(): void {
     prefetchEngine(this.site)
     const frame: FrameConnection = new FrameConnection(this.buildUrl(location.origin), {
@@ -141,6 +149,11 @@ export class Figure implements ScheduledFigure {
     this.lastUsedMs = performance.now()
     this.cover.setState('loading')
     this.root.append(frame.iframe)
+    setTimeout(() => {
+      if (this.frame !== frame || this.phase !== 'loading') return
+      this.stalledFrame = frame
+      reschedule()
+    }, STALLED_MS)
   }
 
   unload(): void {

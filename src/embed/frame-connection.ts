@@ -56,7 +56,7 @@ export class FrameConnection {
     addEventListener('message', (event) => this.handleMessage(event), { signal })
     // Browsers also fire `load` for an error page, and for a response that forbids framing.
     const onLoad = (): void => {
-      if (iframe.src === copy || !this.hasLeftFolder()) return this.expectStart()
+      if (this.hasStarted || iframe.src === copy || !this.hasLeftFolder()) return this.expectStart()
       isRedirected = true
       iframe.src = copy
     }

@@ -20,7 +20,7 @@ export function isPagingKey(key: string): key is PagingKey {
 export interface ElementCalls {
   /** Puts the frame to sleep or wakes it. A frame cannot detect that the page has made it invisible. */
   setHidden(isHidden: boolean): void
-  /** Presses the stage's control at a point, in CSS pixels from the frame's corner. Plays if there is none. */
+  /** Presses the stage's control at a point, in CSS pixels from the frame's corner, if there is one. */
   press(x: number, y: number): Promise<void>
   storyTitle(): string | null
   /** Makes the frame look like the page around it. */

@@ -24,6 +24,7 @@ export interface Candidate {
   readonly position: Position
   /** Whether it has a frame, even one that is still loading or being saved. */
   readonly isAlive: boolean
+  /** Whether its frame is loading, and has not stalled. */
   readonly isLoading: boolean
   /** Whether it has the focus or a pending call. */
   readonly isInUse: boolean
@@ -37,6 +38,8 @@ export interface ScheduledFigure extends Candidate {
   readonly element: Element
   readonly hasFailed: boolean
   moveTo(position: Position): void
+  /** Reports whether it is in view, but others have all the frames. */
+  setLeftOut(isLeftOut: boolean): void
   load(): void
   /** May finish later, and then calls `reschedule`. */
   unload(): void
@@ -147,5 +150,6 @@ function assignFrames(): void {
     )
   const chosen = chooseAlive(candidates)
   for (const figure of candidates) if (figure.isAlive && !chosen.includes(figure)) figure.unload()
+  for (const figure of candidates) figure.setLeftOut(figure.position === 'inView' && !chosen.includes(figure))
   for (const figure of chosen) if (canLoad(figure, candidates)) figure.load()
 }

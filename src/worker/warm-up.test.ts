@@ -13,7 +13,7 @@ function countSlices(abortAfter: number): number {
   return queue.length
 }
 
-test('the warm-up yields between slices, ends by itself, and stops at the first request', () => {
+test('the warm-up yields between slices, ends by itself, and stops when it is aborted', () => {
   expect(countSlices(0)).toBe(1)
   expect(countSlices(Infinity)).toBeGreaterThan(countSlices(1) + 2)
 })

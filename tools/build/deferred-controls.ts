@@ -7,7 +7,6 @@ const CONTROLS = new Map([
   ['ActionBar.tsx', ['ActionBar']],
   ['CaptionBar.tsx', ['CaptionBar', 'CaptionAnnouncer']],
   ['ClientForm.tsx', ['ClientForm']],
-  ['ExerciseStrip.tsx', ['ExerciseStrip']],
   ['GlossaryCard.tsx', ['GlossaryCard']],
   ['InsideControls.tsx', ['InsideControls']],
   ['LogsControls.tsx', ['LogsControls']],

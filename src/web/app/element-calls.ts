@@ -43,10 +43,8 @@ export function createElementCalls(session: Session): ElementCalls {
   return {
     setHidden: (isHidden) => setHiddenByHost(v.parse(v.boolean(), isHidden)),
     async press(x, y) {
-      const control = await findStageControl(x, y)
-      if (control === null) session.embed.play()
-      else
-        control.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: x, clientY: y, detail: 1 }))
+      const control = await findStageControl(v.parse(v.number(), x), v.parse(v.number(), y))
+      control?.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: x, clientY: y, detail: 1 }))
     },
     storyTitle: () => session.story.getSnapshot().context.story?.title ?? null,
     adopt(style) {
@@ -89,19 +87,25 @@ async function findStageControl(x: number, y: number): Promise<Element | null> {
 /** Passes a presentation remote's keys on to the host page. A control keeps them only for a reader who uses the keyboard. */
 function forwardPagingKeys(): void {
   let usesPointer = false
+  const isPaging = ({ key, shiftKey, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean =>
+    isPagingKey(key) && !(shiftKey || ctrlKey || altKey || metaKey)
   const forward = ({ key }: KeyboardEvent): void => parent.postMessage({ etcdscope: 1, key }, '*')
   const intercept = (event: KeyboardEvent): void => {
-    usesPointer &&= isPagingKey(event.key)
+    usesPointer &&= isPaging(event)
     if (!usesPointer) return
     event.stopPropagation()
-    if (event.target instanceof HTMLInputElement) event.preventDefault()
+    // A slider would use the key itself. Once it has lost the focus, the next press scrolls the page.
+    if (event.target instanceof HTMLInputElement) {
+      event.preventDefault()
+      event.target.blur()
+    }
     forward(event)
   }
   addEventListener('pointerdown', () => (usesPointer = true), { capture: true })
   addEventListener('keydown', intercept, { capture: true })
   addEventListener('keydown', (event) => {
     const isUsed = event.defaultPrevented || event.target instanceof HTMLInputElement
-    if (isPagingKey(event.key) && !isUsed) forward(event)
+    if (isPaging(event) && !isUsed) forward(event)
   })
 }
 
