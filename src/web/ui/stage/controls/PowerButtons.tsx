@@ -54,7 +54,7 @@ export function PowerButtons({
     if (isWholeDisc)
       return t(status === 'down' ? 'stage.startServer' : 'stage.crashServer', {
         name,
-        words: list.items.map(({ key }) => key),
+        words: list.items.map(({ key, value }) => `${key}=${value}`),
       })
     if (status !== 'down') return t('actions.crashMember', { name })
     return t(unstarted ? 'stage.startMember' : 'actions.restartMember', { name })
