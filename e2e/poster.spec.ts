@@ -37,10 +37,7 @@ test.describe('on a first visit', () => {
         await expect(page.locator('a, button, input')).toHaveCount(0)
         await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load())))
         // The poster does without the web font, in which the live labels are measured.
-        await page.locator('#poster svg').evaluate(async ({ style }) => {
-          style.fontFamily = 'var(--ui)'
-          await document.fonts.load('1em "Inter V"')
-        })
+        await page.locator('#poster svg').evaluate(({ style }) => (style.fontFamily = 'var(--ui)'))
         const before = await labelsIn(page, '#poster')
         release()
         await expect(page.locator('#poster')).toHaveCount(0)
