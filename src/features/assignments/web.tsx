@@ -55,6 +55,7 @@ function LayoutWrapper({ children }: { readonly children: ReactNode }) {
     title: labels[`${mode}Tab`],
     body: <Panel mode={mode} />,
     isWide: mode === 'grades',
+    isStagePreview: mode === 'script',
     renderCaption: (caption, withNotices) => (
       <Strip mode={mode} withNotices={withNotices}>
         {caption}

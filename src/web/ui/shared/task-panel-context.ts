@@ -6,6 +6,8 @@ export interface TaskPanel {
   readonly body: ReactNode
   /** Whether the side panel starts at its maximum width. */
   readonly isWide?: boolean
+  /** Whether the stage only previews what the user writes in the panel. */
+  readonly isStagePreview?: boolean
   /**
    * Replaces the caption area, and hides the event list.
    * @param withNotices Wraps content so that the page's notices are shown with it.

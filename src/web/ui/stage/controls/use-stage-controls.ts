@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { use, useMemo } from 'react'
 
 import { hasLayer } from '../../../../model/frames/layers.ts'
 import { replacesCluster } from '../../../../story/page/side-view.ts'
@@ -12,6 +12,7 @@ import {
 } from '../../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
+import { TaskPanelContext } from '../../shared/task-panel-context.ts'
 import type { LogsOptions } from '../../../../renderer/shared/input.ts'
 import { selectDrawnMember } from '../../../session/inside-member.ts'
 import type { AppState } from '../../../session/store/app-state.ts'
@@ -19,16 +20,16 @@ import { listReservedBoxes } from './reserved-boxes.ts'
 
 /**
  * Returns whether the user is offered the action bar: not in a presentation, or in a narrated story other than a demo. An embed has it only as a
- * playground or an exercise. On a phone, the script editor's preview needs the room.
+ * playground or an exercise. On a phone, a task panel's preview needs the room.
  */
 export function useHasActionBar(): boolean {
   const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const isPreview = use(TaskPanelContext)?.isStagePreview === true
   const isNarrating = useStorySelector(isStoryNarrating)
   const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
   const isLocked = useActionsLocked()
   const hasMenu = hasLayer(useDetailLevel(), 'menu')
   const isOffered = useApp(({ route, view: { present, embed } }) => {
-    if (isPhone && route.page === 'editor' && route.editor === 'script') return false
     const isPlayground = route.page === 'playground'
     // A simple picture has actions only in the playground, or in a figure that the reader has taken over.
     if ((!hasMenu && !isPlayground) || present) return false
@@ -36,7 +37,7 @@ export function useHasActionBar(): boolean {
     const hasControls = embed.playground !== undefined || embed.controls === 'full' || isExercise
     return embed.controls !== 'none' && hasControls && !isNarrating
   })
-  return isOffered && !isLocked
+  return isOffered && !isLocked && !(isPhone && isPreview)
 }
 
 /** Returns whether the user may drag a close-up's lines. */
