@@ -123,7 +123,7 @@ const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null
   ['read-the-past', false, ['get city · city=rome', 'read at 6', 'get city --rev=6 · city=lima', null]],
   ['read-the-past', true, ['get city · city=rome', 'compacted at 8', 'read at 6', null]],
   ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
-  ['compaction', true, ['db file: 61 kB', '12 of 15 pages free', 'db file: 20 kB', null]],
+  ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
   ['wal-rotation', false, ['17', 'over 390 B', 'closed at 440 B', '20']],
   ['snapshot', false, ['12', 'snapshot now', '0 to replay', 'Snapshot at 13', 'a restart replays 1 entry']],
   ['purge', false, [null, '20', 'purging now', '2 files deleted', null]],
