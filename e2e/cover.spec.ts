@@ -81,7 +81,7 @@ test('running figures have distinct titles, keep their alternative text, and fit
   await page.setViewportSize({ width: 640, height: 360 })
   await openHostPage(page, site, `${FIGURE}<etcd-scope playground></etcd-scope>`)
   await expect(page.locator('iframe').first()).toHaveAttribute('title', 'etcd: An election')
-  await expect(page.locator('iframe').last()).toHaveAttribute('title', /^An etcd cluster.* \(2\)$/)
+  await expect(page.locator('iframe').last()).toHaveAttribute('title', 'etcd: Cluster · Playground')
   await expect(page.getByRole('img', { name: 'An election.' })).toBeAttached()
   await expect(page.locator('etcd-scope').first()).toBeInViewport({ ratio: 1 })
 })

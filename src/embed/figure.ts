@@ -220,9 +220,9 @@ export class Figure implements ScheduledFigure {
     this.sendLight()
     for (const call of this.pendingCalls) this.send(frame, call)
     reschedule()
-    const storyTitle = await frame.call('storyTitle').catch(ignore)
-    if (this.element.title === '' && typeof storyTitle === 'string')
-      frame.iframe.title = `etcd: ${storyTitle}`
+    const frameTitle = await frame.call('frameTitle').catch(ignore)
+    if (this.element.title === '' && typeof frameTitle === 'string')
+      frame.iframe.title = `etcd: ${frameTitle}`
   }
 
   /** Keeps only the last press, because an impatient second one would switch a member back on. */

@@ -22,7 +22,7 @@ export interface ElementCalls {
   setHidden(isHidden: boolean): void
   /** Presses the stage's control at a point, in CSS pixels from the frame's corner, if there is one. */
   press(x: number, y: number): Promise<void>
-  storyTitle(): string | null
+  frameTitle(): string | null
   /** Makes the frame look like the page around it. */
   adopt(style: PageStyle): void
   /** Lights up what a word of the page names, or nothing for null. Throws if the name is unknown. */

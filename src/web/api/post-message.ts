@@ -28,7 +28,7 @@ const ELEMENT_CALLS = [
   'restore',
   'setHidden',
   'press',
-  'storyTitle',
+  'frameTitle',
 ] as const
 
 const SYNCHRONOUS_READS: readonly string[] = ['state', 'drawn', 'recording', 'traceHash', 'link']

@@ -12,6 +12,7 @@ import { WhyCardProvider } from '../ui/shared/why-context.tsx'
 import { watchElectionWinners, type ElectionWinner } from '../session/election-winners.ts'
 import kit from '../ui/kit/controls.module.css'
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
+import { formatPlaygroundTitle } from './playground-title.ts'
 
 /** Provides the session and its language to a screen, and keeps the document's attributes in sync with them. */
 export function App({ session, children }: { readonly session: Session; readonly children: ReactNode }) {
@@ -53,10 +54,10 @@ function useLoadedLang(): Lang {
 function useTitle(lang: Lang): string {
   const t = getTranslator(lang)
   const story = useStorySelector(({ context }) => context.story?.title)
-  const [page, view] = useApp((state) => [getPage(state.route.page), state.view.embed?.playground] as const)
+  const [page, embed] = useApp((state) => [getPage(state.route.page), state.view.embed] as const)
   const name =
     (page.run !== 'none' && story) ||
-    (view !== undefined && `${t(`stage.${view}View`)} · ${t('shell.playground')}`) ||
+    formatPlaygroundTitle(embed, lang) ||
     (page.section !== 'playground' && getPage(page.section).headerLabel?.(lang))
   return name ? `${name} · etcdscope` : `etcdscope: ${t('shell.tagline')}`
 }

@@ -2,6 +2,7 @@
 import * as v from 'valibot'
 
 import { isPagingKey, type ElementCalls, type LastPicture, type PageStyle } from '../../embed/protocol.ts'
+import { resolveLoadedLang } from '../../i18n/translator.ts'
 import { getLight } from '../../renderer/light.ts'
 import { keepAwake, setHiddenByHost } from '../session/activity.ts'
 import type { SavedEmbed } from '../session/embed/saved-embed.ts'
@@ -10,6 +11,7 @@ import { showLineFailure } from '../ui/shared/line-failure.ts'
 import { captureStageDrawing } from '../ui/stage/drawing-capture.ts'
 import { paintCanvas, readCanvasPalette } from '../ui/stage/painter/paint-canvas.ts'
 import { stageLight } from '../ui/stage/StageLight.tsx'
+import { formatPlaygroundTitle } from './playground-title.ts'
 
 const FORCED_COLORS = '(forced-colors: active)'
 /** The stage places its controls once it has been measured and drawn, which takes a few animation frames. */
@@ -46,7 +48,13 @@ export function createElementCalls(session: Session): ElementCalls {
       const control = await findStageControl(v.parse(v.number(), x), v.parse(v.number(), y))
       control?.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: x, clientY: y, detail: 1 }))
     },
-    storyTitle: () => session.story.getSnapshot().context.story?.title ?? null,
+    frameTitle() {
+      const { embed, lang } = session.store.getState().view
+      return (
+        session.story.getSnapshot().context.story?.title ??
+        formatPlaygroundTitle(embed, resolveLoadedLang(lang))
+      )
+    },
     adopt(style) {
       if (pageStyle === null) forwardPagingKeys()
       const hasSameFont = style.font === pageStyle?.font
