@@ -26,5 +26,11 @@ test.each(['auto', 1, 100] as const)('each winner is reported once at speed %s',
   // Clearing the winner lets a replay announce it again.
   await session.seek(options.at)
   expect(reported.at(-1)).toBeNull()
+
+  await session.seek(posAtEndOfInstant(7_000_000))
+  expect(reported.at(-1)).not.toBeNull()
+  session.navigate({ page: 'learn' })
+  await session.settled()
+  expect(reported.at(-1)).toBeNull()
   session.dispose()
 })

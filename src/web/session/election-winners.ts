@@ -1,5 +1,6 @@
 import type { Name } from '../../model/name.ts'
 import { comparePos } from '../../model/position.ts'
+import { selectHasCluster } from './pages/pages.ts'
 import type { Session } from './session.ts'
 import { isClusterHiddenByQuiz, isStoryLoading } from './story/story-state.ts'
 
@@ -9,14 +10,17 @@ export interface ElectionWinner {
 }
 
 /**
- * Calls `listener` with each new leader as the playhead moves forward, and with null when it moves back. It compares the
- * members, so it does not depend on the speed or the caption. Returns a function that stops watching.
+ * Calls `listener` with each new leader as the playhead moves forward, and with null when it moves back or the page
+ * changes. It compares the members, so it does not depend on the speed or the caption.
+ * Returns a function that stops watching.
  */
 export function watchElectionWinners(
   { store, story }: Session,
   listener: (winner: ElectionWinner | null) => void,
 ): () => void {
-  return store.subscribe(({ moment, isOpeningUrl }, { moment: before }) => {
+  return store.subscribe((state, { moment: before, route }) => {
+    const { moment, isOpeningUrl } = state
+    if (state.route.page !== route.page || !selectHasCluster(state)) return listener(null)
     if (moment === null || before === null || moment === before) return
     const now = story.getSnapshot()
     // A quiz may ask who leads.
