@@ -67,6 +67,20 @@ test('the Learn and Teach pages have their own titles, and pass axe', async ({ p
   }
 })
 
+for (const hash of ['demo=election', 'lesson=votes&step=3', 'exercise=lost-write'])
+  test(`at 400% zoom, #${hash} shows its whole title and caption`, async ({ page, site }) => {
+    await open(page, `${site}#${hash}`)
+    await page.setViewportSize(SIZES.at(-1)!)
+    await expect(page.locator('#caption p').first()).toBeVisible()
+    const listClipped = (elements: Element[]) =>
+      elements
+        .filter((one) => getComputedStyle(one).overflowY !== 'visible' && one.clientHeight > 1)
+        .filter((one) => one.scrollHeight > one.clientHeight + 2)
+        .map((one) => one.textContent)
+    await expect(page.locator('body')).toHaveCSS('overflow-y', 'auto')
+    await expect.poll(() => page.locator('h2 *, #caption, #caption *').evaluateAll(listClipped)).toEqual([])
+  })
+
 test('in a low window, the stage is much wider than the caption', async ({ page, site }) => {
   await open(page, `${site}#view=cluster`)
   await page.setViewportSize({ width: 640, height: 400 })
