@@ -104,5 +104,9 @@ test('in forced colors, the status pill, the timeline’s thumb and the selected
     'background-color',
     background,
   )
-  await expect(page.getByRole('tab', { selected: true })).toHaveCSS('outline-style', 'solid')
+  const tab = page.getByRole('tab', { selected: true })
+  await expect(tab).toHaveCSS('text-decoration-line', 'underline')
+  await expect(tab).toHaveCSS('outline-style', 'none')
+  await tab.press('Home')
+  await expect(tab).toHaveCSS('outline-style', 'double')
 })

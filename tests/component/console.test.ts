@@ -92,7 +92,7 @@ test('selecting a command seeks to its start, a new command there discards the l
   for (const line of ['put tea green', 'put tea black', 'put tea white']) await enter(page, line)
   expect(listItems(page)).toHaveLength(3)
   await page.user.keyboard('{Escape}')
-  expect(getPrompt(page)).not.toHaveFocus()
+  expect(getPrompt(page).closest('aside')).toHaveFocus()
   await pressOn(
     page,
     page.getByRole('button', { name: 'put tea green: trace it through the cluster' }),

@@ -8,6 +8,7 @@ import { sleepWhileOffScreen } from '../session/activity.ts'
 import { withSender } from '../session/commands/command-methods.ts'
 import type { Session } from '../session/session.ts'
 import { App } from './App.tsx'
+import { keepFocus } from './keep-focus.ts'
 import { markPendingPresses } from './pending-presses.ts'
 import { createSessionFromUrl } from './open-page.ts'
 import { startPaintWorker } from '../ui/stage/painter/remote-canvas.ts'
@@ -24,6 +25,7 @@ export function startPage(
   const root = createRoot(defined(document.getElementById('root'), 'the page has a #root'))
   const session = withSender(createSessionFromUrl(createElementCalls), 'reader')
   markPendingPresses(session)
+  keepFocus()
   addEventListener('keydown', hideComposingKey, { capture: true })
   const render = (): void => root.render(<App session={session}>{screen}</App>)
   const { lang, embed } = session.store.getState().view

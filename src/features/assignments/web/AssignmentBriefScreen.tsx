@@ -11,14 +11,14 @@ import styles from './Authoring.module.css'
 
 /**
  * Moves keyboard focus to the console or the first member once either has mounted. Starting an assignment replaces the
- * screen, which drops focus.
+ * screen, which leaves the focus on the main content.
  */
 function focusWorkspace(): void {
   const observer = new MutationObserver(() => {
     const target = document.querySelector<HTMLElement>('main button[data-member], [data-prompt]')
     if (target === null || document.querySelector(`.${styles.briefScreen}`) !== null) return
     observer.disconnect()
-    if (document.activeElement === document.body) target.focus({ preventScroll: true })
+    if (document.activeElement?.matches('body, main') === true) target.focus({ preventScroll: true })
   })
   observer.observe(document.body, { subtree: true, childList: true })
 }

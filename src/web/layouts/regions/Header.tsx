@@ -6,6 +6,7 @@ import { formatHashParams } from '../../../base/hash-params.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../../session/session-context.tsx'
 import kit from '../../ui/kit/controls.module.css'
+import { focusRegion } from '../../ui/kit/focus.ts'
 import { Menu, MenuItem, MenuSeparator, MenuCheckboxItem } from '../../ui/kit/Menu.tsx'
 import { PHONE_MEDIA_QUERY } from '../../ui/kit/breakpoints.ts'
 import { useMediaQuery } from '../../ui/kit/use-media.ts'
@@ -178,9 +179,7 @@ function focusTarget(id: SkipTarget): void {
     control.focus()
     if (document.activeElement === control) return
   }
-  target.tabIndex = -1
-  target.addEventListener('blur', () => target.removeAttribute('tabindex'), { once: true })
-  target.focus()
+  focusRegion(target)
 }
 
 /**

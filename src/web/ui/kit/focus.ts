@@ -40,6 +40,15 @@ export function passFocusToMember(name: string | null): void {
   if (document.activeElement === control) focusPlayButton()
 }
 
+/** Focuses an element that is not a control, without adding a tab stop. */
+export function focusRegion(region: HTMLElement, options?: FocusOptions): void {
+  if (!region.hasAttribute('tabindex')) {
+    region.tabIndex = -1
+    region.addEventListener('blur', () => region.removeAttribute('tabindex'), { once: true })
+  }
+  region.focus(options)
+}
+
 const FOCUS_EVENT = 'etcdscope-console'
 let isPending = false
 

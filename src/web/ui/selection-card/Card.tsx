@@ -16,6 +16,7 @@ export function Card({
   title,
   subtitle,
   tag = '',
+  focusSuccessor,
   children,
 }: {
   readonly label: string
@@ -23,12 +24,14 @@ export function Card({
   readonly subtitle: string
   /** etcd's name for the subject. */
   readonly tag?: string
+  /** CSS selector of the control that gets the focus when the card closes. */
+  readonly focusSuccessor?: string
   readonly children: ReactNode
 }) {
   const t = useT()
   const session = useSession()
   return (
-    <section className={styles.card} aria-label={label}>
+    <section className={styles.card} aria-label={label} data-focus-successor={focusSuccessor}>
       <div className={styles.head}>
         <p>
           <b>{title}</b> <span>{subtitle}</span>

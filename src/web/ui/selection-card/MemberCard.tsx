@@ -38,21 +38,42 @@ export function FloatingMemberCard({ name }: { readonly name: Name }) {
     if (!element.matches(':popover-open')) element.showPopover()
     const zoom = element.currentCSSZoom || 1
     const [member, stage] = [button.getBoundingClientRect(), element.parentElement.getBoundingClientRect()]
+    const revealFocus = (): void => {
+      const focused = document.querySelector(':focus-visible:not(main)')
+      element.toggleAttribute(
+        'data-covers-focus',
+        focused !== null && focused !== button && covers(element, focused),
+      )
+    }
     const place = (): void => {
       const box = placeMemberCard(member, stage, element.scrollHeight * zoom, viewport, isRow)
       for (const [key, pixels] of Object.entries(box)) element.style.setProperty(key, `${pixels / zoom}px`)
+      revealFocus()
     }
     place()
     // The card's height changes when its rows wrap at the new width, and when its state arrives.
     const observer = new ResizeObserver(place)
     observer.observe(element.firstElementChild)
-    return () => observer.disconnect()
+    const events = ['focusin', 'focusout', 'scroll']
+    for (const type of events) addEventListener(type, revealFocus)
+    return () => {
+      observer.disconnect()
+      for (const type of events) removeEventListener(type, revealFocus)
+    }
   })
   return (
     <div ref={frame} className={styles.frame} popover="manual">
       <MemberCard name={name} />
     </div>
   )
+}
+
+/** Returns whether a card covers more than half of an element outside it. */
+function covers(card: Element, element: Element): boolean {
+  const [a, b] = [card.getBoundingClientRect(), element.getBoundingClientRect()]
+  const width = Math.min(a.right, b.right) - Math.max(a.left, b.left)
+  const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)
+  return !card.contains(element) && width > 0 && width * height > (b.width * b.height) / 2
 }
 
 /** The selected member's state, requests, faults and actions. */
@@ -70,6 +91,7 @@ export function MemberCard({ name }: { readonly name: Name }) {
     <Card
       label={t('stage.actionsOf', { what: name })}
       title={name}
+      focusSuccessor={`button:is([data-member=${JSON.stringify(name)}], [data-lane=${JSON.stringify(name)}])`}
       subtitle={`${memberRoleLabel(t, member)} · ${t('shell.term', member)}`}
     >
       <div className={styles.content} data-actions="">

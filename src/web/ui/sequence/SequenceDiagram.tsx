@@ -151,7 +151,7 @@ export function SequenceDiagram({
                 height: Math.min(44, frame.pitch),
               }}
               aria-label={name}
-              data-lane=""
+              data-lane={name}
               aria-pressed={selection?.kind === 'member' && selection.member === name}
               onClick={() => session.select({ kind: 'member', member: name })}
             />

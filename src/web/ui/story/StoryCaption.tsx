@@ -1,6 +1,7 @@
 import { partsToPlainText, type RichTextPart } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { getCurrentStoryStep } from '../../session/story/story-position.ts'
+import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT } from '../kit/use-t.ts'
 import {
   type StoryContext,
@@ -25,6 +26,7 @@ import { KUBERNETES_HOMONYMS } from '../../../story/guide/terms.ts'
  */
 export function StoryCaption({ now, asks = true }: { readonly now: StoryState; readonly asks?: boolean }) {
   const t = useT('guide')
+  const live = useLiveMode()
   const { context } = now
   if (now.phase === 'failed') return <CaptionLine note={context.problem ?? ''}>{t('failed')}</CaptionLine>
   const caption = getCurrentStoryCaption(context)
@@ -39,7 +41,11 @@ export function StoryCaption({ now, asks = true }: { readonly now: StoryState; r
     context.story?.isPlain === true ? splitCaption(text) : { headline: text, detail: [] }
   return (
     <>
-      {asks && <ChosenAnswer context={context} />}
+      {asks && (
+        <div aria-live={live} aria-atomic>
+          <ChosenAnswer context={context} />
+        </div>
+      )}
       <CaptionLine
         note={hasNote ? <GlossaryText parts={note} skipped={skipped} /> : null}
         isNoteHidden={now.phase !== 'here'}
@@ -103,7 +109,12 @@ function QuizAnswers({ choices }: { readonly choices: readonly (readonly RichTex
   const t = useT('guide')
   const session = useSession()
   return (
-    <div className={styles.choices} role="group" aria-label={t('answers')}>
+    <div
+      className={styles.choices}
+      role="group"
+      aria-label={t('answers')}
+      data-focus-successor="[aria-keyshortcuts=ArrowRight], [data-embed-play]"
+    >
       {choices.map((parts, answer) => (
         <button
           key={answer}

@@ -10,7 +10,7 @@ import {
   CTRL_C,
   CTRL_Z,
 } from '../../../../model/panels/console.ts'
-import { onConsoleFocusRequest } from '../../kit/focus.ts'
+import { focusRegion, onConsoleFocusRequest } from '../../kit/focus.ts'
 import controls from '../../kit/controls.module.css'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import styles from './ConsolePanel.module.css'
@@ -107,7 +107,7 @@ export function ConsolePrompt({
         // With nothing to complete, Tab moves the focus as usual.
         return event.shiftKey || draft.trim() === '' ? null : () => void complete()
       case 'Escape':
-        return () => (choices === null ? field.current?.blur() : setChoices(null))
+        return () => (choices === null ? leavePrompt(field.current) : setChoices(null))
       default:
         return null
     }
@@ -345,4 +345,11 @@ function commonPrefix(a: string, b: string): string {
   let n = 0
   while (n < a.length && a.charAt(n) === b.charAt(n)) n++
   return a.slice(0, n)
+}
+
+/** Moves the focus to the surrounding panel, where the shortcuts work again. */
+function leavePrompt(field: HTMLElement | null): void {
+  const panel = field?.closest('aside')
+  if (panel == null) field?.blur()
+  else focusRegion(panel, { preventScroll: true })
 }

@@ -37,6 +37,9 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
     <button
       type="button"
       aria-label={t('stage.moreViews', { shown: shownInMenu === undefined ? null : menuLabel })}
+      data-more-views=""
+      // The sequence diagram replaces the stage, along with these controls.
+      data-focus-successor="[data-more-views]"
       data-selected={shownInMenu !== undefined || undefined}
     >
       <span>{menuLabel}</span>
@@ -57,11 +60,13 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
             key={view}
             value={view}
             data-view={view}
+            data-focus-successor={`[role=tab][data-view=${view}]`}
             isSelected={view === shown}
             // A click selects a tab by focusing it, which is not enough while activation is manual.
             onClick={() => view !== shown && show(view)}
             // The stage is the page's main landmark, not a tab panel.
             aria-controls={undefined}
+            aria-description={hasNews[view] === true ? t('stage.hasNews') : undefined}
             title={hasNews[view] === true ? t('stage.hasNews') : undefined}
           >
             {t(`stage.${view}View`)}
