@@ -55,7 +55,7 @@ test('a drawn line shows its sides, partitions on release, and heals on a click'
   await expect(
     page.getByText(`The leader, ${leader}, would be on the side that cannot commit.`),
   ).toBeVisible()
-  await expect(page.getByTestId('stage').getByText('4 members: a majority')).toBeVisible()
+  await expect(page.getByTestId('stage').locator('svg').getByText('4 members: a majority')).toBeVisible()
   await page.keyboard.press('Escape')
   await page.mouse.up()
   expect(await countInputs(page)).toBe(before)
@@ -114,7 +114,12 @@ forEachInputDevice(0, ({ press }) => {
     await waitForLeader(page)
     await actAndSkip(page, () => press(button(page, 'Crash n5')), 0.2)
     await actAndSkip(page, () => press(button(page, 'Write a key')), 0.3)
-    await expect(page.getByTestId('stage').getByText(/^1 (entry )?behind$/)).toBeVisible()
+    await expect(
+      page
+        .getByTestId('stage')
+        .locator('svg')
+        .getByText(/^1 (entry )?behind$/),
+    ).toBeVisible()
     await press(page.getByRole('button', { name: /^Crash n\d: can n\d be elected/ }))
     await expect
       .poll(() =>

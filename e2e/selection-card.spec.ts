@@ -1,6 +1,7 @@
 import type { Locator } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
+import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import { chooseFromMenu, locateMemberButton, locateMemberButtons, locateMemberCard } from './user-actions.ts'
 
@@ -11,7 +12,12 @@ test('a message opens in flight, can be delayed, and then says what its receiver
   await page.goto(`${site}#v=1&set.workload=0&t=3s&play=0`)
   await expect(locateMemberButton(page, 'n3')).toBeVisible()
   await page.evaluate(`etcdscope.act('etcdctl put a 1 &').then(() => etcdscope.seek('3050ms'))`)
-  await page.getByRole('button', { name: /^append 13, n4 to n3/ }).click()
+  // The pointer goes through a message's button to the stage.
+  const message = page.getByRole('button', { name: /^append 13, n4 to n3/ })
+  await waitForQuiet(page)
+  await message.hover({ force: true })
+  await expect(page.getByRole('region', { name: 'The cluster' })).toHaveCSS('cursor', 'pointer')
+  await message.click({ force: true })
   const card = page.getByRole('region', { name: 'AppendEntries from n4 to n3' })
   await expect(card.getByRole('row', { name: 'prevLogIndex Index 12' })).toBeVisible()
   await expect(card).toContainText('it reaches n3 at 3.050 s')

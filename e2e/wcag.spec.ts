@@ -25,7 +25,6 @@ async function expectConformance(page: Page): Promise<void> {
   expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
 }
 
-// The exercise starts at rest. Messages in flight can overlap, which WCAG 2.5.8 allows where the position is essential.
 for (const hash of [...VIEWS.map((view) => `view=${view}`), 'lesson=votes&step=3', 'exercise=lost-write'])
   test(`#${hash} passes axe and keeps its stage at every zoom`, async ({ page, site }) => {
     await open(page, `${site}#${hash}`)
@@ -54,6 +53,29 @@ for (const hash of ['demo=election&step=99', 'playground=cluster', 'exercise=art
       await expect(page.locator('[data-narration]')).toBeInViewport({ ratio: 1 })
     }
   })
+
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } })
+  test('the members above a close-up are large enough beside their power buttons', async ({ page, site }) => {
+    await page.goto(`${site}#view=revisions&play=0`)
+    await page.waitForSelector('html[data-etcdscope=ready]')
+    await waitForQuiet(page)
+    await expectConformance(page)
+  })
+
+  // Above a close-up, messages pass under the power buttons, which WCAG 2.5.8 allows because their position is essential.
+  for (const view of ['cluster', 'logs'])
+    test(`#view=${view} passes axe with messages in flight`, async ({ page, site }) => {
+      await page.goto(`${site}#v=1&set.workload=0&t=3s&play=0&view=${view}`)
+      await page.waitForSelector('html[data-etcdscope=ready]')
+      await page.evaluate(`etcdscope.act('etcdctl put a 1 &').then(() => etcdscope.seek('3050ms'))`)
+      await waitForQuiet(page)
+      await expect(
+        page.getByRole('group', { name: 'Messages in flight' }).getByRole('button'),
+      ).not.toHaveCount(0)
+      await expectConformance(page)
+    })
+})
 
 test('the Learn and Teach pages have their own titles, and pass axe', async ({ page, site }) => {
   for (const name of ['Learn', 'Teach']) {

@@ -1,5 +1,6 @@
 export const stage = {
   picture: 'The cluster',
+  transcript: 'Text in the picture',
   // Roles and member labels
   leader: 'leader',
   follower: 'follower',

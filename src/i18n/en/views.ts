@@ -201,6 +201,7 @@ export const sequence = {
   resumed: 'resume',
   partition: 'partition',
   healed: 'partition healed',
+  lost: 'lost',
   granted: 'vote granted',
   rejected: 'vote rejected',
   preGranted: 'pre-vote granted',

@@ -2,6 +2,7 @@ import type { Catalog } from '../catalog.ts'
 
 export const stage: Catalog<'stage'> = {
   picture: '集群',
+  transcript: '图中的文字',
   leader: '领导者',
   follower: '跟随者',
   candidate: '候选人',

@@ -166,6 +166,7 @@ export const sequence: Catalog<'sequence'> = {
   resumed: '恢复',
   partition: '网络分区',
   healed: '分区恢复',
+  lost: '已丢失',
   granted: '同意投票',
   rejected: '拒绝投票',
   preGranted: '同意预投票',

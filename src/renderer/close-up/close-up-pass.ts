@@ -38,6 +38,7 @@ export const closeUpPass: DrawPass = (context) => {
   const paint = {
     fill: 'bg1',
     stroke: 'l2',
+    roles: ['panel'],
     opacity: progressIn(PANEL_FADE_IN, measureCloseUpPresence(closeUps)),
   } as const
   return [

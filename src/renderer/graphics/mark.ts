@@ -57,6 +57,8 @@ export type MarkRole =
   | 'ornament'
   /** The outcome on a decision's card. */
   | 'verdict'
+  /** The background of a close-up. */
+  | 'panel'
   /** The four structures of a member. */
   | 'log'
   | 'wal'
@@ -119,8 +121,14 @@ export interface MarkItem {
   /** Set if it is on the stage only briefly, so that controls need not avoid it. */
   readonly isTransient?: true
   readonly text?: string
+  /** Replaces the text in the transcript, where the thing's position is part of its meaning. Empty to leave it out. */
+  readonly spoken?: string
+  /** In the sequence diagram, the time of the event in microseconds. */
+  readonly at?: number
   /** The log entry that the thing is, holds or results from. */
   readonly entry?: { readonly index: number; readonly term: number } | undefined
+  /** In the Logs view, the state in which an entry is drawn. An applied entry looks like a committed one. */
+  readonly state?: 'buffered' | 'durable' | 'committed' | 'applied'
   /** The indexes that a fold or a snapshot stands for, both inclusive. */
   readonly range?: { readonly first: number; readonly last: number }
   /** In the WAL close-up, where a record is. */

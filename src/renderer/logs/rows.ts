@@ -264,18 +264,20 @@ function entryMarks(
   if (appearance === null) return []
   const { isWritesOnly = false } = grid.layout
   const isDown = isWritesOnly && member.status === 'down'
-  const commit = lastFilledIndex(member, context)
+  const isCommitted = index <= lastFilledIndex(member, context)
+  const storedState = isBuffered ? 'buffered' : 'durable'
+  const state = !isCommitted ? storedState : index <= member.applied ? 'applied' : 'committed'
   const cell = {
     ...appearance,
     ...(isDown && { color: DOWN_COLORS }),
     hatch: Number(
       isBuffered && arrival.y === 0 && (!isWritesOnly || context.has('memory') || context.has('disk')),
     ),
-    filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
+    filled: isCommitted ? easeCubicInOut(progressOf(commits, index)) : 0,
   }
   const text = `${index} ${entryLabels(entry, context)[0] ?? ''}`.trim()
   const item = span.isCurrent
-    ? ({ kind: 'entry', member: name, text, entry: { index, term } } as const)
+    ? ({ kind: 'entry', member: name, text, entry: { index, term }, state } as const)
     : undefined
   const { x, y } = boxCenter(box)
   const id = `entry:${name}:${index}`

@@ -102,7 +102,7 @@ export function buildSequenceDrawing(
     ...drawAxis(model, frame, t),
     ...(head <= right ? [shapeMark('playhead', playhead, { stroke: 'i3', width: STROKE.regular })] : []),
     ...listSequenceArrows(model, frame).flatMap((arrow) =>
-      drawArrow(arrow, model.nameMessage(arrow.flight), messages.includes(arrow.flight.id)),
+      drawArrow(arrow, model.nameMessage(arrow.flight), messages.includes(arrow.flight.id), t),
     ),
     ...buildSequenceLabels(model, frame, t),
   ]
@@ -270,7 +270,12 @@ function drawAxis({ axis }: SequenceModel, frame: SequenceFrame, t: SequenceText
   return [shapeMark('axis', rule, { stroke: 'l3' }), ...marks, ...kept]
 }
 
-function drawArrow({ flight, line, end }: SequenceArrow, text: string, isStrong: boolean): readonly Mark[] {
+function drawArrow(
+  { flight, line, end }: SequenceArrow,
+  text: string,
+  isStrong: boolean,
+  t: SequenceTexts,
+): readonly Mark[] {
   const isFaint = flightStyle(flight) === 'beat' || end === 'lost'
   const stroke = reportsFailure(flight) ? 'bad' : isFaint && !isStrong ? 'i3' : 'i1'
   const width = isStrong ? 2.8 : isFaint ? 1 : 1.3
@@ -281,13 +286,14 @@ function drawArrow({ flight, line, end }: SequenceArrow, text: string, isStrong:
   const kept = Math.max(0, 1 - gap / Math.max(1, Math.hypot(dx, dy)))
   const tip = { x: line.x1 + dx * kept, y: line.y1 + dy * kept, stroke, round: true } as const
   const id = `message:${flight.id}`
+  const spoken = `${text}, ${flight.from} → ${flight.to}${end === 'lost' ? `, ${t.lost}` : ''}`
   const shaft = shapeMark(id, linePath({ x1: 0, y1: 0, x2: dx * kept, y2: dy * kept }), {
     x: line.x1,
     y: line.y1,
     stroke,
     width,
     ...(isReply(flight) && { dash: DASH.regular }),
-    item: { kind: 'message', member: flight.from, text, box },
+    item: { kind: 'message', member: flight.from, text, spoken, at: flight.sent.at, box },
   })
   if (end === 'clipped' || Math.hypot(dx, dy) < 4) return [shaft]
   if (end === 'lost')

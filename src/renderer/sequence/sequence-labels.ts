@@ -20,6 +20,8 @@ const LANE_COST = 60
 interface LabelRequest {
   readonly id: string
   readonly text: string
+  /** The text for the transcript. A message's label has none, because its arrow is read. */
+  readonly spoken?: string
   /** The time from which it is shown. It has its place from the start. */
   readonly at: number
   /** Lower ranks are placed first, and the first two are bold. */
@@ -45,11 +47,19 @@ export function buildSequenceLabels(
     return line === null ? [] : [{ flight, line }]
   })
   const requests: LabelRequest[] = []
-  const onLane = (id: string, text: string, at: number, y: number, rank: number, fill: ColorToken): void => {
+  const onLane = (
+    id: string,
+    text: string,
+    at: number,
+    y: number,
+    rank: number,
+    fill: ColorToken,
+    spoken = text,
+  ): void => {
     const half = estimateTextWidth(text, FONT_SIZE.body, WEIGHT.bold) / 2
     const rows = [-16, ...(pitch > 60 || y === frame.lanes[0]?.y ? [17, -32] : [17])]
     const spots = rows.flatMap((dy) => [0, half - 4, 4 - half].map((dx) => ({ x: x(at) + dx, y: y + dy })))
-    requests.push({ id, text, at, rank, fill, spots })
+    requests.push({ id, text, spoken, at, rank, fill, spots })
   }
   for (const { id, at, member, kind, text } of model.notes) {
     const y = laneY(member)
@@ -61,7 +71,7 @@ export function buildSequenceLabels(
           : kind === 'crashed' || kind === 'client-done'
             ? 1
             : 2
-    if (y !== null && isNear(at)) onLane(`note:${id}`, text, at, y, rank, 'i1')
+    if (y !== null && isNear(at)) onLane(`note:${id}`, text, at, y, rank, 'i1', `${member}: ${text}`)
   }
   for (const { from } of model.partitions)
     if (isNear(from)) onLane(`partition:${from}`, t.partition, from, frame.lanes[0]?.y ?? 0, 2, 'bad')
@@ -103,7 +113,7 @@ export function buildSequenceLabels(
 
   const placed: { readonly box: Box; readonly mark: TextMark; readonly at: number }[] = []
   const isFree = (box: Box): boolean => placed.every((other) => overlapArea(box, other.box) === 0)
-  for (const { id, text, at, rank, fill, spots } of requests.sort((a, b) => a.rank - b.rank)) {
+  for (const { id, text, spoken = '', at, rank, fill, spots } of requests.sort((a, b) => a.rank - b.rank)) {
     const weight = rank < 2 ? WEIGHT.bold : rank === 4 ? WEIGHT.medium : WEIGHT.regular
     const width = estimateTextWidth(text, FONT_SIZE.body, weight)
     let best: { readonly box: Box; readonly cost: number } | null = null
@@ -118,7 +128,13 @@ export function buildSequenceLabels(
       if (cost < (best?.cost ?? MAX_COST[rank] ?? 0) - 0.01) best = { box, cost }
     }
     if (best === null) continue
-    const item = { kind: 'label', text, box: { x: -width / 2, y: -11, width, height: 14 } } as const
+    const item = {
+      kind: 'label',
+      text,
+      spoken,
+      at,
+      box: { x: -width / 2, y: -11, width, height: 14 },
+    } as const
     const paint = {
       x: best.box.x + best.box.width / 2,
       y: best.box.y + 13,

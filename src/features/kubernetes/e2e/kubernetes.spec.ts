@@ -180,6 +180,6 @@ test('the playground loads the picture only once it shows a store that Kubernete
     (line) => etcdscope.act(line),
     `etcdctl put /registry/namespaces/default '${namespace}'`,
   )
-  await expect(page.getByTestId('stage').getByText('kube-apiserver')).toBeVisible()
+  await expect(page.getByTestId('stage').locator('svg').getByText('kube-apiserver')).toBeVisible()
   expect(fetched).toHaveLength(1)
 })

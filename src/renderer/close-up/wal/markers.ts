@@ -234,6 +234,7 @@ export function dbMarkerMarks(picture: WalPicture): readonly Mark[] {
   const pointer = shapeMark('wal:db', 'M-6-4H6L0 5Z', { x, y: file.pose.y, fill: 't4' })
   if (text === undefined) return [pointer]
   const left = clamp(x - size / 2, start, end - widthOf(text))
+  const spoken = context.t(picture.view.ignoresFsync ? 'dbAt' : 'dbHasUpTo', { index })
   const flushing = Math.sin(Math.PI * (findPhase(picture, 'db')?.progress ?? 0))
   return [
     pointer,
@@ -250,6 +251,6 @@ export function dbMarkerMarks(picture: WalPicture): readonly Mark[] {
       size,
       weight: WEIGHT.bold,
       fill: 't4',
-    }),
+    }).map((mark) => ({ ...mark, item: mark.item && { ...mark.item, spoken } })),
   ]
 }

@@ -25,6 +25,7 @@ import { subscribeToAnimationFrame } from '../shared/frame-loop.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { registerStageCapture, type CapturedDrawing } from '../stage/drawing-capture.ts'
 import { SvgMarks } from '../shared/SvgMarks.tsx'
+import { Transcript } from '../shared/Transcript.tsx'
 import styles from './SequenceView.module.css'
 import { useSequenceGestures } from './use-sequence-gestures.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
@@ -72,6 +73,7 @@ export function SequenceDiagram({
   const [selection, stretch] = useApp(({ view }) => [view.selection, view.stretch] as const)
   const isLocked = useActionsLocked()
   const at = useSyncExternalStore(subscribeToAnimationFrame, () => session.playhead())
+  const isPlaying = useSyncExternalStore(subscribeToAnimationFrame, () => session.clock().isAdvancing)
   const [zoom, setZoom] = useState(1)
   const [pan, setPan] = useState<{ readonly from: number; readonly at: number } | null>(null)
   if (pan !== null && Math.abs(pan.at - at) > 1) setPan(null)
@@ -132,6 +134,7 @@ export function SequenceDiagram({
           <SvgMarks marks={marks} />
         </svg>
       </div>
+      <Transcript marks={marks} isPlaying={isPlaying} />
       <p id={keysId} className={styles.keys}>
         {t.keys}
       </p>

@@ -49,6 +49,7 @@ import { selectHasStar } from './stage-moment.ts'
 import { StageDrawer } from './stage-drawer.ts'
 import { StagePicture } from './painter/StagePicture.tsx'
 import { usePlayback } from '../shared/frame-loop.ts'
+import { Transcript } from '../shared/Transcript.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { findItemAt, openLogItem } from './logs/log-navigation.ts'
 import { hitTestInside, useInsideOptions } from './inside/inside-selection.ts'
@@ -197,6 +198,14 @@ function StageDrawing({
     event.stopPropagation()
     session.select({ kind: 'entry', member, ...entry, showsCard: true })
   }
+  const hoveredMessage = options.hover?.kind === 'message' ? options.hover.id : null
+  const hoverMessage = (event: React.PointerEvent<HTMLElement>): void => {
+    const canHover = hasMenu && !isPlaying && event.type === 'pointermove' && event.buttons === 0
+    if (event.target !== event.currentTarget) return
+    const hit = canHover ? hitTestStage(toLocalPoint(event, event.currentTarget), items, layout) : null
+    const message = hit?.kind === 'message' ? hit : null
+    if ((message?.id ?? null) !== hoveredMessage) session.hover(message)
+  }
   const targets = { world, layout, items, selection: selected }
   return (
     <section
@@ -205,7 +214,10 @@ function StageDrawing({
       aria-label={t('stage.picture')}
       data-logs={options.logs !== undefined || undefined}
       data-slash={canSlash ? (isEmbedded ? 'embedded' : '') : undefined}
+      data-hovering={hoveredMessage !== null || undefined}
       {...slashHandlers}
+      onPointerMoveCapture={hoverMessage}
+      onPointerOut={hoverMessage}
       onClick={handleClick}
       onClickCapture={handleMemberEntryClick}
     >
@@ -237,6 +249,7 @@ function StageDrawing({
       {selection !== null && selection.kind !== 'member' && !locked && !docked && (
         <SelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
       )}
+      <Transcript marks={snapshot.marks} isPlaying={isPlaying} />
     </section>
   )
 }

@@ -14,8 +14,8 @@ import styles from '../Stage.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
 
 const TOUCH_TARGET_PX = 44
-/** Leaves 24 px of the smallest member's own target uncovered (WCAG 2.5.8). */
-const MIN_OFFSET_PX = 15
+/** The least distance from a member's center to its power button's target. It leaves 24 px of the member's own target uncovered (WCAG 2.5.8). */
+const CLEARANCE_PX = 3
 
 /**
  * Invisible buttons over the power buttons that the renderer draws. With `isWholeDisc`, as on a lesson's simplified stage,
@@ -42,7 +42,7 @@ export function PowerButtons({
     ? Math.max(TOUCH_TARGET_PX, aroundDisc)
     : Math.max(drawn, isTouch ? TOUCH_TARGET_PX : 24)
   // A large target grows away from the member, which has to stay a target too.
-  const offset = isWholeDisc ? 0 : Math.max(MIN_OFFSET_PX, button.x + (side - drawn) / 4)
+  const offset = isWholeDisc ? 0 : Math.max(side / 2 + CLEARANCE_PX, button.x + (side - drawn) / 4)
   const rowPitch = isWholeDisc ? undefined : layout.logs?.rowPitch
   const findTargetCenter = ({ x, y }: Point): Point => {
     if (rowPitch === undefined) return { x: x + offset, y: y - offset }

@@ -148,8 +148,8 @@ function LinkButtons({ world, layout, items, of, selection }: TargetsProps & { r
 }
 
 /**
- * One button for each message in flight, shown while paused. In an embed they are not tab stops, so that the user can
- * tab past quickly.
+ * One button for each message in flight, for the keyboard and screen readers while paused. In an embed they are not tab
+ * stops, so that the user can tab past quickly.
  */
 export function InFlightMessageButtons({ items, layout, selection }: TargetsProps) {
   const t = useT()
@@ -177,8 +177,6 @@ export function InFlightMessageButtons({ items, layout, selection }: TargetsProp
             aria-label={messageAriaLabel(t, flight)}
             aria-pressed={selection?.kind === 'message' && selection.id === flight.id}
             onClick={() => session.select({ kind: 'message', id: flight.id })}
-            onPointerEnter={() => session.hover({ kind: 'message', id: flight.id })}
-            onPointerLeave={() => session.hover(null)}
           />
         )
       })}

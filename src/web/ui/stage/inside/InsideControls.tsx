@@ -4,7 +4,7 @@ import { useT } from '../../kit/use-t.ts'
 import { boxAround, boxCenter, type Box } from '../../../../renderer/graphics/geometry.ts'
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import controls from '../../kit/controls.module.css'
+import { nameDrawnItem, PART_KINDS } from '../../shared/part-names.ts'
 import { Toolbar, ToolbarButton } from '../../kit/Toolbar.tsx'
 import { selectionOf } from './inside-selection.ts'
 import { OverviewLinks } from './OverviewLinks.tsx'
@@ -70,20 +70,7 @@ function toPartTarget(box: Box): Box {
   return { ...target, x: Math.max(0, target.x) }
 }
 
-const PART_KINDS = [
-  'entry',
-  'wal-segment',
-  'wal-record',
-  'wal-other-record',
-  'key',
-  'db-row',
-  'db-page',
-] as const
-
-/**
- * One tab stop that lets the keyboard and a screen reader go through the parts that can be selected. A screen reader gets the
- * others as a list.
- */
+/** One tab stop that lets the keyboard and a screen reader go through the parts that can be selected. */
 function Parts({ member, items }: { readonly member: string; readonly items: readonly DrawnItem[] }) {
   const t = useT()
   const session = useSession()
@@ -95,36 +82,24 @@ function Parts({ member, items }: { readonly member: string; readonly items: rea
       .filter((item) => item.kind !== 'wal-record' || item.record !== undefined)
       .map((item) => ({
         ...item,
-        label: t(`stage.part ${kind}`, { text: item.text ?? '' }),
+        label: nameDrawnItem(t, item),
         selection: selectionOf(item),
       })),
   )
   const buttons = parts.filter(({ selection }) => selection !== null)
-  const texts = parts.filter(({ selection }) => selection === null)
-  const name = t('stage.insideOf', { name: member })
+  if (buttons.length === 0) return null
   return (
-    <>
-      {buttons.length > 0 && (
-        <Toolbar aria-label={name}>
-          {buttons.map(({ id, box, label, selection }) => (
-            <ToolbarButton
-              key={id}
-              className={styles.part}
-              style={boxStyle(toPartTarget(box))}
-              aria-label={label}
-              aria-pressed={JSON.stringify(selection) === selected}
-              onClick={() => session.select(selection)}
-            />
-          ))}
-        </Toolbar>
-      )}
-      {texts.length > 0 && (
-        <ul className={controls.srOnly} aria-label={name}>
-          {texts.map(({ id, label }) => (
-            <li key={id}>{label}</li>
-          ))}
-        </ul>
-      )}
-    </>
+    <Toolbar aria-label={t('stage.insideOf', { name: member })}>
+      {buttons.map(({ id, box, label, selection }) => (
+        <ToolbarButton
+          key={id}
+          className={styles.part}
+          style={boxStyle(toPartTarget(box))}
+          aria-label={label}
+          aria-pressed={JSON.stringify(selection) === selected}
+          onClick={() => session.select(selection)}
+        />
+      ))}
+    </Toolbar>
   )
 }

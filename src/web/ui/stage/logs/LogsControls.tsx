@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronsRight } from 'lucide-react'
-import { useEffect, useEffectEvent, useState, type RefObject } from 'react'
+import { useEffect, useEffectEvent, useMemo, type RefObject } from 'react'
 
 import type { World } from '../../../../model/frames/world.ts'
 import { useTexts } from '../../kit/use-t.ts'
@@ -10,9 +10,8 @@ import controls from '../../kit/controls.module.css'
 import { getIndexBounds, listColumnIndexes } from './log-navigation.ts'
 import styles from './LogsControls.module.css'
 import { LogsTable } from './LogsTable.tsx'
+import { useReadingPace } from '../../shared/use-reading-pace.ts'
 
-/** Milliseconds between two updates of the table during playback. */
-const TABLE_REFRESH_MS = 2000
 /** The height of a button in the row of indexes, in pixels. */
 const HEADING_HEIGHT = 24
 /** In pixels, as in the style sheet. */
@@ -39,16 +38,8 @@ export function LogsControls({
   const session = useSession()
   const isScrolled = useApp(({ view }) => view.logsEnd !== null)
   useLogGestures(stage, items)
-  const [table, setTable] = useState({ world, items })
-  if (!isPlaying && (table.world !== world || table.items !== items)) setTable({ world, items })
-  const refresh = useEffectEvent(() => {
-    if (table.items !== items) setTable({ world, items })
-  })
-  useEffect(() => {
-    if (!isPlaying) return
-    const timer = setInterval(() => refresh(), TABLE_REFRESH_MS)
-    return () => clearInterval(timer)
-  }, [isPlaying])
+  const drawn = useMemo(() => ({ world, items }), [world, items])
+  const table = useReadingPace(drawn, isPlaying)
   const firstIndex = listColumnIndexes(items)[0] ?? 0
   const firstCell = items.find(({ kind, entry }) => kind === 'entry' && entry?.index === firstIndex)
   const hasOlder = isInteractive && firstCell !== undefined && firstIndex > getIndexBounds(world).first

@@ -55,18 +55,18 @@ export const LogsTable = memo(function LogsTable({
   const columns = listColumns(listColumnIndexes(items), getIndexBounds(world))
 
   const renderItem = (item: DrawnItem, member: MemberView) => {
-    const { id, kind, entry, range, box } = item
+    const { id, kind, entry, state, range, box } = item
     const content =
       entry &&
       session.store.getState().run.entries.get(entryIndexTermKey(entry.index, entry.term), member.name)
     const text =
-      entry === undefined
+      entry === undefined || state === undefined
         ? range && texts[kind === 'fold' ? 'fold' : 'snapshot'](range)
         : texts.cell({
             member: member.name,
             ...entry,
             content: content === undefined ? '…' : formatEntryLabel(content, lang),
-            state: texts[getEntryState(member, entry.index)],
+            state: texts[state],
           })
     if (!isInteractive || kind === 'snapshot')
       return (
@@ -155,12 +155,6 @@ function overlaps({ entry, range }: DrawnItem, column: IndexRange): boolean {
   return range === undefined
     ? entry?.index === column.first
     : range.first <= column.last && range.last >= column.first
-}
-
-function getEntryState({ applied, commit, durable }: MemberView, index: number) {
-  if (index <= applied) return 'applied'
-  if (index <= commit) return 'committed'
-  return index <= durable ? 'durable' : 'buffered'
 }
 
 interface LogCell {

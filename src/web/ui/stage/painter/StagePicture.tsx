@@ -16,8 +16,8 @@ interface PictureProps {
 
 /**
  * Paints the stage: on a canvas during playback, and as SVG while it stands still, where text stays sharp at any zoom.
- * The SVG stays under a new canvas until that has a picture. Both are hidden from screen readers, because the stage's
- * buttons have the same information.
+ * The SVG stays under a new canvas until that has a picture. Both are hidden from screen readers, which get the stage's
+ * buttons and its `Transcript` instead.
  */
 export function StagePicture({ drawer, size, snapshot: { isPlaying, marks } }: PictureProps) {
   const parent = useRef<HTMLDivElement>(null)

@@ -1,0 +1,19 @@
+import type { Translator } from '../../../i18n/translator.ts'
+import type { DrawnItem } from '../../../renderer/graphics/mark.ts'
+
+/** The kinds of item that are parts of a member's storage, in keyboard order. */
+export const PART_KINDS = [
+  'entry',
+  'wal-segment',
+  'wal-record',
+  'wal-other-record',
+  'key',
+  'db-row',
+  'db-page',
+] as const
+
+/** Returns an item's accessible name. That of a storage part includes its kind. */
+export function nameDrawnItem(t: Translator, { kind, text = '' }: DrawnItem): string {
+  const part = PART_KINDS.find((one) => one === (kind === 'revision' ? 'db-row' : kind))
+  return part === undefined ? text : t(`stage.part ${part}`, { text })
+}

@@ -1,0 +1,36 @@
+/** The pictures as a screen reader gets them. */
+import { expect, test } from 'vitest'
+
+import { openPage } from '../support/page/open-page.ts'
+import { advanceTime, clickButton } from '../support/page/user-actions.ts'
+
+test.each([
+  ['cluster', ['n3 leader', 'entry 19 city=rome']],
+  ['logs', ['n1 follower', 'entry 19 city=rome', 'n2 follower']],
+  ['inside', ['MEMORY', 'entry 19', 'Key index', 'Key pet', 'DISK', 'open', 'Revision 7 pet=dog', 'n1']],
+  ['wal', ['MEMORY', 'entry 19', 'DISK', 'next snapshot', '0.wal, closed', 'c.wal, open · 824 B', 'n1']],
+  ['revisions', ['Key pet', 'Revision 3 pet', 'Key size', 'on disk', 'Revision 7 pet=dog', 'n1']],
+  ['db', ['root bucket', 'oslo', 'rome', '2 of 5 pages free', 'n1']],
+  ['sequence', ['put city rome', 'AppendEntries .19., n3 → n1', 'n3: commit 19']],
+])('the transcript of the view %s has every drawn word, in reading order', async (view, phrases) => {
+  const page = await openPage(`#motion=reduced&play=0&view=${view}`)
+  const list = page.getByRole('list', { name: 'Text in the picture' })
+  const transcript = Array.from(list.children, (line) => line.textContent).join('\n')
+  expect(transcript).toMatch(new RegExp(phrases.join('.*'), 's'))
+  expect(list.closest('[aria-live], [aria-hidden]')).toBeNull()
+  // The db's marker is read with its index instead of "this far".
+  const drawn = list.parentElement!.querySelectorAll('text[data-mark]:not([data-mark="wal:db:label"])')
+  const words = [...drawn].flatMap((text) => text.textContent.toLowerCase().match(/\w+/g) ?? [])
+  expect(words.length).toBeGreaterThan(20)
+  expect(words.filter((word) => !transcript.toLowerCase().includes(word))).toEqual([])
+})
+
+test('a crashed member’s entry that is drawn as committed is named so', async () => {
+  const page = await openPage('#motion=reduced&play=0&view=logs')
+  await clickButton(page, 'Crash n3')
+  await advanceTime(page, 0.1)
+  expect(page.getByRole('button', { name: /^n3, down.*commit 18/ })).toBeInTheDocument()
+  expect(page.getByRole('table').querySelector('[data-row=n3][data-index="19"]')).toHaveAccessibleName(
+    /committed/,
+  )
+})
