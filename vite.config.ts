@@ -5,9 +5,16 @@ import { fileURLToPath } from 'node:url'
 import { build, defineConfig, mergeConfig, type Plugin, type Rolldown, type UserConfig } from 'vite'
 
 import { LANGS } from './src/base/lang.ts'
-import { CONTROLS_CHUNK, deferredControlsPlugin } from './tools/build/deferred-controls.ts'
+import { compressPlugin } from './tools/build/compress.ts'
+import {
+  APP_CONTROLS,
+  controlsChunk,
+  FIGURE_CONTROLS,
+  deferredControlsPlugin,
+} from './tools/build/deferred-controls.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
 import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
+import { sourceExcerptsPlugin } from './tools/build/source-excerpts.ts'
 import { bootScriptPlugin, elementScriptPlugin, frameCopyPlugin } from './tools/build/standalone-scripts.ts'
 
 /** Everything that an entry needs at startup. The default splitting makes 60 chunks of it, which waste bytes on importing each other. */
@@ -23,7 +30,7 @@ const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
  * the rest. A chunk also takes its modules' imports, unless an earlier one has them.
  */
 const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
-  CONTROLS_CHUNK,
+  controlsChunk(FIGURE_CONTROLS),
   { name: 'inside', test: /(inside-view[.]ts|features.pictures[.]ts)$/ },
   { name: 'more' },
 ]
@@ -53,10 +60,10 @@ export default defineConfig(({ mode }) => mergeConfig(COMMON, mode === 'embed' ?
 const COMMON: UserConfig = {
   // Relative URLs let one build run under any path.
   base: './',
-  plugins: [react(), guideChunksPlugin()],
+  plugins: [react(), guideChunksPlugin(), sourceExcerptsPlugin(), compressPlugin()],
   worker: {
     format: 'es',
-    plugins: () => [hoistImportsPlugin()],
+    plugins: () => [hoistImportsPlugin(), compressPlugin()],
     rolldownOptions: {
       output: {
         entryFileNames: 'assets/worker-[name]-[hash].js',
@@ -81,6 +88,7 @@ const COMMON: UserConfig = {
 const APP: UserConfig = {
   plugins: [
     bootScriptPlugin('index.html', 'web/boot/main.ts'),
+    deferredControlsPlugin(APP_CONTROLS),
     embedBuildPlugin(),
     devSitePlugin('../src/web/ui/fonts/inter-latin-wght-normal.woff2'),
   ],
@@ -88,7 +96,7 @@ const APP: UserConfig = {
     rolldownOptions: {
       output: {
         entryFileNames: 'assets/page-[hash].js',
-        codeSplitting: { groups: [STARTUP_CHUNK, ...LANGUAGE_CHUNKS] },
+        codeSplitting: { groups: [STARTUP_CHUNK, ...LANGUAGE_CHUNKS, controlsChunk(APP_CONTROLS)] },
       },
     },
   },
@@ -96,11 +104,11 @@ const APP: UserConfig = {
 
 const EMBED: UserConfig = {
   plugins: [
-    bootScriptPlugin('embed.html', 'web/boot/embed-main.ts', ['controls']),
+    bootScriptPlugin('embed.html', 'web/boot/embed-main.ts'),
     elementScriptPlugin(),
     replacementsPlugin(),
     frameCopyPlugin(),
-    deferredControlsPlugin(),
+    deferredControlsPlugin(FIGURE_CONTROLS),
   ],
   publicDir: false,
   build: {

@@ -50,6 +50,20 @@ test.describe('on a first visit', () => {
         await expect(page.locator('[data-tour-step]')).toBeVisible()
         await site.close()
       })
+
+      test('the cluster moves before its controls have loaded, and stays in place', async ({
+        page,
+        site,
+      }) => {
+        const release = await holdHttpRequests(page, /controls-[\w-]+\.js$/)
+        await page.goto(site, { waitUntil: 'commit' })
+        const canvas = page.getByTestId('stage').locator('canvas')
+        await expect(canvas).toBeVisible()
+        const box = await canvas.boundingBox()
+        release()
+        await expect(page.locator('[data-tour-step]')).toBeVisible()
+        expect(await canvas.boundingBox()).toEqual(box)
+      })
     })
 })
 

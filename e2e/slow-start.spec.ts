@@ -26,7 +26,7 @@ for (const [lang, notice] of [
   })
 
 for (const [path, needed] of [
-  ['#t=2s&play=1', ['/worker/start-', '/en-startup-']],
+  ['#t=2s&play=1', ['/worker/start-', '/en-startup-', /controls-[\w-]+\.js/]],
   ['embed.html#demo=election&play=1', ['/worker/start-', '/en-startup-', '/demos.bin']],
 ] as const)
   test(`${path} requests its files alongside its script, and then needs only the paint worker`, async ({
@@ -37,7 +37,7 @@ for (const [path, needed] of [
     const script = /\/(page|embed)-[\w-]+\.js$/
     const release = await holdHttpRequests(page, script)
     await page.goto(site.url + path, { waitUntil: 'commit' })
-    for (const part of needed) await expect.poll(() => requested.join()).toContain(part)
+    for (const part of needed) await expect.poll(() => requested.join()).toMatch(part)
     await page.evaluate('etcdscopeBoot.worker.then(Boolean)')
     expect(requested.join()).not.toContain('.woff2')
     await page.context().route(

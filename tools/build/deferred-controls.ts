@@ -1,48 +1,73 @@
-/** Moves the controls that a playing story does not need, and their libraries, out of the entry of `embed.html`. */
+/** Moves the controls that the first motion does not need, and their libraries, out of a page's entry. */
 import { basename } from 'node:path'
 import type { Plugin, Rolldown } from 'vite'
 
-/** The files and their components. Importing anything else from one of them fails the build. */
-const CONTROLS = new Map([
-  ['ActionBar.tsx', ['ActionBar']],
-  ['CaptionBar.tsx', ['CaptionBar', 'CaptionAnnouncer']],
-  ['ClientForm.tsx', ['ClientForm']],
-  ['GlossaryCard.tsx', ['GlossaryCard']],
-  ['InsideControls.tsx', ['InsideControls']],
-  ['LogsControls.tsx', ['LogsControls']],
-  ['MemberCard.tsx', ['MemberCard', 'FloatingMemberCard']],
-  ['SelectionToolbar.tsx', ['SelectionToolbar', 'DockedSelectionToolbar']],
-  ['SimpleLayoutFooter.tsx', ['SimpleLayoutFooter']],
-  ['ViewTabs.tsx', ['ViewTabs']],
-  ['WhyCard.tsx', ['WhyCard']],
-])
-const PREFIX = '\0deferred:'
+/** Files below `src/web/`, with their components. Importing anything else from one of them fails the build. */
+type Controls = Readonly<Record<string, readonly string[]>>
 
-/** They are one chunk, so that a control never appears before the one that it opens. */
-export const CONTROLS_CHUNK: Rolldown.CodeSplittingGroup = {
-  name: 'controls',
-  test: (id) => !id.startsWith(PREFIX) && CONTROLS.has(basename(id)),
+/** The controls that a playing story does not need. */
+export const FIGURE_CONTROLS: Controls = {
+  'layouts/regions/SimpleLayoutFooter.tsx': ['SimpleLayoutFooter'],
+  'ui/actions/ActionBar.tsx': ['ActionBar'],
+  'ui/captions/CaptionBar.tsx': ['CaptionBar', 'CaptionAnnouncer'],
+  'ui/explain/WhyCard.tsx': ['WhyCard'],
+  'ui/selection-card/MemberCard.tsx': ['MemberCard', 'FloatingMemberCard'],
+  'ui/shared/GlossaryCard.tsx': ['GlossaryCard'],
+  'ui/stage/controls/ClientForm.tsx': ['ClientForm'],
+  'ui/stage/controls/SelectionToolbar.tsx': ['SelectionToolbar', 'DockedSelectionToolbar'],
+  'ui/stage/controls/ViewTabs.tsx': ['ViewTabs'],
+  'ui/stage/inside/InsideControls.tsx': ['InsideControls'],
+  'ui/stage/logs/LogsControls.tsx': ['LogsControls'],
 }
 
-/** Replaces each import of a control with its `deferredComponent`. The app shows them at once, so its imports stay static. */
-export function deferredControlsPlugin(): Plugin {
+/** The app starts with its stage alone, in the poster of a first visit. */
+export const APP_CONTROLS: Controls = {
+  ...FIGURE_CONTROLS,
+  'layouts/regions/CaptionArea.tsx': ['CaptionArea'],
+  'layouts/regions/ClusterSummary.tsx': ['ClusterSummary'],
+  'layouts/regions/DropTarget.tsx': ['DropTarget'],
+  'layouts/regions/EventsDrawer.tsx': ['EventsDrawer'],
+  'layouts/regions/Header.tsx': ['Header'],
+  'layouts/regions/HelpDialog.tsx': ['HelpDialog'],
+  'ui/panels/PanelTabs.tsx': ['PanelTabs'],
+  'ui/show-me/ShowMe.tsx': ['ShowMe', 'ShowMeMenu', 'BackToMyCluster'],
+  'ui/story/StoryStageActions.tsx': ['StoryStageActions'],
+  'ui/timeline/Timeline.tsx': ['Timeline'],
+}
+
+const STUBS = '\0deferred-controls'
+
+/** They are one chunk, so that a control never appears before the one that it opens. */
+export function controlsChunk(controls: Controls): Rolldown.CodeSplittingGroup {
+  return { name: 'controls', test: (id) => isControl(controls, id) }
+}
+
+/** Replaces each import of a control with its `deferredComponent`. */
+export function deferredControlsPlugin(controls: Controls): Plugin {
   return {
     name: 'deferred-controls',
+    apply: 'build',
     enforce: 'pre',
-    async resolveId(source, importer) {
-      if (!CONTROLS.has(basename(source)) || importer?.startsWith(PREFIX) === true) return null
-      const file = await this.resolve(source, importer)
-      return file && PREFIX + file.id
-    },
-    load(id) {
-      if (!id.startsWith(PREFIX)) return null
-      const path = JSON.stringify(id.slice(PREFIX.length))
-      return [
-        `import { deferredComponent } from '/src/web/ui/kit/deferred-component.tsx'`,
-        ...(CONTROLS.get(basename(id)) ?? []).map(
-          (name) => `export const ${name} = deferredComponent(async () => (await import(${path})).${name})`,
-        ),
-      ].join('\n')
-    },
+    resolveId: (source, importer) => (importer !== STUBS && isControl(controls, source) ? STUBS : null),
+    load: (id) => (id === STUBS ? writeStubs(controls) : null),
+    // The chunk would otherwise wait a round trip for its style sheet.
+    transformIndexHtml: (_html, { bundle = {} }) =>
+      Object.keys(bundle)
+        .filter((file) => /\/controls-.*\.css$/.test(file))
+        .map((file) => ({ tag: 'link', attrs: { rel: 'stylesheet', href: `./${file}` }, injectTo: 'head' })),
   }
+}
+
+function isControl(controls: Controls, path: string): boolean {
+  return Object.keys(controls).some((file) => basename(file) === basename(path))
+}
+
+function writeStubs(controls: Controls): string {
+  const stubs = Object.entries(controls).flatMap(([file, names]) =>
+    names.map(
+      (name) =>
+        `export const ${name} = deferredComponent(async () => (await import('/src/web/${file}')).${name})`,
+    ),
+  )
+  return [`import { deferredComponent } from '/src/web/ui/kit/deferred-component.tsx'`, ...stubs].join('\n')
 }

@@ -55,9 +55,8 @@ export async function bundleElementScript(define: Defines = {}): Promise<string>
 /**
  * Builds a page's boot script, and adds it to the page.
  * @param entry Relative to `src/`.
- * @param chunks The chunks that it may preload, besides the languages.
  */
-export function bootScriptPlugin(html: string, entry: string, chunks: readonly string[] = []): Plugin {
+export function bootScriptPlugin(html: string, entry: string): Plugin {
   let define: Defines = {}
   return {
     name: 'boot-script',
@@ -71,7 +70,7 @@ export function bootScriptPlugin(html: string, entry: string, chunks: readonly s
         const urlOf = (name: string): string => `./${findFile(bundle, name)}`
         const urls = {
           worker: urlOf('worker-main'),
-          ...Object.fromEntries(chunks.map((name) => [name, urlOf(name)])),
+          controls: urlOf('controls'),
           ...Object.fromEntries(LANGS.map((lang) => [lang, urlOf(`lang/${lang}-startup`)])),
         }
         const source = await bundleScript(entry, { ...define, SCRIPT_URLS: JSON.stringify(urls) })

@@ -1,4 +1,4 @@
-import { deflateSync, inflateSync, Inflate } from 'fflate'
+import { deflateSync, inflateSync, Inflate, strFromU8 } from 'fflate'
 
 import { fromBase64url, toBase64url, decodeUtf8, encodeUtf8, concatBytes } from '../../base/bytes.ts'
 
@@ -21,7 +21,7 @@ export function decompressTextFromUrl(encoded: string, maxBytes: number): string
 /** Inflates one of the site's own files, many times faster than `inflateBounded`. Returns '' if it is damaged. */
 export function inflateTrustedText(deflated: Uint8Array): string {
   try {
-    return decodeUtf8(inflateSync(deflated))
+    return strFromU8(inflateSync(deflated))
   } catch {
     return ''
   }

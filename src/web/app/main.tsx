@@ -7,7 +7,8 @@ import { RunScreen } from '../layouts/RunScreen.tsx'
 import { installFeatures, setPictureImporter } from '../session/pages/features.ts'
 import { getPage } from '../session/pages/pages.ts'
 import { useApp } from '../session/session-context.tsx'
-import { FeatureSlot } from '../ui/shared/commands.tsx'
+import { FeatureSlot } from '../ui/shared/FeatureSlot.tsx'
+import { loadDeferredComponents } from '../ui/kit/deferred-component.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
 import { startPage } from './start-page.tsx'
 
@@ -16,7 +17,11 @@ if (canRunHere()) {
   installFeatures(features)
   installFeatureTexts(featureTexts)
   setPictureImporter(() => import('../../features/pictures.ts'))
-  removePosterWhenReady(startPage(<CurrentPage />))
+  const start = (): void => removePosterWhenReady(startPage(<CurrentPage />), controls)
+  const controls = loadDeferredComponents()
+  // A poster stands in for the controls while the cluster starts. Without one, the boot script has requested them.
+  if (document.getElementById('poster') === null) void controls.then(start)
+  else start()
 }
 
 function CurrentPage() {

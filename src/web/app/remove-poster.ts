@@ -1,10 +1,10 @@
 import type { Session } from '../session/session.ts'
 
-/** Once the cluster runs, the poster waits at most this long for the tour's caption. */
+/** Once the cluster runs and the controls have loaded, the poster waits at most this long for the tour's caption. */
 const CAPTION_WAIT_MS = 1500
 
 /** Removes the boot script's poster as soon as the page under it shows a running cluster with the tour, or an error. */
-export function removePosterWhenReady(session: Session): void {
+export function removePosterWhenReady(session: Session, controlsLoaded: Promise<void>): void {
   const [poster, root] = [document.getElementById('poster'), document.getElementById('root')]
   if (poster === null || root === null) return
   const isReady = (): boolean => session.store.getState().status.kind === 'ready'
@@ -23,7 +23,7 @@ export function removePosterWhenReady(session: Session): void {
   const unsubscribe = session.store.subscribe(({ status }) => {
     if (status.kind === 'loading') return
     unsubscribe()
-    setTimeout(drop, CAPTION_WAIT_MS)
+    void controlsLoaded.then(() => setTimeout(drop, CAPTION_WAIT_MS))
   })
   addEventListener('hashchange', drop, { once: true })
 }

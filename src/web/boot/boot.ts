@@ -9,7 +9,6 @@ import {
 } from './loading-notice.ts'
 import { supportPageTranslation } from './page-translation.ts'
 
-/** Only `embed.html` has `controls`. */
 type ScriptName = 'worker' | 'controls' | Lang
 /** Defined by `tools/build/standalone-scripts.ts`. */
 declare const SCRIPT_URLS: Readonly<Record<ScriptName, string>>

@@ -1,11 +1,11 @@
 /** The boot script of `index.html`. On a first visit, it shows a poster while the page script loads. */
 import { LANGUAGES } from '../../base/lang.ts'
 import { loadViewPreferences, startsTour } from '../session/preferences.ts'
-import { boot } from './boot.ts'
+import { boot, preload } from './boot.ts'
 import { showFirstVisitPoster } from './first-visit-poster.ts'
 
 boot(() => {
-  if (!startsTour(location.hash)) return
+  if (!startsTour(location.hash)) return preload('controls')
   applyThemeAndLanguage()
   showFirstVisitPoster()
 })

@@ -1,6 +1,6 @@
 import { useApp } from '../session/session-context.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
-import { FeatureSlot } from '../ui/shared/commands.tsx'
+import { FeatureSlot } from '../ui/shared/FeatureSlot.tsx'
 import { listFeatures, listSlotComponents } from '../session/pages/features.ts'
 import { PHONE_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'

@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react'
 
 import { useStorySelector } from '../../session/session-context.tsx'
-import { getStoryMode, type StoryState, selectDemoId } from '../../session/story/story-state.ts'
+import { selectDemoId, selectOpenStoryKind } from '../../session/story/story-state.ts'
 import { CaptionBar } from '../../ui/captions/CaptionBar.tsx'
 import { useIsWhyCardInline } from '../../ui/explain/use-inline-why-card.ts'
 import { DemoStrip } from '../../ui/show-me/DemoStrip.tsx'
@@ -12,14 +12,6 @@ import { TaskPanelContext } from '../../ui/shared/task-panel-context.ts'
 import { TourGuide, useTourStep } from '../../ui/tour/TourGuide.tsx'
 import { SlashPrompt } from '../../ui/stage/controls/Slash.tsx'
 import { StoryStrip } from '../../ui/story/StoryStrip.tsx'
-
-/**
- * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither, and for a demo.
- */
-export function selectOpenStoryKind({ context }: StoryState): 'story' | 'exercise' | undefined {
-  const mode = getStoryMode(context)
-  return mode === 'story' || mode === 'exercise' ? mode : undefined
-}
 
 /** Area below the stage that shows a task panel's strip, the open story's caption or the run's live narration. */
 export function CaptionArea() {

@@ -176,3 +176,11 @@ export function selectNarratedCaption(now: StoryState): PlayedStoryCaption | nul
     ? getStoryCaptionAt(now.context.story, now.context)
     : null
 }
+
+/**
+ * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither, and for a demo.
+ */
+export function selectOpenStoryKind({ context }: StoryState): 'story' | 'exercise' | undefined {
+  const mode = getStoryMode(context)
+  return mode === 'story' || mode === 'exercise' ? mode : undefined
+}

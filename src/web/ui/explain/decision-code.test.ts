@@ -19,7 +19,8 @@ import { explainEvent } from '../../../worker/explain/explain.ts'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
 import { WriteOutcomeIndex } from '../../../worker/explain/write-outcomes.ts'
 import { buildWorldFromSim } from '../../../worker/frames/world.ts'
-import { extractCodeExcerpt, splitAtVariables } from './DecisionSourceExcerpt.tsx'
+import { extractCodeExcerpt } from '../../../model/claims/code-excerpt.ts'
+import { splitAtVariables } from './DecisionSourceExcerpt.tsx'
 
 const engine = fileURLToPath(new URL('../../../etcd/', import.meta.url))
 const expressions = new Map<DecisionSourceLineId, string>()

@@ -1,9 +1,4 @@
-import {
-  type CommandPlace,
-  listCommands,
-  type SlotName,
-  listSlotComponents,
-} from '../../session/pages/features.ts'
+import { type CommandPlace, listCommands } from '../../session/pages/features.ts'
 import { MenuItem } from '../kit/Menu.tsx'
 import { useT } from '../kit/use-t.ts'
 import { useSession, useIsLive } from '../../session/session-context.tsx'
@@ -55,9 +50,4 @@ export function useCommands(place: CommandPlace, playlist?: string): readonly Of
       hint: hint?.(lang),
       run: () => run(session, playlist),
     }))
-}
-
-/** Renders the components that the installed features provide for a slot. */
-export function FeatureSlot({ name }: { readonly name: SlotName }) {
-  return listSlotComponents(name).map((Component, index) => <Component key={index} />)
 }
