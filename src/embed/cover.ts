@@ -2,7 +2,7 @@
 import type { Catalog } from '../i18n/catalog.ts'
 import { PROBE_CSS } from './page-style.ts'
 import type { LastPicture, PageStyle } from './protocol.ts'
-import { PLACEHOLDER_CSS, STARTS_AT_STILL } from './style-sheet.ts'
+import { STARTS_AT_STILL } from './style-sheet.ts'
 
 /**
  * The bar has the height of the frame's control bar, and `etcd-scope.css` keeps a child image clear of it. A covered still
@@ -10,6 +10,7 @@ import { PLACEHOLDER_CSS, STARTS_AT_STILL } from './style-sheet.ts'
  */
 const SHADOW_CSS = `
 #probe{display:none;${PROBE_CSS}}
+#opening{display:none}
 #cover,#still,#last,iframe{position:absolute;inset:0}
 #cover{outline:0;color:var(--etcdscope-text);background:var(--etcdscope-background);font-family:var(--etcdscope-font)}
 iframe{width:100%;height:100%;border:0;color-scheme:normal}
@@ -29,8 +30,9 @@ button::before{inset:15px 14px 15px 18px;border:0;border-radius:0;background:cur
 @media(prefers-reduced-motion:no-preference){[data-state=loading] button::after{animation:spin 1s linear infinite}}
 @keyframes spin{to{rotate:1turn}}
 @media screen{
-:host(:not(${STARTS_AT_STILL})) :is([data-state=idle]:not([data-left-out]),[data-state=loading])[data-has-still] #still{${PLACEHOLDER_CSS}}
-[data-state=live] #still,#still:has(~#last){opacity:0}
+[data-state=loading] #opening,[data-state=idle]:not([data-left-out]) #opening{display:block}
+#cover:has(#last) #opening{display:none}
+:is([data-state=idle]:not([data-left-out]),[data-state=loading]) #opening~#still,[data-state=live] #still,#still:has(~#last){opacity:0}
 [data-state=live] #bar,:is([data-state=live],#still:has(~#last)) ::slotted(:not(img,svg,picture)){visibility:hidden}}
 @media print{#cover{color-scheme:light!important;background:none}#bar,[data-has-still] #last,[data-has-still]~iframe{display:none}}`
 
@@ -88,7 +90,7 @@ export class Cover {
     this.box.focus({ preventScroll: true })
   }
 
-  /** A figure in view that gets no frame keeps a readable still. */
+  /** A figure in view that gets no frame shows its key moment. */
   setLeftOut(isLeftOut: boolean): void {
     this.box.toggleAttribute('data-left-out', isLeftOut)
   }
@@ -168,6 +170,7 @@ export class Cover {
     const { stillUrl, title } = this.options
     const hasOwn = this.root.host.querySelector('img,svg') !== null
     this.box.toggleAttribute('data-has-still', hasOwn || stillUrl !== null)
+    this.addOpening(hasOwn ? this.root.host.querySelector('img')?.src : stillUrl)
     if (hasOwn || stillUrl === null) return
     const image = create('img', { loading: 'lazy', alt: title, src: stillUrl })
     image.onerror = () => {
@@ -175,6 +178,14 @@ export class Cover {
       this.box.removeAttribute('data-has-still')
     }
     this.still.append(image)
+  }
+
+  /** Adds a story's first picture, which its still also holds, so that a figure does not show its ending and then rewind. */
+  private addOpening(stillUrl: string | null | undefined): void {
+    if (stillUrl == null || this.root.host.matches(STARTS_AT_STILL) || !/\.svg(\?|$)/.test(stillUrl)) return
+    const image = create('img', { id: 'opening', loading: 'lazy', alt: '', src: `${stillUrl}#opening` })
+    image.onerror = () => image.remove()
+    this.still.before(image)
   }
 }
 

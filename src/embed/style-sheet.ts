@@ -24,14 +24,12 @@ export const STYLE_SHEET_MARKER = '--etcdscope-css'
 
 /** Matches the figures whose still is their first moment. Any other still shows a later one. */
 export const STARTS_AT_STILL = '[playground],[exercise]'
-/** Turns a still into a placeholder, so that a figure does not show its ending and then rewind. */
-export const PLACEHOLDER_CSS = 'filter:blur(12px) grayscale(1) opacity(.6)'
 
 /**
  * Any rule of the page overrides the element's box. The still is `!important`, because most themes restyle every image.
  * An SVG still gets the whole box, in which it keeps its proportions itself, so that it can choose its layout.
  * Only the script can tell the page's theme, so without it the still follows the system's, on a matching background.
- * A still is a placeholder while the script is on its way, but not forever, because the script may be blocked.
+ * A story's ending is hidden while the script is on its way, but not forever, because the script may be blocked.
  * A figure fits a short window, below a site's sticky header.
  */
 const LAYOUT = `:where(etcd-scope:not([hidden])){${STYLE_SHEET_MARKER}:1;display:block;position:relative;margin:1.5em 0;break-inside:avoid}
@@ -39,7 +37,7 @@ etcd-scope img{position:absolute!important;inset:0!important;width:100%!importan
 etcd-scope img[src$=".svg"]{object-fit:fill}
 @media screen and (scripting:none){etcd-scope img{color-scheme:light dark;background:Canvas}}
 @media screen and (scripting:enabled){etcd-scope:not(:defined,${STARTS_AT_STILL}) img{animation:etcdscope-wait 4s}}
-@keyframes etcdscope-wait{from,to{${PLACEHOLDER_CSS}}}
+@keyframes etcdscope-wait{from,to{opacity:0}}
 @media screen{:where(etcd-scope){max-height:max(256px,100svh - 64px)}}
 @media print{etcd-scope img{color-scheme:light}}
 :where([data-etcdscope]:not(html)){padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`

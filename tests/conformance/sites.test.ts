@@ -176,7 +176,7 @@ describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', 
     const printed = extractFillColors(await page.pdf())
     for (const scene of SCENES) {
       const still = readFileSync(join(folder, `etcdscope/stills/en/${scene}.svg`), 'utf8')
-      const [wideLayout = ''] = still.split('<g id="n"')
+      const [wideLayout = ''] = still.split('<g class="N"')
       const [lightTheme = ''] = still.split('@media')
       const used = [...wideLayout.matchAll(/ class="([^"]*)"/g)].flatMap(([, names = '']) => names.split(' '))
       const drawn = [...lightTheme.matchAll(/\.(\w+)\{fill:(#\w{6})\}/g)]

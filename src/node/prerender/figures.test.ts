@@ -86,3 +86,11 @@ test.each([
   const text = page(...steps.flatMap((line, i) => [(i === 0 ? playground : lab)(line), `Step ${i + 1}.`]))
   expect(createStoryFigure('own', text, 'en').still.draw().alt).toMatch(alt)
 })
+
+test('a still also holds the picture that its story starts with, which leaves out the ending', () => {
+  const [ending = '', opening = ''] = figureOf('demo-election').still.draw().svg.split('<g id="o"')
+  expect([ending.includes('>down<'), opening.includes('>down<')]).toEqual([true, false])
+  expect(opening).toContain('term 2<')
+  const references = Array.from(opening.matchAll(/href="#(\w+)"/g), ([, id]) => id)
+  expect(references.filter((id) => !ending.includes(` id="${id}"`))).toEqual([])
+})

@@ -101,7 +101,10 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
     const step = defined(story.steps[index], `${name} has a step ${index + 1}`)
     const frame = buildStoryStillFrames({ ...story, steps: story.steps.slice(0, index + 1) })[index]
     const still = defined(frame, 'every step has a still frame')
-    const drawing = drawStepPoster(story, step, still, sizes?.wide, sizes?.narrow)
+    const drawing = {
+      ...drawStepPoster(story, step, still, sizes?.wide, sizes?.narrow),
+      ...(story.task === null && { opening: drawOpening(story, sizes) }),
+    }
     if (sizes === undefined) return drawing
     const note = partsToPlainText(proseToTextParts(step.note ?? [], step.values, lang))
     const caption = `${drawing.caption} ${note}`.trim()
@@ -125,6 +128,14 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
           draw(play().isPlain && measureStill(DEFAULT_HEIGHT, play().slider !== undefined)),
         )
   return { name, attributes: [[kind, id]], still, play, prebuild, fitStill }
+}
+
+/** Draws the moment from which a story's first step plays. */
+function drawOpening(story: PlayedStory, sizes?: PosterSizes): PosterDrawing {
+  const { why: _why, stop: _stop, ...first } = defined(story.steps[0], 'a story has a step')
+  const step = { ...first, pos: first.begins ?? first.pos }
+  const still = defined(buildStoryStillFrames({ ...story, steps: [step] })[0], 'every step has a still frame')
+  return drawStepPoster(story, step, still, sizes?.wide, sizes?.narrow)
 }
 
 /**

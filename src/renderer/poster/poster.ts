@@ -1,4 +1,5 @@
 import { mode, rollup } from 'd3'
+import svgpath from 'svgpath'
 
 import type { Lang } from '../../base/lang.ts'
 import type { StillFrame } from '../../story/queries.ts'
@@ -50,6 +51,8 @@ export interface PosterDrawing extends Readonly<Record<Layout, readonly Mark[]>>
   readonly caption: string
   /** By default `POSTER_SIZE` and `NARROW_POSTER_SIZE`. */
   readonly sizes?: PosterSizes
+  /** The picture that a story starts with, which the SVG shows instead if its URL ends in `#opening`. */
+  readonly opening?: Readonly<Record<Layout, readonly Mark[]>>
 }
 
 /** A rendered poster. `svg` has the alt text as its title, and the caption below the picture. */
@@ -92,29 +95,37 @@ export function serializePoster(
   palettes: ThemePalettes,
   hasNarrowLayout = true,
 ): SvgPoster {
-  const { alt, caption, sizes = { wide: POSTER_SIZE, narrow: NARROW_POSTER_SIZE } } = drawing
+  const { alt, caption, opening, sizes = { wide: POSTER_SIZE, narrow: NARROW_POSTER_SIZE } } = drawing
   const compose = (layout: Layout) => ({
     size: { ...sizes[layout], height: sizes[layout].height + CAPTION[layout].height },
-    picture: drawing[layout],
     caption: captionMarks(caption, sizes[layout], layout),
   })
   const [wide, narrow] = [compose('wide'), compose('narrow')]
   const serialize = (marks: readonly Mark[]): string => serializeLayout(marks, palettes.light)
+  const layouts = hasNarrowLayout ? (['wide', 'narrow'] as const) : (['wide'] as const)
+  const pictures = layouts.map((layout) => {
+    const [end, start] = shareRuns(
+      layout.charAt(0),
+      serialize(drawing[layout]),
+      serialize(opening?.[layout] ?? []),
+    )
+    const tag = layout === 'wide' ? '<g class="W">' : '<g class="N" display="none">'
+    const text = layout === 'wide' ? `<g id="c">${serialize(wide.caption)}</g>` : serialize(narrow.caption)
+    return { end: `${tag}${end}${text}</g>`, start: `${tag}${start}</g>` }
+  })
+  const [end, start] = [pictures.map((one) => one.end).join(''), pictures.map((one) => one.start).join('')]
   const { body, classes } = extractClasses(
-    compactElements(
-      `<g id="w">${serialize(wide.picture)}<g id="c">${serialize(wide.caption)}</g></g>` +
-        (hasNarrowLayout
-          ? `<g id="n" display="none">${serialize(narrow.picture)}${serialize(narrow.caption)}</g>`
-          : ''),
-    ),
+    compactElements(opening ? `<g id="opening"/><g>${end}</g><g id="o" display="none">${start}</g>` : end),
   )
+  const marks = [drawing, opening ?? drawing].flatMap((one) => [...one.wide, ...one.narrow])
   const css = [
     ...[...classes].map(([declaration, name]) => `.${name}{${declaration}}`),
-    darkThemeCss([...wide.picture, ...narrow.picture, ...wide.caption], classes, palettes),
+    darkThemeCss([...marks, ...wide.caption], classes, palettes),
+    opening ? ':target+g{display:none}:target~#o{display:inline}' : '',
     `@media(max-width:${MIN_CAPTIONED_WIDTH}px){#c{display:none}}`,
     hasNarrowLayout ? narrowLayoutCss(wide.size, narrow.size) : '',
   ].join('')
-  const root = openSvgTag(wide.size, 'preserveAspectRatio="xMidYMin"')
+  const root = openSvgTag(wide.size, 'preserveAspectRatio="xMidYMin"', 'fill="none"')
   return { svg: `${root}<title>${escapeXml(alt)}</title><style>${css}</style>${body}</svg>`, alt, caption }
 }
 
@@ -136,14 +147,32 @@ function serializeLayout(marks: readonly Mark[], paint: ColorResolver): string {
     scale: mark.scale / scale,
   }))
   const elements = marksToSvgElements(unscaled, paint, true)
-  return scale === 1 ? elements : `<g transform="scale(${scale.toFixed(4)})">${elements}</g>`
+  return scale === 1 ? elements : `<g transform="scale(${scale.toFixed(4)})">\n${elements}\n</g>`
 }
 
-/** Drops the separators and zeros that path data does not need. */
+/**
+ * Has `copy` refer to the runs of elements that it shares with `original`. Both have one element per line.
+ * @param prefix Starts the IDs of the runs.
+ */
+function shareRuns(prefix: string, original: string, copy: string): readonly [string, string] {
+  const [from, to] = [original.split('\n'), copy.split('\n')]
+  for (let i = 0; i < to.length; i++) {
+    const start = from.indexOf(to[i] ?? '')
+    let count = 0
+    while (/^<(path|text)/.test(to[i + count] ?? '') && from[start + count] === to[i + count]) count++
+    if (count === 0) continue
+    from.splice(start, count, `<g id="${prefix}${i}">${to.slice(i, i + count).join('')}</g>`)
+    to.splice(i, count, `<use href="#${prefix}${i}"/>`)
+  }
+  return [from.join(''), to.join('')]
+}
+
+/** Writes path data in its shortest form. */
 function compactOutline(outline: string): string {
-  return outline
-    .replaceAll(',', ' ')
-    .replaceAll(' -', '-')
+  return svgpath(outline)
+    .rel()
+    .round(1)
+    .toString()
     .replaceAll(/(?<![\d.])0\./g, '.')
 }
 
@@ -154,14 +183,20 @@ function compactElements(elements: string): string {
     ({ length }) => length,
     (outline) => outline,
   )
-  const repeated = [...counts].flatMap(([outline, count]) => (count > 2 ? outline : []))
+  const repeated = [...counts].flatMap(([outline, count]) => (count > 1 ? outline : []))
   const definitions = repeated.map((outline, i) => `<path id="p${i}"${outline}/>`).join('')
   const body = elements
     .replaceAll(/<path([^>]*)( d="[^"]*")/g, (path, paint: string, outline: string) =>
       repeated.includes(outline) ? `<use${paint} href="#p${repeated.indexOf(outline)}"` : path,
     )
     .replaceAll(/(<(?:text|use)[^>]*) transform="translate\((\S+) ([^)]+)\)"/g, '$1 x="$2" y="$3"')
+    .replaceAll(
+      / d="([^"]*)"([^>]*) transform="(translate\([^)]*\))"/g,
+      (_, outline: string, opacity: string, move: string) =>
+        ` d="${svgpath(outline).transform(move).toString()}"${opacity}`,
+    )
     .replaceAll('translate(0 0) ', '')
+    .replaceAll(' fill="none"', '')
     .replaceAll('>\n<', '><')
     .replaceAll(/ font-weight="4\d\d"/g, '')
   return `<defs>${definitions}</defs>${body}`.replaceAll(/(?<= d=")[^"]*/g, compactOutline)
@@ -209,8 +244,8 @@ function narrowLayoutCss(wide: StageSize, narrow: StageSize): string {
     const ratio = lerp(1, narrow.width / narrow.height, i / (NARROW_STEPS - 1))
     const scale = wide.width / ratio / narrow.height
     const x = Math.round((wide.width - scale * narrow.width) / 2)
-    const swap = i === 0 ? '#w{display:none}#n{display:inline}' : ''
-    return `@media(max-aspect-ratio:${Math.ceil(ratio * 100)}/100){${swap}#n{transform:translate(${x}px)scale(${scale.toFixed(2)})}}`
+    const swap = i === 0 ? '.W{display:none}.N{display:inline}' : ''
+    return `@media(max-aspect-ratio:${Math.ceil(ratio * 100)}/100){${swap}.N{transform:translate(${x}px)scale(${scale.toFixed(2)})}}`
   })
   return steps.join('')
 }
