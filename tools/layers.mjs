@@ -15,7 +15,7 @@ const MAY_IMPORT = {
   i18n: 'base model story',
   renderer: 'base model story playback i18n d3 svg-path-bbox svgpath',
   embed: 'base model i18n',
-  web: 'base model story playback i18n renderer embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch uqr svg-path-bbox svgpath @fontsource-variable',
+  web: 'base model story playback i18n renderer embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch uqr svg-path-bbox @fontsource-variable',
   node: '.*',
 }
 

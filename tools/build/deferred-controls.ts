@@ -54,7 +54,11 @@ export function deferredControlsPlugin(controls: Controls): Plugin {
     transformIndexHtml: (_html, { bundle = {} }) =>
       Object.keys(bundle)
         .filter((file) => /\/controls-.*\.css$/.test(file))
-        .map((file) => ({ tag: 'link', attrs: { rel: 'stylesheet', href: `./${file}` }, injectTo: 'head' })),
+        .map((file) => ({
+          tag: 'link',
+          attrs: { rel: 'preload', as: 'style', crossorigin: true, href: `./${file}` },
+          injectTo: 'head',
+        })),
   }
 }
 
