@@ -68,7 +68,9 @@ describe('with one language, a built-in story and the author’s own', () => {
     const frame = readFileSync(join(folder, 'embed.html'), 'utf8')
     expect(readFileSync(join(folder, 'embed.htm'), 'utf8')).toBe(frame)
     expect([frame.includes('noindex'), frame.includes('data-app')]).toEqual([true, false])
-    expect(readFileSync(join(folder, 'licences.txt'), 'utf8')).toMatch(/^react-dom \d/m)
+    // The page, each worker and a font.
+    for (const name of ['react-dom', 'marked', 'svg-path-bbox', '@fontsource-variable/inter'])
+      expect(readFileSync(join(folder, 'licences.txt'), 'utf8')).toMatch(new RegExp(`^${name} \\d`, 'm'))
   })
 
   test('its snippets play on a Chinese page, in English, and so does a linked story', async (context) => {

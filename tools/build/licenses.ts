@@ -7,14 +7,20 @@ export const LICENSES_PATH = 'licences.txt'
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 /** The dependencies of the command line, which the page never bundles. */
 const NODE_ONLY = ['@grpc/grpc-js', 'commander', 'mrmime', 'protobufjs', 'sirv', 'ws']
+const FONT_SCOPE = '@fontsource-variable/'
 const COPYRIGHT_LINE = /^ *Copyright (?:\(c\)|©|\d{4}).*\n/gim
 const TITLE_LINE = /^\s*(?:The )?(?:MIT|ISC) Licen[cs]e.*/i
 
-/** Returns the licenses of etcdscope and of every package that may be bundled in the page. */
-export function collectLicenses(): string {
+/**
+ * Returns the licenses of etcdscope, its fonts and the packages in the page.
+ * @param modules The paths of the bundled modules. Without them, every package that may be bundled counts.
+ */
+export function collectLicenses(modules?: readonly string[]): string {
+  const isShipped = (folder: string): boolean =>
+    folder.includes(FONT_SCOPE) || (modules?.some((path) => path.includes(`/${folder}/`)) ?? true)
   // Each license's terms are printed once, below the packages that use them and their copyright lines.
   const packagesByTerms = new Map<string, { terms: string; headings: readonly string[] }>()
-  for (const folder of listPackageFolders()) {
+  for (const folder of listPackageFolders().filter(isShipped)) {
     const { name, version, license } = JSON.parse(read(folder, 'package.json')) as Record<string, string>
     const file = readdirSync(join(ROOT, folder)).find((entry) => /^(licen[cs]e|copying)/i.test(entry))
     const text = file === undefined ? `Licence: ${license}` : read(folder, file)
@@ -44,7 +50,7 @@ function listPackageFolders(): readonly string[] {
       .filter((name) => !NODE_ONLY.includes(name))
       .flatMap(foldersOf),
     // The fonts are development dependencies, but the site contains subsets of them.
-    ...Object.keys(packages).filter((folder) => folder.includes('@fontsource-variable/')),
+    ...Object.keys(packages).filter((folder) => folder.includes(FONT_SCOPE)),
   ])
   // The iterator also visits the folders that are added on the way.
   for (const folder of folders)

@@ -2,7 +2,7 @@
 import { basename, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { build, type Rolldown } from 'vite'
+import { build, normalizePath, type Plugin, type Rolldown } from 'vite'
 
 import { isLang, LANGS, type Lang } from '../../src/base/lang.ts'
 import { toStillFile, listPlaygroundFigures, listPrebuiltFiles } from '../../src/node/prerender/figures.ts'
@@ -50,7 +50,7 @@ async function embed(args: readonly string[], cwd: string): Promise<string> {
     const stories = [...demos, ...named]
     return { lang, named, stories, figures: [...listPlaygroundFigures(lang), ...stories] }
   })
-  const files = new Map(await bundle(values.lang)).set(LICENSES_PATH, collectLicenses())
+  const files = new Map(await bundle(values.lang))
   for (const { lang, stories, figures } of translations)
     for (const [path, render] of [
       ...figures.map(({ still }) => toStillFile(still)),
@@ -75,15 +75,22 @@ function parseOptions(args: readonly string[]) {
   }
 }
 
-/** Builds the element and its frame in memory, in every language or in only one. */
+/** Builds the element and its frame in memory, in every language or in only one, and adds their licenses. */
 async function bundle(onlyLang: Lang | undefined): Promise<Files> {
   // Anything else would bundle React's development build.
   process.env.NODE_ENV = 'production'
+  const modules: string[] = []
+  const listModules: Plugin = {
+    name: 'list-modules',
+    renderChunk: (_code, { moduleIds }) => void modules.push(...moduleIds.map(normalizePath)),
+  }
   const { output } = (await build({
     root: fileURLToPath(new URL('../..', import.meta.url)),
     mode: 'embed',
     logLevel: 'error',
     define: onlyLang === undefined ? {} : { ONLY_LANG: JSON.stringify(onlyLang) },
+    plugins: [listModules],
+    worker: { plugins: () => [listModules] },
     build: { write: false },
   })) as Rolldown.RolldownOutput
   const isNeeded = (path: string): boolean =>
@@ -96,7 +103,7 @@ async function bundle(onlyLang: Lang | undefined): Promise<Files> {
   )
   // The folder has no app for a figure to link to.
   const frame = String(files.get('embed.html')).replace(' data-app', '')
-  return files.set('embed.html', frame).set(FRAME_COPY, frame)
+  return files.set('embed.html', frame).set(FRAME_COPY, frame).set(LICENSES_PATH, collectLicenses(modules))
 }
 
 function formatSummary(dir: string, files: Files, removed: readonly string[]): string {
