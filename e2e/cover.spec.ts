@@ -55,6 +55,20 @@ test('a loading demo does not give away its ending, except in print, and plays a
   await expect(locateFrame(figure).getByRole('button', { name: 'Pause' })).toBeVisible()
 })
 
+test('a still shows only its opening picture if its URL asks for it', async ({ page, site }) => {
+  await page.goto(`${site}stills/en/demo-election.svg`)
+  const [ending, opening] = [page.getByText('4 votes').first(), page.locator('#o')]
+  expect([await ending.isVisible(), await opening.isVisible()]).toEqual([true, false])
+  await page.goto(`${page.url()}#opening`)
+  expect([await ending.isVisible(), await opening.isVisible()]).toEqual([false, true])
+})
+
+test('a figure that opens at a later step blurs its still while it loads', async ({ page, site }) => {
+  await holdHttpRequests(page, /embed\.html/)
+  await openHostPage(page, site, '<etcd-scope demo="election" step="2"></etcd-scope>')
+  await expect(page.locator('#still')).toHaveCSS('filter', /blur/)
+})
+
 test('a stalled figure does not block the next, and one that gets no frame has a readable still', async ({
   page,
   site,

@@ -51,7 +51,7 @@ test.describe('on a first visit', () => {
         await site.close()
       })
 
-      test('the cluster moves before its controls have loaded, and stays in place', async ({
+      test('the cluster moves before its controls have loaded, takes a press, and stays in place', async ({
         page,
         site,
       }) => {
@@ -60,8 +60,18 @@ test.describe('on a first visit', () => {
         const canvas = page.getByTestId('stage').locator('canvas')
         await expect(canvas).toBeVisible()
         const box = await canvas.boundingBox()
+        // As shortcuts, these keys would open the console and crash the leader.
+        await page.keyboard.type('/put k 1 x')
+        await page.getByRole('button', { name: 'n2' }).and(page.locator('[data-power]')).click()
+        await expect(page.locator('#loading-notice')).toBeVisible()
         release()
-        await expect(page.locator('[data-tour-step]')).toBeVisible()
+        await expect(page.locator('#poster')).toHaveCount(0)
+        expect(await page.evaluate('etcdscope.recording()')).toHaveProperty(
+          'inputs',
+          expect.arrayContaining([
+            expect.objectContaining({ input: expect.objectContaining({ kind: 'crash', member: 'n2' }) }),
+          ]),
+        )
         expect(await canvas.boundingBox()).toEqual(box)
       })
     })

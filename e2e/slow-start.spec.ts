@@ -60,6 +60,14 @@ test('a figure carries out Take over while its controls are still loading', asyn
   await expect(page.getByRole('button', { name: 'Write a key' })).toBeVisible()
 })
 
+test('the API exists while the controls are still loading', async ({ page, site }) => {
+  const release = await holdHttpRequests(page, /controls-[\w-]+\.js$/)
+  await page.goto(`${site}#t=2s`, { waitUntil: 'domcontentloaded' })
+  expect(await page.evaluate('typeof etcdscope.ready')).toBe('function')
+  release()
+  await readLeaderName(page)
+})
+
 test('a lazy view appears as soon as its chunk arrives, without waiting for a timer', async ({
   page,
   site,

@@ -4,9 +4,12 @@ import { PROBE_CSS } from './page-style.ts'
 import type { LastPicture, PageStyle } from './protocol.ts'
 import { STARTS_AT_STILL } from './style-sheet.ts'
 
+/** Matches the cover of a figure that is about to run. */
+const WAITING = ':is([data-state=idle]:not([data-left-out]),[data-state=loading])'
+
 /**
  * The bar has the height of the frame's control bar, and `etcd-scope.css` keeps a child image clear of it. A covered still
- * is only transparent, so that screen readers keep its alternative text.
+ * is only transparent, so that screen readers keep its alternative text. One without an opening picture is blurred.
  */
 const SHADOW_CSS = `
 #probe{display:none;${PROBE_CSS}}
@@ -30,9 +33,9 @@ button::before{inset:15px 14px 15px 18px;border:0;border-radius:0;background:cur
 @media(prefers-reduced-motion:no-preference){[data-state=loading] button::after{animation:spin 1s linear infinite}}
 @keyframes spin{to{rotate:1turn}}
 @media screen{
-[data-state=loading] #opening,[data-state=idle]:not([data-left-out]) #opening{display:block}
-#cover:has(#last) #opening{display:none}
-:is([data-state=idle]:not([data-left-out]),[data-state=loading]) #opening~#still,[data-state=live] #still,#still:has(~#last){opacity:0}
+${WAITING}:not(:has(#last)) #opening{display:block}
+:host(:not(${STARTS_AT_STILL})) ${WAITING}[data-has-still] #still:first-child{filter:blur(12px) grayscale(1) opacity(.6)}
+${WAITING} #opening~#still,[data-state=live] #still,#still:has(~#last){opacity:0}
 [data-state=live] #bar,:is([data-state=live],#still:has(~#last)) ::slotted(:not(img,svg,picture)){visibility:hidden}}
 @media print{#cover{color-scheme:light!important;background:none}#bar,[data-has-still] #last,[data-has-still]~iframe{display:none}}`
 
@@ -182,7 +185,12 @@ export class Cover {
 
   /** Adds a story's first picture, which its still also holds, so that a figure does not show its ending and then rewind. */
   private addOpening(stillUrl: string | null | undefined): void {
-    if (stillUrl == null || this.root.host.matches(STARTS_AT_STILL) || !/\.svg(\?|$)/.test(stillUrl)) return
+    if (
+      stillUrl == null ||
+      this.root.host.matches(`${STARTS_AT_STILL},[step]`) ||
+      !/\.svg(\?|$)/.test(stillUrl)
+    )
+      return
     const image = create('img', { id: 'opening', loading: 'lazy', alt: '', src: `${stillUrl}#opening` })
     image.onerror = () => image.remove()
     this.still.before(image)

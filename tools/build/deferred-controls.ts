@@ -1,5 +1,5 @@
 /** Moves the controls that the first motion does not need, and their libraries, out of a page's entry. */
-import { basename } from 'node:path'
+import { posix } from 'node:path'
 import type { Plugin, Rolldown } from 'vite'
 
 /** Files below `src/web/`, with their components. Importing anything else from one of them fails the build. */
@@ -48,7 +48,8 @@ export function deferredControlsPlugin(controls: Controls): Plugin {
     name: 'deferred-controls',
     apply: 'build',
     enforce: 'pre',
-    resolveId: (source, importer) => (importer !== STUBS && isControl(controls, source) ? STUBS : null),
+    resolveId: (source, importer) =>
+      importer !== STUBS && isControl(controls, posix.join(importer ?? '', '..', source)) ? STUBS : null,
     load: (id) => (id === STUBS ? writeStubs(controls) : null),
     // The chunk would otherwise wait a round trip for its style sheet.
     transformIndexHtml: (_html, { bundle = {} }) =>
@@ -63,7 +64,7 @@ export function deferredControlsPlugin(controls: Controls): Plugin {
 }
 
 function isControl(controls: Controls, path: string): boolean {
-  return Object.keys(controls).some((file) => basename(file) === basename(path))
+  return Object.keys(controls).some((file) => path.endsWith(`/src/web/${file}`))
 }
 
 function writeStubs(controls: Controls): string {

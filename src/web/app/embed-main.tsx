@@ -20,11 +20,9 @@ if (canRunHere()) {
   // The features' other texts are for their pages and commands, which a figure lacks.
   installFeatureTexts({ startup: [], lazy: featureTexts.figure })
   setPictureImporter(() => import('../../features/pictures.ts'))
-  const start = (): void => void startPage(<EmbedScreen />, createElementCalls)
   const controls = loadDeferredComponents()
   // A playground needs its controls at once, so the boot script has requested them.
-  if (STORY_KINDS.some((kind) => parseHashParams(location.hash).has(kind))) start()
-  else void controls.then(start)
-  // The boot script holds any calls until then.
+  const isStory = STORY_KINDS.some((kind) => parseHashParams(location.hash).has(kind))
+  startPage(<EmbedScreen />, isStory ? undefined : controls, createElementCalls)
   parent.postMessage(FRAME_STARTED, '*')
 }

@@ -17,11 +17,10 @@ if (canRunHere()) {
   installFeatures(features)
   installFeatureTexts(featureTexts)
   setPictureImporter(() => import('../../features/pictures.ts'))
-  const start = (): void => removePosterWhenReady(startPage(<CurrentPage />), controls)
   const controls = loadDeferredComponents()
   // A poster stands in for the controls while the cluster starts. Without one, the boot script has requested them.
-  if (document.getElementById('poster') === null) void controls.then(start)
-  else start()
+  const waitsFor = document.getElementById('poster') === null ? controls : undefined
+  removePosterWhenReady(startPage(<CurrentPage />, waitsFor), controls)
 }
 
 function CurrentPage() {

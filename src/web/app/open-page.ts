@@ -29,15 +29,19 @@ const boot = globalThis.etcdscopeBoot
 
 /**
  * Creates the session for the current URL, and connects it to the browser history and the public API.
+ * @param controls The run opens once they have loaded.
  * @param createElementCalls Given in the frame of an `<etcd-scope>`.
  */
-export function createSessionFromUrl(createElementCalls?: (session: Session) => ElementCalls): Session {
+export function createSessionFromUrl(
+  controls: Promise<void> | undefined,
+  createElementCalls?: (session: Session) => ElementCalls,
+): Session {
   const first = urlHashToDestination(location.hash)
   const liveRun = findLiveRun(location.hash)
   const texts = loadFirstLanguage(first.view.lang)
   const created = createSession({
     // Frames get captions, so none may arrive before the texts.
-    spawn: async () => (await Promise.all([startSimulationWorker(), texts]))[0],
+    spawn: async () => (await Promise.all([startSimulationWorker(), texts, controls]))[0],
     recording: first.recording,
     at: first.at,
     undo: undoStackFromHistoryState(),

@@ -7,6 +7,10 @@ const CAPTION_WAIT_MS = 1500
 export function removePosterWhenReady(session: Session, controlsLoaded: Promise<void>): void {
   const [poster, root] = [document.getElementById('poster'), document.getElementById('root')]
   if (poster === null || root === null) return
+  // Keys that are meant for a control would act as shortcuts while it is missing.
+  const ignoreKey = (event: Event): void => event.stopImmediatePropagation()
+  addEventListener('keydown', ignoreKey, { capture: true })
+  void controlsLoaded.then(() => removeEventListener('keydown', ignoreKey, { capture: true }))
   const isReady = (): boolean => session.store.getState().status.kind === 'ready'
   const drop = (): void => {
     observer.disconnect()

@@ -40,7 +40,8 @@ export function showNoticeOnSlowLoad(): void {
     if (document.getElementById(NOTICE_ID) === null) notice = showNotice('status', getLoadingTexts().slow)
   }, SLOW_AFTER_MS)
   const observer = new MutationObserver(() => {
-    if (isStarting() && document.querySelector('[role=alert]') === null) return
+    const isWaiting = isStarting() || document.getElementById('poster') !== null
+    if (isWaiting && document.querySelector('[role=alert]') === null) return
     observer.disconnect()
     clearTimeout(timer)
     notice?.remove()

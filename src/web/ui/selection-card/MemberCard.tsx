@@ -1,6 +1,7 @@
 import { ChevronDown, ChevronUp, Scissors } from 'lucide-react'
 import { useLayoutEffect, useRef, type ComponentProps } from 'react'
 
+import { overlapArea } from '../../../renderer/graphics/geometry.ts'
 import { MemberName } from '../shared/MemberName.tsx'
 import type { MemberView, World } from '../../../model/frames/world.ts'
 import type { Name } from '../../../model/name.ts'
@@ -71,9 +72,7 @@ export function FloatingMemberCard({ name }: { readonly name: Name }) {
 /** Returns whether a card covers more than half of an element outside it. */
 function covers(card: Element, element: Element): boolean {
   const [a, b] = [card.getBoundingClientRect(), element.getBoundingClientRect()]
-  const width = Math.min(a.right, b.right) - Math.max(a.left, b.left)
-  const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)
-  return !card.contains(element) && width > 0 && width * height > (b.width * b.height) / 2
+  return !card.contains(element) && overlapArea(a, b) > (b.width * b.height) / 2
 }
 
 /** The selected member's state, requests, faults and actions. */

@@ -99,6 +99,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
           // An embed that scrolled would capture the page's wheel, so only a short one does.
           style={isInside && (!embed || isShortEmbed) ? { minHeight } : undefined}
           data-testid="stage"
+          data-stage=""
         >
           {world !== null && size.width > 80 && size.height > 40 && (
             <StageDrawing
@@ -214,7 +215,7 @@ function StageDrawing({
       aria-label={t('stage.picture')}
       data-logs={options.logs !== undefined || undefined}
       data-slash={canSlash ? (isEmbedded ? 'embedded' : '') : undefined}
-      data-hovering={hoveredMessage !== null || undefined}
+      data-hovering={(hoveredMessage !== null && !isPlaying) || undefined}
       {...slashHandlers}
       onPointerMoveCapture={hoverMessage}
       onPointerOut={hoverMessage}
