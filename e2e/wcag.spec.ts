@@ -110,6 +110,27 @@ test('in a low window, the stage is much wider than the caption', async ({ page,
   expect((await page.getByRole('main').boundingBox())!.width).toBeGreaterThan(400)
 })
 
+test('at 400% zoom, a lesson keeps its focused button in view', async ({ page, site }) => {
+  await page.setViewportSize(SIZES.at(-1)!)
+  await page.goto(`${site}#lesson=why-a-majority&motion=reduced`)
+  for (let step = 0; step < 3; step++) {
+    await expect(page.locator('button:focus')).toBeInViewport()
+    await page.keyboard.press('Enter')
+    await waitForQuiet(page)
+  }
+})
+
+for (const size of SIZES.slice(1))
+  test(`a figure in a window ${size.height} px high keeps its labels and its handle`, async ({
+    page,
+    site,
+  }) => {
+    await page.setViewportSize(size)
+    await openHostPage(page, site, '<etcd-scope playground view="wal"></etcd-scope>')
+    const frame = locateFrame(page.locator('etcd-scope'))
+    await expect(frame.getByRole('list', { name: 'Text in the picture' })).toContainText(/open.*1,024/)
+  })
+
 test('a figure has live regions only while it has the focus', async ({ page, site }) => {
   await openHostPage(page, site, '<button>Outside</button><etcd-scope demo="election"></etcd-scope>')
   await expectLive(page.locator('etcd-scope'))

@@ -25,6 +25,16 @@ test.each([
   expect(words.filter((word) => !transcript.toLowerCase().includes(word))).toEqual([])
 })
 
+test('a line’s preview is announced, and the transcript names what a compaction would delete', async () => {
+  const page = await openPage('#motion=reduced&play=0&view=revisions')
+  page.getByRole('slider', { name: 'Revision to compact at' }).focus()
+  await page.user.keyboard('{End}')
+  await advanceTime(page, 0.5)
+  expect(page.getByText(/^Compaction at 8/, { selector: '[aria-live]' })).toBeInTheDocument()
+  expect(page.getByText(/^Revision 2 city.*struck out$/)).toBeInTheDocument()
+  expect(page.queryByText(/^Revision 8 city.*struck out$/)).toBeNull()
+})
+
 test('a crashed member’s entry that is drawn as committed is named so', async () => {
   const page = await openPage('#motion=reduced&play=0&view=logs')
   await clickButton(page, 'Crash n3')

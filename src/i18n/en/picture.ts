@@ -420,6 +420,7 @@ export const picture = {
   watchFails: (p: { revision: number }) => `Watch from ${p.revision} canceled`,
   compactionFails: (p: { revision: number }) => `Compact at ${p.revision} fails`,
   compactionTitle: (p: { revision: number }) => `Compaction at ${p.revision}`,
+  struckOut: ({ text }: { text: string }) => `Revision ${text}, struck out`,
   compactionRule: 'Values replaced by then are deleted. The rest stay.',
   // The db close-up. A note is a headline, and a line that explains it.
   treeTitle: 'B+tree',

@@ -388,6 +388,7 @@ export const picture: Catalog<'picture'> = {
   watchFails: (p) => `从 ${p.revision} 开始的监听被取消`,
   compactionFails: (p) => `压缩到 ${p.revision} 失败`,
   compactionTitle: (p) => `压缩到 ${p.revision}`,
+  struckOut: ({ text }) => `修订号 ${text}，已划掉`,
   compactionRule: '到那时已被取代的值会被删除，其余的保留。',
   // The db close-up
   treeTitle: 'B+ 树',

@@ -205,10 +205,12 @@ function bodyMarks(
   const { height } = lane.pose
   const { dim, highlight, isDoomed } = styleOf(bar, picture)
   const box = { x: 0, y: -height / 2, width, height }
+  const text = [label, row.key, ...listChangeTexts(row, picture).slice(0, 1)].join(' ')
   const item = {
     ...describeItem(row, picture),
     kind: 'revision',
-    text: [label, row.key, ...listChangeTexts(row, picture).slice(0, 1)].join(' '),
+    text,
+    ...(isDoomed && { spoken: picture.context.t('struckOut', { text }) }),
     box,
   } as const
   const { isHistory } = picture.regions

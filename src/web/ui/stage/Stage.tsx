@@ -67,6 +67,8 @@ import { passFocusToMember } from '../kit/focus.ts'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
+/** The extra pixels that a close-up needs to keep its handles in a figure that zooming has made short. */
+const HANDLE_ROOM = 40
 
 /**
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison.
@@ -81,7 +83,9 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const embed = useApp(({ view }) => view.embed !== null)
   const isShortEmbed = useMediaQuery(SHORT_EMBED_MEDIA_QUERY) && embed
   const isInside = useApp(({ view }) => view.inside !== null)
-  const minHeight = minCloseUpHeight(useReservedBoxes(size), useCanDragLines())
+  const canDrag = useCanDragLines()
+  const minHeight =
+    minCloseUpHeight(useReservedBoxes(size), canDrag) + (isShortEmbed && canDrag ? HANDLE_ROOM : 0)
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
   const isLocked = useActionsLocked()

@@ -50,6 +50,11 @@ export function StoryStepNav({
   useEffect(() => {
     if (ready && !isOverlayOpen()) next.current?.focus({ preventScroll: true })
   }, [source, ready])
+  // A zoomed page scrolls, and each caption moves the button.
+  useEffect(() => {
+    if (window.top === window && next.current?.matches(':focus-visible') === true)
+      next.current.scrollIntoView({ block: 'nearest' })
+  }, [now])
   const label =
     now.phase === 'failed'
       ? t('again')

@@ -1,6 +1,8 @@
 import { useEffect, useRef, type KeyboardEvent, type PointerEvent } from 'react'
 
 import type { RevisionsView } from '../../../../model/frames/revisions.ts'
+import controls from '../../kit/controls.module.css'
+import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
 import type { CloseUpSpace } from '../../../../renderer/layout/close-up-layout.ts'
 import {
@@ -44,13 +46,15 @@ export function RevisionsControls({ closeUp, items }: CloseUpControlsProps) {
   const canAct = useCanDragLines()
   const [storage, isMoved] = useApp((state) => [selectStorage(state), state.view.line !== null] as const)
   const history = !canAct || storage?.memory == null ? null : storage.revisions
+  const hasKey = useApp(({ view }) => view.selection?.kind === 'key')
+  const live = useLiveMode()
   usePlaybackHold(isMoved && history !== null)
   useEffect(
     () => (isMoved && !canAct ? session.setView({ line: null }) : undefined),
     [isMoved, canAct, session],
   )
   if (storage === null || history === null) return null
-  return (['read', 'compact'] as const).map((kind) => {
+  const handles = (['read', 'compact'] as const).map((kind) => {
     const box = items.find(({ line }) => line === kind)?.box
     return (
       box &&
@@ -59,6 +63,15 @@ export function RevisionsControls({ closeUp, items }: CloseUpControlsProps) {
       )
     )
   })
+  return (
+    <>
+      {handles}
+      {/* The note answers the user's choice of a key or a revision, which no caption does. */}
+      <p className={controls.srOnly} aria-live={live} aria-atomic>
+        {(isMoved || hasKey) && items.find(({ id }) => id === 'note')?.text}
+      </p>
+    </>
+  )
 }
 
 interface LineHandleProps {
