@@ -13,7 +13,7 @@ const WAITING = ':is([data-state=idle]:not([data-left-out]),[data-state=loading]
  */
 const SHADOW_CSS = `
 #probe{display:none;${PROBE_CSS}}
-#opening{display:none}
+#opening-picture{display:none}
 #cover,#still,#last,iframe{position:absolute;inset:0}
 #cover{outline:0;color:var(--etcdscope-text);background:var(--etcdscope-background);font-family:var(--etcdscope-font)}
 iframe{width:100%;height:100%;border:0;color-scheme:normal}
@@ -33,9 +33,9 @@ button::before{inset:15px 14px 15px 18px;border:0;border-radius:0;background:cur
 @media(prefers-reduced-motion:no-preference){[data-state=loading] button::after{animation:spin 1s linear infinite}}
 @keyframes spin{to{rotate:1turn}}
 @media screen{
-${WAITING}:not(:has(#last)) #opening{display:block}
+${WAITING}:not(:has(#last)) #opening-picture{display:block}
 :host(:not(${STARTS_AT_STILL})) ${WAITING}[data-has-still] #still:first-child{filter:blur(12px) grayscale(1) opacity(.6)}
-${WAITING} #opening~#still,[data-state=live] #still,#still:has(~#last){opacity:0}
+${WAITING} #opening-picture~#still,[data-state=live] #still,#still:has(~#last){opacity:0}
 [data-state=live] #bar,:is([data-state=live],#still:has(~#last)) ::slotted(:not(img,svg,picture)){visibility:hidden}}
 @media print{#cover{color-scheme:light!important;background:none}#bar,[data-has-still] #last,[data-has-still]~iframe{display:none}}`
 
@@ -191,7 +191,12 @@ export class Cover {
       !/\.svg(\?|$)/.test(stillUrl)
     )
       return
-    const image = create('img', { id: 'opening', loading: 'lazy', alt: '', src: `${stillUrl}#opening` })
+    const image = create('img', {
+      id: 'opening-picture',
+      loading: 'lazy',
+      alt: '',
+      src: `${stillUrl}#opening`,
+    })
     image.onerror = () => image.remove()
     this.still.before(image)
   }
