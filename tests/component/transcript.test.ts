@@ -35,6 +35,14 @@ test('a line’s preview is announced, and the transcript names what a compactio
   expect(page.queryByText(/^Revision 8 city.*struck out$/)).toBeNull()
 })
 
+test('the status agrees with the picture about a leader that is cut off', async () => {
+  const page = await openPage('#motion=reduced&play=0&view=cluster')
+  await clickButton(page, 'Partition')
+  await advanceTime(page, 0.1)
+  expect(page.getByRole('button', { name: /^n3, leader/ })).toBeInTheDocument()
+  expect(page.getByRole('status', { name: 'Cluster status' })).toHaveTextContent('Leader cut off')
+})
+
 test('a crashed member’s entry that is drawn as committed is named so', async () => {
   const page = await openPage('#motion=reduced&play=0&view=logs')
   await clickButton(page, 'Crash n3')

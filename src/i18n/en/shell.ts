@@ -239,6 +239,7 @@ export const status = {
   electing: 'Electing: ',
   'no-leader': 'No leader: ',
   split: 'Split: ',
+  leaderCutOff: 'Leader cut off: ',
   learnerCutOff: 'Learner cut off: ',
   count: (p: { n: number; voters: number; isSplit: boolean; quorum: number | null }) =>
     `${p.n} of ${p.voters} ${p.isSplit ? 'connected' : 'up'}${p.quorum === null ? '' : `, ${p.quorum} needed`}`,

@@ -227,6 +227,7 @@ export const status: Catalog<'status'> = {
   electing: '选举中：',
   'no-leader': '没有领导者：',
   split: '网络分区：',
+  leaderCutOff: '领导者被隔离：',
   learnerCutOff: '学习者被隔离：',
   count: (p) =>
     `${p.n}/${p.voters} ${p.isSplit ? '互通' : '在线'}${p.quorum === null ? '' : `，至少要 ${p.quorum} 台`}`,

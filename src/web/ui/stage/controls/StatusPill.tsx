@@ -18,7 +18,7 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
   const world = useCoarseWorld()
   const hidesHints = useHidesHints()
   if (world === null) return null
-  const { status, leader, sets, countedBy } = summarizeCluster(world)
+  const { status, leader, unaware, sets, countedBy } = summarizeCluster(world)
   const [count, outgoing] = sets.map(({ names, up, connected, quorum }) =>
     t('count', {
       n: connected.length,
@@ -27,9 +27,11 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
       quorum: hidesHints ? null : quorum,
     }),
   )
-  const [{ names, connected }] = sets
+  const [{ names, up, connected }] = sets
   const isOnlyLearnerCutOff =
     status === 'split' && sets.every((set) => set.connected.length === set.up.length)
+  const isLeaderCutOff =
+    status === 'no-leader' && up.some((name) => name === unaware && !connected.includes(name))
   const term = world.members.find(({ name }) => name === leader)?.term ?? world.cluster.term
   const { length: violations } = world.violations
   return (
@@ -42,7 +44,8 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
               <i key={name} data-counts={i < connected.length || undefined} />
             ))}
           </span>
-          {status !== 'healthy' && t(isOnlyLearnerCutOff ? 'learnerCutOff' : status)}
+          {status !== 'healthy' &&
+            t(isOnlyLearnerCutOff ? 'learnerCutOff' : isLeaderCutOff ? 'leaderCutOff' : status)}
           {count}
         </p>
         {outgoing !== undefined && <small>{t('outgoing', { count: outgoing })}</small>}
