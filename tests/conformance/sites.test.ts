@@ -245,7 +245,7 @@ async function expectReadmeFigures(context: TestContext, folder: string): Promis
   await expect(page.locator('etcd-scope')).toHaveCount(2)
   for (const figure of await page.locator('etcd-scope').all()) {
     await figure.scrollIntoViewIfNeeded()
-    await expect(figure.locator('img')).not.toHaveJSProperty('naturalWidth', 0)
+    await expect(figure.getByRole('img')).not.toHaveJSProperty('naturalWidth', 0)
     await expect(figure.locator('iframe').contentFrame().locator('[data-member]')).toHaveCount(5)
   }
 }

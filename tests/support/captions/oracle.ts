@@ -13,7 +13,7 @@ const LED = /^(?:Split|Learner cut off|\d)/
 /** The pill text that each caption requires. */
 const PILLS: readonly (readonly [caption: RegExp, pill: RegExp])[] = [
   [/[Nn]o write can commit|^No majority|but cannot win|still counts \d+ voters/, /^No quorum/],
-  [/Writes must wait|There is a majority|majority has no leader/, /^(?:No leader|Electing)/],
+  [/Writes must wait|There is a majority|majority has no leader/, /^(?:No leader|Leader cut off|Electing)/],
   [/requesting votes/, /^Electing/],
   [/^The cluster has no leader/, /^No leader/],
   [
