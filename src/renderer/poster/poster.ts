@@ -88,14 +88,15 @@ export function drawStagePoster(
  * Serializes a poster as one SVG that adapts to where it is shown. It has no background, follows the host page's color
  * scheme, stays at the top of its box as the stage does, and switches to its narrow layout in a box that is higher than
  * it is wide. Viewers that ignore media queries, such as mail clients, get the wide layout in the light theme.
- * @param hasNarrowLayout False for a smaller file, whose wide layout shrinks to fit any box.
+ * @param hasNarrowLayout False for a smaller file, whose wide layout shrinks to fit any box, and is blurred in place of an opening picture.
  */
 export function serializePoster(
   drawing: PosterDrawing,
   palettes: ThemePalettes,
   hasNarrowLayout = true,
 ): SvgPoster {
-  const { alt, caption, opening, sizes = { wide: POSTER_SIZE, narrow: NARROW_POSTER_SIZE } } = drawing
+  const opening = hasNarrowLayout ? drawing.opening : undefined
+  const { alt, caption, sizes = { wide: POSTER_SIZE, narrow: NARROW_POSTER_SIZE } } = drawing
   const compose = (layout: Layout) => ({
     size: { ...sizes[layout], height: sizes[layout].height + CAPTION[layout].height },
     caption: captionMarks(caption, sizes[layout], layout),
@@ -115,13 +116,19 @@ export function serializePoster(
   })
   const [end, start] = [pictures.map((one) => one.end).join(''), pictures.map((one) => one.start).join('')]
   const { body, classes } = extractClasses(
-    compactElements(opening ? `<g id="opening"/><g>${end}</g><g id="o" display="none">${start}</g>` : end),
+    compactElements(
+      opening
+        ? `<g id="opening"/><g>${end}</g><g id="o" display="none">${start}</g>`
+        : `<g id="opening">${end}</g>`,
+    ),
   )
   const marks = [drawing, opening ?? drawing].flatMap((one) => [...one.wide, ...one.narrow])
   const css = [
     ...[...classes].map(([declaration, name]) => `.${name}{${declaration}}`),
     darkThemeCss([...marks, ...wide.caption], classes, palettes),
-    opening ? ':target+g{display:none}:target~#o{display:inline}' : '',
+    opening
+      ? ':target+g{display:none}:target~#o{display:inline}'
+      : ':target{filter:blur(12px) grayscale(1);opacity:.4}',
     `@media(max-width:${MIN_CAPTIONED_WIDTH}px){#c{display:none}}`,
     hasNarrowLayout ? narrowLayoutCss(wide.size, narrow.size) : '',
   ].join('')
