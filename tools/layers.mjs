@@ -13,7 +13,7 @@ const MAY_IMPORT = {
   sim: 'base model story etcd @noble/hashes',
   worker: 'base model story playback etcd sim @noble/hashes fflate',
   i18n: 'base model story',
-  renderer: 'base model story playback i18n d3 svg-path-bbox svgpath',
+  renderer: 'base model story playback i18n d3 svg-path-bbox',
   embed: 'base model i18n',
   web: 'base model story playback i18n renderer embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch uqr svg-path-bbox @fontsource-variable',
   node: '.*',

@@ -10,12 +10,7 @@ import { playgroundAttributes, type EmbedAttribute } from '../../embed/snippet.t
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
-import {
-  serializePoster,
-  type PosterDrawing,
-  type PosterSizes,
-  type SvgPoster,
-} from '../../renderer/poster/poster.ts'
+import type { PosterDrawing, PosterSizes } from '../../renderer/poster/poster.ts'
 import { drawStepPoster } from '../../renderer/poster/step-poster.ts'
 import { hasFailed } from '../../renderer/shared/request-text.ts'
 import { playStory } from '../../sim/story/play-story.ts'
@@ -31,6 +26,7 @@ import { readSession } from '../read-guide.ts'
 import type { FileContent } from '../static-files.ts'
 import { drawPlaygroundPoster, measureStill } from './figure-files.ts'
 import { buildHexPalettes } from './palette.ts'
+import { serializePoster, type SvgPoster } from './poster-svg.ts'
 
 /** A generated file: its path relative to the site's root, and a function that renders it. Rendering may play a story. */
 export type SiteFile = readonly [path: string, render: () => FileContent]
@@ -38,8 +34,10 @@ export type SiteFile = readonly [path: string, render: () => FileContent]
 export interface Still {
   /** Relative to the site's root. */
   readonly path: string
-  /** Draws it on the first call. By default, it includes a layout for phones. */
-  readonly draw: (hasNarrowLayout?: boolean) => SvgPoster
+  /** Draws it on the first call, with a layout for phones and a story's opening picture. */
+  readonly draw: () => SvgPoster
+  /** Draws a smaller file, with neither. */
+  readonly drawPreview: () => SvgPoster
 }
 
 export interface Figure {
@@ -101,10 +99,7 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
     const step = defined(story.steps[index], `${name} has a step ${index + 1}`)
     const frame = buildStoryStillFrames({ ...story, steps: story.steps.slice(0, index + 1) })[index]
     const still = defined(frame, 'every step has a still frame')
-    const drawing = {
-      ...drawStepPoster(story, step, still, sizes?.wide, sizes?.narrow),
-      ...(story.task === null && { opening: drawOpening(story, sizes) }),
-    }
+    const drawing = drawStepPoster(story, step, still, sizes?.wide, sizes?.narrow)
     if (sizes === undefined) return drawing
     const note = partsToPlainText(proseToTextParts(step.note ?? [], step.values, lang))
     const caption = `${drawing.caption} ${note}`.trim()
@@ -119,19 +114,22 @@ export function createStoryFigure(name: string, text: string, lang: Lang): Story
     const recording = findRecordingName(text)
     return { text, session: recording === null ? undefined : readSession(recording), story: play() }
   }
+  const createStoryStill = (drawKeyMoment: () => PosterDrawing): Still =>
+    createStill(lang, name, drawKeyMoment, (sizes) => drawOpening(play(), sizes))
   const fitStill: StoryFigure['fitStill'] = (height, step) =>
-    createStill(lang, name, () => draw(measureStill(height, play().slider !== undefined), step))
+    createStoryStill(() => draw(measureStill(height, play().slider !== undefined), step))
   const still =
     kind === 'demo'
       ? fitStill(DEMO_HEIGHTS[id] ?? DEFAULT_HEIGHT)
-      : createStill(lang, name, () =>
+      : createStoryStill(() =>
           draw(play().isPlain && measureStill(DEFAULT_HEIGHT, play().slider !== undefined)),
         )
   return { name, attributes: [[kind, id]], still, play, prebuild, fitStill }
 }
 
-/** Draws the moment from which a story's first step plays. */
-function drawOpening(story: PlayedStory, sizes?: PosterSizes): PosterDrawing {
+/** Draws the moment from which a story's first step plays. An exercise has none, since its still is its start. */
+function drawOpening(story: PlayedStory, sizes?: PosterSizes): PosterDrawing | undefined {
+  if (story.task !== null) return undefined
   const { why: _why, stop: _stop, ...first } = defined(story.steps[0], 'a story has a step')
   const step = { ...first, pos: first.begins ?? first.pos }
   const still = defined(buildStoryStillFrames({ ...story, steps: [step] })[0], 'every step has a still frame')
@@ -180,11 +178,17 @@ export function toStillFile({ path, draw }: Still): SiteFile {
   return [path, () => draw().svg]
 }
 
-function createStill(lang: Lang, name: string, draw: () => PosterDrawing): Still {
-  const getDrawing = once(draw)
+function createStill(
+  lang: Lang,
+  name: string,
+  drawKeyMoment: () => PosterDrawing,
+  drawStart?: (sizes?: PosterSizes) => PosterDrawing | undefined,
+): Still {
+  const getDrawing = once(drawKeyMoment)
   return {
     path: stillPath(lang, name),
-    draw: (hasNarrowLayout) => serializePoster(getDrawing(), PALETTES, hasNarrowLayout),
+    draw: once(() => serializePoster(getDrawing(), PALETTES, { opening: drawStart?.(getDrawing().sizes) })),
+    drawPreview: () => serializePoster(getDrawing(), PALETTES, { hasNarrowLayout: false }),
   }
 }
 

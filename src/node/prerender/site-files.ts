@@ -123,7 +123,10 @@ function listLanguageFiles(lang: Lang): readonly SiteFile[] {
     // These are the gallery's previews. Only demos get a layout for phones, which would add 1 MB, as would the FAQ.
     ...[...stories]
       .filter(([name]) => !isFaqEntry(name) && !isArticleFigure(name))
-      .map(([name, { still }]): SiteFile => [still.path, () => still.draw(isDemo(name)).svg]),
+      .map(([name, { still }]): SiteFile => [
+        still.path,
+        () => (isDemo(name) ? still.draw() : still.drawPreview()).svg,
+      ]),
     ...listPrebuiltFiles(stories.values(), lang),
   ]
 }
