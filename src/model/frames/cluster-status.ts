@@ -27,6 +27,8 @@ export interface ClusterSummary {
   readonly leader: Name | null
   /** Without such a leader, the member that still acts as one, or null. One that has removed itself knows better. */
   readonly unaware: Name | null
+  /** Whether `unaware` is running, but outside a connected majority that has no leader yet. */
+  readonly isLeaderCutOff: boolean
   /** One count, or the incoming and the outgoing one of a joint configuration. */
   readonly sets: readonly [VoterCount, ...VoterCount[]]
   /** The member whose list is counted, or null if all members that have one agree. */
@@ -70,13 +72,18 @@ export function summarizeCluster(world: World): ClusterSummary {
     connected: namesIn(group, set.names),
   })
   const [first, ...rest] = sets
+  const status = findStatus()
+  const unaware =
+    led === undefined
+      ? (sets.flatMap(({ names }) => names).find((name) => name === world.cluster.leader) ?? null)
+      : null
+  const { up, connected } = count(first)
   return {
-    status: findStatus(),
+    status,
     leader: led?.member.name ?? null,
-    unaware:
-      led === undefined
-        ? (sets.flatMap(({ names }) => names).find((name) => name === world.cluster.leader) ?? null)
-        : null,
+    unaware,
+    isLeaderCutOff:
+      status === 'no-leader' && up.some((name) => name === unaware && !connected.includes(name)),
     sets: [count(first), ...rest.map(count)],
     countedBy: new Set(informed.map(memberListKey)).size > 1 ? (source?.name ?? null) : null,
   }

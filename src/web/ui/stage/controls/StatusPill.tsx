@@ -18,7 +18,7 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
   const world = useCoarseWorld()
   const hidesHints = useHidesHints()
   if (world === null) return null
-  const { status, leader, unaware, sets, countedBy } = summarizeCluster(world)
+  const { status, leader, isLeaderCutOff, sets, countedBy } = summarizeCluster(world)
   const [count, outgoing] = sets.map(({ names, up, connected, quorum }) =>
     t('count', {
       n: connected.length,
@@ -27,11 +27,9 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
       quorum: hidesHints ? null : quorum,
     }),
   )
-  const [{ names, up, connected }] = sets
+  const [{ names, connected }] = sets
   const isOnlyLearnerCutOff =
     status === 'split' && sets.every((set) => set.connected.length === set.up.length)
-  const isLeaderCutOff =
-    status === 'no-leader' && up.some((name) => name === unaware && !connected.includes(name))
   const term = world.members.find(({ name }) => name === leader)?.term ?? world.cluster.term
   const { length: violations } = world.violations
   return (
