@@ -33,10 +33,8 @@ test.each([
   ['election', '4 votes'],
   ['catch-up', '20 is gone'],
 ] as const)('the still of the %s demo shows its point in both layouts', (id, point) => {
-  const { draw } = figureOf(`demo-${id}`).still
-  const [wide = 0, both] = [false, true].map(
-    (hasNarrow) => draw(hasNarrow).svg.split(`>${point}<`).length - 1,
-  )
+  const { draw, drawPreview } = figureOf(`demo-${id}`).still
+  const [wide = 0, both] = [drawPreview(), draw()].map(({ svg }) => svg.split(`>${point}<`).length - 1)
   expect(wide).toBeGreaterThan(0)
   expect(both).toBeGreaterThan(wide)
   expect(draw().alt).toContain(draw().caption)
