@@ -68,6 +68,7 @@ export type PhraseFormatters = ReturnType<typeof createPhraseFormatters>
 /** Returns the formatters for names, lists, log positions and durations in one language. */
 export function createPhraseFormatters(locale: LocaleConventions, words: PhraseVocabulary) {
   const listFormat = new Intl.ListFormat(locale.intl)
+  const integerFormat = new Intl.NumberFormat(locale.intl)
   const decimalFormat = (minimumFractionDigits: number) =>
     new Intl.NumberFormat(locale.intl, { minimumFractionDigits, useGrouping: false })
   const decimalFormats = { 1: decimalFormat(1), 2: decimalFormat(2) }
@@ -110,7 +111,7 @@ export function createPhraseFormatters(locale: LocaleConventions, words: PhraseV
     }),
 
     /** Formats an integer with digit grouping: `64,000,000`. */
-    formatInteger: (value: number): string => value.toLocaleString(locale.intl),
+    formatInteger: (value: number): string => integerFormat.format(value),
 
     /** Joins items into a list: `a, b and c`. */
     formatList: (items: readonly string[]): string =>

@@ -28,7 +28,7 @@ export interface ClusterSummary {
   /** Without such a leader, the member that still acts as one, or null. One that has removed itself knows better. */
   readonly unaware: Name | null
   /** Whether `unaware` is running, but outside a connected majority that has no leader yet. */
-  readonly isLeaderCutOff: boolean
+  readonly isAwaitingStepDown: boolean
   /** One count, or the incoming and the outgoing one of a joint configuration. */
   readonly sets: readonly [VoterCount, ...VoterCount[]]
   /** The member whose list is counted, or null if all members that have one agree. */
@@ -45,19 +45,21 @@ export function summarizeCluster(world: World): ClusterSummary {
   const running = world.members.filter(({ status }) => status === 'running')
   const isMajority = (group: readonly MemberView[]): boolean =>
     sets.every(({ names, quorum }) => namesIn(group, names).length >= quorum)
-  const reaches = running
-    .filter(({ name }) => sets.some(({ names }) => names.includes(name)))
-    .map((member) => {
-      const names = reachableVoters(member.name, world, sets)
-      return { member, group: running.filter(({ name }) => names.includes(name)) }
-    })
-    .toSorted((a, b) => b.group.length - a.group.length)
-  const majorities = reaches.filter(({ group }) => isMajority(group))
+  const rankByReach = (members: readonly MemberView[]) =>
+    members
+      .filter(({ name }) => sets.some(({ names }) => names.includes(name)))
+      .map((member) => {
+        const names = reachableVoters(member.name, world, sets)
+        return { member, group: running.filter(({ name }) => names.includes(name)) }
+      })
+      .toSorted((a, b) => b.group.length - a.group.length)
   // A member of a later term no longer follows a leader.
-  const led = majorities.find(
-    ({ member, group }) =>
-      member.role === 'leader' && isMajority(group.filter(({ term }) => term <= member.term)),
+  const led = rankByReach(running.filter(({ role }) => role === 'leader')).find(({ member, group }) =>
+    isMajority(group.filter(({ term }) => term <= member.term)),
   )
+  // Captions summarize every loaded frame, and most of those have a leader.
+  const reaches = led === undefined ? rankByReach(running) : [led]
+  const majorities = reaches.filter(({ group }) => isMajority(group))
 
   const findStatus = (): ClusterStatus => {
     if (majorities.length === 0) return 'no-quorum'
@@ -65,7 +67,7 @@ export function summarizeCluster(world: World): ClusterSummary {
       return running.some((one) => isCutOffFrom(one, led.member, world)) ? 'split' : 'healthy'
     return majorities.some(({ member }) => member.ballots !== null) ? 'electing' : 'no-leader'
   }
-  const { group = [] } = led ?? majorities[0] ?? reaches[0] ?? {}
+  const { group = [] } = majorities[0] ?? reaches[0] ?? {}
   const count = (set: VoterSet): VoterCount => ({
     ...set,
     up: namesIn(running, set.names),
@@ -77,14 +79,15 @@ export function summarizeCluster(world: World): ClusterSummary {
     led === undefined
       ? (sets.flatMap(({ names }) => names).find((name) => name === world.cluster.leader) ?? null)
       : null
-  const { up, connected } = count(first)
+  const counted = count(first)
+  const { up, connected } = counted
   return {
     status,
     leader: led?.member.name ?? null,
     unaware,
-    isLeaderCutOff:
+    isAwaitingStepDown:
       status === 'no-leader' && up.some((name) => name === unaware && !connected.includes(name)),
-    sets: [count(first), ...rest.map(count)],
+    sets: [counted, ...rest.map(count)],
     countedBy: new Set(informed.map(memberListKey)).size > 1 ? (source?.name ?? null) : null,
   }
 }

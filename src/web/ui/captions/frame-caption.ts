@@ -55,8 +55,13 @@ export interface FrameCaption {
   readonly hasWhyCard: boolean
 }
 
-/** A frame with its language, and the simulated time of the next recorded action, or Infinity. */
-type Context = CaptionFrame & { readonly lang: Lang; readonly actionAt: number }
+interface Context extends CaptionFrame {
+  readonly lang: Lang
+  /** The simulated time of the next recorded action, or Infinity. */
+  readonly actionAt: number
+  /** The captions of the worlds that have been described in this view and language. */
+  readonly states: WeakMap<World, FrameCaption>
+}
 
 /** The caption of one instant. `isHeld` is set if playback holds to draw its event, and `consequence` if the caption states one. It stands for `count` events. */
 type Candidate = EventCaption & {
@@ -96,7 +101,7 @@ const consequenceCache = new WeakMap<
   { readonly world: World; readonly found: Consequence | null }
 >()
 const STORAGE_KINDS = Object.keys(STORAGE_TOPICS)
-const stateCache = new WeakMap<World, { readonly view: string; readonly caption: FrameCaption }>()
+let stateCache = { view: '', states: new WeakMap<World, FrameCaption>() }
 
 /**
  * Returns the caption of a frame (docs/pacing.md). It never describes an event after the playhead, but it looks ahead to
@@ -106,8 +111,10 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const { moment, run, at } = frame
   const segment = run.segments.findLast(({ from }) => comparePos(from, moment.pos) < 0)
   const instants = listInstants(segment?.keyEvents ?? [], frame)
+  const view = `${lang} ${frame.stage} ${frame.inside} ${frame.focus} ${frame.hidesHints}`
+  if (stateCache.view !== view) stateCache = { view, states: new WeakMap() }
   // The run after the next action has no say, because a user who acts live could not have been foreseen.
-  const context = { ...frame, lang, actionAt: segment?.to?.at ?? Infinity }
+  const context = { ...frame, lang, actionAt: segment?.to?.at ?? Infinity, states: stateCache.states }
   const stepped = findSteppedCaption(instants.flat(), frame, lang)
   if (stepped !== null) {
     const state = describeWorld(moment.world, context)
@@ -246,12 +253,11 @@ function fit(
 
 /** Returns the caption of a world's state. It is cached, because every animation frame compares hundreds of them. */
 function describeWorld(world: World, context: Context): FrameCaption {
-  const { lang, stage, inside, focus, hidesHints } = context
-  const [view, known] = [`${lang} ${stage} ${inside} ${focus} ${hidesHints}`, stateCache.get(world)]
-  if (known?.view === view) return known.caption
-  const { subject, parts } = describeState(world, context, lang)
+  const known = context.states.get(world)
+  if (known !== undefined) return known
+  const { subject, parts } = describeState(world, context, context.lang)
   const caption = { ...NO_CAPTION, subject, parts, text: partsToPlainText(parts) }
-  stateCache.set(world, { view, caption })
+  context.states.set(world, caption)
   return caption
 }
 

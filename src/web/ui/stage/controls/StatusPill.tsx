@@ -18,7 +18,7 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
   const world = useCoarseWorld()
   const hidesHints = useHidesHints()
   if (world === null) return null
-  const { status, leader, isLeaderCutOff, sets, countedBy } = summarizeCluster(world)
+  const { status, leader, isAwaitingStepDown, sets, countedBy } = summarizeCluster(world)
   const [count, outgoing] = sets.map(({ names, up, connected, quorum }) =>
     t('count', {
       n: connected.length,
@@ -43,7 +43,7 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
             ))}
           </span>
           {status !== 'healthy' &&
-            t(isOnlyLearnerCutOff ? 'learnerCutOff' : isLeaderCutOff ? 'leaderCutOff' : status)}
+            t(isOnlyLearnerCutOff ? 'learnerCutOff' : isAwaitingStepDown ? 'leaderCutOff' : status)}
           {count}
         </p>
         {outgoing !== undefined && <small>{t('outgoing', { count: outgoing })}</small>}
