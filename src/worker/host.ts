@@ -37,6 +37,7 @@ import type { WorkerQueries, WorkerQuery } from '../model/protocol/queries.ts'
 import type { RequestMessage } from '../base/request-client.ts'
 import { ReadAhead } from './run/read-ahead.ts'
 import { advanceWithinBudget } from './run/load-budget.ts'
+import type { TakeWarmRun } from './warm-up.ts'
 
 /** Simulation steps per `catch-up` request. */
 const CATCH_UP_STEPS = 10_000
@@ -59,6 +60,7 @@ export interface WorkerHostOptions {
   /** Chunks that are already loaded. */
   readonly preloaded?: Partial<WorkerChunks>
   readonly limits?: RunLimits
+  readonly takeWarmRun?: TakeWarmRun
 }
 
 /**
@@ -221,12 +223,13 @@ export class WorkerHost {
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'message', text })
     const live = isLive ? new LiveFeed(recording) : null
-    const run = new SeekableRun(live?.recording ?? recording, INVARIANT_CHECKERS, {
-      limits: this.options.limits,
-      live,
-    })
+    const start = at ?? posAtEndOfInstant(0)
+    const warmRun = this.options.takeWarmRun?.(recording, start)
+    const run =
+      (isLive ? null : warmRun) ??
+      new SeekableRun(live?.recording ?? recording, INVARIANT_CHECKERS, { limits: this.options.limits, live })
     if (stopsAtEnd) run.stopsAt = recording.end?.at ?? null
-    if (!advanceWithinBudget(run, at ?? posAtEndOfInstant(0))) return err({ why: 'too-costly' })
+    if (!advanceWithinBudget(run, start)) return err({ why: 'too-costly' })
     const again = this.run !== null && sameInputs(this.run.recording, recording)
     this.run = run
     this.opened = opened

@@ -23,10 +23,7 @@ const host = new WorkerHost({
   post: omitRepeatedRecordings((message) => self.postMessage(message)),
   defer,
   chunks: collectChunkLoaders(Object.values<WorkerFeature>(features)),
+  takeWarmRun: warmUp(defer),
 })
 self.addEventListener('message', (event: MessageEvent<MessageToWorker>) => host.handleMessage(event.data))
 host.start()
-
-const idle = new AbortController()
-self.addEventListener('message', () => idle.abort(), { once: true })
-warmUp(defer, idle.signal)

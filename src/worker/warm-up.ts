@@ -1,34 +1,39 @@
-import { START_POS } from '../model/position.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../model/recording/default-recordings.ts'
-import { WorkerHost } from './host.ts'
+import type { Recording } from '../model/recording/recording.ts'
+import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
+import { UndoHistory } from './actions/undo-history.ts'
+import { buildRunResetMessage } from './frames/reset-message.ts'
+import { SeekableRun } from './run/seekable-run.ts'
+
+/** Simulated time to run before yielding to the message queue. */
+const SLICE: SimMicros = 100_000
+
+/** Ends the warm-up, and returns its run if that is one of `recording` and has not passed `at`. Later calls return null. */
+export type TakeWarmRun = (recording: Recording, at: Pos) => SeekableRun | null
 
 /**
- * Plays the playground's opening and discards it, until `signal` aborts. On a first visit, the worker is ready before the
- * page has loaded, and its first run is faster once the browser has compiled the engine.
+ * Simulates the playground's opening in slices. On a first visit, the worker is ready before the page has loaded, and the
+ * first `load` continues this run. Any other run still gains from the browser having compiled the engine.
  */
-export function warmUp(defer: (callback: () => void) => void, signal: AbortSignal): void {
-  const deferWhileIdle = (callback: () => void): void =>
+export function warmUp(defer: (callback: () => void) => void): TakeWarmRun {
+  let run: SeekableRun | null = new SeekableRun(DEFAULT_RECORDING, INVARIANT_CHECKERS)
+  const simulateFrom = (at: SimMicros): void =>
     defer(() => {
-      if (!signal.aborted) callback()
+      if (run === null) return
+      if (at < PLAYGROUND_START_POS.at) {
+        run.advance(posAtEndOfInstant(at))
+        simulateFrom(at + SLICE)
+      } else {
+        // Only compiles the code that answers a `load`.
+        buildRunResetMessage(0, 'load', run, new UndoHistory(null), null)
+      }
     })
-  const host: WorkerHost = new WorkerHost({
-    post: ({ kind }) => {
-      if (kind === 'frames') deferWhileIdle(() => host.handleMessage({ kind: 'ack' }))
-    },
-    defer: deferWhileIdle,
-    chunks: {},
-  })
-  deferWhileIdle(() => {
-    host.handleMessage({
-      kind: 'request',
-      id: 1,
-      request: { kind: 'load', recording: DEFAULT_RECORDING, at: null },
-    })
-    host.handleMessage({
-      kind: 'simulate-ahead',
-      playhead: START_POS,
-      until: PLAYGROUND_START_POS.at,
-      grain: 100_000,
-    })
-  })
+  simulateFrom(0)
+  return (recording, at) => {
+    const taken = run
+    run = null
+    const isSame = JSON.stringify(recording) === JSON.stringify(DEFAULT_RECORDING)
+    return taken !== null && isSame && comparePos(taken.sim.pos, at) <= 0 ? taken : null
+  }
 }
