@@ -37,6 +37,12 @@ test('with reduced motion, a playground waits for the first action and then play
   await page.runUntil(() => page.api.state().revision === revision + 1)
 })
 
+test.each(['{Escape}', 'i'])('%s does not close an embedded playground’s view', async (key) => {
+  const page = await openFigure('wal')
+  await pressOn(page, page.getByRole('button', { name: 'Write 10' }), key)
+  expect(readDrawnTexts(page, 'wal-segment')).not.toBe('')
+})
+
 test('the WAL playground rotates its segment, and keeps its files through a crash', async () => {
   const page = await openFigure('wal')
   const listSegments = () => readDrawnTexts(page, 'wal-segment').split('\n')

@@ -22,9 +22,11 @@ export function useStageShortcuts(
   hasFullDetail: boolean,
 ): void {
   const session = useSession()
-  const canLookInside = useCanLookInside()
   const { inside, stage } = useRequestedView()
   const isPresenting = useApp(({ view }) => view.present)
+  // An embedded playground has no tabs, and keys lead back only to the cluster.
+  const isViewFixed = useApp(({ view }) => (view.embed?.playground ?? 'cluster') !== 'cluster')
+  const canLookInside = useCanLookInside() && !isViewFixed
   const why = useWhyCard()
   /** The element that still has focus after Escape. It no longer counts as the current member. */
   const dismissed = useRef<Element | null>(null)
@@ -59,7 +61,9 @@ export function useStageShortcuts(
     // In a presentation, Escape exits. Otherwise it closes an open why-card, and then goes back to the cluster view.
     const { slash } = session.store.getState().view
     const leavesView =
-      (inside !== null || (stage === 'logs' && canLookInside)) && !isPresenting && why.target === null
+      (inside !== null ? !isViewFixed : stage === 'logs' && canLookInside) &&
+      !isPresenting &&
+      why.target === null
     if (slash !== null) session.setView({ slash: null })
     else if (selection !== null) session.select(null)
     else if (leavesView) session.switchView('cluster')
