@@ -1,6 +1,7 @@
 /** WCAG 2.2 AA in every view, in a window of 1280×720 at 100%, 200% and 400% zoom. */
 import type { Page } from '@playwright/test'
 
+import { overlapArea } from '../src/renderer/graphics/geometry.ts'
 import { axeViolations } from './axe.ts'
 import { expectLive, locateFrame, openHostPage } from './host-page.ts'
 import { waitForQuiet } from './quiet-page.ts'
@@ -54,6 +55,28 @@ for (const hash of ['demo=election&step=99', 'playground=cluster', 'exercise=art
     }
   })
 
+test('in a short frame, a playground’s caption and its links do not overlap or leave the frame', async ({
+  page,
+  site,
+}) => {
+  await open(page, `${site}${FIGURE}&playground=cluster`)
+  for (const line of ['crash n3', 'wait 9s']) await page.evaluate(`etcdscope.act('${line}')`)
+  const links = page.locator('[data-narration] + div').getByRole('button')
+  await expect(links).not.toHaveCount(0)
+  for (const size of SIZES.slice(1).map((one) => ({ ...one, height: 256 }))) {
+    await page.setViewportSize(size)
+    await waitForQuiet(page)
+    const caption = (await page.locator('[data-narration]').boundingBox())!
+    const stage = (await page.getByTestId('stage').boundingBox())!
+    expect(overlapArea(caption, stage)).toBe(0)
+    for (const link of await links.all()) {
+      const box = (await link.boundingBox())!
+      expect(overlapArea(box, caption)).toBe(0)
+      expect(box.x + box.width).toBeLessThanOrEqual(size.width)
+    }
+  }
+})
+
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } })
   test('the members above a close-up are large enough beside their power buttons', async ({ page, site }) => {
@@ -63,8 +86,8 @@ test.describe('on a phone', () => {
     await expectConformance(page)
   })
 
-  // Above a close-up, messages pass under the power buttons, which WCAG 2.5.8 allows because their position is essential.
-  for (const view of ['cluster', 'logs'])
+  // The drawn messages can be small and close together, which WCAG 2.5.8 allows because their position is essential.
+  for (const view of ['cluster', 'logs', 'wal'])
     test(`#view=${view} passes axe with messages in flight`, async ({ page, site }) => {
       await page.goto(`${site}#v=1&set.workload=0&t=3s&play=0&view=${view}`)
       await page.waitForSelector('html[data-etcdscope=ready]')
@@ -108,6 +131,13 @@ test('in a low window, the stage is much wider than the caption', async ({ page,
   await page.setViewportSize({ width: 640, height: 400 })
   await waitForQuiet(page)
   expect((await page.getByRole('main').boundingBox())!.width).toBeGreaterThan(400)
+})
+
+test('in a low window, the dots of a long lesson are no cramped targets', async ({ page, site }) => {
+  await open(page, `${site}#lesson=why-a-majority&step=99`)
+  await page.setViewportSize({ width: 640, height: 400 })
+  await waitForQuiet(page)
+  await expectConformance(page)
 })
 
 test('at 400% zoom, a lesson keeps its focused button in view', async ({ page, site }) => {

@@ -1,4 +1,4 @@
-import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { useT } from '../kit/use-t.ts'
 import styles from './StepDots.module.css'
@@ -21,7 +21,7 @@ export function StepDots({
 }) {
   const t = useT('guide')
   // Too small to tap, or too many for the width. Back and Next reach the same steps.
-  const isCompact = useMediaQuery(`(pointer: coarse), ${NARROW_MEDIA_QUERY}`)
+  const isCompact = useMediaQuery(`(pointer: coarse), ${HANDHELD_MEDIA_QUERY}`)
   if (steps.length === 0) return null
   return (
     <ol className={styles.dots} aria-label={t('steps')} data-compact={isCompact || undefined}>
