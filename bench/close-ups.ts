@@ -17,7 +17,7 @@ export async function run(): Promise<BenchResult[]> {
     const results: BenchResult[] = []
     for (const focus of CLOSE_UPS) {
       const value = await measureCloseUp(browser, `${site.url}#t=5s&play=0&view=${focus}`)
-      results.push({ name: `page, ${focus} close-up at 4x CPU throttle`, value, unit: 'frames / s', min: 58 })
+      results.push({ name: `page, ${focus} close-up at 4x CPU throttle`, value, unit: 'frames / s', min: 25 })
     }
     return results
   } finally {

@@ -29,6 +29,7 @@ const KINDS: readonly (readonly EmbedAttribute[])[] = [
   ...SCENES.map((id) => [['scene', id] as const]),
 ]
 const FIGURE_COUNT = 30
+const MAX_PRIVATE_MB = 350
 /** The time for the browser to collect garbage, which it does when a page has been idle. */
 const SETTLE_SECONDS = 40
 const IDLE_SECONDS = 10
@@ -59,7 +60,9 @@ export async function run(): Promise<BenchResult[]> {
     ...(await measureArticle(site)),
     ...(await measure(site, `${FIGURE_COUNT} figures`, [])),
     // With memory to spare, Chromium lets a dozen removed frames pile up before it collects them. This shows what is needed.
-    ...(await measure(site, `${FIGURE_COUNT} figures, low memory`, ['--enable-low-end-device-mode'])),
+    ...(await measure(site, `${FIGURE_COUNT} figures, low memory`, ['--enable-low-end-device-mode'], {
+      max: MAX_PRIVATE_MB,
+    })),
   ]
 }
 
@@ -126,6 +129,7 @@ async function measure(
   { renderFile }: Awaited<ReturnType<typeof loadSite>>,
   label: string,
   browserFlags: readonly string[],
+  peakLimit: Pick<BenchResult, 'max'> = {},
 ): Promise<BenchResult[]> {
   const requested = new Set<string>()
   const reports = new EventEmitter()
@@ -171,9 +175,9 @@ async function measure(
     return [
       { name: 'all far below the fold: loaded', value: firstView / 1000, unit: 'kB gz', max: 20 },
       { name: `${scrolled}: most alive`, value: peak.alive, unit: 'figures', max: 3 },
-      { name: `${scrolled}: peak private memory`, value: peak.privateMb, unit: 'MB', max: 350 },
+      { name: `${scrolled}: peak private memory`, value: peak.privateMb, unit: 'MB', ...peakLimit },
       { name: `${scrolled}: peak resident memory`, value: peak.residentMb, unit: 'MB' },
-      { name: `${away}: private memory`, value: settled.privateMb, unit: 'MB', max: 350 },
+      { name: `${away}: private memory`, value: settled.privateMb, unit: 'MB', max: MAX_PRIVATE_MB },
       { name: `${away}: resident memory`, value: settled.residentMb, unit: 'MB' },
       { name: `${away}: renderer CPU`, value: idleMs, unit: 'ms / s', max: 2 },
     ].map((result) => ({ ...result, name: `${label}, ${result.name}` }))

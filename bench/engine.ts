@@ -6,7 +6,10 @@ import { defaultClusterConfig, type ClusterConfig } from '../src/model/recording
 import { posAtEndOfInstant } from '../src/model/position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../src/model/recording/recording.ts'
 
-/** One benchmark measurement. `min` and `max` are the optional lower and upper limits for `value`. */
+/**
+ * One benchmark measurement. `min` and `max` are the optional lower and upper limits for `value`. Limits on speed are for
+ * two slow cores without a GPU, and allow about a fifth for noise. Before you blame a change, measure its parent too.
+ */
 export interface BenchResult {
   readonly name: string
   readonly value: number
@@ -31,7 +34,7 @@ function warmUp(): void {
 function idle(members: number): BenchResult {
   const value = measureSpeedup(defaultClusterConfig(members), 1200)
   const row = { name: `${members} idle members`, value, unit: 'virtual s / s' }
-  return members === 5 ? { ...row, min: 2000 } : row
+  return members === 5 ? { ...row, min: 1000 } : row
 }
 
 function busy(members: number, workload: number): BenchResult {
@@ -116,7 +119,7 @@ function checkers(): BenchResult {
     name: 'always-on checkers',
     value: (1 - unchecked / checked) * 100,
     unit: '% of the time',
-    max: 15,
+    max: 20,
   }
 }
 

@@ -27,7 +27,7 @@ export async function run(): Promise<BenchResult[]> {
         name: 'page, Logs view: main thread, relative',
         value: (100 * logs) / ring,
         unit: '% of cluster view',
-        max: 100,
+        max: 200,
       },
     ]
   } finally {

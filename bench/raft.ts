@@ -20,9 +20,9 @@ export function run(): Promise<BenchResult[]> {
   const one = commit(60_000, 1)
   const pipelined = commit(200_000, 256)
   return Promise.resolve([
-    row('three RawNodes, one proposal in flight', one.entries, 'committed / s', 50_000),
-    row('three RawNodes, 256 proposals in flight', pipelined.entries, 'committed / s', 75_000),
-    row('messages stepped, one in flight', one.messages, 'messages / s', 500_000),
+    row('three RawNodes, one proposal in flight', one.entries, 'committed / s', 25_000),
+    row('three RawNodes, 256 proposals in flight', pipelined.entries, 'committed / s', 30_000),
+    row('messages stepped, one in flight', one.messages, 'messages / s', 200_000),
     growth(),
     ...profile(() => commit(100_000, 1)),
   ])

@@ -58,7 +58,7 @@ async function measureThroughput({ pid }: ServeProcess, put: () => Promise<void>
   const before = readUsage(pid).cpuSeconds
   await putMany(MEASURED_PUTS)
   const value = MEASURED_PUTS / (readUsage(pid).cpuSeconds - before)
-  return { name: 'serve: puts through gRPC', value, unit: 'per CPU-second', min: 1000 }
+  return { name: 'serve: puts through gRPC', value, unit: 'per CPU-second', min: 520 }
 }
 
 async function measureSession({ pid, url }: ServeProcess, put: () => Promise<void>): Promise<BenchResult[]> {
