@@ -317,14 +317,17 @@ describe('a story’s slider', () => {
     expect(countMembers(figure)).toBe(5)
   })
 
-  test('plays on from the same step', async () => {
+  test('answers at once in the middle of the story, and Play shows how that came about', async () => {
     const figure = await openText(SLIDER_STORY)
     figure.embed.play()
     await figure.playUntil(() => figure.status().step === 1)
     await figure.playFor(200)
     figure.embed.slide(2)
     await figure.playFor(200)
-    expect([countMembers(figure), figure.status()]).toMatchObject([5, { step: 1, playback: 'playing' }])
+    expect([countMembers(figure), figure.status()]).toMatchObject([5, { step: 2, playback: 'ended' }])
+    figure.embed.play()
+    await figure.playFor(200)
+    expect([countMembers(figure), figure.status()]).toMatchObject([5, { step: 0, playback: 'playing' }])
     await figure.playUntil(() => figure.status().playback === 'ended')
     expect(figure.view().embed?.playground).toBeUndefined()
   })
@@ -347,7 +350,7 @@ describe('a story’s slider', () => {
     second.embed.slide(0)
     await second.session.settled()
     await second.playFor(200)
-    expect([countMembers(second), second.status().stepCount]).toEqual([1, 2])
+    expect([countMembers(second), second.status()]).toMatchObject([1, { stepCount: 2, playback: 'ended' }])
     expect(second.view().embed?.playground).toBeUndefined()
   })
 })

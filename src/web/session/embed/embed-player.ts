@@ -38,7 +38,7 @@ export interface EmbedPlayer {
   skipToEnd(): Promise<void>
   /** Pauses at the next or the previous dot. */
   step(direction: 1 | -1): void
-  /** Moves a story's own slider to an option, and keeps the place in the story. If the reader has left it, it starts over. */
+  /** Moves a story's own slider to an option, and shows that option's ending. If the reader has left the story, it returns there. */
   slide(index: number): void
   /** Turns the displayed moment into a playground with the same picture. What the story would have done later is dropped. */
   takeOver(): Promise<void>
@@ -222,8 +222,10 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     const { slider } = status.getState()
     if (slider === null) return
     status.setState({ slider: { ...slider, index } })
+    pause()
     if (isNarrating()) story.send({ type: 'SLIDE', index })
     else await startOver()
+    await scrub(1)
   }
 
   const leaveStory = async (): Promise<void> => {
