@@ -424,7 +424,7 @@ function fallingMarks(member: MemberView, grid: LogGrid, context: DrawContext): 
         progressIn(TRUNCATION.fall, progress),
       )
     }
-    const settled = isFold || grid.layout.isWritesOnly ? undefined : findOverwritten(name, index, context)
+    const settled = isFold ? undefined : findOverwritten(name, index, context)
     if (settled !== undefined) return overwrittenMarks(member, index, settled, box, grid, context)
     if (loss === undefined || index <= last.index || index > loss.lastBefore) return []
     const term = appends.findLast((event) => event.first <= index && index <= event.last)?.term ?? member.term
@@ -441,7 +441,15 @@ function overwrittenMarks(
   grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const box = placeOverwritten(cell, index > member.last.index, grid, context.layout.minFontSize)
+  const { isWritesOnly } = grid.layout
+  const holdsWrite = (at: number): boolean =>
+    at <= member.last.index && isClientEntry(context.entryAt(at, termAtIndex(member, at), member.name))
+  const isEmpty = isWritesOnly
+    ? !grid.spans.some(({ first }) => first >= index && holdsWrite(first))
+    : index > member.last.index
+  // Among large cells, the write that replaced it shows the change by itself.
+  if (isWritesOnly && !isEmpty) return []
+  const box = placeOverwritten(cell, isEmpty, grid, context.layout.minFontSize)
   const entry = event.entries.find((one) => one.index === index)
   const appearance = box && describeCell(entry?.term ?? event.oldTerm, entry, box, grid, context)
   if (box === null || appearance === null) return []
