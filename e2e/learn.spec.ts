@@ -31,7 +31,7 @@ test('a lesson can be resumed, ends with its summary and the next lesson, and is
   const [first = '', second = ''] = LESSONS
   const resume = page.getByRole('button', { name: /^Continue/ })
   await page.goto(`${site}#page=learn`)
-  await expect(storyButton(page, first)).toHaveAttribute('aria-current', 'step')
+  await expect(page.getByRole('main').locator('[aria-current=step]')).toContainText('Start here')
   await expect(resume).toHaveCount(0)
   await storyButton(page, first).click()
   await waitForStep(page)

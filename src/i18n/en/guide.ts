@@ -2,7 +2,8 @@ import { formatList, pluralize } from './phrases.ts'
 
 export const guide = {
   title: 'How etcd works',
-  intro: 'Read it as one article, or take short lessons on a running cluster. No prior knowledge needed.',
+  intro:
+    'One article tells the whole story, and each of its sections leads to lessons that go deeper. No prior knowledge needed.',
   search: 'Search the guide',
   allQuestions: 'All questions',
   allQuestionsOf: (p: { chapter: string }) => `All questions: ${p.chapter}`,
@@ -17,8 +18,8 @@ export const guide = {
   faqPage: 'Read all answers on one page',
   storyCount: (p: { n: number }) => `${p.n} stories`,
   lectureAbout:
-    'From a single server to snapshots, following the Raft paper, with a question for the class in each story.',
-  readArticle: 'Read the article',
+    'From a single server to snapshots, following the Raft paper, with a question for the class in each story. Start plays it in this window, and Present fills a projector with large captions.',
+  readArticle: 'Start here: read the article',
   articleAbout:
     'The whole story on one page, from heartbeats to WAL rotation, with clusters that you can break.',
   article: 'article',

@@ -2,7 +2,7 @@ import type { Catalog } from '../catalog.ts'
 
 export const guide: Catalog<'guide'> = {
   title: 'etcd 的工作原理',
-  intro: '读一篇文章，或在运行中的集群上学几节短课。不需要预备知识。',
+  intro: '先读文章，每一节都会带你去更深入的课程。不需要预备知识。',
   search: '搜索课程和术语',
   allQuestions: '全部问题',
   allQuestionsOf: (p) => `全部问题：${p.chapter}`,
@@ -16,8 +16,9 @@ export const guide: Catalog<'guide'> = {
   faqIntro: '简短的回答，每个都在集群上演示。',
   faqPage: '在一页里阅读全部回答',
   storyCount: (p) => `${p.n} 个故事`,
-  lectureAbout: '沿着 Raft 论文，从单台服务器讲到快照，每个故事都有一个课堂提问。',
-  readArticle: '阅读文章',
+  lectureAbout:
+    '沿着 Raft 论文，从单台服务器讲到快照，每个故事都有一个课堂提问。“开始”在当前窗口播放；“开讲”用全屏和大字，适合投影。',
+  readArticle: '从这里开始：阅读文章',
   articleAbout: '一篇讲完：从心跳到 WAL 切分，文中的集群都可以动手试。',
   article: '文章',
 

@@ -24,7 +24,7 @@ export function ChapterCard({
   /** The chapter's zero-based position in the course. */
   readonly index: number
   readonly guide: Guide
-  /** The page name of the lesson in progress, or else of the first unfinished one. */
+  /** The page name of the lesson in progress, or else of the first unfinished one. Undefined before any has begun. */
   readonly nextLesson: string | undefined
   readonly disclosure: Disclosure
 }) {

@@ -13,7 +13,7 @@ import {
 import { getStoryTitle, useGuide } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { loadGuideProgress } from '../../session/store/progress.ts'
+import { hasStartedCourse, loadGuideProgress } from '../../session/store/progress.ts'
 import { useRetainedState } from '../shared/session-hooks.ts'
 import { ChapterCard } from './ChapterCard.tsx'
 import { Tile, useAccordion } from './Disclosure.tsx'
@@ -66,11 +66,12 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
   const nextLesson =
     lessons.find(({ name }) => last !== null && storyRefToPageName(last.source) === name) ??
     lessons.find(({ name }) => !seen.includes(storyKey(pageNameToStoryRef(name))))
+  const hasStarted = hasStartedCourse()
   const collections = guide.groups.slice(0, -1).filter((section) => !isChapter(section))
   return (
     <>
       <ResumeButton guide={guide} />
-      <ArticleLink />
+      <ArticleLink isNext={!hasStarted} />
       <div className={styles.chapters}>
         {guide.groups.filter(isChapter).map((chapter, index) => (
           <ChapterCard
@@ -78,7 +79,7 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
             chapter={chapter}
             index={index}
             guide={guide}
-            nextLesson={nextLesson?.name}
+            nextLesson={hasStarted ? nextLesson?.name : undefined}
             disclosure={chapterDisclosure(index)}
           />
         ))}
@@ -105,10 +106,15 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
   )
 }
 
-function ArticleLink() {
+/** The start of the course. `isNext` highlights it, until the user has begun a lesson. */
+function ArticleLink({ isNext }: { readonly isNext: boolean }) {
   const t = useT('guide')
   return (
-    <a className={styles.article} href={articlePath(ARTICLE_PAGE, t.lang)}>
+    <a
+      className={styles.article}
+      aria-current={isNext ? 'step' : undefined}
+      href={articlePath(ARTICLE_PAGE, t.lang)}
+    >
       <BookOpen size={22} aria-hidden="true" />
       <span>
         <b>{t('readArticle')}</b> {t('articleAbout')}
