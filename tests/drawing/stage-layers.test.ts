@@ -309,7 +309,13 @@ test.each([688, 358])('at %i px, the article shows a large tally, a watch and a 
     '4: tea=hot · 5: del tea · 6: tea=iced',
   ])
   const compaction = drawStep(playBuiltInStory('article-compaction'), 0, width)
-  expect(listTexts(compaction, /^index:\d.*:(revision|value)$/)).toEqual(['2', '3', '4', '5', '×', '6'])
+  expect(listTexts(compaction, /^index:\d.*:(revision|value)$/)).toEqual(['2', '3', '3', '4', '5', '×', '6'])
+})
+
+test.each([688, 358])('at %i px, the article’s lost write stays in its row, struck out', (width) => {
+  const countStrikes = (story: PlayedStory) =>
+    drawStep(story, -1, width).filter(({ id }) => /^lost:n3:.*strike$/.test(id)).length
+  expect(listStoryVariants(playBuiltInStory('article-stale-log')).map(countStrikes)).toEqual([0, 1])
 })
 
 test('the article’s power failure loses the entry, only its row, or neither', () => {

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { LANGS, type Lang } from '../../base/lang.ts'
 import { figureName } from '../../embed/frame-url.ts'
+import { listLessons } from '../../story/guide/guide.ts'
 import { ARTICLE_PAGE, isArticleFigure } from '../../story/story-ref.ts'
 import { listStoryVariants } from '../../story/story.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
@@ -30,7 +31,7 @@ const CLAIMS: readonly (readonly [claim: string, figure: string | null, words: s
   ['an atomic change is one revision', null, 'raises it just once'],
   ['a key has generations and versions', 'history', 'starts a new generation'],
   ['compaction keeps the value at its revision', 'compaction', 'Hot stays'],
-  ['the B+tree stores one row per change', 'compaction', 'Five changes have left five rows'],
+  ['the B+tree stores one row per change', 'compaction', 'Six changes have left six rows'],
   ['an in-memory index points to the rows', null, 'a second tree in memory'],
   ['a write is logged before it commits', 'recovery', 'is in n3’s WAL'],
   ['the WAL and the db recover a member together', 'recovery', 'applies the entry again'],
@@ -71,12 +72,21 @@ test('every figure but the last has a story of its own, and no such story is unu
   )
 })
 
-test('the figures write one key', () => {
-  const lines = [...stories.values()]
-    .flatMap((name) => listStoryVariants(playBuiltInStory(name)))
-    .flatMap(({ runs }) => runs.flatMap((run) => run.lines))
-  const keys = lines.flatMap(({ text }) => /etcdctl (?:put|del|get) (\w+)/.exec(text)?.[1] ?? [])
-  expect(new Set(keys)).toEqual(new Set(['tea']))
+test('the figures write one key, and compaction a second one for its index', () => {
+  const keys = [...stories].flatMap(([id, name]) =>
+    listStoryVariants(playBuiltInStory(name))
+      .flatMap(({ runs }) => runs.flatMap((run) => run.lines))
+      .flatMap(({ text }) => [...text.matchAll(/(?:etcdctl |\\n)(?:put|del|get) (\w+)/g)])
+      .map(([, key]) => (key === 'tea' ? key : `${key} in ${id}`)),
+  )
+  expect(new Set(keys)).toEqual(new Set(['tea', 'pet in compaction']))
+})
+
+test.each(LANGS)('the sections lead to all the lessons, in order and by their numbers (%s)', (lang) => {
+  const links = [...cardOf(lang).text.matchAll(/(\d+)[^\d[]*\[[^\]]+\]\(lessons\/([\w-]+)\.md\)/g)]
+  expect(links.map(([, number, name]) => [Number(number), name])).toEqual(
+    listLessons(readGuide(lang)).map(({ name }, i) => [i + 1, name]),
+  )
 })
 
 // If this fails, a story has changed. Check the text around its figure in each language, then update.
