@@ -33,7 +33,7 @@ export function warmUp(defer: (callback: () => void) => void): TakeWarmRun {
   return (recording, at) => {
     const taken = run
     run = null
-    const isSame = JSON.stringify(recording) === JSON.stringify(DEFAULT_RECORDING)
-    return taken !== null && isSame && comparePos(taken.sim.pos, at) <= 0 ? taken : null
+    if (taken === null || comparePos(taken.sim.pos, at) > 0) return null
+    return JSON.stringify(recording) === JSON.stringify(DEFAULT_RECORDING) ? taken : null
   }
 }
