@@ -83,6 +83,8 @@ const COMMON: UserConfig = {
   },
   css: { modules: { generateScopedName: scopedName } },
   server: { host: '127.0.0.1' },
+  // Vite does not scan workers. It would find their packages late, and bundle all packages again while the page loads.
+  optimizeDeps: { entries: ['*.html', 'src/worker/main.ts', 'src/web/ui/stage/painter/paint-worker.ts'] },
 }
 
 const APP: UserConfig = {
