@@ -262,8 +262,7 @@ function describeColumns(
     ...(maxColumns < MIN_COLUMNS && { minColumns: Math.ceil(maxColumns) }),
     minPitch: PITCH[notation && isNarrow ? 'minNotation' : 'min'] * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
-    // In a projector's large type, whole labels leave few entries. Only a story says which of them matter.
-    ...(!notation && (context.size.isPresenting !== true || !context.isFreePlay) && { labelWidth }),
+    ...(!notation && { labelWidth }),
   }
 }
 

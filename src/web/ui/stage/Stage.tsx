@@ -149,6 +149,7 @@ function StageDrawing({
   )
   const locked = useActionsLocked()
   const hasMenu = hasLayer(emphasis, 'menu')
+  const isCovered = use(StageCoverContext)
   const layout = layoutSeating(seatMembers(world, joining), options)
   // A story stops at its events, which cuts the renderer's glides short.
   const recording = useApp(({ run }) => run.recording)
@@ -247,7 +248,7 @@ function StageDrawing({
           layout={layout.logs}
           items={items}
           isPlaying={isPlaying}
-          isInteractive={hasMenu}
+          isInteractive={hasMenu && !isCovered}
           stage={section}
         />
       )}

@@ -47,6 +47,8 @@ const presentation = {
   showCluster: 'Cluster: v',
   putAway: 'Cancel: Esc',
   code: 'QR: q',
+  exit: 'Exit: Esc',
+  exitLabel: 'Exit the presentation',
   qr: 'Open this moment on your phone.',
   qrTooLong: 'This run is too long for a QR code. Share its link instead.',
   places: 'Stories',

@@ -48,6 +48,8 @@ const presentation: Catalog<'presentation'> = {
   showCluster: '集群：v',
   putAway: '收起：Esc',
   code: '二维码：q',
+  exit: '退出：Esc',
+  exitLabel: '退出讲课模式',
   qr: '扫一扫，在手机上打开这一刻。',
   qrTooLong: '这次运行太长，放不进二维码，请改发链接。',
   places: '故事',

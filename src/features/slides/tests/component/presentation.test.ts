@@ -47,6 +47,12 @@ test('the keys step through a scene, hide its captions, blank the screen and lea
   expect(page.hash).toBe('#scene=up-to-date-log&step=3')
 })
 
+test('a button exits the presentation from any step', async () => {
+  const page = await openPage('#scene=up-to-date-log&step=2&present=1')
+  await clickButton(page, 'Exit the presentation')
+  expect(isPresenting(page)).toBe(false)
+})
+
 test('in the lecture, a second press skips only the motion, the menu jumps to a scene, and a reload stays there', async () => {
   const page = await openPage('#page=teach')
   await clickButton(page, 'Present', page.getByRole('region', { name: storyTitle('raft-lecture') }))

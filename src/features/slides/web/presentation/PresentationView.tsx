@@ -1,3 +1,4 @@
+import { X } from 'lucide-react'
 import { useEffect, useState, type ReactNode } from 'react'
 
 import { withHashParams } from '../../../../base/hash-params.ts'
@@ -151,6 +152,7 @@ export function PresentationView({
             onList={places.length > 1 ? () => setListOpen(true) : null}
             onBreak={() => setToolsOpen(true)}
             onCode={showQrCode}
+            onLeave={onLeave}
           />
           {now.context.source?.kind === 'story' && (
             <p className={styles.task}>{tGuide('unverifiedAuthor')}</p>
@@ -161,6 +163,15 @@ export function PresentationView({
           {now.phase === 'diverged' && <p className={styles.task}>{t('away')}</p>}
         </CaptionBox>
       )}
+      <button
+        type="button"
+        className={styles.exit}
+        aria-label={t('exitLabel')}
+        title={t('exit')}
+        onClick={onLeave}
+      >
+        <X size={28} aria-hidden />
+      </button>
       <Progress now={now} />
       <LessonSummary guide={guide} />
       {isListOpen && <SceneListDialog items={places} onClose={() => setListOpen(false)} />}
@@ -183,12 +194,14 @@ function SceneHeading({
   onList,
   onBreak,
   onCode,
+  onLeave,
 }: {
   readonly now: StoryState
   /** Opens the list of scenes, or null if there is no other scene. */
   readonly onList: (() => void) | null
   readonly onBreak: () => void
   readonly onCode: () => void
+  readonly onLeave: () => void
 }) {
   const t = useT('presentation')
   const logsToggle = useLogsToggle()
@@ -217,6 +230,10 @@ function SceneHeading({
         {' · '}
         <button type="button" aria-keyshortcuts="q" onClick={onCode}>
           {t('code')}
+        </button>
+        {' · '}
+        <button type="button" aria-keyshortcuts="Escape" onClick={onLeave}>
+          {t('exit')}
         </button>
       </span>
     </p>
