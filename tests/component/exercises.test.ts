@@ -12,6 +12,7 @@ import {
   fill,
   getMemberButton,
   putKey,
+  readMemberInRole,
   readStatuses,
   readStoryState,
   readTexts,
@@ -95,5 +96,20 @@ test('playback waits while a member’s card is open, for a time-critical action
   await clickPowerButton(page, 'n3')
   expect(getMemberButton(page, 'n3')).toHaveAccessibleName(/, down/)
   await advanceTime(page, 8)
+  expect(readStoryState(page)).toBe('solved')
+})
+
+test('the action bar’s own writes solve the exercise on two leaders', async () => {
+  const page = await openPage('#exercise=two-leaders', { reducedMotion: true })
+  const readReached = () => readTexts(page.document.querySelectorAll('[data-reached=true]'))
+  await clickButton(page, 'Partition')
+  await clickButton(page, 'Write a key')
+  await advanceTime(page, 0.3)
+  expect(readReached()).toEqual(['a write is stuck'])
+  await advanceTime(page, 2)
+  expect(readReached()).toEqual(['2 lead', 'a write is stuck'])
+  await page.user.click(getMemberButton(page, readMemberInRole(page, 'leader').name))
+  await clickButton(page, /^Write to/, page.getByRole('region', { name: 'Cluster actions' }))
+  await advanceTime(page, 0.3)
   expect(readStoryState(page)).toBe('solved')
 })

@@ -3,6 +3,7 @@ import { defined } from '../../base/assert.ts'
 import { toBinaryString, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import type {
+  PutAtMoment,
   RequestAtMoment,
   KeyAtMoment,
   MemberAtMoment,
@@ -66,6 +67,10 @@ export class SimMoment implements RunMoment {
 
   latestRequest(command: string): RequestAtMoment | null {
     return this.traceIndex.newest(command)
+  }
+
+  get recentPuts(): readonly PutAtMoment[] {
+    return this.traceIndex.recentPuts
   }
 
   get inFlight(): readonly TraceEventOf<'sent'>[] {

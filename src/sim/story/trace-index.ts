@@ -1,10 +1,13 @@
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import { assertNever } from '../../base/assert.ts'
-import type { RequestAtMoment } from '../../story/conditions/moment.ts'
+import type { PutAtMoment, RequestAtMoment } from '../../story/conditions/moment.ts'
 import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
 import { isInEventLog } from '../../model/events/event-display.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Simulation } from '../cluster/simulation.ts'
+
+/** Conditions on any write look at this many puts, since they are tested after every simulation step. */
+const RECENT_PUTS = 50
 
 /** An append-only index of a run's trace by event kind, request and write, for fast evaluation of story conditions. */
 export class TraceIndex {
@@ -12,6 +15,8 @@ export class TraceIndex {
   private readonly kinds = new Map<TraceEventKind, TraceEvent[]>()
   private readonly requests = new Map<number, RequestAtMoment & { readonly command: string }>()
   private readonly writes = new Map<string, TermAndIndex>()
+  /** The latest puts: each one's request ID, and its write as a key of `writes`. */
+  private readonly puts: { readonly request: number; readonly write: string }[] = []
   private readonly inFlight = new Map<number, TraceEventOf<'sent'>>()
   /** Maps each queried command prefix to the latest request that starts with it. */
   private readonly last = new Map<string, number | null>()
@@ -61,6 +66,15 @@ export class TraceIndex {
     return this.writes.get(write) ?? null
   }
 
+  get recentPuts(): readonly PutAtMoment[] {
+    return this.puts.flatMap(({ request, write }) => {
+      const found = this.requests.get(request)
+      return found === undefined
+        ? []
+        : { status: found.status, sentAt: found.sentAt, entry: this.entry(write) }
+    })
+  }
+
   private add(event: TraceEvent): void {
     if (!isInEventLog(event)) return
     const list = this.kinds.get(event.kind)
@@ -93,6 +107,8 @@ export class TraceIndex {
           watchOutput: [],
         } as const
         this.requests.set(request, { command, client, to, id, sentAt: at, ...open })
+        if (what.verb === 'put') this.puts.push({ request, write: `${what.key}=${what.value}` })
+        if (this.puts.length > RECENT_PUTS) this.puts.shift()
         for (const words of this.last.keys())
           if (startsWithWords(command, words)) this.last.set(words, request)
         return

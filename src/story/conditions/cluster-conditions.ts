@@ -1,9 +1,12 @@
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { voteHighlights, type HighlightTarget } from '../highlight-target.ts'
 import {
+  type MemberAtMoment,
+  type PutAtMoment,
   type RequestAtMoment,
   type RunMoment,
   happenedSinceLastStoryStep,
+  wonElections,
   type StoryEvalContext,
   type TypedCommandResult,
 } from './moment.ts'
@@ -108,6 +111,63 @@ const COMMANDS: readonly StoryClusterCondition[] = [
   })),
 ]
 
+/** Returns whether a member has a put's entry, or has compacted its log past that index. */
+function keeps(member: MemberAtMoment, { entry }: PutAtMoment): boolean {
+  return entry !== null && (member.has(entry) || entry.index < member.first)
+}
+
+function isCommitted(put: PutAtMoment, { leader }: RunMoment): boolean {
+  return leader !== null && keeps(leader, put) && (put.entry?.index ?? Infinity) <= leader.commit
+}
+
+/** Creates a condition that holds if any recent put has this fate, so that a goal need not dictate a key and a value. */
+function anyWrite(
+  pattern: string,
+  means: string,
+  hasFate: (put: PutAtMoment, moment: RunMoment) => boolean,
+): StoryClusterCondition {
+  const test = ({ moment }: StoryEvalContext): boolean =>
+    moment.recentPuts.some((put) => hasFate(put, moment))
+  return { pattern, means, example: pattern, test }
+}
+
+const WRITE_FATES: readonly StoryClusterCondition[] = [
+  anyWrite(
+    'a write is stuck',
+    'It has waited for longer than a heartbeat interval',
+    ({ status, sentAt }, { at, config }) => status === 'waiting' && at - sentAt > 1000 * config.heartbeatMs,
+  ),
+  anyWrite(
+    'a write succeeds under a new leader',
+    'The latest leader, which is not the first, appended it',
+    ({ status, entry }, moment) =>
+      status === 'ok' &&
+      entry !== null &&
+      entry.term === moment.leader?.term &&
+      wonElections(moment).length > 1,
+  ),
+  anyWrite(
+    'a write that timed out is committed',
+    'The latest leader has committed it',
+    (put, moment) => NO_RESPONSE_STATUSES.includes(put.status) && isCommitted(put, moment),
+  ),
+  anyWrite(
+    'a write that timed out is in no log',
+    'It never arrived, or it was overwritten',
+    (put, { members }) =>
+      NO_RESPONSE_STATUSES.includes(put.status) && !members.some((one) => keeps(one, put)),
+  ),
+  anyWrite(
+    'an acknowledged write is lost',
+    'The latest leader lacks its entry',
+    (put, { leader }) =>
+      put.status === 'ok' &&
+      leader !== null &&
+      leader.term > (put.entry?.term ?? Infinity) &&
+      !keeps(leader, put),
+  ),
+]
+
 const FLIGHTS: Readonly<Record<string, string>> = { request: 'ClientRequest', answer: 'ClientReply' }
 
 /** Conditions on messages of a type, optionally restricted by sender and receiver. */
@@ -207,6 +267,7 @@ const REST: readonly StoryClusterCondition[] = [
 /** All story conditions that are not member predicates, in the order in which they are suggested. */
 export const STORY_CLUSTER_CONDITIONS: readonly StoryClusterCondition[] = [
   ...COMMANDS.map((one) => ({ ...one, describeActual: describeOutcome })),
+  ...WRITE_FATES,
   ...MESSAGES,
   ...REST,
 ]

@@ -30,6 +30,8 @@ export interface RunMoment {
   requests(command: string): readonly RequestAtMoment[]
   /** Returns the latest client request whose command starts with `command`, or null. */
   latestRequest(command: string): RequestAtMoment | null
+  /** The latest 50 puts from any client, oldest first. */
+  readonly recentPuts: readonly PutAtMoment[]
   /** The messages in flight, oldest first, excluding heartbeats. */
   readonly inFlight: readonly TraceEventOf<'sent'>[]
   /** Whether a heartbeat is in flight. */
@@ -111,6 +113,11 @@ export interface RequestAtMoment {
   readonly id: number
 }
 
+/** A put, and the entry that a leader appended for it, or null if none has. */
+export interface PutAtMoment extends Pick<RequestAtMoment, 'status' | 'sentAt'> {
+  readonly entry: TermAndIndex | null
+}
+
 /**
  * The context for evaluating a story's conditions and metrics: the cluster's current state and the story's progress.
  */
@@ -147,6 +154,11 @@ export function happenedSinceLastStoryStep<K extends TraceEventKind>(
     if (predicate(event)) return true
   }
   return false
+}
+
+/** Returns the elections that were won so far, oldest first, without pre-votes. */
+export function wonElections(moment: RunMoment): readonly TraceEventOf<'election'>[] {
+  return moment.events('election').filter(({ result, pre }) => result === 'won' && !pre)
 }
 
 /** Returns whether a member is still in the cluster, that is, not removed. */

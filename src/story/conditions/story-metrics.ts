@@ -11,7 +11,7 @@ import {
   termCaptionValue,
   type CaptionValue,
 } from '../caption-value.ts'
-import type { RunMoment, MemberAtMoment, StoryEvalContext } from './moment.ts'
+import { wonElections, type MemberAtMoment, type StoryEvalContext } from './moment.ts'
 import type { PatternSlotValues } from './syntax.ts'
 import { toObjectRequest } from '../../model/application.ts'
 
@@ -37,12 +37,8 @@ function logEntry({ moment }: StoryEvalContext, write = ''): TermAndIndex | null
   return moment.entry(write)
 }
 
-function wins(m: RunMoment): readonly { readonly id: number; readonly at: number }[] {
-  return m.events('election').filter(({ result, pre }) => result === 'won' && !pre)
-}
-
 function voteSeconds({ moment }: StoryEvalContext): CaptionValue | null {
-  const [before, won] = [wins(moment).at(-2), wins(moment).at(-1)]
+  const [before, won] = [wonElections(moment).at(-2), wonElections(moment).at(-1)]
   const campaign = moment.events('campaign').find(({ id }) => id > (before?.id ?? -1))
   return won === undefined || campaign === undefined ? null : secondsCaptionValue(won.at - campaign.at)
 }
@@ -96,7 +92,7 @@ export const STORY_METRICS: readonly StoryMetric[] = [
   {
     pattern: 'leaders so far',
     example: 'leaders so far',
-    read: ({ moment }) => countCaptionValue(wins(moment).length),
+    read: ({ moment }) => countCaptionValue(wonElections(moment).length),
   },
   {
     pattern: 'elections in vain',
@@ -105,7 +101,7 @@ export const STORY_METRICS: readonly StoryMetric[] = [
       countCaptionValue(
         Math.max(
           0,
-          moment.events('campaign').filter(({ type }) => type !== 'pre').length - wins(moment).length,
+          moment.events('campaign').filter(({ type }) => type !== 'pre').length - wonElections(moment).length,
         ),
       ),
   },
