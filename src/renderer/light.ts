@@ -1,7 +1,6 @@
 /** Finds the things that a word of the host page names, so that the stage can light them up. See `docs/embed.md`. */
 import { isValidMemberName } from '../model/input/member-name.ts'
 import type { FlightMessageType } from '../model/events/network.ts'
-import { trueCommitIndex } from '../model/frames/entry-status.ts'
 import type { EntryView, MemberView } from '../model/frames/world.ts'
 import type { Name } from '../model/name.ts'
 import { boxPath } from './graphics/geometry.ts'
@@ -36,7 +35,7 @@ const LIGHTS: Readonly<Record<string, Light>> = {
   timer: { color: 'i1', matches: hasRoleOrKind('timer') },
   vote: { color: 't3', matches: isVote },
   log: { color: 'i1', matches: isLog },
-  committed: { color: 't2', matches: isCommitted },
+  committed: { color: 't2', matches: ({ item }) => item?.state === 'committed' || item?.state === 'applied' },
   quorum: { color: 'i1', matches: hasRoleOrKind('quorum', 'quorum') },
   revision: { color: 'i1', matches: hasRoleOrKind('revision', 'revision') },
   tombstone: { color: 'i1', matches: (mark, moment) => findEntry(mark, moment)?.kind === 'delete' },
@@ -111,14 +110,6 @@ function isMessage(test: (type: FlightMessageType) => boolean): MarkPredicate {
 function isVote(mark: Mark, moment: Moment): boolean {
   if (mark.item?.kind === 'quorum') return findMember(mark, moment)?.ballots != null
   return isMessage((type) => type.includes('Vote'))(mark, moment)
-}
-
-/** Matches an entry that is drawn as committed: its member knows that it is, or is down. */
-function isCommitted(mark: Mark, moment: Moment): boolean {
-  const entry = mark.item?.kind === 'entry' ? mark.item.entry : undefined
-  const member = findMember(mark, moment)
-  if (entry === undefined || member === undefined) return false
-  return entry.index <= (member.status === 'down' ? trueCommitIndex(member, moment.world) : member.commit)
 }
 
 /** Matches whatever is, holds or results from a put. A value in a member and a message have only their text to go by. */

@@ -23,6 +23,12 @@ test('an element has its mark’s pose and paint, and escaped text', () => {
   expect(toSvg([textMark('', '<"&">', {})])).toMatch(/anchor="middle".*>&lt;&quot;&amp;&quot;&gt;<\/text>$/)
 })
 
+test('a round shape has round caps and joins, as on the stage', () => {
+  expect(toSvg([shapeMark('', 'M0 0h9v9', { stroke: 'i1', round: true })])).toContain(
+    'stroke-linecap="round" stroke-linejoin="round"',
+  )
+})
+
 test('minifying rounds paths, and drops IDs and invisible marks', () => {
   const marks = [
     shapeMark('a', 'M1.26 0', { fill: 'i1' }),

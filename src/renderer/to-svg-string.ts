@@ -82,7 +82,7 @@ function element(mark: Mark, paint: ColorResolver): string {
       ...(mark.dash.length === 0
         ? []
         : [`stroke-dasharray="${mark.dash.map((one) => round(one)).join(' ')}"`]),
-      ...(mark.round ? ['stroke-linecap="round"'] : []),
+      ...(mark.round ? ['stroke-linecap="round" stroke-linejoin="round"'] : []),
       `d="${mark.d}"`,
       ...placed,
     ].join(' ')

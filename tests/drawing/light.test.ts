@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest'
 
+import { createEmphasis } from '../../src/model/frames/emphasis.ts'
 import type { EntryLookup } from '../../src/model/frames/world.ts'
 import { findLitMarks, getLight } from '../../src/renderer/light.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { playStory } from '../../src/sim/story/play-story.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
+import { createHealthyTestWorld, drawTestStage } from '../support/worlds.ts'
 
 const START = `set members=3; set preVote=false; set snapshotCount=5; campaign n1; wait until healthy
 etcdctl put tea hot; etcdctl del tea; etcdctl put tea iced; wait 150ms`
@@ -52,6 +54,16 @@ test('a write lights up its own entries only', () => {
   const lit = drawAfter('show log')
   expect(lit('tea=hot').filter((id) => /^entry:n\d:\d+$/.test(id))).toHaveLength(3)
   expect(lit('tea=ho')).toEqual([])
+})
+
+test('an entry that a lesson draws as committed lights up before its member learns of the commit', () => {
+  const healthy = createHealthyTestWorld(3)
+  const members = healthy.members.map((one) => (one.name === 'n1' ? { ...one, commit: 18 } : one))
+  const committed = { last: 19, runs: [{ index: 15, term: 3, leader: 'n2' }], lost: [] }
+  const world = { ...healthy, members, cluster: { ...healthy.cluster, committed } }
+  const { marks } = drawTestStage(world, { emphasis: createEmphasis({ arrangement: 'apart' }) })
+  const lit = findLitMarks(getLight('committed'), marks, { world, flights: [], entryAt: () => undefined })
+  expect(lit.map(({ id }) => id)).toContain('entry:n1:19')
 })
 
 test.each(['leeder', '', 'constructor', '=hot'])('"%s" is not the name of a light', (name) => {

@@ -127,7 +127,7 @@ export interface MarkItem {
   readonly at?: number
   /** The log entry that the thing is, holds or results from. */
   readonly entry?: { readonly index: number; readonly term: number } | undefined
-  /** In the Logs view, the state in which an entry is drawn. An applied entry looks like a committed one. */
+  /** The state in which an entry is drawn. An applied entry looks like a committed one. A disc sets only `committed`. */
   readonly state?: 'buffered' | 'durable' | 'committed' | 'applied'
   /** The indexes that a fold or a snapshot stands for, both inclusive. */
   readonly range?: { readonly first: number; readonly last: number }

@@ -27,7 +27,7 @@ export function estimateTextWidth(
 
 function advance(letter: string, mono: boolean): number {
   if (letter > '\u2e7f') return 1000
-  return mono ? 600 : (ADVANCES[letter.charCodeAt(0) - FIRST] ?? 640)
+  return mono ? 1000 * MONO_CHAR_EMS : (ADVANCES[letter.charCodeAt(0) - FIRST] ?? 640)
 }
 
 /** Returns whether text fits `width` pixels. Stops at the first letter that doesn't, because a value can be megabytes long. */

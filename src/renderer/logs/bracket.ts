@@ -5,7 +5,7 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { boxPath, clamp, formatCoord, lerp, ORIGIN } from '../graphics/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { responseMarks } from '../shared/quorum-bar.ts'
+import { isMajority, responseMarks } from '../shared/quorum-bar.ts'
 import { estimateTextWidth, wrapText } from '../graphics/text-width.ts'
 import { findCount, type Count } from './count.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
@@ -205,8 +205,6 @@ function describeCount(
         needed,
       }),
     ]
-  // With that safety rule off, a quorum is less than a majority.
-  const isMajority = counts.every((one) => 2 * countPips(one) > one.pips.length)
   const notes = {
     'old-term': 'oldTermOnQuorum',
     committed: 'majorityCommitted',
@@ -214,7 +212,10 @@ function describeCount(
     lost: 'electionLost',
   } as const
   const isLowered = counts.some(({ pips, quorum }) => 2 * quorum <= pips.length)
-  return [headline, t(outcome !== 'lost' && isLowered && !isMajority ? 'quorumReached' : notes[outcome])]
+  return [
+    headline,
+    t(outcome !== 'lost' && isLowered && !isMajority(counts) ? 'quorumReached' : notes[outcome]),
+  ]
 }
 
 /** Returns the label of a list of writes, which has no words but those that a story's layers have introduced. */

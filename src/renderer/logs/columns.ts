@@ -33,7 +33,7 @@ export interface Span {
 }
 
 /** Widths as multiples of a column's. */
-const WEIGHT = { wide: 1.5, fold: 1, outerFold: 0.3 }
+const RELATIVE_WIDTH = { wide: 1.5, fold: 1, outerFold: 0.3 }
 /** Columns grow by up to this factor to fill the width. */
 const MAX_STRETCH = 1.35
 export const MIN_COLUMNS = 4
@@ -63,7 +63,7 @@ function fillColumns(request: ColumnsRequest, usual: number, spare: number): rea
   const { logs, pins, wide = [], end, width, minPitch, unfoldedLength } = request
   const total = Math.max(0, ...pins, ...logs.map(({ last }) => last.index))
   const most = Math.floor(width / minPitch)
-  const weightOf = (index: number): number => (wide.includes(index) ? WEIGHT.wide : 1)
+  const weightOf = (index: number): number => (wide.includes(index) ? RELATIVE_WIDTH.wide : 1)
   let chosen: readonly number[] = []
   let spans = weighSpans(chosen, total, weightOf)
   const choose = (index: number, budget: number): boolean => {
@@ -71,7 +71,7 @@ function fillColumns(request: ColumnsRequest, usual: number, spare: number): rea
     const more = [...chosen, index].sort((a, b) => a - b)
     const tried = weighSpans(more, total, weightOf)
     // Choosing an index can also close a fold, which costs nothing.
-    if (sumWidths(tried) > Math.max(budget + WEIGHT.outerFold, sumWidths(spans)) + 1e-6) return false
+    if (sumWidths(tried) > Math.max(budget + RELATIVE_WIDTH.outerFold, sumWidths(spans)) + 1e-6) return false
     ;[chosen, spans] = [more, tried]
     return true
   }
@@ -122,7 +122,7 @@ function weighSpans(chosen: readonly number[], total: number, weightOf: (index: 
   let next = 1
   for (const index of [...chosen, total + 1]) {
     const isOuter = next === 1 || index > total
-    const width = isOuter ? WEIGHT.outerFold : WEIGHT.fold
+    const width = isOuter ? RELATIVE_WIDTH.outerFold : RELATIVE_WIDTH.fold
     if (index - next === 1 && !isOuter) spans.push(column(next))
     else if (index > next) spans.push({ first: next, last: index - 1, isFold: true, x: 0, width })
     if (index <= total) spans.push(column(index))

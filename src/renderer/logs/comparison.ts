@@ -229,7 +229,7 @@ function signMarks(
   const at = { x: end.x, y: end.y - (direction * rowPitch) / 2 }
   const isEqual = sign === '='
   return [
-    shapeMark(`${id}:line`, line, { x: end.x, stroke: ink, width: isEqual ? 1.2 : 2 }),
+    shapeMark(`${id}:line`, line, { x: end.x, stroke: ink, width: isEqual ? STROKE.thin : STROKE.strong }),
     shapeMark(id, circlePath(radius), {
       ...at,
       fill: isEqual ? 'bg0' : ink,

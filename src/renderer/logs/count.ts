@@ -13,7 +13,7 @@ import { clamp } from '../graphics/geometry.ts'
 import type { BallotKind } from '../shared/quorum-bar.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { countAcks, countVotes, type QuorumCounts } from '../../model/frames/voter-tallies.ts'
-import { instantOf } from '../../model/playhead-time.ts'
+import { afterHold, instantOf } from '../../model/playhead-time.ts'
 
 /** The responses that one member has counted toward a quorum. */
 export interface Count {
@@ -76,7 +76,7 @@ export function findCount(context: DrawContext): Count | null {
 function lingerAfter(instant: number, message: Flight['type'], { at, age, emphasis }: DrawContext): number {
   return instant === instantOf(at) || emphasis.messages?.includes(message) === true
     ? 1
-    : 1 - progressIn(FADE_OUT, age(instant + 1) / MAX_EFFECT_MS)
+    : 1 - progressIn(FADE_OUT, age(afterHold(instant)) / MAX_EFFECT_MS)
 }
 
 function findAckCount(leader: MemberView, context: DrawContext): Count | null {

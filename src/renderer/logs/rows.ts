@@ -1,10 +1,10 @@
 import { easeCubicInOut, easeQuadIn } from 'd3'
 
 import type { TraceEventOf } from '../../model/events/trace.ts'
-import { termAtIndex, isRemovedMember, type EntryView, type MemberView } from '../../model/frames/world.ts'
+import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { entryOfTerm } from '../../model/raft-logs/table.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
-import type { EntryTransition, DrawContext, DrawPass } from '../shared/draw-context.ts'
+import { entryProgress, type DrawContext, type DrawPass } from '../shared/draw-context.ts'
 import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { entryLabels, isClientEntry } from '../shared/entry-text.ts'
 import {
@@ -31,6 +31,7 @@ import { findSnapshotTransfers } from './transfers.ts'
 import { snapshotMarks } from './snapshot-block.ts'
 import { lastFilledIndex } from '../shared/emphasis.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { isDownOrRemoved } from '../shared/seating.ts'
 
 /** The phases of a truncation, after the comparison has had time to be read. */
 const TRUNCATION = {
@@ -126,9 +127,9 @@ function indexMarks(
 }
 
 function rowMarks({ member, y }: LogGridRow, grid: LogGrid, context: DrawContext): readonly Mark[] {
-  const { name, status } = member
+  const { name } = member
   const motion = context.motion.of(name)
-  const isOut = status === 'down' || isRemovedMember(member)
+  const isOut = isDownOrRemoved(member)
   const out = isOut ? (motion.stopping ?? 1) : 1 - (motion.starting ?? 1)
   if (grid.layout.isWritesOnly) return grid.spans.flatMap((span) => entryMarks(member, span, grid, context))
   const cells = [
@@ -220,10 +221,6 @@ function describeWrite(
   }
 }
 
-function progressOf(transitions: readonly EntryTransition[], index: number): number {
-  return transitions.findLast(({ first, last }) => first <= index && index <= last)?.progress ?? 1
-}
-
 /**
  * Returns the opacity of an entry that is being appended, and its vertical offset in pixels. The entries that replace
  * truncated ones wait until those have fallen, and then come from the leader's row.
@@ -235,7 +232,7 @@ function arrivalOf(
 ): { readonly y: number; readonly opacity: number } {
   const { appends, truncation } = motion.of(name)
   if (truncation === undefined || index < truncation.event.from)
-    return { y: 0, opacity: progressIn(CELL_FADE_IN, progressOf(appends, index)) }
+    return { y: 0, opacity: progressIn(CELL_FADE_IN, entryProgress(appends, index)) }
   const refilled = progressIn(TRUNCATION.refill, truncation.progress)
   const [from, to] = [lead ?? name, name].map((one) => layout.positions.get(one)?.y)
   return {
@@ -273,7 +270,7 @@ function entryMarks(
     hatch: Number(
       isBuffered && arrival.y === 0 && (!isWritesOnly || context.has('memory') || context.has('disk')),
     ),
-    filled: isCommitted ? easeCubicInOut(progressOf(commits, index)) : 0,
+    filled: isCommitted ? easeCubicInOut(entryProgress(commits, index)) : 0,
   }
   const text = `${index} ${entryLabels(entry, context)[0] ?? ''}`.trim()
   const item = span.isCurrent

@@ -35,7 +35,7 @@ import {
 import { BASELINE_EMS, estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
 import { findCutWall } from './cut-walls.ts'
 import { getLogGrid, measureGap, type LogGrid, type LogGridRow } from './grid.ts'
-import { isFeatured } from '../shared/emphasis.ts'
+import { isFeatured, termInAppend } from '../shared/emphasis.ts'
 import { afterHold } from '../../model/playhead-time.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
@@ -336,8 +336,7 @@ function appendCargo(
       trailX: null,
     }
   }
-  // An append can span terms, and the message records only the last.
-  const termOf = (index: number): number => (index < last && termAtIndex(leader, index)) || flight.entriesTerm
+  const termOf = (index: number): number => termInAppend(flight, leader, index)
   const entryOf = (index: number) => entryAt(index, termOf(index), leader.name)
   for (const span of grid.spans) {
     const [start, end] = [Math.max(first, span.first), Math.min(last, span.last)]
@@ -368,7 +367,7 @@ function writesCargo(flight: Flight, leader: MemberView, grid: LogGrid, context:
   const height = Math.round(1.6 * size)
   const last = flight.index + flight.entries
   const tokens = grid.spans.flatMap(({ first: index }) => {
-    const term = (index < last && termAtIndex(leader, index)) || flight.entriesTerm
+    const term = termInAppend(flight, leader, index)
     const [entry, cell] = [context.entryAt(index, term, leader.name), grid.boxOf(leader.name, index)]
     if (index <= flight.index || index > last || !isClientEntry(entry) || cell === null) return []
     const box = { x: cell.x + 3, y: -height / 2, width: cell.width - 6, height }

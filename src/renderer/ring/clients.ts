@@ -262,8 +262,9 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
         avoided,
         ...(size.isTight && { clearance: -7 }),
       })
-      if (isFree) cards.push({ client: client.name, box, lines, fontSize })
-      if (isFree) break
+      if (!isFree) continue
+      cards.push({ client: client.name, box, lines, fontSize })
+      break
     }
   }
   return cards

@@ -8,7 +8,7 @@ const TEXT_OPACITY: Interval = { from: 0.7, to: 1 }
 /** The height in pixels below which a message does not shrink. */
 const MIN_HEIGHT = 10
 /** The opacity of a chip that lies on resting text, which stays legible through it. */
-const MIN_OPACITY = 0.2
+const MIN_CHIP_OPACITY = 0.2
 
 /**
  * Keeps moving messages from printing over other text. A message without room shrinks to a blank chip, and opens again
@@ -38,7 +38,7 @@ export function declutterMessages(
     const restingRoom = item.kind === 'token' && !isTight ? 1 : roomAmong(resting)
     const room = Math.min(restingRoom, roomAmong(opened))
     const scale = clamp(room, Math.min(1, MIN_HEIGHT / box.height))
-    const opacity = isTight ? 1 : clamp(restingRoom / scale, MIN_OPACITY)
+    const opacity = isTight ? 1 : clamp(restingRoom / scale, MIN_CHIP_OPACITY)
     const legibility = progressIn(TEXT_SCALE, room * body.scale) * progressIn(TEXT_OPACITY, body.opacity)
     const center = boxCenter(box)
     // The room that a message claims grows with its text, so that its neighbors give way gradually.

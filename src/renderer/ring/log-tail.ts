@@ -3,7 +3,7 @@ import { easeCubicInOut, easeCubicOut, easeQuadIn, sum } from 'd3'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { slotBox, type DiscMetrics } from '../layout/disc.ts'
-import type { EntryTransition, DrawInputs, MemberMotion } from '../shared/draw-context.ts'
+import { entryProgress, type DrawInputs, type MemberMotion } from '../shared/draw-context.ts'
 import { boxCenter, type Box, clamp, lerp, lerpPoint, ORIGIN } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark, type MarkItem } from '../graphics/mark.ts'
 import { isWriteEntry, isClientEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
@@ -161,8 +161,6 @@ function rowsOf(
       isFaint: item.unconfirmed && !has('value'),
     }))
   const commit = lastFilledIndex(member, context)
-  const progressIn = (all: readonly EntryTransition[], index: number): number =>
-    all.findLast((range) => range.first <= index && index <= range.last)?.progress ?? 1
   const arriving = motion.appends.filter(({ isCrowded }) => isCrowded !== true)
   const filling = motion.appends.at(-1)?.isCrowded === true ? [] : motion.commits
   const { picked } = context.world.cluster
@@ -180,8 +178,8 @@ function rowsOf(
       index,
       term,
       labels: entryLabels(entry, context),
-      arrived: progressIn(arriving, index),
-      filled: index <= commit ? easeCubicInOut(progressIn(filling, index)) : 0,
+      arrived: entryProgress(arriving, index),
+      filled: index <= commit ? easeCubicInOut(entryProgress(filling, index)) : 0,
       isHatched: (has('memory') || has('disk')) && index > member.durable,
       isFaint: picked !== undefined && index !== picked.index,
       entry,
@@ -215,13 +213,14 @@ function rowMarks(
     fontSize: disc.fontSize,
   } as const
   const entry = kind === 'entry' ? { index, term } : undefined
+  const committed = entry !== undefined && filled > 0 && ({ state: 'committed' } as const)
   return logCellMarks(id, slot, {
     color: kind === 'key' && status !== 'down' ? colorTerm(ownTerm) : term > 0 ? colorTerm(term) : neutral,
     hatch: Number(row.isHatched),
     isUnloaded: row.isUnloaded === true,
     filled,
     text,
-    item: { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), entry },
+    item: { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), entry, ...committed },
   })
 }
 

@@ -30,6 +30,7 @@ import { CROWN, CROSS } from '../shared/glyphs.ts'
 import { powerButtonMarks } from './power-button.ts'
 import { storageMarks } from './storage.ts'
 import { flagMarks } from './member-flag.ts'
+import { isDownOrRemoved } from '../shared/seating.ts'
 
 const CROWN_FADE_IN: Interval = { from: 0, to: 0.16 }
 const CROWN_FADE_OUT: Interval = { from: 0.6, to: 1 }
@@ -83,7 +84,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   const { callout } = context.motion
   const motion = context.motion.of(name)
   const id = `member:${name}`
-  const isOut = status === 'down' || isRemovedMember(member)
+  const isOut = isDownOrRemoved(member)
   const stopped = lerp(STOP_HEAD_START, 1, motion.stopping ?? 1)
   const gone = isOut ? easeCubicOut(stopped) : 1 - easeCubicOut(motion.starting ?? 1)
   const hasFailed = status === 'down' && !member.unstarted && !isRemovedMember(member)
@@ -155,7 +156,7 @@ function faceMarks(
   const { name, role, term } = member
   const { radius, timer } = disc
   const id = `member:${name}`
-  const isOut = member.status === 'down' || isRemovedMember(member)
+  const isOut = isDownOrRemoved(member)
   const [hue, pale] = [termLineColor(colorTerm(term)), termFillColor(colorTerm(term))]
   const { crowning = 1, dethroning = 1 } = motion.of(name)
   const leads = role === 'leader' && !isOut && has('crown')

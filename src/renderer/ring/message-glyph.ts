@@ -6,6 +6,7 @@ import {
   isNarrowStage,
   messageScale,
   showsWritesOnly,
+  termInAppend,
 } from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../graphics/geometry.ts'
@@ -91,13 +92,8 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         )
       }
       const entries = Array.from({ length: Math.min(flight.entries, 20) }, (_, back) => {
-        // An append can span terms, and the message records only the last.
         const at = index + flight.entries - back
-        return entryAt(
-          at,
-          (back > 0 && from !== undefined && termAtIndex(from, at)) || flight.entriesTerm,
-          flight.from,
-        )
+        return entryAt(at, termInAppend(flight, from, at), flight.from)
       }).filter((entry) => has('index') || isWriteEntry(entry))
       const last = entries.find((entry) => !isHousekeepingEntry(entry)) ?? entries[0]
       if (entries.length === 0 || (!has('list') && !has('log'))) return null

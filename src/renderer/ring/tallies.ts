@@ -2,7 +2,7 @@ import { lingerOpacity, type Linger } from '../shared/effects.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { Name } from '../../model/name.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
-import { flightEnd, isRemovedMember, type MemberView } from '../../model/frames/world.ts'
+import { flightEnd, type MemberView } from '../../model/frames/world.ts'
 import { type DrawContext, type DrawPass, oncePerDrawing } from '../shared/draw-context.ts'
 import {
   boxAround,
@@ -40,6 +40,7 @@ import {
   quorumCellOffset,
   type QuorumBar,
   createUnnamedCount,
+  isMajority,
 } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { crownBoxes, flagBox } from './badge-boxes.ts'
@@ -56,6 +57,7 @@ import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { instantOf } from '../../model/playhead-time.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { isLeaderCutOff, isLeftBehind } from '../../model/frames/reachability.ts'
+import { isDownOrRemoved } from '../shared/seating.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
 const BADGE_FADE_OUT: Interval = { from: 0.5, to: 1 }
@@ -273,7 +275,7 @@ function placeBeside(
 function tallyOf(member: MemberView, context: DrawContext): Tally | null {
   const { name, ballots } = member
   const { has, t, world, motion, events, at, glide } = context
-  if (member.status === 'down' || isRemovedMember(member) || !glide.to.positions.has(name)) return null
+  if (isDownOrRemoved(member) || !glide.to.positions.has(name)) return null
   const votesTally = (isPre: boolean, counts: QuorumCounts): Tally => {
     const numbers = { n: countPips(counts[0]), quorum: counts[0].quorum }
     const brief = t(isPre ? 'preVotesBrief' : 'votesBrief', numbers)
@@ -414,12 +416,10 @@ function fadingAcks(member: MemberView, context: DrawContext): Tally | null {
   )
   if (acks === null || opacity === 0) return null
   if (index > commit || !context.isFreePlay) return { ...acks, opacity }
-  // With a safety rule off, a quorum may be a minority.
-  const isMajority = acks.counts.every((count) => 2 * countPips(count) > count.pips.length)
   return {
     ...acks,
     opacity,
-    texts: [t(isMajority ? 'majorityCommitted' : 'quorumReached'), t('commitMarker')],
+    texts: [t(isMajority(acks.counts) ? 'majorityCommitted' : 'quorumReached'), t('commitMarker')],
   }
 }
 

@@ -112,6 +112,11 @@ export interface EntryTransition {
   readonly isCrowded?: boolean
 }
 
+/** Returns the progress of the latest transition that includes `index`, or 1 if none does. */
+export function entryProgress(transitions: readonly EntryTransition[], index: number): number {
+  return transitions.findLast(({ first, last }) => first <= index && index <= last)?.progress ?? 1
+}
+
 /** A member's transitions. Each number is a progress from 0 to 1, and is absent when nothing is under way. */
 export interface MemberMotion {
   readonly appends: EntryTransition[]

@@ -3,12 +3,21 @@ import { expect, test } from 'vitest'
 import {
   createHealthyTestWorld,
   createTestFlight,
+  createTestMemberView,
   drawTestStage,
   FIXTURE_TIME,
 } from '../../../tests/support/worlds.ts'
-import type { Flight, MemberView, World, ClientRequestView } from '../../model/frames/world.ts'
+import type {
+  EntryLookup,
+  EntryView,
+  Flight,
+  MemberView,
+  World,
+  ClientRequestView,
+} from '../../model/frames/world.ts'
 import { createEmphasis, NO_EMPHASIS, type Emphasis } from '../../model/frames/emphasis.ts'
 import type { Mark } from '../graphics/mark.ts'
+import { isFlightRelevantToCaption } from './emphasis.ts'
 
 const LOGS = { notation: false, end: null, entry: null }
 const FLIGHTS = [
@@ -150,4 +159,19 @@ test('brackets surround highlighted clients and the highlighted entries that exi
   const { marks } = drawTestStage({ ...createHealthyTestWorld(5), clients }, { emphasis: HIGHLIGHTS })
   const highlighted = marks.flatMap(({ id }) => (id.startsWith('highlight:') ? [id] : []))
   expect(highlighted.sort()).toEqual(['highlight:0', 'highlight:entry:n1:18', 'highlight:entry:n2:19'])
+})
+
+test('a caption is not about an append of internal entries, even if they span terms', () => {
+  const runs = [
+    { index: 1, term: 2 },
+    { index: 2, term: 3 },
+  ]
+  const leader = createTestMemberView('n2', { firstIndex: 1, runs, last: { index: 2, term: 3 } })
+  const append = createTestFlight(1, { type: 'MsgApp', index: 0, entries: 2, entriesTerm: 3 })
+  const isRelevant = (firstKind: EntryView['kind']): boolean => {
+    const entryAt: EntryLookup = (index, term) =>
+      runs[index - 1]?.term === term ? ({ kind: index === 1 ? firstKind : 'no-op' } as EntryView) : undefined
+    return isFlightRelevantToCaption(append, FIXTURE_TIME, [leader], entryAt)
+  }
+  expect([isRelevant('no-op'), isRelevant('put')]).toEqual([false, true])
 })

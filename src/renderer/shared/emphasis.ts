@@ -119,6 +119,12 @@ export function findHighlightedEntries(
   })
 }
 
+/** Returns the term of an append's entry. An append can span terms but records only the last, so the others come from its sender's log. */
+export function termInAppend(flight: Flight, sender: MemberView | undefined, index: number): number {
+  const isLast = index >= flight.index + flight.entries
+  return (!isLast && sender !== undefined && termAtIndex(sender, index)) || flight.entriesTerm
+}
+
 /** A message due within this many microseconds overlaps its receiver, so a caption does not highlight it. */
 const ARRIVING_MICROS = 500
 
@@ -130,7 +136,7 @@ const ARRIVING_MICROS = 500
 export function isFlightRelevantToCaption(
   flight: Flight,
   at: SimMicros,
-  members: readonly Pick<MemberView, 'name' | 'status' | 'role' | 'commit'>[],
+  members: readonly MemberView[],
   entryAt: EntryLookup,
 ): boolean {
   const [from, to] = [flight.from, flight.to].map((end) => members.find(({ name }) => name === end))
@@ -140,8 +146,8 @@ export function isFlightRelevantToCaption(
   if (from?.status === 'down' || to?.status === 'down') return false
   switch (flight.type) {
     case 'MsgApp':
-      return Array.from({ length: flight.entries }).some(
-        (_, i) => !isInternal(flight.index + 1 + i, flight.entriesTerm),
+      return Array.from({ length: flight.entries }, (_, i) => flight.index + 1 + i).some(
+        (index) => !isInternal(index, termInAppend(flight, from, index)),
       )
     case 'MsgAppResp':
       return flight.reject || (flight.index > (to?.commit ?? 0) && !isInternal(flight.index, flight.term))

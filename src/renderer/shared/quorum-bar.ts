@@ -20,7 +20,7 @@ import {
   type ColorToken,
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
-import type { Pip, QuorumCount } from '../../model/frames/voter-tallies.ts'
+import { countPips, type Pip, type QuorumCount } from '../../model/frames/voter-tallies.ts'
 import { DASH, RADIUS, WEIGHT } from '../graphics/measures.ts'
 import { CROSS } from './glyphs.ts'
 
@@ -37,6 +37,11 @@ export interface QuorumBar extends QuorumCount {
 }
 
 export type BallotKind = 'vote' | 'pre-vote'
+
+/** Returns whether each count has a majority of its voters. With a safety rule off, a quorum may be less. */
+export function isMajority(counts: readonly QuorumCount[]): boolean {
+  return counts.every((count) => 2 * countPips(count) > count.pips.length)
+}
 
 /** Distances as multiples of a cell's side: between cells, and added for the quorum line. */
 const [CELL_GAP, LINE_GAP] = [0.25, 0.4]

@@ -27,6 +27,10 @@ type SeatingOptions = Pick<
   'size' | 'reserved' | 'emphasis' | 'inside' | 'logs' | 'rulesOff' | 'isFreePlay'
 >
 
+export function isDownOrRemoved(member: MemberView): boolean {
+  return member.status === 'down' || isRemovedMember(member)
+}
+
 /** Seats the members in order. A newcomer takes the seat of a removed member. */
 export function seatMembers({ members, links, clients }: World, joining?: StageOptions['joining']): Seating {
   const isGone = (member: MemberView): boolean => isRemovedMember(member) && member.status === 'down'
