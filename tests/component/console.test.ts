@@ -1,8 +1,8 @@
-import { within } from '@testing-library/dom'
+import { fireEvent, within } from '@testing-library/dom'
 import { expect, test } from 'vitest'
 
 import { openPage, type Page } from '../support/page/open-page.ts'
-import { pressOn } from '../support/page/user-actions.ts'
+import { clickButton, pressOn } from '../support/page/user-actions.ts'
 
 const getPrompt = (page: Page) => page.getByRole('textbox', { name: /^(Command line|Command input)$/ })
 const listItems = (page: Page) => [...page.document.querySelectorAll('[role=log] > ol > li')]
@@ -123,4 +123,29 @@ test('playback waits while the user types a command, and resumes when it is sent
   expect(page.api.state().at).toBe(heldAt)
   await enter(page, '')
   expect(readItem(page, 'put a 1')).toContain('OK')
+})
+
+test('`clear` hides the earlier commands, but not those that take their numbers after an Undo or a Reset', async () => {
+  const page = await openConsole()
+  for (const leave of [
+    () => page.user.keyboard('{Escape}{Control>}z{/Control}'),
+    () => clickButton(page, 'Reset'),
+  ]) {
+    await enter(page, 'put tea green')
+    await enter(page, 'clear')
+    expect(listItems(page)).toHaveLength(0)
+    await leave()
+    await page.user.keyboard('/')
+    await enter(page, 'put tea green')
+    expect(listItems(page)).toHaveLength(1)
+  }
+})
+
+test('a completion that arrives after more has been typed is dropped', async () => {
+  const page = await openConsole()
+  await page.user.keyboard('compa')
+  fireEvent.keyDown(getPrompt(page), { key: 'Tab' })
+  fireEvent.input(getPrompt(page), { target: { value: 'compaction 5' } })
+  await page.runFor(100)
+  expect(getPrompt(page)).toHaveValue('compaction 5')
 })

@@ -19,7 +19,7 @@ import { isReplayMismatch } from '../../model/errors/user-error.ts'
 import { parseLabScriptHeader } from '../../story/script/script-header.ts'
 import { formatUrlError } from '../../model/errors/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { JumpToEventKind } from '../../model/protocol/messages.ts'
+import { LANDMARKS } from '../session/commands/command.ts'
 import type { Session } from '../session/session.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import type { AppState, Notice } from '../session/store/app-state.ts'
@@ -29,7 +29,7 @@ import { viewStateFromUrlHash, parseUrlHash } from '../session/url/parse-url.ts'
 import { formatEventCaption } from '../../i18n/captions.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { selectPlaybackMode } from '../session/modes/modes.ts'
-import type { MemberView, InvariantViolationView } from '../../model/frames/world.ts'
+import { isInFlight, type MemberView, type InvariantViolationView } from '../../model/frames/world.ts'
 import type { Command, CommandOutcome } from '../session/commands/command.ts'
 
 export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
@@ -136,8 +136,6 @@ function throwIfFailed({ store, story }: Session): void {
   if (status.kind === 'failed') throw new Error(status.reason)
   if (problem !== null) throw new Error(problem.replace(/^there/, 'There'))
 }
-
-const LANDMARKS: readonly JumpToEventKind[] = ['election', 'refusal', 'commit', 'fault', 'violation']
 
 function seek(session: Session, at: unknown): Promise<void> {
   if (typeof at !== 'string') return reject('The moment must be a string, like 12.480s or next election.')
@@ -370,9 +368,9 @@ function toMemberSnapshot(member: MemberView): MemberSnapshot {
 
 function inFlight(state: AppState, at: number): readonly FlightSnapshot[] {
   const out: FlightSnapshot[] = []
-  for (const { id, type, from, to, sent, arrivesAt, dropped } of state.run.flights.values()) {
-    const end = dropped?.at ?? arrivesAt
-    if (sent.at > at || end <= at) continue
+  for (const flight of state.run.flights.values()) {
+    if (!isInFlight(flight, at)) continue
+    const { id, type, from, to, sent, arrivesAt } = flight
     out.push({ id, type, from, to, sentAt: formatSimTime(sent.at), arrivesAt: formatSimTime(arrivesAt) })
   }
   return out.sort((a, b) => a.id - b.id)

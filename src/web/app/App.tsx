@@ -24,7 +24,7 @@ export function App({ session, children }: { readonly session: Session; readonly
 }
 
 function Page({ children }: { readonly children: ReactNode }) {
-  const lang = useLoadedLang()
+  const lang = useDisplayedLang()
   useDocumentAttributes(lang)
   return (
     <LangContext value={lang}>
@@ -37,7 +37,7 @@ function Page({ children }: { readonly children: ReactNode }) {
 }
 
 /** Returns the language to display. Switches to the selected language once its catalog has loaded. */
-function useLoadedLang(): Lang {
+function useDisplayedLang(): Lang {
   const wanted = useApp(({ view }) => view.lang)
   const [shown, setShown] = useState<Lang>(resolveLoadedLang(wanted))
   useEffect(() => {

@@ -7,6 +7,7 @@ import { screenStateToUrlHash, urlHashToDestination, type UrlScreenState } from 
 import { viewToUrlFields } from '../session/url/format-url.ts'
 import type { UrlDestination } from '../session/url/url-destination.ts'
 import type { UndoPoint } from '../../model/protocol/messages.ts'
+import { isPlayingOrHidden } from '../session/modes/modes.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
 const RATE_LIMIT = { updates: 60, perMs: 10_000 }
@@ -34,8 +35,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
     state,
     story: story.getSnapshot(),
     isInTour: tour.getState().isActive,
-    // A hidden tab resumes when it is shown again.
-    isPlaying: ['playing', 'hidden'].includes(modes.getSnapshot().value.playback),
+    isPlaying: isPlayingOrHidden(modes.getSnapshot()),
   })
 
   async function show(to: UrlDestination, isFirst: boolean): Promise<void> {

@@ -8,6 +8,7 @@ import { isAwaitingQuizAnswer, isAttemptingTask, selectDemoId } from '../session
 import { requestConsoleFocus } from '../ui/kit/focus.ts'
 import { setPresentationMode } from '../ui/shared/session-actions.ts'
 import { useShortcuts, type ShortcutActions } from '../ui/shared/use-shortcuts.ts'
+import { isSeekLocked } from '../session/commands/locks.ts'
 
 type Actions = ShortcutActions<typeof KEYMAP>
 
@@ -31,7 +32,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
 /** An embed's keys do what its control bar does. */
 function getEmbedActions(session: Session, isSpaceFree: boolean): Actions {
   const { embed, selection } = session.store.getState().view
-  const canSeek = embed?.lock !== 'seek' && embed?.lock !== 'all'
+  const canSeek = !isSeekLocked(embed)
   const { undo, redo, write, read, focusConsole } = getPageActions(session, () => undefined)
   return {
     ...(session.embed.status.getState().stepCount === 0 && { undo, redo, write, read }),

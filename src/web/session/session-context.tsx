@@ -22,6 +22,7 @@ import { isViewSwitch, type Command } from './commands/command.ts'
 import { DEFAULT_MEMBER } from './inside-member.ts'
 import { isCloseUp } from '../../model/frames/storage.ts'
 import { isStoryRecorded, type StoryState, getDetailLevel } from './story/story-state.ts'
+import { isActLocked } from './commands/locks.ts'
 
 const SessionContext = createContext<Session | null>(null)
 const NameShortenerContext = createContext(KEEP_NAMES)
@@ -142,7 +143,7 @@ export function useIsPlaying(): boolean {
 /** Returns true if the embed's `lock` or a recorded story forbids changing the run. */
 export function useActionsLocked(): boolean {
   const isRecorded = useStorySelector(isStoryRecorded)
-  return useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all') || isRecorded
+  return useApp(({ view }) => isActLocked(view.embed)) || isRecorded
 }
 
 /** Returns true if the run is live, so that whatever would fork it, replace it or need its future must not be offered. */

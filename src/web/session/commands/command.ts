@@ -19,6 +19,9 @@ import type { ClientFormFields, Notice, StageView, UiViewState } from '../store/
 import type { StoryMachineEvent } from '../story/story-machine.ts'
 import type { UrlDestination } from '../url/url-destination.ts'
 
+/** The kinds of event that `seekLandmark` jumps to, in the order of the menu. */
+export const LANDMARKS: readonly JumpToEventKind[] = ['election', 'refusal', 'commit', 'fault', 'violation']
+
 /** The fields of each command. Most have a method of the same name in `CommandMethods` or `EmbedPlayer`, which describes them. */
 interface CommandFields {
   act: { inputs: readonly Input[] }

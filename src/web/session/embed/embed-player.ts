@@ -12,12 +12,13 @@ import { PLAYGROUND_ROUTE } from '../pages/route.ts'
 import { getStoryStep } from '../steps/step-machine.ts'
 import { timeRest } from '../steps/step-timing.ts'
 import { type CompiledStoryStep, type Step, compileAction } from '../steps/step.ts'
-import type { UiViewState } from '../store/app-state.ts'
 import type { SessionParts, FirstRun } from '../session-parts.ts'
 import type { Command, CommandHandlers } from '../commands/command.ts'
 import { listPendingCommands } from '../commands/command-machine.ts'
 import { isFigureTask, isStoryNarrating, getDetailLevel, isAttemptingTask } from '../story/story-state.ts'
 import type { SavedEmbed } from './saved-embed.ts'
+import { changeView } from '../methods/view-methods.ts'
+import { isPlayingOrHidden } from '../modes/modes.ts'
 
 /**
  * The model of an embed's control bar. It maps the bar to the step player while a story plays, and to free play once the
@@ -112,8 +113,6 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
   const send = async (command: Command): Promise<void> => {
     await commands.dispatch(command)
   }
-  const changeView = (change: Partial<UiViewState>): void =>
-    store.setState(({ view }) => ({ view: { ...view, ...change } }))
 
   /** Returns the playback milliseconds at the start of free play's slider, and those that it spans. */
   const measureFreePlay = (): readonly [number, number] => {
@@ -142,7 +141,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
   }
 
   const hasEnded = (): boolean => findStep()?.next === null && player.getSnapshot().matches('waiting')
-  const isRunning = (): boolean => ['playing', 'hidden'].includes(modes.getSnapshot().value.playback)
+  const isRunning = (): boolean => isPlayingOrHidden(modes.getSnapshot())
 
   const listDots = (count: number): readonly number[] => {
     if (isNarrating()) return Array.from({ length: Math.max(0, count - 1) }, (_, i) => (i + 1) / count)
@@ -168,7 +167,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
   const becomePlayground = (): void => {
     const { embed } = store.getState().view
     since = frames.clock().at
-    if (embed !== null) changeView({ embed: { playground: 'cluster', ...embed } })
+    if (embed !== null) changeView(store, { embed: { playground: 'cluster', ...embed } })
   }
 
   /** Notices that the reader has left the story by acting or seeking. */
@@ -234,7 +233,9 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     const detail = getDetailLevel(story.getSnapshot(), store.getState().view)
     await commands.perform({ type: 'navigate', route: PLAYGROUND_ROUTE })
     // The story's layers stay, without the annotation of its step, unless they would not show the reader's writes.
-    changeView({ detail: hasLayer(detail, 'value') || hasLayer(detail, 'log') ? detail : FULL_DETAIL_LEVEL })
+    changeView(store, {
+      detail: hasLayer(detail, 'value') || hasLayer(detail, 'log') ? detail : FULL_DETAIL_LEVEL,
+    })
   }
 
   const takeOver = async (): Promise<void> => {
@@ -280,7 +281,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     modes.send({ type: 'PAUSE' })
     if (storySource !== null) {
       const { slider } = status.getState()
-      changeView({ embed, selection: null })
+      changeView(store, { embed, selection: null })
       await commands.perform({
         type: 'navigate',
         route: routeToStoryPage(storySource, embed?.clip?.first ?? 0),
@@ -290,7 +291,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
       if (slider !== null) story.send({ type: 'SLIDE', index: slider.index })
     } else {
       player.send({ type: 'CLOSE' })
-      changeView({ embed, stage, inside, focus, selection: null, line: null })
+      changeView(store, { embed, stage, inside, focus, selection: null, line: null })
       await commands.perform({
         type: 'load',
         recording: start.recording,
@@ -338,7 +339,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
       since = saved.run.since
       // Any site can frame an embed and send this, so it must not reach the other settings.
       const { stage, inside, focus } = saved.run.view
-      changeView({ stage, inside, focus })
+      changeView(store, { stage, inside, focus })
       const { recording, at, undo } = saved.run
       await commands.perform({ type: 'load', recording, at, options: { undo } })
     }

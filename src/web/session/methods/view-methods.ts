@@ -102,6 +102,6 @@ export function setView(store: StoreApi<AppState>, view: Partial<UiViewState>): 
   changeView(store, { showsSideView: false, ...(isPlayground && { isDetailsOpen: true }), ...view })
 }
 
-function changeView(store: StoreApi<AppState>, part: Partial<UiViewState>): void {
+export function changeView(store: StoreApi<AppState>, part: Partial<UiViewState>): void {
   store.setState(({ view }) => ({ view: { ...view, ...part } }))
 }

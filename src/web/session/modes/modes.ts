@@ -106,6 +106,11 @@ export function selectPlaybackMode(snapshot: UiModesSnapshot): PlaybackMode {
   }
 }
 
+/** Returns whether playback is running, or will resume when the hidden tab is shown again. */
+export function isPlayingOrHidden({ value: { playback } }: UiModesSnapshot): boolean {
+  return playback === 'playing' || playback === 'hidden'
+}
+
 /** Returns whether playback is running and not held. The playhead also waits for pending commands. */
 export function isPlayheadAdvancing(snapshot: UiModesSnapshot): boolean {
   return snapshot.value.playback === 'playing' && !snapshot.hasTag('held')

@@ -55,8 +55,6 @@ export interface RunState {
   /** Counts the loads, actions, undos and redos. Unlike `epoch`, it does not change with a seek. */
   readonly version: number
   readonly recording: Recording | null
-  /** Number of recorded inputs at or before the position of the latest reset. */
-  readonly done: number
   /** The time at which the run stops. */
   readonly maxMicros: SimMicros
   readonly undoable: boolean
@@ -217,8 +215,6 @@ interface DisplaySettings {
   readonly theme: ThemeSetting
   readonly lang: Lang
   readonly motion: 'full' | 'reduced'
-  /** Whether single-key shortcuts are on. */
-  readonly shortcuts: boolean
   /** Whether introductory lessons use the simplified layout, with few layers and no tabs, tools or timeline. */
   readonly simplifiesLessons: boolean
   /** Whether the stage is drawn for a projector, without its menus. A feature provides the screen around it. */

@@ -33,7 +33,6 @@ const EMPTY_RUN_STATE: RunState = {
   epoch: -1,
   version: 0,
   recording: null,
-  done: 0,
   maxMicros: MAX_RUN_MICROS,
   undoable: false,
   userActions: [],
@@ -84,5 +83,4 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   embed: null,
   showsFirstActionHint: true,
   isSummaryOpen: false,
-  shortcuts: true,
 }

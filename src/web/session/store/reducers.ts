@@ -48,7 +48,6 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     epoch: reset.epoch,
     version: reset.reason === 'seek' ? before.version : before.version + 1,
     recording: reset.recording,
-    done: reset.done,
     maxMicros: reset.maxMicros,
     undoable: reset.undoable,
     userActions: reset.undoPoints,

@@ -5,6 +5,7 @@ import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.t
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from './format-url.ts'
 import { resolveRunFromUrlHash, viewStateFromUrlHash, parseUrlHash } from './parse-url.ts'
+import { MAX_NAME_LENGTH } from '../../../model/input/member-name.ts'
 
 const recording: Recording = {
   version: RECORDING_VERSION,
@@ -54,6 +55,11 @@ test.each([
   ['lock=act&embed=stage', { embed: { parts: [], controls: 'full', lock: 'act' } }],
 ] as const)('parses %s', (hash, expected) => {
   expect(parseUrlHash(hash).state).toMatchObject(expected)
+})
+
+test.each(['member:*', 'file:*:member/snap/db'])('select=%s takes the longest member name', (pattern) => {
+  const member = 'n'.repeat(MAX_NAME_LENGTH)
+  expect(parseUrlHash(`select=${pattern.replace('*', member)}`).state.selection).toMatchObject({ member })
 })
 
 test('an unknown key produces a warning and the other keys still apply', () => {

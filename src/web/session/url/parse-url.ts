@@ -1,6 +1,7 @@
 import { fromBase64url, toBinaryString } from '../../../base/bytes.ts'
 import { shorten } from '../../../base/text.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
+import { MAX_NAME_LENGTH } from '../../../model/input/member-name.ts'
 import type { ClusterConfig } from '../../../model/recording/config.ts'
 import { parseLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import {
@@ -377,7 +378,7 @@ function parseEngine(text: string): UrlParseResult<string> {
 function parseSelectionParam(text: string): UrlParseResult<AppSelection> {
   const parts = text.split(':')
   const [kind = '', a = '', b = '', c = ''] = parts
-  const name = /^[A-Za-z0-9._-]{1,64}$/
+  const name = new RegExp(`^[\\w.-]{1,${MAX_NAME_LENGTH}}$`)
   const digits = /^\d{1,15}$/
   if (kind === 'member' && parts.length === 2 && name.test(a)) return ok({ kind: 'member', member: a })
   if (kind === 'member' && parts.length === 3 && name.test(a) && b === 'state')
@@ -398,8 +399,8 @@ function parseSelectionParam(text: string): UrlParseResult<AppSelection> {
   }
   const bytes = kind === 'key' && parts.length === 2 ? fromBase64url(a) : null
   if (bytes !== null) return ok({ kind: 'key', key: toBinaryString(bytes) })
-  const file = /^file:([A-Za-z0-9._-]{1,64}):(member\/[A-Za-z0-9./_-]{1,200})(?:@(\d{1,15}))?$/.exec(text)
-  if (file !== null) {
+  const file = /^file:([^:]+):(member\/[A-Za-z0-9./_-]{1,200})(?:@(\d{1,15}))?$/.exec(text)
+  if (file !== null && name.test(a)) {
     const [, member = '', path = '', offset] = file
     return ok({ kind: 'file', member, path, offset: offset === undefined ? null : Number(offset) })
   }

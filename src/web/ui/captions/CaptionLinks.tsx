@@ -26,6 +26,7 @@ import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import type { FrameCaption } from './frame-caption.ts'
 import { passFocusToMember } from '../kit/focus.ts'
+import { isSeekLocked } from '../../session/commands/locks.ts'
 
 interface CaptionLink {
   readonly label: string
@@ -402,12 +403,7 @@ function useFollowLink(event: TraceEvent | null): CaptionLink | null {
 
 /** Only the playground lets the user seek freely. */
 function selectCanSeek({ view: { embed }, route }: AppState): boolean {
-  return (
-    route.page === 'playground' &&
-    embed?.playground === undefined &&
-    embed?.lock !== 'seek' &&
-    embed?.lock !== 'all'
-  )
+  return route.page === 'playground' && embed?.playground === undefined && !isSeekLocked(embed)
 }
 
 const WRITES: ReadonlySet<string> = new Set(['put', 'del', 'delete', 'txn'])

@@ -11,6 +11,7 @@ import { subscribeToAnimationFrame, subscribeToBeat } from '../shared/frame-loop
 import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
 import { describePlayhead } from '../timeline/TimeSlider.tsx'
 import styles from './EmbedBar.module.css'
+import { isSeekLocked } from '../../session/commands/locks.ts'
 
 /**
  * The one control bar of an embed: Play, the slider, and *Take over* or *Start over*. A task has `children` in place of
@@ -94,7 +95,7 @@ function ProgressSlider() {
   const session = useSession()
   const { embed } = session
   const { dots, step, stepCount } = useStore(embed.status)
-  const isLocked = useApp(({ view }) => view.embed?.lock === 'seek' || view.embed?.lock === 'all')
+  const isLocked = useApp(({ view }) => isSeekLocked(view.embed))
   const [track, input] = [useRef<HTMLDivElement>(null), useRef<HTMLInputElement>(null)]
   useEffect(() => {
     let drawn = ''

@@ -41,6 +41,13 @@ test('an unchanged form starts the playground’s own run', () => {
   expect(parseClusterForm(FORM)).toEqual({ ok: true, value: DEFAULT_RECORDING })
 })
 
+test('the form accepts the largest seed that a URL can have', () => {
+  const { recording } = resolveRunFromUrlHash(parseUrlHash(`seed=${Number.MAX_SAFE_INTEGER}`).state)
+  expect(parseClusterForm(recordingToClusterForm(recording))).toMatchObject({
+    value: { seed: recording.seed },
+  })
+})
+
 test('default settings are omitted from the URL', () => {
   const parsed = parseClusterForm({ ...FORM, workload: '1', snapshotCount: '50', walSegmentBytes: '4096' })
   assert(parsed.ok, 'the defaults are valid')
@@ -66,7 +73,7 @@ test.each([
   [{ electionMs: '499' }, { why: 'too-short', min: 500 }],
   [{ workload: '' }, { why: 'not-integer', field: 'workload', min: 0, max: 1000 }],
   [{ snapshotCount: '0' }, { why: 'not-integer', field: 'snapshotCount', min: 1, max: 1_000_000_000 }],
-  [{ seed: '1.5' }, { why: 'not-integer', field: 'seed', min: 0, max: 999_999_999 }],
+  [{ seed: '1.5' }, { why: 'not-integer', field: 'seed', min: 0, max: Number.MAX_SAFE_INTEGER }],
 ])('rejects %o', (typed, problem) => {
   expect(parseClusterForm({ ...FORM, ...typed })).toEqual({ ok: false, error: problem })
 })

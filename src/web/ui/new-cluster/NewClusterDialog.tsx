@@ -136,7 +136,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
           label={t('seed')}
           hint={t('seedHint')}
           unit=""
-          range={[0, MAX_RANDOM_SEED]}
+          range={[0, Number.MAX_SAFE_INTEGER]}
           value={form.seed}
           onChange={(seed) => update({ seed })}
         />
@@ -309,11 +309,9 @@ export function parseClusterForm(form: NewClusterFormValues): Result<Recording, 
   const { walSegmentBytes, maxWals, snapshotCount, snapshotCatchUpEntries } = DEFAULT_RECORDING.config
   if (config.walSegmentBytes <= walSegmentBytes) config = { ...config, maxWals }
   if (config.snapshotCount <= snapshotCount && !form.isPaper) config = { ...config, snapshotCatchUpEntries }
-  if (!/^\d{1,9}$/.test(form.seed))
-    return err({ why: 'not-integer', field: 'seed', min: 0, max: MAX_RANDOM_SEED })
+  if (!/^\d+$/.test(form.seed) || !Number.isSafeInteger(Number(form.seed)))
+    return err({ why: 'not-integer', field: 'seed', min: 0, max: Number.MAX_SAFE_INTEGER })
   // Each value is valid on its own, so the only possible conflict is an election timeout that is too short.
   if (validateClusterConfig(config) !== null) return err({ why: 'too-short', min: 5 * config.heartbeatMs })
   return ok(createPlaygroundRecording(Number(form.seed), config))
 }
-
-const MAX_RANDOM_SEED = 999_999_999

@@ -11,6 +11,7 @@ import { getMessageActions } from '../stage/controls/stage-actions.ts'
 import styles from './Card.module.css'
 import { Card, FieldTable } from './Card.tsx'
 import { describeFate, describeMessage } from './message-fields.ts'
+import { isSeekLocked } from '../../session/commands/locks.ts'
 
 /**
  * Shows any message of the run: its fields, and what has become of it by the playhead. It fills its parent's width, and
@@ -35,7 +36,7 @@ function LoadedCard({ details }: { readonly details: MessageDetails }) {
   const texts = useTexts('selectionCard')
   const session = useSession()
   const isLocked = useActionsLocked()
-  const canSeek = useApp(({ view: { embed } }) => embed?.lock !== 'seek' && embed?.lock !== 'all')
+  const canSeek = useApp(({ view: { embed } }) => !isSeekLocked(embed))
   const { fate, sent } = details
   const isRaft = sent.type.startsWith('Msg')
   const [from, to] = [clientDisplayName(sent.from, t.lang), clientDisplayName(sent.to, t.lang)]

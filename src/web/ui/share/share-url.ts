@@ -1,5 +1,6 @@
 import { parseHashParams, withHashParams } from '../../../base/hash-params.ts'
 import { type EmbedAttribute, INSTALL_PATH } from '../../../embed/snippet.ts'
+import { isCloseUp } from '../../../model/frames/storage.ts'
 import { formatPos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
 import { createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
@@ -19,9 +20,9 @@ export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, '
 export function toShareUrl(link: string, recording: Recording): string {
   const params = parseHashParams(link)
   // In the views of storage, `select` names the opened member, and opens no menu. In the sequence view it opens a card.
+  const view = params.get('view') ?? ''
   const opensMenu =
-    !/^(inside|wal|revisions|db|sequence)$/.test(params.get('view') ?? '') &&
-    /^(member|link|msg|client|partition)\b/.test(params.get('select') ?? '')
+    !isCloseUp(view) && view !== 'sequence' && /^(member|link|msg|client)\b/.test(params.get('select') ?? '')
   const shared = opensMenu ? withHashParams(link, { select: null }) : link
   const run = runToUrlFields(recording)
   const isAttempt = ['exercise', 'story'].some((key) => params.has(key))

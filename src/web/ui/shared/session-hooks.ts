@@ -1,4 +1,4 @@
-import { useEffect, useState, useRef } from 'react'
+import { useEffect, useEffectEvent, useState } from 'react'
 
 import { useSession, useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
@@ -35,12 +35,13 @@ export function useRetainedState<T>(name: string, initial: T): readonly [T, (val
 export function useThrottledSelector<T>(selector: (state: AppState) => T, everyMs: number): T {
   const { store } = useSession()
   const [value, setValue] = useState(() => selector(store.getState()))
-  const selectorRef = useRef(selector)
+  const select = useEffectEvent(selector)
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
     const update = (): void => {
       timer = undefined
-      setValue(() => selectorRef.current(store.getState()))
+      const selected = select(store.getState())
+      setValue(() => selected)
     }
     update()
     const stop = store.subscribe(() => {

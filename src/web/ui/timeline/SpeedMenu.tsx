@@ -11,6 +11,7 @@ import type { JumpToEventKind } from '../../../model/protocol/messages.ts'
 import { PLAYBACK_ICON_PROPS, StepButton } from './PlaybackButtons.tsx'
 import { PLAYBACK_STEP_UNITS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
+import { LANDMARKS } from '../../session/commands/command.ts'
 
 /**
  * A popover for choosing the speed, stepping, running until a condition holds, and jumping to the previous or next
@@ -195,8 +196,6 @@ function RunUntilButtons({ onClose }: { readonly onClose: () => void }) {
     </div>
   )
 }
-
-const LANDMARKS: readonly JumpToEventKind[] = ['election', 'refusal', 'commit', 'fault', 'violation']
 
 /** One menu row for each kind of landmark event, with Previous and Next buttons. */
 function JumpToEventRows({ onClose }: { readonly onClose: () => void }) {

@@ -12,9 +12,10 @@ import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 import { useApp, useActionsLocked, useUiModeSelector } from '../../../session/session-context.tsx'
 import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
-import type { ConsoleView } from '../../../../model/panels/console.ts'
+import type { ConsoleLine, ConsoleView } from '../../../../model/panels/console.ts'
 import { requestConsoleFocus } from '../../kit/focus.ts'
 import controls from '../../kit/controls.module.css'
+import { useRetainedState } from '../../shared/session-hooks.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './ConsolePanel.module.css'
 import { ConsoleCommandBlock } from './ConsoleCommandBlock.tsx'
@@ -23,15 +24,10 @@ import { useSubmitConsoleInput } from './use-console-input.ts'
 
 const EMPTY_CONSOLE: ConsoleView = { lines: [], next: 'command', foreground: null, endpoints: [] }
 const CONSOLE_QUERY = { about: 'console' } as const
-/** Number of the first console line that the user has not cleared. Kept until the page is reloaded. */
-let clearedTo = 0
 
-/**
- * Returns the number of the first unfinished line. Clearing stops there, so that running and queued commands stay
- * visible.
- */
-function firstUnfinishedLine(lines: ConsoleView['lines']): number {
-  return lines.find(({ endedAt }) => endedAt === null)?.number ?? (lines.at(-1)?.number ?? -1) + 1
+/** Identifies a line. Its number alone does not, because another run or branch uses the same numbers. */
+function lineKey({ number, typedAt, text }: ConsoleLine): string {
+  return `${number} ${typedAt.at} ${text}`
 }
 
 /** The "Console" panel: the user's terminal at the playhead. */
@@ -43,31 +39,32 @@ export function ConsolePanel() {
   )
   const locked = useActionsLocked()
   const type = useSubmitConsoleInput(response)
-  const [cleared, setCleared] = useState(clearedTo)
+  const [lastCleared, setLastCleared] = useRetainedState<string | null>('console.lastCleared', null)
   const [chosen, setChosen] = useState<number | null>(null)
   const shown = consoleView ?? EMPTY_CONSOLE
-  const lines = shown.lines.filter(({ number }) => number >= cleared)
-  const hidden = shown.lines.length - lines.length
+  const hidden = shown.lines.findIndex((line) => lineKey(line) === lastCleared) + 1
+  // Once the line is gone, forget it, so that the same command does not vanish if it is entered again.
+  if (consoleView !== null && hidden === 0 && lastCleared !== null) setLastCleared(null)
+  const lines = shown.lines.slice(hidden)
   const last = lines.at(-1)
   const body = useStickToBottom(`${last?.number ?? ''} ${last?.pieces.length ?? 0} ${last?.exit ?? ''}`)
-  const clear = (to: number): void => setCleared((clearedTo = to))
+  /** Hides the lines before the first unfinished one, so that running and queued commands stay visible. */
+  const clear = (): void => {
+    const unfinished = lines.findIndex(({ endedAt }) => endedAt === null)
+    const line = unfinished < 0 ? last : lines[unfinished - 1]
+    if (line !== undefined) setLastCleared(lineKey(line))
+  }
   return (
     <section className={styles.panel} aria-label={t('panel.console')} onPointerUp={focusPromptOnClick}>
       <div className={styles.body} ref={body}>
-        {hidden > 0 && <ShowClearedButton n={hidden} show={() => clear(0)} />}
+        {hidden > 0 && <ShowClearedButton n={hidden} show={() => setLastCleared(null)} />}
         {consoleView !== null && lines.length === 0 && <EmptyConsole type={type} locked={locked} />}
         {lines.length > 0 && (
           <Transcript lines={lines} chosen={chosen} choose={setChosen} type={locked ? null : type} />
         )}
         {typeof response === 'string' && <p role="alert">{response}</p>}
       </div>
-      {!locked && (
-        <ConsolePrompt
-          consoleView={shown}
-          type={type}
-          clear={() => clear(firstUnfinishedLine(shown.lines))}
-        />
-      )}
+      {!locked && <ConsolePrompt consoleView={shown} type={type} clear={clear} />}
     </section>
   )
 }

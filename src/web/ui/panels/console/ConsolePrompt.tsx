@@ -68,7 +68,8 @@ export function ConsolePrompt({
   const complete = async (): Promise<void> => {
     const caret = field.current?.selectionStart ?? draft.length
     const response = await session.queryPanel({ about: 'completion', text: draft, caret })
-    if (!response.ok) return
+    // The user may have typed on while the worker responded.
+    if (!response.ok || field.current?.value !== draft) return
     const { line, at, choices: left } = applyTabCompletion(draft, caret, response.value.view.completion)
     setDraft(line)
     setChoices(left)

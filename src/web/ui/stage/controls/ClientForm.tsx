@@ -12,6 +12,7 @@ import { usePlayheadEffect } from '../../shared/frame-loop.ts'
 import styles from './ClientForm.module.css'
 import { formatCommand, formatRequestState } from '../../../../renderer/shared/request-text.ts'
 import { Form } from '../../kit/Form.tsx'
+import { isActLocked } from '../../../session/commands/locks.ts'
 
 /** Number of requests that are visible without scrolling. */
 const VISIBLE_REQUESTS = 3
@@ -25,7 +26,7 @@ export function ClientForm({ onSent }: { readonly onSent?: () => void }) {
   const [world, selection, locked] = useApp(({ moment, view }) => [
     moment?.world ?? null,
     view.selection,
-    view.embed?.lock === 'act' || view.embed?.lock === 'all',
+    isActLocked(view.embed),
   ])
   const client =
     selection?.kind === 'client' ? world?.clients.find((one) => one.name === selection.client) : undefined

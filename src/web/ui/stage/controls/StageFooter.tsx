@@ -10,6 +10,7 @@ import { EntryCard } from '../../selection-card/EntryCard.tsx'
 import { MemberCard } from '../../selection-card/MemberCard.tsx'
 import { WalRecordCard } from '../../selection-card/WalRecordCard.tsx'
 import { ClientForm } from './ClientForm.tsx'
+import { isActLocked } from '../../../session/commands/locks.ts'
 
 /**
  * Holds the controls that must not cover a member: the client form, a card or the selection toolbar. It sits
@@ -30,7 +31,7 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   )
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
-  const locked = embed?.lock === 'act' || embed?.lock === 'all'
+  const locked = isActLocked(embed)
   const isLocked = useActionsLocked()
   const target = selectionToStageItem(selection)
   // The sequence view shows a message's card itself.

@@ -12,6 +12,7 @@ import { useShortcuts } from '../../shared/use-shortcuts.ts'
 import { findFaultTarget, isNetworkFaulty, createPowerInput } from '../../../session/fault-inputs.ts'
 import { playAction, togglePartition } from '../../shared/session-actions.ts'
 import { focusMember } from '../../kit/focus.ts'
+import { isSeekLocked } from '../../../session/commands/locks.ts'
 
 /** Supplies the actions of the shortcuts in the `stage` scope. */
 export function useStageShortcuts(
@@ -93,7 +94,7 @@ export function useStageShortcuts(
   /** Pauses and cycles through the messages in flight. If there is none, steps to the next message first. */
   const openNextMessage = async (): Promise<void> => {
     session.pause()
-    if (listInFlight().length === 0 && session.store.getState().view.embed?.lock !== 'seek')
+    if (listInFlight().length === 0 && !isSeekLocked(session.store.getState().view.embed))
       await session.step(1, 'message')
     const ids = listInFlight()
     const id = ids.find((one) => selection?.kind === 'message' && one > selection.id) ?? ids[0]
