@@ -7,8 +7,12 @@ import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
 import { drawStepPoster } from '../../src/renderer/poster/step-poster.ts'
 import { getPlaylistLinks } from '../../src/story/guide/guide.ts'
 import { proseToText } from '../../src/story/page/page.ts'
+import { createTestRecording } from '../support/runs.ts'
+import { samplePlayback } from '../support/playback-samples.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
 import { getStoryStills } from '../support/story-stills.ts'
+import { drawTestStage } from '../support/worlds.ts'
+import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
 
 const LECTURE = getPlaylistLinks(readGuide('en'), 'raft-lecture').map(({ name }) => name)
 const PROJECTOR = { width: 709, height: 309, isPresenting: true }
@@ -158,4 +162,29 @@ test.each(SIZES)('a resting vote request covers no member at $width px', (size) 
     const nearest = { x: clamp(center.x, x, x + width), y: clamp(center.y, y, y + height) }
     expect(distance(center, nearest)).toBeGreaterThan(box.width / 2)
   }
+})
+
+test('in free play on a projector, the Logs view shows the longest sample writes whole', () => {
+  const writes = ['city=cairo', 'city=tokyo', 'tea=lemon']
+  const recording = createTestRecording(
+    writes.map((write, i) => {
+      const [key = '', value = ''] = write.split('=')
+      return {
+        pos: { at: 2_500_000 + 100_000 * i, seq: 0 },
+        input: { kind: 'client', client: 'c1', to: ['n1'], request: { verb: 'put', key, value } },
+      }
+    }),
+  )
+  const { world, entries, at } = [...samplePlayback(recording, { to: 3_500_000, stepMs: 500 })].at(-1)!
+  const { marks } = drawTestStage(world, {
+    size: SIZES[0]!,
+    isFreePlay: true,
+    logs: { notation: false, end: null, entry: null },
+    entryAt: (index, term, member) => entries.get(entryIndexTermKey(index, term), member),
+    at,
+  })
+  const labels = marks.flatMap((mark) =>
+    /^entry:n1:.*label/.test(mark.id) && 'text' in mark ? mark.text : [],
+  )
+  expect(labels).toEqual(writes)
 })

@@ -78,10 +78,11 @@ const TABLE = {
 const LANE = { height: 26, minPitchShare: 0.8 }
 /** A cell's height as a share of the row pitch. Close rows of labeled cells need more of it. */
 const CELL_SHARE = { usual: 0.64, close: 0.74 }
-/** The largest sizes in pixels of what is beside the cells. They give up room to a table that has to be brief. */
+/** The largest sizes in pixels of what is beside the cells. They give up room to a projector's large labels, and to a table that has to be brief. */
 const LIMITS = {
   narrow: { radius: 14, arcWidth: 16, gutterWidth: NARROW_BRACKET_WIDTH },
   usual: { radius: Infinity, arcWidth: 130, gutterWidth: 340 },
+  projector: { radius: Infinity, arcWidth: 32, gutterWidth: 246 },
   labeled: { radius: 22, arcWidth: 48, gutterWidth: 238 },
   notation: { radius: 22, arcWidth: 38, gutterWidth: 208 },
 }
@@ -134,8 +135,9 @@ export function layoutLogRows(
     TABLE[isNarrow && size.isPresenting !== true ? 'narrowPitch' : isBrief ? 'briefPitch' : 'pitch']
   const hasTable = variables.length > 0 && width - variables.length * pitch >= TABLE.minRestWidth
   const table = hasTable ? { variables, pitch, isBrief } : undefined
+  const plain = size.isPresenting === true && !notation && !isNarrow ? 'projector' : 'usual'
   const limits =
-    LIMITS[table?.isBrief !== true ? 'usual' : isNarrow ? 'narrow' : notation ? 'notation' : 'labeled']
+    LIMITS[table?.isBrief !== true ? plain : isNarrow ? 'narrow' : notation ? 'notation' : 'labeled']
   const radius = Math.min(fitDiscRadius(rowPitch), isNarrow ? 24 : 0.04 * width + 4, limits.radius)
   // Just above the narrow layout, the arcs give up room so that the cells keep their labels.
   const arcWidth = Math.min(

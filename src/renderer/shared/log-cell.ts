@@ -308,6 +308,9 @@ function shortenWrite(label: string, room: number, size: number): string {
   const split = label.indexOf('=')
   if (whole === label || split < 0) return whole
   const value = truncateText(label.slice(split), 0.7 * room, size, true)
+  // A whole value says more than the stumps of both.
+  const bare = label.slice(split + 1)
+  if (value !== `=${bare}` && truncateText(bare, room, size, true) === bare) return bare
   return (
     truncateText(
       label.slice(0, split),
