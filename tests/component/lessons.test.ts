@@ -103,6 +103,15 @@ test('an introductory lesson hides most layers, and E shows full detail at the s
   expect(page.hash).toContain('step=3')
 })
 
+test('full detail in the lessons leaves a figure its own layers', async () => {
+  const page = await openPage('#lesson=heartbeats&step=3', STILL)
+  await page.user.keyboard('e')
+  await page.goto('#lesson=heartbeats&step=3&embed=stage+narration')
+  await page.reload()
+  expect(page.getByTestId('stage')).toHaveTextContent('leader')
+  expect(page.getByTestId('stage')).not.toHaveTextContent('WAL')
+})
+
 test('a glossary term opens a definition, which closes without leaving the story and links to a scene', async () => {
   const page = await openPage('#scene=up-to-date-log&step=3', STILL)
   const term = page.getAllByRole('button', { name: 'vote' })[0]!

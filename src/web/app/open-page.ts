@@ -47,7 +47,8 @@ export function createSessionFromUrl(
     undo: undoStackFromHistoryState(),
     view: {
       ...first.view,
-      simplifiesLessons: readBrowserStorage('lessons') !== 'all',
+      // A figure has the layers that its author chose, and no switch for them.
+      simplifiesLessons: first.url.embed !== null || readBrowserStorage('lessons') !== 'all',
       ...(liveRun && { embed: null }),
     },
     tour: { isActive: first.isInTour && liveRun === undefined },
