@@ -53,6 +53,8 @@ test('the tab shows the past, opens an arrow, unfolds heartbeats and keeps playi
 test('a stretch can be chosen by mouse or keyboard', async ({ page, site }) => {
   await page.goto(`${site}${AFTER_WRITE}&view=sequence`)
   const { x, y } = await findRequest(page)
+  const keys = page.getByText('Up and Down open a message')
+  await expect(keys).toBeHidden()
   await page.mouse.move(x, y)
   await page.mouse.down()
   await page.mouse.move(x + 80, y, { steps: 3 })
@@ -63,6 +65,7 @@ test('a stretch can be chosen by mouse or keyboard', async ({ page, site }) => {
   for (const key of ['ArrowDown', 'Shift+ArrowDown', '+', 'ArrowLeft']) await page.keyboard.press(key)
   await expect(page).toHaveURL(/select=msg/)
   await expect(page.locator('[data-mark=stretch]')).toHaveCount(1)
+  await expect(keys).toBeVisible()
 })
 
 test('an exported image shows only the chosen stretch', async ({ page, site }) => {
