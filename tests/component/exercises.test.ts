@@ -113,3 +113,15 @@ test('the action bar’s own writes solve the exercise on two leaders', async ()
   await advanceTime(page, 0.3)
   expect(readStoryState(page)).toBe('solved')
 })
+
+test('the last hint solves the exercise on snapshots, without a wait', async () => {
+  const page = await openPage('#exercise=snapshot-transfer', { reducedMotion: true })
+  await clickPowerButton(page, 'n2')
+  for (let i = 0; i < 2; i++) {
+    await chooseFromMenu(page, 'More actions', 'Write 10 times')
+    await advanceTime(page, 0.5)
+  }
+  await clickPowerButton(page, 'n2')
+  await advanceTime(page, 1)
+  expect(readStoryState(page)).toBe('solved')
+})

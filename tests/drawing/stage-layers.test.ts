@@ -301,7 +301,7 @@ test.each([688, 358])('at %i px, the quorum has a seat for each voter, clear of 
 })
 
 test.each([688, 358])('at %i px, the article shows a large tally, a watch and a bare index', (width) => {
-  const election = drawStep(playBuiltInStory('article-election'), 2, width)
+  const election = drawStep(playBuiltInStory('article-election'), 3, width)
   const tally = election.find(({ id }) => /^quorum:n\d:text$/.test(id))
   expect(tally?.kind === 'text' && tally.size).toBeGreaterThan(15)
   expect(listTexts(drawStep(playBuiltInStory('article-history'), -1, width), /^note:/)).toEqual([

@@ -6,7 +6,7 @@ import type { StoryOutline } from '../../story/page/outline.ts'
 export class ExerciseGoalTracker {
   /**
    * The status of every goal part: true for reached goals, the current value for the next goal, and false for later
-   * ones.
+   * ones. A goal that already held when its turn came counts as false, since it has to be reached again.
    */
   parts: readonly boolean[] = []
   /** For each part of every goal, whether it earns nothing by itself. Set by the first update. */
@@ -45,11 +45,12 @@ export class ExerciseGoalTracker {
       .flatMap(splitGoalConjuncts)
       .map((part) => part.test(context) || limitsTerm(part))
     const current = splitGoalConjuncts(goal).map((part) => part.test(context))
+    const holds = current.every(Boolean)
+    if (!holds) this.armed = true
     this.parts = this.goals.flatMap((one, i) =>
-      i === this.done ? current : splitGoalConjuncts(one).map(() => i < this.done),
+      i === this.done && this.armed ? current : splitGoalConjuncts(one).map(() => i < this.done),
     )
-    if (!current.every(Boolean)) this.armed = true
-    else if (this.armed) {
+    if (holds && this.armed) {
       this.done++
       this.armed = this.goals[this.done]?.test(context) === false
     }

@@ -89,7 +89,7 @@ test('goals are reached in order, each only by turning from false to true', () =
     tracker.update(context)
     return `${tracker.reached} ${tracker.parts.map(Number).join('')}`
   })
-  expect(progress).toEqual(['0 100', '0 000', '1 100', '1 110', '2 111'])
+  expect(progress).toEqual(['0 000', '0 000', '1 100', '1 110', '2 111'])
 })
 
 test.each([
