@@ -30,7 +30,13 @@ export function SceneListDialog({
     buttons[(at + offset + buttons.length) % buttons.length]?.focus()
   }
   return (
-    <Dialog label={t('places')} className={styles.dialog} onClose={onClose}>
+    <Dialog
+      label={t('places')}
+      className={styles.dialog}
+      onClose={onClose}
+      // A click on the backdrop has the dialog itself as its target.
+      onClick={({ target, currentTarget }) => target === currentTarget && onClose()}
+    >
       <ol ref={list} onKeyDown={move}>
         {items.map(({ id, name, isCurrent, event }) => (
           <li key={id}>
