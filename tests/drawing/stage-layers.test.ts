@@ -300,14 +300,10 @@ test.each([688, 358])('at %i px, the quorum has a seat for each voter, clear of 
   }
 })
 
-test.each([688, 358])('at %i px, the article shows a large tally, a watch and a bare index', (width) => {
+test.each([688, 358])('at %i px, the article shows a large tally and a bare index', (width) => {
   const election = drawStep(playBuiltInStory('article-election'), 3, width)
   const tally = election.find(({ id }) => /^quorum:n\d:text$/.test(id))
   expect(tally?.kind === 'text' && tally.size).toBeGreaterThan(15)
-  expect(listTexts(drawStep(playBuiltInStory('article-history'), -1, width), /^note:/)).toEqual([
-    'c2 watches tea',
-    '4: tea=hot · 5: del tea · 6: tea=iced',
-  ])
   const compaction = drawStep(playBuiltInStory('article-compaction'), 0, width)
   expect(listTexts(compaction, /^index:\d.*:(revision|value)$/)).toEqual(['2', '3', '3', '4', '5', '×', '6'])
 })
@@ -315,7 +311,7 @@ test.each([688, 358])('at %i px, the article shows a large tally, a watch and a 
 test.each([688, 358])('at %i px, the article’s lost write stays in its row, struck out', (width) => {
   const countStrikes = (story: PlayedStory) =>
     drawStep(story, -1, width).filter(({ id }) => /^lost:n3:.*strike$/.test(id)).length
-  expect(listStoryVariants(playBuiltInStory('article-stale-log')).map(countStrikes)).toEqual([0, 1])
+  expect(listStoryVariants(playBuiltInStory('article-stale-log')).map(countStrikes)).toEqual([1, 0])
 })
 
 test('the article’s power failure loses the entry, only its row, or neither', () => {

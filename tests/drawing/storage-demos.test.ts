@@ -67,7 +67,7 @@ test('before the purge, each closed file says why it goes or stays, and only tho
       textsOf(before, /\.wal:status$/)
         .toSorted()
         .join(' | '),
-    ).toMatch(/^(all in the db.* \| ){2}stays|need.*( \| (to be purged|will go)){2}$/)
+    ).toMatch(/^(before the snapshot.* \| ){2}stays|need.*( \| (to be purged|will go)){2}$/)
     const binned = frames.flatMap((marks) => {
       const bin = marks.find(({ id }) => id === 'wal:bin')!
       return marks.filter(

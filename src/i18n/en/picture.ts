@@ -315,7 +315,7 @@ export const picture = {
   neededBrief: 'needed',
   kept: (p: { keep: number }) => `not needed, but among the newest ${p.keep} files`,
   keptBrief: (p: { keep: number }) => `in the last ${p.keep}`,
-  released: 'all in the db: the next purge deletes it',
+  released: 'before the snapshot: the next purge deletes it',
   segmentName: (p: { seq: number; index: number; hex: string }) =>
     `new file ${p.seq}, from entry ${p.index} (hex ${p.hex})`,
   firstEntry: (p: { index: number; hex: string }) => `from entry ${p.index} (hex ${p.hex})`,

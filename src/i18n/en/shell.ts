@@ -157,7 +157,7 @@ export const embed = {
   needsLeader: 'Wait for an election, which needs a majority of the members.',
   needsFollower: 'Restart a member first.',
   wouldLackQuorum: (p: { name: string; quorum: number; up: number }) =>
-    `With ${p.name}, the quorum would be ${p.quorum}, but only ${p.up} would be running.`,
+    `A member is unreachable. With ${p.name}, the quorum would be ${p.quorum}, but only ${p.up} would be running.`,
 }
 
 export const timeline = {

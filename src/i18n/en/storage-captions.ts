@@ -68,7 +68,7 @@ export const storageTexts: StorageTexts = {
   },
   'db-committed': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)}’s db file catches up to entry ${e.index}.`} It is flushed in batches, so it always lags a little behind the WAL.`,
+      p`${b`${memberTextPart(e.member)}’s db file catches up to entry ${e.index}.`} It is flushed in batches, so it can lag behind the WAL.`,
     question: () => p`Why can the db lag behind the WAL?`,
     answer: (e) =>
       p`Rewriting B+tree pages for every write would be slow, and clients need not wait for it. After a crash, ${memberTextPart(e.member)} would find entry ${e.index} recorded in the db, and apply the later ones from the WAL.`,

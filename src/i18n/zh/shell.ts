@@ -147,7 +147,8 @@ export const embed: Catalog<'embed'> = {
   notAdded: (p) => `要先把 ${p.name} 添加到集群里。`,
   needsLeader: '现在没有领导者。要有过半成员在线，才能选出新的。',
   needsFollower: '现在没有跟随者。先重启一个成员。',
-  wouldLackQuorum: (p) => `加上 ${p.name}，法定人数就是 ${p.quorum}，但目前只有 ${p.up} 个成员在线。`,
+  wouldLackQuorum: (p) =>
+    `有成员失联。加上 ${p.name}，法定人数就是 ${p.quorum}，但目前只有 ${p.up} 个成员在线。`,
 }
 
 export const timeline: Catalog<'timeline'> = {

@@ -66,7 +66,7 @@ export const storageTexts: StorageTexts = {
   },
   'db-committed': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} 的 db 文件已写到条目 ${e.index}。`}db 是成批落盘的，所以总比 WAL 落后一点。`,
+      p`${b`${memberTextPart(e.member)} 的 db 文件已写到条目 ${e.index}。`}db 是成批落盘的，所以可能落后于 WAL。`,
     question: () => p`db 为什么可以落后于 WAL？`,
     answer: (e) =>
       p`每次写入都重写 B+ 树的页太慢，客户端也不必等它。万一宕机，${memberTextPart(e.member)} 会从 db 里读到它已包含条目 ${e.index}，再从 WAL 应用之后的条目。`,
@@ -129,7 +129,7 @@ export const storageTexts: StorageTexts = {
           : p`db 还缺${range(e.next, e.last)}，确认已提交后就会应用。`
       return e.isRepaired
         ? p`${b`${memberTextPart(e.member)} 重启，截掉了 WAL 末尾残缺的记录。`}记录不完整，说明它没有 fsync 过。日志从条目 ${e.last} 之后继续。`
-        : p`${b`${memberTextPart(e.member)} 重启：从 db 重建索引，从 WAL 重建日志。`}${rest}`
+        : p`${b`${memberTextPart(e.member)} 重启：从 db 重建键索引，从 WAL 重建日志。`}${rest}`
     },
     question: (e) => p`${memberTextPart(e.member)} 怎样恢复内存？`,
     answer: (e) =>

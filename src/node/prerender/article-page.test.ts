@@ -25,7 +25,7 @@ const CLAIMS: readonly (readonly [claim: string, figure: string | null, words: s
   ['etcd refuses the opposite order', null, 'on by default, refuses the request'],
   ['every member returns the same value', 'reads', 'has applied that much, and answers hot'],
   ['a majority commits a write', 'commit', 'so it is committed'],
-  ['history can be read and watched', 'read-the-past', 'At revision 2, the tea is cold'],
+  ['history can be read and watched', 'history', 'At revision 2, the tea is cold'],
   ['nothing is overwritten', 'history', 'added beside cold'],
   ['compaction bounds the history', 'compaction', 'deletes cold and warm'],
   ['an atomic change is one revision', null, 'raises it just once'],

@@ -49,6 +49,11 @@ function ExerciseToolbar() {
   )
 }
 
+/** The timeline covers at least this long, so that the gaps of different runs can be compared. */
+const MIN_SPAN_MICROS = 8_000_000
+/** The share of its width that shows the old leader. */
+const LEAD_IN = 0.15
+
 /** Draws the latest leader change to scale: the old leader, the leaderless gap and the new leader. */
 function LeaderChangeTimeline() {
   const t = useShortNames(useT('guide'))
@@ -59,8 +64,8 @@ function LeaderChangeTimeline() {
     .slice(-2)
   if (before === undefined || after === undefined) return <div className={styles.time} />
   const gap = after.from - before.to
-  const start = before.to - gap / 2
-  const x = (at: number): string => `${(100 * (at - start)) / Math.max(now - start, 2.1 * gap)}%`
+  const span = Math.max(MIN_SPAN_MICROS, 1.6 * gap, (now - before.to) / (1 - LEAD_IN))
+  const x = (at: number): string => `${100 * (LEAD_IN + (at - before.to) / span)}%`
   const label = t('leaderless', { seconds: formatSeconds(gap) })
   return (
     <svg className={styles.time} role="img" aria-label={label}>
@@ -73,7 +78,7 @@ function LeaderChangeTimeline() {
       <text x={x(after.from)} y="14">
         {t('leadsNow', { name: after.member })}
       </text>
-      <text x={x(before.to + gap / 2)} y="50" textAnchor="middle" fontWeight={WEIGHT.bold}>
+      <text x={x(before.to)} y="50" fontWeight={WEIGHT.bold}>
         {label}
       </text>
     </svg>
