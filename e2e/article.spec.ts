@@ -66,7 +66,7 @@ test('etcd refuses to add the replacement first, as the article says', async ({ 
   await expectLive(figure)
   const waitForError = await watchForText(
     locateFrame(figure).locator('body'),
-    'failed: etcdserver: unhealthy cluster With n4, the quorum would be 3',
+    'failed: etcdserver: unhealthy cluster A member is unreachable. With n4, the quorum would be 3',
   )
   await locateFrame(figure).getByRole('button', { name: 'Add n4' }).click()
   await waitForError()

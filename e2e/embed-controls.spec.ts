@@ -106,7 +106,7 @@ test('in a narrow embed, a question shows its answers', async ({ page, site }) =
   await open(page, site, 320, 'scene=figure-8&step=3')
   const answers = page.getByRole('group', { name: 'Answers' })
   await expect(answers).toBeInViewport({ ratio: 1 })
-  await press(page, 'No')
+  await press(page, 'No: it can still be overwritten')
   await expect(answers).toHaveCount(0)
 })
 

@@ -49,7 +49,7 @@ test('a clip asks no question, and stays within its steps', async () => {
 
 test('a story plays on from an answer', async () => {
   const page = await openFigure('scene=figure-8&step=3')
-  await clickButton(page, /^\d ?No$/)
+  await clickButton(page, /^\d ?No:/)
   expect(page.queryByRole('group', { name: 'Answers' })).toBeNull()
   expect(queryButton(page, 'Pause')).toHaveFocus()
 })

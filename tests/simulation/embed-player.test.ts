@@ -417,7 +417,7 @@ test('a line that needs a missing leader is explained', async () => {
 
 test('a phrase can crash the leader at the end of a story that has none yet', async () => {
   const { session, embed, scrub } = await openEmbed({}, {}, 'article-election')
-  await scrub(0.4)
+  await scrub(0.5)
   expect(session.store.getState().moment?.world.cluster.leader).toBeNull()
   await embed.skipToEnd()
   expect(await session.runLine('crash leader', false)).toMatchObject({ exit: 0 })

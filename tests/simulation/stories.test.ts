@@ -125,6 +125,13 @@ test("a playlist's durations allow 20 seconds for every step and every question"
   expect(cards.get('raft-lecture')?.links?.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(45)
 })
 
+// CommonMark does not close `**` between Chinese punctuation and a letter.
+test.each(['en', 'zh'] as const)('no prose shows the asterisks of its Markdown (%s)', (lang) => {
+  expect(names.filter((name) => /"text":"[^"]*\*\*/.test(JSON.stringify(pageOf(lang, name).blocks)))).toEqual(
+    [],
+  )
+})
+
 test('every side-by-side comparison shows at least one difference', () => {
   const paired = [...readGuide('en').cards.values()].filter(({ text }) => text.includes('```lab beside'))
   const stops = paired.flatMap(({ name }) =>

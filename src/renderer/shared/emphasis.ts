@@ -55,15 +55,14 @@ export function showsWritesOnly({ logs, emphasis }: Pick<StageOptions, 'logs' | 
 
 /**
  * Returns the index up to which a member's entries are drawn as committed, whatever the layers. That is its own commit
- * index, unless a crash may have moved that back, or a lesson's ring hides the messages that would advance it.
+ * index, unless it is down, which may have moved that back, or a lesson's ring hides the messages that would advance it.
  */
 export function lastFilledIndex(
   member: MemberView,
   options: Pick<StageOptions, 'logs' | 'emphasis'> & { readonly world: World },
 ): number {
   const isLessonRing = options.logs === undefined && options.emphasis.arrangement !== undefined
-  const mayLag = member.status === 'down' || (showsWritesOnly(options) && member.lead === null)
-  return isLessonRing || mayLag ? trueCommitIndex(member, options.world) : member.commit
+  return isLessonRing || member.status === 'down' ? trueCommitIndex(member, options.world) : member.commit
 }
 
 export function isNarrowStage({ size }: StageOptions): boolean {

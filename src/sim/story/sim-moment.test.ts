@@ -79,6 +79,18 @@ test.each([
   expect(parseStoryCondition(text).describeActual(NOW)).toBe(actual)
 })
 
+test('a repeated write has a fate of its own', () => {
+  const context = contextAfter(`etcdctl put a 1
+partition n1 | n2 n3
+etcdctl put a 1 --endpoints=127.0.0.1:2379
+heal
+wait 1s`)
+  const holds = (text: string): boolean => parseStoryCondition(text).test(context)
+  expect(holds('a write that timed out is in no log')).toBe(true)
+  expect(holds('a write that timed out is committed')).toBe(false)
+  expect(holds('an acknowledged write is lost')).toBe(false)
+})
+
 test('goals are reached in order, each only by turning from false to true', () => {
   const goals = ['goal n3 is up', 'goal n1 leads and n3 is down']
   const tracker = new ExerciseGoalTracker({

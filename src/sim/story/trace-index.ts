@@ -15,8 +15,9 @@ export class TraceIndex {
   private readonly kinds = new Map<TraceEventKind, TraceEvent[]>()
   private readonly requests = new Map<number, RequestAtMoment & { readonly command: string }>()
   private readonly writes = new Map<string, TermAndIndex>()
-  /** The latest puts: each one's request ID, and its write as a key of `writes`. */
-  private readonly puts: { readonly request: number; readonly write: string }[] = []
+  /** The latest puts: each one's request ID, its `key=value`, and its entry once a leader has appended it. */
+  private readonly puts: { readonly request: number; readonly write: string; entry: TermAndIndex | null }[] =
+    []
   private readonly inFlight = new Map<number, TraceEventOf<'sent'>>()
   /** Maps each queried command prefix to the latest request that starts with it. */
   private readonly last = new Map<string, number | null>()
@@ -67,11 +68,9 @@ export class TraceIndex {
   }
 
   get recentPuts(): readonly PutAtMoment[] {
-    return this.puts.flatMap(({ request, write }) => {
+    return this.puts.flatMap(({ request, entry }) => {
       const found = this.requests.get(request)
-      return found === undefined
-        ? []
-        : { status: found.status, sentAt: found.sentAt, entry: this.entry(write) }
+      return found === undefined ? [] : { status: found.status, sentAt: found.sentAt, entry }
     })
   }
 
@@ -86,9 +85,18 @@ export class TraceIndex {
       this.client(event)
     if (event.kind !== 'appended') return
     for (const { kind, key, value, term, index } of event.entries) {
-      if (kind === 'put') this.writes.set(`${key}=${value}`, { term, index })
+      if (kind === 'put') this.addPutEntry(`${key}=${value}`, { term, index })
       if (kind === 'delete') this.writes.set(`del ${key}`, { term, index })
     }
+  }
+
+  /** Gives a new entry to the latest put that it can be from, so that a repeated write has a fate of its own. */
+  private addPutEntry(write: string, entry: TermAndIndex): void {
+    this.writes.set(write, entry)
+    const same = this.puts.filter((put) => put.write === write)
+    if (same.some((put) => put.entry?.term === entry.term && put.entry.index === entry.index)) return
+    const put = same.findLast((one) => one.entry === null)
+    if (put !== undefined) put.entry = entry
   }
 
   private client(event: TraceEventOf<'client-sent' | 'stream-response' | 'client-done'>): void {
@@ -107,7 +115,7 @@ export class TraceIndex {
           watchOutput: [],
         } as const
         this.requests.set(request, { command, client, to, id, sentAt: at, ...open })
-        if (what.verb === 'put') this.puts.push({ request, write: `${what.key}=${what.value}` })
+        if (what.verb === 'put') this.puts.push({ request, write: `${what.key}=${what.value}`, entry: null })
         if (this.puts.length > RECENT_PUTS) this.puts.shift()
         for (const words of this.last.keys())
           if (startsWithWords(command, words)) this.last.set(words, request)
