@@ -94,6 +94,8 @@ function indexMarks(
 ): readonly Mark[] {
   const size = Math.max(minFontSize, 0.95 * fontSize)
   const paint = { y: headingBaseline(layout), size, fill: 'i3' } as const
+  // The first fold's label may reach into the gap by the discs, but must keep clear of a variable's heading.
+  const overhang = layout.table === undefined ? size / 3 : -size / 3
   let free = Infinity
   const labels = spans
     .toSorted((a, b) => b.first - a.first)
@@ -105,7 +107,7 @@ function indexMarks(
       const x = (left + right) / 2
       const text = texts.find(
         (one) =>
-          x + half(one) + 3 <= free && (!isFold || half(one) <= x - left + (first === 1 ? size / 3 : 0)),
+          x + half(one) + 3 <= free && (!isFold || half(one) <= x - left + (first === 1 ? overhang : 0)),
       )
       if (text === undefined || presence <= 0.5) return []
       // Equally narrow columns are labeled like an axis, at every second index.
