@@ -90,7 +90,7 @@ test.describe('in presentation mode', () => {
     await waitForQuiet(page)
     expect(await findSmallText(page)).toEqual([])
 
-    await caption(page).getByRole('button', { name: 'vote' }).click()
+    await caption(page).getByRole('button', { name: 'vote', exact: true }).click()
     await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
     await page.keyboard.press('Escape')
     const previousCaption = (await caption(page).textContent()) ?? ''
