@@ -308,6 +308,32 @@ test.each([688, 358])('at %i px, the article shows a large tally and a bare inde
   expect(listTexts(compaction, /^index:\d.*:(revision|value)$/)).toEqual(['2', '3', '3', '4', '5', '×', '6'])
 })
 
+test.each([688, 358])('at %i px, a history shows what a watch has received', (width) => {
+  const story = playStoryOrThrow(`# A watch
+
+\`\`\`lab
+set members=3
+campaign n1
+wait until n1 leads and everybody is up
+show revisions n1 tea with history
+layers name value
+etcdctl put tea cold
+etcdctl put tea warm
+etcdctl put tea hot
+etcdctl del tea
+etcdctl put tea iced
+as c2 etcdctl watch tea --rev=4 &
+wait until "watch tea" says iced
+wait 1ms
+\`\`\`
+
+It gets three changes.`)
+  expect(listTexts(drawStep(story, -1, width), /^note:/)).toEqual([
+    'c2 watches tea',
+    '4: tea=hot · 5: del tea · 6: tea=iced',
+  ])
+})
+
 test.each([688, 358])('at %i px, the article’s lost write stays in its row, struck out', (width) => {
   const countStrikes = (story: PlayedStory) =>
     drawStep(story, -1, width).filter(({ id }) => /^lost:n3:.*strike$/.test(id)).length
