@@ -129,8 +129,12 @@ test('a folder can be dropped, and its run has no link, answers no messages and 
 
   await page.goBack()
   await expect(locateMemberButton(page, 'n1')).toBeVisible()
-  expect(await sendMessage()).toHaveProperty('result')
   expect(page.url()).not.toContain('m3')
+  // Another window can go back too, and would read the picture before it has been redrawn.
+  expect(await sendMessage()).toHaveProperty('error')
+  await page.reload()
+  await expect(locateMemberButton(page, 'n1')).toBeVisible()
+  expect(await sendMessage()).toHaveProperty('result')
 })
 
 test('the keyboard opens one member’s folder, which starts alone', async ({ page, site }) => {

@@ -40,9 +40,25 @@ export function toPrintableText(text: string, maxLength = Infinity): string {
   return BEYOND_PRINTABLE_ASCII.test(short) ? short.replace(UNPRINTABLE, REPLACEMENT) : short
 }
 
+/** Control characters other than tab and newline, line separators, and the characters that reorder text. */
+const CONTROL_CHARACTER = /(?![\t\n])[\p{Cc}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069]/gu
+
+/**
+ * Returns text that a terminal can print, or have pasted into it, without acting on it or hiding any of it. Each control
+ * character becomes an escape such as `\u001b`, so the output of `JSON.stringify` keeps its value.
+ */
+export function escapeControlCharacters(text: string): string {
+  return text.replace(CONTROL_CHARACTER, (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`)
+}
+
 /** Cuts a text between characters to `limit` UTF-16 units, including an ellipsis. */
 export function shorten(text: string, limit: number): string {
   return text.length <= limit ? text : `${text.slice(0, limit - 1).replace(/[\ud800-\udbff]$/, '')}…`
+}
+
+/** Returns whether at most `max` edits turn one string into the other. It is fast if only one of them is long. */
+export function isWithinEditDistance(one: string, other: string, max: number): boolean {
+  return Math.abs(one.length - other.length) <= max && editDistance(one, other) <= max
 }
 
 /** Returns the Levenshtein distance between two strings. */

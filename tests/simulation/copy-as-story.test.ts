@@ -269,9 +269,11 @@ test('a run without actions, or with too many, is refused in one sentence', asyn
 test('a live run and a private one are refused', async () => {
   const session = await open()
   await session.writeSample()
-  expect(await draftStory({ ...session, isLive: true })).toBeNull()
+  session.store.setState(({ run }) => ({ run: { ...run, isLive: true } }))
+  expect(await draftStory(session)).toBeNull()
+  expect(session.store.getState().notice?.text).toContain('live cluster')
   const recording = { ...session.recording(), config: { ...DEFAULT_RECORDING.config, dataDirs: '' } }
-  session.store.setState(({ run }) => ({ run: { ...run, recording } }))
+  session.store.setState(({ run }) => ({ run: { ...run, recording, isLive: false } }))
   expect(await draftStory(session)).toBeNull()
   expect(session.store.getState().notice?.text).toContain('starts from your files')
 })

@@ -100,7 +100,6 @@ export const shell = {
   dismiss: 'Dismiss',
   undo: 'Undo',
   redo: 'Redo',
-  privateLink: 'Links are disabled while your files are open.',
 }
 
 export const panel = {

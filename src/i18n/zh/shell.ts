@@ -94,7 +94,6 @@ export const shell: Catalog<'shell'> = {
   dismiss: '关闭提示',
   undo: '撤销',
   redo: '重做',
-  privateLink: '你的文件还开着，这时不会生成链接。',
 }
 
 export const panel: Catalog<'panel'> = {

@@ -68,10 +68,7 @@ export interface PostMessageOptions {
   readonly allow: readonly string[]
   /** The page's own origin, which is always trusted. */
   readonly ownOrigin: string
-  /**
-   * Returns the error to reply with while the run starts from the user's files, or null. Events are also
-   * suppressed then.
-   */
+  /** Returns the error to reply with if the page may show a private run, or null. Events are also suppressed then. */
   readonly blockedReason: () => string | null
   /** Messages that arrived before the API was served. */
   readonly earlyMessages?: readonly MessageEvent<unknown>[]

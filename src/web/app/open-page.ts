@@ -75,14 +75,25 @@ export function createSessionFromUrl(
           .catch(() => session.live.fail(getTranslator(first.view.lang)('shell.partFailed'))),
       () => undefined,
     )
+  const hasShownPrivateRun = watchForPrivateRun(session)
   servePostMessageApi({ ...api, ...createElementCalls?.(session) }, window, {
     allow: first.url.allow,
     ownOrigin: location.origin,
-    blockedReason: () => (isRunPrivate(session.store.getState()) ? PRIVATE_DATA_OPEN_MESSAGE : null),
+    blockedReason: () => (hasShownPrivateRun() ? PRIVATE_DATA_OPEN_MESSAGE : null),
     earlyMessages: boot?.takeMessages() ?? [],
     events: PUBLIC_API_EVENT_NAMES,
   })
   return session
+}
+
+/**
+ * Returns a function that says whether the page has had a private run since it loaded. Replacing that run does not make the
+ * page safe to read: its picture and caption linger, and a window that holds this one can replace it by changing the URL.
+ */
+function watchForPrivateRun({ store }: Session): () => boolean {
+  let hasShownPrivateRun = isRunPrivate(store.getState())
+  store.subscribe((state) => (hasShownPrivateRun ||= isRunPrivate(state)))
+  return () => hasShownPrivateRun
 }
 
 /** Starts a simulation worker, or adopts the one that the boot script has started. Rejects if it fails to load or throws. */
@@ -104,7 +115,7 @@ async function startSimulationWorker(): Promise<Worker> {
 
 /**
  * Loads the page again after one of its files has failed to load. A reload restores the run from the URL. Where the URL
- * lacks it, as with the user's files or their actions in an embed, this page stays and a new tab opens.
+ * lacks it, as with a private run or the user's actions in an embed, this page stays and a new tab opens.
  */
 function retryLoading(session: Session): void {
   const state = session.store.getState()

@@ -55,8 +55,8 @@ export interface SessionOptions extends FirstRun {
  * when it is ready.
  */
 export function createSession(options: SessionOptions): Session {
-  const store = createStore<AppState>(() => createInitialAppState(options.view, options.speed))
   const { mainSession, isLive = false } = options
+  const store = createStore<AppState>(() => createInitialAppState(options.view, options.speed, isLive))
   const modes = mainSession?.modes ?? createActor(uiModesMachine)
   const client = new WorkerClient({
     onReset: (reset) => frames.receiveReset(reset),
@@ -76,7 +76,7 @@ export function createSession(options: SessionOptions): Session {
       ? new FramePlayer(store, modes, client, commands, (why) => pauseAtRunEnd(modes, story, notices, why))
       : new SideFramePlayer(store, client, commands, mainSession)
   const notices = new NoticePublisher(store)
-  const run: WorkerRunManager = new WorkerRunManager(client, options.spawn, store, notices, isLive)
+  const run: WorkerRunManager = new WorkerRunManager(client, options.spawn, store, notices)
   const recording = (): Recording => store.getState().run.recording ?? options.recording
   const core = { store, modes, commands, client, run, frames, notices }
   const player = createStepPlayer(core)
@@ -129,7 +129,6 @@ export function createSession(options: SessionOptions): Session {
     modes,
     story,
     player,
-    isLive,
     live: createLiveRunControls(parts),
     embed,
     ...methods,

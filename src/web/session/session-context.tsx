@@ -148,7 +148,7 @@ export function useActionsLocked(): boolean {
 
 /** Returns true if the run is live, so that whatever would fork it, replace it or need its future must not be offered. */
 export function useIsLive(): boolean {
-  return useSession().isLive
+  return useApp(({ run }) => run.isLive)
 }
 
 export function useIsInTour(): boolean {

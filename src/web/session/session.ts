@@ -37,9 +37,7 @@ export interface Session
   readonly player: StepPlayer
   /** The player behind an embed's control bar. For use only if `view.embed` is set. */
   readonly embed: EmbedPlayer
-  /** Whether the page shows a live run (see `LiveRunSource`). It never changes. */
-  readonly isLive: boolean
-  /** For use only if `isLive`. */
+  /** For use only if `run.isLive`. */
   readonly live: LiveRunControls
 
   /** Resolves once no command is queued or in flight, and the page has loaded or has failed to. */
@@ -58,7 +56,7 @@ export interface Session
   dismissNotice(): void
 
   /**
-   * Returns a URL for the current moment, or for `at`, including the selection. Throws if `findLinkObstacle` finds one.
+   * Returns a URL for the current moment, or for `at`, including the selection. Throws if the run is private.
    */
   link(at?: Pos): string
   recording(): Recording

@@ -68,7 +68,7 @@ test('a remote put plays in slow motion, the page catches up, and a reload loses
   expect(page.url()).toBe(serve.url)
   await expect(
     page.evaluate(() => (window as unknown as { etcdscope: Etcdscope }).etcdscope.link()),
-  ).rejects.toThrow('a live run has no link')
+  ).rejects.toThrow('private data open')
   const exposed = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
   expect(exposed).not.toContain(new URL(serve.url).hash.slice(-32))
   await page.keyboard.press('l')
@@ -122,6 +122,65 @@ test('a page from another origin cannot connect, and a live link on the static s
     [`ws://${host}/live?from=0`, hash.slice(-32)] as const,
   )
   expect(outcome).toBe('error')
+})
+
+/** Has a page of another origin open the bare address of `serve`, where the user then pastes the full URL. */
+async function openLiveFrom(stranger: Page, site: string, serve: PageTestSession): Promise<Page> {
+  await stranger.goto(`${site}favicon.svg`)
+  const opening = stranger.context().waitForEvent('page')
+  await stranger.evaluate((url) => void Object.assign(window, { tab: open(url) }), new URL(serve.url).origin)
+  const tab = await opening
+  await expect(tab.getByRole('alert')).toContainText('open the full URL')
+  await tab.evaluate((url) => location.assign(url), serve.url)
+  await expectLive(tab)
+  return tab
+}
+
+test('another website that opens the page loses its handle to it', async ({ page, serve, site }) => {
+  const tab = await openLiveFrom(page, site, serve)
+  expect(await tab.evaluate(() => opener === null)).toBe(true)
+  expect(await page.evaluate(() => (window as unknown as { tab: Window }).tab.closed)).toBe(true)
+})
+
+test('in a browser that ignores the opener policy, the page answers no call of another website', async ({
+  page,
+  context,
+  serve,
+  site,
+}) => {
+  // Chromium does not count a rewritten response as local, so its socket needs the permission.
+  await context.grantPermissions(['local-network-access'])
+  await context.route(`${new URL(serve.url).origin}/`, async (route) => {
+    const response = await route.fetch()
+    await route.fulfill({
+      response,
+      headers: { ...response.headers(), 'cross-origin-opener-policy': 'unsafe-none' },
+    })
+  })
+  await serve.put('password', 'hunter2')
+  await openLiveFrom(page, site, serve)
+  for (const call of ['drawn', 'state', 'recording', 'traceHash', 'link', 'pause']) {
+    const reply = await page.evaluate(
+      (call) =>
+        new Promise((resolve) => {
+          addEventListener('message', ({ data }) => resolve(data), { once: true })
+          ;(window as unknown as { tab: Window }).tab.postMessage({ etcdscope: 1, id: 1, call }, '*')
+        }),
+      call,
+    )
+    expect(reply, call).toEqual({ etcdscope: 1, id: 1, error: 'private data open' })
+  }
+})
+
+test('after a crash of the worker, the page does not offer the clients’ requests for a bug report', async ({
+  page,
+  serve,
+}) => {
+  await openLive(page, serve)
+  await page.workers()[0]!.evaluate(`setTimeout(() => { throw new Error('a bug') })`)
+  const alert = page.getByRole('alert')
+  await expect(alert).toContainText('The simulation has stopped.')
+  await expect(alert.getByRole('button')).toHaveText(['Start again'])
 })
 
 test('without its token, the page asks for it and shows no cluster', async ({ page, serve }) => {

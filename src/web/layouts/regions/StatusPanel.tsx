@@ -6,6 +6,7 @@ import { useT } from '../../ui/kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { formatSimTime } from '../../../model/position.ts'
 import kit from '../../ui/kit/controls.module.css'
+import { isRunPrivate } from '../../session/store/app-state.ts'
 import { copyText } from '../../ui/shared/links.ts'
 import styles from './StatusPanel.module.css'
 
@@ -72,6 +73,7 @@ function HaltedAlert({
 }) {
   const t = useT()
   const session = useSession()
+  const isPrivate = useApp(isRunPrivate)
   const [copyStatus, setCopyStatus] = useState('')
   const copy = async (): Promise<void> => {
     const copied = await copyText(JSON.stringify(recording, null, 2))
@@ -82,7 +84,7 @@ function HaltedAlert({
       <button className={`${kit.button} ${kit.solid}`} type="button" onClick={() => void session.restart()}>
         {t('shell.startAgain')}
       </button>
-      {recording !== null && (
+      {recording !== null && !isPrivate && (
         <button className={kit.button} type="button" onClick={() => void copy()}>
           {t('shell.copyRecording')}
         </button>

@@ -14,7 +14,7 @@ export function createPlanHandlers({ store, frames, run, modes, notices, player,
   const reportObstacle = (goal: PlanGoal, obstacle: PlanObstacle): void => {
     const t = createCatalogTranslator('showMe', store.getState().view.lang)
     notices.show('info', describeObstacle(t, obstacle), {
-      ...(goal.kind === 'storage' && !run.isLive && { offersReset: true }),
+      ...(goal.kind === 'storage' && !store.getState().run.isLive && { offersReset: true }),
       ...(goal.kind === 'ask-for-votes' && { isCaption: true }),
     })
   }

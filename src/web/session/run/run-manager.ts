@@ -67,8 +67,6 @@ export class WorkerRunManager {
     private readonly spawn: () => Promise<Worker>,
     private readonly store: StoreApi<AppState>,
     private readonly notices: NoticePublisher,
-    /** Whether the run is live, even before its `source` has connected. */
-    readonly isLive: boolean,
   ) {}
 
   /** Starts a worker and loads a recording. The store's `status` reports success or failure. */
@@ -84,7 +82,7 @@ export class WorkerRunManager {
 
   /** Loads another run in the same worker. If it is rejected, the current run stays. */
   async load(recording: unknown, at: Pos | null, options: LoadRecordingOptions = {}): Promise<void> {
-    if (this.isLive) return this.notices.showError({ why: 'live-run' })
+    if (this.store.getState().run.isLive) return this.notices.showError({ why: 'live-run' })
     // A change of page does not wait for the worker to start, but its run has to.
     await this.opening
     // The selection can name a private key or member, so it must not outlive the run.

@@ -51,6 +51,8 @@ export interface ParkedRun extends Pick<AppState, 'route' | 'run' | 'view' | 'pl
 }
 
 export interface RunState {
+  /** Whether the run is live (see `LiveRunSource`), even before its source has connected. It never changes. */
+  readonly isLive: boolean
   readonly epoch: number
   /** Counts the loads, actions, undos and redos. Unlike `epoch`, it does not change with a seek. */
   readonly version: number
@@ -313,9 +315,12 @@ export function selectIsTrafficOn({ run: { recording }, moment }: AppState): boo
   return last?.kind === 'traffic' ? last.on : recording.config.workload > 0
 }
 
-/** Returns true if the run starts from real files. It then stays out of the URL, links and messages to other pages. */
+/**
+ * Returns true if the run holds the user's own data, because it starts from real files or serves real clients. Such a run
+ * stays out of the URL, links, stories, bug reports, browser storage and messages to other pages.
+ */
 export function isRunPrivate({ run }: Pick<AppState, 'run'>): boolean {
-  return run.recording?.config.dataDirs !== undefined
+  return run.isLive || run.recording?.config.dataDirs !== undefined
 }
 
 export function selectSelectedMember({ view: { selection } }: AppState): Name | null {

@@ -14,11 +14,12 @@ import { PLAYGROUND_ROUTE } from '../pages/route.ts'
 export function createInitialAppState(
   view: Partial<UiViewState> = {},
   speed: PlaybackSpeed = 'auto',
+  isLive = false,
 ): AppState {
   return {
     route: PLAYGROUND_ROUTE,
     visit: 0,
-    run: EMPTY_RUN_STATE,
+    run: { ...EMPTY_RUN_STATE, isLive },
     moment: null,
     playback: { speed, pace: { speed: 0, reason: 'paused' } },
     view: { ...DEFAULT_VIEW_STATE, ...view },
@@ -29,7 +30,7 @@ export function createInitialAppState(
   }
 }
 
-const EMPTY_RUN_STATE: RunState = {
+const EMPTY_RUN_STATE: Omit<RunState, 'isLive'> = {
   epoch: -1,
   version: 0,
   recording: null,

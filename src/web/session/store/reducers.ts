@@ -45,6 +45,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
   const seenTo = Math.max(reset.pos.at, playedExtentOf(before, reset))
   const action = reset.reason === 'act' ? reset.undoPoints.at(-1) : undefined
   const run: RunState = {
+    isLive: before.isLive,
     epoch: reset.epoch,
     version: reset.reason === 'seek' ? before.version : before.version + 1,
     recording: reset.recording,

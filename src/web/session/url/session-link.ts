@@ -5,14 +5,8 @@ import { isRunPrivate } from '../store/app-state.ts'
 import { isStoryRecorded, isAttemptingTask } from '../story/story-state.ts'
 import { formatMomentUrlHash, formatStoryUrlHash } from './format-url.ts'
 
-/** Error message given instead of a link or API reply while the run starts from the user's files. */
+/** Error message given instead of a link or API reply for a private run. See `isRunPrivate`. */
 export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
-
-/** Returns the error message of `Session.link`, or null if the run has a link. The page lacks a live run's remote traffic. */
-export function findLinkObstacle({ store, isLive }: Pick<Session, 'store' | 'isLive'>): string | null {
-  if (isRunPrivate(store.getState())) return PRIVATE_DATA_OPEN_MESSAGE
-  return isLive ? 'a live run has no link' : null
-}
 
 /** Implements `Session.link`. `currentPos` is the playhead's position, which is used if `at` is undefined. */
 export function formatSessionLink(
@@ -21,8 +15,7 @@ export function formatSessionLink(
   currentPos: Pos,
   at?: Pos,
 ): string {
-  const obstacle = findLinkObstacle(session)
-  if (obstacle !== null) throw new Error(obstacle)
+  if (isRunPrivate(session.store.getState())) throw new Error(PRIVATE_DATA_OPEN_MESSAGE)
   const page = pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
   const story = session.story.getSnapshot()
   const { source, step, sliderIndex } = story.context

@@ -45,8 +45,8 @@ test('Undo and Redo are enabled separately, and a live run has neither, nor Rese
     redo: [{ isDisabled: true }],
     reset: [{}],
   })
-  const live = { ...createStaticSession(), isLive: true }
-  expect(renderHook(useBarActions, live)).toMatchObject({ undo: [], redo: [], reset: [] })
+  session.store.setState(({ run }) => ({ run: { ...run, isLive: true } }))
+  expect(renderHook(useBarActions, session)).toMatchObject({ undo: [], redo: [], reset: [] })
 })
 
 test.each([null, 'n1', 'n3'])('otherwise it cuts off the leader, with %s opened', async (inside) => {

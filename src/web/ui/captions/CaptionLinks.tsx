@@ -1,6 +1,12 @@
 import type { Name } from '../../../model/name.ts'
 import { useT } from '../kit/use-t.ts'
-import { useShortNames, useApp, useSession, useCoarseWorld } from '../../session/session-context.tsx'
+import {
+  useShortNames,
+  useApp,
+  useIsLive,
+  useSession,
+  useCoarseWorld,
+} from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { useHasActionBar, useStageControls } from '../stage/controls/use-stage-controls.ts'
@@ -102,7 +108,7 @@ function selectBlockedRead({ moment }: AppState) {
 export function useRepairLinks(event: TraceEvent | null = null): readonly CaptionLink[] {
   const t = useShortNames(useT())
   const session = useSession()
-  const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
+  const [hasActions, hidesHints, isLive] = [useHasActionBar(), useHidesHints(), useIsLive()]
   const [blocking, world] = [useApp(selectBlockingMember), useCoarseWorld()]
   const link = (label: string, member: Name | null, act: () => Promise<void>): CaptionLink => ({
     label,
@@ -118,7 +124,7 @@ export function useRepairLinks(event: TraceEvent | null = null): readonly Captio
     (event.kind === 'client-done' && event.what.verb === 'member-add')
   if (blocking !== null && isOfAddition)
     return [
-      ...(session.isLive || !world.members.some((one) => one.name === blocking && canBringBack(one))
+      ...(isLive || !world.members.some((one) => one.name === blocking && canBringBack(one))
         ? []
         : [
             link(t('why.bringBackAndRetry', { name: blocking }), blocking, () =>
@@ -226,11 +232,11 @@ export function useSnapshotLink({
 }: Pick<FrameCaption, 'subject' | 'event'>): CaptionLink | null {
   const t = useShortNames(useT('why'))
   const session = useSession()
-  const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
+  const [hasActions, hidesHints, isLive] = [useHasActionBar(), useHidesHints(), useIsLive()]
   const [name, next, lacksSeveral, isCompacted] = useApp(selectMissedEntry)
   const isRelated =
     subject === 'fault' || (lacksSeveral && (isWriteSuccess(event) || event?.kind === 'snapshot-saved'))
-  if (!isRelated || name === null || !hasActions || hidesHints || session.isLive) return null
+  if (!isRelated || name === null || !hasActions || hidesHints || isLive) return null
   return {
     label: t(isCompacted ? 'bringBack' : 'writeUntilSnapshot', { name }),
     onClick: () => {

@@ -1,19 +1,19 @@
 import { useState } from 'react'
 
 import { formatHashParams } from '../../../base/hash-params.ts'
+import { escapeControlCharacters } from '../../../base/text.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import type { Session } from '../../session/session.ts'
-import { useT } from '../kit/use-t.ts'
 import { isRunPrivate } from '../../session/store/app-state.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { findLinkObstacle, PRIVATE_DATA_OPEN_MESSAGE } from '../../session/url/session-link.ts'
 
 /**
  * Copies text with the Clipboard API, falling back to `execCommand` without permission or a secure context. Resolves to
- * false if both fail.
+ * false if both fail. Control characters are escaped, because the text may be pasted into a terminal.
  */
-export async function copyText(text: string): Promise<boolean> {
+export async function copyText(source: string): Promise<boolean> {
+  const text = escapeControlCharacters(source.replaceAll('\r\n', '\n'))
   try {
     await navigator.clipboard.writeText(text)
     return true
@@ -57,15 +57,14 @@ export function storyPageUrl(page: string): string {
 const COPIED_MS = 2000
 
 /**
- * Returns whether a link was just copied, and the function that copies one. It shows an error while private files are open,
+ * Returns whether a link was just copied, and the function that copies one. It shows an error while the run is private,
  * and the link itself if the clipboard is unavailable.
  */
 export function useCopyLink(onCopied?: () => void): readonly [boolean, (link: string) => Promise<void>] {
-  const t = useT('shell')
   const session = useSession()
   const [isCopied, setCopied] = useState(false)
   const copy = async (link: string): Promise<void> => {
-    if (isRunPrivate(session.store.getState())) return session.showNotice('error', t('privateLink'))
+    if (!checkShareable(session)) return
     if (!(await copyText(link))) return session.showNotice('info', link)
     setCopied(true)
     onCopied?.()
@@ -76,9 +75,9 @@ export function useCopyLink(onCopied?: () => void): readonly [boolean, (link: st
 
 /** Returns whether the run may leave the page, as a link or a story, and otherwise shows the user why not. */
 export function checkShareable(session: Session): boolean {
-  const obstacle = findLinkObstacle(session)
-  const { shell } = getLanguagePack(session.store.getState().view.lang)
-  if (obstacle === PRIVATE_DATA_OPEN_MESSAGE) session.showNotice('error', shell.privateOpen)
-  else if (obstacle !== null) session.showError({ why: 'live-run' })
-  return obstacle === null
+  const state = session.store.getState()
+  if (!isRunPrivate(state)) return true
+  if (state.run.isLive) session.showError({ why: 'live-run' })
+  else session.showNotice('error', getLanguagePack(state.view.lang).shell.privateOpen)
+  return false
 }

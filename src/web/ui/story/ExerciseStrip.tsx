@@ -13,7 +13,7 @@ import type { StoryProse } from '../../../story/page/page.ts'
 import { SAFETY_RULES } from '../../../model/recording/config.ts'
 import type { Pos } from '../../../model/position.ts'
 import { formatClusterSetting } from '../../../model/recording/settings.ts'
-import { copyText } from '../shared/links.ts'
+import { checkShareable, copyText } from '../shared/links.ts'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../shared/RichText.tsx'
 import { useIsTermsExercise } from '../shared/use-side-view.ts'
@@ -213,6 +213,7 @@ function SolutionActions({ at }: { readonly at: Pos }) {
   const t = useT('guide')
   const session = useSession()
   const copy = (): void => {
+    if (!checkShareable(session)) return
     const link = session.link(at)
     void copyText(link).then((done) => session.showNotice('info', done ? t('solutionCopied') : link))
   }

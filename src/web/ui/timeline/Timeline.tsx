@@ -138,7 +138,7 @@ function Track({ width }: { readonly width: number }) {
     return run.markers.findLast(({ at }) => at <= played)?.at ?? 0
   }, 200)
   const knownTo = useThrottledSelector(
-    ({ run }) => Math.max(run.simulatedTo, run.seenTo) + (session.isLive ? LIVE_MARGIN_MICROS : 0),
+    ({ run }) => Math.max(run.simulatedTo, run.seenTo) + (run.isLive ? LIVE_MARGIN_MICROS : 0),
     1000,
   )
   // During a story question, the rest of the run is hidden and a label after the playhead says so.

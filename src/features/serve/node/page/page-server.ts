@@ -31,6 +31,8 @@ const TOKEN_BYTES = 16
 const CLOSE_MILLIS = 500
 const HEADERS = {
   'content-security-policy': "frame-ancestors 'self'",
+  // Another site that opens this page gets no handle to its window.
+  'cross-origin-opener-policy': 'same-origin',
   'cross-origin-resource-policy': 'same-origin',
   'x-content-type-options': 'nosniff',
 }

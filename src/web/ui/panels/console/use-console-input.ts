@@ -61,9 +61,9 @@ export function useSubmitConsoleInput(
     (text: string) => {
       const restarted = recordingFromSetLines(text, session.recording())
       if (restarted !== null) {
-        if (session.isLive) return session.showError({ why: 'live-run' })
+        if (session.store.getState().run.isLive) return session.showError({ why: 'live-run' })
         if (!restarted.ok) return session.showNotice('error', restarted.error)
-        const message = t('newCluster', { setting: text.replace(/^\s*set\s+/gm, '').trim() })
+        const message = t('newCluster', { setting: text.replace(/^[ \t]*set\s+/gm, '').trim() })
         return void session.startRun(restarted.value).then(() => session.showNotice('info', message))
       }
       void session.runLine(text, true, true).then(({ stderr }) => {
