@@ -54,11 +54,14 @@ const NONDETERMINISTIC_MATH = 'log log2 log10 log1p exp expm1 pow sin cos tan at
 const LOCALE_METHODS = 'localeCompare toLocaleString toLocaleUpperCase toLocaleLowerCase'
 const HOST_GLOBALS = 'Date Intl performance setTimeout setInterval console'
 
+const TEST_FILES = ['src/**/*.test.{ts,tsx}', '**/tests/**', '**/e2e/**']
+
 const words = (text) => text.trim().split(/\s+/)
 const errors = (text, prefix = '') => Object.fromEntries(words(text).map((name) => [prefix + name, 'error']))
 
 export default defineConfig({
   plugins: ['typescript', 'react', 'import'],
+  jsPlugins: ['eslint-plugin-regexp'],
   categories: { correctness: 'off' },
   options: { typeAware: true },
   ignorePatterns: ['dist', 'screens', 'tests/fixtures', 'test-results', 'playwright-report'],
@@ -101,11 +104,20 @@ export default defineConfig({
       rules: { 'import/no-default-export': 'off' },
     },
     {
-      files: ['src/**/*.test.{ts,tsx}', '**/tests/**', '**/e2e/**'],
+      files: TEST_FILES,
       rules: {
         'typescript/no-non-null-assertion': 'off',
         // Playwright requires a destructuring pattern as a fixture's first parameter, even an empty one.
         'no-empty-pattern': ['error', { allowObjectPatternsAsParameters: true }],
+      },
+    },
+    {
+      // Links, stories and files are untrusted, so a regular expression must run in linear time.
+      files: ['src/**'],
+      excludeFiles: TEST_FILES,
+      rules: {
+        'regexp/no-super-linear-backtracking': ['error', { report: 'potential' }],
+        'regexp/no-super-linear-move': ['error', { report: 'potential', ignorePartial: false }],
       },
     },
     { files: ['src/**/*.tsx', 'src/web/session/**'], rules: errors(REACT_RULES, 'react/') },

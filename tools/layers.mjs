@@ -6,12 +6,12 @@ import { fileURLToPath } from 'node:url'
 /** The top-level folders of `src`, and the folders and packages that each may import. Tests are exempt. */
 const MAY_IMPORT = {
   base: '@scure/base',
-  model: 'base @noble/hashes valibot fflate',
-  story: 'base model @noble/hashes marked',
+  model: 'base @noble/hashes valibot fflate shlex',
+  story: 'base model @noble/hashes marked shlex',
   playback: 'base model',
   etcd: 'base model @noble/hashes @scure/base fflate',
-  sim: 'base model story etcd @noble/hashes',
-  worker: 'base model story playback etcd sim @noble/hashes fflate',
+  sim: 'base model story etcd @noble/hashes shlex',
+  worker: 'base model story playback etcd sim @noble/hashes fflate shlex',
   i18n: 'base model story',
   renderer: 'base model story playback i18n d3 svg-path-bbox',
   embed: 'base model i18n',

@@ -25,3 +25,7 @@ test('hashes the bytes of a password that is not valid UTF-8', () => {
   // These are the escaped bytes C3 and A9, which together encode é.
   expect([bcryptMatches('\udcc3\udca9', hash), bcryptMatches('\udcc3', hash)]).toEqual([true, false])
 })
+
+test('a hash that would take days to verify matches nothing', () => {
+  expect(bcryptMatches('pw', bcrypt('pw', new Uint8Array(16), 4).replace('$04$', '$31$'))).toBe(false)
+})

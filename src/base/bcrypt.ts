@@ -11,6 +11,7 @@ import { concatBytes, encodeUtf8 } from './bytes.ts'
 const ALPHABET = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'
 const SALT_BYTES = 16
 const HASH_BYTES = 23
+const MAX_COST = 12
 const SALT_OFFSET = 7
 const HASH_OFFSET = SALT_OFFSET + 22
 
@@ -33,10 +34,13 @@ export function bcrypt(password: string, salt: Uint8Array, cost: number): string
   return `$2a$${String(cost).padStart(2, '0')}$${encodeBase64(salt)}${encodeBase64(bytes)}`
 }
 
-/** Returns whether `password` matches the bcrypt `hash`. */
+/**
+ * Returns whether `password` matches the bcrypt `hash`. DIFF(etcd): no password matches a hash whose cost is above 12.
+ * etcd's default is 10, and a stranger's file could ask for 31, which takes days.
+ */
 export function bcryptMatches(password: string, hash: string): boolean {
   const cost = /^\$2[abxy]?\$(\d\d)\$[./A-Za-z0-9]{53}$/.exec(hash)?.[1]
-  if (cost === undefined) return false
+  if (cost === undefined || Number(cost) > MAX_COST) return false
   const computed = bcrypt(password, decodeSalt(hash.slice(SALT_OFFSET, HASH_OFFSET)), Number(cost))
   return computed.slice(SALT_OFFSET) === hash.slice(SALT_OFFSET)
 }

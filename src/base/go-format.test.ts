@@ -26,3 +26,9 @@ it.each([
 ])('quotes %j as Go does', (bytes, text) => {
   expect(goQuoteBytes(bytes)).toBe(text)
 })
+
+test('an inherited property is not a unit', () => {
+  expect(parseGoDuration('1constructor')).toEqual({
+    error: 'time: unknown unit "constructor" in duration "1constructor"',
+  })
+})

@@ -1,4 +1,5 @@
 import { decodeUtf8, encodeUtf8 } from './bytes.ts'
+import { getOwn } from './get-own.ts'
 
 /** Formats microseconds the way Go prints a time.Duration, such as `1m30s`. */
 export function formatGoDuration(micros: number): string {
@@ -14,7 +15,7 @@ export function formatGoDuration(micros: number): string {
 function formatDecimal(value: number, scale: number): string {
   const rest = String(value % scale)
     .padStart(String(scale).length - 1, '0')
-    .replace(/0+$/, '')
+    .replace(/(?<!0)0+$/, '')
   return rest === '' ? String(Math.floor(value / scale)) : `${Math.floor(value / scale)}.${rest}`
 }
 
@@ -41,7 +42,7 @@ export function parseGoDuration(text: string): number | { readonly error: string
     const [whole = '', number = '', unit = ''] = match ?? []
     if (whole === '' || number === '' || number === '.') return bad
     if (unit === '') return { error: `time: missing unit in duration ${JSON.stringify(text)}` }
-    const scale = UNITS[unit]
+    const scale = getOwn(UNITS, unit)
     if (scale === undefined) {
       return { error: `time: unknown unit ${JSON.stringify(unit)} in duration ${JSON.stringify(text)}` }
     }

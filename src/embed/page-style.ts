@@ -84,7 +84,7 @@ function findFontFaces(fontFamily: string): readonly PageFontFace[] {
     const base = parentStyleSheet?.href ?? document.baseURI
     const source = style
       .getPropertyValue('src')
-      .replaceAll(/url\("(.*?)"\)/g, (_, url: string) => `url("${new URL(url, base).href}")`)
+      .replaceAll(/url\("((?:[^"\\]|\\.)*)"\)/g, (_, url: string) => `url("${new URL(url, base).href}")`)
     const descriptors = Object.entries(FONT_DESCRIPTORS)
       .map(([key, property]) => [key, style.getPropertyValue(property)] as const)
       .filter(([, value]) => value !== '')

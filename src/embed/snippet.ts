@@ -53,10 +53,14 @@ export function formatSnippet(format: SnippetFormat, snippet: EmbedSnippet): str
   return `{{< etcdscope ${params.join(' ')} />}}`
 }
 
-/** Escapes a quoted HTML attribute. Leaves an ampersand that cannot start an entity as it is, so that URLs stay readable. */
+/**
+ * Escapes a quoted attribute for HTML and JSX, and for the Markdown and templates around them, where a blank line ends the
+ * element and `{{` or `{%` starts code. The ampersands between a URL's keys stay, so that it is readable.
+ */
 function escapeAttribute(value: string): string {
   return value
-    .replace(/&(?=#|\w+;)/g, '&amp;')
+    .replace(/&(?!(?:set\.)?[a-zA-Z]+=)/g, '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('"', '&quot;')
+    .replace(/[>{}`\n\r]/g, (found) => `&#${found.charCodeAt(0)};`)
 }

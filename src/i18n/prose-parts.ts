@@ -1,4 +1,5 @@
 import { splitAtHostNames } from '../model/input/member-name.ts'
+import { getOwn } from '../base/get-own.ts'
 import { assertNever } from '../base/assert.ts'
 import type { CaptionValue, CaptionValues } from '../story/caption-value.ts'
 import type { StoryProse, ProseSpan } from '../story/page/page.ts'
@@ -46,7 +47,7 @@ function spanParts(
   if (kind === 'placeholder') return captionValueParts(text, facts, lang, isSentenceStart(before))
   const parts: RichTextPart[] = []
   for (const piece of splitAtHostNames(text)) {
-    const [fact, last] = [facts[piece], parts.at(-1)]
+    const [fact, last] = [getOwn(facts, piece), parts.at(-1)]
     if (/^[nc][1-9]$/.test(piece) || (piece.length > 1 && fact?.kind === 'member' && fact.member === piece))
       parts.push(memberTextPart(asCaptionData(piece)))
     else if (last?.kind === 'text') parts[parts.length - 1] = plainText(last.text + piece)
@@ -69,7 +70,7 @@ function captionValueParts(
   lang: Lang,
   first = false,
 ): readonly RichTextPart[] {
-  const value = values[name]
+  const value = getOwn(values, name)
   return value == null ? [plainText(`{${name}}`)] : formatCaptionValue(asCaptionData(value), lang, first)
 }
 

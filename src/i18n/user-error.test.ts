@@ -78,6 +78,7 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'act-locked': { why: 'act-locked' },
   'seek-locked': { why: 'seek-locked' },
   'no-worker': { why: 'no-worker' },
+  'long-url': { why: 'long-url' },
   'worker-stopped': { why: 'worker-stopped', message: 'out of memory' },
   'bad-recording': { why: 'bad-recording', problem: 'This recording is invalid: recording.seed is missing.' },
   'replay-mismatch': {

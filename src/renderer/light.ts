@@ -1,5 +1,6 @@
 /** Finds the things that a word of the host page names, so that the stage can light them up. See `docs/embed.md`. */
 import { isValidMemberName } from '../model/input/member-name.ts'
+import { getOwn } from '../base/get-own.ts'
 import type { FlightMessageType } from '../model/events/network.ts'
 import type { EntryView, MemberView } from '../model/frames/world.ts'
 import type { Name } from '../model/name.ts'
@@ -55,7 +56,7 @@ export function getLight(name: string, members: readonly Name[] = []): Light {
   if (members.includes(name) || (isValidMemberName(name) && /[\d.-]/.test(name)))
     return { color: 'i1', matches: isMember((member) => member.name === name) }
   if (/^[^=]+=/.test(name)) return { color: 'i1', matches: isWrite(name) }
-  const light = Object.hasOwn(LIGHTS, name) ? LIGHTS[name] : undefined
+  const light = getOwn(LIGHTS, name)
   if (light !== undefined) return light
   const known = Object.keys(LIGHTS).join(', ')
   throw new Error(`"${name}" names nothing to light up. Use a member's name, key=value, or one of ${known}.`)

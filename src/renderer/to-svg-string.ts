@@ -59,7 +59,7 @@ function minifyMark(mark: Mark): Mark {
     : {
         ...mark,
         ...moved,
-        d: mark.d.replaceAll(/\d+\.\d{2,}/g, (digits) => String(round(Number(digits), 1))),
+        d: mark.d.replaceAll(/(?<!\d)\d+\.\d{2,}/g, (digits) => String(round(Number(digits), 1))),
       }
 }
 

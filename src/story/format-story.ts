@@ -41,9 +41,11 @@ function joinStoryBlocks(parts: readonly string[]): string {
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`
 }
 
-/** Formats lines as a fenced code block. */
+/** Formats lines as a fenced code block. Its fence is longer than any run of backticks in them, which could otherwise end it. */
 function formatFencedBlock(language: string, lines: readonly string[]): string {
-  return ['```' + language, ...lines, '```'].join('\n')
+  const runs = lines.join('\n').match(/`+/g) ?? []
+  const fence = runs.reduce((longest, run) => (run.length < longest.length ? longest : `${run}\``), '```')
+  return [fence + language, ...lines, fence].join('\n')
 }
 
 /** Formats a paragraph. Only its leading strong spans are bold, as in a caption's headline. */
@@ -71,6 +73,6 @@ function toOneLine(text: string): string {
 /** Escapes user text as one literal line, with no markup, links or placeholders. */
 function escapeMarkdown(text: string): string {
   return toOneLine(text)
-    .replaceAll(/[\\`*_[\]<>#&|~@]|^[-+=]|(?<=^\d+)[.)](?!\d)|:(?=\/\/)|(?<=www)\./gi, '\\$&')
+    .replaceAll(/[\\`*_[\]<>#&|~@]|^[-+=]|[.)](?<=^\d+.)(?!\d)|:(?=\/\/)|(?<=www)\./gi, '\\$&')
     .replaceAll(/[{}]+/g, '`$&`')
 }

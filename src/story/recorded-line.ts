@@ -21,7 +21,7 @@ export interface RecordedInputLine {
 
 /** Parses the text after `at`: a position, optionally followed by an input as lab script or as recording JSON. */
 export function parseRecordedInputLine(text: string, lineNumber: number): Result<RecordedInputLine> {
-  const [, moment = '', rest = ''] = /^(\S*)\s*(.*)$/s.exec(text) ?? []
+  const [, moment = '', rest = ''] = /^(\S*)\s*(.*)/s.exec(text) ?? []
   const pos = parsePos(moment)
   if (!pos.ok) return pos
   if (pos.value.at > MAX_RUN_MICROS) return err('no run is longer than an hour')

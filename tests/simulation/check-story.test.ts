@@ -163,8 +163,19 @@ test.each([
   ['quotes in quotes', `${'> '.repeat(40_000)}x`, 'too deep'],
   ['a condition without an end', `~~~lab\ncheck ${'not '.repeat(30_000)}n1 leads\n~~~`, 'characters at most'],
   ['thousands of steps', '~~~lab\nheal\n~~~\n\nx\n\n'.repeat(3000), 'steps and answers at most'],
+  [
+    'many solutions after a long run',
+    `~~~lab\n${'heal\n'.repeat(1000)}~~~\n\n${'~~~lab solution\nheal\n~~~\n\n'.repeat(600)}`,
+    'all runs together',
+  ],
   ['thousands of clusters', '~~~lab new\nset members=9\n~~~\n\n'.repeat(3000), 'too much work'],
   ['thousands of commands at once', `~~~lab\n${'etcdctl put a b &\n'.repeat(8000)}~~~`, 'already running'],
+  [
+    'one large value that is read many times',
+    `~~~lab\netcdctl put k ${'v'.repeat(60_000)}\n${'etcdctl get k\n'.repeat(40)}~~~`,
+    'too much work',
+  ],
+  ['many passwords', `~~~lab\n${'etcdctl user add a:b\n'.repeat(40)}~~~`, 'too much work'],
   ['thousands of starts', `~~~lab\n${'crash n1\nrestart n1\n'.repeat(5000)}~~~`, 'too much work'],
 ])('an untrusted page with %s fails with a single error message', (_, rest, text) => {
   const { fault } = checkStory(PREAMBLE + rest, { seed: 1, limits: { ...COSTS, steps: 15_000 } })

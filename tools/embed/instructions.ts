@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { quote } from 'shlex'
 
 import { formatElement, formatHeadTags, formatSnippet } from '../../src/embed/snippet.ts'
 import type { Figure } from '../../src/node/prerender/figures.ts'
@@ -60,8 +61,4 @@ export function formatInstructions(
       ...named.map((figure) => formatSnippet(isHugo ? 'hugo' : 'mdx', toSnippet(figure))),
     )
   return paragraphs.join('\n\n')
-}
-
-function quote(path: string): string {
-  return /^[\w./-]+$/.test(path) ? path : JSON.stringify(path)
 }

@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util'
 import { build, normalizePath, type Plugin, type Rolldown } from 'vite'
 
 import { isLang, LANGS, type Lang } from '../../src/base/lang.ts'
+import { runCliAsProcess } from '../../src/node/cli/program.ts'
 import { toStillFile, listPlaygroundFigures, listPrebuiltFiles } from '../../src/node/prerender/figures.ts'
 import { prepareRendering } from '../../src/node/prerender/site-files.ts'
 import { collectLicenses, LICENSES_PATH } from '../build/licenses.ts'
@@ -20,15 +21,18 @@ const HELP = `Usage: ${USAGE}
 Writes the playground and all demos into DIR, and prints their snippets. Each STORY adds a built-in story by its ID, or
 your own Markdown file. --lang leaves out the other languages. Running it again replaces only its own files.`
 
-try {
-  // npm runs a script in the package's folder, and tells it where the user is.
-  console.log(await embed(process.argv.slice(2), process.env.INIT_CWD ?? process.cwd()))
-} catch (error) {
-  // A system error, such as a folder without write permission, explains itself too.
-  if (!(error instanceof UsageError || (error instanceof Error && 'syscall' in error))) throw error
-  console.error(error.message)
-  process.exitCode = 2
-}
+await runCliAsProcess(async (args, io) => {
+  try {
+    // npm runs a script in the package's folder, and tells it where the user is.
+    io.out(`${await embed(args, process.env.INIT_CWD ?? process.cwd())}\n`)
+    return 0
+  } catch (error) {
+    // A system error, such as a folder without write permission, explains itself too.
+    if (!(error instanceof UsageError || (error instanceof Error && 'syscall' in error))) throw error
+    io.err(`${error.message}\n`)
+    return 2
+  }
+})
 
 /** Runs the command, and returns what it prints. */
 async function embed(args: readonly string[], cwd: string): Promise<string> {

@@ -1,4 +1,5 @@
 import { isValidMemberName } from '../../model/input/member-name.ts'
+import { isUsableMemberUrl } from '../../model/input/member-url.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { computeInitialMemberId, type Member } from '../pb/membership.ts'
@@ -123,16 +124,14 @@ function findUnusedName(taken: readonly string[], members: readonly Member[], i:
 
 function toConfiguredMember(member: Member, name: string, i: number): ConfiguredMember {
   const placeholderUrls = (port: number): readonly string[] => [`http://127.0.0.1:${(i + 1) * 1000 + port}`]
-  const [peers, clients] = [member.peerURLs, member.clientURLs].map((urls) => urls.filter(isUrl).slice(0, 8))
+  const [peers, clients] = [member.peerURLs, member.clientURLs].map((urls) =>
+    urls.filter(isUsableMemberUrl).slice(0, 8),
+  )
   return {
     name,
     peerURLs: peers === undefined || peers.length === 0 ? placeholderUrls(380) : peers,
     clientURLs: clients === undefined || clients.length === 0 ? placeholderUrls(379) : clients,
   }
-}
-
-function isUrl(url: string): boolean {
-  return url.length <= 200 && /^https?:\/\/[^\s/]+:\d{1,5}$/.test(url)
 }
 
 /**

@@ -123,7 +123,7 @@ export class TarReader {
     const packed = current.builder.finish(current.path)
     const { source } = packed
     if (current.type === 'long-name')
-      this.longName = decodeUtf8(source.read(0, source.size)).replace(/\0.*$/s, '')
+      this.longName = decodeUtf8(source.read(0, source.size)).replace(/\0.*/s, '')
     else if (current.type === 'pax') this.pax = parsePaxRecords(concatBytes([source.read(0, source.size)]))
     else {
       const expanded = current.type === 'file' ? this.expanded(source, current) : source

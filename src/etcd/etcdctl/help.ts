@@ -18,7 +18,7 @@ const OPTIONS_HINT =
  */
 export const GROUPED_HELP_FORMAT: CliHelpFormat = {
   help(tool, spec, parent) {
-    const description = (spec?.long ?? spec?.short ?? tool.short).replace(/\s+$/, '')
+    const description = (spec?.long ?? spec?.short ?? tool.short).trimEnd()
     return `${description}\n\n${usage({ ...tool, globalFlags: [] }, spec, parent)}${OPTIONS_HINT}`
   },
   usage: (tool, spec, parent) => ({ out: '', err: usage({ ...tool, globalFlags: [] }, spec, parent) }),

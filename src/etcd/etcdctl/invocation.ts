@@ -213,7 +213,7 @@ export function simulateLockExecCommand(
   const [program, option, script = ''] = command
   if (program === 'echo') return `${command.slice(1).join(' ')}\n`
   const words =
-    program === 'sh' && option === '-c' ? /^\s*echo\s+([^|;&><`()]*)$/.exec(script)?.[1] : undefined
+    program === 'sh' && option === '-c' ? /^\s*echo\s([^|;&><`()]*)$/.exec(script)?.[1] : undefined
   if (words !== undefined) {
     const output = words
       .replace(/["']/g, '')

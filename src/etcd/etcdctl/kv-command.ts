@@ -6,6 +6,7 @@ import type {
   SortTarget,
 } from '../../model/input/client-request.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
+import { getOwn } from '../../base/get-own.ts'
 import { idToHex, id64, ID_NONE, parseId64 } from '../../base/id64.ts'
 import { PUT_REQUEST_SCHEMA } from '../pb/etcdserverpb-kv.ts'
 import { createPutRequest } from '../pb/etcdserverpb.ts'
@@ -203,7 +204,7 @@ export function parseGetRequest(cmd: EtcdctlInvocation): GetRequest {
     throw new ExitError(EXIT_BAD_FEATURE, `bad sort order ${cmd.stringFlag('order')}`)
   }
   const target = cmd.stringFlag('sort-by').toUpperCase()
-  const sortTarget = Object.hasOwn(TARGETS, target) ? TARGETS[target] : undefined
+  const sortTarget = getOwn(TARGETS, target)
   if (target !== '' && sortTarget === undefined) {
     throw new ExitError(EXIT_BAD_FEATURE, `bad sort target ${cmd.stringFlag('sort-by')}`)
   }

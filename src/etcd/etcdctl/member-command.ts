@@ -3,7 +3,7 @@ import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-values.ts'
 import { buildMemberListRequest, type EtcdctlInvocation } from './invocation.ts'
-import { validatePeerUrls } from './peer-urls.ts'
+import { validateMemberUrls } from '../../model/input/member-url.ts'
 import type { FlagSpec } from './pflag.ts'
 import { memberTableCells } from './print-simple.ts'
 import {
@@ -137,7 +137,7 @@ function* parsePeerUrlsFlag(
   if (text === '') return cmd.badArgs('member peer urls not provided')
   yield* cmd.connect()
   const urls = text.split(',')
-  const problem = validatePeerUrls(urls)
+  const problem = validateMemberUrls(urls)
   if (problem !== null) throw new ExitError(EXIT_ERROR, problem)
   return urls
 }

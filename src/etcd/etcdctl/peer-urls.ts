@@ -1,55 +1,6 @@
 import { goQuote } from '../../base/go-format.ts'
 import { describeUrlMismatch } from '../../model/recording/initial-cluster.ts'
 
-const SCHEMES = ['http', 'https', 'unix', 'unixs']
-
-/** Validates URLs like etcd's `types.NewURLs`. Returns its error message, or null if all are valid. */
-export function validatePeerUrls(urls: readonly string[]): string | null {
-  for (const source of urls) {
-    const problem = validatePeerUrl(source.trim())
-    if (problem !== null) return problem
-  }
-  return null
-}
-
-function validatePeerUrl(url: string): string | null {
-  const parsed = parseGoUrl(url)
-  if ('error' in parsed) return `parse ${goQuote(url)}: ${parsed.error}`
-  const { scheme, host, path } = parsed
-  if (!SCHEMES.includes(scheme)) return `URL scheme must be http, https, unix, or unixs: ${url}`
-  if (scheme.startsWith('unix')) return null
-  if (!/^(?:\[[^\]]*\]|[^:]*):[^:]*$/.test(host)) {
-    return `URL address does not have the form "host:port": ${url}`
-  }
-  return path === '' ? null : `URL must not contain a path: ${url}`
-}
-
-interface GoUrl {
-  readonly scheme: string
-  readonly host: string
-  readonly path: string
-}
-
-/** Parses a URL like Go's `url.Parse`, to the extent that peer URL validation needs. */
-function parseGoUrl(url: string): GoUrl | { readonly error: string } {
-  if (url.startsWith(':')) return { error: 'missing protocol scheme' }
-  const [, named, rest = ''] = /^(?:([A-Za-z][A-Za-z0-9+.-]*):)?([^?#]*)/.exec(url) ?? []
-  const scheme = (named ?? '').toLowerCase()
-  if (!rest.startsWith('/')) {
-    // If no slash follows the scheme, the rest of the URL is opaque.
-    if (scheme !== '') return { scheme, host: '', path: '' }
-    return rest.split('/')[0]?.includes(':') === true
-      ? { error: 'first path segment in URL cannot contain colon' }
-      : { scheme, host: '', path: rest }
-  }
-  const [, host = '', path = ''] = /^(?:\/\/([^/]*))?(.*)$/s.exec(rest) ?? []
-  const port = /:[^:\]]*$/.exec(host)?.[0]
-  if (port !== undefined && !/^:\d*$/.test(port)) {
-    return { error: `invalid port ${goQuote(port)} after host` }
-  }
-  return { scheme, host, path }
-}
-
 /** Returns etcd's error for a `--name` that is not in `--initial-cluster`. */
 export function nameNotInInitialClusterError(name: string): string {
   return `couldn't find local name ${goQuote(name)} in the initial cluster configuration`
@@ -83,6 +34,6 @@ export function normalizeHostPort(url: string): string {
   return url
     .trim()
     .replace(/^https?:\/\//, '')
-    .replace(/\/.*$/, '')
+    .replace(/\/.*/s, '')
     .replace(/^localhost$|^(?:localhost|0\.0\.0\.0)?(?=:\d)/, '127.0.0.1')
 }

@@ -1,5 +1,6 @@
 import { assertNever } from '../../base/assert.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
+import { goQuote } from '../../base/go-format.ts'
 import { idToHex } from '../../base/id64.ts'
 import type { PermissionType } from '../../model/input/client-request.ts'
 import type { Member } from '../pb/membership.ts'
@@ -169,9 +170,9 @@ function formatMemberAdded(
   return [
     `Member ${id.padStart(16)} added${as} to cluster ${idToHex(header.clusterId).padStart(16)}`,
     '',
-    `ETCD_NAME="${name}"`,
-    `ETCD_INITIAL_CLUSTER="${urls.join(',')}"`,
-    `ETCD_INITIAL_ADVERTISE_PEER_URLS="${member?.peerURLs.join(',') ?? ''}"`,
+    `ETCD_NAME=${goQuote(name)}`,
+    `ETCD_INITIAL_CLUSTER=${goQuote(urls.join(','))}`,
+    `ETCD_INITIAL_ADVERTISE_PEER_URLS=${goQuote(member?.peerURLs.join(',') ?? '')}`,
     'ETCD_INITIAL_CLUSTER_STATE="existing"',
     '',
   ].join('\n')

@@ -1,4 +1,4 @@
-import { editDistance } from '../../base/text.ts'
+import { isWithinEditDistance } from '../../base/text.ts'
 import { withAuthentication } from './authenticated-clients.ts'
 import { commandName, fullCommandName, type EtcdctlCommandSpec, type CliTool } from './command-spec.ts'
 import { resolveEtcdctlCommand } from './find-command.ts'
@@ -80,7 +80,7 @@ function reportUnknownCommand(
   const typed = name.toLowerCase()
   const suggestions = commands()
     .map(commandName)
-    .filter((known) => known !== 'help' && (known.startsWith(typed) || editDistance(typed, known) <= 2))
+    .filter((known) => known !== 'help' && (known.startsWith(typed) || isWithinEditDistance(typed, known, 2)))
   const hint =
     suggestions.length === 0
       ? ''

@@ -14,7 +14,7 @@ import {
 } from '../../model/releases/releases.ts'
 import { parseGoInt } from './go-values.ts'
 import { validateFeatureGates } from './unsupported-flags.ts'
-import { validatePeerUrls } from './peer-urls.ts'
+import { validateMemberUrls } from '../../model/input/member-url.ts'
 import { validateFlagValue } from './pflag.ts'
 import { isObsoleteServerFlag, serverFlagType } from './server-flags.ts'
 
@@ -170,6 +170,6 @@ function validateServerFlagValue(
   if (integer !== null && typeof integer !== 'bigint')
     return integer.error.endsWith('out of range') ? 'value out of range' : FLAG_PARSE_ERROR
   if (/^(initial-advertise-peer|advertise-client|listen-(peer|client))-urls$/.test(name))
-    return value === '' ? null : validatePeerUrls(value.split(','))
+    return value === '' ? null : validateMemberUrls(value.split(','))
   return null
 }

@@ -100,7 +100,7 @@ function* snapshotSave(cmd: EtcdctlInvocation): CommandCoroutine {
     )
   }
   const part = `${path}.part`
-  const folder = cleanPath(path).replace(/\/?[^/]*$/, '') || '.'
+  const folder = cleanPath(path).split('/').slice(0, -1).join('/') || '.'
   if (!EXISTING_FOLDERS.includes(folder) && !cmd.shell.files.isDirectory(folder))
     throw new ExitError(EXIT_INTERRUPTED, `could not open ${part} (open ${part}: no such file or directory)`)
   if (cmd.shell.files.isDirectory(path)) {

@@ -5,7 +5,8 @@ import { valueForRelease, type ByRelease } from '../../model/releases/releases.t
 import { encodeJsonNumber, encodeJsonObject, encodeJsonString, type GoJsonText } from './go-values.ts'
 import { humanBytes } from '../../base/text.ts'
 import type { EtcdctlInvocation } from './invocation.ts'
-import { validateAdvertisedPeerUrls, validatePeerUrls, nameNotInInitialClusterError } from './peer-urls.ts'
+import { validateAdvertisedPeerUrls, nameNotInInitialClusterError } from './peer-urls.ts'
+import { validateMemberUrls } from '../../model/input/member-url.ts'
 import { stringFlag, type FlagSpec } from './pflag.ts'
 import { formatFieldsOutputLine } from './print-fields.ts'
 import { EXIT_ERROR, ExitError, type SnapshotStatus } from './program.ts'
@@ -160,7 +161,8 @@ export function runSnapshotRestore(cmd: EtcdctlInvocation): number {
   const cluster = cmd.flags.get('initial-cluster') ?? `${DEFAULT_NAME}=${DEFAULT_URL}`
   const members = parseInitialCluster(cluster)
   const advertised = (cmd.flags.get('initial-advertise-peer-urls') ?? DEFAULT_URL).split(',')
-  const badUrl = validatePeerUrls(advertised) ?? validatePeerUrls(members.flatMap(({ peerURLs }) => peerURLs))
+  const badUrl =
+    validateMemberUrls(advertised) ?? validateMemberUrls(members.flatMap(({ peerURLs }) => peerURLs))
   if (badUrl !== null) fail(badUrl)
   const own = members.find((member) => member.name === name)
   if (own === undefined) {

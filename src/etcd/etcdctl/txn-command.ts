@@ -1,4 +1,5 @@
 import { idToHex, id64 } from '../../base/id64.ts'
+import { getOwn } from '../../base/get-own.ts'
 import type { TxnCompare, TxnOp } from '../../model/input/client-request.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { commandsForRelease, commandName, type EtcdctlCommandSpec } from './command-spec.ts'
@@ -139,9 +140,9 @@ function parseCompare(text: string, { shell }: EtcdctlInvocation): TxnCompare {
     const got = `${word}(${goQuote(key?.text ?? '')}) ${operator?.[1] ?? ''} ""`
     return bad(`malformed comparison: ${text}; got ${got}`)
   }
-  const target = Object.hasOwn(TARGETS, word) ? TARGETS[word] : undefined
+  const target = getOwn(TARGETS, word)
   if (target === undefined) return bad(`malformed comparison: ${text} (unknown target ${word})`)
-  const result = RESULTS[operator[1] ?? '']
+  const result = getOwn(RESULTS, operator[1] ?? '')
   if (result === undefined) throw new PanicError('Unknown result op')
   if (target === 'LEASE' && getReleaseBehavior(shell.release).has('panics-at-lease'))
     throw new PanicError('bad value')

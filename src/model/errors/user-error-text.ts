@@ -166,4 +166,5 @@ const PLAIN_MESSAGES: Readonly<Record<DatalessErrorCode, string>> = {
   'act-locked': 'Actions are locked here.',
   'seek-locked': 'Moving through time is locked here.',
   'no-worker': 'The worker is not running.',
+  'long-url': 'The URL is too long or has too many parameters.',
 }

@@ -115,6 +115,7 @@ type PlainPageErrorCode =
   | 'recorded-run'
   | 'seek-locked'
   | 'no-worker'
+  | 'long-url'
 
 /** The error codes that carry no additional data. */
 export type DatalessErrorCode = PlainActionErrorCode | PlainWorkerErrorCode | PlainPageErrorCode

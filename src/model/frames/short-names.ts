@@ -8,7 +8,7 @@ import type { World } from './world.ts'
 const MAX_LABEL_LENGTH = 10
 
 /** Matches a word or a number of a name, with the punctuation before it. */
-const TOKEN = /[^a-z\d]*(?:[a-z]+|\d+)/gi
+const TOKEN = /[^a-z\d]*(?:[a-z]+|\d+)/giy
 
 /** Replaces each long member name in a text with its short form. */
 export type NameShortener = (text: string) => string
@@ -43,7 +43,7 @@ export function abbreviateNames(
 
 /** Returns distinct labels such as `fra-1` and `f1` for names that are numbered per site, where a number alone is ambiguous. */
 function listSiteForms(names: readonly Name[]): readonly (readonly string[])[] {
-  const pattern = /^([a-z])([a-z]*)[^.]*?(\d+)(\.[a-z].*)?$/i
+  const pattern = /^([a-z])([a-z]*)(?![a-z])[^.]*?(?<!\d)(\d+)(\.[a-z].*)?$/i
   const format = (template: string) => names.map((name) => name.replace(pattern, template))
   const isDistinct = (form: readonly string[]): boolean => new Set(form).size === new Set(names).size
   return isDistinct(format('$3')) ? [] : ['$1$2-$3', '$1$3'].map(format).filter(isDistinct)

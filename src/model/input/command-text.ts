@@ -1,3 +1,5 @@
+import { quote } from 'shlex'
+
 import { toPrintableText } from '../../base/text.ts'
 import { labelObjectKey, maskObjectValue, nameObjectWrite } from '../stored-objects.ts'
 import type {
@@ -10,6 +12,9 @@ import type {
 
 /** The length at which a displayed command or value is cut. etcd accepts values of 1.5 MiB. */
 export const MAX_DISPLAYED_LENGTH = 400
+
+/** The key that etcdctl sends for an empty one, to start a range before every key. */
+const FIRST_KEY = '\0'
 
 /**
  * Like `formatRequestAsEtcdctl`, but short and printable whatever its keys and values are. Stored objects are masked,
@@ -47,7 +52,25 @@ function maskRequest<R extends ClientRequest>(request: R): R {
   }
 }
 
-/** Formats a request as etcdctl arguments, such as `put a 1`. */
+/**
+ * Like `formatRequestAsEtcdctl`, but quoted for a POSIX shell and for lab script. Use it for any text that may be run.
+ * @param formatId Returns the word for a member's or a lease's hex ID.
+ */
+export function formatRequestForShell(
+  request: ClientRequest,
+  formatId: (hex: string) => string = quote,
+): string {
+  // A transaction's summary is not a list of arguments, so it is quoted as a whole.
+  if (request.verb === 'txn') return `txn ${quote(txnText(request))}`
+  // Every string of the request is quoted, at any depth. That leaves its verb and its other keywords unchanged.
+  const quoteField = (name: string, value: unknown): unknown => {
+    if (typeof value !== 'string' || (name === 'key' && value === FIRST_KEY)) return value
+    return name === 'id' || name === 'lease' ? formatId(value) : quote(value)
+  }
+  return formatRequestAsEtcdctl(JSON.parse(JSON.stringify(request, quoteField)) as ClientRequest)
+}
+
+/** Formats a request as etcdctl arguments, such as `put a 1`, for reading. Nothing is quoted. */
 export function formatRequestAsEtcdctl(request: ClientRequest): string {
   switch (request.verb) {
     case 'put':
@@ -160,7 +183,7 @@ function txnText({ compare, success, failure }: ClientTxnRequest): string {
 }
 
 function keys(key: string, span: KeyRangeOption | undefined): string {
-  const first = key === '\0' || key === '' ? '""' : key
+  const first = key === FIRST_KEY || key === '' ? '""' : key
   if (span === undefined) return first
   return span.kind === 'to' ? `${first} ${span.end}` : `${first} --${span.kind}`
 }

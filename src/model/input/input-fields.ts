@@ -1,6 +1,8 @@
+import { join, quote } from 'shlex'
 import { check, pipe, record, string } from 'valibot'
 
 import { isHostName, MAX_NAME_LENGTH } from './member-name.ts'
+import { validateMemberUrls } from './member-url.ts'
 import type { Rng } from '../../base/rng.ts'
 import { MESSAGE_TYPES, type MessageType } from '../raft-state.ts'
 import { isClientName } from './client-name.ts'
@@ -28,7 +30,7 @@ export interface InputFieldSpec<T> {
   readonly note?: string
   /** Consumes the value from the front of a line's words. Returns null if they do not match. */
   parse?(words: string[], fail: (message: string) => void): T | null
-  /** Formats the value as the words that `parse` accepts. Defaults to `String(value)`. */
+  /** Formats the value as the words that `parse` accepts. Defaults to one quoted word. */
   format?(value: T): string
   /** Resolves member references such as `leader` and `follower` to current member names. */
   resolveNames?(value: T, resolveMember: MemberNameResolver): T
@@ -54,6 +56,8 @@ export function optionalFieldSpec<T>(field: InputFieldSpec<T>): OptionalInputFie
 const MAX_MICROS = 3_600_000_000
 const MAX_LIST_LENGTH = 16
 const NAME = s.stringSchema(MAX_NAME_LENGTH)
+/** A name that an input introduces. It can end up in a script's line or a directory's name. */
+const NEW_NAME = s.refineSchema(NAME, isHostName, 'is not a valid name')
 
 export const RELEASE_SCHEMA = s.transformSchema(s.stringSchema(40), parseRelease)
 export const CLIENT_NAME_SCHEMA = s.refineSchema(
@@ -97,7 +101,7 @@ export const partitionGroupsFieldSpec: InputFieldSpec<readonly (readonly Name[])
     const isValid = taken.length > 1 && taken.every((group) => group.length > 0)
     return isValid && taken.flat().every(isHostName) ? taken : null
   },
-  format: (value) => value.map((group) => group.join(' ')).join(' | '),
+  format: (value) => value.map((group) => join(group)).join(' | '),
   resolveNames: (value, resolveMember) => value.map((group) => group.map((name) => resolveMember(name))),
   random(rng, names) {
     const left = names.filter(() => rng.chance(1, 2))
@@ -108,13 +112,13 @@ export const partitionGroupsFieldSpec: InputFieldSpec<readonly (readonly Name[])
 /** Field for a list of voters: existing members, and new ones under the names they will get. */
 export const votersFieldSpec: InputFieldSpec<readonly Name[]> = {
   example: 'n1 n4 n5',
-  schema: s.listSchema(NAME, MAX_LIST_LENGTH),
+  schema: s.listSchema(NEW_NAME, MAX_LIST_LENGTH),
   parse(words) {
     const end = words.findIndex((word) => !isHostName(word))
     const names = words.splice(0, end < 0 ? words.length : end)
     return names.length === 0 ? null : names
   },
-  format: (value) => value.join(' '),
+  format: (value) => join(value),
   resolveNames: (value, resolveMember) => value.map((name) => resolveMember(name, true)),
 }
 
@@ -246,18 +250,22 @@ export function diskFileFieldSpec(example: string): InputFieldSpec<string> {
   return {
     example,
     note: 'with wal, snap, db (the newest), or a path below the data dir',
-    schema: s.stringSchema(128),
+    schema: s.refineSchema(s.stringSchema(128), isDiskFile, 'is not a file of a data dir'),
     parse(words) {
       const file = words.shift() ?? ''
-      return ['wal', 'snap', 'db'].includes(file) || /^member\/(wal|snap)\/[\w.-]+$/.test(file) ? file : null
+      return isDiskFile(file) ? file : null
     },
   }
+}
+
+function isDiskFile(file: string): boolean {
+  return ['wal', 'snap', 'db'].includes(file) || /^member\/(wal|snap)\/[\w.-]+$/.test(file)
 }
 
 /** Field for the name of a data dir copy. */
 export const dataDirCopyFieldSpec: InputFieldSpec<string> = {
   example: 'A',
-  schema: s.stringSchema(128),
+  schema: NEW_NAME,
   parse: (words) => parseRef(words.shift()),
 }
 
@@ -308,11 +316,20 @@ export const serverFlagsFieldSpec: InputFieldSpec<ServerFlags> = {
   },
   format: (flags) =>
     Object.entries(flags)
-      .map(([flag, value]) => `--${flag} ${value}`)
+      .map(([flag, value]) => `--${flag} ${quote(value)}`)
       .join(' '),
 }
 
 export const pathFieldSpec = textFieldSpec(256)
+
+/** Field for the value of a flag that lists URLs, separated by commas. */
+export const urlsFieldSpec: InputFieldSpec<string> = {
+  schema: s.refineSchema(
+    s.stringSchema(1024),
+    (urls) => urls === '' || validateMemberUrls(urls.split(',')) === null,
+    'has a URL that etcd rejects',
+  ),
+}
 
 export function textFieldSpec(max: number): InputFieldSpec<string> {
   return { schema: s.stringSchema(max) }

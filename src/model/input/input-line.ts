@@ -1,8 +1,10 @@
+import { quote } from 'shlex'
+
 import { ok, err, type Result } from '../../base/result.ts'
 import type { MemberNameResolver } from './input-fields.ts'
 import { isLinkFaultToSelf } from './input-parse.ts'
 import { SIM_INPUT_KINDS, getSimInputSpec, type Input, type SimInputKind } from './input.ts'
-import { formatRequestAsEtcdctl } from './command-text.ts'
+import { formatRequestForShell } from './command-text.ts'
 
 /** A lab script line template for an input, such as `copy-dir {member} as {as}`. */
 interface LineTemplate {
@@ -50,7 +52,7 @@ export function formatInputAsLabLine(input: Input): string | null {
   })
   const tokens = form?.words.map((word) => {
     const name = placeholderName(word)
-    return name === null ? word : (fields[name]?.format?.(values[name]) ?? String(values[name]))
+    return name === null ? word : (fields[name]?.format?.(values[name]) ?? quote(String(values[name])))
   })
   return tokens?.filter((word) => word !== '').join(' ') ?? null
 }
@@ -100,13 +102,13 @@ function placeholderName(word: string): string | null {
 }
 
 /**
- * Describes an input as a command, such as `crash n2` or `etcdctl put a 1`. For display only; it may not parse as lab
- * script.
+ * Describes an input as a command, such as `crash n2` or `etcdctl put a 1`. Its text is quoted for a POSIX shell, but it
+ * may not parse as lab script.
  */
 export function formatInputAsCommand(input: Input): string {
-  if (input.kind === 'client') return `etcdctl ${formatRequestAsEtcdctl(input.request)}`
-  if (input.kind === 'launch') return `etcd --name ${input.name ?? input.member}`
-  if (input.kind === 'restore-files') return `etcdutl snapshot restore ${input.path}`
+  if (input.kind === 'client') return `etcdctl ${formatRequestForShell(input.request)}`
+  if (input.kind === 'launch') return `etcd --name ${quote(input.name ?? input.member)}`
+  if (input.kind === 'restore-files') return `etcdutl snapshot restore ${quote(input.path)}`
   return (
     formatInputAsLabLine(input) ??
     ('message' in input ? `${input.kind} message ${input.message}` : input.kind)

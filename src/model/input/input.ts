@@ -17,6 +17,7 @@ import {
   serverFlagsFieldSpec,
   targetMembersFieldSpec,
   textFieldSpec,
+  urlsFieldSpec,
   keywordFieldSpec,
   votersFieldSpec,
   integerFieldSpec,
@@ -97,14 +98,14 @@ const SIM_INPUT_SPECS = {
       /** The --name flag, if it differs from the machine name. */
       name: optionalFieldSpec(textFieldSpec(256)),
       /** The --initial-advertise-peer-urls flag, if it was given or differs from the entry in --initial-cluster. */
-      peerURLs: optionalFieldSpec(textFieldSpec(1024)),
+      peerURLs: optionalFieldSpec(urlsFieldSpec),
       /** The --initial-cluster flag; `token` is --initial-cluster-token. */
       cluster: textFieldSpec(4096),
       token: textFieldSpec(256),
       /** Set for --initial-cluster-state existing. */
       joins: flagFieldSpec('existing'),
       /** The --advertise-client-urls flag, if it changed. */
-      clientURLs: optionalFieldSpec(textFieldSpec(1024)),
+      clientURLs: optionalFieldSpec(urlsFieldSpec),
       /** The --data-dir flag, if it changed. The member takes over any files that `client` has in that directory. */
       dir: optionalFieldSpec(pathFieldSpec),
       client: optionalFieldSpec(clientNameFieldSpec),

@@ -5,6 +5,7 @@ import { isClientName } from './client-name.ts'
 export const MAX_NAME_LENGTH = 253
 
 /** Matches a host name within a text. A period or hyphen after it is not part of it. */
+// oxlint-disable-next-line regexp/no-super-linear-move -- Each pattern that embeds it anchors its start.
 export const HOST_NAME = /[A-Za-z\d](?:[\w.-]*\w)?/
 
 const WHOLE_HOST_NAME = new RegExp(`^${HOST_NAME.source}$`)

@@ -1,6 +1,7 @@
 import { optional, type ObjectEntries } from 'valibot'
 
 import { MAX_NAME_LENGTH } from './member-name.ts'
+import { validateMemberUrls } from './member-url.ts'
 import type { ClientRequest } from './client-request.ts'
 import {
   booleanSchema,
@@ -27,7 +28,11 @@ const value = key
 const name = stringSchema(MAX_NAME_LENGTH)
 const isId = (text: string): boolean => /^[0-9a-f]{1,16}$/.test(text)
 const id = refineSchema(stringSchema(16), isId, (text) => `is "${text}", which is not a hexadecimal ID`)
-const urls = listSchema(stringSchema(256), 4)
+const urls = refineSchema(
+  listSchema(stringSchema(256), 4),
+  (list) => validateMemberUrls(list) === null,
+  'has a URL that etcd rejects',
+)
 const uint = integerSchema(0)
 const int = integerSchema(-Number.MAX_SAFE_INTEGER)
 const span = taggedUnionSchema('kind', { to: { end: key }, prefix: {}, 'from-key': {} })

@@ -67,7 +67,7 @@ function parseRow(line: string, row: number, omitted: number): Result<LogRow, Lo
     isDown: false,
   }
   for (const option of options.split(',').map((part) => part.trim())) {
-    const [, key, value] = /^(term|commit)\s*=?\s*(\d{1,3})$/.exec(option) ?? []
+    const [, key, value] = /^(term|commit)\s*(?:=\s*)?(\d{1,3})$/.exec(option) ?? []
     if (/^(down|crashed|dead|offline|stopped)$/i.test(option)) parsed = { ...parsed, isDown: true }
     else if (key !== undefined)
       parsed = { ...parsed, [key === 'term' ? 'currentTerm' : 'commitIndex']: Number(value) }

@@ -31,7 +31,7 @@ export function parseAutoCompaction(mode: AutoCompactionMode, retention: string)
     if (mode === 'revision') return ok({ mode, keep: number })
     return inBounds(number * HOUR_MICROS, retention)
   }
-  const parts = [...retention.matchAll(/(\d+(?:\.\d+)?)(h|ms|us|m|s)/g)]
+  const parts = [...retention.matchAll(/(\d+(?:\.\d+)?)(h|ms|us|m|s)/gy)]
   if (parts.length === 0 || parts.map(([part]) => part).join('') !== retention) {
     const problem = /^[-+]?\d+(\.\d*)?$/.test(retention) ? 'missing unit in' : 'invalid'
     return err(`error parsing CompactionRetention: time: ${problem} duration "${retention}"`)

@@ -16,10 +16,11 @@ export interface ClusterBootstrapFlags {
 
 /** Parses an `--initial-cluster` value such as `n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380`. */
 export function parseInitialCluster(text: string): readonly InitialMember[] {
-  const urls = new Map<string, readonly string[]>()
+  const urls = new Map<string, string[]>()
   for (const part of text.split(',').filter((one) => one !== '')) {
-    const [, name = '', url = ''] = /^([^=]*)=?(.*)$/s.exec(part) ?? []
-    urls.set(name, [...(urls.get(name) ?? []), url])
+    const [, name = '', url = ''] = /^([^=]*)=?(.*)/s.exec(part) ?? []
+    if (!urls.has(name)) urls.set(name, [])
+    urls.get(name)?.push(url)
   }
   return [...urls].map(([name, peerURLs]) => ({ name, peerURLs }))
 }

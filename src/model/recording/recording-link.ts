@@ -15,7 +15,7 @@ export function encodeRecording(recording: Recording): string {
   return toBase64url(deflateSync(encodeUtf8(JSON.stringify(recordingToJson(recording))), { level: 9 }))
 }
 
-const MAX_INFLATED_BYTES = 1024 * 1024
+export const MAX_INFLATED_BYTES = 1024 * 1024
 const BROKEN: UrlError = { is: 'broken-link' }
 
 /**

@@ -1,4 +1,5 @@
 import { parseGoDuration, goQuote } from '../../base/go-format.ts'
+import { getOwn } from '../../base/get-own.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { SimMicros } from '../position.ts'
 import { getMinorVersionBehavior } from '../releases/releases.ts'
@@ -96,7 +97,7 @@ export function isServerFlag(flag: string): boolean {
 
 /** Parses `--flag value` into config overrides. For an invalid value, the error is the message that etcd exits with. */
 export function parseServerFlag(flag: string, value: string): Result<Partial<ServerConfig>> {
-  return FLAG_PARSERS[stripExperimentalPrefix(flag)]?.(value) ?? err('no setting')
+  return getOwn(FLAG_PARSERS, stripExperimentalPrefix(flag))?.(value) ?? err('no setting')
 }
 
 /** Returns a server's configuration: the cluster's, with its own flags applied. */

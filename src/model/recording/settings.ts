@@ -2,6 +2,7 @@ import { optional } from 'valibot'
 
 import { initialMemberUrls, MAX_PLAYGROUND_MEMBERS } from './default-members.ts'
 import { formatMemberNameError, MAX_NAME_LENGTH, validateMemberNames } from '../input/member-name.ts'
+import { isUsableMemberUrl } from '../input/member-url.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { AUTO_COMPACTION_MODES, parseAutoCompaction } from './auto-compaction.ts'
 import {
@@ -28,13 +29,16 @@ interface Setting<T> {
   parse?(text: string, key: string): Result<T>
 }
 
+const MAX_URLS_PER_MEMBER = 8
+const MAX_PEER_URLS = MAX_PLAYGROUND_MEMBERS * MAX_URLS_PER_MEMBER
+
 const URLS = s.listSchema(
   s.refineSchema(
-    s.stringSchema(200),
-    (url) => /^https?:\/\/[^\s/]+:\d{1,5}$/.test(url),
-    'is not a URL with a port',
+    s.stringSchema(),
+    isUsableMemberUrl,
+    'is not a URL with a host and a port, such as http://10.0.0.1:2380',
   ),
-  8,
+  MAX_URLS_PER_MEMBER,
 )
 
 /** The definition of every `ClusterConfig` field. The compiler requires an entry here for each new field. */
@@ -268,15 +272,17 @@ export function formatMemberList({ initialCluster }: Pick<ClusterConfig, 'initia
  * one.
  */
 function parseMembers(value: string): Result<readonly ConfiguredMember[]> {
+  const parts = value.split(',')
+  if (parts.length > MAX_PEER_URLS) return err(`initialCluster has more than ${MAX_PEER_URLS} URLs`)
   const members: ConfiguredMember[] = []
-  for (const part of value.split(',')) {
-    const match = /^([^=]+)=(https?:\/\/[^\s/:,]+):(\d{2,5})$/.exec(part.trim())
-    if (match === null) {
+  for (const part of parts) {
+    const [, name = '', host = '', port = ''] =
+      /^([^=]+)=(https?:\/\/[^\s/:,]+):(\d{2,5})$/.exec(part.trim()) ?? []
+    const peer = `${host}:${port}`
+    if (!isUsableMemberUrl(peer) || Number(port) === 0) {
       return err(`initialCluster must look like n1=http://10.0.0.1:2380,n2=…; "${part}" does not`)
     }
-    const [, name = '', host = '', port = ''] = match
     const known = members.find((member) => member.name === name)
-    const peer = `${host}:${port}`
     if (known === undefined) {
       members.push({ name, peerURLs: [peer], clientURLs: [`${host}:${Number(port) - 1}`] })
     } else {

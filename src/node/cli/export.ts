@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { quote } from 'shlex'
 
 import { idToHex } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
@@ -123,5 +124,5 @@ function formatExportSummary(
         `${name} (${id}): ${dir}\n${files.map(({ path, bytes }) => `  ${path}  ${bytes}\n`).join('')}`,
     )
     .join('')
-  return `${files}cd ${out}\n${commands.map((line) => `${line}\n`).join('')}`
+  return `${files}cd ${quote(out)}\n${commands.map((line) => `${line}\n`).join('')}`
 }

@@ -1,5 +1,7 @@
 import { Command, CommanderError, Option } from 'commander'
+import { inspect } from 'node:util'
 
+import { escapeControlCharacters } from '../../base/text.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import type { ParsedArgs, CommandIo } from './args.ts'
 
@@ -75,17 +77,25 @@ export async function runCliProgram(
   }
 }
 
-/** Runs a program with this process's arguments and standard streams, and sets the exit code. */
+/**
+ * Runs a program with this process's arguments and standard streams, and sets the exit code. What it prints may quote a
+ * stranger's link or file, so control characters are escaped here, in uncaught errors too.
+ */
 export async function runCliAsProcess(
   program: (argv: readonly string[], io: CommandIo) => Promise<number>,
 ): Promise<void> {
+  const io: CommandIo = {
+    out: (text) => process.stdout.write(escapeControlCharacters(text)),
+    err: (text) => process.stderr.write(escapeControlCharacters(text)),
+  }
   // The reader may close the pipe early: `etcdscope run … | head`.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error
     process.exit(0)
   })
-  process.exitCode = await program(process.argv.slice(2), {
-    out: (text) => process.stdout.write(text),
-    err: (text) => process.stderr.write(text),
+  process.on('uncaughtException', (error) => {
+    io.err(`${inspect(error)}\n`)
+    process.exit(1)
   })
+  process.exitCode = await program(process.argv.slice(2), io)
 }

@@ -9,11 +9,11 @@ export type Vec3 = readonly [number, number, number]
  */
 export function parseThemeTokens(css: string, theme: Theme): ReadonlyMap<string, string> {
   const found = new Map<string, string>()
-  for (const [, selector = '', body = ''] of css.matchAll(/([^{}]+)\{([^{}]*)\}/g)) {
+  for (const [, selector = '', body = ''] of css.matchAll(/(?<![^{}])([^{}]+)\{([^{}]*)\}/g)) {
     const named = [...selector.matchAll(/data-theme='(\w+)'/g)].map(([, name]) => name)
     if (!selector.includes(':root') && named.length === 0) continue
     if (named.length > 0 && !named.includes(theme)) continue
-    for (const [, name = '', value = ''] of body.matchAll(/--([\w-]+):\s*([^;]+);/g))
+    for (const [, name = '', value = ''] of body.matchAll(/(?<![\w-])--([\w-]+):([^;]+)/g))
       found.set(name, value.trim())
   }
   return found

@@ -151,12 +151,12 @@ function compactElements(elements: string): string {
   const repeated = [...counts].flatMap(([outline, count]) => (count > 1 ? outline : []))
   const definitions = repeated.map((outline, i) => `<path id="p${i}"${outline}/>`).join('')
   const body = elements
-    .replaceAll(/<path([^>]*)( d="[^"]*")/g, (path, paint: string, outline: string) =>
+    .replaceAll(/<path([^<>]*)( d="[^"]*")/g, (path, paint: string, outline: string) =>
       repeated.includes(outline) ? `<use${paint} href="#p${repeated.indexOf(outline)}"` : path,
     )
-    .replaceAll(/(<(?:text|use)[^>]*) transform="translate\((\S+) ([^)]+)\)"/g, '$1 x="$2" y="$3"')
+    .replaceAll(/(<(?:text|use)[^<>]*) transform="translate\(([^\s"]+) ([^)"]+)\)"/g, '$1 x="$2" y="$3"')
     .replaceAll(
-      / d="([^"]*)"([^>]*) transform="(translate\([^)]*\))"/g,
+      / d="([^"]*)"((?: opacity="[^"]*")?) transform="(translate\([^)"]*\))"/g,
       (_, outline: string, opacity: string, move: string) =>
         ` d="${svgpath(outline).transform(move).toString()}"${opacity}`,
     )

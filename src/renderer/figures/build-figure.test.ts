@@ -76,3 +76,10 @@ test.each([
   const clients = ['app', 'c1'].map((name) => ({ name, requests }))
   expect(linesOf('clients', { world: { ...WORLD, clients } })).toEqual([`c1 ${verb} a → ${result}`])
 })
+
+test('the leases figure shows a member named like an inherited property as down', () => {
+  const world = createTestWorld([createTestMemberView('valueOf', { status: 'down' })])
+  expect(linesOf('leases', { world, leasesAndWatchers: { leases: {}, watchers: [] } })).toEqual([
+    'valueOf: down',
+  ])
+})

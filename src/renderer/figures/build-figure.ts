@@ -1,6 +1,7 @@
 import { group } from 'd3'
 
 import { getNameShortener } from '../../model/frames/short-names.ts'
+import { getOwn } from '../../base/get-own.ts'
 import { formatKeyForDisplay } from '../shared/key-text.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { LeasesAndWatchers, LeaseView } from '../../model/panels/leases-and-watchers.ts'
@@ -125,7 +126,7 @@ function buildLeases({ world, pos, leasesAndWatchers }: FigureMoment, t: FigureT
   }
   const shorten = getNameShortener(world)
   const rows = world.members.filter(isVoterOrLearner).flatMap(({ name }) => {
-    const leases = leasesAndWatchers?.leases[name]
+    const leases = getOwn(leasesAndWatchers?.leases ?? {}, name)
     const bars = leases?.slice(0, MAX_LEASES_PER_MEMBER).map((lease) => toBar(shorten(name), lease)) ?? []
     const value = leasesAndWatchers === undefined ? '' : t(leases === undefined ? 'down' : 'noLease')
     return bars.length > 0 ? bars : [{ name: shorten(name), label: '', value, share: null }]

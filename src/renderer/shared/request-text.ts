@@ -49,7 +49,7 @@ export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'abou
   }
   // A write to a stored object loses its name, and then its kind.
   if (!full.startsWith('txn')) return [3, 2, 1].map((count) => full.split(' ', count).join(' '))
-  const success = withoutIds.replace(/^txn (if .*?; then )?|; else .*$/g, '')
+  const success = withoutIds.replace(/^txn (if .*?; then )?|; else .*/gs, '')
   return [full, withoutIds, `txn: ${success}`, 'txn']
 }
 

@@ -80,7 +80,10 @@ function listLines({ box, content }: DbRow, size: number): readonly string[] {
   if (content === null) return []
   const { revision, key } = content
   // Large sample values are padded with dots, which the ellipsis can stand for.
-  const [value, room] = [content.value?.replace(/\.+…$/, '…') ?? '×', Math.floor(box.height / (size + 2))]
+  const [value, room] = [
+    content.value?.replace(/(?<!\.)\.+…$/, '…') ?? '×',
+    Math.floor(box.height / (size + 2)),
+  ]
   const pair = `${key}${content.value === null ? ' ' : '='}${value}`
   const isShared =
     fits(SHARED_LINE_CHARS, box, size) && estimateTextWidth(pair, size, WEIGHT.bold, true) < box.width

@@ -28,6 +28,14 @@ export interface SubsystemRngs {
   readonly clients: Rng
 }
 
+/** Totals of what can make a single request costly to simulate, which `WorkBudget` charges for. */
+export interface RequestWork {
+  /** The bytes of the keys, values and snapshots in all responses. */
+  readonly responseBytes: number
+  /** The number of requests with a password, which a member has to hash. */
+  readonly passwords: number
+}
+
 /** Progress of the background workload: the member it targets and the number of requests sent. */
 export interface WorkloadState {
   /** True while the next put is scheduled. */
@@ -79,6 +87,7 @@ export class SimClusterState {
   workload: WorkloadState = { started: false, traffic: null, sent: 0, to: 0 }
   /** Number of client requests so far. */
   requests = 0
+  requestWork: RequestWork = { responseBytes: 0, passwords: 0 }
   /** ID of the most recently granted lease, or null if there is none yet. */
   lastLease: Id64 | null = null
   /** Number of messages sent so far, including client messages. */
@@ -189,6 +198,7 @@ export class SimClusterState {
     copy.tampered = this.tampered
     copy.copies = this.copies
     copy.requests = this.requests
+    copy.requestWork = this.requestWork
     copy.lastLease = this.lastLease
     copy.messages = this.messages
     copy.order = this.order

@@ -1,3 +1,5 @@
+import { join } from 'shlex'
+
 import type { ConfiguredMember } from '../../model/recording/config.ts'
 import type { SimMember } from './member.ts'
 import type { Simulation } from './simulation.ts'
@@ -20,15 +22,18 @@ export function dataDirFiles({ disk }: SimMember): readonly DiskFileCopy[] {
 }
 
 /**
- * Returns the shell command that starts a real etcd on the member's exported data dir. Set `alone` if the other
+ * Returns the POSIX shell command that starts a real etcd on the member's exported data dir. Set `alone` if the other
  * members' dirs are absent: it adds --force-new-cluster.
  */
 export function realEtcdBootCommand(sim: Simulation, member: SimMember, alone: boolean): string {
   const { name } = member
   const { peerURLs, clientURLs } = memberUrls(sim, member)
   const client = clientURLs.join(',')
-  const line = `etcd --name ${name} --data-dir ${name} --listen-peer-urls ${peerURLs.join(',')} --listen-client-urls ${client} --advertise-client-urls ${client}`
-  return alone ? `${line} --force-new-cluster` : line
+  return join([
+    ...['etcd', '--name', name, '--data-dir', name, '--listen-peer-urls', peerURLs.join(',')],
+    ...['--listen-client-urls', client, '--advertise-client-urls', client],
+    ...(alone ? ['--force-new-cluster'] : []),
+  ])
 }
 
 /** Returns a member's URLs from the initial cluster config, or else from a running member's member list. */

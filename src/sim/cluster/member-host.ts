@@ -181,6 +181,8 @@ class MemberHost implements ServerHost {
   }
 
   respond(request: number, answer: ServerResponse): void {
+    const work = this.cluster.requestWork
+    this.cluster.requestWork = { ...work, responseBytes: work.responseBytes + countBytes(answer) }
     const client = findWaitingClient(this.cluster, request)
     if (client !== null) sendClientMessage(this.cluster, this.member.name, client, request, answer)
   }
@@ -276,4 +278,11 @@ function targetMemberName(what: MembershipRequest, nameOf: (id: Id64) => Name): 
   if (what.verb === 'member-add') return what.name
   const id = what.verb === 'member-list' ? undefined : parseId64(what.id)
   return id === undefined ? '' : nameOf(id)
+}
+
+/** Returns the total length of the byte arrays in a value, at any depth. */
+function countBytes(value: unknown): number {
+  if (value instanceof Uint8Array) return value.length
+  if (typeof value !== 'object' || value === null) return 0
+  return Object.values(value).reduce<number>((sum, part) => sum + countBytes(part), 0)
 }

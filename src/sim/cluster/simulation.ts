@@ -9,7 +9,7 @@ import type { EntrySummary } from '../../model/events/entry-summary.ts'
 import type { Entry } from '../../etcd/pb/raftpb.ts'
 import type { ServerTimerKind } from '../../etcd/server/server-host.ts'
 import type { SimClient, SimRequest } from './clients/client-state.ts'
-import { SimClusterState } from './cluster-state.ts'
+import { type RequestWork, SimClusterState } from './cluster-state.ts'
 import { listFilesUnder, clientDataDirs, readClientFile } from './data-files.ts'
 import { applySimInput, validateSimInput } from './inputs/index.ts'
 import type { SimFlight } from './flight.ts'
@@ -176,6 +176,10 @@ export class Simulation {
   /** Number of client requests so far, which is also the number of the latest one. */
   get requestCount(): number {
     return this.cluster.requests
+  }
+
+  get requestWork(): RequestWork {
+    return this.cluster.requestWork
   }
 
   /** Returns a request and the name of its client, or null if no client remembers it. */

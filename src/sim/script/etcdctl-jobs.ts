@@ -382,7 +382,7 @@ export class EtcdctlJobRunner {
 }
 
 function splitLines(text: string): string[] {
-  return text.match(/[^\n]*\n|[^\n]+$/g) ?? []
+  return text.match(/[^\n]+\n?|\n/g) ?? []
 }
 
 /** Returns the addresses that reach a member's client URL. Its name is a host name, with the URL's port, etcd's usual one, or none. */

@@ -143,6 +143,6 @@ function isLoopback(url: string): boolean {
 
 /** Returns whether a listener accepts connections to `url`. A wildcard address serves every host on its port. */
 function serves(listen: string, url: string): boolean {
-  const withoutHost = (one: string): string => one.replace(/\/\/.*:/, '')
+  const withoutHost = (one: string): string => one.replace(/^([^/]*)\/\/.*:/, '$1')
   return /\/\/(0\.0\.0\.0|\[::\]):/.test(listen) ? withoutHost(listen) === withoutHost(url) : listen === url
 }

@@ -1,7 +1,10 @@
+import { join } from 'shlex'
+
 import { getEtcdutl } from '../../etcd/etcdctl/etcdutl.ts'
 import { parseServerFlags, type ServerFlagParseExit } from '../../etcd/etcdctl/server-command.ts'
 import { type FlagValues, isFlagTrue } from '../../etcd/etcdctl/pflag.ts'
-import { validatePeerUrls, nameNotInInitialClusterError } from '../../etcd/etcdctl/peer-urls.ts'
+import { nameNotInInitialClusterError } from '../../etcd/etcdctl/peer-urls.ts'
+import { validateMemberUrls } from '../../model/input/member-url.ts'
 import { DEFAULT_QUOTA_BYTES } from '../../model/recording/config.ts'
 import {
   describeUrlMismatch,
@@ -74,7 +77,7 @@ export function planServerStart(
   const dir = dataDirFlag(flags)
   // etcd reads --initial-cluster only if it has no WAL.
   const keepsWal = hasWal(member.disk) && (dir === undefined || dir === member.dataDir)
-  const bad = keepsWal ? null : validatePeerUrls(members.flatMap(({ peerURLs }) => peerURLs))
+  const bad = keepsWal ? null : validateMemberUrls(members.flatMap(({ peerURLs }) => peerURLs))
   if (bad !== null) return exitWith(`discovery failed: error setting up initial cluster: ${bad}`)
   const state = flags.get('initial-cluster-state')
   const joins = state === undefined ? given === undefined && own.joins : state === 'existing'
@@ -148,19 +151,19 @@ function noMachineOutcome(flags: FlagValues, release: EtcdRelease): ServerStartO
   return { kind: 'rejected', why }
 }
 
-/** Returns the `etcd` command line equivalent to a member's first start. */
+/** Returns the `etcd` command line equivalent to a member's first start, quoted for a POSIX shell. */
 export function firstStartCommandLine(sim: Simulation, name: Name): string {
   const member = sim.member(name)
   const { etcdName, clientURLs } = member.identity
   const { members, token, joins, peerURLs } = defaultMachineFlags(sim, member, etcdName)
   const [peer, client] = [peerURLs.join(','), clientURLs.join(',')]
-  return [
-    `etcd --name ${etcdName} --data-dir ${member.dataDir}`,
-    `--initial-cluster ${formatInitialCluster(members)}`,
-    joins ? '--initial-cluster-state existing' : `--initial-cluster-token ${token}`,
-    `--initial-advertise-peer-urls ${peer} --listen-peer-urls ${peer}`,
-    `--advertise-client-urls ${client} --listen-client-urls ${client}`,
-  ].join(' ')
+  return join([
+    ...['etcd', '--name', etcdName, '--data-dir', member.dataDir],
+    ...['--initial-cluster', formatInitialCluster(members)],
+    ...(joins ? ['--initial-cluster-state', 'existing'] : ['--initial-cluster-token', token]),
+    ...['--initial-advertise-peer-urls', peer, '--listen-peer-urls', peer],
+    ...['--advertise-client-urls', client, '--listen-client-urls', client],
+  ])
 }
 
 /**

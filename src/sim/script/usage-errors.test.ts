@@ -52,6 +52,7 @@ const CASES: readonly (readonly [release: ReleaseName, script: string, last: str
     'Error: initial cluster b=http://localhost:2380,default=http://localhost:2380 has duplicate url\n',
   ],
   ['3.7', `printf 'mod("a") >= "0"\\n\\n\\n\\n' | etcdctl txn`, 'panic: Unknown result op\n'],
+  ['3.7', `printf 'mod("a") valueOf "0"\\n\\n\\n\\n' | etcdctl txn`, 'panic: Unknown result op\n'],
 ]
 
 const last = (release: ReleaseName, script: string): string | undefined =>

@@ -28,6 +28,10 @@ const STEPS_PER_MEMBER = 500
 const BYTES_PER_STEP = 4000
 /** Reading this many trace events costs about as much as one simulation step. */
 const EVENTS_PER_STEP = 50
+/** Printing this many bytes of a response costs about as much as one step. */
+const RESPONSE_BYTES_PER_STEP = 100
+/** The steps that hashing a password costs. A real etcd's files can ask for 256 times the work of our own hashes. */
+const STEPS_PER_PASSWORD = { simulated: 1000, real: 256 * 1000 }
 
 /** Thrown when runs exceed their work budget. */
 export class WorkBudgetExceededError extends Error {}
@@ -37,8 +41,8 @@ export class WorkBudget {
   private steps = 0
   private isOver = false
   private lastDiskCheck = 0
-  /** The most recently stepped simulation, and its trace length at that time. */
-  private last: { readonly sim: Simulation; traced: number } | null = null
+  /** The most recently stepped simulation, and its `measureWork` at that time. */
+  private last: { readonly sim: Simulation; work: number } | null = null
 
   constructor(private readonly limits: WorkLimits = STORY_WORK_LIMITS) {}
 
@@ -69,12 +73,13 @@ export class WorkBudget {
 
   /** Charges for one step of any run, after it. Throws `WorkBudgetExceededError`. */
   spend(sim: Simulation): void {
+    const work = measureWork(sim)
     if (this.last?.sim !== sim) {
-      this.last = { sim, traced: sim.trace.length }
+      this.last = { sim, work }
       this.steps += STEPS_PER_MEMBER * sim.members.length
     }
-    this.steps += 1 + sim.trace.length - this.last.traced
-    this.last.traced = sim.trace.length
+    this.steps += 1 + work - this.last.work
+    this.last.work = work
     if (this.steps > this.limits.steps)
       this.exceed(
         'this story takes too much work to simulate: use fewer members, fewer writes per second or less time',
@@ -89,6 +94,14 @@ export class WorkBudget {
     this.isOver = true
     throw new WorkBudgetExceededError(why)
   }
+}
+
+/** Returns the cost, in steps, of all that a simulation has done besides stepping. */
+function measureWork({ trace, requestWork, config }: Simulation): number {
+  const perPassword = STEPS_PER_PASSWORD[config.dataDirs === undefined ? 'simulated' : 'real']
+  return (
+    trace.length + requestWork.responseBytes / RESPONSE_BYTES_PER_STEP + requestWork.passwords * perPassword
+  )
 }
 
 function totalDiskBytes({ members }: Simulation): number {

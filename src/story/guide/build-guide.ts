@@ -102,7 +102,7 @@ interface FaqEntry {
 }
 
 /** Matches an entry after its `###`: the question, a comment with the ID, and the story. */
-const ENTRY = /^(.+)\n+<!-- id: ([a-z\d-]+) -->\n+([^]+)$/
+const ENTRY = /^(.+)\n+<!-- id: ([a-z\d-]+) -->\n+([^]+)/
 
 /** Splits the FAQ at its `##` and `###` headings. Throws if an entry lacks its comment. */
 export function splitFaq(text: string): SplitFaq {

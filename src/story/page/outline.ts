@@ -11,7 +11,7 @@ import {
   type ParsedStoryPage,
   type StoryProse,
 } from './page.ts'
-import { parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
+import { indexWrites, parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
 import { findSetupEnd, isPlainStory } from './plain-story.ts'
 import {
   parseStoryLine,
@@ -122,6 +122,8 @@ export function isOnPlayground({ items }: StoryPlaythrough): boolean {
 
 /** The maximum number of captions in a story. Built-in stories have at most forty. */
 export const MAX_CAPTIONS = 200
+/** The maximum number of items in all playthroughs together. Each one repeats the items that lead up to it. */
+const MAX_ITEMS = 500_000
 
 type MutableStepOutline = { -readonly [K in keyof StoryStepOutline]: StoryStepOutline[K] }
 
@@ -155,7 +157,7 @@ class Outliner {
   private readonly scheduledActions: ParsedStoryLine[] = []
   private readonly solved: StoryProse[] = []
   private readonly solvedPlaceholders = new Map<string, CaptionPlaceholderEvaluator>()
-  private readonly writes: readonly string[]
+  private readonly writes: ReturnType<typeof indexWrites>
   private readonly members: StoryMembers
   private shown: CaptionOutline['shown'] = { ...DEFAULT_STORY_SIDE_VIEW, line: 0 }
   private layers: CaptionLayers['layers'] = null
@@ -164,12 +166,13 @@ class Outliner {
     messages: {},
   }
   private seed: number | null = null
+  private itemCount = 0
   /** The playthrough to the latest quiz question, or to the start of the exercise. */
   private routeToQuestion: readonly PlaythroughItem[] | null = null
 
   constructor(blocks: readonly StoryMarkdownBlock[], isPlain: boolean) {
     const lines = linesIn(blocks)
-    this.writes = lines.flatMap((line) => extractPutKeyValue(line) ?? [])
+    this.writes = indexWrites(lines.flatMap((line) => extractPutKeyValue(line) ?? []))
     this.members = new StoryMembers(lines, isPlain)
     for (const line of lines) this.members.verify(line)
     const summaryStart = findSummaryStart(blocks)
@@ -467,6 +470,9 @@ class Outliner {
   }
 
   private end({ items, from, role }: WalkState): void {
+    this.itemCount += items.length
+    if (this.itemCount > MAX_ITEMS)
+      throw new StoryError(1, `all runs together have more than ${MAX_ITEMS} lines: split the story in two`)
     if (items.length > from) this.playthroughs.push({ role, items, from })
   }
 }

@@ -1,6 +1,8 @@
-import { Lexer, type Token, type Tokens } from 'marked'
+import type { Token, Tokens } from 'marked'
 
 import { ok, err, type Result } from '../../base/result.ts'
+import { getOwn } from '../../base/get-own.ts'
+import { lexMarkdown } from './lex-markdown.ts'
 import {
   StoryError,
   LAB_BLOCK_MODIFIERS,
@@ -44,7 +46,7 @@ function pageOf(source: string): ParsedStoryPage {
   if (deep >= 0)
     throw new StoryError(deep + 1, 'this is nested too deeply in lists or quotes: indent it less')
   const body = text.split('\n').slice(lines).join('\n')
-  const [title, ...blocks] = blocksOf(new Lexer({ gfm: true }).lex(body), lines + 1)
+  const [title, ...blocks] = blocksOf(lexMarkdown(body), lines + 1)
   if (title?.kind !== 'heading' || title.depth !== 1 || title.prose.length === 0)
     throw new StoryError(title?.line ?? 1, 'a story begins with its title: # The leader dies')
   return {
@@ -67,7 +69,7 @@ export function parseFrontMatter(text: string): { readonly head: FrontMatter; re
   const head: Record<string, readonly string[]> = {}
   for (const [i, line] of lines.slice(1, end).entries()) {
     if (line.trim() === '') continue
-    const [, key = '', value = ''] = /^(\w+):\s*(.*)$/.exec(line) ?? []
+    const [, key = '', value = ''] = /^(\w+):\s*(\S.*)?$/.exec(line) ?? []
     if (!FRONT_MATTER_KEYS.some((known) => known === key))
       throw new StoryError(
         i + 2,
@@ -217,8 +219,9 @@ function spansOf(tokens: readonly Token[], style: SpanStyle): readonly ProseSpan
 /** Joins wrapped lines with a space, except between Chinese characters. */
 function oneLine(text: string): string {
   return text
-    .replaceAll(/(?<=[\u3000-\u9fff\uff00-\uffef])\s*\n\s*(?=[\u3000-\u9fff])/g, '')
-    .replaceAll(/\s*\n\s*/g, ' ')
+    .replaceAll(/\s+/g, (space) => (space.includes('\n') ? '\n' : space))
+    .replaceAll(/(?<=[\u3000-\u9fff\uff00-\uffef])\n(?=[\u3000-\u9fff])/g, '')
+    .replaceAll('\n', ' ')
 }
 
 const ENTITIES: Readonly<Record<string, string>> = {
@@ -231,7 +234,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 }
 
 function decodeEntities(text: string): string {
-  return text.replaceAll(/&(#?\w+);/g, (whole, name: string) => ENTITIES[name] ?? whole)
+  return text.replaceAll(/&(#?\w+);/g, (whole, name: string) => getOwn(ENTITIES, name) ?? whole)
 }
 
 function mergeSpans(spans: readonly ProseSpan[]): readonly ProseSpan[] {

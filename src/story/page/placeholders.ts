@@ -15,13 +15,24 @@ export type CaptionPlaceholderEvaluator = (context: StoryEvalContext) => Caption
 
 const MAX_PLACEHOLDER_LENGTH = 300
 
+/** A story's writes, such as `city=oslo`, by each placeholder that can name them: `city=oslo` and `oslo`. */
+export type WritesByPlaceholder = ReadonlyMap<string, ReadonlySet<string>>
+
+export function indexWrites(writes: readonly string[]): WritesByPlaceholder {
+  const index = new Map<string, Set<string>>()
+  for (const write of writes)
+    for (const text of [write, valueOf(write)])
+      index.set(text, (index.get(text) ?? new Set<string>()).add(write))
+  return index
+}
+
 /**
- * Parses a caption placeholder such as `{leader}`, `{who has city=oslo}` or `{oslo}`. `writes` lists the story's writes,
- * as in `city=oslo`. Throws `ConditionSyntaxError` if it is invalid.
+ * Parses a caption placeholder such as `{leader}`, `{who has city=oslo}` or `{oslo}`. Throws `ConditionSyntaxError` if
+ * it is invalid.
  */
 export function parseCaptionPlaceholder(
   text: string,
-  writes: readonly string[],
+  writes: WritesByPlaceholder,
   members: StoryMembers,
 ): CaptionPlaceholderEvaluator {
   if (text.length > MAX_PLACEHOLDER_LENGTH)
@@ -29,10 +40,9 @@ export function parseCaptionPlaceholder(
   if (isMemberWord(text) && members.validate([unquote(text)], text) === null)
     return () => memberCaptionValue(unquote(text))
   if (/^c\d$/.test(text)) return () => ({ kind: 'client', client: text })
-  const written = writes.filter((write) => write === text || valueOf(write) === text)
-  const [write] = written
+  const [write, other] = writes.get(text) ?? []
   if (write === undefined) return parseMetricPlaceholder(text, members)
-  if (new Set(written).size > 1)
+  if (other !== undefined)
     throw new ConditionSyntaxError(`{${text}} is the value of two keys: write {${write}}`)
   return ({ moment }) => {
     const entry = moment.entry(write)

@@ -72,7 +72,7 @@ export function parseStorySideView(words: readonly string[]): StorySideViewSpec 
   if (words[0] === 'nothing') return parseStorySideView(['cluster', ...words.slice(1)])
   for (const pattern of SIDE_VIEW_PATTERNS) {
     const args = matchConditionPattern(pattern, words)
-    if (args !== null) return { view: pattern.replace(/ [A-Z ]+$/, ''), args }
+    if (args !== null) return { view: pattern.replace(/ [A-Z].*/, ''), args }
   }
   const split = words.indexOf('with')
   const shown = split < 0 ? null : parseStorySideView(words.slice(0, split))

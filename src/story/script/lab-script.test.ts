@@ -286,3 +286,11 @@ test.each([
 test('an input that targets one in-flight message has no lab script line', () => {
   expect(formatInputAsLabLine({ kind: 'drop', message: 7 })).toBeNull()
 })
+
+test('the length of a script and the words of a line are limited', () => {
+  expect(parseLabScript('\n'.repeat(1_000_001))).toMatchObject({
+    error: 'a script has at most 1000000 characters',
+  })
+  expect(parseLabLine(`etcdctl${' a'.repeat(4095)}`, 1).ok).toBe(true)
+  expect(actionOf(`etcdctl${' a'.repeat(4096)}`)).toBe('a line has at most 4096 words')
+})

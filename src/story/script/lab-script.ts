@@ -1,9 +1,16 @@
 import { ok, err, type Result } from '../../base/result.ts'
+import { getOwn } from '../../base/get-own.ts'
 import { isClientName } from '../../model/input/client-name.ts'
 import { LAB_INPUT_VERBS, parseLabLineToInput } from '../../model/input/input-line.ts'
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
-import { labWordToLiteral, tokenizeLabLine, type LabToken, type LabShellWord } from './lab-words.ts'
+import {
+  labWordToLiteral,
+  tokenizeLabLine,
+  validateScriptLength,
+  type LabToken,
+  type LabShellWord,
+} from './lab-words.ts'
 import { describeUnknownVerb } from './suggest-verb.ts'
 import { type SimMicros, parseDurationToMicros } from '../../model/position.ts'
 
@@ -106,6 +113,8 @@ export function parseLabLine(
  * reason.
  */
 export function parseLabScript(text: string): Result<readonly LabScriptLine[]> {
+  const tooLong = validateScriptLength(text)
+  if (tooLong !== null) return err(tooLong)
   const lines: LabScriptLine[] = []
   for (const [i, source] of text.split('\n').entries()) {
     const line = parseLabLine(source, i + 1)
@@ -131,7 +140,7 @@ function parseAction(tokens: readonly LabToken[], otherVerbs: readonly string[])
     if (arg === '&') return err('"&" is allowed only in etcdctl lines')
     args.push(arg)
   }
-  const parse = Object.hasOwn(VERBS, verb) ? VERBS[verb] : undefined
+  const parse = getOwn(VERBS, verb)
   if (parse !== undefined) return parse(args)
   const input = parseLabLineToInput(verb, args)
   return input.ok ? ok({ kind: 'input', input: input.value }) : input

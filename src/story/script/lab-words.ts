@@ -1,3 +1,5 @@
+import { quote as quoteWord } from 'shlex'
+
 import { HOST_NAME, isHostName } from '../../model/input/member-name.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { Name } from '../../model/name.ts'
@@ -11,6 +13,14 @@ export type LabShellWord = readonly (string | { readonly idOf: Name })[]
 export type LabToken =
   | { readonly kind: 'word'; readonly word: LabShellWord }
   | { readonly kind: 'operator'; readonly text: '|' | '&' | '<<<' | '<<' | '</dev/null' }
+
+export const MAX_SCRIPT_LENGTH = 1_000_000
+const MAX_WORDS_PER_LINE = 4096
+
+/** Returns the error for a script that is too long, or null. */
+export function validateScriptLength({ length }: string): string | null {
+  return length > MAX_SCRIPT_LENGTH ? `a script has at most ${MAX_SCRIPT_LENGTH} characters` : null
+}
 
 const LEADING_NAME = new RegExp(`^${HOST_NAME.source}`)
 
@@ -37,6 +47,7 @@ export function tokenizeLabLine(line: string): Result<readonly LabToken[]> {
   }
   let quote: '"' | "'" | null = null
   for (let i = 0; i < line.length; i++) {
+    if (tokens.length >= MAX_WORDS_PER_LINE) return err(`a line has at most ${MAX_WORDS_PER_LINE} words`)
     const c = line.charAt(i)
     const next = line.charAt(i + 1)
     const member = c === '$' && quote !== "'" ? LEADING_NAME.exec(line.slice(i + 1))?.[0] : undefined
@@ -85,7 +96,14 @@ export function labWordToLiteral(word: LabShellWord): string | null {
   return text
 }
 
-/** Quotes an argument for a POSIX shell, only if it needs quoting. */
-export function shellQuote(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`
+/**
+ * Formats tokens as a line that a POSIX shell splits in the same way. The line that they came from may not be one, because
+ * `;`, `$(` and backticks are plain text in lab script.
+ */
+export function formatLabTokens(tokens: readonly LabToken[]): string {
+  const formatPart = (part: LabShellWord[number]): string =>
+    typeof part !== 'string' ? `$${part.idOf}` : part === '' ? '' : quoteWord(part)
+  return tokens
+    .map((token) => (token.kind === 'operator' ? token.text : token.word.map(formatPart).join('') || "''"))
+    .join(' ')
 }

@@ -1,7 +1,7 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { applyKeyValueSetting } from '../../model/recording/settings.ts'
-import { labWordToLiteral, tokenizeLabLine } from './lab-words.ts'
+import { labWordToLiteral, tokenizeLabLine, validateScriptLength } from './lab-words.ts'
 
 /** The cluster config defined by a lab script's leading `set` lines, and the number of lines they span. */
 export interface LabScriptHeader {
@@ -11,6 +11,8 @@ export interface LabScriptHeader {
 
 /** Applies a lab script's leading `set` lines to `config`. Use `validateClusterConfig` to check the combined result. */
 export function parseLabScriptHeader(script: string, config: ClusterConfig): Result<LabScriptHeader> {
+  const tooLong = validateScriptLength(script)
+  if (tooLong !== null) return err(tooLong)
   const lines = script.split('\n')
   let current = config
   for (const [i, line] of lines.entries()) {

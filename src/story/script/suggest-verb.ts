@@ -1,4 +1,4 @@
-import { editDistance } from '../../base/text.ts'
+import { isWithinEditDistance } from '../../base/text.ts'
 
 /** For each command, the words that people try in its place. */
 const SYNONYMS: Readonly<Record<string, string>> = {
@@ -33,7 +33,7 @@ function findMeantVerb(typed: string, verbs: readonly string[]): string | undefi
   const sortLetters = (word: string): string => word.split('').toSorted().join('')
   return (
     verbs.find((verb) => SYNONYMS[verb]?.split(' ').includes(typed) === true) ??
-    verbs.find((verb) => sortLetters(verb) === sortLetters(typed)) ??
-    verbs.find((verb) => editDistance(typed, verb) <= (typed.length > 5 ? 2 : 1))
+    verbs.find((verb) => verb.length === typed.length && sortLetters(verb) === sortLetters(typed)) ??
+    verbs.find((verb) => isWithinEditDistance(typed, verb, typed.length > 5 ? 2 : 1))
   )
 }

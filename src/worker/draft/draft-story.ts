@@ -1,4 +1,6 @@
 /** Turns a run into the steps of a story, for *Copy as story* (docs/decisions/runs.md). */
+import { quote } from 'shlex'
+
 import { defined } from '../../base/assert.ts'
 import { ok } from '../../base/result.ts'
 import { BURST_MICROS } from '../../model/input/burst.ts'
@@ -176,7 +178,10 @@ function formatSettings({ seed, config }: Recording, isOnPlayground: boolean): r
     isOnPlayground ? DEFAULT_RECORDING.config : defaultClusterConfig(3),
   )
   const isPinned = isOnPlayground && seed === DEFAULT_RECORDING.seed
-  return [...settings.map(([key, text]) => `set ${key}=${text}`), ...(isPinned ? [] : [`set seed=${seed}`])]
+  return [
+    ...settings.map(([key, text]) => `set ${key}=${quote(text)}`),
+    ...(isPinned ? [] : [`set seed=${seed}`]),
+  ]
 }
 
 /** Plays and verifies a story of these blocks, without the waits that have nothing to wait for. Returns null if it fails. */

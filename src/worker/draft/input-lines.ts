@@ -1,12 +1,14 @@
+import { quote } from 'shlex'
+
 import { parseId64 } from '../../base/id64.ts'
 import { isInterrupted } from '../../model/events/clients.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
+import { formatRequestForShell } from '../../model/input/command-text.ts'
 import { formatInputAsLabLine } from '../../model/input/input-line.ts'
+import type { Input } from '../../model/input/input.ts'
 import { formatPos, posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { shellQuote } from '../../story/script/lab-words.ts'
 import type { ObservedInput } from './observe-run.ts'
 
 /** The requests that have an etcdctl command of their own, which needs no input and no password. */
@@ -26,7 +28,7 @@ export function formatInputLine({ input, before }: ObservedInput, isOnPlayground
   return [
     ...(client === USER_CLIENT_NAME ? [] : [`as ${client}`]),
     'etcdctl',
-    ...(isOnPlayground && endpoints === before.leader()?.name ? [] : [`--endpoints=${endpoints}`]),
+    ...(isOnPlayground && endpoints === before.leader()?.name ? [] : [`--endpoints=${quote(endpoints)}`]),
     ...(timeoutMicros === undefined || request.verb === 'snapshot'
       ? []
       : [`--command-timeout=${timeoutMicros / 1000}ms`]),
@@ -37,15 +39,14 @@ export function formatInputLine({ input, before }: ObservedInput, isOnPlayground
 /** Formats etcdctl's arguments, quoted for a shell, and with `$name` or `$lease` for an ID. */
 function formatCommand(request: ClientRequest, sim: Simulation): string | null {
   if (!COMMAND_VERBS.test(request.verb)) return null
-  const words = new Map<string, string>()
-  for (const [field, text] of Object.entries(request)) {
-    if (typeof text !== 'string') continue
-    // A line cannot hold a control character, and etcdctl would take a leading hyphen for a flag.
-    if (/^-|[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text)) return null
-    const isId = field === 'id' || field === 'lease'
-    words.set(field, isId ? formatId(text, sim) : shellQuote(text))
-  }
-  return formatRequestAsEtcdctl({ ...request, ...Object.fromEntries(words) })
+  // A line cannot hold a control character, and etcdctl would take a leading hyphen for a flag.
+  if (listTexts(request).some((text) => /^-|[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text))) return null
+  return formatRequestForShell(request, (hex) => formatId(hex, sim))
+}
+
+function listTexts(value: unknown): readonly string[] {
+  if (typeof value === 'string') return [value]
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(listTexts) : []
 }
 
 function formatId(hex: string, { lastLease, members }: Simulation): string {
@@ -78,7 +79,12 @@ export function formatExactStep(
   const lines = inputs.map((one) => {
     // The step's number matters only if the instant has further steps.
     const pos = one.before.nextAt() === one.pos.at ? one.pos : posAtEndOfInstant(one.pos.at)
-    return markFailure(`at ${formatPos(pos)} ${format(one) ?? JSON.stringify(one.input)}`, [one])
+    return markFailure(`at ${formatPos(pos)} ${format(one) ?? formatAsJson(one.input)}`, [one])
   })
   return inputs.every(({ pos }) => pos.at < end.at) ? [...lines, `at ${formatPos(end)}`] : lines
+}
+
+/** Formats an input as JSON, without the characters that a shell expands between double quotes. */
+function formatAsJson(input: Input): string {
+  return JSON.stringify(input).replace(/[$`!]/g, (found) => `\\u00${found.charCodeAt(0).toString(16)}`)
 }

@@ -6,6 +6,7 @@ import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
 import type { Name } from '../../model/name.ts'
 import { PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { formatLabTokens, tokenizeLabLine } from '../../story/script/lab-words.ts'
 import { formatInputLine, markFailure } from './input-lines.ts'
 import type { ObservedInput, ObservedRequest } from './observe-run.ts'
 
@@ -71,7 +72,10 @@ export function formatReadableStep(
   isOnPlayground: boolean,
 ): readonly string[] | null {
   const own = inputs.map((one) => formatInputLine(withOneEndpoint(one), isOnPlayground))
-  if (typed !== undefined && own.includes(null)) return formatWithWait(formatTypedLine(typed, inputs), inputs)
+  if (typed !== undefined && own.includes(null)) {
+    const tokens = tokenizeLabLine(typed)
+    return tokens.ok ? formatWithWait(formatTypedLine(formatLabTokens(tokens.value), inputs), inputs) : null
+  }
   const lines: string[] = []
   for (let i = 0; i < inputs.length;) {
     const { line, count } = findBurst(inputs.slice(i, i + MAX_BURST)) ?? { line: own[i], count: 1 }
@@ -88,7 +92,7 @@ export function formatReadableStep(
 
 /** Returns a console line without its `&`, and with the members that it went to if they were several. */
 function formatTypedLine(typed: string, inputs: readonly ObservedInput[]): string {
-  const line = typed.replace(/\s*&\s*$/, '')
+  const line = typed.replace(/ &$/, '')
   const targets = new Set(
     inputs.flatMap(({ input }) => (input.kind === 'client' ? input.to.slice(0, 1) : [])),
   )

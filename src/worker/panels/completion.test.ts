@@ -26,3 +26,7 @@ test('etcd command lines and restore lines are completed', () => {
   expect(words('3.7', 'etcd --initial-cluster-state e')).toEqual(['existing'])
   expect(words('3.7', 'restore n1 f')).toEqual(['from'])
 })
+
+test('a flag that is named like an inherited property has no values', () => {
+  expect(words('3.7', 'get a --constructor=')).toEqual([])
+})

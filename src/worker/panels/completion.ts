@@ -1,4 +1,6 @@
-import { shellQuote } from '../../story/script/lab-words.ts'
+import { quote } from 'shlex'
+
+import { getOwn } from '../../base/get-own.ts'
 import { idToHex } from '../../base/id64.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { commandName, type CliTool } from '../../etcd/etcdctl/command-spec.ts'
@@ -13,6 +15,8 @@ import type { TabCompletions } from '../../model/panels/console.ts'
 import { isLabVerb, LAB_VERBS } from '../../story/script/lab-script.ts'
 
 const MAX_COMPLETIONS = 60
+/** Matches a word of a command line, whose last quote may still be open. */
+const SHELL_WORD = /(?:[^\s"'|&]|"[^"]*"?|'[^']*'?)+/g
 const FORMATS = ['simple', 'json', 'fields', 'table', 'protobuf']
 /** Allowed values of the flags that take one of a fixed set. */
 const CHOICES: Readonly<Record<string, readonly string[]>> = {
@@ -26,7 +30,8 @@ const CHOICES: Readonly<Record<string, readonly string[]>> = {
 /** Returns the completions at the caret: commands, flags, flag values, members, endpoints and keys. */
 export function buildTabCompletions(sim: Simulation, text: string, caret: number): TabCompletions {
   const before = text.slice(0, caret)
-  const word = /(?:[^\s"'|&]|"[^"]*"?|'[^']*'?)*$/.exec(before)?.[0] ?? ''
+  const lastWord = before.match(SHELL_WORD)?.at(-1) ?? ''
+  const word = before.endsWith(lastWord) ? lastWord : ''
   const words = before
     .slice(0, before.length - word.length)
     .trim()
@@ -37,7 +42,7 @@ export function buildTabCompletions(sim: Simulation, text: string, caret: number
   const tool = words[0] === 'etcdutl' ? getEtcdutl(release) : getEtcdctl(release)
   const args = isNamed ? words.slice(1) : words
   const isLab = !isNamed && words.length > 0 && isLabVerb(words[0] ?? '')
-  const value = /^(--[\w-]+=|--endpoints=(?:.*,)?)(.*)$/.exec(word)
+  const value = /^(--[\w-]+=|--endpoints=(?:.*,)?)(.*)/s.exec(word)
   const from = before.length - (value?.[2] ?? word).length
   const prefix = value?.[2] ?? word
   const all = isLab
@@ -115,13 +120,13 @@ function valuesOf(sim: Simulation, flag: string): readonly string[] {
   if (flag === 'endpoints')
     return sim.members.flatMap(({ identity }) => identity.clientURLs.map(normalizeHostPort))
   if (flag === 'lease') return leasesOf(sim)
-  return CHOICES[flag] ?? []
+  return getOwn(CHOICES, flag) ?? []
 }
 
 function keysOf(sim: Simulation): readonly string[] {
   const all = new Uint8Array([0])
   const { kvs = [] } = mostAppliedServer(sim)?.kv.range(all, all, 0, MAX_COMPLETIONS) ?? {}
-  return kvs.map(({ key }) => shellQuote(decodeUtf8(key)))
+  return kvs.map(({ key }) => quote(decodeUtf8(key)))
 }
 
 function leasesOf(sim: Simulation): readonly string[] {

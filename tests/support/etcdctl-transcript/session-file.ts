@@ -1,5 +1,6 @@
+import { quote } from 'shlex'
+
 import { ok, err, type Result } from '../../../src/base/result.ts'
-import { shellQuote } from '../../../src/story/script/lab-words.ts'
 import { labWordToLiteral, tokenizeLabLine } from '../../../src/story/script/lab-words.ts'
 import type { EtcdctlTestCase } from './etcdctl-case.ts'
 
@@ -115,7 +116,7 @@ export function formatEtcdctlTranscript(cases: readonly EtcdctlTestCase[]): stri
 }
 
 function linesOf(one: EtcdctlTestCase): readonly string[] {
-  const env = Object.entries(one.env).map(([name, value]) => `${name}=${shellQuote(value)}`)
+  const env = Object.entries(one.env).map(([name, value]) => `${name}=${quote(value)}`)
   const repeated = (word: string, arg: readonly string[]): readonly string[] =>
     arg.map((text) => `${word} ${text}`)
   const maybe = (word: string, arg: string | null): readonly string[] =>
@@ -127,7 +128,7 @@ function linesOf(one: EtcdctlTestCase): readonly string[] {
     ...repeated('before', one.before),
     ...maybe('leader', one.leader),
     ...repeated('during', one.during),
-    formatPrefixedLine('$', [...env, ...one.argv.map(shellQuote)].join(' '), ''),
+    formatPrefixedLine('$', [...env, ...one.argv.map(quote)].join(' '), ''),
     ...formatStream('<', one.stdin),
     ...formatStream('>', one.stdout),
     ...formatStream('!', one.stderr),

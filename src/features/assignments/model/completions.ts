@@ -44,7 +44,7 @@ export function labLineCompletions(
   names: readonly string[] = [],
 ): StoryEditorCompletions | null {
   const [, verb, rest = ''] =
-    /^\s*(wait until|check|goal|set|free|show|layers|explain|button) +(.*)$/.exec(line) ?? []
+    /^\s*(wait until|check|goal|set|free|show|layers|explain|button) +(.*)/.exec(line) ?? []
   if (verb === undefined)
     return /^\s*[\w-]*$|^\s*wait \w*$/.test(line) ? completeFrom(line, line.trimStart(), VERBS) : null
   if (verb === 'show') return completeFrom(line, rest, SHOW_DIRECTIVE_EXAMPLES, names)

@@ -168,7 +168,7 @@ async function completionsAt(
   const begins = before.lastIndexOf('\n') + 1
   const line = before.slice(begins)
   if (line.trim() === '') return NONE
-  const names = /^\s*set members=(?!\d\s)(\S+)/m.exec(typed)?.[1]?.split(',')
+  const names = /^[ \t]*set members=(?!\d\s)(\S+)/m.exec(typed)?.[1]?.split(',')
   let found = isCaretInLabScript(before, typed)
     ? labLineCompletions(line, names)
     : placeholderCompletions(line, names)

@@ -7,13 +7,7 @@ import { formatInputAsLabLine } from '../../../model/input/input-line.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { formatSimTime } from '../../../model/position.ts'
 import { parseLabLine } from '../../../story/script/lab-script.ts'
-import {
-  parseIntegerFlag,
-  type ParsedArgs,
-  usageError,
-  withoutControlCharacters,
-  type CommandIo,
-} from '../../../node/cli/args.ts'
+import { parseIntegerFlag, type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
 import { parseCliRunPlan } from '../../../node/cli/run.ts'
 import { LOOPBACK_HOST } from '../../../node/loopback.ts'
 import { type RunningLine, LiveCluster } from './live-cluster.ts'
@@ -43,8 +37,7 @@ const READY_POLL_MILLIS = 20
  * Runs `etcdscope serve` until the process gets SIGINT or SIGTERM, and returns the exit code. With `--json`, standard
  * output has only one line.
  */
-export async function serveCommand(args: ParsedArgs, rawIo: CommandIo): Promise<number> {
-  const io = withoutControlCharacters(rawIo)
+export async function serveCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
   const options = parseServeOptions(args)
   if (!options.ok) return usageError(io, options.error)
   for (const flag of GARBAGE_COLLECTOR_FLAGS) setFlagsFromString(flag)

@@ -146,6 +146,8 @@ export function formatUserErrorZh(r: UserError): string {
       return '这是回放，Kubernetes 无法响应你的操作。想亲手制造故障，请用“npm run serve”运行它（见 docs/kubernetes.md）。'
     case 'act-locked':
       return '这里不能操作。'
+    case 'long-url':
+      return 'URL 太长，或者参数太多。'
     case 'seek-locked':
       return '这里不能前进或后退。'
     case 'no-worker':

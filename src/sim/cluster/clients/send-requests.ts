@@ -48,6 +48,8 @@ export function beginClientRequest(
     : pickEndpoint(cluster, to)
   const target = running ?? defined(to[0], 'a request goes to at least one member')
   const request = ++cluster.requests
+  if ('password' in what)
+    cluster.requestWork = { ...cluster.requestWork, passwords: cluster.requestWork.passwords + 1 }
   const sentAt = cluster.at
   const deadline =
     isRemote || isStreamingRequest(what) ? NEVER : sentAt + Math.min(timeoutMicros, retryLimit(cluster))

@@ -112,7 +112,7 @@ export const clientInputHandlers = {
         defragment: () => defragmentDbFile(bytes),
       }
       const written = change[does]()
-      const [, dir = '', below = path] = /^(.*?)\/(member\/.*)$/.exec(path) ?? []
+      const [, dir = '', below = path] = /^(.*?)\/(member\/.*)/s.exec(path) ?? []
       if (!written.ok) return
       if (dir === '') saveClientFile(cluster, client, path, written.value)
       else writeDirFiles(cluster, client, dir, [{ path: below, bytes: written.value }])

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
+import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from './format-url.ts'
@@ -124,4 +125,16 @@ test('a link to a run with a disabled rule names the rule in readable form', () 
   const hash = formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, recording: { ...recording, config } })
   expect(hash).toContain('&off=majority-quorum&r=')
   expect(parseUrlHash(hash).warnings).toEqual([])
+})
+
+test('a hash that is too long or has too many parameters is one error', () => {
+  for (const hash of [`by=${'a'.repeat(2_000_000)}`, 'set.preVote=true&'.repeat(201)])
+    expect(parseUrlHash(hash).errors).toEqual([{ why: 'long-url' }])
+})
+
+test('only one recording of a link is decoded', () => {
+  const param = `r=${encodeRecording(recording)}`
+  expect(parseUrlHash(`${param}&${param}`).errors).toMatchObject([
+    { key: 'r', problem: { is: 'broken-link' } },
+  ])
 })

@@ -1,4 +1,5 @@
 import { fromBase64url, toBinaryString } from '../../../base/bytes.ts'
+import { getOwn } from '../../../base/get-own.ts'
 import { shorten } from '../../../base/text.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
 import { MAX_NAME_LENGTH } from '../../../model/input/member-name.ts'
@@ -59,11 +60,18 @@ type Draft = Mutable<UrlHashParams> & {
 /** Result of parsing one value from the URL hash. */
 type UrlParseResult<T> = Result<T, UrlError>
 
+/** Enough for the largest recording that a link can hold, even if it cannot be compressed. */
+export const MAX_HASH_LENGTH = 2_000_000
+const MAX_PARAMETERS = 200
+
 /**
  * Parses a URL hash, with or without `#`. Unknown keys yield warnings and invalid values yield errors; the other keys
- * still apply.
+ * still apply. If the hash is too long, none does.
  */
 export function parseUrlHash(hash: string): ParsedUrlHash {
+  const parts = hash.replace(/^#/, '').split('&', MAX_PARAMETERS + 1)
+  if (hash.length > MAX_HASH_LENGTH || parts.length > MAX_PARAMETERS)
+    return { state: EMPTY_URL_HASH_PARAMS, warnings: [], errors: [{ why: 'long-url' }] }
   const draft: Draft = {
     ...EMPTY_URL_HASH_PARAMS,
     settings: [],
@@ -74,7 +82,8 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
   }
   const warnings: string[] = []
   const errors: UserError[] = []
-  for (const part of hash.replace(/^#/, '').split('&')) {
+  let recordings = 0
+  for (const part of parts) {
     if (part === '') continue
     const equals = part.indexOf('=')
     const key = decode(equals < 0 ? part : part.slice(0, equals))
@@ -84,14 +93,14 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
       errors.push({ why: 'bad-escape', part: broken })
       continue
     }
-    const read =
-      (Object.hasOwn(KEY_PARSERS, key) ? KEY_PARSERS[key] : null) ??
-      (key.startsWith('set.') ? setting(key.slice(4)) : pageKey(key))
+    const read = getOwn(KEY_PARSERS, key) ?? (key.startsWith('set.') ? setting(key.slice(4)) : pageKey(key))
     if (read === null) {
       warnings.push(`"${key.slice(0, 40)}" in the URL is unknown and was ignored.`)
       continue
     }
-    const problem = read(draft, value)
+    // A recording can inflate a thousandfold, so a link may have only one.
+    const problem: UrlError | null =
+      key === 'r' && ++recordings > 1 ? { is: 'broken-link' } : read(draft, value)
     if (problem === null) continue
     errors.push(invalidUrlValue(key, value, problem))
     // A typo in the parts must not turn a locked embed into the full page.
@@ -244,7 +253,6 @@ function keyParser<T>(
 }
 
 const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
-  __proto__: null as never,
   v: (_draft, value) => (value === '1' ? null : { is: 'other-version' }),
   page: keyParser(parseName, (draft, value) => (draft.page = value)),
   by: keyParser(ok, (draft, value) => (draft.author = value)),

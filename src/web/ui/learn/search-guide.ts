@@ -17,7 +17,7 @@ const MAX_HITS = 10
 /** The weight of a match in a title, relative to one in the text. */
 const TITLE_BOOST = 3
 /** Matches the Markdown that is not prose: front matter, code blocks, placeholders, link targets and HTML. */
-const NON_PROSE = /^---\n[^]*?\n---\n|```[^]*?```|\{[^}]*\}|\]\([^)]*\)|<[^>]*>/g
+const NON_PROSE = /^---\n[^]*?\n---\n|```[^]*?```|\{[^{}]*\}|\]\([^)\]]*\)|<[^<>]*>/g
 const HAN = /\p{Script=Han}/u
 /** Matches a run of Chinese characters, or a word in any other script. */
 const WORD = /\p{Script=Han}+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu

@@ -1,4 +1,4 @@
-import { validatePeerUrls } from '../../../../etcd/etcdctl/peer-urls.ts'
+import { validateMemberUrls } from '../../../../model/input/member-url.ts'
 import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import type { ApiResponse, MembersResponse } from '../../../../etcd/pb/rpcpb.ts'
@@ -65,7 +65,7 @@ export const MAINTENANCE_SERVICE: Readonly<Record<string, RpcMethod>> = {
 }
 
 function checkPeerUrls<Message extends { peerURLs: string[] }>(message: Message): Message {
-  if (message.peerURLs.length > 0 && validatePeerUrls(message.peerURLs) === null) return message
+  if (message.peerURLs.length > 0 && validateMemberUrls(message.peerURLs) === null) return message
   throw RpcError.fromEngine(RPC_ERRORS.invalidMemberUrls)
 }
 

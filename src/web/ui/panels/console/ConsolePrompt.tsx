@@ -299,7 +299,7 @@ export function insertEndpointAtCaret(
 ): { readonly line: string; readonly at: number } {
   const before = draft.slice(0, caret)
   const flag = before === '' ? 'etcdctl --endpoints=' : /\s$/.test(before) ? '--endpoints=' : ' --endpoints='
-  const isValue = /--endpoints(=|\s+)(\S*,)?$/.test(before)
+  const isValue = /(?<!\S)--endpoints(=|\s+)(\S*,)?$/.test(before)
   const word = isValue ? address : `${flag}${address} `
   return { line: `${before}${word}${draft.slice(caret)}`, at: caret + word.length }
 }

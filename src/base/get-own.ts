@@ -1,0 +1,7 @@
+/**
+ * Looks up an untrusted key in a plain object. Unlike `record[key]`, it returns undefined for what every object
+ * inherits, such as `constructor` and `__proto__`.
+ */
+export function getOwn<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
+  return Object.hasOwn(record, key) ? record[key] : undefined
+}
