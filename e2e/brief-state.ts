@@ -42,7 +42,7 @@ export async function watchForText(
  */
 export function keepNoticesOpen(): void {
   const hover = (): void => {
-    for (const notice of document.querySelectorAll('[role=status] > p[class^=notice]'))
+    for (const notice of document.querySelectorAll('[role=status] > p[class^=_notice]'))
       notice.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, movementX: 1 }))
   }
   new MutationObserver(hover).observe(document, { subtree: true, childList: true })

@@ -26,18 +26,24 @@ const VISITS = [
 /** The files that only speed the page up or decorate it. It must work without them, and gives no notice. */
 const OPTIONAL_FILES = /^stories\/|^assets\/boot-|\.(woff2|svg)$/
 
-/** Returns true for a file that `index.html` or `new Worker` loads, and false for a chunk. */
-function isEntry(path: string): boolean {
-  return (
-    readFileSync(join(DIST_DIR, 'index.html'), 'utf8').includes(path) || path.startsWith('assets/worker-')
-  )
+/** Returns the tag with which `index.html` loads a file, if it does. */
+function findTag(path: string): string | undefined {
+  return readFileSync(join(DIST_DIR, 'index.html'), 'utf8')
+    .split('<')
+    .find((tag) => tag.includes(path))
 }
 
-/** Groups site-relative paths by folder and extension. An entry is a kind of its own. */
+/** Returns true for a file that `index.html` or `new Worker` loads, and false for a lazy chunk. */
+function isEntry(path: string): boolean {
+  return findTag(path) !== undefined || path.startsWith('assets/worker-')
+}
+
+/** Groups site-relative paths by folder and extension. The page script's imports are a kind, and so is each other entry. */
 function groupByKind(paths: Iterable<string>): readonly string[][] {
   const kinds = new Map<string, string[]>()
   for (const path of [...paths].sort()) {
-    const kind = isEntry(path) ? path : `${posix.dirname(path)}/*${extname(path)}`
+    const entry = findTag(path)?.includes('modulepreload') === true ? 'imports' : path
+    const kind = isEntry(path) ? entry : `${posix.dirname(path)}/*${extname(path)}`
     kinds.set(kind, [...(kinds.get(kind) ?? []), path])
   }
   return [...kinds.values()]

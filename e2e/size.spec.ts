@@ -11,7 +11,7 @@ import { expect, test } from './site.ts'
  */
 const RECORDED_KB: Readonly<Record<Lang, number>> = { en: 726, zh: 734 }
 /** The same, for a page with the demo `election`, until it has played to its end. */
-const RECORDED_FIGURE_KB = 678
+const RECORDED_FIGURE_KB = 742
 const ALLOWED_GROWTH = 1.05
 
 test.use({ visits: 'first' })

@@ -51,7 +51,7 @@ for (const [path, needed] of [
   })
 
 test('a figure carries out Take over while its controls are still loading', async ({ page, site }) => {
-  const release = await holdHttpRequests(page, /embed\/controls-/)
+  const release = await holdHttpRequests(page, /\/controls-/)
   await page.goto(`${site}embed.html#demo=election&controls=play`, { waitUntil: 'commit' })
   await readLeaderName(page)
   await page.getByRole('button', { name: 'Take over' }).click()

@@ -1,4 +1,4 @@
-/** The path of the simulation worker's code. Defined by `tools/build/standalone-scripts.ts`, except in the dev server. */
+/** The path of the simulation worker's code. Defined by `tools/build/classic-scripts.ts`, except in the dev server. */
 declare const ENGINE_PATH: string | undefined
 
 let isRequested = false

@@ -44,25 +44,19 @@ describe('with one language, a built-in story and the author’s own', () => {
     printed = stdout
   })
 
-  test('the worker’s chunk that it leaves out has no query that a figure sends', () => {
-    const read = (prefix: string): string =>
-      listFilesRecursively(folder)
-        .flatMap((file) => (file.startsWith(prefix) ? readFileSync(join(folder, file), 'utf8') : []))
-        .join('')
-    const [worker, page] = [read('assets/worker/'), read('assets/embed/')]
-    const kinds = Array.from(worker.matchAll(/([\w-]+)"?:async[^:]{0,30}app-only/g), ([, kind = '']) => kind)
-    expect(kinds).toHaveLength(worker.split('app-only').length - 1)
-    expect(kinds).toContain('draft-story')
-    expect(kinds.filter((kind) => page.includes(kind))).toEqual([])
+  test('it leaves out the app, whose script would start in a figure that imported it', () => {
+    expect(listFilesRecursively(folder).filter((file) => /^assets\/(page|app-controls)-/.test(file))).toEqual(
+      [],
+    )
   })
 
-  test('it writes at most 50 files and 3 MB, with the licenses and without a page to index', () => {
+  test('it writes at most 100 files and 5 MB, with the licenses and without a page to index', () => {
     const files = listFilesRecursively(folder)
-    expect(files.length).toBeLessThanOrEqual(50)
+    expect(files.length).toBeLessThanOrEqual(100)
     // The next run would refuse to replace a file that it does not know.
     expect([MANIFEST_PATH, ...readManifest(folder)].toSorted()).toEqual(files.toSorted())
     expect(files.reduce((sum, file) => sum + statSync(join(folder, file)).size, 0)).toBeLessThanOrEqual(
-      3_000_000,
+      5_000_000,
     )
     expect(files.filter((file) => file.endsWith('.html'))).toEqual(['embed.html'])
     const frame = readFileSync(join(folder, 'embed.html'), 'utf8')

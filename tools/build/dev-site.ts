@@ -3,7 +3,7 @@ import type { Plugin } from 'vite'
 import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
 import type * as SiteFiles from '../../src/node/prerender/site-files.ts'
 import { sendContent, type FileContent } from '../../src/node/static-files.ts'
-import { bundleElementScript } from './standalone-scripts.ts'
+import { bundleElementScript } from './classic-scripts.ts'
 import { FRAME_COPY } from '../../src/embed/frame-url.ts'
 
 /** Makes the dev server render the element's files and the prerendered ones on request, from the current sources. */

@@ -7,6 +7,8 @@ import { isStoryPage } from '../../src/story/guide/guide.ts'
 import { listDemos } from '../../src/story/guide/list-demos.ts'
 import { isArticle } from '../../src/story/story-ref.ts'
 
+const GUIDE_MODULE = /^(.*\/index\.md)\?(pages|stories|demos)$/
+
 /**
  * Generates modules from a folder of `guide/`, so that no source file has to name a language. `index.md?pages` holds all
  * pages in one chunk. `index.md?stories` lists the names of those that are stories, and `index.md?demos` the demos.
@@ -21,21 +23,23 @@ export function guideChunksPlugin(): Plugin {
       this.environment.moduleGraph.invalidateAll()
       this.environment.hot.send({ type: 'full-reload' })
     },
-    load(id) {
-      const [, index, kind] = /^(.*\/index\.md)\?(pages|stories|demos)$/.exec(id) ?? []
-      if (index === undefined) return null
-      const folder = dirname(index)
-      const pages = [...listGuidePages(folder)]
-      if (kind !== 'pages') {
-        const stories = pages
-          .map(([name, path]) => ({ name, text: readFileSync(join(folder, path), 'utf8') }))
-          .filter(({ name, text }) => !isArticle(name) && isStoryPage(text))
-        const list = kind === 'demos' ? listDemos(stories) : stories.map(({ name }) => name)
-        return { code: `export default ${JSON.stringify(list)}`, moduleType: 'js' }
-      }
-      const imports = pages.map(([, path], i) => `import page${i} from './${path}?raw'\n`)
-      const entries = pages.map(([name], i) => `'${name}': page${i}`)
-      return { code: `${imports.join('')}export default { ${entries.join(', ')} }`, moduleType: 'js' }
+    load: {
+      filter: { id: GUIDE_MODULE },
+      handler(id) {
+        const [, index = '', kind] = GUIDE_MODULE.exec(id) ?? []
+        const folder = dirname(index)
+        const pages = [...listGuidePages(folder)]
+        if (kind !== 'pages') {
+          const stories = pages
+            .map(([name, path]) => ({ name, text: readFileSync(join(folder, path), 'utf8') }))
+            .filter(({ name, text }) => !isArticle(name) && isStoryPage(text))
+          const list = kind === 'demos' ? listDemos(stories) : stories.map(({ name }) => name)
+          return { code: `export default ${JSON.stringify(list)}`, moduleType: 'js' }
+        }
+        const imports = pages.map(([, path], i) => `import page${i} from './${path}?raw'\n`)
+        const entries = pages.map(([name], i) => `'${name}': page${i}`)
+        return { code: `${imports.join('')}export default { ${entries.join(', ')} }`, moduleType: 'js' }
+      },
     },
   }
 }

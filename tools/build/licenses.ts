@@ -11,16 +11,11 @@ const FONT_SCOPE = '@fontsource-variable/'
 const COPYRIGHT_LINE = /^ *Copyright (?:\(c\)|©|\d{4}).*\n/gim
 const TITLE_LINE = /^\s*(?:The )?(?:MIT|ISC) Licen[cs]e.*/i
 
-/**
- * Returns the licenses of etcdscope, its fonts and the packages in the page.
- * @param modules The paths of the bundled modules. Without them, every package that may be bundled counts.
- */
-export function collectLicenses(modules?: readonly string[]): string {
-  const isShipped = (folder: string): boolean =>
-    folder.includes(FONT_SCOPE) || (modules?.some((path) => path.includes(`/${folder}/`)) ?? true)
+/** Returns the licenses of etcdscope, its fonts and every package that the page may bundle. */
+export function collectLicenses(): string {
   // Each license's terms are printed once, below the packages that use them and their copyright lines.
   const packagesByTerms = new Map<string, { terms: string; headings: readonly string[] }>()
-  for (const folder of listPackageFolders().filter(isShipped)) {
+  for (const folder of listPackageFolders()) {
     const { name, version, license } = JSON.parse(read(folder, 'package.json')) as Record<string, string>
     const file = readdirSync(join(ROOT, folder)).find((entry) => /^(licen[cs]e|copying)/i.test(entry))
     const text = file === undefined ? `Licence: ${license}` : read(folder, file)

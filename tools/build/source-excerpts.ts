@@ -12,16 +12,19 @@ export function sourceExcerptsPlugin(): Plugin {
   return {
     name: 'source-excerpts',
     enforce: 'pre',
-    load(id) {
-      const sites = SITES.filter((site) => id.endsWith(`/etcd/${DECISION_SOURCE_LINES[site].file}?raw`))
-      if (sites.length === 0) return null
-      const source = readFileSync(id.replace('?raw', ''), 'utf8')
-      const kept = sites.flatMap((site) => {
-        const { from, to } = extractCodeExcerpt(source, site)?.functionLines ?? { from: 0, to: 0 }
-        return range(from, to)
-      })
-      const lines = source.split('\n').map((line, i) => (kept.includes(i) ? line : ''))
-      return `export default ${JSON.stringify(lines.join('\n'))}`
+    load: {
+      filter: { id: /\.ts\?raw$/ },
+      handler(id) {
+        const sites = SITES.filter((site) => id.endsWith(`/etcd/${DECISION_SOURCE_LINES[site].file}?raw`))
+        if (sites.length === 0) return null
+        const source = readFileSync(id.replace('?raw', ''), 'utf8')
+        const kept = sites.flatMap((site) => {
+          const { from, to } = extractCodeExcerpt(source, site)?.functionLines ?? { from: 0, to: 0 }
+          return range(from, to)
+        })
+        const lines = source.split('\n').map((line, i) => (kept.includes(i) ? line : ''))
+        return `export default ${JSON.stringify(lines.join('\n'))}`
+      },
     },
   }
 }

@@ -2,12 +2,14 @@
 import { basename, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { build, normalizePath, type Plugin, type Rolldown } from 'vite'
+import { build, type Rolldown } from 'vite'
 
+import { defined } from '../../src/base/assert.ts'
 import { isLang, LANGS, type Lang } from '../../src/base/lang.ts'
 import { runCliAsProcess } from '../../src/node/cli/program.ts'
 import { toStillFile, listPlaygroundFigures, listPrebuiltFiles } from '../../src/node/prerender/figures.ts'
 import { prepareRendering } from '../../src/node/prerender/site-files.ts'
+import { listImportedFiles } from '../build/bundle-files.ts'
 import { collectLicenses, LICENSES_PATH } from '../build/licenses.ts'
 import { formatInstructions } from './instructions.ts'
 import { readManifest, replaceOwnFiles, type Files } from './owned-folder.ts'
@@ -20,6 +22,9 @@ const HELP = `Usage: ${USAGE}
 
 Writes the playground and all demos into DIR, and prints their snippets. Each STORY adds a built-in story by its ID, or
 your own Markdown file. --lang leaves out the other languages. Running it again replaces only its own files.`
+
+/** The files that a figure needs although its frame does not import them: the element's, the workers' and the fonts. */
+const UNIMPORTED_FILES = /^etcd-scope\.|^assets\/worker|\.woff2$/
 
 await runCliAsProcess(async (args, io) => {
   try {
@@ -79,35 +84,40 @@ function parseOptions(args: readonly string[]) {
   }
 }
 
-/** Builds the element and its frame in memory, in every language or in only one, and adds their licenses. */
+/** Runs the site's build in memory, and returns the files that a figure can load, with their licenses. */
 async function bundle(onlyLang: Lang | undefined): Promise<Files> {
   // Anything else would bundle React's development build.
   process.env.NODE_ENV = 'production'
-  const modules: string[] = []
-  const listModules: Plugin = {
-    name: 'list-modules',
-    renderChunk: (_code, { moduleIds }) => void modules.push(...moduleIds.map(normalizePath)),
-  }
   const { output } = (await build({
     root: fileURLToPath(new URL('../..', import.meta.url)),
-    mode: 'embed',
-    logLevel: 'error',
+    logLevel: 'warn',
     define: onlyLang === undefined ? {} : { ONLY_LANG: JSON.stringify(onlyLang) },
-    plugins: [listModules],
-    worker: { plugins: () => [listModules] },
     build: { write: false },
   })) as Rolldown.RolldownOutput
-  const isNeeded = (path: string): boolean =>
-    !path.includes('/worker/app-only-') &&
-    (onlyLang === undefined || !path.includes('/lang/') || path.includes(`/lang/${onlyLang}-`))
-  const files = new Map(
-    output
-      .filter(({ fileName }) => isNeeded(fileName))
-      .map((file) => [file.fileName, file.type === 'chunk' ? file.code : file.source]),
-  )
+  const site = Object.fromEntries(output.map((file) => [file.fileName, file]))
   // The folder has no app for a figure to link to.
-  const frame = String(files.get('embed.html')).replace(' data-app', '')
-  return files.set('embed.html', frame).set(FRAME_COPY, frame).set(LICENSES_PATH, collectLicenses(modules))
+  const frame = String(getContent(defined(site['embed.html'], 'the build has a frame'))).replace(
+    ' data-app',
+    '',
+  )
+  const entries = Object.keys(site).filter((path) => frame.includes(path) || UNIMPORTED_FILES.test(path))
+  const needed = new Set(
+    listImportedFiles(site, entries, 'static and dynamic').filter(
+      (path) => onlyLang === undefined || !path.includes('/lang/') || path.includes(`/lang/${onlyLang}-`),
+    ),
+  )
+  return new Map([
+    ...output
+      .filter(({ fileName }) => needed.has(fileName))
+      .map((file) => [file.fileName, getContent(file)] as const),
+    ['embed.html', frame],
+    [FRAME_COPY, frame],
+    [LICENSES_PATH, collectLicenses()],
+  ])
+}
+
+function getContent(file: Rolldown.OutputChunk | Rolldown.OutputAsset): string | Uint8Array {
+  return file.type === 'chunk' ? file.code : file.source
 }
 
 function formatSummary(dir: string, files: Files, removed: readonly string[]): string {

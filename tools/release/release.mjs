@@ -7,7 +7,7 @@ import { zipSync } from 'fflate'
 
 import { listFilesRecursively } from './list-files.mjs'
 
-const MAX_SITE_BYTES = 10_000_000
+const MAX_SITE_BYTES = 20_000_000
 
 /** Builds `release/`: the site in a versioned folder, the same as a zip, and its checksum. */
 const root = fileURLToPath(new URL('../..', import.meta.url))

@@ -1,4 +1,4 @@
-import { type Lang, LANGS, pickByLang, DEFAULT_LANG } from '../../base/lang.ts'
+import { availableLang, type Lang, LANGS, pickByLang, DEFAULT_LANG } from '../../base/lang.ts'
 import type { Result } from '../../base/result.ts'
 import { findStoryMarkdown, decodeStoryFromUrl, type StoryMarkdownSource, type Guide } from './guide.ts'
 import { findRecordingName, type RecordedSession } from '../recorded-session.ts'
@@ -81,7 +81,7 @@ export async function loadRecordedSession(page: string): Promise<RecordedSession
 }
 
 async function pagesOf(lang: Lang): Promise<ReadonlyMap<string, string>> {
-  return new Map(Object.entries(await pickByLang(WHOLE_GUIDES, lang)()))
+  return new Map(Object.entries(await pickByLang(WHOLE_GUIDES, availableLang(lang))()))
 }
 
 /** Returns the other languages in list order, so that the default language comes first. */

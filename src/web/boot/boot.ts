@@ -9,9 +9,9 @@ import {
 } from './loading-notice.ts'
 import { supportPageTranslation } from './page-translation.ts'
 
-type ScriptName = 'worker' | 'controls' | Lang
-/** Defined by `tools/build/standalone-scripts.ts`. */
-declare const SCRIPT_URLS: Readonly<Record<ScriptName, string>>
+/** The URLs of the built files, which `tools/build/classic-scripts.ts` defines. */
+declare const WORKER_URL: string
+declare const PRELOAD_URLS: Readonly<Record<'controls' | Lang, readonly string[]>>
 
 /** More than the API accepts as pending, so that a flood is still answered with errors. */
 const MAX_HELD_MESSAGES = 1000
@@ -23,7 +23,7 @@ const MAX_HELD_MESSAGES = 1000
 export function boot(prepare: () => void): void {
   if (!canRunHere()) return showNeedsServerNotice()
   const handoff: BootHandoff = {
-    worker: waitForWorker(new Worker(SCRIPT_URLS.worker, { type: 'module' })),
+    worker: waitForWorker(new Worker(WORKER_URL, { type: 'module' })),
     takeMessages: holdMessages(),
     reportLoadFailure: () => showLoadFailureNotice(() => handoff.retry()),
     // Browsers remember a failed `import()` until the page is reloaded.
@@ -54,8 +54,15 @@ function holdMessages(): BootHandoff['takeMessages'] {
   }
 }
 
-/** Starts to download a module. Its request must match that of the later `import()`, which uses CORS. */
-export function preload(name: ScriptName): void {
-  const attributes = { rel: 'preload', as: 'script', crossOrigin: 'anonymous', href: SCRIPT_URLS[name] }
-  document.head.append(Object.assign(document.createElement('link'), attributes))
+/** Starts to download the files of a later `import()`. The requests must match that call's, which use CORS. */
+export function preload(name: keyof typeof PRELOAD_URLS): void {
+  for (const href of PRELOAD_URLS[name]) {
+    const attributes = {
+      rel: 'preload',
+      as: href.endsWith('.css') ? 'style' : 'script',
+      crossOrigin: 'anonymous',
+      href,
+    }
+    document.head.append(Object.assign(document.createElement('link'), attributes))
+  }
 }

@@ -54,11 +54,12 @@ export function showNoticeOnSlowLoad(): void {
  * while it starts. Fonts are not watched, because the page works without them.
  */
 export function watchLoadFailures(onFailure: () => void): void {
-  // The style sheet blocks this script, so it has already loaded or failed.
-  if (getComputedStyle(document.documentElement).getPropertyValue('--ui') === '') onFailure()
+  const assets = new URL('assets/', location.href).href
+  // The style sheets block this script, so they have already loaded or failed.
+  const links = [...document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]')]
+  if (links.some((link) => link.href.startsWith(assets) && !hasRules(link))) onFailure()
   // Vite fires this for every `import()` that fails, even if its caller handles the error.
   addEventListener('vite:preloadError', onFailure)
-  const assets = new URL('assets/', location.href).href
   const onError = (event: Event): void => {
     const url = event instanceof ErrorEvent ? event.filename : (event.target as { src?: string }).src
     if (isStarting() && url?.startsWith(assets) === true) onFailure()
@@ -77,6 +78,15 @@ export function showLoadFailureNotice(retry: () => void): void {
     button(texts.retry, retry),
     button(texts.dismiss, () => notice.remove()),
   )
+}
+
+/** Depending on the browser, a style sheet that failed to load is missing, empty or unreadable. */
+function hasRules({ sheet }: HTMLLinkElement): boolean {
+  try {
+    return sheet !== null && sheet.cssRules.length > 0
+  } catch {
+    return false
+  }
 }
 
 function isStarting(): boolean {

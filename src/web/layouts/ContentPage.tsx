@@ -3,8 +3,7 @@ import { useState, type ReactNode } from 'react'
 import { useApp } from '../session/session-context.tsx'
 import { usePlaybackHold } from '../ui/shared/session-hooks.ts'
 import styles from './ContentPage.module.css'
-import { Header } from './regions/Header.tsx'
-import { HelpDialog } from './regions/HelpDialog.tsx'
+import { Header, HelpDialog } from './deferred-app.ts'
 import { Notices } from './regions/Notices.tsx'
 
 /** Layout of a page without a cluster. The user's run is held until they return to it. */

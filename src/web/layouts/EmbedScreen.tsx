@@ -7,13 +7,10 @@ import {
   isStoryNarrating,
   selectSideBySideRun,
 } from '../session/story/story-state.ts'
-import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
 import { EmbedBar } from '../ui/embed/EmbedBar.tsx'
 import { EmbedStoryCaption } from '../ui/embed/EmbedCaption.tsx'
-import { WhyCard } from '../ui/explain/WhyCard.tsx'
 import { NARROW_MEDIA_QUERY, SHORT_EMBED_MEDIA_QUERY, WIDE_EMBED_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 import kit from '../ui/kit/controls.module.css'
-import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { useT } from '../ui/kit/use-t.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
@@ -30,13 +27,10 @@ import { Notices } from './regions/Notices.tsx'
 import { StageBody } from './regions/StageBody.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 import { useIsSimpleLayout } from './use-simple-layout.ts'
-import { ActionBar } from '../ui/actions/ActionBar.tsx'
+import { ActionBar, CaptionBar, PanelTabs, WhyCard } from './deferred.ts'
 import { ExerciseStrip } from '../ui/story/ExerciseStrip.tsx'
 import { EmbedTaskCaption, EmbedTaskControls } from '../ui/embed/EmbedTask.tsx'
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
-
-// Few figures have panels. The tabs and their contents appear together.
-const PanelTabs = lazyComponent(async () => (await import('../ui/panels/PanelTabs.tsx')).PanelTabs)
 
 /** Lays out an embed: the picture, its caption, a playground's actions and the control bar, plus any panel that the URL names. */
 export function EmbedScreen() {

@@ -2,11 +2,9 @@ import { createContext, use, type ReactNode, useState } from 'react'
 import { createPortal } from 'react-dom'
 
 import { useApp } from '../../session/session-context.tsx'
-import { WhyCard } from '../../ui/explain/WhyCard.tsx'
-import { EventsDrawer } from './EventsDrawer.tsx'
+import { PanelTabs, WhyCard } from '../deferred.ts'
+import { ClusterSummary, EventsDrawer } from '../deferred-app.ts'
 import styles from '../MainLayout.module.css'
-import { PanelTabs } from '../../ui/panels/PanelTabs.tsx'
-import { ClusterSummary } from './ClusterSummary.tsx'
 
 /** Content of the side panel: the cluster summary, the panel tabs and the event log, or a why-card in their place. */
 export function SidePanelBody({

@@ -18,7 +18,7 @@ import { RecordingNote } from '../../ui/story/RecordingNote.tsx'
 import { StoryStageActions } from '../../ui/story/StoryStageActions.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
 import { useIsSimpleLayout } from '../use-simple-layout.ts'
-import { SimpleLayoutFooter } from './SimpleLayoutFooter.tsx'
+import { SimpleLayoutFooter } from '../deferred.ts'
 import { ErrorBoundary } from '../../ui/kit/ErrorBoundary.tsx'
 
 const SequenceView = lazyComponent(

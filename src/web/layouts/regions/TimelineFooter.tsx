@@ -1,5 +1,5 @@
 import { useT } from '../../ui/kit/use-t.ts'
-import { Timeline } from '../../ui/timeline/Timeline.tsx'
+import { Timeline } from '../deferred-app.ts'
 import styles from '../MainLayout.module.css'
 
 export function TimelineFooter() {

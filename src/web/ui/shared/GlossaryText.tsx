@@ -3,11 +3,14 @@ import { useState, type MouseEvent, type ReactNode } from 'react'
 import { markGlossaryTerms } from '../../../i18n/mark-glossary-terms.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
+import { deferredComponent } from '../kit/deferred-component.tsx'
 import { useT } from '../kit/use-t.ts'
 import { RichText } from './RichText.tsx'
-import { GlossaryCard, type ActiveGlossaryTerm } from './GlossaryCard.tsx'
+import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
 import type { GlossaryTermId } from '../../../story/guide/terms.ts'
+
+const GlossaryCard = deferredComponent(async () => (await import('./GlossaryCard.tsx')).GlossaryCard)
 
 /** Renders a caption in which glossary terms are buttons that open their definition. */
 export function GlossaryText({

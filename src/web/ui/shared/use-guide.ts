@@ -2,12 +2,9 @@ import { useEffect, useState } from 'react'
 
 import type { Lang } from '../../../base/lang.ts'
 import type { Guide } from '../../../story/guide/guide.ts'
+import { loadGuide } from '../../../story/guide/load-guide.ts'
 import { storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.ts'
 import { loadTranslations } from '../../../i18n/translator.ts'
-
-export async function loadGuide(lang: Lang): Promise<Guide> {
-  return (await import('../../../story/guide/load-guide.ts')).loadGuide(lang)
-}
 
 /**
  * Loads the guide on first use. Returns null until it has loaded, and keeps the previous language during a switch. Pass

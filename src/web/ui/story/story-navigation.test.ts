@@ -6,7 +6,7 @@ import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
 import type { StoryContext, StoryState } from '../../session/story/story-state.ts'
 import type { Session } from '../../session/session.ts'
-import { loadGuide } from '../shared/use-guide.ts'
+import { loadGuide } from '../../../story/guide/load-guide.ts'
 import {
   buildStoryNavItems,
   findNextStory,

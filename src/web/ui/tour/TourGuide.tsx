@@ -7,14 +7,10 @@ import { focusPlayButton } from '../kit/focus.ts'
 import { useT } from '../kit/use-t.ts'
 import styles from './TourGuide.module.css'
 import { setTourCompleted } from '../../session/preferences.ts'
-import { lerpPoint, distance } from '../../../renderer/graphics/geometry.ts'
-import type { StageLayout } from '../../../renderer/layout/layout.ts'
 import { CaptionAnnouncer } from '../captions/CaptionBar.tsx'
 
 /** Milliseconds for which the caption of the last action's outcome stays before the next step takes its place. */
 const OUTCOME_MS = 3500
-/** How far the suggested line extends beyond the ring at each end, as a share of its length within it. */
-const OVERSHOOT = 0.2
 
 /** Returns the step to show, or null while the reader is watching, outside the cluster view, or not on the tour. */
 export function useTourStep(): TourStep | null {
@@ -72,20 +68,4 @@ export function TourGuide({ step }: { readonly step: TourStep }) {
       </div>
     </section>
   )
-}
-
-/** Suggests a line that cuts off the first two members. It is visible only during the step that asks for one. */
-export function TourLineHint({ positions }: Pick<StageLayout, 'positions'>) {
-  const seats = [...positions.values()]
-  const [first, second, third, last] = [seats[0], seats[1], seats[2], seats.at(-1)]
-  if (!useIsInTour() || !first || !second || !third || !last) return null
-  const [from, to] = [lerpPoint(last, first, 0.5), lerpPoint(second, third, 0.5)]
-  const { x, y } = lerpPoint(from, to, -OVERSHOOT)
-  const style = {
-    left: x,
-    top: y,
-    width: (1 + 2 * OVERSHOOT) * distance(from, to),
-    rotate: `${Math.atan2(to.y - from.y, to.x - from.x)}rad`,
-  }
-  return <div className={styles.line} style={style} />
 }

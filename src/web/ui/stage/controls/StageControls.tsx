@@ -7,7 +7,7 @@ import controls from '../../kit/controls.module.css'
 import { StatusPill } from './StatusPill.tsx'
 import styles from './StageControls.module.css'
 import { useStageControls } from './use-stage-controls.ts'
-import { ViewTabs } from './ViewTabs.tsx'
+import { ViewTabs } from '../deferred.ts'
 
 /** The controls that float over the top of the stage: the view tabs, the notation toggle and the status pill. */
 export const StageControls = memo(function StageControls() {

@@ -5,11 +5,9 @@ import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.t
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { CardDock } from './CardDock.tsx'
 import { useIsSequenceShown } from './use-stage-controls.ts'
-import { DockedSelectionToolbar } from './SelectionToolbar.tsx'
+import { ClientForm, DockedSelectionToolbar, MemberCard } from '../deferred.ts'
 import { EntryCard } from '../../selection-card/EntryCard.tsx'
-import { MemberCard } from '../../selection-card/MemberCard.tsx'
 import { WalRecordCard } from '../../selection-card/WalRecordCard.tsx'
-import { ClientForm } from './ClientForm.tsx'
 import { isActLocked } from '../../../session/commands/locks.ts'
 
 /**

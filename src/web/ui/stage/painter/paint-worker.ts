@@ -3,8 +3,6 @@
  * GPU, painting is half the cost of a frame.
  */
 import type { Mark } from '../../../../renderer/graphics/mark.ts'
-import uiFont from '../../fonts/inter-latin-wght-normal.woff2?url'
-import monoFont from '../../fonts/jetbrains-mono-latin-wght-normal.woff2?url'
 import { CanvasPainter, type CanvasSetup } from './canvas-painter.ts'
 import type { CanvasPalette } from './paint-canvas.ts'
 import { applyDelta, type DrawingDelta, type PaintRequest, type PaintResponse } from './paint-protocol.ts'
@@ -17,8 +15,8 @@ const WEIGHT_RANGE = '400 900'
 
 /** The URLs of the fonts that have not loaded, by family. */
 const missingFonts = new Map([
-  ['Inter V', uiFont],
-  ['JBM V', monoFont],
+  ['Inter V', new URL('../../fonts/inter-latin-wght-normal.woff2', import.meta.url).href],
+  ['JBM V', new URL('../../fonts/jetbrains-mono-latin-wght-normal.woff2', import.meta.url).href],
 ])
 
 /** Filters a CSS list of font families. In a worker, Chromium keeps a list's fallback even after its font has arrived. */

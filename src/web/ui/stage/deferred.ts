@@ -1,0 +1,25 @@
+/** The controls on the stage. They load while its picture starts to move. */
+import { deferredComponent } from '../kit/deferred-component.tsx'
+
+export const ClientForm = deferredComponent(
+  async () => (await import('./controls/ClientForm.tsx')).ClientForm,
+)
+export const SelectionToolbar = deferredComponent(
+  async () => (await import('./controls/SelectionToolbar.tsx')).SelectionToolbar,
+)
+export const DockedSelectionToolbar = deferredComponent(
+  async () => (await import('./controls/SelectionToolbar.tsx')).DockedSelectionToolbar,
+)
+export const ViewTabs = deferredComponent(async () => (await import('./controls/ViewTabs.tsx')).ViewTabs)
+export const InsideControls = deferredComponent(
+  async () => (await import('./inside/InsideControls.tsx')).InsideControls,
+)
+export const LogsControls = deferredComponent(
+  async () => (await import('./logs/LogsControls.tsx')).LogsControls,
+)
+export const MemberCard = deferredComponent(
+  async () => (await import('../selection-card/MemberCard.tsx')).MemberCard,
+)
+export const FloatingMemberCard = deferredComponent(
+  async () => (await import('../selection-card/MemberCard.tsx')).FloatingMemberCard,
+)

@@ -1,0 +1,93 @@
+/**
+ * The scripts of the site that are not ES modules, and which Vite's build therefore cannot produce. A page's boot script must
+ * run before the first paint, and where modules cannot load. Other sites load `etcd-scope.js` from any origin, without CORS.
+ */
+import { fileURLToPath } from 'node:url'
+import { build, type Plugin, type Rolldown } from 'vite'
+
+import { LANGS } from '../../src/base/lang.ts'
+import { FRAME_COPY } from '../../src/embed/frame-url.ts'
+import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
+import { findFile, listImportedFiles } from './bundle-files.ts'
+
+/** Global names, with the expressions that replace them. */
+type Defines = Record<string, string>
+
+/** Each page's boot script, relative to `src/`, and the chunk with its controls. */
+const PAGES = {
+  'index.html': { boot: 'web/boot/main.ts', controls: 'app-controls' },
+  'embed.html': { boot: 'web/boot/embed-main.ts', controls: 'controls' },
+}
+
+/** Adds its boot script to each page, and writes the files of `<etcd-scope>`. Their names have no hash, because other sites refer to them. */
+export function classicScriptsPlugin(): Plugin {
+  let define: Defines = {}
+  return {
+    name: 'classic-scripts',
+    apply: 'build',
+    configResolved: (config) => void (define = { ...config.define }),
+    generateBundle: {
+      // The scripts contain the names of the other files, and Vite has written the pages by then.
+      order: 'post',
+      async handler(_options, bundle) {
+        const emit = (fileName: string, source: string | Uint8Array): void =>
+          void this.emitFile({ type: 'asset', fileName, source })
+        for (const [html, { boot, controls }] of Object.entries(PAGES)) {
+          const page = bundle[html] as Rolldown.OutputAsset
+          const urls = defineBootUrls(bundle, String(page.source), controls)
+          const source = await bundleScript(boot, { ...define, ...urls })
+          const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
+          page.source = String(page.source).replace('<body>', `$&<script src="./${script}"></script>`)
+          if (html === 'embed.html') emit(FRAME_COPY, page.source)
+        }
+        const ENGINE_PATH = JSON.stringify(findFile(bundle, 'worker/start'))
+        emit('etcd-scope.js', await bundleElementScript({ ...define, ENGINE_PATH }))
+        emit('etcd-scope.css', buildElementStyleSheet())
+      },
+    },
+  }
+}
+
+/** Returns the constants of `src/web/boot/boot.ts`. It need not preload what the page's HTML already loads. */
+function defineBootUrls(bundle: Rolldown.OutputBundle, html: string, controls: string): Defines {
+  const listUrls = (chunk: string): readonly string[] =>
+    listImportedFiles(bundle, [findFile(bundle, chunk)], 'static')
+      .filter((file) => !html.includes(file))
+      .map((file) => `./${file}`)
+  return {
+    WORKER_URL: JSON.stringify(`./${findFile(bundle, 'worker-main')}`),
+    PRELOAD_URLS: JSON.stringify({
+      controls: listUrls(controls),
+      ...Object.fromEntries(LANGS.map((lang) => [lang, listUrls(`lang/${lang}-startup`)])),
+    }),
+  }
+}
+
+/** Returns the code of `etcd-scope.js`. It is ASCII, because a classic script is decoded like its host page. */
+export async function bundleElementScript(define: Defines = {}): Promise<string> {
+  const code = await bundleScript('embed/etcd-scope.ts', define)
+  return code.replaceAll(
+    /[\u0080-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+}
+
+/**
+ * Bundles a file and its imports into one minified classic script.
+ * @param path Relative to `src/`.
+ */
+async function bundleScript(path: string, define: Defines): Promise<string> {
+  const root = fileURLToPath(new URL('../..', import.meta.url))
+  const { output } = (await build({
+    root,
+    configFile: false,
+    logLevel: 'warn',
+    define,
+    build: {
+      target: 'es2022',
+      write: false,
+      rolldownOptions: { input: `${root}src/${path}`, output: { format: 'iife' } },
+    },
+  })) as Rolldown.RolldownOutput
+  return output[0].code
+}
