@@ -29,22 +29,14 @@ for (const [row, theme] of ['light', 'dark'].entries())
       expect(await axeViolations(page)).toEqual([])
     })
 
-test('axe reports no violations on a phone or in an embed, and a member’s name gives its state', async ({
-  page,
-  site,
-}) => {
-  await page.setViewportSize({ width: 390, height: 844 })
-  await page.goto(`${site}#v=1&play=0&t=4s`)
+test('axe reports no violations in an embed, and a member’s name gives its state', async ({ page, site }) => {
+  await page.setViewportSize({ width: 720, height: 480 })
+  await page.goto(`${site}#v=1&play=0&t=4s&embed=stage+narration+timeline&controls=play`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   for (const name of ['n1', 'n2', 'n3', 'n4', 'n5'])
     await expect(locateMemberButton(page, name)).toHaveAccessibleName(
       /^n\d, (leader|follower), term \d+, log to \d+, commit \d+$/,
     )
-  expect(await axeViolations(page)).toEqual([])
-  await page.setViewportSize({ width: 720, height: 480 })
-  await page.goto('about:blank')
-  await page.goto(`${site}#v=1&play=0&t=3s&embed=stage+narration+timeline&controls=play`)
-  await expect(locateMemberButtons(page)).toHaveCount(5)
   expect(await axeViolations(page)).toEqual([])
 })
 

@@ -14,25 +14,23 @@ const drawnIn = (figure: Locator) => figure.evaluate((element: EtcdScopeElement)
 
 const ARTICLE = 'guide/en/how-etcd-works.html'
 
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 390, height: 844 },
-])
-  test(`the opening figure is on the first screen, and a click solves its task (${viewport.width} px)`, async ({
-    page,
-    site,
-  }) => {
-    await page.emulateMedia({ reducedMotion: 'no-preference' })
-    await page.setViewportSize(viewport)
-    await page.goto(site + ARTICLE)
-    const figure = page.locator('#opening')
-    await expect(figure).toBeInViewport({ ratio: 1 })
-    await expectLive(figure)
-    const frame = locateFrame(figure)
-    await frame.getByRole('button', { name: 'Pause' }).waitFor()
-    await frame.getByRole('button', { name: /Crash n1/ }).click()
-    await expect(frame.locator('[data-exercise=solved]')).toContainText('still has', { timeout: 0 })
-  })
+test('the opening figure is on the first screen of a laptop and a phone, and a click solves its task', async ({
+  page,
+  site,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.goto(site + ARTICLE)
+  const figure = page.locator('#opening')
+  await expect(figure).toBeInViewport({ ratio: 1 })
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expect(figure).toBeInViewport({ ratio: 1 })
+  await expectLive(figure)
+  const frame = locateFrame(figure)
+  await frame.getByRole('button', { name: 'Pause' }).waitFor()
+  await frame.getByRole('button', { name: /Crash n1/ }).click()
+  await expect(frame.locator('[data-exercise=solved]')).toContainText('still has', { timeout: 0 })
+})
 
 test('the contents lead to a figure whose slider changes its ending, and only figures near it load', async ({
   page,

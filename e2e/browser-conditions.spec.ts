@@ -8,7 +8,6 @@ import { expect, test } from './site.ts'
 import {
   advanceTime,
   chooseFromMenu,
-  openPanel,
   putKey,
   readLastInput,
   waitForIdle,
@@ -39,8 +38,9 @@ test('under every translator, the page says the same as without one', async ({
   )
   const pages = [plain, ...translated.map(({ page }) => page)]
   for (const page of pages) {
-    await page.goto(site + PAUSED)
-    await openPanel(page, 'Console')
+    await page.goto(`${site}${PAUSED}&panel=console`)
+    await expect(page.getByRole('tabpanel').getByRole('textbox')).toBeVisible()
+    await waitForIdle(page)
   }
   for (const { kind, page } of translated) await page.evaluate(startTranslator, kind)
   for (const line of ['etcdctl put tea hot', 'crash leader', 'etcdctl get tea']) {

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/api.d.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
@@ -84,22 +85,26 @@ test('the WAL close-up takes clicks, drags and keys', async ({ page, site }) => 
   })
 })
 
-for (const [width, height] of [
-  [1366, 768],
-  [390, 844],
-] as const)
-  test(`each close-up is laid out well at ${width}x${height}, in both languages`, async ({ page, site }) => {
+const CLOSE_UPS = [
+  ['wal', 'wal-record'],
+  ['revisions', 'revision'],
+  ['db', 'db-page'],
+] as const
+/** Each language, with its name of the Logs tab. */
+const LANGUAGES = [
+  ['en', 'Logs'],
+  ['zh', '日志'],
+] as const
+
+for (const [screen, { width, height }] of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+].entries())
+  test(`each close-up is laid out well at ${width}x${height}`, async ({ page, site }) => {
     await page.setViewportSize({ width, height })
     await openWal(page, site + INSIDE)
-    for (const [lang, logsTab] of [
-      ['en', 'Logs'],
-      ['zh', '日志'],
-    ] as const)
-      for (const [focus, kind] of [
-        ['wal', 'wal-record'],
-        ['revisions', 'revision'],
-        ['db', 'db-page'],
-      ] as const) {
+    for (const [row, [focus, kind]] of CLOSE_UPS.entries())
+      for (const [lang, logsTab] of rotateColumns(screen + row, LANGUAGES)) {
         await page.evaluate((view) => etcdscope.show(view), { view: focus, lang } as const)
         await expect(page.getByRole('tab', { name: logsTab })).toBeVisible()
         await expect(page).toHaveURL(new RegExp(`view=${focus}`))

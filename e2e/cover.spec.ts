@@ -102,7 +102,10 @@ test('running figures have distinct titles, keep their alternative text, and fit
   await expect(page.locator('etcd-scope').first()).toBeInViewport({ ratio: 1 })
 })
 
-test('with forced colors, a figure keeps the colors of the system’s theme', async ({ page, site }) => {
+test('a running figure keeps the system’s theme in forced colors, and prints as its still', async ({
+  page,
+  site,
+}) => {
   await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' })
   await openHostPage(page, site, FIGURE)
   const figure = page.locator('etcd-scope')
@@ -112,6 +115,11 @@ test('with forced colors, a figure keeps the colors of the system’s theme', as
   await expect(root).not.toHaveAttribute('style', /--bg0/)
   await page.emulateMedia({ forcedColors: 'none' })
   await expect(root).toHaveCSS('--bg0', 'rgb(255, 255, 255)')
+
+  await page.emulateMedia({ media: 'print' })
+  await expect(figure.getByRole('img', { name: 'An election.' })).toBeVisible()
+  await expect(figure.locator('iframe')).toBeHidden()
+  await expect(figure.getByRole('button')).toBeHidden()
 })
 
 /** Asserts that the page's figure keeps its still, gives this reason and a link, and rejects calls. */
@@ -183,16 +191,6 @@ test('a figure runs without its still', async ({ page, site, allowNotFound }) =>
   const figure = page.locator('etcd-scope')
   await expect(locateFrame(figure).locator('[data-story=here]')).toContainText('snapshot')
   await expect(figure.locator('img')).toHaveCount(0)
-})
-
-test('a running figure prints as its still', async ({ page, site }) => {
-  await openHostPage(page, site, FIGURE)
-  const figure = page.locator('etcd-scope')
-  await expectLive(figure)
-  await page.emulateMedia({ media: 'print' })
-  await expect(figure.getByRole('img', { name: 'An election.' })).toBeVisible()
-  await expect(figure.locator('iframe')).toBeHidden()
-  await expect(figure.getByRole('button')).toBeHidden()
 })
 
 test('without JavaScript, the still fills the figure, whatever the theme does to images', async ({

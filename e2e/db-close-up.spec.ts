@@ -1,9 +1,8 @@
 import type { Page } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
-import { readDrawnTexts } from './drawn-texts.ts'
 import { expect, test } from './site.ts'
-import { actAndSkip } from './user-actions.ts'
+import { actAndSkip, readDrawnTexts } from './user-actions.ts'
 
 /** Presses a button, waits until its input is recorded, and lets the cluster finish it. */
 async function press(page: Page, name: string, role: 'button' | 'menuitem' = 'button'): Promise<void> {

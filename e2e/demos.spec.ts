@@ -3,16 +3,22 @@ import type { Locator, Page } from '@playwright/test'
 import type { DrawnFrame } from '../src/embed/api.d.ts'
 import { readGuide } from '../src/node/read-guide.ts'
 import { listDemos } from '../src/story/guide/list-demos.ts'
-import { rotateColumns } from '../tests/support/scale.ts'
+import { IS_NIGHTLY_SCALE, rotateColumns } from '../tests/support/scale.ts'
 import { storyTitle } from '../tests/support/story-title.ts'
 import { axeViolations } from './axe.ts'
-import { readDrawnTexts } from './drawn-texts.ts'
 import { findPictureProblems, findVisualProblems } from './visual-checks.ts'
 import { setScreen } from './visual-page.ts'
 import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import { waitForStep } from './story-steps.ts'
-import { locatePageLink, tap, waitForIdle, waitForLeader } from './user-actions.ts'
+import {
+  locatePageLink,
+  tap,
+  waitForIdle,
+  waitForLeader,
+  readDrawnTexts,
+  locateShownView,
+} from './user-actions.ts'
 
 /** Tests the demos' layout and loading. `tests/component/demos.test.ts` tests their controls. */
 
@@ -45,19 +51,29 @@ async function showEnd(page: Page, id: string): Promise<void> {
   await expect.poll(() => drawnDemo(page)).toEqual({ id, held: true })
 }
 
-test('the unfolded rail fits a laptop, and a demo’s last step is accessible', async ({ page, site }) => {
+test('the unfolded rail fits a laptop, a demo’s last step is accessible, and each demo opens its own view', async ({
+  page,
+  site,
+}) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await open(page, site + STILL)
   await page.getByRole('button', { name: 'more demos' }).click()
   await expect(showMe(page, storyTitle(`demo-${DEMO_IDS.at(-1)}`))).toBeInViewport({ ratio: 1 })
   await showEnd(page, 'commit')
   expect(await axeViolations(page)).toEqual([])
+  for (const [name, view] of [
+    ['WAL rotation', 'WAL'],
+    ['Heartbeats', 'Cluster'],
+  ] as const) {
+    await showMe(page, name).click()
+    await expect(locateShownView(page)).toHaveText(view)
+  }
 })
 
 test('demos are fetched once, in one file, and without the guide', async ({ page, site }) => {
   const urls: string[] = []
   page.on('request', (request) => urls.push(request.url()))
-  const listGuideChunks = () => urls.filter((url) => /assets\/(build-guide|en)-/.test(url))
+  const listGuideChunks = () => urls.filter((url) => /assets\/(build-guide|lang\/en-guide)-/.test(url))
   await open(page, `${site}#v=1`)
   await showEnd(page, 'commit')
   await showEnd(page, 'wal-rotation')
@@ -74,6 +90,14 @@ const DISPLAYS = [
   { width: 390, height: 844, touch: true, theme: 'light', lang: 'en' },
 ] as const
 
+/** `tests/drawing/close-ups.test.ts` checks each step of these, and other demos show their views here. */
+const NIGHTLY_ONLY = ['compaction', 'read-the-past', 'purge']
+
+function listDemosOn(display: (typeof DISPLAYS)[number]): readonly string[] {
+  const ids = DEMO_IDS.filter((_, row) => rotateColumns(row, DISPLAYS).includes(display))
+  return IS_NIGHTLY_SCALE ? ids : ids.filter((id) => !NIGHTLY_ONLY.includes(id))
+}
+
 /** A kind of mark and a part of its text, which the last step of a demo must show. */
 const HELD_MARKS: Partial<Record<string, readonly [string, string]>> = {
   'revision-history': ['db-row', 'riga'],
@@ -81,13 +105,13 @@ const HELD_MARKS: Partial<Record<string, readonly [string, string]>> = {
   snapshot: ['snapshot', '13'],
 }
 
-/** Steps through the open demo or what-if to its last step. The menus are the same at every step, so they are opened only there. */
-async function expectStepsPass(page: Page, touch: boolean): Promise<void> {
+/** Steps through the open demo or what-if to its last step. With `opensMenus`, it opens the menus there. */
+async function expectStepsPass(page: Page, touch: boolean, opensMenus: boolean): Promise<void> {
   for (;;) {
     await waitForStep(page)
     await waitForQuiet(page)
     const { caption, demo } = await page.evaluate(() => ({ ...window.etcdscope!.drawn(), marks: [] }))
-    const findProblems = demo?.held === true ? findVisualProblems : findPictureProblems
+    const findProblems = opensMenus && demo?.held === true ? findVisualProblems : findPictureProblems
     expect(await findProblems(page, touch), caption).toEqual([])
     if (demo?.held === true) return
     await page.keyboard.press('ArrowRight')
@@ -100,18 +124,19 @@ test.describe('every step of a demo and of its what-if passes the visual checks'
   test.afterAll(({ sharedPages }) => sharedPages.closeAll())
 
   for (const display of DISPLAYS)
-    for (const id of DEMO_IDS.filter((_, row) => rotateColumns(row, DISPLAYS).includes(display)))
+    for (const [index, id] of listDemosOn(display).entries())
       test(`${id} (${display.lang}, ${display.width} px)`, async ({ sharedPages, site }) => {
         const page = await sharedPages.get('demos')
         await setScreen(page, display)
         await page.goto(`${site}${STILL}&demo=${id}&theme=${display.theme}&lang=${display.lang}`)
         await expect.poll(() => drawnDemo(page)).toMatchObject({ id })
-        await expectStepsPass(page, display.touch)
+        // All demos have the same menus.
+        await expectStepsPass(page, display.touch, IS_NIGHTLY_SCALE || index === 0)
         const held = HELD_MARKS[id]
         if (held !== undefined) expect(await readDrawnTexts(page, held[0])).toContain(held[1])
         await page.locator('[data-what-if]').click()
         await expect(page.locator('[data-what-if]')).toHaveCount(0)
-        await expectStepsPass(page, display.touch)
+        await expectStepsPass(page, display.touch, IS_NIGHTLY_SCALE)
       })
 })
 

@@ -1,7 +1,5 @@
 import type { Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/api.d.ts'
-
 /**
  * Returns the terms of each member's drawn entries from left to right, by member name. Of two runs side by side, `run`
  * chooses one.
@@ -10,9 +8,7 @@ export async function readDrawnLogs(
   page: Page,
   run: 'first' | 'second' = 'first',
 ): Promise<Record<string, readonly number[]>> {
-  const { marks } = await page.evaluate(() =>
-    (window as unknown as { etcdscope: Etcdscope }).etcdscope.drawn(),
-  )
+  const { marks } = await page.evaluate(() => window.etcdscope!.drawn())
   const own = marks.filter(({ id }) => id.startsWith('second:') === (run === 'second'))
   const entries = own.filter(({ kind }) => kind === 'entry').toSorted((a, b) => a.box[0] - b.box[0])
   return Object.fromEntries(

@@ -103,7 +103,7 @@ test('a run’s embed code plays all its actions by itself, from the host’s ow
 }) => {
   await page.goto(`${site}#play=0`)
   await page.waitForSelector('html[data-etcdscope=ready]')
-  for (const line of ['crash n1', 'wait 3s', 'crash n2', 'wait 60s'])
+  for (const line of ['crash n1', 'wait 1s', 'crash n2', 'wait 60s'])
     await page.evaluate(`etcdscope.act('${line}')`)
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   const { code, docs } = await pasteEmbedCode(page)

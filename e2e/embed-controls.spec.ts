@@ -6,7 +6,7 @@ import { SLIDER_STORY } from '../tests/support/slider-story.ts'
 import { TASK_STORY } from '../tests/support/task-story.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
-import { waitForIdle } from './user-actions.ts'
+import { waitForIdle, locateButton, countInputs } from './user-actions.ts'
 import { waitForStep } from './story-steps.ts'
 
 /** Tests the layout of a figure's frame. `tests/component/figures.test.ts` tests what its controls do. */
@@ -20,7 +20,6 @@ async function open(page: Page, site: string, width: number, hash: string): Prom
 
 const readState = (page: Page) => page.evaluate(() => window.etcdscope!.state())
 const locateSlider = (page: Page) => page.getByRole('slider', { name: 'Progress' })
-const locateButton = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 
 /** Presses a button, which must be in view, with nothing in the frame scrolled. */
 async function press(page: Page, name: string | RegExp): Promise<void> {
@@ -35,10 +34,9 @@ async function press(page: Page, name: string | RegExp): Promise<void> {
 
 /** Presses a button that acts on the cluster, and then skips `seconds` of its animation. */
 async function pressAndSkip(page: Page, seconds: number, name: string | RegExp): Promise<void> {
-  const countInputs = () => page.evaluate(() => window.etcdscope!.recording().inputs.length)
-  const before = await countInputs()
+  const before = await countInputs(page)
   await press(page, name)
-  await expect.poll(countInputs).toBeGreaterThan(before)
+  await expect.poll(() => countInputs(page)).toBeGreaterThan(before)
   await expect.poll(() => readState(page)).toMatchObject({ playing: true })
   await page.evaluate(async (by) => {
     const api = window.etcdscope!
@@ -63,6 +61,13 @@ for (const width of rotateColumns(1, [720, 320]))
       .toMatchObject({ leader: 'n3', playing: true, members: { length: 5 } })
     await press(page, 'Pause')
     await expect.poll(() => readState(page)).toMatchObject({ playing: false })
+
+    await test.step('Space plays and pauses while the slider has the focus', async () => {
+      for (const name of ['Pause', 'Play']) {
+        await locateSlider(page).press('Space')
+        await expect(locateButton(page, name)).toBeVisible()
+      }
+    })
   })
 
 test('the WAL playground’s buttons fit a narrow frame', async ({ page, site }) => {
@@ -116,14 +121,6 @@ test('on a phone, three answers share a row, which leaves room for the picture',
   await expect(answers).toHaveCount(3)
   const tops = await answers.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top))
   expect(new Set(tops).size).toBe(1)
-})
-
-test('Space plays and pauses while the slider has the focus', async ({ page, site }) => {
-  await open(page, site, 390, 'playground=cluster')
-  for (const name of ['Pause', 'Play']) {
-    await locateSlider(page).press('Space')
-    await expect(locateButton(page, name)).toBeVisible()
-  }
 })
 
 test('a story’s slider changes the picture and the caption, and moves nothing else', async ({

@@ -18,7 +18,7 @@ import { setScreen } from './visual-page.ts'
  * Plays every step of a story, and checks that the picture shows what the caption names, and that it all fits.
  *
  * CI opens one story of each kind, and they take turns with the screens and languages. The nightly job opens every story in
- * every combination. In Node, `tests/component/every-story.test.ts` steps through them all, and
+ * every combination. In Node, `tests/support/page/every-story.ts` steps through them all, and
  * `tests/drawing/drawing-matrix.test.ts` checks their marks.
  */
 

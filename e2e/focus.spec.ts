@@ -108,6 +108,7 @@ test('a figure passes the focus on without scrolling its host page or taking the
   page,
   site,
 }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await openHostPage(page, site, '<button>Outside</button><etcd-scope playground></etcd-scope><hr>')
   await expectLive(page.locator('etcd-scope'))
   const frame = locateFrame(page.locator('etcd-scope'))

@@ -16,6 +16,7 @@ import {
   locatePowerButton,
   locateMemberCard,
   waitForIdle,
+  locateButton,
 } from './user-actions.ts'
 
 /** Tests the frame around the stage: the header and its pages, the tabs, Details, the status pill and the action bar. */
@@ -25,7 +26,6 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1440,
 
 const RUN = '#seed=7&set.workload=0&t=8s'
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const bar = (page: Page) => page.getByRole('region', { name: 'Cluster actions' })
 const quorum = (page: Page) => page.getByRole('status', { name: 'Cluster status' })
 const stageBox = (page: Page) => page.getByTestId('stage').boundingBox()
@@ -80,12 +80,12 @@ forEachScreen(0, (least) => {
     const before = await stageBox(page)
     expect(before?.height).toBeGreaterThanOrEqual(least)
     for (const name of ['Write a key', 'Read', 'Add member', 'Partition'])
-      await expect(button(page, name)).toBeInViewport({ ratio: 1 })
+      await expect(locateButton(page, name)).toBeInViewport({ ratio: 1 })
     await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
 
-    await button(page, 'Write a key').click()
+    await locateButton(page, 'Write a key').click()
     await expect.poll(() => readLastInput(page)).toMatchObject({ request: { verb: 'put' }, to: [leader] })
-    await button(page, 'Add member').click()
+    await locateButton(page, 'Add member').click()
     await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'start' })
     await advanceTime(page, 3)
     await expect(quorum(page)).toHaveText('6 of 6 up, 4 needed')
@@ -104,7 +104,7 @@ forEachScreen(0, (least) => {
     // A request that was typed but not sent survives closing the form.
     await key.fill('draft')
     await page.keyboard.press('Escape')
-    await button(page, 'Write a key').click()
+    await locateButton(page, 'Write a key').click()
     await expect.poll(() => readLastInput(page)).toMatchObject({ request: { verb: 'put' } })
     await chooseFromMenu(page, 'More actions', 'Custom request…')
     await expect(key).toHaveValue('draft')
@@ -133,7 +133,7 @@ forEachScreen(1, (least) => {
     }
     await page.reload()
     await expect(panels.getByRole('tab', { selected: true })).toHaveText('Server log')
-    await button(page, 'Close Details').click()
+    await locateButton(page, 'Close Details').click()
     await expect(page).not.toHaveURL(/panel=/)
   })
 })

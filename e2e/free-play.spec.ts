@@ -1,7 +1,6 @@
 /** The gestures of free play: power buttons, the drawn partition and Ask for votes. */
 import type { Page } from '@playwright/test'
 
-import type { Point } from '../src/renderer/graphics/geometry.ts'
 import { expect, test } from './site.ts'
 import {
   actAndSkip,
@@ -10,15 +9,16 @@ import {
   forEachInputDevice,
   readLastInput,
   waitForLeader,
+  locateButton,
+  countInputs,
+  swipe,
 } from './user-actions.ts'
 
 const PAUSED = '#v=1&play=0&motion=reduced'
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const expectStatus = (page: Page, status: string) =>
   expect.poll(() => page.evaluate(() => window.etcdscope!.drawn().status)).toBe(status)
-const countInputs = (page: Page) => page.evaluate(() => window.etcdscope!.recording().inputs.length)
 
-for (const [row, view] of ['cluster', 'logs', 'wal', 'revisions', 'db'].entries())
+for (const [row, view] of ['cluster', 'logs', 'wal', 'db', 'revisions'].entries())
   forEachInputDevice(row, ({ press }) => {
     test(`in the ${view} view, three power buttons lose the quorum, and one restores it`, async ({
       page,
@@ -26,22 +26,29 @@ for (const [row, view] of ['cluster', 'logs', 'wal', 'revisions', 'db'].entries(
     }) => {
       await page.goto(`${site}${PAUSED}&view=${view}`)
       await expectStatus(page, 'healthy')
-      for (const name of ['n1', 'n2', 'n4']) await press(button(page, `Crash ${name}`))
+      for (const name of ['n1', 'n2', 'n4']) await press(locateButton(page, `Crash ${name}`))
       await expectStatus(page, 'no-quorum')
-      await press(button(page, 'Restart n2'))
+      await press(locateButton(page, 'Restart n2'))
       await expectStatus(page, 'healthy')
+      if (view !== 'db') return
+
+      await test.step('a tab leads out of a view that is under More', async () => {
+        const tab = page.getByRole('tab', { name: 'Cluster' })
+        await press(tab)
+        await expect(tab).toHaveAttribute('aria-selected', 'true')
+      })
     })
   })
 
 test('on a phone, a member’s card does not cover a menu', async ({ page, site }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto(site + PAUSED)
-  await button(page, 'Crash n1').click()
+  await locateButton(page, 'Crash n1').click()
   await page.getByRole('button', { name: /^n2, / }).click()
-  await expect(button(page, 'Torn write')).toBeVisible()
-  await button(page, 'More actions').press('Enter')
+  await expect(locateButton(page, 'Torn write')).toBeVisible()
+  await locateButton(page, 'More actions').press('Enter')
   await page.getByRole('menuitem', { name: /^Undo/ }).click()
-  await expect(button(page, 'Crash n1')).toBeAttached()
+  await expect(locateButton(page, 'Crash n1')).toBeAttached()
 })
 
 test('a drawn line shows its sides, partitions on release, and heals on a click', async ({ page, site }) => {
@@ -69,24 +76,14 @@ test('a drawn line shows its sides, partitions on release, and heals on a click'
       ['n1', 'n2'],
     ],
   })
-  await button(page, 'Heal the partition').click()
+  await locateButton(page, 'Heal the partition').click()
   await expectStatus(page, 'healthy')
-  await button(page, 'Undo').click()
+  await locateButton(page, 'Undo').click()
   await expectStatus(page, 'split')
 })
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-
-  async function swipe(page: Page, [from, to]: readonly [Point, Point]): Promise<void> {
-    const cdp = await page.context().newCDPSession(page)
-    for (let i = 0; i <= 8; i++)
-      await cdp.send('Input.dispatchTouchEvent', {
-        type: i === 0 ? 'touchStart' : 'touchMove',
-        touchPoints: [{ x: from.x + ((to.x - from.x) * i) / 8, y: from.y + ((to.y - from.y) * i) / 8 }],
-      })
-    await cdp.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
-  }
 
   test('a vertical swipe partitions the playground, but is left to the browser in an embed', async ({
     page,
@@ -94,15 +91,15 @@ test.describe('on a phone', () => {
   }) => {
     await page.goto(site + PAUSED)
     await waitForLeader(page)
-    await swipe(page, await findPartitionLine(page, ['n4', 'n5']))
+    await swipe(page, await findPartitionLine(page, ['n4', 'n5']), 8)
     await expectStatus(page, 'split')
 
     await page.goto('about:blank')
     await page.goto(`${site}${PAUSED}&t=4s&embed=stage&controls=full`)
     await waitForLeader(page)
     const before = await countInputs(page)
-    await swipe(page, await findPartitionLine(page, ['n4', 'n5']))
-    await swipe(page, await findPartitionLine(page, ['n1']))
+    await swipe(page, await findPartitionLine(page, ['n4', 'n5']), 8)
+    await swipe(page, await findPartitionLine(page, ['n1']), 8)
     await expect.poll(() => readLastInput(page)).toMatchObject({ groups: [expect.anything(), ['n1']] })
     expect(await countInputs(page)).toBe(before + 1)
   })
@@ -112,8 +109,8 @@ forEachInputDevice(0, ({ press }) => {
   test('a member that has missed a write asks for votes, and is rejected', async ({ page, site }) => {
     await page.goto(site + PAUSED)
     await waitForLeader(page)
-    await actAndSkip(page, () => press(button(page, 'Crash n5')), 0.2)
-    await actAndSkip(page, () => press(button(page, 'Write a key')), 0.3)
+    await actAndSkip(page, () => press(locateButton(page, 'Crash n5')), 0.2)
+    await actAndSkip(page, () => press(locateButton(page, 'Write a key')), 0.3)
     await expect(
       page
         .getByTestId('stage')
@@ -126,14 +123,5 @@ forEachInputDevice(0, ({ press }) => {
         page.evaluate(() => window.etcdscope!.drawn().marks.find(({ kind }) => kind === 'callout')?.text),
       )
       .toMatch(/No: pre-vote rejected$/)
-  })
-})
-
-forEachInputDevice(0, ({ press }) => {
-  test('a tab leads out of a view that is under More', async ({ page, site }) => {
-    await page.goto(`${site}${PAUSED}&view=db`)
-    const tab = page.getByRole('tab', { name: 'Cluster' })
-    await press(tab)
-    await expect(tab).toHaveAttribute('aria-selected', 'true')
   })
 })

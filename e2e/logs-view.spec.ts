@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import type { DrawnMark, Etcdscope } from '../src/embed/api.d.ts'
+import { IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
@@ -12,6 +13,8 @@ import {
   tabTo,
   locateMemberCard,
   tap,
+  locateButton,
+  swipe,
 } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
@@ -23,7 +26,6 @@ const LOGS = `${RUN}&view=logs`
 const LONG_LOGS =
   '#v=1&seed=7&members=3&set.workload=100&set.snapshotCount=10000&t=6s&play=0&motion=reduced&view=logs'
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const card = (page: Page, index: number) => page.getByRole('region', { name: `Entry ${index}`, exact: true })
 const centerOf = ({ box: [x, y, width, height] }: DrawnMark) => [x + width / 2, y + height / 2] as const
 
@@ -51,8 +53,10 @@ test('the view switch is one line of whole words, clear of the other controls, a
   site,
 }) => {
   await open(page, site + LOGS)
+  const widths = [1366, 900, 640, 390, 360, 320]
   for (const lang of ['en', 'zh'] as const)
-    for (const width of [1366, 900, 640, 390, 360, 320]) {
+    // The Chinese words are shorter, so CI checks them only where a layout is narrowest.
+    for (const width of lang === 'en' || IS_NIGHTLY_SCALE ? widths : [900, 320]) {
       await page.setViewportSize({ width, height: 760 })
       await page.evaluate((one) => etcdscope.show({ lang: one }), lang)
       await waitForQuiet(page)
@@ -90,15 +94,15 @@ test('the picture follows the controls and the selection', async ({ page, site }
 
   await test.step('Older scrolls back until the logs start', async () => {
     const oldest = Math.min(...(await listIndexes(page)))
-    await button(page, 'Older').click()
+    await locateButton(page, 'Older').click()
     await expect.poll(() => listIndexes(page)).toContain(oldest - 1)
     await page.evaluate(() => etcdscope.show({ select: 'entry:n1:2' }))
-    await expect(button(page, 'Older')).toHaveCount(0)
+    await expect(locateButton(page, 'Older')).toHaveCount(0)
   })
 
   await test.step('the leader’s state explains its progress for a follower', async () => {
     await page.evaluate(() => etcdscope.show({ select: 'member:n3:state' }))
-    await button(page, 'Why? Progress of n1').click()
+    await locateButton(page, 'Why? Progress of n1').click()
     await expect(page.getByRole('article')).toContainText('n1')
   })
 })
@@ -137,14 +141,14 @@ test('a long log scrolls by wheel, fold and keyboard, and its table stays small'
   await open(page, site + LONG_LOGS)
   const newest = await lastDrawnIndex(page)
   expect(newest).toBeGreaterThan(200)
-  await expect(button(page, 'Newest')).toHaveCount(0)
+  await expect(locateButton(page, 'Newest')).toHaveCount(0)
   await page.mouse.move(...centerOf((await listMarks(page, 'entry'))[0]!))
   await page.mouse.wheel(0, -800)
   await expect.poll(() => lastDrawnIndex(page)).toBeLessThan(newest - 10)
   const [fold] = await listMarks(page, 'fold')
   await page.mouse.click(...centerOf(fold!))
   await expect.poll(() => lastDrawnIndex(page)).toBe(fold!.last)
-  await button(page, 'Newest').click()
+  await locateButton(page, 'Newest').click()
   await expect.poll(() => lastDrawnIndex(page)).toBe(newest)
 
   const focused = locateLogsTable(page).locator(':focus')
@@ -157,7 +161,7 @@ test('a long log scrolls by wheel, fold and keyboard, and its table stays small'
   expect(await locateLogsTable(page).getByRole('columnheader').count()).toBeLessThan(40)
   await page.keyboard.press('End')
   await expect.poll(() => lastDrawnIndex(page)).toBe(newest)
-  await expect(button(page, 'Newest')).toHaveCount(0)
+  await expect(locateButton(page, 'Newest')).toHaveCount(0)
   await expect(focused).toHaveCount(1)
 })
 
@@ -217,10 +221,10 @@ test.describe('on a phone', () => {
     site,
   }) => {
     await open(page, `${site}${LOGS}&select=entry:n1:6`)
-    await tap(button(page, 'Older'))
-    const newest = (await button(page, 'Newest').boundingBox())!
+    await tap(locateButton(page, 'Older'))
+    const newest = (await locateButton(page, 'Newest').boundingBox())!
     expect(newest.y + newest.height).toBeLessThanOrEqual((await listMarks(page, 'entry'))[0]!.box[1])
-    const play = (await button(page, 'Play').boundingBox())!
+    const play = (await locateButton(page, 'Play').boundingBox())!
     expect((await card(page, 6).boundingBox())!.y).toBeGreaterThanOrEqual(play.y + play.height)
   })
 
@@ -228,13 +232,16 @@ test.describe('on a phone', () => {
     await open(page, site + LONG_LOGS)
     const newest = await lastDrawnIndex(page)
     const [x, y] = centerOf((await listMarks(page, 'entry'))[0]!)
-    const cdp = await page.context().newCDPSession(page)
-    await cdp.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] })
-    for (const by of [50, 100, 150, 200])
-      await cdp.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: x + by, y }] })
-    await cdp.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    await swipe(
+      page,
+      [
+        { x, y },
+        { x: x + 200, y },
+      ],
+      4,
+    )
     await expect.poll(() => lastDrawnIndex(page)).toBeLessThan(newest - 2)
-    await tap(button(page, 'Newest'))
+    await tap(locateButton(page, 'Newest'))
     await expect.poll(() => lastDrawnIndex(page)).toBe(newest)
   })
 })

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { compressTextForUrl } from '../src/model/recording/text-link.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
 import { goToStep, locateNextButton } from './story-steps.ts'
@@ -37,9 +38,11 @@ function findOverflowingWords(): readonly string[] {
   return [...problems]
 }
 
-async function expectWordsFit(page: Page, screen: string): Promise<void> {
+const WIDTHS = [1280, 360]
+
+async function expectWordsFit(page: Page, screen: string, widths: readonly number[] = WIDTHS): Promise<void> {
   // Starting with the current width saves a resize.
-  for (const width of page.viewportSize()?.width === 360 ? [360, 1280] : [1280, 360]) {
+  for (const width of page.viewportSize()?.width === 360 ? widths.toReversed() : widths) {
     await page.setViewportSize({ width, height: 800 })
     await waitForQuiet(page)
     expect(await page.evaluate(findOverflowingWords), `${screen} at ${width} px`).toEqual([])
@@ -70,13 +73,13 @@ test('long words in a story fit the page and an embed', async ({ page, site }) =
     `summary ${WORD}`,
   )
   const caption = page.locator('[data-story=here] [data-caption]')
-  for (const embed of ['&embed=stage+narration&controls=play', '']) {
+  for (const [layout, embed] of ['&embed=stage+narration&controls=play', ''].entries()) {
     await page.goto('about:blank')
     await open(page, `${site}#${hash}${embed}`)
     for (const [i, text] of ['W', 'keys', 'clients', 'console', 'log', 'question'].entries()) {
       if (i > 0) await goToStep(page, i + 1)
       await expect(caption).toContainText(text)
-      await expectWordsFit(page, `${text}${embed}`)
+      await expectWordsFit(page, `${text}${embed}`, rotateColumns(i + layout, WIDTHS))
     }
   }
   await page

@@ -28,5 +28,13 @@ export function startTranslator(kind: (typeof TRANSLATORS)[number]): void {
   }
   document.documentElement.lang = 'ja'
   translate()
-  setInterval(translate, 50)
+  let isScheduled = false
+  new MutationObserver(() => {
+    if (isScheduled) return
+    isScheduled = true
+    setTimeout(() => {
+      isScheduled = false
+      translate()
+    }, 50)
+  }).observe(document.body, { subtree: true, childList: true, characterData: true })
 }

@@ -43,20 +43,7 @@ test('a rejected vote has a callout at the voter, which is gone one step earlier
   expect((await drawn(page)).marks.find(({ id }) => id === callout?.id)).toBeUndefined()
 })
 
-test('a canvas takes over during playback, and the still picture returns on pause', async ({
-  page,
-  site,
-}) => {
-  await open(page, `${site}#seed=12&members=5&t=6.5s&play=1`)
-  const stage = page.getByTestId('stage')
-  await expect(stage.locator('canvas')).toBeVisible()
-  await expect(stage.locator('[data-mark]')).toHaveCount(0)
-  await page.evaluate(() => etcdscope.pause())
-  await expect(stage.locator('[data-mark="member:n1"]')).toBeVisible()
-  await expect(stage.locator('canvas:visible')).toHaveCount(0)
-})
-
-test('the canvas does not wait for a font that stalls, and uses it once it arrives', async ({
+test('the canvas takes over during playback without waiting for a font, uses it once it arrives, and goes on pause', async ({
   page,
   site,
 }) => {
@@ -78,6 +65,10 @@ test('the canvas does not wait for a font that stalls, and uses it once it arriv
   }`)
   for (const route of held) await route.continue()
   await expect.poll(() => worker.evaluate('self.ems ?? 0')).toBeCloseTo(0.6, 1)
+
+  await page.evaluate(() => etcdscope.pause())
+  await expect(stage.locator('[data-mark="member:n1"]')).toBeVisible()
+  await expect(stage.locator('canvas:visible')).toHaveCount(0)
 })
 
 test('repainting only what changed leaves the same pixels as painting everything', async ({ page, site }) => {

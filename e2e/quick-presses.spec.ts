@@ -1,13 +1,11 @@
 /** Presses and calls that do not wait for each other. `tests/support/command-order.ts` checks their order at random. */
-import { expect, type Locator, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 
 import type { Recording } from '../src/model/recording/recording.ts'
 import { holdHttpRequests, holdWorkerMessages } from './hold-requests.ts'
 import { expectLive, locateFrame } from './host-page.ts'
 import { test } from './site.ts'
-import { advanceTime, locatePowerButton, waitForIdle } from './user-actions.ts'
-
-const locateButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+import { locatePowerButton, waitForIdle, locateButton } from './user-actions.ts'
 
 /** Returns the kind of each recorded input, or for a request its verb. */
 async function readInputs(page: Page): Promise<readonly string[]> {
@@ -16,46 +14,9 @@ async function readInputs(page: Page): Promise<readonly string[]> {
   return inputs.map(({ input }) => (input.kind === 'client' ? input.request.verb : input.kind))
 }
 
-/** Opens a paused playground, and returns a function that lists the inputs since then in alphabetical order. */
-async function openPlayground(page: Page, url: string): Promise<() => Promise<readonly string[]>> {
-  await page.goto(url)
-  await expect(locatePowerButton(page, 'n1')).toBeVisible()
-  const { length } = await readInputs(page)
-  return async () => (await readInputs(page)).slice(length).toSorted()
-}
-
-/** Presses a button and pauses in the same task, so that no simulated time passes. */
-function pressAndPause(button: Locator): Promise<void> {
-  return button.evaluate((element: HTMLElement) => {
-    element.click()
-    window.etcdscope!.pause()
-  })
-}
-
-const puts = (count: number) => Array<string>(count).fill('put')
-
-test('Write 10 twice writes 20, and three overlapping actions are undone one by one', async ({
-  page,
-  site,
-}) => {
-  const readNewInputs = await openPlayground(page, `${site}#view=wal&play=0`)
-  for (const button of [
-    locateButton(page, 'Write 10'),
-    locateButton(page, 'Write 10'),
-    locatePowerButton(page, 'n1'),
-  ]) {
-    await pressAndPause(button)
-    await advanceTime(page, 0.1)
-  }
-  for (const left of [['crash', ...puts(20)], puts(20), puts(10)]) {
-    expect(await readNewInputs()).toEqual(left)
-    await locateButton(page, 'Undo').click()
-  }
-  expect(await readNewInputs()).toEqual([])
-})
-
 test('calls and scrubs take effect in order, and ready() waits for them', async ({ page, site }) => {
-  await openPlayground(page, `${site}#play=0`)
+  await page.goto(`${site}#play=0`)
+  await expect(locatePowerButton(page, 'n1')).toBeVisible()
   const readState = () => page.evaluate(() => window.etcdscope!.ready().then(() => window.etcdscope!.state()))
   // A drag into the past, which needs the worker, and on to the end, while the worker stands still.
   const { x, y, width, height } = (await page.getByRole('slider', { name: 'Timeline' }).boundingBox())!

@@ -8,7 +8,6 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { gzipSync } from 'node:zlib'
 
-import type { Etcdscope } from '../src/embed/api.d.ts'
 import { readFixtureArchive } from '../tests/support/real-files.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
@@ -66,10 +65,7 @@ async function chooseFile(page: Page, path: string, openChooser: () => Promise<v
 }
 
 async function runLine(page: Page, line: string): Promise<string> {
-  const { stdout } = await page.evaluate(
-    (text) => (window as unknown as { etcdscope: Etcdscope }).etcdscope.act(text),
-    line,
-  )
+  const { stdout } = await page.evaluate((text) => window.etcdscope!.act(text), line)
   return stdout
 }
 
@@ -121,9 +117,7 @@ test('a folder can be dropped, and its run has no link, answers no messages and 
   expect(await sendMessage()).toEqual({ etcdscope: 1, id: 1, error: 'private data open' })
   await chooseFromMenu(page, 'Share', 'Copy link')
   await expect(page.getByText('Sharing is off, because this run starts from your files.')).toBeVisible()
-  await expect(
-    page.evaluate(() => (window as unknown as { etcdscope: Etcdscope }).etcdscope.link()),
-  ).rejects.toThrow('private data open')
+  await expect(page.evaluate(() => window.etcdscope!.link())).rejects.toThrow('private data open')
   expect(new URL(page.url()).hash).toBe('#v=1')
   expect(await readStorage()).not.toMatch(/m3|after-move/)
 

@@ -2,9 +2,8 @@ import type { Locator, Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
-import { readDrawnTexts } from './drawn-texts.ts'
 import { expect, test } from './site.ts'
-import { advanceTime } from './user-actions.ts'
+import { advanceTime, readDrawnTexts, swipe } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
 
@@ -28,14 +27,15 @@ async function drag(page: Page, handle: Locator, columns: number, isTouch: boole
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
   const to = x + columns * row.width
   expect(box.height).toBeGreaterThanOrEqual(44)
-  if (isTouch) {
-    const client = await page.context().newCDPSession(page)
-    await client.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] })
-    for (const at of [(x + to) / 2, to])
-      await client.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: at, y }] })
-    await client.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
-    return
-  }
+  if (isTouch)
+    return swipe(
+      page,
+      [
+        { x, y },
+        { x: to, y },
+      ],
+      2,
+    )
   await page.mouse.move(x, y)
   await page.mouse.down()
   await page.mouse.move(to, y, { steps: 4 })

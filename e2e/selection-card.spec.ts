@@ -73,12 +73,10 @@ for (const [width, height, embed] of [
 ] as const)
   test(`at ${width}x${height}, no card, form or explanation covers its member`, async ({ page, site }) => {
     await page.setViewportSize({ width, height })
-    const open = async (view: string): Promise<void> => {
-      await page.goto('about:blank')
-      await page.goto(`${site}#v=1&t=6s&play=0&motion=reduced&view=${view}${embed}`)
-    }
+    const getUrl = (view: string) => `${site}#v=1&t=6s&play=0&motion=reduced&view=${view}${embed}`
     for (const view of ['wal', 'sequence', 'logs', 'cluster']) {
-      await open(view)
+      await page.goto(getUrl(view))
+      await waitForQuiet(page)
       for (const name of view === 'wal' ? ['n3'] : ['n1', 'n3', 'n5']) {
         const member =
           view === 'sequence'
@@ -99,7 +97,9 @@ for (const [width, height, embed] of [
     await page.keyboard.press('Escape')
     await chooseFromMenu(page, 'More actions', 'Custom request…')
     await expectClear(page.getByRole('form'), members)
-    await open('cluster&select=member:n3:state')
+    // The form would outlast a change of the hash.
+    await page.goto('about:blank')
+    await page.goto(getUrl('cluster&select=member:n3:state'))
     await page.getByRole('region', { name: 'State of n3' }).getByText('Why?').first().click()
     await expectClear(page.getByRole('article'), members)
     // The stage is still high enough to keep the top member clear of the tabs.

@@ -2,7 +2,6 @@ import { readFile } from 'node:fs/promises'
 
 import type { Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
 import { chooseFromMenu } from './user-actions.ts'
@@ -12,10 +11,7 @@ const AFTER_WRITE = '#v=1&t=3.4s&play=0'
 
 function readMarks(page: Page, kind: string) {
   return page.evaluate(
-    (wanted) =>
-      (window as unknown as { etcdscope: Etcdscope }).etcdscope
-        .drawn()
-        .marks.filter((mark) => mark.kind === wanted),
+    (wanted) => window.etcdscope!.drawn().marks.filter((mark) => mark.kind === wanted),
     kind,
   )
 }
@@ -46,7 +42,7 @@ test('the tab shows the past, opens an arrow, unfolds heartbeats and keeps playi
   await expect.poll(readNames).toContain('heartbeat')
   const readLastId = async () => (await readMarks(page, 'message')).at(-1)?.id
   const before = await readLastId()
-  await page.evaluate(() => (window as unknown as { etcdscope: Etcdscope }).etcdscope.play())
+  await page.evaluate(() => window.etcdscope!.play())
   await expect.poll(readLastId).not.toBe(before)
 })
 

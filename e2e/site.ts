@@ -108,8 +108,5 @@ export async function readLeaderName(page: Page): Promise<string> {
 
 /** Returns the trace hash of the run up to the playhead, from `window.etcdscope`. */
 export function readTraceHash(page: Page): Promise<string> {
-  return page.evaluate(() => {
-    const api = (window as unknown as { etcdscope: { traceHash(): string } }).etcdscope
-    return api.traceHash()
-  })
+  return page.evaluate(() => window.etcdscope!.traceHash())
 }

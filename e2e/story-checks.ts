@@ -1,11 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import type { DrawnFrame } from '../src/embed/api.d.ts'
-import {
-  findMissingSubjects,
-  findUnshownStatements,
-  listWrittenKeys,
-} from '../tests/support/caption-subjects.ts'
+import { findUndrawnMentions } from '../tests/support/caption-subjects.ts'
 
 /**
  * Returns what the current step's caption or subcaption names and the picture lacks. A question's prompt may be about
@@ -13,7 +8,7 @@ import {
  */
 export async function findUndrawnSubjects(page: Page, source: string): Promise<readonly string[]> {
   const { text, marks } = await page.evaluate(() => {
-    const { etcdscope } = window as unknown as { etcdscope: { drawn(): DrawnFrame } }
+    const etcdscope = window.etcdscope!
     const caption = document.querySelector<HTMLElement>('[data-story] [data-caption]')
     const note =
       document.querySelector('[data-story] [role=group] > button') === null
@@ -31,10 +26,7 @@ export async function findUndrawnSubjects(page: Page, source: string): Promise<r
       )
     return { text: shown.join('\n'), marks }
   })
-  return [
-    ...findMissingSubjects(text, listWrittenKeys(source), marks),
-    ...findUnshownStatements(text, source, marks),
-  ].map((subject) => `not drawn: ${subject}`)
+  return findUndrawnMentions(text, source, marks).map((subject) => `not drawn: ${subject}`)
 }
 
 /** Finds a story's text that is out of sight or shortened, covered controls, and empty panels. */

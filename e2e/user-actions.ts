@@ -1,11 +1,15 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/api.d.ts'
 import {
-  MEMBER_ROLE_PATTERN,
+  joinMarkTexts,
+  listMembersInRole,
+  memberLabelPattern,
+  menuLabelPattern,
   parseMemberStatus,
   type DisplayedMemberStatus,
-} from '../tests/support/member-status.ts'
+  type MenuName,
+  type PageName,
+} from '../tests/support/page-texts.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { readTraceHash, test } from './site.ts'
 import { watchForText } from './brief-state.ts'
@@ -42,18 +46,34 @@ export async function tap(target: Locator, options?: Parameters<Locator['tap']>[
   await watch.evaluate(({ clicked }) => clicked)
 }
 
+/** Moves a finger from one point to another, in `steps` equal moves. */
+export async function swipe(page: Page, [from, to]: readonly [Point, Point], steps: number): Promise<void> {
+  const cdp = await page.context().newCDPSession(page)
+  for (let i = 0; i <= steps; i++)
+    await cdp.send('Input.dispatchTouchEvent', {
+      type: i === 0 ? 'touchStart' : 'touchMove',
+      touchPoints: [lerpPoint(from, to, i / steps)],
+    })
+  await cdp.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+}
+
 /** Clicks `target` once the page is idle, so that an earlier action cannot move it from under the pointer. */
 async function click(target: Locator): Promise<void> {
   await waitForIdle(target.page())
   await target.click()
 }
 
+/** A string must be the whole accessible name. */
+export function locateButton(page: Page, name: string | RegExp): Locator {
+  return page.getByRole('button', { name, exact: true })
+}
+
 export function locateMemberButton(page: Page, name: string): Locator {
-  return page.getByRole('button', { name: new RegExp(`^${name}, ${MEMBER_ROLE_PATTERN}`) })
+  return page.getByRole('button', { name: memberLabelPattern(name) })
 }
 
 export function locateMemberButtons(page: Page): Locator {
-  return page.getByRole('button', { name: new RegExp(`^n\\d, ${MEMBER_ROLE_PATTERN}`) })
+  return page.getByRole('button', { name: memberLabelPattern() })
 }
 
 /** Parses the status of every member from the accessible name of its button, in DOM order. */
@@ -66,9 +86,7 @@ export async function readMemberStatuses(page: Page): Promise<readonly Displayed
 
 /** Returns the running members that consider themselves leader, highest term first. */
 export async function readLeaders(page: Page): Promise<readonly DisplayedMemberStatus[]> {
-  return (await readMemberStatuses(page))
-    .filter(({ role }) => role === 'leader')
-    .sort((a, b) => b.term - a.term)
+  return listMembersInRole(await readMemberStatuses(page), 'leader')
 }
 
 /** Waits for a leader that is not in `excluded`, and returns its name. */
@@ -115,17 +133,12 @@ export function locateShownView(page: Page): Locator {
 }
 
 /** Locates the header's link to one of the three pages. */
-export function locatePageLink(page: Page, name: 'Playground' | 'Learn' | 'Teach'): Locator {
+export function locatePageLink(page: Page, name: PageName): Locator {
   return page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name })
 }
 
-/** Chooses an item from the header's menu (`More`), the action bar's (`More actions`) or the tabs' (`More views`). */
-export async function chooseFromMenu(
-  page: Page,
-  menu: 'Share' | 'More' | 'More actions' | 'More views',
-  item: string | RegExp,
-): Promise<void> {
-  await page.getByRole('button', { name: new RegExp(`^${menu}($|:)`) }).click()
+export async function chooseFromMenu(page: Page, menu: MenuName, item: string | RegExp): Promise<void> {
+  await page.getByRole('button', { name: menuLabelPattern(menu) }).click()
   const options = { name: item, exact: true }
   await page.getByRole('menuitem', options).or(page.getByRole('menuitemcheckbox', options)).click()
 }
@@ -155,7 +168,7 @@ export async function pausePlayback(page: Page): Promise<void> {
  */
 export async function advanceTime(page: Page, seconds: number): Promise<void> {
   await page.evaluate(async (by) => {
-    const { etcdscope } = window as unknown as { etcdscope: Etcdscope }
+    const etcdscope = window.etcdscope!
     await etcdscope.ready()
     await etcdscope.seek(`${(Number.parseFloat(etcdscope.state().at) + by).toFixed(3)}s`)
   }, seconds)
@@ -163,12 +176,20 @@ export async function advanceTime(page: Page, seconds: number): Promise<void> {
 
 /** Calls `act`, waits until its input is in the recording, and skips the `seconds` in which that takes effect. */
 export async function actAndSkip(page: Page, act: () => Promise<unknown>, seconds: number): Promise<void> {
-  const countInputs = () => page.evaluate(() => window.etcdscope!.recording().inputs.length)
   await waitForIdle(page)
-  const before = await countInputs()
+  const before = await countInputs(page)
   await act()
-  await expect.poll(countInputs).toBeGreaterThan(before)
+  await expect.poll(() => countInputs(page)).toBeGreaterThan(before)
   await advanceTime(page, seconds)
+}
+
+export function countInputs(page: Page): Promise<number> {
+  return page.evaluate(() => window.etcdscope!.recording().inputs.length)
+}
+
+/** Returns the texts of the drawn marks of one kind, one per line. */
+export async function readDrawnTexts(page: Page, kind: string): Promise<string> {
+  return joinMarkTexts(await page.evaluate(() => window.etcdscope!.drawn().marks), kind)
 }
 
 /** Returns the newest input of the recording, or undefined if it has none. */

@@ -18,17 +18,13 @@ export interface DisplaySettings {
   readonly lang: 'en' | 'zh'
 }
 
-interface PageApi {
-  ready(): Promise<void>
-  state(): { readonly selection: string | null }
-  traceHash(): string
-  load(source: { recording: unknown }): Promise<void>
-  act(line: string): Promise<{ readonly exit: number; readonly stderr: string }>
-  seek(at: string): Promise<void>
-  show(view: Readonly<Record<string, string | boolean>>): void
-  pause(): void
-}
-type PageWindow = Window & { readonly etcdscope: PageApi }
+/** Every theme in every language. Neighbors differ in language. */
+export const THEMES_AND_LANGS: readonly Pick<DisplaySettings, 'theme' | 'lang'>[] = [
+  { theme: 'dark', lang: 'en' },
+  { theme: 'light', lang: 'zh' },
+  { theme: 'light', lang: 'en' },
+  { theme: 'dark', lang: 'zh' },
+]
 
 const cdpSessions = new WeakMap<Page, CDPSession>()
 
@@ -82,14 +78,11 @@ export async function showVisualScenario(
   else await page.goto(`${site}#${hash}`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   // The previous scenario may have left the page in presentation mode, which has no panels.
-  await page.evaluate(
-    (present) => (window as unknown as PageWindow).etcdscope.show({ present }),
-    display.present ?? false,
-  )
+  await page.evaluate((present) => window.etcdscope!.show({ present }), display.present ?? false)
   if (scenario.recording !== undefined) await openRecording(page, scenario, resolved)
   await page.waitForFunction(
     ([traceHash, selection]) => {
-      const { etcdscope } = window as unknown as PageWindow
+      const etcdscope = window.etcdscope!
       return etcdscope.traceHash() === traceHash && etcdscope.state().selection === selection
     },
     [resolved.traceHash, scenario.select ?? null] as const,
@@ -105,7 +98,7 @@ export async function showVisualScenario(
 export async function applyDisplaySettings(page: Page, display: DisplaySettings): Promise<void> {
   await setScreen(page, display)
   await page.evaluate(({ theme, lang, present = false }) => {
-    ;(window as unknown as PageWindow).etcdscope.show({ theme, lang, present })
+    window.etcdscope!.show({ theme, lang, present })
   }, display)
   await waitForLanguage(page, display.lang)
   await waitForQuiet(page)
@@ -118,7 +111,7 @@ async function openRecording(
 ): Promise<void> {
   await page.evaluate(
     async ({ recording, at, panel, view }) => {
-      const { etcdscope } = window as unknown as PageWindow
+      const etcdscope = window.etcdscope!
       await etcdscope.load({ recording })
       await etcdscope.seek(at)
       if (panel !== undefined) etcdscope.show({ panel })

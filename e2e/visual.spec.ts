@@ -11,6 +11,7 @@ import {
   showVisualScenario,
   applyDisplaySettings,
   type DisplaySettings,
+  THEMES_AND_LANGS,
 } from './visual-page.ts'
 import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
@@ -31,16 +32,6 @@ const EMBED = '&embed=stage+narration+timeline&controls=play'
 const EMBED_SCREENS: readonly Screen[] = [
   { width: 320, height: 280, touch: true },
   { width: 720, height: 480, touch: true },
-]
-
-type ThemeAndLang = Pick<DisplaySettings, 'theme' | 'lang'>
-
-/** Neighbors differ in language. */
-const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
-  { theme: 'dark', lang: 'en' },
-  { theme: 'light', lang: 'zh' },
-  { theme: 'light', lang: 'en' },
-  { theme: 'dark', lang: 'zh' },
 ]
 
 /** Whether the scenario in `row` gets a check that CI makes for every fourth scenario, starting with number `first`. */
@@ -81,12 +72,12 @@ test.describe('the full page', () => {
       ])
       const page = await sharedPages.get('full page')
       await showVisualScenario(page, site, scenario, await resolveVisualScenario(scenario), first!)
-      await expectNoProblems(page, scenario, first!)
+      await expectNoProblems(page, row, scenario, first!)
       // The Logs view outlines a selected entry itself, and not its member.
       const outlined = scenario.view === 'logs' ? '' : scenario.select
       if (isSampled(row, 2))
         expect.soft(await findSvgExportProblems(page, outlined), 'the saved picture').toEqual([])
-      await expectNoProblemsOnAll(page, scenario, others)
+      await expectNoProblemsOnAll(page, row, scenario, others)
       if (spoilsPage(scenario)) await sharedPages.closeAll()
     })
 })
@@ -104,30 +95,32 @@ test.describe('an embed', () => {
       const [first, ...others] = toDisplays(row, rotateColumns(row, EMBED_SCREENS))
       const page = await sharedPages.get('embed')
       await showVisualScenario(page, site, scenario, await resolveVisualScenario(scenario), first!, EMBED)
-      await expectNoProblems(page, scenario, first!)
-      await expectNoProblemsOnAll(page, scenario, others)
+      await expectNoProblems(page, row, scenario, first!)
+      await expectNoProblemsOnAll(page, row, scenario, others)
       if (spoilsPage(scenario)) await sharedPages.closeAll()
     })
 })
 
 async function expectNoProblemsOnAll(
   page: Page,
+  row: number,
   scenario: VisualScenario,
   displays: readonly DisplaySettings[],
 ): Promise<void> {
   for (const display of displays) {
     await applyDisplaySettings(page, display)
-    await expectNoProblems(page, scenario, display)
+    await expectNoProblems(page, row, scenario, display)
   }
 }
 
 async function expectNoProblems(
   page: Page,
+  row: number,
   { lines }: VisualScenario,
   { width, height, touch, present = false, theme, lang }: DisplaySettings,
 ): Promise<void> {
-  // `demos.spec.ts` opens the menus on a laptop.
-  const opensMenus = touch || present || IS_NIGHTLY_SCALE
+  // The sampled rows have every touch screen in both languages. `demos.spec.ts` opens the menus on a laptop.
+  const opensMenus = (touch && isSampled(row, 0)) || present || IS_NIGHTLY_SCALE
   const problems = [
     ...(await (opensMenus ? findVisualProblems : findPictureProblems)(page, touch)),
     ...(await findUntranslatedText(page, lines)),

@@ -11,7 +11,7 @@ const WCAG_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
 const WINDOW = { width: 1280, height: 720 }
 /** WCAG asks for reflow down to a height of 256 px. */
 const SIZES = [WINDOW, { width: 640, height: 360 }, { width: 320, height: 256 }]
-const VIEWS = ['cluster', 'logs', 'inside', 'wal', 'revisions', 'db', 'sequence']
+const VIEWS = ['cluster', 'logs', 'inside', 'wal', 'revisions', 'db', 'sequence'] as const
 const FIGURE = 'embed.html#embed=stage+narration&controls=play'
 
 async function open(page: Page, url: string): Promise<void> {
@@ -26,15 +26,50 @@ async function expectConformance(page: Page): Promise<void> {
   expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
 }
 
-for (const hash of [...VIEWS.map((view) => `view=${view}`), 'lesson=votes&step=3', 'exercise=lost-write'])
-  test(`#${hash} passes axe and keeps its stage at every zoom`, async ({ page, site }) => {
+async function expectStageConforms(page: Page): Promise<void> {
+  await waitForQuiet(page)
+  await expectConformance(page)
+  expect((await page.getByRole('main').boundingBox())!.height).toBeGreaterThan(200)
+}
+
+const showView = (page: Page, view: (typeof VIEWS)[number]) =>
+  page.evaluate((one) => window.etcdscope!.show({ view: one }), view)
+
+test('every view passes axe and keeps its stage at every zoom', async ({ page, site }) => {
+  await open(page, `${site}#view=cluster`)
+  for (const view of VIEWS)
+    await test.step(view, async () => {
+      await showView(page, view)
+      for (const size of SIZES) {
+        await page.setViewportSize(size)
+        await expectStageConforms(page)
+      }
+    })
+})
+
+/** Asserts that the title and the caption are whole, which at 400% takes a page that scrolls. */
+async function expectWholeCaption(page: Page): Promise<void> {
+  await expect(page.locator('#caption p').first()).toBeVisible()
+  const listClipped = (elements: Element[]) =>
+    elements
+      .filter((one) => getComputedStyle(one).overflowY !== 'visible' && one.clientHeight > 1)
+      .filter((one) => one.scrollHeight > one.clientHeight + 2)
+      .map((one) => one.textContent)
+  await expect(page.locator('body')).toHaveCSS('overflow-y', 'auto')
+  await expect.poll(() => page.locator('h2 *, #caption, #caption *').evaluateAll(listClipped)).toEqual([])
+}
+
+for (const hash of ['lesson=votes&step=3', 'exercise=lost-write'])
+  test(`#${hash} passes axe and keeps its stage at every zoom, and at 400% its whole title and caption`, async ({
+    page,
+    site,
+  }) => {
     await open(page, `${site}#${hash}`)
     for (const size of SIZES) {
       await page.setViewportSize(size)
-      await waitForQuiet(page)
-      await expectConformance(page)
-      expect((await page.getByRole('main').boundingBox())!.height).toBeGreaterThan(200)
+      await expectStageConforms(page)
     }
+    await expectWholeCaption(page)
   })
 
 for (const hash of ['demo=election&step=99', 'playground=cluster', 'exercise=article-replace-member'])
@@ -87,17 +122,20 @@ test.describe('on a phone', () => {
   })
 
   // The drawn messages can be small and close together, which WCAG 2.5.8 allows because their position is essential.
-  for (const view of ['cluster', 'logs', 'wal'])
-    test(`#view=${view} passes axe with messages in flight`, async ({ page, site }) => {
-      await page.goto(`${site}#v=1&set.workload=0&t=3s&play=0&view=${view}`)
-      await page.waitForSelector('html[data-etcdscope=ready]')
-      await page.evaluate(`etcdscope.act('etcdctl put a 1 &').then(() => etcdscope.seek('3050ms'))`)
-      await waitForQuiet(page)
-      await expect(
-        page.getByRole('group', { name: 'Messages in flight' }).getByRole('button'),
-      ).not.toHaveCount(0)
-      await expectConformance(page)
-    })
+  test('the cluster, Logs and WAL views pass axe with messages in flight', async ({ page, site }) => {
+    await page.goto(`${site}#v=1&set.workload=0&t=3s&play=0`)
+    await page.waitForSelector('html[data-etcdscope=ready]')
+    await page.evaluate(`etcdscope.act('etcdctl put a 1 &').then(() => etcdscope.seek('3050ms'))`)
+    for (const view of ['cluster', 'logs', 'wal'] as const)
+      await test.step(view, async () => {
+        await showView(page, view)
+        await waitForQuiet(page)
+        await expect(
+          page.getByRole('group', { name: 'Messages in flight' }).getByRole('button'),
+        ).not.toHaveCount(0)
+        await expectConformance(page)
+      })
+  })
 })
 
 test('the Learn and Teach pages have their own titles, and pass axe', async ({ page, site }) => {
@@ -112,19 +150,11 @@ test('the Learn and Teach pages have their own titles, and pass axe', async ({ p
   }
 })
 
-for (const hash of ['demo=election', 'lesson=votes&step=3', 'exercise=lost-write'])
-  test(`at 400% zoom, #${hash} shows its whole title and caption`, async ({ page, site }) => {
-    await open(page, `${site}#${hash}`)
-    await page.setViewportSize(SIZES.at(-1)!)
-    await expect(page.locator('#caption p').first()).toBeVisible()
-    const listClipped = (elements: Element[]) =>
-      elements
-        .filter((one) => getComputedStyle(one).overflowY !== 'visible' && one.clientHeight > 1)
-        .filter((one) => one.scrollHeight > one.clientHeight + 2)
-        .map((one) => one.textContent)
-    await expect(page.locator('body')).toHaveCSS('overflow-y', 'auto')
-    await expect.poll(() => page.locator('h2 *, #caption, #caption *').evaluateAll(listClipped)).toEqual([])
-  })
+test('at 400% zoom, a demo shows its whole title and caption', async ({ page, site }) => {
+  await open(page, `${site}#demo=election`)
+  await page.setViewportSize(SIZES.at(-1)!)
+  await expectWholeCaption(page)
+})
 
 test('in a low window, the stage is much wider than the caption', async ({ page, site }) => {
   await open(page, `${site}#view=cluster`)

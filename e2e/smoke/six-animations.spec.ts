@@ -13,13 +13,17 @@ const OUTCOMES: Readonly<Record<string, RegExp>> = {
   'wal-rotation': /^wal-segment: 0{15}3-[\da-f]{16}\.wal$/,
 }
 
+/** The playback time that each frame skips. In real time, a demo takes about 20 s. */
+const FRAME_MS = 250
+
 for (const [id, outcome] of Object.entries(OUTCOMES))
   test(`the demo ${id} plays on the canvas, and ends on its outcome`, async ({ page, site }) => {
+    await page.clock.install()
     await page.goto(`${site}#demo=${id}`)
     await page.waitForFunction(() => 'etcdscope' in window && etcdscope.drawn().demo !== null)
     // The SVG goes only once the worker has painted.
     await page.locator('[data-testid=stage]:has(canvas):not(:has([data-mark]))').waitFor()
-    await page.waitForFunction(() => etcdscope.drawn().demo?.held, null, { polling: 250, timeout: 0 })
+    while (!(await page.evaluate(() => etcdscope.drawn().demo?.held))) await page.clock.fastForward(FRAME_MS)
     const { marks, caption }: DrawnFrame = await page.evaluate(() => etcdscope.drawn())
     expect(marks.map(({ kind, text = '' }) => `${kind}: ${text}`)).toContainEqual(
       expect.stringMatching(outcome),

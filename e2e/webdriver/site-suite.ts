@@ -101,7 +101,7 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     await expect.poll(async () => (await measureEntry()) / regular).toBeGreaterThan(1.15)
   })
 
-  test('the tabs switch between the WAL, sequence and cluster views', async () => {
+  test('the tabs switch between views, and a member’s card acts on its member', async () => {
     await page.open(PLAYGROUND)
     await page.click('[role=tab]', 'WAL')
     await expect.poll(drawnKinds).toContain('wal-segment')
@@ -112,33 +112,13 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     await page.click('[role=tab]', 'Cluster')
     await page.find('[data-mark="member:n1"]')
     await expect.poll(drawnKinds).not.toContain('wal-segment')
-  })
 
-  test('a member’s card opens beside it, and acts on it', async () => {
-    await page.open(PLAYGROUND)
     await page.click('button[data-member=n1]')
     await page.click('[popover] button', 'Pause')
     await page.find('button[data-member=n1][aria-label*=paused]')
   })
 
-  test('each panel of Details shows the state of the cluster', async () => {
-    await page.open(PLAYGROUND)
-    await page.evaluate(() => etcdscope.act('etcdctl put color red'))
-    await page.click('button', 'More views')
-    await page.click('[role=menuitemcheckbox]', /^Details/)
-    for (const [tab, text] of Object.entries({
-      Disk: 'segment 0',
-      'Server log': 'became leader',
-    })) {
-      await page.click('[role=tab]', tab)
-      await expect.poll(() => page.text(`[role=tabpanel][aria-label="${tab}"]`)).toContain(text)
-    }
-    await page.click('[role=tab]', 'Console')
-    await (await page.find('[role=tabpanel] :is(input, textarea)')).sendKeys('etcdctl get color', Key.ENTER)
-    await expect.poll(() => page.text('[role=tabpanel]')).toMatch(/get color\s+via n\d\s+color\s+red/)
-  })
-
-  test('the Logs view has a write in every member’s row', async () => {
+  test('a write shows in every row of the Logs view, and each panel of Details shows the cluster', async () => {
     await page.open(PLAYGROUND)
     await page.evaluate(() => etcdscope.act('etcdctl put color red'))
     await page.click('[role=tab]', 'Logs')
@@ -152,6 +132,20 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
       )
     }
     await expect.poll(() => page.evaluate(countRowsWithout)).toBe(0)
+
+    await page.click('[role=tab]', 'Cluster')
+    await page.click('button', 'More views')
+    await page.click('[role=menuitemcheckbox]', /^Details/)
+    for (const [tab, text] of Object.entries({
+      Disk: 'segment 0',
+      'Server log': 'became leader',
+    })) {
+      await page.click('[role=tab]', tab)
+      await expect.poll(() => page.text(`[role=tabpanel][aria-label="${tab}"]`)).toContain(text)
+    }
+    await page.click('[role=tab]', 'Console')
+    await (await page.find('[role=tabpanel] :is(input, textarea)')).sendKeys('etcdctl get color', Key.ENTER)
+    await expect.poll(() => page.text('[role=tabpanel]')).toMatch(/get color\s+via n\d\s+color\s+red/)
   })
 
   test('a lesson underlines its glossary terms, and advances to its next step', async () => {

@@ -115,6 +115,21 @@ test('Write 10 rotates the WAL, and one Undo takes all ten back', async () => {
   expect(readInputs(page).at(-1)).toMatchObject({ client: 'app' })
 })
 
+test('an opened member is written to, crashed and restarted, and the Revisions view deletes a key', async () => {
+  const page = await openPage(insideN2('inside'))
+  await perform(page, 'Write a key')
+  expect(readInputs(page).at(-1)).toMatchObject({ request: { verb: 'put' }, to: ['n2'] })
+  await advanceTime(page, 0.1)
+  expect(readDrawnTexts(page, 'wal-record')).toContain('20')
+  await perform(page, 'Crash n2')
+  expect(getMemberButton(page, 'n2')).toHaveAccessibleName(/down/)
+  await perform(page, 'Restart n2')
+  expect(getMemberButton(page, 'n2')).toHaveAccessibleName(/follower/)
+  await page.call((api) => api.show({ view: 'revisions' }))
+  await clickButton(page, /^Delete/)
+  expect(readInputs(page).at(-1)).toMatchObject({ request: { verb: 'del' } })
+})
+
 test('the Revisions view watches and deletes the selected key', async () => {
   const page = await openPage(insideN2('revisions'))
   await pressOn(page, page.getByRole('button', { name: 'Key pet' }), '{Enter}')

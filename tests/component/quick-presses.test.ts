@@ -77,6 +77,19 @@ test.each(CASES)(
   },
 )
 
+test('Write 10 twice writes 20, and three overlapping actions are undone one by one', async () => {
+  const page = await openPage('#view=wal&play=0')
+  for (const name of ['Write 10', 'Write 10', 'Crash n1']) {
+    await pressAndPause(page, name)
+    await advanceTime(page, 0.1)
+  }
+  for (const left of [['crash', ...puts(20)], puts(20), puts(10)]) {
+    expect(readNewInputs(page)).toEqual(left)
+    await clickButton(page, 'Undo')
+  }
+  expect(readNewInputs(page)).toEqual([])
+})
+
 test('the tabs show the result of all the switches that wait for a slow worker', async () => {
   const page = await openPage('#motion=reduced')
   const release = page.holdWorker()

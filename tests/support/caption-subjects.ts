@@ -33,6 +33,14 @@ const SUBJECT_KINDS: readonly SubjectKind[] = [
   { mention: /([\da-f…]+-?[\da-f…]+\.(?:wal|snap))\b/g },
 ]
 
+/** Returns what a step's `text` names or states and its marks do not show. `page` is the story's Markdown. */
+export function findUndrawnMentions(text: string, page: string, marks: readonly Mark[]): readonly string[] {
+  return [
+    ...findMissingSubjects(text, listWrittenKeys(page), marks),
+    ...findUnshownStatements(text, page, marks),
+  ]
+}
+
 /** Returns the keys that a story's page writes. */
 export function listWrittenKeys(page: string): readonly string[] {
   return [

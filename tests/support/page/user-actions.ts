@@ -4,7 +4,16 @@ import { fireEvent, within } from '@testing-library/dom'
 import { defined } from '../../../src/base/assert.ts'
 import type { Input } from '../../../src/model/input/input.ts'
 import type { Recording } from '../../../src/model/recording/recording.ts'
-import { MEMBER_ROLE_PATTERN, parseMemberStatus, type DisplayedMemberStatus } from '../member-status.ts'
+import {
+  joinMarkTexts,
+  listMembersInRole,
+  memberLabelPattern,
+  menuLabelPattern,
+  parseMemberStatus,
+  type DisplayedMemberStatus,
+  type MenuName,
+  type PageName,
+} from '../page-texts.ts'
 import { storyTitle } from '../story-title.ts'
 import type { Page } from './open-page.ts'
 
@@ -23,17 +32,12 @@ export function clickTab(page: Page, name: Name): Promise<void> {
 }
 
 /** Follows the header's link to one of the three pages. */
-export function goToPage(page: Page, name: 'Playground' | 'Learn' | 'Teach'): Promise<void> {
+export function goToPage(page: Page, name: PageName): Promise<void> {
   return page.user.click(within(page.getByRole('navigation', { name: 'Pages' })).getByRole('link', { name }))
 }
 
-/** Chooses an item from the header's menu (`More`), the action bar's (`More actions`) or the tabs' (`More views`). */
-export async function chooseFromMenu(
-  page: Page,
-  menu: 'Share' | 'More' | 'More actions' | 'More views',
-  name: Name,
-): Promise<void> {
-  await clickButton(page, new RegExp(`^${menu}($|:)`))
+export async function chooseFromMenu(page: Page, menu: MenuName, name: Name): Promise<void> {
+  await clickButton(page, menuLabelPattern(menu))
   await page.user.click(
     page.queryByRole('menuitemcheckbox', { name }) ?? page.getByRole('menuitem', { name }),
   )
@@ -63,23 +67,19 @@ export async function moveSlider(page: Page, slider: HTMLElement, steps: number)
 }
 
 export function getMemberButton(page: Page, name: string): HTMLElement {
-  return page.getByRole('button', { name: new RegExp(`^${name}, ${MEMBER_ROLE_PATTERN}`) })
+  return page.getByRole('button', { name: memberLabelPattern(name) })
 }
 
 /** Returns the status of every member on the stage, in document order. */
 export function readMembers(page: Page): readonly DisplayedMemberStatus[] {
   return page
-    .queryAllByRole('button', { name: new RegExp(`^n\\d, ${MEMBER_ROLE_PATTERN}`) })
+    .queryAllByRole('button', { name: memberLabelPattern() })
     .map((button) => parseMemberStatus(button.getAttribute('aria-label') ?? ''))
 }
 
 /** Returns the member in a role, or of several the first with the highest term. Throws if there is none. */
 export function readMemberInRole(page: Page, role: 'leader' | 'follower'): DisplayedMemberStatus {
-  const members = readMembers(page).toSorted((a, b) => b.term - a.term)
-  return defined(
-    members.find((member) => member.role === role),
-    `there is a ${role}`,
-  )
+  return defined(listMembersInRole(readMembers(page), role)[0], `there is a ${role}`)
 }
 
 /** Clicks a member's power button, which crashes it or restarts it. */
@@ -149,10 +149,7 @@ export function getNarration(page: Page): HTMLElement {
 
 /** Returns the texts of the drawn marks of one kind, one per line. */
 export function readDrawnTexts(page: Page, kind: string): string {
-  return page.api
-    .drawn()
-    .marks.flatMap((mark) => (mark.kind === kind ? (mark.text ?? '') : []))
-    .join('\n')
+  return joinMarkTexts(page.api.drawn().marks, kind)
 }
 
 /** Puts `key` = `value` through the request form, opening it first. */

@@ -13,11 +13,11 @@ import {
   locatePageLink,
   pressUntilFocused,
   copyLink,
+  locateButton,
 } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const status = (page: Page) => page.getByTestId('task-status')
 
 async function openInNewPage(context: BrowserContext, link: string): Promise<Page> {
@@ -68,7 +68,7 @@ async function press(page: Page, target: Locator): Promise<void> {
 
 async function createByKeyboard(page: Page, what: string): Promise<void> {
   await press(page, locatePageLink(page, 'Teach'))
-  await press(page, button(page, what))
+  await press(page, locateButton(page, what))
 }
 
 test('by keyboard: an assignment is created, survives a reload, is solved in a few keystrokes and is graded', async ({
@@ -87,9 +87,9 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await page.reload()
   await expect(field).toHaveValue(ONE_RESTART_ASSIGNMENT)
   await expect(status(page)).toContainText('It runs.')
-  const copy = button(page, 'Copy link')
+  const copy = locateButton(page, 'Copy link')
   const student = await openInNewPage(context, await copyLink(copy, () => press(page, copy)))
-  await expect(button(student, 'Begin')).toBeFocused()
+  await expect(locateButton(student, 'Begin')).toBeFocused()
   await student.keyboard.press('Enter')
   await expect(student.getByRole('button', { name: /^n1, / }).first()).toBeFocused()
   // The member's card needs no further file.
@@ -102,7 +102,7 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await expect(student.getByLabel('Your name')).toBeFocused()
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
   await student.keyboard.type('Ada Müller')
-  const submission = await copyLink(button(student, 'Copy submission link'), () =>
+  const submission = await copyLink(locateButton(student, 'Copy submission link'), () =>
     student.keyboard.press('Enter'),
   )
   await student.close()
@@ -113,9 +113,9 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await createByKeyboard(page, 'Grade submissions')
   await pressUntilFocused('Tab', page.getByLabel(/^Paste the links/))
   await page.keyboard.insertText(submission)
-  await press(page, button(page, 'Grade'))
+  await press(page, locateButton(page, 'Grade'))
   await expect(status(page)).toHaveText('1 of 1 solved it.')
-  await press(page, button(page, 'Ada Müller'))
+  await press(page, locateButton(page, 'Ada Müller'))
   await expect(page.getByTestId('task-note')).toHaveText(
     /^Ada Müller, on the stage: restart n1 \(\d+\.\d s\)$/,
   )
@@ -124,7 +124,7 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
 test('a run is copied as a story, and the editor opens the same text', async ({ page, context, site }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.goto(site)
-  await button(page, 'Crash n1').click()
+  await locateButton(page, 'Crash n1').click()
   await chooseFromMenu(page, 'Share', 'Copy as story')
   await expect(page.getByText('Story copied.').first()).toBeVisible()
   const text = await page.evaluate(() => navigator.clipboard.readText())
@@ -136,11 +136,11 @@ test('a run is copied as a story, and the editor opens the same text', async ({ 
 
 test('on a phone, the editor previews a whole close-up', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=5.8s&view=db&select=member:n3`)
-  await button(page, 'Grow the tree').click()
+  await locateButton(page, 'Grow the tree').click()
   await chooseFromMenu(page, 'Share', 'Edit as story')
   await expect(page.getByTestId('draft-caption')).toContainText('splits')
   await page.setViewportSize({ width: 390, height: 844 })
-  await expect(button(page, 'Write a key')).toBeHidden()
+  await expect(locateButton(page, 'Write a key')).toBeHidden()
   await expect(page.getByTestId('draft-caption')).toContainText('splits')
   await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.99 })
 })

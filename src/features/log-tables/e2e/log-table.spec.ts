@@ -6,11 +6,10 @@ import type { LogTable } from '../../../model/raft-logs/table.ts'
 import { rotateColumns } from '../../../../tests/support/scale.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { expect, test } from '../../../../e2e/site.ts'
-import { actAndSkip, locatePageLink, copyLink } from '../../../../e2e/user-actions.ts'
+import { actAndSkip, locatePageLink, copyLink, locateButton } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const caption = (page: Page) => page.locator('[data-story=here]')
 
 const termsByName = (table: LogTable) => Object.fromEntries(table.map(({ name, terms }) => [name, terms]))
@@ -18,7 +17,7 @@ const expectLogs = (page: Page, logs: Readonly<Record<string, readonly number[]>
   expect.poll(() => readDrawnLogs(page)).toEqual(logs)
 
 /** Presses a button that acts on the cluster, and skips the second in which that takes effect. */
-const act = (page: Page, name: string) => actAndSkip(page, () => button(page, name).click(), 1)
+const act = (page: Page, name: string) => actAndSkip(page, () => locateButton(page, name).click(), 1)
 
 for (const embed of rotateColumns(1, ['', '&embed=stage+narration&controls=play']))
   test(`an election and a history play with whole logs, and lead back to the table${embed && ' in an embed'}`, async ({
@@ -26,61 +25,61 @@ for (const embed of rotateColumns(1, ['', '&embed=stage+narration&controls=play'
     site,
   }) => {
     const next = async (text: string): Promise<void> => {
-      await (embed ? page.keyboard.press('ArrowRight') : button(page, 'Next').click())
+      await (embed ? page.keyboard.press('ArrowRight') : locateButton(page, 'Next').click())
       await expect(caption(page)).toContainText(text)
     }
     await page.goto(`${site}#page=logs&logs=a:1+2/b:1/c:1+3+3${embed}`)
-    await button(page, 'Let a run').click()
+    await locateButton(page, 'Let a run').click()
     await expect(caption(page)).toContainText('a is about to start an election')
     await next('a wins the election for term 4')
     await next('c loses entries 2 and 3')
     await expectLogs(page, { a: [1, 2, 4], b: [1, 2, 4], c: [1, 2, 4] })
-    await button(page, 'Back to the table').first().click()
+    await locateButton(page, 'Back to the table').first().click()
 
-    await button(page, 'Play a history that leads to them').click()
+    await locateButton(page, 'Play a history that leads to them').click()
     await expect(caption(page)).toContainText('Every log starts empty')
     for (const text of ['Term 1', 'Term 2', 'Term 3', 'exactly the logs']) await next(text)
     await expectLogs(page, { a: [1, 2], b: [1], c: [1, 3, 3] })
-    await button(page, 'Back to the table').last().click()
-    await expect(button(page, 'Let c run')).toBeVisible()
+    await locateButton(page, 'Back to the table').last().click()
+    await expect(locateButton(page, 'Let c run')).toBeVisible()
   })
 
 test('one link gives a student their own table, and the submission is graded', async ({ page, site }) => {
   test.slow()
   await page.goto(`${site}#page=teach`)
-  await button(page, 'Assign homework').click()
+  await locateButton(page, 'Assign homework').click()
   await expect(page.getByLabel('A graded assignment')).toBeChecked()
   await page.getByLabel('A different table for each student').check()
   await page.getByLabel('Your name').fill('Grace')
-  const link = await copyLink(button(page, 'Copy link'))
+  const link = await copyLink(locateButton(page, 'Copy link'))
   const table = studentLogTable({ classSeed: Number(/class=(\d+)/.exec(link)?.[1]), student: 'Ada' })
   const right = predictElections(table).find(({ wins, end }) => wins && end.term < 5)?.candidate ?? ''
 
   await page.goto('about:blank')
   await page.goto(link)
   await page.getByLabel('Your name').fill('Ada')
-  await button(page, 'Get my table').click()
+  await locateButton(page, 'Get my table').click()
   await expect(page.getByText('This assignment is signed “Grace”')).toBeVisible()
-  await button(page, 'Begin').click()
+  await locateButton(page, 'Begin').click()
   await expectLogs(page, termsByName(table))
   await page.getByRole('button', { name: /^Speed/ }).click()
   await expect(page.getByText('×2')).toBeVisible()
   await page.keyboard.press('Escape')
-  const unsolved = await copyLink(button(page, 'Copy a link to hand it in unsolved'))
+  const unsolved = await copyLink(locateButton(page, 'Copy a link to hand it in unsolved'))
   await act(page, `Campaign ${right}`)
   await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible()
   await act(page, 'Write a key')
-  const submission = await copyLink(button(page, 'Copy submission link'))
+  const submission = await copyLink(locateButton(page, 'Copy submission link'))
 
   await page.goto(`${site}#page=playground`)
   await locatePageLink(page, 'Teach').click()
-  await button(page, 'Grade submissions').click()
+  await locateButton(page, 'Grade submissions').click()
   await page.getByLabel(/^Paste the links/).fill(`${submission}\n${unsolved}`)
-  await button(page, 'Grade').click()
+  await locateButton(page, 'Grade').click()
   await expect(page.getByTestId('task-status')).toContainText('1 of 2 solved it')
   await expect(page.getByRole('rowheader')).toHaveText(['Ada', 'Ada'])
   await expect(page.getByText(/means no credit.*only limits the term/)).toBeVisible()
-  await button(page, 'Ada').last().click()
+  await locateButton(page, 'Ada').last().click()
   await expectLogs(page, termsByName(table))
 })
 
@@ -94,10 +93,11 @@ for (const viewport of rotateColumns(1, [
     await page.emulateMedia({ reducedMotion: 'no-preference' })
     await page.goto(`${site}#v=1&page=logs&class=126046`)
     await page.getByLabel('Your name').fill('Ada')
-    await button(page, 'Get my table').click()
+    await locateButton(page, 'Get my table').click()
     await expectLogs(page, termsByName(table))
-    await button(page, 'Begin').click()
-    for (const { name } of table) await expect(button(page, `Campaign ${name}`)).toBeInViewport({ ratio: 1 })
+    await locateButton(page, 'Begin').click()
+    for (const { name } of table)
+      await expect(locateButton(page, `Campaign ${name}`)).toBeInViewport({ ratio: 1 })
     await expectLogs(page, termsByName(table))
     await expect(page.locator('[data-drawn=figure]')).toHaveCount(0)
     // The run is paused at 1 ms, and `drawn()` also lists entries that are still fading in.
@@ -123,9 +123,9 @@ test('on a phone, the homework explains each wrong answer, and its solved strip 
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto(`${site}#v=1&page=logs&class=126046`)
   await page.getByLabel('Your name').fill('Ada')
-  await button(page, 'Get my table').click()
-  await button(page, 'Begin').click()
-  await expect(button(page, 'Start again')).toBeVisible()
+  await locateButton(page, 'Get my table').click()
+  await locateButton(page, 'Begin').click()
+  await expect(locateButton(page, 'Start again')).toBeVisible()
   const height = await stageHeight()
   expect(height).toBeGreaterThan(400)
   for (const [name, reason] of [
@@ -135,7 +135,7 @@ test('on a phone, the homework explains each wrong answer, and its solved strip 
     await act(page, `Campaign ${name}`)
     await expect(alert).toContainText(`${name} ${reason}`)
     expect(await stageHeight()).toBe(height)
-    await button(page, 'Start again').click()
+    await locateButton(page, 'Start again').click()
     await expect(alert).toBeHidden()
     await expect.poll(() => page.evaluate('etcdscope.recording().inputs.length')).toBe(0)
   }
@@ -145,9 +145,9 @@ test('on a phone, the homework explains each wrong answer, and its solved strip 
   await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible()
   await expect(alert).toBeHidden()
   await act(page, 'Write a key')
-  await expect(button(page, 'Copy submission link')).toBeInViewport({ ratio: 1 })
+  await expect(locateButton(page, 'Copy submission link')).toBeInViewport({ ratio: 1 })
   await expect(page.getByLabel('Your name')).toBeInViewport({ ratio: 1 })
-  await expect(button(page, 'Try it again')).toBeInViewport({ ratio: 1 })
+  await expect(locateButton(page, 'Try it again')).toBeInViewport({ ratio: 1 })
   expect(await stageHeight()).toBeGreaterThanOrEqual(height)
   await page.getByRole('tab', { name: 'Task' }).click()
   await expect(page.getByRole('row', { name: /^without a leader/ })).toBeInViewport()

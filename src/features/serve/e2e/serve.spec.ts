@@ -14,7 +14,6 @@ import {
   waitForLeader,
   locatePowerButton,
 } from '../../../../e2e/user-actions.ts'
-import type { Etcdscope } from '../../../embed/api.d.ts'
 import type { InputLogLimits } from '../node/page/input-log.ts'
 import { startPageTestSession, type PageTestSession } from '../tests/page-session.ts'
 
@@ -66,9 +65,7 @@ test('a remote put plays in slow motion, the page catches up, and a reload loses
   await expectLive(page)
   await expect(requestRow(page, 'put city oslo')).toContainText(/@test.*ok.*\d+ ms/)
   expect(page.url()).toBe(serve.url)
-  await expect(
-    page.evaluate(() => (window as unknown as { etcdscope: Etcdscope }).etcdscope.link()),
-  ).rejects.toThrow('private data open')
+  await expect(page.evaluate(() => window.etcdscope!.link())).rejects.toThrow('private data open')
   const exposed = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
   expect(exposed).not.toContain(new URL(serve.url).hash.slice(-32))
   await page.keyboard.press('l')
@@ -101,6 +98,13 @@ test('Crash closes the member’s port, even from the past, and the console acts
   await prompt.fill('member list')
   await prompt.press('Enter')
   await expect(page.getByRole('log')).toContainText(`http://${endpoint}`, SLOW)
+
+  await test.step('after a crash of the worker, the clients’ requests are not offered for a bug report', async () => {
+    await page.workers()[0]!.evaluate(`setTimeout(() => { throw new Error('a bug') })`)
+    const alert = page.getByRole('alert')
+    await expect(alert).toContainText('The simulation has stopped.')
+    await expect(alert.getByRole('button')).toHaveText(['Start again'])
+  })
 })
 
 test('a page from another origin cannot connect, and a live link on the static site says why', async ({
@@ -131,12 +135,17 @@ async function openLiveFrom(stranger: Page, site: string, serve: PageTestSession
   await stranger.evaluate((url) => void Object.assign(window, { tab: open(url) }), new URL(serve.url).origin)
   const tab = await opening
   await expect(tab.getByRole('alert')).toContainText('open the full URL')
+  await expect(locateMemberButton(tab, 'n1')).toHaveCount(0)
   await tab.evaluate((url) => location.assign(url), serve.url)
   await expectLive(tab)
   return tab
 }
 
-test('another website that opens the page loses its handle to it', async ({ page, serve, site }) => {
+test('without its token the page shows no cluster, and another website that opens it loses its handle to it', async ({
+  page,
+  serve,
+  site,
+}) => {
   const tab = await openLiveFrom(page, site, serve)
   expect(await tab.evaluate(() => opener === null)).toBe(true)
   expect(await page.evaluate(() => (window as unknown as { tab: Window }).tab.closed)).toBe(true)
@@ -170,24 +179,6 @@ test('in a browser that ignores the opener policy, the page answers no call of a
     )
     expect(reply, call).toEqual({ etcdscope: 1, id: 1, error: 'private data open' })
   }
-})
-
-test('after a crash of the worker, the page does not offer the clients’ requests for a bug report', async ({
-  page,
-  serve,
-}) => {
-  await openLive(page, serve)
-  await page.workers()[0]!.evaluate(`setTimeout(() => { throw new Error('a bug') })`)
-  const alert = page.getByRole('alert')
-  await expect(alert).toContainText('The simulation has stopped.')
-  await expect(alert.getByRole('button')).toHaveText(['Start again'])
-})
-
-test('without its token, the page asks for it and shows no cluster', async ({ page, serve }) => {
-  await page.goto(new URL(serve.url).origin)
-  await expect(page.getByRole('alert')).toContainText('open the full URL')
-  await expect(locateMemberButton(page, 'n1')).toHaveCount(0)
-  await openLive(page, serve)
 })
 
 test('a picked request plays while clients carry on, and binary values are harmless', async ({
