@@ -12,16 +12,45 @@ import { parseArgs } from 'node:util'
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
 import { serveStaticFiles } from '../src/node/static-files.ts'
 
+/** The playground's small limits. */
+const RUN =
+  'seed=12&t=8s&play=0&set.walSegmentBytes=1024&set.snapshotCount=20&set.snapshotCatchUpEntries=5&set.maxWals=3'
+
 const WRITTEN = ['traffic off', 'press Write a key', 'wait 2s']
 /** Steps that cut off `<follower>`, and then write without it. */
 const LEFT_BEHIND = [...WRITTEN, 'partition <follower> | <others>', 'press Write a key', 'wait 300ms']
+/** Steps that fill a member's log and db with eight small writes. */
+const FILLED = [
+  'traffic off',
+  ...Array.from({ length: 8 }, (_, i) => `etcdctl put ${['city', 'pet', 'city', 'size'][i % 4]} v${i}`),
+  'wait 300ms',
+]
+/** Steps that write 18 large values, of which 15 overwrite one key. */
+const LARGE_PUTS = Array.from(
+  { length: 18 },
+  (_, i) => `etcdctl put ${i % 6 === 0 ? `doc${i / 6}` : 'blob'} ${'v'.repeat(700)}`,
+)
+const GROWN = ['traffic off', 'wait 300ms', ...LARGE_PUTS, 'wait 400ms']
+/** Steps that give the Logs view some entries from two terms. Afterward, `<follower>` leads and `<leader>` follows. */
+const TWO_TERMS = [
+  'traffic off',
+  'etcdctl put size S',
+  'etcdctl put pet cat',
+  'transfer <follower>',
+  'wait 300ms',
+  'etcdctl put city oslo',
+  'etcdctl put size M',
+  'wait 300ms',
+]
 
 /**
+ * The motions that follow a press of a button. A motion that a story shows needs no strip here.
+ *
  * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `ask MEMBER BUTTON` (in its card),
- * `choose MENU ITEM`, `seek TIME` or `rewind SECONDS`, and starts once a drawn mark's `kind text`
- * matches `from`, or in the inside view the caption. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
- * `<followers>` stand for the members that had those roles at first. `<others>` are all but `<follower>`, `<spare>` is another
- * follower, and `<endpoint>` is `<follower>`'s client URL. A step with `<each>` runs once for every member.
+ * `choose MENU ITEM` or `rewind SECONDS`, and starts once a drawn mark's `kind text` matches `from`, or the caption if the
+ * strip is `inside` a member. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
+ * `<followers>` stand for the members that had those roles at first, and `<others>` are all but `<follower>`. A step with
+ * `<each>` runs once for every member.
  */
 const STRIPS = {
   truncation: {
@@ -72,279 +101,89 @@ const STRIPS = {
     from: 'callout .*etcdserver',
     ms: [80, 80, 200, 2000, 3400, 100, 200],
   },
-}
-
-/** The playground's small limits. */
-const RUN =
-  'seed=12&t=8s&play=0&set.walSegmentBytes=1024&set.snapshotCount=20&set.snapshotCatchUpEntries=5&set.maxWals=3'
-
-const puts = (count, value = '') =>
-  Array.from(
-    { length: count },
-    (_, i) => `etcdctl put ${['city', 'pet', 'city', 'size'][i % 4]} v${i}${value}`,
-  )
-
-/**
- * The inside view's strips: the member to open, the steps, the caption to start at, and the milliseconds to cover.
- *
- * @type {Record<string, [string, string[], string, number]>}
- */
-const INSIDE_STRIPS = {
-  append: ['leader', ['etcdctl put city oslo &'], 'appends', 2100],
-  apply: ['leader', ['etcdctl put city oslo &'], 'applies', 2400],
-  crash: [
-    'leader',
-    [
+  crash: {
+    inside: 'leader',
+    view: 'inside',
+    steps: [
+      ...FILLED,
       'slow-disk <leader> 50ms',
       'etcdctl put pet cat',
       'press Write a key',
       'wait 30ms',
       'press Crash <leader>',
     ],
-    'crashed',
-    2100,
-  ],
-  replay: [
-    'follower',
-    ['etcdctl put pet cat', 'wait 20ms', 'crash <follower>', 'wait 100ms', 'press Restart <follower>'],
-    'restarts',
-    5400,
-  ],
-  overwrite: [
-    'leader',
-    ['partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
-    'replaces',
-    3000,
-  ],
-}
-for (const [name, [inside, steps, from, ms]] of Object.entries(INSIDE_STRIPS))
-  STRIPS[name] = {
-    inside,
-    steps: ['traffic off', ...puts(8), 'wait 300ms', ...steps],
-    from,
-    ms: Array(7).fill(ms / 7),
-  }
-
-const HISTORY = ['bread 1', 'city oslo', 'pet cat', 'size S', 'city lima', 'size M'].map(
-  (pair) => `etcdctl put ${pair}`,
-)
-
-/**
- * The revisions close-up's strips: the steps, the caption to start at, and the milliseconds to cover.
- *
- * @type {Record<string, [string[], string, number]>}
- */
-const REVISIONS_STRIPS = {
-  put: [['etcdctl put city rome &'], 'applies', 2500],
-  delete: [['etcdctl del pet &'], 'tombstone', 2500],
-  're-create': [['etcdctl del city', 'wait 200ms', 'etcdctl put city rome &'], 'version 1', 2500],
-  txn: [["printf '\\nput city rome\\nput pet dog\\n\\n\\n' | etcdctl txn &"], 'one revision', 2500],
-  read: [['etcdctl --endpoints=<endpoint> get city --rev=11 &'], 'To read', 3300],
-  watch: [['etcdctl --endpoints=<endpoint> watch city --rev=10 &'], 'watcher', 3300],
-  'watch-canceled': [
-    ['etcdctl compaction 12', 'wait 300ms', 'etcdctl --endpoints=<endpoint> watch city --rev=11 &'],
-    'cancels',
-    1400,
-  ],
-  compaction: [
-    ['etcdctl del pet', 'etcdctl put city rome', 'wait 200ms', 'etcdctl compaction 14 &'],
-    'compacts at',
-    4000,
-  ],
-  lease: [['press Lease a key', 'wait 1s'], 'expire', 5000],
-}
-for (const [name, [steps, from, ms]] of Object.entries(REVISIONS_STRIPS))
-  STRIPS[`revisions-${name}`] = {
+    from: 'crashed',
+    ms: Array(7).fill(300),
+  },
+  replay: {
     inside: 'follower',
-    focus: 'revisions',
-    steps: ['traffic off', ...HISTORY, 'wait 300ms', ...steps],
-    from,
-    ms: Array(7).fill(ms / 7),
-  }
-
-/** Steps that write 18 large values, of which 15 overwrite one key. */
-const GROWN = [
-  ...Array.from(
-    { length: 18 },
-    (_, i) => `etcdctl put ${i % 6 === 0 ? `doc${i / 6}` : 'blob'} ${'v'.repeat(700)}`,
-  ),
-  'wait 400ms',
-]
-
-/**
- * The db close-up's strips: the steps, the caption to start at, and the intervals.
- *
- * @type {Record<string, [string[], string, number[]]>}
- */
-const DB_STRIPS = {
-  commit: [[...GROWN, 'etcdctl put city oslo &'], 'applies', [500, 1100, 1900, 700, 900, 1100, 1300]],
-  split: [
-    [...GROWN.slice(9), 'press Grow the tree'],
-    'is full, so',
-    [1900, 1000, 500, 1100, 1200, 1200, 1000],
-  ],
-  lookup: [
-    [...GROWN, 'etcdctl --endpoints=127.0.0.1:32379 get doc1 &'],
-    'To read',
-    [600, 900, 500, 500, 500, 500, 900],
-  ],
-  compaction: [
-    [...GROWN, 'press Shrink the file', 'choose Compact all history'],
-    'compacts at',
-    [1300, 1700, 2400, 1300, 1300, 900, 1500],
-  ],
-  defrag: [
-    [...GROWN, 'etcdctl compaction 25', 'wait 400ms', 'press Shrink the file', 'choose Defragment'],
-    'has defragmented',
-    [700, 900, 500, 800, 800, 700, 600],
-  ],
-}
-for (const [name, [steps, from, ms]] of Object.entries(DB_STRIPS))
-  STRIPS[`db-${name}`] = {
-    inside: 'leader',
-    focus: 'db',
-    steps: ['traffic off', 'wait 300ms', ...steps],
-    from,
-    ms,
-  }
-
-/**
- * The WAL close-up's strips: the steps, the caption to start at, and the intervals.
- *
- * @type {Record<string, [string[], string, number[]]>}
- */
-const WAL_STRIPS = {
-  append: [['etcdctl put city oslo &'], 'appends', [200, 250, 250, 500, 1100, 500, 1200]],
-  purge: [[...puts(21), 'seek 29.99s'], 'deletes', [700, 900, 300, 400, 300, 500, 700]],
-  crash: [
-    [
-      'slow-disk <leader> 400ms',
-      'etcdctl put city oslo &',
-      'wait 200ms',
-      'crash <leader>',
-      'wait 10ms',
-      'rewind 0.02',
-    ],
-    'crashed',
-    Array(7).fill(280),
-  ],
-  'torn-write': [
-    [
-      'torn-write <leader>',
-      'etcdctl put city oslo &',
-      'wait 500ms',
-      'restart <leader>',
-      'wait 10ms',
-      'rewind 0.02',
-    ],
-    'restarts',
-    [700, 400, 1100, 700, 700, 700, 700],
-  ],
-  replay: [
-    [
-      ...puts(3),
-      'wait 300ms',
-      'crash <leader>',
+    view: 'inside',
+    steps: [
+      ...FILLED,
+      'etcdctl put pet cat',
+      'wait 20ms',
+      'crash <follower>',
       'wait 100ms',
-      'restart <leader>',
-      'wait 10ms',
-      'rewind 0.02',
+      'press Restart <follower>',
     ],
-    'restarts',
-    Array(7).fill(450),
-  ],
-}
-for (const [name, [steps, from, ms]] of Object.entries(WAL_STRIPS))
-  STRIPS[`wal-${name}`] = {
+    from: 'restarts',
+    ms: Array(7).fill(770),
+  },
+  overwrite: {
     inside: 'leader',
-    focus: 'wal',
-    steps: ['traffic off', ...puts(8), 'wait 300ms', ...steps],
-    from,
-    ms,
-  }
-
-/** Steps that give the Logs view some entries from two terms. Afterward, `<follower>` leads and `<leader>` follows. */
-const TWO_TERMS = [
-  'traffic off',
-  'etcdctl put size S',
-  'etcdctl put pet cat',
-  'transfer <follower>',
-  'wait 300ms',
-  'etcdctl put city oslo',
-  'etcdctl put size M',
-  'wait 300ms',
-]
-/** Steps that leave `<follower>` cut off, with `count` entries that no one else has, while the others elect a new leader. */
-const strand = (count) => [
-  'partition <follower> | <others>',
-  ...Array.from({ length: count }, (_, i) => `etcdctl --endpoints=<endpoint> put milk ${i + 1} &`),
-  'wait 6s',
-]
-
-/**
- * The Logs view's strips: the steps, the mark to start at, and the intervals.
- *
- * @type {Record<string, [string[], string, number[]]>}
- */
-const LOGS_STRIPS = {
-  commit: [['press Write a key'], 'token', [900, 700, 700, 900, 900, 1900, 700]],
-  'older-term': [
-    [
-      ...strand(3),
-      'crash leader',
-      'wait 300ms',
-      'long-timers',
-      'wait 800ms',
-      'heal',
-      'campaign <follower>',
-      'wait 100ms',
-      'campaign <follower>',
-    ],
-    'message pre-vote',
-    [350, 400, 900, 2300, 500, 900, 1800],
-  ],
-  truncation: [
-    [...strand(2), 'etcdctl put pet owl', 'transfer <spare>', 'wait 300ms', 'heal'],
-    'callout .*earlier entries',
-    [2500, 2200, 2000, 1500, 1100, 700, 1400],
-  ],
-  'catch-up': [
-    ['crash <leader>', ...puts(3), 'wait 200ms', 'restart <leader>'],
-    'token 3 entries',
-    Array(7).fill(750),
-  ],
-  snapshot: [
-    ['crash <leader>', ...puts(30), 'wait 200ms', 'restart <leader>'],
-    'message snapshot',
-    [500, 900, 900, 900, 500, 500, 1500],
-  ],
-  'add-member': [['press Add member'], 'member .*(not started|new)', [350, ...Array(6).fill(2200)]],
-  'remove-member': [
-    ['wait 5s', 'etcdctl member remove $<leader> &'],
-    'quorum .*→',
-    [400, 1200, 2500, 4000, 4000, 3000, 3000],
-  ],
-  crash: [
-    [
-      'slow-disk <leader> 900ms',
-      ...puts(2),
-      'wait 200ms',
-      'crash <leader>',
-      'wait 50ms',
-      'restart <leader>',
-      'rewind 0.09',
-    ],
-    'member <leader> down',
-    [130, 130, 130, 130, 600, 1500, 4500],
-  ],
-  partition: [
-    ['partition <follower> | <others>', 'press Write a key'],
-    'token',
-    [900, 500, 400, 400, 400, 600, 900],
-  ],
+    view: 'inside',
+    steps: [...FILLED, 'partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
+    from: 'replaces',
+    ms: Array(7).fill(430),
+  },
+  'revisions-lease': {
+    inside: 'follower',
+    view: 'revisions',
+    steps: [...FILLED, 'press Lease a key', 'wait 1s'],
+    from: 'expire',
+    ms: Array(7).fill(710),
+  },
+  'db-split': {
+    inside: 'leader',
+    view: 'db',
+    steps: ['traffic off', 'wait 300ms', ...LARGE_PUTS.slice(9), 'wait 400ms', 'press Grow the tree'],
+    from: 'is full, so',
+    ms: [1900, 1000, 500, 1100, 1200, 1200, 1000],
+  },
+  'db-compaction': {
+    inside: 'leader',
+    view: 'db',
+    steps: [...GROWN, 'press Shrink the file', 'choose Compact all history'],
+    from: 'compacts at',
+    ms: [1300, 1700, 2400, 1300, 1300, 900, 1500],
+  },
+  'db-defrag': {
+    inside: 'leader',
+    view: 'db',
+    steps: [...GROWN, 'etcdctl compaction 25', 'wait 400ms', 'press Shrink the file', 'choose Defragment'],
+    from: 'has defragmented',
+    ms: [700, 900, 500, 800, 800, 700, 600],
+  },
+  'logs-commit': {
+    view: 'logs',
+    steps: [...TWO_TERMS, 'press Write a key'],
+    from: 'token',
+    ms: [900, 700, 700, 900, 900, 1900, 700],
+  },
+  'logs-add-member': {
+    view: 'logs',
+    maxMembers: 8,
+    steps: [...TWO_TERMS, 'press Add member'],
+    from: 'member .*(not started|new)',
+    ms: [350, ...Array(6).fill(2200)],
+  },
+  'logs-partition': {
+    view: 'logs',
+    steps: [...TWO_TERMS, 'partition <follower> | <others>', 'press Write a key'],
+    from: 'token',
+    ms: [900, 500, 400, 400, 400, 600, 900],
+  },
 }
-for (const [name, [steps, from, ms]] of Object.entries(LOGS_STRIPS))
-  STRIPS[`logs-${name}`] = { view: 'logs', steps: [...TWO_TERMS, ...steps], from, ms, maxMembers: 8 }
 
 const defaults = {
   size: '1440x900',
@@ -382,12 +221,12 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(STRIPS)) {
 await browser.close()
 await site.close()
 
-async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMembers = 9 }) {
+async function shoot({ steps, from, ms, inside, view = 'cluster', maxMembers = 9 }) {
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
   const params = new URLSearchParams(RUN)
   params.set('members', String(Math.min(Number(values.members), maxMembers)))
   params.set('theme', values.theme)
-  params.set('view', inside === undefined ? view : (focus ?? 'inside'))
+  params.set('view', view)
   await page.goto(`${site.url}#${params.toString()}`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   const state = await page.evaluate(() => window.etcdscope?.state())
@@ -395,15 +234,7 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
   const { leader, members } = state
   const followers = members.map(({ name }) => name).filter((name) => name !== leader)
   const others = [leader, ...followers.slice(0, -1)].join(' ')
-  const endpoint = `127.0.0.1:${members.findIndex(({ name }) => name === followers.at(-1)) + 1}2379`
-  const roles = {
-    leader,
-    follower: followers.at(-1),
-    followers: followers.join(' '),
-    others,
-    endpoint,
-    spare: followers[0],
-  }
+  const roles = { leader, follower: followers.at(-1), followers: followers.join(' '), others }
   const fillIn = (text) => text.replace(/<(\w+)>/g, (_, role) => roles[role])
   // The inside view opens on the leader. A digit opens another member.
   if (inside === 'follower') await page.keyboard.press(fillIn('<follower>').slice(1))
@@ -421,7 +252,6 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
         },
         Number(step.slice(7)),
       )
-    else if (step.startsWith('seek ')) await page.evaluate((at) => window.etcdscope?.seek(at), step.slice(5))
     else await page.evaluate((line) => window.etcdscope?.act(line), step)
   await page.evaluate(() => window.etcdscope?.play())
   await page.waitForFunction(

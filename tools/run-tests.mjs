@@ -1,4 +1,4 @@
-import { DOMParser } from 'linkedom'
+import { Window } from 'happy-dom'
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -12,15 +12,24 @@ import { createInterface } from 'node:readline'
  * if an earlier one failed. The last line is `N passed, N failed`.
  */
 
+const [suite, ...extra] = process.argv.slice(2)
+
+/** All reporters print a failure in full. Those of `all` also print the time of each file, which shows the slow ones. */
+const REPORTERS =
+  suite === 'all' ? { vitest: 'default', playwright: 'list' } : { vitest: 'minimal', playwright: 'dot' }
+
 const vitest = (...projects) =>
-  `vitest run --allowOnly=false --reporter=default --reporter=junit ${projects.map((name) => `--project=${name}`).join(' ')}`
-const playwright = (project) => `playwright test --forbid-only --reporter=list,junit --project=${project}`
+  `vitest run --allowOnly=false --reporter=${REPORTERS.vitest} --reporter=junit ${projects.map((name) => `--project=${name}`).join(' ')}`
+const playwright = (project) =>
+  `playwright test --forbid-only --reporter=${REPORTERS.playwright},junit --project=${project}`
 
 const STAGES = {
-  types: 'npm run --silent types',
+  types: 'tsgo --checkers 1',
   unit: vitest('unit'),
   build: 'vite build --logLevel error',
   smoke: playwright('smoke'),
+  // The rest of `npm run types`: the engine without the types of the DOM and Node, and the JavaScript files.
+  'more-types': 'tsgo --checkers 1 -p tsconfig.engine.json && tsgo --checkers 1 -p tsconfig.scripts.json',
   lint: 'oxlint -c oxlint.config.js --deny-warnings .',
   format: 'oxfmt --check .',
   layers: 'node tools/layers.mjs',
@@ -34,11 +43,11 @@ const STAGES = {
   // After `build`, the site's static files are rendered on request. This builds them too, and checks the site's size.
   release: 'npm run --silent release',
 }
-const STATIC_CHECKS = ['lint', 'format', 'layers', 'unused']
+const STATIC_CHECKS = ['more-types', 'lint', 'format', 'layers', 'unused']
 
 /**
  * A suite is a list of phases. A phase is a list of sequences of stages, and its sequences run side by side. That saves
- * time because the builds, `types` and the static checks leave a core idle, and the demos of `smoke` play in real time on any load.
+ * time because the builds, `types` and the static checks leave a core idle, and `smoke` often waits for the page.
  */
 const SUITES = {
   test: [[['types'], ['unit'], ['build', 'smoke']]],
@@ -59,7 +68,6 @@ assert.deepEqual(
   '`all` must run every stage except `build`, which is part of `release`',
 )
 
-const [suite, ...extra] = process.argv.slice(2)
 if (!Object.hasOwn(SUITES, suite) || extra.length > 0) {
   console.error('To run some tests only, use `npx vitest run PATH` or `npx playwright test PATH`.')
   process.exit(2)
@@ -117,7 +125,12 @@ async function runStage(stage) {
 
 /** Reads a JUnit report. A failure is the test's name, followed by a summary of its error. */
 function readReport(file) {
-  const document = new DOMParser().parseFromString(readFileSync(file, 'utf8'), 'text/xml')
+  // Happy DOM cannot parse the CDATA sections that Playwright writes.
+  const xml = readFileSync(file, 'utf8').replaceAll(/<!\[CDATA\[([^]*?)\]\]>/g, (_, text) =>
+    text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;'),
+  )
+  const { DOMParser } = new Window()
+  const document = new DOMParser().parseFromString(xml, 'text/xml')
   const report = { passed: 0, failures: /** @type {string[]} */ ([]), skipped: /** @type {string[]} */ ([]) }
   for (const test of document.querySelectorAll('testcase')) {
     const name = `${test.getAttribute('classname')} › ${test.getAttribute('name')}`

@@ -168,7 +168,7 @@ export function allStoryCaptions({ steps }: PlayedStory): readonly PlayedStoryCa
 
 /**
  * For each story, the real etcd releases on which every client command has the same outcome.
- * `npm run test:conformance -- scenes` verifies this.
+ * `npx vitest run tests/conformance/scenes` verifies this.
  */
 export const VERIFIED_RELEASES_BY_STORY: Readonly<Record<string, readonly string[]>> = {
   learner: ['3.7.4'],

@@ -19,7 +19,7 @@ import { createTestRecording } from '../support/runs.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
 import { rotateColumns } from '../support/scale.ts'
-import { sampleTransitions } from '../support/sample-transitions.ts'
+import { findMotionProblems, MAX_FADE } from '../support/motion-problems.ts'
 
 const [START, GAP] = [3_000_000, 130_000]
 const INSIDE = { member: 'n1', focus: 'db', entry: null, key: null, line: null } as const
@@ -293,8 +293,8 @@ test('at every width, rows of similar size are all labeled, or none is', () => {
 
 /** The main marks of pages and rows. */
 const PIECE = /^db:(leaf:\d+|branch:\d+:\d+|row:[\d.]+|cell:\d+:[a-z]+(?<!:id|:use))$/
-/** The most that a piece may move, in pixels, and change its opacity in one frame. */
-const [MAX_MOVE, MAX_FADE] = [70, 0.7]
+/** The most that a piece may move in one frame, in pixels. */
+const MAX_MOVE = 70
 
 /** Returns the pages and rows by ID. During a defragmentation, the old file's pages have a prefix. */
 function indexPieces(marks: readonly Mark[]) {
@@ -313,36 +313,27 @@ function indexPieces(marks: readonly Mark[]) {
   return { prefix, pieces: new Map(pieces) }
 }
 
+function comparePages(was: readonly Mark[], is: readonly Mark[]): readonly string[] {
+  const [before, after] = [indexPieces(was), indexPieces(is)]
+  // Once the old file has faded out, the IDs are those of the new one.
+  if (before.prefix !== '' && after.prefix === '') return []
+  const problems = [...new Set([...before.pieces.keys(), ...after.pieces.keys()])].flatMap((id) => {
+    const [from, to] = [before.pieces.get(id), after.pieces.get(id)]
+    if (Math.abs((from?.opacity ?? 0) - (to?.opacity ?? 0)) > MAX_FADE) return `${id} pops`
+    const isVisible = Math.min(from?.opacity ?? 0, to?.opacity ?? 0) > 0.2
+    const hasJumped = from?.center && to?.center && distance(from.center, to.center) > MAX_MOVE
+    return isVisible && hasJumped ? `${id} jumps` : []
+  })
+  return problems.map((problem) => `“${textOf(is, 'db:note:0')}”: ${problem}`)
+}
+
 test('nothing pops or jumps', () => {
-  const problems = new Set<string>()
   const runs = [
     [...TOUR, [put('b', 1)], [{ kind: 'crash', member: 'n1' } as const]],
     ...fuzzSeeds(1).map((seed) => randomGroups(seed, 8)),
   ]
   for (const [i, groups] of runs.entries()) {
-    let before: ReturnType<typeof indexPieces> | undefined
-    for (const sample of sampleTransitions(play(record(groups), 1000 / 60))) {
-      if (sample === null) {
-        before = undefined
-        continue
-      }
-      const marks = draw(sample)
-      const report = (problem: string): unknown =>
-        problems.add(`run ${i}, “${textOf(marks, 'db:note:0')}”: ${problem}`)
-      if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')
-      if (marks.some((mark) => mark.kind === 'shape' && /NaN|Infinity/.test(mark.d))) report('NaN')
-      const now = indexPieces(marks)
-      // Once the old file has faded out, the IDs are those of the new one.
-      const isComparable = before !== undefined && !(before.prefix !== '' && now.prefix === '')
-      for (const id of isComparable ? new Set([...before!.pieces.keys(), ...now.pieces.keys()]) : []) {
-        const [from, to] = [before!.pieces.get(id), now.pieces.get(id)]
-        if (Math.abs((from?.opacity ?? 0) - (to?.opacity ?? 0)) > MAX_FADE) report(`${id} pops`)
-        const isVisible = Math.min(from?.opacity ?? 0, to?.opacity ?? 0) > 0.2
-        if (isVisible && from?.center && to?.center && distance(from.center, to.center) > MAX_MOVE)
-          report(`${id} jumps`)
-      }
-      before = now
-    }
+    const samples = play(record(groups), 1000 / 60)
+    expect(findMotionProblems(samples, { draw, compare: comparePages }), `run ${i}`).toEqual([])
   }
-  expect([...problems].slice(0, 30)).toEqual([])
 })

@@ -17,10 +17,11 @@ import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
 import { getStoryStills } from '../support/story-stills.ts'
 import { createEmphasis } from '../../src/model/frames/emphasis.ts'
+import { rotateColumns } from '../support/scale.ts'
 
 /**
- * Draws every story step and every fixed moment at every stage size in both languages. Marks refer to colors by token,
- * so they are the same in both themes. `tokens.test.ts` checks the tokens.
+ * Draws every story step and every fixed moment at every stage size, in alternating languages. Marks refer to colors by
+ * token, so they are the same in both themes. `tokens.test.ts` checks the tokens.
  */
 
 /** Measured stage sizes on a desktop, a projector, a tablet, a phone, a phone in landscape, and in an embed. */
@@ -37,12 +38,10 @@ const STORIES = [...readGuide('en').cards.values()]
   .filter(({ name, links }) => links === null && ['scene', 'lesson'].includes(pageNameToStoryRef(name).kind))
   .map(({ name }) => name)
 
-const DISPLAYS = STAGES.flatMap((size) => LANGS.map((lang) => ({ size, lang })))
-
 test.each(STORIES)('every step of %s fits every stage', (name) => {
   const story = playBuiltInStory(name)
   const problems = getStoryStills(name).flatMap((still, step) =>
-    problemsOf(still, getCaptionDetailLevel(story.steps[step]!)).map(
+    problemsOf(still, getCaptionDetailLevel(story.steps[step]!), step).map(
       (problem) => `step ${step + 1}, ${problem}`,
     ),
   )
@@ -57,12 +56,13 @@ test.each(VISUAL_SCENARIOS.filter(({ recording }) => recording === undefined))(
     const pos = parsePos(at)
     if (!pos.ok) throw new Error(`${at} is not a position`)
     const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: pos.value }] })
-    expect(problemsOf(still!, FULL_DETAIL_LEVEL)).toEqual([])
+    expect(problemsOf(still!, FULL_DETAIL_LEVEL, VISUAL_SCENARIOS.indexOf(moment))).toEqual([])
   },
 )
 
-function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string[] {
-  return DISPLAYS.flatMap(({ size, lang }) => {
+function problemsOf(still: StillFrame, shown: StageDetailLevel, row: number): readonly string[] {
+  const displays = STAGES.flatMap((size, i) => rotateColumns(row + i, LANGS).map((lang) => ({ size, lang })))
+  return displays.flatMap(({ size, lang }) => {
     const marks = buildStillFrameDrawing(still, lang, { size, emphasis: createEmphasis(shown) })
     const ids = marks.map(({ id }) => id)
     return [

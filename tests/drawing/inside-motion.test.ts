@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
-import { distance, overlapArea } from '../../src/renderer/graphics/geometry.ts'
+import { overlapArea } from '../../src/renderer/graphics/geometry.ts'
 import type { StageMoment, StageOptions } from '../../src/renderer/shared/input.ts'
 import { textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
@@ -12,7 +12,7 @@ import { samplePlayback, type PlaybackSample } from '../support/playback-samples
 import { coveringSeeds, fuzzSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
 import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
-import { sampleTransitions } from '../support/sample-transitions.ts'
+import { comparePieces, findMotionProblems } from '../support/motion-problems.ts'
 import { TABS } from '../support/close-up-drawing.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
 
@@ -28,25 +28,13 @@ const SIZES = [
 ] as const
 /** The main marks of the pieces that stand for something stored. */
 const PIECE = /^(log:\d+:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d+:\d+)?)$/
-/** The most that a piece may move, in pixels, and change its opacity in one frame at 60 Hz. */
-const [MAX_MOVE, MAX_FADE] = [40, 0.7]
+/** The most that a piece may move in one frame at 60 Hz, in pixels. */
+const MAX_MOVE = 40
 
 function draw(sample: PlaybackSample, overrides: Partial<StageOptions & StageMoment> = {}): readonly Mark[] {
   const { world, events, at, viewMs, storage } = sample
   const inside = { member: MEMBER, focus: 'inside', entry: null, key: null, line: null } as const
   return drawTestStage(world, { events, at, viewMs, storage, inside, size: SIZES[0], ...overrides }).marks
-}
-
-function findPops(before: readonly Mark[], after: readonly Mark[]): readonly string[] {
-  const [was, is] = [before, after].map(
-    (marks) => new Map(marks.filter(({ id }) => PIECE.test(id)).map((mark) => [mark.id, mark])),
-  )
-  return [...new Set([...was!.keys(), ...is!.keys()])].flatMap((id) => {
-    const [from, to] = [was!.get(id), is!.get(id)]
-    if (Math.abs((from?.opacity ?? 0) - (to?.opacity ?? 0)) > MAX_FADE) return `${id} pops`
-    const isVisible = from !== undefined && to !== undefined && Math.min(from.opacity, to.opacity) > 0.2
-    return isVisible && distance(from, to) > MAX_MOVE ? `${id} jumps` : []
-  })
 }
 
 /** One run in eight, including the first, has the playground's limits, so that segments rotate and snapshots are taken. */
@@ -61,43 +49,33 @@ function randomRun(seed: number): Recording {
 }
 
 test('nothing inside a member pops or jumps, and a seek gives the same frame as playback', () => {
-  const problems = new Set<string>()
   const kinds = new Set<string>()
   for (const seed of coveringSeeds(2)) {
     const recording = randomRun(seed)
     const run = new SeekableRun(recording, [])
-    let [last, frame]: [readonly Mark[] | null, number] = [null, 0]
+    let drawnCount = 0
     const samples = samplePlayback(recording, {
       from: isDefaultRun(seed) ? 9_000_000 : 1_000_000,
       to: isDefaultRun(seed) ? 13_000_000 : 3_500_000,
       stepMs: 1000 / 60,
       inside: MEMBER,
     })
-    for (const sample of sampleTransitions(samples)) {
-      if (sample === null) {
-        last = null
-        continue
-      }
-      const { at, storage, viewMs } = sample
-      const isMoving = viewMs(at) - viewMs((storage.at(-1)?.pos.at ?? 0) + 1) < 1600
-      if (!isMoving && last !== null) continue
-      const marks = draw(sample)
-      const report = (problem: string): unknown =>
-        problems.add(`seed ${seed} at ${at.toFixed(2)}: ${problem}`)
-      if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')
-      if (marks.some(({ x, y, scale, opacity }) => !Number.isFinite(x + y + scale + opacity))) report('NaN')
-      findPops(last ?? marks, marks).forEach(report)
-      for (const { item } of marks) if (item !== undefined) kinds.add(item.kind)
-      last = marks
-      if (frame++ % 150 !== 0) continue
-      run.moveTo(posAtEndOfInstant(Math.floor(at)))
-      const sought = draw(sample, {
-        storage: new StorageRecorder(run, { member: MEMBER, focus: 'inside' }).recent,
-      })
-      if (JSON.stringify(sought) !== JSON.stringify(marks)) report('a seek gives another frame')
-    }
+    const problems = findMotionProblems(samples, {
+      draw(sample) {
+        const marks = draw(sample)
+        for (const { item } of marks) if (item !== undefined) kinds.add(item.kind)
+        if (drawnCount++ % 50 !== 0) return marks
+        run.moveTo(posAtEndOfInstant(Math.floor(sample.at)))
+        const storage = new StorageRecorder(run, { member: MEMBER, focus: 'inside' }).recent
+        const sought = draw(sample, { storage })
+        expect(JSON.stringify(sought), `seed ${seed} at ${sample.at}`).toBe(JSON.stringify(marks))
+        return marks
+      },
+      compare: comparePieces(PIECE, MAX_MOVE),
+      settleMs: 1600,
+    })
+    expect(problems, `seed ${seed}`).toEqual([])
   }
-  expect([...problems].slice(0, 30)).toEqual([])
   expect([...kinds]).toEqual(
     expect.arrayContaining(['entry', 'token', 'wal-segment', 'wal-record', 'revision', 'db-row', 'snapshot']),
   )

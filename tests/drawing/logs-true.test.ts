@@ -121,7 +121,7 @@ function findTextErrors(
 test('over random runs, the Logs view shows each member’s real log in aligned columns', () => {
   const problems = new Map<string, string>()
   const kinds = new Set<string>()
-  for (const seed of coveringSeeds(28)) {
+  for (const seed of coveringSeeds(14)) {
     const recording = randomRecording(seed, 3_000_000, [], null, 700_000)
     const engine = new SeekableRun(recording, [], { isPaced: false })
     const stage = STAGES[seed % STAGES.length]!

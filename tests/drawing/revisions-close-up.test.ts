@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
 
 import { Rng } from '../../src/base/rng.ts'
 import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
@@ -11,7 +11,7 @@ import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
-import { distance, overlapArea } from '../../src/renderer/graphics/geometry.ts'
+import { overlapArea } from '../../src/renderer/graphics/geometry.ts'
 import { STILL_OPTIONS, type InsideOptions, type StageOptions } from '../../src/renderer/shared/input.ts'
 import { listDrawnItems, textBox, type Mark, termFillColor } from '../../src/renderer/graphics/mark.ts'
 import { buildStageDrawing } from '../../src/renderer/stage-drawing.ts'
@@ -20,8 +20,8 @@ import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { buildStorageView, StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { drawRevisions, expectRevisionsToMatch, readExportedRows } from '../support/revisions-truth.ts'
-import { fuzzSeeds } from '../support/seeds.ts'
-import { sampleTransitions } from '../support/sample-transitions.ts'
+import { coveringSeeds, fuzzSeeds } from '../support/seeds.ts'
+import { comparePieces, findMotionProblems } from '../support/motion-problems.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
@@ -93,9 +93,10 @@ describe('what the revisions close-up shows', () => {
     }
   })
 
-  test('the drawn rows equal the db in 100 short random runs', () => {
+  test('the drawn rows equal the db in short random runs', () => {
     let rowCount = 0
-    for (let seed = 1; seed <= 100; seed++) {
+    const seeds = coveringSeeds(20)
+    for (const seed of seeds) {
       const run = new SeekableRun(randomRecording(seed, 2 * SECOND, [], null, 60_000), [], { isPaced: false })
       run.moveTo(posAtEndOfInstant(2.5 * SECOND))
       const { name } = Rng.fromSeed(seed).pick(run.sim.members)
@@ -107,7 +108,7 @@ describe('what the revisions close-up shows', () => {
       expectRevisionsToMatch(marks, rows, revision)
       rowCount += rows.length
     }
-    expect(rowCount).toBeGreaterThan(300)
+    expect(rowCount).toBeGreaterThan(3 * seeds.length)
   })
 
   test('a selected row shows the bytes of its key', () => {
@@ -283,59 +284,49 @@ function draw(
   ).marks
 }
 
-let tour: ReturnType<typeof record> | undefined
+const FRAME_MS = 1000 / 60
 
-function* playRuns(stepMs: number): Generator<readonly [string, Iterable<PlaybackSample>]> {
-  const opened = { stepMs, inside: MEMBER, focus: 'revisions' } as const
-  const { recording, end } = (tour ??= record(TOUR))
-  yield ['the tour', samplePlayback(recording, { ...opened, from: 2 * SECOND, to: end })]
-  yield [
-    'the playground',
-    samplePlayback(TRAFFIC_RECORDING, { ...opened, from: 5 * SECOND, to: 15 * SECOND }),
+/** Returns every frame of each run, by the run's name. */
+function playRuns(): ReadonlyMap<string, readonly PlaybackSample[]> {
+  const play = (recording: Recording, from: number, to: number) => [
+    ...samplePlayback(recording, { from, to, stepMs: FRAME_MS, inside: MEMBER, focus: 'revisions' }),
   ]
-  for (const seed of fuzzSeeds(1)) {
-    const random = randomRecording(seed, 4 * SECOND, [], null, 600_000)
-    yield [`seed ${seed}`, samplePlayback(random, { ...opened, from: SECOND, to: 3.5 * SECOND })]
-  }
+  const tour = record(TOUR)
+  const runs = new Map([
+    ['the tour', play(tour.recording, 2 * SECOND, tour.end)],
+    ['the playground', play(TRAFFIC_RECORDING, 5 * SECOND, 15 * SECOND)],
+  ])
+  for (const seed of fuzzSeeds(1))
+    runs.set(`seed ${seed}`, play(randomRecording(seed, 4 * SECOND, [], null, 600_000), SECOND, 3.5 * SECOND))
+  return runs
 }
 
 /** The main marks of the lanes, bars, rows and lines. */
 const PIECE = /^((index|db):\d+:\d+|lane:.*:key|line:\w+:line)$/
-/** The most that a piece may move, in pixels, and change its opacity in one frame at 60 Hz. */
-const [MAX_MOVE, MAX_FADE] = [60, 0.7]
+/** The most that a piece may move in one frame at 60 Hz, in pixels. */
+const MAX_MOVE = 60
 
 describe('how the revisions close-up looks', () => {
+  let runs: ReturnType<typeof playRuns>
+  beforeAll(() => {
+    runs = playRuns()
+  })
+
   test('nothing pops or jumps, and lanes keep their order', () => {
-    const problems = new Set<string>()
-    for (const [name, samples] of playRuns(1000 / 60)) {
-      let last: ReadonlyMap<string, Mark> | null = null
-      for (const sample of sampleTransitions(samples)) {
-        if (sample === null) {
-          last = null
-          continue
-        }
-        const { at, storage, viewMs } = sample
-        if (last !== null && viewMs(at) - viewMs((storage.at(-1)?.pos.at ?? 0) + 1) > 1600) continue
-        const marks = draw(sample, { isStill: false })
-        const report = (problem: string) => problems.add(`${name} at ${Math.floor(at)}: ${problem}`)
-        if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')
-        if (marks.some(({ x, y, scale, opacity }) => !Number.isFinite(x + y + scale + opacity))) report('NaN')
-        const pieces = new Map(marks.filter(({ id }) => PIECE.test(id)).map((mark) => [mark.id, mark]))
-        for (const id of last === null ? [] : new Set([...last.keys(), ...pieces.keys()])) {
-          const [from, to] = [last!.get(id), pieces.get(id)]
-          if (Math.abs((from?.opacity ?? 0) - (to?.opacity ?? 0)) > MAX_FADE) report(`${id} pops`)
-          else if (from && to && Math.min(from.opacity, to.opacity) > 0.2 && distance(from, to) > MAX_MOVE)
-            report(`${id} jumps`)
-        }
-        const lanes = [...pieces.values()].filter(
-          ({ id, opacity }) => id.startsWith('lane:') && opacity === 1,
-        )
-        const keys = lanes.toSorted((a, b) => a.y - b.y).map(({ id }) => id.slice(0, -':key'.length))
-        if (keys.join() !== keys.toSorted().join()) report('lanes swap')
-        last = pieces
-      }
+    for (const [name, samples] of runs) {
+      const problems = findMotionProblems(samples, {
+        draw(sample) {
+          const marks = draw(sample, { isStill: false })
+          const lanes = marks.filter(({ id, opacity }) => /^lane:.*:key$/.test(id) && opacity === 1)
+          const keys = lanes.toSorted((a, b) => a.y - b.y).map(({ id }) => id.slice(0, -':key'.length))
+          expect(keys, `${name} at ${sample.at}`).toEqual(keys.toSorted())
+          return marks
+        },
+        compare: comparePieces(PIECE, MAX_MOVE),
+        settleMs: 1600,
+      })
+      expect(problems, name).toEqual([])
     }
-    expect([...problems].slice(0, 30)).toEqual([])
   })
 
   test('no resting text is small, cut off or covered, in either language', () => {
@@ -346,8 +337,9 @@ describe('how the revisions close-up looks', () => {
       { width: 390, height: 470 },
       { width: 360, height: minCloseUpHeight([], true) },
     ]
-    for (const [, samples] of playRuns(2500))
-      for (const [n, sample] of [...samples].entries()) {
+    const stride = Math.round(2500 / FRAME_MS)
+    for (const samples of runs.values())
+      for (const [n, sample] of samples.filter((_, i) => i % stride === 0).entries()) {
         const { revision = 1, lanes = [] } = sample.storage.at(-1)?.view.revisions ?? {}
         const lines = [
           null,

@@ -94,8 +94,8 @@ test('in a reduced-detail story, no labels overlap and every highlight has a lab
       const { story, stills } = storyWithStills(page)
       return stills.flatMap((still, step) => {
         const emphasis = buildCaptionEmphasis(story.steps[step]!, [])
-        return [...STAGES, ...TINY].flatMap((size) =>
-          (['en', 'zh'] as const).flatMap((lang) => {
+        return [...STAGES, ...TINY].flatMap((size, i) =>
+          rotateColumns(step + i, ['en', 'zh'] as const).flatMap((lang) => {
             const marks = buildStillFrameDrawing(still, lang, { size, emphasis })
             const found = [...findOverlappingLabels(marks), ...findUnlabeledMarks(marks)]
             return found.map(

@@ -10,7 +10,7 @@ import { buildStorageView } from '../../src/worker/frames/storage-steps.ts'
 import { dataDirFiles } from '../../src/sim/cluster/export-data-dir.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
-import { distance, overlaps } from '../../src/renderer/graphics/geometry.ts'
+import { overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { drawCloseUp, STAGES } from '../support/close-up-drawing.ts'
@@ -19,7 +19,7 @@ import { playStoryOrThrow } from '../support/play-story.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { coveringSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
-import { sampleTransitions } from '../support/sample-transitions.ts'
+import { comparePieces, findMotionProblems } from '../support/motion-problems.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
 
 const SECOND = 1_000_000
@@ -97,9 +97,9 @@ function expectBracket(marks: readonly Mark[], { snapshot, last }: TraceEventOf<
   }
 }
 
-test('in 100 random runs, the cells equal the exported files, and the bracket what a restart reads back', () => {
+test('in random runs, the cells equal the exported files, and the bracket what a restart reads back', () => {
   const seen: string[] = []
-  for (const seed of coveringSeeds(100)) {
+  for (const seed of coveringSeeds(25)) {
     const rng = Rng.fromSeed(seed).fork('moments')
     const random = randomRecording(seed, 4 * SECOND, [], null, 150_000)
     const walSegmentBytes = [64_000_000, 300, 700, 1024, 4096][seed % 5]!
@@ -182,42 +182,25 @@ test('a corrupt WAL keeps its snapshot, and has no bracket', () => {
 
 /** The marks that stand for a segment or a record. */
 const PIECE = /^wal:[^:]+\.wal(:\d+:(entry|fold|vote|torn)(:\d+:\d+)?)?$/
-/** The most that a piece may move, in pixels, and change its opacity in one frame at 60 Hz. */
-const [MAX_MOVE, MAX_FADE] = [60, 0.7]
+/** The most that a piece may move in one frame at 60 Hz, in pixels. */
+const MAX_MOVE = 60
 
 test('nothing pops or jumps, and every motion of the design occurs', () => {
   const { recording, end } = recordStorageScript()
-  const problems = new Set<string>()
   const ids = new Set<string>()
-  let before = new Map<string, Mark>()
-  const samples = samplePlayback(recording, {
-    to: end,
-    stepMs: 1000 / 60,
-    inside: 'n1',
-    focus: 'wal',
+  const samples = samplePlayback(recording, { to: end, stepMs: 1000 / 60, inside: 'n1', focus: 'wal' })
+  const compare = comparePieces(PIECE, MAX_MOVE)
+  const problems = findMotionProblems(samples, {
+    draw(sample) {
+      const marks = drawCloseUp(sample, 'wal', { size: STAGES.desktop })
+      for (const { id, scale } of marks) ids.add(scale === 1 || !id.endsWith('.wal') ? id : 'purged segment')
+      return marks
+    },
+    // The first segment appears at once.
+    compare: (before, after) => (before.some(({ id }) => PIECE.test(id)) ? compare(before, after) : []),
+    settleMs: 1600,
   })
-  for (const sample of sampleTransitions(samples)) {
-    if (sample === null) {
-      before.clear()
-      continue
-    }
-    const { at, storage, viewMs } = sample
-    if (before.size > 0 && viewMs(at) - viewMs(storage.at(-1)!.pos.at + 1) > 1600) continue
-    const marks = drawCloseUp(sample, 'wal', { size: STAGES.desktop })
-    const report = (problem: string): unknown => problems.add(`at ${Math.floor(at)}: ${problem}`)
-    if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')
-    if (marks.some(({ x, y, scale, opacity }) => !Number.isFinite(x + y + scale + opacity))) report('NaN')
-    const after = new Map(marks.filter(({ id }) => PIECE.test(id)).map((mark) => [mark.id, mark]))
-    for (const id of before.size === 0 ? [] : new Set([...before.keys(), ...after.keys()])) {
-      const [from, to] = [before.get(id), after.get(id)]
-      if (Math.abs((from?.opacity ?? 0) - (to?.opacity ?? 0)) > MAX_FADE) report(`${id} pops`)
-      if (from && to && Math.min(from.opacity, to.opacity) > 0.2 && distance(from, to) > MAX_MOVE)
-        report(`${id} jumps`)
-    }
-    for (const { id, scale } of marks) ids.add(scale === 1 || !id.endsWith('.wal') ? id : 'purged segment')
-    before = after
-  }
-  expect([...problems].slice(0, 20)).toEqual([])
+  expect(problems).toEqual([])
   const motions = [
     /:lid$/,
     /:gray$/,

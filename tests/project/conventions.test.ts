@@ -135,11 +135,7 @@ test('the version in links matches package.json and the changelog', async () => 
 })
 
 /** Files that may name a language. */
-const LANGUAGE_EXEMPT = [
-  'src/base/lang.ts',
-  // Chooses a sample of languages for the screenshots.
-  'tools/screens.mjs',
-]
+const LANGUAGE_EXEMPT = ['src/base/lang.ts']
 
 test('only the language folders and the list of languages name a language or contain Chinese', () => {
   const anyLang = `(${LANGS.join('|')})`

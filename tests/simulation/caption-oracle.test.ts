@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 
 import { listContradictions } from '../support/captions/oracle.ts'
-import { playRandomly, samplePage } from '../support/captions/random-play.tsx'
+import { playRandomly, PRESETS, samplePage } from '../support/captions/random-play.tsx'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
 
@@ -12,7 +12,7 @@ afterAll(() => void vi.unstubAllGlobals())
 /** In these, a leader removes itself, and a member exits under a caption that counts the survivable crashes. */
 const REGRESSION_SEEDS = [196, 216]
 
-test.each([...fuzzSeeds(16), ...REGRESSION_SEEDS])(
+test.each([...fuzzSeeds(PRESETS.length), ...REGRESSION_SEEDS])(
   'in free play with seed %i, no caption contradicts the page',
   async (seed) => {
     const found = new Set<string>()

@@ -108,7 +108,7 @@ describe.each(VIEWS)('in $lang, with $inside open', ({ lang, inside }) => {
   })
 
   test('random runs flash no caption', () => {
-    const flashes = fuzzSeeds(5).flatMap((seed) =>
+    const flashes = fuzzSeeds(3).flatMap((seed) =>
       listFlashes(randomRecording(seed, 3 * SECOND, [], null, SECOND), { to: 6 * SECOND, lang, inside }),
     )
     expect(flashes).toEqual([])

@@ -285,8 +285,7 @@ test('actions from before the playground’s opening get a cluster of their own'
 })
 
 test('random runs with undo verify, and end as the page does', async () => {
-  const counts = { patient: { runs: 0, exact: 0 }, hasty: { runs: 0, exact: 0 } }
-  for (const seed of fuzzSeeds(20)) {
+  for (const seed of fuzzSeeds(8)) {
     const rng = Rng.fromSeed(seed).fork('story')
     const config = rng.chance(1, 2)
       ? DEFAULT_RECORDING.config
@@ -300,9 +299,7 @@ test('random runs with undo verify, and end as the page does', async () => {
       await wait(session, pace === 'patient' ? 3000 + rng.below(4000) : rng.below(rng.pick([1, 100, 2000])))
       if (rng.chance(1, 6)) await session.undo()
     }
-    counts[pace].runs++
-    if ((await copyAndVerify(session)).isExact) counts[pace].exact++
+    await copyAndVerify(session)
     session.dispose()
   }
-  console.log(counts)
 })

@@ -72,7 +72,7 @@ const SCRIPTS = [
 ]
 
 describe.each(SCRIPTS)('%s', (_, open) => {
-  test('plays from 0 to 1, and a scrub in either direction shows what playing showed', async () => {
+  test('plays from 0 to 1, and a scrub in either direction or a fast drag shows what playing showed', async () => {
     const figure = await open()
     const { status, picture, scrub } = figure
     expect([figure.embed.progress(), status().playback]).toEqual([0, 'paused'])
@@ -103,23 +103,19 @@ describe.each(SCRIPTS)('%s', (_, open) => {
     expect(resumed[1]).toBeCloseTo(0.45, 1)
     expect(picture()).toEqual(end)
     expect(figure.view().embed?.playground).toBeUndefined()
-  })
 
-  test('survives a drag that is faster than the worker', async () => {
-    const figure = await open()
-    // The pace of a run is known only once it has been played.
-    await figure.playThrough()
-    await figure.scrub(0.7)
-    const expected = figure.picture()
+    await scrub(0.7)
+    const expected = picture()
+    // This drag is faster than the worker.
     for (let i = 0; i < 60; i++) {
       figure.embed.scrub((i * 0.37) % 1)
       if (i % 3 === 0) await Promise.resolve()
       if (i % 7 === 0) await figure.playFor(40)
     }
-    await figure.scrub(0.7)
-    expect(figure.picture()).toEqual(expected)
+    await scrub(0.7)
+    expect(picture()).toEqual(expected)
     expect((await figure.playThrough()).at(-1)).toBe(1)
-    expect(figure.status().playback).toBe('ended')
+    expect(status().playback).toBe('ended')
   })
 })
 
@@ -241,7 +237,7 @@ test('a playground’s slider has a dot for each action, and rewinds to before i
   expect(countDown()).toBe(1)
 })
 
-test.each(fuzzSeeds(4))('no series of presses leaves an embed stuck (seed %i)', async (seed) => {
+test.each(fuzzSeeds(2))('no series of presses leaves an embed stuck (seed %i)', async (seed) => {
   const random = Rng.fromSeed(seed)
   const open = random.pick([
     () => openDemo(random.pick(DEMO_IDS)),

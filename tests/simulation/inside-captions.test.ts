@@ -13,6 +13,7 @@ import { fuzzSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 import { defaultPatchRelease, MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
+import { rotateColumns } from '../support/scale.ts'
 
 /**
  * Checks that an opened member's captions are true of the frame that they appear in. `tests/support/claims` verifies their
@@ -45,10 +46,12 @@ function check(
   return { wrong: [...wrong], seen }
 }
 
-test.each(MINOR_VERSIONS)('on etcd %s, every motion has a true caption', (release) => {
-  const { recording, end } = recordStorageScript(defaultPatchRelease(release))
-  // The caption bar shrinks the font of anything longer than 150 characters.
-  const views = CLOSE_UPS.map((focus) => check(recording, end, 150, focus))
+test('in every close-up and release, every motion has a true caption', () => {
+  const views = MINOR_VERSIONS.flatMap((release, row) => {
+    const { recording, end } = recordStorageScript(defaultPatchRelease(release))
+    // The caption bar shrinks the font of anything longer than 150 characters.
+    return rotateColumns(row, CLOSE_UPS).map((focus) => check(recording, end, 150, focus))
+  })
   expect(views.flatMap(({ wrong }) => wrong)).toEqual([])
   expect(STORAGE_CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
 })

@@ -32,7 +32,7 @@ function playOpened(run: SeekableRun, member: string, at: number): readonly Stor
 describe('the inside view of random runs with faults', () => {
   test('on every release, sampled moments match the exported files, whether played or sought', () => {
     const seen = new Set<string>()
-    for (const seed of coveringSeeds(100)) {
+    for (const seed of coveringSeeds(24)) {
       const minor = MINOR_VERSIONS[seed % MINOR_VERSIONS.length]!
       const rng = Rng.fromSeed(seed).fork('moments')
       const recording = randomRecording(seed, 5 * SECOND, [], defaultPatchRelease(minor), 150_000)

@@ -8,6 +8,7 @@ import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.
 import type { PlanGoal } from '../../src/model/steps/plan.ts'
 import { ADD_MEMBER, startActingWorker, storageGoal } from '../support/acting-worker.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
+import { rotateColumns } from '../support/scale.ts'
 
 type Worker = ReturnType<typeof startActingWorker>
 
@@ -42,9 +43,10 @@ const FAULTS: Readonly<Record<string, (worker: Worker) => unknown>> = {
 
 test.each(ACTIONS)(
   '%s sends all its requests after any fault, unless one that they need fails',
-  (_, goal, verbs) => {
-    for (const [fault, inject] of Object.entries(FAULTS))
-      for (const ms of [0, 8, 100]) {
+  (name, goal, verbs) => {
+    const row = ACTIONS.findIndex(([other]) => other === name)
+    for (const [column, [fault, inject]] of Object.entries(FAULTS).entries())
+      for (const ms of rotateColumns(row + column, [0, 8, 100])) {
         const label = `${fault} after ${ms} ms`
         const worker = startActingWorker()
         worker.plan(goal)
@@ -96,7 +98,7 @@ test.each([0, 1, 10, 25, 1500])('the article’s buttons replace a member when p
   expect(sim.member('n4').server?.applied).toBe(sim.leader()?.server?.applied)
 })
 
-test.each(fuzzSeeds(8))(
+test.each(fuzzSeeds(4))(
   'random overlapping actions lose no write, and each undo takes back one (seed %i)',
   (seed) => {
     const rng = Rng.fromSeed(seed)

@@ -16,6 +16,7 @@ import { afterHold } from '../../src/model/playhead-time.ts'
 import { sampleWrite } from '../../src/worker/plan/storage-actions.ts'
 import { findRequestObstacle } from '../../src/model/frames/request-obstacle.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
+import { caseCount } from '../support/scale.ts'
 
 /** Measures how long the reader waits after each action at the Auto speed, in seconds of playback (docs/pacing.md). */
 
@@ -217,7 +218,8 @@ const STUCK_ROWS: readonly StuckRow[] = [
 test.each(STUCK_ROWS)(
   'a request to $name says why within 2 s and times out within 8, in every view',
   (row) => {
-    const samples = scenes.flatMap(({ seed, cluster: from }) => {
+    // The limits apply to every run, so they need fewer runs than a median does.
+    const samples = scenes.slice(0, caseCount(6)).flatMap(({ seed, cluster: from }) => {
       const scene = createScene(from)
       const { cluster, leader, followers } = scene
       const member = row.to === 'leader' ? leader : followers[0]
@@ -257,19 +259,20 @@ test.each(STUCK_ROWS)(
   },
 )
 
-// The overview shows a write's way through two views, one after the other.
-test.each(CLOSE_UPS.map((focus) => [focus, focus === 'inside' ? 13 : 6.5] as const))(
-  'a write in the %s view has been shown within %d s',
-  (focus, limit) => {
-    const seconds = scenes.map(({ seed, cluster: from }) => {
-      const cluster = from.clone()
-      const [clickedAt, member] = [cluster.now, cluster.sim.leader()?.name ?? '']
-      cluster.send(sampleWrite(cluster), member)
-      const run = new SeekableRun(
-        { ...DEFAULT_RECORDING, seed, inputs: [...DEFAULT_RECORDING.inputs, ...cluster.inputs] },
-        [],
-      )
-      run.moveTo(posAtEndOfInstant(clickedAt + SECOND))
+test('a write has been shown within 6.5 s in a close-up, and within 13 s in the overview', () => {
+  const writes = scenes.map(({ seed, cluster: from }) => {
+    const cluster = from.clone()
+    const [clickedAt, member] = [cluster.now, cluster.sim.leader()?.name ?? '']
+    cluster.send(sampleWrite(cluster), member)
+    const run = new SeekableRun(
+      { ...DEFAULT_RECORDING, seed, inputs: [...DEFAULT_RECORDING.inputs, ...cluster.inputs] },
+      [],
+    )
+    run.moveTo(posAtEndOfInstant(clickedAt + SECOND))
+    return { run, member, clickedAt }
+  })
+  for (const focus of CLOSE_UPS) {
+    const seconds = writes.map(({ run, member, clickedAt }) => {
       const segments = run.segmentsFor({ member, focus })
       const last = segments.at(-1)!.keyEvents.findLast(({ inside }) => inside !== undefined)!
       const pacing = buildPlaybackPacing(segments, true)
@@ -278,9 +281,10 @@ test.each(CLOSE_UPS.map((focus) => [focus, focus === 'inside' ? 13 : 6.5] as con
     console.log(
       `write in ${focus}: median ${medianOf(seconds)!.toFixed(1)} s, worst ${Math.max(...seconds).toFixed(1)} s`,
     )
-    expect(medianOf(seconds)).toBeLessThanOrEqual(limit)
-  },
-)
+    // The overview shows a write's way through two views, one after the other.
+    expect(medianOf(seconds), focus).toBeLessThanOrEqual(focus === 'inside' ? 13 : 6.5)
+  }
+})
 
 test('an idle leader’s heartbeats come about once a second, and take half a second to arrive', () => {
   const run = new SeekableRun(DEFAULT_RECORDING, [])

@@ -1,4 +1,4 @@
-import { parseHTML } from 'linkedom'
+import { Window } from 'happy-dom'
 import { expect, test } from 'vitest'
 
 import { buildArticlePage } from './article-page.ts'
@@ -6,7 +6,9 @@ import { buildArticlePage } from './article-page.ts'
 function render(paragraph: string) {
   const text = `# Title\n\nSubtitle.\n\n<etcd-scope id="one" playground></etcd-scope>\n\n${paragraph}`
   const card = { name: 'test', title: 'Title', text, next: [], links: [], about: '' }
-  return parseHTML(buildArticlePage(card, 'en').body.html).document.querySelector('figure + p')!
+  const { body } = new Window().document
+  body.innerHTML = buildArticlePage(card, 'en').body.html
+  return body.querySelector('figure + p')!
 }
 
 test('a light link becomes a focusable word in the color of what it names', () => {

@@ -1,4 +1,4 @@
-import { parseHTML } from 'linkedom'
+import { Window } from 'happy-dom'
 import { expect, test } from 'vitest'
 
 import { playBuiltInStory } from '../../../tests/support/play-story.ts'
@@ -99,9 +99,11 @@ test('the figures show what the text was written for', () => {
 test.each(LANGS)(
   'the page has the same figures and sections as in English, and its anchors resolve (%s)',
   (lang) => {
-    const [document, english] = [lang, 'en' as const].map(
-      (one) => parseHTML(buildArticlePage(cardOf(one), one).body.html).document,
-    )
+    const [document, english] = [lang, 'en' as const].map((one) => {
+      const page = new Window().document
+      page.body.innerHTML = buildArticlePage(cardOf(one), one).body.html
+      return page
+    })
     const idsOf = (page: typeof document) => [...page!.querySelectorAll('[id]')].map(({ id }) => id)
     const ids = idsOf(document)
     const anchors = [...document!.querySelectorAll('a[href^="#"]')].map((a) =>

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import { beforeAll, expect, test } from 'vitest'
 
-import { bundleElementScript } from '../../../tools/build/standalone-scripts.ts'
+import { bundleElementScript } from '../../../tools/build/classic-scripts.ts'
 import { buildElementStyleSheet } from '../../embed/style-sheet.ts'
 import { loadPrerenderedSite, type PrerenderedSite } from './site-files.ts'
 

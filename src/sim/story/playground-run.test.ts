@@ -4,6 +4,7 @@ import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
 import { branch, lab, page, playground } from '../../../tests/support/story-text.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { allStoryCaptions } from '../../story/story.ts'
+import { STORY_WORK_LIMITS } from './budget.ts'
 
 /** Plays a story as one from an author's link. */
 const play = (...parts: readonly string[]) => playStoryOrThrow(page(...parts), { seed: 1, untrusted: true })
@@ -101,8 +102,8 @@ test('`messages` must name a member that exists at its caption', () => {
 })
 
 test('searching the trace for a motion counts against the work budget', () => {
-  const whys = Array<string>(15_000).fill('why victory')
-  expect(() => play(lab('wait until leader', 'wait 300s', ...whys), 'Done.')).toThrow(
-    /^# Title, line \d{3,4}: /,
-  )
+  const whys = Array<string>(3000).fill('why victory')
+  const text = page(lab('wait until leader', 'wait 150s', ...whys), 'Done.')
+  const limits = { ...STORY_WORK_LIMITS, steps: 150_000 }
+  expect(() => playStoryOrThrow(text, { seed: 1, untrusted: true, limits })).toThrow(/^# Title, line \d{3}: /)
 })

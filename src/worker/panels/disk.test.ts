@@ -118,10 +118,13 @@ describe('a data dir', () => {
     const sim = createTestCluster(1, 1, { workload: 1000, walSegmentBytes: 64_000_000, fsyncMs: 0 })
     runUntilLeader(sim)
     runSimFor(sim, 2)
-    const { path, count } = disk(sim, 'n1').segment!
+    // `disk` would also compare the whole simulation before and after, which takes seconds at this size.
+    const select = (selected: DiskPanelQuery['selected']) =>
+      buildDiskView(sim, sim.member('n1'), { about: 'disk', member: 'n1', selected })
+    const { path, count } = select(null).segment!
     expect(count).toBeGreaterThan(2000)
     expect(recordsOf(sim, 'n1', path).length).toBe(count)
-    const { segment, card } = disk(sim, 'n1', { selected: { path, offset: 50_000 } })
+    const { segment, card } = select({ path, offset: 50_000 })
     expect(segment!.records.length).toBe(101)
     expect(card).toMatchObject({ record: { item: segment!.records[50], crcValid: true } })
   })

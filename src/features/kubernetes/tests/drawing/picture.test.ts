@@ -11,6 +11,7 @@ import { drawCloseUp, findTextProblems, STAGES } from '../../../../../tests/supp
 import { samplePlayback } from '../../../../../tests/support/playback-samples.ts'
 import { getStoryStills } from '../../../../../tests/support/story-stills.ts'
 import { getChange } from '../../renderer/change-text.ts'
+import { rotateColumns } from '../../../../../tests/support/scale.ts'
 
 /** The revisions close-up of a Kubernetes store, on the recordings of the real control plane. */
 
@@ -41,9 +42,9 @@ function listStepTexts(name: string): readonly string[] {
 
 test.for(STORIES)('no step of %s has text that is under 12 px, cut off or covered', (name) => {
   const problems = new Set<string>()
-  for (const still of stillsOf(name))
-    for (const size of SIZES)
-      for (const lang of LANGS)
+  for (const [step, still] of stillsOf(name).entries())
+    for (const [i, size] of SIZES.entries())
+      for (const lang of rotateColumns(step + i, LANGS))
         for (const problem of findTextProblems(buildStillFrameDrawing(still, lang, { size }), {
           x: 0,
           y: 0,

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { get } from 'node:http'
-import { afterEach, describe, expect, test } from 'vitest'
+import { describe, expect, test, type TestContext } from 'vitest'
 import { WebSocket, type ClientOptions } from 'ws'
 
 import { defined } from '../../../../base/assert.ts'
@@ -14,12 +14,11 @@ import { MESSAGE_RATE, POLICY_VIOLATION, MAX_MESSAGE_BYTES, MAX_PAGES } from '..
 import { until } from '../../../../../tests/support/until.ts'
 
 const MESSAGE_TOO_BIG = 1009
-const sessions: PageTestSession[] = []
-afterEach(() => Promise.all(sessions.splice(0).map((session) => session.close())))
 
-async function start(limits?: Partial<InputLogLimits>): Promise<PageTestSession> {
+/** Starts a session that ends with the test. It runs in real time, so the tests wait side by side. */
+async function start(context: TestContext, limits?: Partial<InputLogLimits>): Promise<PageTestSession> {
   const session = await startPageTestSession(limits)
-  sessions.push(session)
+  context.onTestFinished(() => session.close())
   return session
 }
 
@@ -45,9 +44,9 @@ function connect({ url }: PageTestSession, changes: ClientOptions & { token?: st
   return { socket, opened, closed, all, request, inputs: () => all('extend').flatMap(({ inputs }) => inputs) }
 }
 
-describe('access', () => {
-  test('the socket needs the token, its own Origin and its own Host', async () => {
-    const session = await start()
+describe.concurrent('access', () => {
+  test('the socket needs the token, its own Origin and its own Host', async (context) => {
+    const session = await start(context)
     const { port, hash } = new URL(session.url)
     expect(hash).toMatch(/^#live=[\da-f]{32}$/)
     const rebound = `attacker.example:${port}`
@@ -69,8 +68,8 @@ describe('access', () => {
     expect(await connect(session, { origin: `http://${host}`, headers: { host } }).opened).toBe('open')
   })
 
-  test('files are not served under another host name', async () => {
-    const { url } = await start()
+  test('files are not served under another host name', async (context) => {
+    const { url } = await start(context)
     const headers = { host: `attacker.example:${new URL(url).port}` }
     const status = await new Promise((resolve) =>
       get(url, { headers }, (one) => resolve(one.resume().statusCode)),
@@ -78,8 +77,8 @@ describe('access', () => {
     expect(status).toBe(403)
   })
 
-  test('an invalid or oversized message closes the socket, and there is a limit on pages', async () => {
-    const session = await start()
+  test('an invalid or oversized message closes the socket, and there is a limit on pages', async (context) => {
+    const session = await start(context)
     const unknownGoal = { kind: 'plan', goal: { kind: 'no-such-goal' } }
     for (const [text, code] of [
       ['{', POLICY_VIOLATION],
@@ -93,15 +92,15 @@ describe('access', () => {
       page.socket.send(text)
       expect(await page.closed).toBe(code)
     }
-    const full = await start()
+    const full = await start(context)
     await Promise.all(Array.from({ length: MAX_PAGES }, () => connect(full).opened))
     expect(await connect(full).closed).toBe(CLOSE_CODES.tooManyPages)
   })
 })
 
-describe('actions', () => {
-  test('an input is applied, unless it is invalid or names a remote client', async () => {
-    const session = await start()
+describe.concurrent('actions', () => {
+  test('an input is applied, unless it is invalid or names a remote client', async (context) => {
+    const session = await start(context)
     const page = connect(session)
     const act = (input: unknown) => page.request({ kind: 'act', input })
     const put = { kind: 'client', request: { verb: 'put', key: 'a', value: '1' }, to: ['n2'] }
@@ -122,8 +121,8 @@ describe('actions', () => {
     expect(page.inputs().map(({ input }) => input)).toEqual([{ kind: 'crash', member: 'n1' }])
   })
 
-  test('a flood of actions is refused', async () => {
-    const page = connect(await start())
+  test('a flood of actions is refused', async (context) => {
+    const page = connect(await start(context))
     const flood = Array.from({ length: 20 * MESSAGE_RATE.burst }, () =>
       page.request({ kind: 'interrupt', line: 0 }),
     )
@@ -133,8 +132,8 @@ describe('actions', () => {
     })
   })
 
-  test('console lines stream their output, can be interrupted, and are limited', async () => {
-    const session = await start()
+  test('console lines stream their output, can be interrupted, and are limited', async (context) => {
+    const session = await start(context)
     const page = connect(session)
     const output = () => page.all('output').findLast(({ line }) => line === 0)
     for (let line = 0; line <= MAX_RUNNING_ACTIONS; line++)
@@ -148,8 +147,8 @@ describe('actions', () => {
     await until(() => output()?.exit !== null)
   })
 
-  test('a plan adds a member and starts it', async () => {
-    const session = await start()
+  test('a plan adds a member and starts it', async (context) => {
+    const session = await start(context)
     const page = connect(session)
     await page.request({ kind: 'plan', goal: { kind: 'add-member', learner: false, start: true } })
     await until(() => session.cluster.portState('n4') === 'open')
@@ -157,9 +156,9 @@ describe('actions', () => {
   })
 })
 
-describe('the log', () => {
-  test('a late page and a resumed page replay to the same hash, even if they read slowly', async () => {
-    const session = await start()
+describe.concurrent('the log', () => {
+  test('a late page and a resumed page replay to the same hash, even if they read slowly', async (context) => {
+    const session = await start(context)
     const slow = connect(session)
     await slow.opened
     slow.socket.pause()
@@ -182,8 +181,8 @@ describe('the log', () => {
     expect(await resumed.closed).toBe(CLOSE_CODES.ended)
   })
 
-  test('beyond its limits, open pages keep following, new ones are refused, and the terminal says so once', async () => {
-    const session = await start({ inputs: 2 })
+  test('beyond its limits, open pages keep following, new ones are refused, and the terminal says so once', async (context) => {
+    const session = await start(context, { inputs: 2 })
     const page = connect(session)
     await page.opened
     for (let i = 0; i < 5; i++) await session.put('a', String(i))

@@ -51,10 +51,10 @@ test('a busy port gives one sentence', async () => {
   expect(await serveWithBadFlags(['--port', String(port.value)])).toContain(`port ${port.value} is in use`)
 })
 
-test('a session does not count as serving while another program has one of its ports', async () => {
+test.concurrent('a session does not count as serving while another program has one of its ports', async (context) => {
   const session = await startPageTestSession()
   const squatter = createServer()
-  onTestFinished(() => {
+  context.onTestFinished(() => {
     squatter.close()
     return session.close()
   })
@@ -69,37 +69,39 @@ test('a session does not count as serving while another program has one of its p
   await until(() => session.isServing())
 })
 
-test('lines on standard input act on the cluster, and a signal ends it', async () => {
+test.concurrent('lines on standard input act on the cluster, and a signal ends it', async (context) => {
   const serve = await startServeProcess()
-  onTestFinished(async () => {
+  context.onTestFinished(async () => {
     await serve.stop()
   })
   const listening = (): Promise<boolean[]> => Promise.all(serve.endpoints.map(isListening))
   expect(await listening()).toEqual([true, true, true])
 
   for (const line of ['nonsense', 'crash n9', 'wait 10ms', 'crash leader']) serve.type(line)
-  await expect.poll(() => serve.output(), POLL).toMatch(/no verb "nonsense".*no member "n9".*crash n\d/s)
+  await context.expect
+    .poll(() => serve.output(), POLL)
+    .toMatch(/no verb "nonsense".*no member "n9".*crash n\d/s)
   const [, number] = /crash n(\d)/.exec(serve.output()) ?? []
-  await expect.poll(listening, POLL).toEqual(['1', '2', '3'].map((one) => one !== number))
+  await context.expect.poll(listening, POLL).toEqual(['1', '2', '3'].map((one) => one !== number))
 
   serve.type('etcdctl watch a --rev=1 &')
   serve.type(`restart n${number}`)
-  await expect.poll(listening, POLL).toEqual([true, true, true])
+  await context.expect.poll(listening, POLL).toEqual([true, true, true])
   // The read waits for the new leader, without which the write could be lost.
   serve.type('etcdctl get a --command-timeout=30s')
   serve.type('etcdctl put a watched')
-  await expect.poll(() => serve.output(), POLL).toContain('PUT\na\nwatched')
+  await context.expect.poll(() => serve.output(), POLL).toContain('PUT\na\nwatched')
   expect(await serve.stop()).toBe(0)
 })
 
-test('a watch on standard input does not hold up later lines, and "interrupt" ends it', async () => {
+test.concurrent('a watch on standard input does not hold up later lines, and "interrupt" ends it', async (context) => {
   const serve = await startServeProcess()
-  onTestFinished(async () => {
+  context.onTestFinished(async () => {
     await serve.stop()
   })
   for (const line of ['etcdctl watch a --rev=1', 'etcdctl put a watched']) serve.type(line)
-  await expect.poll(() => serve.output(), POLL).toMatch(/in the background.*PUT\na\nwatched/s)
+  await context.expect.poll(() => serve.output(), POLL).toMatch(/in the background.*PUT\na\nwatched/s)
   for (const line of ['interrupt', 'etcdctl put a unseen', 'crash n1']) serve.type(line)
-  await expect.poll(() => serve.output(), POLL).toContain('crash n1')
+  await context.expect.poll(() => serve.output(), POLL).toContain('crash n1')
   expect(serve.output()).not.toContain('PUT\na\nunseen')
 })

@@ -1,11 +1,16 @@
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 
-import { driveSession } from '../../../../tests/support/session-driver.ts'
-import { renderHook } from '../../../../tests/support/static-session.tsx'
-import { useDefragmentLink, useRemedyLink, useRepairLinks, useSnapshotLink } from './CaptionLinks.tsx'
-import { computeCaption } from './use-caption.ts'
+import { driveSession } from '../support/session-driver.ts'
+import { renderHook } from '../support/static-session.tsx'
+import {
+  useDefragmentLink,
+  useRemedyLink,
+  useRepairLinks,
+  useSnapshotLink,
+} from '../../src/web/ui/captions/CaptionLinks.tsx'
+import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 
-vi.mock('../kit/focus.ts')
+vi.mock('../../src/web/ui/kit/focus.ts')
 beforeAll(() => void vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false })))
 
 const ADD = 'etcdctl member add n6 --peer-urls=http://127.0.0.1:62380'

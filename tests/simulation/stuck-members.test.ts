@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 
-import { Membership } from '../../etcd/server/membership/membership.ts'
-import { raftInputHandlers } from '../cluster/inputs/raft.ts'
-import { playLabScript, eventsOfKind } from '../../../tests/support/play.ts'
+import { Membership } from '../../src/etcd/server/membership/membership.ts'
+import { raftInputHandlers } from '../../src/sim/cluster/inputs/raft.ts'
+import { playLabScript, eventsOfKind } from '../support/play.ts'
 
 /**
  * Tests of a member that stalls while the others continue, matching behavior observed on real servers (3.5.33, 3.7.1,

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
 
-import type { TraceEvent } from '../../model/events/trace.ts'
-import type { ClusterConfig } from '../../model/recording/config.ts'
-import { parseLabScript } from '../../story/script/lab-script.ts'
-import { Simulation } from '../../sim/cluster/simulation.ts'
-import { LabScriptRunner } from '../../sim/script/lab-runner.ts'
-import { boxCenter } from '../graphics/geometry.ts'
-import { listDrawnItems, type DrawnItem, type Mark } from '../graphics/mark.ts'
-import { entryIndexTermKey } from '../../web/session/store/entry-store.ts'
-import { samplePlayback } from '../../../tests/support/playback-samples.ts'
-import { createTestRecording } from '../../../tests/support/runs.ts'
+import type { TraceEvent } from '../../src/model/events/trace.ts'
+import type { ClusterConfig } from '../../src/model/recording/config.ts'
+import { parseLabScript } from '../../src/story/script/lab-script.ts'
+import { Simulation } from '../../src/sim/cluster/simulation.ts'
+import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
+import { boxCenter } from '../../src/renderer/graphics/geometry.ts'
+import { listDrawnItems, type DrawnItem, type Mark } from '../../src/renderer/graphics/mark.ts'
+import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
+import { samplePlayback } from '../support/playback-samples.ts'
+import { createTestRecording } from '../support/runs.ts'
 import {
   createHealthyTestWorld,
   createTestMemberView,
   createTestWorld,
   drawTestStage,
   FIXTURE_TIME,
-} from '../../../tests/support/worlds.ts'
+} from '../support/worlds.ts'
 
 /** Checks that each motion of the Logs view shows its cause, on real runs in which n2 leads five members. */
 

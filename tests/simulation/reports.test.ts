@@ -1,19 +1,19 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { findClusterCondition } from '../../model/frames/cluster-condition.ts'
-import { WriteOutcomeIndex } from '../../worker/explain/write-outcomes.ts'
-import { buildWorldFromSim } from '../../worker/frames/world.ts'
-import { summarizeCluster } from '../../model/frames/cluster-status.ts'
-import { playLabScript, type LabScriptTestResult, eventsOfKind } from '../../../tests/support/play.ts'
-import { runSimFor, traceEventsOfKind } from '../../../tests/support/runs.ts'
+import { findClusterCondition } from '../../src/model/frames/cluster-condition.ts'
+import { WriteOutcomeIndex } from '../../src/worker/explain/write-outcomes.ts'
+import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
+import { summarizeCluster } from '../../src/model/frames/cluster-status.ts'
+import { playLabScript, type LabScriptTestResult, eventsOfKind } from '../support/play.ts'
+import { runSimFor, traceEventsOfKind } from '../support/runs.ts'
 
 /**
  * Reproduces operators' reports and verifies the results against what real servers did. `fixtures/reports/README.md`
  * lists all reports.
  */
 
-const FIXTURES_DIR = new URL('../../../tests/fixtures/reports/', import.meta.url)
+const FIXTURES_DIR = new URL('../fixtures/reports/', import.meta.url)
 
 /** Plays a report's lab script. `settings` are lines to run before it. */
 function playReport(report: string, settings = '', members = 3): LabScriptTestResult {
@@ -130,7 +130,7 @@ test('every report fixture has a test here, and every other test that the README
   expect(reports.filter((report) => !thisFile.includes(`'${report}: `))).toEqual([])
   const rows = [...text(new URL('README.md', FIXTURES_DIR)).matchAll(/^\| .* \| `(.*)` \| (.*) \|$/gm)]
   const missing = rows.filter(
-    ([, file, name = '']) => !text(new URL(`../../../${file}`, import.meta.url)).includes(name),
+    ([, file, name = '']) => !text(new URL(`../../${file}`, import.meta.url)).includes(name),
   )
   expect([rows.length > 15, missing.map(([row]) => row)]).toEqual([true, []])
 })

@@ -1,16 +1,16 @@
 import { afterEach, expect, test, vi, onTestFinished } from 'vitest'
 
-import { createSession, type SessionOptions } from '../session/create-session.ts'
-import type { Session } from '../session/session.ts'
-import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
-import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
-import { createPublicApi, buildApiStateSnapshot } from './js-api.ts'
-import type { Etcdscope } from '../../embed/api.d.ts'
-import { until } from '../../../tests/support/until.ts'
-import { createTestRecording } from '../../../tests/support/runs.ts'
-import { driveSession } from '../../../tests/support/session-driver.ts'
-import { parseUrlHash } from '../session/url/parse-url.ts'
-import { findReplayMismatch } from '../session/url/apply-url.ts'
+import { createSession, type SessionOptions } from '../../src/web/session/create-session.ts'
+import type { Session } from '../../src/web/session/session.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import { spawnInProcessWorker } from '../support/in-process-worker.ts'
+import { createPublicApi, buildApiStateSnapshot } from '../../src/web/api/js-api.ts'
+import type { Etcdscope } from '../../src/embed/api.d.ts'
+import { until } from '../support/until.ts'
+import { createTestRecording } from '../support/runs.ts'
+import { driveSession } from '../support/session-driver.ts'
+import { parseUrlHash } from '../../src/web/session/url/parse-url.ts'
+import { findReplayMismatch } from '../../src/web/session/url/apply-url.ts'
 
 let session: Session | null = null
 afterEach(() => session?.dispose())
