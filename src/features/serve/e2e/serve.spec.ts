@@ -101,8 +101,7 @@ test('Crash closes the member’s port, even from the past, and the console acts
 
   await test.step('after a crash of the worker, the clients’ requests are not offered for a bug report', async () => {
     await page.workers()[0]!.evaluate(`setTimeout(() => { throw new Error('a bug') })`)
-    const alert = page.getByRole('alert')
-    await expect(alert).toContainText('The simulation has stopped.')
+    const alert = page.getByRole('alert').filter({ hasText: 'The simulation has stopped.' })
     await expect(alert.getByRole('button')).toHaveText(['Start again'])
   })
 })
