@@ -23,6 +23,8 @@ export default defineConfig({
   ],
   build: {
     target: 'es2022',
+    // WebKit remembers a failed `modulepreload` across reloads, so `classicScriptsPlugin` writes `preload` links instead.
+    modulePreload: false,
     // A strict Content Security Policy blocks fonts in `data:` URLs.
     assetsInlineLimit: 0,
     rolldownOptions: {

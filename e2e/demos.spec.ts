@@ -91,7 +91,7 @@ const DISPLAYS = [
 ] as const
 
 /** `tests/drawing/close-ups.test.ts` checks each step of these, and other demos show their views here. */
-const NIGHTLY_ONLY = ['compaction', 'read-the-past', 'purge']
+const NIGHTLY_ONLY = ['compaction', 'read-the-past']
 
 function listDemosOn(display: (typeof DISPLAYS)[number]): readonly string[] {
   const ids = DEMO_IDS.filter((_, row) => rotateColumns(row, DISPLAYS).includes(display))

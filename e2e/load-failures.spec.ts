@@ -42,7 +42,7 @@ function isEntry(path: string): boolean {
 function groupByKind(paths: Iterable<string>): readonly string[][] {
   const kinds = new Map<string, string[]>()
   for (const path of [...paths].sort()) {
-    const entry = findTag(path)?.includes('modulepreload') === true ? 'imports' : path
+    const entry = findTag(path)?.includes('preload') === true ? 'imports' : path
     const kind = isEntry(path) ? entry : `${posix.dirname(path)}/*${extname(path)}`
     kinds.set(kind, [...(kinds.get(kind) ?? []), path])
   }

@@ -72,12 +72,12 @@ test.describe('the full page', () => {
       ])
       const page = await sharedPages.get('full page')
       await showVisualScenario(page, site, scenario, await resolveVisualScenario(scenario), first!)
-      await expectNoProblems(page, row, scenario, first!)
+      await expectNoProblems(page, scenario, first!)
       // The Logs view outlines a selected entry itself, and not its member.
       const outlined = scenario.view === 'logs' ? '' : scenario.select
       if (isSampled(row, 2))
         expect.soft(await findSvgExportProblems(page, outlined), 'the saved picture').toEqual([])
-      await expectNoProblemsOnAll(page, row, scenario, others)
+      await expectNoProblemsOnAll(page, scenario, others)
       if (spoilsPage(scenario)) await sharedPages.closeAll()
     })
 })
@@ -95,32 +95,30 @@ test.describe('an embed', () => {
       const [first, ...others] = toDisplays(row, rotateColumns(row, EMBED_SCREENS))
       const page = await sharedPages.get('embed')
       await showVisualScenario(page, site, scenario, await resolveVisualScenario(scenario), first!, EMBED)
-      await expectNoProblems(page, row, scenario, first!)
-      await expectNoProblemsOnAll(page, row, scenario, others)
+      await expectNoProblems(page, scenario, first!)
+      await expectNoProblemsOnAll(page, scenario, others)
       if (spoilsPage(scenario)) await sharedPages.closeAll()
     })
 })
 
 async function expectNoProblemsOnAll(
   page: Page,
-  row: number,
   scenario: VisualScenario,
   displays: readonly DisplaySettings[],
 ): Promise<void> {
   for (const display of displays) {
     await applyDisplaySettings(page, display)
-    await expectNoProblems(page, row, scenario, display)
+    await expectNoProblems(page, scenario, display)
   }
 }
 
 async function expectNoProblems(
   page: Page,
-  row: number,
   { lines }: VisualScenario,
   { width, height, touch, present = false, theme, lang }: DisplaySettings,
 ): Promise<void> {
-  // The sampled rows have every touch screen in both languages. `demos.spec.ts` opens the menus on a laptop.
-  const opensMenus = (touch && isSampled(row, 0)) || present || IS_NIGHTLY_SCALE
+  // `demos.spec.ts` opens the menus on a laptop.
+  const opensMenus = touch || present || IS_NIGHTLY_SCALE
   const problems = [
     ...(await (opensMenus ? findVisualProblems : findPictureProblems)(page, touch)),
     ...(await findUntranslatedText(page, lines)),

@@ -1,5 +1,5 @@
 /**
- * Lets Node import TypeScript, which Node 20 cannot do on its own. Every tool, the test runners and the CLI of a checkout
+ * Lets Node import TypeScript, which Node 20 cannot do on its own. The tools that need it, the test runners and the CLI of a checkout
  * use it: `node --import ./tools/load-typescript.mjs script.ts`.
  *
  * It only strips types. tsx also wraps functions to keep their names, which breaks those that tests send to a browser.

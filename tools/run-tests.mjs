@@ -26,7 +26,7 @@ const playwright = (project) =>
 const STAGES = {
   types: 'tsgo --checkers 1',
   unit: vitest('unit'),
-  build: 'vite build --logLevel error',
+  build: 'vite build --logLevel warn',
   smoke: playwright('smoke'),
   // The rest of `npm run types`: the engine without the types of the DOM and Node, and the JavaScript files.
   'more-types': 'tsgo --checkers 1 -p tsconfig.engine.json && tsgo --checkers 1 -p tsconfig.scripts.json',

@@ -7,7 +7,12 @@ import { build } from 'vite'
 import { VISUAL_SCENARIOS } from '../e2e/visual-scenarios.ts'
 import { walkTour, TOUR_VIEWPORTS } from '../e2e/tour-walkthrough.ts'
 import { resolveVisualScenario } from '../e2e/resolve-scenario.ts'
-import { openVisualTestPage, showVisualScenario, applyDisplaySettings } from '../e2e/visual-page.ts'
+import {
+  openVisualTestPage,
+  showVisualScenario,
+  applyDisplaySettings,
+  THEMES_AND_LANGS,
+} from '../e2e/visual-page.ts'
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
 import { serveStaticFiles } from '../src/node/static-files.ts'
 
@@ -51,13 +56,6 @@ const ARTICLE_EMBED = {
   ],
   seeks: [],
 }
-/** @type {Pick<import('../e2e/visual-page.ts').DisplaySettings, 'theme' | 'lang'>[]} */
-const LOOKS = [
-  { theme: 'dark', lang: 'en' },
-  { theme: 'light', lang: 'zh' },
-  { theme: 'light', lang: 'en' },
-  { theme: 'dark', lang: 'zh' },
-]
 
 if (!values['no-build'] || !existsSync(`${root}dist/index.html`)) await build({ root, logLevel: 'warn' })
 const wanted = values.only?.split(',')
@@ -81,7 +79,7 @@ async function captureAll() {
   if (isWanted('tour')) {
     const page = await openVisualTestPage(browser)
     let index = 0
-    for await (const step of walkTour(page, site.url, { ...SIZES[0], ...LOOKS[0] }))
+    for await (const step of walkTour(page, site.url, { ...SIZES[0], ...THEMES_AND_LANGS[0] }))
       await shoot(page, `tour-${index++}-${step}`, TOUR_VIEWPORTS, `[data-tour-step=${step}]`)
     await page.context().close()
   }
@@ -97,7 +95,7 @@ async function captureMoment(moment, sizes, more = '') {
     site.url,
     moment,
     await resolveVisualScenario(moment),
-    { ...sizes[0], ...LOOKS[0] },
+    { ...sizes[0], ...THEMES_AND_LANGS[0] },
     more,
   )
   await shoot(page, moment.name, sizes)
@@ -107,7 +105,7 @@ async function captureMoment(moment, sizes, more = '') {
 /** Takes screenshots of the current page in each size, theme and language. */
 async function shoot(page, name, sizes, selector = 'html') {
   for (const [i, size] of sizes.entries())
-    for (const look of values.quick ? [LOOKS[i % LOOKS.length]] : LOOKS) {
+    for (const look of values.quick ? [THEMES_AND_LANGS[i % THEMES_AND_LANGS.length]] : THEMES_AND_LANGS) {
       await applyDisplaySettings(page, { ...size, ...look })
       await page.waitForSelector(selector)
       const file = `${name}-${size.width}-${look.theme}-${look.lang}.png`

@@ -2,7 +2,7 @@
  * Groups modules into a few chunks. The `import()` calls in the source decide what is lazy. Left alone, the bundler would
  * split the shared code into dozens of small files, each of which a visitor has to request and an author has to commit.
  */
-import type { Rolldown } from 'vite'
+import { normalizePath, type Rolldown } from 'vite'
 
 import { LANGS } from '../../src/base/lang.ts'
 
@@ -26,34 +26,42 @@ const WORKER_ENTRY = /\/(worker\/main|features\/\w+)\.ts$/
 
 /** The simulation worker's chunks. Each also takes its modules' imports, unless an earlier one has them. */
 export const WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
-  { name: 'start', tags: ['$initial'], test: (id) => !WORKER_ENTRY.test(id) },
+  { name: 'start', tags: ['$initial'], test: (id) => !WORKER_ENTRY.test(normalizePath(id)) },
   { name: 'actions', test: /(planner|storage-steps)[.]ts$/ },
   { name: 'console', test: /(run-line|handle-panel-query)[.]ts$/ },
   { name: 'stories', test: /story-queries[.]ts$/ },
-  { name: 'more', test: (id) => !WORKER_ENTRY.test(id) },
+  { name: 'more', test: (id) => !WORKER_ENTRY.test(normalizePath(id)) },
 ]
 
 /** The modules that declare `deferredComponent`s. */
 const DEFERS_CONTROLS = /\/(deferred\.ts|deferred-app\.ts|GlossaryText\.tsx)$/
 
-/** Names the chunk of a module by the pages that need it, and by whether they need it to start or only for their controls. */
+/**
+ * Names the chunk of a module by when it is needed, or returns null for an entry's own code and for lazy views.
+ *
+ * - `libraries`, `core` and `web`: to start either page
+ * - `figure-screen`: to start a figure
+ * - `controls`: for the deferred controls of either page
+ * - `app-controls`: for those of the app
+ */
 function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | null {
+  const path = normalizePath(id)
   const importers = listImporters(id, graph, 'static')
   const [startsApp, startsFigure] = [hasPage(importers, 'index.html'), hasPage(importers, 'embed.html')]
   // Imports only point down, so these three form no cycle.
   if (startsApp && startsFigure)
-    return id.includes('/node_modules/') ? 'libraries' : id.includes('/src/web/') ? 'web' : 'core'
-  // The app loads this one later, for its stories, so it must not have the code that starts a frame.
-  if (startsFigure) return /\/src\/web\/app\/|\.html$/.test(id) ? null : 'figure-screen'
+    return path.includes('/node_modules/') ? 'libraries' : path.includes('/src/web/') ? 'web' : 'core'
+  // The app imports parts of `figure-screen` for its own stories, so the code that starts a frame stays in its entry.
+  if (startsFigure) return /\/src\/web\/app\/|\.html$/.test(path) ? null : 'figure-screen'
   if (startsApp) return null
 
   const lazyImporters = importers.flatMap((one) => graph.getModuleInfo(one)?.dynamicImporters ?? [])
-  if (!lazyImporters.some((one) => DEFERS_CONTROLS.test(one))) return null
+  if (!lazyImporters.some((one) => DEFERS_CONTROLS.test(normalizePath(one)))) return null
   return hasPage(listImporters(id, graph, 'static and dynamic'), 'embed.html') ? 'controls' : 'app-controls'
 }
 
 function hasPage(modules: readonly string[], page: string): boolean {
-  return modules.some((id) => id.endsWith(`/${page}`))
+  return modules.some((id) => normalizePath(id).endsWith(`/${page}`))
 }
 
 /** Returns a module and all that import it, directly or not. */

@@ -13,13 +13,13 @@ import { findFile, listImportedFiles } from './bundle-files.ts'
 /** Global names, with the expressions that replace them. */
 type Defines = Record<string, string>
 
-/** Each page's boot script, relative to `src/`, and the chunk with its controls. */
+/** Each page's boot script, relative to `src/`, its entry in `vite.config.ts`, and its controls' chunk in `chunks.ts`. */
 const PAGES = {
-  'index.html': { boot: 'web/boot/main.ts', controls: 'app-controls' },
-  'embed.html': { boot: 'web/boot/embed-main.ts', controls: 'controls' },
+  'index.html': { boot: 'web/boot/main.ts', entry: 'page', controls: 'app-controls' },
+  'embed.html': { boot: 'web/boot/embed-main.ts', entry: 'embed', controls: 'controls' },
 }
 
-/** Adds its boot script to each page, and writes the files of `<etcd-scope>`. Their names have no hash, because other sites refer to them. */
+/** Adds its boot script and preload links to each page, and writes the files of `<etcd-scope>`. Their names have no hash, because other sites refer to them. */
 export function classicScriptsPlugin(): Plugin {
   let define: Defines = {}
   return {
@@ -32,8 +32,12 @@ export function classicScriptsPlugin(): Plugin {
       async handler(_options, bundle) {
         const emit = (fileName: string, source: string | Uint8Array): void =>
           void this.emitFile({ type: 'asset', fileName, source })
-        for (const [html, { boot, controls }] of Object.entries(PAGES)) {
+        for (const [html, { boot, entry, controls }] of Object.entries(PAGES)) {
           const page = bundle[html] as Rolldown.OutputAsset
+          const links = listMissingUrls(bundle, String(page.source), entry).map(
+            (url) => `<link rel="preload" as="script" crossorigin href="${url}">`,
+          )
+          page.source = String(page.source).replace('</head>', `${links.join('')}$&`)
           const urls = defineBootUrls(bundle, String(page.source), controls)
           const source = await bundleScript(boot, { ...define, ...urls })
           const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
@@ -48,12 +52,16 @@ export function classicScriptsPlugin(): Plugin {
   }
 }
 
-/** Returns the constants of `src/web/boot/boot.ts`. It need not preload what the page's HTML already loads. */
+/** Returns the URLs of a chunk and its imports, apart from those that a page's HTML already loads. */
+function listMissingUrls(bundle: Rolldown.OutputBundle, html: string, chunk: string): readonly string[] {
+  return listImportedFiles(bundle, [findFile(bundle, chunk)], 'static')
+    .filter((file) => !html.includes(file))
+    .map((file) => `./${file}`)
+}
+
+/** Returns the constants of `src/web/boot/boot.ts`. */
 function defineBootUrls(bundle: Rolldown.OutputBundle, html: string, controls: string): Defines {
-  const listUrls = (chunk: string): readonly string[] =>
-    listImportedFiles(bundle, [findFile(bundle, chunk)], 'static')
-      .filter((file) => !html.includes(file))
-      .map((file) => `./${file}`)
+  const listUrls = (chunk: string): readonly string[] => listMissingUrls(bundle, html, chunk)
   return {
     WORKER_URL: JSON.stringify(`./${findFile(bundle, 'worker-main')}`),
     PRELOAD_URLS: JSON.stringify({

@@ -8,6 +8,7 @@ const useRounds = create(() => 0)
 /**
  * Returns a control that the first motion does not need. It renders nothing until `loadDeferredComponents` has loaded all
  * of them. Unlike a `lazyComponent`, it then mounts synchronously, so it can take the focus before the next key.
+ * To be preloaded with the others, declare it in a module that `DEFERS_CONTROLS` in `tools/build/chunks.ts` matches.
  */
 export function deferredComponent<P extends object>(
   importComponent: () => Promise<ComponentType<P>>,
