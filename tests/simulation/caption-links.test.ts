@@ -1,4 +1,4 @@
-import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 
 import { driveSession } from '../support/session-driver.ts'
 import { renderHook } from '../support/static-session.tsx'
@@ -10,8 +10,12 @@ import {
 } from '../../src/web/ui/captions/CaptionLinks.tsx'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 
-vi.mock('../../src/web/ui/kit/focus.ts')
-beforeAll(() => void vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false })))
+beforeAll(() => {
+  vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }))
+  // A link passes the focus on. `vi.mock` would miss a module that an earlier file has imported.
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { activeElement: null }))
+})
+afterAll(() => void vi.unstubAllGlobals())
 
 const ADD = 'etcdctl member add n6 --peer-urls=http://127.0.0.1:62380'
 

@@ -38,10 +38,10 @@ export function classicScriptsPlugin(): Plugin {
             (url) => `<link rel="preload" as="script" crossorigin href="${url}">`,
           )
           page.source = String(page.source).replace('</head>', `${links.join('')}$&`)
-          const urls = defineBootUrls(bundle, String(page.source), controls)
+          const urls = defineBootUrls(bundle, page.source, controls)
           const source = await bundleScript(boot, { ...define, ...urls })
           const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
-          page.source = String(page.source).replace('<body>', `$&<script src="./${script}"></script>`)
+          page.source = page.source.replace('<body>', `$&<script src="./${script}"></script>`)
           if (html === 'embed.html') emit(FRAME_COPY, page.source)
         }
         const ENGINE_PATH = JSON.stringify(findFile(bundle, 'worker/start'))
