@@ -38,7 +38,7 @@ test('a message posted before the page script has loaded is answered', async ({ 
   const docs = await serveEmbedHostPage(
     '<!doctype html><title>Docs</title><iframe src="etcdscope/#scene=two-leaders&embed=stage"></iframe>',
   )
-  const release = await holdHttpRequests(page, /assets\/page-/)
+  const release = await holdHttpRequests(page, /assets\/page-.*\.js$/)
   await page.goto(docs.url, { waitUntil: 'commit' })
   await page.waitForFunction(() => 'etcdscopeBoot' in (frames[0] ?? {}))
   const reply = await page.evaluateHandle(() => ({

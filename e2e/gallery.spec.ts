@@ -38,7 +38,7 @@ test('under a strict CSP, the gallery copies a snippet and plays a figure that l
   const first = (await frame.locator('[data-story=here] [data-narration]').textContent()) ?? ''
   await expect(frame.locator('[data-story=here] [data-narration]')).not.toHaveText(first, { timeout: 0 })
   expect(requested).toContain('/stories/en/snapshot-transfer.bin')
-  expect(requested.filter((path) => /assets\/(page|worker\/more)-/.test(path))).toEqual([])
+  expect(requested.filter((path) => /assets\/(page|worker\/stories)-/.test(path))).toEqual([])
   await page.getByRole('button', { name: 'Close' }).click()
   await expect(page.locator('etcd-scope')).toHaveCount(0)
   await expect(open).toBeFocused()
