@@ -102,7 +102,8 @@ test('the controls of the playground open and take keys without any further file
     await chooseFromMenu(page, menu, name)
     await expect(page.getByRole('dialog', { name })).toBeVisible()
     await page.keyboard.press('Escape')
-    await expect(page.getByRole('dialog')).toHaveCount(0)
+    // A closed dialog has no role, but keeps the focus and its keys until it is removed.
+    await expect(page.locator('dialog')).toHaveCount(0)
   }
 
   // As shortcuts, these letters would partition and crash the leader.
