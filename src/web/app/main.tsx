@@ -17,9 +17,12 @@ if (canRunHere()) {
   installFeatures(features)
   installFeatureTexts(featureTexts)
   setPictureImporter(() => import('../../features/pictures.ts'))
-  const controls = loadDeferredComponents()
-  // A poster stands in for the controls while the cluster starts. Without one, the boot script has requested them.
-  const waitsFor = document.getElementById('poster') === null ? controls : undefined
+  // A poster stands in for the controls, which must not compete with the worker's download. Without one, the boot script
+  // has requested them.
+  const hasPoster = document.getElementById('poster') !== null
+  const worker = hasPoster ? globalThis.etcdscopeBoot?.worker : null
+  const controls = Promise.resolve(worker).then(loadDeferredComponents)
+  const waitsFor = hasPoster ? undefined : controls
   removePosterWhenReady(startPage(<CurrentPage />, waitsFor), controls)
 }
 
