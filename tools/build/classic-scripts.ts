@@ -34,14 +34,14 @@ export function classicScriptsPlugin(): Plugin {
           void this.emitFile({ type: 'asset', fileName, source })
         for (const [html, { boot, entry, controls }] of Object.entries(PAGES)) {
           const page = bundle[html] as Rolldown.OutputAsset
-          const links = listMissingUrls(bundle, String(page.source), entry).map(
-            (url) => `<link rel="preload" as="script" crossorigin href="${url}">`,
-          )
-          page.source = String(page.source).replace('</head>', `${links.join('')}$&`)
-          const urls = defineBootUrls(bundle, page.source, controls)
+          const links = listMissingUrls(bundle, String(page.source), entry)
+            .map((url) => `<link rel="preload" as="script" crossorigin href="${url}">`)
+            .join('')
+          const urls = defineBootUrls(bundle, String(page.source) + links, controls)
           const source = await bundleScript(boot, { ...define, ...urls })
           const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
-          page.source = page.source.replace('<body>', `$&<script src="./${script}"></script>`)
+          // The links come second, because a browser requests only six files at a time over HTTP/1.1.
+          page.source = String(page.source).replace('<body>', `$&<script src="./${script}"></script>${links}`)
           if (html === 'embed.html') emit(FRAME_COPY, page.source)
         }
         const ENGINE_PATH = JSON.stringify(findFile(bundle, 'worker/start'))

@@ -17,13 +17,12 @@ if (canRunHere()) {
   installFeatures(features)
   installFeatureTexts(featureTexts)
   setPictureImporter(() => import('../../features/pictures.ts'))
-  // A poster stands in for the controls, which must not compete with the worker's download. Without one, the boot script
-  // has requested them.
+  // Under a poster, the controls and the fonts wait, so that they do not compete with the worker's download. Without one,
+  // the boot script has requested the controls.
   const hasPoster = document.getElementById('poster') !== null
-  const worker = hasPoster ? globalThis.etcdscopeBoot?.worker : null
-  const controls = Promise.resolve(worker).then(loadDeferredComponents)
-  const waitsFor = hasPoster ? undefined : controls
-  removePosterWhenReady(startPage(<CurrentPage />, waitsFor), controls)
+  const worker = Promise.resolve(hasPoster ? globalThis.etcdscopeBoot?.worker : null)
+  const controls = worker.then(loadDeferredComponents)
+  removePosterWhenReady(startPage(<CurrentPage />, hasPoster ? worker : controls), controls)
 }
 
 function CurrentPage() {

@@ -29,11 +29,11 @@ const boot = globalThis.etcdscopeBoot
 
 /**
  * Creates the session for the current URL, and connects it to the browser history and the public API.
- * @param controls The run opens once they have loaded.
+ * @param needed The run opens once it has resolved.
  * @param createElementCalls Given in the frame of an `<etcd-scope>`.
  */
 export function createSessionFromUrl(
-  controls: Promise<void> | undefined,
+  needed: Promise<unknown> | undefined,
   createElementCalls?: (session: Session) => ElementCalls,
 ): Session {
   const first = urlHashToDestination(location.hash)
@@ -41,7 +41,7 @@ export function createSessionFromUrl(
   const texts = loadFirstLanguage(first.view.lang)
   const created = createSession({
     // Frames get captions, so none may arrive before the texts.
-    spawn: async () => (await Promise.all([startSimulationWorker(), texts, controls]))[0],
+    spawn: async () => (await Promise.all([startSimulationWorker(), texts, needed]))[0],
     recording: first.recording,
     at: first.at,
     undo: undoStackFromHistoryState(),

@@ -15,23 +15,23 @@ import { startPaintWorker } from '../ui/stage/painter/remote-canvas.ts'
 import './tokens.css'
 import './page.css'
 
-/** Opens the session that the URL names, and renders `screen` in `#root` once its language and `controls` have loaded. */
+/** Opens the session that the URL names, and renders `screen` in `#root` once its language and `needed` have loaded. */
 export function startPage(
   screen: ReactNode,
-  controls: Promise<void> | undefined,
+  needed: Promise<unknown> | undefined,
   createElementCalls?: (session: Session) => ElementCalls,
 ): Session {
-  // It loads, and fetches the fonts, while the first picture is being prepared.
-  startPaintWorker()
+  // It loads, and fetches the fonts, once the engine has arrived and while the first picture is being prepared.
+  void Promise.resolve(globalThis.etcdscopeBoot?.worker).then(startPaintWorker)
   const root = createRoot(defined(document.getElementById('root'), 'the page has a #root'))
-  const session = withSender(createSessionFromUrl(controls, createElementCalls), 'reader')
+  const session = withSender(createSessionFromUrl(needed, createElementCalls), 'reader')
   markPendingPresses(session)
   keepFocus()
   addEventListener('keydown', hideComposingKey, { capture: true })
   const render = (): void => root.render(<App session={session}>{screen}</App>)
   const { lang, embed } = session.store.getState().view
   // Without any language there is nothing to render. The boot script reports the failure.
-  Promise.all([loadFirstLanguage(lang), controls]).then(render, () => undefined)
+  Promise.all([loadFirstLanguage(lang), needed]).then(render, () => undefined)
   if (embed !== null) sleepWhileOffScreen()
   return session
 }
