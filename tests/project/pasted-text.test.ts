@@ -144,6 +144,20 @@ test.each([
   },
 )
 
+test('a copied story leaves out a typed line in which a shell would find a second command', () => {
+  const input = sendRequest({ verb: 'role-add', name: 'r' })
+  const recording = {
+    ...DEFAULT_RECORDING,
+    inputs: [...DEFAULT_RECORDING.inputs, { pos: PLAYGROUND_START_POS, input }],
+    typed: [{ pos: PLAYGROUND_START_POS, text: 'echo & touch a | etcdctl role add r' }],
+  }
+  const query = { kind: 'draft-story', recording, actions: [], shown: 'cluster', seenTo: 0 } as const
+  const { value: draft } = handleDraftStory(query, undefined as never) as { value: StoryDraft }
+  const lines = draft.steps.flatMap(({ lines }) => lines).join()
+  expect(lines).toContain('role-add')
+  expect(lines).not.toContain('touch')
+})
+
 test.each([
   ['a URL with shell code', createRecording([], 'http://127.0.0.1$(echo${IFS}hello):2379')],
   ['a URL with a terminal escape', createRecording([], 'http://\u001b[2J:2379')],

@@ -10,7 +10,7 @@ import {
   type ConfiguredMember,
 } from '../../model/recording/config.ts'
 import type { DataDirFileBytes, DataDirMember, DataDirProblem } from '../../model/recording/data-dirs.ts'
-import { encodeDataDirs } from './parse-data-dirs.ts'
+import { encodeDataDirs, MAX_MEMBERS } from './parse-data-dirs.ts'
 import { validateClusterConfig } from '../../model/recording/settings.ts'
 import { type ParsedMemberDir, findMemberName, isEntryKindReleaseDependent } from './parsed-member.ts'
 import { listFilesToCopy } from './member-dirs.ts'
@@ -21,8 +21,6 @@ import { decodeV2Store } from '../server/storage/v2-store.ts'
 import { decodeEntryPayload } from '../pb/etcdserverpb-codec.ts'
 import { type MinorVersion, minorNumberOf, MINOR_VERSIONS } from '../../model/releases/releases.ts'
 import type { WalRecordIndex } from '../wal/record-index.ts'
-
-const MAX_MEMBERS = 9
 
 /**
  * Builds a cluster config that simulates the given data directories. Members keep their real IDs, names and URLs,

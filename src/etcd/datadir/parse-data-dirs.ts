@@ -17,6 +17,9 @@ import type { Name } from '../../model/name.ts'
 
 /** Maximum total size of all imported files, excluding the zero padding at the end of WAL segments. */
 export const MAX_DATA_DIRS_BYTES = 128 * 1024 * 1024
+/** The most members that can be imported, and the most files of each. */
+export const MAX_MEMBERS = 9
+const MAX_FILES = 1000
 
 const FILE_SCHEMA = pb.message<DataDirFileBytes>({
   path: pb.required(1, 'path', pb.string),
@@ -28,7 +31,7 @@ const MEMBER_SCHEMA = pb.message<DataDirMember>({
   id: pb.required(2, 'id', pb.id),
   membership: pb.required(3, 'membership', pb.enumOf(MEMBERSHIP_STATUSES)),
   unstarted: pb.required(4, 'unstarted', pb.bool),
-  files: pb.repeated(5, 'files', FILE_SCHEMA),
+  files: pb.repeated(5, 'files', FILE_SCHEMA, MAX_FILES),
 })
 
 /** The format of data dirs in a recording, before compression. This message is ours, not etcd's. */
@@ -36,7 +39,7 @@ const DATA_DIRS_SCHEMA = pb.message<ImportedDataDirs>({
   clusterId: pb.required(1, 'cluster_id', pb.id),
   confChangeIndex: pb.required(2, 'conf_change_index', pb.int),
   forceNewClusterMember: pb.required(3, 'force_new_cluster_member', pb.string),
-  members: pb.repeated(4, 'members', MEMBER_SCHEMA),
+  members: pb.repeated(4, 'members', MEMBER_SCHEMA, MAX_MEMBERS),
 })
 
 const DAMAGED_MESSAGE = 'its data dirs are damaged, or larger than 128 MB'
@@ -62,11 +65,9 @@ function parseDataDirs(text: string, names: readonly Name[]): Result<ImportedDat
 /** Allowance for names, paths and other metadata on top of the file contents. */
 const METADATA_BYTES = 1024 * 1024
 const FILE_PATH = /^member\/(wal|snap)\/[\w.-]{1,100}$/
-const MAX_FILES = 1000
 
 function areValidFiles(files: readonly DataDirFileBytes[]): boolean {
   return (
-    files.length <= MAX_FILES &&
     files.every(({ path }) => FILE_PATH.test(path)) &&
     new Set(files.map(({ path }) => path)).size === files.length
   )

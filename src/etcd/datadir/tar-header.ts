@@ -11,7 +11,7 @@ export interface TarHeader {
   readonly type: TarEntryType
   /** The GNU sparse map, or null if the file is not sparse. */
   readonly holes: {
-    readonly extents: readonly SparseExtent[]
+    readonly extents: SparseExtent[]
     readonly size: number
     readonly more: boolean
   } | null

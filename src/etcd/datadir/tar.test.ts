@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { extractIfArchive } from './archive.ts'
+import { TarReader } from './tar.ts'
 
 /**
  * Archives made with GNU `tar -S`, each of one file: 30 runs of 5000 bytes, 100,000 bytes apart, and a hole at the end.
@@ -21,4 +22,17 @@ it.each(readdirSync(FIXTURES))('extracts the same sparse file from %s', (name) =
     expect(read(i * 100_000, i * 100_000 + 5000)).toBe(text.repeat(2500))
     expect(read(i * 100_000 + 8192, (i + 1) * 100_000)).toMatch(/^\0+$/)
   }
+})
+
+it('gives up on a sparse map that never ends', () => {
+  const header = Buffer.alloc(512).fill(' ', 148, 156).fill('S', 156, 157).fill(1, 482, 483)
+  const checksum = header.reduce((sum, byte) => sum + byte)
+  header.write(`${checksum.toString(8)}\0`, 148)
+  const extension = Buffer.alloc(512, '1'.padEnd(12, '\0'))
+  const reader = new TarReader()
+  reader.feed(header)
+  reader.feed(extension)
+  expect(reader.problem).toBeNull()
+  for (let i = 0; i < 5000; i++) reader.feed(extension)
+  expect(reader.problem).toBe('bad-archive')
 })

@@ -15,6 +15,8 @@ import {
 } from './tar-header.ts'
 
 const MAX_FILES = 10_000
+/** The most extents of one sparse file. Each is at least a 4 KiB block, so that is 400 MB of data. */
+const MAX_EXTENTS = 100_000
 /** Size limit for a long name or pax header. Anything larger means the input is not a tar archive. */
 const MAX_HEADER_TEXT_BYTES = 1024 * 1024
 
@@ -24,7 +26,7 @@ interface CurrentEntry {
   readonly builder: SparseFileBuilder
   readonly size: number
   /** The sparse map from a GNU-format header, or null if there is none. */
-  readonly holes: { readonly extents: readonly SparseExtent[]; readonly size: number } | null
+  readonly holes: { readonly extents: SparseExtent[]; readonly size: number } | null
 }
 
 /** A streaming tar reader that supports sparse files (`tar -S`) and long names. It skips links and devices. */
@@ -111,10 +113,8 @@ export class TarReader {
   private addExtents(): void {
     const { extents, more } = parseTarSparseExtension(this.block)
     this.hasMoreExtents = more
-    const { current } = this
-    if (current?.holes == null) return
-    const holes = { ...current.holes, extents: [...current.holes.extents, ...extents] }
-    this.current = { ...current, holes }
+    const count = this.current?.holes?.extents.push(...extents) ?? 0
+    if (count > MAX_EXTENTS) this.problem = 'bad-archive'
   }
 
   private endFile(): void {

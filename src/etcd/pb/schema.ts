@@ -2,7 +2,7 @@ import { assert, defined } from '../../base/assert.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Result } from '../../base/result.ts'
-import { decodeProto, encodeProto, type ProtoFieldWriter, type ProtoWireReader } from './wire.ts'
+import { decodeProto, encodeProto, type ProtoFieldWriter, type ProtoWireReader, WireError } from './wire.ts'
 
 /**
  * Declarative protobuf schemas. One schema drives a message's writer, its reader and the labels of the byte view
@@ -176,9 +176,15 @@ export function optional<T>(number: number, name: string, type: Type<T>): Proper
   return oneof([variant(number, name, type, { wrap: (value) => value, unwrap: (value: T) => value })])
 }
 
-/** A repeated field, not packed. */
-export function repeated<T>(number: number, name: string, type: Type<T>): Property<readonly T[]> {
+/** A repeated field, not packed. More than `max` values fail to decode, before they take any memory. */
+export function repeated<T>(
+  number: number,
+  name: string,
+  type: Type<T>,
+  max = Infinity,
+): Property<readonly T[]> {
   const read = (input: ProtoWireReader, previous: readonly T[]): readonly T[] => {
+    if (previous.length >= max) throw new WireError(`too many values of field ${number}`)
     // The empty list is shared. Any other belongs to the record being read, so it can grow in place.
     const list = previous.length === 0 ? [] : (previous as T[])
     list.push(type.read(input))

@@ -78,7 +78,7 @@ export function encodeProto<T>(write: ProtoWriteFn<T>, record: T): Uint8Array {
 }
 
 /** Thrown for malformed protobuf. `decode` catches it and returns an error result. */
-class WireError extends Error {}
+export class WireError extends Error {}
 
 /** Reads one message. It may throw only through its `ProtoWireReader`. */
 type ProtoReadFn<T> = (fields: ProtoWireReader) => T

@@ -20,7 +20,7 @@ const BROKEN: UrlError = { is: 'broken-link' }
 
 /**
  * Decodes and validates a recording from a link; the inverse of `encodeRecording`. Rejects data that inflates to more
- * than 1 MB, and sessions that only a file may hold.
+ * than 1 MB, and the sessions and data dirs that only a file may hold.
  */
 export function decodeRecording(text: string): Result<Recording, UrlError> {
   const deflated = fromBase64url(text)
@@ -37,5 +37,5 @@ export function decodeRecording(text: string): Result<Recording, UrlError> {
   const recording = parseRecording(value)
   if (!recording.ok) return err({ is: 'message', text: recording.error })
   if (recording.value.inputs.length > RECORDING_LIMITS.actions) return err({ is: 'large-link' })
-  return recording
+  return recording.value.config.dataDirs === undefined ? recording : err(BROKEN)
 }

@@ -179,6 +179,11 @@ test('rejects a link that inflates to more than 1 MB without inflating all of it
   })
 })
 
+test('rejects a link with data dirs, which would be inflated a second time', () => {
+  const link = encodeRecording({ ...FULL, config: { ...FULL.config, dataDirs: 'AAAA' } })
+  expect(decodeRecording(link)).toEqual({ ok: false, error: { is: 'broken-link' } })
+})
+
 test('parseConfig accepts a valid config and rejects an invalid one', () => {
   expect(parseClusterConfig(FULL.config)).toEqual({ ok: true, value: FULL.config })
   expect(parseClusterConfig({ ...FULL.config, initialCluster: [] })).toMatchObject({ ok: false })

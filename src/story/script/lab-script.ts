@@ -241,7 +241,9 @@ function parsePipe(verb: 'printf' | 'echo', tokens: readonly LabToken[]): Parsed
   const words = tokens
     .slice(1, Math.max(1, bar))
     .flatMap((token) => (token.kind === 'word' ? [token.word] : []))
-  if (bar < 0 || !beginsCommand(wordAt(tokens, bar + 1)) || (verb === 'printf' && words.length !== 1)) {
+  // A shell would run what follows an operator here, such as `&`, as a command of its own.
+  const hasOnlyWords = words.length === bar - 1
+  if (!hasOnlyWords || !beginsCommand(wordAt(tokens, bar + 1)) || (verb === 'printf' && words.length !== 1)) {
     return err(`usage: ${verb} '…' | etcdctl …`)
   }
   const input = verb === 'printf' ? (words[0] ?? []).map(expandEscapes) : [...joined(words), '\n']

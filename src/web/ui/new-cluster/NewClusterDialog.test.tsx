@@ -41,6 +41,12 @@ test('an unchanged form starts the playground’s own run', () => {
   expect(parseClusterForm(FORM)).toEqual({ ok: true, value: DEFAULT_RECORDING })
 })
 
+test('the names in real files do not reach a new cluster, which has a URL', () => {
+  const { recording } = resolveRunFromUrlHash(parseUrlHash('members=etcd.corp.example').state)
+  const config = { ...recording.config, dataDirs: '' }
+  expect(recordingToClusterForm({ ...recording, config }).names).toBe('n1')
+})
+
 test('the form accepts the largest seed that a URL can have', () => {
   const { recording } = resolveRunFromUrlHash(parseUrlHash(`seed=${Number.MAX_SAFE_INTEGER}`).state)
   expect(parseClusterForm(recordingToClusterForm(recording))).toMatchObject({

@@ -266,9 +266,9 @@ export function recordingToClusterForm({ config, seed }: Recording): NewClusterF
   >
   return {
     ...chosen,
-    // The names of a table's rows go with the table.
+    // The names of a table's rows go with the table, and those in real files are private.
     names:
-      config.logs === undefined
+      config.logs === undefined && config.dataDirs === undefined
         ? config.initialCluster.map(({ name }) => name).join(', ')
         : resizeNames('', config.initialCluster.length),
     seed: String(seed),
