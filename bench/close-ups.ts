@@ -1,11 +1,11 @@
 import { chromium, type Browser } from '@playwright/test'
 import { fileURLToPath } from 'node:url'
 
-import { CLOSE_UPS } from '../src/model/frames/storage.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../src/node/static-files.ts'
 import type { BenchResult } from './engine.ts'
 import { measureFps, playWithTraffic } from './page.ts'
+import { CLOSE_UPS } from '../src/model/view.ts'
 
 const SAMPLE_SECONDS = 15
 

@@ -11,7 +11,7 @@ import { gzipSync } from 'node:zlib'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../src/node/static-files.ts'
 import { loadSite } from '../tools/build/prerendered-site.mjs'
-import { PLAYGROUND_VIEWS, figureName, stillPath } from '../src/embed/frame-url.ts'
+import { figureName, stillPath } from '../src/embed/frame-url.ts'
 import { DEMO_HEIGHTS } from '../src/embed/heights.ts'
 import {
   formatElement,
@@ -20,6 +20,7 @@ import {
   type EmbedAttribute,
 } from '../src/embed/snippet.ts'
 import type { BenchResult } from './engine.ts'
+import { PLAYGROUND_VIEWS } from '../src/model/view.ts'
 
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url))
 const SCENES = ['leader-election', 'two-leaders', 'write-path', 'article-snapshot']

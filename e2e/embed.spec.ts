@@ -5,7 +5,7 @@ import { expect, test } from './site.ts'
 for (const { width, height, hash } of [
   { width: 320, height: 280, hash: 'embed=stage&controls=play' },
   { width: 720, height: 480, hash: 'embed=stage+narration+timeline&controls=play' },
-  { width: 1200, height: 800, hash: 'embed=stage+log+narration+timeline' },
+  { width: 1200, height: 800, hash: 'embed=stage+server-log+narration+timeline' },
 ])
   test(`a ${width}×${height} embed shows the whole cluster and only the requested parts`, async ({
     page,
@@ -15,7 +15,7 @@ for (const { width, height, hash } of [
     await page.goto(`${site}#v=1&t=3s&${hash}`)
     await expect(locateMemberButtons(page)).toHaveCount(5)
     await expect(page.getByRole('banner')).toHaveCount(0)
-    await expect(page.getByRole('tabpanel')).toHaveCount(hash.includes('+log') ? 1 : 0)
+    await expect(page.getByRole('tabpanel')).toHaveCount(hash.includes('+server-log') ? 1 : 0)
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
     const actions = hash.includes('controls=play') ? 0 : 1
     await expect(page.getByRole('region', { name: 'Cluster actions' })).toHaveCount(actions)
@@ -64,7 +64,7 @@ test('on a phone, the link to the full app covers no member, and printing shows 
   site,
 }) => {
   await page.setViewportSize({ width: 360, height: 460 })
-  await page.goto(`${site}#v=1&t=3s&theme=dark&embed=stage+log+narration&controls=play`)
+  await page.goto(`${site}#v=1&t=3s&theme=dark&embed=stage+server-log+narration&controls=play`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const link = await page.getByRole('link', { name: 'Open in etcdscope' }).boundingBox()
   const covered = await locateMemberButtons(page).evaluateAll((buttons, corner) => {

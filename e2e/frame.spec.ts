@@ -123,7 +123,7 @@ forEachScreen(1, (least) => {
     const panels = page.getByRole('complementary').filter({ has: page.getByRole('tabpanel') })
     await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'Inside', 'WAL', 'Revisions'])
     await openPanel(page, 'Server log')
-    await expect(page).toHaveURL(/panel=log/)
+    await expect(page).toHaveURL(/panel=server-log/)
     await expect(panels.getByRole('tab')).toHaveText(['Console', 'Disk', 'Server log'])
     const before = await stageBox(page)
     for (const tab of await panels.getByRole('tab').all()) {

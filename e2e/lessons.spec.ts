@@ -6,7 +6,7 @@ import { waitForStep } from './story-steps.ts'
 
 const choices = (page: Page) => page.getByRole('group', { name: 'Answers' }).getByRole('button')
 
-for (const parts of rotateColumns(1, ['stage+narration', 'stage+log+narration']))
+for (const parts of rotateColumns(1, ['stage+narration', 'stage+server-log+narration']))
   test(`every answer is fully visible in an embed as wide as a text column: ${parts}`, async ({
     page,
     site,

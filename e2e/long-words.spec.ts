@@ -118,7 +118,10 @@ test('long words in an assignment and in errors fit the page', async ({ page, si
 })
 
 test('long keys, values and member names fit the playground’s panels', async ({ page, site }) => {
-  await open(page, `${site}#t=3s&panel=log&set.workload=0&set.initialCluster=${NAME}=http://${WORD}:2380`)
+  await open(
+    page,
+    `${site}#t=3s&panel=server-log&set.workload=0&set.initialCluster=${NAME}=http://${WORD}:2380`,
+  )
   await page.evaluate(`etcdscope.act('etcdctl put ${WORD} ${WORD}')`)
   for (const tab of await page
     .getByRole('complementary', { name: 'Panel' })

@@ -116,7 +116,7 @@ for (const [width, height, theme, lang] of [
 
     test('a member’s card and the server log pass the visual checks', async ({ page, site }) => {
       await page.goto(
-        `${site}#v=1&seed=7&members=3&play=0&motion=reduced&t=7s&panel=log&select=member:n1&theme=${theme}&lang=${lang}`,
+        `${site}#v=1&seed=7&members=3&play=0&motion=reduced&t=7s&panel=server-log&select=member:n1&theme=${theme}&lang=${lang}`,
       )
       await expect(page.getByRole('tabpanel').getByRole('listitem').first()).toBeAttached()
       await expect(page.locator('[data-actions]')).toBeVisible()

@@ -9,7 +9,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 const readLastTerms = async (page: Page, run?: 'second') =>
   Object.values(await readDrawnLogs(page, run)).map((terms) => terms.at(-1))
 
-test('`show log` draws the Logs view on the stage, and no figure beside it', async ({ page, site }) => {
+test('`show logs` draws the Logs view on the stage, and no figure beside it', async ({ page, site }) => {
   await page.goto(`${site}#scene=up-to-date-log&step=2`)
   await waitForStep(page)
   await expect.poll(() => readLastTerms(page)).toEqual([2, 3, 3])

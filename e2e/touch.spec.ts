@@ -82,7 +82,7 @@ test('the panel sheet is resized with its handle, and keeps its height after a r
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&play=0&panel=log`)
+  await page.goto(`${site}#v=1&play=0&panel=server-log`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const handle = page.getByRole('separator', { name: 'Panel height' })
   const before = Number(await handle.getAttribute('aria-valuenow'))

@@ -82,11 +82,6 @@ export function galleryPath(lang: string): string {
   return `guide/${lang}/gallery.html`
 }
 
-/** The view of an embedded playground: the cluster, its logs, or one member's storage, in full or only its WAL or revisions. */
-export type PlaygroundView = NonNullable<EtcdScopeAttributes['view']>
-
-export const PLAYGROUND_VIEWS: readonly PlaygroundView[] = ['cluster', 'logs', 'wal', 'revisions', 'inside']
-
 /**
  * A copy of `embed.html`. Hosts with clean URLs redirect a `.html` file, sometimes to where its relative URLs break, but serve
  * a `.htm` file as it is. It is only the fallback, because a server that does not know that extension starts a download.

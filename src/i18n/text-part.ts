@@ -8,10 +8,10 @@ import type { Claim, ClaimOfKind } from '../model/claims/claim.ts'
 import type { ExplainableEventKind } from '../model/events/event-specs.ts'
 import type { StorageEventKind } from '../model/events/storage-topics.ts'
 import type { ClusterCondition } from '../model/frames/cluster-condition.ts'
-import type { CloseUp } from '../model/frames/storage.ts'
 import type { RequestObstacle, RequestVerdict } from '../model/frames/world.ts'
 import type { Consequence } from '../model/frames/consequence.ts'
 import type { StepCaptionFacts } from '../model/steps/captions.ts'
+import type { ViewName } from '../model/view.ts'
 
 /**
  * A typed span of a caption, so that one caption can be rendered in color, with links, for screen readers or as plain
@@ -237,7 +237,7 @@ export interface StateTexts {
   /** The hint for each view of a healthy cluster. `member` is the opened one. */
   readonly hints: Readonly<
     Record<
-      'cluster' | 'logs' | 'sequence' | CloseUp,
+      ViewName,
       StateClaimTemplate<{ readonly leader: Name; readonly term: number; readonly member: Name }>
     >
   >

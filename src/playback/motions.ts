@@ -3,7 +3,7 @@
  * at which a story stops within one, are derived from it here (docs/pacing.md).
  */
 import type { TraceEventKind } from '../model/events/trace.ts'
-import type { CloseUp } from '../model/frames/storage.ts'
+import type { CloseUp } from '../model/view.ts'
 
 /** A close-up that has phases of its own. The overview plays those of `wal` and `revisions` at the same time. */
 export type InsideView = Exclude<CloseUp, 'inside'>

@@ -42,7 +42,7 @@ export function buildStillFrameDrawing(
     size: { width: width / scale, height: height / scale },
     inside: {
       member: inside.storage.member,
-      focus: inside.focus,
+      kind: inside.kind,
       key: inside.key,
       commands: inside.commands,
       excerpt: inside.excerpt,

@@ -135,7 +135,7 @@ test('a story opened by its URL closes to Learn, but not by Escape once the user
 })
 
 test('a story without a figure shows the panels only on request', async () => {
-  const page = await openPage('#scene=two-leaders&panel=log', STILL)
+  const page = await openPage('#scene=two-leaders&panel=server-log', STILL)
   expect(page.getByRole('tab', { name: 'Server log', selected: true })).toBeVisible()
   await page.user.click(getNextButton(page))
   expect(page.queryByRole('tabpanel')).toBeNull()

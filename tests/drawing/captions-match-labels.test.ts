@@ -17,7 +17,7 @@ function timesOf(kind: 'snapshot-saved' | 'wal-cut'): readonly number[] {
   const run = new SeekableRun(TRAFFIC_RECORDING, [])
   run.advance(posAtEndOfInstant(90_000_000), () => undefined)
   return run
-    .segmentsFor({ member: MEMBER, focus: 'inside' })
+    .segmentsFor({ member: MEMBER, kind: 'inside' })
     .flatMap(({ keyEvents }) => keyEvents)
     .flatMap(({ event }) => (event.kind === kind ? event.at : []))
 }

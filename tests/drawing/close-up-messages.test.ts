@@ -17,7 +17,7 @@ const PUT: Input = {
   request: { verb: 'put', key: 'city', value: 'paris' },
   to: ['n1'],
 }
-const INSIDE = { member: 'n1', focus: 'wal', entry: null, key: null, line: null } as const
+const INSIDE = { member: 'n1', kind: 'wal', entry: null, key: null, line: null } as const
 /** A lower message, in pixels, is a dot or a blank chip, which may pass under another. */
 const MIN_OPEN_HEIGHT = 16
 

@@ -2,7 +2,6 @@ import { beforeAll, describe, expect, test } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
 import { PACING_HORIZON_MICROS } from '../../src/model/frames/episode.ts'
-import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
 import { type Box, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
 import { listDrawnItems, type MarkItem } from '../../src/renderer/graphics/mark.ts'
@@ -17,6 +16,7 @@ import { TRAFFIC_RECORDING } from '../support/runs.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
 import { allStoryCaptions } from '../../src/story/story.ts'
 import { compileStory } from '../../src/web/session/story/compile-story.ts'
+import { CLOSE_UPS, type CloseUp } from '../../src/model/view.ts'
 
 /** The rules that all close-ups share. Each has a test of its own for what it shows and how it moves. */
 
@@ -61,7 +61,7 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
       for (const size of [STAGES.desktop, STAGES.phone]) {
         const items = listDrawnItems(drawCloseUp(sample, focus, { size, isResting: true }))
         const params = { members: ['n3'], groups: null, size, reserved: TABS, canAct: false }
-        const { area } = layoutCloseUp({ ...params, member: 'n3', focus }, [[0]]).closeUp.space
+        const { area } = layoutCloseUp({ ...params, member: 'n3', kind: focus }, [[0]]).closeUp.space
         expect((area.width * area.height) / (size.width * size.height), `${size.width} px`).toBeGreaterThan(
           0.55,
         )
@@ -100,7 +100,7 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
       at,
       viewMs,
       storage,
-      inside: { member: 'n3', focus: shown, entry: null, key: null, line: null },
+      inside: { member: 'n3', kind: shown, entry: null, key: null, line: null },
     })
     const others = [{ at, viewMs, storage }, ...CLOSE_UPS.filter((one) => one !== focus).map(viewOf)]
     for (const other of others)
@@ -140,8 +140,9 @@ test.each(DEMO_RESULTS)(
       emphasis: captions[i]?.emphasis ?? null,
     }))
     const own = isWhatIf ? steps.slice(story.steps.length) : steps.slice(0, story.steps.length)
-    const drawn = own.map(({ recording, to, view: { inside, focus, storyKey: key = null }, emphasis }) => {
-      if (inside == null || focus == null) throw new Error('not a close-up')
+    const drawn = own.map(({ recording, to, view: { stage, storyKey: key = null }, emphasis }) => {
+      if (stage?.member == null) throw new Error('not a close-up')
+      const { member: inside, kind: focus } = stage
       const [sample] = samplePlayback(recording!, {
         from: to.at,
         // Pacing looks this far ahead. A request that is still open at the end would count as stuck.

@@ -22,7 +22,7 @@ import { rotateColumns } from '../support/scale.ts'
 import { findMotionProblems, MAX_FADE } from '../support/motion-problems.ts'
 
 const [START, GAP] = [3_000_000, 130_000]
-const INSIDE = { member: 'n1', focus: 'db', entry: null, key: null, line: null } as const
+const INSIDE = { member: 'n1', kind: 'db', entry: null, key: null, line: null } as const
 const SIZES = [
   { width: 1182, height: 548 },
   { width: 720, height: 400 },

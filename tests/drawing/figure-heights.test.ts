@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 
 import { LANGS, type Lang } from '../../src/base/lang.ts'
-import { PLAYGROUND_VIEWS } from '../../src/embed/frame-url.ts'
 import {
   DEFAULT_HEIGHT,
   DEMO_HEIGHTS,
@@ -14,6 +13,7 @@ import { textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { playStoryFigure, playPlaygroundFigure, type FigureFrame } from '../support/figure-playback.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { DEMO_IDS } from '../support/demos.ts'
+import { PLAYGROUND_VIEWS } from '../../src/model/view.ts'
 
 /** A phone, the narrowest column that keeps every word, and the columns of common documentation themes. */
 const WIDTHS = [360, 600, 688, 900]

@@ -1,7 +1,7 @@
 import { sum } from 'd3'
 import { expect, test } from 'vitest'
 
-import { CLOSE_UPS, type StorageStep } from '../../src/model/frames/storage.ts'
+import type { StorageStep } from '../../src/model/frames/storage.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { groupByInstant } from '../../src/playback/episodes/key-events.ts'
 import { REST_MS, SETTLE_MS, type InsideView } from '../../src/playback/motions.ts'
@@ -12,6 +12,7 @@ import { describeChange, type StorageChange } from '../../src/renderer/storage/s
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
+import { CLOSE_UPS } from '../../src/model/view.ts'
 
 /** Compares the holds that src/playback/motions.ts derives with the phases that the renderer really plays. */
 
@@ -41,7 +42,7 @@ function changeAt(steps: readonly StorageStep[], at: number): StorageChange | nu
 
 test.each(['n1', 'n3'])('inside %s, no hold is shorter than the motion of its event', (member) => {
   const run = new SeekableRun(recording, [])
-  const recorder = new StorageRecorder(run, { member, focus: 'inside' })
+  const recorder = new StorageRecorder(run, { member, kind: 'inside' })
   const steps = [...recorder.recent]
   let traced = run.sim.trace.length
   run.advance(posAtEndOfInstant(end), (sim) => {
@@ -51,7 +52,7 @@ test.each(['n1', 'n3'])('inside %s, no hold is shorter than the motion of its ev
   })
   const [checked, tooShort] = [new Set<string>(), new Set<string>()]
   for (const focus of CLOSE_UPS)
-    for (const { keyEvents, to } of run.segmentsFor({ member, focus }))
+    for (const { keyEvents, to } of run.segmentsFor({ member, kind: focus }))
       for (const [{ event, holdMs }, ...others] of groupByInstant(
         keyEvents.filter(({ event, inside }) => inside !== undefined && event.at < (to?.at ?? end)),
       )) {

@@ -33,7 +33,7 @@ const MAX_MOVE = 40
 
 function draw(sample: PlaybackSample, overrides: Partial<StageOptions & StageMoment> = {}): readonly Mark[] {
   const { world, events, at, viewMs, storage } = sample
-  const inside = { member: MEMBER, focus: 'inside', entry: null, key: null, line: null } as const
+  const inside = { member: MEMBER, kind: 'inside', entry: null, key: null, line: null } as const
   return drawTestStage(world, { events, at, viewMs, storage, inside, size: SIZES[0], ...overrides }).marks
 }
 
@@ -66,7 +66,7 @@ test('nothing inside a member pops or jumps, and a seek gives the same frame as 
         for (const { item } of marks) if (item !== undefined) kinds.add(item.kind)
         if (drawnCount++ % 50 !== 0) return marks
         run.moveTo(posAtEndOfInstant(Math.floor(sample.at)))
-        const storage = new StorageRecorder(run, { member: MEMBER, focus: 'inside' }).recent
+        const storage = new StorageRecorder(run, { member: MEMBER, kind: 'inside' }).recent
         const sought = draw(sample, { storage })
         expect(JSON.stringify(sought), `seed ${seed} at ${sample.at}`).toBe(JSON.stringify(marks))
         return marks

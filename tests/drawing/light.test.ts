@@ -41,7 +41,7 @@ test.each([
   ['partition n1 n2 | n3; wait 1ms', 'partition timer log committed wal revision tea=iced'],
   ['wait until heartbeats go out; wait 2ms', 'heartbeat'],
   ['crash n1; wait until MsgVote is on its way; wait 2ms', 'candidate vote quorum'],
-  ['show log; etcdctl put tea cold; wait 1ms', 'client log committed quorum tea=hot'],
+  ['show logs; etcdctl put tea cold; wait 1ms', 'client log committed quorum tea=hot'],
   ['show revisions n1 tea', 'revision tombstone db index tea=hot'],
   ['show wal n1', 'wal segment snapshot db'],
   ['show inside n1', 'log wal segment db index tombstone'],
@@ -51,7 +51,7 @@ test.each([
 })
 
 test('a write lights up its own entries only', () => {
-  const lit = drawAfter('show log')
+  const lit = drawAfter('show logs')
   expect(lit('tea=hot').filter((id) => /^entry:n\d:\d+$/.test(id))).toHaveLength(3)
   expect(lit('tea=ho')).toEqual([])
 })

@@ -24,7 +24,7 @@ describe.each(MEMBERS.map((name, i) => [name, MEMBERS.at(i - 1)!]))('with %s and
     ...['put tea hot  # fails', 'get tea --consistency=s', 'put tea cold'].map(
       (command, i) => `\netcdctl --endpoints=${endpoints[i]!} ${command}`,
     ),
-    '\nshow log\nheal\nwait 200ms',
+    '\nshow logs\nheal\nwait 200ms',
     '\nshow terms with votedFor\nwait 1ms',
   ]
   const story = playStoryOrThrow(

@@ -11,7 +11,7 @@ const RUN_MICROS = 3_000_000
 const VIEWS: readonly (readonly [string, Partial<StageOptions>])[] = [
   ['ring', {}],
   ['logs', { logs: { notation: false, end: null, entry: null } }],
-  ['inside', { inside: { member: 'n1', focus: 'inside', entry: null, key: null, line: null } }],
+  ['inside', { inside: { member: 'n1', kind: 'inside', entry: null, key: null, line: null } }],
 ]
 
 test.each(VIEWS)('reusing marks from earlier frames changes nothing in the %s view', (_, view) => {

@@ -45,7 +45,7 @@ function record(lines: readonly string[], workload = 0): { recording: Recording;
 }
 
 function stepAt(run: SeekableRun, cursor: RevisionsCursor = {}, member = MEMBER): StorageStep {
-  return new StorageRecorder(run, { member, focus: 'revisions', cursor }).recent.at(-1)!
+  return new StorageRecorder(run, { member, kind: 'revisions', cursor }).recent.at(-1)!
 }
 
 /** Runs lines, and returns a function that lists the texts of the drawn items whose ID starts with a prefix. */
@@ -270,7 +270,7 @@ function draw(
 ): readonly Mark[] {
   const inside = {
     member: MEMBER,
-    focus: 'revisions',
+    kind: 'revisions',
     entry: null,
     key: null,
     line: null,
@@ -346,7 +346,7 @@ describe('how the revisions close-up looks', () => {
           { kind: 'read', key: '', revision: revision - (n % 7) },
           { kind: 'compact', revision },
         ] as const
-        const inside = { member: MEMBER, focus: 'revisions', entry: null, canAct: true } as const
+        const inside = { member: MEMBER, kind: 'revisions', entry: null, canAct: true } as const
         const viewed = { ...inside, key: lanes[n % 5]?.key ?? null, line: lines[n % 3] ?? null }
         for (const size of rotateColumns(Math.floor(n / 2), sizes)) {
           const still = { ...sample, storage: sample.storage.slice(-1) }

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { playBuiltInStory } from '../support/play-story.ts'
 import { findMissingSubjects, listWrittenKeys } from '../support/caption-subjects.ts'
 import { LANGS } from '../../src/base/lang.ts'
-import { PLAYGROUND_VIEWS } from '../../src/embed/frame-url.ts'
 import { listDrawnItems, textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { NARROW_POSTER_SIZE, POSTER_SIZE } from '../../src/renderer/poster/poster.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
@@ -11,6 +10,7 @@ import { isFaqEntry, pageNameToStoryRef } from '../../src/story/story-ref.ts'
 import { drawPlaygroundPoster } from '../../src/node/prerender/figure-files.ts'
 import { drawStepPoster } from '../../src/renderer/poster/step-poster.ts'
 import { getStoryStills } from '../support/story-stills.ts'
+import { PLAYGROUND_VIEWS } from '../../src/model/view.ts'
 
 /** The IDs of the text in a figure and under two runs. */
 const FIGURE_ID = /^(second:)?(figure|about|is):\d+$/

@@ -104,6 +104,6 @@ test.each(['revisions', 'db'] as const)(
     expect(findLink()?.label).toBe('Defragment')
     findLink()?.onClick()
     await playFor(10_000)
-    expect([findLink(), session.store.getState().view.focus]).toEqual([null, 'db'])
+    expect([findLink(), session.store.getState().view.stage.kind]).toEqual([null, 'db'])
   },
 )

@@ -20,10 +20,11 @@ import {
   type MemberAction,
 } from '../../src/web/ui/selection-card/member-actions.ts'
 import { useCloseUpActions } from '../../src/web/ui/stage/inside/use-close-up-actions.ts'
-import { listActions, PRESETS, VIEWS } from '../support/captions/random-play.tsx'
+import { listActions, PRESETS } from '../support/captions/random-play.tsx'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
 import { renderHook } from '../support/static-session.tsx'
+import { VIEW_NAMES } from '../../src/model/view.ts'
 
 async function open(recording = DEFAULT_RECORDING): Promise<Session> {
   const { session } = await driveSession({ recording, play: false })
@@ -180,7 +181,7 @@ test('each step has the view of its action, also after an undo', async () => {
     if (view === 'db') await session.undo()
   }
   const { text } = await copyAndVerify(session)
-  expect(text.match(/^(show|write) .*/gm)).toEqual(['show log', 'show wal n2', 'write 10', 'show cluster'])
+  expect(text.match(/^(show|write) .*/gm)).toEqual(['show logs', 'show wal n2', 'write 10', 'show cluster'])
 })
 
 test.each(["it's #1", '"a # b"', '$n1 {leader} **', '```', 'a\n```\nb', '--help', '', '茶 \\'])(
@@ -294,7 +295,7 @@ test('random runs with undo verify, and end as the page does', async () => {
     const pace = seed % 2 === 0 ? 'patient' : 'hasty'
     for (const length = 2 + rng.below(7); session.store.getState().run.userActions.length < length;) {
       const { world } = session.store.getState().moment!
-      if (rng.chance(1, 5)) session.switchView(rng.pick(VIEWS), rng.pick(world.members).name)
+      if (rng.chance(1, 5)) session.switchView(rng.pick(VIEW_NAMES), rng.pick(world.members).name)
       await rng.pick(listActions(session, world, rng))()
       await wait(session, pace === 'patient' ? 3000 + rng.below(4000) : rng.below(rng.pick([1, 100, 2000])))
       if (rng.chance(1, 6)) await session.undo()

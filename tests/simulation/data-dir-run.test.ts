@@ -115,7 +115,7 @@ describe('running a real data dir in the simulator', () => {
     const run = new SeekableRun(recordingOf(configFromFiles(filesOf('b-three'))), [], { isPaced: false })
     for (const pos of [START_POS, posAtEndOfInstant(3_000_000)]) {
       run.moveTo(pos)
-      const step = new StorageRecorder(run, { member: run.sim.members[0]!.name, focus: 'inside' }).recent.at(
+      const step = new StorageRecorder(run, { member: run.sim.members[0]!.name, kind: 'inside' }).recent.at(
         -1,
       )!
       expect(step.view.db?.rows.length).toBeGreaterThan(0)

@@ -40,8 +40,8 @@ async function openEmbed(settings: Partial<EmbedSettings>, view: View = {}, name
     view: () => session.store.getState().view,
     /** Returns what identifies the picture. */
     picture: () => {
-      const { stage, inside, focus } = session.store.getState().view
-      return { hash: session.traceHash(), stage, inside, focus, step: status().step }
+      const { stage } = session.store.getState().view
+      return { hash: session.traceHash(), stage, step: status().step }
     },
     scrub: async (progress: number) => {
       embed.scrub(progress)

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { BURST_MICROS } from '../../src/model/input/burst.ts'
 import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
-import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
 import { STORAGE_CLAIMS } from '../support/captions/storage-claims.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
@@ -14,6 +13,7 @@ import { recordStorageScript } from '../support/storage-script.ts'
 import { defaultPatchRelease, MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
 import { rotateColumns } from '../support/scale.ts'
+import { CLOSE_UPS, type CloseUp } from '../../src/model/view.ts'
 
 /**
  * Checks that an opened member's captions are true of the frame that they appear in. `tests/support/claims` verifies their
@@ -87,7 +87,7 @@ function playWrites(
   }
   const run = new SeekableRun(recording, [])
   run.advance(posAtEndOfInstant(START + 3_000_000), () => undefined)
-  const segments = run.segmentsFor({ member, focus: 'inside' })
+  const segments = run.segmentsFor({ member, kind: 'inside' })
   const pacing = buildPlaybackPacing(segments, true)
   const events = segments
     .slice(1)

@@ -18,7 +18,7 @@ const SECOND = 1_000_000
 
 /** Plays on to `at` with a member open, as the worker does. Returns all its steps, starting with the recent ones. */
 function playOpened(run: SeekableRun, member: string, at: number): readonly StorageStep[] {
-  const recorder = new StorageRecorder(run, { member, focus: 'inside' })
+  const recorder = new StorageRecorder(run, { member, kind: 'inside' })
   const steps = [...recorder.recent]
   let traced = run.sim.trace.length
   run.advance(posAtEndOfInstant(at), (sim) => {
@@ -46,7 +46,7 @@ describe('the inside view of random runs with faults', () => {
         const input = recording.inputs.find(({ pos }) => pos.at > from)
         const steps = playOpened(run, member, (input?.pos.at ?? from) + rng.below(60_000))
         const last = steps.at(-1)!
-        const [first, ...recent] = new StorageRecorder(run, { member, focus: 'inside' }).recent
+        const [first, ...recent] = new StorageRecorder(run, { member, kind: 'inside' }).recent
         const split = steps.findLastIndex(({ pos }) => comparePos(pos, first!.pos) <= 0)
         const played = [steps[split]!.view, ...steps.slice(split + 1)]
         expect(JSON.stringify([first!.view, ...recent]), `seed ${seed}`).toBe(JSON.stringify(played))
@@ -130,7 +130,7 @@ describe('the inside view of one member', () => {
   test('a wiped member is empty, and one that does not exist has no steps', () => {
     const { run, last } = play([crash, { kind: 'wipe', member: 'n1' }])
     expect(last.view).toMatchObject({ memory: null, wal: { segments: [] }, db: null, snapshot: null })
-    expect(new StorageRecorder(run, { member: 'n9', focus: 'inside' }).recent).toEqual([])
+    expect(new StorageRecorder(run, { member: 'n9', kind: 'inside' }).recent).toEqual([])
   })
 
   test('damaged files are shown as far as they can be read', () => {

@@ -8,6 +8,7 @@ import type { Session } from '../../src/web/session/session.ts'
 import { selectIsTrafficOn } from '../../src/web/session/store/app-state.ts'
 import { LEARN_ROUTE } from '../../src/web/session/pages/route.ts'
 import { YOUNG_RECORDING, YOUNG_POS, TRAFFIC_RECORDING } from '../support/runs.ts'
+import { createView } from '../../src/model/view.ts'
 
 let session: Session
 let driver: SessionDriver
@@ -35,14 +36,14 @@ test('the opened member gives way to the leader when its addition is undone, and
   await playUntil(() => statusOf('n6') === 'running')
   session.lookInside('n6')
   await session.undo()
-  expect(state().view.inside).toBe('n3')
+  expect(state().view.stage.member).toBe('n3')
   session.navigate(LEARN_ROUTE)
-  expect(state().view.inside).toBeNull()
+  expect(state().view.stage.member).toBeNull()
   await session.step(0, 'event')
 })
 
 test('leaving the inside view does not move a run that is being loaded', async () => {
-  await open({ view: { inside: 'n1' }, play: false })
+  await open({ view: { stage: createView('inside', 'n1') }, play: false })
   session.lookInside(null)
   await session.load(YOUNG_RECORDING, YOUNG_POS)
   await session.step(0, 'event')
@@ -51,7 +52,7 @@ test('leaving the inside view does not move a run that is being loaded', async (
 
 test('a pause during a fast-forward does not end it', async () => {
   // Without traffic, the next event would be the expiry itself.
-  await open({ recording: TRAFFIC_RECORDING, view: { inside: 'n1' } })
+  await open({ recording: TRAFFIC_RECORDING, view: { stage: createView('inside', 'n1') } })
   const hasExpired = watchFor(({ kind }) => kind === 'lease-expired')
   await session.actOnStorage('lease', 'n1')
   await playUntil(() => state().notice?.text.includes('Fast-forwarding') === true)
@@ -149,7 +150,7 @@ test('the traffic switch starts and stops background writes', async () => {
 })
 
 test('an action during a hold ends it, and can still come between a write and its fsync', async () => {
-  await open({ view: { inside: 'n3' } })
+  await open({ view: { stage: createView('inside', 'n3') } })
   await session.act({
     kind: 'client',
     client: 'you',

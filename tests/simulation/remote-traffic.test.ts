@@ -106,7 +106,7 @@ function pick(request: ClientRequest, others: readonly RecordedInput[], opened: 
   return { worker, number, sentAt, run, stages }
 }
 
-test.each([null, { member: 'n1', focus: 'inside' } as const])(
+test.each([null, { member: 'n1', kind: 'inside' } as const])(
   'a picked write plays as an isolated one in the view %o',
   (opened) => {
     const { worker, number, sentAt, run, stages } = pick(put('red'), steadyPuts(3, 50), opened)
@@ -143,7 +143,7 @@ test.each([null, { member: 'n1', focus: 'inside' } as const])(
 
 test('the inside view shows a picked read, although later requests follow it', () => {
   const get = { verb: 'get', key: 'color', serializable: false } as const
-  const { run, number } = pick(get, steadyPuts(3, 50), { member: 'n1', focus: 'revisions' })
+  const { run, number } = pick(get, steadyPuts(3, 50), { member: 'n1', kind: 'revisions' })
   expect(run.storage.findLast(({ view }) => view.memory?.read != null)?.view.memory?.read).toMatchObject({
     request: number,
     key: 'color',
@@ -190,7 +190,7 @@ test('the inside view shows a remote client’s read', () => {
     kind: 'load',
     recording,
     at: at(5),
-    opened: { member: 'n1', focus: 'inside' },
+    opened: { member: 'n1', kind: 'inside' },
   })
   expect(storage.at(-1)?.view.memory?.read).toMatchObject({ key: 'color', revision: 2 })
 })

@@ -14,6 +14,7 @@ import { viewOfCaption } from '../../src/web/session/story/compile-story.ts'
 import { moveRevisionLine, selectKeyToRead } from '../../src/web/ui/stage/inside/revision-line.ts'
 import { selectedKeyText, selectionOf } from '../../src/web/ui/stage/inside/inside-selection.ts'
 import { spawnInProcessWorker } from '../support/in-process-worker.ts'
+import { createView } from '../../src/model/view.ts'
 
 /** Writes revisions 2 to 41. */
 const WRITES = Array.from({ length: 40 }, (_, i) => `etcdctl put key${i} v`)
@@ -44,7 +45,7 @@ async function openAfter(lines: readonly string[]): Promise<void> {
     spawn: spawnInProcessWorker,
     recording: { ...DEFAULT_RECORDING, config, inputs: runner.inputs },
     at: posAtEndOfInstant(runner.sim.pos.at),
-    view: { inside: 'n1', focus: 'revisions' },
+    view: { stage: createView('revisions', 'n1') },
     play: false,
   })
   await session.settled()

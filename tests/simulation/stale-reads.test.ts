@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 
 import { Rng } from '../../src/base/rng.ts'
 import type { TraceEvent, TraceEventOf } from '../../src/model/events/trace.ts'
-import { CLOSE_UPS } from '../../src/model/frames/storage.ts'
 import type { ClientRequest } from '../../src/model/input/client-request.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
@@ -15,6 +14,7 @@ import { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { coveringSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
+import { VIEW_NAMES } from '../../src/model/view.ts'
 
 type Reply = TraceEventOf<'client-done'>
 
@@ -113,25 +113,22 @@ test('a console read is stale after a range was deleted, but not once that is un
   session.dispose()
 })
 
-test.each(['cluster', 'logs', 'sequence', ...CLOSE_UPS] as const)(
-  'the %s view captions the result of each kind of read',
-  async (view) => {
-    const { session, playFor, playUntil } = await driveSession()
-    const msUntil = (text: string) =>
-      playUntil(() => computeCaption(session, 'en', { isPaused: false }).text.includes(text))
-    session.switchView(view, 'n2')
-    await session.readSample('n2')
-    await msUntil('a majority confirmed the leader')
-    await session.readSample('n2', { serializable: true })
-    await msUntil('n2 returned rome from its own copy')
-    await session.isolate('n2')
-    await session.writeSample('n3')
-    await playFor(7000)
-    await session.readSample('n2')
-    expect(await msUntil('n2 cannot reach a majority')).toBeLessThan(2000)
-    await session.readSample('n2', { serializable: true })
-    await msUntil('which was stale')
-    await msUntil('n2 could not confirm that its copy was up to date')
-    session.dispose()
-  },
-)
+test.each(VIEW_NAMES)('the %s view captions the result of each kind of read', async (view) => {
+  const { session, playFor, playUntil } = await driveSession()
+  const msUntil = (text: string) =>
+    playUntil(() => computeCaption(session, 'en', { isPaused: false }).text.includes(text))
+  session.switchView(view, 'n2')
+  await session.readSample('n2')
+  await msUntil('a majority confirmed the leader')
+  await session.readSample('n2', { serializable: true })
+  await msUntil('n2 returned rome from its own copy')
+  await session.isolate('n2')
+  await session.writeSample('n3')
+  await playFor(7000)
+  await session.readSample('n2')
+  expect(await msUntil('n2 cannot reach a majority')).toBeLessThan(2000)
+  await session.readSample('n2', { serializable: true })
+  await msUntil('which was stale')
+  await msUntil('n2 could not confirm that its copy was up to date')
+  session.dispose()
+})

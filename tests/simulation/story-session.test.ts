@@ -344,6 +344,6 @@ test('a story opens the member that it names, even if the previous run has no su
   const session = await openStory({ kind: 'scene', id: 'single-server' })
   session.openStory({ kind: 'lesson', id: 'crash-recovery' })
   await waitForStep(session)
-  expect(session.store.getState().view.inside).toBe('n3')
+  expect(session.store.getState().view.stage.member).toBe('n3')
   expectShown(session)
 })

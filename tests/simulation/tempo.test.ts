@@ -11,12 +11,12 @@ import { planAddMember } from '../../src/worker/plan/membership.ts'
 import { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { coveringSeeds } from '../support/seeds.ts'
-import { CLOSE_UPS } from '../../src/model/frames/storage.ts'
 import { afterHold } from '../../src/model/playhead-time.ts'
 import { sampleWrite } from '../../src/worker/plan/storage-actions.ts'
 import { findRequestObstacle } from '../../src/model/frames/request-obstacle.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { caseCount } from '../support/scale.ts'
+import { CLOSE_UPS } from '../../src/model/view.ts'
 
 /** Measures how long the reader waits after each action at the Auto speed, in seconds of playback (docs/pacing.md). */
 
@@ -242,7 +242,7 @@ test.each(STUCK_ROWS)(
       while (explainedAt < deadline && findRequestObstacle(...lookAt(explainedAt)) === null)
         explainedAt += 5000
       expect(lookAt(deadline + SECOND)[0]).toMatchObject({ doneAt: deadline, verdict: { kind: 'blocked' } })
-      return [null, ...CLOSE_UPS.map((focus) => ({ member: leader, focus }))].map((opened) => {
+      return [null, ...CLOSE_UPS.map((focus) => ({ member: leader, kind: focus }))].map((opened) => {
         const pacing = buildPlaybackPacing(run.segmentsFor(opened), true)
         const between = (start: number, end: number): number =>
           (pacing.viewMs(end) - pacing.viewMs(start)) / 1000
@@ -273,7 +273,7 @@ test('a write has been shown within 6.5 s in a close-up, and within 13 s in the 
   })
   for (const focus of CLOSE_UPS) {
     const seconds = writes.map(({ run, member, clickedAt }) => {
-      const segments = run.segmentsFor({ member, focus })
+      const segments = run.segmentsFor({ member, kind: focus })
       const last = segments.at(-1)!.keyEvents.findLast(({ inside }) => inside !== undefined)!
       const pacing = buildPlaybackPacing(segments, true)
       return (pacing.viewMs(afterHold(last.event.at)) - pacing.viewMs(clickedAt)) / 1000

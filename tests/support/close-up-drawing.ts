@@ -1,5 +1,4 @@
 import type { Lang } from '../../src/base/lang.ts'
-import type { CloseUp } from '../../src/model/frames/storage.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
 import { overlapArea, type Box } from '../../src/renderer/graphics/geometry.ts'
 import { STILL_OPTIONS, type InsideOptions } from '../../src/renderer/shared/input.ts'
@@ -10,6 +9,7 @@ import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
 import type { PlaybackSample } from './playback-samples.ts'
 import { NO_EMPHASIS, type Emphasis } from '../../src/model/frames/emphasis.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
+import type { CloseUp } from '../../src/model/view.ts'
 
 /** The playground's stage at 1366x768, the same with Details open, and at 390x844. */
 export const STAGES = {
@@ -47,7 +47,7 @@ export function drawCloseUp(
       electionMicros: 1_000_000,
       isStill: isResting,
       emphasis,
-      inside: { member, focus, entry: null, key: null, line: null, ...inside },
+      inside: { member, kind: focus, entry: null, key: null, line: null, ...inside },
     },
     {
       world,

@@ -173,7 +173,7 @@ function observe(session: Session) {
     playback: session.modes.getSnapshot().value.playback,
     speed: playback.speed,
     status: status.kind,
-    view: [view.stage, view.inside, view.focus],
+    view: view.stage,
     route,
     isParked: parkedRun !== null,
     player: [session.player.getSnapshot().value, session.player.getSnapshot().context.index],

@@ -1,9 +1,7 @@
 /** Plays the figures that a page can embed, and draws them as their frame does. */
 import type { Lang } from '../../src/base/lang.ts'
-import type { PlaygroundView } from '../../src/embed/frame-url.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
 import { createEmphasis, listFreePlayParts } from '../../src/model/frames/emphasis.ts'
-import { isCloseUp } from '../../src/model/frames/storage.ts'
 import type { Mark } from '../../src/renderer/graphics/mark.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
@@ -11,13 +9,15 @@ import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
 import { buildStageDrawing } from '../../src/renderer/stage-drawing.ts'
 import { STILL_OPTIONS } from '../../src/renderer/shared/input.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../src/story/guide/embedded-playgrounds.ts'
-import { selectDrawnMember } from '../../src/web/session/inside-member.ts'
+import { selectDrawnView } from '../../src/web/session/inside-member.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { listReservedBoxes } from '../../src/web/ui/stage/controls/reserved-boxes.ts'
 import { currentStageMoment } from '../../src/web/ui/stage/stage-moment.ts'
 import { driveSession, FRAME_MS } from './session-driver.ts'
 import type { StoryUrlRef } from '../../src/story/story-ref.ts'
 import { selectNarratedCaption } from '../../src/web/session/story/story-state.ts'
+import type { PlaygroundView } from '../../src/model/view.ts'
+import { getStoryView } from '../../src/story/page/side-view.ts'
 
 /** One frame of a figure. It can be drawn only during the call that receives it. */
 export interface FigureFrame {
@@ -68,11 +68,7 @@ export async function playPlaygroundFigure(
   const driver = await driveSession({
     recording,
     at,
-    view: {
-      stage: view === 'logs' ? 'logs' : 'cluster',
-      inside: sideView.args[0] ?? null,
-      focus: isCloseUp(view) ? view : 'inside',
-    },
+    view: { stage: getStoryView(sideView) },
   })
   const { session } = driver
   const write = ['write', 4000, () => session.writeSample()] as const
@@ -97,20 +93,20 @@ export async function playPlaygroundFigure(
 
 export function captureFrame(session: Session, label: string, isLast = false): FigureFrame {
   const state = session.store.getState()
-  const { stage, focus, storyKey: key } = state.view
+  const { storyKey: key } = state.view
   const emphasis = selectNarratedCaption(session.story.getSnapshot())?.emphasis ?? null
-  const [moment, member] = [currentStageMoment(session)!, selectDrawnMember(state)]
+  const [moment, view] = [currentStageMoment(session)!, selectDrawnView(state)]
   const draw: FigureFrame['draw'] = (size, lang, hasActions, isStill = false) => {
-    const hasStatus = hasActions && member === null
+    const hasStatus = hasActions && view.member === null
     const reserved = listReservedBoxes(size, { hasStatus, hasTabs: false, hasNotation: false })
     const inside =
-      member === null ? undefined : { member, focus, key, entry: null, line: null, canAct: hasActions }
+      view.member === null ? undefined : { ...view, key, entry: null, line: null, canAct: hasActions }
     const options = {
       ...STILL_OPTIONS,
       size,
       reserved,
       inside,
-      logs: stage === 'logs' ? { notation: false, end: null, entry: null } : undefined,
+      logs: view.kind === 'logs' ? { notation: false, end: null, entry: null } : undefined,
       emphasis: createEmphasis(hasActions ? { parts: listFreePlayParts(moment.world) } : emphasis),
       electionMicros: 1_000_000,
       isStill,

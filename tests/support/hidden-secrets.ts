@@ -36,7 +36,7 @@ export function expectSecretHidden(recording: Recording): void {
         kind: 'load',
         recording,
         at: posAtEndOfInstant(sentAt - 1),
-        opened: { member: 'n1', focus },
+        opened: { member: 'n1', kind: focus },
       })
       const batches = worker.play({ kind: 'simulate-ahead', playhead: reset.pos, until: at.at, grain: 0 })
       // The page needs the recording to save and share the run, and does not display it.

@@ -16,7 +16,7 @@ import { drawTestStage } from './worlds.ts'
 export function expectPictureToMatchFiles(run: SeekableRun, step: StorageStep): void {
   const { sim } = run
   const member = sim.member(step.view.member)
-  const inside = { member: member.name, focus: 'inside', entry: null, key: null, line: null } as const
+  const inside = { member: member.name, kind: 'inside', entry: null, key: null, line: null } as const
   // Placing the clients' cards would take most of the test's time.
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
   const { marks } = drawTestStage(world, {

@@ -1,7 +1,6 @@
 import type { Lang } from '../../src/base/lang.ts'
 import type { TraceEvent } from '../../src/model/events/trace.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
-import type { CloseUp } from '../../src/model/frames/storage.ts'
 import type { Flight, World } from '../../src/model/frames/world.ts'
 import type { UndoPoint } from '../../src/model/protocol/messages.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
@@ -16,6 +15,7 @@ import { UndoHistory } from '../../src/worker/actions/undo-history.ts'
 import { buildRunResetMessage } from '../../src/worker/frames/reset-message.ts'
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import type { StageMoment } from '../../src/renderer/shared/input.ts'
+import { type CloseUp, CLUSTER_VIEW } from '../../src/model/view.ts'
 
 /** The page's state in one frame of playback. */
 export interface PlaybackSample extends Required<Pick<StageMoment, 'storage'>> {
@@ -65,7 +65,7 @@ export function* samplePlayback(
 ): Generator<PlaybackSample> {
   const run = new SeekableRun(recording, [])
   run.moveTo(posAtEndOfInstant(from))
-  const opened = inside === null ? null : { member: inside, focus }
+  const opened = inside === null ? null : { member: inside, kind: focus }
   const recorder = opened && new StorageRecorder(run, opened)
   const reset = buildRunResetMessage(0, 'load', run, new UndoHistory(), recorder)
   const writer = new SimFrameBuilder(0, run, reset.world, recorder)
@@ -87,9 +87,7 @@ export function* samplePlayback(
           moment,
           run: { ...runState, segments, userActions },
           at,
-          stage: 'cluster',
-          inside,
-          focus,
+          stage: opened ?? CLUSTER_VIEW,
           pacing: head,
           speed,
           tempo: 1,

@@ -20,7 +20,7 @@ export function drawRevisions(
   const { member } = step.view
   const inside = {
     member,
-    focus: 'revisions',
+    kind: 'revisions',
     entry: null,
     key: null,
     line: null,

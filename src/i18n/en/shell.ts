@@ -107,7 +107,7 @@ export const panel = {
   close: 'Close Details',
   subject: 'Story',
   disk: 'Disk',
-  log: 'Server log',
+  'server-log': 'Server log',
   console: 'Console',
   covered: 'Hidden, because it would reveal the answer.',
   showWal: 'Show the WAL on the stage',

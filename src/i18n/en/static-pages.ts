@@ -1,4 +1,5 @@
 import { pluralize, formatList } from './phrases.ts'
+import type { PlaygroundView } from '../../model/view.ts'
 
 /** Facts about the cluster from which the alt text of a stage image is generated. */
 export interface AltTextFacts {
@@ -160,7 +161,7 @@ export const guidePages = {
   /** Link to the article on the page for browsers without JavaScript. */
   noscriptLink: 'How etcd works',
   /** The caption under the poster of an embedded playground. */
-  playground: (p: { view: 'cluster' | 'logs' | 'wal' | 'revisions' | 'inside' }) =>
+  playground: (p: { view: PlaygroundView }) =>
     ({
       cluster: 'A running etcd cluster. Write a key, crash a member or add one.',
       logs: 'The Raft logs of an etcd cluster. Crash a member, write keys and watch its log fall behind.',

@@ -101,7 +101,7 @@ export const panel: Catalog<'panel'> = {
   close: '关闭详情',
   subject: '故事',
   disk: '磁盘',
-  log: '服务器日志',
+  'server-log': '服务器日志',
   console: '控制台',
   covered: '这里会泄露答案。',
   showWal: '在画面中显示 WAL',

@@ -1,7 +1,7 @@
 import type { Name } from '../name.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { TraceEvent } from '../events/trace.ts'
-import type { CloseUp } from './storage.ts'
+import type { CloseUp } from '../view.ts'
 
 /**
  * How far ahead pacing looks, to slow down in advance. The pacing at a time is final once the run has been simulated this

@@ -3,22 +3,13 @@ import type { TraceEventKind } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { RevisionsCursor, RevisionsView } from './revisions.ts'
+import type { CloseUpView } from '../view.ts'
 
 /** The four structures of a member. `log` and `index` are in memory, and `wal` and `db` on disk. */
 export type StoragePart = 'log' | 'wal' | 'index' | 'db'
 
-/** The views of one member's storage, beside the members. `inside` is the overview of all four structures. */
-export const CLOSE_UPS = ['wal', 'revisions', 'db', 'inside'] as const
-export type CloseUp = (typeof CLOSE_UPS)[number]
-
-export function isCloseUp(view: string): view is CloseUp {
-  return CLOSE_UPS.some((one) => one === view)
-}
-
 /** A member that the stage shows from the inside, and its close-up. */
-export interface OpenedMember {
-  readonly member: Name
-  readonly focus: CloseUp
+export interface OpenedMember extends Pick<CloseUpView, 'kind' | 'member'> {
   readonly cursor?: RevisionsCursor
 }
 

@@ -1,8 +1,7 @@
-import type { Name } from '../name.ts'
 import type { PlayheadTime } from '../playhead-time.ts'
 import type { Pos } from '../position.ts'
-import type { CloseUp } from '../frames/storage.ts'
 import type { StepCaption } from './captions.ts'
+import type { CloseUpView } from '../view.ts'
 
 /** The stretch of a run that a step covers. The `at` of its positions is a `PlayheadTime`. */
 export interface StepSpan {
@@ -18,7 +17,7 @@ export interface PlannedStep extends StepSpan {
   /** Null for live narration. */
   readonly caption: StepCaption | null
   /** The close-up to open. Null keeps the current view. */
-  readonly view: { readonly inside: Name; readonly focus: CloseUp } | null
+  readonly view: CloseUpView | null
 }
 
 /** A part of a step that plays at a constant multiple of the automatic pace (docs/pacing.md). */

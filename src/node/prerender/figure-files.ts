@@ -1,6 +1,5 @@
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import type { PlaygroundView } from '../../embed/frame-url.ts'
 import {
   measureStageHeight,
   PLAYGROUND_HEIGHTS,
@@ -21,6 +20,7 @@ import {
   type PosterSizes,
 } from '../../renderer/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/story/stills.ts'
+import type { PlaygroundView } from '../../model/view.ts'
 
 /** The widths in px that a still is drawn for: a typical documentation column, and a phone's. */
 const WIDTHS = { wide: 688, narrow: 360 }

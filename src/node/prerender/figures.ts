@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import { figureName, PLAYGROUND_VIEWS, stillPath } from '../../embed/frame-url.ts'
+import { figureName, stillPath } from '../../embed/frame-url.ts'
 import { type FigureHeight, DEMO_HEIGHTS, DEFAULT_HEIGHT } from '../../embed/heights.ts'
 import { playgroundAttributes, type EmbedAttribute } from '../../embed/snippet.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
@@ -27,6 +27,7 @@ import type { FileContent } from '../static-files.ts'
 import { drawPlaygroundPoster, measureStill } from './figure-files.ts'
 import { buildHexPalettes } from './palette.ts'
 import { serializePoster, type SvgPoster } from './poster-svg.ts'
+import { PLAYGROUND_VIEWS } from '../../model/view.ts'
 
 /** A generated file: its path relative to the site's root, and a function that renders it. Rendering may play a story. */
 export type SiteFile = readonly [path: string, render: () => FileContent]

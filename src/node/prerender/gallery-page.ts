@@ -1,6 +1,6 @@
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import { figureName, PLAYGROUND_VIEWS, stillPath } from '../../embed/frame-url.ts'
+import { figureName, stillPath } from '../../embed/frame-url.ts'
 import {
   formatSnippet,
   INSTALL_PATH,
@@ -14,6 +14,7 @@ import { listDemos } from '../../story/guide/list-demos.ts'
 import { pageNameToStoryRef } from '../../story/story-ref.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { html, type SafeHtml, type StaticGuidePage } from './page-template.ts'
+import { PLAYGROUND_VIEWS } from '../../model/view.ts'
 
 const EMBED_COMMAND = 'npm run embed -- DIR'
 

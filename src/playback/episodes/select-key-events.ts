@@ -11,10 +11,9 @@ export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember |
       inside === undefined ||
       (opened !== null &&
         (inside.member ?? opened.member) === opened.member &&
-        (inside.onlyIn?.some((focus) => focus === opened.focus) ?? true)),
+        (inside.onlyIn?.includes(opened.kind) ?? true)),
   )
   if (opened === null) return own
-  const { focus } = opened
   const shown = new Set(own.map(({ inside }) => inside?.request))
   const distinct = own.filter(
     ({ event, inside }) => inside !== undefined || !isShownInside(event, opened, shown),
@@ -22,13 +21,13 @@ export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember |
   return distinct.flatMap((keyEvent) => {
     const { event, inside } = keyEvent
     // In the WAL, a write's record follows its request at once.
-    if (focus === 'wal' && event.kind === 'client-sent' && shown.has(event.request)) return []
+    if (opened.kind === 'wal' && event.kind === 'client-sent' && shown.has(event.request)) return []
     // A fatal exit holds in every view, so that the next write of a burst cannot cut it short.
     if (inside === undefined && event.kind === 'stopped') return keyEvent
     // A close-up has no callouts, so the cluster's decisions only need time to be read.
     if (inside === undefined)
       return { ...keyEvent, holdMs: 0, readMs: Math.max(keyEvent.readMs, keyEvent.holdMs) }
-    const holdMs = adaptHoldToCloseUp(event, keyEvent.holdMs, focus)
+    const holdMs = adaptHoldToCloseUp(event, keyEvent.holdMs, opened.kind)
     return holdMs === null ? [] : { ...keyEvent, holdMs }
   })
 }
@@ -36,7 +35,7 @@ export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember |
 /** Returns whether a member's storage events make a key event of the cluster redundant. They serve the requests `shown`. */
 function isShownInside(
   event: TraceEvent,
-  { member, focus }: OpenedMember,
+  { member, kind: closeUp }: OpenedMember,
   shown: ReadonlySet<number | undefined>,
 ): boolean {
   switch (event.kind) {
@@ -52,7 +51,7 @@ function isShownInside(
       if (event.what.verb === 'get' && (event.what.revision ?? 0) === 0) return false
       // The WAL shows that an entry is durable, but not what becomes of its request.
       return (
-        focus !== 'wal' &&
+        closeUp !== 'wal' &&
         event.status === 'ok' &&
         (shown.has(event.request) || ['compaction', 'defragment'].includes(event.what.verb))
       )

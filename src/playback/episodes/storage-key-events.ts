@@ -1,11 +1,11 @@
 import { isStorageEvent } from '../../model/events/storage-topics.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import type { CloseUp } from '../../model/frames/storage.ts'
 import { holdMsOf } from '../motions.ts'
 import type { StorageTiming } from '../../model/frames/episode.ts'
 import { isObjectKey } from '../../model/stored-objects.ts'
 import { isObjectEvent } from '../../model/application.ts'
+import type { CloseUp } from '../../model/view.ts'
 
 /** The kinds of storage event that can be key events. */
 const KINDS = [
@@ -166,10 +166,10 @@ export class StorageKeyEventTracker {
 }
 
 /** Converts an event's hold in the overview to its hold in any close-up, or returns null if the close-up does not show it. */
-export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, focus: CloseUp): number | null {
-  if (focus === 'revisions' && isObjectEvent(event))
-    return holdMsOf(focus, event.kind === 'applied' ? 'object-written' : 'object-response')
-  const fullMs = holdMsOf(focus, event.kind)
+export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, closeUp: CloseUp): number | null {
+  if (closeUp === 'revisions' && isObjectEvent(event))
+    return holdMsOf(closeUp, event.kind === 'applied' ? 'object-written' : 'object-response')
+  const fullMs = holdMsOf(closeUp, event.kind)
   // A repeat is shortened by the same factor.
   return fullMs === 0 ? null : (fullMs * holdMs) / holdMsOf('inside', event.kind)
 }

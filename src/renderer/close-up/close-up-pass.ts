@@ -1,4 +1,3 @@
-import type { CloseUp } from '../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { boxPath, ORIGIN } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
@@ -14,6 +13,7 @@ import type { CloseUpInput } from './input.ts'
 import { overviewMarks } from './overview.ts'
 import { revisionsCloseUpMarks } from './revisions/revisions-close-up.ts'
 import { walCloseUpMarks } from './wal/wal-close-up.ts'
+import type { CloseUp } from '../../model/view.ts'
 
 const PICTURES: Readonly<Record<CloseUp, (input: CloseUpInput) => readonly Mark[]>> = {
   wal: walCloseUpMarks,
@@ -51,23 +51,23 @@ export const closeUpPass: DrawPass = (context) => {
 }
 
 function pictureMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark[] {
-  const { member, focus, space, presence } = closeUp
+  const { member, kind, space, presence } = closeUp
   const steps = context.storage ?? []
   const marks = [
     ...titleMarks(closeUp, context),
-    ...(steps.at(-1)?.view.member === member ? PICTURES[focus]({ context, space, steps }) : []),
+    ...(steps.at(-1)?.view.member === member ? PICTURES[kind]({ context, space, steps }) : []),
   ]
   if (presence >= 1) return marks
   // While it fades, its IDs must not clash with the other view's, and its parts cannot be selected.
   return transformMarks(
-    marks.map((mark) => ({ ...mark, id: `fading:${focus}:${mark.id}`, item: undefined })),
+    marks.map((mark) => ({ ...mark, id: `fading:${kind}:${mark.id}`, item: undefined })),
     { ...ORIGIN, opacity: progressIn(PICTURE_FADE_IN, presence) },
   )
 }
 
 /** Says whose storage this is. Without the members beside it, the title has the member's status and power button, and stands for its disc. */
 function titleMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark[] {
-  const { member, focus, header, actionsWidth, space, notch } = closeUp
+  const { member, kind, header, actionsWidth, space, notch } = closeUp
   const { t, world } = context
   const view = notch === null ? world.members.find((one) => one.name === member) : undefined
   const place = placeTitleButton(closeUp)
@@ -77,7 +77,7 @@ function titleMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark
   const name = context.shorten(member)
   const room = header.width - actionsWidth - indent
   const style = { x: header.x + indent, y: header.y + header.height / 2 + 2 + BASELINE_EMS * size, size }
-  const texts = [t(`${focus}Of`, { name }), t(`${focus}OfBrief`, { name }), name]
+  const texts = [t(`${kind}Of`, { name }), t(`${kind}OfBrief`, { name }), name]
   const title = factLabel('panel:title', texts, room, { ...style, weight: WEIGHT.bold, fill: 'i1' })
   if (view === undefined) return title
   const statuses = statusTexts(view, context)

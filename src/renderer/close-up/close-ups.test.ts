@@ -4,9 +4,9 @@ import { drawCloseUp, STAGES } from '../../../tests/support/close-up-drawing.ts'
 import { samplePlayback } from '../../../tests/support/playback-samples.ts'
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import type { CloseUp } from '../../model/frames/storage.ts'
 import type { InsideOptions } from '../shared/input.ts'
 import { listDrawnItems } from '../graphics/mark.ts'
+import type { CloseUp } from '../../model/view.ts'
 
 const put = (key: string, value: string): ClientRequest => ({ verb: 'put', key, value })
 /** These become entries 5 to 12 and revisions 2 to 8. Each large value fills a segment, and entry 7 triggers a snapshot. */

@@ -10,7 +10,7 @@ const TABS = [{ x: 8, y: 8, width: 300, height: 48 }]
 function layOut(count: number, width: number, height: number, canAct: boolean) {
   const members = Array.from({ length: count }, (_, i) => `n${i + 1}`)
   const [size, reserved] = [{ width, height }, canAct ? TABS : []]
-  return layoutCloseUpStage({ members, groups: [['n1']], size, reserved, member: 'n1', focus: 'wal', canAct })
+  return layoutCloseUpStage({ members, groups: [['n1']], size, reserved, member: 'n1', kind: 'wal', canAct })
 }
 
 test.each([320, 363, 472, 600, 839, 1200])(

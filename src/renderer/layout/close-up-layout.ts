@@ -1,10 +1,10 @@
 import { scaleLinear } from 'd3'
 
 import type { Name } from '../../model/name.ts'
-import type { CloseUp } from '../../model/frames/storage.ts'
 import { clamp, lerpPoint, type Box, type Line, type Point } from '../graphics/geometry.ts'
 import { DISC_RADIUS, measureTopBar, type StageLayoutParams } from './layout-constraints.ts'
 import { assignSlots, fitDiscRadius, type Lineup } from './lineup.ts'
+import type { CloseUp } from '../../model/view.ts'
 
 /** The room that a close-up has, and the size of its text. Plain data, so it can be part of a layout's cache key. */
 export interface CloseUpSpace {
@@ -19,7 +19,7 @@ export interface CloseUpSpace {
 /** A close-up on the stage. All boxes are in stage pixels. */
 export interface CloseUpLayout {
   readonly member: Name
-  readonly focus: CloseUp
+  readonly kind: CloseUp
   readonly panel: Box
   /** The panel's first line, with the title and the actions. */
   readonly header: Box
@@ -34,7 +34,7 @@ export interface CloseUpLayout {
 
 export interface CloseUpParams extends StageLayoutParams {
   readonly member: Name
-  readonly focus: CloseUp
+  readonly kind: CloseUp
   /** Whether the user may act. The header then has buttons, except in the overview. */
   readonly canAct: boolean
   /** Whether to leave out the members. */
@@ -114,9 +114,9 @@ export function layoutCloseUp(
   params: CloseUpParams,
   groups: readonly (readonly number[])[],
 ): Omit<Seats, 'panel'> & { readonly closeUp: CloseUpLayout } {
-  const { member, focus, size, canAct } = params
+  const { member, kind, size, canAct } = params
   const { panel, ...seats } = seatBesidePanel(params, groups)
-  const hasActions = canAct && focus !== 'inside'
+  const hasActions = canAct && kind !== 'inside'
   const padding = panel.width < MIN_WIDE_WIDTH ? 8 : 16
   const header = {
     x: panel.x + padding,
@@ -134,7 +134,7 @@ export function layoutCloseUp(
   const notch =
     seat === undefined ? null : seats.lineup.isRow ? { x: seat.x, y: panel.y } : { x: panel.x, y: seat.y }
   const actionsWidth = hasActions ? ACTIONS_WIDTH[space.isNarrow ? 'narrow' : 'wide'] : 0
-  return { ...seats, closeUp: { member, focus, panel, header, actionsWidth, space, notch, presence: 1 } }
+  return { ...seats, closeUp: { member, kind, panel, header, actionsWidth, space, notch, presence: 1 } }
 }
 
 /** Returns the place of the member's power button at the start of the title, for a stage without the members. */
@@ -207,7 +207,7 @@ export function blendCloseUps(
   share: number,
 ): readonly CloseUpLayout[] {
   const [before, after] = [from.at(-1), to.at(-1)]
-  if (after !== undefined && before?.focus === after.focus)
+  if (after !== undefined && before?.kind === after.kind)
     return [{ ...after, notch: after.notch && lerpPoint(before.notch ?? after.notch, after.notch, share) }]
   return [
     ...(before === undefined ? [] : [{ ...before, presence: 1 - share }]),

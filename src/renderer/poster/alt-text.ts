@@ -19,7 +19,7 @@ export function buildAltText({ world, inside, logs, sequence }: StillFrame, lang
   const t = createCatalogTranslator('poster', lang)
   if (inside !== undefined) {
     const { member, memory, wal, db, snapshot } = inside.storage
-    if (inside.focus === 'db' && db !== null)
+    if (inside.kind === 'db' && db !== null)
       return t('dbPicture', {
         member,
         size: formatSize(db.bytes),
@@ -42,8 +42,8 @@ export function buildAltText({ world, inside, logs, sequence }: StillFrame, lang
     return t('insidePicture', {
       member,
       isDown: memory === null,
-      log: inside.focus === 'inside' || inside.focus === 'wal' ? log : null,
-      store: inside.focus === 'wal' ? null : store,
+      log: inside.kind === 'inside' || inside.kind === 'wal' ? log : null,
+      store: inside.kind === 'wal' ? null : store,
     })
   }
   const { cluster, links } = world

@@ -72,8 +72,8 @@ export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOpt
   const { arrangement, isWritesOnly, isBare, layers, parts, truncations, appends } = emphasis
   const members = seating.members.filter((name) => showsGoneMembers(options) || !gone.includes(name))
   if (inside !== undefined) {
-    const { member, focus, canAct = false } = inside
-    const closeUp = { ...seating, members, size, reserved, member, focus, canAct, isBare: isBare === true }
+    const { member, kind, canAct = false } = inside
+    const closeUp = { ...seating, members, size, reserved, member, kind, canAct, isBare: isBare === true }
     return layouts.getOrCompute(JSON.stringify(closeUp), () => layoutCloseUpStage(closeUp))
   }
   if (logs !== undefined) {

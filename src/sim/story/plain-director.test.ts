@@ -74,7 +74,7 @@ test('exact times stay, and the wait between them is hurried', () => {
 test.each([
   [['crash n3', 'wait until somebody leads'], 'cluster quorum timers votes'],
   [['etcdctl put tea hot', 'etcdctl member remove $n5'], 'cluster quorum'],
-  [['crash n5', 'write 10', 'restart n5'], 'log'],
+  [['crash n5', 'write 10', 'restart n5'], 'logs'],
   [['etcdctl put tea hot', 'write 10'], 'wal rotation snapshot'],
   [['etcdctl put tea hot', 'etcdctl compaction 9'], 'revisions history db-rows'],
   [['transfer n1; wait until only n1 leads'], 'cluster'],

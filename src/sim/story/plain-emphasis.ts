@@ -91,7 +91,7 @@ export function chooseViews<Step extends PlainStep>(steps: readonly Step[]): rea
     const nearest = isAboutCluster
       ? views[i]
       : (views.slice(0, i + 1).findLast(Boolean) ?? views.find(Boolean))
-    return { ...step, sideView: nearest ?? (isAboutLogs ? { view: 'log', args: [] } : step.sideView) }
+    return { ...step, sideView: nearest ?? (isAboutLogs ? { view: 'logs', args: [] } : step.sideView) }
   })
 }
 
@@ -124,11 +124,11 @@ export function chooseEmphasis(step: PlainStep, steps: readonly PlainStep[]): Pa
 
 /** `events` are those of the step, and `all` those of every step in this view. */
 function emphasizeMember(
-  { member, focus }: OpenedMember,
+  { member, kind }: OpenedMember,
   events: readonly TraceEvent[],
   all: readonly TraceEvent[],
 ): Partial<Emphasis> {
-  if (focus === 'revisions') return { parts: ['history', 'db-rows'], messages: [] }
+  if (kind === 'revisions') return { parts: ['history', 'db-rows'], messages: [] }
   const isOwn = (event: TraceEvent): boolean => 'member' in event && event.member === member
   const restarts = is('memory-lost', 'replayed')
   const room = listRoom(STORAGE_TOPICS, all.filter(isOwn))
@@ -138,7 +138,7 @@ function emphasizeMember(
   // A figure is too low for both the Raft log and what triggers a snapshot or a purge.
   const hasLog = (room.every((part) => part === 'rotation') ? all : events).filter(isOwn).some(restarts)
   return {
-    parts: focus === 'db' ? ['db-file'] : ['rotation', ...(hasLog ? (['replay'] as const) : room)],
+    parts: kind === 'db' ? ['db-file'] : ['rotation', ...(hasLog ? (['replay'] as const) : room)],
     messages: hasAnswer ? ['ClientRequest'] : [],
   }
 }

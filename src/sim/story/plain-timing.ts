@@ -179,7 +179,7 @@ export function listSlowStretches(
   opened: OpenedMember | null,
 ): readonly TimeStretch[] {
   if (opened !== null) {
-    if (opened.focus !== 'db') return []
+    if (opened.kind !== 'db') return []
     const own = events.filter((event) => 'member' in event && event.member === opened.member)
     const compaction = own.find(({ kind }) => kind === 'rows-compacted')
     const defrag = own.find((event) => event.kind === 'defragmented' && event.stage === 'done')

@@ -11,7 +11,7 @@ const play = (...blocks: readonly string[]) => playStoryOrThrow(['# Title', STAR
 test('an answer plays in a run of its own, and the story continues from the question', () => {
   const { steps, runs, summary } = play(
     ...['{leader} leads.', 'Background.', 'Who next?'],
-    ...['- [ ] n2', indent(lab('show log\ncrash n2')), indent('{who is down} is down.'), '- [x] n3'],
+    ...['- [ ] n2', indent(lab('show logs\ncrash n2')), indent('{who is down} is down.'), '- [x] n3'],
     ...['## Later', lab('crash n3'), '{who is down} is down.', 'A note.', '## Summary', 'Done.'],
   )
   const [question, next] = steps
@@ -19,7 +19,7 @@ test('an answer plays in a run of its own, and the story continues from the ques
   expect(steps.map(({ note }) => proseToText(note ?? []))).toEqual(['Who next?', 'A note.'])
   expect(question?.values).toEqual({ leader: { kind: 'member', member: 'n1' } })
   expect(question?.answers.map(({ isCorrect }) => isCorrect)).toEqual([false, true])
-  expect(wrong).toMatchObject({ values: { 'who is down': { members: ['n2'] } }, sideView: { view: 'log' } })
+  expect(wrong).toMatchObject({ values: { 'who is down': { members: ['n2'] } }, sideView: { view: 'logs' } })
   expect(next).toMatchObject({
     values: { 'who is down': { members: ['n3'] } },
     sideView: { view: 'cluster' },

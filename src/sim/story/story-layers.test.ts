@@ -32,7 +32,7 @@ test('`layers` applies until the next one or the end of its answer, and `explain
 
 test('`layers` and `explain` do not change the recording', () => {
   const recordingOf = (text: string) => playStoryOrThrow(text).runs[0]?.recording
-  expect(recordingOf(STORY)).toEqual(recordingOf(STORY.replaceAll(/(layers|explain) \w.*/g, 'show log')))
+  expect(recordingOf(STORY)).toEqual(recordingOf(STORY.replaceAll(/(layers|explain) \w.*/g, 'show logs')))
 })
 
 test('an exercise lists its request buttons', () => {

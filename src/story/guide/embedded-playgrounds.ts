@@ -4,6 +4,7 @@ import type { Pos } from '../../model/position.ts'
 import type { StorySideViewSpec } from '../page/side-view.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import type { Recording } from '../../model/recording/recording.ts'
+import { hasTrait, type PlaygroundView } from '../../model/view.ts'
 
 /** How one view of `<etcd-scope playground>` starts. */
 export interface EmbeddedPlayground {
@@ -17,7 +18,7 @@ export interface EmbeddedPlayground {
 const LEADER = 'n3'
 
 /** Returns a settled cluster that has had `writes` sample writes. It has no background traffic, so the reader causes every change. */
-function createPlayground(writes: number, view: string, pairAt = samplePair): EmbeddedPlayground {
+function createPlayground(writes: number, view: PlaygroundView, pairAt = samplePair): EmbeddedPlayground {
   const inputs = Array.from({ length: writes }, (_, i): Recording['inputs'][number] => ({
     pos: { at: 1_500_000 + i * 100_000, seq: 0 },
     input: {
@@ -30,7 +31,7 @@ function createPlayground(writes: number, view: string, pairAt = samplePair): Em
   return {
     recording: { ...DEFAULT_RECORDING, inputs },
     at: PLAYGROUND_START_POS,
-    sideView: { view, args: view === 'cluster' || view === 'log' ? [] : [LEADER] },
+    sideView: { view, args: hasTrait(view, 'hasMember') ? [LEADER] : [] },
   }
 }
 
@@ -39,8 +40,8 @@ const TEAS = ['iced', 'cold', 'warm']
 
 export const EMBEDDED_PLAYGROUNDS = {
   cluster: createPlayground(TEAS.length, 'cluster', (i) => ({ key: 'tea', value: TEAS[i] ?? '' })),
-  logs: createPlayground(3, 'log'),
+  logs: createPlayground(3, 'logs'),
   wal: createPlayground(6, 'wal'),
   revisions: createPlayground(5, 'revisions'),
   inside: createPlayground(4, 'inside'),
-} as const
+} as const satisfies Record<PlaygroundView, EmbeddedPlayground>

@@ -17,6 +17,7 @@ import {
   SHOW_DIRECTIVE_EXAMPLES,
   type HighlightDirective,
   type StorySideViewSpec,
+  findShowReplacement,
 } from './side-view.ts'
 import { parseSpotlight, parseMessageFilter } from './story-emphasis.ts'
 import {
@@ -133,6 +134,8 @@ function actionOf(text: string, line: number): StoryLineAction {
   if (verb === 'show') {
     const shown = parseStorySideView(words)
     if (shown !== null) return { kind: 'show', shown }
+    const replacement = findShowReplacement(words)
+    if (replacement !== null) throw new StoryError(line, `"show ${rest}" is now "show ${replacement}"`)
     throw new StoryError(line, `"${rest}" cannot be shown: there are ${SHOW_DIRECTIVE_EXAMPLES.join(', ')}`)
   }
   if (verb === 'light') {

@@ -1,38 +1,36 @@
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import { RAFT_VARIABLES, type FeaturedPart } from '../../model/frames/emphasis.ts'
-import { CLOSE_UPS, type OpenedMember } from '../../model/frames/storage.ts'
+import type { OpenedMember } from '../../model/frames/storage.ts'
 import { matchConditionPattern, isMemberWord, unquote } from '../conditions/syntax.ts'
+import { createView, hasTrait, VIEW_NAMES, type View, type ViewName } from '../../model/view.ts'
+import { getOwn } from '../../base/get-own.ts'
 
 /** The arguments of a `show` line, in suggestion order. Uppercase words are slots (`conditions/syntax.ts`). */
 const SIDE_VIEW_PATTERNS = [
-  'cluster',
-  'inside',
-  'inside MEMBER',
-  'wal',
-  'wal MEMBER',
-  'revisions',
-  'revisions MEMBER',
+  ...VIEW_NAMES.flatMap((kind) => (hasTrait(kind, 'hasMember') ? [kind, `${kind} MEMBER`] : [kind])),
   'revisions MEMBER KEY',
   'bytes MEMBER KEY',
-  'db',
-  'db MEMBER',
-  'log',
   'writes',
   'terms',
-  'sequence',
   'keys',
   'leases',
   'members',
   'clients',
   'only clients',
   'console',
-  'logs MEMBER',
-] as const
+  'server-log MEMBER',
+]
+
+/** Other spellings of a view, which earlier stories use. */
+const ALIASES: Readonly<Record<string, ViewName>> = { nothing: 'cluster', log: 'logs' }
+
+/** The words that show a variant of a view. Any other word that is not a view's name puts a figure beside the cluster. */
+const VARIANTS: Readonly<Record<string, ViewName>> = { bytes: 'revisions', writes: 'logs', terms: 'logs' }
 
 /** The parts that a `show` line can name after `with`, by view. */
 const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
   cluster: ['currentTerm', 'votedFor'],
-  log: RAFT_VARIABLES,
+  logs: RAFT_VARIABLES,
   terms: RAFT_VARIABLES,
   inside: ['replay', 'db-rows'],
   wal: ['rotation', 'snapshot', 'purge', 'replay', 'db-rows'],
@@ -68,8 +66,8 @@ export const DEFAULT_STORY_SIDE_VIEW: StorySideViewSpec = { view: 'cluster', arg
 
 /** Parses the arguments of a `show` line, or returns null for an unknown view or part. */
 export function parseStorySideView(words: readonly string[]): StorySideViewSpec | null {
-  // Earlier stories say `show nothing`.
-  if (words[0] === 'nothing') return parseStorySideView(['cluster', ...words.slice(1)])
+  const alias = getOwn(ALIASES, words[0] ?? '')
+  if (alias !== undefined) return parseStorySideView([alias, ...words.slice(1)])
   for (const pattern of SIDE_VIEW_PATTERNS) {
     const args = matchConditionPattern(pattern, words)
     if (args !== null) return { view: pattern.replace(/ [A-Z].*/, ''), args }
@@ -81,9 +79,19 @@ export function parseStorySideView(words: readonly string[]): StorySideViewSpec 
   return shown !== null && parts.length > 0 && parts.length === named.length ? { ...shown, parts } : null
 }
 
+/** Returns the arguments that have replaced those of an earlier story's `show` line, or null. */
+export function findShowReplacement(words: readonly string[]): string | null {
+  return matchConditionPattern('logs MEMBER', words) === null ? null : `server-log ${words[1]}`
+}
+
 export const SHOW_DIRECTIVE_EXAMPLES: readonly string[] = SIDE_VIEW_PATTERNS.map((one) =>
   one.replace('KEY', 'city').replace('MEMBER', 'n1'),
 )
+
+/** Returns the view that a `show` line puts on the stage. */
+export function getStoryView({ view, args }: StorySideViewSpec): View {
+  return createView(VIEW_NAMES.find((kind) => kind === view) ?? getOwn(VARIANTS, view) ?? 'cluster', args[0])
+}
 
 /** A member that a step shows from the inside. */
 export interface StoryInsideView extends OpenedMember {
@@ -92,10 +100,11 @@ export interface StoryInsideView extends OpenedMember {
 }
 
 /** Returns the member that a `show` line opens, or null if the stage shows the whole cluster. */
-export function getStoryInsideView({ view, args }: StorySideViewSpec): StoryInsideView | null {
-  if (view === 'bytes') return { member: args[0] ?? '', focus: 'revisions', key: null }
-  const focus = CLOSE_UPS.find((one) => one === view)
-  return focus === undefined ? null : { member: args[0] ?? '', focus, key: args[1] ?? null }
+export function getStoryInsideView(shown: StorySideViewSpec): StoryInsideView | null {
+  const view = getStoryView(shown)
+  // The last word of `show bytes` is the text to find.
+  const key = shown.view === 'bytes' ? null : (shown.args[1] ?? null)
+  return view.member === null ? null : { ...view, key }
 }
 
 /** The Logs view, as a step shows it. */
@@ -104,14 +113,14 @@ export interface StoryLogsView {
   readonly notation: boolean
 }
 
-/** Returns the Logs view that `show log`, `show writes` or `show terms` puts on the stage, or null for any other `show` line. */
-export function getStoryLogsView({ view }: StorySideViewSpec): StoryLogsView | null {
-  return ['log', 'writes', 'terms'].includes(view) ? { notation: view === 'terms' } : null
+/** Returns the Logs view that `show logs`, `show writes` or `show terms` puts on the stage, or null for any other `show` line. */
+export function getStoryLogsView(shown: StorySideViewSpec): StoryLogsView | null {
+  return getStoryView(shown).kind === 'logs' ? { notation: shown.view === 'terms' } : null
 }
 
 /** Returns whether a `show` line puts another view on the stage in place of the cluster. */
 export function replacesCluster(shown: StorySideViewSpec): boolean {
-  return shown.view === 'sequence' || getStoryInsideView(shown) !== null || getStoryLogsView(shown) !== null
+  return getStoryView(shown).kind !== 'cluster'
 }
 
 /** Returns whether a `show` line asks for a figure beside the stage. */

@@ -8,6 +8,7 @@ import type { UiViewState } from '../session/store/app-state.ts'
 import { createInitialAppState } from '../session/store/initial-state.ts'
 import { screenStateToUrlHash, urlHashToDestination } from './page-url.ts'
 import { CLOSED_STORY } from '../../../tests/support/closed-story.ts'
+import { CLUSTER_VIEW, LOGS_VIEW, createView } from '../../model/view.ts'
 
 beforeEach(() => {
   vi.stubGlobal('matchMedia', () => ({ matches: false }))
@@ -26,14 +27,14 @@ test.each([
 })
 
 test.each([
-  ['seed=7', { isDetailsOpen: false, stage: 'cluster', inside: null }],
+  ['seed=7', { isDetailsOpen: false, stage: CLUSTER_VIEW }],
   ['panel=disk', { panel: 'disk', isDetailsOpen: true }],
-  ['lesson=votes&panel=disk&view=logs', { isDetailsOpen: false, stage: 'cluster' }],
-  ['view=logs&notation=1', { stage: 'logs', showsNotation: true }],
-  ['view=inside&select=member:n2', { stage: 'cluster', inside: 'n2', focus: 'inside', selection: null }],
-  ['view=wal&select=entry:n4:20', { inside: 'n4', focus: 'wal', selection: { index: 20 } }],
-  ['embed=stage&playground=logs', { stage: 'logs', inside: null }],
-  ['embed=stage&playground=wal', { inside: '', focus: 'wal' }],
+  ['lesson=votes&panel=disk&view=logs', { isDetailsOpen: false, stage: CLUSTER_VIEW }],
+  ['view=logs&notation=1', { stage: LOGS_VIEW, showsNotation: true }],
+  ['view=inside&select=member:n2', { stage: createView('inside', 'n2'), selection: null }],
+  ['view=wal&select=entry:n4:20', { stage: createView('wal', 'n4'), selection: { index: 20 } }],
+  ['embed=stage&playground=logs', { stage: LOGS_VIEW }],
+  ['embed=stage&playground=wal', { stage: createView('wal') }],
 ])('#%s opens the view %j', (hash, view) => {
   expect(urlHashToDestination(`#${hash}`).view).toMatchObject(view)
 })

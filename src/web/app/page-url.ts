@@ -1,5 +1,4 @@
 import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
-import { isCloseUp } from '../../model/frames/storage.ts'
 import { comparePos } from '../../model/position.ts'
 import { FULL_DETAIL_LEVEL } from '../../model/frames/layers.ts'
 import { isStoryRecorded, type StoryState, isAttemptingTask } from '../session/story/story-state.ts'
@@ -18,9 +17,9 @@ import {
   type UrlHashParams,
   runToUrlFields,
 } from '../session/url/format-url.ts'
-import { DEFAULT_MEMBER } from '../session/inside-member.ts'
 import { getPage, parseRoute, isDemoRoute } from '../session/pages/pages.ts'
 import type { UrlDestination } from '../session/url/url-destination.ts'
+import { createView, type ViewName } from '../../model/view.ts'
 
 /** The number of errors that one notice has room for. */
 const MAX_ERRORS = 3
@@ -36,20 +35,17 @@ export function urlHashToDestination(hash: string): UrlDestination {
       ? []
       : [invalidUrlValue('page', url.page, { is: 'message', text: 'there is no such page' })]
   const shown = route.page === 'playground' ? (url.view ?? url.embed?.playground ?? 'cluster') : 'cluster'
-  const isInside = isCloseUp(shown)
   const view = {
     ...loadViewPreferences(),
     panel: DEFAULT_PANEL,
     isDetailsOpen: url.panel !== null && route.page === 'playground',
-    selection: null,
     present: false,
-    stage: isInside ? 'cluster' : shown,
+    line: null,
     showsNotation: url.notation,
     logsEnd: null,
     detail: FULL_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
-    focus: isInside ? shown : 'inside',
-    ...insideFromUrl(isInside, url),
+    ...stageFromUrl(shown, url),
   } satisfies Partial<UiViewState>
   return {
     url,
@@ -64,15 +60,10 @@ export function urlHashToDestination(hash: string): UrlDestination {
   }
 }
 
-/** Returns the member to open. A selected member is opened instead of being selected, so that its menu stays closed. */
-function insideFromUrl(isInside: boolean, { selection }: UrlHashParams) {
-  if (!isInside) return { inside: null, line: null }
-  const inside = selection !== null && 'member' in selection ? selection.member : DEFAULT_MEMBER
-  return {
-    inside,
-    line: null,
-    selection: selection?.kind === 'member' ? null : selection,
-  }
+/** Returns the view. A close-up opens the selected member instead of selecting it, so that its menu stays closed. */
+function stageFromUrl(kind: ViewName, { selection }: UrlHashParams) {
+  const stage = createView(kind, selection !== null && 'member' in selection ? selection.member : undefined)
+  return { stage, selection: stage.member !== null && selection?.kind === 'member' ? null : selection }
 }
 
 /** The state that the URL has to reproduce. */

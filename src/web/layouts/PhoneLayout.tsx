@@ -38,7 +38,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const isLive = useIsLive()
   const isSimple = useIsSimpleLayout()
   const subject = useStorySideView()
-  const needsTallStage = useApp(({ view }) => view.inside !== null || view.stage === 'logs')
+  const needsTallStage = useApp(({ view }) => view.stage.member !== null || view.stage.kind === 'logs')
   usePlayback(subject !== null || visibleArea !== null)
   const task = use(TaskPanelContext)
   // Exercises are solved on the stage, so their sheet starts lower.

@@ -5,9 +5,7 @@ import type { OpenedMember, StorageView } from '../../model/frames/storage.ts'
 import { seatMembers } from '../../renderer/shared/seating.ts'
 import type { AppState } from './store/app-state.ts'
 import type { InsideRenderer } from '../../renderer/shared/draw-context.ts'
-
-/** A value of `view.inside` that names no member, so that the default one is opened once there is a run. */
-export const DEFAULT_MEMBER = ''
+import { withMember, type View } from '../../model/view.ts'
 
 let insideView: InsideRenderer | null = null
 
@@ -26,36 +24,36 @@ export async function loadInsideView(): Promise<boolean> {
 }
 
 /** Returns the member that the inside view shows or would show: the opened one, the selected one, the leader or the first. */
-export function selectInsideMember({ view: { inside, selection }, moment }: AppState): Name | null {
+export function selectInsideMember({ view: { stage, selection }, moment }: AppState): Name | null {
   if (moment === null) return null
   const { members } = seatMembers(moment.world)
   const selected = selection !== null && 'member' in selection ? selection.member : null
-  const wanted = [inside, selected, moment.world.cluster.leader, ...members]
+  const wanted = [stage.member, selected, moment.world.cluster.leader, ...members]
   return wanted.find((name) => moment.world.members.some((member) => member.name === name)) ?? null
 }
 
 /**
- * Returns the member that the stage draws from the inside, or null. Until the opened member's storage has arrived from the
- * worker, the stage keeps its previous picture, so that the member never appears as an empty box.
+ * Returns the view that the stage draws. Until the opened member's storage has arrived from the worker, the stage keeps its
+ * previous member or picture, so that a member never appears as an empty box.
  */
-export function selectDrawnMember({ view, run }: Pick<AppState, 'view' | 'run'>): Name | null {
-  return view.inside === null ? null : run.reportedMember
+export function selectDrawnView({ view: { stage }, run }: Pick<AppState, 'view' | 'run'>): View {
+  return stage.member === null ? stage : withMember(stage, run.reportedMember)
 }
 
 /** Returns the opened member's storage at the displayed moment, or null if it has not arrived yet. */
 export function selectStorage({ run, moment, view }: AppState): StorageView | null {
   const storage = moment && run.storage.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)?.view
-  return storage?.member === view.inside ? storage : null
+  return storage?.member === view.stage.member ? storage : null
 }
 
 /** Returns the opened member and its close-up, or null if the stage shows the whole cluster. */
 export function getOpenedMember(state: AppState): OpenedMember | null {
-  const { inside, focus } = state.view
-  if (inside === null) return null
+  const { kind, member } = state.view.stage
+  if (member === null) return null
   return {
-    member: inside,
-    focus,
-    ...((focus === 'revisions' || focus === 'inside') && { cursor: getRevisionsCursor(state) }),
+    kind,
+    member,
+    ...((kind === 'revisions' || kind === 'inside') && { cursor: getRevisionsCursor(state) }),
   }
 }
 

@@ -19,7 +19,8 @@ export function nextSampleWrite(state: AppState): { verb: 'put'; key: string; va
   const used = new Set(requests.flatMap((request) => (request.verb === 'put' ? request.value : [])))
   const last = requests.at(-1)
   const watched = selectStorage(state)?.revisions?.watches.find(({ client }) => client === USER_CLIENT_NAME)
-  const wanted = watched?.key ?? (state.view.inside !== null && last?.verb === 'del' ? last.key : undefined)
+  const wanted =
+    watched?.key ?? (state.view.stage.member !== null && last?.verb === 'del' ? last.key : undefined)
   const isFaulty = state.moment !== null && isNetworkFaulty(state.moment.world)
   const chosen = wanted ?? (isFaulty ? selectReadKey(state) : undefined)
   const hasOwnWords = READER_KEYS.some((key) => key === chosen)

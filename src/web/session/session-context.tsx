@@ -12,17 +12,16 @@ import {
 } from '../../model/frames/short-names.ts'
 import type { StageDetailLevel } from '../../model/frames/layers.ts'
 import type { World } from '../../model/frames/world.ts'
-import type { AppState, UiViewState } from './store/app-state.ts'
+import type { AppState } from './store/app-state.ts'
 import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './store/stable-world.ts'
 import { selectPlaybackMode, type UiModesSnapshot } from './modes/modes.ts'
 import type { StepMachineState } from './steps/step-machine.ts'
 import type { Session } from './session.ts'
 import { listPendingCommands } from './commands/command-machine.ts'
-import { isViewSwitch, type Command } from './commands/command.ts'
-import { DEFAULT_MEMBER } from './inside-member.ts'
-import { isCloseUp } from '../../model/frames/storage.ts'
+import { isViewSwitch, type Command, applyViewSwitch } from './commands/command.ts'
 import { isStoryRecorded, type StoryState, getDetailLevel } from './story/story-state.ts'
 import { isActLocked } from './commands/locks.ts'
+import { DEFAULT_MEMBER, type View } from '../../model/view.ts'
 
 const SessionContext = createContext<Session | null>(null)
 const NameShortenerContext = createContext(KEEP_NAMES)
@@ -106,29 +105,18 @@ export function usePendingCommands<T>(selector: (commands: readonly Command[]) =
   return useSelector(useSession().commands, (now) => selector(listPendingCommands(now)))
 }
 
-type RequestedView = Pick<UiViewState, 'inside' | 'focus' | 'stage'>
-
-/** Returns the opened member and the view of the cluster as they will be once the pending switches have had their turn. */
-export function useRequestedView(): RequestedView {
-  const view = useApp(({ view: { inside, focus, stage } }) => ({ inside, focus, stage }))
+/** Returns the view that the stage will show once the pending switches have had their turn. */
+export function useRequestedView(): View {
+  const shown = useApp(({ view }) => view.stage)
   const pending = useSelector(
     useSession().commands,
     ({ context }) => context.waiting.map(({ command }) => command).filter(isViewSwitch),
     shallow,
   )
-  return pending.reduce(applySwitch, view)
-}
-
-function applySwitch(view: RequestedView, pending: Command<'lookInside' | 'switchView'>): RequestedView {
-  if (pending.type === 'lookInside')
-    return {
-      ...view,
-      inside: pending.member,
-      focus: pending.focus ?? view.focus,
-    }
-  if (!isCloseUp(pending.view)) return { inside: null, focus: 'inside', stage: pending.view }
-  const inside = pending.member ?? view.inside ?? DEFAULT_MEMBER
-  return { ...view, inside, focus: pending.view }
+  return pending.reduce(
+    (from, command) => applyViewSwitch(from, command, from.member ?? DEFAULT_MEMBER),
+    shown,
+  )
 }
 
 /** Returns whether the run plays, or will once a pending Play or Pause has had its turn. */

@@ -13,6 +13,7 @@ import { isDemoRoute } from './pages/pages.ts'
 import { setTourCompleted } from './preferences.ts'
 import type { AppState } from './store/app-state.ts'
 import { hasSameSetup, DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
+import { CLUSTER_VIEW } from '../../model/view.ts'
 
 export const TOUR_STEPS = ['write', 'crash', 'restart', 'partition', 'heal', 'end'] as const
 
@@ -73,7 +74,7 @@ export function createTourMethods(
     startTour: async () => {
       if (store.getState().run.userActions.length > 0) await resetRun()
       store.setState(({ view }) => ({
-        view: { ...view, stage: 'cluster', inside: null, focus: 'inside', selection: null },
+        view: { ...view, stage: CLUSTER_VIEW, selection: null },
       }))
       setTourCompleted(false)
       tour.setState({ isActive: true })

@@ -2,9 +2,10 @@ import type { TraceEvent } from '../../model/events/trace.ts'
 import type { KeyEvent } from '../../model/frames/episode.ts'
 import { comparePos, type Pos, posAtEndOfInstant } from '../../model/position.ts'
 import type { StoryDraftMoment } from '../../story/draft.ts'
-import type { CloseUp, OpenedMember } from '../../model/frames/storage.ts'
+import type { OpenedMember } from '../../model/frames/storage.ts'
 import { buildWorldFromSim } from '../frames/world.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
+import type { CloseUp } from '../../model/view.ts'
 
 /** The kinds of key events that can be the outcome of a step, the most notable first. */
 const OUTCOMES: readonly TraceEvent['kind'][] = [
@@ -72,7 +73,7 @@ export function findStepMoments(
     .filter((key) => isWithin(key, from, to))
   const actedAt = run.recording.inputs.find(({ pos }) => comparePos(pos, from) >= 0)?.pos.at ?? from.at
   const action = findAction(keys, actedAt)
-  const outcome = [...(opened === null ? [] : STORAGE_OUTCOMES[opened.focus]), ...OUTCOMES]
+  const outcome = [...(opened === null ? [] : STORAGE_OUTCOMES[opened.kind]), ...OUTCOMES]
     .flatMap(
       (kind) =>
         keys.findLast(

@@ -4,10 +4,10 @@ import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StorageAction, PlanObstacle } from '../../model/steps/plan.ts'
-import type { CloseUp } from '../../model/frames/storage.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import { IDLE_MS, type PlanResult, type Rehearsal, recordEvents, userRequest } from './rehearsal.ts'
 import { contactFor } from './contact.ts'
+import type { CloseUp } from '../../model/view.ts'
 
 /** The time that an event's consequences get at the automatic pace, or its lead-in after fast-forwarding. */
 const MARGIN_MICROS: SimMicros = 60_000
@@ -27,9 +27,9 @@ export const STORAGE_ACTIONS: Readonly<Record<StorageAction, PlanAction>> = {
 }
 
 /** Makes an action play in one of the opened member's close-ups. */
-function inOpenedMember(focus: CloseUp, plan: PlanAction): PlanAction {
+function inOpenedMember(kind: CloseUp, plan: PlanAction): PlanAction {
   return (rehearsal, inside) => {
-    rehearsal.view = { inside, focus }
+    rehearsal.view = { kind, member: inside }
     return plan(rehearsal, inside)
   }
 }

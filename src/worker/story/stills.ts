@@ -79,7 +79,7 @@ export function buildStoryStillFrames({ runs, steps, session }: Moments): readon
         ...(opened !== null &&
           member !== undefined && {
             inside: {
-              focus: opened.focus,
+              kind: opened.kind,
               key: opened.key,
               commands: session?.commands,
               excerpt: sideView?.excerpt,
@@ -87,7 +87,7 @@ export function buildStoryStillFrames({ runs, steps, session }: Moments): readon
             },
           }),
         ...(logs !== null && { logs }),
-        ...(sideView?.view === 'logs' && { serverLog: listLastMessages(sim.trace, sideView.args[0]) }),
+        ...(sideView?.view === 'server-log' && { serverLog: listLastMessages(sim.trace, sideView.args[0]) }),
         ...(since !== undefined && {
           sequence: {
             data: buildSequenceData(sim, { about: 'sequence', since, hasHeartbeats: false }, pos.at),

@@ -1,7 +1,6 @@
 /** Plays the playground as an impatient reader would, and reports what the page says meanwhile. */
 import { Rng } from '../../../src/base/rng.ts'
 import type { TraceEvent } from '../../../src/model/events/trace.ts'
-import { CLOSE_UPS } from '../../../src/model/frames/storage.ts'
 import type { MemberView, World } from '../../../src/model/frames/world.ts'
 import type { ClientRequest } from '../../../src/model/input/client-request.ts'
 import { getSimInputSpec, SIM_INPUT_KINDS } from '../../../src/model/input/input.ts'
@@ -29,10 +28,11 @@ import { randomFuzzInput } from '../fuzz/random-input.ts'
 import { driveSession } from '../session-driver.ts'
 import { renderTexts } from '../static-session.tsx'
 import type { CaptionSample } from './claims.ts'
+import { VIEW_NAMES, type ViewName } from '../../../src/model/view.ts'
 
 /** One look at the page. `pill` and `links` are the texts that their components render. */
 export interface PageSample extends CaptionSample {
-  readonly view: (typeof VIEWS)[number]
+  readonly view: ViewName
   readonly opened: MemberView | undefined
   readonly pill: string
   readonly links: readonly string[]
@@ -41,7 +41,6 @@ export interface PageSample extends CaptionSample {
   readonly listHistory: () => readonly TraceEvent[]
 }
 
-export const VIEWS = ['cluster', 'logs', 'sequence', ...CLOSE_UPS] as const
 const ACTIONS_PER_RUN = 12
 const SAMPLE_MS = 400
 /** The number of samples between two actions. Most actions begin before the last one has played out. */
@@ -74,7 +73,7 @@ export async function* playRandomly(seed: number): AsyncGenerator<PageSample> {
       void rng.pick(listActions(session, world, rng))()
       for (let left = rng.pick(GAPS); left > 0; left--) {
         if (rng.chance(1, 16))
-          session.switchView(rng.pick(['cluster', ...VIEWS]), rng.pick(world.members).name)
+          session.switchView(rng.pick(['cluster', ...VIEW_NAMES]), rng.pick(world.members).name)
         await playFor(SAMPLE_MS)
         yield* [false, true].map((isPaused) => samplePage(session, isPaused))
       }
@@ -128,8 +127,8 @@ export function samplePage(session: Session, isPaused: boolean): PageSample {
     world: moment!.world,
     events: moment!.events,
     at: session.clock().at,
-    view: view.inside === null ? view.stage : view.focus,
-    opened: moment!.world.members.find(({ name }) => name === view.inside),
+    view: view.stage.kind,
+    opened: moment!.world.members.find(({ name }) => name === view.stage.member),
     pill: renderTexts(<StatusPill />, session).join(' '),
     links: renderTexts(<CaptionLinks caption={caption} room={2} />, session),
     caption,

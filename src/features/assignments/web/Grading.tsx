@@ -23,6 +23,7 @@ import { loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { createDraftStore } from './draft-store.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
+import { CLUSTER_VIEW, LOGS_VIEW } from '../../../model/view.ts'
 
 const useStudentGrades = createDraftStore<ClassGrades>(
   'links',
@@ -202,7 +203,7 @@ function SubmissionRow({
     session.pause()
     // A run that starts from a table of logs is shown as its student saw it.
     const hasTable = run.recording.config.logs !== undefined
-    session.setView({ stage: hasTable ? 'logs' : 'cluster', showsNotation: hasTable })
+    session.setView({ stage: hasTable ? LOGS_VIEW : CLUSTER_VIEW, showsNotation: hasTable })
     void session.load(
       run.recording,
       at ?? last ?? closest?.pos ?? (grade.value.differs.length > 0 ? null : begins),

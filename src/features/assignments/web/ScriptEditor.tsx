@@ -218,8 +218,8 @@ export function ScriptEditorStrip() {
       const { sideView } = preview.caption
       // A bare script leaves the choice of view to its author, unless it has a `show` line.
       if (!isCurrent || (lineOffset > 0 && sideView.view === 'cluster')) return
-      const { stage, inside, focus, showsNotation } = sideViewToViewState(sideView)
-      session.setView({ stage, inside, focus, showsNotation })
+      const { stage, showsNotation } = sideViewToViewState(sideView)
+      session.setView({ stage, showsNotation })
     }
     const timer = setTimeout(() => void show(), PREVIEW_DELAY_MS)
     return () => {

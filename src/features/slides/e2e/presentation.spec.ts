@@ -12,7 +12,7 @@ import { goToStep, waitForStep } from '../../../../e2e/story-steps.ts'
 const PAUSED_HASH = 'v=1&t=12s&play=0'
 
 test('Space toggles playback after a tab is clicked, and popovers stay on screen', async ({ page, site }) => {
-  await page.goto(`${site}#${PAUSED_HASH}&panel=log`)
+  await page.goto(`${site}#${PAUSED_HASH}&panel=server-log`)
   await waitForIdle(page)
   await page.getByRole('tab', { name: 'Disk' }).click()
   await page.keyboard.press('Space')

@@ -152,7 +152,7 @@ function gaugeMarks(file: File, picture: WalPicture): readonly Mark[] {
     band.width < MIN_LABELED_GAUGE ? 'limitBrief' : isFull ? 'overLimit' : 'segmentLimit',
     { bytes: limit },
   )
-  const text = context.inside?.canAct === true && context.inside.focus === 'wal' ? `‹ ${label} ›` : label
+  const text = context.inside?.canAct === true && context.inside.kind === 'wal' ? `‹ ${label} ›` : label
   const width = band.hasText ? estimateTextWidth(text, size, WEIGHT.bold) + 14 : 0
   const handle = { x: band.x + band.width - width, y: band.y + 1, width, height: band.height - 2 }
   const y = band.middle + BASELINE_EMS * size

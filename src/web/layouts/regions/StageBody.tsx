@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { createElement, useEffect, useState } from 'react'
 
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import {
@@ -13,17 +13,14 @@ import { ClientsOnlyStage } from '../../ui/stage/ClientsOnlyStage.tsx'
 import { Stage } from '../../ui/stage/Stage.tsx'
 import { installPrintRenderer } from '../../ui/stage/drawing-capture.ts'
 import { usePlayback } from '../../ui/shared/frame-loop.ts'
-import { useIsSequenceShown } from '../../ui/stage/controls/use-stage-controls.ts'
 import { RecordingNote } from '../../ui/story/RecordingNote.tsx'
 import { StoryStageActions } from '../../ui/story/StoryStageActions.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
 import { useIsSimpleLayout } from '../use-simple-layout.ts'
 import { SimpleLayoutFooter } from '../deferred.ts'
 import { ErrorBoundary } from '../../ui/kit/ErrorBoundary.tsx'
+import { findViewComponent } from './view-components.ts'
 
-const SequenceView = lazyComponent(
-  async () => (await import('../../ui/sequence/SequenceView.tsx')).SequenceView,
-)
 const SideBySideStages = lazyComponent(async () => (await import('./SideBySideStages.tsx')).SideBySideStages)
 
 /** Renders the stage once there is a moment to show, along with any loading or error status. */
@@ -58,8 +55,8 @@ function StageContent() {
       !now.context.resumes,
   )
   const covered = useStorySelector(isClusterHiddenByQuiz)
-  const isSequence = useIsSequenceShown()
-  usePlayback(covered || isSequence)
+  const viewComponent = findViewComponent(useApp(({ view }) => view.stage.kind))
+  usePlayback(covered || viewComponent !== null)
   const beside = useStorySelector(selectSideBySideRun)
   const isSimple = useIsSimpleLayout()
   const isEmbedded = useApp(({ view }) => view.embed !== null)
@@ -72,11 +69,7 @@ function StageContent() {
         (covered ? (
           <ClientsOnlyStage />
         ) : beside === null ? (
-          isSequence ? (
-            <SequenceView />
-          ) : (
-            <Stage />
-          )
+          createElement(viewComponent ?? Stage)
         ) : (
           <SideBySideStages beside={beside} />
         ))}

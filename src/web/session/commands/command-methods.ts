@@ -1,7 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
 import type { PlayheadTime } from '../../../model/playhead-time.ts'
@@ -15,10 +14,11 @@ import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type { Route } from '../pages/route.ts'
 import type { LoadRecordingOptions } from '../run/run-manager.ts'
 import type { StepMachineEvent } from '../steps/step-machine.ts'
-import type { AppState, StageView, UiViewState } from '../store/app-state.ts'
+import type { AppState } from '../store/app-state.ts'
 import type { StoryMachineEvent } from '../story/story-machine.ts'
 import type { Command, Dispatch, Sender } from './command.ts'
 import { toFailedOutput } from './run-handlers.ts'
+import type { CloseUp, ViewName } from '../../../model/view.ts'
 
 /**
  * The session's `dispatch`, and shorthands for it. They take effect in the order of the calls, whether or not each is awaited. Errors
@@ -100,11 +100,11 @@ export interface CommandMethods {
 
   /**
    * Switches to the inside of a member, or with null back to the cluster view or the Logs view. Without a
-   * `focus`, the close-up stays as it is. A switch clears the selection.
+   * `closeUp`, the close-up stays as it is. A switch clears the selection.
    */
-  lookInside(member: UiViewState['inside'], focus?: UiViewState['focus']): void
+  lookInside(member: Name | null, closeUp?: CloseUp): void
   /** Switches the stage to a view. A close-up opens `member`, by default the one that its tab names. */
-  switchView(view: StageView | CloseUp, member?: UiViewState['inside']): void
+  switchView(view: ViewName, member?: Name | null): void
 
   sendToStory(event: StoryMachineEvent): void
   sendToPlayer(event: StepMachineEvent): void
@@ -183,7 +183,7 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
     scrubEnd: () => post({ type: 'scrubEnd' }),
     scrubBy: (ms) => post({ type: 'scrubBy', ms }),
 
-    lookInside: (member, focus) => post({ type: 'lookInside', member, focus }),
+    lookInside: (member, closeUp) => post({ type: 'lookInside', member, closeUp }),
     switchView: (view, member) => post({ type: 'switchView', view, member }),
 
     sendToStory: (event) => post({ type: 'sendToStory', event }),

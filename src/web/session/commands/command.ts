@@ -1,6 +1,5 @@
 /** The commands of a session. `docs/modes.md` has the rules by which they are handled. */
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
 import type { PlayheadTime } from '../../../model/playhead-time.ts'
@@ -15,9 +14,17 @@ import type { SavedEmbed } from '../embed/saved-embed.ts'
 import type { Route } from '../pages/route.ts'
 import type { LiveMove, LoadRecordingOptions } from '../run/run-manager.ts'
 import type { StepMachineEvent } from '../steps/step-machine.ts'
-import type { ClientFormFields, Notice, StageView, UiViewState } from '../store/app-state.ts'
+import type { ClientFormFields, Notice, UiViewState } from '../store/app-state.ts'
 import type { StoryMachineEvent } from '../story/story-machine.ts'
 import type { UrlDestination } from '../url/url-destination.ts'
+import {
+  type CloseUp,
+  createView,
+  hasTrait,
+  withMember,
+  type View,
+  type ViewName,
+} from '../../../model/view.ts'
 
 /** The kinds of event that `seekLandmark` jumps to, in the order of the menu. */
 export const LANDMARKS: readonly JumpToEventKind[] = ['election', 'refusal', 'commit', 'fault', 'violation']
@@ -61,8 +68,8 @@ interface CommandFields {
   chooseSpeed: { speed: PlaybackSpeed }
   scrubStart: object
   scrubEnd: object
-  lookInside: { member: Name | null; focus?: CloseUp | undefined }
-  switchView: { view: StageView | CloseUp; member?: Name | null | undefined }
+  lookInside: { member: Name | null; closeUp?: CloseUp | undefined }
+  switchView: { view: ViewName; member?: Name | null | undefined }
   /** Like the session's `setView`, for a change that must follow earlier commands. */
   setView: { view: Partial<UiViewState> }
 
@@ -183,6 +190,20 @@ type Handler<Fields> =
 
 export function isViewSwitch(command: Command): command is Command<'lookInside' | 'switchView'> {
   return command.type === 'lookInside' || command.type === 'switchView'
+}
+
+/**
+ * Returns the view to which a switch leads.
+ * @param defaultMember The member that a close-up opens if the command names none.
+ */
+export function applyViewSwitch(
+  from: View,
+  command: Command<'lookInside' | 'switchView'>,
+  defaultMember: Name | null,
+): View {
+  if (command.type === 'lookInside') return withMember(from, command.member, command.closeUp)
+  const { view, member } = command
+  return hasTrait(view, 'hasMember') ? withMember(from, member ?? defaultMember, view) : createView(view)
 }
 
 /** Returns one command with the effect of two adjacent ones, or null. It keeps a drag or a held key from building a backlog. */

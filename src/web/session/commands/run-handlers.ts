@@ -33,7 +33,7 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
   }
   const sendRequest = async (request: KeyRequest, member: Name | null): Promise<void> => {
     const { view, moment } = store.getState()
-    const to = member ?? chooseContact(view.inside, moment?.world)
+    const to = member ?? chooseContact(view.stage.member, moment?.world)
     if (to === undefined) return notices.showError({ why: 'nobody-runs' })
     await act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
   }

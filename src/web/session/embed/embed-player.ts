@@ -276,7 +276,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
       if (store.getState().view.motion === 'full') await play()
       return
     }
-    const { embed, stage, inside, focus } = startView
+    const { embed, stage } = startView
     ;[isTakenOver, place, since] = [false, null, startSince]
     modes.send({ type: 'PAUSE' })
     if (storySource !== null) {
@@ -291,7 +291,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
       if (slider !== null) story.send({ type: 'SLIDE', index: slider.index })
     } else {
       player.send({ type: 'CLOSE' })
-      changeView(store, { embed, stage, inside, focus, selection: null, line: null })
+      changeView(store, { embed, stage, selection: null, line: null })
       await commands.perform({
         type: 'load',
         recording: start.recording,
@@ -306,7 +306,6 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     followStory()
     const { run: shown, view } = store.getState()
     const { recording, userActions: undo } = shown
-    const { stage, inside, focus } = view
     return {
       story: storySource,
       sliderIndex: status.getState().slider?.index ?? null,
@@ -315,7 +314,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
       run:
         isNarrating() || recording === null
           ? null
-          : { recording, at: frames.currentPos(), undo, view: { stage, inside, focus }, since, isTakenOver },
+          : { recording, at: frames.currentPos(), undo, view: view.stage, since, isTakenOver },
     }
   }
 
@@ -338,8 +337,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
       if (hasStory || isTakenOver) becomePlayground()
       since = saved.run.since
       // Any site can frame an embed and send this, so it must not reach the other settings.
-      const { stage, inside, focus } = saved.run.view
-      changeView(store, { stage, inside, focus })
+      changeView(store, { stage: saved.run.view })
       const { recording, at, undo } = saved.run
       await commands.perform({ type: 'load', recording, at, options: { undo } })
     }

@@ -2,7 +2,7 @@ import type { Pos } from '../../../model/position.ts'
 import type { UndoPoint } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
-import type { UiViewState } from '../store/app-state.ts'
+import type { View } from '../../../model/view.ts'
 
 /** The reader's place in an embed, from which another session with the same URL can continue. */
 export interface SavedEmbed {
@@ -19,11 +19,9 @@ export interface SavedEmbed {
     readonly recording: Recording
     readonly at: Pos
     readonly undo: readonly UndoPoint[]
-    readonly view: StageView
+    readonly view: View
     /** The simulated time at which the slider starts. */
     readonly since: number
     readonly isTakenOver: boolean
   } | null
 }
-
-type StageView = Pick<UiViewState, 'stage' | 'inside' | 'focus'>

@@ -7,10 +7,11 @@ import { followInsideMember } from '../run/open-member.ts'
 import type { AppState, UiViewState } from '../store/app-state.ts'
 import { createInitialAppState } from '../store/initial-state.ts'
 import { createViewHandlers } from './view-methods.ts'
+import { LOGS_VIEW, createView } from '../../../model/view.ts'
 
 const N1 = { kind: 'member', member: 'n1' } as const
 const N3 = { kind: 'member', member: 'n3' } as const
-const WAL = { inside: 'n1', focus: 'wal', selection: N1 } as const
+const WAL = { stage: { kind: 'wal', member: 'n1' }, selection: N1 } as const
 
 test.each<
   [
@@ -20,39 +21,44 @@ test.each<
     Partial<UiViewState>,
   ]
 >([
-  ['Inside opens the leader', {}, (m) => m.switchView({ view: 'inside' }), { inside: 'n2' }],
+  [
+    'Inside opens the leader',
+    {},
+    (m) => m.switchView({ view: 'inside' }),
+    { stage: createView('inside', 'n2') },
+  ],
   [
     'Inside prefers the selection',
     { selection: N3 },
     (m) => m.switchView({ view: 'inside' }),
-    { inside: 'n3' },
+    { stage: createView('inside', 'n3') },
   ],
   [
     'another member keeps the close-up',
     WAL,
     (m) => m.lookInside({ member: 'n3' }),
-    { focus: 'wal', selection: null },
+    { stage: createView('wal', 'n3'), selection: null },
   ],
   ['the same member keeps the selection', WAL, (m) => m.lookInside({ member: 'n1' }), WAL],
   [
     'the overview can be asked for',
     WAL,
-    (m) => m.lookInside({ member: 'n1', focus: 'inside' }),
-    { inside: 'n1', focus: 'inside' },
+    (m) => m.lookInside({ member: 'n1', closeUp: 'inside' }),
+    { stage: createView('inside', 'n1') },
   ],
-  ['a missing member gives way to the leader', {}, (m) => m.lookInside({ member: 'n9' }), { inside: 'n2' }],
+  [
+    'a missing member gives way to the leader',
+    {},
+    (m) => m.lookInside({ member: 'n9' }),
+    { stage: createView('inside', 'n2') },
+  ],
   [
     'closing returns to Logs',
-    { ...WAL, stage: 'logs' },
-    (m) => m.lookInside({ member: null }),
-    { stage: 'logs' },
+    { stage: LOGS_VIEW },
+    (m) => ['n1', 'n3', null].forEach((member) => m.lookInside({ member })),
+    { stage: LOGS_VIEW },
   ],
-  [
-    'Logs closes the member',
-    WAL,
-    (m) => m.switchView({ view: 'logs' }),
-    { inside: null, focus: 'inside', stage: 'logs' },
-  ],
+  ['Logs closes the member', WAL, (m) => m.switchView({ view: 'logs' }), { stage: LOGS_VIEW }],
   [
     'Logs follows the newest entries',
     { logsEnd: 4 },

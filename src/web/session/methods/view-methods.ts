@@ -11,9 +11,9 @@ import type {
 } from '../store/app-state.ts'
 import { selectInsideMember } from '../inside-member.ts'
 import type { SessionParts } from '../session-parts.ts'
-import { isViewSwitch, type CommandHandlers } from '../commands/command.ts'
+import { isViewSwitch, type CommandHandlers, applyViewSwitch, type Command } from '../commands/command.ts'
 import { findLock } from '../commands/locks.ts'
-import { isCloseUp } from '../../../model/frames/storage.ts'
+import { hasTrait, isSameView } from '../../../model/view.ts'
 
 /** Session methods that change the view and the interaction mode. None of them changes the run. */
 export interface ViewStateMethods {
@@ -21,8 +21,6 @@ export interface ViewStateMethods {
   hover(selection: AppSelection | null): void
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
-    inside?: UiViewState['inside']
-    focus?: UiViewState['focus']
     stage?: UiViewState['stage']
     showsNotation?: boolean
     logsEnd?: UiViewState['logsEnd']
@@ -68,28 +66,23 @@ export function createViewStateMethods({ store, modes, story, commands }: Sessio
 
 /** Creates the handlers of the commands that switch views. They take their turn because steps and actions depend on the view. */
 export function createViewHandlers(store: StoreApi<AppState>) {
-  const lookInside = (inside: UiViewState['inside'], wanted?: UiViewState['focus']): void => {
-    const { view } = store.getState()
-    const focus = inside === null ? 'inside' : (wanted ?? view.focus)
-    if (inside === view.inside && focus === view.focus) return
-    const stage = view.stage === 'logs' ? 'logs' : 'cluster'
+  const switchView = (command: Command<'lookInside' | 'switchView'>): void => {
+    const state = store.getState()
+    const from = state.view.stage
+    const stage = applyViewSwitch(from, command, selectInsideMember(state))
+    if (isSameView(from, stage)) return
+    const isAboutMember = (from.member ?? stage.member) !== null
     changeView(store, {
-      inside,
-      focus,
       stage,
       stretch: null,
-      line: null,
-      slash: null,
-      selection: null,
-      hover: null,
+      ...(isAboutMember && { line: null, slash: null, selection: null, hover: null }),
     })
   }
   return {
-    lookInside: ({ member, focus }) => lookInside(member, focus),
-    switchView: ({ view, member }) => {
-      if (isCloseUp(view)) return lookInside(member ?? selectInsideMember(store.getState()), view)
-      lookInside(null)
-      changeView(store, { stage: view, stretch: null, logsEnd: null })
+    lookInside: (fields) => switchView({ type: 'lookInside', ...fields }),
+    switchView: (fields) => {
+      switchView({ type: 'switchView', ...fields })
+      if (!hasTrait(fields.view, 'hasMember')) changeView(store, { stretch: null, logsEnd: null })
     },
     setView: ({ view }) => setView(store, view),
   } satisfies Partial<CommandHandlers>

@@ -6,6 +6,7 @@ import { createPlaygroundRecording } from '../../../model/recording/default-reco
 import { isSameHistoryEntry } from './navigation.ts'
 import { parseRoute, routeToStoryPage } from './pages.ts'
 import { selectIsTrafficOn } from '../store/app-state.ts'
+import { createView } from '../../../model/view.ts'
 
 const SMALL = { recording: createTestRecording([], 1, 7), at: { at: 2_000_000, seq: 0 }, play: false }
 
@@ -21,14 +22,14 @@ test('the steps of a story share a history entry, but stories and playlists do n
 })
 
 test('another page closes the opened member, and Reset keeps only the seed and the settings', async () => {
-  driver = await driveSession({ ...SMALL, view: { inside: 'n1' } })
+  driver = await driveSession({ ...SMALL, view: { stage: createView('inside', 'n1') } })
   const { session } = driver
   await session.setTraffic(true)
   await session.seek({ at: 2_001_000, seq: 0 })
   expect(selectIsTrafficOn(state())).toBe(true)
   for (const page of ['learn', 'learn', 'playground'] as const) session.navigate({ page })
   await session.settled()
-  expect([state().visit, state().view.inside]).toEqual([2, null])
+  expect([state().visit, state().view.stage.member]).toEqual([2, null])
   await session.resetRun()
   expect([state().visit, selectIsTrafficOn(state()), driver.session.canStartTour()]).toEqual([
     3,

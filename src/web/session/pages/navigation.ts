@@ -13,6 +13,7 @@ import { type ParkedRun, type UiViewState, isRunPrivate } from '../store/app-sta
 import { routeToStoryPage, type PageSpec, getPage, isDemoRoute } from './pages.ts'
 import type { FirstRun, SessionParts } from '../session-parts.ts'
 import type { CommandHandlers } from '../commands/command.ts'
+import { CLUSTER_VIEW } from '../../../model/view.ts'
 
 /** The screen from which the user opened a story. */
 interface StoryOrigin extends ParkedRun {
@@ -217,14 +218,7 @@ export function isSameHistoryEntry(a: Route, b: Route): boolean {
 /** Returns the view settings that a page needs when it opens. */
 function entryView({ page }: Route): Partial<UiViewState> {
   if (page === 'playground') return { line: null, storyKey: null }
-  const cluster = {
-    inside: null,
-    focus: 'inside' as const,
-    stage: 'cluster' as const,
-    stretch: null,
-    line: null,
-    storyKey: null,
-  }
+  const cluster = { stage: CLUSTER_VIEW, stretch: null, line: null, storyKey: null }
   if (getPage(page).opensTaskPanel) return { ...cluster, panel: 'task', detail: FULL_DETAIL_LEVEL }
   return cluster
 }

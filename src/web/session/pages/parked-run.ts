@@ -52,8 +52,8 @@ export async function restoreView(
 
 /** Returns the parts of a view that a story replaces. */
 function pickScreenView(view: UiViewState): Partial<UiViewState> {
-  const { inside, focus, stage, showsNotation, logsEnd, line, stretch, selection, detail } = view
+  const { stage, showsNotation, logsEnd, line, stretch, selection, detail } = view
   const { panel, isDetailsOpen, serverLog, showsSideView } = view
   const panels = { panel, isDetailsOpen, serverLog, showsSideView }
-  return { inside, focus, stage, showsNotation, logsEnd, line, stretch, selection, detail, ...panels }
+  return { stage, showsNotation, logsEnd, line, stretch, selection, detail, ...panels }
 }

@@ -219,7 +219,7 @@ export class FramePlayer {
   /** Moves `n` steps forward or back within the loaded frames. Returns false if the target is outside them. */
   step(n: number, unit: PlaybackStepUnit): boolean {
     const { run, view } = this.store.getState()
-    const counts = getStepPredicate(unit, view.inside)
+    const counts = getStepPredicate(unit, view.stage.member)
     const near = this.ahead.coarse ? null : findStepInFrames(run.frames, this.currentPos(), n, counts)
     if (near !== null) this.moveTo(near)
     return near !== null
@@ -271,7 +271,7 @@ export class FramePlayer {
     this.head.updatePacing(run.segments, this.holds())
     this.head.waitBoost = this.isWaitingForAction() ? WAIT.tempo : 1
     // Inside a member, the holds are the motions to watch.
-    if (this.isTask && view.inside === null)
+    if (this.isTask && view.stage.member === null)
       this.head.setTempo(TASK_TEMPOS[this.runningPace().reason] ?? DEFAULT_TASK_TEMPO)
   }
 

@@ -5,6 +5,7 @@ import { getOpenedMember, selectInsideMember, selectStorage } from '../inside-me
 import type { AppState } from '../store/app-state.ts'
 import type { SessionParts } from '../session-parts.ts'
 import { isStoryMoving, isStoryNarrating } from '../story/story-state.ts'
+import { withMember } from '../../../model/view.ts'
 
 /**
  * Keeps the worker informed of the member that the view has opened, so that frames include its storage. Returns a
@@ -30,9 +31,11 @@ export function followInsideMember(
 ): () => void {
   return store.subscribe((state, before) => {
     const { view, moment } = state
+    const opened = view.stage.member
     const member =
-      view.inside === null || moment === null || isMomentPending() ? view.inside : selectInsideMember(state)
-    if (member !== view.inside) store.setState({ view: { ...view, inside: member, line: null } })
+      opened === null || moment === null || isMomentPending() ? opened : selectInsideMember(state)
+    if (member !== opened)
+      store.setState({ view: { ...view, stage: withMember(view.stage, member), line: null } })
     else {
       if (
         view !== before.view &&

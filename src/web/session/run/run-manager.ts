@@ -21,6 +21,7 @@ import { type AppState, isRunPrivate } from '../store/app-state.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
 import type { ConsoleView } from '../../../model/panels/console.ts'
 import type { OpenedMember } from '../../../model/frames/storage.ts'
+import { withMember } from '../../../model/view.ts'
 
 export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */
@@ -105,7 +106,7 @@ export class WorkerRunManager {
     if (JSON.stringify(opened) === JSON.stringify(this.openedMember)) return
     const response = await this.request({ kind: 'open-member', at, opened })
     if (response.ok || response.error.why !== 'not-loaded') return
-    this.store.setState(({ view }) => ({ view: { ...view, inside: null, focus: 'inside' } }))
+    this.store.setState(({ view }) => ({ view: { ...view, stage: withMember(view.stage, null) } }))
     this.reportIfError(response)
   }
 

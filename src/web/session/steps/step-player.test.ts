@@ -8,6 +8,7 @@ import type { StepMachineEvent } from './step-machine.ts'
 import { timeBeats } from './step-timing.ts'
 import { chainSteps } from './step.ts'
 import { formatStepCaption } from '../../../i18n/captions.ts'
+import { createView, CLUSTER_VIEW, LOGS_VIEW } from '../../../model/view.ts'
 
 /** Three steps of 1000 simulated microseconds and 200 real milliseconds each. */
 const STEPS = chainSteps(
@@ -15,7 +16,7 @@ const STEPS = chainSteps(
     from: { at: until - 1000, seq: 0 },
     to: { at: until, seq: 0 },
     beats: [{ until, minMs: 200, maxMs: 200 }],
-    view: { stage: until === 2000 ? 'logs' : 'cluster' },
+    view: { stage: until === 2000 ? LOGS_VIEW : CLUSTER_VIEW },
     isContinuous: true,
   })),
 )
@@ -31,7 +32,7 @@ test('a sequence plays to its last step, and Back, Next, Go, Play and Replay mov
     else session.sendToPlayer(event)
     await driver?.playUntil(() => session.player.getSnapshot().matches('waiting'))
     expect(selectPlaybackMode(session.modes.getSnapshot())).toBe('paused')
-    return [session.playhead(), session.store.getState().view.stage, driver?.hasEnded()]
+    return [session.playhead(), session.store.getState().view.stage.kind, driver?.hasEnded()]
   }
   const [first, second, last] = [
     [1000, 'cluster', false],
@@ -62,11 +63,14 @@ test('a followed write shows each stage in its view, survives a seek, and ends o
 
   await session.followWrite(1)
   const { sequence } = (await rest()).context
-  expect([store.getState().view.inside, store.getState().view.selection]).toEqual([null, null])
+  expect([store.getState().view.stage.member, store.getState().view.selection]).toEqual([null, null])
   await session.seek({ at: 2_000_000, seq: 0 })
   session.sendToPlayer({ type: 'GO', index: 1 })
   await rest()
-  expect(store.getState().view).toMatchObject({ inside: 'n1', selection: { kind: 'entry' } })
+  expect(store.getState().view).toMatchObject({
+    stage: createView('inside', 'n1'),
+    selection: { kind: 'entry' },
+  })
   expect(store.getState().moment?.pos).toEqual(sequence?.steps[1]?.to)
   session.play()
   expect(player.getSnapshot().value).toBe('closed')

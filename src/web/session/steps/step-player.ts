@@ -17,6 +17,7 @@ import {
 import { locateShare, timeBeats, type StepOffset, timeRest, measureShare } from './step-timing.ts'
 import type { SessionParts } from '../session-parts.ts'
 import type { Step } from './step.ts'
+import { withMember } from '../../../model/view.ts'
 
 /** The least real time in ms for the rest of a beat that has overrun, because its pacing was not known in advance. */
 const MIN_REMAINING_MS = 900
@@ -52,7 +53,14 @@ export function createStepPlayer({
   /** Stops the playhead and switches to a step's view. Resolves once its member is open, which would move the playhead. */
   const prepare = async (step: Step, isResting: boolean): Promise<void> => {
     frames.direct({ until: frames.clock().at, holds: step.holds, isResting })
-    if (step !== viewed) store.setState(({ view }) => ({ view: { ...view, ...step.view } }))
+    if (step !== viewed)
+      store.setState(({ view }) => ({
+        view: {
+          ...view,
+          ...step.view,
+          ...(step.member !== undefined && { stage: withMember(view.stage, step.member) }),
+        },
+      }))
     viewed = step
     // Loading a run opens the member too, but cannot fall back to the cluster if that view fails to load.
     if (isLoaded(step.recording) || getInsideView() === null) await run.syncOpenedMember(frames.pos())

@@ -9,6 +9,7 @@ import type { HoldKinds } from '../../../playback/playhead.ts'
 import type { PlayedStory } from '../../../story/story.ts'
 import type { UiViewState } from '../store/app-state.ts'
 import type { StoryPosition } from '../story/story-position.ts'
+import type { Name } from '../../../model/name.ts'
 
 /** A stretch of a run with one caption and one view: a **motion**, which a still lacks, and then a **rest** at its end. */
 export interface Step extends StepSpan {
@@ -16,6 +17,8 @@ export interface Step extends StepSpan {
   readonly recording: Recording | null
   /** The view that the step opens. The reader may change it. */
   readonly view: Partial<UiViewState>
+  /** The member that the step opens in the reader's choice of close-up. Null closes it. */
+  readonly member?: Name | null
   /** Shown from the start of the motion. Empty for live narration. */
   readonly caption: readonly RichTextPart[]
   /** Shown during the rest. */
@@ -83,7 +86,7 @@ export function compileAction(planned: readonly PlannedStep[], lang: Lang): Step
   const steps = chainSteps(
     planned.map(({ caption, view, ...span }) => ({
       ...span,
-      view: view === null ? {} : { ...NOTHING_SELECTED, stage: 'cluster', ...view },
+      view: view === null ? {} : { ...NOTHING_SELECTED, stage: view },
       caption: caption === null ? [] : formatStepCaption(caption, lang),
       holds: 'motion',
       isContinuous: true,

@@ -12,13 +12,13 @@ import type { ParkingSlot, UndoPoint, SimFrame } from '../../../model/protocol/m
 import type { EventLogEntry, TimelineMarker } from '../../../model/frames/event-log.ts'
 import type { StageDetailLevel } from '../../../model/frames/layers.ts'
 import type { Flight, World } from '../../../model/frames/world.ts'
-import type { PlaygroundView } from '../../../embed/frame-url.ts'
 import type { Route } from '../pages/route.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import type { StorageStep } from '../../../model/frames/storage.ts'
 import type { InsideOptions, LogsOptions, Slash } from '../../../renderer/shared/input.ts'
 import type { StoryBookmark } from './progress.ts'
 import type { PlaybackSpeed, PlaybackPace } from '../../../playback/playhead.ts'
+import type { PlaygroundView, View } from '../../../model/view.ts'
 
 /**
  * State of the app store: data from the worker and the user's view settings. It holds nothing derived and nothing that
@@ -153,8 +153,6 @@ export type AppSelection =
   /** An etcd key as a binary string, with one UTF-16 code unit per byte. */
   | { readonly kind: 'key'; readonly key: string }
 
-export type StageView = 'cluster' | 'logs' | 'sequence'
-
 /**
  * What the user is looking at, and how. It has only what the core's components share: the tour (`session.tour`) and each
  * feature keep their own state.
@@ -164,12 +162,7 @@ export interface UiViewState
 
 /** Which view the stage shows, and which part of it. */
 interface StageViewState {
-  /** The member that the stage shows from the inside, or null. */
-  readonly inside: Name | null
-  /** The close-up of the opened member. It is `inside`, the default, if no member is open. */
-  readonly focus: InsideOptions['focus']
-  /** The view of the whole cluster that the stage shows. An opened member takes precedence. */
-  readonly stage: StageView
+  readonly stage: View
   /** Whether the Logs view uses the Raft paper's notation. */
   readonly showsNotation: boolean
   /** The index that the user has scrolled the Logs view back to, or null while it follows the newest entries. */
@@ -290,7 +283,7 @@ const PANELS = {
   task: { isEmbeddable: false },
   console: { isEmbeddable: true },
   disk: { isEmbeddable: true },
-  log: { isEmbeddable: true },
+  'server-log': { isEmbeddable: true },
 } as const satisfies Readonly<Record<string, PanelInfo>>
 
 export type PanelId = keyof typeof PANELS

@@ -10,6 +10,7 @@ import {
   DEFAULT_PANEL,
 } from './app-state.ts'
 import { PLAYGROUND_ROUTE } from '../pages/route.ts'
+import { CLUSTER_VIEW } from '../../../model/view.ts'
 
 export function createInitialAppState(
   view: Partial<UiViewState> = {},
@@ -59,9 +60,7 @@ const EMPTY_RUN_STATE: Omit<RunState, 'isLive'> = {
 const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', to: null }
 
 const DEFAULT_VIEW_STATE: UiViewState = {
-  inside: null,
-  focus: 'inside',
-  stage: 'cluster',
+  stage: CLUSTER_VIEW,
   showsNotation: false,
   logsEnd: null,
   stretch: null,

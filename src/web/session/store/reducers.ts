@@ -67,7 +67,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     eventLog: reset.eventLog,
     segments: reset.segments,
     // The close-up keeps its contents while it closes.
-    storage: reset.storage.length === 0 && state.view.inside === null ? before.storage : reset.storage,
+    storage: reset.storage.length === 0 && state.view.stage.member === null ? before.storage : reset.storage,
     reportedMember: reset.storage.at(-1)?.view.member ?? null,
     simulatedTo: reset.pos.at,
     earliestAt: reset.earliestAt,

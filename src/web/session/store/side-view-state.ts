@@ -2,17 +2,18 @@ import {
   getStoryInsideView,
   getStoryLogsView,
   type StorySideViewSpec,
+  getStoryView,
 } from '../../../story/page/side-view.ts'
 import { type UiViewState, DEFAULT_PANEL } from './app-state.ts'
 
 type SideViewState = Pick<
   UiViewState,
-  'panel' | 'inside' | 'focus' | 'stage' | 'showsNotation' | 'storyKey' | 'serverLog' | 'showsSideView'
+  'panel' | 'stage' | 'showsNotation' | 'storyKey' | 'serverLog' | 'showsSideView'
 >
 
 const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
   wal: 'disk',
-  logs: 'log',
+  'server-log': 'server-log',
 }
 
 /**
@@ -21,22 +22,18 @@ const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
  */
 export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
   const { view, args } = shown
-  const opened = getStoryInsideView(shown)
-  const logs = getStoryLogsView(shown)
   return {
     panel: PANEL_BY_VIEW[view] ?? DEFAULT_PANEL,
-    inside: opened?.member ?? null,
-    focus: opened?.focus ?? 'inside',
-    stage: view === 'sequence' ? view : logs === null ? 'cluster' : 'logs',
-    showsNotation: logs?.notation ?? false,
-    storyKey: opened?.key ?? null,
-    serverLog: view === 'logs' ? (args[0] ?? null) : null,
+    stage: getStoryView(shown),
+    showsNotation: getStoryLogsView(shown)?.notation ?? false,
+    storyKey: getStoryInsideView(shown)?.key ?? null,
+    serverLog: view === 'server-log' ? (args[0] ?? null) : null,
     showsSideView: true,
   }
 }
 
 /** Returns the words after `show` that display a view, such as `wal n3`. */
-export function formatShownView({ inside, focus, stage, showsNotation }: SideViewState): string {
-  if (inside !== null) return `${focus} ${inside}`
-  return stage !== 'logs' ? stage : showsNotation ? 'terms' : 'log'
+export function formatShownView({ stage: { kind, member }, showsNotation }: SideViewState): string {
+  if (member !== null) return `${kind} ${member}`
+  return kind === 'logs' && showsNotation ? 'terms' : kind
 }

@@ -7,11 +7,11 @@ import { readingMs } from '../../../i18n/captions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
 import { shareAtStop } from '../../../playback/motions.ts'
-import { CLOSE_UPS } from '../../../model/frames/storage.ts'
 import { STORY_MOTIONS } from '../../../story/page/motion.ts'
 import { timeBeats, timeRest } from '../steps/step-timing.ts'
 import type { EmbedSettings } from '../store/app-state.ts'
 import { compileStory } from './compile-story.ts'
+import { CLOSE_UPS, createView } from '../../../model/view.ts'
 
 const WAIT = lab('wait 10ms')
 const QUIZ = page(
@@ -98,7 +98,7 @@ test('any story can start on the playground, fast-forward, and stop within a mot
   )
   expect(full).toMatchObject({
     from: { at: PLAYGROUND_START_POS.at },
-    view: { inside: 'n3', focus: 'wal' },
+    view: { stage: createView('wal', 'n3') },
     isContinuous: true,
   })
   expect(full!.beats[0]?.maxMs).toBeCloseTo(1000, 0)

@@ -26,6 +26,7 @@ import {
   positionOfAnswer,
   positionOfStep,
 } from './story-position.ts'
+import { withMember } from '../../../model/view.ts'
 
 /**
  * The most real milliseconds for a step's motion. A longer one is sped up. A spotlight has one thing to follow, and a
@@ -89,10 +90,11 @@ export function viewOfCaption({
   sideView,
   beside,
 }: Pick<PlayedStoryCaption, 'sideView' | 'beside'>): Step['view'] {
+  const view = sideViewToViewState(sideView)
   return {
     ...NOTHING_SELECTED,
-    ...sideViewToViewState(sideView),
-    ...(beside !== null && { inside: null, focus: 'inside' }),
+    ...view,
+    ...(beside !== null && { stage: withMember(view.stage, null) }),
     showsFirstActionHint: false,
   }
 }
@@ -124,7 +126,7 @@ function describeCaption({ runs, lang, isPlain }: PlayedStory, caption: PlayedSt
 function findEnd({ pos, stop, sideView }: PlayedStoryCaption): Pos {
   if (stop === undefined) return pos
   const opened = getStoryInsideView(sideView)
-  return { ...pos, at: atPhase(pos.at, shareAtStop(opened?.focus ?? null, stop)) }
+  return { ...pos, at: atPhase(pos.at, shareAtStop(opened?.kind ?? null, stop)) }
 }
 
 /** Returns the position in a caption's run from which its step plays, or null if it is shown at once. */

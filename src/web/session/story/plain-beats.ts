@@ -60,7 +60,7 @@ function timeActivity({ slow = [], emphasis, sideView }: PlayedStoryCaption): nu
   const opened = getStoryInsideView(sideView)
   const requests = emphasis?.requests?.length ?? 0
   if (slow.length > 0 && (opened !== null || requests === 0)) return ACTIVITY_MS.besideSlow
-  if (opened?.focus === 'db') return ACTIVITY_MS.commits
+  if (opened?.kind === 'db') return ACTIVITY_MS.commits
   const ms = ACTIVITY_MS[opened === null ? 'cluster' : 'inside']
   return Math.min(2 * ms, ms + ACTIVITY_MS.perRequest * Math.max(0, requests - 1))
 }

@@ -75,7 +75,7 @@ export async function applyUrl(
     await load()
   }
   // The previous run may not have had this member, or had another leader.
-  if (!isFirst && hasRun && view.inside !== null) setView(store, { inside: view.inside })
+  if (!isFirst && hasRun && view.stage.member !== null) setView(store, { stage: view.stage })
   if (url.panel !== null && url.embed === null && (run === 'story' || (hasRun && opensTaskPanel)))
     setView(store, { panel: url.panel })
   if (run === 'story' && url.selection !== null) setView(store, { selection: url.selection })

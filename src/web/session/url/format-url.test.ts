@@ -6,18 +6,22 @@ import type { UiViewState } from '../store/app-state.ts'
 import { createInitialAppState } from '../store/initial-state.ts'
 import { formatMomentUrlHash } from './format-url.ts'
 import { sideViewToViewState } from '../store/side-view-state.ts'
+import { createView } from '../../../model/view.ts'
 
 const show = (view: string, ...args: string[]) => sideViewToViewState({ view, args })
 
 test.each<[Partial<UiViewState>, string]>([
   [{ panel: 'disk', showsNotation: true }, ''],
   [{ isDetailsOpen: true }, 'panel=console'],
-  [{ inside: 'n1', selection: { kind: 'member', member: 'n2' } }, 'view=inside select=member:n1'],
   [
-    { inside: 'n1', selection: { kind: 'entry', member: 'n1', index: 4, term: 2 } },
+    { stage: createView('inside', 'n1'), selection: { kind: 'member', member: 'n2' } },
+    'view=inside select=member:n1',
+  ],
+  [
+    { stage: createView('inside', 'n1'), selection: { kind: 'entry', member: 'n1', index: 4, term: 2 } },
     'view=inside select=entry:n1:4',
   ],
-  [show('log'), 'view=logs'],
+  [show('logs'), 'view=logs'],
   [show('terms'), 'view=logs notation=1'],
   [show('sequence'), 'view=sequence'],
   [{ ...show('wal', 'n2'), isDetailsOpen: true }, 'view=wal panel=disk select=member:n2'],

@@ -26,7 +26,7 @@ import {
 } from '../store/app-state.ts'
 import { DEFAULT_RECORDING, createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import { formatMemberList, changedSettings, applyClusterSetting } from '../../../model/recording/settings.ts'
-import { CLOSE_UPS } from '../../../model/frames/storage.ts'
+import type { ViewName } from '../../../model/view.ts'
 
 /** Everything that the URL hash can express. A field is null or empty when its key is absent. */
 export interface UrlHashParams {
@@ -67,7 +67,7 @@ export interface UrlHashParams {
   readonly history: boolean
   readonly at: Pos | null
   /** With `inside` or a close-up, the selection names the member whose storage is shown. */
-  readonly view: (typeof URL_VIEWS)[number] | null
+  readonly view: ViewName | null
   /** Whether the Logs view uses the Raft paper's notation. */
   readonly notation: boolean
   readonly panel: PanelId | null
@@ -86,8 +86,6 @@ export interface UrlHashParams {
   /** Origins that may make any API call through `postMessage`. */
   readonly allow: readonly string[]
 }
-
-export const URL_VIEWS = ['cluster', 'logs', ...CLOSE_UPS, 'sequence'] as const
 
 export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   page: null,
@@ -217,19 +215,17 @@ export function formatSelectionParam(selection: AppSelection): string {
 
 /** Returns the URL keys for the view and the selection. Inside, a selection that does not name the opened member gives way to it. */
 export function viewToUrlFields({
-  inside,
-  focus,
-  stage,
+  stage: { kind, member },
   showsNotation,
   selection,
 }: AppState['view']): Pick<UrlHashParams, 'view' | 'notation' | 'selection'> {
-  const notation = showsNotation && stage === 'logs' && inside === null
-  if (inside === null) return { view: stage === 'cluster' ? null : stage, notation, selection }
-  const namesMember = selection !== null && 'member' in selection && selection.member === inside
+  const notation = showsNotation && kind === 'logs'
+  if (member === null) return { view: kind === 'cluster' ? null : kind, notation, selection }
+  const namesMember = selection !== null && 'member' in selection && selection.member === member
   return {
-    view: focus,
+    view: kind,
     notation,
-    selection: namesMember ? selection : { kind: 'member', member: inside },
+    selection: namesMember ? selection : { kind: 'member', member },
   }
 }
 

@@ -29,11 +29,12 @@ import {
   EMBEDDABLE_PANEL_IDS,
   PANEL_IDS,
 } from '../store/app-state.ts'
-import { createUrlConfig, EMPTY_URL_HASH_PARAMS, type UrlHashParams, URL_VIEWS } from './format-url.ts'
-import { MAX_STORY_STEP, PLAYGROUND_VIEWS, type PlaygroundView } from '../../../embed/frame-url.ts'
+import { createUrlConfig, EMPTY_URL_HASH_PARAMS, type UrlHashParams } from './format-url.ts'
+import { MAX_STORY_STEP } from '../../../embed/frame-url.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../../story/guide/embedded-playgrounds.ts'
 import { LANGS } from '../../../base/lang.ts'
 import { storyRefFromUrlHash, listPages, parseRoute } from '../pages/pages.ts'
+import { PLAYGROUND_VIEWS, type PlaygroundView, VIEW_NAMES } from '../../../model/view.ts'
 
 export interface ParsedUrlHash {
   readonly state: UrlHashParams
@@ -267,10 +268,13 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   option: keyParser(integerIn(1, Number.MAX_SAFE_INTEGER), (draft, value) => (draft.option = value)),
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(parsePosInRun, (draft, value) => (draft.at = value)),
-  view: keyParser(oneOf(URL_VIEWS), (draft, value) => (draft.view = value)),
+  view: keyParser(oneOf(VIEW_NAMES), (draft, value) => (draft.view = value)),
   history: keyParser(oneOf(['0', '1']), (draft, value) => (draft.history = value === '1')),
   notation: keyParser(oneOf(['0', '1']), (draft, value) => (draft.notation = value === '1')),
-  panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
+  panel: keyParser(
+    (text) => oneOf(PANEL_IDS)(text === 'log' ? 'server-log' : text),
+    (draft, value) => (draft.panel = value),
+  ),
   select: keyParser(parseSelectionParam, (draft, value) => (draft.selection = value)),
   release: keyParser(withUrlError(parseRelease), (draft, value) => (draft.release = value)),
   // Informational only: the recording determines which rules are off.
@@ -420,7 +424,7 @@ function parseEmbed(text: string): UrlParseResult<EmbedSettings> {
   if (first !== 'stage') return err({ is: 'no-stage' })
   const parts: EmbedSettings['parts'][number][] = []
   for (const name of rest) {
-    const known = oneOf(EMBED_PARTS)(name)
+    const known = oneOf(EMBED_PARTS)(name === 'log' ? 'server-log' : name)
     if (!known.ok) return err({ is: 'no-parts', parts: EMBED_PARTS })
     if (!parts.includes(known.value)) parts.push(known.value)
   }

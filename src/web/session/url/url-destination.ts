@@ -12,7 +12,7 @@ export interface UrlDestination {
   readonly recording: Recording
   readonly at: Pos | null
   readonly view: Partial<UiViewState> &
-    Pick<UiViewState, 'lang' | 'theme' | 'motion' | 'present' | 'selection' | 'inside'>
+    Pick<UiViewState, 'lang' | 'theme' | 'motion' | 'present' | 'selection' | 'stage'>
   readonly isInTour: boolean
   readonly play: boolean
   readonly warnings: readonly string[]

@@ -90,7 +90,7 @@ function MoreActions({ history }: { readonly history: readonly BarAction[] }) {
   }
   const writeTen = (): void => {
     const { view, moment } = session.store.getState()
-    const member = chooseContact(view.inside, moment?.world) ?? moment?.world.members[0]?.name
+    const member = chooseContact(view.stage.member, moment?.world) ?? moment?.world.members[0]?.name
     if (member !== undefined) playAction(session, () => session.actOnStorage('write-ten', member))
   }
   const trigger = (

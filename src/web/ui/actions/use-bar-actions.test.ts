@@ -8,6 +8,7 @@ import { posAtEndOfInstant } from '../../../model/position.ts'
 import { createSession } from '../../session/create-session.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
 import { useBarActions } from './use-bar-actions.ts'
+import { CLUSTER_VIEW, withMember } from '../../../model/view.ts'
 
 test.each([
   [{}, 'Partition'],
@@ -50,7 +51,7 @@ test('Undo and Redo are enabled separately, and a live run has neither, nor Rese
 })
 
 test.each([null, 'n1', 'n3'])('otherwise it cuts off the leader, with %s opened', async (inside) => {
-  const { sides, leader } = await pressPartition(3, { inside })
+  const { sides, leader } = await pressPartition(3, { stage: withMember(CLUSTER_VIEW, inside) })
   expect(sides).toEqual([[leader]])
 })
 

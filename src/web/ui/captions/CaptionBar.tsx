@@ -135,10 +135,9 @@ function useInvitation(): string | null {
       [
         view.showsFirstActionHint &&
           route.page === 'playground' &&
-          view.inside === null &&
-          view.stage !== 'sequence' &&
+          (view.stage.kind === 'cluster' || view.stage.kind === 'logs') &&
           moment?.world.cluster.leaderHasQuorum === true,
-        view.stage === 'cluster' && view.embed === null,
+        view.stage.kind === 'cluster' && view.embed === null,
       ] as const,
   )
   return isDue && hasActions ? t('gestures', { canSlash }) : null

@@ -211,7 +211,9 @@ function useAskForVotesLink({ subject, event }: FrameCaption): CaptionLink | nul
     useMediaQuery(HANDHELD_MEDIA_QUERY),
     useVoteOffer(),
   ]
-  const standsIn = useApp(({ view }) => view.inside === null && (isHandheld || view.stage === 'logs'))
+  const standsIn = useApp(
+    ({ view }) => view.stage.member === null && (isHandheld || view.stage.kind === 'logs'),
+  )
   // A member falls behind through faults and the writes that it misses.
   const isRelated = event === null ? subject !== 'request' : event.kind === 'crashed' || isWriteSuccess(event)
   if (offer === null || !standsIn || !hasActions || !isRelated) return null
@@ -313,10 +315,7 @@ function useReplayLink(event: TraceEvent | null): CaptionLink | null {
   const t = useT('why')
   const session = useSession()
   const { hasTabs } = useStageControls()
-  const [canSeek, shown] = useApp(
-    (state) =>
-      [selectCanSeek(state), state.view.inside === null ? state.view.stage : state.view.focus] as const,
-  )
+  const [canSeek, shown] = useApp((state) => [selectCanSeek(state), state.view.stage.kind] as const)
   const view = event && findReplayView(event)
   if (event === null || view === null || view === shown || !hasTabs || !canSeek) return null
   return { label: t(`replay.${view}`), onClick: () => replay(session, event, view) }
@@ -334,7 +333,7 @@ function useRotationLink({ subject, event, text }: FrameCaption): CaptionLink | 
   const session = useSession()
   const { hasTabs } = useStageControls()
   const rotation = useApp(selectRecentRotation)
-  const isWalOpen = useApp(({ view }) => view.inside !== null && view.focus === 'wal')
+  const isWalOpen = useApp(({ view }) => view.stage.kind === 'wal')
   const isWalHint = isWalOpen && subject === 'hint' && text !== ''
   if (rotation === null || !hasTabs || !(isWriteSuccess(event) || isWalHint)) return null
   return { label: t('replayRotation'), onClick: () => replay(session, rotation, 'wal') }
@@ -342,12 +341,12 @@ function useRotationLink({ subject, event, text }: FrameCaption): CaptionLink | 
 
 /** Returns the latest rotation since the last action began: that of the member whose WAL is shown, or in the cluster anyone's. */
 function selectRecentRotation(state: AppState): TraceEvent | null {
-  const { inside, focus } = state.view
-  if (!selectCanSeek(state) || (inside !== null && focus !== 'wal')) return null
+  const { kind, member } = state.view.stage
+  if (!selectCanSeek(state) || (member !== null && kind !== 'wal')) return null
   const { pos, events = [] } = state.moment ?? {}
   const action = state.run.userActions.findLast((one) => one.pos.at <= (pos?.at ?? 0))
   const since = events.filter(({ at }) => at >= (action?.pos.at ?? Infinity))
-  return since.findLast((one) => one.kind === 'wal-cut' && (inside === null || one.member === inside)) ?? null
+  return since.findLast((one) => one.kind === 'wal-cut' && (member === null || one.member === member)) ?? null
 }
 
 /** In the inside view, opens Details at the bytes of the selection, or else of the caption's `event`. */
@@ -357,7 +356,7 @@ function useBytesLink(event: TraceEvent | undefined): CaptionLink | null {
   // The storage arrives after the view has opened. Until then, a click could not select a record.
   const hasStorage = useApp((state) => selectStorage(state) !== null)
   // The stage already spells out a selected row's key, which the Disk panel would take away.
-  const hasRowKey = useApp(({ view }) => view.focus === 'revisions' && view.selection?.kind === 'entry')
+  const hasRowKey = useApp(({ view }) => view.stage.kind === 'revisions' && view.selection?.kind === 'entry')
   if (!useStageControls().hasDetails || !hasStorage || hasRowKey) return null
   return { label: t('showBytes'), onClick: () => session.setView(findBytes(session.store.getState(), event)) }
 }

@@ -29,7 +29,7 @@ const PRECEDENCE = [
 ] as const
 export type CaptionSubject = (typeof PRECEDENCE)[number]
 
-export interface CaptionView extends Pick<UiViewState, 'stage' | 'inside' | 'focus'> {
+export interface CaptionView extends Pick<UiViewState, 'stage'> {
   /** Set to leave out the quorum, how many more crashes the cluster survives and why a request waits, which may be the answer to an exercise. */
   readonly hidesHints?: boolean
 }
@@ -61,7 +61,7 @@ function isReadersConcern({ event, holdMs }: KeyEvent): boolean {
 /** Returns the most important thing to say about a world, regardless of how it came about. */
 export function describeState(
   world: World,
-  { stage, inside, focus, hidesHints = false }: CaptionView,
+  { stage, hidesHints = false }: CaptionView,
   lang: Lang,
 ): { readonly subject: CaptionSubject; readonly parts: readonly RichTextPart[] } {
   const { states } = getLanguagePack(lang)
@@ -83,7 +83,7 @@ export function describeState(
   }
 
   const condition = findClusterCondition(world)
-  const opened = world.members.find(({ name }) => name === inside)
+  const opened = world.members.find(({ name }) => name === stage.member)
   // A lone member's crash needs no word about the quorum.
   const isOutage = condition.severity === 'outage' && world.members.length > 1
   if (opened?.status === 'down' && !opened.unstarted && !isOutage)
@@ -94,6 +94,9 @@ export function describeState(
     const isBrief = hidesHints && 'quorum' in condition
     return { subject: condition.severity, parts: isBrief ? splitCaption(parts).headline : parts }
   }
-  const hint = states.hints[inside === null ? stage : focus]
-  return { subject: 'hint', parts: hint(asCaptionData({ ...condition, member: inside ?? condition.leader })) }
+  const hint = states.hints[stage.kind]
+  return {
+    subject: 'hint',
+    parts: hint(asCaptionData({ ...condition, member: stage.member ?? condition.leader })),
+  }
 }

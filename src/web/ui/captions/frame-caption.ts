@@ -32,6 +32,7 @@ import {
   findEventSubject,
   outranks,
 } from './caption-subject.ts'
+import type { View } from '../../../model/view.ts'
 
 /** Everything that the caption depends on. */
 export interface CaptionFrame extends CaptionView {
@@ -76,7 +77,7 @@ type Candidate = EventCaption & {
 type UntimedCandidate = Omit<Candidate, 'startMs'>
 
 /** The part of a frame that decides a caption's words. */
-interface UntimedFrame extends Pick<CaptionView, 'inside' | 'hidesHints'> {
+interface UntimedFrame extends CaptionView {
   readonly moment: Pick<DisplayedMoment, 'world'>
   readonly run: Pick<RunState, 'frames'>
 }
@@ -111,7 +112,7 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const { moment, run, at } = frame
   const segment = run.segments.findLast(({ from }) => comparePos(from, moment.pos) < 0)
   const instants = listInstants(segment?.keyEvents ?? [], frame)
-  const view = `${lang} ${frame.stage} ${frame.inside} ${frame.focus} ${frame.hidesHints}`
+  const view = `${lang} ${frame.stage.kind} ${frame.stage.member} ${frame.hidesHints}`
   if (stateCache.view !== view) stateCache = { view, states: new WeakMap() }
   // The run after the next action has no say, because a user who acts live could not have been foreseen.
   const context = { ...frame, lang, actionAt: segment?.to?.at ?? Infinity, states: stateCache.states }
@@ -126,7 +127,7 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const found = instants
     .flatMap((keys) => toCandidate(keys, frame, lang) ?? [])
     .map((one): Candidate => ({ ...one, startMs: realMs(frame, one.event.at) }))
-    .filter((one, i, all) => frame.inside !== null || !isUpstaged(one, all.slice(0, i)))
+    .filter((one, i, all) => frame.stage.member !== null || !isUpstaged(one, all.slice(0, i)))
   const candidates = letActionBeRead(found, segment?.from.at, context)
   const isPast = ({ event, startMs }: Candidate): boolean =>
     comparePos(event, moment.pos) <= 0 && startMs <= realMs(frame, at)
@@ -275,7 +276,7 @@ function listInstants(keyEvents: readonly KeyEvent[], frame: CaptionFrame): read
   // Playback has no time to caption the replication of a write, but a pause does.
   const sent = keys.find(({ event, count }) => event.kind === 'client-sent' && count === undefined)?.event
   const appended =
-    frame.isPaused && frame.inside === null && sent?.kind === 'client-sent'
+    frame.isPaused && frame.stage.member === null && sent?.kind === 'client-sent'
       ? events.findLast(
           (event) =>
             event.kind === 'appended' &&
@@ -293,7 +294,8 @@ function listInstants(keyEvents: readonly KeyEvent[], frame: CaptionFrame): read
 
 /** Returns the caption of the step that the user has paused on, or null if there is none. */
 function findSteppedCaption(keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang): EventCaption | null {
-  const { moment, at, inside, isPaused } = frame
+  const { moment, at, isPaused } = frame
+  const inside = frame.stage.member
   if (!isPaused || at !== moment.pos.at) return null
   const isHere = (event: TraceEvent): boolean => comparePos(event, moment.pos) === 0
   return (
@@ -306,10 +308,10 @@ function findSteppedCaption(keys: readonly KeyEvent[], frame: CaptionFrame, lang
 export function describeInstant(
   keys: readonly KeyEvent[],
   world: World,
-  inside: string | null,
+  stage: View,
   lang: Lang,
 ): readonly RichTextPart[] | null {
-  return toCandidate(keys, { moment: { world }, run: { frames: [] }, inside }, lang)?.parts ?? null
+  return toCandidate(keys, { moment: { world }, run: { frames: [] }, stage }, lang)?.parts ?? null
 }
 
 function toCandidate(keys: readonly KeyEvent[], frame: UntimedFrame, lang: Lang): UntimedCandidate | null {
@@ -321,7 +323,7 @@ function toCandidate(keys: readonly KeyEvent[], frame: UntimedFrame, lang: Lang)
   const caption = topCaption(
     losesQuorum ? events.filter(({ kind }) => kind !== 'memory-lost') : events,
     lang,
-    frame.inside,
+    frame.stage.member,
   )
   return caption && summarize(caption, keys, frame, lang)
 }

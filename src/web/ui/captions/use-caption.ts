@@ -49,16 +49,13 @@ export function computeCaption(
   const { moment, run, view, playback } = session.store.getState()
   if (moment === null) return NO_CAPTION
   const { at, tempo } = session.clock()
-  const { stage, inside, focus } = view
   return describeFrame(
     {
       moment,
       run,
       at,
       isPaused,
-      stage,
-      inside,
-      focus,
+      stage: view.stage,
       pacing: session,
       speed: playback.speed,
       tempo,

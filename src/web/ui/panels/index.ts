@@ -10,7 +10,7 @@ import { ConsolePanel } from './console/ConsolePanel.tsx'
 const PANEL_COMPONENTS: Readonly<Record<PanelId, ComponentType>> = {
   task: TaskPanel,
   disk: DiskPanel,
-  log: LogPanel,
+  'server-log': LogPanel,
   console: ConsolePanel,
 }
 

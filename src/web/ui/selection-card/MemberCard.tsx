@@ -29,7 +29,7 @@ const GROUPS = ['process', 'network', 'disk', 'role'] as const
 export function FloatingMemberCard({ name }: { readonly name: Name }) {
   const frame = useRef<HTMLDivElement>(null)
   const viewport = useViewport()
-  const isRow = useApp(({ view }) => view.stage !== 'cluster')
+  const isRow = useApp(({ view }) => view.stage.kind !== 'cluster')
   // A change of the world may move the member, and so may a render of the stage.
   useWorldWithoutTimers()
   useLayoutEffect(() => {
@@ -167,7 +167,7 @@ function Links({ member, showsState }: { readonly member: MemberView; readonly s
   // An embedded playground has no tabs to lead back.
   const canLookInside = (hasTabs || hasDetails) && !member.unstarted
   // An embed has only the panels that it was configured with.
-  const hasLog = useApp(({ view }) => view.embed?.parts.includes('log') ?? !view.present)
+  const hasLog = useApp(({ view }) => view.embed?.parts.includes('server-log') ?? !view.present)
   const renderLink = (label: string, open: () => void) => (
     <button
       type="button"
@@ -186,7 +186,7 @@ function Links({ member, showsState }: { readonly member: MemberView; readonly s
     <div className={styles.links}>
       {canLookInside && renderLink(t('walView'), () => session.lookInside(name, 'wal'))}
       {canLookInside && renderLink(t('revisionsView'), () => session.lookInside(name, 'revisions'))}
-      {hasLog && renderLink(t('serverLog'), () => session.setView({ panel: 'log', serverLog: name }))}
+      {hasLog && renderLink(t('serverLog'), () => session.setView({ panel: 'server-log', serverLog: name }))}
       <button
         type="button"
         className={controls.link}

@@ -52,7 +52,7 @@ function formatDraft({ steps, isOnPlayground, isExact }: StoryDraft, lang: Lang)
     const view = sideViewToViewState(sideView)
     const [action = [], outcome] = moments.map(
       ({ keys, world }) =>
-        describeInstant(keys, world, view.inside, lang) ?? describeState(world, view, lang).parts,
+        describeInstant(keys, world, view.stage, lang) ?? describeState(world, view, lang).parts,
     )
     const texts =
       outcome === undefined

@@ -1,11 +1,11 @@
 import { parseHashParams, withHashParams } from '../../../base/hash-params.ts'
 import { type EmbedAttribute, INSTALL_PATH } from '../../../embed/snippet.ts'
-import { isCloseUp } from '../../../model/frames/storage.ts'
 import { formatPos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
 import { createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/url/format-url.ts'
+import { hasTrait, VIEW_NAMES } from '../../../model/view.ts'
 
 /** Converts an embed's link into a link to the same moment in the full app, keeping the theme and language. */
 export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, 'lang' | 'theme'>): string {
@@ -20,9 +20,11 @@ export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, '
 export function toShareUrl(link: string, recording: Recording): string {
   const params = parseHashParams(link)
   // In the views of storage, `select` names the opened member, and opens no menu. In the sequence view it opens a card.
-  const view = params.get('view') ?? ''
+  const view = VIEW_NAMES.find((kind) => kind === params.get('view')) ?? 'cluster'
   const opensMenu =
-    !isCloseUp(view) && view !== 'sequence' && /^(member|link|msg|client)\b/.test(params.get('select') ?? '')
+    !hasTrait(view, 'hasMember') &&
+    !hasTrait(view, 'hasComponent') &&
+    /^(member|link|msg|client)\b/.test(params.get('select') ?? '')
   const shared = opensMenu ? withHashParams(link, { select: null }) : link
   const run = runToUrlFields(recording)
   const isAttempt = ['exercise', 'story'].some((key) => params.has(key))

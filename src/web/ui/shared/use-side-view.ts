@@ -35,5 +35,7 @@ function selectSideView(now: StoryState): StorySideViewSpec | null {
 export function useSideViewTab(): readonly [subject: StorySideViewSpec | null, isChosen: boolean] {
   const sideView = useStorySideView()
   const [isSelected, isEmbedded] = useApp(({ view }) => [view.showsSideView, view.embed !== null])
-  return sideView === null || isEmbedded || sideView.view === 'logs' ? [null, false] : [sideView, isSelected]
+  return sideView === null || isEmbedded || sideView.view === 'server-log'
+    ? [null, false]
+    : [sideView, isSelected]
 }

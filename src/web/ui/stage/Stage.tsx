@@ -79,7 +79,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   )
   const embed = useApp(({ view }) => view.embed !== null)
   const isShortEmbed = useMediaQuery(SHORT_EMBED_MEDIA_QUERY) && embed
-  const isInside = useApp(({ view }) => view.inside !== null)
+  const isInside = useApp(({ view }) => view.stage.member !== null)
   const canDrag = useCanDragLines()
   const minHeight =
     minCloseUpHeight(useReservedBoxes(size), canDrag) + (isShortEmbed && canDrag ? HANDLE_ROOM : 0)

@@ -16,7 +16,7 @@ const OUTCOME_MS = 3500
 export function useTourStep(): TourStep | null {
   const isInTour = useIsInTour()
   const step = useApp((state) =>
-    isInTour && state.view.stage === 'cluster' && state.view.inside === null ? selectTourStep(state) : null,
+    isInTour && state.view.stage.kind === 'cluster' ? selectTourStep(state) : null,
   )
   const actions = useApp(({ run }) => run.userActions.length)
   const key = step === null ? null : `${step.kind} ${actions}`
@@ -42,7 +42,7 @@ export function TourGuide({ step }: { readonly step: TourStep }) {
     setTourCompleted(true)
     return session.store.subscribe(({ run, view }, before) => {
       const hasActed = run.userActions.length !== before.run.userActions.length
-      if (hasActed || view.inside !== null || view.stage !== 'cluster') session.endTour()
+      if (hasActed || view.stage.kind !== 'cluster') session.endTour()
     })
   }, [session, kind])
   return (

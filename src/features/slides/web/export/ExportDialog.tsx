@@ -28,9 +28,9 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const [fields, setFields] = useState(() => toFields(presets[0] ?? { from: 0, to: end }))
   // Only the picture on screen has a selection, or a step's highlights and caption.
   const [isOnScreen, setOnScreen] = useState(() => {
-    const { selection, inside, stretch } = session.store.getState().view
+    const { selection, stage, stretch } = session.store.getState().view
     const isAnnotated =
-      (selection !== null && inside === null) || isStoryNarrating(session.story.getSnapshot())
+      (selection !== null && stage.member === null) || isStoryNarrating(session.story.getSnapshot())
     return presets.length === 0 || (stretch === null && isAnnotated)
   })
   const choose = (chosen: typeof fields): void => {

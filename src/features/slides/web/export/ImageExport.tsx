@@ -21,6 +21,7 @@ import {
   PICTURE_SIZE,
 } from './slide.ts'
 import { suggestMoment } from './stretches.ts'
+import type { View } from '../../../../model/view.ts'
 
 /** Saves an image: the whole stretch in the sequence view, and otherwise a moment of it. Without a stretch, it is the picture on screen. */
 export function ImageExport({
@@ -34,7 +35,7 @@ export function ImageExport({
 }) {
   const texts = useTexts('slideExport')
   const session = useSession()
-  const isSequence = useApp(({ view }) => view.stage === 'sequence' && view.inside === null)
+  const isSequence = useApp(({ view }) => view.stage.kind === 'sequence')
   const [status, setStatus] = useState('')
   const [picked, setPicked] = useState<(TimeStretch & { at: number }) | null>(null)
   const shown = isOnScreen ? null : stretch
@@ -176,10 +177,7 @@ function useStill(from: number | null, at: number | null): { still: Still | null
 }
 
 /** Returns a file name without its extension, from a view and its times: `etcdscope-inside-n2-3.250s`. */
-function formatFileStem(
-  { inside, stage }: { readonly inside: string | null; readonly stage: string },
-  ...times: readonly number[]
-): string {
-  const view = inside === null ? stage : `inside-${inside}`
+function formatFileStem({ stage }: { readonly stage: View }, ...times: readonly number[]): string {
+  const view = stage.member === null ? stage.kind : `inside-${stage.member}`
   return ['etcdscope', view, ...times.map((at) => `${formatSeconds(at, 3)}s`)].join('-')
 }

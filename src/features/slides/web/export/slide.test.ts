@@ -2,9 +2,10 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { driveSession } from '../../../../../tests/support/session-driver.ts'
 import { createExportSession, drawSlide } from './slide.ts'
+import { LOGS_VIEW } from '../../../../model/view.ts'
 
 test('a slide hides the hints that its page hides', async () => {
-  const { session: page } = await driveSession({ play: false, view: { stage: 'logs' } })
+  const { session: page } = await driveSession({ play: false, view: { stage: LOGS_VIEW } })
   await page.act({ kind: 'crash', member: 'n1' })
   const at = page.playhead()
   const session = createExportSession(page, at, 'en')

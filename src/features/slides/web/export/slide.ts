@@ -129,12 +129,11 @@ export const PICTURE_SIZE = { width: 1152, height: 541 }
 
 /** Starts a second session on the page's run, with its own worker. The caller must dispose of it. */
 export function createExportSession(page: Session, at: PlayheadTime, lang: Lang): Session {
-  const { inside, focus } = page.store.getState().view
   return createSession({
     spawn: () => page.spawnWorker(),
     recording: page.recording(),
     at: posAtEndOfInstant(instantOf(at)),
-    view: { inside, focus, lang },
+    view: { stage: page.store.getState().view.stage, lang },
     play: false,
     speed: page.clock().speed,
   })
@@ -165,7 +164,7 @@ export async function drawSlide(
 
 function frameOptions(page: Session, lang: Lang): StageOptions {
   const [story, { view }] = [page.story.getSnapshot(), page.store.getState()]
-  const { inside, focus, stage, showsNotation, storyKey } = view
+  const { stage, showsNotation, storyKey } = view
   const { config } = page.recording()
   return {
     size: PICTURE_SIZE,
@@ -178,9 +177,8 @@ function frameOptions(page: Session, lang: Lang): StageOptions {
     isStill: false,
     isFreePlay: false,
     hidesHints: shouldHideHints(page),
-    inside: inside === null ? undefined : { member: inside, focus, entry: null, key: storyKey, line: null },
-    logs:
-      inside === null && stage === 'logs' ? { notation: showsNotation, end: null, entry: null } : undefined,
+    inside: stage.member === null ? undefined : { ...stage, entry: null, key: storyKey, line: null },
+    logs: stage.kind === 'logs' ? { notation: showsNotation, end: null, entry: null } : undefined,
   }
 }
 

@@ -83,7 +83,7 @@ export function PresentationView({
   const isCovered = isNarrating && !areToolsOpen
   // The simplified view draws the requests itself, and has a sidebar only for a figure.
   const isSimple = useDetailLevel().arrangement !== undefined
-  const isInside = useApp(({ view }) => view.inside !== null)
+  const isInside = useApp(({ view }) => view.stage.member !== null)
   const { story } = now.context
   const caption = getStoryCaptionAt(story, now.context)
   const hasSidebar =

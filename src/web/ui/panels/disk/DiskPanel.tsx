@@ -36,7 +36,7 @@ import type { Name } from '../../../../model/name.ts'
 export function DiskPanel() {
   const t = useT('diskPanel')
   const world = useApp(({ moment }) => moment?.world ?? null)
-  const [selection, inside] = useApp(({ view }) => [view.selection, view.inside] as const)
+  const [selection, inside] = useApp(({ view }) => [view.selection, view.stage.member] as const)
   const emphasis = useEmphasis()
   // A fault closes the member's card, and the panel goes on showing its effect.
   const [chosen, setChosen] = useState<Name>()
@@ -121,7 +121,7 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
 function MemberPicker({ world, shown }: { readonly world: World; readonly shown: string }) {
   const t = useT('diskPanel')
   const session = useSession()
-  const isInside = useApp(({ view }) => view.inside !== null)
+  const isInside = useApp(({ view }) => view.stage.member !== null)
   return (
     <div className={controls.segments} role="group" aria-label={t('member')}>
       {world.members.map(({ name }) => (

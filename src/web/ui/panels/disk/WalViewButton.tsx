@@ -8,7 +8,7 @@ import controls from '../../kit/controls.module.css'
 export function WalViewButton({ member }: { readonly member: string }) {
   const t = useT('panel')
   const session = useSession()
-  const isShown = useApp(({ view }) => view.inside === member && view.focus === 'wal')
+  const isShown = useApp(({ view }) => view.stage.member === member && view.stage.kind === 'wal')
   const toggle = (): void => {
     const { selection } = session.store.getState().view
     session.lookInside(isShown ? null : member, 'wal')

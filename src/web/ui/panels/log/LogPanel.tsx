@@ -24,7 +24,7 @@ export function LogPanel() {
   const lines = moment === null ? [] : serverLogUpTo(eventLog, moment.pos, member)
   const { scrollerRef, onScroll } = useStickToBottom(`${member} ${lines.at(-1)?.id}`)
   return (
-    <section className={styles.panel} aria-label={t('log')}>
+    <section className={styles.panel} aria-label={t('server-log')}>
       <ServerLogFilter members={members} member={member} names={names} onNames={setNames} />
       <div className={styles.log} ref={scrollerRef} onScroll={onScroll}>
         <ServerLog members={members} lines={lines} member={member} names={names} />

@@ -36,7 +36,7 @@ export function AskForVotesButton({
   const offer = useVoteOffer()
   const isPlayingSteps = useStepSelector(({ context }) => context.sequence !== null)
   const isBusy = useApp(
-    ({ view }) => view.slash !== null || view.selection?.kind === 'member' || view.inside !== null,
+    ({ view }) => view.slash !== null || view.selection?.kind === 'member' || view.stage.member !== null,
   )
   const height = useMediaQuery('(pointer: coarse)') ? 44 : HEIGHT
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)

@@ -4,7 +4,6 @@ import type { AppSelection } from '../../../session/store/app-state.ts'
 import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { CardDock } from './CardDock.tsx'
-import { useIsSequenceShown } from './use-stage-controls.ts'
 import { ClientForm, DockedSelectionToolbar, MemberCard } from '../deferred.ts'
 import { EntryCard } from '../../selection-card/EntryCard.tsx'
 import { WalRecordCard } from '../../selection-card/WalRecordCard.tsx'
@@ -17,12 +16,10 @@ import { isActLocked } from '../../../session/commands/locks.ts'
 export function StageFooter({ docked }: { readonly docked: boolean }) {
   const session = useSession()
   const world = useCoarseWorld()
-  const [selection, embed, stage] = useApp(
-    ({ view }) => [view.selection, view.embed, view.inside === null ? view.stage : null] as const,
-  )
+  const [selection, embed, stage] = useApp(({ view }) => [view.selection, view.embed, view.stage] as const)
   // The Disk panel shows the selected record itself.
   const hasRecordCard = useApp(
-    ({ view }) => view.focus === 'wal' && !(view.isDetailsOpen && view.panel === 'disk'),
+    ({ view }) => view.stage.kind === 'wal' && !(view.isDetailsOpen && view.panel === 'disk'),
   )
   const isPlayground = useApp(
     ({ route, view }) => route.page === 'playground' && view.embed === null && !view.present,
@@ -33,7 +30,7 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   const isLocked = useActionsLocked()
   const target = selectionToStageItem(selection)
   // The sequence view shows a message's card itself.
-  if (useIsSequenceShown() && target?.kind === 'message') return null
+  if (stage.kind === 'sequence' && target?.kind === 'message') return null
   if (world === null) return null
   if (target?.kind === 'client') {
     // The desktop playground shows the form in place of the caption.
@@ -41,10 +38,11 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
     return isHandheld && embed === null ? <ClientForm onSent={() => session.select(null)} /> : <ClientForm />
   }
   const hasEntryCard =
-    selection?.kind === 'entry' && (stage === 'logs' || (stage === 'cluster' && selection.showsCard === true))
+    selection?.kind === 'entry' &&
+    (stage.kind === 'logs' || (stage.kind === 'cluster' && selection.showsCard === true))
   if (hasEntryCard)
     return (
-      <CardDock staysBelow={stage === 'logs'}>
+      <CardDock staysBelow={stage.kind === 'logs'}>
         <EntryCard selected={selection} />
       </CardDock>
     )
@@ -55,7 +53,7 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
       </CardDock>
     )
   // An opened member fills the stage, so its card has nowhere to float.
-  if (target?.kind === 'member' && stage === null && !isLocked)
+  if (target?.kind === 'member' && stage.member !== null && !isLocked)
     return (
       <CardDock>
         <MemberCard name={target.member} />

@@ -96,7 +96,7 @@ const MemberButton = memo(function MemberButton({
   const high = Math.min(wide, Math.max(24, layout.logs?.rowPitch ?? wide))
   const choose = (): void => {
     // The picture may still show the previous member, so ask the view which one is open.
-    const { inside } = session.store.getState().view
+    const inside = session.store.getState().view.stage.member
     if (inside !== null && inside !== name) session.lookInside(name)
     else session.select({ kind: 'member', member: name })
   }

@@ -12,25 +12,25 @@ import { useRetainedState } from '../../shared/session-hooks.ts'
 import { termLineCssColor } from '../../shared/term-colors.ts'
 import { useStageControls } from './use-stage-controls.ts'
 import styles from './ViewTabs.module.css'
+import { hasTrait, VIEW_NAMES, type ViewName } from '../../../../model/view.ts'
 
-const TAB_VIEWS = ['cluster', 'logs', 'inside', 'wal', 'revisions'] as const
-const MENU_VIEWS = ['db', 'sequence'] as const
-type View = (typeof TAB_VIEWS)[number] | (typeof MENU_VIEWS)[number]
+const TAB_VIEWS = VIEW_NAMES.filter((view) => hasTrait(view, 'hasTab'))
+const MENU_VIEWS = VIEW_NAMES.filter((view) => !hasTrait(view, 'hasTab'))
 
 /** Switches the stage between its views: a tab for each main one, and a menu for the others and Details. */
 export function ViewTabs({ className = '' }: { readonly className: string | undefined }) {
   const t = useT()
   const session = useSession()
   const { hasDetails } = useStageControls()
-  const shown = toView(useRequestedView())
+  const shown = useRequestedView().kind
   const [isDetailsOpen, term] = useApp(
     ({ view, moment }) => [view.isDetailsOpen, moment?.world.cluster.term ?? 0] as const,
   )
-  const hasNews: Partial<Record<View, boolean>> = {
+  const hasNews: Partial<Record<ViewName, boolean>> = {
     wal: useHasNews('wal', selectLatestWalFile),
     revisions: useHasNews('revisions', ({ moment }) => moment?.world.cluster.revision ?? 0),
   }
-  const show = (view: View): void => session.switchView(view)
+  const show = (view: ViewName): void => session.switchView(view)
   const shownInMenu = MENU_VIEWS.find((view) => view === shown)
   const menuLabel = t(`stage.${shownInMenu ?? 'more'}View`)
   const trigger = (
@@ -52,7 +52,7 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
       value={shown}
       // With no tab selected, the focus enters the list at one that must not take over.
       activationMode={shownInMenu === undefined ? 'automatic' : 'manual'}
-      onValueChange={(view) => show(view as View)}
+      onValueChange={(view) => show(view as ViewName)}
     >
       <Tabs.List className={styles.list} aria-label={t('stage.views')}>
         {TAB_VIEWS.map((view) => (
@@ -106,10 +106,6 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
   )
 }
 
-function toView({ inside, focus, stage }: ReturnType<typeof useRequestedView>): View {
-  return inside === null ? stage : focus
-}
-
 /** Returns the trace ID of the latest WAL rotation or snapshot up to the displayed moment, or 0. */
 function selectLatestWalFile({ run, moment }: AppState): number {
   if (moment === null) return 0
@@ -120,9 +116,9 @@ function selectLatestWalFile({ run, moment }: AppState): number {
  * Returns whether the number that `selectLatest` reads from the run has grown since `view` was last shown. What happened
  * before the user's first action is not news.
  */
-function useHasNews(view: View, selectLatest: (state: AppState) => number): boolean {
+function useHasNews(view: ViewName, selectLatest: (state: AppState) => number): boolean {
   const latest = useApp(selectLatest)
-  const isSeen = useApp((state) => toView(state.view) === view || state.run.userActions.length === 0)
+  const isSeen = useApp((state) => state.view.stage.kind === view || state.run.userActions.length === 0)
   const [seen, setSeen] = useRetainedState(`seen in ${view}`, latest)
   useEffect(() => {
     if (latest !== seen && (isSeen || latest < seen)) setSeen(latest)

@@ -14,9 +14,9 @@ import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { TaskPanelContext } from '../../shared/task-panel-context.ts'
 import type { LogsOptions } from '../../../../renderer/shared/input.ts'
-import { selectDrawnMember } from '../../../session/inside-member.ts'
-import type { AppState } from '../../../session/store/app-state.ts'
+import { selectDrawnView } from '../../../session/inside-member.ts'
 import { listReservedBoxes } from './reserved-boxes.ts'
+import { hasTrait } from '../../../../model/view.ts'
 
 /**
  * Returns whether the user is offered the action bar: not in a presentation, or in a narrated story other than a demo. An embed has it only as a
@@ -54,17 +54,12 @@ export function useCanLookInside(): boolean {
   return useApp(({ route }) => route.page === 'playground' || isInStory) && hasMenu
 }
 
-/** Returns whether the stage shows the sequence view. */
-export function useIsSequenceShown(): boolean {
-  return useApp(({ view }) => view.stage === 'sequence' && view.inside === null)
-}
-
 /**
  * Returns whether the user is in control of a story or an exercise that shows other views than the cluster, or has opened a
  * close-up from a panel on a page that otherwise has no tabs.
  */
 function useHasStoryTabs(): boolean {
-  const isInside = useApp(({ view, route }) => view.inside !== null && route.page !== 'playground')
+  const isInside = useApp(({ view, route }) => view.stage.member !== null && route.page !== 'playground')
   const isNarrating = useStorySelector(isStoryNarrating)
   const usesViews = useStorySelector(
     ({ context }) => context.story?.steps.some(({ sideView }) => replacesCluster(sideView)) === true,
@@ -80,8 +75,8 @@ export function useStageControls() {
       [
         route.page,
         view.embed,
-        view.inside !== null,
-        selectIsLogsShown({ view }),
+        view.stage.member !== null,
+        view.stage.kind === 'logs',
         view.isDetailsOpen,
       ] as const,
   )
@@ -91,15 +86,15 @@ export function useStageControls() {
   // A recorded story has no actions, but its views can be explored.
   const isRecorded = useStorySelector(isStoryRecorded)
   const hasStoryTabs = useHasStoryTabs() && (hasActions || isRecorded)
-  const isSequence = useIsSequenceShown()
+  const isComponent = useApp(({ view }) => hasTrait(view.stage.kind, 'hasComponent'))
   const hasDetails = isPlayground && embed === null
   // Above a phone's sheet, the ring needs the room.
-  const isCramped = hasDetails && phone && isDetailsOpen && !isSequence && !isInside && !isLogs
+  const isCramped = hasDetails && phone && isDetailsOpen && !isComponent && !isInside && !isLogs
   // An embedded playground has the one view that its author chose, and a height that fits it.
   const hasOneView = embed?.playground !== undefined
   const hasTabs = !hasOneView && (hasStoryTabs || (isPlayground && !isCramped))
   // A figure has a fixed height, all of which an opened member needs.
-  const hasRoomForStatus = !isSequence && (embed === null || !isInside)
+  const hasRoomForStatus = !isComponent && (embed === null || !isInside)
   return {
     hasStatus: hasActions && hasMenu && hasRoomForStatus,
     isInside,
@@ -124,16 +119,12 @@ export function useReservedBoxes({
   )
 }
 
-function selectIsLogsShown({ view }: Pick<AppState, 'view'>): boolean {
-  return view.stage === 'logs' && view.inside === null
-}
-
 /** Returns the renderer's options for the Logs view, or undefined in any other view. */
 export function useLogsOptions(): LogsOptions | undefined {
   const [isShown, notation, end, entry] = useApp(
     ({ view, run }) =>
       [
-        view.stage === 'logs' && selectDrawnMember({ view, run }) === null,
+        selectDrawnView({ view, run }).kind === 'logs',
         view.showsNotation,
         view.logsEnd,
         view.selection?.kind === 'entry' ? view.selection : null,

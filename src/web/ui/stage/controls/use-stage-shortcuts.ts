@@ -23,7 +23,7 @@ export function useStageShortcuts(
   hasFullDetail: boolean,
 ): void {
   const session = useSession()
-  const { inside, stage } = useRequestedView()
+  const { member: inside, kind } = useRequestedView()
   const isPresenting = useApp(({ view }) => view.present)
   // An embedded playground has no tabs, and keys lead back only to the cluster.
   const isViewFixed = useApp(({ view }) => (view.embed?.playground ?? 'cluster') !== 'cluster')
@@ -62,7 +62,7 @@ export function useStageShortcuts(
     // In a presentation, Escape exits. Otherwise it closes an open why-card, and then goes back to the cluster view.
     const { slash } = session.store.getState().view
     const leavesView =
-      (inside !== null ? !isViewFixed : stage === 'logs' && canLookInside) &&
+      (inside !== null ? !isViewFixed : kind === 'logs' && canLookInside) &&
       !isPresenting &&
       why.target === null
     if (slash !== null) session.setView({ slash: null })

@@ -7,13 +7,13 @@ import { useCloseUpActions } from './use-close-up-actions.ts'
 
 /** The buttons at the end of a close-up's header. */
 export function CloseUpActions({
-  closeUp: { member, focus, header, space },
+  closeUp: { member, kind, header, space },
 }: {
   readonly closeUp: CloseUpLayout
 }) {
   const t = useT('actions')
-  const title = useT('picture')(`${focus}Of`, { name: member })
-  const actions = useCloseUpActions(member)[focus]
+  const title = useT('picture')(`${kind}Of`, { name: member })
+  const actions = useCloseUpActions(member)[kind]
   if (actions.length === 0) return null
   const inMenu = actions.filter(({ isInMenu }) => isInMenu)
   return (
@@ -21,7 +21,7 @@ export function CloseUpActions({
       {actions
         .filter(({ isInMenu }) => !isInMenu)
         .map(({ id, label, shortLabel = label, isDisabled, run }) => (
-          // A disabled button would lose the focus.
+          // A disabled button would lose the kind.
           <button
             key={id}
             type="button"

@@ -11,13 +11,13 @@ import { OverviewLinks } from './OverviewLinks.tsx'
 import { useCanDragLines } from '../controls/use-stage-controls.ts'
 import styles from './InsideControls.module.css'
 import { boxStyle } from '../controls/StageHitTargets.tsx'
-import type { CloseUp } from '../../../../model/frames/storage.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import type { CloseUpControlsProps } from './sliders.ts'
 import { WalControls } from './WalControls.tsx'
 import { RevisionsControls } from './RevisionsControls.tsx'
 import { CloseUpActions } from './CloseUpActions.tsx'
+import type { CloseUp } from '../../../../model/view.ts'
 
 const CLOSE_UP_HANDLES: Readonly<Record<CloseUp, ComponentType<CloseUpControlsProps> | null>> = {
   wal: WalControls,
@@ -53,7 +53,7 @@ export function InsideControls({
 }
 
 function CloseUpHandles(props: CloseUpControlsProps) {
-  const Handles = CLOSE_UP_HANDLES[props.closeUp.focus]
+  const Handles = CLOSE_UP_HANDLES[props.closeUp.kind]
   return Handles && <Handles {...props} />
 }
 

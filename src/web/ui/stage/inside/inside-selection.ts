@@ -6,7 +6,7 @@ import { distance, nearestPointInBox, type Point } from '../../../../renderer/gr
 import type { InsideOptions } from '../../../../renderer/shared/input.ts'
 import type { DrawnItem, WalRecordPlace } from '../../../../renderer/graphics/mark.ts'
 import { getStoryInsideView } from '../../../../story/page/side-view.ts'
-import { selectDrawnMember } from '../../../session/inside-member.ts'
+import { selectDrawnView } from '../../../session/inside-member.ts'
 import { useApp, useStorySelector } from '../../../session/session-context.tsx'
 import type { AppSelection, AppState } from '../../../session/store/app-state.ts'
 import { getStoryCaptionAt } from '../../../session/story/story-position.ts'
@@ -17,8 +17,8 @@ const WAL_DIR = 'member/wal/'
 
 /** Returns the renderer's options for the inside view, or undefined in the cluster view. */
 export function useInsideOptions(): InsideOptions | undefined {
-  const member = useApp(selectDrawnMember)
-  const [focus, line, selection] = useApp(({ view }) => [view.focus, view.line, view.selection] as const)
+  const drawn = useApp(selectDrawnView)
+  const [line, selection] = useApp(({ view }) => [view.line, view.selection] as const)
   const canAct = useCanDragLines()
   const entry = selection?.kind === 'entry' ? selection.index : null
   const sub = selection?.kind === 'entry' ? selection.sub : undefined
@@ -33,11 +33,11 @@ export function useInsideOptions(): InsideOptions | undefined {
   const picture = useApplicationPicture(useApp(selectApplication))
   return useMemo(
     () =>
-      member === null
+      drawn.member === null
         ? undefined
-        : { member, focus, line, canAct, entry, sub, key, record, commands, excerpt },
+        : { ...drawn, line, canAct, entry, sub, key, record, commands, excerpt },
     // The stage must be drawn again once the picture has loaded.
-    [member, focus, line, canAct, entry, sub, key, record, commands, excerpt, picture],
+    [drawn, line, canAct, entry, sub, key, record, commands, excerpt, picture],
   )
 }
 

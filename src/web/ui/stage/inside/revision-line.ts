@@ -59,7 +59,7 @@ export function startRevisionLine(session: Session, kind: LineKind): void {
 export function sendRevisionLine(session: Session, line: RevisionLine): void {
   const state = session.store.getState()
   const { view, moment } = state
-  const member = moment?.world.members.find(({ name }) => name === view.inside)
+  const member = moment?.world.members.find(({ name }) => name === view.stage.member)
   if (member === undefined) return
   const request =
     line.kind === 'read'

@@ -6,6 +6,7 @@ import { createStaticSession, renderHook } from '../../../../../tests/support/st
 import { createTestMemberView, createTestWorld } from '../../../../../tests/support/worlds.ts'
 import { moveRevisionLine, sendRevisionLine, startRevisionLine } from './revision-line.ts'
 import { useCloseUpActions } from './use-close-up-actions.ts'
+import { createView } from '../../../../model/view.ts'
 
 const LEARNER = { isLearner: true, isVoter: false }
 /** Revisions 2 to 7, of which the last deletes `a`. */
@@ -29,7 +30,11 @@ function open(changes: Partial<MemberView> = {}, compacted = 0) {
     newerRows: 0,
   }
   const storage = { member: 'n1', memory: history, db: history, revisions: history } as unknown as StorageView
-  const session = createStaticSession(world, { inside: 'n1', motion: 'reduced' }, storage)
+  const session = createStaticSession(
+    world,
+    { stage: createView('inside', 'n1'), motion: 'reduced' },
+    storage,
+  )
   const actions = Object.values(renderHook(() => useCloseUpActions('n1'), session)).flat()
   const press = (label: string) => actions.find((action) => action.label === label)?.run()
   return { session, actions, press, line: () => session.store.getState().view.line }

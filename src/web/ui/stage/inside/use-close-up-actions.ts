@@ -1,5 +1,5 @@
 import { shorten } from '../../../../base/text.ts'
-import { isKeyComplete, type CloseUp } from '../../../../model/frames/storage.ts'
+import { isKeyComplete } from '../../../../model/frames/storage.ts'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import { samplePair } from '../../../../model/input/example-words.ts'
@@ -14,6 +14,7 @@ import type { AppState } from '../../../session/store/app-state.ts'
 import { useT } from '../../kit/use-t.ts'
 import { playAction } from '../../shared/session-actions.ts'
 import { selectedKeyText } from './inside-selection.ts'
+import type { CloseUp } from '../../../../model/view.ts'
 
 export interface CloseUpAction {
   /** Identifies the button, so that it keeps the focus when its label changes. */
