@@ -31,6 +31,7 @@ import { partsToPlainText } from '../../i18n/text-part.ts'
 import { selectPlaybackMode } from '../session/modes/modes.ts'
 import { isInFlight, type MemberView, type InvariantViolationView } from '../../model/frames/world.ts'
 import type { Command, CommandOutcome } from '../session/commands/command.ts'
+import { readCapabilities } from '../session/capabilities.ts'
 
 export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
   'ready',
@@ -90,7 +91,7 @@ export function installPublicApi(session: Session, target: object, drawn?: Etcds
 
 /** In an embed, Play and Pause mean what the control bar's button does. */
 function getTransport(session: Session): Pick<Session['embed'], 'play' | 'pause' | 'isPlaying'> {
-  if (session.store.getState().view.embed !== null) return session.embed
+  if (readCapabilities(session).hasControlBar) return session.embed
   return { ...session, isPlaying: () => selectPlaybackMode(session.modes.getSnapshot()) === 'playing' }
 }
 

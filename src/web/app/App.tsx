@@ -4,7 +4,13 @@ import { type Lang, LANGUAGES } from '../../base/lang.ts'
 import { getTranslator, resolveLoadedLang, tryLoadTranslations } from '../../i18n/translator.ts'
 import { useLiveMode } from '../ui/kit/use-live-mode.ts'
 import { LangContext, useT } from '../ui/kit/use-t.ts'
-import { SessionProvider, useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import {
+  SessionProvider,
+  useApp,
+  useSession,
+  useStorySelector,
+  useCapabilities,
+} from '../session/session-context.tsx'
 import { getPage } from '../session/pages/pages.ts'
 import type { Session } from '../session/session.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
@@ -54,10 +60,11 @@ function useDisplayedLang(): Lang {
 function useTitle(lang: Lang): string {
   const t = getTranslator(lang)
   const story = useStorySelector(({ context }) => context.story?.title)
-  const [page, embed] = useApp((state) => [getPage(state.route.page), state.view.embed] as const)
+  const page = useApp(({ route }) => getPage(route.page))
+  const { figurePlayground } = useCapabilities()
   const name =
     (page.run !== 'none' && story) ||
-    formatPlaygroundTitle(embed, lang) ||
+    formatPlaygroundTitle(figurePlayground, lang) ||
     (page.section !== 'playground' && getPage(page.section).headerLabel?.(lang))
   return name ? `${name} · etcdscope` : `etcdscope: ${t('shell.tagline')}`
 }

@@ -12,6 +12,7 @@ import { captureStageDrawing } from '../ui/stage/drawing-capture.ts'
 import { paintCanvas, readCanvasPalette } from '../ui/stage/painter/paint-canvas.ts'
 import { stageLight } from '../ui/stage/StageLight.tsx'
 import { formatPlaygroundTitle } from './playground-title.ts'
+import { readCapabilities } from '../session/capabilities.ts'
 
 const FORCED_COLORS = '(forced-colors: active)'
 /** The stage places its controls once it has been measured and drawn, which takes a few animation frames. */
@@ -49,10 +50,10 @@ export function createElementCalls(session: Session): ElementCalls {
       control?.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: x, clientY: y, detail: 1 }))
     },
     frameTitle() {
-      const { embed, lang } = session.store.getState().view
+      const { lang } = session.store.getState().view
       return (
         session.story.getSnapshot().context.story?.title ??
-        formatPlaygroundTitle(embed, resolveLoadedLang(lang))
+        formatPlaygroundTitle(readCapabilities(session).figurePlayground, resolveLoadedLang(lang))
       )
     },
     adopt(style) {

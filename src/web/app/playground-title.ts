@@ -1,10 +1,9 @@
 import type { Lang } from '../../base/lang.ts'
 import { getTranslator } from '../../i18n/translator.ts'
-import type { UiViewState } from '../session/store/app-state.ts'
+import type { PlaygroundView } from '../../model/view.ts'
 
 /** Returns the title of an embedded playground, which names its view, or null for anything else. */
-export function formatPlaygroundTitle(embed: UiViewState['embed'], lang: Lang): string | null {
+export function formatPlaygroundTitle(view: PlaygroundView | null, lang: Lang): string | null {
   const t = getTranslator(lang)
-  const view = embed?.playground
-  return view === undefined ? null : `${t(`stage.${view}View`)} · ${t('shell.playground')}`
+  return view === null ? null : `${t(`stage.${view}View`)} · ${t('shell.playground')}`
 }

@@ -14,6 +14,7 @@ import { createSessionFromUrl } from './open-page.ts'
 import { startPaintWorker } from '../ui/stage/painter/remote-canvas.ts'
 import './tokens.css'
 import './page.css'
+import { readCapabilities } from '../session/capabilities.ts'
 
 /** Opens the session that the URL names, and renders `screen` in `#root` once its language and `needed` have loaded. */
 export function startPage(
@@ -29,10 +30,10 @@ export function startPage(
   keepFocus()
   addEventListener('keydown', hideComposingKey, { capture: true })
   const render = (): void => root.render(<App session={session}>{screen}</App>)
-  const { lang, embed } = session.store.getState().view
+  const { lang } = session.store.getState().view
   // Without any language there is nothing to render. The boot script reports the failure.
   Promise.all([loadFirstLanguage(lang), needed]).then(render, () => undefined)
-  if (embed !== null) sleepWhileOffScreen()
+  if (!readCapabilities(session).ownsWindow) sleepWhileOffScreen()
   return session
 }
 

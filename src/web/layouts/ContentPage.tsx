@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react'
 
-import { useApp } from '../session/session-context.tsx'
+import { useCapabilities } from '../session/session-context.tsx'
 import { usePlaybackHold } from '../ui/shared/session-hooks.ts'
 import styles from './ContentPage.module.css'
 import { Header, HelpDialog } from './deferred-app.ts'
@@ -16,11 +16,11 @@ export function ContentPage({
   readonly children: ReactNode
 }) {
   const [help, setHelp] = useState(false)
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const { canNavigate } = useCapabilities()
   usePlaybackHold(true)
   return (
     <div className={styles.screen}>
-      {!isEmbedded && <Header onHelp={() => setHelp(true)} skipTo={['main']} />}
+      {canNavigate && <Header onHelp={() => setHelp(true)} skipTo={['main']} />}
       <main id="main" className={styles.page} data-width={width}>
         {children}
       </main>

@@ -1,12 +1,7 @@
 import { useStore } from 'zustand'
 
-import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
-import {
-  getStoryMode,
-  isFigureTask,
-  isStoryNarrating,
-  selectSideBySideRun,
-} from '../session/story/story-state.ts'
+import { useApp, useSession, useStorySelector, useCapabilities } from '../session/session-context.tsx'
+import { selectSideBySideRun } from '../session/story/story-state.ts'
 import { EmbedBar } from '../ui/embed/EmbedBar.tsx'
 import { EmbedStoryCaption } from '../ui/embed/EmbedCaption.tsx'
 import { NARROW_MEDIA_QUERY, SHORT_EMBED_MEDIA_QUERY, WIDE_EMBED_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
@@ -42,7 +37,7 @@ export function EmbedScreen() {
   const { embed } = useSession()
   const slider = useStore(embed.status, (status) => status.slider)
   const why = useWhyCard()
-  const isTask = useStorySelector(isFigureTask)
+  const isTask = useCapabilities().captionAuthor === 'task'
   // Until an exercise has loaded, its layers are unknown.
   const hasActions = useHasActionBar() && !(isTask && title === undefined)
   const isNarrow = useMediaQuery(NARROW_MEDIA_QUERY)
@@ -117,6 +112,7 @@ export function EmbedScreen() {
 /** Shows the caption of the story, an exercise's task, or else the live narration. */
 function Caption() {
   const story = useStorySelector((now) => now)
+  const { captionAuthor } = useCapabilities()
   // Live narration uses terms that the introductory exercises have not taught yet.
   const isSimple = useIsSimpleLayout()
   const liveNarration = (
@@ -126,17 +122,17 @@ function Caption() {
       <LinePrompt />
     </>
   )
-  if (isFigureTask(story))
+  if (captionAuthor === 'task')
     return (
       <Notices>
         <EmbedTaskCaption />
       </Notices>
     )
-  if (getStoryMode(story.context) === 'exercise')
+  if (captionAuthor === 'exercise')
     return (
       <ExerciseStrip now={story} guide={null}>
         <Notices>{!isSimple && liveNarration}</Notices>
       </ExerciseStrip>
     )
-  return <Notices>{isStoryNarrating(story) ? <EmbedStoryCaption /> : liveNarration}</Notices>
+  return <Notices>{captionAuthor === 'live' ? liveNarration : <EmbedStoryCaption />}</Notices>
 }

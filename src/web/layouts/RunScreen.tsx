@@ -1,4 +1,4 @@
-import { useApp } from '../session/session-context.tsx'
+import { useApp, useCapabilities } from '../session/session-context.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { FeatureSlot } from '../ui/shared/FeatureSlot.tsx'
 import { listFeatures, listSlotComponents } from '../session/pages/features.ts'
@@ -10,9 +10,9 @@ const EmbedShell = lazyComponent(async () => (await import('./EmbedScreen.tsx'))
 
 /** Lays out a page that shows a run. Presentation mode and embeds replace the normal layout. */
 export function RunScreen() {
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const { hasControlBar } = useCapabilities()
   if (useIsPresenting()) return <FeatureSlot name="presentation" />
-  if (isEmbedded) return <EmbedShell />
+  if (hasControlBar) return <EmbedShell />
   return listFeatures().reduceRight(
     (inner, { LayoutWrapper }) =>
       LayoutWrapper === undefined ? inner : <LayoutWrapper>{inner}</LayoutWrapper>,
@@ -25,8 +25,7 @@ export function RunScreen() {
  */
 function useIsPresenting(): boolean {
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const wanted = useApp(
-    ({ view, status }) => view.present && status.kind !== 'halted' && status.kind !== 'failed',
-  )
-  return wanted && !phone && listSlotComponents('presentation').length > 0
+  const { isProjected } = useCapabilities()
+  const isRunning = useApp(({ status }) => status.kind !== 'halted' && status.kind !== 'failed')
+  return isProjected && isRunning && !phone && listSlotComponents('presentation').length > 0
 }

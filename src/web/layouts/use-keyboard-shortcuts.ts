@@ -8,7 +8,8 @@ import { isAwaitingQuizAnswer, isAttemptingTask, selectDemoId } from '../session
 import { requestConsoleFocus } from '../ui/kit/focus.ts'
 import { setPresentationMode } from '../ui/shared/session-actions.ts'
 import { useShortcuts, type ShortcutActions } from '../ui/shared/use-shortcuts.ts'
-import { isSeekLocked } from '../session/commands/locks.ts'
+import { readCapabilities } from '../session/capabilities.ts'
+import { getStep } from '../session/steps/step-machine.ts'
 
 type Actions = ShortcutActions<typeof KEYMAP>
 
@@ -18,7 +19,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
   const takesSpace = useTakesSpace()
   useShortcuts(KEYMAP, ({ target }) => {
     const isSpaceFree = !takesSpace(target)
-    if (session.store.getState().view.embed !== null) return getEmbedActions(session, isSpaceFree)
+    if (readCapabilities(session).hasControlBar) return getEmbedActions(session, isSpaceFree)
     return {
       ...getStoryActions(session, isSpaceFree),
       ...getPageActions(session, onHelp),
@@ -31,15 +32,15 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
 
 /** An embed's keys do what its control bar does. */
 function getEmbedActions(session: Session, isSpaceFree: boolean): Actions {
-  const { embed, selection } = session.store.getState().view
-  const canSeek = !isSeekLocked(embed)
+  const { selection } = session.store.getState().view
+  const { canSeek, panels } = readCapabilities(session)
   const { undo, redo, write, read, focusConsole } = getPageActions(session, () => undefined)
   return {
     ...(session.embed.status.getState().stepCount === 0 && { undo, redo, write, read }),
-    ...(embed?.parts.includes('console') === true && { focusConsole }),
+    ...(panels.includes('console') && { focusConsole }),
     togglePlayback: isSpaceFree && (() => session.embed.toggle()),
     stepCaption: canSeek && ((key) => session.embed.step(key === 'ArrowLeft' ? -1 : 1)),
-    answerQuiz: embed?.clip === undefined && getQuizAction(session),
+    answerQuiz: getStep(session.player.getSnapshot().context)?.isQuestion === true && getQuizAction(session),
     closeStory: selection !== null && (() => session.select(null)),
   }
 }

@@ -35,6 +35,7 @@ import { createRunHandlers } from './commands/run-handlers.ts'
 import type { FirstRun, SessionParts } from './session-parts.ts'
 import { followWrite } from './steps/followed-write.ts'
 import { applyUrl } from './url/apply-url.ts'
+import { readCapabilities } from './capabilities.ts'
 
 export interface SessionOptions extends FirstRun {
   readonly spawn: () => Promise<Worker>
@@ -87,7 +88,7 @@ export function createSession(options: SessionOptions): Session {
   const stopActivityTracking = mainSession === undefined ? startModes(modes, options.play) : () => undefined
   const stopFollowingView = syncOpenedMember(parts)
   const methods = createCommandMethods(store, commands.dispatch)
-  const tourMethods = createTourMethods(store, isLive, () => methods.resetRun(), options.tour)
+  const tourMethods = createTourMethods(parts, isLive, () => methods.resetRun(), options.tour)
   const navigation = createPageNavigator(parts, options)
   const { embed, handlers: embedHandlers } = createEmbedPlayer(parts, options)
   const handlers: CommandHandlers = {
@@ -116,6 +117,10 @@ export function createSession(options: SessionOptions): Session {
     isLoading = store.getState().status.kind === 'loading' || story.getSnapshot().phase === 'loading'
     if (isLoading !== wasLoading) commands.wake()
   }
+  const syncPace = (): void => frames.setPace(readCapabilities(parts).pace)
+  syncPace()
+  store.subscribe(syncPace)
+  story.subscribe(syncPace)
   store.subscribe(updateLoading)
   story.subscribe(updateLoading)
   commands.actor.start()

@@ -1,5 +1,5 @@
 import { useSelector } from '@xstate/react'
-import { createContext, use, useState, type ReactNode } from 'react'
+import { createContext, use, useCallback, useState, useSyncExternalStore, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
 import { useShallow } from 'zustand/react/shallow'
@@ -19,9 +19,9 @@ import type { StepMachineState } from './steps/step-machine.ts'
 import type { Session } from './session.ts'
 import { listPendingCommands } from './commands/command-machine.ts'
 import { isViewSwitch, type Command, applyViewSwitch } from './commands/command.ts'
-import { isStoryRecorded, type StoryState, getDetailLevel } from './story/story-state.ts'
-import { isActLocked } from './commands/locks.ts'
+import { type StoryState, getDetailLevel } from './story/story-state.ts'
 import { DEFAULT_MEMBER, type View } from '../../model/view.ts'
+import { readCapabilities, type Capabilities } from './capabilities.ts'
 
 const SessionContext = createContext<Session | null>(null)
 const NameShortenerContext = createContext(KEEP_NAMES)
@@ -128,10 +128,21 @@ export function useIsPlaying(): boolean {
   return pending === undefined ? isPlaying : pending !== 'pause'
 }
 
-/** Returns true if the embed's `lock` or a recorded story forbids changing the run. */
-export function useActionsLocked(): boolean {
-  const isRecorded = useStorySelector(isStoryRecorded)
-  return useApp(({ view }) => isActLocked(view.embed)) || isRecorded
+/** Returns what the page shows and what the reader may do. */
+export function useCapabilities(): Capabilities {
+  const session = useSession()
+  const subscribe = useCallback(
+    (update: () => void) => {
+      const [unsubscribe, story] = [session.store.subscribe(update), session.story.subscribe(update)]
+      return () => {
+        unsubscribe()
+        story.unsubscribe()
+      }
+    },
+    [session],
+  )
+  const read = (): Capabilities => readCapabilities(session)
+  return useSyncExternalStore(subscribe, read, read)
 }
 
 /** Returns true if the run is live, so that whatever would fork it, replace it or need its future must not be offered. */

@@ -14,6 +14,8 @@ import { setTourCompleted } from './preferences.ts'
 import type { AppState } from './store/app-state.ts'
 import { hasSameSetup, DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { CLUSTER_VIEW } from '../../model/view.ts'
+import { readCapabilities } from './capabilities.ts'
+import type { SessionParts } from './session-parts.ts'
 
 export const TOUR_STEPS = ['write', 'crash', 'restart', 'partition', 'heal', 'end'] as const
 
@@ -40,7 +42,7 @@ export interface TourMethods {
 }
 
 export function createTourMethods(
-  store: StoreApi<AppState>,
+  { store, story }: Pick<SessionParts, 'store' | 'story'>,
   isLive: boolean,
   resetRun: () => Promise<void>,
   initial: Partial<TourState> = {},
@@ -59,14 +61,12 @@ export function createTourMethods(
     tour,
     endTour,
     canStartTour: () => {
-      const { route, view, run } = store.getState()
+      const { route, run } = store.getState()
       return (
         !tour.getState().isActive &&
         !isLive &&
-        route.page === 'playground' &&
+        readCapabilities({ store, story }).isAppPlayground &&
         !isDemoRoute(route) &&
-        view.embed === null &&
-        !view.present &&
         run.recording !== null &&
         hasSameSetup(run.recording, DEFAULT_RECORDING)
       )

@@ -15,7 +15,7 @@ import {
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { useTexts, useT } from '../../../web/ui/kit/use-t.ts'
 import type { Route } from '../../../web/session/pages/route.ts'
-import { useApp, useSession } from '../../../web/session/session-context.tsx'
+import { useSession, useCapabilities } from '../../../web/session/session-context.tsx'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/url/format-url.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { useRetainedState } from '../../../web/ui/shared/session-hooks.ts'
@@ -39,7 +39,7 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
   const guide = useT('guide')
   const labels = useTexts('logTableLabels')
   const session = useSession()
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const { canNavigate, ownsWindow } = useCapabilities()
   const { hidesAnswers } = route
 
   // The route holds the text, but not its exact spacing. The grid also passes through tables that do not parse.
@@ -116,7 +116,7 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
   })
 
   return (
-    <div className={styles.page} data-embedded={isEmbedded || undefined}>
+    <div className={styles.page} data-embedded={!ownsWindow || undefined}>
       <header>
         <div>
           <h2>{labels.title}</h2>
@@ -140,7 +140,7 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
           >
             {t.asText}
           </button>
-          {!isEmbedded && (
+          {canNavigate && (
             <>
               {PRESETS.map(([n, preset]) => (
                 <button
@@ -221,7 +221,7 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
             >
               {hidesAnswers ? t.show : t.hide}
             </button>
-            {!isEmbedded && (
+            {canNavigate && (
               <button type="button" className={controls.button} onClick={() => setClassSeed(randomSeed())}>
                 {t.makeExercise}
               </button>
@@ -229,7 +229,7 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
             <a
               className={`${controls.button} ${controls.solid}`}
               href={`#${playgroundHash}`}
-              {...(isEmbedded && { target: '_blank', rel: 'noopener' })}
+              {...(!canNavigate && { target: '_blank', rel: 'noopener' })}
             >
               {t.playground}
             </a>

@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react'
 
-import { useStorySelector } from '../../session/session-context.tsx'
-import { selectDemoId, selectOpenStoryKind } from '../../session/story/story-state.ts'
+import { useStorySelector, useCapabilities } from '../../session/session-context.tsx'
+import { selectOpenStoryKind } from '../../session/story/story-state.ts'
 import { CaptionBar } from '../../ui/captions/CaptionBar.tsx'
 import { useIsWhyCardInline } from '../../ui/explain/use-inline-why-card.ts'
 import { DemoStrip } from '../../ui/show-me/DemoStrip.tsx'
@@ -32,10 +32,10 @@ function DefaultCaption() {
   const tourStep = useTourStep()
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
-  const isInDemo = useStorySelector(selectDemoId) !== null
+  const { captionAuthor } = useCapabilities()
   // The caption bar has room for a why-card.
   const hasWhyCard = useIsWhyCardInline()
-  const strip = isInDemo ? <DemoStrip /> : tourStep && <TourGuide step={tourStep} />
+  const strip = captionAuthor === 'demo' ? <DemoStrip /> : tourStep && <TourGuide step={tourStep} />
   const liveNarration = (
     <>
       {(!hasWhyCard && strip) || <CaptionBar />}
@@ -44,12 +44,13 @@ function DefaultCaption() {
     </>
   )
   // Nest the notices inside the strip so that an error never covers the instructions or Next.
-  if (storyKind === 'exercise')
+  if (captionAuthor === 'exercise')
     return (
       <StoryStrip>
         <Notices>{!isSimple && liveNarration}</Notices>
       </StoryStrip>
     )
+  // A story that the reader has taken over keeps its strip, which leads back to it.
   if (storyKind === 'story') return <StoryStrip notice={<Notices />}>{liveNarration}</StoryStrip>
   return <Notices>{liveNarration}</Notices>
 }

@@ -1,10 +1,9 @@
 import { createElement, useEffect, useState } from 'react'
 
-import { useApp, useStorySelector } from '../../session/session-context.tsx'
+import { useApp, useStorySelector, useCapabilities } from '../../session/session-context.tsx'
 import {
   selectSideBySideRun,
   isClusterHiddenByQuiz,
-  isFigureTask,
   isStoryLoading,
   getStoryMode,
 } from '../../session/story/story-state.ts'
@@ -44,7 +43,8 @@ function StageContent() {
   const isLoading = useStorySelector(isStoryLoading)
   const [hasLoaded, setHasLoaded] = useState(false)
   if (!isLoading && !hasLoaded) setHasLoaded(true)
-  const shown = useApp(({ moment, view }) => moment !== null && (hasLoaded || view.embed === null))
+  const { hasControlBar, captionAuthor } = useCapabilities()
+  const shown = useApp(({ moment }) => moment !== null) && (hasLoaded || !hasControlBar)
   // Hide the previous run while a story is loading. The playground keeps its stage for a demo.
   const isPreviousRun = useStorySelector(
     (now) =>
@@ -59,8 +59,6 @@ function StageContent() {
   usePlayback(covered || viewComponent !== null)
   const beside = useStorySelector(selectSideBySideRun)
   const isSimple = useIsSimpleLayout()
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
-  const hasToolsInBar = useStorySelector(isFigureTask) && isEmbedded
   return (
     <>
       <RecordingNote />
@@ -74,7 +72,7 @@ function StageContent() {
           <SideBySideStages beside={beside} />
         ))}
       {shown && !isPreviousRun && <StoryStageActions />}
-      {shown && isSimple && !hasToolsInBar && <SimpleLayoutFooter />}
+      {shown && isSimple && captionAuthor !== 'task' && <SimpleLayoutFooter />}
       <SimulationStatusMessage />
     </>
   )

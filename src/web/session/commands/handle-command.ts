@@ -17,7 +17,7 @@ export function handleCommand<T extends CommandType>(
   command: Command<T>,
   sender: Sender,
 ): CommandOutcome | Promise<CommandOutcome> {
-  const { store, story, player, notices } = parts
+  const { store, player, notices } = parts
   const type: T = command.type
   const before = store.getState()
   // The page says that the worker has stopped, and offers a restart.
@@ -29,7 +29,7 @@ export function handleCommand<T extends CommandType>(
     const { notice } = store.getState()
     return { ...outcome, ...(notice !== null && notice !== before.notice && { notice }) }
   }
-  const lock = findLock(type, sender, before, story.getSnapshot())
+  const lock = findLock(command as Command, sender, parts)
   const handled = lock === null ? handlers[type](command) : notices.showError(lock)
   return handled instanceof Promise ? handled.then((outcome) => finish(outcome ?? undefined)) : finish()
 }

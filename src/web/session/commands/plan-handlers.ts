@@ -8,9 +8,11 @@ import { selectPlaybackMode } from '../modes/modes.ts'
 import type { SessionParts } from '../session-parts.ts'
 import { compileAction } from '../steps/step.ts'
 import type { CommandHandlers } from './command.ts'
+import { readCapabilities } from '../capabilities.ts'
 
 /** Creates the handlers of the commands that record several timed inputs as one undo step. */
-export function createPlanHandlers({ store, frames, run, modes, notices, player, commands }: SessionParts) {
+export function createPlanHandlers(parts: SessionParts) {
+  const { store, frames, run, modes, notices, player, commands } = parts
   const reportObstacle = (goal: PlanGoal, obstacle: PlanObstacle): void => {
     const t = createCatalogTranslator('showMe', store.getState().view.lang)
     notices.show('info', describeObstacle(t, obstacle), {
@@ -21,9 +23,9 @@ export function createPlanHandlers({ store, frames, run, modes, notices, player,
 
   return {
     plan: async ({ goal }) => {
-      const { embed, lang, motion } = store.getState().view
+      const { lang, motion } = store.getState().view
       // Going straight to the end would be a seek.
-      if (embed?.lock === 'seek' || (goal.kind === 'storage' && motion === 'full'))
+      if (!readCapabilities(parts).canSeek || (goal.kind === 'storage' && motion === 'full'))
         await commands.perform({ type: 'playFreely' })
       const skipsSteps = selectPlaybackMode(modes.getSnapshot()) !== 'playing'
       const response = run.reportIfError(

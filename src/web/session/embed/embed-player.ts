@@ -15,7 +15,7 @@ import { type CompiledStoryStep, type Step, compileAction } from '../steps/step.
 import type { SessionParts, FirstRun } from '../session-parts.ts'
 import type { Command, CommandHandlers } from '../commands/command.ts'
 import { listPendingCommands } from '../commands/command-machine.ts'
-import { isFigureTask, isStoryNarrating, getDetailLevel, isAttemptingTask } from '../story/story-state.ts'
+import { isStoryNarrating, getDetailLevel, isAttemptingTask } from '../story/story-state.ts'
 import type { SavedEmbed } from './saved-embed.ts'
 import { changeView } from '../methods/view-methods.ts'
 import { isPlayingOrHidden } from '../modes/modes.ts'
@@ -356,7 +356,6 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
   let previous = story.getSnapshot().context
   story.subscribe((now) => {
     const { context } = now
-    frames.setTask(store.getState().view.embed !== null && isFigureTask(now))
     storySource = context.source ?? storySource
     if (context.story !== null && context.story !== previous.story)
       status.setState({ slider: context.story.slider ?? null })

@@ -12,8 +12,8 @@ import type {
 import { selectInsideMember } from '../inside-member.ts'
 import type { SessionParts } from '../session-parts.ts'
 import { isViewSwitch, type CommandHandlers, applyViewSwitch, type Command } from '../commands/command.ts'
-import { findLock } from '../commands/locks.ts'
 import { hasTrait, isSameView } from '../../../model/view.ts'
+import { readCapabilities } from '../capabilities.ts'
 
 /** Session methods that change the view and the interaction mode. None of them changes the run. */
 export interface ViewStateMethods {
@@ -57,7 +57,7 @@ export function createViewStateMethods({ store, modes, story, commands }: Sessio
     hover: (hover) => change({ hover }),
     setView: (view) => setView(store, view),
     setFormOpen: (isOpen) => {
-      const canSend = findLock('sendForm', 'reader', store.getState(), story.getSnapshot()) === null
+      const canSend = readCapabilities({ store, story }).canAct
       modes.send({ type: isOpen && canSend ? 'OPEN_FORM' : 'CLOSE_FORM' })
     },
     updateForm: (fields) => change({ clientForm: { ...store.getState().view.clientForm, ...fields } }),

@@ -14,6 +14,7 @@ import { routeToStoryPage, type PageSpec, getPage, isDemoRoute } from './pages.t
 import type { FirstRun, SessionParts } from '../session-parts.ts'
 import type { CommandHandlers } from '../commands/command.ts'
 import { CLUSTER_VIEW } from '../../../model/view.ts'
+import { readCapabilities } from '../capabilities.ts'
 
 /** The screen from which the user opened a story. */
 interface StoryOrigin extends ParkedRun {
@@ -85,9 +86,9 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
   const openDemo = async (route: Route, cause?: 'url'): Promise<void> => {
     if (store.getState().status.kind === 'halted') return
     if (store.getState().route.page === 'story') await navigate(LEARN_ROUTE, 'url')
-    const { parkedRun, view } = store.getState()
-    // An embed has no run to return to.
-    if (parkedRun === null && view.embed === null) store.setState({ parkedRun: parkRun(parts, 'demo') })
+    // A figure has no run to return to.
+    if (store.getState().parkedRun === null && readCapabilities(parts).canNavigate)
+      store.setState({ parkedRun: parkRun(parts, 'demo') })
     showPage(route, cause)
     notices.dismiss()
     player.send({ type: 'SPEED', speed: 'auto' })
@@ -112,7 +113,7 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
     if (context.source?.kind !== 'demo') return
     if (phase === 'diverged')
       return context.hasAppeared ? showPage(PLAYGROUND_ROUTE, 'take-over') : closeDemo()
-    if (phase !== 'failed' || store.getState().view.embed !== null) return
+    if (phase !== 'failed' || !readCapabilities(parts).canNavigate) return
     // With a new history entry, Back would open the demo again, and fail again.
     await closeDemo('url')
     notices.showError({ why: 'message', text: context.problem ?? '' })
@@ -173,7 +174,7 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
       if (route.page === 'playground' && parkedRun !== null) return closeDemo()
       if (route.page !== 'story' && story.getSnapshot().phase === 'closed') return
       // Other embeds have no page to return to.
-      if (store.getState().view.embed !== null && storyParent() === undefined)
+      if (!readCapabilities(parts).canNavigate && storyParent() === undefined)
         return navigate(PLAYGROUND_ROUTE)
       const from = origin
       showPage(to ?? from?.route ?? LEARN_ROUTE)

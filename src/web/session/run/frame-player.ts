@@ -17,6 +17,7 @@ import {
 } from '../../../playback/playhead.ts'
 import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-frames.ts'
 import type { CommandQueue } from '../commands/command-queue.ts'
+import type { Capabilities } from '../capabilities.ts'
 
 /**
  * Cap in milliseconds on the time between two animation frames, so that playback does not jump after the tab has slept.
@@ -61,7 +62,7 @@ export class FramePlayer {
   private direction: PlaybackDirection | null = null
   private readonly advanceListeners = new Set<(ms: number) => void>()
   private memoryFullAt: SimMicros | null = null
-  private isTask = false
+  private kindOfPace: Capabilities['pace'] = 'live'
   /** Whether the playhead has played on through batched frames since its last jump, so that the picture may lag behind it. */
   private isBetweenBatches = false
 
@@ -136,10 +137,10 @@ export class FramePlayer {
     this.publishPace()
   }
 
-  /** Sets whether the run is a task in a figure, which plays faster and has no live captions to wait for. */
-  setTask(isTask: boolean): void {
-    if (isTask !== this.isTask) this.head.setTempo(1)
-    this.isTask = isTask
+  /** Sets how free play is paced. A task plays faster, and has no live captions to wait for. */
+  setPace(pace: Capabilities['pace']): void {
+    if ((pace === 'task') !== (this.kindOfPace === 'task')) this.head.setTempo(1)
+    this.kindOfPace = pace
   }
 
   /** Makes further frames batch at least `grain` simulated microseconds each, at any speed. */
@@ -271,7 +272,7 @@ export class FramePlayer {
     this.head.updatePacing(run.segments, this.holds())
     this.head.waitBoost = this.isWaitingForAction() ? WAIT.tempo : 1
     // Inside a member, the holds are the motions to watch.
-    if (this.isTask && view.stage.member === null)
+    if (this.kindOfPace === 'task' && view.stage.member === null)
       this.head.setTempo(TASK_TEMPOS[this.runningPace().reason] ?? DEFAULT_TASK_TEMPO)
   }
 
@@ -279,12 +280,8 @@ export class FramePlayer {
   private isWaitingForAction(): boolean {
     if (this.direction !== null || this.head.boost !== 1 || this.runningPace().reason !== 'idle') return false
     const now = this.head.micros()
-    const { run, view } = this.store.getState()
-    // An embedded recording also hurries to its author's next action.
-    const recorded =
-      view.embed !== null && view.embed.playground === undefined && !this.isTask
-        ? run.recording?.inputs
-        : undefined
+    const { run } = this.store.getState()
+    const recorded = this.kindOfPace === 'recording' ? run.recording?.inputs : undefined
     let next = recorded?.find(({ pos }) => pos.at > now)?.pos.at ?? Infinity
     for (const { pos, tasks = [] } of run.userActions)
       for (const task of tasks) if (pos.at <= now && task.pos.at > now) next = Math.min(next, task.pos.at)
@@ -293,7 +290,7 @@ export class FramePlayer {
 
   private holds(): HoldKinds {
     if (this.store.getState().playback.speed !== 'auto') return 'none'
-    return this.direction?.holds ?? (this.isTask ? 'motion' : 'all')
+    return this.direction?.holds ?? (this.kindOfPace === 'task' ? 'motion' : 'all')
   }
 
   /** Returns the time that the playhead must not pass. */

@@ -93,9 +93,8 @@ export function createStepPlayer({
     },
   )
 
-  const read = fromCallback<StepMachineEvent, ActiveStep>(({ input: { step }, sendBack }) => {
-    // Only a figure has a slider that shows the last rest passing.
-    if (step.next === null && store.getState().view.embed === null) return sendBack({ type: 'DONE' })
+  const read = fromCallback<StepMachineEvent, ActiveStep>(({ input: { sequence, step }, sendBack }) => {
+    if (step.next === null && sequence.restsAtEnd !== true) return sendBack({ type: 'DONE' })
     // A story that plays by itself is being watched, however long it is.
     modes.send({ type: 'ACTIVITY' })
     const restMs = timeRest(step, hasMotion(step))

@@ -48,7 +48,11 @@ export interface CompiledStoryStep extends Step {
 }
 
 /** The steps to play, and what they belong to. With `isAutoplay`, each is followed by the next without a press. */
-export type StepSequence = { readonly isAutoplay: boolean } & (
+export type StepSequence = {
+  readonly isAutoplay: boolean
+  /** Set if the last step's rest passes too, because a slider shows it. */
+  readonly restsAtEnd?: boolean
+} & (
   | { readonly kind: 'story'; readonly steps: readonly CompiledStoryStep[]; readonly story: PlayedStory }
   /** The waits of a planned action, such as adding a member. Free play continues after them. */
   | { readonly kind: 'action'; readonly steps: readonly Step[]; readonly planned: readonly PlannedStep[] }

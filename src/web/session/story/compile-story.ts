@@ -79,7 +79,7 @@ export function compileStory(
         : { first, count: last + 1 - first, slot: Math.max(0, step - first) },
     }
   })
-  if (story.task === null) return { kind: 'story', story, steps, isAutoplay }
+  if (story.task === null) return { kind: 'story', story, steps, isAutoplay, restsAtEnd: embed !== null }
   // An exercise is a still of its start. Starting over keeps the reader's view.
   const start = { from: story.task.begins, to: story.task.begins, beats: [], view: {} }
   return { kind: 'story', story, steps: steps.map((step) => ({ ...step, ...start })), isAutoplay: false }

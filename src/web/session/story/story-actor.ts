@@ -43,14 +43,10 @@ export function createStoryActor({
   player,
   commands,
 }: Omit<SessionParts, 'story'>): StoryActor {
-  const compile = ({ source, story }: StoryMachineContext): StepSequence => {
-    const { embed } = store.getState().view
-    return compileStory(
-      defined(story, 'the story has loaded'),
-      embed,
-      embed !== null || source?.kind === 'demo',
-    )
-  }
+  const { embed } = store.getState().view
+  const isFigure = embed !== null
+  const compile = ({ source, story }: StoryMachineContext): StepSequence =>
+    compileStory(defined(story, 'the story has loaded'), embed, isFigure || source?.kind === 'demo')
 
   const present = (context: StoryMachineContext, event: StoryMachineEvent): void => {
     const wanted =
@@ -66,7 +62,13 @@ export function createStoryActor({
     player.send({ type: 'OPEN', sequence, index })
   }
 
-  const staging: StoryLoaderDeps = { store, client, commands, currentPos: () => frames.currentPos() }
+  const staging: StoryLoaderDeps = {
+    isFigure,
+    store,
+    client,
+    commands,
+    currentPos: () => frames.currentPos(),
+  }
   const stage = async (request: StoryLoadRequest): Promise<LoadedStory> => {
     prefetchStory(request.source, store.getState().view.lang)
     const [loaded] = await Promise.all([importLoader(), run.opened()])
@@ -87,8 +89,8 @@ export function createStoryActor({
         },
         startAttempt: () => {
           player.send({ type: 'CLOSE' })
-          const { motion, embed } = store.getState().view
-          modes.send({ type: motion === 'full' && embed === null ? 'PLAY' : 'PAUSE' })
+          const { motion } = store.getState().view
+          modes.send({ type: motion === 'full' && !isFigure ? 'PLAY' : 'PAUSE' })
         },
       },
       actors: {

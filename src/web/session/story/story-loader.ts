@@ -33,6 +33,8 @@ const FIGURE_HEAD_START: SimMicros = 200_000
 
 /** The parts of a session needed to load stories and check goals. */
 export interface StoryLoaderDeps {
+  /** Whether the story plays in a figure, which starts by itself and can show an exercise's solution. */
+  readonly isFigure: boolean
   readonly store: StoreApi<AppState>
   readonly client: WorkerClient
   readonly currentPos: () => Pos
@@ -41,20 +43,20 @@ export interface StoryLoaderDeps {
 
 /** Loads a story's page in the user's language and has the worker simulate it unless the build has. Rejects with an English message. */
 export async function loadAndSimulateStory(
-  { store, client }: StoryLoaderDeps,
+  { isFigure, store, client }: StoryLoaderDeps,
   { source, settings, resumes, isAssignment, step }: StoryLoadRequest,
 ): Promise<LoadedStory> {
   const { run, view } = store.getState()
   const play = async (how: PlayStoryQuery): Promise<PlayedStory> =>
     responseOrThrow(await client.request({ kind: 'play-story', ...how }))
-  const { prebuilt, ...found } = await findStory(source, view.lang, view.embed !== null)
+  const { prebuilt, ...found } = await findStory(source, view.lang, isFigure)
   const attempt = resumes ? run.recording : null
   const how = {
     text: found.text,
     seed: attempt?.seed ?? SEED,
     settings,
     untrusted: source.kind === 'story',
-    withSolution: view.embed !== null,
+    withSolution: isFigure,
     session: prebuilt?.session ?? (await loadRecordedSession(found.text)),
   }
   // A recorded story opens on its application's picture.
@@ -97,7 +99,7 @@ export async function findStory(
  * function that stops checking.
  */
 export function monitorExerciseGoal(
-  { store, client, currentPos, commands }: StoryLoaderDeps,
+  { isFigure, store, client, currentPos, commands }: StoryLoaderDeps,
   { text, story: { task, runs } }: LoadedStory,
   onResult: (status: ExerciseGoalStatus) => void,
 ): () => void {
@@ -142,7 +144,7 @@ export function monitorExerciseGoal(
     // The first check stalls the worker while it loads the story runner, so a figure starts to move before that.
     const isStarting =
       recording.inputs.length === start.inputs.length && until.at < begins.at + FIGURE_HEAD_START
-    if (lastChecked === null && isStarting && store.getState().view.embed !== null) return
+    if (lastChecked === null && isStarting && isFigure) return
     if (lastChecked?.recording === recording && comparePos(lastChecked.until, until) === 0 && !isDue()) return
     busy = true
     lastChecked = { recording, until }

@@ -1,6 +1,7 @@
 import type { Session } from '../session.ts'
 import { saveGuideProgress } from '../store/progress.ts'
 import { isTermsExercise } from './story-state.ts'
+import { readCapabilities } from '../capabilities.ts'
 
 /** The factor on the automatic pace in an exercise about whole logs, whose election and repairs take 25 s at the usual one. */
 const TERMS_EXERCISE_TEMPO = 2
@@ -10,7 +11,7 @@ export function trackProgress(session: Session): void {
   session.story.subscribe(({ context: { source, story, step, solved } }) => {
     if (source === null || source.kind === 'story' || source.kind === 'demo' || story === null) return
     // A figure in someone's page is not a place to come back to.
-    if (session.store.getState().view.embed !== null) return
+    if (!readCapabilities(session).canNavigate) return
     saveGuideProgress(source, step, story.task === null ? step === story.steps.length - 1 : solved !== null)
   })
 }

@@ -4,7 +4,13 @@ import { createPortal } from 'react-dom'
 
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { chooseContact, nextSampleWrite } from '../../session/sample-requests.ts'
-import { useNameShortener, useApp, useIsLive, useSession } from '../../session/session-context.tsx'
+import {
+  useNameShortener,
+  useApp,
+  useIsLive,
+  useSession,
+  useCapabilities,
+} from '../../session/session-context.tsx'
 import { selectIsTrafficOn, selectSelectedMember } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../kit/Menu.tsx'
@@ -75,12 +81,12 @@ function MoreActions({ history }: { readonly history: readonly BarAction[] }) {
   const t = useT()
   const session = useSession()
   const [isDialogOpen, setDialogOpen] = useState(false)
-  const [isPlayground, isEmbedded, isTrafficOn] = useApp((state) => [
+  const [isPlayground, isTrafficOn] = useApp((state) => [
     state.route.page === 'playground',
-    state.view.embed !== null,
     selectIsTrafficOn(state),
   ])
-  const hasNewCluster = !useIsLive() && !isEmbedded
+  const { canNavigate } = useCapabilities()
+  const hasNewCluster = !useIsLive() && canNavigate
   const openForm = (): void => {
     if (session.store.getState().view.clientForm.key === '')
       session.updateForm(nextSampleWrite(session.store.getState()))

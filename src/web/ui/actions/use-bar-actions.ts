@@ -5,6 +5,7 @@ import {
   useIsLive,
   usePendingCommands,
   useSession,
+  useCapabilities,
 } from '../../session/session-context.tsx'
 import { playAction, sendSample, togglePartition } from '../shared/session-actions.ts'
 import { isNetworkFaulty, canPartition } from '../../session/fault-inputs.ts'
@@ -29,8 +30,9 @@ export interface BarAction {
 export function useBarActions() {
   const t = useShortNames(useT())
   const session = useSession()
-  const [canReset, isFaulty, isAlone, canUndo, canRedo] = useApp(({ route, view, moment, run }) => [
-    route.page === 'playground' && view.embed === null,
+  const { canNavigate } = useCapabilities()
+  const [canReset, isFaulty, isAlone, canUndo, canRedo] = useApp(({ route, moment, run }) => [
+    route.page === 'playground' && canNavigate,
     moment !== null && isNetworkFaulty(moment.world),
     moment !== null && !canPartition(moment.world),
     run.undoable,

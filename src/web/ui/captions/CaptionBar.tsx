@@ -11,6 +11,7 @@ import {
   useUiModeSelector,
   useSession,
   useStepSelector,
+  useCapabilities,
 } from '../../session/session-context.tsx'
 import { ViolationIcon } from '../shared/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
@@ -41,7 +42,7 @@ export function CaptionBar() {
   const t = useT()
   const why = useWhyCard()
   const caption = useCaption(t.lang)
-  const embed = useApp(({ view }) => view.embed !== null)
+  const { ownsWindow } = useCapabilities()
   // A notice is drawn over the caption.
   const covered = useApp(({ notice }) => notice !== null)
   const showsCardInline = useIsWhyCardInline()
@@ -67,7 +68,7 @@ export function CaptionBar() {
     <section
       className={styles.captionBar}
       aria-label={t('why.narration')}
-      data-embed={embed || undefined}
+      data-embed={!ownsWindow || undefined}
       data-unfolds={showsCardInline || undefined}
     >
       {/* Keyed by language, so that no text in the previous language remains. */}
@@ -130,6 +131,7 @@ function isLong(text: string): boolean {
 function useInvitation(): string | null {
   const t = useT('why')
   const hasActions = useHasActionBar()
+  const { ownsWindow } = useCapabilities()
   const [isDue, canSlash] = useApp(
     ({ route, view, moment }) =>
       [
@@ -137,7 +139,7 @@ function useInvitation(): string | null {
           route.page === 'playground' &&
           (view.stage.kind === 'cluster' || view.stage.kind === 'logs') &&
           moment?.world.cluster.leaderHasQuorum === true,
-        view.stage.kind === 'cluster' && view.embed === null,
+        view.stage.kind === 'cluster' && ownsWindow,
       ] as const,
   )
   return isDue && hasActions ? t('gestures', { canSlash }) : null

@@ -6,6 +6,7 @@ import {
   useIsLive,
   useSession,
   useCoarseWorld,
+  useCapabilities,
 } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
@@ -22,7 +23,6 @@ import { isRemovedMember, termAtIndex, type MemberView } from '../../../model/fr
 import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
 import { USER_CLIENT_NAME, WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
-import { useHidesHints } from '../shared/session-hooks.ts'
 import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import { createPowerInput, isNetworkFaulty } from '../../session/fault-inputs.ts'
 import type { Input } from '../../../model/input/input.ts'
@@ -32,7 +32,6 @@ import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import type { FrameCaption } from './frame-caption.ts'
 import { passFocusToMember } from '../kit/focus.ts'
-import { isSeekLocked } from '../../session/commands/locks.ts'
 
 interface CaptionLink {
   readonly label: string
@@ -71,7 +70,11 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
 function useOwnCopyLink({ event }: FrameCaption): CaptionLink | null {
   const t = useShortNames(useT('stage'))
   const session = useSession()
-  const [hasActions, hidesHints, read] = [useHasActionBar(), useHidesHints(), useApp(selectBlockedRead)]
+  const [hasActions, hidesHints, read] = [
+    useHasActionBar(),
+    useCapabilities().hidesHints,
+    useApp(selectBlockedRead),
+  ]
   if (read === null || !hasActions || hidesHints) return null
   const { request, what, to } = read
   if (event !== null && !('request' in event && event.request === request)) return null
@@ -108,7 +111,7 @@ function selectBlockedRead({ moment }: AppState) {
 export function useRepairLinks(event: TraceEvent | null = null): readonly CaptionLink[] {
   const t = useShortNames(useT())
   const session = useSession()
-  const [hasActions, hidesHints, isLive] = [useHasActionBar(), useHidesHints(), useIsLive()]
+  const [hasActions, hidesHints, isLive] = [useHasActionBar(), useCapabilities().hidesHints, useIsLive()]
   const [blocking, world] = [useApp(selectBlockingMember), useCoarseWorld()]
   const link = (label: string, member: Name | null, act: () => Promise<void>): CaptionLink => ({
     label,
@@ -161,7 +164,7 @@ export function useRemedyLink({
 }: Pick<FrameCaption, 'subject' | 'event'>): CaptionLink | null {
   const t = useShortNames(useT('why'))
   const session = useSession()
-  const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
+  const [hasActions, hidesHints] = [useHasActionBar(), useCapabilities().hidesHints]
   const [member, isDamaged] = useApp(({ moment }) => {
     // A replacement has to be committed.
     const canReplace = moment?.world.cluster.leaderHasQuorum === true
@@ -234,7 +237,7 @@ export function useSnapshotLink({
 }: Pick<FrameCaption, 'subject' | 'event'>): CaptionLink | null {
   const t = useShortNames(useT('why'))
   const session = useSession()
-  const [hasActions, hidesHints, isLive] = [useHasActionBar(), useHidesHints(), useIsLive()]
+  const [hasActions, hidesHints, isLive] = [useHasActionBar(), useCapabilities().hidesHints, useIsLive()]
   const [name, next, lacksSeveral, isCompacted] = useApp(selectMissedEntry)
   const isRelated =
     subject === 'fault' || (lacksSeveral && (isWriteSuccess(event) || event?.kind === 'snapshot-saved'))
@@ -276,7 +279,7 @@ export function useDefragmentLink({ event }: Pick<FrameCaption, 'event'>): Capti
   const t = useT('actions')
   const session = useSession()
   const { hasTabs } = useStageControls()
-  const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
+  const [hasActions, hidesHints] = [useHasActionBar(), useCapabilities().hidesHints]
   const [name, isFragmented] = useApp(selectFragmentation)
   const isRelated =
     event?.kind === 'rows-compacted' ||
@@ -315,9 +318,10 @@ function useReplayLink(event: TraceEvent | null): CaptionLink | null {
   const t = useT('why')
   const session = useSession()
   const { hasTabs } = useStageControls()
-  const [canSeek, shown] = useApp((state) => [selectCanSeek(state), state.view.stage.kind] as const)
+  const { offersReplays } = useCapabilities()
+  const shown = useApp(({ view }) => view.stage.kind)
   const view = event && findReplayView(event)
-  if (event === null || view === null || view === shown || !hasTabs || !canSeek) return null
+  if (event === null || view === null || view === shown || !hasTabs || !offersReplays) return null
   return { label: t(`replay.${view}`), onClick: () => replay(session, event, view) }
 }
 
@@ -332,17 +336,18 @@ function useRotationLink({ subject, event, text }: FrameCaption): CaptionLink | 
   const t = useT('why')
   const session = useSession()
   const { hasTabs } = useStageControls()
+  const { offersReplays } = useCapabilities()
   const rotation = useApp(selectRecentRotation)
   const isWalOpen = useApp(({ view }) => view.stage.kind === 'wal')
   const isWalHint = isWalOpen && subject === 'hint' && text !== ''
-  if (rotation === null || !hasTabs || !(isWriteSuccess(event) || isWalHint)) return null
+  if (rotation === null || !hasTabs || !offersReplays || !(isWriteSuccess(event) || isWalHint)) return null
   return { label: t('replayRotation'), onClick: () => replay(session, rotation, 'wal') }
 }
 
 /** Returns the latest rotation since the last action began: that of the member whose WAL is shown, or in the cluster anyone's. */
 function selectRecentRotation(state: AppState): TraceEvent | null {
   const { kind, member } = state.view.stage
-  if (!selectCanSeek(state) || (member !== null && kind !== 'wal')) return null
+  if (member !== null && kind !== 'wal') return null
   const { pos, events = [] } = state.moment ?? {}
   const action = state.run.userActions.findLast((one) => one.pos.at <= (pos?.at ?? 0))
   const since = events.filter(({ at }) => at >= (action?.pos.at ?? Infinity))
@@ -402,13 +407,9 @@ function findBytes(state: AppState, event: TraceEvent | undefined): Parameters<S
 function useFollowLink(event: TraceEvent | null): CaptionLink | null {
   const t = useT('why')
   const session = useSession()
-  const request = useApp((state) => (selectCanSeek(state) ? selectWriteRequest(state, event) : null))
+  const { offersReplays } = useCapabilities()
+  const request = useApp((state) => (offersReplays ? selectWriteRequest(state, event) : null))
   return request === null ? null : { label: t('follow'), onClick: () => void session.followWrite(request) }
-}
-
-/** Only the playground lets the user seek freely. */
-function selectCanSeek({ view: { embed }, route }: AppState): boolean {
-  return route.page === 'playground' && embed?.playground === undefined && !isSeekLocked(embed)
 }
 
 const WRITES: ReadonlySet<string> = new Set(['put', 'del', 'delete', 'txn'])

@@ -1,5 +1,5 @@
 import { useT } from '../kit/use-t.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
+import { useApp, useSession, useCapabilities } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
@@ -9,10 +9,9 @@ import styles from './CaptionBar.module.css'
 export function ViolationActions() {
   const t = useT()
   const session = useSession()
-  const hasDisabledRules = useApp(
-    ({ run, view }) => view.embed === null && run.recording?.config.rulesOff.length !== 0,
-  )
-  if (!hasDisabledRules) return null
+  const { canNavigate } = useCapabilities()
+  const hasDisabledRules = useApp(({ run }) => run.recording?.config.rulesOff.length !== 0)
+  if (!hasDisabledRules || !canNavigate) return null
   const rewind = async (): Promise<void> => {
     session.showNotice('info', t((await seekToViolationCause(session)) ? 'why.causeHere' : 'why.noCause'))
   }

@@ -2,11 +2,10 @@ import { useCallback, useMemo, useSyncExternalStore } from 'react'
 
 import type { Lang } from '../../../base/lang.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
-import { useSession } from '../../session/session-context.tsx'
+import { useSession, useCapabilities } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { subscribeToBeat } from '../shared/frame-loop.ts'
 import { describeFrame, NO_CAPTION, type FrameCaption } from './frame-caption.ts'
-import { useHidesHints } from '../shared/session-hooks.ts'
 
 /** Returns the caption of the displayed frame. */
 export function useCaption(lang: Lang): FrameCaption {
@@ -19,7 +18,7 @@ export function useCaption(lang: Lang): FrameCaption {
     },
     [session],
   )
-  const hidesHints = useHidesHints()
+  const { hidesHints } = useCapabilities()
   const getCaption = useMemo(
     () => createCaptionGetter(session, lang, hidesHints),
     [session, lang, hidesHints],

@@ -2,7 +2,7 @@ import { ExternalLink, Pause, Play, RotateCcw } from 'lucide-react'
 import { useEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 
-import { useActionsLocked, useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { useSession, useStorySelector, useCapabilities } from '../../session/session-context.tsx'
 import { getStoryMode } from '../../session/story/story-state.ts'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
@@ -11,7 +11,6 @@ import { subscribeToAnimationFrame, subscribeToBeat } from '../shared/frame-loop
 import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
 import { describePlayhead } from '../timeline/TimeSlider.tsx'
 import styles from './EmbedBar.module.css'
-import { isSeekLocked } from '../../session/commands/locks.ts'
 
 /**
  * The one control bar of an embed: Play, the slider, and *Take over* or *Start over*. A task has `children` in place of
@@ -21,7 +20,7 @@ export function EmbedBar({ children }: { readonly children?: ReactNode }) {
   const t = useT()
   const { embed } = useSession()
   const { slider } = useStore(embed.status)
-  const isPlayground = useApp(({ view }) => view.embed?.playground !== undefined)
+  const isPlayground = useCapabilities().figurePlayground !== null
   // Such a story has nothing to play: only its own slider changes the picture.
   const isStill = !isPlayground && slider?.options.every(({ story }) => story.steps.length === 1) === true
   useEffect(forwardFocus, [])
@@ -95,7 +94,7 @@ function ProgressSlider() {
   const session = useSession()
   const { embed } = session
   const { dots, step, stepCount } = useStore(embed.status)
-  const isLocked = useApp(({ view }) => isSeekLocked(view.embed))
+  const { canSeek } = useCapabilities()
   const [track, input] = [useRef<HTMLDivElement>(null), useRef<HTMLInputElement>(null)]
   useEffect(() => {
     let drawn = ''
@@ -137,7 +136,7 @@ function ProgressSlider() {
         max={1}
         step={0.001}
         defaultValue={0}
-        disabled={isLocked}
+        disabled={!canSeek}
         aria-label={t('embed.progress')}
         // Unlike React's `onChange`, this also reports a return to a value that the input had before.
         onInput={({ currentTarget }) => {
@@ -160,14 +159,15 @@ function ProgressSlider() {
 function TakeOverButton() {
   const t = useT('embed')
   const { embed } = useSession()
+  const { canAct, figurePlayground } = useCapabilities()
   const hasActions = useHasActionBar()
-  const isPlayground = useApp(({ view }) => view.embed?.playground !== undefined) || hasActions
+  const isPlayground = figurePlayground !== null || hasActions
   const hasSteps = useStore(embed.status, ({ stepCount }) => stepCount > 0)
   // An exercise has its own button to start over.
   const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
   const canTakeOver = hasSteps || !isPlayground
   // Even a locked story can be left by seeking, and then needs a way back.
-  if ((useActionsLocked() && canTakeOver) || isExercise) return null
+  if ((!canAct && canTakeOver) || isExercise) return null
   return (
     <button
       type="button"

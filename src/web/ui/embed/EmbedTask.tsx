@@ -7,11 +7,11 @@ import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
 import {
   useShortNames,
-  useActionsLocked,
   useApp,
   useSession,
   useStorySelector,
   useWorldWithoutTimers,
+  useCapabilities,
 } from '../../session/session-context.tsx'
 import { useLiveMode } from '../kit/use-live-mode.ts'
 import controls from '../kit/controls.module.css'
@@ -94,8 +94,8 @@ export function EmbedTaskControls() {
   const isSolved = useStorySelector((now) => now.phase === 'solved')
   const buttons = useExerciseButtons()
   const hasActed = useHasActed()
-  const isLocked = useActionsLocked()
-  if (story?.task == null || isLocked) return null
+  const { canAct } = useCapabilities()
+  if (story?.task == null || !canAct) return null
   const { hints, solution } = story.task
   const quiet = `${controls.quiet} ${bar.action}`
   return (

@@ -5,7 +5,7 @@ import { findSceneForEvent } from '../../../model/events/event-display.ts'
 import { pageNameToStoryRef } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
-import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
+import { useApp, useUiModeSelector, useSession, useCapabilities } from '../../session/session-context.tsx'
 import { formatRuleCitation, formatWhyCard } from '../../../i18n/format-why-card.ts'
 import {
   type WhyCardQuery,
@@ -40,9 +40,8 @@ export function WhyCard() {
   const t = useT()
   const { target, open, close } = useWhyCard()
   const session = useSession()
-  // An embed stays on its own run, so it offers no links to other runs.
-  const isFullPage = useApp(({ view }) => view.embed === null)
-  const scene = isFullPage && target?.kind === 'event' ? findSceneForEvent(target.event) : null
+  const { canNavigate } = useCapabilities()
+  const scene = canNavigate && target?.kind === 'event' ? findSceneForEvent(target.event) : null
   // The explanation depends on the run and the step, so both are part of the query.
   const query = useMemo(() => {
     const { run, moment } = session.store.getState()

@@ -4,8 +4,8 @@ import { use } from 'react'
 
 import { isClusterHiddenByQuiz } from '../../session/story/story-state.ts'
 import { useT } from '../kit/use-t.ts'
-import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
-import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../../session/store/app-state.ts'
+import { useApp, useSession, useStorySelector, useCapabilities } from '../../session/session-context.tsx'
+import { PANEL_IDS } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { Tab } from '../kit/Toolbar.tsx'
 import { TaskPanelContext } from '../shared/task-panel-context.ts'
@@ -20,12 +20,10 @@ export function PanelTabs() {
   const t = useT()
   const session = useSession()
   const wanted = useApp(({ view }) => view.panel)
-  const embed = useApp(({ view }) => view.embed)
-  const isClosable = useApp(({ route }) => route.page === 'playground') && embed === null
+  const { panels, canNavigate } = useCapabilities()
+  const isClosable = useApp(({ route }) => route.page === 'playground') && canNavigate
   const task = use(TaskPanelContext)
-  const pagePanels = PANEL_IDS.filter((id) => id !== 'task' || task !== null)
-  // An embed offers only the panels that its URL names.
-  const offered = embed === null ? pagePanels : EMBEDDABLE_PANEL_IDS.filter((id) => embed.parts.includes(id))
+  const offered = PANEL_IDS.filter((id) => panels.includes(id) && (id !== 'task' || task !== null))
   const panel = offered.includes(wanted) ? wanted : (offered[0] ?? wanted)
   const [subject, isSubject] = useSideViewTab()
   const activeTab = isSubject ? 'subject' : panel

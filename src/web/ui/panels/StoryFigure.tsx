@@ -5,7 +5,12 @@ import { findStart } from '../../session/story/compile-story.ts'
 import { getStoryCaptionAt } from '../../session/story/story-position.ts'
 import { isClusterHiddenByQuiz } from '../../session/story/story-state.ts'
 import { useT } from '../kit/use-t.ts'
-import { useApp, useWorldWithoutTimers, useStorySelector } from '../../session/session-context.tsx'
+import {
+  useApp,
+  useWorldWithoutTimers,
+  useStorySelector,
+  useCapabilities,
+} from '../../session/session-context.tsx'
 import type { StorySideViewSpec } from '../../../story/page/side-view.ts'
 import {
   STORY_FIGURES,
@@ -139,16 +144,15 @@ function useFigureMoment(world: World): FigureMoment {
   const since = useStorySelector(({ context }) => context.story && findStart(context.story, context)?.at)
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
   const isAtStep = useStorySelector((state) => state.phase === 'here')
-  const [shown, isPresenting] = useApp(
-    ({ moment, view }) => [moment?.pos ?? START_POS, view.present] as const,
-  )
+  const shown = useApp(({ moment }) => moment?.pos ?? START_POS)
+  const { isProjected } = useCapabilities()
   return {
     world,
     // Use the step's position, because the displayed moment is that of the last change, which may be earlier.
     pos: isAtStep && caption !== null ? caption.pos : shown,
     leasesAndWatchers: typeof response === 'string' ? undefined : response?.view.leasesAndWatchers,
     script: { lines: lines ?? [], line: caption?.line ?? 0 },
-    responsesSince: isPresenting ? null : (since ?? 0),
+    responsesSince: isProjected ? null : (since ?? 0),
   }
 }
 

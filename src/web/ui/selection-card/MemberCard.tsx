@@ -5,14 +5,14 @@ import { overlapArea } from '../../../renderer/graphics/geometry.ts'
 import { MemberName } from '../shared/MemberName.tsx'
 import type { MemberView, World } from '../../../model/frames/world.ts'
 import type { Name } from '../../../model/name.ts'
-import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import { useApp, useSession, useWorldWithoutTimers, useCapabilities } from '../../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import controls from '../kit/controls.module.css'
 import { useMediaQuery, useViewport } from '../kit/use-media.ts'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { useT } from '../kit/use-t.ts'
 import { playAction } from '../shared/session-actions.ts'
-import { useHidesHints, usePlaybackHold } from '../shared/session-hooks.ts'
+import { usePlaybackHold } from '../shared/session-hooks.ts'
 import { useVoteOffer } from '../shared/use-vote-offer.ts'
 import { memberRoleLabel } from '../stage/controls/StageHitTargets.tsx'
 import { useStageControls } from '../stage/controls/use-stage-controls.ts'
@@ -114,7 +114,7 @@ export function MemberCard({ name }: { readonly name: Name }) {
 function Actions({ member, world }: { readonly member: MemberView; readonly world: World }) {
   const t = useT()
   const session = useSession()
-  const mode = { hidesHints: useHidesHints(), voteOffer: useVoteOffer(member.name) }
+  const mode = { hidesHints: useCapabilities().hidesHints, voteOffer: useVoteOffer(member.name) }
   const fsyncMs = useApp(({ run }) => run.recording?.config.fsyncMs ?? 4)
   const { name } = member
   // The card closes, so that it never covers what it causes.
@@ -166,8 +166,7 @@ function Links({ member, showsState }: { readonly member: MemberView; readonly s
   const { hasTabs, hasDetails } = useStageControls()
   // An embedded playground has no tabs to lead back.
   const canLookInside = (hasTabs || hasDetails) && !member.unstarted
-  // An embed has only the panels that it was configured with.
-  const hasLog = useApp(({ view }) => view.embed?.parts.includes('server-log') ?? !view.present)
+  const { offersServerLog } = useCapabilities()
   const renderLink = (label: string, open: () => void) => (
     <button
       type="button"
@@ -186,7 +185,8 @@ function Links({ member, showsState }: { readonly member: MemberView; readonly s
     <div className={styles.links}>
       {canLookInside && renderLink(t('walView'), () => session.lookInside(name, 'wal'))}
       {canLookInside && renderLink(t('revisionsView'), () => session.lookInside(name, 'revisions'))}
-      {hasLog && renderLink(t('serverLog'), () => session.setView({ panel: 'server-log', serverLog: name }))}
+      {offersServerLog &&
+        renderLink(t('serverLog'), () => session.setView({ panel: 'server-log', serverLog: name }))}
       <button
         type="button"
         className={controls.link}

@@ -4,14 +4,13 @@ import type { MessageDelivery, MessageDetails } from '../../../model/panels/mess
 import { clientDisplayName, formatEntryLabel } from '../../../i18n/translator.ts'
 import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT, useTexts } from '../kit/use-t.ts'
-import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
+import { useSession, useCapabilities } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { usePanelQuery } from '../panels/use-panel-query.ts'
 import { getMessageActions } from '../stage/controls/stage-actions.ts'
 import styles from './Card.module.css'
 import { Card, FieldTable } from './Card.tsx'
 import { describeFate, describeMessage } from './message-fields.ts'
-import { isSeekLocked } from '../../session/commands/locks.ts'
 
 /**
  * Shows any message of the run: its fields, and what has become of it by the playhead. It fills its parent's width, and
@@ -35,8 +34,7 @@ function LoadedCard({ details }: { readonly details: MessageDetails }) {
   const live = useLiveMode()
   const texts = useTexts('selectionCard')
   const session = useSession()
-  const isLocked = useActionsLocked()
-  const canSeek = useApp(({ view: { embed } }) => !isSeekLocked(embed))
+  const { canAct, canSeek } = useCapabilities()
   const { fate, sent } = details
   const isRaft = sent.type.startsWith('Msg')
   const [from, to] = [clientDisplayName(sent.from, t.lang), clientDisplayName(sent.to, t.lang)]
@@ -71,7 +69,7 @@ function LoadedCard({ details }: { readonly details: MessageDetails }) {
           )}
         </p>
         {fate.kind === 'delivered' && <StateChanges delivery={fate} from={from} to={to} />}
-        {fate.kind === 'in-flight' && !fate.isDoomed && isRaft && !isLocked && (
+        {fate.kind === 'in-flight' && !fate.isDoomed && isRaft && canAct && (
           <div className={styles.actions}>
             {getMessageActions(sent.msg, t).map(({ id, label, inputs }) => (
               <button

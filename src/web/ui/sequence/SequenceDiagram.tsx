@@ -18,7 +18,7 @@ import {
 } from '../../../renderer/sequence/sequence-frame.ts'
 import { type SequenceModel, buildSequenceModel } from '../../../renderer/sequence/sequence-model.ts'
 import { buildSequenceDrawing } from '../../../renderer/sequence/sequence-drawing.ts'
-import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
+import { useApp, useSession, useCapabilities } from '../../session/session-context.tsx'
 import { useLiveMode } from '../kit/use-live-mode.ts'
 import controls from '../kit/controls.module.css'
 import { subscribeToAnimationFrame } from '../shared/frame-loop.ts'
@@ -71,7 +71,7 @@ export function SequenceDiagram({
   const keysId = useId()
   const { ref, size } = useElementSize<HTMLDivElement>()
   const [selection, stretch] = useApp(({ view }) => [view.selection, view.stretch] as const)
-  const isLocked = useActionsLocked()
+  const { canAct } = useCapabilities()
   const at = useSyncExternalStore(subscribeToAnimationFrame, () => session.playhead())
   const isPlaying = useSyncExternalStore(subscribeToAnimationFrame, () => session.clock().isAdvancing)
   const [zoom, setZoom] = useState(1)
@@ -141,7 +141,7 @@ export function SequenceDiagram({
       <p className={controls.srOnly} aria-live={live}>
         {opened && `${model.nameMessage(opened)}, ${opened.from} → ${opened.to}`}
       </p>
-      {!isLocked &&
+      {canAct &&
         frame.lanes.map(({ name, isClient, y }) =>
           isClient ? null : (
             <button

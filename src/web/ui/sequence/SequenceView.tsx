@@ -2,7 +2,7 @@ import { Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut, type LucideIcon } 
 import { useRef, useState, useEffect, useMemo } from 'react'
 
 import type { World } from '../../../model/frames/world.ts'
-import { useActionsLocked, useApp, useCoarseWorld, useSession } from '../../session/session-context.tsx'
+import { useApp, useCoarseWorld, useSession, useCapabilities } from '../../session/session-context.tsx'
 import { MessageCard } from '../selection-card/MessageCard.tsx'
 import controls from '../kit/controls.module.css'
 import { HANDHELD_MEDIA_QUERY, CONTAINER_WIDTHS } from '../kit/breakpoints.ts'
@@ -41,21 +41,16 @@ export function SequenceView() {
   const { ref, size } = useElementSize<HTMLDivElement>()
   const diagram = useRef<SequenceDiagramHandle>(null)
   const featuresHeartbeats = useEmphasis().parts.includes('timer-resets')
-  const [selection, isEmbedded, hasStretch, offersTools] = useApp(({ view }) => [
-    view.selection,
-    view.embed !== null,
-    view.stretch !== null,
-    (view.embed?.controls ?? 'full') === 'full' && !view.present,
-  ])
+  const [selection, hasStretch] = useApp(({ view }) => [view.selection, view.stretch !== null])
+  const { canAct, hasViewTools, ownsWindow } = useCapabilities()
   const [isUnfolded, setUnfolded] = useState(false)
   const [isSelecting, setSelecting] = useState(false)
   const saveCommands = useCommands('save-picture')
   const fit = useStoryStretch()
-  const hasTools = offersTools && fit === null
+  const hasTools = hasViewTools && fit === null
   const model = useSequenceModel(isUnfolded || featuresHeartbeats, fit)
-  const isLocked = useActionsLocked()
   const { hasTabs } = useStageControls()
-  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && ownsWindow
   const isWide = size.width >= MIN_WIDE_WIDTH
   const hasLabels = size.width - (hasTabs ? 440 : 0) >= 760
   const select = (): void => {
@@ -91,7 +86,7 @@ export function SequenceView() {
             onClick={select}
           />
           {isWide &&
-            !isEmbedded &&
+            ownsWindow &&
             saveCommands.map(({ label, run }) => (
               <Tool key={label} label={label} icon={Download} isLabeled={hasLabels} onClick={run} />
             ))}
@@ -118,7 +113,7 @@ export function SequenceView() {
           </div>
         )}
       </div>
-      {selection?.kind === 'member' && !isLocked && (
+      {selection?.kind === 'member' && canAct && (
         <FloatingMemberCard key={selection.member} name={selection.member} />
       )}
       {!isHandheld && <StageFooter docked />}
@@ -153,7 +148,7 @@ function Tool({ label, icon: Icon, isLabeled = false, isPressed, onClick }: Tool
 
 function StageShortcuts({ world }: { readonly world: World }) {
   const selection = useApp(({ view }) => view.selection)
-  useStageShortcuts(world, selection, useActionsLocked(), true)
+  useStageShortcuts(world, selection, true)
   return null
 }
 

@@ -15,6 +15,7 @@ import type { SequenceModel } from '../../../renderer/sequence/sequence-model.ts
 import { hitTestSequence, listSequenceArrows } from '../../../renderer/sequence/sequence-drawing.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { toLocalPoint } from '../kit/use-size.ts'
+import { readCapabilities } from '../../session/capabilities.ts'
 
 export const ZOOM_STEP = 1.4
 /** A press that moves fewer pixels than this is a click. */
@@ -43,7 +44,7 @@ export function useSequenceGestures(ref: RefObject<HTMLElement | null>, target: 
   const handleWheel = useEffectEvent((event: WheelEvent, element: HTMLElement): void => {
     const isZoom = event.ctrlKey || event.metaKey
     // In an embed, the plain wheel scrolls the host page.
-    const deltaY = isZoom || event.shiftKey || session.store.getState().view.embed === null ? event.deltaY : 0
+    const deltaY = isZoom || event.shiftKey || readCapabilities(session).ownsWindow ? event.deltaY : 0
     if (!isZoom && Math.abs(event.deltaX + deltaY) < Math.abs(event.deltaY) / 2) return
     event.preventDefault()
     if (isZoom) target.move(0, Math.exp(-clamp(deltaY, -30, 30) / 100), toLocalPoint(event, element).x)

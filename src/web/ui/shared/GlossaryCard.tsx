@@ -6,7 +6,7 @@ import { GLOSSARY_TERMS, type GlossaryTermId } from '../../../story/guide/terms.
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { getStoryTitle, useGuide } from './use-guide.ts'
 import { useT } from '../kit/use-t.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
+import { useSession, useCapabilities } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { PopoverContent } from '../kit/Popover.tsx'
 import styles from './GlossaryCard.module.css'
@@ -32,10 +32,9 @@ export function GlossaryCard({ openTerm: { term, button }, onClose }: CardProps)
   const { close: closeWhy } = useWhyCard()
   const [card, setCard] = useState<HTMLElement | null>(null)
   const anchor = useMemo(() => ({ current: createAnchor(button, card) }), [button, card])
-  // An embed must stay on its own run, so it gets no story link.
-  const isFullPage = useApp(({ view }) => view.embed === null)
+  const { canNavigate } = useCapabilities()
   const demo = GLOSSARY_TERMS[term]
-  const guide = useGuide(isFullPage ? t.lang : null)
+  const guide = useGuide(canNavigate ? t.lang : null)
   const { source } = session.story.getSnapshot().context
   const isHere = source !== null && demo !== null && storyKey(source) === storyKey(demo.source)
   usePlaybackHold(true)
@@ -57,7 +56,7 @@ export function GlossaryCard({ openTerm: { term, button }, onClose }: CardProps)
       >
         <b>{entry.term}</b>
         <span>{entry.definition}</span>
-        {demo !== null && isFullPage && !isHere && (
+        {demo !== null && canNavigate && !isHere && (
           <button
             type="button"
             className={styles.see}

@@ -2,17 +2,22 @@ import type { Session } from '../../session/session.ts'
 import { selectSelectedMember } from '../../session/store/app-state.ts'
 import { listSlotComponents } from '../../session/pages/features.ts'
 import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { readCapabilities } from '../../session/capabilities.ts'
 
 /**
  * Starts an action and plays what it causes. With reduced motion, the user steps through it instead, except in an
  * embedded playground, which has no buttons for that, and on the tour, which waits for the outcome.
  */
 export function playAction(session: Session, start: () => Promise<unknown>): void {
-  const { motion, embed, selection } = session.store.getState().view
+  const { motion, selection } = session.store.getState().view
   // On a phone, a member's card holds playback.
   if (selection?.kind === 'member' && matchMedia(HANDHELD_MEDIA_QUERY).matches) session.select(null)
   // Playback resumes first, because an instant at which it stands paused is drawn already finished.
-  if (motion === 'full' || embed?.playground !== undefined || session.tour.getState().isActive)
+  if (
+    motion === 'full' ||
+    readCapabilities(session).figurePlayground !== null ||
+    session.tour.getState().isActive
+  )
     session.playFreely()
   void start()
 }

@@ -1,9 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 
-import { useSession, useApp, useStorySelector } from '../../session/session-context.tsx'
-import type { Session } from '../../session/session.ts'
+import { useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
-import { getStoryMode, isQuizAhead } from '../../session/story/story-state.ts'
 
 /** Suspends playback while `isActive`, so that the cluster does not move on while the user is reading. */
 export function usePlaybackHold(isActive: boolean): void {
@@ -53,23 +51,4 @@ export function useThrottledSelector<T>(selector: (state: AppState) => T, everyM
     }
   }, [store, everyMs])
   return value
-}
-
-/** Returns whether to hide the aids that would give an answer away: in an exercise, in homework and at an open question. */
-export function useHidesHints(): boolean {
-  const isAsked = useStorySelector(isAsking)
-  return useApp(selectIsTaskPage) || isAsked
-}
-
-/** Like `useHidesHints`, for use outside components. */
-export function shouldHideHints({ store, story }: Session): boolean {
-  return selectIsTaskPage(store.getState()) || isAsking(story.getSnapshot())
-}
-
-function isAsking(story: ReturnType<Session['story']['getSnapshot']>): boolean {
-  return getStoryMode(story.context) === 'exercise' || isQuizAhead(story)
-}
-
-function selectIsTaskPage({ route }: AppState): boolean {
-  return route.page !== 'playground' && route.page !== 'story'
 }

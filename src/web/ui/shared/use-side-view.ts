@@ -1,6 +1,6 @@
 import { getStoryCaptionAt } from '../../session/story/story-position.ts'
 import { isTermsExercise, isStoryNarrating, type StoryState } from '../../session/story/story-state.ts'
-import { useApp, useStorySelector } from '../../session/session-context.tsx'
+import { useApp, useStorySelector, useCapabilities } from '../../session/session-context.tsx'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import { hasStoryFigure, type StorySideViewSpec } from '../../../story/page/side-view.ts'
 
@@ -34,8 +34,9 @@ function selectSideView(now: StoryState): StorySideViewSpec | null {
  */
 export function useSideViewTab(): readonly [subject: StorySideViewSpec | null, isChosen: boolean] {
   const sideView = useStorySideView()
-  const [isSelected, isEmbedded] = useApp(({ view }) => [view.showsSideView, view.embed !== null])
-  return sideView === null || isEmbedded || sideView.view === 'server-log'
+  const isSelected = useApp(({ view }) => view.showsSideView)
+  const { ownsWindow } = useCapabilities()
+  return sideView === null || !ownsWindow || sideView.view === 'server-log'
     ? [null, false]
     : [sideView, isSelected]
 }

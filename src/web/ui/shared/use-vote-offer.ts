@@ -1,14 +1,13 @@
 import { listVoteOffers, type VoteOffer } from '../../../model/frames/vote-offers.ts'
 import type { Name } from '../../../model/name.ts'
-import { useApp, useIsLive } from '../../session/session-context.tsx'
-import { useHidesHints } from './session-hooks.ts'
+import { useApp, useIsLive, useCapabilities } from '../../session/session-context.tsx'
 
 /**
  * Returns the offer of *Ask for votes* for a member, by default the one that is furthest behind. There is none in an
  * exercise, which it might solve, or in a live run, which cannot be rehearsed.
  */
 export function useVoteOffer(member?: Name): VoteOffer | null {
-  const [hidesHints, isLive] = [useHidesHints(), useIsLive()]
+  const [hidesHints, isLive] = [useCapabilities().hidesHints, useIsLive()]
   return useApp(({ moment, run }) => {
     const comparesLogs = run.recording?.config.rulesOff.includes('stale-log-vote-check') !== true
     if (moment === null || hidesHints || isLive || !comparesLogs) return null

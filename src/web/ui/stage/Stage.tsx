@@ -12,12 +12,12 @@ import {
 import { isSpotlight } from '../../../renderer/shared/emphasis.ts'
 import { useT } from '../kit/use-t.ts'
 import {
-  useActionsLocked,
   useApp,
   useSession,
   useCoarseWorld,
   useStepSelector,
   useStorySelector,
+  useCapabilities,
 } from '../../session/session-context.tsx'
 import { getStoryMode, isStoryNarrating } from '../../session/story/story-state.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
@@ -55,7 +55,6 @@ import { minCloseUpHeight } from '../../../renderer/layout/close-up-layout.ts'
 import { PowerButtons } from './controls/PowerButtons.tsx'
 import { useSlashGesture } from './controls/Slash.tsx'
 import { playAction } from '../shared/session-actions.ts'
-import { useHidesHints } from '../shared/session-hooks.ts'
 import type { Name } from '../../../model/name.ts'
 import { AskForVotesButton } from './controls/AskForVotesButton.tsx'
 import { TourLineHint } from '../tour/TourLineHint.tsx'
@@ -71,25 +70,23 @@ const HANDLE_ROOM = 40
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison.
  */
 export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
-  const isPresenting = useApp(({ view }) => view.present)
+  const { canAct, isProjected: isPresenting, ownsWindow } = useCapabilities()
   const { ref, size: measured } = useElementSize<HTMLDivElement>()
   const size = useMemo(
     () => (isPresenting ? { ...measured, isPresenting } : measured),
     [measured, isPresenting],
   )
-  const embed = useApp(({ view }) => view.embed !== null)
-  const isShortEmbed = useMediaQuery(SHORT_EMBED_MEDIA_QUERY) && embed
+  const isShortEmbed = useMediaQuery(SHORT_EMBED_MEDIA_QUERY) && !ownsWindow
   const isInside = useApp(({ view }) => view.stage.member !== null)
   const canDrag = useCanDragLines()
   const minHeight =
     minCloseUpHeight(useReservedBoxes(size), canDrag) + (isShortEmbed && canDrag ? HANDLE_ROOM : 0)
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
-  const isLocked = useActionsLocked()
   // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
   const [docked, dock] = useState<AppSelection | null>(null)
   const isNarrow = size.width > 0 && size.width < MIN_FLOATING_WIDTH
-  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !embed
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && ownsWindow
   const shouldDock = isHandheld || isNarrow || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
@@ -98,7 +95,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
           ref={ref}
           className={styles.stage}
           // An embed that scrolled would capture the page's wheel, so only a short one does.
-          style={isInside && (!embed || isShortEmbed) ? { minHeight } : undefined}
+          style={isInside && (ownsWindow || isShortEmbed) ? { minHeight } : undefined}
           data-testid="stage"
           data-stage=""
         >
@@ -113,7 +110,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
           )}
         </div>
       </div>
-      {selected?.kind === 'member' && !isLocked && !isInside && (
+      {selected?.kind === 'member' && canAct && !isInside && (
         <FloatingMemberCard key={selected.member} name={selected.member} />
       )}
       {!isHandheld && <StageFooter docked={shouldDock} />}
@@ -141,10 +138,10 @@ function StageDrawing({
   const [hoveredPower, hoverPower] = useState<Name | null>(null)
   const options = useStageOptions(size, isHalf, hoveredPower)
   const { selection, emphasis, powerButtons, joining } = options
-  const [selected, isReducedMotion, isEmbedded] = useApp(
-    ({ view }) => [view.selection, view.motion === 'reduced', view.embed !== null] as const,
+  const [selected, isReducedMotion] = useApp(
+    ({ view }) => [view.selection, view.motion === 'reduced'] as const,
   )
-  const locked = useActionsLocked()
+  const { canAct, ownsWindow, hasControlBar } = useCapabilities()
   const hasMenu = hasLayer(emphasis, 'menu')
   const isCovered = use(StageCoverContext)
   const layout = layoutSeating(seatMembers(world, joining), options)
@@ -155,7 +152,7 @@ function StageDrawing({
     useStorySelector(isStoryNarrating) || joining?.isWaiting === true ? layout : recording,
     isReducedMotion,
   )
-  useStageShortcuts(world, selected, locked, hasMenu)
+  useStageShortcuts(world, selected, hasMenu)
   const section = useRef<HTMLElement>(null)
   usePlayback()
   const drawer = useMemo(
@@ -170,8 +167,8 @@ function StageDrawing({
   // A script that sees the stage's buttons can rely on `drawn()`.
   useLayoutEffect(() => registerStageCapture(() => capture()), [])
 
-  const canAct = hasMenu && powerButtons !== undefined
-  const canSlash = canAct && (options.logs ?? options.inside) === undefined
+  const canBreak = hasMenu && powerButtons !== undefined
+  const canSlash = canBreak && (options.logs ?? options.inside) === undefined
   const slashHandlers = useSlashGesture(world, canSlash ? layout : null)
   const heal = (): void => playAction(session, () => session.act({ kind: 'heal' }))
   const pressHeal = (): void => {
@@ -188,7 +185,7 @@ function StageDrawing({
     const cell = options.logs === undefined || hit?.kind === 'message' ? undefined : findItemAt(point, drawn)
     if (cell !== undefined) openLogItem(session, cell, drawn)
     else if (hit?.kind !== 'partition') session.select(hit)
-    else if (canAct) heal()
+    else if (canBreak) heal()
   }
   // In the ring, a member's button covers its entries. Once the member is selected, a click goes through to them.
   const handleMemberEntryClick = (event: React.MouseEvent<HTMLElement>): void => {
@@ -216,7 +213,7 @@ function StageDrawing({
       className={`${styles.layer} ${styles.ground}`}
       aria-label={t('stage.picture')}
       data-logs={options.logs !== undefined || undefined}
-      data-slash={canSlash ? (isEmbedded ? 'embedded' : '') : undefined}
+      data-slash={canSlash ? (ownsWindow ? '' : 'embedded') : undefined}
       data-hovering={(hoveredMessage !== null && !isPlaying) || undefined}
       {...slashHandlers}
       onPointerMoveCapture={hoverMessage}
@@ -231,10 +228,10 @@ function StageDrawing({
       {powerButtons !== undefined && (
         <PowerButtons world={world} layout={layout} isWholeDisc={!hasMenu} onHover={hoverPower} />
       )}
-      {canAct && <HealButton {...targets} onClick={pressHeal} />}
-      {canAct && <AskForVotesButton layout={layout} items={items} />}
+      {canBreak && <HealButton {...targets} onClick={pressHeal} />}
+      {canBreak && <AskForVotesButton layout={layout} items={items} />}
       {/* An embedded spotlight is only a picture until the reader takes over, so it need not load any controls. */}
-      {options.inside !== undefined && hasMenu && !(isEmbedded && isSpotlight(options)) && (
+      {options.inside !== undefined && hasMenu && !(hasControlBar && isSpotlight(options)) && (
         <InsideControls member={options.inside.member} layout={layout} items={items} />
       )}
       {hasMenu && !isPlaying && <InFlightMessageButtons {...targets} />}
@@ -249,7 +246,7 @@ function StageDrawing({
           stage={section}
         />
       )}
-      {selection !== null && selection.kind !== 'member' && !locked && !docked && (
+      {selection !== null && selection.kind !== 'member' && canAct && !docked && (
         <SelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
       )}
       <Transcript marks={snapshot.marks} isPlaying={isPlaying} />
@@ -273,14 +270,11 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const logs = useLogsOptions()
   const hasStar = useApp(selectHasStar) && !isInStory
   const slash = useApp(({ view }) => view.slash)
-  const hidesHints = useHidesHints()
+  const capabilities = useCapabilities()
+  const { hidesHints } = capabilities
   const joining = useJoiningMember()
   const isCovered = use(StageCoverContext)
-  const isNarrating = useStorySelector(isStoryNarrating)
-  const isNarratedEmbed = useApp(({ view }) => view.embed !== null && isNarrating)
-  // A tap that was meant for a member's card must not end a figure's story. A simplified story has no cards.
-  const awaitsTakeOver = isNarratedEmbed && hasLayer(emphasis, 'menu')
-  const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered && !awaitsTakeOver
+  const hasPowerButtons = capabilities.hasPowerButtons && !isHalf && !isCovered
   return useMemo(
     () => ({
       size,

@@ -6,7 +6,13 @@ import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { type StoryState, isAttemptingTask } from '../../session/story/story-state.ts'
 import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT } from '../kit/use-t.ts'
-import { useApp, useSession, useWorldWithoutTimers, useDetailLevel } from '../../session/session-context.tsx'
+import {
+  useApp,
+  useSession,
+  useWorldWithoutTimers,
+  useDetailLevel,
+  useCapabilities,
+} from '../../session/session-context.tsx'
 import { findExerciseDeadEnd, type ExerciseDeadEnd } from './dead-end.ts'
 import type { Guide } from '../../../story/guide/guide.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
@@ -167,9 +173,9 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
   const { hints: opened, story, source } = now.context
   const isSolved = now.phase === 'solved'
   const hasHint = !isSolved && opened < (story?.task?.hints.length ?? 0)
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const { canNavigate } = useCapabilities()
   // A user-written assignment has no next exercise, and an embed has no other page.
-  const isAlone = (isEmbedded || (source?.kind === 'story' && !isSolved)) && !hasHint
+  const isAlone = (!canNavigate || (source?.kind === 'story' && !isSolved)) && !hasHint
   const next = source === null ? null : findNextStory(source, guide)
   return (
     <div className={styles.nav}>

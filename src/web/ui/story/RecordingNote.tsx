@@ -2,7 +2,7 @@ import { formatRecordingNote } from '../../../i18n/captions.ts'
 import { isStoryNarrating } from '../../session/story/story-state.ts'
 import { useT } from '../kit/use-t.ts'
 import { RECORDED_RUN_ERROR } from '../../session/commands/locks.ts'
-import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { useSession, useStorySelector, useCapabilities } from '../../session/session-context.tsx'
 import styles from './RecordingNote.module.css'
 import { exploreStory } from './explore-story.ts'
 
@@ -12,7 +12,8 @@ export function RecordingNote() {
   const session = useSession()
   const note = useStorySelector(({ context }) => formatRecordingNote(context.story, t.lang))
   const canExplore = useStorySelector(isStoryNarrating)
-  const hasOwnTools = useApp(({ view }) => view.embed !== null || view.present)
+  const { hasControlBar, isProjected } = useCapabilities()
+  const hasOwnTools = hasControlBar || isProjected
   if (note === undefined) return null
   return (
     <div className={styles.row}>

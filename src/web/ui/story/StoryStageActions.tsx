@@ -2,10 +2,10 @@ import { MemberName } from '../shared/MemberName.tsx'
 import { isRemovedMember } from '../../../model/frames/world.ts'
 import { useT } from '../kit/use-t.ts'
 import {
-  useApp,
   useSession,
   useStorySelector,
   useWorldWithoutTimers,
+  useCapabilities,
 } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useIsTermsExercise } from '../shared/use-side-view.ts'
@@ -22,9 +22,9 @@ export function StoryStageActions() {
   const isNarrated = useStorySelector(({ context }) => context.story?.task === null)
   const parent = isNarrated ? session.storyParent()?.(lang) : undefined
   const slider = useStorySelector(({ context }) => context.story?.slider)
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const { hasControlBar } = useCapabilities()
   if (useIsTermsExercise()) return <CampaignButtons />
-  if (slider !== undefined && !isEmbedded)
+  if (slider !== undefined && !hasControlBar)
     return <StorySlider slider={slider} onSlide={(index) => session.sendToStory({ type: 'SLIDE', index })} />
   if (parent === undefined) return null
   return (

@@ -9,7 +9,6 @@ import { getStoryStep } from '../../../../web/session/steps/step-machine.ts'
 import { getDetailLevel, selectNarratedCaption } from '../../../../web/session/story/story-state.ts'
 import { splitCaption } from '../../../../web/ui/captions/split-caption.ts'
 import { computeCaption } from '../../../../web/ui/captions/use-caption.ts'
-import { shouldHideHints } from '../../../../web/ui/shared/session-hooks.ts'
 import { WEIGHT } from '../../../../renderer/graphics/measures.ts'
 import { defined } from '../../../../base/assert.ts'
 import { marksToSvg } from '../../../../renderer/to-svg-string.ts'
@@ -28,6 +27,7 @@ import { currentStageMoment } from '../../../../web/ui/stage/stage-moment.ts'
 import { createEmphasis } from '../../../../model/frames/emphasis.ts'
 import { INSIDE_VIEW } from '../../../../renderer/inside-view.ts'
 import { PACING_HORIZON_MICROS } from '../../../../model/frames/episode.ts'
+import { readCapabilities } from '../../../../web/session/capabilities.ts'
 
 /** A picture with its caption below it. */
 export interface Slide {
@@ -45,7 +45,7 @@ const DETAIL = { size: 18, lineHeight: 25, weight: WEIGHT.regular, fill: 'i2' } 
 export function readCaption(
   session: Session,
   lang: Lang,
-  hidesHints = shouldHideHints(session),
+  hidesHints = readCapabilities(session).hidesHints,
 ): readonly RichTextPart[] {
   const player = session.player.getSnapshot()
   const step = getStoryStep(player.context)
@@ -159,7 +159,10 @@ export async function drawSlide(
   const marks =
     picture ??
     (moment === null ? [] : buildStageDrawing(frameOptions(page, lang), moment, texts, INSIDE_VIEW).marks)
-  return composeSlide({ marks, size: PICTURE_SIZE }, readCaption(session, lang, shouldHideHints(page)))
+  return composeSlide(
+    { marks, size: PICTURE_SIZE },
+    readCaption(session, lang, readCapabilities(page).hidesHints),
+  )
 }
 
 function frameOptions(page: Session, lang: Lang): StageOptions {
@@ -176,7 +179,7 @@ function frameOptions(page: Session, lang: Lang): StageOptions {
     electionMicros: config.electionMs * 1000,
     isStill: false,
     isFreePlay: false,
-    hidesHints: shouldHideHints(page),
+    hidesHints: readCapabilities(page).hidesHints,
     inside: stage.member === null ? undefined : { ...stage, entry: null, key: storyKey, line: null },
     logs: stage.kind === 'logs' ? { notation: showsNotation, end: null, entry: null } : undefined,
   }

@@ -9,7 +9,7 @@ import {
 } from 'react'
 
 import { selectPlaybackMode } from '../../../session/modes/modes.ts'
-import { useApp, useActionsLocked, useUiModeSelector } from '../../../session/session-context.tsx'
+import { useApp, useUiModeSelector, useCapabilities } from '../../../session/session-context.tsx'
 import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
 import type { ConsoleLine, ConsoleView } from '../../../../model/panels/console.ts'
@@ -37,7 +37,7 @@ export function ConsolePanel() {
   const consoleView = useStableView(
     response === null || typeof response === 'string' ? null : response.view.console,
   )
-  const locked = useActionsLocked()
+  const locked = !useCapabilities().canAct
   const type = useSubmitConsoleInput(response)
   const [lastCleared, setLastCleared] = useRetainedState<string | null>('console.lastCleared', null)
   const [chosen, setChosen] = useState<number | null>(null)

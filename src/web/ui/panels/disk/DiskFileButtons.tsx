@@ -1,5 +1,5 @@
 import { useT } from '../../kit/use-t.ts'
-import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
+import { useApp, useSession, useCapabilities } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/panels/disk.ts'
 import type { MemberView } from '../../../../model/frames/world.ts'
 import { BACKUP_FILE } from '../../../../model/input/client-request.ts'
@@ -22,7 +22,7 @@ export function DiskFileButtons({
   const othersRun = useApp(({ moment }) =>
     (moment?.world.members ?? []).some((one) => one.status === 'running' && one.name !== member.name),
   )
-  if (useActionsLocked() || member.unstarted) return null
+  if (!useCapabilities().canAct || member.unstarted) return null
   const { name } = member
   const down = member.status === 'down'
   const flip = flipInput(disk, name)

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
-import { useSession, useActionsLocked } from '../../../session/session-context.tsx'
+import { useSession, useCapabilities } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/panels/disk.ts'
 import type { StorageSetting } from '../../../../model/recording/config.ts'
 import { formatThousands } from './format-files.ts'
@@ -110,7 +110,7 @@ function StepSlider({ name, hint, values, value, format, onChange }: StepSliderP
         min={0}
         max={steps.length - 1}
         value={index}
-        disabled={useActionsLocked()}
+        disabled={!useCapabilities().canAct}
         aria-valuetext={format(shown)}
         onChange={({ target }) => setDraft(Number(target.value))}
       />

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { useApp } from '../../../session/session-context.tsx'
+import { useCapabilities } from '../../../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import styles from '../Stage.module.css'
@@ -14,11 +14,11 @@ export function CardDock({
   readonly children: ReactNode
 }) {
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const { ownsWindow } = useCapabilities()
   return (
     <div
       className={styles.dockedCard}
-      data-sheet={(isHandheld && !isEmbedded) || undefined}
+      data-sheet={(isHandheld && ownsWindow) || undefined}
       data-beside={!staysBelow || undefined}
     >
       {children}

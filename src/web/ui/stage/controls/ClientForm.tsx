@@ -3,7 +3,7 @@ import { useEffect, useId, useRef, useState, type ReactNode } from 'react'
 
 import { clientDisplayName } from '../../../../i18n/translator.ts'
 import { useT } from '../../kit/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useSession, useCapabilities } from '../../../session/session-context.tsx'
 import type { ClientView, World } from '../../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import type { ClientFormFields } from '../../../session/store/app-state.ts'
@@ -12,7 +12,6 @@ import { usePlayheadEffect } from '../../shared/frame-loop.ts'
 import styles from './ClientForm.module.css'
 import { formatCommand, formatRequestState } from '../../../../renderer/shared/request-text.ts'
 import { Form } from '../../kit/Form.tsx'
-import { isActLocked } from '../../../session/commands/locks.ts'
 
 /** Number of requests that are visible without scrolling. */
 const VISIBLE_REQUESTS = 3
@@ -23,15 +22,12 @@ const MAX_LISTED_REQUESTS = 40
  * sends the request and calls `onSent`. It is placed beside the stage, never over it, and fills its container's width.
  */
 export function ClientForm({ onSent }: { readonly onSent?: () => void }) {
-  const [world, selection, locked] = useApp(({ moment, view }) => [
-    moment?.world ?? null,
-    view.selection,
-    isActLocked(view.embed),
-  ])
+  const [world, selection] = useApp(({ moment, view }) => [moment?.world ?? null, view.selection] as const)
+  const { canAct } = useCapabilities()
   const client =
     selection?.kind === 'client' ? world?.clients.find((one) => one.name === selection.client) : undefined
   if (world === null || client === undefined) return null
-  return <OpenForm world={world} client={client} locked={locked} onSent={onSent} />
+  return <OpenForm world={world} client={client} locked={!canAct} onSent={onSent} />
 }
 
 function OpenForm({

@@ -6,12 +6,17 @@ import { isRemovedMember, type World } from '../../../../model/frames/world.ts'
 import { distance, isRightOf, lineBetween, type Point } from '../../../../renderer/graphics/geometry.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import type { Slash } from '../../../../renderer/shared/input.ts'
-import { useShortNames, useApp, useCoarseWorld, useSession } from '../../../session/session-context.tsx'
+import {
+  useShortNames,
+  useApp,
+  useCoarseWorld,
+  useSession,
+  useCapabilities,
+} from '../../../session/session-context.tsx'
 import { toLocalPoint } from '../../kit/use-size.ts'
 import { useT } from '../../kit/use-t.ts'
 import { createPartitionFault } from '../../../session/fault-inputs.ts'
 import { playAction } from '../../shared/session-actions.ts'
-import { useHidesHints } from '../../shared/session-hooks.ts'
 import styles from '../Stage.module.css'
 
 /** A drag becomes a line at this length in pixels, and the line cuts the network from the second length on. */
@@ -83,7 +88,7 @@ export function SlashPrompt() {
   const t = useShortNames(useT('stage'))
   const sides = useApp(({ view }) => view.slash?.sides ?? null)
   const world = useCoarseWorld()
-  const hidesHints = useHidesHints()
+  const { hidesHints } = useCapabilities()
   if (sides === null || world === null) return null
   const isCut = sides.every((side) => side.length > 0)
   const describe = (): string => {

@@ -1,4 +1,4 @@
-import { useActionsLocked, useApp, useSession, useCoarseWorld } from '../../../session/session-context.tsx'
+import { useApp, useSession, useCoarseWorld, useCapabilities } from '../../../session/session-context.tsx'
 import type { SelectableStageItem } from '../../../../model/frames/emphasis.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
@@ -7,7 +7,6 @@ import { CardDock } from './CardDock.tsx'
 import { ClientForm, DockedSelectionToolbar, MemberCard } from '../deferred.ts'
 import { EntryCard } from '../../selection-card/EntryCard.tsx'
 import { WalRecordCard } from '../../selection-card/WalRecordCard.tsx'
-import { isActLocked } from '../../../session/commands/locks.ts'
 
 /**
  * Holds the controls that must not cover a member: the client form, a card or the selection toolbar. It sits
@@ -16,26 +15,22 @@ import { isActLocked } from '../../../session/commands/locks.ts'
 export function StageFooter({ docked }: { readonly docked: boolean }) {
   const session = useSession()
   const world = useCoarseWorld()
-  const [selection, embed, stage] = useApp(({ view }) => [view.selection, view.embed, view.stage] as const)
+  const [selection, stage] = useApp(({ view }) => [view.selection, view.stage] as const)
   // The Disk panel shows the selected record itself.
   const hasRecordCard = useApp(
     ({ view }) => view.stage.kind === 'wal' && !(view.isDetailsOpen && view.panel === 'disk'),
   )
-  const isPlayground = useApp(
-    ({ route, view }) => route.page === 'playground' && view.embed === null && !view.present,
-  )
+  const { canAct, isAppPlayground, ownsWindow } = useCapabilities()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
-  const locked = isActLocked(embed)
-  const isLocked = useActionsLocked()
   const target = selectionToStageItem(selection)
   // The sequence view shows a message's card itself.
   if (stage.kind === 'sequence' && target?.kind === 'message') return null
   if (world === null) return null
   if (target?.kind === 'client') {
     // The desktop playground shows the form in place of the caption.
-    if (isPlayground && !phone) return null
-    return isHandheld && embed === null ? <ClientForm onSent={() => session.select(null)} /> : <ClientForm />
+    if (isAppPlayground && !phone) return null
+    return isHandheld && ownsWindow ? <ClientForm onSent={() => session.select(null)} /> : <ClientForm />
   }
   const hasEntryCard =
     selection?.kind === 'entry' &&
@@ -53,13 +48,13 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
       </CardDock>
     )
   // An opened member fills the stage, so its card has nowhere to float.
-  if (target?.kind === 'member' && stage.member !== null && !isLocked)
+  if (target?.kind === 'member' && stage.member !== null && canAct)
     return (
       <CardDock>
         <MemberCard name={target.member} />
       </CardDock>
     )
-  if (locked || !docked) return null
+  if (!canAct || !docked) return null
   return target === null || target.kind === 'member' ? null : (
     <DockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
   )

@@ -2,7 +2,7 @@ import { memo } from 'react'
 
 import { clientDisplayName, type Translator } from '../../../../i18n/translator.ts'
 import { useT } from '../../kit/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useSession, useCapabilities } from '../../../session/session-context.tsx'
 import { isInFlight, type MemberView, type World, type Flight } from '../../../../model/frames/world.ts'
 import { boxAround, boxCenter, clampBoxToStage, type Box } from '../../../../renderer/graphics/geometry.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
@@ -155,7 +155,7 @@ export function InFlightMessageButtons({ items, layout, selection }: TargetsProp
   const t = useT()
   const session = useSession()
   const flights = useApp(({ run }) => run.flights)
-  const isInlineEmbed = useApp(({ view }) => view.embed !== null && view.embed.controls !== 'full')
+  const { hasMessageTabStops } = useCapabilities()
   const side = useMediaQuery('(pointer: coarse)') ? 44 : 28
   return (
     <div role="group" aria-label={t('stage.messages')}>
@@ -173,7 +173,7 @@ export function InFlightMessageButtons({ items, layout, selection }: TargetsProp
                 layout.size,
               ),
             )}
-            tabIndex={isInlineEmbed ? -1 : 0}
+            tabIndex={hasMessageTabStops ? 0 : -1}
             aria-label={messageAriaLabel(t, flight)}
             aria-pressed={selection?.kind === 'message' && selection.id === flight.id}
             onClick={() => session.select({ kind: 'message', id: flight.id })}

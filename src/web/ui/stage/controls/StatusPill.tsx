@@ -1,8 +1,7 @@
 import { summarizeCluster } from '../../../../model/frames/cluster-status.ts'
-import { useShortNames, useCoarseWorld } from '../../../session/session-context.tsx'
+import { useShortNames, useCoarseWorld, useCapabilities } from '../../../session/session-context.tsx'
 import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
-import { useHidesHints } from '../../shared/session-hooks.ts'
 import { termColorStyle } from '../../shared/term-colors.ts'
 import { ViolationIcon } from '../../shared/ViolationIcon.tsx'
 import styles from './StatusPill.module.css'
@@ -16,7 +15,7 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
   const live = useLiveMode()
   const shell = useT('shell')
   const world = useCoarseWorld()
-  const hidesHints = useHidesHints()
+  const { hidesHints } = useCapabilities()
   if (world === null) return null
   const { status, leader, isAwaitingStepDown, sets, countedBy } = summarizeCluster(world)
   const [count, outgoing] = sets.map(({ names, up, connected, quorum }) =>

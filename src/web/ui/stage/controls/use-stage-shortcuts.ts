@@ -1,33 +1,27 @@
 import { useLayoutEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 
-import { useApp, useRequestedView, useSession } from '../../../session/session-context.tsx'
+import { useRequestedView, useSession, useCapabilities } from '../../../session/session-context.tsx'
 import { isInFlight, type World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import { useWhyCard } from '../../shared/why-context.tsx'
-import { useCanLookInside } from './use-stage-controls.ts'
 import { KEYMAP } from '../../../session/keymap.ts'
 import { useShortcuts } from '../../shared/use-shortcuts.ts'
 import { findFaultTarget, isNetworkFaulty, createPowerInput } from '../../../session/fault-inputs.ts'
 import { playAction, togglePartition } from '../../shared/session-actions.ts'
 import { focusMember } from '../../kit/focus.ts'
-import { isSeekLocked } from '../../../session/commands/locks.ts'
 
 /** Supplies the actions of the shortcuts in the `stage` scope. */
 export function useStageShortcuts(
   world: World,
   selection: AppSelection | null,
-  locked: boolean,
   /** Whether members are drawn in full detail. Otherwise they cannot be selected. */
   hasFullDetail: boolean,
 ): void {
   const session = useSession()
   const { member: inside, kind } = useRequestedView()
-  const isPresenting = useApp(({ view }) => view.present)
-  // An embedded playground has no tabs, and keys lead back only to the cluster.
-  const isViewFixed = useApp(({ view }) => (view.embed?.playground ?? 'cluster') !== 'cluster')
-  const canLookInside = useCanLookInside() && !isViewFixed
+  const { canAct, canSeek, canSwitchView, canCloseMember, isProjected } = useCapabilities()
   const why = useWhyCard()
   /** The element that still has focus after Escape. It no longer counts as the current member. */
   const dismissed = useRef<Element | null>(null)
@@ -38,8 +32,8 @@ export function useStageShortcuts(
       cancel,
       selectMember,
       toggleInside:
-        canLookInside && (() => (inside === null ? session.switchView('inside') : session.lookInside(null))),
-      ...(!locked && {
+        canSwitchView && (() => (inside === null ? session.switchView('inside') : session.lookInside(null))),
+      ...(canAct && {
         toggleState: () => toggleState(target),
         openNextMessage,
         crash: () => crash(target),
@@ -62,8 +56,8 @@ export function useStageShortcuts(
     // In a presentation, Escape exits. Otherwise it closes an open why-card, and then goes back to the cluster view.
     const { slash } = session.store.getState().view
     const leavesView =
-      (inside !== null ? !isViewFixed : kind === 'logs' && canLookInside) &&
-      !isPresenting &&
+      (inside !== null ? canCloseMember : kind === 'logs' && canSwitchView) &&
+      !isProjected &&
       why.target === null
     if (slash !== null) session.setView({ slash: null })
     else if (selection !== null) session.select(null)
@@ -94,8 +88,7 @@ export function useStageShortcuts(
   /** Pauses and cycles through the messages in flight. If there is none, steps to the next message first. */
   const openNextMessage = async (): Promise<void> => {
     session.pause()
-    if (listInFlight().length === 0 && !isSeekLocked(session.store.getState().view.embed))
-      await session.step(1, 'message')
+    if (listInFlight().length === 0 && canSeek) await session.step(1, 'message')
     const ids = listInFlight()
     const id = ids.find((one) => selection?.kind === 'message' && one > selection.id) ?? ids[0]
     if (id !== undefined) session.select({ kind: 'message', id })

@@ -11,6 +11,7 @@ import { getIndexBounds, listColumnIndexes } from './log-navigation.ts'
 import styles from './LogsControls.module.css'
 import { LogsTable } from './LogsTable.tsx'
 import { useReadingPace } from '../../shared/use-reading-pace.ts'
+import { readCapabilities } from '../../../session/capabilities.ts'
 
 /** The height of a button in the row of indexes, in pixels. */
 const HEADING_HEIGHT = 24
@@ -117,7 +118,7 @@ function useLogGestures(stage: RefObject<HTMLElement | null>, items: readonly Dr
     }
     const handleWheel = (event: WheelEvent): void => {
       const isSideways = Math.abs(event.deltaX) > Math.abs(event.deltaY)
-      if (event.ctrlKey || (!isSideways && session.store.getState().view.embed !== null)) return
+      if (event.ctrlKey || (!isSideways && !readCapabilities(session).ownsWindow)) return
       event.preventDefault()
       const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : PIXELS_PER_INDEX
       move((isSideways ? event.deltaX : event.deltaY) * unit)
