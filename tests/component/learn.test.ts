@@ -126,9 +126,9 @@ test('the user’s run survives a reload and a visit to a lesson', async () => {
 test('a story opened by its URL closes to Learn, but not by Escape once the user has changed it', async () => {
   const page = await openPage('#scene=two-leaders', STILL)
   await runLine(page, 'crash n2')
-  expect(readStoryState(page)).toBe('diverged')
+  expect(readStoryState(page)).toBe('takenOver')
   await page.user.keyboard('{Escape}')
-  expect(readStoryState(page)).toBe('diverged')
+  expect(readStoryState(page)).toBe('takenOver')
   expect(getMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
   await closeStory(page)
   expect(page.hash).toBe('#page=learn')

@@ -169,7 +169,7 @@ test('a wrong answer keeps its verdict after the reader has explored', async () 
   const readStory = () => page.document.querySelector('[data-story]')?.textContent
   const before = readStory()
   await clickPowerButton(page, 'S2')
-  expect(readStoryState(page)).toBe('diverged')
+  expect(readStoryState(page)).toBe('takenOver')
   await page.user.keyboard('{PageDown}')
   expect(readStory()).toBe(before)
 })

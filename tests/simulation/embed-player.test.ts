@@ -15,6 +15,7 @@ import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
 import { driveSession, waitForStory, type SessionDriver } from '../support/session-driver.ts'
 import { DEMO_IDS } from '../support/demos.ts'
 import { getDetailLevel } from '../../src/web/session/story/story-state.ts'
+import { readCapabilities } from '../../src/web/session/capabilities.ts'
 
 const drivers: SessionDriver[] = []
 afterEach(() => drivers.splice(0).forEach(({ session }) => session.dispose()))
@@ -38,6 +39,7 @@ async function openEmbed(settings: Partial<EmbedSettings>, view: View = {}, name
     embed,
     status,
     view: () => session.store.getState().view,
+    isPlayground: () => readCapabilities(session).figurePlayground !== null,
     /** Returns what identifies the picture. */
     picture: () => {
       const { stage } = session.store.getState().view
@@ -102,7 +104,7 @@ describe.each(SCRIPTS)('%s', (_, open) => {
     const resumed = await figure.playThrough()
     expect(resumed[1]).toBeCloseTo(0.45, 1)
     expect(picture()).toEqual(end)
-    expect(figure.view().embed?.playground).toBeUndefined()
+    expect(figure.isPlayground()).toBe(false)
 
     await scrub(0.7)
     const expected = picture()
@@ -144,7 +146,7 @@ describe.each([
   })
 
   test('Take over keeps the past and drops the future, and Start over returns', async () => {
-    const { session, embed, status, scrub, view, playFor, playUntil } = await open()
+    const { session, embed, status, scrub, isPlayground, playFor, playUntil } = await open()
     const [start, stepCount] = [session.traceHash(), status().stepCount]
     await scrub(0.01)
     const [hash, planned] = [session.traceHash(), session.recording().inputs]
@@ -155,13 +157,13 @@ describe.each([
     expect(inputs.length).toBeLessThan(planned.length)
     await playFor(1000)
     expect(status()).toMatchObject({ playback: 'playing', stepCount: 0 })
-    expect(view().embed?.playground).toBeDefined()
+    expect(isPlayground()).toBe(true)
 
     await embed.startOver()
     embed.pause()
     await playUntil(() => status().stepCount === stepCount)
     await playFor(200)
-    expect([session.traceHash(), view().embed?.playground]).toEqual([start, undefined])
+    expect([session.traceHash(), isPlayground()]).toEqual([start, false])
   })
 
   test('another session resumes it where it was, and later with the reader’s actions', async () => {
@@ -174,7 +176,7 @@ describe.each([
 
     await second.session.act({ kind: 'crash', member: 'n1' })
     await second.playFor(200)
-    expect(second.view().embed?.playground).toBeDefined()
+    expect(second.isPlayground()).toBe(true)
     const third = await open()
     await third.embed.restore(structuredClone(second.embed.save()))
     await third.playFor(200)
@@ -325,7 +327,7 @@ describe('a story’s slider', () => {
     await figure.playFor(200)
     expect([countMembers(figure), figure.status()]).toMatchObject([5, { step: 0, playback: 'playing' }])
     await figure.playUntil(() => figure.status().playback === 'ended')
-    expect(figure.view().embed?.playground).toBeUndefined()
+    expect(figure.isPlayground()).toBe(false)
   })
 
   test('is part of the figure’s link', async () => {
@@ -347,7 +349,7 @@ describe('a story’s slider', () => {
     await second.session.settled()
     await second.playFor(200)
     expect([countMembers(second), second.status()]).toMatchObject([1, { stepCount: 2, playback: 'ended' }])
-    expect(second.view().embed?.playground).toBeUndefined()
+    expect(second.isPlayground()).toBe(false)
   })
 })
 

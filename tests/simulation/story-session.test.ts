@@ -47,7 +47,7 @@ async function openStory(source: StoryUrlRef): Promise<Session> {
   return session
 }
 
-const waitForState = (session: Session, state: 'here' | 'diverged' | 'attempting' | 'solved') =>
+const waitForState = (session: Session, state: 'here' | 'takenOver' | 'attempting' | 'solved') =>
   session.settled().then(() => waitForStory(session, (now) => now.phase === state))
 
 const waitForStep = (session: Session) => waitForState(session, 'here')
@@ -118,7 +118,7 @@ test('a user action leaves the story, Next restores the step, and closing the st
   const session = await openStory({ kind: 'scene', id: 'leader-failover' })
   const shown = session.traceHash()
   await session.act({ kind: 'crash', member: 'n5' })
-  await waitForState(session, 'diverged')
+  await waitForState(session, 'takenOver')
   goToNextStep(session, now(session), null)
   await waitForStep(session)
   expect(session.traceHash()).toBe(shown)
@@ -221,7 +221,7 @@ test('steps before an assignment are narrated first, and the assignment uses the
   const source = { kind: 'story', id: compressTextForUrl(`# Two parts\n\n${first}\n\n${task}`) } as const
   const session = await openStory(source)
   await session.act({ kind: 'crash', member: 'n1' })
-  await waitForState(session, 'diverged')
+  await waitForState(session, 'takenOver')
   session.sendToStory({ type: 'GO', step: 98 })
   expect(now(session).context.story?.beforeTask).toBe(true)
   session.sendToStory({ type: 'OPEN', source, step: Infinity })

@@ -97,7 +97,7 @@ test('the URL follows a changed theme, closed Details and a pause', () => {
 
 test('a story that the user has acted in keeps its step beside the changed run', () => {
   const context = { ...CLOSED_STORY.context, story: playBuiltInStory('lesson-votes'), step: 2 }
-  expect(rewrite('lesson=votes&seed=7', {}, false, { phase: 'diverged', context })).toMatchObject({
+  expect(rewrite('lesson=votes&seed=7', {}, false, { phase: 'takenOver', context })).toMatchObject({
     step: '3',
     r: expect.any(String) as unknown,
   })

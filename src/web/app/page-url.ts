@@ -127,7 +127,7 @@ function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const shown = { panel, option, selection: view.selection }
   if (isStoryRecorded(screen.story)) return shown
   const changed = { recording: run.recording, ...playheadKeys(screen), panel }
-  if (screen.story.phase === 'diverged') return { ...changed, option, step: step + 1 }
+  if (screen.story.phase === 'takenOver') return { ...changed, option, step: step + 1 }
   if (story.task === null || !isAttemptingTask(screen.story)) return shown
   const hasWaited = !screen.isPlaying && comparePos(moment.pos, story.task.begins) !== 0
   const isAttempt = resumes || hasWaited || run.userActions.length > 0 || Object.keys(settings).length > 0

@@ -65,7 +65,7 @@ function getStoryActions(session: Session, isSpaceFree: boolean): Actions {
   const { selection } = session.store.getState().view
   if (now.phase === 'closed' || now.phase === 'loading' || isAttemptingTask(now)) return {}
   // Only a presentation remote returns to the story. Escape does not close it, because the user's changes would be lost.
-  if (now.phase === 'diverged') return { storyNext: (key) => key === 'PageDown' && press('ArrowRight') }
+  if (now.phase === 'takenOver') return { storyNext: (key) => key === 'PageDown' && press('ArrowRight') }
   // A demo plays by itself, so Space pauses it. Its Close button passes the focus on.
   const isInDemo = selectDemoId(now) !== null
   return {

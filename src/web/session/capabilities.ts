@@ -49,7 +49,7 @@ interface Surroundings {
 
 /** Which controls are offered, given the room. `useStageControls` takes away those for which a phone has none. */
 interface Controls {
-  /** The view of a figure that is a playground, and not a recording that plays. Otherwise null. */
+  /** The view of a figure that is a playground, from the start or since the reader took it over. Otherwise null. */
   readonly figurePlayground: PlaygroundView | null
   readonly hasActionBar: boolean
   /** Whether the page is the app's playground, which has the tour, and shows the request form in place of the caption. */
@@ -118,7 +118,8 @@ function listControls(
   { canAct, canSeek, isRunRecorded }: Permissions,
 ): Controls {
   const { embed, present, stage } = view
-  const figurePlayground = embed?.playground ?? null
+  const isTakenOver = embed !== null && story.context.takenOverAt !== null
+  const figurePlayground = embed?.playground ?? (isTakenOver ? 'cluster' : null)
   const isOnPlayground = route.page === 'playground'
   const isNarrating = isStoryNarrating(story)
   const hasMenu = hasLayer(getDetailLevel(story, view), 'menu')

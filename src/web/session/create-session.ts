@@ -143,10 +143,7 @@ export function createSession(options: SessionOptions): Session {
     ...createWorkerMethods(parts),
     settled: () => commands.whenIdle(),
     storyParent: navigation.storyParent,
-    frame: (nowMs) => {
-      frames.frame(nowMs)
-      if (store.getState().view.embed !== null && mainSession === undefined) embed.frame(nowMs)
-    },
+    frame: (nowMs) => frames.frame(nowMs),
     spawnWorker: () => options.spawn(),
     showNotice: (tone, text, more) => notices.show(tone, text, more),
     showError: (error) => notices.showError(error),

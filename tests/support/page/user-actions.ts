@@ -124,7 +124,7 @@ export function readTexts(elements: Iterable<Element>): readonly string[] {
   return Array.from(elements, ({ textContent }) => textContent.replaceAll(/\s+/g, ' ').trim())
 }
 
-/** Returns the state of the open story or exercise, such as `here`, `diverged` or `solved`, or null. */
+/** Returns the state of the open story or exercise, such as `here`, `takenOver` or `solved`, or null. */
 export function readStoryState(page: Page): string | null {
   const dataset = page.document.querySelector<HTMLElement>('[data-story], [data-exercise]')?.dataset
   return dataset?.exercise ?? dataset?.story ?? null

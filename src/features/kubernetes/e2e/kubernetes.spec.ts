@@ -112,7 +112,7 @@ test('the reader can explore a recording and return to its story', async ({ page
       while (!etcdscope.state().playing) await new Promise(requestAnimationFrame)
       explore.click()
     })
-    await expect(page.locator('[data-story=diverged]')).toBeVisible()
+    await expect(page.locator('[data-story=takenOver]')).toBeVisible()
     await expect(clusterTab).toBeVisible()
     expect(await page.evaluate(() => etcdscope.state().playing)).toBe(false)
     await returnToStory()

@@ -1,8 +1,10 @@
-import type { Pos } from '../../../model/position.ts'
+import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { UndoPoint } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type { View } from '../../../model/view.ts'
+import type { StageDetailLevel } from '../../../model/frames/layers.ts'
+import type { StoryPosition } from '../story/story-position.ts'
 
 /** The reader's place in an embed, from which another session with the same URL can continue. */
 export interface SavedEmbed {
@@ -10,18 +12,19 @@ export interface SavedEmbed {
   readonly story: StoryUrlRef | null
   readonly sliderIndex: number | null
   readonly isPlaying: boolean
-  /** The progress in the story, or the one at which the reader left it. */
+  /** The story's caption on screen, or its bookmark. */
+  readonly position: StoryPosition
+  /** The progress on the control bar's slider. */
   readonly progress: number
-  /** The index of the first step on the slider, which tells a what-if from the story itself. */
-  readonly track: number
   /** The reader's own run. Null while a story plays. */
   readonly run: {
     readonly recording: Recording
     readonly at: Pos
     readonly undo: readonly UndoPoint[]
     readonly view: View
-    /** The simulated time at which the slider starts. */
-    readonly since: number
-    readonly isTakenOver: boolean
+    readonly detail: StageDetailLevel
+    readonly takenOverAt: SimMicros | null
+    /** Whether the story is still open, and so decides which layers are drawn. */
+    readonly hasStory: boolean
   } | null
 }

@@ -111,7 +111,7 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
   const endStoppedDemo = async (): Promise<void> => {
     const { phase, context } = story.getSnapshot()
     if (context.source?.kind !== 'demo') return
-    if (phase === 'diverged')
+    if (phase === 'takenOver')
       return context.hasAppeared ? showPage(PLAYGROUND_ROUTE, 'take-over') : closeDemo()
     if (phase !== 'failed' || !readCapabilities(parts).canNavigate) return
     // With a new history entry, Back would open the demo again, and fail again.
@@ -136,7 +136,7 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
 
   // The player moves between steps, and the story machine resolves a playlist to its first story.
   story.subscribe(({ phase, context }) => {
-    if (context.source?.kind === 'demo' && (phase === 'diverged' || phase === 'failed'))
+    if (context.source?.kind === 'demo' && (phase === 'takenOver' || phase === 'failed'))
       commands.followUp(endStoppedDemo)
     const { route } = store.getState()
     const { source, step } = context

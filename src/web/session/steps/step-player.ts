@@ -139,7 +139,9 @@ export function createStepPlayer({
       const adjustSpeed = createBeatPacer(step, index, startMs)
       const update = (): void => {
         // A hold that the worker has only just reached makes the motion longer, which must not move a slider back.
-        passedShare = Math.max(passedShare, measureShare(step, frames.clock().at, frames))
+        // While paused, the slider stays exactly where the reader has put it.
+        if (isPlayheadAdvancing(modes.getSnapshot()))
+          passedShare = Math.max(passedShare, measureShare(step, frames.clock().at, frames))
         if (frames.clock().at < until) return adjustSpeed()
         cancel()
         if (!frames.isCoarse()) return playFrom(index + 1, 0)

@@ -83,6 +83,9 @@ export function createStoryActor({
           if (player.getSnapshot().context.sequence?.kind === 'story')
             player.send({ type: 'TRANSLATE', sequence: compile(context) })
         },
+        dropSteps: () => {
+          if (player.getSnapshot().context.sequence?.kind === 'story') player.send({ type: 'CLOSE' })
+        },
         openTaskView: ({ context }) => {
           const caption = defined(context.story?.steps[0], 'a task has a caption')
           store.setState(({ view }) => ({ view: { ...view, ...viewOfCaption(caption) } }))
@@ -113,6 +116,9 @@ export function createStoryActor({
     }),
   )
   player.subscribe((now) => {
+    // An action or a seek has interrupted the story's steps.
+    if (actor.getSnapshot().matches('open') && now.context.sequence?.kind !== 'story')
+      return actor.send({ type: 'TAKE_OVER', at: frames.clock().at })
     const position = getStoryStep(now.context)?.position
     const isOnScreen = now.context.isShown && !now.matches('seeking')
     if (position !== undefined && isOnScreen && position !== actor.getSnapshot().context.bookmark)

@@ -1,9 +1,9 @@
 import { assertEvent, assign, fromCallback, fromPromise, setup, type SnapshotFrom } from 'xstate'
 
-import type { Pos } from '../../../model/position.ts'
+import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { CaptionValues } from '../../../story/caption-value.ts'
 import type { CaptionLayers } from '../../../story/page/story-layers.ts'
-import { storyAtSliderIndex, type PlayedStory } from '../../../story/story.ts'
+import { storyAtSliderIndex, type PlayedStory, type StorySlider } from '../../../story/story.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { getStoryCaptionAt, type StoryPosition, positionOfStep } from './story-position.ts'
 
@@ -48,6 +48,16 @@ export interface StoryMachineContext extends ExerciseGoalStatus {
   readonly resumes: boolean
   /** English message explaining why the story cannot be shown, or null. */
   readonly problem: string | null
+  /** The simulated time at which the reader took over, or null. It stays after the story has closed, until one plays again. */
+  readonly takenOverAt: SimMicros | null
+  /** The story that was open before, to which a figure's *Start over* returns. */
+  readonly previous: RememberedStory | null
+}
+
+interface RememberedStory {
+  readonly source: StoryUrlRef
+  /** The slider of the story that was loaded last. It stays while another loads. */
+  readonly slider: StorySlider | null
 }
 
 const INITIAL_GOAL_STATUS: ExerciseGoalStatus = {
@@ -71,6 +81,8 @@ const CLOSED_STORY_CONTEXT: StoryMachineContext = {
   hints: 0,
   resumes: false,
   problem: null,
+  takenOverAt: null,
+  previous: null,
 }
 
 /** Events of the story state machine. See the diagram in `docs/modes.md`. */
@@ -96,6 +108,10 @@ export type StoryMachineEvent =
   | { readonly type: 'AGAIN' }
   | { readonly type: 'SET'; readonly key: string; readonly value: string }
   | { readonly type: 'GOAL_CHECKED'; readonly goalStatus: ExerciseGoalStatus }
+  /** The reader takes over the run at a simulated time, by a button, or by acting or seeking. An open story waits at its bookmark. */
+  | { readonly type: 'TAKE_OVER'; readonly at: SimMicros }
+  /** A figure without a story goes back to playing its recording. */
+  | { readonly type: 'HAND_BACK' }
   | { readonly type: 'LEAVE' }
 
 /** Request to load and simulate a story, with its options. */
@@ -148,9 +164,18 @@ export const storyMachine = setup({
         furthest: step,
         previousLayers: getStoryCaptionAt(context.story, context.bookmark)?.layers ?? null,
         resumes: event.resumes ?? false,
+        previous: findLatestStory(context),
       }
     }),
-    close: assign(CLOSED_STORY_CONTEXT),
+    close: assign(({ context }) => ({
+      ...CLOSED_STORY_CONTEXT,
+      takenOverAt: context.takenOverAt,
+      previous: findLatestStory(context),
+    })),
+    takeOver: assign(({ event }) => (event.type === 'TAKE_OVER' ? { takenOverAt: event.at } : {})),
+    handBack: assign({ takenOverAt: null }),
+    /** Has the player drop the story's steps, unless it already has. */
+    dropSteps: () => undefined,
     /** Has the player show the bookmark, or the step of a `GO`. */
     present: () => undefined,
     /** Gives the player the captions of the new language. */
@@ -200,9 +225,10 @@ export const storyMachine = setup({
     OPEN: { target: '.loading', actions: 'open' },
     LEAVE: { target: '.closed', actions: 'close' },
     TRANSLATE: { actions: ['translate', 'updateCaptions'] },
+    TAKE_OVER: { actions: 'takeOver' },
   },
   states: {
-    closed: {},
+    closed: { on: { HAND_BACK: { actions: 'handBack' } } },
     /** The worker is simulating the story's page. */
     loading: {
       invoke: {
@@ -236,13 +262,22 @@ export const storyMachine = setup({
     },
     /** Loading failed. If an adjustable setting was rejected, it can be set again. */
     failed: { on: { SET: ASSIGNMENT_TRANSITIONS.SET } },
-    /** The player has the story's steps, unless the user has interrupted them. */
+    /** The player has the story's steps. */
     open: {
       entry: 'present',
       on: {
         REACHED: { actions: 'mark' },
         GO: { guard: 'hasStep', actions: 'present' },
         SLIDE: { guard: 'hasSlider', actions: ['slide', 'present'] },
+        TAKE_OVER: { target: 'takenOver', actions: 'takeOver' },
+      },
+    },
+    /** The run is the reader's, and the story waits at its bookmark. */
+    takenOver: {
+      entry: 'dropSteps',
+      on: {
+        GO: { guard: 'hasStep', target: 'open', actions: 'handBack' },
+        SLIDE: { guard: 'hasSlider', target: 'open', actions: ['slide', 'handBack'] },
       },
     },
     /** Waiting for the player to show the start of an assignment. */
@@ -271,6 +306,15 @@ export const storyMachine = setup({
 })
 
 export type StoryMachineState = SnapshotFrom<typeof storyMachine>
+
+/** Returns the story that is open, or else the one that was open last. Null if there has been none. */
+export function findLatestStory({
+  source,
+  story,
+  previous,
+}: Pick<StoryMachineContext, 'source' | 'story' | 'previous'>): RememberedStory | null {
+  return source === null ? previous : { source, slider: (story ?? previous)?.slider ?? null }
+}
 
 function applyLoadedStory(
   { bookmark, furthest, sliderIndex }: StoryMachineContext,

@@ -18,7 +18,7 @@ import {
 export interface StoryState {
   /**
    * - `playing`, `seeking` and `here`: the player is moving through a step, going to its end, or resting there.
-   * - `diverged`: the user has interrupted the player, and the story waits at its bookmark.
+   * - `takenOver`: the run is the user's, and the story waits at its bookmark.
    * - `attempting` and `solved`: the user is working on an assignment.
    */
   readonly phase:
@@ -28,7 +28,7 @@ export interface StoryState {
     | 'playing'
     | 'seeking'
     | 'here'
-    | 'diverged'
+    | 'takenOver'
     | 'attempting'
     | 'solved'
   readonly context: StoryContext
@@ -50,7 +50,7 @@ export function deriveStoryState(
 ): StoryState {
   const { sequence, isShown } = player.context
   if (value !== 'open' || sequence?.kind !== 'story') {
-    const phase = value === 'open' ? 'diverged' : value === 'preparing' ? 'seeking' : value
+    const phase = value === 'open' || value === 'preparing' ? 'seeking' : value
     return { phase, context: { ...own, ...bookmark } }
   }
   // While a step's run loads, the previous caption stays with its picture.
@@ -90,7 +90,7 @@ export function isStoryMoving(snapshot: StoryState): boolean {
 /** Returns whether a story provides the captions. False during an assignment and while the user explores freely. */
 export function isStoryNarrating(snapshot: StoryState): boolean {
   const mode = getStoryMode(snapshot.context)
-  return (mode === 'story' || mode === 'demo') && snapshot.phase !== 'diverged'
+  return (mode === 'story' || mode === 'demo') && snapshot.phase !== 'takenOver'
 }
 
 /** Returns whether the open story replays a session of real programs, which cannot react to the user. */

@@ -4,6 +4,7 @@ import type { Session } from '../session.ts'
 import { isRunPrivate } from '../store/app-state.ts'
 import { isStoryRecorded, isAttemptingTask } from '../story/story-state.ts'
 import { formatMomentUrlHash, formatStoryUrlHash } from './format-url.ts'
+import { readCapabilities } from '../capabilities.ts'
 
 /** Error message given instead of a link or API reply for a private run. See `isRunPrivate`. */
 export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
@@ -25,8 +26,11 @@ export function formatSessionLink(
   const { route, view, moment } = session.store.getState()
   const exercise = isAttemptingTask(story) ? source : null
   const fingerprint = at === undefined && moment !== null ? computeLinkFingerprint(moment.world) : null
+  // A figure that the reader has taken over opens as a playground.
+  const playground = readCapabilities(session).figurePlayground
+  const embed = view.embed && { ...view.embed, ...(playground !== null && { playground }) }
   const hash = formatMomentUrlHash(
-    { view, route },
+    { view: { ...view, embed }, route },
     session.recording(),
     at ?? currentPos,
     exercise,

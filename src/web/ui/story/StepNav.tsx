@@ -41,7 +41,7 @@ export function StoryStepNav({
     story !== null &&
     story.beforeTask !== true &&
     positionAfter(now.context.story, now.context) === null &&
-    now.phase !== 'diverged'
+    now.phase !== 'takenOver'
   const parent = session.storyParent()?.(t.lang)
   const isMotionReduced = useApp(({ view }) => view.motion === 'reduced')
   const hasMotion = useStepSelector(({ context }) => (getStoryStep(context)?.beats.length ?? 0) > 0)
@@ -60,7 +60,7 @@ export function StoryStepNav({
       ? t('again')
       : now.phase === 'playing'
         ? t('showEnd')
-        : now.phase === 'diverged'
+        : now.phase === 'takenOver'
           ? t(source.kind === 'lesson' ? 'returnLesson' : 'returnScene')
           : !isLast
             ? t('next')

@@ -61,7 +61,7 @@ export function StoryStrip({
       data-quiz={isQuizAhead(now) || undefined}
     >
       <div className={styles.content}>
-        {now.phase === 'diverged' || hasWhyCard ? children : <StoryCaption now={now} />}
+        {now.phase === 'takenOver' || hasWhyCard ? children : <StoryCaption now={now} />}
         <div className={styles.notice}>{notice}</div>
       </div>
       {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}

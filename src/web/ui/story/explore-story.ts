@@ -1,7 +1,7 @@
 import type { Session } from '../../session/session.ts'
 
-/** Interrupts the story where it is, so that the user can look around. */
+/** Takes the story over where it is, so that the user can look around. */
 export function exploreStory(session: Session): void {
   session.pause()
-  session.sendToPlayer({ type: 'CLOSE' })
+  session.sendToStory({ type: 'TAKE_OVER', at: session.playhead() })
 }

@@ -26,7 +26,7 @@ export function goToNextStep(
   if (source === null) return
   if (now.phase === 'failed') return session.openStory(source)
   if (loaded === null) return
-  if (now.phase === 'diverged') return session.sendToStory({ type: 'GO' })
+  if (now.phase === 'takenOver') return session.sendToStory({ type: 'GO' })
   // The last caption must have been shown long enough to be seen.
   if (!isAtLastCaption(now) || session.player.getSnapshot().context.isFresh)
     return session.sendToPlayer({ type: 'NEXT' })
@@ -91,7 +91,7 @@ export function formatLessonPosition(
 
 /** Handles Back: goes to the previous caption, which may be the last one of the previous story. */
 export function goToPreviousStep(session: Session, now: StoryState, guide: Guide | null): void {
-  if (now.phase === 'diverged') return session.sendToStory({ type: 'GO' })
+  if (now.phase === 'takenOver') return session.sendToStory({ type: 'GO' })
   if (!isAtStoryStart(now.context)) return session.sendToPlayer({ type: 'BACK' })
   withGuide(session, guide, (loaded, context) => {
     const before = findPreviousStory(context, loaded)

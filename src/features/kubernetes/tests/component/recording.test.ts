@@ -20,7 +20,7 @@ test('the reader can seek to the end of the recording, but cannot change it, sha
   const { length } = readInputs(page)
   expect(page.document.body).toHaveTextContent(source)
   await page.call((api) => api.seek('3000s'))
-  expect(readStoryState(page)).toBe('diverged')
+  expect(readStoryState(page)).toBe('takenOver')
   await page.call((api) => api.play())
   expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
   const { end } = decodeSessionRecording(readSession('kubernetes-apply')!)

@@ -68,7 +68,7 @@ export function PresentationView({
   const [blank, setBlank] = useState<'blank' | 'end' | 'qr' | null>(null)
   /** Whether the fault tools are open, so that clicks on the stage go to them instead of advancing. */
   const [areToolsOpen, setToolsOpen] = useState(false)
-  const isAway = now.phase === 'diverged'
+  const isAway = now.phase === 'takenOver'
   // Play out the fault that the lecturer has injected.
   useEffect(() => {
     if (areToolsOpen && isAway) session.play()
@@ -94,7 +94,7 @@ export function PresentationView({
   const logsToggle = useLogsToggle()
   const next = (): void => {
     if (areToolsOpen) closeTools()
-    if (now.phase === 'diverged') session.sendToStory({ type: 'GO' })
+    if (now.phase === 'takenOver') session.sendToStory({ type: 'GO' })
     else if (!isNarrating) narration.next()
     else goToNextStep(session, now, guide, () => setBlank('end'))
   }
@@ -160,7 +160,7 @@ export function PresentationView({
           {!isNarrating && <ExerciseInstructions now={now} />}
           {isNarrating ? <StoryCaption now={now} /> : <LiveCaption narration={narration.narration} />}
           <PlaylistTransition now={now} guide={guide} />
-          {now.phase === 'diverged' && <p className={styles.task}>{t('away')}</p>}
+          {now.phase === 'takenOver' && <p className={styles.task}>{t('away')}</p>}
         </CaptionBox>
       )}
       <button

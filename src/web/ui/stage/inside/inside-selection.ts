@@ -23,7 +23,7 @@ export function useInsideOptions(): InsideOptions | undefined {
   const entry = selection?.kind === 'entry' ? selection.index : null
   const sub = selection?.kind === 'entry' ? selection.sub : undefined
   const step = useStorySelector((now) =>
-    now.phase === 'diverged' ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
+    now.phase === 'takenOver' ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
   )
   const storyKey = (step && getStoryInsideView(step))?.key ?? null
   const commands = useStorySelector(({ context }) => context.story?.session?.commands)
