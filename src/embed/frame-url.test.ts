@@ -1,7 +1,10 @@
-import { expect, test } from 'vitest'
+import { expect, expectTypeOf, test } from 'vitest'
 
 import { parseUrlHash } from '../web/session/url/parse-url.ts'
 import { buildEmbedIframeUrl, figureName } from './frame-url.ts'
+import type { ShowView, EtcdScopeAttributes } from './api.d.ts'
+import type { PlaygroundView, ViewName } from '../model/view.ts'
+import type { Lock } from '../web/session/store/app-state.ts'
 
 const SITE = 'https://docs.example/etcdscope/'
 
@@ -24,7 +27,9 @@ test('the element’s attributes produce a URL that the app parses without error
     theme: 'dark',
     lang: 'zh',
     allow: ['https://docs.example'],
-    embed: { parts: ['disk', 'timeline'], controls: 'play', lock: 'act' },
+    embed: ['disk', 'timeline'],
+    controls: 'play',
+    lock: 'act',
   })
 })
 
@@ -35,7 +40,7 @@ test('href accepts a full link, and other attributes override its parameters', (
   })
   const { state, errors } = parseUrlHash(url.slice(url.indexOf('#')))
   expect(errors).toEqual([])
-  expect(state).toMatchObject({ seed: 7, embed: { parts: ['disk'], controls: 'none' } })
+  expect(state).toMatchObject({ seed: 7, embed: ['disk'], controls: 'none' })
 })
 
 test('parts overrides the parts in href', () => {
@@ -71,4 +76,10 @@ test.each([
   ['scene=../votes', null],
 ])('the files of %s are named %s', (attributes, name) => {
   expect(figureName((key) => new URLSearchParams(attributes).get(key))).toBe(name)
+})
+
+test('the published types name the page’s views and locks', () => {
+  expectTypeOf<ShowView['view']>().toEqualTypeOf<ViewName | undefined>()
+  expectTypeOf<EtcdScopeAttributes['view']>().toEqualTypeOf<PlaygroundView | undefined>()
+  expectTypeOf<EtcdScopeAttributes['lock']>().toEqualTypeOf<Exclude<Lock, 'all'> | '1' | undefined>()
 })

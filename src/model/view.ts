@@ -13,7 +13,7 @@ interface ViewTraits {
 }
 
 /** Every view by its name, in the order of the tabs. `docs/recipes.md` explains how to add one. */
-export const VIEWS = {
+const VIEWS = {
   cluster: { hasMember: false, hasComponent: false, hasTab: true, hasPlayground: true },
   logs: { hasMember: false, hasComponent: false, hasTab: true, hasPlayground: true },
   /** The overview of a member's four structures. */

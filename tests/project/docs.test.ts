@@ -7,12 +7,13 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 
 import * as features from '../../src/features/web.ts'
 import { main } from '../../src/node/cli/main.ts'
-import { parseUrlHash } from '../../src/web/session/url/parse-url.ts'
+import { parseUrlHash, URL_KEY_NAMES } from '../../src/web/session/url/parse-url.ts'
 import { LAB_VERBS } from '../../src/story/script/lab-script.ts'
 import { labWordToLiteral, tokenizeLabLine } from '../../src/story/script/lab-words.ts'
 import { CLUSTER_SETTING_KEYS } from '../../src/model/recording/settings.ts'
 import { runDevtoolCli } from '../support/devtool.ts'
 import { installFeatures } from '../../src/web/session/pages/features.ts'
+import { listPages } from '../../src/web/session/pages/pages.ts'
 
 /** Checks that the links, paths, commands and settings mentioned in the documentation exist and work. */
 
@@ -100,6 +101,17 @@ test('every URL hash in the docs parses without errors or warnings', () => {
 test('every lab script verb is documented', () => {
   const reference = read('docs/lab-script.md')
   expect(LAB_VERBS.filter((name) => !new RegExp(`\`${name}[\` ]`).test(reference))).toEqual([])
+})
+
+test('the documented URL keys match the table', () => {
+  const [tables = ''] = read('docs/url.md').split('## Settings')
+  const listed = [...tables.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, names = '']) =>
+    [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name),
+  )
+  installFeatures(features)
+  onTestFinished(() => installFeatures({}))
+  const pageKeys = listPages().flatMap(({ keys = {} }) => Object.keys(keys))
+  expect(new Set(listed)).toEqual(new Set([...URL_KEY_NAMES, ...pageKeys, 'set.<setting>']))
 })
 
 test('the documented URL settings match the supported ones', () => {

@@ -10,7 +10,7 @@ import { CLUSTER_SETTING_KEYS } from '../../src/model/recording/settings.ts'
 import { formatUserError } from '../../src/model/errors/user-error-text.ts'
 import { createSession } from '../../src/web/session/create-session.ts'
 import { createPublicApi } from '../../src/web/api/js-api.ts'
-import { parseUrlHash, resolveRunFromUrlHash, URL_KEYS } from '../../src/web/session/url/parse-url.ts'
+import { parseUrlHash, resolveRunFromUrlHash, URL_KEY_NAMES } from '../../src/web/session/url/parse-url.ts'
 import { installFeatures } from '../../src/web/session/pages/features.ts'
 import { listPages, parseRoute } from '../../src/web/session/pages/pages.ts'
 
@@ -18,7 +18,7 @@ installFeatures(features)
 afterAll(() => installFeatures({}))
 
 const KEYS = [
-  ...URL_KEYS,
+  ...URL_KEY_NAMES,
   ...listPages().flatMap(({ keys = {} }) => Object.keys(keys)),
   ...CLUSTER_SETTING_KEYS.map((key) => `set.${key}`),
   `set.${'x'.repeat(5000)}`,
@@ -44,7 +44,7 @@ function expectUsable(params: readonly (readonly [string, string])[]): void {
   expect(parseRecording(recording), label).toMatchObject({ ok: true })
   expect(at?.at ?? 0, label).toBeLessThanOrEqual(MAX_RUN_MICROS)
   expect(
-    state.allow.filter((origin) => !URL.canParse(origin)),
+    state.allow?.filter((origin) => !URL.canParse(origin)),
     label,
   ).toEqual([])
   expect(errors.length, label).toBeLessThanOrEqual(params.length)

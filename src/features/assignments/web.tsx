@@ -3,7 +3,6 @@ import { create } from 'zustand'
 
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
 import type { PageSpec } from '../../web/session/pages/pages.ts'
-import { oneOf } from '../../web/session/url/parse-url.ts'
 import type { StoryUrlRef } from '../../story/story-ref.ts'
 import { useTexts } from '../../web/ui/kit/use-t.ts'
 import { useApp, useStorySelector } from '../../web/session/session-context.tsx'
@@ -11,6 +10,7 @@ import { usePlaybackHold } from '../../web/ui/shared/session-hooks.ts'
 import { type TaskPanel, TaskPanelContext } from '../../web/ui/shared/task-panel-context.ts'
 import type { WebFeature, FeatureCommand } from '../../web/session/pages/features.ts'
 import { getLanguagePack } from '../../i18n/translator.ts'
+import { oneOf } from '../../web/session/url/codecs.ts'
 
 const EDITORS = ['script', 'grades'] as const
 

@@ -1,9 +1,9 @@
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
 import type { PageSpec } from '../../web/session/pages/pages.ts'
 import { ok } from '../../base/result.ts'
-import { oneOf, integerIn } from '../../web/session/url/parse-url.ts'
 import type { WebFeature } from '../../web/session/pages/features.ts'
 import { getLanguagePack } from '../../i18n/translator.ts'
+import { oneOf, integerIn } from '../../web/session/url/codecs.ts'
 
 declare module '../../web/session/pages/route.ts' {
   interface RouteParams {

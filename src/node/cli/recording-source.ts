@@ -20,7 +20,7 @@ import {
   applyClusterSetting,
   validateClusterConfig,
 } from '../../model/recording/settings.ts'
-import { URL_KEYS } from '../../web/session/url/parse-url.ts'
+import { URL_KEY_NAMES } from '../../web/session/url/parse-url.ts'
 
 /** A recording given on the command line, and the position that its link names, if any. */
 export interface LoadedRecordingArg {
@@ -69,7 +69,7 @@ function fromJson(path: string, text: string): Result<LoadedRecordingArg> {
 function fromHash(hash: string): Result<LoadedRecordingArg> {
   const keys = new Map(parseHashParams(`#${hash}`))
   const notes = [...keys.keys()]
-    .filter((key) => !URL_KEYS.includes(key) && !key.startsWith('set.'))
+    .filter((key) => !URL_KEY_NAMES.includes(key) && !key.startsWith('set.'))
     .map((key) => `"${key.slice(0, 40)}" in the link is unknown and was ignored`)
   const version = keys.get('v') ?? '1'
   if (version !== '1') return err(`this link is of version ${version}; this etcdscope reads version 1`)

@@ -23,7 +23,6 @@ import { LANDMARKS } from '../session/commands/command.ts'
 import type { Session } from '../session/session.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import type { AppState, Notice } from '../session/store/app-state.ts'
-import { formatSelectionParam } from '../session/url/format-url.ts'
 import { PLAYBACK_STEP_UNITS } from '../../model/events/event-display.ts'
 import { viewStateFromUrlHash, parseUrlHash } from '../session/url/parse-url.ts'
 import { formatEventCaption } from '../../i18n/captions.ts'
@@ -32,6 +31,7 @@ import { selectPlaybackMode } from '../session/modes/modes.ts'
 import { isInFlight, type MemberView, type InvariantViolationView } from '../../model/frames/world.ts'
 import type { Command, CommandOutcome } from '../session/commands/command.ts'
 import { readCapabilities } from '../session/capabilities.ts'
+import { SELECTION } from '../session/url/codecs.ts'
 
 export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
   'ready',
@@ -215,21 +215,10 @@ function show(session: Session, view: ShowView): void {
   if (bad?.why === 'bad-url')
     throw new Error(`The view has an invalid field ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
   if (warnings[0] !== undefined) throw new Error(warnings[0])
-  const { panel, theme, lang } = viewStateFromUrlHash(state)
   const { selection } = state
   if (state.view !== null)
     session.switchView(state.view, selection !== null && 'member' in selection ? selection.member : null)
-  void session.dispatch({
-    type: 'setView',
-    view: {
-      ...(view.notation !== undefined && { showsNotation: state.notation }),
-      ...(panel !== undefined && { panel }),
-      ...(theme !== undefined && { theme }),
-      ...(lang !== undefined && { lang }),
-      ...(view.present !== undefined && { present: state.present }),
-      ...(selection !== null && { selection }),
-    },
-  })
+  void session.dispatch({ type: 'setView', view: viewStateFromUrlHash(state) })
 }
 
 function listen<K extends ApiEvent['event']>(
@@ -284,7 +273,7 @@ function apiEventsForStateChange(before: AppState, after: AppState): readonly Ap
   }
   if (after.view.selection !== before.view.selection) {
     const { selection } = after.view
-    out.push({ event: 'selection', selection: selection === null ? null : formatSelectionParam(selection) })
+    out.push({ event: 'selection', selection: selection === null ? null : SELECTION.format(selection) })
   }
   return out
 }
@@ -337,7 +326,7 @@ export function buildApiStateSnapshot(session: Session, lines: readonly ClientLi
     speed: state.playback.speed,
     lesson: source?.kind === 'lesson' ? source.id : null,
     step: source === null ? null : step + 1,
-    selection: state.view.selection === null ? null : formatSelectionParam(state.view.selection),
+    selection: state.view.selection === null ? null : SELECTION.format(state.view.selection),
     inFlight: inFlight(state, session.playhead()),
     narration: latestCaptionText(state),
   }

@@ -21,9 +21,10 @@ import { parseHashParams } from '../../base/hash-params.ts'
 import { listFeatures, type WebFeature } from '../session/pages/features.ts'
 import { getPage, routeToStoryPage } from '../session/pages/pages.ts'
 import type { Route } from '../session/pages/route.ts'
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/url/format-url.ts'
+import { formatUrlHash } from '../session/url/format-url.ts'
 import { trackProgress, syncTempoToStory } from '../session/story/story-sync.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
+import { EMPTY_URL_HASH_PARAMS } from '../session/url/url-keys.ts'
 
 const boot = globalThis.etcdscopeBoot
 
@@ -77,7 +78,7 @@ export function createSessionFromUrl(
     )
   const hasShownPrivateRun = watchForPrivateRun(session)
   servePostMessageApi({ ...api, ...createElementCalls?.(session) }, window, {
-    allow: first.url.allow,
+    allow: first.url.allow ?? [],
     ownOrigin: location.origin,
     blockedReason: () => (hasShownPrivateRun() ? PRIVATE_DATA_OPEN_MESSAGE : null),
     earlyMessages: boot?.takeMessages() ?? [],

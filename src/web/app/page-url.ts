@@ -7,19 +7,21 @@ import {
   resolveRunFromUrlHash,
   parseUrlHash,
   viewStateFromUrlHash,
+  embedFromUrl,
 } from '../session/url/parse-url.ts'
 import { loadViewPreferences, startsTour } from '../session/preferences.ts'
-import { type AppState, type UiViewState, DEFAULT_PANEL, isRunPrivate } from '../session/store/app-state.ts'
+import { type AppState, type UiViewState, isRunPrivate } from '../session/store/app-state.ts'
 import {
-  EMPTY_URL_HASH_PARAMS,
   formatUrlHash,
   viewToUrlFields,
-  type UrlHashParams,
   runToUrlFields,
+  settingsToUrlFields,
 } from '../session/url/format-url.ts'
 import { getPage, parseRoute, isDemoRoute } from '../session/pages/pages.ts'
 import type { UrlDestination } from '../session/url/url-destination.ts'
 import { createView, type ViewName } from '../../model/view.ts'
+import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, pickUrlSettings } from '../session/url/url-keys.ts'
+import { DEFAULT_VIEW_STATE } from '../session/store/initial-state.ts'
 
 /** The number of errors that one notice has room for. */
 const MAX_ERRORS = 3
@@ -34,16 +36,16 @@ export function urlHashToDestination(hash: string): UrlDestination {
     url.page === null || url.page === 'playground' || route.page !== 'playground'
       ? []
       : [invalidUrlValue('page', url.page, { is: 'message', text: 'there is no such page' })]
-  const shown = route.page === 'playground' ? (url.view ?? url.embed?.playground ?? 'cluster') : 'cluster'
+  const embed = embedFromUrl(url)
+  const shown = route.page === 'playground' ? (url.view ?? embed?.playground ?? 'cluster') : 'cluster'
   const view = {
+    ...pickUrlSettings(DEFAULT_VIEW_STATE),
     ...loadViewPreferences(),
-    panel: DEFAULT_PANEL,
     isDetailsOpen: url.panel !== null && route.page === 'playground',
-    present: false,
     line: null,
-    showsNotation: url.notation,
     logsEnd: null,
     detail: FULL_DETAIL_LEVEL,
+    ...(embed !== null && { embed }),
     ...viewStateFromUrlHash(url),
     ...stageFromUrl(shown, url),
   } satisfies Partial<UiViewState>
@@ -76,21 +78,22 @@ export interface UrlScreenState {
 
 /**
  * Returns the URL hash, without `#`, that reproduces a screen: the inverse of `urlHashToDestination`. It omits any run that comes from opened files.
- * @param opened The URL that the page was opened with. Its display settings stay in the URL, with their current values.
+ * @param opened The URL that the page was opened with. Its preferences stay in the URL, with their current values.
  */
 export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashParams): string {
   const { route, view, run, playback } = screen.state
-  const defaults = loadViewPreferences()
-  const display = <K extends keyof typeof defaults>(key: K): UiViewState[K] | null =>
-    opened[key] !== null || view[key] !== defaults[key] ? view[key] : null
+  const preferences: Partial<UiViewState> = loadViewPreferences()
+  const given = viewStateFromUrlHash(opened)
+  // A preference stays in the URL once it is there, because the same link may be opened with other preferences.
+  const isDefault = (field: keyof UiViewState): boolean =>
+    field in preferences
+      ? !(field in given) && view[field] === preferences[field]
+      : view[field] === DEFAULT_VIEW_STATE[field]
   const spec = getPage(route.page)
   const url: UrlHashParams = {
     ...EMPTY_URL_HASH_PARAMS,
     ...spec.print(route),
-    lang: display('lang'),
-    theme: display('theme'),
-    motion: display('motion'),
-    present: view.present,
+    ...settingsToUrlFields(view, 'display', isDefault),
     allow: opened.allow,
   }
   if (spec.run !== 'user' || isDemoRoute(route)) {

@@ -8,6 +8,7 @@ import { viewToUrlFields } from '../session/url/format-url.ts'
 import type { UrlDestination } from '../session/url/url-destination.ts'
 import type { UndoPoint } from '../../model/protocol/messages.ts'
 import { isPlayingOrHidden } from '../session/modes/modes.ts'
+import { pickUrlSettings } from '../session/url/url-keys.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
 const RATE_LIMIT = { updates: 60, perMs: 10_000 }
@@ -110,7 +111,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
     knownHash = location.hash
     const to = urlHashToDestination(knownHash)
     // The layout of an embed and the origins it trusts are fixed at page load.
-    const frame = ({ url }: UrlDestination): string => JSON.stringify([url.embed, url.allow])
+    const frame = ({ url, view }: UrlDestination): string => JSON.stringify([view.embed, url.allow])
     if (frame(to) === frame(first)) void show(to, false)
     else location.reload()
   })
@@ -127,12 +128,10 @@ function urlInputs({ state, story, isInTour, isPlaying }: UrlScreenState): reado
   const { route, view, run, playback, moment }: AppState = state
   const isResting = !isPlaying && story.phase !== 'playing'
   return [
-    view.lang,
-    view.theme,
-    view.motion,
+    ...Object.values(pickUrlSettings(view, 'display')),
     view.isDetailsOpen,
     JSON.stringify(viewToUrlFields(view)),
-    ...[route, view.panel, view.showsSideView, view.present, isInTour, isRunPrivate(state)],
+    ...[route, view.showsSideView, isInTour, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.phase, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
   ]

@@ -8,7 +8,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { hasLayer } from '../../model/frames/layers.ts'
 import type { PlaygroundView } from '../../model/view.ts'
 import { replacesCluster } from '../../story/page/side-view.ts'
-import { PANEL_IDS, type AppState, type EmbedSettings } from './store/app-state.ts'
+import { PANEL_IDS, type AppState, type Lock } from './store/app-state.ts'
 import {
   getDetailLevel,
   getStoryMode,
@@ -101,7 +101,7 @@ export function getCapabilities(host: Host, story: StoryState): Capabilities {
   return { ...permissions, ...surroundings, ...controls, ...chooseNarration(host, story, controls) }
 }
 
-function getPermissions(lock: EmbedSettings['lock'], story: StoryState): Permissions {
+function getPermissions(lock: Lock | null, story: StoryState): Permissions {
   const isRunLocked = lock === 'act' || lock === 'all'
   const isRunRecorded = isStoryRecorded(story)
   return {

@@ -35,7 +35,7 @@ export interface Session
   readonly story: StoryActor
   /** The state machine that plays steps. Components read it with `useStepSelector`. */
   readonly player: StepPlayer
-  /** The player behind an embed's control bar. For use only if `view.embed` is set. */
+  /** The player behind an embed's control bar. For use only with the capability `hasControlBar`. */
   readonly embed: EmbedPlayer
   /** For use only if `run.isLive`. */
   readonly live: LiveRunControls

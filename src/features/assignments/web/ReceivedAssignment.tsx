@@ -8,7 +8,7 @@ import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../mod
 import type { Recording } from '../../../model/recording/recording.ts'
 import { type StoryContext, isAttemptingTask } from '../../../web/session/story/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/url/format-url.ts'
+import { formatUrlHash } from '../../../web/session/url/format-url.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { parseAuthorName, MAX_STUDENT_NAME_LENGTH } from '../../../story/story-ref.ts'
@@ -29,6 +29,7 @@ import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { urlWithHash, useCopyLink } from '../../../web/ui/shared/links.ts'
+import { EMPTY_URL_HASH_PARAMS } from '../../../web/session/url/url-keys.ts'
 
 /** The user's own attempt at the assignment `text`, stashed while the author's solution is shown. */
 const useStashedAttempt = create<{

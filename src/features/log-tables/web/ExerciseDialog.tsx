@@ -4,11 +4,7 @@ import { buildLogExercise } from '../../../model/raft-logs/exercise.ts'
 import { formatLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
 import { MAX_AUTHOR_NAME_LENGTH } from '../../../story/story-ref.ts'
 import { useTexts } from '../../../web/ui/kit/use-t.ts'
-import {
-  EMPTY_URL_HASH_PARAMS,
-  formatUrlHash,
-  type UrlHashParams,
-} from '../../../web/session/url/format-url.ts'
+import { formatUrlHash } from '../../../web/session/url/format-url.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { Dialog } from '../../../web/ui/shared/Dialog.tsx'
 import { useRetainedState } from '../../../web/ui/shared/session-hooks.ts'
@@ -17,6 +13,7 @@ import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
 import { textToUrlValue } from './table-edits.ts'
 import { storyPageUrl, urlWithHash, useCopyLink } from '../../../web/ui/shared/links.ts'
+import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from '../../../web/session/url/url-keys.ts'
 
 const KINDS = ['question', 'table', 'class'] as const
 

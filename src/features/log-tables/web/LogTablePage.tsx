@@ -16,7 +16,7 @@ import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { useTexts, useT } from '../../../web/ui/kit/use-t.ts'
 import type { Route } from '../../../web/session/pages/route.ts'
 import { useSession, useCapabilities } from '../../../web/session/session-context.tsx'
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/url/format-url.ts'
+import { formatUrlHash } from '../../../web/session/url/format-url.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { useRetainedState } from '../../../web/ui/shared/session-hooks.ts'
 import { ElectionAnswers, type AnswerFocus } from './ElectionAnswers.tsx'
@@ -25,6 +25,7 @@ import { electionStory, historyStory } from './log-stories.ts'
 import { LogGrid, type EntryMarker } from './LogGrid.tsx'
 import styles from './LogTablePage.module.css'
 import { useVerdict, Verdict } from './Verdict.tsx'
+import { EMPTY_URL_HASH_PARAMS } from '../../../web/session/url/url-keys.ts'
 
 const PRESETS = [
   [7, FIGURE_7],

@@ -1,14 +1,6 @@
-import type { Lang } from '../../../base/lang.ts'
 import type { StoreApi } from 'zustand/vanilla'
 
-import type {
-  AppState,
-  ClientFormFields,
-  UiViewState,
-  AppSelection,
-  ThemeSetting,
-  PanelId,
-} from '../store/app-state.ts'
+import type { AppState, ClientFormFields, UiViewState, AppSelection } from '../store/app-state.ts'
 import { selectInsideMember } from '../inside-member.ts'
 import type { SessionParts } from '../session-parts.ts'
 import { isViewSwitch, type CommandHandlers, applyViewSwitch, type Command } from '../commands/command.ts'
@@ -20,26 +12,7 @@ export interface ViewStateMethods {
   select(selection: AppSelection | null): void
   hover(selection: AppSelection | null): void
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
-  setView(view: {
-    stage?: UiViewState['stage']
-    showsNotation?: boolean
-    logsEnd?: UiViewState['logsEnd']
-    stretch?: UiViewState['stretch']
-    line?: UiViewState['line']
-    slash?: UiViewState['slash']
-    panel?: PanelId
-    serverLog?: UiViewState['serverLog']
-    theme?: ThemeSetting
-    lang?: Lang
-    motion?: 'full' | 'reduced'
-    present?: boolean
-    isDetailsOpen?: boolean
-    simplifiesLessons?: boolean
-    showsSideView?: boolean
-    isSummaryOpen?: boolean
-    selection?: AppSelection | null
-    hover?: AppSelection | null
-  }): void
+  setView(view: Partial<Omit<UiViewState, 'embed'>>): void
   setFormOpen(isOpen: boolean): void
   updateForm(change: Partial<ClientFormFields>): void
 }

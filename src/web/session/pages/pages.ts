@@ -4,10 +4,10 @@ import { type PageName, type Route, PLAYGROUND_ROUTE } from './route.ts'
 import { type Texts, getTranslator } from '../../../i18n/translator.ts'
 import type { Result } from '../../../base/result.ts'
 import type { UrlError } from '../../../model/errors/user-error.ts'
-import { type UrlHashParams, EMPTY_URL_HASH_PARAMS } from '../url/format-url.ts'
 import { defined } from '../../../base/assert.ts'
 import { type StoryUrlRef, STORY_KINDS } from '../../../story/story-ref.ts'
 import type { AppState } from '../store/app-state.ts'
+import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from '../url/url-keys.ts'
 
 /** How a top-level page appears in the URL and on screen. */
 export interface PageSpec<P extends PageName = PageName> {

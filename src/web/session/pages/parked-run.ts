@@ -4,6 +4,7 @@ import type { ParkingSlot } from '../../../model/protocol/messages.ts'
 import { selectPlaybackMode } from '../modes/modes.ts'
 import type { SessionParts, FirstRun } from '../session-parts.ts'
 import type { ParkedRun, UiViewState } from '../store/app-state.ts'
+import { pickUrlSettings } from '../url/url-keys.ts'
 
 /** Parks the run on screen. The worker handles requests in order, so the next one may already replace it. */
 export function parkRun({ store, frames, run: manager, modes }: SessionParts, slot: ParkingSlot): ParkedRun {
@@ -52,8 +53,7 @@ export async function restoreView(
 
 /** Returns the parts of a view that a story replaces. */
 function pickScreenView(view: UiViewState): Partial<UiViewState> {
-  const { stage, showsNotation, logsEnd, line, stretch, selection, detail } = view
-  const { panel, isDetailsOpen, serverLog, showsSideView } = view
-  const panels = { panel, isDetailsOpen, serverLog, showsSideView }
-  return { stage, showsNotation, logsEnd, line, stretch, selection, detail, ...panels }
+  const { stage, logsEnd, line, stretch, detail, isDetailsOpen, serverLog, showsSideView } = view
+  const others = { stage, logsEnd, line, stretch, detail, isDetailsOpen, serverLog, showsSideView }
+  return { ...pickUrlSettings(view, 'screen'), ...others }
 }

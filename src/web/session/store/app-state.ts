@@ -226,10 +226,14 @@ export interface ClientFormFields {
   readonly to: Name | null
 }
 
+/** The things that a figure can forbid its reader. `getCapabilities` says what each takes away. */
+export const PARTIAL_LOCKS = ['act', 'seek'] as const
+export type Lock = (typeof PARTIAL_LOCKS)[number] | 'all'
+
 export interface EmbedSettings {
   readonly parts: readonly (EmbeddablePanelId | 'narration' | 'timeline')[]
   readonly controls: 'none' | 'play' | 'full'
-  readonly lock: 'act' | 'seek' | 'all' | null
+  readonly lock: Lock | null
   readonly clip?: StoryClip
   readonly playground?: PlaygroundView
 }

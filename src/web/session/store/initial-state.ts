@@ -59,7 +59,7 @@ const EMPTY_RUN_STATE: Omit<RunState, 'isLive'> = {
 
 const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', to: null }
 
-const DEFAULT_VIEW_STATE: UiViewState = {
+export const DEFAULT_VIEW_STATE: UiViewState = {
   stage: CLUSTER_VIEW,
   showsNotation: false,
   logsEnd: null,

@@ -276,6 +276,8 @@ export const storyMachine = setup({
     takenOver: {
       entry: 'dropSteps',
       on: {
+        // Dropping the steps reports the takeover once more.
+        TAKE_OVER: {},
         GO: { guard: 'hasStep', target: 'open', actions: 'handBack' },
         SLIDE: { guard: 'hasSlider', target: 'open', actions: ['slide', 'handBack'] },
       },

@@ -1,178 +1,50 @@
 import { formatHashParams } from '../../../base/hash-params.ts'
-import type { Lang } from '../../../base/lang.ts'
-import { toBase64url, fromBinaryString } from '../../../base/bytes.ts'
-import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
-import { type Pos, formatPos } from '../../../model/position.ts'
-import {
-  formatLinkFingerprint,
-  type ShareLinkFingerprint,
-} from '../../../model/recording/link-fingerprint.ts'
+import type { Pos } from '../../../model/position.ts'
+import type { ShareLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import {
   type ClusterConfig,
   getDisabledSafetyRules,
   defaultAppClusterConfig,
 } from '../../../model/recording/config.ts'
-import type { EtcdRelease, ReleaseName } from '../../../model/releases/releases.ts'
+import type { ReleaseName } from '../../../model/releases/releases.ts'
 import { type Recording, ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
-import type { PlaybackSpeed } from '../../../playback/playhead.ts'
-import {
-  type EmbedSettings,
-  type AppState,
-  type AppSelection,
-  type ThemeSetting,
-  DEFAULT_PANEL,
-  type PanelId,
-} from '../store/app-state.ts'
+import { type EmbedSettings, type AppState, DEFAULT_PANEL, type UiViewState } from '../store/app-state.ts'
 import { DEFAULT_RECORDING, createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import { formatMemberList, changedSettings, applyClusterSetting } from '../../../model/recording/settings.ts'
-import type { ViewName } from '../../../model/view.ts'
-
-/** Everything that the URL hash can express. A field is null or empty when its key is absent. */
-export interface UrlHashParams {
-  /** The name of a page that has no keys of its own. */
-  readonly page: string | null
-  /** The keys that belong to a feature's page (see `PageSpec.keys`), as text. */
-  readonly pageKeys: Readonly<Record<string, string | undefined>>
-  readonly recording: Recording | null
-  /** Id of a guide scene, as in `scene=figure-8`. Lessons work the same way: `lesson=votes&step=3`. */
-  readonly scene: string | null
-  /**
-   * Playlist that contains `scene`: a playlist page's name or comma-separated story names. Without `scene`, its first
-   * story opens.
-   */
-  readonly playlist: string | null
-  readonly lesson: string | null
-  /** Id of an exercise. With a recording, the link is a user's attempt at it. */
-  readonly exercise: string | null
-  /** A user-written story page, encoded by `compressTextForUrl`. */
-  readonly story: string | null
-  /** One-based story step. */
-  readonly step: number | null
-  /** One-based option of the story's slider. */
-  readonly option: number | null
-  /** The student who submitted an attempt. */
-  readonly author: string | null
-  /** Whether to start the tour. */
-  readonly tour: boolean
-  /** The demo to play. It has a cluster of its own. */
-  readonly demo: string | null
-  readonly release: EtcdRelease | null
-  readonly seed: number | null
-  /** The number of members, or their names. */
-  readonly members: string | null
-  /** The `set.key=value` pairs, in URL order. */
-  readonly settings: readonly (readonly [key: string, value: string])[]
-  /** Whether the new run begins with the playground's sample writes. */
-  readonly history: boolean
-  readonly at: Pos | null
-  /** With `inside` or a close-up, the selection names the member whose storage is shown. */
-  readonly view: ViewName | null
-  /** Whether the Logs view uses the Raft paper's notation. */
-  readonly notation: boolean
-  readonly panel: PanelId | null
-  /** The selection. An entry's term is 0 if the URL omits it, meaning whichever term the member has at that index. */
-  readonly selection: AppSelection | null
-  readonly speed: PlaybackSpeed | null
-  readonly play: boolean | null
-  readonly lang: Lang | null
-  readonly theme: ThemeSetting | null
-  readonly motion: 'full' | 'reduced' | null
-  readonly embed: EmbedSettings | null
-  readonly present: boolean
-  /** The etcdscope version that wrote the URL, and the fingerprint of the linked moment in that version. */
-  readonly engine: string | null
-  readonly expect: ShareLinkFingerprint | null
-  /** Origins that may make any API call through `postMessage`. */
-  readonly allow: readonly string[]
-}
-
-export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
-  page: null,
-  pageKeys: {},
-  author: null,
-  tour: false,
-  demo: null,
-  recording: null,
-  scene: null,
-  playlist: null,
-  lesson: null,
-  exercise: null,
-  story: null,
-  step: null,
-  option: null,
-  release: null,
-  seed: null,
-  members: null,
-  settings: [],
-  history: false,
-  at: null,
-  view: null,
-  notation: false,
-  panel: null,
-  selection: null,
-  speed: null,
-  play: null,
-  lang: null,
-  theme: null,
-  motion: null,
-  embed: null,
-  present: false,
-  engine: null,
-  expect: null,
-  allow: [],
-}
+import {
+  EMPTY_URL_HASH_PARAMS,
+  listSettingKeys,
+  URL_ROWS,
+  type SettingScope,
+  type UrlField,
+  type UrlHashParams,
+} from './url-keys.ts'
+import { DEFAULT_VIEW_STATE } from '../store/initial-state.ts'
 
 /** Serializes the state to a URL hash, without the leading `#`. */
 export function formatUrlHash(state: UrlHashParams): string {
   const params = new URLSearchParams({ v: '1' })
-  const add = (key: string, value: string | number | null): void => {
-    if (value !== null) params.append(key, String(value))
+  for (const [field, row] of URL_ROWS) {
+    for (const [name, text] of listKeysBefore(field, state)) params.append(name, text)
+    if (state[field] !== row.default) params.append(row.name, row.codec.format(state[field]))
   }
-  add('page', state.page)
-  for (const [key, value] of Object.entries(state.pageKeys)) add(key, value ?? null)
-  add('playlist', state.playlist)
-  add('scene', state.scene)
-  add('lesson', state.lesson)
-  add('exercise', state.exercise)
-  add('story', state.story)
-  add('step', state.step)
-  add('option', state.option)
-  add('by', state.author)
-  if (state.tour) add('tour', 1)
-  add('demo', state.demo)
-  add('release', state.release)
-  add('seed', state.seed)
-  add('members', state.members)
-  for (const [key, value] of state.settings) add(`set.${key}`, value)
-  if (state.history) add('history', 1)
-  add('t', state.at === null ? null : formatPos(state.at))
-  add('view', state.view)
-  if (state.notation) add('notation', 1)
-  add('panel', state.panel)
-  add('select', state.selection === null ? null : formatSelectionParam(state.selection))
-  add('speed', state.speed)
-  add('play', state.play === null ? null : Number(state.play))
-  add('lang', state.lang)
-  add('theme', state.theme)
-  add('motion', state.motion)
-  if (state.embed !== null) {
-    add('embed', ['stage', ...state.embed.parts].join('+'))
-    if (state.embed.controls !== 'full') add('controls', state.embed.controls)
-    if (state.embed.clip !== undefined) add('until', state.embed.clip.last + 1)
-    add('playground', state.embed.playground ?? null)
-    if (state.embed.lock !== null) add('lock', state.embed.lock === 'all' ? 1 : state.embed.lock)
-  }
-  if (state.present) add('present', 1)
-  if (state.allow.length > 0) add('allow', state.allow.join(','))
-  add('engine', state.engine)
-  add('expect', state.expect === null ? null : formatLinkFingerprint(state.expect))
-  // Informational: disabled rules are not readable in the encoded recording.
-  const off = state.recording === null ? [] : getDisabledSafetyRules(state.recording.config)
-  if (off.length > 0) add('off', off.join(','))
-  // The recording is long, so it goes after the human-readable keys.
-  add('r', state.recording === null ? null : encodeRecording(state.recording))
   return formatHashParams(params)
+}
+
+/** Returns the keys that have no row in the table, at the places where they read best. */
+function listKeysBefore(
+  field: UrlField,
+  { pageKeys, settings, recording }: UrlHashParams,
+): readonly (readonly [string, string])[] {
+  if (field === 'playlist')
+    return Object.entries(pageKeys).flatMap(([name, text]) =>
+      text === undefined ? [] : [[name, text] as const],
+    )
+  if (field === 'history') return settings.map(([name, text]) => [`set.${name}`, text])
+  // The disabled rules cannot be read in the encoded recording.
+  const off = field === 'recording' && recording !== null ? getDisabledSafetyRules(recording.config) : []
+  return off.length > 0 ? [['off', off.join(',')]] : []
 }
 
 /**
@@ -192,40 +64,43 @@ export function formatStoryUrlHash(
   })
 }
 
-export function formatSelectionParam(selection: AppSelection): string {
-  switch (selection.kind) {
-    case 'member':
-      return `member:${selection.member}${selection.showsState === true ? ':state' : ''}`
-    case 'link':
-      return `link:${selection.a}:${selection.b}`
-    case 'message':
-      return `msg:${selection.id}`
-    case 'client':
-      return `client:${selection.client}`
-    case 'entry':
-      return `entry:${selection.member}:${selection.index}`
-    case 'file':
-      return `file:${selection.member}:${selection.path}${selection.offset === null ? '' : `@${selection.offset}`}`
-    case 'event':
-      return `event:${selection.id}`
-    case 'key':
-      return `key:${toBase64url(fromBinaryString(selection.key))}`
+/** Returns the URL keys for the settings of a scope that differ from their defaults. */
+export function settingsToUrlFields(
+  view: UiViewState,
+  scope: SettingScope,
+  isDefault = (field: keyof UiViewState): boolean => view[field] === DEFAULT_VIEW_STATE[field],
+): Partial<UrlHashParams> {
+  return Object.fromEntries(
+    listSettingKeys(scope).map(([key, field]) => [key, isDefault(field) ? null : view[field]]),
+  )
+}
+
+/** Returns the URL keys for the view and its settings. In a close-up, a selection that does not name the opened member gives way to it. */
+export function viewToUrlFields(view: UiViewState): Partial<UrlHashParams> {
+  const { stage, selection } = view
+  const namesMember = selection !== null && 'member' in selection && selection.member === stage.member
+  return {
+    ...settingsToUrlFields(view, 'screen'),
+    view: stage.kind === 'cluster' ? null : stage.kind,
+    ...(stage.kind !== 'logs' && { notation: null }),
+    ...(stage.member !== null && !namesMember && { selection: { kind: 'member', member: stage.member } }),
   }
 }
 
-/** Returns the URL keys for the view and the selection. Inside, a selection that does not name the opened member gives way to it. */
-export function viewToUrlFields({
-  stage: { kind, member },
-  showsNotation,
-  selection,
-}: AppState['view']): Pick<UrlHashParams, 'view' | 'notation' | 'selection'> {
-  const notation = showsNotation && kind === 'logs'
-  if (member === null) return { view: kind === 'cluster' ? null : kind, notation, selection }
-  const namesMember = selection !== null && 'member' in selection && selection.member === member
+/** The inverse of `embedFromUrl`, except for a clip's first step. */
+function embedToUrlFields({
+  parts,
+  controls,
+  lock,
+  clip,
+  playground,
+}: EmbedSettings): Partial<UrlHashParams> {
   return {
-    view: kind,
-    notation,
-    selection: namesMember ? selection : { kind: 'member', member },
+    embed: parts,
+    controls,
+    lock,
+    until: clip === undefined ? null : clip.last + 1,
+    playground: playground ?? null,
   }
 }
 
@@ -246,12 +121,12 @@ export function formatMomentUrlHash(
     ...(task !== null && { [task.kind]: task.id }),
     recording,
     at,
+    ...viewToUrlFields(view),
     panel: (route.page === 'playground' && embed === null ? isDetailsOpen : panel !== DEFAULT_PANEL)
       ? panel
       : null,
-    ...viewToUrlFields(view),
-    embed,
-    present,
+    ...(embed !== null && embedToUrlFields(embed)),
+    present: present || null,
     play: false,
     ...(expect === null ? {} : { engine: ETCDSCOPE_VERSION, expect }),
   })

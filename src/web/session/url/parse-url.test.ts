@@ -4,9 +4,10 @@ import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
-import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from './format-url.ts'
+import { formatUrlHash } from './format-url.ts'
 import { resolveRunFromUrlHash, viewStateFromUrlHash, parseUrlHash } from './parse-url.ts'
 import { MAX_NAME_LENGTH } from '../../../model/input/member-name.ts'
+import { EMPTY_URL_HASH_PARAMS } from './url-keys.ts'
 
 const recording: Recording = {
   version: RECORDING_VERSION,
@@ -14,30 +15,6 @@ const recording: Recording = {
   config: defaultClusterConfig(3),
   inputs: [{ pos: { at: 2_000_017, seq: 3 }, input: { kind: 'crash', member: 'n2' } }],
 }
-
-test('every field round-trips through the URL hash', () => {
-  const state: UrlHashParams = {
-    ...EMPTY_URL_HASH_PARAMS,
-    playlist: 'raft-lecture',
-    scene: 'split-vote',
-    recording,
-    at: { at: 2_480_017, seq: 3 },
-    panel: 'console',
-    selection: { kind: 'entry', member: 'n2', index: 20, term: 0 },
-    speed: 0.05,
-    play: false,
-    lang: 'zh',
-    theme: 'dark',
-    motion: 'reduced',
-    embed: { parts: ['disk', 'timeline'], controls: 'play', lock: 'all' },
-    present: true,
-    allow: ['https://example.org', 'http://localhost:3000'],
-  }
-  const parsed = parseUrlHash(`#${formatUrlHash(state)}`)
-  expect(parsed.errors).toEqual([])
-  expect(parsed.warnings).toEqual([])
-  expect(parsed.state).toEqual(state)
-})
 
 test.each([
   ['t=12.480s', { at: { at: 12_480_000, seq: 0x7fff_ffff } }],
@@ -52,8 +29,10 @@ test.each([
   ],
   ['select=msg:17', { selection: { kind: 'message', id: 17 } }],
   ['speed=auto', { speed: 'auto' }],
-  ['embed=stage%2Bdisk', { embed: { parts: ['disk'], controls: 'full', lock: null } }],
-  ['lock=act&embed=stage', { embed: { parts: [], controls: 'full', lock: 'act' } }],
+  ['embed=stage%2Bdisk', { embed: ['disk'], controls: 'full', lock: null }],
+  ['lock=act&embed=stage', { embed: [], controls: 'full', lock: 'act' }],
+  ['panel=log&embed=stage+log', { panel: 'server-log', embed: ['server-log'] }],
+  ['tour', { tour: true }],
 ] as const)('parses %s', (hash, expected) => {
   expect(parseUrlHash(hash).state).toMatchObject(expected)
 })

@@ -3,7 +3,7 @@ import type { Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { Route } from '../pages/route.ts'
 import type { UiViewState } from '../store/app-state.ts'
-import type { UrlHashParams } from './format-url.ts'
+import type { UrlHashParams } from './url-keys.ts'
 
 /** Everything that a URL asks the page to show. */
 export interface UrlDestination {
@@ -11,8 +11,8 @@ export interface UrlDestination {
   readonly route: Route
   readonly recording: Recording
   readonly at: Pos | null
-  readonly view: Partial<UiViewState> &
-    Pick<UiViewState, 'lang' | 'theme' | 'motion' | 'present' | 'selection' | 'stage'>
+  /** It has every setting that a URL key mirrors. */
+  readonly view: Partial<UiViewState> & Pick<UiViewState, 'lang' | 'selection' | 'stage'>
   readonly isInTour: boolean
   readonly play: boolean
   readonly warnings: readonly string[]

@@ -6,7 +6,8 @@ import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.t
 import { DEFAULT_RELEASE } from '../../../model/releases/releases.ts'
 import { parseClusterForm, recordingToClusterForm, resizeNames } from './NewClusterDialog.tsx'
 import type { Recording } from '../../../model/recording/recording.ts'
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/url/format-url.ts'
+import { formatUrlHash, runToUrlFields } from '../../session/url/format-url.ts'
+import { EMPTY_URL_HASH_PARAMS } from '../../session/url/url-keys.ts'
 
 const FORM = { ...recordingToClusterForm(DEFAULT_RECORDING), release: DEFAULT_RELEASE }
 const hashFor = (recording: Recording): string =>

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
 
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../session/url/format-url.ts'
+import { formatUrlHash } from '../../session/url/format-url.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { resolveRunFromUrlHash, parseUrlHash } from '../../session/url/parse-url.ts'
 import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { findEmbedSite, rewindToFirstAction, toEmbedAttributes, toShareUrl } from './share-url.ts'
+import { EMPTY_URL_HASH_PARAMS } from '../../session/url/url-keys.ts'
 
 const linkTo = (selection: AppSelection | null): string =>
   `https://example.org/#${formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, seed: 3, selection, play: false })}`

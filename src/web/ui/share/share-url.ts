@@ -4,8 +4,9 @@ import { formatPos, posAtEndOfInstant, type SimMicros } from '../../../model/pos
 import { createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/url/format-url.ts'
+import { formatUrlHash, runToUrlFields } from '../../session/url/format-url.ts'
 import { hasTrait, VIEW_NAMES } from '../../../model/view.ts'
+import { EMPTY_URL_HASH_PARAMS } from '../../session/url/url-keys.ts'
 
 /** Converts an embed's link into a link to the same moment in the full app, keeping the theme and language. */
 export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, 'lang' | 'theme'>): string {

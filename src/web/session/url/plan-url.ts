@@ -1,0 +1,130 @@
+/** Decides what opening a URL takes. `apply-url.ts` carries it out. */
+import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
+import type { PlaybackSpeed } from '../../../playback/playhead.ts'
+import { isSameHistoryEntry } from '../pages/navigation.ts'
+import { getPage, isDemoRoute } from '../pages/pages.ts'
+import type { Route } from '../pages/route.ts'
+import { type AppState, type UiViewState, isRunPrivate } from '../store/app-state.ts'
+import type { StoryMachineEvent } from '../story/story-machine.ts'
+import type { StoryState } from '../story/story-state.ts'
+import type { UrlDestination } from './url-destination.ts'
+import { pickUrlSettings } from './url-keys.ts'
+
+export type UrlStep =
+  /** Closes a demo, which brings back the run that it has parked. */
+  | { readonly do: 'unpark-run' }
+  /** Ends the story, the steps and the tour of the previous page, which must not react to the new run. */
+  | { readonly do: 'leave-page' }
+  | { readonly do: 'set-view'; readonly view: Partial<UiViewState> }
+  | { readonly do: 'set-speed'; readonly speed: PlaybackSpeed }
+  | { readonly do: 'navigate' }
+  | { readonly do: 'send-to-story'; readonly event: StoryMachineEvent }
+  /** Shows the URL's errors, and logs its warnings. */
+  | { readonly do: 'report-errors' }
+  /** With `overStory`, only if a story has just loaded a run of its own that the user can have changed. */
+  | { readonly do: 'load-run'; readonly overStory?: true }
+  /** Waits for the page to load. If the user leaves it first, the remaining steps are dropped. */
+  | { readonly do: 'settle' }
+  /** Sets whether a demo plays once it has loaded. */
+  | { readonly do: 'set-playing' }
+  /** Plays or pauses as the buttons do. */
+  | { readonly do: 'play-or-pause' }
+  /** Warns if a shared moment has replayed to another state than it did for its author. */
+  | { readonly do: 'check-replay' }
+
+/** The screen from which a URL is opened. Null at page load, when the session was created with the URL's run and view. */
+type Origin = (Pick<AppState, 'route' | 'parkedRun'> & { readonly story: StoryState }) | null
+
+/** Returns the steps that lead to a URL's screen, in order. It is a pure function. */
+export function planUrl(to: UrlDestination, from: Origin): readonly UrlStep[] {
+  const { route } = to
+  if (route.page === 'story') return planStory(to, route, from)
+  if (isDemoRoute(route)) return planDemo(to, from)
+  if (getPage(route.page).run === 'user') return planUsersRun(to, from)
+  return [...when(from !== null, ...leave(to)), { do: 'navigate' }, { do: 'report-errors' }, { do: 'settle' }]
+}
+
+function planUsersRun(to: UrlDestination, from: Origin): readonly UrlStep[] {
+  const { route, recording, view } = to
+  // The history entry of a run from the user's files names no run, so Back finds it only here.
+  if (recording === DEFAULT_RECORDING && from?.parkedRun != null && isRunPrivate(from.parkedRun))
+    return [{ do: 'unpark-run' }]
+  const isLater = from !== null
+  return [
+    ...when(isLater, ...leave(to)),
+    { do: 'navigate' },
+    { do: 'report-errors' },
+    ...when(isLater, { do: 'load-run' }),
+    { do: 'settle' },
+    // The previous run may not have had this member, or had another leader.
+    ...when(isLater && view.stage.member !== null, { do: 'set-view', view: { stage: view.stage } }),
+    ...when(getPage(route.page).opensTaskPanel === true, ...showPanel(to)),
+    ...when(isLater, { do: 'play-or-pause' }),
+    { do: 'check-replay' },
+  ]
+}
+
+/** A demo parks the user's run with its view and its speed, so only the display changes. */
+function planDemo(to: UrlDestination, from: Origin): readonly UrlStep[] {
+  return [
+    ...when(
+      from !== null,
+      { do: 'leave-page' },
+      { do: 'set-view', view: pickUrlSettings(to.view, 'display') },
+    ),
+    { do: 'navigate' },
+    ...slide(to),
+    { do: 'report-errors' },
+    ...when(from !== null, { do: 'set-playing' }),
+    { do: 'settle' },
+  ]
+}
+
+function planStory(to: UrlDestination, route: Route<'story'>, from: Origin): readonly UrlStep[] {
+  const { url, view } = to
+  const hasRun = url.recording !== null
+  const open: readonly UrlStep[] =
+    !hasRun && isStepOfOpenStory(route, from)
+      ? [
+          { do: 'set-view', view: { ...pickUrlSettings(view, 'display'), selection: view.selection } },
+          { do: 'send-to-story', event: { type: 'GO', step: route.step } },
+        ]
+      : [
+          // A story reads an attempt from the store, so the attempt must arrive first.
+          ...when(from !== null, ...leave(to), ...when(route.resumes, { do: 'load-run' })),
+          { do: 'navigate' },
+        ]
+  return [
+    ...open,
+    ...slide(to),
+    { do: 'report-errors' },
+    { do: 'settle' },
+    ...when(hasRun, { do: 'load-run', overStory: true }),
+    // A story's step has just set its own view.
+    ...showPanel(to),
+    ...when(url.selection !== null, { do: 'set-view', view: { selection: url.selection } }),
+    ...when(hasRun, { do: 'play-or-pause' }, { do: 'check-replay' }),
+  ]
+}
+
+/** Beyond the loaded steps, only opening the story again finds its last step or its task. */
+function isStepOfOpenStory(route: Route<'story'>, from: Origin): boolean {
+  if (from === null || !isSameHistoryEntry(from.route, route)) return false
+  return from.story.phase === 'here' && from.story.context.story?.steps[route.step] !== undefined
+}
+
+function leave({ url, view }: UrlDestination): readonly UrlStep[] {
+  return [{ do: 'leave-page' }, { do: 'set-view', view }, { do: 'set-speed', speed: url.speed ?? 'auto' }]
+}
+
+function slide({ url: { option } }: UrlDestination): readonly UrlStep[] {
+  return option === null ? [] : [{ do: 'send-to-story', event: { type: 'SLIDE', index: option - 1 } }]
+}
+
+function showPanel({ url: { panel, embed } }: UrlDestination): readonly UrlStep[] {
+  return panel === null || embed !== null ? [] : [{ do: 'set-view', view: { panel } }]
+}
+
+function when(condition: boolean, ...steps: readonly UrlStep[]): readonly UrlStep[] {
+  return condition ? steps : []
+}
