@@ -79,7 +79,8 @@ test('pasted lines run in order, the arrow keys recall them, and Tab completes a
     ['{ArrowUp}', 'get cup --print-value-only'],
     ['{ArrowUp}', 'put cup two'],
     ['{ArrowDown}{ArrowDown}', ''],
-    ['compa{Tab}', 'compaction '],
+    ['compa{ArrowDown}{ArrowUp}{ArrowDown}', 'compa'],
+    ['{Tab}', 'compaction '],
     ['{Control>}c{/Control}', ''],
   ] as const) {
     await page.user.keyboard(keys)

@@ -89,9 +89,9 @@ function sizeAfterKey(
     case vertical ? 'ArrowRight' : 'ArrowDown':
       return value - by
     case 'Home':
-      return max
-    case 'End':
       return min
+    case 'End':
+      return max
     default:
       return null
   }

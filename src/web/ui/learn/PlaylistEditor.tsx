@@ -28,7 +28,7 @@ export function PlaylistEditor({
   const t = useT('guide')
   const session = useSession()
   const [names, setNames] = useState(from)
-  const [copied, setCopied] = useState('')
+  const [copy, setCopy] = useState({ link: '', isDone: false })
   const list = names.join()
   const link = `${location.href.split('#', 1)[0] ?? ''}#${formatHashParams({ playlist: list })}`
   const titleOf = (name: string): string => guide.cards.get(name)?.title ?? name
@@ -83,7 +83,7 @@ export function PlaylistEditor({
         ))}
       </select>
       <footer>
-        <span role="status">{copied === link ? t('copied') : copied === `!${link}` ? link : ''}</span>
+        <span role="status">{copy.link !== link ? '' : copy.isDone ? t('copied') : link}</span>
         <button type="button" className={controls.button} onClick={onClose}>
           {t('close')}
         </button>
@@ -92,7 +92,7 @@ export function PlaylistEditor({
           type="button"
           className={controls.button}
           disabled={list === ''}
-          onClick={() => void copyText(link).then((done) => setCopied(done ? link : `!${link}`))}
+          onClick={() => void copyText(link).then((isDone) => setCopy({ link, isDone }))}
         >
           {t('copyLink')}
         </button>

@@ -21,7 +21,7 @@ export function SpeedMenu(stepping: StepRowProps) {
   const t = useT('timeline')
   const speed = useApp(({ playback }) => playback.speed)
   // Disabled while a story asks a question, because jumping ahead would reveal the answer.
-  const isHidden = useStorySelector(isAwaitingQuizAnswer)
+  const isDisabled = useStorySelector(isAwaitingQuizAnswer)
   const label = t('speedIs', {
     speed: speed === 'auto' ? t('auto').toLowerCase() : formatPlaybackSpeed(speed),
   })
@@ -30,7 +30,7 @@ export function SpeedMenu(stepping: StepRowProps) {
       type="button"
       className={`${controls.quiet} ${styles.opener}`}
       aria-label={label}
-      disabled={isHidden}
+      disabled={isDisabled}
       aria-keyshortcuts="j"
     >
       <span>

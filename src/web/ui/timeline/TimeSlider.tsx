@@ -1,4 +1,4 @@
-import type { KeyboardEvent, RefObject, PointerEvent } from 'react'
+import { useEffect, type KeyboardEvent, type RefObject, type PointerEvent } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -33,6 +33,11 @@ export function TimeSlider({
     setAria('valuenow', Math.round(at / 1000))
     setAria('valuetext', describePlayhead(session, t.lang))
   }, 2)
+  // While paused, the playhead does not move, but the language may change.
+  useEffect(
+    () => slider.current?.setAttribute('aria-valuetext', describePlayhead(session, t.lang)),
+    [slider, session, t.lang],
+  )
   return (
     <div
       ref={slider}

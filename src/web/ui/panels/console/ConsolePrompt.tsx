@@ -34,6 +34,8 @@ export function ConsolePrompt({
   const field = useRef<HTMLInputElement>(null)
   const [draft, setDraft] = useState('')
   const [historyOffset, setHistoryOffset] = useState(0)
+  /** The line that was being typed when the user went back in the history. */
+  const unsent = useRef('')
   const [choices, setChoices] = useState<readonly string[] | null>(null)
   const [typing, setTyping] = useState(false)
   const [endpointsToggle, setEndpointsToggle] = useState<boolean | null>(null)
@@ -60,7 +62,8 @@ export function ConsolePrompt({
   }
   const browseHistory = (step: number): void => {
     const at = Math.max(0, historyOffset + step)
-    const line = at === 0 ? '' : getCommandHistoryEntry(at)
+    if (historyOffset === 0) unsent.current = draft
+    const line = at === 0 ? unsent.current : getCommandHistoryEntry(at)
     if (line === null) return
     setHistoryOffset(at)
     write(line)
@@ -305,18 +308,18 @@ export function insertEndpointAtCaret(
 }
 
 /** Commands that the user has run since the page loaded, oldest first. */
-const lines: string[] = []
+const commandHistory: string[] = []
 const MAX_HISTORY = 500
 
 export function addToCommandHistory(line: string): void {
-  if (line.trim() === '' || lines.at(-1) === line) return
-  lines.push(line)
-  if (lines.length > MAX_HISTORY) lines.shift()
+  if (line.trim() === '' || commandHistory.at(-1) === line) return
+  commandHistory.push(line)
+  if (commandHistory.length > MAX_HISTORY) commandHistory.shift()
 }
 
 /** Returns the command from `back` entries ago (1 is the latest), or null past the oldest. */
 export function getCommandHistoryEntry(back: number): string | null {
-  return lines.at(-back) ?? null
+  return commandHistory.at(-back) ?? null
 }
 
 export interface TabCompletionResult {
