@@ -170,3 +170,12 @@ test('with the majority rule disabled, no caption claims that a majority confirm
   expect(partsToPlainText(formatEventCaption(confirmed, 'en')!)).toContain('needs no majority')
   expect(textOf(whyCardFor(seekable, confirmed))).toContain('another leader may have committed more')
 })
+
+test('the why-card of a commit counts a majority of acknowledgments', () => {
+  const seekable = runScript('etcdctl put tea hot')
+  const commit = seekable.sim.trace
+    .since(0)
+    .findLast((one) => one.kind === 'committed' && one.member === 'n1')
+  const acks = JSON.stringify(whyCardFor(seekable, commit!)).match(/"acked"/g) ?? []
+  expect(acks.length).toBeGreaterThanOrEqual(3)
+})
