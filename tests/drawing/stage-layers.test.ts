@@ -219,7 +219,7 @@ test('every `show` argument has a figure, is drawn on the stage, or is the serve
     const shown = parseStorySideView(words.split(' '))!
     return hasStoryFigure(shown) && !(shown.view in STORY_FIGURES)
   })
-  expect(without).toEqual(['logs n1'])
+  expect(without).toEqual(['server-log n1'])
 })
 
 test('`with` takes only the parts of its view', () => {

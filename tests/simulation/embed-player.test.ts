@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { waitFor } from 'xstate'
 
 import { Rng } from '../../src/base/rng.ts'
@@ -16,6 +16,8 @@ import { driveSession, waitForStory, type SessionDriver } from '../support/sessi
 import { DEMO_IDS } from '../support/demos.ts'
 import { getDetailLevel } from '../../src/web/session/story/story-state.ts'
 import { readCapabilities } from '../../src/web/session/capabilities.ts'
+import { urlHashToDestination } from '../../src/web/app/page-url.ts'
+import { encodeRecording } from '../../src/model/recording/recording-link.ts'
 
 const drivers: SessionDriver[] = []
 afterEach(() => drivers.splice(0).forEach(({ session }) => session.dispose()))
@@ -440,4 +442,30 @@ test('a picture that shows no writes becomes the full one after Take over', asyn
   await scrub(1)
   await embed.takeOver()
   expect(view().detail.layers).toContain('log')
+})
+
+describe('a figure that a URL opens', () => {
+  async function openUrl({ session }: SessionDriver, hash: string): Promise<void> {
+    vi.stubGlobal('matchMedia', () => ({ matches: false }))
+    vi.stubGlobal('navigator', { language: 'en' })
+    onTestFinished(() => void vi.unstubAllGlobals())
+    const to = urlHashToDestination(`${hash}&embed=stage+narration&controls=play`)
+    await session.dispatch({ type: 'openUrl', to, undo: [], isFirst: false })
+  }
+
+  test('forgets that the previous one was taken over', async () => {
+    const figure = await openEmbed({})
+    await figure.embed.takeOver()
+    expect(figure.isPlayground()).toBe(true)
+    await openUrl(figure, 'seed=7')
+    expect(figure.isPlayground()).toBe(false)
+  })
+
+  test('plays a story’s changed run as a recording, until the reader takes over', async () => {
+    const figure = await openEmbed({})
+    await openUrl(figure, `scene=two-leaders&step=2&t=2s&r=${encodeRecording(figure.session.recording())}`)
+    expect([figure.session.story.getSnapshot().phase, figure.isPlayground()]).toEqual(['takenOver', false])
+    await figure.embed.takeOver()
+    expect(figure.isPlayground()).toBe(true)
+  })
 })

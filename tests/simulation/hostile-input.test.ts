@@ -44,7 +44,7 @@ function expectUsable(params: readonly (readonly [string, string])[]): void {
   expect(parseRecording(recording), label).toMatchObject({ ok: true })
   expect(at?.at ?? 0, label).toBeLessThanOrEqual(MAX_RUN_MICROS)
   expect(
-    state.allow?.filter((origin) => !URL.canParse(origin)),
+    (state.allow ?? []).filter((origin) => !URL.canParse(origin)),
     label,
   ).toEqual([])
   expect(errors.length, label).toBeLessThanOrEqual(params.length)

@@ -218,7 +218,8 @@ function show(session: Session, view: ShowView): void {
   const { selection } = state
   if (state.view !== null)
     session.switchView(state.view, selection !== null && 'member' in selection ? selection.member : null)
-  void session.dispatch({ type: 'setView', view: viewStateFromUrlHash(state) })
+  // Reduced motion is the reader's own choice.
+  void session.dispatch({ type: 'setView', view: viewStateFromUrlHash({ ...state, motion: null }) })
 }
 
 function listen<K extends ApiEvent['event']>(

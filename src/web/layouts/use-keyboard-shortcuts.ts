@@ -102,7 +102,7 @@ function getSeekActions(session: Session): Actions {
     stepCaption: (key) => session.step(key === 'ArrowLeft' ? -1 : 1, 'caption'),
     stepMessage: (key) => session.step(key === 'Shift+ArrowLeft' ? -1 : 1, 'message'),
     stepEvent: (key) => session.step(key === ',' ? -1 : 1, 'event'),
-    seekToEnd: (key) =>
+    seekToStartOrEnd: (key) =>
       session.seek(key === 'Home' ? START_POS : { at: Math.max(session.playhead(), seenTo), seq: 0 }),
   }
 }

@@ -23,7 +23,7 @@ export interface Capabilities extends Permissions, Surroundings, Controls, Narra
 
 /** What the reader may do. `findLock` holds every command to these. */
 interface Permissions {
-  /** Whether the reader may change the run, which takes that it is neither locked nor recorded. */
+  /** Whether the reader may change the run: it is neither locked nor recorded. */
   readonly canAct: boolean
   /** Whether the figure's `lock` forbids changes. */
   readonly isRunLocked: boolean

@@ -90,7 +90,7 @@ export function createSession(options: SessionOptions): Session {
   const methods = createCommandMethods(store, commands.dispatch)
   const tourMethods = createTourMethods(parts, isLive, () => methods.resetRun(), options.tour)
   const navigation = createPageNavigator(parts, options)
-  const { embed, handlers: embedHandlers } = createEmbedPlayer(parts, options)
+  const { embed, handlers: embedHandlers, stop: stopEmbedPlayer } = createEmbedPlayer(parts, options)
   const handlers: CommandHandlers = {
     ...createRunHandlers(parts, options),
     ...createPlanHandlers(parts),
@@ -155,6 +155,7 @@ export function createSession(options: SessionOptions): Session {
       commands.stop()
       stopActivityTracking()
       stopFollowingView()
+      stopEmbedPlayer()
       stopFollowingModes()
       story.stop()
       player.stop()

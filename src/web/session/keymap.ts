@@ -53,7 +53,7 @@ export const KEYMAP = {
     scope: 'page',
     help: ['time', 'keyStepMessage'],
   },
-  seekToEnd: { keys: ['Home', 'End'], scope: 'page', help: ['time', 'keyEnds'] },
+  seekToStartOrEnd: { keys: ['Home', 'End'], scope: 'page', help: ['time', 'keyEnds'] },
   openJumpMenu: { keys: ['j'], scope: 'page', help: ['time', 'keyJump'] },
   undo: { keys: ['Mod+z'], scope: 'page', help: ['time', 'keyUndo'] },
   redo: { keys: ['Mod+Shift+z'], aliases: ['Mod+y'], scope: 'page', help: ['time', 'keyRedo'] },

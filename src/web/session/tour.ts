@@ -16,6 +16,7 @@ import { hasSameSetup, DEFAULT_RECORDING } from '../../model/recording/default-r
 import { CLUSTER_VIEW } from '../../model/view.ts'
 import { readCapabilities } from './capabilities.ts'
 import type { SessionParts } from './session-parts.ts'
+import { changeView } from './store/change-view.ts'
 
 export const TOUR_STEPS = ['write', 'crash', 'restart', 'partition', 'heal', 'end'] as const
 
@@ -73,9 +74,7 @@ export function createTourMethods(
     },
     startTour: async () => {
       if (store.getState().run.userActions.length > 0) await resetRun()
-      store.setState(({ view }) => ({
-        view: { ...view, stage: CLUSTER_VIEW, selection: null },
-      }))
+      changeView(store, { stage: CLUSTER_VIEW, selection: null })
       setTourCompleted(false)
       tour.setState({ isActive: true })
     },

@@ -15,6 +15,7 @@ import { canPartition, createPartitionFault, findFaultTarget } from '../fault-in
 import type { Command, CommandHandlers } from './command.ts'
 import { WatchedLines } from './watched-lines.ts'
 import { selectPlaybackMode } from '../modes/modes.ts'
+import { changeView } from '../store/change-view.ts'
 
 /** Creates the handlers of the commands that change the run. They report errors as a notice. */
 export function createRunHandlers(parts: SessionParts, first: FirstRun) {
@@ -23,8 +24,7 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
   let sentForm: ClientFormFields | null = null
   /** Hides the invitation to act once the user has done so. */
   const dismissInvitation = (): void => {
-    if (store.getState().view.showsFirstActionHint)
-      store.setState(({ view }) => ({ view: { ...view, showsFirstActionHint: false } }))
+    if (store.getState().view.showsFirstActionHint) changeView(store, { showsFirstActionHint: false })
   }
   const act = async (...inputs: readonly Input[]): Promise<void> => {
     const at = separatePuts(frames.actionPos(), inputs, store.getState())
@@ -82,7 +82,7 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
       // Clear the form for the next request, unless the user is already typing it. The sent one appears in the request list.
       if (store.getState().view.clientForm === form) {
         modes.send({ type: 'CLOSE_FORM' })
-        store.setState(({ view }) => ({ view: { ...view, clientForm: { ...form, key: '', value: '' } } }))
+        changeView(store, { clientForm: { ...form, key: '', value: '' } })
       }
       return act(input.value)
     },

@@ -14,10 +14,11 @@ import type { Command, CommandHandlers } from '../commands/command.ts'
 import { listPendingCommands } from '../commands/command-machine.ts'
 import { isStoryNarrating, getDetailLevel, isAttemptingTask } from '../story/story-state.ts'
 import type { SavedEmbed } from './saved-embed.ts'
-import { changeView } from '../methods/view-methods.ts'
 import { isPlayingOrHidden } from '../modes/modes.ts'
 import { createEmbedSlider } from './embed-slider.ts'
 import { findLatestStory } from '../story/story-machine.ts'
+import { VIEW_NAMES } from '../../../model/view.ts'
+import { changeView } from '../store/change-view.ts'
 
 /**
  * The model of an embed's control bar. It maps the bar to the step player while a story plays, and to free play once the
@@ -241,13 +242,14 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     if (!hasStory && findStory() !== null)
       await commands.perform({ type: 'navigate', route: PLAYGROUND_ROUTE })
     // Any site can frame an embed and send this, so it must not reach the other settings.
-    changeView(store, { stage: view, detail })
+    if (VIEW_NAMES.includes(view.kind)) changeView(store, { stage: view, detail })
     await commands.perform({ type: 'load', recording, at, options: { undo } })
   }
 
+  // A side-by-side session shares the modes of the main one, so it must unsubscribe when it ends.
+  const subscription = settings === null ? null : modes.subscribe(publish)
   if (settings !== null) {
     commands.actor.subscribe(publish)
-    modes.subscribe(publish)
     player.subscribe(publish)
     // In free play, the dots move as the slider's span grows.
     frames.onAdvance(publish)
@@ -286,7 +288,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     save,
     restore: (saved) => send({ type: 'embed.restore', saved }),
   }
-  return { embed, handlers }
+  return { embed, handlers, stop: () => subscription?.unsubscribe() }
 }
 
 /** Returns the part of a recording that has happened at `at`. An input runs right after the step at its position. */

@@ -6,6 +6,7 @@ import type { SessionParts } from '../session-parts.ts'
 import { isViewSwitch, type CommandHandlers, applyViewSwitch, type Command } from '../commands/command.ts'
 import { hasTrait, isSameView } from '../../../model/view.ts'
 import { readCapabilities } from '../capabilities.ts'
+import { changeView } from '../store/change-view.ts'
 
 /** Session methods that change the view and the interaction mode. None of them changes the run. */
 export interface ViewStateMethods {
@@ -66,8 +67,4 @@ export function setView(store: StoreApi<AppState>, view: Partial<UiViewState>): 
   if (view.panel === undefined) return changeView(store, view)
   const isPlayground = store.getState().route.page === 'playground'
   changeView(store, { showsSideView: false, ...(isPlayground && { isDetailsOpen: true }), ...view })
-}
-
-export function changeView(store: StoreApi<AppState>, part: Partial<UiViewState>): void {
-  store.setState(({ view }) => ({ view: { ...view, ...part } }))
 }

@@ -15,6 +15,7 @@ import type { FirstRun, SessionParts } from '../session-parts.ts'
 import type { CommandHandlers } from '../commands/command.ts'
 import { CLUSTER_VIEW } from '../../../model/view.ts'
 import { readCapabilities } from '../capabilities.ts'
+import { changeView } from '../store/change-view.ts'
 
 /** The screen from which the user opened a story. */
 interface StoryOrigin extends ParkedRun {
@@ -104,7 +105,7 @@ export function createPageNavigator(parts: SessionParts, first: FirstRun) {
     const { logsEnd, line } = store.getState().view
     showPage(PLAYGROUND_ROUTE, cause)
     // A page normally opens without these.
-    store.setState(({ view }) => ({ view: { ...view, logsEnd, line } }))
+    changeView(store, { logsEnd, line })
   }
 
   /** Turns a demo that the user has interrupted into free play on its cluster, and reports one that has failed to load. */

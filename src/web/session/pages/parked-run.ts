@@ -5,6 +5,7 @@ import { selectPlaybackMode } from '../modes/modes.ts'
 import type { SessionParts, FirstRun } from '../session-parts.ts'
 import type { ParkedRun, UiViewState } from '../store/app-state.ts'
 import { pickUrlSettings } from '../url/url-keys.ts'
+import { changeView } from '../store/change-view.ts'
 
 /** Parks the run on screen. The worker handles requests in order, so the next one may already replace it. */
 export function parkRun({ store, frames, run: manager, modes }: SessionParts, slot: ParkingSlot): ParkedRun {
@@ -44,7 +45,7 @@ export async function restoreView(
   { store, frames, run: manager }: SessionParts,
   parked: ParkedRun,
 ): Promise<void> {
-  store.setState(({ view }) => ({ view: { ...view, ...pickScreenView(parked.view) } }))
+  changeView(store, pickScreenView(parked.view))
   if (parked.run.recording === null) return
   // Opening a member starts the current hold over.
   await manager.syncOpenedMember(frames.currentPos())

@@ -22,6 +22,7 @@ import type { NoticePublisher } from '../notice-publisher.ts'
 import type { ConsoleView } from '../../../model/panels/console.ts'
 import type { OpenedMember } from '../../../model/frames/storage.ts'
 import { withMember } from '../../../model/view.ts'
+import { changeView } from '../store/change-view.ts'
 
 export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */
@@ -87,8 +88,7 @@ export class WorkerRunManager {
     // A change of page does not wait for the worker to start, but its run has to.
     await this.opening
     // The selection can name a private key or member, so it must not outlive the run.
-    if (isRunPrivate(this.store.getState()))
-      this.store.setState(({ view }) => ({ view: { ...view, selection: null } }))
+    if (isRunPrivate(this.store.getState())) changeView(this.store, { selection: null })
     const response = this.reportIfError(await this.requestLoad(recording, at, options))
     if (!response.ok && this.store.getState().run.recording === null) this.fail(response.error)
   }
@@ -106,7 +106,7 @@ export class WorkerRunManager {
     if (JSON.stringify(opened) === JSON.stringify(this.openedMember)) return
     const response = await this.request({ kind: 'open-member', at, opened })
     if (response.ok || response.error.why !== 'not-loaded') return
-    this.store.setState(({ view }) => ({ view: { ...view, stage: withMember(view.stage, null) } }))
+    changeView(this.store, { stage: withMember(this.store.getState().view.stage, null) })
     this.reportIfError(response)
   }
 

@@ -21,8 +21,8 @@ import type { PlaybackSpeed, PlaybackPace } from '../../../playback/playhead.ts'
 import type { PlaygroundView, View } from '../../../model/view.ts'
 
 /**
- * State of the app store: data from the worker and the user's view settings. It holds nothing derived and nothing that
- * changes every animation frame; the exact playhead lives in the session.
+ * State of the app store: data from the worker and the user's view settings. It holds nothing that changes in every
+ * animation frame: the exact playhead lives in the session.
  */
 export interface AppState {
   readonly route: Route

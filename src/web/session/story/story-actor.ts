@@ -22,6 +22,7 @@ import type { StoryLoaderDeps } from './story-loader.ts'
 import type { SessionParts } from '../session-parts.ts'
 import { positionOfStep } from './story-position.ts'
 import { type StoryState, deriveStoryState, type StoryActor } from './story-state.ts'
+import { changeView } from '../store/change-view.ts'
 
 /** The Markdown parser and the guide's pages are loaded with the first story. */
 const importLoader = () => import('./story-loader.ts')
@@ -62,17 +63,17 @@ export function createStoryActor({
     player.send({ type: 'OPEN', sequence, index })
   }
 
-  const staging: StoryLoaderDeps = {
+  const loaderDeps: StoryLoaderDeps = {
     isFigure,
     store,
     client,
     commands,
     currentPos: () => frames.currentPos(),
   }
-  const stage = async (request: StoryLoadRequest): Promise<LoadedStory> => {
+  const loadStory = async (request: StoryLoadRequest): Promise<LoadedStory> => {
     prefetchStory(request.source, store.getState().view.lang)
-    const [loaded] = await Promise.all([importLoader(), run.opened()])
-    return loaded.loadAndSimulateStory(staging, request)
+    const [loader] = await Promise.all([importLoader(), run.opened()])
+    return loader.loadAndSimulateStory(loaderDeps, request)
   }
 
   const actor = createActor(
@@ -88,7 +89,7 @@ export function createStoryActor({
         },
         openTaskView: ({ context }) => {
           const caption = defined(context.story?.steps[0], 'a task has a caption')
-          store.setState(({ view }) => ({ view: { ...view, ...viewOfCaption(caption) } }))
+          changeView(store, viewOfCaption(caption))
         },
         startAttempt: () => {
           player.send({ type: 'CLOSE' })
@@ -97,13 +98,13 @@ export function createStoryActor({
         },
       },
       actors: {
-        load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
+        load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => loadStory(input)),
         checkGoal: fromCallback<StoryMachineEvent, LoadedStory>(({ input, sendBack }) => {
           let isOver = false
           let leave = (): void => undefined
           void importLoader().then(({ monitorExerciseGoal }) => {
             if (!isOver)
-              leave = monitorExerciseGoal(staging, input, (goalStatus) =>
+              leave = monitorExerciseGoal(loaderDeps, input, (goalStatus) =>
                 sendBack({ type: 'GOAL_CHECKED', goalStatus }),
               )
           })
@@ -116,15 +117,14 @@ export function createStoryActor({
     }),
   )
   player.subscribe((now) => {
-    // An action or a seek has interrupted the story's steps.
     if (actor.getSnapshot().matches('open') && now.context.sequence?.kind !== 'story')
-      return actor.send({ type: 'TAKE_OVER', at: frames.clock().at })
+      return actor.send({ type: 'INTERRUPTED', at: frames.clock().at })
     const position = getStoryStep(now.context)?.position
     const isOnScreen = now.context.isShown && !now.matches('seeking')
     if (position !== undefined && isOnScreen && position !== actor.getSnapshot().context.bookmark)
       actor.send({ type: 'REACHED', position })
   })
-  syncStoryLanguage(actor, store, stage)
+  syncStoryLanguage(actor, store, loadStory)
   return combineWithPlayer(actor, player)
 }
 
@@ -159,7 +159,7 @@ function combineWithPlayer(actor: ActorRefFrom<typeof storyMachine>, player: Ste
 function syncStoryLanguage(
   actor: ActorRefFrom<typeof storyMachine>,
   store: StoreApi<AppState>,
-  stage: (request: StoryLoadRequest) => Promise<LoadedStory>,
+  loadStory: (request: StoryLoadRequest) => Promise<LoadedStory>,
 ): void {
   let requestedLang = ''
   const sync = (): void => {
@@ -170,11 +170,11 @@ function syncStoryLanguage(
       return void (requestedLang = '')
     if (requestedLang === lang) return
     requestedLang = lang
-    void stage(toStoryLoadRequest(context)).then(
-      (staged) => {
+    void loadStory(toStoryLoadRequest(context)).then(
+      (loaded) => {
         const isWanted = actor.getSnapshot().context.story === story && store.getState().view.lang === lang
-        if (isWanted && staged.story.steps.length === story.steps.length)
-          actor.send({ type: 'TRANSLATE', staged })
+        if (isWanted && loaded.story.steps.length === story.steps.length)
+          actor.send({ type: 'TRANSLATE', loaded })
       },
       // If loading fails, for example offline, keep the current language.
       () => undefined,

@@ -102,15 +102,20 @@ export type StoryMachineEvent =
   /** The player has a position of this story on screen. */
   | { readonly type: 'REACHED'; readonly position: StoryPosition }
   /** Replaces the story with its translation into another language. */
-  | { readonly type: 'TRANSLATE'; readonly staged: LoadedStory }
+  | { readonly type: 'TRANSLATE'; readonly loaded: LoadedStory }
   /** Exercise events: reveal the next hint, restart, or restart with an adjustable setting changed. */
   | { readonly type: 'HINT' }
   | { readonly type: 'AGAIN' }
   | { readonly type: 'SET'; readonly key: string; readonly value: string }
   | { readonly type: 'GOAL_CHECKED'; readonly goalStatus: ExerciseGoalStatus }
-  /** The reader takes over the run at a simulated time, by a button, or by acting or seeking. An open story waits at its bookmark. */
-  | { readonly type: 'TAKE_OVER'; readonly at: SimMicros }
-  /** A figure without a story goes back to playing its recording. */
+  /**
+   * The reader takes over the run, and an open story waits at its bookmark. `at` is the simulated time, or null if a link
+   * has brought a run that someone else changed.
+   */
+  | { readonly type: 'TAKE_OVER'; readonly at: SimMicros | null }
+  /** The same, reported by the player when an action or a seek has ended the story's steps. */
+  | { readonly type: 'INTERRUPTED'; readonly at: SimMicros }
+  /** Forgets the takeover of a closed story, so that a figure plays its recording again. */
   | { readonly type: 'HAND_BACK' }
   | { readonly type: 'LEAVE' }
 
@@ -128,7 +133,7 @@ const TYPES = {} as { context: StoryMachineContext; events: StoryMachineEvent }
 /** Transitions shared by the states in which the user works on an assignment. */
 const ASSIGNMENT_TRANSITIONS = {
   AGAIN: { target: 'preparing', actions: 'restart' },
-  SET: { guard: 'isFree', target: 'loading', actions: 'set' },
+  SET: { guard: 'isAdjustable', target: 'loading', actions: 'set' },
 } as const
 
 /**
@@ -146,7 +151,7 @@ export const storyMachine = setup({
   guards: {
     hasSlider: ({ context }) => context.story?.slider !== undefined,
     hasHint: ({ context }) => context.hints < (context.story?.task?.hints.length ?? 0),
-    isFree: ({ context, event }) =>
+    isAdjustable: ({ context, event }) =>
       event.type === 'SET' && context.story?.task?.free.includes(event.key) === true,
     isSolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.goalStatus.solved !== null,
     isUnsolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.goalStatus.solved === null,
@@ -172,7 +177,7 @@ export const storyMachine = setup({
       takenOverAt: context.takenOverAt,
       previous: findLatestStory(context),
     })),
-    takeOver: assign(({ event }) => (event.type === 'TAKE_OVER' ? { takenOverAt: event.at } : {})),
+    takeOver: assign(({ event }) => ('at' in event ? { takenOverAt: event.at } : {})),
     handBack: assign({ takenOverAt: null }),
     /** Has the player drop the story's steps, unless it already has. */
     dropSteps: () => undefined,
@@ -196,13 +201,13 @@ export const storyMachine = setup({
     ),
     translate: assign(({ context, event }) => {
       assertEvent(event, 'TRANSLATE')
-      const story = storyAtSliderIndex(event.staged.story, context.sliderIndex)
+      const story = storyAtSliderIndex(event.loaded.story, context.sliderIndex)
       // The recordings are equal, and the player knows the one on screen by its identity.
       const runs = story.runs.map((run, i) => ({
         ...run,
         recording: (context.story?.runs[i] ?? run).recording,
       }))
-      return { ...event.staged, story: { ...story, runs } }
+      return { ...event.loaded, story: { ...story, runs } }
     }),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
     recordGoal: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.goalStatus : {})),
@@ -270,14 +275,13 @@ export const storyMachine = setup({
         GO: { guard: 'hasStep', actions: 'present' },
         SLIDE: { guard: 'hasSlider', actions: ['slide', 'present'] },
         TAKE_OVER: { target: 'takenOver', actions: 'takeOver' },
+        INTERRUPTED: { target: 'takenOver', actions: 'takeOver' },
       },
     },
     /** The run is the reader's, and the story waits at its bookmark. */
     takenOver: {
       entry: 'dropSteps',
       on: {
-        // Dropping the steps reports the takeover once more.
-        TAKE_OVER: {},
         GO: { guard: 'hasStep', target: 'open', actions: 'handBack' },
         SLIDE: { guard: 'hasSlider', target: 'open', actions: ['slide', 'handBack'] },
       },

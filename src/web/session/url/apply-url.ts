@@ -38,6 +38,7 @@ function takeStep(
       return closeDemo()
     case 'leave-page':
       story.send({ type: 'LEAVE' })
+      story.send({ type: 'HAND_BACK' })
       player.send({ type: 'CLOSE' })
       return tour.setState({ isActive: to.isInTour })
     case 'set-view':
@@ -56,7 +57,7 @@ function takeStep(
       if (step.overStory === true) {
         const now = story.getSnapshot()
         if (!['here', 'playing'].includes(now.phase) || isStoryRecorded(now)) return
-        story.send({ type: 'TAKE_OVER', at: to.at?.at ?? 0 })
+        story.send({ type: 'TAKE_OVER', at: null })
       }
       return run.load(to.recording, to.at, { undo })
     case 'settle':

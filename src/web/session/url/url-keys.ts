@@ -53,7 +53,7 @@ function key<T, const Default = null>(
   return { name, codec, default: absent }
 }
 
-/** Returns a key that mirrors a view setting, in both directions. It needs no other code. */
+/** Returns a key that mirrors a view setting, in both directions. */
 function setting<Field extends keyof UiViewState>(
   name: string,
   codec: Codec<NonNullable<UiViewState[NoInfer<Field>]>>,

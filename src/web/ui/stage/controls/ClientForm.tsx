@@ -23,11 +23,11 @@ const MAX_LISTED_REQUESTS = 40
  */
 export function ClientForm({ onSent }: { readonly onSent?: () => void }) {
   const [world, selection] = useApp(({ moment, view }) => [moment?.world ?? null, view.selection] as const)
-  const { canAct } = useCapabilities()
+  const { isRunLocked } = useCapabilities()
   const client =
     selection?.kind === 'client' ? world?.clients.find((one) => one.name === selection.client) : undefined
   if (world === null || client === undefined) return null
-  return <OpenForm world={world} client={client} locked={!canAct} onSent={onSent} />
+  return <OpenForm world={world} client={client} locked={isRunLocked} onSent={onSent} />
 }
 
 function OpenForm({
@@ -201,7 +201,7 @@ function Field({
   )
 }
 
-/** Lists a client's requests and their outcomes, newest first. Elapsed times update at 10 Hz. */
+/** Lists a client's requests and their outcomes, newest first. Elapsed times update on every beat. */
 function RequestList({ client }: { readonly client: ClientView }) {
   const t = useT()
   const texts = useT('picture')

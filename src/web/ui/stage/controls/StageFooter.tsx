@@ -20,7 +20,7 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   const hasRecordCard = useApp(
     ({ view }) => view.stage.kind === 'wal' && !(view.isDetailsOpen && view.panel === 'disk'),
   )
-  const { canAct, isAppPlayground, ownsWindow } = useCapabilities()
+  const { canAct, isRunLocked, isAppPlayground, ownsWindow } = useCapabilities()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const target = selectionToStageItem(selection)
@@ -54,7 +54,7 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
         <MemberCard name={target.member} />
       </CardDock>
     )
-  if (!canAct || !docked) return null
+  if (isRunLocked || !docked) return null
   return target === null || target.kind === 'member' ? null : (
     <DockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
   )

@@ -21,7 +21,7 @@ export function CloseUpActions({
       {actions
         .filter(({ isInMenu }) => !isInMenu)
         .map(({ id, label, shortLabel = label, isDisabled, run }) => (
-          // A disabled button would lose the kind.
+          // A disabled button would lose the focus.
           <button
             key={id}
             type="button"
