@@ -98,6 +98,8 @@ async function captureMoment(moment, sizes, more = '') {
     { ...sizes[0], ...THEMES_AND_LANGS[0] },
     more,
   )
+  // The timeline follows a newly loaded run with a delay, during which the page is quiet.
+  await page.waitForTimeout(1200)
   await shoot(page, moment.name, sizes)
   await page.context().close()
 }
