@@ -1,6 +1,5 @@
-import type { PlaygroundView } from '../model/view.ts'
-
 /** How tall each figure is. `etcd-scope.css` reserves these heights before any script runs, so the page never shifts. */
+import type { PlaygroundView } from '../model/view.ts'
 
 /** A figure's total height in CSS pixels, including its caption and controls, on a wide and on a narrow page. */
 export type FigureHeight = readonly [wide: number, narrow: number]

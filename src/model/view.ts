@@ -48,7 +48,7 @@ export const PLAYGROUND_VIEWS = VIEW_NAMES.filter((kind) => hasTrait(kind, 'hasP
 
 export type PlaygroundView = ViewWith<'hasPlayground'>
 
-/** What the stage shows: the whole cluster in some form, or a close-up of one member. */
+/** The stage's content: the whole cluster in some form, or a close-up of one member. */
 export type View = { readonly kind: Exclude<ViewName, CloseUp>; readonly member: null } | CloseUpView
 
 export interface CloseUpView {

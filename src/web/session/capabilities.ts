@@ -1,5 +1,5 @@
 /**
- * What the page shows and what the reader may do. Components and the command actor read the answer, and never ask where
+ * Decides which controls the page shows and which actions the reader may take. Components and the command actor read the answer, and never ask where
  * they run. The **host** is the app, a figure in another page (`view.embed`), or a projector (`view.present`).
  */
 import { shallow } from 'zustand/shallow'
@@ -21,7 +21,7 @@ import {
 
 export interface Capabilities extends Permissions, Surroundings, Controls, Narration {}
 
-/** What the reader may do. `findLock` holds every command to these. */
+/** The reader's permissions. `findLock` checks every command against them. */
 interface Permissions {
   /** Whether the reader may change the run: it is neither locked nor recorded. */
   readonly canAct: boolean
@@ -33,7 +33,7 @@ interface Permissions {
   readonly canSeek: boolean
 }
 
-/** What follows from the host alone. */
+/** The capabilities that depend only on the host. */
 interface Surroundings {
   /** Whether other pages and runs are offered. A figure stays on its own run. */
   readonly canNavigate: boolean
@@ -47,7 +47,7 @@ interface Surroundings {
   readonly panels: readonly string[]
 }
 
-/** Which controls are offered, given the room. `useStageControls` takes away those for which a phone has none. */
+/** The controls on offer. `useStageControls` hides those that do not fit on a phone. */
 interface Controls {
   /** The view of a figure that is a playground, from the start or since the reader took it over. Otherwise null. */
   readonly figurePlayground: PlaygroundView | null
@@ -73,7 +73,7 @@ interface Controls {
 
 interface Narration {
   /**
-   * Who writes the caption. A `task` is an exercise that looks like any other figure, and `live` describes the run itself.
+   * The source of the caption. A `task` is an exercise that looks like any other figure, and `live` describes the run itself.
    * An `exercise` has the live narration below its goal.
    */
   readonly captionAuthor: 'live' | 'story' | 'demo' | 'exercise' | 'task'

@@ -6,7 +6,7 @@ import type { SessionParts } from '../session-parts.ts'
 export const RECORDED_RUN_ERROR = { why: 'recorded-run' } as const
 
 /**
- * Returns why a command is forbidden, or null. The reader is held to their capabilities. The host page's scripts may ignore a
+ * Returns why a command is forbidden, or null. The reader's commands are checked against the capabilities. The host page's scripts may ignore a
  * figure's `lock`, but cannot change the run of a recorded story either.
  */
 export function findLock(command: Command, sender: Sender, parts: SessionParts): UserError | null {

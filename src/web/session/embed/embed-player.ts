@@ -12,7 +12,7 @@ import { compileAction } from '../steps/step.ts'
 import type { SessionParts, FirstRun } from '../session-parts.ts'
 import type { Command, CommandHandlers } from '../commands/command.ts'
 import { listPendingCommands } from '../commands/command-machine.ts'
-import { isStoryNarrating, getDetailLevel, isAttemptingTask } from '../story/story-state.ts'
+import { getDetailLevel, isAttemptingTask } from '../story/story-state.ts'
 import type { SavedEmbed } from './saved-embed.ts'
 import { isPlayingOrHidden } from '../modes/modes.ts'
 import { createEmbedSlider } from './embed-slider.ts'
@@ -86,7 +86,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     slider: null,
   }))
 
-  const isNarrating = (): boolean => isStoryNarrating(story.getSnapshot())
+  const { isNarrating } = slider
   const findStory = () => findLatestStory(story.getSnapshot().context)
   const hasEnded = (): boolean => slider.findStep()?.next === null && player.getSnapshot().matches('waiting')
   const isRunning = (): boolean => isPlayingOrHidden(modes.getSnapshot())

@@ -16,7 +16,10 @@ const MOTION_PART = 0.6
 /** A progress this close to a dot is at that dot. */
 const EPSILON = 1e-6
 
-/** @param startsAt The simulated time at which free play's slider starts, until the reader takes over. */
+/**
+ * Creates the functions that read and move the slider.
+ * @param startsAt The simulated time at which free play's slider starts, until the reader takes over.
+ */
 export function createEmbedSlider(
   { store, modes, frames, player, story, commands }: SessionParts,
   startsAt: SimMicros,
@@ -89,5 +92,5 @@ export function createEmbedSlider(
     await scrub(Math.max(1, slot + 1 + (direction < 0 ? -1 : Number(hasArrived))) / count)
   }
 
-  return { findStep, progress, listDots, scrub, stepToDot }
+  return { isNarrating, findStep, progress, listDots, scrub, stepToDot }
 }

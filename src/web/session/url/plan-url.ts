@@ -1,4 +1,4 @@
-/** Decides what opening a URL takes. `apply-url.ts` carries it out. */
+/** Plans the steps that open a URL. `apply-url.ts` executes them. */
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import { isSameHistoryEntry } from '../pages/navigation.ts'

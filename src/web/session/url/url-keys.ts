@@ -29,7 +29,7 @@ import {
 } from './codecs.ts'
 
 /**
- * How long a setting from the URL holds. One of the `display` applies on every page. One of the `screen` belongs to a run, so a
+ * The scope of a setting in the URL. A `display` setting applies on every page. A `screen` setting belongs to a run, so a
  * demo parks it along with that run, and a link to a moment includes it.
  */
 export type SettingScope = 'display' | 'screen'
@@ -83,7 +83,7 @@ const URL_KEYS = {
   option: key('option', plain(integerIn(1, Number.MAX_SAFE_INTEGER))),
   /** The student who submitted an attempt. */
   author: key('by', TEXT),
-  /** Any value but 0 starts the tour, also none. */
+  /** Any value other than 0 starts the tour, including an empty one. */
   tour: key('tour', { ...FLAG, parse: (text) => FLAG.parse(text === '0' ? text : '1') }, false),
   demo: key('demo', NAME),
 

@@ -270,11 +270,10 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const logs = useLogsOptions()
   const hasStar = useApp(selectHasStar) && !isInStory
   const slash = useApp(({ view }) => view.slash)
-  const capabilities = useCapabilities()
-  const { hidesHints } = capabilities
+  const { hidesHints, hasPowerButtons: offersPower } = useCapabilities()
   const joining = useJoiningMember()
   const isCovered = use(StageCoverContext)
-  const hasPowerButtons = capabilities.hasPowerButtons && !isHalf && !isCovered
+  const hasPowerButtons = offersPower && !isHalf && !isCovered
   return useMemo(
     () => ({
       size,
