@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test'
+import { setTimeout as sleep } from 'node:timers/promises'
 
 import {
   joinMarkTexts,
@@ -46,7 +47,13 @@ export async function tap(target: Locator, options?: Parameters<Locator['tap']>[
   await watch.evaluate(({ clicked }) => clicked)
 }
 
-/** Moves a finger from one point to another, in `steps` equal moves. */
+/** Chromium takes a finger to have stopped after 80 ms without a move. */
+const FINGER_REST_MS = 200
+
+/**
+ * Moves a finger from one point to another, in `steps` equal moves, and lets it rest before it lifts. A finger that is
+ * still moving starts a fling, and the browser spends the next tap on stopping that.
+ */
 export async function swipe(page: Page, [from, to]: readonly [Point, Point], steps: number): Promise<void> {
   const cdp = await page.context().newCDPSession(page)
   for (let i = 0; i <= steps; i++)
@@ -54,6 +61,7 @@ export async function swipe(page: Page, [from, to]: readonly [Point, Point], ste
       type: i === 0 ? 'touchStart' : 'touchMove',
       touchPoints: [lerpPoint(from, to, i / steps)],
     })
+  await sleep(FINGER_REST_MS)
   await cdp.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
 }
 
