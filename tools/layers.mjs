@@ -23,7 +23,7 @@ const MAY_IMPORT = {
 const LAYERS = {
   etcd: ['pb', 'raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
   sim: ['cluster', 'script compare', 'story'],
-  renderer: ['graphics', 'layout', 'shared', 'storage logs sequence figures', 'ring', 'close-up'],
+  renderer: ['graphics', 'layout', 'shared', 'storage passes sequence figures', 'ring logs', 'close-up'],
   web: ['session', 'ui api', 'boot', 'layouts', 'app'],
 }
 

@@ -1,107 +1,30 @@
-import { getNameShortener, withShortNames } from '../model/frames/short-names.ts'
-import { applyEmphasis } from './shared/apply-emphasis.ts'
 import { easeCubicInOut } from 'd3'
 
-import { flightEnd, resetsTimer } from '../model/frames/world.ts'
-import {
-  isAboutTimers,
-  isFeatured,
-  isOutlining,
-  isFlightEmphasized,
-  showsVariablesInDiscs,
-  showsWritesOnly,
-} from './shared/emphasis.ts'
-import { measureDisc, measureTimerDisc, measureVariablesDisc } from './layout/disc.ts'
-import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
-import type { DrawContext, DrawInputs, DrawPass, Motion, InsideRenderer } from './shared/draw-context.ts'
-import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
-import { annotationPass } from './ring/annotation.ts'
-import { clientsPass, layoutClientCards } from './ring/clients.ts'
-import { membersPass } from './ring/members.ts'
-import { messagesPass, routesPass, transfersPass } from './ring/messages.ts'
-import { linksPass } from './ring/network.ts'
-import { partitionLabelsPass, partitionPass, slashPass } from './ring/partition.ts'
-import { liftPass } from './ring/storage.ts'
-import { calloutPass, hideCoveredText, notesPass, selectionPass } from './ring/overlays.ts'
-import { quorumCardPass } from './ring/quorum-card.ts'
-import { READ_ROUND_MS, talliesPass } from './ring/tallies.ts'
-import type { StageLayout } from './layout/layout.ts'
-import { arcsPass, partitionLinesPass } from './logs/arcs.ts'
-import { bracketPass, countedColumnPass } from './logs/bracket.ts'
-import { comparisonPass, subjectRowPass } from './logs/comparison.ts'
-import { decisionCardPass, legendPass } from './logs/gutter.ts'
-import { progressPass, variablesPass } from './logs/notation.ts'
-import { rowsPass } from './logs/rows.ts'
-import { hideTextUnderMessages } from './logs/transfers.ts'
-import { cutWallsPass } from './logs/cut-walls.ts'
-import { unmetNeedPass } from './logs/unmet-need.ts'
+import { defined } from '../base/assert.ts'
+import { getNameShortener, withShortNames } from '../model/frames/short-names.ts'
+import { flightEnd, resetsTimer, type World } from '../model/frames/world.ts'
+import { afterHold, instantOf } from '../model/playhead-time.ts'
+import { CLOSE_UP_VIEW } from './close-up/close-up-view.ts'
 import type { Mark } from './graphics/mark.ts'
+import { measureDisc, measureTimerDisc, measureVariablesDisc, type DiscMetrics } from './layout/disc.ts'
+import type { StageLayout } from './layout/layout.ts'
+import { LOGS_VIEW } from './logs/logs-view.ts'
+import { READ_ROUND_MS } from './passes/counts.ts'
+import { makeRoomForCard } from './passes/overlays.ts'
+import { RING_VIEW } from './ring/ring-view.ts'
+import { applyEmphasis } from './shared/apply-emphasis.ts'
+import type { DrawContext, DrawInputs, InsideRenderer, Motion } from './shared/draw-context.ts'
+import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
+import { isFlightEmphasized } from './shared/emphasis.ts'
+import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './shared/seating.ts'
 import { entryStarMarks } from './shared/stars.ts'
-import type { StageLayer } from '../model/frames/layers.ts'
-import { afterHold, instantOf } from '../model/playhead-time.ts'
-import { defined } from '../base/assert.ts'
+import { resolveStyle } from './shared/style.ts'
 
 /** Stands in for the inside view on a stage that has no opened member. */
 const NO_INSIDE_VIEW: InsideRenderer = {
   closeUpPass: () => [],
 }
-
-const closeUpPass: DrawPass = (context, below) => context.insideView.closeUpPass(context, below)
-
-/** The passes in paint order. The callout is painted over all of them. */
-const PASSES: readonly DrawPass[] = [
-  partitionPass,
-  linksPass,
-  routesPass,
-  clientsPass,
-  membersPass,
-  talliesPass,
-  notesPass,
-  partitionLabelsPass,
-  liftPass,
-  messagesPass,
-  selectionPass,
-  annotationPass,
-  slashPass,
-]
-
-/** The passes of the Logs view, in paint order. Its decision card is painted over all of them. */
-const LOGS_PASSES: readonly DrawPass[] = [
-  closeUpPass,
-  subjectRowPass,
-  countedColumnPass,
-  arcsPass,
-  rowsPass,
-  partitionLinesPass,
-  cutWallsPass,
-  progressPass,
-  variablesPass,
-  bracketPass,
-  legendPass,
-  clientsPass,
-  membersPass,
-  comparisonPass,
-  unmetNeedPass,
-  notesPass,
-  transfersPass,
-  messagesPass,
-  selectionPass,
-]
-
-/** The passes of a close-up and the members beside it, in paint order. */
-const CLOSE_UP_PASSES: readonly DrawPass[] = [
-  closeUpPass,
-  arcsPass,
-  partitionLinesPass,
-  clientsPass,
-  membersPass,
-  messagesPass,
-  selectionPass,
-]
-
-/** The layers for which there is no room beside an opened member. */
-const CLUSTER_LAYERS: ReadonlySet<StageLayer> = new Set(['decision', 'votes', 'quorum'])
 
 /** The term of a new cluster's first leader. With its color, nothing changes when a story adds the `term` layer. */
 const FIRST_ELECTED_TERM = 2
@@ -139,22 +62,17 @@ export function buildStageDrawing(
       : defined(loadedInsideView, 'the inside view is loaded')
   const { at, viewMs, restedAt, world } = moment
   const nowMs = viewMs(at)
-  // At a story's step inside a member, only a snapshot in transit is worth covering anything.
-  const isQuiet = options.inside !== undefined && isOutlining(options)
+  const style = resolveStyle(options)
   const flights = [...moment.flights].filter(
     (flight) =>
       flight.sent.at <= at &&
-      (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < instantOf(at)) &&
+      (!style.messages.showsOnlySnapshots ||
+        flight.type === 'MsgSnap' ||
+        flightEnd(flight) < instantOf(at)) &&
       (flightEnd(flight) >= instantOf(at) ||
         (resetsTimer(flight) && at - flight.arrivesAt < 2 * options.electionMicros) ||
         nowMs - viewMs(flightEnd(flight)) < (flight.reads ? READ_ROUND_MS : MAX_EFFECT_MS)),
   )
-  // The Logs view can be simplified only in the paper's notation, or as a list of writes.
-  const ignoresLayers = options.logs?.notation === false && !showsWritesOnly(options)
-  const has = (layer: StageLayer): boolean =>
-    (options.emphasis.layers.includes(layer) || (ignoresLayers && layer !== 'menu')) &&
-    (options.inside === undefined || !CLUSTER_LAYERS.has(layer)) &&
-    (layer !== 'wal' || !isFeatured(options, 'quorum'))
   const shorten = getNameShortener(world)
   const drawInputs: DrawInputs = {
     ...options,
@@ -170,30 +88,22 @@ export function buildStageDrawing(
     flights: flights.filter((flight) => isFlightEmphasized(flight, options, world)),
     timerResets: flights.filter(resetsTimer),
     draws: (type) => options.emphasis.messages?.includes(type) ?? true,
-    has,
-    colorTerm: (term) => (has('term') || options.logs?.notation === true ? term : FIRST_ELECTED_TERM),
-    age: (since) => (options.isStill || since === restedAt ? Infinity : nowMs - viewMs(since)),
+    style,
+    has: (layer) => style.layers.has(layer),
+    colorTerm: (term) => (style.colorsTerms ? term : FIRST_ELECTED_TERM),
+    age: (since) => (style.skipsTransitions || since === restedAt ? Infinity : nowMs - viewMs(since)),
   }
   const motion = computeMotion(drawInputs)
-  const { layout, glide } = arrange(drawInputs, motion, tween)
+  const { layout, glide } = arrange(options, world, motion, tween)
   const reuse = reuseWhileUnchanged(options, [world, moment.entryAt, moment.storage?.at(-1), t, layout])
-  const disc = reuse('disc', () => {
-    const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
-    const lists = world.members.map(({ list }) => list.items)
-    const keyLength = lists.every(({ length }) => length <= 1)
-      ? Math.max(0, ...lists.flat().map(({ key, value }) => `${key}=${value}`.length))
-      : undefined
-    if (showsVariablesInDiscs(options)) return measureVariablesDisc(layout)
-    return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, has, digits, keyLength)
-  })
   const isSettled = hasSettled(drawInputs, motion)
-  const cards = layoutClientCards(drawInputs, glide, reuse)
   const context: DrawContext = Object.assign(drawInputs, {
+    // While the view changes, the layout has parts of both.
+    view: layout.logs !== undefined ? LOGS_VIEW : layout.lineup !== undefined ? CLOSE_UP_VIEW : RING_VIEW,
     motion,
     layout,
     glide,
-    disc,
-    cards,
+    disc: reuse('disc', () => measureDiscs(layout, drawInputs)),
     isSettled,
     reuse,
     insideView,
@@ -205,11 +115,14 @@ export function buildStageDrawing(
   return { marks, layout, isBusy }
 }
 
-function hasSettled({ events, storage, age }: DrawInputs, { callout, quorumChange, lift }: Motion): boolean {
+function hasSettled(
+  { events, storage, age }: DrawInputs,
+  { callout, quorumChange, storageEvent }: Motion,
+): boolean {
   const latest = [events.findLast(affectsPicture)?.at, storage?.at(-1)?.pos.at]
   // A transition may last as long as the hold at its instant, which ends one microsecond later.
   const isOver = (at: number | undefined): boolean => at === undefined || age(afterHold(at)) >= MAX_EFFECT_MS
-  return callout === null && quorumChange === null && lift === null && latest.every(isOver)
+  return callout === null && quorumChange === null && storageEvent === null && latest.every(isOver)
 }
 
 const reusable = new WeakMap<StageOptions, { inputs: readonly unknown[]; results: Map<string, unknown> }>()
@@ -229,35 +142,37 @@ function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]):
 
 function drawPasses(context: DrawContext): readonly Mark[] {
   const marks: Mark[] = []
-  const isLogs = context.layout.logs !== undefined
-  const isCloseUp = !isLogs && context.layout.lineup !== undefined
-  for (const pass of isLogs ? LOGS_PASSES : isCloseUp ? CLOSE_UP_PASSES : PASSES)
-    marks.push(...pass(context, marks))
-  if (isCloseUp) return marks
-  const callout = isLogs
-    ? decisionCardPass(context, marks)
-    : [...quorumCardPass(context, marks), ...calloutPass(context, marks)]
-  return [
-    ...hideCoveredText(isLogs && context.isStill ? hideTextUnderMessages(marks) : marks, callout, isLogs),
-    ...callout,
-  ]
+  for (const pass of context.view.passes) marks.push(...pass(context, marks))
+  const card = context.view.cardPass(context, marks)
+  return [...makeRoomForCard(marks, card), ...card]
+}
+
+function measureDiscs(layout: StageLayout, { style, world, has }: DrawInputs): DiscMetrics {
+  if (style.members.content === 'variables') return measureVariablesDisc(layout)
+  if (style.members.content === 'timer') return measureTimerDisc(layout)
+  const lists = world.members.map(({ list }) => list.items)
+  const keyLength = lists.every(({ length }) => length <= 1)
+    ? Math.max(0, ...lists.flat().map(({ key, value }) => `${key}=${value}`.length))
+    : undefined
+  return measureDisc(layout, has, keyLength)
 }
 
 /** Positions the members, gliding through the changes of seating that are under way. */
 function arrange(
-  drawInputs: DrawInputs,
+  options: StageOptions,
+  world: World,
   { reseatings }: Motion,
   tween: LayoutTween | null,
 ): Pick<DrawContext, 'layout' | 'glide'> {
-  const seating = seatMembers(drawInputs.world, drawInputs.joining)
+  const seating = seatMembers(world, options.joining)
   // Each step is a layout, and how far the members have come toward it from the steps before.
   const steps: { readonly to: StageLayout; readonly share: number }[] = []
   let earlier = seating
   for (const { undo, progress } of reseatings.toReversed()) {
-    steps.unshift({ to: layoutSeating(earlier, drawInputs), share: easeCubicInOut(progress) })
+    steps.unshift({ to: layoutSeating(earlier, options), share: easeCubicInOut(progress) })
     earlier = undo(earlier)
   }
-  let from = layoutSeating(earlier, drawInputs)
+  let from = layoutSeating(earlier, options)
   if (steps.length === 0 && tween !== null) {
     steps.push({ to: from, share: easeCubicInOut(tween.share) })
     from = tween.from

@@ -1,5 +1,4 @@
 import type { RequestObstacle } from '../../model/frames/world.ts'
-import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { EntryLabelFields } from '../phrases.ts'
 import { formatEntryLabel, formatInteger, pluralize } from './phrases.ts'
 
@@ -10,13 +9,6 @@ const CHANGES: Readonly<Record<string, string>> = {
 }
 
 type LookupFacts = Readonly<Record<'key' | 'revision' | 'value', string>>
-
-/** The running voters on one side of a partition, and whether that is all of its members. */
-type SideCount = { readonly n: number; readonly isAll: boolean }
-
-function formatSide({ n, isAll }: SideCount): string {
-  return `${n} ${isAll ? pluralize(n, 'member', 'members') : pluralize(n, 'voter up', 'voters up')}`
-}
 
 function formatLimit(bytes: number): string {
   return bytes % 1e6 === 0 ? `${bytes / 1e6} MB` : `${formatInteger(bytes)} B`
@@ -40,8 +32,8 @@ export const picture = {
   notAdded: 'not added',
   joining: 'joining…',
   revisionBrief: (p: { revision: number }) => `rev ${p.revision}`,
-  walRotates: (p: { member: string }) => `${p.member}’s WAL rotates`,
-  snapshotAt: (p: { index: number }) => `Snapshot at entry ${p.index}`,
+  walRotates: 'WAL rotates',
+  internalEntries: 'internal',
   termNumber: (p: { term: number }) => `term ${p.term}`,
   termBrief: (p: { term: number }) => `t${p.term}`,
   entry: (p: EntryLabelFields) => formatEntryLabel(p),
@@ -51,8 +43,10 @@ export const picture = {
     `${p.n} ${pluralize(p.n, 'vote', 'votes')}, ${p.quorum} needed`,
   preVotes: (p: { n: number; quorum: number }) =>
     `${p.n} ${pluralize(p.n, 'pre-vote', 'pre-votes')}, ${p.quorum} needed`,
-  votesBrief: (p: { n: number; quorum: number }) => `${p.n} ${pluralize(p.n, 'vote', 'votes')}`,
-  preVotesBrief: (p: { n: number; quorum: number }) => `${p.n} ${pluralize(p.n, 'pre-vote', 'pre-votes')}`,
+  votesBrief: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'vote', 'votes')}`,
+  preVotesBrief: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'pre-vote', 'pre-votes')}`,
+  acksBrief: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'ack', 'acks')}`,
+  fractionOf: (p: { fraction: string; kind: 'ack' | 'vote' | 'pre-vote' }) => `${p.fraction} ${p.kind}s`,
   quorumChange: (p: { from: number; to: number }) =>
     p.from === p.to ? `quorum stays ${p.to}` : `quorum ${p.from} → ${p.to}`,
   acks: (p: { index: number; n: number; of: number }) => `entry ${p.index}: ${p.n} of ${p.of} acks`,
@@ -71,10 +65,6 @@ export const picture = {
   count: (p: { n: number; of: number }) => `${p.n} of ${p.of}`,
   majority: 'majority',
   heal: 'Heal',
-  sideMajority: (p: SideCount) => `${formatSide(p)}: a majority`,
-  sideMinority: (p: SideCount) => `${formatSide(p)}: no majority`,
-  sideMajorityBrief: (p: SideCount) => `${p.n}: majority`,
-  sideMinorityBrief: (p: SideCount) => `${p.n}: no majority`,
   noMajority: 'no majority',
   partition: 'partition',
   // Messages
@@ -99,9 +89,11 @@ export const picture = {
   noOlderLog: (p: { theirs: number; own: number }) => `No: last term ${p.theirs} < ${p.own}`,
   yes: 'yes',
   no: 'no',
-  // Client cards
-  clientTitle: (p: { name: string; isStalled: boolean }) =>
-    `${p.name === USER_CLIENT_NAME ? 'you' : `client ${p.name}`}${p.isStalled ? ', stalled' : ''}`,
+  // The request list
+  requests: 'Requests',
+  yourRequests: 'Your requests',
+  stalledClient: (p: { name: string }) => `${p.name}, stalled`,
+  moreSources: (p: { n: number }) => `+${p.n} more`,
   waiting: 'waiting',
   waitingFor: (p: { spent: string; limit: string }) => `waiting ${p.spent}${p.limit && ` / ${p.limit}`} s`,
   listening: 'listening',
@@ -121,7 +113,7 @@ export const picture = {
   lostBecause: (p: { reason: string }) => `Write lost: ${p.reason}`,
   lostVia: (p: { to: string }) => `Write lost via ${p.to}`,
   lostViaBrief: (p: { to: string }) => `${p.to}: lost`,
-  sentTo: (p: { to: string }) => `Sent to ${p.to}`,
+  sentTo: (p: { to: string }) => `to ${p.to}`,
   obstacle: ({ kind, member, isPast }: RequestObstacle & { isPast: boolean }) => {
     const [is, cannot, has] = isPast ? ['was', 'could not', 'had'] : ['is', 'cannot', 'has']
     return {
@@ -171,6 +163,7 @@ export const picture = {
   ended: 'ended',
   noReply: 'no reply',
   secondsLeft: (p: { seconds: string }) => `${p.seconds} s`,
+  timeoutIn: (p: { seconds: string }) => `times out in ${p.seconds} s`,
   votedFor: (p: { name: string }) => `voted for ${p.name}`,
   timedOut: 'timed out',
   fullDisk: 'disk full',

@@ -1,4 +1,3 @@
-import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { formatEntryLabel } from './phrases.ts'
 import type { Catalog } from '../catalog.ts'
 
@@ -28,8 +27,8 @@ export const picture: Catalog<'picture'> = {
   notAdded: '未能加入',
   joining: '加入中…',
   revisionBrief: (p) => `修订号 ${p.revision}`,
-  walRotates: (p) => `${p.member} 切分 WAL`,
-  snapshotAt: (p) => `条目 ${p.index} 处的快照`,
+  walRotates: 'WAL 切分',
+  internalEntries: '内部条目',
   termNumber: (p) => `任期 ${p.term}`,
   termBrief: (p) => `任期${p.term}`,
   entry: (p) => formatEntryLabel(p),
@@ -38,6 +37,8 @@ export const picture: Catalog<'picture'> = {
   preVotes: (p) => `预投票 ${p.n} 票，需要 ${p.quorum} 票`,
   votesBrief: (p) => `${p.n} 票`,
   preVotesBrief: (p) => `预投票 ${p.n} 票`,
+  acksBrief: (p) => `${p.n} 台确认`,
+  fractionOf: (p) => `${p.fraction} ${{ ack: '确认', vote: '票', 'pre-vote': '预投票' }[p.kind]}`,
   quorumChange: (p) => (p.from === p.to ? `法定人数仍是 ${p.to}` : `法定人数 ${p.from} → ${p.to}`),
   acks: (p) => `条目 ${p.index}：${p.n}/${p.of} 台已确认`,
   preVoteWon: '有望当选',
@@ -55,10 +56,6 @@ export const picture: Catalog<'picture'> = {
   count: (p) => `${p.n}/${p.of} 台`,
   majority: '过半',
   heal: '恢复网络',
-  sideMajority: (p) => `${p.n} 个${p.isAll ? '成员' : '在运行'}：过半`,
-  sideMinority: (p) => `${p.n} 个${p.isAll ? '成员' : '在运行'}：未过半`,
-  sideMajorityBrief: (p) => `${p.n} 个：过半`,
-  sideMinorityBrief: (p) => `${p.n} 个：未过半`,
   noMajority: '未过半',
   partition: '网络分区',
   heartbeat: '心跳',
@@ -82,8 +79,10 @@ export const picture: Catalog<'picture'> = {
   noOlderLog: (p) => `拒绝：末尾任期 ${p.theirs} < ${p.own}`,
   yes: '同意',
   no: '拒绝',
-  clientTitle: (p) =>
-    `${p.name === USER_CLIENT_NAME ? '你' : `客户端 ${p.name}`}${p.isStalled ? '（卡住）' : ''}`,
+  requests: '请求',
+  yourRequests: '你的请求',
+  stalledClient: (p) => `${p.name}（卡住）`,
+  moreSources: (p) => `另有 ${p.n} 个`,
   waiting: '等待中',
   waitingFor: (p) => `等待 ${p.spent}${p.limit && ` / ${p.limit}`} 秒`,
   listening: '监听中',
@@ -153,6 +152,7 @@ export const picture: Catalog<'picture'> = {
   ended: '已结束',
   noReply: '没有回复',
   secondsLeft: (p) => `${p.seconds} 秒`,
+  timeoutIn: (p) => `${p.seconds} 秒后超时`,
   votedFor: (p) => `投给了 ${p.name}`,
   timedOut: '超时',
   fullDisk: '磁盘已满',

@@ -55,6 +55,9 @@ export type MarkRole =
   | 'status'
   | 'revision'
   | 'ornament'
+  /** The one card that is open, and the rows of the request list, which make room for it. */
+  | 'card'
+  | 'request'
   /** The outcome on a decision's card. */
   | 'verdict'
   /** The background of a close-up. */
@@ -110,6 +113,8 @@ export interface MarkItem {
     | 'heading'
   readonly member?: Name
   readonly client?: Name
+  /** The member that a client's request was sent to. */
+  readonly to?: Name
   /** The line across the revisions that a handle moves. */
   readonly line?: 'read' | 'compact'
   /** The structure that a heading names. */
@@ -118,8 +123,6 @@ export interface MarkItem {
   readonly message?: number
   /** Set if it has a frame, and so needs no other highlight. */
   readonly isFramed?: true
-  /** Set if it is on the stage only briefly, so that controls need not avoid it. */
-  readonly isTransient?: true
   readonly text?: string
   /** Replaces the text in the transcript, where the thing's position is part of its meaning. Empty to leave it out. */
   readonly spoken?: string

@@ -5,6 +5,7 @@ import { clamp, lerpPoint, type Box, type Line, type Point } from '../graphics/g
 import { DISC_RADIUS, measureTopBar, type StageLayoutParams } from './layout-constraints.ts'
 import { assignSlots, fitDiscRadius, type Lineup } from './lineup.ts'
 import type { CloseUp } from '../../model/view.ts'
+import type { StageHomes } from './homes.ts'
 
 /** The room that a close-up has, and the size of its text. Plain data, so it can be part of a layout's cache key. */
 export interface CloseUpSpace {
@@ -76,6 +77,9 @@ const measureRow = scaleLinear(
   ],
 ).clamp(true)
 const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
+/** The sizes in pixels of the title, and of the newest request's row between it and the actions. */
+const TITLE_WIDTH = 230
+const REQUEST = { minWidth: 190, maxWidth: 380, height: 24 }
 
 /** Returns the least height in pixels of a stage with a close-up. It then has no row of members. */
 export function minCloseUpHeight(reserved: readonly Box[], canAct: boolean): number {
@@ -113,7 +117,7 @@ function seatBesidePanel(params: CloseUpParams, groups: readonly (readonly numbe
 export function layoutCloseUp(
   params: CloseUpParams,
   groups: readonly (readonly number[])[],
-): Omit<Seats, 'panel'> & { readonly closeUp: CloseUpLayout } {
+): Omit<Seats, 'panel'> & { readonly closeUp: CloseUpLayout; readonly homes: StageHomes } {
   const { member, kind, size, canAct } = params
   const { panel, ...seats } = seatBesidePanel(params, groups)
   const hasActions = canAct && kind !== 'inside'
@@ -134,7 +138,19 @@ export function layoutCloseUp(
   const notch =
     seat === undefined ? null : seats.lineup.isRow ? { x: seat.x, y: panel.y } : { x: panel.x, y: seat.y }
   const actionsWidth = hasActions ? ACTIONS_WIDTH[space.isNarrow ? 'narrow' : 'wide'] : 0
-  return { ...seats, closeUp: { member, kind, panel, header, actionsWidth, space, notch, presence: 1 } }
+  const end = header.x + header.width - actionsWidth
+  const width = Math.min(REQUEST.maxWidth, end - header.x - TITLE_WIDTH)
+  const request = {
+    x: end - width,
+    y: header.y + (header.height - REQUEST.height) / 2,
+    width,
+    height: REQUEST.height,
+  }
+  return {
+    ...seats,
+    closeUp: { member, kind, panel, header, actionsWidth, space, notch, presence: 1 },
+    homes: { requests: width >= REQUEST.minWidth ? [request] : [] },
+  }
 }
 
 /** Returns the place of the member's power button at the start of the title, for a stage without the members. */

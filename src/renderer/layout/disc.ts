@@ -1,9 +1,11 @@
 import type { Interval } from '../graphics/animation.ts'
+import { NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 import { BASELINE_EMS, MONO_CHAR_EMS } from '../graphics/text-width.ts'
 import type { StageLayer } from '../../model/frames/layers.ts'
 import { clamp, type Box } from '../graphics/geometry.ts'
 import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageLayout } from './layout.ts'
+import { measureBand, type Band } from './seat.ts'
 import { measureCloseUpPresence } from './close-up-layout.ts'
 
 /** Where the parts of a member go, in pixels from the center of its disc. The same for all members. */
@@ -16,20 +18,21 @@ export interface DiscMetrics {
   /** The area for the log tail or the key list. */
   readonly log: Box
   readonly fontSize: number
-  /** Whether entries are index tiles side by side, because the disc is too small for rows. */
-  readonly hasTiles: boolean
-  /** The maximum number of rows or tiles. */
+  /** Whether the disc is too small for a log with indexes, and shows only the latest write. */
+  readonly isBrief: boolean
+  /** The maximum number of rows. */
   readonly slots: number
   /** The middle of the WAL's files, and the baseline of the revision. Null if there is no room. */
   readonly walY: number | null
   readonly revisionY: number | null
+  readonly band: Band
   /** The baseline and font size of the seconds left on the election timer, if they are shown. */
   readonly countdown?: { readonly y: number; readonly size: number }
   /** The first baseline, line height and font size of the Raft variables, if they are shown. */
   readonly variables?: { readonly y: number; readonly pitch: number; readonly size: number }
 }
 
-/** Pixels between two rows or tiles. */
+/** Pixels between two rows. */
 const SLOT_GAP = 2
 
 /** The part of the change to the Logs view in which a disc's own entries fade out. */
@@ -38,13 +41,11 @@ export const TAIL_FADE_OUT: Interval = { from: 0, to: 0.35 }
 /**
  * Lays out the inside of a disc.
  *
- * @param digits The length of the highest log index, which sets the width of a tile.
  * @param keyLength If no member lists more than one key, the characters in the longest `key=value`.
  */
 export function measureDisc(
-  { k, minFontSize, closeUps, logs }: Pick<StageLayout, 'k' | 'minFontSize' | 'closeUps' | 'logs'>,
+  { k, size, minFontSize, closeUps, logs }: StageLayout,
   has: (layer: StageLayer) => boolean,
-  digits: number,
   keyLength?: number,
 ): DiscMetrics {
   const r = DISC_RADIUS * k
@@ -52,8 +53,8 @@ export function measureDisc(
     return measureRowDisc(r, minFontSize, logs?.isWritesOnly !== true || has('role') || has('term'))
   if (keyLength !== undefined && has('name') && has('list') && !has('log') && r >= 3.2 * minFontSize)
     return measureOneKeyDisc(r, minFontSize, keyLength)
-  const isSmall = r < 5.2 * minFontSize
-  const hasTiles = isSmall && has('index')
+  const isSmall = r < (size.width < NARROW_STAGE_WIDTH && has('index') ? 6.4 : 5.2) * minFontSize
+  const isBrief = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize
   const hasRows = has('list') || has('log')
   const fontSize = clamp(r * (has('index') ? 0.133 : 0.16), minFontSize, 21)
@@ -67,17 +68,15 @@ export function measureDisc(
         ? -0.29
         : -0.26
       : hasStatus
-        ? hasTiles
-          ? 0.1
+        ? isBrief
+          ? 0.06
           : 0.02
         : 0.04
-  const [top, bottom] = [named * r, hasTiles ? named * r + 1.45 * fontSize : (hasGauge ? 0.41 : 0.54) * r]
-  const width = (hasGauge ? 1.44 : isSmall ? 1.44 : 1.36) * r
+  const [top, bottom] = [named * r, isBrief ? named * r + 1.5 * fontSize : (hasGauge ? 0.41 : 0.54) * r]
+  const width = (isBrief ? 1.56 : hasGauge || isSmall ? 1.44 : 1.36) * r
   const statusY = hasRows ? top - clamp(0.095 * r, 4, 12) : 0.1 * r + 1.1 * statusSize
   const nameY = hasStatus ? statusY - 1.3 * statusSize : hasRows ? top - 3 : BASELINE_EMS * nameSize
-  const slots = hasTiles
-    ? (width + SLOT_GAP) / (MONO_CHAR_EMS * fontSize * digits + 5)
-    : (bottom - top + SLOT_GAP) / (1.25 * fontSize)
+  const slots = (bottom - top + SLOT_GAP) / (1.25 * fontSize)
   return {
     radius: r,
     timer: measureTimer(r),
@@ -85,10 +84,11 @@ export function measureDisc(
     status: hasStatus ? { y: statusY, size: statusSize, width: (isSmall ? 1.6 : 1.38) * r } : null,
     log: { x: -width / 2, y: top, width, height: bottom - top },
     fontSize,
-    hasTiles,
+    isBrief,
     slots: clamp(Math.floor(slots), 1, has('name') ? 3 : 4),
-    walY: hasGauge ? 0.53 * r : has('wal') && hasTiles && bottom < 0.5 * r ? 0.65 * r : null,
+    walY: hasGauge ? 0.53 * r : has('wal') && isBrief && bottom < 0.5 * r ? 0.62 * r : null,
     revisionY: hasGauge ? 0.79 * r : null,
+    band: measureBand(r, minFontSize),
   }
 }
 
@@ -103,14 +103,15 @@ export function measureTimerDisc({ k, minFontSize }: Pick<StageLayout, 'k' | 'mi
   const r = DISC_RADIUS * k
   const row = measureRowDisc(r, minFontSize)
   const timer = { radius: 0.915 * r, width: 0.17 * r }
-  if (r < 3.6 * minFontSize) return { ...row, timer }
+  if (r < 3.6 * minFontSize) return { ...row, timer, band: measureBand(r, minFontSize) }
   const size = clamp(0.15 * r, minFontSize, 18)
   return {
     ...row,
     timer,
-    name: { y: -0.2 * r, size: 0.32 * r },
-    status: { y: -0.17 * r + 1.2 * size, size, width: 1.45 * r },
-    countdown: { y: 0.5 * r, size: Math.max(minFontSize, 0.25 * r) },
+    name: { y: -0.3 * r, size: 0.32 * r },
+    status: { y: -0.27 * r + 1.2 * size, size, width: 1.45 * r },
+    countdown: { y: 0.35 * r, size: Math.max(minFontSize, 0.25 * r) },
+    band: measureTallBand(r, 0.45 * r, minFontSize),
   }
 }
 
@@ -120,7 +121,7 @@ export function measureVariablesDisc({
   minFontSize,
 }: Pick<StageLayout, 'k' | 'minFontSize'>): DiscMetrics {
   const r = DISC_RADIUS * k
-  const row = measureRowDisc(r, minFontSize)
+  const row = { ...measureRowDisc(r, minFontSize), band: measureBand(r, minFontSize) }
   if (r < 3.2 * minFontSize) return row
   const size = clamp(0.2 * r, minFontSize, 20)
   const pitch = Math.min(1.3 * size, 0.3 * r + 1)
@@ -146,6 +147,7 @@ function measureOneKeyDisc(r: number, minFontSize: number, keyLength: number): D
     log: { x: -width / 2, y: 0.12 * r, width, height: 1.55 * fontSize },
     fontSize,
     slots: 1,
+    band: measureTallBand(r, 0.2 * r + 1.55 * fontSize, minFontSize),
   }
 }
 
@@ -161,23 +163,25 @@ function measureRowDisc(r: number, minFontSize: number, wantsStatus = true): Dis
     status: hasStatus ? { y: 1.25 * size, size, width: 1.5 * r } : null,
     log: { x: 0, y: 0, width: 0, height: 0 },
     fontSize: minFontSize,
-    hasTiles: false,
+    isBrief: false,
     slots: 0,
     walY: null,
     revisionY: null,
+    // The next row's crown is close, so the band lies flat on the rim.
+    band: { x: -r - 6, y: r + 1 - 0.73 * size, width: 2 * r + 12, height: 1.46 * size, fontSize: size },
   }
 }
 
-/** Returns the box of a zero-based row or tile. A fractional `slot` lies between two. */
-export function slotBox({ log, slots, hasTiles }: DiscMetrics, slot: number): Box {
-  const pitch = ((hasTiles ? log.width : log.height) + SLOT_GAP) / slots
-  return hasTiles
-    ? { x: log.x + slot * pitch, y: log.y, width: pitch - SLOT_GAP, height: log.height }
-    : { x: log.x, y: log.y + slot * pitch, width: log.width, height: pitch - SLOT_GAP }
+/** Returns a band that reaches up to `top`, into a disc whose lower part is empty. It takes no more of the seat. */
+function measureTallBand(r: number, top: number, minFontSize: number): Band {
+  const { y, height } = measureBand(r, minFontSize)
+  const fontSize = clamp(0.2 * r, minFontSize, 18)
+  const tall = clamp(y + height - top, height, 3.9 * fontSize)
+  return { x: -1.05 * r, y: y + height - tall, width: 2.1 * r, height: tall, fontSize }
 }
 
-/** Returns the box of a leader's crown, relative to the center of its disc. */
-export function crownBox(radius: number): Box {
-  const width = Math.max(16, 0.31 * radius)
-  return { x: -width / 2, y: -radius - 2 - 0.66 * width, width, height: 0.66 * width }
+/** Returns the box of a zero-based row. A fractional `slot` lies between two. */
+export function slotBox({ log, slots }: DiscMetrics, slot: number): Box {
+  const pitch = (log.height + SLOT_GAP) / slots
+  return { x: log.x, y: log.y + slot * pitch, width: log.width, height: pitch - SLOT_GAP }
 }

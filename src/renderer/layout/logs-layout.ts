@@ -4,6 +4,7 @@ import { clamp, lerp, type Box, type Line, type Point } from '../graphics/geomet
 import { DISC_RADIUS, type StageLayoutParams } from './layout-constraints.ts'
 import { NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 import { assignSlots, fitDiscRadius, type Lineup } from './lineup.ts'
+import { NOTE_HEIGHT, splitLine, type StageHomes } from './homes.ts'
 
 /** The areas of the Logs view, in stage pixels. They depend on the stage and the members, and never on the logs. */
 export interface LogsLayout {
@@ -26,8 +27,6 @@ export interface LogsLayout {
   readonly gutter: Box | null
   /** The lines of text below the rows. On a narrow stage they share the gutter. */
   readonly footer: Box
-  /** The top left corner of the note on disabled safety rules. */
-  readonly note: Point
   readonly notation: boolean
   /** Set if only clients' entries have a column. */
   readonly isWritesOnly?: true
@@ -37,7 +36,6 @@ export interface LogsLayout {
 
 export interface LogsLayoutParams extends StageLayoutParams {
   readonly notation: boolean
-  readonly hasNote: boolean
   readonly variables?: readonly RaftVariable[]
   /** The gaps that must hold a line of text: beside a member's row, on the side of the row `toward`, or else below. */
   readonly lanes?: readonly { readonly member: Name; readonly toward?: Name }[]
@@ -51,11 +49,12 @@ interface LogRows {
   readonly partitionLines: readonly Line[]
   readonly lineup: Lineup
   readonly logs: LogsLayout
+  readonly homes: StageHomes
 }
 
 /** Heights in pixels. */
 export const LINE_HEIGHT = 28
-const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT] = [24, 32, 156]
+const [HEADER_HEIGHT, NOTE_ROOM, CARD_HEIGHT, REQUEST_HEIGHT] = [24, NOTE_HEIGHT + 6, 156, 24]
 /** A narrow stage gets a gutter only if its rows keep this pitch, in pixels. */
 const MIN_PITCH_WITH_GUTTER = { usual: 40, longNames: 56 }
 /** A name with more characters than this needs a larger disc. */
@@ -105,14 +104,14 @@ export function decisionCardLeft(
 
 /** Lays out one row per member. `groups` holds the sides of a partition as indexes into `members`. */
 export function layoutLogRows(
-  { members, size, reserved, notation, hasNote, variables = [], lanes = [] }: LogsLayoutParams,
+  { members, size, reserved, notation, hasNote = false, variables = [], lanes = [] }: LogsLayoutParams,
   groups: readonly (readonly number[])[],
 ): LogRows {
   const { width, height } = size
   const isNarrow = width < NARROW_STAGE_WIDTH
   const isAtTop = (box: Box): boolean => box.y + box.height < height / 2 || box.y < 20
   const controlsBottom = Math.max(4, ...reserved.filter(isAtTop).map((box) => box.y + box.height))
-  const top = controlsBottom + (hasNote ? NOTE_HEIGHT : 0) + HEADER_HEIGHT
+  const top = controlsBottom + (hasNote ? NOTE_ROOM : 0) + HEADER_HEIGHT
   const count = Math.max(1, members.length)
   const hasLongNames = members.some(({ length }) => length > MAX_SHORT_NAME_LENGTH)
   const minPitch = MIN_PITCH_WITH_GUTTER[hasLongNames ? 'longNames' : 'usual']
@@ -157,7 +156,20 @@ export function layoutLogRows(
     x: width - gutterWidth + 14,
     y: controlsBottom + 4,
     width: gutterWidth - 26,
-    height: height - controlsBottom - 16,
+    height: bottom - controlsBottom - 4,
+  }
+  const line = { ...below, y: below.y + 2, height: REQUEST_HEIGHT }
+  const requests = !isNarrow
+    ? splitLine(line)
+    : hasGutterBelow
+      ? [2, 1].map((row) => ({ ...line, y: below.y + row * (REQUEST_HEIGHT + 4) + 10 }))
+      : [line]
+  const noteX = isNarrow ? 8 : arcWidth
+  const note = {
+    x: noteX,
+    y: controlsBottom + 2,
+    width: (isNarrow ? width : beside.x) - noteX - 8,
+    height: NOTE_HEIGHT,
   }
   const lineEnd = isNarrow ? width : cells.x + cells.width + NARROW_BRACKET_WIDTH
   return {
@@ -172,6 +184,7 @@ export function layoutLogRows(
       y2: y + offsetOf(at),
     })),
     lineup: { isRow: false, arcRoom: arcWidth, length: cells.height },
+    homes: { requests, note },
     logs: {
       cells,
       rowPitch,
@@ -183,7 +196,6 @@ export function layoutLogRows(
       isNarrow,
       gutter: isNarrow ? (hasGutterBelow ? below : null) : beside,
       footer: isNarrow ? below : { ...below, x: arcWidth, width: cells.x + cells.width - arcWidth },
-      note: { x: isNarrow ? 8 : arcWidth, y: controlsBottom + 2 },
       notation,
       openness: 1,
     },
@@ -217,13 +229,13 @@ const WRITES = {
 
 /** Lays out the rows of a list of writes in the middle of the stage. It has no indexes and no gutter. */
 export function layoutWriteRows(
-  { members, size: { width, height }, hasNote, writes }: LogsLayoutParams,
+  { members, size: { width, height }, hasNote = false, writes }: LogsLayoutParams,
   groups: readonly (readonly number[])[],
 ): LogRows {
   const isNarrow = width < NARROW_STAGE_WIDTH
   const { discGap, arcRoom, countRoom, ...most } = WRITES[isNarrow ? 'narrow' : 'wide']
   const { length: slots, centerOf, dividers } = assignSlots(groups)
-  const top = 10 + (hasNote ? NOTE_HEIGHT : 0)
+  const top = 10 + (hasNote ? NOTE_ROOM : 0)
   // On a narrow stage, the count has a line of its own above the clients.
   const footerHeight = (isNarrow ? 2 : 1) * LINE_HEIGHT + 4
   const rowPitch = clamp((height - top - footerHeight) / slots, 12, most.rowPitch)
@@ -242,11 +254,21 @@ export function layoutWriteRows(
   }
   const [x, yAt] = [cells.x - discGap - most.radius, (slot: number): number => cells.y + slot * rowPitch]
   const [x1, x2] = [x - most.radius - 16, cells.x + cells.width + 8]
+  const footer = {
+    x: isNarrow ? 8 : x1,
+    y: yAt(slots) + 2,
+    width: isNarrow ? width - 16 : x2 - x1,
+    height: footerHeight - 4,
+  }
   return {
     k: radius / DISC_RADIUS,
     positions: new Map(members.map((name, i) => [name, { x, y: yAt(centerOf(i)) }])),
     partitionLines: dividers.map((at) => ({ x1, y1: yAt(at), x2, y2: yAt(at) })),
     lineup: { isRow: false, arcRoom, length: cells.height },
+    homes: {
+      requests: [{ ...footer, y: footer.y + footer.height - REQUEST_HEIGHT, height: REQUEST_HEIGHT }],
+      note: { x: 8, y: 6, width: width - 16, height: NOTE_HEIGHT },
+    },
     logs: {
       cells,
       rowPitch,
@@ -254,13 +276,7 @@ export function layoutWriteRows(
       discGap,
       isNarrow,
       gutter: null,
-      footer: {
-        x: isNarrow ? 8 : x1,
-        y: yAt(slots) + 2,
-        width: isNarrow ? width - 16 : x2 - x1,
-        height: footerHeight - 4,
-      },
-      note: { x: 8, y: 6 },
+      footer,
       notation: false,
       isWritesOnly: true,
       openness: 1,

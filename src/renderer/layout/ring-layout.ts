@@ -1,67 +1,117 @@
+/** Seats the members of the cluster view. The seats depend on their number and their area, and on nothing that happens. */
 import { bisectLeft, extent } from 'd3'
 
-import type { Point } from '../graphics/geometry.ts'
-import {
-  spaceBelowMember,
-  spaceAboveMember,
-  type StageLayoutParams,
-  type StageSize,
-} from './layout-constraints.ts'
+import { boxCenter, clamp, type Box, type Point, lerp } from '../graphics/geometry.ts'
+import { DISC_RADIUS, measureMinFontSize, type StageSize } from './layout-constraints.ts'
+import { areSeatsApart, measureSeat, SEAT_GAP } from './seat.ts'
+
+/** The centers of the members' discs in clockwise order, and their scale. */
+export interface Seats {
+  readonly centers: readonly Point[]
+  readonly k: number
+}
 
 /** The ellipse along which members are placed. */
-export interface Ellipse {
+interface Ellipse {
   readonly cx: number
   readonly cy: number
   readonly rx: number
   readonly ry: number
 }
 
-/**
- * Spaces members evenly along an ellipse. The first is at the top for an odd count and left of the top for an even one.
- */
-export function arrangeMembersInRing(
-  count: number,
-  input: StageLayoutParams,
-  k: number,
-  topOffset = 0,
-): readonly Point[] {
-  const turns = Array.from({ length: count }, (_, i) => (i - (count % 2 === 0 ? 0.5 : 0)) / count)
-  return pointsOnEllipse(turns, fitEllipse(turns, input, k, topOffset))
+const K_MIN = 0.2
+const K_STEP = 0.02
+/** The pixels between a seat and the edge of its area. */
+const MARGIN = 3
+
+/** Seats `count` members in an area of a stage, as large as they fit: in a lesson's row, or else in a ring. */
+export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
+  const row = size.arrangement === 'row' ? seatInLine(count, area, size) : null
+  if (row !== null) return row
+  const minFontSize = measureMinFontSize(size)
+  // The scale is 1 at 1000 × 520, and grows with the square root of the stage's area.
+  const largest = clamp(Math.sqrt((size.width * size.height) / (1000 * 520)), 1, 1.7)
+  for (let k = largest; ; k -= K_STEP) {
+    const radius = DISC_RADIUS * k
+    const centers = seatInRing(count, area, radius, minFontSize)
+    const { above, below, side } = measureSeat(radius, minFontSize)
+    const fits =
+      above + below + 2 * MARGIN <= area.height &&
+      2 * (side + MARGIN) <= area.width &&
+      areSeatsApart(centers, radius, minFontSize, measureLink(k, count, area, size))
+    if (fits || k <= K_MIN) return { centers, k }
+  }
 }
 
-/** Fits an ellipse so that members at the given fractions of its perimeter fill the stage at scale `k`. */
-export function fitEllipse(
-  turns: readonly number[],
-  input: StageLayoutParams,
-  k: number,
-  topOffset: number,
-): Ellipse {
+/** Returns the least distance in pixels between two discs. */
+function measureLink(k: number, count: number, { width, height }: Box, { arrangement }: StageSize): number {
+  if (arrangement !== 'apart') return Math.max(2 * SEAT_GAP, 30 * k)
+  // Three members can spare the room for links along which a message is seen to travel.
+  return count > 3 ? 40 * k : clamp(Math.min(width - 290, height - 220), 30, 100)
+}
+
+/** Spaces members evenly along an ellipse. The first is at the top for an odd count, and left of the top for an even one. */
+function seatInRing(count: number, area: Box, radius: number, minFontSize: number): readonly Point[] {
+  const turns = Array.from({ length: count }, (_, i) => (i - (count % 2 === 0 ? 0.5 : 0)) / count)
+  const { above, below, side } = measureSeat(radius, minFontSize)
+  const room = {
+    x: area.x + side + MARGIN,
+    y: area.y + above + MARGIN,
+    width: Math.max(0, area.width - 2 * (side + MARGIN)),
+    height: Math.max(0, area.height - above - below - 2 * MARGIN),
+  }
+  // The members move along the ellipse as its shape changes, so it takes a few rounds to fit them.
   let oval: Ellipse = { cx: 0, cy: 0, rx: 1, ry: 1 }
   for (let round = 0; round < 5; round++) {
     const { cx, cy, rx, ry } = oval
     const unit = pointsOnEllipse(turns, oval).map((p) => ({ x: (p.x - cx) / rx, y: (p.y - cy) / ry }))
-    oval = fitted(unit, input.size, k, topOffset)
+    oval = fitEllipse(unit, room, radius)
   }
-  return oval
+  return pointsOnEllipse(turns, oval)
 }
 
-function fitted(unit: readonly Point[], size: StageSize, k: number, topOffset: number): Ellipse {
+/** Stretches points of the unit circle to fill `room`, as far as they still look like a ring of discs of this radius. */
+function fitEllipse(unit: readonly Point[], room: Box, radius: number): Ellipse {
   const [left = 0, right = 0] = extent(unit, (p) => p.x)
   const [top = 0, bottom = 0] = extent(unit, (p) => p.y)
-  const wide = size.width - 2 * (80 * k + 8)
-  const high = size.height - spaceAboveMember(k) - spaceBelowMember(k) - topOffset
-  const ry = high / Math.max(0.5, bottom - top)
-  // Keep two members close together, however wide the stage is.
-  const maxRadius = unit.length === 2 ? 190 * k : Infinity
-  const widest = Math.min(maxRadius, wide / Math.max(0.5, right - left))
-  const rx = size.isPresenting === true ? widest : Math.min(widest, Math.max(1.4 * ry, 50 * k * unit.length))
-  const round = Math.min(ry, rx * 1.25)
-  const slack = high - round * (bottom - top)
+  const highest = Math.max(1, room.height / Math.max(0.5, bottom - top))
+  const widest = Math.max(1, room.width / Math.max(0.5, right - left))
+  // Two members stay close together, however wide the stage is.
+  const wanted = unit.length === 2 ? 2.6 * radius : Math.max(1.7 * highest, 0.8 * radius * unit.length)
+  const rx = Math.min(widest, wanted)
+  const ry = Math.min(highest, 1.35 * rx)
+  const { x, y } = boxCenter(room)
+  return { cx: x - (rx * (left + right)) / 2, cy: y - (ry * (top + bottom)) / 2, rx, ry }
+}
+
+/** The pixels that a brace and its label need: below a row, and beside a column. */
+const BRACE = { below: 66, beside: 112 }
+const MAX_LINE_SCALE = 1.9
+
+/** Seats up to three members in a row, or in a column if that makes them larger. Returns null for more, or for too little room. */
+function seatInLine(count: number, area: Box, size: StageSize): Seats | null {
+  if (count > 3) return null
+  const { width, height } = area
+  const diameter = 2 * DISC_RADIUS
+  const { above, below } = measureSeat(DISC_RADIUS / 2, measureMinFontSize(size))
+  const overhang = above + below - DISC_RADIUS + SEAT_GAP
+  const inRow = Math.min(
+    (width / count - 2 * SEAT_GAP) / (1.15 * diameter),
+    (height - overhang - BRACE.below) / diameter,
+  )
+  const inColumn = Math.min(
+    (height / count - overhang) / (1.1 * diameter),
+    (width - 2 * BRACE.beside) / diameter,
+  )
+  const isRow = inRow >= inColumn * 0.9
+  const k = Math.min(MAX_LINE_SCALE, isRow ? inRow : inColumn)
+  if (k < 0.4) return null
+  const pitch = Math.min((isRow ? width : height) / count, 230 * k)
+  const { x, y } = boxCenter(area)
+  const offsets = Array.from({ length: count }, (_, i) => (i - (count - 1) / 2) * pitch)
   return {
-    cx: size.width / 2 - (rx * (left + right)) / 2,
-    cy: spaceAboveMember(k) + topOffset + slack / 2 - round * top,
-    rx,
-    ry: round,
+    k,
+    centers: offsets.map((by) => (isRow ? { x: x + by, y: y - BRACE.below / 2 } : { x, y: y + by })),
   }
 }
 
@@ -74,8 +124,11 @@ function sinAndCos(step: number): { readonly sin: number; readonly cos: number }
   return { sin: Math.sin(angle), cos: Math.cos(angle) }
 }
 
-/** Returns the points at the given fractions of an ellipse's perimeter, clockwise from the top. */
-export function pointsOnEllipse(turns: readonly number[], { cx, cy, rx, ry }: Ellipse): readonly Point[] {
+/**
+ * Returns the points at the given fractions of an ellipse's perimeter, clockwise from the top. Up to five are drawn toward
+ * equal angles, so that they still look like a regular polygon, and no link passes through a third one.
+ */
+function pointsOnEllipse(turns: readonly number[], { cx, cy, rx, ry }: Ellipse): readonly Point[] {
   const lengths = [0]
   let [x, y, perimeter] = [cx, cy - ry, 0]
   for (const { sin, cos } of UNIT_CIRCLE) {
@@ -90,7 +143,8 @@ export function pointsOnEllipse(turns: readonly number[], { cx, cy, rx, ry }: El
     const wanted = (((turn % 1) + 1) % 1) * perimeter
     const i = Math.max(0, bisectLeft(lengths, wanted) - 1)
     const [a, b] = [lengths[i] ?? 0, lengths[i + 1] ?? perimeter]
-    const { sin, cos } = sinAndCos(i + (b > a ? (wanted - a) / (b - a) : 0))
+    const step = i + (b > a ? (wanted - a) / (b - a) : 0)
+    const { sin, cos } = sinAndCos(lerp(step, (STEPS * wanted) / perimeter, turns.length > 5 ? 0 : 0.7))
     return { x: cx + rx * sin, y: cy - ry * cos }
   })
 }

@@ -1,29 +1,13 @@
-import { flightEnd, isRemovedMember, type Flight } from '../../model/frames/world.ts'
-import { messageScale, isFeatured, showsWritesOnly } from '../shared/emphasis.ts'
-import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
-import {
-  boxAround,
-  boxCenter,
-  boxPath,
-  clamp,
-  curvePath,
-  distance,
-  lerpPoint,
-  linePath,
-  ORIGIN,
-  type Box,
-  type Point,
-} from '../graphics/geometry.ts'
+import { flightEnd, isRemovedMember } from '../../model/frames/world.ts'
+import type { DrawPass } from '../shared/draw-context.ts'
+import { boxAround, boxCenter, boxPath, curvePath, linePath, ORIGIN } from '../graphics/geometry.ts'
 import { cutMark } from '../shared/glyphs.ts'
-import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { ballotPath } from '../shared/quorum-bar.ts'
+import { shapeMark, textMark, transformMarks } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
-import { measureTicks } from './bracket.ts'
-import { arcBetween, type Arc, type Lineup } from '../layout/lineup.ts'
+import { arcBetween } from '../layout/lineup.ts'
 import { getLogGrid } from './grid.ts'
 import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { measureCloseUpPresence } from '../layout/close-up-layout.ts'
-import { measureTopBar } from '../layout/layout-constraints.ts'
 import { formatPartitionLabel } from '../shared/selection.ts'
 
 /** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
@@ -45,7 +29,7 @@ export const arcsPass: DrawPass = (context) => {
       const cuts = world.links.cuts.filter((cut) => joins(cut.from, cut.to))
       const isDeciding = callout?.others?.some((other) => joins(callout.member, other)) === true
       const isActive = [a, b].some(({ role, status }) => role !== 'follower' && status !== 'down')
-      if (showsWritesOnly(context) && !context.has('link') && cuts.length === 0) return []
+      if (context.style.listsWritesOnly && !context.has('link') && cuts.length === 0) return []
       if (
         !isActive &&
         !isDeciding &&
@@ -121,144 +105,4 @@ export const partitionLinesPass: DrawPass = (context) => {
   })
   const isSame = from.partitionLines.length === to.partitionLines.length && from.lineup !== undefined
   return transformMarks(marks, { ...ORIGIN, opacity: isHealed ? 1 - share : isSame ? 1 : share })
-}
-
-/**
- * Returns the path of a message that does not travel along a column, or null if one of its ends is not on the stage.
- * Raft's messages take the arcs. A client's, and a proposal, travel beyond the ends of the rows, or to the side of a
- * close-up's members.
- */
-export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, context: DrawContext): Arc | null {
-  const grid = getLogGrid(context)
-  const { layout, cards, disc, size } = context
-  const [from, to] = [flight.from, flight.to].map((name) => layout.positions.get(name))
-  const keepOnStage = ({ x, y }: Point): Point => ({
-    x: clamp(x, glyph.width / 2 + 2, size.width - glyph.width / 2 - 2),
-    y,
-  })
-  const cell = grid?.boxOf(flight.from, flight.index)
-  // When a commit is featured, an ack swings from its entry toward the leader's row, and into its place in the leader's tally.
-  if (
-    (isFeatured(context, 'commit') || (showsWritesOnly(context) && context.has('quorum'))) &&
-    flight.type === 'MsgAppResp' &&
-    grid !== null &&
-    cell != null &&
-    to !== undefined
-  ) {
-    const { x, y } = boxCenter(cell)
-    const end = { x: measureTicks(grid).x, y }
-    const start = { x, y: y + (Math.sign(to.y - y) * cell.height) / 2 }
-    return { start, end, control: { x: end.x, y: y + Math.sign(to.y - y) * 0.8 * grid.layout.rowPitch } }
-  }
-  if (from !== undefined && to !== undefined && (flight.type !== 'MsgProp' || grid === null)) {
-    const arc = arcBetween(lineup, disc.radius, from, to)
-    const lift = ({ x, y }: Point): Point => ({ x, y: y - glyph.height / 4 })
-    if (lineup.isRow) return { ...arc, start: lift(arc.start), end: lift(arc.end) }
-    const shift = (point: Point): Point => keepOnStage({ x: point.x - glyph.width / 2, y: point.y })
-    const [start, end] = [shift(arc.start), shift(arc.end)]
-    // A quadratic curve reaches halfway to its control point.
-    const apex = keepOnStage(lerpPoint(arc.control, lerpPoint(arc.start, arc.end, 0.5), 0.5))
-    return { start, end, control: { x: 2 * Math.min(apex.x, start.x) - start.x, y: arc.control.y } }
-  }
-  const member = from ?? to
-  if (member === undefined || (flight.type === 'MsgProp' && (from === undefined || to === undefined)))
-    return null
-  if (grid === null) {
-    const [near, far] = lineup.isRow
-      ? [
-          { x: member.x, y: member.y - disc.radius - glyph.height / 2 },
-          { x: member.x < size.width / 2 ? size.width : 0, y: member.y - disc.radius - glyph.height / 2 },
-        ]
-      : [
-          { x: member.x - disc.radius - glyph.width / 2, y: member.y },
-          { x: 0, y: measureTopBar(context.reserved) + glyph.height },
-        ]
-    const [start, end] = [
-      keepOnStage(from === undefined ? far : near),
-      keepOnStage(from === undefined ? near : far),
-    ]
-    return { start, end, control: lerpPoint(start, end, 0.5) }
-  }
-  const pointOf = (name: string, center: Point | undefined): Point => {
-    if (center !== undefined) return keepOnStage({ x: grid.right + glyph.width / 2 + 4, y: center.y })
-    const card = cards.find(({ client }) => client === name)
-    return keepOnStage(
-      card === undefined
-        ? { x: size.width, y: member.y }
-        : { x: boxCenter(card.box).x, y: card.box.y - glyph.height / 2 },
-    )
-  }
-  const [start, end] = [pointOf(flight.from, from), pointOf(flight.to, to)]
-  return {
-    start,
-    end,
-    control: { x: Math.max(start.x, end.x), y: flight.type === 'MsgProp' ? (start.y + end.y) / 2 : member.y },
-  }
-}
-
-/** Returns whether a box touches a member's disc in the Logs view, where a message can be wider than the room for the arcs. */
-export function coversRowDisc({ x, y, width, height }: Box, { layout, disc }: DrawContext): boolean {
-  if (layout.logs === undefined) return false
-  return [...layout.positions.values()].some((center) => {
-    const nearest = { x: clamp(center.x, x, x + width), y: clamp(center.y, y, y + height) }
-    return distance(center, nearest) < disc.radius + STROKE.highlight
-  })
-}
-
-/**
- * Draws a vote request around the origin, as a ballot in the color of the candidate's last term. If there is room, it
- * says where the candidate's log ends. Returns null for any other message, in a list of writes, in the ring and beside a close-up.
- */
-export function voteRequestGlyph(
-  { id, type, index, logTerm }: Flight,
-  context: DrawContext,
-): { readonly marks: readonly Mark[]; readonly box: Box } | null {
-  const { layout, t } = context
-  if (
-    layout.lineup === undefined ||
-    context.inside !== undefined ||
-    showsWritesOnly(context) ||
-    (type !== 'MsgVote' && type !== 'MsgPreVote')
-  )
-    return null
-  const size = messageScale(context) * layout.minFontSize
-  const isPreVote = type === 'MsgPreVote'
-  const [text, note] = [t(isPreVote ? 'askPreVote' : 'askVote'), t('logEndsBrief', { index })]
-  const noteWidth = estimateTextWidth(note, layout.minFontSize, WEIGHT.medium)
-  const hasNote = layout.logs !== undefined && noteWidth <= layout.lineup.arcRoom
-  const width = Math.max(estimateTextWidth(text, size, WEIGHT.bold), hasNote ? noteWidth : 0)
-  const box = boxAround(ORIGIN, width + 0.8 * size, (hasNote ? 3.3 : 1.9) * size)
-  const item = {
-    kind: 'message',
-    message: id,
-    text: `${text} ${t('logEndsAt', { index })}`,
-    box,
-  } as const
-  const paint = {
-    fill: termFillColor(logTerm),
-    stroke: 'i1',
-    width: STROKE.regular,
-    dash: isPreVote ? DASH.short : [],
-    item,
-  } as const
-  return {
-    box,
-    marks: [
-      shapeMark(`message:${id}`, ballotPath(box, 7), paint),
-      textMark(`message:${id}:text`, text, {
-        y: (BASELINE_EMS - (hasNote ? 0.8 : 0)) * size,
-        size,
-        weight: WEIGHT.bold,
-      }),
-      ...(hasNote
-        ? [
-            textMark(`message:${id}:note`, note, {
-              y: 0.85 * size + BASELINE_EMS * layout.minFontSize,
-              size: layout.minFontSize,
-              weight: WEIGHT.medium,
-            }),
-          ]
-        : []),
-    ],
-  }
 }

@@ -85,10 +85,10 @@ function subjectGapMarks(grid: LogGrid, context: DrawContext): readonly Mark[] {
 }
 
 /** Returns how far the hold has come in which a voter in the spotlight compares two logs, from 0 to 1. At any other time it is 1. */
-export function votePhase({ emphasis, isStill, at, events, motion: { callout } }: DrawContext): number {
+export function votePhase({ style, at, events, motion: { callout } }: DrawContext): number {
   const isHeld = events.some((event) => event.kind === 'vote' && event.at === instantOf(at))
-  return emphasis.mode === 'spotlight' &&
-    !isStill &&
+  return style.decisions.dwells &&
+    !style.skipsTransitions &&
     isHeld &&
     callout?.compared !== undefined &&
     isMidInstant(at)

@@ -6,7 +6,6 @@ import { matchIndexOf, memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
-import { showsWritesOnly } from '../shared/emphasis.ts'
 import { hasClientEntry } from '../shared/entry-text.ts'
 import type { StageLayer } from '../../model/frames/layers.ts'
 import { clamp } from '../graphics/geometry.ts'
@@ -101,7 +100,7 @@ function findAckCount(leader: MemberView, context: DrawContext): Count | null {
   const index = isCommitted ? commit : isOldTerm ? onQuorum : Math.max(commit + 1, firstOwn)
   // A hidden entry is worth counting only if a write commits with it.
   const first = isCommitted ? (event?.from ?? commit) : commit + 1
-  if (showsWritesOnly(context) && !hasClientEntry(leader, first, index, context)) return null
+  if (context.style.listsWritesOnly && !hasClientEntry(leader, first, index, context)) return null
   const counts = countAcks(leader, index, context.world)
   const arrivals = counts
     .flatMap(({ pips }) => pips)

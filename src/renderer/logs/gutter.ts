@@ -1,20 +1,25 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
 import { termAtIndex } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../shared/callout.ts'
-import type { DrawContext, DrawPass, Motion } from '../shared/draw-context.ts'
-import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../graphics/geometry.ts'
+import {
+  calloutCardMarks,
+  calloutMarks,
+  calloutLineMarks,
+  measureMinCalloutWidth,
+  type OpenCallout,
+} from '../shared/callout.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
+import { boxAround, clamp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { votePhase } from './comparison.ts'
 import { CARD_MIN_FONT_SIZE, decisionCardLeft, LINE_HEIGHT, MIN_CARD_WIDTH } from '../layout/logs-layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
 import { getLogGrid, showsCommitIndex, showsProgress, type LogGrid } from './grid.ts'
 import { strikeMarks } from './overwritten.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
-import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
-
-type OpenCallout = NonNullable<Motion['callout']>
+import { STROKE } from '../graphics/measures.ts'
+import { getRequestRows } from '../passes/requests.ts'
 
 /** The width at which a card beside the rows has scale 1, and its largest scale. */
 const [USUAL_CARD_WIDTH, MAX_CARD_SCALE] = [230, 1.3]
@@ -47,8 +52,7 @@ function cardMarks(callout: OpenCallout, { layout }: LogGrid, context: DrawConte
   }
   const gutter = layout.isWritesOnly && hasQuorums ? overRows : layout.gutter
   if (gutter === null) return null
-  const hasFacts = callout.blocks.some(({ kind }) => kind === 'fact')
-  const least = MIN_CARD_WIDTH[hasQuorums ? 'quorums' : hasFacts ? 'facts' : 'numbers']
+  const least = measureMinCalloutWidth(callout)
   const fitting = isNarrow ? 1 : gutter.width / Math.max(least, USUAL_CARD_WIDTH)
   const scale = clamp(fitting, context.layout.minFontSize / CARD_MIN_FONT_SIZE, MAX_CARD_SCALE)
   const { marks, box: natural } = calloutMarks(callout, Math.max(least, gutter.width / scale))
@@ -67,41 +71,19 @@ function cardMarks(callout: OpenCallout, { layout }: LogGrid, context: DrawConte
   return calloutCardMarks(callout, contents, box, scale, { fill: 'bg1', stroke: 'l2' })
 }
 
-function summaryMarks(
-  callout: OpenCallout,
-  { layout: { footer, isWritesOnly } }: LogGrid,
-  context: DrawContext,
-): readonly Mark[] {
-  const box = { ...footer, height: LINE_HEIGHT - 2 }
+function summaryMarks(callout: OpenCallout, { layout }: LogGrid, context: DrawContext): readonly Mark[] {
   // A list of writes has no numbers to compare.
-  const text = summarizeCallout(isWritesOnly ? { ...callout, blocks: [] } : callout)
-  const size = clamp(
-    (box.width - 12) / estimateTextWidth(text, 1, WEIGHT.bold),
-    context.layout.minFontSize,
-    context.layout.minFontSize + 2.5,
-  )
-  return [
-    shapeMark(callout.key, boxPath(box, RADIUS.medium), {
-      fill: callout.tone,
-      item: { kind: 'callout', member: callout.member, text, box },
-    }),
-    textMark('callout:summary', truncateText(text, (box.width - 8) / 1.05, size), {
-      x: box.x + box.width / 2,
-      y: box.y + box.height / 2 + BASELINE_EMS * size,
-      size,
-      weight: WEIGHT.bold,
-      fill: 'on-term',
-      opacity: progressIn(CONTENTS_FADE_IN, callout.presence),
-    }),
-  ]
+  const blocks = layout.isWritesOnly ? [] : callout.blocks
+  const box = { ...layout.footer, height: LINE_HEIGHT - 2 }
+  return calloutLineMarks({ ...callout, blocks }, box, context.layout.minFontSize)
 }
 
-/** Explains the cells' states and the paper's markers, as far as there is room beside the clients' cards. */
+/** Explains the cells' states and the paper's markers, as far as there is room beside the request list. */
 export const legendPass: DrawPass = (context) => {
   const grid = getLogGrid(context)
   if (grid === null || grid.layout.gutter === null) return []
   const { footer, isNarrow } = grid.layout
-  const { t, cards, world } = context
+  const { t, world } = context
   const size = context.layout.minFontSize + 0.5
   const swatch = boxAround(ORIGIN, 16, 12)
   // A swatch has the color of the newest entry that it could stand for.
@@ -128,7 +110,7 @@ export const legendPass: DrawPass = (context) => {
   ]
   const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }
   const cardLeft = decisionCardLeft(grid.layout, context.layout.minFontSize)
-  const covers = isNarrow ? [] : [cardLeft, ...cards.map(({ box }) => box.x)]
+  const covers = isNarrow ? [] : [cardLeft, ...getRequestRows(context).map(({ box }) => box.x)]
   const end = Math.min(line.x + line.width, ...covers)
   let x = line.x + 12
   const marks = keys.flatMap(({ text, marks: symbol }, i) => {

@@ -7,7 +7,7 @@ import { matchIndexOf } from '../../model/frames/voter-sets.ts'
 import { labelObjectPut } from '../../model/stored-objects.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { DROP_MS, LANDING_MS } from '../shared/effects.ts'
-import type { DrawContext } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -25,12 +25,11 @@ import {
   listDrawnItems,
   shapeMark,
   termFillColor,
-  textBox,
   textMark,
   transformMarks,
   type Mark,
-  type TextMark,
   termLineColor,
+  withRole,
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
 import { findCutWall } from './cut-walls.ts'
@@ -38,6 +37,7 @@ import { getLogGrid, measureGap, type LogGrid, type LogGridRow } from './grid.ts
 import { isFeatured, termInAppend } from '../shared/emphasis.ts'
 import { afterHold } from '../../model/playhead-time.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { isBesidePicked, listVisibleFlights } from '../passes/messages.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
 const SNAPSHOT_SPREAD: Interval = { from: 0.8, to: 1 }
@@ -56,6 +56,29 @@ interface Cargo {
   readonly height: number
   /** The x of the dotted trail that it leaves, or null for none. */
   readonly trailX: number | null
+}
+
+/** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */
+export const transfersPass: DrawPass = (context) => {
+  const { callout } = context.motion
+  const snapshots = findSnapshotTransfers(context)
+  const taken: Box[] = []
+  return listVisibleFlights(context).flatMap((flight) => {
+    const marks = isBesidePicked(flight, context) ? [] : (transferMarks(flight, context) ?? [])
+    const box = listDrawnItems(marks).at(-1)?.box
+    if (
+      box === undefined ||
+      (context.style.skipsTransitions && taken.some((other) => overlapArea(box, other) > 0))
+    )
+      return []
+    taken.push(box)
+    // A decision or a snapshot has the stage to itself.
+    const hidden = Math.max(
+      callout !== null && flight.to !== callout.member ? callout.presence : 0,
+      ...(flight.type === 'MsgSnap' ? [] : snapshots.map(({ presence }) => presence)),
+    )
+    return transformMarks(withRole('message', marks), { x: 0, y: 0, opacity: 1 - hidden })
+  })
 }
 
 /** Returns the snapshots in transit. `presence` rises to 1 after one leaves, and falls to 0 after it arrives. */
@@ -139,8 +162,9 @@ export function transferMarks(flight: Flight, context: DrawContext): readonly Ma
 }
 
 /** Returns whether a message rests beside its receiver's row, as it does in a still picture, so that it covers no entries. */
-function isParked({ type, dropped, arrivesAt }: Flight, { isStill, emphasis, at }: DrawContext): boolean {
-  const rests = type === 'MsgApp' ? isStill : isStill && emphasis.mode === 'outline' && !emphasis.isWritesOnly
+function isParked({ type, dropped, arrivesAt }: Flight, { style, at }: DrawContext): boolean {
+  const { parked } = style.messages
+  const rests = parked === 'all' || (parked === 'appends' && type === 'MsgApp')
   return rests && dropped === null && at < arrivesAt
 }
 
@@ -202,19 +226,6 @@ function trailMarks(
   const d = stretches.map(([from, to]) => `M0 ${formatCoord(from)}V${formatCoord(to)}`).join('')
   const paint = { stroke: 'i2', width: STROKE.regular, dash: DASH.dotted, opacity: 0.6 } as const
   return [shapeMark(`message:${id}:trail`, d, { ...paint, x: trailX })]
-}
-
-/** Removes the text that messages cover in a still picture, so that no letters peek out from under them. */
-export function hideTextUnderMessages(marks: readonly Mark[]): readonly Mark[] {
-  const covers = marks.flatMap((mark) =>
-    mark.kind === 'shape' && (mark.item?.kind === 'token' || mark.item?.kind === 'message')
-      ? listDrawnItems([mark])
-      : [],
-  )
-  const isCovered = (text: TextMark): boolean =>
-    !text.roles.includes('message') &&
-    covers.some(({ box }) => box.height > 16 && overlapArea(textBox(text), box) > 0)
-  return marks.filter((mark) => mark.kind !== 'text' || !isCovered(mark))
 }
 
 /** Returns the y at which a message ends: its receiver's row, or short of it if it is dropped. */
@@ -305,7 +316,7 @@ function appendCargo(
     if (isProbe) return { marks, height, trailX: boxCenter(pill(flight.index, flight.index)).x }
     if (flight.commit <= follower.commit && context.at < flightEnd(flight)) return null
     if (context.at >= flightEnd(flight) && context.motion.of(follower.name).commits.length === 0) return null
-    if (context.emphasis.messages !== null) {
+    if (!context.style.messages.hasRoutine) {
       // This message matters only to a commit. It is then named, on the way to the followers that have the entry.
       if (!isFeatured(context, 'commit') || matchIndexOf(leader, follower.name) < flight.commit) return null
       const [box, text] = [pill(flight.commit, flight.commit), t('commitIndex', { index: flight.commit })]

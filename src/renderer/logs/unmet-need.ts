@@ -43,7 +43,8 @@ function findUnmetNeed({ rows }: LogGrid, context: DrawContext): UnmetNeed | nul
   )
   // A story's subject asks as soon as it is back. Any other member asks while playback holds for the transfer.
   const askedAt = subject.name === context.emphasis.subject ? started?.at : flight?.sent.at
-  const progress = askedAt === undefined || context.isStill ? 1 : clamp(context.age(askedAt) / NEED_MS)
+  const progress =
+    askedAt === undefined || context.style.skipsTransitions ? 1 : clamp(context.age(askedAt) / NEED_MS)
   return {
     subject: subject.name,
     leader: leader.name,

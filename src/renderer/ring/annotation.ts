@@ -1,8 +1,9 @@
+import { least } from 'd3'
+
 import type { AnnotatedPart, CalloutTarget } from '../../model/frames/layers.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import { isNarrowStage, isFeatured } from '../shared/emphasis.ts'
-import { crownBox } from '../layout/disc.ts'
-import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
+import { crownBox } from '../layout/seat.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -10,21 +11,19 @@ import {
   clamp,
   distance,
   inflateBox,
-  lerpPoint,
   lineBetween,
   linePath,
   nearestPointInBox,
-  pointToward,
   polarToPoint,
   type Box,
 } from '../graphics/geometry.ts'
 import { listDrawnItems, shapeMark, textBox, textMark, type DrawnItem, type Mark } from '../graphics/mark.ts'
-import { outerRimPoint } from '../layout/place-box.ts'
-import { placeBoxCached } from '../shared/placement.ts'
-import { estimateTextWidth } from '../graphics/text-width.ts'
-import { isLosingQuorum } from './timers.ts'
-import { takenBoxes } from './overlays.ts'
-import { FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { placeBox } from '../layout/place-box.ts'
+import { estimateTextWidth, BASELINE_EMS, truncateText } from '../graphics/text-width.ts'
+import { isLosingQuorum } from '../passes/timers.ts'
+import { FONT_SIZE, STROKE, WEIGHT, RADIUS } from '../graphics/measures.ts'
+import { placeInColumn } from '../layout/homes.ts'
+import type { Name } from '../../model/name.ts'
 
 /** The catalog key of each annotation. The first line of its text is the term, and the rest explains it. */
 const ANNOTATIONS = {
@@ -42,74 +41,113 @@ const ANNOTATIONS = {
   check: 'explainCheck',
 } as const satisfies Record<Exclude<AnnotatedPart, 'row'>, string>
 
-/** Points at the part of the picture that a story introduces, and names it. Left out if there is no room. */
-export const annotationPass: DrawPass = (context, below) => {
-  const { emphasis, glide, world, t } = context
-  // On a narrow stage, the label would lie in the heartbeats' way.
-  const explainsReset =
-    isFeatured(context, 'timer-resets') && context.draws('MsgHeartbeat') && !isNarrowStage(context)
-  const target = explainsReset ? 'timer' : (emphasis.explains ?? emphasis.named)
+/** A story's note: a term, a line that explains it, and the part of the picture that it names. */
+interface Note {
+  readonly title: string
+  readonly explanation: string
+  /** The part, on each member that has it. */
+  readonly subjects: readonly { readonly member: Name; readonly box: Box }[]
+}
+
+/** Draws the note on the part of the picture that a story introduces. Empty if there is none. */
+export function noteMarks(context: DrawContext, below: readonly Mark[]): readonly Mark[] {
+  const { emphasis, glide, world, style, t } = context
+  const target = style.notes.explainsResets ? 'timer' : (emphasis.explains ?? emphasis.named)
   if (target === null || !(target in ANNOTATIONS) || glide.share < 1) return []
   const [title = '', explanation = ''] = t(ANNOTATIONS[target as keyof typeof ANNOTATIONS]).split('\n')
   const items = listDrawnItems(below)
-  const messages = items.flatMap(({ kind, box }) =>
-    context.isStill && (kind === 'token' || kind === 'message') ? box : [],
-  )
-  const taken = [...takenBoxes(context, below), ...messages]
+  const subjects = world.members.flatMap((member) => {
+    const isShown =
+      member.status === 'running' && !isRemovedMember(member) && glide.to.positions.has(member.name)
+    const box = isShown ? findSubject(target, member, context, items, below) : undefined
+    return box === undefined ? [] : { member: member.name, box }
+  })
+  // Heartbeats come and go, and their note stays.
+  if (subjects.length === 0 && target !== 'heartbeat') return []
+  const note = { title, explanation, subjects }
+  const { card, requests } = glide.to.homes
+  if (card !== undefined) return homeMarks(note, card, context)
+  const floating = style.notes.mayFloat && target !== 'heartbeat' ? floatingMarks(note, context) : []
+  const line = requests.at(-1)
+  return floating.length > 0 || line === undefined ? floating : homeMarks(note, line, context)
+}
+
+/** Draws a note in the card place or in a line of the strip, and outlines the nearest part that it names. */
+function homeMarks({ title, explanation, subjects }: Note, home: Box, context: DrawContext): readonly Mark[] {
+  const { homes, minFontSize } = context.glide.to
+  const isCard = home === homes.card
+  const size = isCard ? Math.max(FONT_SIZE.label, minFontSize) : Math.max(FONT_SIZE.note, minFontSize)
+  const box = isCard ? placeInColumn(homes, home, home.width, 4.6 * size) : home
+  const { x, y } = boxCenter(box)
+  const subject = least(subjects, (one) => distance(boxCenter(one.box), { x, y }))?.box
+  const frame = { stroke: 'i1', width: STROKE.regular } as const
+  const line = truncateText(`${title}: ${explanation}`, (box.width - size) / 1.05, size)
+  const texts = isCard
+    ? [
+        textMark('annotation:title', title, {
+          x,
+          y: y - 0.25 * size,
+          size: 1.25 * size,
+          weight: WEIGHT.bold,
+        }),
+        textMark('annotation:text', explanation, { x, y: y + 1.25 * size, size, fill: 'i2' }),
+      ]
+    : [textMark('annotation:title', line, { x, y: y + BASELINE_EMS * size, size, weight: WEIGHT.medium })]
+  return [
+    ...(subject === undefined
+      ? []
+      : [
+          shapeMark('annotation:subject', boxPath(inflateBox(subject, 4), RADIUS.card), {
+            ...frame,
+            width: STROKE.highlight,
+          }),
+        ]),
+    shapeMark('annotation', boxPath(box, isCard ? RADIUS.card : RADIUS.large), {
+      ...frame,
+      fill: 'bg2',
+      roles: ['card'],
+      item: { kind: 'annotation', text: `${title}\n${explanation}`, box },
+    }),
+    ...texts,
+  ]
+}
+
+/** Draws a note beside the part that it names, with a line to it. Empty if it would cover anything. */
+function floatingMarks({ title, explanation, subjects }: Note, { glide }: DrawContext): readonly Mark[] {
   const size = clamp(13 * glide.to.k, 14, 20)
-  const members = world.members.filter((one) => one.status === 'running' && !isRemovedMember(one))
-  const variants =
-    emphasis.explains === undefined && !explainsReset ? [[title]] : [[title, explanation], [title]]
-  for (const lines of variants) {
-    const width = Math.ceil(
-      Math.max(
-        estimateTextWidth(title, size, WEIGHT.bold),
-        estimateTextWidth(lines[1] ?? '', FONT_SIZE.body),
-      ),
-    )
-    const height = Math.ceil(1.3 * size + 18 * (lines.length - 1))
-    const places = members.flatMap((member) => {
-      const center = context.layout.positions.get(member.name)
-      const subject = center && findSubject(target, member, context, items, below)
-      if (center === undefined || subject === undefined) return []
-      const rim = outerRimPoint(glide.to, member.name)
-      const reach = context.disc.radius + 0.45 * width + 24
-      const { x, y } = boxCenter(subject)
-      const isInside = target !== 'heartbeat' && distance({ x, y }, center) < 0.8 * context.disc.radius
-      const sides = isInside ? [-1, 1].map((side) => ({ x: center.x + side * reach, y })) : []
-      // A heartbeat moves, so its annotation stays by the middle of its link.
-      const midway = lerpPoint(center, context.layout.positions.get(member.lead ?? '') ?? center, 0.5)
-      const anchor = target === 'heartbeat' ? midway : { x, y }
-      const isOutside = target === 'votes' || target === 'crown' || target === 'heartbeat'
-      return [isOutside ? anchor : pointToward(center, rim, reach), ...sides].flatMap((near) => {
-        const { box, isFree } = placeBoxCached(glide.to, { width, height, near, taken })
-        const length = distance(boxCenter(box), anchor)
-        // A line from above or below would cross the member's name or its other rows.
-        const slant = isInside ? 4 * Math.abs(boxCenter(box).y - y) : 0
-        return isFree ? { box, subject, cost: length + slant } : []
-      })
+  const width = Math.ceil(
+    Math.max(estimateTextWidth(title, size, WEIGHT.bold), estimateTextWidth(explanation, FONT_SIZE.body)),
+  )
+  const height = Math.ceil(1.3 * size + 18)
+  const places = subjects.flatMap(({ member, box: subject }) => {
+    const near = boxCenter(subject)
+    const { box, isFree } = placeBox(glide.to, {
+      width: width + 24,
+      height: height + 8,
+      near,
+      spare: [member],
     })
-    const [best] = places.sort((a, b) => a.cost - b.cost)
-    if (best === undefined) continue
-    const { box, subject } = best
-    const from = nearestPointInBox(inflateBox(box, 4), boxCenter(subject))
-    const { x } = boxCenter(box)
-    return [
-      shapeMark('annotation', boxPath(box), { item: { kind: 'annotation', text: lines.join('\n'), box } }),
-      shapeMark('annotation:line', linePath(lineBetween(from, nearestPointInBox(subject, from))), {
-        stroke: 'i1',
-        width: STROKE.regular,
-        round: true,
-      }),
-      textMark('annotation:title', title, { x, y: box.y + size, size, weight: WEIGHT.bold, halo: 'bg0' }),
-      ...lines
-        .slice(1)
-        .map((line) =>
-          textMark('annotation:text', line, { x, y: box.y + height - 4, fill: 'i2', halo: 'bg0' }),
-        ),
-    ]
-  }
-  return []
+    // A line from above or below would cross the member's name or its other rows.
+    const cost = distance(boxCenter(box), near) + 2 * Math.abs(boxCenter(box).y - near.y)
+    return isFree ? { box: boxAround(boxCenter(box), width, height), subject, cost } : []
+  })
+  const best = least(places, ({ cost }) => cost)
+  if (best === undefined) return []
+  const { box, subject } = best
+  const from = nearestPointInBox(inflateBox(box, 4), boxCenter(subject))
+  const { x } = boxCenter(box)
+  return [
+    shapeMark('annotation', boxPath(box), {
+      item: { kind: 'annotation', text: `${title}\n${explanation}`, box },
+    }),
+    shapeMark('annotation:line', linePath(lineBetween(from, nearestPointInBox(subject, from))), {
+      stroke: 'i1',
+      width: STROKE.regular,
+      round: true,
+    }),
+    textMark('annotation:title', title, { x, y: box.y + size, size, weight: WEIGHT.bold, halo: 'bg0' }),
+    textMark('annotation:text', explanation, { x, y: box.y + height - 4, fill: 'i2', halo: 'bg0' }),
+  ]
 }
 
 /** Returns the box of the part of a member that an annotation points to, or undefined if the member does not show it. */
@@ -129,7 +167,7 @@ function findSubject(
       ({ kind, entry }) =>
         kind === 'entry' && entry !== undefined && entry.index > after && entry.index <= upTo,
     )?.box
-  const ring = onDisc(boxAround(polarToPoint(disc.timer.radius, 50), 4, 4))
+  const ring = onDisc(boxAround(polarToPoint(disc.timer.radius, 90), disc.timer.width, 2 * disc.timer.width))
   switch (target) {
     case 'list':
     case 'log':

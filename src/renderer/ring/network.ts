@@ -1,18 +1,20 @@
 import type { Name } from '../../model/name.ts'
 import { isNetworkLinkUp } from '../../model/frames/reachability.ts'
-import { isRemovedMember } from '../../model/frames/world.ts'
+import { isRemovedMember, flightEnd } from '../../model/frames/world.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
-import { lerpPoint, curvePath } from '../graphics/geometry.ts'
-import type { StageLayout } from '../layout/layout.ts'
-import { shapeMark, type Mark } from '../graphics/mark.ts'
+import { lerpPoint, curvePath, lineBetween, linePath } from '../graphics/geometry.ts'
+import { shapeMark, type Mark, termFillColor } from '../graphics/mark.ts'
 import { DASH, STROKE } from '../graphics/measures.ts'
 import { cutMark } from '../shared/glyphs.ts'
+import { lineAxis } from '../layout/walls.ts'
+import { getLinkMessages } from '../passes/messages.ts'
+import { afterHold } from '../../model/playhead-time.ts'
 
 /** Draws the links between members. Members in a row get only the links to their neighbors. */
 export const linksPass: DrawPass = (context) => context.reuse('links', () => linkMarks(context))
 
-function linkMarks({ layout, world, has, emphasis, slash }: DrawContext): readonly Mark[] {
-  const isRow = emphasis.arrangement === 'row' && lineAxis(layout) !== null
+function linkMarks({ layout, world, has, emphasis, style, slash }: DrawContext): readonly Mark[] {
+  const isRow = style.network.linksNeighbors && lineAxis([...layout.positions.values()]) !== null
   if (!has('link') && !isRow) return []
   const links = slash == null ? world.links : { ...world.links, groups: slash.sides }
   const removed = world.members.filter(isRemovedMember).map(({ name }) => name)
@@ -22,18 +24,12 @@ function linkMarks({ layout, world, has, emphasis, slash }: DrawContext): readon
     seats.slice(i + 1, isRow ? i + 2 : undefined).flatMap(([b, to]) => {
       const isUp = isNetworkLinkUp(links, a, b) && isNetworkLinkUp(links, b, a)
       const isCut = world.links.cuts.some((cut) => [a, b].includes(cut.from) && [a, b].includes(cut.to))
-      const isSubject = emphasis.parts.includes('cuts') ? !isUp : isCut && emphasis.arrangement !== undefined
+      const isSubject = emphasis.parts.includes('cuts') ? !isUp : isCut && style.network.hasBoldLinks
       const control = lerpPoint(from, to, 0.5)
       const opacity = Math.min(presence(a), presence(b))
       if (opacity <= 0) return []
       const link = shapeMark(`link:${a}:${b}`, curvePath(from, control, to), {
-        stroke: !isUp
-          ? 'bad'
-          : isRow
-            ? 'l3'
-            : emphasis.arrangement !== undefined && seats.length <= 3
-              ? 'l2'
-              : 'l1',
+        stroke: !isUp ? 'bad' : isRow ? 'l3' : style.network.hasBoldLinks && seats.length <= 3 ? 'l2' : 'l1',
         width: isRow || isSubject ? STROKE.highlight : isUp ? 1 : STROKE.thin,
         dash: isUp ? [] : DASH.regular,
         opacity,
@@ -47,9 +43,28 @@ function linkMarks({ layout, world, has, emphasis, slash }: DrawContext): readon
   )
 }
 
-/** Returns the axis along which all members lie, or null if they are not in one row or column. */
-export function lineAxis({ positions }: StageLayout): 'x' | 'y' | null {
-  const isConstant = (axis: 'x' | 'y'): boolean =>
-    new Set([...positions.values()].map((at) => at[axis])).size === 1
-  return isConstant('y') ? 'x' : isConstant('x') ? 'y' : null
+/** Colors the link under each message that is more than a dot. Discs are painted over it. */
+export const routesPass: DrawPass = (context) => {
+  const routes = new Map<string, Mark>()
+  for (const { flight, style } of getLinkMessages(context)) {
+    const [from, to] = [flight.from, flight.to].map((end) => context.layout.positions.get(end))
+    if (
+      from === undefined ||
+      to === undefined ||
+      flight.dropped !== null ||
+      context.at >= flightEnd(flight) ||
+      context.at < afterHold(flight.sent.at) ||
+      (style.shape === 'dot' && context.has('link'))
+    )
+      continue
+    const id = `route:${[flight.from, flight.to].sort().join(':')}`
+    routes.set(
+      id,
+      shapeMark(id, linePath(lineBetween(from, to)), {
+        stroke: context.has('term') ? termFillColor(flight.term) : 'l2',
+        width: STROKE.strong,
+      }),
+    )
+  }
+  return [...routes.values()]
 }

@@ -1,24 +1,14 @@
 /** The quorum as a card: a seat for each voter, how many of them are needed, and how many more may fail. */
-import { easeBackOut, easeCubicIn, easeCubicInOut, interpolateObject, max, mean, sum } from 'd3'
+import { easeCubicInOut, interpolateObject, max, sum } from 'd3'
 
 import { quorumSize } from '../../base/quorum.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import {
-  boxAround,
-  boxCenter,
-  boxPath,
-  clamp,
-  inflateBox,
-  lerp,
-  ORIGIN,
-  type Box,
-} from '../graphics/geometry.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
-import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import { isFeatured } from '../shared/emphasis.ts'
-import { placeBoxCached } from '../shared/placement.ts'
 import {
   quorumBarWidth,
   quorumCellOffset,
@@ -28,25 +18,15 @@ import {
   type SeatState,
 } from '../shared/quorum-bar.ts'
 import { fitNames } from '../shared/fit-names.ts'
-import { takenBoxes } from './overlays.ts'
+import { placeInColumn } from '../layout/homes.ts'
 
 /** The phases of a change: a card opens, a seat comes or goes, and then the line moves. */
 const OPEN: Interval = { from: 0, to: 0.08 }
 const SEAT_CHANGE: Interval = { from: 0.06, to: 0.18 }
 const LINE_MOVE: Interval = { from: 0.18, to: 0.3 }
 const CLOSE: Interval = { from: 0.94, to: 1 }
-/** The part of a change for which a card between the members waits, until they have moved. */
-const GLIDE_SHARE = 0.19
-
-/** The sizes to try for a card between the members, in multiples of the minimum font size. */
-const CARD_EMS = [
-  [22, 12],
-  [17, 9.5],
-  [13, 7.5],
-  [10, 6.4],
-] as const
 /** A card's greatest height, as a share of its width. */
-const MAX_ASPECT = 0.47
+const MAX_ASPECT = 0.54
 /** Seats keep their size up to this many voters. */
 const MIN_SEATS = 6
 
@@ -68,50 +48,88 @@ interface QuorumCard {
   readonly isHypothetical?: true
 }
 
-/** Draws the card beside the ring if it is featured. Otherwise it opens when the voters change, where it covers no member. */
-export const quorumCardPass: DrawPass = (context, below) => {
-  const { motion, glide, has, hidesHints } = context
+/** Draws the quorum while it is featured, and for a moment when the voters change. Empty at any other time. */
+export function quorumMarks(context: DrawContext): readonly Mark[] {
+  const { world, motion, glide, has, hidesHints } = context
+  const { homes } = glide.to
   // A joint configuration has two quorums, which one row cannot show.
-  if (context.world.cluster.joint !== null) return []
-  // A callout has its own seats, and may need the room.
-  const opacity = 1 - (motion.callout?.presence ?? 0)
-  const area = glide.to.quorumCard
-  if (area !== undefined) {
-    // It fades in as the ring makes room.
-    const presence = glide.from.quorumCard === undefined ? glide.share : 1
-    return transformMarks(featuredMarks(inflateBox(area, -4), context), {
+  if (world.cluster.joint !== null) return []
+  const column =
+    homes.card &&
+    placeInColumn(homes, homes.card, homes.card.width, Math.min(homes.card.height, 1.1 * homes.card.width))
+  const area = homes.quorum ?? column
+  if (area !== undefined && isFeatured(context, 'quorum'))
+    // A strip fades in as the ring makes room.
+    return transformMarks(featuredMarks(area, area === column, context), {
       ...ORIGIN,
-      opacity: opacity * presence,
+      opacity: area === column || glide.from.homes.quorum !== undefined ? 1 : glide.share,
     })
-  }
-  const progress = motion.quorumChange?.progress ?? 0
-  if (progress <= GLIDE_SHARE || !has('quorum') || hidesHints === true) return []
-  const { positions, minFontSize } = glide.to
-  const centers = [...positions.values()]
-  const near = { x: mean(centers, ({ x }) => x) ?? 0, y: mean(centers, ({ y }) => y) ?? 0 }
-  const request = { near, taken: takenBoxes(context, below), spare: [...positions.keys()], clearance: 2 }
-  const scale =
-    easeBackOut(progressIn(OPEN, progress - GLIDE_SHARE)) * (1 - easeCubicIn(progressIn(CLOSE, progress)))
-  for (const [widthEms, heightEms] of CARD_EMS) {
-    const size = { width: widthEms * minFontSize, height: heightEms * minFontSize }
-    const { box, isFree } = placeBoxCached(glide.to, { ...request, ...size })
-    if (!isFree) continue
-    const marks = cardMarks('seats', describeQuorum(context, progress - GLIDE_SHARE), box, context)
-    return transformMarks(marks, { ...boxCenter(box), scale, opacity })
-  }
-  return []
+  const progress = motion.quorumChange?.progress
+  const line = homes.requests.at(-1)
+  if (progress === undefined || line === undefined || !has('quorum') || hidesHints === true) return []
+  const card = describeQuorum(context, progress)
+  const opacity = progressIn(OPEN, progress) * (1 - progressIn(CLOSE, progress))
+  if (homes.card === undefined)
+    return transformMarks(lineMarks(card, line, context), { ...boxCenter(line), opacity })
+  const box = placeInColumn(
+    homes,
+    homes.card,
+    homes.card.width,
+    Math.min(homes.card.height, MAX_ASPECT * homes.card.width),
+  )
+  return transformMarks(cardMarks('seats', card, box, context), { ...boxCenter(box), opacity })
+}
+
+/** Draws the seats and the quorum in one line of the strip, around the origin. */
+function lineMarks(
+  { titles, seats, quorum, quorumText }: QuorumCard,
+  { width, height }: Box,
+  { world, colorTerm, layout: { minFontSize: size } }: DrawContext,
+): readonly Mark[] {
+  const box = boxAround(ORIGIN, width, height)
+  const side = Math.min(0.58 * height, (0.4 * width) / quorumBarWidth(seats.length, 1))
+  const left = { x: box.x + side / 2, y: 0 }
+  const room = width - quorumBarWidth(seats.length, side) - 1.5 * side
+  const texts = titles.map((title) => `${title}, ${quorumText}`)
+  const text = texts.find((one) => estimateTextWidth(one, size, WEIGHT.bold) <= room) ?? quorumText
+  return [
+    shapeMark('seats', boxPath(box, RADIUS.large), {
+      fill: 'bg2',
+      stroke: 'l3',
+      roles: ['card'],
+      item: { kind: 'annotation', text: texts.at(-1) ?? '', box },
+    }),
+    ...seats.flatMap((seat, i) =>
+      transformMarks(seatMarks(`seats:${i}`, seat.state, ORIGIN, side, colorTerm(world.cluster.term)), {
+        x: left.x + measureSeatOffset(seat, seats, quorum, side),
+        y: 0,
+        scale: seat.presence,
+      }),
+    ),
+    quorumLineMark('seats:line', quorum, left, side),
+    textMark('seats:title', text, {
+      x: -box.x - side / 2,
+      y: BASELINE_EMS * size,
+      size,
+      weight: WEIGHT.bold,
+      anchor: 'end',
+    }),
+  ]
+}
+
+function measureSeatOffset(seat: Seat, seats: readonly Seat[], quorum: number, side: number): number {
+  return quorumCellOffset({ quorum }, countSeatsBefore(seat, seats) - (1 - seat.presence) / 2, side)
 }
 
 /** Draws the featured card. While a voter is down and another would raise the quorum, a second card can warn of that. */
-function featuredMarks(area: Box, context: DrawContext): readonly Mark[] {
+function featuredMarks(area: Box, isInColumn: boolean, context: DrawContext): readonly Mark[] {
   const { t, motion } = context
-  const isBeside = area.x > area.y
-  const width = (isBeside ? 0.92 : 1) * area.width
+  const { width } = area
   const whole = boxAround(boxCenter(area), width, Math.min(area.height, MAX_ASPECT * width))
   const half = (side: number): Box => {
     const { x, y } = boxCenter(area)
     const height = Math.min(whole.height, area.height / 2 - 4)
-    return isBeside
+    return isInColumn
       ? boxAround({ x, y: y + side * (height / 2 + 4) }, width, height)
       : boxAround({ x: x + side * (width / 4 + 1), y }, width / 2 - 2, whole.height)
   }
@@ -188,7 +206,7 @@ function cardMarks(
   { t, world, colorTerm, shorten, layout: { minFontSize } }: DrawContext,
 ): readonly Mark[] {
   const box = boxAround(ORIGIN, width, height)
-  const size = Math.max(minFontSize, Math.min(height / 9, width / 15))
+  const size = Math.max(minFontSize, Math.min(height / 9, width / 17))
   const count = sum(seats, ({ presence }) => presence)
   const side = Math.min(
     Math.max(0.8 * size, (height - 4.6 * size) / 1.6),
@@ -226,13 +244,13 @@ function cardMarks(
       stroke: isCritical ? 'bad' : 'l3',
       width: STROKE.regular,
       dash: isHypothetical ? DASH.long : [],
+      roles: ['card'],
       item: { kind: 'annotation', text: `${titles.at(-1)}, ${quorumText}, ${verdict}`, box },
     }),
     shapeMark(`${id}:footer`, boxPath(footer, RADIUS.large), { fill: isCritical ? 'bad-fill' : 'bg3' }),
     textMark(`${id}:title`, title, { y: top - 0.4 * size, size, weight: WEIGHT.bold }),
     ...seats.flatMap((seat, i) => {
-      const x =
-        left.x + quorumCellOffset({ quorum }, countSeatsBefore(seat, seats) - (1 - seat.presence) / 2, side)
+      const x = left.x + measureSeatOffset(seat, seats, quorum, side)
       const marks = seatMarks(`${id}:${i}`, seat.state, ORIGIN, side, term, {
         name: labelOf(seat.name),
         minFontSize,

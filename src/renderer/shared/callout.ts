@@ -2,7 +2,7 @@ import { fitNames } from './fit-names.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { boxPath, type Box } from '../graphics/geometry.ts'
+import { boxPath, type Box, clamp } from '../graphics/geometry.ts'
 import {
   shapeMark,
   textMark,
@@ -12,8 +12,9 @@ import {
   type ColorToken,
 } from '../graphics/mark.ts'
 import { quorumBarMarks, quorumBarWidth, type QuorumBar } from './quorum-bar.ts'
-import { estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
+import { estimateTextWidth, truncateText, wrapText, BASELINE_EMS } from '../graphics/text-width.ts'
 import { FONT_SIZE, RADIUS, WEIGHT } from '../graphics/measures.ts'
+import { MIN_CARD_WIDTH } from '../layout/logs-layout.ts'
 
 /** A decision as its member sees it: a question, the things that it compared, and the answer. */
 export interface Callout {
@@ -31,6 +32,12 @@ export interface Callout {
   /** Red for a refusal or a loss, and otherwise the term's color. */
   readonly tone: ColorToken
   readonly compared?: Comparison
+}
+
+/** A callout on the stage. `presence` runs from 0 to 1 as it opens. */
+export interface OpenCallout extends Callout {
+  readonly key: string
+  readonly presence: number
 }
 
 /** A place in a member's log. It may lie beyond the log's end. */
@@ -75,10 +82,16 @@ export type CalloutBlock =
     }
 
 /** The part of a callout's opening in which its contents fade in. The text that it covers has faded out by then. */
-export const CONTENTS_FADE_IN: Interval = { from: 0.5, to: 1 }
+const CONTENTS_FADE_IN: Interval = { from: 0.5, to: 1 }
 
 /** Sizes in pixels at scale 1. */
 const [WIDTH, PAD, FONT, ROW_HEIGHT] = [296, 16, 14, 23]
+
+/** Returns the narrowest width in pixels at which a callout can be laid out. */
+export function measureMinCalloutWidth({ blocks }: Callout): number {
+  const has = (kind: CalloutBlock['kind']): boolean => blocks.some((block) => block.kind === kind)
+  return MIN_CARD_WIDTH[has('quorum') ? 'quorums' : has('fact') ? 'facts' : 'numbers']
+}
 
 /** Draws a callout's contents with its top left corner at the origin, `width` pixels wide, and returns them with their size. */
 export function calloutMarks(
@@ -131,15 +144,19 @@ export function calloutMarks(
 
 /** Draws an open callout's card in `box`, with the `contents` from `calloutMarks` at `scale`. */
 export function calloutCardMarks(
-  { key, member, presence }: { readonly key: string; readonly member: Name; readonly presence: number },
+  { key, member, presence }: OpenCallout,
   contents: readonly Mark[],
   box: Box,
   scale: number,
-  paint: Partial<Pick<ShapeMark, 'fill' | 'stroke'>>,
+  paint: Partial<Pick<ShapeMark, 'fill' | 'stroke' | 'width'>>,
 ): readonly Mark[] {
   const text = contents.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ')
   return [
-    shapeMark(key, boxPath(box, RADIUS.card), { ...paint, item: { kind: 'callout', member, text, box } }),
+    shapeMark(key, boxPath(box, RADIUS.card), {
+      ...paint,
+      roles: ['card'],
+      item: { kind: 'callout', member, text, box },
+    }),
     ...transformMarks(contents, {
       x: box.x,
       y: box.y,
@@ -219,9 +236,35 @@ function numbersMarks(
   ]
 }
 
-/** Returns a callout in one line: the figure that decides, and the verdict. */
-export function summarizeCallout({ member, blocks, verdict }: Callout): string {
+/** Draws an open callout in one line that fills `box`: the figure that decides, and the verdict. */
+export function calloutLineMarks(
+  { key, member, blocks, verdict, tone, presence }: OpenCallout,
+  box: Box,
+  minFontSize: number,
+): readonly Mark[] {
   const row = blocks.find((block) => block.kind === 'numbers')?.rows.at(-1)
-  if (row !== undefined) return `${row.label} ${row.values.join(` ${row.sign} `)} · ${verdict}`
-  return `${member} · ${verdict}`
+  const texts = [
+    ...(row === undefined
+      ? []
+      : [`${member} · ${row.label} ${row.values.join(` ${row.sign} `)} · ${verdict}`]),
+    `${member} · ${verdict}`,
+  ]
+  const sizeOf = (text: string): number => (box.width - 12) / estimateTextWidth(text, 1, WEIGHT.bold)
+  const text = texts.find((one) => sizeOf(one) >= minFontSize) ?? texts.at(-1) ?? ''
+  const size = clamp(sizeOf(text), minFontSize, minFontSize + 2.5)
+  return [
+    shapeMark(key, boxPath(box, RADIUS.medium), {
+      fill: tone,
+      roles: ['card'],
+      item: { kind: 'callout', member, text, box },
+    }),
+    textMark('callout:summary', truncateText(text, (box.width - 8) / 1.05, size), {
+      x: box.x + box.width / 2,
+      y: box.y + box.height / 2 + BASELINE_EMS * size,
+      size,
+      weight: WEIGHT.bold,
+      fill: 'on-term',
+      opacity: progressIn(CONTENTS_FADE_IN, presence),
+    }),
+  ]
 }

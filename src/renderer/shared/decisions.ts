@@ -9,7 +9,6 @@ import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { World } from '../../model/frames/world.ts'
 import type { Callout, CalloutBlock } from './callout.ts'
 import type { DrawInputs } from './draw-context.ts'
-import { showsWritesOnly } from './emphasis.ts'
 import { createUnnamedCount } from './quorum-bar.ts'
 import { termLineColor } from '../graphics/mark.ts'
 
@@ -18,10 +17,10 @@ import { termLineColor } from '../graphics/mark.ts'
  * explains a granted one.
  */
 export function voteCallout(event: TraceEventOf<'vote'>, context: DrawInputs): Callout | undefined {
-  const { t, world, logs, shorten } = context
+  const { t, world, style, shorten } = context
   const { member, candidate, own, theirs, reason, pre } = event
-  const isBrief = showsWritesOnly(context)
-  if (reason === null && (logs === undefined || isBrief || member === candidate)) return undefined
+  const isBrief = style.listsWritesOnly
+  if (reason === null && (!style.decisions.isBesideLogs || isBrief || member === candidate)) return undefined
   const rejected = reason === 'in-lease' ? 'requestIgnored' : pre ? 'preVoteRejected' : 'voteRejected'
   const isStale = isLogBehind(theirs, own)
   const granted = isStale ? 'grantedUnchecked' : pre ? 'preVoteGranted' : 'voteGranted'
@@ -115,11 +114,11 @@ function findNextProbe({ leader, prev, hint }: TraceEventOf<'append-rejected'>, 
 /** Explains why a leader sends a snapshot instead of entries (Raft paper, §7). The Logs view shows this on its rows. */
 export function snapshotCallout(
   { member, to, first, term }: TraceEventOf<'snapshot-sent'>,
-  { t, world, logs }: DrawInputs,
+  { t, world, style }: DrawInputs,
 ): Callout | undefined {
   const follower = world.members.find(({ name }) => name === to)
   const index = follower === undefined ? null : findCompactedNeed(follower, world)
-  if (index === null || index >= first || logs !== undefined) return undefined
+  if (index === null || index >= first || style.decisions.isBesideLogs) return undefined
   return {
     member,
     others: [to],
@@ -158,10 +157,10 @@ export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }
  */
 export function commitCallout(
   event: TraceEventOf<'committed'>,
-  { t, events, world, logs, hidesHints = false }: DrawInputs,
+  { t, events, world, style, hidesHints = false }: DrawInputs,
 ): Callout | undefined {
   const { member, stored, voters, to: index } = event
-  if (!event.leads || stored.length === 0 || logs !== undefined) return undefined
+  if (!event.leads || stored.length === 0 || style.decisions.isBesideLogs) return undefined
   // A change of membership matters more than the commit that causes it.
   if (events.some(({ kind, at }) => kind === 'configured' && at === event.at)) return undefined
   // The configured quorum is less than a majority if that safety rule is off.
@@ -190,7 +189,7 @@ export function commitCallout(
 /** Explains a refused membership change with the arithmetic of etcd's strict reconfiguration check. */
 export function membershipCallout(
   event: TraceEventOf<'member-change-rejected'>,
-  { t, world, emphasis, colorTerm, hidesHints = false }: DrawInputs,
+  { t, world, style, colorTerm, hidesHints = false }: DrawInputs,
 ): Callout {
   const { member, subject: name, what, reason, voters, after, connected, missing } = event
   const isAdd = what.verb === 'member-add'
@@ -228,8 +227,7 @@ export function membershipCallout(
   if (reason === 'learner-not-ready') blocks.push(fact(t('caughtUp'), `${event.percent}% < 90%`))
   return {
     member,
-    // In free play, the members that block the change stay visible, with their power buttons.
-    others: reason === 'unhealthy' && emphasis.mode === 'plain' ? missing : null,
+    others: reason === 'unhealthy' && style.decisions.singlesOutBlockers ? missing : null,
     ...(isAdd && world.members.every((one) => one.name !== name) && { ghost: name }),
     title: t('canChange', { verb: what.verb, name }),
     blocks,

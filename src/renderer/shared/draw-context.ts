@@ -3,17 +3,21 @@ import type { NameShortener } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StageLayer } from '../../model/frames/layers.ts'
-import type { ClientRequestView, Flight } from '../../model/frames/world.ts'
-import type { Callout } from './callout.ts'
+import type { Flight } from '../../model/frames/world.ts'
+import type { OpenCallout } from './callout.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
-import type { Box } from '../graphics/geometry.ts'
+import type { Box, Point } from '../graphics/geometry.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import type { Mark } from '../graphics/mark.ts'
 import type { GlidingLayout, Seating } from './seating.ts'
+import type { MessageStyle, Track } from './message-style.ts'
+import type { StageStyle } from './style.ts'
 
 /** The inputs of one frame, with helpers for timing. Effects read it. */
-export interface DrawInputs extends StageOptions, Omit<StageMoment, 'flights'> {
+export interface DrawInputs
+  extends Omit<StageOptions, 'isStill' | 'isFreePlay'>, Omit<StageMoment, 'flights'> {
+  readonly style: StageStyle
   /** Messages that have been sent and may still be visible. */
   readonly flights: readonly Flight[]
   /** The recent messages that reset election timers, including those that the emphasis hides. */
@@ -37,15 +41,15 @@ export interface InsideRenderer {
 
 /** Everything that a pass draws from. */
 export interface DrawContext extends DrawInputs {
+  readonly view: StageView
   readonly insideView: InsideRenderer
   readonly motion: Motion
   /** Where the members are in this frame. */
   readonly layout: GlidingLayout
-  /** The layouts at the start and the end of the current glide, and how far it has come. Boxes are placed in both. */
+  /** The layouts at the start and the end of the current glide, and how far it has come. */
   readonly glide: { readonly from: StageLayout; readonly to: StageLayout; readonly share: number }
   readonly disc: DiscMetrics
-  readonly cards: readonly PlacedCard[]
-  /** Whether all transitions are over, so that only timers, messages and clients' cards can move. */
+  /** Whether all transitions are over, so that only timers, messages and the request list can change. */
   readonly isSettled: boolean
   /**
    * Returns the result of `compute`, which may be from an earlier frame with the same world, storage, options and layout. So
@@ -54,22 +58,18 @@ export interface DrawContext extends DrawInputs {
   readonly reuse: <T>(key: string, compute: () => T) => T
 }
 
-/** A client's card: its lines of text, and its box in this frame. */
-export interface PlacedCard {
-  readonly client: Name
-  /** These two are set in free play, where each of the user's requests has its own card. */
-  readonly request?: ClientRequestView
-  readonly opacity?: number
-  readonly box: Box
-  /** The texts, stacked. In a one-line card they are side by side, each `indent` pixels from the first. */
-  readonly lines: readonly {
-    readonly text: string
-    readonly style: 'name' | 'command' | 'starred' | 'state' | 'answer' | 'alert'
-    readonly indent?: number
-    /** The size of the text, as a multiple of `fontSize`. */
-    readonly scale?: number
-  }[]
-  readonly fontSize: number
+/** One of the stage's views: its passes, and the geometry that the passes which all views share leave to it. */
+export interface StageView {
+  /** The passes in paint order. */
+  readonly passes: readonly DrawPass[]
+  /** Draws the open card, over all of them. */
+  readonly cardPass: DrawPass
+  /** Fits a message's appearance to the view's room. Returns null if one of the view's own passes draws it. */
+  readonly fitMessage: (flight: Flight, style: MessageStyle, context: DrawContext) => MessageStyle | null
+  /** Returns the track of a message with a `glyph` of this size, or null if one of its ends is not on the stage. */
+  readonly findTrack: (flight: Flight, style: MessageStyle, glyph: Box, context: DrawContext) => Track | null
+  /** Returns the center of a member's entry, where a token leaves or lands, or null if it is not drawn. */
+  readonly findEntry: (member: Name, index: number, context: DrawContext) => Point | null
 }
 
 /** Draws one part of the picture. `below` holds the marks of the passes before it. */
@@ -83,13 +83,13 @@ export interface Motion {
   readonly logChanges: { readonly member: Name; readonly lastBefore: number; readonly progress: number }[]
   /** Returns the transitions of one member. */
   readonly of: (member: Name) => MemberMotion
-  callout: (Callout & { readonly key: string; readonly presence: number }) | null
+  callout: OpenCallout | null
   readonly quorumChange: QuorumChange | null
-  readonly lift: Lift | null
+  readonly storageEvent: StorageEvent | null
 }
 
-/** A full WAL segment or a new snapshot that is lifted out of its member, and put back. `progress` runs from 0 to 1. */
-export interface Lift {
+/** A WAL rotation or a snapshot that its member's band announces. `progress` runs from 0 to 1. */
+export interface StorageEvent {
   readonly event: TraceEventOf<'wal-cut' | 'snapshot-saved'>
   readonly progress: number
 }

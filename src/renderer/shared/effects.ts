@@ -11,14 +11,13 @@ import {
   truncationCallout,
   voteCallout,
 } from './decisions.ts'
-import type { DrawInputs, MemberMotion, Motion, QuorumChange, Lift } from './draw-context.ts'
+import type { DrawInputs, MemberMotion, Motion, QuorumChange, StorageEvent } from './draw-context.ts'
 import { clamp } from '../graphics/geometry.ts'
 import { isClientWrite } from '../../model/events/entry-summary.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 import { instantOf, phaseOf, afterHold, measureHold } from '../../model/playhead-time.ts'
-import { showsWritesOnly } from './emphasis.ts'
-import { seatMembers, showsGoneMembers, type Seating } from './seating.ts'
+import { seatMembers, type Seating } from './seating.ts'
 
 /** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
 interface Effect<E> {
@@ -50,12 +49,6 @@ const CALLOUT_FADE_MS = 220
 /** The same as a share of an instant, where that takes no playback time. */
 const CALLOUT_FADE_SHARE = 0.1
 
-/** In a shorter hold, a callout would flash over the members without being read. */
-const MIN_CALLOUT_MS = 1000
-
-/** The smallest stage, in pixels, whose ring has room for every callout. On a smaller one, the caption explains alone. */
-const MIN_CALLOUT_STAGE = { width: 290, height: 260 }
-
 const regroup: Effect<TraceEventOf<'partitioned' | 'healed'>> = {
   ms: GLIDE_MS,
   animate: ({ before }, progress, { reseatings }) => {
@@ -66,7 +59,7 @@ const regroup: Effect<TraceEventOf<'partitioned' | 'healed'>> = {
 /** Outside a story's ring, a removed member is there only while it runs. Glides the others as that begins or ends. */
 function reseatRemoved(member: Name, progress: number, { reseatings }: Motion, context: DrawInputs): void {
   if (
-    showsGoneMembers(context) ||
+    context.style.members.keepsGone ||
     !context.world.members.some((one) => one.name === member && isRemovedMember(one))
   )
     return
@@ -131,14 +124,14 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   'member-change-rejected': { callout: membershipCallout, message: 'ClientRequest' },
   campaign: {
     ms: MAX_EFFECT_MS,
-    animate: ({ member, type, at }, progress, { of }, { events, emphasis }) => {
+    animate: ({ member, type, at }, progress, { of }, { events, style }) => {
       if (progress < 0.5) of(member).ripple = 2 * progress
       if (type === 'pre') of(member).campaigning = clamp(2 * progress)
-      // Otherwise the user, a leader or a won pre-vote has started it. In a spotlight, an input stands for a timeout.
+      // Otherwise the user, a leader or a won pre-vote has started it.
       const isPrompted = events.some(
         (one) =>
           one.at === at &&
-          (one.kind === 'election' || (one.kind === 'input' && emphasis.mode !== 'spotlight')),
+          (one.kind === 'election' || (one.kind === 'input' && !style.members.inputsAreTimeouts)),
       )
       if (type !== 'transfer' && !isPrompted) of(member).timingOut = progress
     },
@@ -275,7 +268,7 @@ export function computeMotion(context: DrawInputs): Motion {
     of,
     callout: null,
     quorumChange: findQuorumChange(context),
-    lift: findLift(context),
+    storageEvent: findStorageEvent(context),
   }
   const { events, viewMs, at } = context
   const sinceMs = viewMs(at) - MAX_EFFECT_MS
@@ -289,7 +282,7 @@ export function computeMotion(context: DrawInputs): Motion {
       callout,
       message,
     } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
-    const holdMs = fillsHold && context.logs !== undefined ? measureHold(event.at, viewMs) : 0
+    const holdMs = fillsHold && context.style.decisions.isBesideLogs ? measureHold(event.at, viewMs) : 0
     const ms = Math.max(usualMs, holdMs)
     const age = context.age(event.at)
     if (age < ms) animate?.(event, age / ms, motion, context)
@@ -297,22 +290,16 @@ export function computeMotion(context: DrawInputs): Motion {
     // Like the caption, show the last step that the user stepped to, or else the first decision of the highest priority.
     const rank = event.at === context.restedAt ? -event.seq : rankOf(event)
     const content = presence > 0 && rank < bestRank ? callout?.(event, context) : undefined
-    // The leader's tally or the request's card shows a commit without covering anything.
+    // The leader's band and the request's row show a commit already.
     if (
       content === undefined ||
-      (content.isRoutine && playsThrough(context) && event.at !== context.restedAt)
+      (content.isRoutine && context.style.decisions.skipsCommits && event.at !== context.restedAt)
     )
       continue
     motion.callout = { ...content, key: `callout:${event.id}`, presence }
     bestRank = rank
   }
-  if (motion.lift?.event.kind === 'wal-cut') of(motion.lift.event.member).rotating = motion.lift.progress
   return motion
-}
-
-/** Returns whether playback passes through decisions without dwelling on them, as in free play and a plain story. */
-function playsThrough({ emphasis }: Pick<DrawInputs, 'emphasis'>): boolean {
-  return emphasis.mode === 'plain' || emphasis.requests !== undefined
 }
 
 function rankOf(event: TraceEvent): number {
@@ -320,21 +307,14 @@ function rankOf(event: TraceEvent): number {
 }
 
 /** Returns how far an event's callout is open, from 0 to 1. */
-function calloutPresence(
-  event: TraceEvent,
-  { at, restedAt, viewMs, age, has, size, logs, emphasis, isFreePlay }: DrawInputs,
-): number {
+function calloutPresence(event: TraceEvent, { at, restedAt, viewMs, age, has, style }: DrawInputs): number {
   if (event.at !== instantOf(at) || !has('decision')) return 0
   // These two are about indexes.
-  if (showsWritesOnly({ logs, emphasis }) && (event.kind === 'truncated' || event.kind === 'append-rejected'))
-    return 0
-  const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
-  if (isSmall && logs === undefined) return 0
+  if (style.listsWritesOnly && (event.kind === 'truncated' || event.kind === 'append-rejected')) return 0
   if (event.at === restedAt) return 1
-  const coversRing = isFreePlay && playsThrough({ emphasis }) && logs === undefined
-  if (coversRing && measureHold(event.at, viewMs) < MIN_CALLOUT_MS) return 0
-  // A spotlight may dwell on a decision for which playback does not hold.
-  if (emphasis.mode === 'spotlight' && measureHold(event.at, viewMs) < CALLOUT_FADE_MS)
+  const holdMs = measureHold(event.at, viewMs)
+  if (holdMs < style.decisions.minHoldMs) return 0
+  if (style.decisions.dwells && holdMs < CALLOUT_FADE_MS)
     return clamp(Math.min(phaseOf(at), 1 - phaseOf(at)) / CALLOUT_FADE_SHARE)
   const leftMs = viewMs(afterHold(event.at)) - viewMs(at)
   return clamp(Math.min(age(event.at), leftMs - 1) / CALLOUT_FADE_MS)
@@ -346,7 +326,7 @@ const QUORUM_CHANGE_MS = 3400
 const SETTLED = 0.7
 
 /** Returns the latest change in the number of voters, if it is recent. Joint changes have two quorums, and are left out. */
-function findQuorumChange({ events, world, at, restedAt, viewMs, isStill }: DrawInputs): QuorumChange | null {
+function findQuorumChange({ events, world, at, restedAt, viewMs, style }: DrawInputs): QuorumChange | null {
   const event = events.findLast(({ kind }) => kind === 'configured')
   if (event?.kind !== 'configured' || event.before === undefined || world.cluster.joint !== null) return null
   const progress = (viewMs(at) - viewMs(event.at)) / QUORUM_CHANGE_MS
@@ -357,7 +337,11 @@ function findQuorumChange({ events, world, at, restedAt, viewMs, isStill }: Draw
     to: { voters, quorum },
     subject,
     isPromotion: event.change === 'promoted',
-    progress: isStill ? SETTLED : event.at === restedAt ? Math.max(SETTLED, progress) : progress,
+    progress: style.skipsTransitions
+      ? SETTLED
+      : event.at === restedAt
+        ? Math.max(SETTLED, progress)
+        : progress,
   }
 }
 
@@ -371,22 +355,22 @@ export interface Linger {
 export function lingerOpacity(
   doneAt: number,
   { stayMs, fadeMs }: Linger,
-  { at, viewMs, isStill }: DrawInputs,
+  { at, viewMs, style }: DrawInputs,
 ): number {
   const opacity = 1 - clamp((viewMs(at) - viewMs(doneAt) - stayMs) / fadeMs)
-  return isStill ? Math.ceil(opacity) : opacity
+  return style.skipsTransitions ? Math.ceil(opacity) : opacity
 }
 
-/** Playback milliseconds for which a file is lifted out of a member. It has to be read too. */
-const LIFT_MS = 3000
+/** Playback milliseconds for which a band announces a rotation or a snapshot. */
+const STORAGE_EVENT_MS = 3000
 
 /**
- * Returns the rotation or the snapshot that the ring shows in full. Every member has its own, so only the first of a round
- * is. One that no write has caused stays in its disc, so that it does not interrupt an election or a membership change.
+ * Returns the rotation or the snapshot to announce. Every member has its own, so only the first of a round
+ * is. One that no write has caused is not announced either, so that it does not interrupt an election or a membership change.
  */
-function findLift({ events, age, viewMs, has, emphasis, logs, inside }: DrawInputs): Lift | null {
-  if (!has('wal') || emphasis.mode !== 'plain' || (logs ?? inside) !== undefined) return null
-  let first: Lift['event'] | null = null
+function findStorageEvent({ events, age, viewMs, style }: DrawInputs): StorageEvent | null {
+  if (!style.bands.hasStorageEvents) return null
+  let first: StorageEvent['event'] | null = null
   let isWriting = true
   for (const event of events) {
     if (event.kind === 'campaign') isWriting = false
@@ -394,11 +378,11 @@ function findLift({ events, age, viewMs, has, emphasis, logs, inside }: DrawInpu
     if (!isWriting || (event.kind !== 'wal-cut' && event.kind !== 'snapshot-saved')) continue
     if (
       first === null ||
-      viewMs(event.at) - viewMs(first.at) >= (event.kind === first.kind ? 2 : 1) * LIFT_MS
+      viewMs(event.at) - viewMs(first.at) >= (event.kind === first.kind ? 2 : 1) * STORAGE_EVENT_MS
     )
       first = event
   }
-  return first === null || age(first.at) >= LIFT_MS
+  return first === null || age(first.at) >= STORAGE_EVENT_MS
     ? null
-    : { event: first, progress: age(first.at) / LIFT_MS }
+    : { event: first, progress: age(first.at) / STORAGE_EVENT_MS }
 }

@@ -8,19 +8,11 @@ import {
   termAtIndex,
 } from '../../model/frames/world.ts'
 import type { SimMicros } from '../../model/position.ts'
-import {
-  RAFT_VARIABLES,
-  type HighlightedEntry,
-  type Emphasis,
-  type FeaturedPart,
-} from '../../model/frames/emphasis.ts'
+import type { HighlightedEntry, Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
 import { trueCommitIndex } from '../../model/frames/entry-status.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { StageOptions } from './input.ts'
-import { NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
-
-const MESSAGE_SCALE = 1.3
-const OUTCOME_SCALE = 1.2
+import type { DrawInputs } from './draw-context.ts'
 
 type Emphasized = Pick<StageOptions, 'emphasis'>
 
@@ -28,60 +20,18 @@ export function isSpotlight({ emphasis }: Emphasized): boolean {
   return emphasis.mode === 'spotlight'
 }
 
-export function isOutlining({ emphasis }: Emphasized): boolean {
-  return emphasis.mode === 'outline'
-}
-
 export function isFeatured({ emphasis }: Emphasized, part: FeaturedPart): boolean {
   return emphasis.parts.includes(part)
 }
 
-/** Returns whether the election timers fill the discs, for which only the ring has room. */
-export function isAboutTimers(options: StageOptions): boolean {
-  return isFeatured(options, 'timers') && options.logs === undefined && options.inside === undefined
-}
-
-/** Returns whether the ring's discs list Raft variables, which needs the room of their keys and entries. */
-export function showsVariablesInDiscs(options: StageOptions): boolean {
-  const hasVariables = RAFT_VARIABLES.some((variable) => isFeatured(options, variable))
-  const hasRows = options.emphasis.layers.some((layer) => layer === 'list' || layer === 'log')
-  return hasVariables && !hasRows && options.logs === undefined && options.inside === undefined
-}
-
-/** Returns whether the stage is the Logs view, reduced to what clients asked for. */
-export function showsWritesOnly({ logs, emphasis }: Pick<StageOptions, 'logs' | 'emphasis'>): boolean {
-  return logs !== undefined && emphasis.isWritesOnly === true
-}
-
 /**
  * Returns the index up to which a member's entries are drawn as committed, whatever the layers. That is its own commit
- * index, unless it is down, which may have moved that back, or a lesson's ring hides the messages that would advance it.
+ * index, unless it is down, which may have moved that back, or the style fills all that is committed.
  */
-export function lastFilledIndex(
-  member: MemberView,
-  options: Pick<StageOptions, 'logs' | 'emphasis'> & { readonly world: World },
-): number {
-  const isLessonRing = options.logs === undefined && options.emphasis.arrangement !== undefined
-  return isLessonRing || member.status === 'down' ? trueCommitIndex(member, options.world) : member.commit
-}
-
-export function isNarrowStage({ size }: StageOptions): boolean {
-  return size.width < NARROW_STAGE_WIDTH
-}
-
-/** Returns whether this is free play on a phone, where everything happens at once and little fits between the members. */
-export function isCrampedStage(options: StageOptions): boolean {
-  return options.isFreePlay && options.emphasis.mode === 'plain' && isNarrowStage(options)
-}
-
-/** Returns the scale of a message's glyph. If only some types are drawn, they are larger unless the stage is narrow. */
-export function messageScale(options: StageOptions): number {
-  return options.emphasis.messages === null || isNarrowStage(options) ? 1 : MESSAGE_SCALE
-}
-
-/** Returns the scale of the clients' cards and the tallies. In free play they report the outcome, so they are larger if there is room. */
-export function outcomeScale(options: StageOptions): number {
-  return options.isFreePlay && !isSpotlight(options) && !isNarrowStage(options) ? OUTCOME_SCALE : 1
+export function lastFilledIndex(member: MemberView, { style, world }: DrawInputs): number {
+  return style.members.fillsAllCommitted || member.status === 'down'
+    ? trueCommitIndex(member, world)
+    : member.commit
 }
 
 /** Returns whether a message is among those that the emphasis leaves in the picture. */

@@ -35,6 +35,24 @@ export function isHousekeepingEntry(entry: Pick<EntryView, 'kind'> | undefined):
   return entry?.kind === 'attributes' || entry?.kind === 'version'
 }
 
+/** Returns whether etcd wrote an entry for itself: a no-op, a member's URLs, the version or an initial member. */
+export function isInternalEntry(entry: EntryView | undefined): boolean {
+  return (
+    entry?.kind === 'no-op' ||
+    isHousekeepingEntry(entry) ||
+    (entry?.kind === 'conf-change' && !isClientEntry(entry))
+  )
+}
+
+/** Returns whether a member's log has a housekeeping entry at an index. */
+export function isHousekeepingAt(
+  index: number,
+  member: MemberView | undefined,
+  { entryAt }: DrawInputs,
+): boolean {
+  return member !== undefined && isHousekeepingEntry(entryAt(index, termAtIndex(member, index), member.name))
+}
+
 /** Returns the texts for a write, longest first. Without the `value` layer, a write is just its key. */
 export function putLabels(
   { key, value }: Pick<EntryView, 'key' | 'value'>,
@@ -49,7 +67,7 @@ export function putLabels(
 /** Returns the texts for a log entry, longest first. Empty if its contents are unknown. */
 export function entryLabels(entry: EntryView | undefined, context: DrawInputs): readonly string[] {
   if (entry === undefined) return []
-  // A tile has room for the stored object of a transaction, but rarely for its verb as well.
+  // A cell has room for the stored object of a transaction, but rarely for its verb as well.
   if (entry.kind === 'txn' && entry.subject !== '') return [entry.value]
   if (entry.kind === 'put') return putLabels(entry, context)
   const label = context.t('entry', entry)

@@ -20,6 +20,8 @@ export interface StageOptions {
   readonly emphasis: Emphasis
   readonly selection: SelectableStageItem | null
   readonly hover: SelectableStageItem | null
+  /** Whether the page shows the selection's card in the card place. */
+  readonly hasSelectionCard?: boolean
   /** The partition that the user is drawing. */
   readonly slash?: Slash | null
   /** Set if the user can crash and restart members. */
@@ -33,7 +35,7 @@ export interface StageOptions {
   readonly electionMicros: SimMicros
   /** Whether to skip all transitions, as for a poster, a story's step or reduced motion. */
   readonly isStill: boolean
-  /** Whether the user, and not a story, is in control. Finished clients' cards then close. */
+  /** Whether the user, and not a story, is in control. The request list then says what only an observer knows. */
   readonly isFreePlay: boolean
   /** Whether the user's latest write has a star wherever it is drawn. */
   readonly hasStar?: boolean

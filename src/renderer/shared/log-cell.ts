@@ -33,9 +33,9 @@ interface CellColors {
   readonly line: ColorToken
 }
 
-/** One line for a flat cell: the index, and then the contents. A tile has only the index. */
+/** One line for a flat cell: the index, and then the contents. */
 interface RowText {
-  readonly layout: 'row' | 'tile'
+  readonly layout: 'row'
   /** Empty to center the contents. */
   readonly index: string
   /** Texts for the entry's contents, longest first. */
@@ -128,7 +128,6 @@ function cellTextMarks(
 ): readonly Mark[] {
   switch (text.layout) {
     case 'row':
-    case 'tile':
       return rowTextMarks(id, box, text)
     case 'stack':
       return stackedTextMarks(id, box, text)
@@ -140,11 +139,9 @@ function cellTextMarks(
 function rowTextMarks(
   id: string,
   box: Box,
-  { layout, index, labels, isData, isFaint, fontSize: size }: RowText,
+  { index, labels, isData, isFaint, fontSize: size }: RowText,
 ): readonly Mark[] {
   const y = BASELINE_EMS * size
-  if (layout === 'tile')
-    return index === '' ? [] : [textMark(`${id}:index`, index, { y, size, mono: true, weight: WEIGHT.bold })]
   const pad = Math.max(2, 0.4 * size - 2)
   const indent =
     index === ''

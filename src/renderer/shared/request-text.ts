@@ -9,7 +9,7 @@ import type { PictureTexts } from './input.ts'
 /** A request whose deadline is further away than this many seconds is a stream or a remote client's, and has none. */
 const MAX_DEADLINE_SECONDS = 3600
 
-/** The errors that a card names, by a part of etcd's message. */
+/** The errors that a row names, by a part of etcd's message. */
 const KNOWN_ERRORS = [
   ['required revision has been compacted', 'errorCompacted'],
   ['required revision is a future revision', 'errorFuture'],
@@ -26,7 +26,7 @@ export function isSerializableRead({ what }: Pick<ClientRequestView, 'what'>): b
   return what.verb === 'get' && what.serializable
 }
 
-/** Returns ever shorter forms of a request's command, for a card that has no room for the whole. */
+/** Returns ever shorter forms of a request's command, for a row that has no room for the whole. */
 export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'about'>): readonly string[] {
   const full = formatCommand(request)
   const withoutIds = full.replace(/ (--lease=)?[\da-f]{15,16}\b/g, '')
@@ -79,7 +79,7 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
   const isBlocked = obstacle !== null && hidesHints !== true
   const reasons = isBlocked
     ? [t('obstacle', { ...obstacle, isPast: state !== 'waiting' }), t('obstacleBrief', obstacle)]
-    : [t('sentTo', { to })]
+    : []
   const plain = { results: [full, brief].map(capitalize), reasons, isAlert: isBlocked || hasFailed(request) }
   if (lostAt !== undefined && hidesHints !== true) {
     if (state === 'ok')

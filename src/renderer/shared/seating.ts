@@ -12,7 +12,6 @@ import { layoutCloseUpStage, layoutLogs, layoutStage, type StageLayout } from '.
 import { MemoCache } from '../graphics/memo-cache.ts'
 import { blendCloseUps } from '../layout/close-up-layout.ts'
 import { blendLogsLayouts } from '../layout/logs-layout.ts'
-import { splitStageForQuorum } from '../layout/quorum-layout.ts'
 
 /** The members in clockwise order, and their partition groups. Determines the layout. */
 export interface Seating {
@@ -96,15 +95,16 @@ export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOpt
     }
     return layouts.getOrCompute(JSON.stringify(rows), () => layoutLogs(rows))
   }
-  const params = { ...seating, members, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
-  if (!parts.includes('quorum'))
-    return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))
-  const { ring, card } = splitStageForQuorum(params.size, reserved)
-  return layouts.getOrCompute(JSON.stringify([params, card]), () => ({
-    ...layoutStage({ ...params, size: ring }),
-    size: params.size,
-    quorumCard: card,
-  }))
+  const hasNote = rulesOff.length > 0
+  const params = {
+    ...seating,
+    members,
+    size: { ...size, ...(arrangement && { arrangement }) },
+    reserved,
+    hasNote,
+  }
+  const hasQuorum = parts.includes('quorum')
+  return layouts.getOrCompute(JSON.stringify([params, hasQuorum]), () => layoutStage(params, hasQuorum))
 }
 
 /** A layout in the middle of a glide. Members that are arriving or leaving have a `presence` between 0 and 1. */

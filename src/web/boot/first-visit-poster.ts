@@ -28,7 +28,7 @@ function drawMembers({ width, height }: DOMRect): string {
   const size = { width: Math.floor(width), height: Math.floor(height) }
   const reserved = listReservedBoxes(size, { hasStatus: true, hasTabs: true, hasNotation: false })
   const layout = layoutStage({ members: MEMBERS, groups: null, size, reserved })
-  const { timer, name: label } = measureDisc(layout, () => true, 2)
+  const { timer, name: label } = measureDisc(layout, () => true)
   const drawMember = (name: string) => [
     shapeMark('', circlePath(timer.radius), {
       fill: 'bg2',

@@ -130,7 +130,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       )}
       {hasActions && isHandheld && (
         <section className={styles.dock} aria-label={t('actions.selection')}>
-          <StageFooter docked />
+          <StageFooter />
         </section>
       )}
     </div>

@@ -168,7 +168,7 @@ function describeRead({ context, regions, history, line, all }: RevisionsPicture
 
 /** In free play, counts down the selected key's lease. Without a selection or a watch, any key's will do. */
 function describeLease({ context, history, regions, key: selected }: RevisionsPicture): Note | null {
-  if (!context.isFreePlay || (selected === null && history?.watches.length !== 0)) return null
+  if (!context.style.requests.hasVerdicts || (selected === null && history?.watches.length !== 0)) return null
   const lane = history?.lanes.find(({ key, lease }) => lease !== null && key === (selected ?? key))
   if (lane?.lease == null) return null
   const { ttlMicros, expiresAt } = lane.lease

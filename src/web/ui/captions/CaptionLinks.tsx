@@ -28,8 +28,6 @@ import { createPowerInput, isNetworkFaulty } from '../../session/fault-inputs.ts
 import type { Input } from '../../../model/input/input.ts'
 import { findReplayView, replayEvent, type ReplayView } from '../../session/steps/replay-event.ts'
 import { useVoteOffer } from '../shared/use-vote-offer.ts'
-import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
-import { useMediaQuery } from '../kit/use-media.ts'
 import type { FrameCaption } from './frame-caption.ts'
 import { passFocusToMember } from '../kit/focus.ts'
 
@@ -205,21 +203,15 @@ function selectBlockingMember({ moment, route }: AppState): Name | null {
   )
 }
 
-/** Stands in for the stage's *Ask for votes* button on a small stage and in the Logs view. */
+/** Offers *Ask for votes* for the member that is furthest behind. Every member that is behind also has it in its card. */
 function useAskForVotesLink({ subject, event }: FrameCaption): CaptionLink | null {
   const t = useShortNames(useT('stage'))
   const session = useSession()
-  const [hasActions, isHandheld, offer] = [
-    useHasActionBar(),
-    useMediaQuery(HANDHELD_MEDIA_QUERY),
-    useVoteOffer(),
-  ]
-  const standsIn = useApp(
-    ({ view }) => view.stage.member === null && (isHandheld || view.stage.kind === 'logs'),
-  )
+  const [hasActions, offer] = [useHasActionBar(), useVoteOffer()]
+  const showsLogs = useApp(({ view }) => view.stage.member === null)
   // A member falls behind through faults and the writes that it misses.
   const isRelated = event === null ? subject !== 'request' : event.kind === 'crashed' || isWriteSuccess(event)
-  if (offer === null || !standsIn || !hasActions || !isRelated) return null
+  if (offer === null || !showsLogs || !hasActions || !isRelated) return null
   const { name } = offer
   return {
     label: t('askForVotes', offer),

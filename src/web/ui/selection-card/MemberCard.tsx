@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronUp, Scissors } from 'lucide-react'
-import { useLayoutEffect, useRef, type ComponentProps } from 'react'
+import { useLayoutEffect, useRef, useState, type ComponentProps, type ReactNode } from 'react'
 
 import { overlapArea } from '../../../renderer/graphics/geometry.ts'
 import { MemberName } from '../shared/MemberName.tsx'
@@ -23,9 +23,7 @@ import { MemberState } from './MemberState.tsx'
 import { placeMemberCard } from './place-member-card.ts'
 import { passFocusToMember } from '../kit/focus.ts'
 
-const GROUPS = ['process', 'network', 'disk', 'role'] as const
-
-/** Floats a member's card beside the member, above everything else, so that the stage keeps its size. */
+/** A member's card as a popover beside the member, for a stage that has no place for it. */
 export function FloatingMemberCard({ name }: { readonly name: Name }) {
   const frame = useRef<HTMLDivElement>(null)
   const viewport = useViewport()
@@ -78,6 +76,7 @@ function covers(card: Element, element: Element): boolean {
 /** The selected member's state, requests, faults and actions. */
 export function MemberCard({ name }: { readonly name: Name }) {
   const t = useT()
+  const session = useSession()
   const world = useWorldWithoutTimers()
   const showsState = useApp(
     ({ view: { selection } }) => selection?.kind === 'member' && selection.showsState === true,
@@ -104,8 +103,16 @@ export function MemberCard({ name }: { readonly name: Name }) {
               })}
         </p>
         <Actions member={member} world={world} />
-        <Links member={member} showsState={showsState} />
-        {showsState && <MemberState name={name} />}
+        <Disclosure
+          label={t('stage.state')}
+          isOpen={showsState}
+          onToggle={() =>
+            session.select({ kind: 'member', member: name, ...(!showsState && { showsState: true }) })
+          }
+        >
+          <Links member={member} />
+          <MemberState name={name} />
+        </Disclosure>
       </div>
     </Card>
   )
@@ -117,7 +124,8 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
   const mode = { hidesHints: useCapabilities().hidesHints, voteOffer: useVoteOffer(member.name) }
   const fsyncMs = useApp(({ run }) => run.recording?.config.fsyncMs ?? 4)
   const { name } = member
-  // The card closes, so that it never covers what it causes.
+  const [showsMore, setShowsMore] = useState(false)
+  // The card closes, to make room for what it causes.
   const perform = (run: MemberAction['run']): void => {
     passFocusToMember(name)
     session.select(null)
@@ -126,7 +134,7 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
   const renderButton = ({ label, hint, peer, isOn, isDisabled, isPrimary = false, run }: MemberAction) => (
     <Button
       key={label}
-      className={isPrimary ? controls.solid : styles.plain}
+      className={isPrimary ? controls.solid : undefined}
       title={peer === undefined ? hint : label}
       aria-label={peer && label}
       aria-pressed={isOn}
@@ -137,29 +145,64 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
       {peer === undefined ? label : <MemberName name={peer} />}
     </Button>
   )
-  const groups = {
-    ...listMemberFaults(member, world, t, fsyncMs * 1000),
-    role: listRoleActions(member, world, t, mode),
-  }
+  const { common, more } = listMemberFaults(member, world, t, fsyncMs * 1000)
+  const renderGroup = (label: string, actions: readonly MemberAction[], hasHeading = false) =>
+    actions.length > 0 && (
+      <div className={styles.group}>
+        {hasHeading && <span aria-hidden>{label}</span>}
+        <Toolbar aria-label={label}>{actions.map(renderButton)}</Toolbar>
+      </div>
+    )
   return (
     <>
-      <Toolbar className={styles.requests} aria-label={t('stage.requestsGroup')}>
-        {listRequests(member, t).map(renderButton)}
-      </Toolbar>
-      <div className={styles.groups}>
-        {GROUPS.filter((id) => groups[id].length > 0).map((id) => (
-          <div key={id} className={styles.group}>
-            <span aria-hidden>{t(`stage.${id}Group`)}</span>
-            <Toolbar aria-label={t(`stage.${id}Group`)}>{groups[id].map(renderButton)}</Toolbar>
-          </div>
-        ))}
-      </div>
+      {renderGroup(t('stage.requestsGroup'), listRequests(member, t))}
+      {renderGroup(t('stage.faultsGroup'), common, true)}
+      {renderGroup(t('stage.roleGroup'), listRoleActions(member, world, t, mode), true)}
+      {more.length > 0 && (
+        <Disclosure
+          label={t('stage.moreFaults')}
+          isOpen={showsMore}
+          onToggle={() => setShowsMore(!showsMore)}
+        >
+          {renderGroup(t('stage.moreFaults'), more)}
+        </Disclosure>
+      )}
     </>
   )
 }
 
-/** The ways to see more of a member: its close-ups, its server log and its Raft state. */
-function Links({ member, showsState }: { readonly member: MemberView; readonly showsState: boolean }) {
+/** A part of the card that is one click away. It scrolls into view when it opens. */
+function Disclosure({
+  label,
+  isOpen,
+  onToggle,
+  children,
+}: {
+  readonly label: string
+  readonly isOpen: boolean
+  readonly onToggle: () => void
+  readonly children: ReactNode
+}) {
+  const frame = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    // `scrollIntoView` would also scroll the page around a figure.
+    const [element, scroller] = [frame.current, frame.current?.closest('section')?.parentElement]
+    if (isOpen && element !== null) scroller?.scrollTo({ top: element.offsetTop })
+  }, [isOpen])
+  const Chevron = isOpen ? ChevronUp : ChevronDown
+  return (
+    <div ref={frame} className={styles.disclosure}>
+      <button type="button" aria-expanded={isOpen} onClick={onToggle}>
+        {label}
+        <Chevron size={16} aria-hidden />
+      </button>
+      {isOpen && children}
+    </div>
+  )
+}
+
+/** The ways to see more of a member: its close-ups and its server log. */
+function Links({ member }: { readonly member: MemberView }) {
   const t = useT('stage')
   const session = useSession()
   const { name } = member
@@ -180,24 +223,12 @@ function Links({ member, showsState }: { readonly member: MemberView; readonly s
       {label}
     </button>
   )
-  const Chevron = showsState ? ChevronUp : ChevronDown
   return (
     <div className={styles.links}>
       {canLookInside && renderLink(t('walView'), () => session.lookInside(name, 'wal'))}
       {canLookInside && renderLink(t('revisionsView'), () => session.lookInside(name, 'revisions'))}
       {offersServerLog &&
         renderLink(t('serverLog'), () => session.setView({ panel: 'server-log', serverLog: name }))}
-      <button
-        type="button"
-        className={controls.link}
-        aria-expanded={showsState}
-        onClick={() =>
-          session.select({ kind: 'member', member: name, ...(!showsState && { showsState: true }) })
-        }
-      >
-        {t('state')}
-        <Chevron size={14} aria-hidden />
-      </button>
     </div>
   )
 }

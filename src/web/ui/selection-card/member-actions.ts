@@ -52,42 +52,24 @@ export function listRequests(
   ]
 }
 
-/** Returns a member's faults and their repairs, by what they hit. `fsyncMicros` is the duration of a normal fsync. */
+/**
+ * Returns a member's faults and their repairs: the common ones, and those that are one click away. `fsyncMicros` is the
+ * duration of a normal fsync.
+ */
 export function listMemberFaults(
   member: MemberView,
   world: World,
   t: Translator,
   fsyncMicros: number,
-): Readonly<Record<'process' | 'network' | 'disk', readonly MemberAction[]>> {
+): Readonly<Record<'common' | 'more', readonly MemberAction[]>> {
   const { name, status, disk } = member
-  const [power, pause] = [createPowerInput(member), status === 'paused' ? 'resume' : 'pause'] as const
-  const process = [
-    send(t(`stage.power.${power.kind}`), power),
-    status !== 'down' && send(t(`stage.${pause}`), { kind: pause, member: name }),
-    status === 'running' && send(t('stage.stop'), { kind: 'stop', member: name }),
-    status !== 'down' && {
-      ...send(t('stage.tornWrite'), { kind: 'torn-write', member: name }),
-      hint: t('stage.tornWriteHint'),
-      ...(disk.tearsNextWrite && { isOn: true, isDisabled: true }),
-    },
-  ].filter((action) => action !== false)
-  if (isRemovedMember(member) || member.unstarted) return { process, network: [], disk: [] }
-  return {
-    process,
-    network: canPartition(world) ? [getPartitionAction(name, world, t), ...listLinkCuts(name, world, t)] : [],
-    disk: listDiskFaults(member, t, fsyncMicros),
-  }
-}
-
-function listDiskFaults(
-  { name: member, status, disk }: MemberView,
-  t: Translator,
-  fsyncMicros: number,
-): readonly MemberAction[] {
   const { isFull = false, fsyncLies = false } = disk
   const isSlow = disk.fsyncMicros >= SLOW_FSYNC_MICROS / 2 && disk.fsyncMicros > fsyncMicros
+  const [power, pause] = [createPowerInput(member), status === 'paused' ? 'resume' : 'pause'] as const
+  const isInCluster = !isRemovedMember(member) && !member.unstarted
+  const hasLinks = isInCluster && canPartition(world)
   const fault = (
-    id: 'slowDisk' | 'fullDisk' | 'lyingFsync' | 'wipe',
+    id: 'slowDisk' | 'fullDisk' | 'lyingFsync' | 'wipe' | 'tornWrite',
     input: Input,
     isOn?: boolean,
   ): MemberAction => ({
@@ -98,15 +80,31 @@ function listDiskFaults(
   const corrupt: MemberAction = {
     label: t('stage.corrupt'),
     hint: t('stage.corruptHint'),
-    run: (session) => session.corruptWal(member),
+    run: (session) => session.corruptWal(name),
   }
-  return [
-    fault('slowDisk', createSlowDiskFault(member, isSlow ? fsyncMicros : SLOW_FSYNC_MICROS), isSlow),
-    fault('fullDisk', { kind: 'disk-full', member, full: !isFull }, isFull),
-    fault('lyingFsync', { kind: 'fsync-lies', member, lies: !fsyncLies }, fsyncLies),
-    ...(disk.segments.length > 0 ? [corrupt] : []),
-    ...(status === 'down' ? [fault('wipe', { kind: 'wipe', member })] : []),
+  const common = [
+    send(t(`stage.power.${power.kind}`), power),
+    status !== 'down' && send(t(`stage.${pause}`), { kind: pause, member: name }),
+    isInCluster && status === 'down' && fault('wipe', { kind: 'wipe', member: name }),
+    hasLinks && getPartitionAction(name, world, t),
+    isInCluster &&
+      fault('slowDisk', createSlowDiskFault(name, isSlow ? fsyncMicros : SLOW_FSYNC_MICROS), isSlow),
+    isInCluster && fault('fullDisk', { kind: 'disk-full', member: name, full: !isFull }, isFull),
+    isInCluster && disk.segments.length > 0 && corrupt,
   ]
+  const more = [
+    status === 'running' && send(t('stage.stop'), { kind: 'stop', member: name }),
+    status !== 'down' && {
+      ...fault('tornWrite', { kind: 'torn-write', member: name }),
+      ...(disk.tearsNextWrite && { isOn: true, isDisabled: true }),
+    },
+    isInCluster && fault('lyingFsync', { kind: 'fsync-lies', member: name, lies: !fsyncLies }, fsyncLies),
+    ...(hasLinks ? listLinkCuts(name, world, t) : []),
+  ]
+  return {
+    common: common.filter((action) => action !== false),
+    more: more.filter((action) => action !== false),
+  }
 }
 
 /** Returns a switch for each link that no partition has cut. */
@@ -155,7 +153,11 @@ export function listRoleActions(
   return [
     isLearner && !member.unstarted && { ...send(t('stage.promote'), promotion), isPrimary: !hidesHints },
     canLead && send(t('stage.campaign'), { kind: 'campaign', member: name }),
-    canLead && leader !== null && send(t('stage.transfer'), { kind: 'transfer', member: name }),
+    canLead &&
+      leader !== null && {
+        ...send(t('stage.transfer'), { kind: 'transfer', member: name }),
+        hint: t('stage.transferHint'),
+      },
     remove(false),
     !hidesHints && status === 'down' && !member.unstarted && remove(true),
     voteOffer !== null && {

@@ -116,7 +116,7 @@ export function SequenceView() {
       {selection?.kind === 'member' && canAct && (
         <FloatingMemberCard key={selection.member} name={selection.member} />
       )}
-      {!isHandheld && <StageFooter docked />}
+      {!isHandheld && <StageFooter />}
     </div>
   )
 }

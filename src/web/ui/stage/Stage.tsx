@@ -29,8 +29,8 @@ import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, SHORT_EMBED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { FloatingMemberCard, InsideControls, LogsControls, SelectionToolbar } from './deferred.ts'
-import { InFlightMessageButtons, StageHitTargets, HealButton } from './controls/StageHitTargets.tsx'
+import { FloatingMemberCard, InsideControls, LogsControls } from './deferred.ts'
+import { InFlightMessageButtons, StageHitTargets, HealButton, boxStyle } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './controls/StageFooter.tsx'
@@ -56,13 +56,13 @@ import { PowerButtons } from './controls/PowerButtons.tsx'
 import { useSlashGesture } from './controls/Slash.tsx'
 import { playAction } from '../shared/session-actions.ts'
 import type { Name } from '../../../model/name.ts'
-import { AskForVotesButton } from './controls/AskForVotesButton.tsx'
 import { TourLineHint } from '../tour/TourLineHint.tsx'
 import { StageCoverContext } from '../shared/stage-cover-context.ts'
 import { passFocusToMember } from '../kit/focus.ts'
+import { SelectionCard, useCardSelection } from './controls/SelectionCard.tsx'
+import { selectDrawnView } from '../../session/inside-member.ts'
+import { WIDE_STAGE_WIDTH } from '../../../renderer/layout/homes.ts'
 
-/** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
-const MIN_FLOATING_WIDTH = 440
 /** The extra pixels that a close-up needs to keep its handles in a figure that zooming has made short. */
 const HANDLE_ROOM = 40
 
@@ -83,11 +83,9 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
     minCloseUpHeight(useReservedBoxes(size), canDrag) + (isShortEmbed && canDrag ? HANDLE_ROOM : 0)
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
-  // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
-  const [docked, dock] = useState<AppSelection | null>(null)
-  const isNarrow = size.width > 0 && size.width < MIN_FLOATING_WIDTH
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && ownsWindow
-  const shouldDock = isHandheld || isNarrow || (docked !== null && docked === selected)
+  const isRing = useApp((state) => selectDrawnView(state).kind === 'cluster')
+  const hasCardPlace = isRing && !isHandheld && size.width >= WIDE_STAGE_WIDTH
   return (
     <div className={styles.frame}>
       <div className={styles.scroller} tabIndex={isShortEmbed ? 0 : undefined}>
@@ -100,20 +98,14 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
           data-stage=""
         >
           {world !== null && size.width > 80 && size.height > 40 && (
-            <StageDrawing
-              world={world}
-              size={size}
-              isHalf={isHalf}
-              docked={shouldDock}
-              onCrowded={() => dock(selected)}
-            />
+            <StageDrawing world={world} size={size} isHalf={isHalf} hasCardPlace={hasCardPlace} />
           )}
         </div>
       </div>
-      {selected?.kind === 'member' && canAct && !isInside && (
+      {selected?.kind === 'member' && canAct && !isInside && !hasCardPlace && (
         <FloatingMemberCard key={selected.member} name={selected.member} />
       )}
-      {!isHandheld && <StageFooter docked={shouldDock} />}
+      {!isHandheld && <StageFooter hasCardPlace={hasCardPlace} />}
     </div>
   )
 }
@@ -122,26 +114,26 @@ function StageDrawing({
   world,
   size,
   isHalf,
-  docked,
-  onCrowded,
+  hasCardPlace,
 }: {
   readonly world: World
   readonly size: StageSize
   readonly isHalf: boolean
-  /** Whether the selection toolbar is docked under the stage. */
-  readonly docked: boolean
-  readonly onCrowded: () => void
+  /** Whether the selection's card goes in the stage's column. */
+  readonly hasCardPlace: boolean
 }) {
   const t = useT()
   const pictureTexts = useT('picture')
   const session = useSession()
   const [hoveredPower, hoverPower] = useState<Name | null>(null)
-  const options = useStageOptions(size, isHalf, hoveredPower)
-  const { selection, emphasis, powerButtons, joining } = options
+  const cardSelection = useCardSelection()
+  const hasSelectionCard = hasCardPlace && cardSelection !== null
+  const options = useStageOptions(size, isHalf, hoveredPower, hasSelectionCard)
+  const { emphasis, powerButtons, joining } = options
   const [selected, isReducedMotion] = useApp(
     ({ view }) => [view.selection, view.motion === 'reduced'] as const,
   )
-  const { canAct, ownsWindow, hasControlBar } = useCapabilities()
+  const { ownsWindow, hasControlBar } = useCapabilities()
   const hasMenu = hasLayer(emphasis, 'menu')
   const isCovered = use(StageCoverContext)
   const layout = layoutSeating(seatMembers(world, joining), options)
@@ -229,7 +221,6 @@ function StageDrawing({
         <PowerButtons world={world} layout={layout} isWholeDisc={!hasMenu} onHover={hoverPower} />
       )}
       {canBreak && <HealButton {...targets} onClick={pressHeal} />}
-      {canBreak && <AskForVotesButton layout={layout} items={items} />}
       {/* An embedded spotlight is only a picture until the reader takes over, so it need not load any controls. */}
       {options.inside !== undefined && hasMenu && !(hasControlBar && isSpotlight(options)) && (
         <InsideControls member={options.inside.member} layout={layout} items={items} />
@@ -246,8 +237,14 @@ function StageDrawing({
           stage={section}
         />
       )}
-      {selection !== null && selection.kind !== 'member' && canAct && !docked && (
-        <SelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
+      {hasSelectionCard && layout.homes.card !== undefined && (
+        <div
+          className={styles.cardPlace}
+          style={boxStyle(layout.homes.card)}
+          data-yields={(isPlaying && items.some(({ kind }) => kind === 'callout')) || undefined}
+        >
+          <SelectionCard selection={cardSelection} />
+        </div>
       )}
       <Transcript marks={snapshot.marks} isPlaying={isPlaying} />
     </section>
@@ -255,7 +252,12 @@ function StageDrawing({
 }
 
 /** Collects the view settings that the picture depends on. The result keeps its identity until one of them changes. */
-function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | null): StageOptions {
+function useStageOptions(
+  size: StageSize,
+  isHalf: boolean,
+  hoveredPower: Name | null,
+  hasSelectionCard: boolean,
+): StageOptions {
   const t = useT()
   const [selected, hovered, motion, config] = useApp(({ view, run }) => [
     view.selection,
@@ -281,6 +283,7 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       emphasis,
       selection: selectionToStageItem(selected),
       hover: selectionToStageItem(hovered) ?? ((inside ?? logs) === undefined ? memberOf(selected) : null),
+      hasSelectionCard,
       slash,
       powerButtons: hasPowerButtons ? { hovered: hoveredPower } : undefined,
       hidesHints,
@@ -300,6 +303,7 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       emphasis,
       selected,
       hovered,
+      hasSelectionCard,
       slash,
       hasPowerButtons,
       hoveredPower,

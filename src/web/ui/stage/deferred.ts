@@ -4,11 +4,11 @@ import { deferredComponent } from '../kit/deferred-component.tsx'
 export const ClientForm = deferredComponent(
   async () => (await import('./controls/ClientForm.tsx')).ClientForm,
 )
-export const SelectionToolbar = deferredComponent(
-  async () => (await import('./controls/SelectionToolbar.tsx')).SelectionToolbar,
+export const LinkToolbar = deferredComponent(
+  async () => (await import('./controls/LinkToolbar.tsx')).LinkToolbar,
 )
-export const DockedSelectionToolbar = deferredComponent(
-  async () => (await import('./controls/SelectionToolbar.tsx')).DockedSelectionToolbar,
+export const MessageCard = deferredComponent(
+  async () => (await import('../selection-card/MessageCard.tsx')).MessageCard,
 )
 export const ViewTabs = deferredComponent(async () => (await import('./controls/ViewTabs.tsx')).ViewTabs)
 export const InsideControls = deferredComponent(

@@ -1,10 +1,10 @@
 import { type MemberView, type World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
 import { boxAround, clampBoxToStage, type Point } from '../../../../renderer/graphics/geometry.ts'
-import { DISC_RADIUS, measurePowerButton } from '../../../../renderer/layout/layout-constraints.ts'
+import { DISC_RADIUS } from '../../../../renderer/layout/layout-constraints.ts'
 import { placeTitleButton } from '../../../../renderer/layout/close-up-layout.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
-import { hasPowerButton } from '../../../../renderer/ring/power-button.ts'
+import { hasPowerButton } from '../../../../renderer/passes/power-button.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { useT } from '../../kit/use-t.ts'
@@ -12,6 +12,7 @@ import { createPowerInput } from '../../../session/fault-inputs.ts'
 import { playAction } from '../../shared/session-actions.ts'
 import styles from '../Stage.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
+import { measurePowerButton } from '../../../../renderer/layout/seat.ts'
 
 const TOUCH_TARGET_PX = 44
 /** The least distance from a member's center to its power button's target. It leaves 24 px of the member's own target uncovered (WCAG 2.5.8). */

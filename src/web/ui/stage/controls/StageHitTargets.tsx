@@ -25,8 +25,7 @@ interface TargetsProps {
 /** Invisible buttons over the drawn stage, which make it usable by pointer, keyboard and screen reader. */
 export function StageHitTargets(props: TargetsProps) {
   const t = useT()
-  const { world, layout, items, selection } = props
-  const session = useSession()
+  const { world, layout, selection } = props
   return (
     <>
       <div role="group" aria-label={t('stage.members')}>
@@ -42,35 +41,45 @@ export function StageHitTargets(props: TargetsProps) {
       {selection?.kind === 'member' && layout.closeUps === undefined && (
         <LinkButtons {...props} of={selection.member} />
       )}
-      {world.clients.map(({ name, requests }) => {
-        const box = findTargetBox({ kind: 'client', client: name }, items, layout)
-        if (box === null || layout.closeUps !== undefined) return null
-        // An established stream is not waiting.
-        const waiting = requests.filter(
-          ({ state, responseCount }) => state === 'waiting' && responseCount === 0,
-        ).length
-        return (
-          <button
-            key={name}
-            type="button"
-            className={styles.target}
-            style={clientButtonStyle(box, layout)}
-            aria-label={t('stage.clientButton', { name: clientDisplayName(name, t.lang), waiting })}
-            aria-expanded={selection?.kind === 'client' && selection.client === name}
-            onClick={() => session.select({ kind: 'client', client: name })}
-          />
-        )
-      })}
+      {layout.closeUps === undefined && <RequestButtons {...props} />}
     </>
   )
 }
 
-/** Sizes a client's button for touch. In the Logs view, the part that reaches into the last row is clipped. */
-function clientButtonStyle(card: Box, { size, logs }: StageLayout): Record<string, string> {
-  const box = clampBoxToStage(toTouchTarget(card), size)
-  if (logs === undefined) return boxStyle(box)
-  const overlap = Math.min(card.y, logs.cells.y + logs.cells.height) - box.y
-  return { ...boxStyle(box), clipPath: `inset(${overlap > 0 ? overlap : -4}px -4px -4px)` }
+/** A button over each row of the request list. Pointing at it outlines its member, and a click opens its client's form. */
+function RequestButtons({ items, selection }: TargetsProps) {
+  const t = useT()
+  const session = useSession()
+  const rows = items.filter(({ kind }) => kind === 'client')
+  if (rows.length === 0) return null
+  return (
+    <div role="group" aria-label={t('stage.requestList')}>
+      {rows.map(({ client = '', to = '', text = '', box }, i) => {
+        const outline = (): void => session.hover({ kind: 'member', member: to })
+        const clear = (): void => session.hover(null)
+        return (
+          <button
+            // A row keeps the focus when a newer request takes its place.
+            key={i}
+            type="button"
+            className={styles.target}
+            style={boxStyle(box)}
+            aria-label={t('stage.requestRow', {
+              name: clientDisplayName(client, t.lang),
+              lines: text.split('\n'),
+            })}
+            aria-expanded={selection?.kind === 'client' && selection.client === client}
+            data-request=""
+            onClick={() => session.select({ kind: 'client', client })}
+            onPointerEnter={outline}
+            onFocus={outline}
+            onPointerLeave={clear}
+            onBlur={clear}
+          />
+        )
+      })}
+    </div>
+  )
 }
 
 /** Extends a box to the minimum size of a touch target, 44 px. */

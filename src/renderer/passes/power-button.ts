@@ -1,8 +1,8 @@
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { circlePath, type Point } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { measurePowerButton } from '../layout/layout-constraints.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
+import { measurePowerButton } from '../layout/seat.ts'
 
 /** The radius for which the icons are drawn. */
 const UNITS = 16

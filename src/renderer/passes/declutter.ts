@@ -1,6 +1,7 @@
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { boxAround, boxCenter, clamp, inflateBox, type Box } from '../graphics/geometry.ts'
 import { listDrawnItems, textBox, transformMarks, type Mark } from '../graphics/mark.ts'
+import type { Flight } from '../../model/frames/world.ts'
 
 /** A message's text fades in over these ranges of its scale and of its opacity. */
 const TEXT_SCALE: Interval = { from: 0.8, to: 0.95 }
@@ -10,8 +11,37 @@ const MIN_HEIGHT = 10
 /** The opacity of a chip that lies on resting text, which stays legible through it. */
 const MIN_CHIP_OPACITY = 0.2
 
+/** Two messages have merged at this share of the distance at which they touch. */
+const MERGE_DISTANCE: Interval = { from: 0.7, to: 1 }
+
+/** Merges the messages of one type on one link that would overlap: the earlier one fades into the later. Returns the marks of each. */
+export function mergeMessages(
+  messages: readonly { readonly flight: Flight; readonly marks: readonly Mark[] }[],
+): readonly (readonly Mark[])[] {
+  return messages.map(({ flight: { id, type, from, to }, marks }) => {
+    const later = messages.filter(
+      ({ flight }) => flight.id > id && flight.type === type && flight.from === from && flight.to === to,
+    )
+    const own = later.length === 0 ? undefined : listDrawnItems(marks).at(-1)?.box
+    if (own === undefined) return marks
+    const absorbed = later.map((other) => {
+      const body = other.marks.filter(({ item }) => item !== undefined).slice(-1)
+      const [item] = listDrawnItems(body)
+      if (item === undefined) return 0
+      return (body[0]?.opacity ?? 0) * (1 - progressIn(MERGE_DISTANCE, measureSeparation(own, item.box)))
+    })
+    return transformMarks(marks, { x: 0, y: 0, opacity: 1 - Math.max(...absorbed) })
+  })
+}
+
+/** Returns the distance between the centers of two boxes, as a share of that at which they touch. */
+function measureSeparation(a: Box, b: Box): number {
+  const [p, q] = [boxCenter(a), boxCenter(b)]
+  return 2 * Math.max(Math.abs(p.x - q.x) / (a.width + b.width), Math.abs(p.y - q.y) / (a.height + b.height))
+}
+
 /**
- * Keeps moving messages from printing over other text. A message without room shrinks to a blank chip, and opens again
+ * Keeps messages from printing over other text. A message without room shrinks to a blank chip, and opens again
  * once it is clear, so the copies of a broadcast unfold as they spread out. A token passes over resting text instead,
  * because it has to reach a row. Translucent messages have no text.
  *

@@ -1,13 +1,6 @@
-import { reportsFailure, type Flight, type MemberView, termAtIndex } from '../../model/frames/world.ts'
+import { reportsFailure, type Flight, termAtIndex } from '../../model/frames/world.ts'
 import { matchIndexOf } from '../../model/frames/voter-sets.ts'
-import {
-  isAboutTimers,
-  isCrampedStage,
-  isNarrowStage,
-  messageScale,
-  showsWritesOnly,
-  termInAppend,
-} from '../shared/emphasis.ts'
+import { termInAppend } from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import {
@@ -16,6 +9,7 @@ import {
   isHousekeepingEntry,
   isWriteEntry,
   putLabels,
+  isHousekeepingAt,
 } from '../shared/entry-text.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../graphics/mark.ts'
 import { ackMarks, ballotMarks, ballotPath, type BallotKind } from '../shared/quorum-bar.ts'
@@ -23,37 +17,16 @@ import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '..
 import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { CROSS, HEART, HEART_SIZE, CYLINDER, STAR } from '../shared/glyphs.ts'
 import { findStarredRequest, isStarredEntry } from '../shared/stars.ts'
-
-/** The appearance of a message. */
-export type MessageStyle =
-  /** A write or another log entry. It becomes the row of entry `index`, if that is known. */
-  | {
-      readonly shape: 'token'
-      readonly text: string
-      readonly index: number | null
-      readonly hasStar: boolean
-    }
-  /** A message that changes nothing. */
-  | { readonly shape: 'dot'; readonly isResponse: boolean }
-  | { readonly shape: 'heart' }
-  /** A response that says yes or no. If it `counts`, it lands in the receiver's quorum bar. A vote is a bare ballot unless it `isSpelledOut`. */
-  | {
-      readonly shape: 'answer'
-      readonly text: string
-      readonly counts: boolean
-      readonly isSpelledOut?: boolean
-    }
-  | { readonly shape: 'tag'; readonly text: string; readonly note?: string; readonly isColored?: boolean }
-  | { readonly shape: 'snapshot'; readonly text: string }
+import type { MessageStyle } from '../shared/message-style.ts'
 
 /** Returns what a message looks like with the frame's layers, or null if they hide it. */
 export function describeMessage(flight: Flight, context: DrawContext): MessageStyle | null {
-  const { has, t, world, entryAt } = context
+  const { has, t, world, entryAt, style } = context
   const { type, index, reject } = flight
   const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
   const showsAll = has('message')
-  const ifAll = (style: MessageStyle): MessageStyle | null => (showsAll ? style : null)
-  const ifRead = (style: MessageStyle): MessageStyle | null => (showsAll || has('read') ? style : null)
+  const ifAll = (look: MessageStyle): MessageStyle | null => (showsAll ? look : null)
+  const ifRead = (look: MessageStyle): MessageStyle | null => (showsAll || has('read') ? look : null)
   /** Whether a vote request will be decided by the last term, and not by the length of the log. */
   const isOlder = flight.logTerm < (to?.last.term ?? 0)
   const showsVotes = has('votes') || has('ballot')
@@ -81,8 +54,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         // The commit index rides on an empty append. Between small discs or beside a quorum card, there is no room to say so.
         const isNotable =
           flight.commit > (to?.commit ?? 0) &&
-          !context.disc.hasTiles &&
-          context.inside === undefined &&
+          !context.disc.isBrief &&
           context.motion.quorumChange === null &&
           !isHousekeepingAt(flight.commit, from, context)
         return ifAll(
@@ -108,7 +80,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       }
     }
     case 'MsgAppResp': {
-      if (showsWritesOnly(context)) {
+      if (style.listsWritesOnly) {
         if (reject || from === undefined || to === undefined || isRepeatedAck(flight, context)) return null
         // The ack of a hidden entry matters only if a write is waiting to commit with it.
         const first = Math.max(matchIndexOf(to, from.name) + 1, Math.min(index, to.commit + 1))
@@ -116,9 +88,6 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
           ? { shape: 'answer', text: '', counts: true }
           : null
       }
-      // A close-up and a narrow Logs view have no room for words beside their discs.
-      if (reject && (context.layout.logs?.isNarrow ?? context.layout.lineup !== undefined))
-        return { shape: 'answer', text: '', counts: false }
       if (reject)
         return ifAll(
           from?.last.index === 0
@@ -140,11 +109,11 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       return {
         shape: 'tag',
         text: type === 'MsgVote' ? 'RequestVote' : 'PreVote',
-        // In free play, the end of its log is news only if the candidate is behind.
-        ...(!isAboutTimers(context) &&
-          (!context.isFreePlay || index < world.cluster.committed.last) && {
-            note: isOlder ? t('logEndsIn', { term: flight.logTerm }) : t('logEndsAt', { index }),
-          }),
+        ...({ all: true, stale: index < world.cluster.committed.last, none: false }[
+          style.messages.namesLogEnd
+        ] && {
+          note: isOlder ? t('logEndsIn', { term: flight.logTerm }) : t('logEndsAt', { index }),
+        }),
         isColored: true,
       }
     case 'MsgPreVoteResp':
@@ -163,10 +132,10 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
     }
     case 'MsgHeartbeat':
       if (flight.reads) return ifRead({ shape: 'tag', text: t('stillLeader') })
-      return has('heartbeat') || isAboutTimers(context) ? { shape: 'heart' } : null
+      return has('heartbeat') || style.members.content === 'timer' ? { shape: 'heart' } : null
     case 'MsgHeartbeatResp':
       return flight.reads
-        ? ifRead({ shape: 'answer', text: t('yes'), counts: context.isFreePlay })
+        ? ifRead({ shape: 'answer', text: t('yes'), counts: style.bands.hasOutcomes })
         : ifAll({ shape: 'dot', isResponse: true })
     case 'MsgReadIndex':
       return ifRead({ shape: 'tag', text: showsAll ? 'ReadIndex' : t('askCommitted') })
@@ -177,7 +146,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       return ifRead({ shape: 'tag', text })
     }
     case 'MsgSnap':
-      return ifAll({ shape: 'snapshot', text: t(context.inside === undefined ? 'snapshot' : 'snapshotOfDb') })
+      return ifAll({ shape: 'snapshot', text: t('snapshot') })
     case 'ClientReply':
       return ifAll({ shape: 'tag', text: t('reply') })
     default:
@@ -185,10 +154,10 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
   }
 }
 
-/** Returns the comparison behind a vote that was rejected for a stale log. Null for other reasons, or where there is no room. */
+/** Returns the comparison behind a vote that was rejected for a stale log. Null for other reasons. */
 function describeStaleLog({ from, to, sent }: Flight, context: DrawContext): string | null {
-  const { events, t, has, layout, inside } = context
-  if (!has('index') || layout.logs !== undefined || inside !== undefined) return null
+  const { events, t, has, style } = context
+  if (!has('index')) return null
   const vote = events.findLast(
     (event) =>
       event.kind === 'vote' && event.member === from && event.candidate === to && event.at <= sent.at,
@@ -197,16 +166,7 @@ function describeStaleLog({ from, to, sent }: Flight, context: DrawContext): str
   const { theirs, own } = vote
   return theirs.term === own.term
     ? t('noShorterLog', { theirs: theirs.index, own: own.index })
-    : t(isNarrowStage(context) ? 'noOlderLogBrief' : 'noOlderLog', { theirs: theirs.term, own: own.term })
-}
-
-/** Returns whether a member's log has a housekeeping entry at an index. */
-export function isHousekeepingAt(
-  index: number,
-  member: MemberView | undefined,
-  { entryAt }: DrawContext,
-): boolean {
-  return member !== undefined && isHousekeepingEntry(entryAt(index, termAtIndex(member, index), member.name))
+    : t(style.messages.isBrief ? 'noOlderLogBrief' : 'noOlderLog', { theirs: theirs.term, own: own.term })
 }
 
 /** Returns whether a follower has acknowledged the same index before, so that the leader learns nothing new. */
@@ -221,26 +181,6 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: DrawContex
       event.term === term &&
       !event.reject,
   )
-}
-
-/**
- * Shortens all but one copy of a broadcast among many small discs or on a phone, where the copies would pile up. A token then shows
- * its index, as its row does, and as all copies do beside a close-up. Returns null for any other message.
- */
-function shortLabel({ type, from, to }: Flight, style: MessageStyle, context: DrawContext): string | null {
-  const { disc, layout, inside, world } = context
-  if (inside !== undefined && type === 'MsgApp' && style.shape === 'token') return String(style.index)
-  const seats = [...layout.positions.keys()]
-  const isCrampedRing = isCrampedStage(context) && layout.lineup === undefined && seats.length > 3
-  if (!isCrampedRing && (!disc.hasTiles || seats.length <= 5)) return null
-  // The copy that crosses the ring has the most room. If that member is down, the next one takes its place.
-  const opposite = seats.indexOf(from) + (seats.length >> 1)
-  const isListening = (name: string): boolean =>
-    name !== from && world.members.some((one) => one.name === name && one.status === 'running')
-  if ([...seats, ...seats, ...seats].slice(opposite).find(isListening) === to) return null
-  if (type === 'MsgVote' || type === 'MsgPreVote' || type === 'MsgHeartbeat') return '?'
-  if (type === 'MsgHeartbeatResp') return ''
-  return type === 'MsgApp' && style.shape === 'token' ? String(style.index) : null
 }
 
 /** The messages of an election, which are drawn as ballots. */
@@ -269,9 +209,7 @@ export function messageGlyph(
 ): { readonly marks: readonly Mark[]; readonly box: Box } {
   const { has, layout, t } = context
   const id = `message:${flight.id}`
-  const size =
-    messageScale(context) *
-    clamp(10 * Math.max(layout.k, context.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
+  const size = context.style.messages.scale * clamp(10 * layout.k, layout.minFontSize, 18)
   // A client's messages have no term.
   const hue = termLineColor(context.colorTerm(flight.term || context.world.cluster.term))
   if (style.shape === 'dot') {
@@ -295,12 +233,7 @@ export function messageGlyph(
   if (style.shape === 'heart') {
     const box = boxAround(ORIGIN, HEART_SIZE, HEART_SIZE)
     const item = { kind: 'message', message: flight.id, text: t('heartbeat'), box } as const
-    const ems = isAboutTimers(context)
-      ? 2
-      : layout.logs === undefined && context.inside === undefined
-        ? 1.75
-        : 1.1
-    const scale = (ems * size) / HEART_SIZE
+    const scale = (context.style.messages.heartEms * size) / HEART_SIZE
     return {
       box: boxAround(ORIGIN, scale * HEART_SIZE, scale * HEART_SIZE),
       marks: [shapeMark(id, HEART, { fill: hue, scale, item })],
@@ -328,7 +261,7 @@ export function messageGlyph(
     return { box, marks: [shapeMark(id, '', { item }), ...marks, ...delayMarks(id, flight, box)] }
   }
   const mono = style.shape === 'token'
-  const label = shortLabel(flight, style, context) ?? style.text
+  const label = style.label ?? style.text
   const text = mono ? truncateText(label, MONO_CHAR_EMS * size * MAX_TOKEN_COLUMNS, size, true) : label
   const note = style.shape === 'tag' ? style.note : undefined
   const hasStar = mono && style.hasStar
@@ -343,11 +276,13 @@ export function messageGlyph(
   const box = boxAround(ORIGIN, text === '' ? height : iconWidth + textWidth + size, height)
   const isSolid = mono || style.shape === 'snapshot' || (style.shape === 'answer' && reportsFailure(flight))
   const isColored = style.shape === 'tag' && style.isColored === true && has('term')
+  const lastTerm = style.shape === 'tag' ? style.lastTerm : undefined
+  const tint = lastTerm ?? (isColored && ballot !== 'pre-vote' ? flight.term : undefined)
   const paint = isSolid
     ? ({ fill: style.shape === 'answer' ? 'bad' : hue } as const)
     : ({
-        fill: isColored && ballot !== 'pre-vote' ? termFillColor(flight.term) : 'bg2',
-        stroke: isColored ? hue : 'i3',
+        fill: tint === undefined ? 'bg2' : termFillColor(tint),
+        stroke: lastTerm !== undefined ? 'i1' : isColored ? hue : 'i3',
         width: ballot === undefined ? 1.3 : 1.7,
         dash: ballot === 'pre-vote' ? DASH.short : [],
       } as const)

@@ -1,43 +1,17 @@
-/** A member's storage as the ring shows it: its WAL files and its revision, and the file that lifts out at a rotation. */
-import { easeBackOut, easeCubicInOut, easeCubicOut, scaleBand } from 'd3'
+/** A member's storage as the ring shows it: its WAL files and its revision. */
+import { easeCubicOut } from 'd3'
 
 import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
-import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import {
-  boxAround,
-  boxCenter,
-  boxPath,
-  clamp,
-  clampBoxToStage,
-  distance,
-  lerp,
-  lerpPoint,
-  lineBetween,
-  linePath,
-  nearestPointInBox,
-  ORIGIN,
-  type Box,
-  type Point,
-  pointToward,
-} from '../graphics/geometry.ts'
+import { boxCenter, boxPath, clamp, lerp, type Box, type Point } from '../graphics/geometry.ts'
 import { withRole, shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
-import { outerRimPoint } from '../layout/place-box.ts'
-import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
-import { CYLINDER } from '../shared/glyphs.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import { findStarredRequest, isStarredEntry, starMark } from '../shared/stars.ts'
-import { logCellMarks } from '../shared/log-cell.ts'
-import { describeEntries, walCellTextMarks } from '../shared/wal-cell.ts'
-import { crownBoxes } from './badge-boxes.ts'
-import { isNarrowStage } from '../shared/emphasis.ts'
-import { reserveTallyBox } from './tallies.ts'
-import { placeBoxCached } from '../shared/placement.ts'
 
-/** The parts of a rotation: the full file leaves, the next one opens, and the full one joins the closed ones. */
-const LEAVE: Interval = { from: 0, to: 0.2 }
+/** The parts of a rotation: the next file opens, and the full one joins the closed ones. */
 const OPEN_NEXT: Interval = { from: 0.15, to: 0.35 }
 const JOIN: Interval = { from: 0.76, to: 1 }
 /** The part of a replay in which the revision fades back in. */
@@ -121,8 +95,7 @@ function walMarks(member: MemberView, context: DrawContext): readonly Mark[] {
         fill: 'i3',
       }),
     )
-  // The lifted file is drawn over everything else. Those of the other members only shrink into their places.
-  if (isRotating && motion.lift?.event.member !== name) {
+  if (isRotating) {
     const [from, to] = [measureWal(disc, closed - 1).open, closedAt(closed - 1)]
     const full = { ...to, x: lerp(from.x, to.x, opened), width: lerp(from.width, to.width, opened) }
     marks.push(
@@ -180,120 +153,4 @@ function revisionMarks({ name, revision, term }: MemberView, context: DrawContex
   const scale = 1 + 0.35 * Math.sin(Math.PI * (applying ?? 0))
   const opacity = progressIn(REVISION_RETURNS, replay?.progress ?? 1)
   return transformMarks(marks, { x: 0, y: disc.revisionY - BASELINE_EMS * size, scale, opacity })
-}
-
-/** Lifts a full WAL file or a new snapshot out of its member, large enough to be read, and then puts it away. */
-export const liftPass: DrawPass = (context) => {
-  const { motion, world, layout, disc, t } = context
-  const member = world.members.find(({ name }) => name === motion.lift?.event.member)
-  const center = layout.positions.get(member?.name ?? '')
-  if (motion.lift === null || member === undefined || center === undefined) return []
-  const { event, progress } = motion.lift
-  const { segments } = member.disk
-  const [full = '', next = ''] = segments.slice(-2)
-  if (event.kind === 'wal-cut' && next === '') return []
-  const size = clamp(0.15 * disc.radius, layout.minFontSize + 1, 17)
-  const text = event.kind === 'wal-cut' ? t('walRotates', event) : t('snapshotAt', event)
-  const card = boxAround(
-    ORIGIN,
-    Math.ceil(Math.max(estimateTextWidth(text, size, WEIGHT.bold) + size, 10 * size)),
-    4.8 * size,
-  )
-  const box = placeLift(member.name, card, context)
-  const inDisc = (slot: Box) => ({ x: center.x + boxCenter(slot).x, y: center.y + boxCenter(slot).y })
-  const closed = Math.max(1, segments.length - 1)
-  const [start, end] = [measureWal(disc, closed - 1).open, measureWal(disc, closed).closedAt(closed - 1)]
-  const [left, joined] = [
-    easeBackOut.overshoot(1)(progressIn(LEAVE, progress)),
-    easeCubicInOut(progressIn(JOIN, progress)),
-  ]
-  const at = lerpPoint(lerpPoint(inDisc(start), boxCenter(box), left), inDisc(end), joined)
-  const scale = lerp(lerp(start.width / card.width, 1, left), end.width / card.width, joined)
-  const isOut = clamp(4 * Math.min(left, 1 - joined) - 3)
-  const cells = {
-    x: card.x + 0.5 * size,
-    y: card.y + 0.5 * size,
-    width: card.width - size,
-    height: 2.3 * size,
-  }
-  const marks = [
-    shapeMark('lift', boxPath(card, RADIUS.large), {
-      fill: 'bg2',
-      stroke: 'i2',
-      width: STROKE.regular,
-      item: { kind: 'annotation', member: member.name, text, box: card, isTransient: true },
-    }),
-    ...(event.kind === 'wal-cut'
-      ? entryCellMarks(member, firstIndexIn(full), firstIndexIn(next) - 1, cells, context)
-      : [
-          shapeMark('lift:icon', CYLINDER, {
-            ...boxCenter(cells),
-            scale: size / 11,
-            stroke: termLineColor(member.term),
-            width: STROKE.regular,
-          }),
-        ]),
-    ...transformMarks([textMark('lift:text', text, { y: 1.8 * size, size, weight: WEIGHT.bold })], {
-      ...ORIGIN,
-      opacity: isOut,
-    }),
-    shapeMark('lift:closed', boxPath(card, RADIUS.large), { fill: 'l2', opacity: joined }),
-  ]
-  const edge = nearestPointInBox(box, center)
-  const tether = lineBetween(pointToward(center, edge, disc.radius), edge)
-  return [
-    ...transformMarks(
-      [shapeMark('lift:tether', linePath(tether), { stroke: 'i2', width: STROKE.thin, dash: DASH.short })],
-      { ...ORIGIN, opacity: distance(center, edge) > disc.radius ? isOut : 0 },
-    ),
-    ...transformMarks(marks, { ...at, scale }),
-  ]
-}
-
-/** Places a lifted file beside its member, or else on it. Further away, it would seem to be another member's. */
-function placeLift(member: Name, { width, height }: Box, context: DrawContext): Box {
-  const [layout, { radius }] = [context.glide.to, context.disc]
-  const center = layout.positions.get(member) ?? ORIGIN
-  const taken = [...crownBoxes(context, layout), ...context.cards.map((one) => one.box)]
-  const isNarrow = isNarrowStage(context)
-  const { box, isFree } = placeBoxCached(layout, {
-    width,
-    height,
-    near: outerRimPoint(layout, member),
-    taken: [...taken, reserveTallyBox(member, taken, context)],
-    spare: [...layout.positions.keys()],
-    clearance: (isNarrow ? 0.05 : 0.2) * radius,
-  })
-  const gapTo = (point: Point): number => distance(point, nearestPointInBox(box, point))
-  const isBeside = [...layout.positions.values()].every((other) => gapTo(center) < gapTo(other) + radius / 2)
-  // The name, the role and the power button are in the disc's upper half.
-  return isFree && isBeside
-    ? box
-    : clampBoxToStage({ x: center.x - width / 2, y: center.y + 4, width, height }, layout.size)
-}
-
-/** Fills `area` with the cells of a file that has the entries from `first` to `last`: a fold, and the newest entry. */
-function entryCellMarks(
-  member: MemberView,
-  first: number,
-  last: number,
-  area: Box,
-  context: DrawContext,
-): readonly Mark[] {
-  const starts = first < last ? [first, last] : [last]
-  const toX = scaleBand(starts, [area.x, area.x + area.width]).paddingInner(0.05)
-  return starts.flatMap((firstIndex) => {
-    const index = Math.max(firstIndex, last - 1)
-    const box = { ...area, x: toX(firstIndex) ?? 0, width: toX.bandwidth() }
-    // The log may have been compacted since.
-    const term = termAtIndex(member, index) || member.term
-    const entry = index === firstIndex ? context.entryAt(index, term, member.name) : undefined
-    const id = `lift:cell:${index}`
-    const text = describeEntries({ firstIndex, index, count: index - firstIndex + 1, entry }, context.t)
-    const marks = [
-      ...logCellMarks(id, box, { color: term, hatch: 0, filled: 1 }),
-      ...walCellTextMarks(id, box, text, context.layout.minFontSize),
-    ]
-    return transformMarks(marks, boxCenter(box))
-  })
 }

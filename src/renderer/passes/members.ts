@@ -7,8 +7,7 @@ import { formatRaftVariable } from '../shared/raft-variables.ts'
 import type { Name } from '../../model/name.ts'
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import { measurePowerButton } from '../layout/layout-constraints.ts'
-import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
+import { TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
 import type { DrawContext, DrawPass, MemberMotion, Motion } from '../shared/draw-context.ts'
 import { boxAround, boxPath, circlePath, clamp, lerp, ORIGIN } from '../graphics/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
@@ -29,8 +28,8 @@ import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { CROWN, CROSS } from '../shared/glyphs.ts'
 import { powerButtonMarks } from './power-button.ts'
 import { storageMarks } from './storage.ts'
-import { flagMarks } from './member-flag.ts'
 import { isDownOrRemoved } from '../shared/seating.ts'
+import { crownBox, measurePowerButton } from '../layout/seat.ts'
 
 const CROWN_FADE_IN: Interval = { from: 0, to: 0.16 }
 const CROWN_FADE_OUT: Interval = { from: 0.6, to: 1 }
@@ -48,6 +47,27 @@ const RIPPLE_OPACITY = 0.7
 const OPACITY = { down: 0.72, removed: 0.5, dimmed: 0.68 }
 /** The width of a leader's halo, in disc radii. */
 const HALO_RADII = 0.12
+
+/** Outlines the member that is selected or pointed at, and the one whose decision is open. Discs and bands are painted over it. */
+export const outlinesPass: DrawPass = ({ selection, hover, motion: { callout }, layout, disc, has }) => {
+  const outline = (id: string, name: Name | undefined, width: number, opacity = 1): readonly Mark[] => {
+    const center = layout.positions.get(name ?? '')
+    const path = circlePath(disc.radius + measureHalo(disc.radius) + 1)
+    return center === undefined ? [] : [shapeMark(id, path, { ...center, stroke: 'i1', width, opacity })]
+  }
+  const [selected, hovered] = [selection, hover].map((target) =>
+    has('menu') && target?.kind === 'member' ? target.member : undefined,
+  )
+  return [
+    ...outline('selection', selected, STROKE.highlight),
+    ...outline('hover', hovered, STROKE.regular),
+    ...outline('deciding', callout?.member, STROKE.highlight, callout?.presence),
+  ]
+}
+
+function measureHalo(radius: number): number {
+  return Math.max(4, HALO_RADII * radius)
+}
 
 /** Draws each member as a disc, and the ghost of a member that is about to be added. */
 export const membersPass: DrawPass = (context) =>
@@ -97,7 +117,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   const hue = termLineColor(context.colorTerm(member.term))
   const statuses = statusTexts(member, context)
   const contents = [
-    ...(member.unstarted ? unstartedMarks(member, disc, context) : storageMarks(member, context)),
+    ...(member.unstarted ? [] : storageMarks(member, context)),
     ...transformMarks(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, context), {
       ...ORIGIN,
       opacity: lerp(1, OPACITY.down, gone),
@@ -113,7 +133,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
       disc,
       hasFailed ? 'bad' : undefined,
     ),
-    ...(context.layout.logs === undefined ? contents : fadeUnrolling(contents, context.layout.logs.openness)),
+    ...fadeUnrolling(contents, context.layout.logs?.openness),
     ...variableMarks(member, context),
     ...badgeMarks(member, context),
     ...(isRemovedMember(member)
@@ -140,7 +160,6 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
     ...(hasFailed ? crashMarks(id, label.join('-'), easeBackOut(stopped), disc) : []),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
-    ...flagMarks(member, hue, context),
     ...powerButtonMarks(member, context),
   ]
   const over = [...transformMarks(body, { ...ORIGIN, opacity }), ...withRole('ornament', ornaments)]
@@ -160,8 +179,7 @@ function faceMarks(
   const [hue, pale] = [termLineColor(colorTerm(term)), termFillColor(colorTerm(term))]
   const { crowning = 1, dethroning = 1 } = motion.of(name)
   const leads = role === 'leader' && !isOut && has('crown')
-  const halo =
-    Math.max(4, HALO_RADII * radius) * (leads ? easeBackOut(crowning) : 1 - easeCubicOut(dethroning))
+  const halo = measureHalo(radius) * (leads ? easeBackOut(crowning) : 1 - easeCubicOut(dethroning))
   const isDashed = isOut || member.isLearner
   const marks: Mark[] = []
   if (halo > 0 && has('crown'))
@@ -221,7 +239,8 @@ function crashMarks(
 }
 
 /** Fades out a disc's contents as the Logs view opens. Its rows now stand for the entries, so these give up their IDs. */
-function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Mark[] {
+function fadeUnrolling(contents: readonly Mark[], openness: number | undefined): readonly Mark[] {
+  if (openness === undefined) return contents
   const copies = contents.map((mark) => ({ ...mark, id: `tail:${mark.id}`, item: undefined }))
   return transformMarks(copies, { ...ORIGIN, opacity: 1 - progressIn(TAIL_FADE_OUT, openness) })
 }
@@ -253,7 +272,7 @@ function ghostMarks(name: string, context: DrawContext): readonly Mark[] {
 /** Returns the texts for a member's role and term, longest first. Empty if the layers show neither. */
 export function statusTexts(member: MemberView, { t, has, world, disc }: DrawContext): readonly string[] {
   if (isRemovedMember(member)) return [t('removed')]
-  if (member.unstarted && member.isLearner) return [`${t('learner')} · ${t('notStarted')}`, t('learner')]
+  if (member.unstarted && member.isLearner) return [t('learner')]
   if (member.unstarted) return [t('notStarted'), t('new')]
   if (member.status === 'down') return [t('down')]
   const { term } = member
@@ -270,19 +289,6 @@ export function statusTexts(member: MemberView, { t, has, world, disc }: DrawCon
     ...terms,
     role,
   ]
-}
-
-/** In a spotlight, says in a learner's empty log that it has not started, if its status has no room for that. */
-function unstartedMarks(
-  member: MemberView,
-  { status, log, slots }: DiscMetrics,
-  context: DrawContext,
-): readonly Mark[] {
-  if (!member.isLearner || status === null || slots === 0 || context.emphasis.mode !== 'spotlight') return []
-  const [[full = ''], text, { size }] = [statusTexts(member, context), context.t('notStarted'), status]
-  if (estimateTextWidth(full, size, WEIGHT.bold) <= status.width || estimateTextWidth(text, size) > log.width)
-    return []
-  return [textMark(`member:${member.name}:unstarted`, text, { y: status.y + 1.4 * size, size, fill: 'i2' })]
 }
 
 /** Lists the featured Raft variables in a disc, such as "term: 2" and "vote: n4". */
@@ -374,7 +380,7 @@ function rippleMark(id: string, progress: number, stroke: ColorToken, { radius }
 /** Draws the badges on a member's rim: paused, and a violated invariant. */
 function badgeMarks(
   { name, status }: MemberView,
-  { world, disc, layout, emphasis }: DrawContext,
+  { world, disc, layout, style }: DrawContext,
 ): readonly Mark[] {
   const id = `member:${name}`
   const corner = { x: -0.74 * disc.radius, y: -0.74 * disc.radius, scale: clamp(layout.k, 0.7, 1.1) }
@@ -393,8 +399,7 @@ function badgeMarks(
         fill: 'i1',
       }),
     )
-  // Lessons describe violations in the caption instead.
-  if (emphasis.arrangement === undefined && world.violations.some(({ members }) => members.includes(name)))
+  if (style.members.marksViolations && world.violations.some(({ members }) => members.includes(name)))
     marks.push(
       shapeMark(`violation:${name}`, square, {
         ...corner,

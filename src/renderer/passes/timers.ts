@@ -1,12 +1,12 @@
-import { easeCubicOut, least } from 'd3'
+import { easeCubicOut } from 'd3'
 
 import type { SimMicros } from '../../model/position.ts'
 import type { MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { isAboutTimers, isCrampedStage, isFeatured } from '../shared/emphasis.ts'
+import { isFeatured } from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { arcPath, circlePath, clamp } from '../graphics/geometry.ts'
-import { shapeMark, termLineColor, textMark, type Mark, type TextMark } from '../graphics/mark.ts'
+import { shapeMark, termLineColor, textMark, type Mark } from '../graphics/mark.ts'
 import { WEIGHT } from '../graphics/measures.ts'
 
 /** Playback milliseconds in which a heartbeat refills an election timer. */
@@ -21,6 +21,11 @@ const STEP_DEGREES = 0.75
 export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros): boolean {
   if (check === null) return false
   return check.active.length < check.quorum && at - check.startedAt > (check.checksAt - check.startedAt) / 4
+}
+
+/** Formats the simulated seconds from `at` until a deadline, with one decimal. */
+export function formatSecondsLeft(deadline: SimMicros, at: number): string {
+  return (Math.max(0, deadline - at) / 1e6).toFixed(1)
 }
 
 /**
@@ -55,12 +60,12 @@ export function timerMarks(
   const degrees = (left: number): number =>
     clamp(STEP_DEGREES * Math.round((360 * left) / full / STEP_DEGREES), 0.1, 359.9)
   const hue = termLineColor(context.colorTerm(member.term))
-  const isSubject = isAboutTimers(context)
+  const isSubject = context.style.members.content === 'timer'
   const end = degrees(deadline - at - refilling * gained)
   const joint = Math.max(0.1, Math.floor(end / TIP_DEGREES) * TIP_DEGREES)
   const paint = { stroke: hue, width, round: !isSubject }
   const id = `member:${member.name}:timer`
-  const countdown = disc.countdown ?? findCountdownAbove(member, context)
+  const { countdown } = disc
   return [
     shapeMark(`${id}:track`, circlePath(radius), { stroke: 'bg3', width, roles: ['timer'] }),
     // In a translucent arc, the overlap with the tip would show.
@@ -71,11 +76,11 @@ export function timerMarks(
     ...(countdown === undefined
       ? []
       : [
-          textMark(
-            `${id}:left`,
-            t('secondsLeft', { seconds: (Math.max(0, deadline - at) / 1e6).toFixed(1) }),
-            { ...countdown, weight: WEIGHT.bold, roles: ['timer', 'ornament'] },
-          ),
+          textMark(`${id}:left`, t('secondsLeft', { seconds: formatSecondsLeft(deadline, at) }), {
+            ...countdown,
+            weight: WEIGHT.bold,
+            roles: ['timer', 'ornament'],
+          }),
         ]),
     ...(refilled < 1
       ? [
@@ -92,24 +97,4 @@ export function timerMarks(
         ]
       : []),
   ]
-}
-
-/** Returns where a featured countdown goes in the ring: in the crown's place, and in color on the member that is first. */
-function findCountdownAbove(
-  { name, timer, term, role }: MemberView,
-  context: DrawContext,
-): Partial<TextMark> | undefined {
-  const { disc, layout, world, inside, hidesHints } = context
-  const isShown =
-    isFeatured(context, 'countdowns') && (layout.logs ?? inside) === undefined && hidesHints !== true
-  if (!isShown || timer === null || disc.status === null) return undefined
-  // The count of its votes has that place.
-  if (isCrampedStage(context) && (role !== 'follower' || context.motion.of(name).defeat !== undefined))
-    return undefined
-  const first = least(
-    world.members.filter(({ status, isVoter }) => status === 'running' && isVoter),
-    (one) => one.timer?.firesAt,
-  )
-  const size = Math.max(layout.minFontSize, 0.17 * disc.radius)
-  return { y: -disc.radius - 0.4 * size, size, fill: first?.name === name ? termLineColor(term) : 'i3' }
 }

@@ -27,7 +27,7 @@ export function fitDiscNames({ disc, layout, shorten }: DrawContext): DiscNames 
     2 * Math.sqrt(Math.max(1, (disc.radius - disc.timer.width) ** 2 - offset ** 2))
   const roomAt = (size: number): number =>
     chordAt(Math.max(Math.abs(y), Math.abs(y - 2 * BASELINE_EMS * size)))
-  const isAboveStatus = layout.lineup !== undefined && disc.status !== null
+  const isAboveStatus = disc.status !== null && disc.name.y === 0
   const minSize = Math.min(fullSize, layout.minFontSize) * (isAboveStatus ? ROW_NAME_SHRINK : 1)
   const fitsLine = (label: string): boolean =>
     label.length <= 2 || measureEms([label]) * minSize <= roomAt(minSize)

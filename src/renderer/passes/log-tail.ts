@@ -6,7 +6,7 @@ import { slotBox, type DiscMetrics } from '../layout/disc.ts'
 import { entryProgress, type DrawInputs, type MemberMotion } from '../shared/draw-context.ts'
 import { boxCenter, type Box, clamp, lerp, lerpPoint, ORIGIN } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark, type MarkItem } from '../graphics/mark.ts'
-import { isWriteEntry, isClientEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
+import { isWriteEntry, isClientEntry, putLabels, entryLabels, isInternalEntry } from '../shared/entry-text.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { lastFilledIndex } from '../shared/emphasis.ts'
 import { STROKE } from '../graphics/measures.ts'
@@ -21,12 +21,13 @@ const REPLAY_DEPARTURES: Interval = { from: 0.12, to: 0.6 }
 const REPLAY_TRAVEL = 0.33
 const REPLAY_START_SCALE = 0.2
 
-/** One row or tile in a member's disc: a log entry, an applied key, or the snapshot that replaces older entries. */
+/** One row in a member's disc: a log entry, a fold of etcd's own entries, an applied key, or the snapshot that replaces older entries. */
 interface Row {
   readonly id: string
-  readonly kind: Extract<MarkItem['kind'], 'entry' | 'key' | 'snapshot'>
-  /** The entry's index and term, or 0 for a key. */
+  readonly kind: Extract<MarkItem['kind'], 'entry' | 'fold' | 'key' | 'snapshot'>
+  /** The entry's index and term, or 0 for a key. In a fold they are the last entry's, and it begins at `first`. */
   readonly index: number
+  readonly first?: number
   readonly term: number
   /** Texts for the row, longest first. */
   readonly labels: readonly string[]
@@ -39,6 +40,9 @@ interface Row {
   /** The entry's contents, if they are known. */
   readonly entry?: EntryView | undefined
 }
+
+/** The height of a row of etcd's own entries, as a share of a write's. */
+const INTERNAL_ROW_SHARE = 0.84
 
 /** How far back to look for writes when internal entries are hidden. */
 const MAX_SCAN = 60
@@ -135,7 +139,9 @@ export function findEntrySlot(
   const rows = rowsOf(member, { appends: [], commits: [] }, disc, context)
   if (!context.has('log'))
     return slotBox(disc, Math.min(disc.slots - 1, rows.length - Number(index <= member.applied)))
-  const position = rows.slice(-disc.slots).findIndex((row) => row.index === index)
+  const position = rows
+    .slice(-disc.slots)
+    .findIndex((row) => (row.first ?? row.index) <= index && index <= row.index)
   if (position >= 0) return slotBox(disc, position)
   return index < (rows.slice(-disc.slots)[0]?.index ?? 0) ? slotBox(disc, 0) : null
 }
@@ -144,7 +150,7 @@ export function findEntrySlot(
 function rowsOf(
   member: MemberView,
   motion: MemberMotion,
-  { slots }: DiscMetrics,
+  { slots, isBrief }: DiscMetrics,
   context: DrawInputs,
 ): readonly Row[] {
   const { has, entryAt, t } = context
@@ -164,15 +170,13 @@ function rowsOf(
   const arriving = motion.appends.filter(({ isCrowded }) => isCrowded !== true)
   const filling = motion.appends.at(-1)?.isCrowded === true ? [] : motion.commits
   const { picked } = context.world.cluster
-  const rows: Row[] = []
   const oldest = Math.max(firstIndex, last.index - MAX_SCAN)
-  let room = 2 * slots
-  for (let index = last.index; index >= oldest && room > 0; index--) {
+  const rows: Row[] = []
+  for (let index = last.index; index >= oldest && rows.length <= 2 * slots; index--) {
     const term = termAtIndex(member, index)
     const entry = entryAt(index, term, name)
-    if (!has('index') && !isWriteEntry(entry)) continue
-    room--
-    rows.unshift({
+    if (has('index') ? isBrief && isInternalEntry(entry) : !isWriteEntry(entry)) continue
+    const row: Row = {
       id: `entry:${name}:${index}`,
       kind: 'entry',
       index,
@@ -183,13 +187,31 @@ function rowsOf(
       isHatched: (has('memory') || has('disk')) && index > member.durable,
       isFaint: picked !== undefined && index !== picked.index,
       entry,
-    })
+    }
+    const [next] = rows
+    if (next !== undefined && isInternalEntry(entry) && isInternalEntry(next.entry))
+      rows[0] = foldRows(row, next, context)
+    else rows.unshift(row)
   }
-  if (firstIndex <= 1 || room === 0 || !has('index')) return rows
+  if (firstIndex <= 1 || oldest > firstIndex || rows.length > 2 * slots || !has('index')) return rows
   return [
     { ...plain, id: `snapshot:${name}`, kind: 'snapshot', index: firstIndex - 1, labels: [t('snapshot')] },
     ...rows,
   ]
+}
+
+/** Folds one of etcd's own entries into the row after it. The fold arrives with its first entry, and fills as they commit. */
+function foldRows(entry: Row, next: Row, { t }: DrawInputs): Row {
+  const count = next.index - entry.index + 1
+  return {
+    ...next,
+    id: entry.id,
+    kind: 'fold',
+    first: entry.index,
+    labels: [t('internalEntries')],
+    arrived: entry.arrived,
+    filled: (entry.filled + (count - 1) * next.filled) / count,
+  }
 }
 
 /** Draws a row around the origin. */
@@ -200,28 +222,40 @@ function rowMarks(
   disc: DiscMetrics,
   { has, colorTerm }: DrawInputs,
 ): readonly Mark[] {
-  const { id, kind, index, term, labels, filled } = row
+  const { id, kind, index, first, term, labels, filled } = row
   const neutral = { fill: 'bg3', line: 'l3' } as const
-  const number =
-    has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
+  const from = kind === 'snapshot' ? '≤' : first === undefined ? '' : `${first}–`
+  const number = has('index') && index > 0 ? `${from}${index}` : ''
   const text = {
-    layout: disc.hasTiles ? 'tile' : 'row',
-    index: number,
+    layout: 'row',
+    index: disc.isBrief ? '' : number,
     labels,
-    isData: kind !== 'entry' || isClientEntry(row.entry),
+    isData: row.entry === undefined ? kind !== 'entry' : isClientEntry(row.entry),
     isFaint: row.isFaint === true,
     fontSize: disc.fontSize,
   } as const
   const entry = kind === 'entry' ? { index, term } : undefined
-  const committed = entry !== undefined && filled > 0 && ({ state: 'committed' } as const)
-  return logCellMarks(id, slot, {
-    color: kind === 'key' && status !== 'down' ? colorTerm(ownTerm) : term > 0 ? colorTerm(term) : neutral,
-    hatch: Number(row.isHatched),
-    isUnloaded: row.isUnloaded === true,
-    filled,
-    text,
-    item: { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), entry, ...committed },
-  })
+  const isCommitted = entry === undefined ? kind === 'fold' && filled === 1 : filled > 0
+  const height = slot.height * (isInternalEntry(row.entry) ? INTERNAL_ROW_SHARE : 1)
+  return logCellMarks(
+    id,
+    { ...slot, height },
+    {
+      color: kind === 'key' && status !== 'down' ? colorTerm(ownTerm) : term > 0 ? colorTerm(term) : neutral,
+      hatch: Number(row.isHatched),
+      isUnloaded: row.isUnloaded === true,
+      filled,
+      text,
+      item: {
+        kind,
+        member: name,
+        text: `${number} ${labels[0] ?? ''}`.trim(),
+        entry,
+        ...(first !== undefined && { range: { first, last: index } }),
+        ...(isCommitted && { state: 'committed' }),
+      },
+    },
+  )
 }
 
 /** Strikes out the truncated entries in the slots where they were, and then lets them fall out of the disc. */
