@@ -55,14 +55,14 @@ describe('a member', () => {
   test.each([
     [{ isFull: true }, 'disk full'],
     [{ fsyncLies: true }, 'lying fsync'],
-    [{ tearsNextWrite: true }, 'torn write'],
+    [{ tearsNextWrite: true }, 'next write tears'],
     [{ isFull: true, fsyncMicros: 100_000 }, 'disk full +1'],
-  ] as const)('flags the disk fault %o among six on a phone, also while it is down', (fault, text) => {
+  ] as const)('names the disk fault %o among six on a phone, also while it is down', (fault, text) => {
     const world = createHealthyTestWorld(6)
     for (const status of ['running', 'down'] as const) {
       const members = world.members.map((one) => ({ ...one, status, disk: { ...one.disk, ...fault } }))
       const items = draw({ ...world, members }, { size: { width: 390, height: 440 } })
-      expect(find(items, 'member:n1:flag').text).toBe(text)
+      expect(find(items, 'band:n1').text).toBe(text)
     }
   })
 
@@ -86,34 +86,24 @@ describe('a member', () => {
     expect(positionsOf(world, { events, at: after(700) })).toEqual(positionsOf(createHealthyTestWorld(4)))
   })
 
-  test('lifts a file out without covering another member, among six on a phone', () => {
-    const world = createHealthyTestWorld(6)
-    for (const { name } of world.members) {
-      const events = happened({ kind: 'snapshot-saved', member: name, index: 19 } as TraceEventData)
-      const items = draw(world, { events, at: after(1500), size: { width: 390, height: 400 } })
-      for (const { box } of items.filter(({ kind, member }) => kind === 'member' && member !== name))
-        expect(circleOverlapDepth(find(items, 'lift').box, boxCenter(box), box.width / 2)).toBeLessThan(
-          box.width / 10,
-        )
-    }
+  test('announces a snapshot in its band for a moment', () => {
+    const events = happened({ kind: 'snapshot-saved', member: 'n1', index: 19 } as TraceEventData)
+    const bandAfter = (ms: number) =>
+      find(draw(createHealthyTestWorld(5), { events, at: after(ms) }), 'band:n1')
+    expect(bandAfter(1500).text).toBe('Snapshot at 19')
+    expect(bandAfter(3500)).toBeUndefined()
   })
 
-  test('labels the entries that etcd writes for itself, in rows like any other', () => {
-    const kinds = { 17: 'no-op', 18: 'attributes' } as const
-    const { marks } = drawTestStage(createHealthyTestWorld(5), {
-      entryAt: (index, term) => ({
-        ...entryAt(index, term)!,
-        subject: 'n2',
-        kind: kinds[index as 17] ?? 'put',
-      }),
-    })
-    const rows = listDrawnItems(marks).filter(({ kind, member }) => kind === 'entry' && member === 'n1')
-    expect(rows.map(({ entry }) => entry?.index)).toEqual([17, 18, 19])
-    expect(rows.flatMap((a, i) => rows.slice(i + 1).filter((b) => overlapArea(a.box, b.box) > 0))).toEqual([])
-    const texts = marks.flatMap((mark) =>
-      mark.kind === 'text' && mark.id.startsWith('entry:n1:') ? mark.text : [],
-    )
-    expect(texts).toEqual(['17', 'no-op', '18', 'n2 starts', '19', 'k=19'])
+  test('folds the entries that etcd writes for itself into one row, and on a phone shows only the last write', () => {
+    const rowsOf = (kinds: Readonly<Record<number, 'no-op' | 'attributes'>>, width = 1260) =>
+      draw(createHealthyTestWorld(5), {
+        size: { width, height: 560 },
+        entryAt: (index, term) => ({ ...entryAt(index, term)!, subject: 'n2', kind: kinds[index] ?? 'put' }),
+      }).flatMap(({ kind, member, text }) => (member === 'n1' && kind !== 'member' ? text : []))
+    const restart = { 17: 'no-op', 18: 'attributes', 19: 'no-op' } as const
+    expect(rowsOf({ 18: 'attributes' })).toEqual(['17 k=17', '18 n2 starts', '19 k=19'])
+    expect(rowsOf(restart)).toEqual(['15 k=15', '16 k=16', '17–19 internal'])
+    expect(rowsOf(restart, 390)).toEqual(['16 k=16'])
   })
 
   test('has a cross on each of your writes that is lost, in place of the star', () => {
@@ -170,7 +160,7 @@ describe('a member', () => {
           disc.width / 2,
         )
       }
-      expect(items.filter(({ kind }) => kind === 'entry').length).toBeGreaterThanOrEqual(2 * count)
+      expect(items.filter(({ kind }) => kind === 'entry').length).toBeGreaterThanOrEqual(count)
       expect(marks.filter((mark) => mark.kind === 'text' && mark.size * mark.scale < 11)).toEqual([])
     },
   )
@@ -402,53 +392,41 @@ describe('a write', () => {
     outcome: null,
   }
 
-  test('fades from its client’s card once it has succeeded, unless a story or the user may still need it', () => {
-    const cardAfter = (ms: number, state: ClientRequestView['state'], overrides: Overrides = {}) => {
-      const clients = [{ name: 'you', requests: [{ ...request, state, doneAt: FIXTURE_TIME }] }]
-      const items = draw(
-        { ...createHealthyTestWorld(5), clients },
-        { isFreePlay: true, at: after(ms), ...overrides },
-      )
-      return items.find(({ kind }) => kind === 'client')?.text
-    }
-    expect(cardAfter(3000, 'ok')).toContain('Saved')
-    expect(cardAfter(3000, 'ok', { isStill: true })).toContain('Saved')
-    expect(cardAfter(9000, 'ok')).toBeUndefined()
-    expect(cardAfter(9000, 'ok', { hover: { kind: 'client', client: 'you' } })).toContain('Saved')
-    expect(cardAfter(9000, 'ok', { isFreePlay: false })).toContain('ok')
-    expect(cardAfter(9000, 'timeout')).toMatch(/outcome unknown/i)
-    expect(cardAfter(9000, 'error')).toContain('Refused')
-  })
+  const short = { verb: 'put', key: 'k', value: 'v' } as const
+  const listRows = (clients: World['clients'], overrides: Overrides = {}) =>
+    draw({ ...createHealthyTestWorld(5), clients }, { isFreePlay: true, ...overrides }).flatMap(
+      ({ kind, text }) => (kind === 'client' ? text!.replaceAll('\n', ' | ') : []),
+    )
+  const createRequests = (...changes: readonly Partial<ClientRequestView>[]) =>
+    changes.map((change, i) => ({ ...request, what: short, request: i + 1, ...change }))
 
-  test('in free play, has one of three cards, by its member, which says if it is lost', () => {
-    const requests = ['n1', 'n2', 'n4', 'n5'].map((to, i) => ({
-      ...request,
-      request: i + 1,
-      to,
-      ...(to === 'n4' && { lostAt: FIXTURE_TIME }),
-    }))
-    const world = { ...createHealthyTestWorld(5), clients: [{ name: 'you', requests }] }
-    const items = draw(world, { isFreePlay: true, at: after(1000) })
-    const members = items.filter(({ kind }) => kind === 'member')
-    const cards = items
-      .filter(({ kind }) => kind === 'client')
-      .map(({ box, text }) => {
-        const gap = (one: DrawnItem): number => -circleOverlapDepth(box, boxCenter(one.box), 0)
-        return [members.toSorted((a, b) => gap(a) - gap(b))[0]?.id, text?.includes('Write lost')]
-      })
-    expect(cards).toEqual([
-      ['member:n2', false],
-      ['member:n4', true],
-      ['member:n5', false],
+  test('has one of three rows, newest first, which names its member and says if it is lost', () => {
+    const done = { state: 'ok', doneAt: FIXTURE_TIME, revision: 7 } as const
+    const requests = createRequests({ to: 'n1' }, done, { to: 'n4', lostAt: FIXTURE_TIME }, { to: 'n5' })
+    const rows = [
+      'put k v | to n5 | Waiting 0.0 / 5 s',
+      'put k v | to n4 | Waiting 0.0 / 5 s | Write lost via n4',
+      'put k v | to n2 | Saved as revision 7',
+    ]
+    expect(listRows([{ name: 'you', requests }])).toEqual(rows)
+    expect(listRows([{ name: 'you', requests }], { hasSelectionCard: true })).toEqual(rows.slice(0, 1))
+    expect(listRows([{ name: 'you', requests }], { size: { width: 390, height: 300 } })).toEqual([
+      'put k v | → n5 | Waiting 0.0 / 5 s',
     ])
   })
 
-  test('is shown whole on its client’s card, which covers no member', () => {
-    const items = draw({ ...createHealthyTestWorld(5), clients: [{ name: 'you', requests: [request] }] })
-    const card = find(items, 'client:you')
-    expect(card.text?.replaceAll('\n', ' ')).toBe(`you put ${what.key} ${what.value} waiting 0.0 / 5 s`)
-    for (const { box } of items.filter(({ kind }) => kind === 'member'))
-      expect(circleOverlapDepth(card.box, boxCenter(box), box.width / 2)).toBeLessThan(0)
+  test('keeps its row if it is the user’s newest, while watches and other traffic share one', () => {
+    const watch = { what: { verb: 'watch', key: 'k' } as ClientRequestView['what'], responseCount: 1 }
+    const all = createRequests({}, watch, {}, {}, {}, {}, {})
+    const clients = Object.entries({ you: [0], c1: [1, 2, 3, 4], '@go': [5], app: [6] }).map(
+      ([name, own]) => ({
+        name,
+        requests: own.map((i) => all[i]!),
+      }),
+    )
+    expect(
+      listRows(clients).map((row) => row.replace(/^put k v \| |\| waiting 0.0 \/ 5 s/gi, '').trim()),
+    ).toEqual(['c1 → n2', 'c1 → n2', 'you → n2', 'app → n2  · +2 more'])
   })
 
   test('can be clicked in flight, and so can the link under it', () => {
@@ -644,7 +622,7 @@ describe('a new member', () => {
         draw(createHealthyTestWorld(6), { events, size: { width, height: 500 }, at: after(ms) })
       const items = drawAfter(2000)
       const card = find(items, 'seats')
-      expect(card.text).toBe('5 → 6 voters, quorum 3 → 4, 2 may fail')
+      expect(card.text).toBe(`5 → 6 voters, quorum 3 → 4${width > 390 ? ', 2 may fail' : ''}`)
       for (const { box } of items.filter(({ kind }) => kind === 'member'))
         expect(circleOverlapDepth(card.box, boxCenter(box), box.width / 2)).toBeLessThan(0)
       expect(find(drawAfter(3500), 'seats')).toBeUndefined()

@@ -1,9 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { boxCenter, isRightOf, type Box } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems } from '../../src/renderer/graphics/mark.ts'
-import { layoutStage } from '../../src/renderer/layout/layout.ts'
-import { countCornersAcross } from '../../src/renderer/layout/place-box.ts'
 import { drawStepPoster } from '../../src/renderer/poster/step-poster.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
 import { playStoryOrThrow } from '../support/play-story.ts'
@@ -34,32 +31,19 @@ describe.each(MEMBERS.map((name, i) => [name, MEMBERS.at(i - 1)!]))('with %s and
 
   describe.each(SIZES)('at $width px', (size) => {
     const frames = stills.map((still, i) => drawStepPoster(story, story.steps[i]!, still, size).wide)
-    const layout = layoutStage({
-      members: MEMBERS,
-      groups: stills[0]!.world.links.groups,
-      size,
-      reserved: [],
-    })
-    const seatOf = (name: string) => layout.positions.get(name)!
 
-    test('the labels of the sides stay in place, on their own side', () => {
-      const labels = listDrawnItems(frames.flat()).filter(({ id }) => id.startsWith('side:'))
-      const places = new Map<string, Box>(labels.map(({ id, box }) => [id, box]))
-      expect(places.size).toBeGreaterThan(0)
-      for (const { id, box, text = '' } of labels) {
-        expect(box).toEqual(places.get(id))
-        expect(countCornersAcross(layout, box, seatOf(text.startsWith('2') ? a : endpoints[2]!))).toBe(0)
-      }
+    test('the label of the wall stays in place', () => {
+      const labels = listDrawnItems(frames.slice(0, 4).flat()).filter(({ id }) => id.startsWith('side:'))
+      expect(labels.map(({ text, box }) => [text, box])).toEqual(
+        Array(4).fill(['no majority', labels[0]?.box]),
+      )
     })
 
-    test('each request has a card on the side of its member', () => {
-      const line = layout.partitionLines[0]!
+    test('each request has a row that names its member', () => {
       for (const [i, member] of endpoints.entries()) {
-        const { box, text } = listDrawnItems(frames[i + 1]!).findLast(({ kind }) => kind === 'client')!
-        expect(isRightOf(line, boxCenter(box)), text).toBe(isRightOf(line, seatOf(member)))
-        expect(text).toMatch(
-          member === b ? /^get tea( --consistency=s|\n.*\nSerializable)|^serializable\n/ : /^put tea/,
-        )
+        const { text } = listDrawnItems(frames[i + 1]!).find(({ kind }) => kind === 'client')!
+        expect(text).toContain(`\n→ ${member}\n`)
+        expect(text).toMatch(member === b ? /^(get tea --consistency=s|serializable)/ : /^put tea/)
       }
     })
 

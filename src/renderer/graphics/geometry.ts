@@ -182,12 +182,17 @@ export function lineLengthInBox(line: Line, box: Box): number {
 }
 
 export function distanceToLine(p: Point, line: Line): number {
+  return distance(p, nearestPointOnLine(p, line))
+}
+
+/** Returns the point of a line segment that is closest to `p`. */
+export function nearestPointOnLine(p: Point, line: Line): Point {
   const dx = line.x2 - line.x1
   const dy = line.y2 - line.y1
   const length2 = dx * dx + dy * dy
   const t =
     length2 === 0 ? 0 : Math.min(1, Math.max(0, ((p.x - line.x1) * dx + (p.y - line.y1) * dy) / length2))
-  return Math.hypot(p.x - line.x1 - t * dx, p.y - line.y1 - t * dy)
+  return { x: line.x1 + t * dx, y: line.y1 + t * dy }
 }
 
 /** Returns where two segments intersect, as a fraction of the first one's length, or null if they do not. */

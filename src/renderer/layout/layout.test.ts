@@ -1,160 +1,171 @@
+import { polygonContains, range } from 'd3'
 import { describe, expect, test } from 'vitest'
 
+import { STAGE_SIZES } from '../../../tests/support/stage-sizes.ts'
+import { boxAround, circleOverlapDepth, distanceToLine, overlapArea, type Box } from '../graphics/geometry.ts'
 import { measureDisc } from './disc.ts'
-import { circleOverlapDepth, distanceToLine } from '../graphics/geometry.ts'
+import { DISC_RADIUS, type StageLayoutParams } from './layout-constraints.ts'
 import { layoutStage, type StageLayout } from './layout.ts'
-import { minMemberDistance } from './layout-constraints.ts'
+import { listSeatBoxes, touchesSeat } from './seat.ts'
 
-const SIZES = [
-  { width: 390, height: 351 },
-  { width: 872, height: 500 },
-  { width: 720, height: 360 },
-  { width: 320, height: 280 },
-]
-const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`)
+const names = (count: number): string[] => range(count).map((i) => `n${i + 1}`)
 
-/**
- * Returns one side of each two-way partition of n1 to n`count`: all of them for up to five members, a sample for more.
- */
-function sides(count: number): string[][] {
-  const all = names(count)
-  const step = count <= 5 ? 1 : count <= 7 ? 9 : 71
-  const out: string[][] = []
-  for (let bits = 1; bits < 2 ** (count - 1); bits += step) {
-    out.push(all.filter((_, i) => (bits >> i) % 2 === 1))
-  }
-  return out
-}
-
-function laidOut(count: number, size: (typeof SIZES)[number], groups: string[][] | null): StageLayout {
-  const reserved =
-    size.width >= 560
-      ? [{ x: size.width - 372, y: 10, width: 360, height: 34 }]
-      : [{ x: size.width - 52, y: 4, width: 48, height: 48 }]
-  return layoutStage({ members: names(count), groups, size, reserved })
-}
-
-const hasTiles = (layout: StageLayout): boolean => measureDisc(layout, () => true, 2).hasTiles
-
-/** Returns a description of each problem in a layout. */
-function layoutProblems(layout: StageLayout): string[] {
-  const found: string[] = []
-  const spots = [...layout.positions]
-  const { k, size } = layout
-  spots.forEach(([name, p], i) => {
-    for (const [other, q] of spots.slice(i + 1)) {
-      if (Math.hypot(p.x - q.x, p.y - q.y) < minMemberDistance(k) - 2)
-        found.push(`${name} and ${other} are too near`)
-    }
-    const reach = 76 * k
-    if (p.x < reach || p.y < reach || p.x > size.width - reach || p.y > size.height - reach) {
-      found.push(`${name} leaves the stage`)
-    }
-    if (layout.reserved.some((box) => circleOverlapDepth(box, p, reach) > 0))
-      found.push(`${name} is under buttons`)
-    if (layout.partitionLines.some((divider) => distanceToLine(p, divider) < reach + 6))
-      found.push(`${name} is in a divider`)
-  })
-  return found
-}
-
-describe.each(SIZES)('on a stage of $width × $height', (size) => {
-  test.each([3, 4, 5, 6, 7, 8, 9])(
-    '%i members without a partition stay apart and inside the stage',
-    (count) => {
-      const layout = laidOut(count, size, null)
-      expect(layoutProblems(layout)).toEqual([])
-      expect(layout.k).toBeGreaterThan(0.27)
-    },
+/** Returns the two-way partitions of `count` members: all of them for up to five, and a sample for more. */
+function listPartitions(count: number): string[][][] {
+  return range(1, 2 ** (count - 1), count <= 5 ? 1 : count <= 7 ? 5 : 23).map((bits) =>
+    [0, 1].map((side) => names(count).filter((_, i) => (bits >> i) % 2 === side)),
   )
+}
 
-  test.each([3, 4, 5, 6, 7, 8, 9])('%i members stay clear of the line of any two-way partition', (count) => {
-    for (const side of sides(count)) {
-      const rest = names(count).filter((name) => !side.includes(name))
-      const layout = laidOut(count, size, [rest, side])
-      expect({ side, flaws: layoutProblems(layout), walls: layout.partitionLines.length }).toEqual({
-        side,
-        flaws: [],
-        walls: 1,
+/** Describes each home that leaves the stage, or touches a control or another home. */
+function findOverlaps({ size, k, minFontSize, positions, homes, reserved }: StageLayout): string[] {
+  const radius = DISC_RADIUS * k
+  // A card may take all rows but the newest.
+  const rows = homes.requests.slice(0, homes.card === undefined ? undefined : 1)
+  const boxes = Object.entries<Box | undefined>({
+    ...Object.fromEntries(rows.map((box, i) => [`row ${i}`, box])),
+    ...Object.fromEntries(reserved.map((box, i) => [`control ${i}`, box])),
+    card: homes.card,
+    note: homes.note,
+    quorum: homes.quorum,
+  }).flatMap(([name, box]) => (box === undefined ? [] : [{ name, box }]))
+  const isOnStage = (box: Box): boolean =>
+    box.height > 0 && overlapArea(box, { ...size, x: 0, y: 0 }) > 0.999 * box.width * box.height
+  const seats = [...positions]
+  return [
+    ...boxes.flatMap(({ name, box }, i) => [
+      ...(isOnStage(box) ? [] : [`${name} leaves the stage`]),
+      ...boxes
+        .slice(i + 1)
+        .filter((other) => !name.startsWith('control') || !other.name.startsWith('control'))
+        .flatMap((other) => (overlapArea(box, other.box) > 0 ? `${name} touches ${other.name}` : [])),
+      ...seats.flatMap(([member, center]) =>
+        touchesSeat(box, center, radius, minFontSize) ? `${name} touches ${member}` : [],
+      ),
+    ]),
+    ...seats.flatMap(([name, center]) => {
+      const parts = listSeatBoxes(center, radius, minFontSize)
+      const touches = (other: typeof center): boolean =>
+        circleOverlapDepth(boxAround(center, 0, 0), other, 2 * radius) > 0 ||
+        parts.some((box) => touchesSeat(box, other, radius, minFontSize))
+      return [
+        ...([boxAround(center, 2 * radius, 2 * radius), ...parts].every(isOnStage)
+          ? []
+          : [`${name} leaves the stage`]),
+        ...seats.flatMap(([other, at]) => (other !== name && touches(at) ? `${name} touches ${other}` : [])),
+      ]
+    }),
+  ]
+}
+
+/** Describes each member that a wall touches, or that is not behind exactly one wall of its side. */
+function findWallFaults({ k, positions, ring }: StageLayout): string[] {
+  const radius = DISC_RADIUS * k
+  const walls = ring!.walls
+  return [...positions].flatMap(([name, center]) => {
+    const around = walls.filter(({ region }) =>
+      polygonContains(
+        region.map(({ x, y }) => [x, y]),
+        [center.x, center.y],
+      ),
+    )
+    const isWalled = walls.some(({ members }) => members.includes(name))
+    const isTouched = walls
+      .flatMap(({ lines }) => lines)
+      .some((line) => distanceToLine(center, line) < radius + 2)
+    return [
+      ...(around.length === Number(isWalled) && around.every(({ members }) => members.includes(name))
+        ? []
+        : [`${name} is on the wrong side`]),
+      ...(isTouched ? [`a wall touches ${name}`] : []),
+    ]
+  })
+}
+
+describe.each(STAGE_SIZES)('on $name', ({ size, reserved }) => {
+  const layOut = (count: number, params: Partial<StageLayoutParams> = {}, hasQuorum = false): StageLayout =>
+    layoutStage({ members: names(count), groups: null, size, reserved, ...params }, hasQuorum)
+
+  test('the homes of 1 to 9 members are disjoint', () => {
+    const problems = range(1, 10).flatMap((count) =>
+      Object.entries({
+        ring: layOut(count),
+        'with a note': layOut(count, { hasNote: true }),
+        row: layOut(count, { size: { ...size, arrangement: 'row' }, reserved: [] }),
+        lesson: layOut(count, { size: { ...size, arrangement: 'apart' }, reserved: [] }),
+        // No story features the quorum of more members.
+        ...(count <= 6 && { 'with the quorum': layOut(count, {}, true) }),
+      }).flatMap(([variant, layout]) =>
+        findOverlaps(layout).map((problem) => `${count}, ${variant}: ${problem}`),
+      ),
+    )
+    expect(problems).toEqual([])
+  })
+
+  test('a partition moves no one, and its walls pass between the discs', () => {
+    const problems = range(2, 10).flatMap((count) => {
+      const { positions, k } = layOut(count)
+      const threeWay = [0, 1, 2].map((side) => names(count).filter((_, i) => i % 3 === side))
+      return [...listPartitions(count), threeWay].flatMap((groups) => {
+        const layout = layOut(count, { groups })
+        expect([layout.positions, layout.k]).toEqual([positions, k])
+        expect(layout.partitionLines).not.toEqual([])
+        return findWallFaults(layout).map((fault) => `${groups.join(' | ')}: ${fault}`)
       })
-      expect(layout.k).toBeGreaterThan(0.25)
-    }
+    })
+    expect(problems).toEqual([])
   })
 })
 
-test('each group is on its own side of the partition line', () => {
-  const layout = laidOut(5, { width: 872, height: 500 }, [
-    ['n2', 'n4', 'n5'],
-    ['n1', 'n3'],
-  ])
-  const divider = layout.partitionLines[0]!
-  const side = (name: string): number => {
-    const p = layout.positions.get(name)!
-    return Math.sign(
-      (divider.x2 - divider.x1) * (p.y - divider.y1) - (divider.y2 - divider.y1) * (p.x - divider.x1),
-    )
+describe('the walls', () => {
+  const size = { width: 1174, height: 560 }
+  const listWalls = (groups: string[][], arrangement?: 'row') => {
+    const params = {
+      members: groups.flat().sort(),
+      groups,
+      size: { ...size, ...(arrangement && { arrangement }) },
+      reserved: [],
+    }
+    const layout = layoutStage(params)
+    expect(findWallFaults(layout)).toEqual([])
+    return layout.ring!.walls.map(({ side, members }) => `${side}: ${members.join()}`)
   }
-  expect(new Set([side('n1'), side('n3')]).size).toBe(1)
-  expect(new Set([side('n2'), side('n4'), side('n5')]).size).toBe(1)
-  expect(side('n1')).toBe(-side('n2'))
+
+  test('leave the largest side open, or in a tie the first member’s', () => {
+    expect(
+      listWalls([
+        ['n1', 'n2'],
+        ['n3', 'n4', 'n5'],
+      ]),
+    ).toEqual(['1: n1,n2'])
+    expect(
+      listWalls([
+        ['n2', 'n3'],
+        ['n1', 'n4'],
+      ]),
+    ).toEqual(['1: n2,n3'])
+  })
+
+  test('enclose each other side, and each of its runs of neighbors, separately', () => {
+    expect(listWalls([['n1'], ['n2', 'n3'], ['n4', 'n5']])).toEqual(['1: n1', '2: n4,n5'])
+    expect(
+      listWalls([
+        ['n1', 'n3'],
+        ['n2', 'n4', 'n5'],
+      ]),
+    ).toEqual(['1: n1,n3', '1: n1,n3'])
+  })
+
+  test('cut off the middle of a row', () => {
+    expect(listWalls([['n1', 'n3'], ['n2']], 'row')).toEqual(['1: n2'])
+  })
 })
 
-test('three groups are separated by three lines that meet at one point', () => {
-  const layout = laidOut(5, { width: 872, height: 500 }, [['n1'], ['n2', 'n3'], ['n4', 'n5']])
-  expect(layout.partitionLines).toHaveLength(3)
-  expect(new Set(layout.partitionLines.map((divider) => `${divider.x1} ${divider.y1}`)).size).toBe(1)
-  expect(layoutProblems(layout)).toEqual([])
-})
-
-test('five members on a large stage have rows, and nine on a phone have tiles', () => {
-  expect(hasTiles(laidOut(5, { width: 872, height: 500 }, null))).toBe(false)
-  expect(hasTiles(laidOut(9, { width: 390, height: 351 }, null))).toBe(true)
-})
-
-test.each([
-  { width: 840, height: 524 },
-  { width: 390, height: 345 },
-])('on $width × $height, partitioning off neighbors keeps every member in position', (size) => {
-  const home = laidOut(5, size, null)
-  const parts = names(5).flatMap((name, i) => [[name], [name, `n${((i + 1) % 5) + 1}`]])
-  for (const side of parts) {
-    const layout = laidOut(5, size, [names(5).filter((name) => !side.includes(name)), side])
-    const swapped = names(5).filter((name) => {
-      const p = layout.positions.get(name)!
-      const nearest = [...home.positions].sort(
-        ([, a], [, b]) => Math.hypot(a.x - p.x, a.y - p.y) - Math.hypot(b.x - p.x, b.y - p.y),
-      )[0]
-      return nearest?.[0] !== name
-    })
-    expect({ side, swapped, detail: hasTiles(layout) }).toEqual({ side, swapped: [], detail: hasTiles(home) })
-  }
-})
-
-test('presentation mode draws members larger than the normal layout on the same screen', () => {
-  // Matches the zoom of the presentation view, which has a log row and two caption lines below the stage.
-  const zoom = 1.926
-  const presented = { width: 1366 / zoom, height: 516 / zoom, isPresenting: true }
-  const page = { width: 746, height: 503 }
-  for (const count of [3, 4, 5, 7, 9])
-    for (const groups of [null, ...sides(count).slice(0, 12)].map((side) =>
-      side === null ? null : [side, names(count).filter((name) => !side.includes(name))],
-    ))
-      expect(laidOut(count, presented, groups).k * zoom).toBeGreaterThan(laidOut(count, page, groups).k)
-})
-
-test.each([3, 5, 9])('%i members stay clear of controls in three corners of a short stage', (count) => {
-  for (const [width, height] of [
-    [660, 330],
-    [840, 380],
-    [560, 300],
-  ] as const) {
-    const reserved = [
-      { x: 12, y: 8, width: 150, height: 44 },
-      { x: width - 104, y: 8, width: 96, height: 44 },
-      { x: width - 120, y: height - 112, width: 104, height: 96 },
-    ]
-    const layout = layoutStage({ members: names(count), groups: null, size: { width, height }, reserved })
-    expect(layoutProblems(layout), `${width}×${height}`).toEqual([])
-    expect(layout.k).toBeGreaterThan(0.4)
-  }
+test('five members show their logs in a 700 px figure, which they fill, and one write on a phone', () => {
+  const layOut = (width: number, height: number) =>
+    layoutStage({ members: names(5), groups: null, size: { width, height }, reserved: [] })
+  const figure = layOut(700, 412)
+  const xs = [...figure.positions.values()].map(({ x }) => x)
+  expect(Math.max(...xs) - Math.min(...xs) + 2 * DISC_RADIUS * figure.k).toBeGreaterThan(0.88 * 700)
+  expect([figure, layOut(390, 467)].map((layout) => measureDisc(layout, () => true).slots)).toEqual([3, 1])
 })

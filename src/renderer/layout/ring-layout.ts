@@ -23,6 +23,8 @@ const K_MIN = 0.2
 const K_STEP = 0.02
 /** The pixels between a seat and the edge of its area. */
 const MARGIN = 3
+/** The ratio of a ring's width to its height, beside a column and on a stage that it has to fill. Many members make it wider. */
+const STRETCH = { beside: 1.7, alone: 2.3 }
 
 /** Seats `count` members in an area of a stage, as large as they fit: in a lesson's row, or else in a ring. */
 export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
@@ -33,7 +35,13 @@ export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
   const largest = clamp(Math.sqrt((size.width * size.height) / (1000 * 520)), 1, 1.7)
   for (let k = largest; ; k -= K_STEP) {
     const radius = DISC_RADIUS * k
-    const centers = seatInRing(count, area, radius, minFontSize)
+    const centers = seatInRing(
+      count,
+      area,
+      radius,
+      minFontSize,
+      area.width < size.width ? STRETCH.beside : STRETCH.alone,
+    )
     const { above, below, side } = measureSeat(radius, minFontSize)
     const fits =
       above + below + 2 * MARGIN <= area.height &&
@@ -51,7 +59,13 @@ function measureLink(k: number, count: number, { width, height }: Box, { arrange
 }
 
 /** Spaces members evenly along an ellipse. The first is at the top for an odd count, and left of the top for an even one. */
-function seatInRing(count: number, area: Box, radius: number, minFontSize: number): readonly Point[] {
+function seatInRing(
+  count: number,
+  area: Box,
+  radius: number,
+  minFontSize: number,
+  stretch: number,
+): readonly Point[] {
   const turns = Array.from({ length: count }, (_, i) => (i - (count % 2 === 0 ? 0.5 : 0)) / count)
   const { above, below, side } = measureSeat(radius, minFontSize)
   const room = {
@@ -65,19 +79,19 @@ function seatInRing(count: number, area: Box, radius: number, minFontSize: numbe
   for (let round = 0; round < 5; round++) {
     const { cx, cy, rx, ry } = oval
     const unit = pointsOnEllipse(turns, oval).map((p) => ({ x: (p.x - cx) / rx, y: (p.y - cy) / ry }))
-    oval = fitEllipse(unit, room, radius)
+    oval = fitEllipse(unit, room, radius, stretch)
   }
   return pointsOnEllipse(turns, oval)
 }
 
 /** Stretches points of the unit circle to fill `room`, as far as they still look like a ring of discs of this radius. */
-function fitEllipse(unit: readonly Point[], room: Box, radius: number): Ellipse {
+function fitEllipse(unit: readonly Point[], room: Box, radius: number, stretch: number): Ellipse {
   const [left = 0, right = 0] = extent(unit, (p) => p.x)
   const [top = 0, bottom = 0] = extent(unit, (p) => p.y)
   const highest = Math.max(1, room.height / Math.max(0.5, bottom - top))
   const widest = Math.max(1, room.width / Math.max(0.5, right - left))
   // Two members stay close together, however wide the stage is.
-  const wanted = unit.length === 2 ? 2.6 * radius : Math.max(1.7 * highest, 0.8 * radius * unit.length)
+  const wanted = unit.length === 2 ? 2.6 * radius : stretch * Math.max(highest, 0.47 * radius * unit.length)
   const rx = Math.min(widest, wanted)
   const ry = Math.min(highest, 1.35 * rx)
   const { x, y } = boxCenter(room)
@@ -92,22 +106,20 @@ const MAX_LINE_SCALE = 1.9
 function seatInLine(count: number, area: Box, size: StageSize): Seats | null {
   if (count > 3) return null
   const { width, height } = area
-  const diameter = 2 * DISC_RADIUS
-  const { above, below } = measureSeat(DISC_RADIUS / 2, measureMinFontSize(size))
-  const overhang = above + below - DISC_RADIUS + SEAT_GAP
-  const inRow = Math.min(
-    (width / count - 2 * SEAT_GAP) / (1.15 * diameter),
-    (height - overhang - BRACE.below) / diameter,
-  )
+  const minFontSize = measureMinFontSize(size)
+  // A seat is about this many times as large as its disc.
+  const seat = 2.3 * DISC_RADIUS
+  const inRow = Math.min(width / count - 2 * SEAT_GAP, height - BRACE.below - 2 * SEAT_GAP) / seat
   const inColumn = Math.min(
-    (height / count - overhang) / (1.1 * diameter),
-    (width - 2 * BRACE.beside) / diameter,
+    (height / count - 3 * SEAT_GAP) / seat,
+    (width - 2 * BRACE.beside) / (2 * DISC_RADIUS),
   )
   const isRow = inRow >= inColumn * 0.9
   const k = Math.min(MAX_LINE_SCALE, isRow ? inRow : inColumn)
   if (k < 0.4) return null
   const pitch = Math.min((isRow ? width : height) / count, 230 * k)
-  const { x, y } = boxCenter(area)
+  const { above, below } = measureSeat(DISC_RADIUS * k, minFontSize)
+  const { x, y } = boxCenter({ ...area, y: area.y + (above - below) / 2 })
   const offsets = Array.from({ length: count }, (_, i) => (i - (count - 1) / 2) * pitch)
   return {
     k,

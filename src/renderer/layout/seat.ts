@@ -22,7 +22,10 @@ export const SEAT_GAP = 8
 export function measureBand(radius: number, minFontSize: number): Band {
   const fontSize = clamp(0.165 * radius, minFontSize, 18)
   const width = 2.2 * radius
-  return { x: -width / 2, y: 0.86 * radius, width, height: 1.9 * fontSize, fontSize }
+  const height = clamp(0.55 * radius, 1.25 * fontSize, 1.9 * fontSize)
+  // The smallest discs have nothing below their names.
+  const y = (radius < 2.4 * minFontSize ? 0.5 : 0.86) * radius
+  return { x: -width / 2, y, width, height, fontSize }
 }
 
 /** Returns the box of a leader's crown, relative to the center of its disc. */
@@ -55,7 +58,7 @@ export function measureSeat(radius: number, minFontSize: number) {
   const power = measurePowerButton(radius)
   return {
     above: -crownBox(radius).y,
-    below: band.y + band.height,
+    below: Math.max(radius, band.y + band.height),
     side: Math.max(1.12 * radius, power.x + power.radius),
   }
 }

@@ -1,5 +1,5 @@
 /** Lays out the walls of a partition. They bend through the gaps between the seats, so no member has to move. */
-import { greatest, mean, pairs, polygonHull, range } from 'd3'
+import { greatest, least, mean, pairs, polygonHull, range } from 'd3'
 
 import type { Name } from '../../model/name.ts'
 import {
@@ -11,6 +11,7 @@ import {
   type Box,
   type Line,
   type Point,
+  nearestPointOnLine,
 } from '../graphics/geometry.ts'
 import { listSeatBoxes, SEAT_GAP } from './seat.ts'
 
@@ -56,7 +57,7 @@ export function layoutWalls(
       listRuns(names, members, axis === null).map((run): Wall => {
         const { polygon, outward } =
           axis === null ? encloseInRing(run, centers, radius, minFontSize) : encloseInLine(run, centers, axis)
-        const region = clipPolygon(polygon, area)
+        const region = clipPolygon(polygon, listEdges(area))
         const lines = pairs([...region, ...region.slice(0, 1)], lineBetween).filter(
           (line) => !isAlongEdge(line, area),
         )
@@ -123,7 +124,10 @@ function encloseInRing(
   ]
   const hull = polygonHull([...outline, ...exits].map(({ x, y }) => [x, y])) ?? []
   return {
-    polygon: hull.map(([x, y]) => ({ x, y })),
+    polygon: clipPolygon(
+      hull.map(([x, y]) => ({ x, y })),
+      centers.filter((center) => !own.includes(center)).map((other) => findBisector(own, other)),
+    ),
     outward: { x: dx / Math.hypot(dx, dy), y: dy / Math.hypot(dx, dy) },
   }
 }
@@ -143,9 +147,20 @@ function encloseInLine({ first, length }: Run, centers: readonly Point[], axis: 
   }
 }
 
-/** Returns the part of a convex polygon that is inside a box (Sutherland–Hodgman). */
-function clipPolygon(polygon: readonly Point[], box: Box): readonly Point[] {
-  return listEdgeDepths(box).reduce(
+/** A half-plane, as a function that is positive for the points inside it and grows with their distance from its edge. */
+type HalfPlane = (point: Point) => number
+
+/** Returns the half-plane that ends halfway from a run of seats to another seat. */
+function findBisector(run: readonly Point[], other: Point): HalfPlane {
+  const nearest = run.flatMap((a) => run.map((b) => nearestPointOnLine(other, lineBetween(a, b))))
+  const own = least(nearest, (point) => distance(point, other)) ?? other
+  const middle = lerpPoint(own, other, 0.5)
+  return ({ x, y }) => (x - middle.x) * (own.x - other.x) + (y - middle.y) * (own.y - other.y)
+}
+
+/** Returns the part of a convex polygon that is inside all the half-planes (Sutherland–Hodgman). */
+function clipPolygon(polygon: readonly Point[], halfPlanes: readonly HalfPlane[]): readonly Point[] {
+  return halfPlanes.reduce(
     (points, depth) =>
       pairs([...points, ...points.slice(0, 1)]).flatMap(([a, b]) => [
         ...(depth(a) >= 0 ? [a] : []),
@@ -156,10 +171,9 @@ function clipPolygon(polygon: readonly Point[], box: Box): readonly Point[] {
 }
 
 function isAlongEdge({ x1, y1, x2, y2 }: Line, box: Box): boolean {
-  return listEdgeDepths(box).some((depth) => depth({ x: x1, y: y1 }) + depth({ x: x2, y: y2 }) < 0.01)
+  return listEdges(box).some((depth) => depth({ x: x1, y: y1 }) + depth({ x: x2, y: y2 }) < 0.01)
 }
 
-/** Returns, for each edge of a box, a function that measures how far a point is inside it. */
-function listEdgeDepths({ x, y, width, height }: Box): readonly ((point: Point) => number)[] {
+function listEdges({ x, y, width, height }: Box): readonly HalfPlane[] {
   return [(p) => p.x - x, (p) => x + width - p.x, (p) => p.y - y, (p) => y + height - p.y]
 }

@@ -22,7 +22,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import type { Band } from '../layout/seat.ts'
 import { oncePerDrawing, type DrawContext, type DrawPass } from '../shared/draw-context.ts'
 import { CYLINDER } from '../shared/glyphs.ts'
-import { quorumBarMarks, quorumBarWidth, quorumCellOffset } from '../shared/quorum-bar.ts'
+import { quorumBarMarks, quorumBarWidth, quorumCellOffset, responseMarks } from '../shared/quorum-bar.ts'
 import { findCount, type Count } from './counts.ts'
 import { formatSecondsLeft } from './timers.ts'
 
@@ -39,6 +39,8 @@ const COUNT_EMS = { minCell: 0.76, cell: 1.1, tallCell: 1.45, pad: 0.55 }
 /** A band of this height, in multiples of the font size, has a count's cells above its text. */
 const MIN_TALL_EMS = 2.9
 
+/** The room that an icon takes in place of a text, in multiples of the font size. */
+const ICON_EMS = 0.6
 /** The icons, 14 units wide, for a band that has no room for any text. */
 const ICONS = {
   alert: 'M0-6V1.5M0 5.5V5.6',
@@ -180,7 +182,7 @@ function labelMarks(name: Name, label: Label, { disc: { band } }: DrawContext): 
   const { texts, icon, ink, progress, role } = label
   const size = band.fontSize
   const text = findFittingText(texts, band)
-  const line = fitLine(band, text === undefined ? 0.6 * size : measureText(text, band))
+  const line = fitLine(band, text === undefined ? ICON_EMS * size : measureText(text, band))
   const box = boxAround(ORIGIN, line.width, line.height)
   const id = `band:${name}`
   const color = progress === undefined ? ink : 'on-term'
@@ -220,7 +222,7 @@ const getCounts = oncePerDrawing(
     ),
 )
 
-/** Fits a count into a band: as cells with a text below or beside them, or else as a fraction of its quorum. */
+/** Fits a count into a band: as cells with a text below or beside them, or else as a fraction of its quorum, or else as one cell. */
 function placeCount(count: Count, { disc: { band }, t, hidesHints }: DrawContext): PlacedCount {
   const { kind, counts, texts, outcome } = count
   const size = band.fontSize
@@ -260,8 +262,8 @@ function placeCount(count: Count, { disc: { band }, t, hidesHints }: DrawContext
   const forms = isOver
     ? [brief, String(countPips(counts[0]))]
     : [outcome ?? t('fractionOf', { fraction, kind }), fraction.replaceAll(' ', '')]
-  const text = findFittingText(forms, band) ?? forms.at(-1) ?? ''
-  const box = fitLine(band, measureText(text, band))
+  const text = findFittingText(forms, band) ?? ''
+  const box = fitLine(band, text === '' ? ICON_EMS * size : measureText(text, band))
   return { ...count, box, text, textCenter: { x: 0, y: box.y + box.height / 2 }, cells: null }
 }
 
@@ -279,16 +281,20 @@ function countMarks(
       fill: 'bg2',
       stroke: ink,
       width: STROKE.regular,
-      item: { kind: 'quorum', member: name, text: counts.length > 1 ? text : (texts[0] ?? ''), box },
+      item: { kind: 'quorum', member: name, text: (counts.length > 1 && text) || (texts[0] ?? ''), box },
     }),
     ...(cells === null ? [] : quorumBarMarks(`${id}:0`, bar, cells.left, cells.side)),
-    textMark(`${id}:text`, text, {
-      x: textCenter.x,
-      y: textCenter.y + BASELINE_EMS * size,
-      size,
-      weight: WEIGHT.bold,
-      fill: ink,
-    }),
+    ...(text === ''
+      ? responseMarks(`${id}:icon`, kind, 'acked', textCenter, 0.85 * size, term)
+      : [
+          textMark(`${id}:text`, text, {
+            x: textCenter.x,
+            y: textCenter.y + BASELINE_EMS * size,
+            size,
+            weight: WEIGHT.bold,
+            fill: ink,
+          }),
+        ]),
   ]
   return transformMarks(marks, { ...ORIGIN, opacity })
 }

@@ -181,7 +181,11 @@ function rowsOf(
       kind: 'entry',
       index,
       term,
-      labels: entryLabels(entry, context),
+      // A whole value says more than the stump of a key.
+      labels: [
+        ...entryLabels(entry, context),
+        ...(isBrief && entry?.kind === 'put' && entry.value !== '' ? [entry.value] : []),
+      ],
       arrived: entryProgress(arriving, index),
       filled: index <= commit ? easeCubicInOut(entryProgress(filling, index)) : 0,
       isHatched: (has('memory') || has('disk')) && index > member.durable,

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 
 import {
   createHealthyTestWorld,
@@ -7,9 +7,10 @@ import {
   drawTestStage,
 } from '../../../tests/support/worlds.ts'
 import type { Flight, MemberView, World } from '../../model/frames/world.ts'
-import { arcPath, overlaps } from '../graphics/geometry.ts'
-import { listDrawnItems, shapeMark, textBox, textMark } from '../graphics/mark.ts'
-import { hideCoveredText } from './overlays.ts'
+import { arcPath, boxAround, ORIGIN } from '../graphics/geometry.ts'
+import { listDrawnItems, shapeMark, textMark, withRole, transformMarks } from '../graphics/mark.ts'
+import { makeRoomForCard } from './overlays.ts'
+import { createEmphasis, type FeaturedPart } from '../../model/frames/emphasis.ts'
 
 type Overrides = Parameters<typeof drawTestStage>[1]
 
@@ -32,7 +33,7 @@ test.each<[Partial<MemberView>, string[], string[]]>([
   [{ status: 'down', unstarted: true }, ['n1 not started yet'], []],
   [
     { status: 'down', unstarted: true, isVoter: false, isLearner: true },
-    ['n1 learner · not started yet'],
+    ['n1 learner', 'not started yet'],
     [],
   ],
   [
@@ -41,7 +42,7 @@ test.each<[Partial<MemberView>, string[], string[]]>([
     [],
   ],
 ])('a member with %j is labeled %j and marked with %j', (changes, texts, badges) => {
-  expect(textsOf(withN1(changes), /^member:n1/)).toEqual(texts)
+  expect(textsOf(withN1(changes), /^(member|band):n1/)).toEqual(texts)
   const { marks } = drawTestStage(withN1(changes))
   expect(
     marks.flatMap(({ id }) => /^member:n1:(crown|candidacy|paused|strike)$/.exec(id)?.[1] ?? []),
@@ -57,16 +58,47 @@ test('a candidate counts its own vote once, and a rejection from the other end o
   expect(marks.flatMap(({ id }) => /^quorum:n1:0:(\d):icon/.exec(id)?.[1] ?? [])).toEqual(['0', '2'])
 })
 
-test('in free play on a phone, a candidate wears its tally, and a partition has no labels on the links', () => {
-  const phone = { isFreePlay: true, size: { width: 390, height: 560 } }
-  const ballots = { pre: false, term: 5, quorum: 2, voters: ['n1', 'n2', 'n3'], outgoing: [], votes: [] }
-  const items = listDrawnItems(drawTestStage(withN1({ role: 'candidate', ballots }), phone).marks)
-  const [tally, disc] = ['quorum:n1', 'member:n1'].map((id) => items.find((item) => item.id === id)!.box)
-  expect(tally!.y).toBeLessThan(disc!.y)
-  expect(overlaps(tally!, disc!)).toBe(true)
-  const split = createHealthyTestWorld(3, [['n1', 'n3'], ['n2']])
-  expect(textsOf(split, /^side:/)).toHaveLength(2)
-  expect(textsOf(split, /^side:/, phone)).toEqual([])
+describe('a band', () => {
+  const voters = ['n1', 'n2', 'n3']
+  const ballots = { pre: false, term: 5, quorum: 2, voters, outgoing: [], votes: [] }
+  const drawnText = (world: World, overrides: Overrides = {}) =>
+    drawTestStage(world, overrides).marks.flatMap((mark) =>
+      mark.kind === 'text' && /^(band|quorum):n1:text$/.test(mark.id) ? mark.text : [],
+    )
+
+  test('holds one thing: a count, a fault, a vote, a countdown, or else the lag', () => {
+    const lagging = { last: { index: 12, term: 2 }, commit: 12, durable: 12 }
+    const fault = { disk: { ...HEALTHY.members[0]!.disk, isFull: true } }
+    const describeN1 = (changes: Partial<MemberView>, parts: readonly FeaturedPart[]) => {
+      const { members, cluster, ...rest } = withN1({ ...lagging, ...changes })
+      const world = {
+        ...rest,
+        members: members.map((one) => (one.name === 'n3' ? { ...one, role: 'candidate' as const } : one)),
+        cluster: { ...cluster, committed: { last: 19, runs: [], lost: [] } },
+      }
+      return drawnText(world, { emphasis: createEmphasis({ parts }) })
+    }
+    const all = ['votes', 'countdowns'] as const
+    expect(describeN1({ ...fault, role: 'candidate', ballots }, all)).toEqual(['1 vote'])
+    expect(describeN1({ ...fault, vote: 'n3' }, all)).toEqual(['disk full'])
+    expect(describeN1({ vote: 'n3' }, all)).toEqual(['voted for n3'])
+    expect(describeN1({}, all)).toEqual(['times out in 1.3 s'])
+    expect(describeN1({}, [])).toEqual(['7 entries behind'])
+  })
+
+  test('falls back to a fraction of the quorum, and has both in a joint configuration', () => {
+    const candidate = (changes = {}) => withN1({ role: 'candidate', ballots: { ...ballots, ...changes } })
+    expect(drawnText(candidate(), { size: { width: 220, height: 230 } })).toEqual(['1/2 votes'])
+    expect(drawnText(candidate({ outgoing: ['n2', 'n3'] }))).toEqual(['1/2 + 0/2 votes'])
+  })
+})
+
+test('two messages of one type on one link merge where they would overlap', () => {
+  const count = (changes: Partial<Flight>) =>
+    textsOf(HEALTHY, /^message:/, { flights: [createTestFlight(1), createTestFlight(2, changes)] }).length
+  expect(count({})).toBe(1)
+  expect(count({ arrivesAt: FIXTURE_TIME + 90_000 })).toBe(2)
+  expect(count({ type: 'MsgVote' })).toBe(2)
 })
 
 test.each<[Partial<Flight>, string]>([
@@ -87,12 +119,12 @@ test.each<[Partial<Flight>, string]>([
   expect(textsOf(HEALTHY, /^message:/, { flights: [createTestFlight(1, changes)] })).toEqual([text])
 })
 
-test('a partition dashes the links that cross it, shades the minority, and cuts off its leader', () => {
+test('a partition dashes the links that cross it, tints the walled side, and cuts off its leader', () => {
   const world = createHealthyTestWorld(3, [['n1', 'n3'], ['n2']])
   const { marks } = drawTestStage(world)
   const dashed = marks.filter((mark) => mark.kind === 'shape' && mark.dash.length > 0)
   expect(dashed.map(({ id }) => id)).toEqual(['link:n1:n2', 'link:n2:n3'])
-  expect(marks.map(({ id }) => id)).toContain('minority')
+  expect(marks.map(({ id }) => id)).toContain('partition:0:tint')
   expect(textsOf(world, /^member:n2$/)).toEqual(['n2 leader, cut off · term 4'])
 })
 
@@ -109,18 +141,22 @@ test('a timer with one election timeout left is half a circle', () => {
   expect(d).toBe(arcPath(Number(/A([\d.]+)/.exec(d)?.[1]), 0, 180))
 })
 
-test('a callout that covers some text of a one-line card hides that whole card, and no other', () => {
-  const command = textMark('client:c1:command:1', 'put x 1', { x: 300, y: 20 })
-  const card = (client: string, y: number) =>
-    shapeMark(`client:${client}`, '', {
-      item: { kind: 'client', client, box: { x: 80, y, width: 300, height: 22 } },
-    })
-  const below = [
-    card('c1', 4),
-    textMark('client:c1:name:0', 'c1', { x: 100, y: 20 }),
-    command,
-    card('c10', 28),
-  ]
-  const callout = shapeMark('callout', '', { item: { kind: 'callout', text: '', box: textBox(command) } })
-  expect(hideCoveredText(below, [callout], true).map(({ id }) => id)).toEqual(['client:c10'])
+test('a card hides each row of the request list that it touches, and no other', () => {
+  const row = (id: string, y: number) =>
+    withRole(
+      'request',
+      transformMarks(
+        [
+          shapeMark(id, '', { item: { kind: 'client', box: boxAround(ORIGIN, 300, 22) } }),
+          textMark(`${id}:command`, 'put x 1', { x: -100 }),
+        ],
+        { x: 200, y },
+      ),
+    )
+  const box = { x: 300, y: 0, width: 100, height: 10 }
+  const card = shapeMark('callout', '', { roles: ['card'], item: { kind: 'callout', box } })
+  expect(makeRoomForCard([...row('a', 15), ...row('b', 40)], [card]).map(({ id }) => id)).toEqual([
+    'b',
+    'b:command',
+  ])
 })

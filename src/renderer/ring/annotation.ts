@@ -113,24 +113,33 @@ function homeMarks({ title, explanation, subjects }: Note, home: Box, context: D
 }
 
 /** Draws a note beside the part that it names, with a line to it. Empty if it would cover anything. */
-function floatingMarks({ title, explanation, subjects }: Note, { glide }: DrawContext): readonly Mark[] {
+function floatingMarks(
+  { title, explanation, subjects }: Note,
+  { glide, disc }: DrawContext,
+): readonly Mark[] {
   const size = clamp(13 * glide.to.k, 14, 20)
   const width = Math.ceil(
     Math.max(estimateTextWidth(title, size, WEIGHT.bold), estimateTextWidth(explanation, FONT_SIZE.body)),
   )
   const height = Math.ceil(1.3 * size + 18)
-  const places = subjects.flatMap(({ member, box: subject }) => {
-    const near = boxCenter(subject)
-    const { box, isFree } = placeBox(glide.to, {
-      width: width + 24,
-      height: height + 8,
-      near,
-      spare: [member],
-    })
+  const places = subjects.flatMap(({ member, box: subject }) =>
     // A line from above or below would cross the member's name or its other rows.
-    const cost = distance(boxCenter(box), near) + 2 * Math.abs(boxCenter(box).y - near.y)
-    return isFree ? { box: boxAround(boxCenter(box), width, height), subject, cost } : []
-  })
+    [-1, 1].flatMap((side) => {
+      const { x, y } = boxCenter(subject)
+      const near = { x: x + (side * (width + disc.radius)) / 2, y }
+      const { box, isFree } = placeBox(glide.to, {
+        width: width + 8,
+        height: height + 4,
+        near,
+        spare: [member],
+      })
+      const center = boxCenter(box)
+      const cost = distance(center, { x, y }) + 4 * Math.abs(center.y - y)
+      return isFree && Math.abs(center.y - y) < Math.abs(center.x - x)
+        ? { box: boxAround(center, width, height), subject, cost }
+        : []
+    }),
+  )
   const best = least(places, ({ cost }) => cost)
   if (best === undefined) return []
   const { box, subject } = best

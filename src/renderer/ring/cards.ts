@@ -36,6 +36,7 @@ const FLOATING_START_SCALE = 0.6
 const MIN_FLOATING_STAGE = { width: 290, height: 260 }
 /** The width in pixels at which a card in the column has scale 1. */
 const USUAL_WIDTH = 272
+const MIN_SCALE = 0.85
 
 export const cardPass: DrawPass = (context, below) => {
   const { motion, layout, hasSelectionCard } = context
@@ -53,7 +54,8 @@ export const cardPass: DrawPass = (context, below) => {
 
 function decisionMarks(callout: OpenCallout, context: DrawContext): readonly Mark[] {
   const { homes, minFontSize, size } = context.glide.to
-  if (homes.card !== undefined) return columnMarks(callout, homes.card, context)
+  const inColumn = homes.card === undefined ? null : columnMarks(callout, homes.card, context)
+  if (inColumn !== null) return inColumn
   const hasRoom = size.width >= MIN_FLOATING_STAGE.width && size.height >= MIN_FLOATING_STAGE.height
   if (hasRoom && context.style.decisions.floats) return floatingMarks(callout, context)
   const line = homes.requests.at(-1)
@@ -62,7 +64,8 @@ function decisionMarks(callout: OpenCallout, context: DrawContext): readonly Mar
     : transformMarks(calloutLineMarks(callout, line, minFontSize), { ...ORIGIN, opacity: callout.presence })
 }
 
-function columnMarks(callout: OpenCallout, place: Box, { glide }: DrawContext): readonly Mark[] {
+/** Draws a decision in the card place. Returns null if that is too low for it to be read. */
+function columnMarks(callout: OpenCallout, place: Box, { glide }: DrawContext): readonly Mark[] | null {
   const { homes, minFontSize } = glide.to
   const wanted = Math.max(place.width / USUAL_WIDTH, minFontSize / CARD_MIN_FONT_SIZE)
   const { marks, box: natural } = calloutMarks(
@@ -70,6 +73,7 @@ function columnMarks(callout: OpenCallout, place: Box, { glide }: DrawContext): 
     Math.max(place.width / wanted, measureMinCalloutWidth(callout)),
   )
   const scale = Math.min(place.width / natural.width, place.height / natural.height)
+  if (scale < MIN_SCALE) return null
   const box = placeInColumn(homes, place, natural.width * scale, natural.height * scale)
   const card = calloutCardMarks(callout, marks, box, scale, {
     fill: 'bg2',

@@ -26,7 +26,9 @@ function linkMarks({ layout, world, has, emphasis, style, slash }: DrawContext):
       const isCut = world.links.cuts.some((cut) => [a, b].includes(cut.from) && [a, b].includes(cut.to))
       const isSubject = emphasis.parts.includes('cuts') ? !isUp : isCut && style.network.hasBoldLinks
       const control = lerpPoint(from, to, 0.5)
-      const opacity = Math.min(presence(a), presence(b))
+      // A wall says enough about the many links that cross it.
+      const strength = isUp || isCut || isRow ? 1 : Math.min(1, 2.5 / seats.length)
+      const opacity = strength * Math.min(presence(a), presence(b))
       if (opacity <= 0) return []
       const link = shapeMark(`link:${a}:${b}`, curvePath(from, control, to), {
         stroke: !isUp ? 'bad' : isRow ? 'l3' : style.network.hasBoldLinks && seats.length <= 3 ? 'l2' : 'l1',
