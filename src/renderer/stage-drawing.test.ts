@@ -410,7 +410,7 @@ describe('a write', () => {
     ]
     expect(listRows([{ name: 'you', requests }])).toEqual(rows)
     expect(listRows([{ name: 'you', requests }], { hasSelectionCard: true })).toEqual(rows.slice(0, 1))
-    expect(listRows([{ name: 'you', requests }], { size: { width: 390, height: 300 } })).toEqual([
+    expect(listRows([{ name: 'you', requests }], { size: { width: 390, height: 280 } })).toEqual([
       'put k v | → n5 | Waiting 0.0 / 5 s',
     ])
   })

@@ -10,7 +10,7 @@ import { measureDisc, measureTimerDisc, measureVariablesDisc, type DiscMetrics }
 import type { StageLayout } from './layout/layout.ts'
 import { LOGS_VIEW } from './logs/logs-view.ts'
 import { READ_ROUND_MS } from './passes/counts.ts'
-import { makeRoomForCard } from './passes/overlays.ts'
+import { hideCovered } from './passes/overlays.ts'
 import { RING_VIEW } from './ring/ring-view.ts'
 import { applyEmphasis } from './shared/apply-emphasis.ts'
 import type { DrawContext, DrawInputs, InsideRenderer, Motion } from './shared/draw-context.ts'
@@ -144,7 +144,15 @@ function drawPasses(context: DrawContext): readonly Mark[] {
   const marks: Mark[] = []
   for (const pass of context.view.passes) marks.push(...pass(context, marks))
   const card = context.view.cardPass(context, marks)
-  return [...makeRoomForCard(marks, card), ...card]
+  // A token passes over text, and in a still picture stays there.
+  const covers = [
+    ...marks.filter(
+      ({ roles, item }) =>
+        context.style.skipsTransitions && roles.includes('message') && item?.kind === 'token',
+    ),
+    ...card.filter(({ roles, item }) => roles.includes('card') && item !== undefined),
+  ]
+  return [...hideCovered(marks, covers), ...card]
 }
 
 function measureDiscs(layout: StageLayout, { style, world, has }: DrawInputs): DiscMetrics {

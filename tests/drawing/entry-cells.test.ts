@@ -45,7 +45,9 @@ function findProblems(marks: readonly Mark[], { members, cluster }: World): read
       if (fill !== 'bg2' && !isKnown && !isCommitted) problems.push(`${id} looks committed`)
     }
     const ends = own.flatMap(({ item }) => item!.range?.last ?? item!.entry?.index ?? [])
-    if (count !== undefined && ends.length > 0 && Math.max(...ends) < member.last.index)
+    // A small disc has only its latest write.
+    const isBrief = ends.length === 1 && !texts.some(({ id }) => /^index:|^entry:.*:index$/.test(id))
+    if (count !== undefined && ends.length > 0 && !isBrief && Math.max(...ends) < member.last.index)
       problems.push(`${member.name}'s last entry is counted by ${count.id}, but hidden`)
   }
   return problems

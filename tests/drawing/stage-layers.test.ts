@@ -153,7 +153,7 @@ function findOverlappingLabels(marks: readonly Mark[]): readonly string[] {
 function findUnlabeledMarks(marks: readonly Mark[]): readonly string[] {
   const ids = marks.map(({ id }) => id)
   return ids.filter(
-    (id) => /^(highlight|violation):/.test(id) || (id === 'minority' && !ids.includes('brace:0:outcome')),
+    (id) => /^(highlight|violation):/.test(id) || (id.endsWith(':tint') && !ids.includes('brace:0:outcome')),
   )
 }
 
@@ -303,7 +303,13 @@ test.each([688, 358])('at %i px, the quorum has a seat for each voter, clear of 
 test.each([688, 358])('at %i px, the article shows a large tally and a bare index', (width) => {
   const election = drawStep(playBuiltInStory('article-election'), 3, width)
   const tally = election.find(({ id }) => /^quorum:n\d:text$/.test(id))
-  expect(tally?.kind === 'text' && tally.size).toBeGreaterThan(15)
+  const band = listDrawnItems(election).find(({ kind }) => kind === 'quorum')!
+  // It has its cells above its text, and is as wide as its seat allows.
+  expect(election.filter(({ id }) => /^quorum:n\d:0:\d:face$/.test(id))).toHaveLength(3)
+  expect(band.box.height).toBeGreaterThan(3 * (tally?.kind === 'text' ? tally.size : Infinity))
+  expect(band.box.width).toBeGreaterThan(
+    listDrawnItems(election).find(({ kind }) => kind === 'member')!.box.width,
+  )
   const compaction = drawStep(playBuiltInStory('article-compaction'), 0, width)
   expect(listTexts(compaction, /^index:\d.*:(revision|value)$/)).toEqual(['2', '3', '3', '4', '5', '×', '6'])
 })

@@ -1,3 +1,4 @@
+import { sort } from 'd3'
 import { expect, test } from 'vitest'
 
 import { readGuide } from '../../src/node/read-guide.ts'
@@ -83,15 +84,20 @@ test.each(LECTURE)("in %s, every client's response and every rejected vote is dr
       const ids = buildStillFrameDrawing(still, 'en', {
         size,
         emphasis: buildCaptionEmphasis(story.steps[step]!, [], FULL_DETAIL_LEVEL),
-      }).map(({ id }) => id.replace(/:(state|alert):\d+$/, ':answer'))
+      }).map(({ id }) => id.replace(/:\d+:result$/, ':answer'))
       const clients = still.world.clients.filter(
         (one) => one.name !== WORKLOAD_CLIENT_NAME && one.requests.length > 0,
       )
+      // The lowest stage has a row for only the newest request.
+      const answered =
+        size.width < 600 && size.height < 290
+          ? sort(clients, ({ requests }) => requests.at(-1)!.request).slice(-1)
+          : clients
       const rejections = checks.some((one) => / refuses (n\d|an older log)/.test(one))
         ? [still.flights.findLast(({ reject }) => reject)?.id]
         : []
       return [
-        ...clients.map((one) => `client:${one.name}:answer`),
+        ...answered.map((one) => `client:${one.name}:answer`),
         ...rejections.map((id) => `message:${id}:icon`),
       ]
         .filter((id) => !ids.includes(id))

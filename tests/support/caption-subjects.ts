@@ -16,6 +16,7 @@ const SUBJECT_KINDS: readonly SubjectKind[] = [
     mention: /(?:\b(?:entry|entries|index)|条目)\s*(\d+)\b/gi,
     marks: [
       'entry',
+      'fold',
       'wal-record',
       'label',
       'damaged-record',

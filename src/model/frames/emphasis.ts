@@ -19,11 +19,11 @@ export interface Emphasis extends StageDetailLevel {
    */
   readonly mode: 'plain' | 'outline' | 'spotlight'
   readonly parts: readonly FeaturedPart[]
-  /** The types of message to draw, with the cards and callouts that belong to them. Null for all. Of a list, those to a member that is down are left out, unless `commit` is featured. */
+  /** The types of message to draw, with the requests and callouts that belong to them. Null for all. Of a list, those to a member that is down are left out, unless `commit` is featured. */
   readonly messages: readonly FlightMessageType[] | null
   /** If set, only this member's messages are drawn, and the Logs view marks its row and the entries that it lacks. */
   readonly subject?: Name
-  /** If set, these requests and any open ones have cards, which do not fade. */
+  /** If set, the request list has only these requests and any open ones. */
   readonly requests?: readonly number[]
   /** The revisions close-up keeps slots free for these revisions, so that no column moves when they arrive. */
   readonly upcomingRevisions?: { readonly first: number; readonly last: number }
@@ -49,7 +49,7 @@ export const SPOTLIGHT_PARTS = [
   'timers',
   /** Each timer shows the time that is left, and an annotation explains how heartbeats reset it. */
   'timer-resets',
-  /** Above each member that may start an election, the time until it does. */
+  /** The band of each member that may start an election has the time until it does. */
   'countdowns',
   /** Each member's vote is labeled. With `timers` and MsgVoteResp, a leader keeps the tally of its own election. */
   'votes',

@@ -147,7 +147,7 @@ function measureOneKeyDisc(r: number, minFontSize: number, keyLength: number): D
     log: { x: -width / 2, y: 0.12 * r, width, height: 1.55 * fontSize },
     fontSize,
     slots: 1,
-    band: measureTallBand(r, 0.2 * r + 1.55 * fontSize, minFontSize),
+    band: measureTallBand(r, 0.2 * r + (keyLength === 0 ? 0 : 1.55 * fontSize), minFontSize),
   }
 }
 
@@ -175,7 +175,7 @@ function measureRowDisc(r: number, minFontSize: number, wantsStatus = true): Dis
 /** Returns a band that reaches up to `top`, into a disc whose lower part is empty. It takes no more of the seat. */
 function measureTallBand(r: number, top: number, minFontSize: number): Band {
   const { y, height } = measureBand(r, minFontSize)
-  const fontSize = clamp(0.2 * r, minFontSize, 18)
+  const fontSize = clamp(Math.min(0.27 * r, (y + height - top) / 3.3), minFontSize, 18)
   const tall = clamp(y + height - top, height, 3.9 * fontSize)
   return { x: -1.05 * r, y: y + height - tall, width: 2.1 * r, height: tall, fontSize }
 }

@@ -22,8 +22,8 @@ export interface StageHomes {
 
 /** From this width in pixels on, a stage has a column, and the column has room for the selection's card. */
 export const WIDE_STAGE_WIDTH = 900
-/** A narrower stage has a column if it is at least this wide, and so low that the ring could not use the width. */
-const FLAT_STAGE = { minWidth: 640, minWidthForQuorum: 480, minAspect: 2.1 }
+/** A projector, or a stage that features the quorum, has a column if it is so low that the ring could not use the width. */
+const FLAT_STAGE = { minWidth: 480, minAspect: 2.05 }
 
 export const NOTE_HEIGHT = 26
 /** The room above the column's list for its heading, in pixels. */
@@ -41,9 +41,8 @@ export function layoutHomes(
   const { size, reserved, hasNote = false } = params
   const { width, height } = size
   const top = measureTopBar(reserved)
-  const minWidth = FLAT_STAGE[hasQuorum ? 'minWidthForQuorum' : 'minWidth']
-  const isFlat = width >= minWidth && width >= FLAT_STAGE.minAspect * (height - top)
-  return width >= WIDE_STAGE_WIDTH || isFlat
+  const isFlat = width >= FLAT_STAGE.minWidth && width >= FLAT_STAGE.minAspect * (height - top)
+  return width >= WIDE_STAGE_WIDTH || (isFlat && (hasQuorum || size.isPresenting === true))
     ? layoutColumn(size, top, hasNote)
     : layoutStrip(size, top, hasNote, hasQuorum)
 }
@@ -73,7 +72,7 @@ function layoutStrip(size: StageSize, top: number, hasNote: boolean, hasQuorum: 
   const strip = { x: GAP, y: height - rowHeight - 3, width: width - 2 * GAP, height: rowHeight }
   const requests = !isNarrow
     ? splitLine(strip)
-    : height - top >= 360 && !hasQuorum
+    : height - top >= 290 && !hasQuorum
       ? [strip, { ...strip, y: strip.y - rowHeight - 3 }]
       : [strip]
   const quorumHeight = hasQuorum ? Math.round(clamp(0.25 * (height - top), 96, 200)) : 0

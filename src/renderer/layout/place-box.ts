@@ -25,6 +25,8 @@ export interface BoxRequest {
   readonly near: Point
   /** The members that must stay visible. The box covers as little of the others as it can. */
   readonly spare: readonly Name[]
+  /** Other things to keep off, such as resting messages. */
+  readonly avoided?: readonly Box[]
 }
 
 export interface PlacedBox {
@@ -50,7 +52,10 @@ export function placeBox(layout: StageLayout, request: BoxRequest): PlacedBox {
   return cache.getOrCompute(JSON.stringify(request), () => findCheapestBox(layout, request))
 }
 
-function findCheapestBox(layout: StageLayout, { width, height, near, spare }: BoxRequest): PlacedBox {
+function findCheapestBox(
+  layout: StageLayout,
+  { width, height, near, spare, avoided = [] }: BoxRequest,
+): PlacedBox {
   const { size, positions, k, minFontSize, reserved, homes } = layout
   const radius = DISC_RADIUS * k
   const seats = [...positions].map(([name, center]) => ({
@@ -68,7 +73,7 @@ function findCheapestBox(layout: StageLayout, { width, height, near, spare }: Bo
           (COST.disc * Math.max(0, circleOverlapDepth(box, center, radius + GAP)) +
             COST.box * covered(box, boxes)),
       COST.control * covered(box, [...reserved, ...(homes.note === undefined ? [] : [homes.note])]) +
-        COST.box * covered(inflateBox(box, 1), homes.requests),
+        COST.box * covered(inflateBox(box, 1), [...homes.requests, ...avoided]),
     )
   let best = clampBoxToStage({ x: near.x - width / 2, y: near.y - height / 2, width, height }, size)
   let least = Infinity

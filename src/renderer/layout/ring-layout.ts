@@ -1,7 +1,15 @@
 /** Seats the members of the cluster view. The seats depend on their number and their area, and on nothing that happens. */
-import { bisectLeft, extent } from 'd3'
+import { bisectLeft, extent, pairs } from 'd3'
 
-import { boxCenter, clamp, type Box, type Point, lerp } from '../graphics/geometry.ts'
+import {
+  boxCenter,
+  clamp,
+  type Box,
+  type Point,
+  lerp,
+  distanceToLine,
+  lineBetween,
+} from '../graphics/geometry.ts'
 import { DISC_RADIUS, measureMinFontSize, type StageSize } from './layout-constraints.ts'
 import { areSeatsApart, measureSeat, SEAT_GAP } from './seat.ts'
 
@@ -23,8 +31,21 @@ const K_MIN = 0.2
 const K_STEP = 0.02
 /** The pixels between a seat and the edge of its area. */
 const MARGIN = 3
-/** The ratio of a ring's width to its height, beside a column and on a stage that it has to fill. Many members make it wider. */
+
+interface RingShape {
+  /** The greatest ratio of its width to its height. Many members make it wider. */
+  readonly stretch: number
+  /** From 0, for equal distances along the ellipse, to 1, for equal angles, which look like a regular polygon. */
+  readonly regularity: number
+}
+
+/** The stretch of a ring beside a column, and on a stage that it has to fill. */
 const STRETCH = { beside: 1.7, alone: 2.3 }
+/** With this much, no link of up to five members passes through a third one. */
+const REGULARITY = 0.7
+/** The shape with the most room. It is used only for discs below a radius in multiples of the minimum font size. */
+const PACKED: RingShape = { stretch: 2.6, regularity: 0 }
+const MAX_PACKED_EMS = 5.4
 
 /** Seats `count` members in an area of a stage, as large as they fit: in a lesson's row, or else in a ring. */
 export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
@@ -33,22 +54,32 @@ export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
   const minFontSize = measureMinFontSize(size)
   // The scale is 1 at 1000 × 520, and grows with the square root of the stage's area.
   const largest = clamp(Math.sqrt((size.width * size.height) / (1000 * 520)), 1, 1.7)
+  const regular = {
+    stretch: area.width < size.width ? STRETCH.beside : STRETCH.alone,
+    regularity: count > 5 ? 0 : REGULARITY,
+  }
   for (let k = largest; ; k -= K_STEP) {
     const radius = DISC_RADIUS * k
-    const centers = seatInRing(
-      count,
-      area,
-      radius,
-      minFontSize,
-      area.width < size.width ? STRETCH.beside : STRETCH.alone,
-    )
     const { above, below, side } = measureSeat(radius, minFontSize)
-    const fits =
-      above + below + 2 * MARGIN <= area.height &&
-      2 * (side + MARGIN) <= area.width &&
-      areSeatsApart(centers, radius, minFontSize, measureLink(k, count, area, size))
-    if (fits || k <= K_MIN) return { centers, k }
+    const fitsOne = above + below + 2 * MARGIN <= area.height && 2 * (side + MARGIN) <= area.width
+    for (const shape of radius > MAX_PACKED_EMS * minFontSize ? [regular] : [regular, PACKED]) {
+      const centers = seatInRing(count, area, radius, minFontSize, shape)
+      const fits = fitsOne && areSeatsApart(centers, radius, minFontSize, measureLink(k, count, area, size))
+      if ((fits && isOpen(centers, radius)) || k <= K_MIN) return { centers, k }
+    }
   }
+}
+
+/** Returns whether a wall can pass between any two neighbors and the rest. In a ring that is too flat, a third disc is in the way. */
+function isOpen(centers: readonly Point[], radius: number): boolean {
+  return (
+    centers.length < 4 ||
+    pairs([...centers, ...centers.slice(0, 1)]).every(([a, b]) =>
+      centers.every(
+        (c) => c === a || c === b || distanceToLine(c, lineBetween(a, b)) >= 2 * radius + SEAT_GAP,
+      ),
+    )
+  )
 }
 
 /** Returns the least distance in pixels between two discs. */
@@ -64,7 +95,7 @@ function seatInRing(
   area: Box,
   radius: number,
   minFontSize: number,
-  stretch: number,
+  { stretch, regularity }: RingShape,
 ): readonly Point[] {
   const turns = Array.from({ length: count }, (_, i) => (i - (count % 2 === 0 ? 0.5 : 0)) / count)
   const { above, below, side } = measureSeat(radius, minFontSize)
@@ -78,10 +109,13 @@ function seatInRing(
   let oval: Ellipse = { cx: 0, cy: 0, rx: 1, ry: 1 }
   for (let round = 0; round < 5; round++) {
     const { cx, cy, rx, ry } = oval
-    const unit = pointsOnEllipse(turns, oval).map((p) => ({ x: (p.x - cx) / rx, y: (p.y - cy) / ry }))
+    const unit = pointsOnEllipse(turns, oval, regularity).map((p) => ({
+      x: (p.x - cx) / rx,
+      y: (p.y - cy) / ry,
+    }))
     oval = fitEllipse(unit, room, radius, stretch)
   }
-  return pointsOnEllipse(turns, oval)
+  return pointsOnEllipse(turns, oval, regularity)
 }
 
 /** Stretches points of the unit circle to fill `room`, as far as they still look like a ring of discs of this radius. */
@@ -136,11 +170,12 @@ function sinAndCos(step: number): { readonly sin: number; readonly cos: number }
   return { sin: Math.sin(angle), cos: Math.cos(angle) }
 }
 
-/**
- * Returns the points at the given fractions of an ellipse's perimeter, clockwise from the top. Up to five are drawn toward
- * equal angles, so that they still look like a regular polygon, and no link passes through a third one.
- */
-function pointsOnEllipse(turns: readonly number[], { cx, cy, rx, ry }: Ellipse): readonly Point[] {
+/** Returns the points at the given fractions of an ellipse's perimeter, clockwise from the top. */
+function pointsOnEllipse(
+  turns: readonly number[],
+  { cx, cy, rx, ry }: Ellipse,
+  regularity: number,
+): readonly Point[] {
   const lengths = [0]
   let [x, y, perimeter] = [cx, cy - ry, 0]
   for (const { sin, cos } of UNIT_CIRCLE) {
@@ -156,7 +191,7 @@ function pointsOnEllipse(turns: readonly number[], { cx, cy, rx, ry }: Ellipse):
     const i = Math.max(0, bisectLeft(lengths, wanted) - 1)
     const [a, b] = [lengths[i] ?? 0, lengths[i + 1] ?? perimeter]
     const step = i + (b > a ? (wanted - a) / (b - a) : 0)
-    const { sin, cos } = sinAndCos(lerp(step, (STEPS * wanted) / perimeter, turns.length > 5 ? 0 : 0.7))
+    const { sin, cos } = sinAndCos(lerp(step, (STEPS * wanted) / perimeter, regularity))
     return { x: cx + rx * sin, y: cy - ry * cos }
   })
 }

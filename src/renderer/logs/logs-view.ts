@@ -69,9 +69,17 @@ function fitMessage(flight: Flight, style: MessageStyle, context: DrawContext): 
     return { ...style, text: t('no'), isSpelledOut: false }
   if ((type !== 'MsgVote' && type !== 'MsgPreVote') || context.style.listsWritesOnly) return style
   const [label, note] = [t(type === 'MsgVote' ? 'askVote' : 'askPreVote'), t('logEndsBrief', { index })]
-  const hasRoom = estimateTextWidth(note, layout.minFontSize, WEIGHT.medium) <= (layout.lineup?.arcRoom ?? 0)
+  const size = context.style.messages.scale * layout.minFontSize
+  const fits = (text: string): boolean =>
+    estimateTextWidth(text, size, WEIGHT.bold) + size <= (layout.lineup?.arcRoom ?? 0)
   const text = `${label} ${t('logEndsAt', { index })}`
-  return { shape: 'tag', text, label, lastTerm: logTerm, ...(hasRoom && { note }) }
+  return {
+    shape: 'tag',
+    text,
+    label: fits(label) ? label : '?',
+    lastTerm: logTerm,
+    ...(fits(note) && { note }),
+  }
 }
 
 /** Returns the path of a message that does not travel along a column. Raft's take the arcs, and a client's and a proposal travel beyond the ends of the rows. */

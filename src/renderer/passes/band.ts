@@ -207,6 +207,7 @@ function labelMarks(name: Name, label: Label, { disc: { band } }: DrawContext): 
 interface PlacedCount extends Count {
   readonly box: Box
   readonly text: string
+  readonly size: number
   readonly textCenter: Point
   /** The middle of the left end of its cells, and their side. Null if there is only room for the text. */
   readonly cells: { readonly left: Point; readonly side: number } | null
@@ -223,7 +224,10 @@ const getCounts = oncePerDrawing(
 )
 
 /** Fits a count into a band: as cells with a text below or beside them, or else as a fraction of its quorum, or else as one cell. */
-function placeCount(count: Count, { disc: { band }, t, hidesHints }: DrawContext): PlacedCount {
+function placeCount(
+  count: Count,
+  { disc: { band }, layout: { minFontSize }, t, hidesHints }: DrawContext,
+): PlacedCount {
   const { kind, counts, texts, outcome } = count
   const size = band.fontSize
   const voters = counts[0].pips.length
@@ -238,12 +242,14 @@ function placeCount(count: Count, { disc: { band }, t, hidesHints }: DrawContext
       room / quorumBarWidth(voters, 1),
       (band.height - 1.5 * size) / 1.7,
     )
-    const text = findFittingText([...texts, brief], band) ?? ''
+    // The quorum is worth a smaller font.
+    const sizeOf = (one: string): number => size * Math.min(1, room / measureText(one, band))
+    const text = texts.find((one) => sizeOf(one) >= Math.max(minFontSize, 0.8 * size)) ?? brief
     const width = quorumBarWidth(voters, side)
     const left = { x: -width / 2 + side / 8, y: band.y + (band.height - 1.2 * size) / 2 }
     const textCenter = { x: 0, y: band.y + band.height - 0.85 * size }
-    if (side >= COUNT_EMS.minCell * size)
-      return { ...count, box: band, text, textCenter, cells: { left, side } }
+    if (side >= COUNT_EMS.minCell * size && sizeOf(text) >= minFontSize)
+      return { ...count, box: band, text, size: sizeOf(text), textCenter, cells: { left, side } }
   }
   const textWidth = measureText(brief, band)
   const side = Math.min(COUNT_EMS.cell * size, (room - textWidth) / quorumBarWidth(voters, 1))
@@ -252,7 +258,7 @@ function placeCount(count: Count, { disc: { band }, t, hidesHints }: DrawContext
     const box = fitLine(band, contents)
     const y = box.y + box.height / 2
     const cells = { left: { x: -contents / 2, y }, side }
-    return { ...count, box, text: brief, textCenter: { x: (contents - textWidth) / 2, y }, cells }
+    return { ...count, box, text: brief, size, textCenter: { x: (contents - textWidth) / 2, y }, cells }
   }
   const fraction = counts
     .map((one) => (hidesHints === true ? countPips(one) : `${countPips(one)}/${one.quorum}`))
@@ -264,16 +270,16 @@ function placeCount(count: Count, { disc: { band }, t, hidesHints }: DrawContext
     : [outcome ?? t('fractionOf', { fraction, kind }), fraction.replaceAll(' ', '')]
   const text = findFittingText(forms, band) ?? ''
   const box = fitLine(band, text === '' ? ICON_EMS * size : measureText(text, band))
-  return { ...count, box, text, textCenter: { x: 0, y: box.y + box.height / 2 }, cells: null }
+  return { ...count, box, text, size, textCenter: { x: 0, y: box.y + box.height / 2 }, cells: null }
 }
 
 function countMarks(
   { name, term: ownTerm }: MemberView,
-  { kind, counts, texts, box, text, textCenter, cells, opacity, isHopeless }: PlacedCount,
-  { disc, colorTerm, hidesHints }: DrawContext,
+  { kind, counts, texts, box, text, size, textCenter, cells, opacity, isHopeless }: PlacedCount,
+  { colorTerm, hidesHints }: DrawContext,
 ): readonly Mark[] {
   const id = `quorum:${name}`
-  const [term, size] = [colorTerm(ownTerm), disc.band.fontSize]
+  const term = colorTerm(ownTerm)
   const ink = isHopeless === true ? 'bad' : termLineColor(term)
   const bar = { kind, term, hidesQuorum: hidesHints, ...counts[0] }
   const marks = [

@@ -47,12 +47,13 @@ function measureSeparation(a: Box, b: Box): number {
  *
  * @param messages The marks of each message, in paint order. Later ones get room first.
  * @param below The marks that are at rest.
- * @param isTight Whether all messages share one narrow lane. Each of them then gives way, even one without text.
+ * @param options With `isTight`, all messages share one narrow lane, and each gives way, even one without text. With
+ * `isResting`, no text is half faded.
  */
 export function declutterMessages(
   messages: readonly (readonly Mark[])[],
   below: readonly Mark[],
-  isTight: boolean,
+  { isTight, isResting }: { readonly isTight: boolean; readonly isResting: boolean },
 ): readonly Mark[] {
   let resting: readonly Box[] | undefined
   const opened: Box[] = []
@@ -69,7 +70,8 @@ export function declutterMessages(
     const room = Math.min(restingRoom, roomAmong(opened))
     const scale = clamp(room, Math.min(1, MIN_HEIGHT / box.height))
     const opacity = isTight ? 1 : clamp(restingRoom / scale, MIN_CHIP_OPACITY)
-    const legibility = progressIn(TEXT_SCALE, room * body.scale) * progressIn(TEXT_OPACITY, body.opacity)
+    const opening = progressIn(TEXT_SCALE, room * body.scale) * progressIn(TEXT_OPACITY, body.opacity)
+    const legibility = isResting ? Math.floor(opening) : opening
     const center = boxCenter(box)
     // The room that a message claims grows with its text, so that its neighbors give way gradually.
     const claimed = scale * Math.min(1, 4 * legibility)

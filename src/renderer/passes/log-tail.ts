@@ -171,11 +171,12 @@ function rowsOf(
   const filling = motion.appends.at(-1)?.isCrowded === true ? [] : motion.commits
   const { picked } = context.world.cluster
   const oldest = Math.max(firstIndex, last.index - MAX_SCAN)
+  const showsOneWrite = isBrief && context.style.members.briefRow === 'write'
   const rows: Row[] = []
   for (let index = last.index; index >= oldest && rows.length <= 2 * slots; index--) {
     const term = termAtIndex(member, index)
     const entry = entryAt(index, term, name)
-    if (has('index') ? isBrief && isInternalEntry(entry) : !isWriteEntry(entry)) continue
+    if (has('index') ? showsOneWrite && isInternalEntry(entry) : !isWriteEntry(entry)) continue
     const row: Row = {
       id: `entry:${name}:${index}`,
       kind: 'entry',
@@ -193,7 +194,7 @@ function rowsOf(
       entry,
     }
     const [next] = rows
-    if (next !== undefined && isInternalEntry(entry) && isInternalEntry(next.entry))
+    if (!isBrief && next !== undefined && isInternalEntry(entry) && isInternalEntry(next.entry))
       rows[0] = foldRows(row, next, context)
     else rows.unshift(row)
   }
@@ -224,16 +225,17 @@ function rowMarks(
   row: Row,
   slot: Box,
   disc: DiscMetrics,
-  { has, colorTerm }: DrawInputs,
+  { has, colorTerm, style }: DrawInputs,
 ): readonly Mark[] {
   const { id, kind, index, first, term, labels, filled } = row
   const neutral = { fill: 'bg3', line: 'l3' } as const
   const from = kind === 'snapshot' ? '≤' : first === undefined ? '' : `${first}–`
   const number = has('index') && index > 0 ? `${from}${index}` : ''
+  const isIndexEnough = disc.isBrief && style.members.briefRow === 'last-entry'
   const text = {
     layout: 'row',
-    index: disc.isBrief ? '' : number,
-    labels,
+    index: disc.isBrief && !isIndexEnough ? '' : number,
+    labels: isIndexEnough ? [...labels, ''] : labels,
     isData: row.entry === undefined ? kind !== 'entry' : isClientEntry(row.entry),
     isFaint: row.isFaint === true,
     fontSize: disc.fontSize,

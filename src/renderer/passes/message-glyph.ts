@@ -306,12 +306,12 @@ export function messageGlyph(
       }),
     )
   }
-  const y = note === undefined ? BASELINE_EMS * size : -0.25 * size
+  const y = note === undefined ? BASELINE_EMS * size : -0.35 * size
   if (text !== '')
     marks.push(
       textMark(`${id}:text`, text, { x: iconWidth / 2, y, size, weight: WEIGHT.bold, mono, fill: textColor }),
     )
-  if (note !== undefined) marks.push(textMark(`${id}:note`, note, { y: 0.95 * size, size: noteSize }))
+  if (note !== undefined) marks.push(textMark(`${id}:note`, note, { y: 1.05 * size, size: noteSize }))
   return { marks: [...marks, ...delayMarks(id, flight, box)], box }
 }
 

@@ -15,6 +15,9 @@ import {
   pointOnCurve,
   pointToward,
   segmentIntersection,
+  boxAround,
+  boxCenter,
+  clampBoxToStage,
 } from '../graphics/geometry.ts'
 import { isFlightRelevantToCaption } from '../shared/emphasis.ts'
 import { withRole, shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
@@ -81,7 +84,10 @@ export const messagesPass: DrawPass = (context, below) => {
   })
   return withRole(
     'message',
-    declutterMessages(mergeMessages(messages), crowding === 'cross' ? [] : below, crowding === 'lane'),
+    declutterMessages(mergeMessages(messages), crowding === 'cross' ? [] : below, {
+      isTight: crowding === 'lane',
+      isResting: isResting(context),
+    }),
   )
 }
 
@@ -162,7 +168,8 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
   const track = view.findTrack(flight, style, box, context)
   if (track === null) return []
   const end = flightEnd(flight)
-  const point = pointOnCurve(track.start, track.control, track.end, shareOf(flight, track, context))
+  const onTrack = pointOnCurve(track.start, track.control, track.end, shareOf(flight, track, context))
+  const point = boxCenter(clampBoxToStage(boxAround(onTrack, box.width, box.height), layout.size))
   if (at < end) {
     // A message sent at a held instant leaves when the hold ends, so that it does not cover its sender meanwhile.
     const leavesAt = afterHold(flight.sent.at)

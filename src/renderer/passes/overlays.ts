@@ -124,17 +124,18 @@ export const selectionPass: DrawPass = (
   ]
 }
 
-/** Fades out what is under the open card: any text, so that no letters peek out, and whole rows of the request list. */
-export function makeRoomForCard(below: readonly Mark[], card: readonly Mark[]): readonly Mark[] {
-  const frames = card.filter(({ roles, item }) => roles.includes('card') && item !== undefined)
-  return listDrawnItems(frames).reduce((marks, { box }, i) => {
-    const opacity = 1 - progressIn(COVERED_FADE_OUT, frames[i]?.opacity ?? 0)
-    const rows = listDrawnItems(marks.filter(({ roles }) => roles.includes('request')))
+/** Fades out what is under the things that `covers` stand for: any text, so that no letters peek out, and whole rows of the request list. */
+export function hideCovered(marks: readonly Mark[], covers: readonly Mark[]): readonly Mark[] {
+  return listDrawnItems(covers).reduce((rest, { box }, i) => {
+    const { opacity: presence = 0, roles = [] } = covers[i] ?? {}
+    const opacity = 1 - progressIn(COVERED_FADE_OUT, presence)
+    const isCard = roles.includes('card')
+    const rows = listDrawnItems(isCard ? rest.filter((mark) => mark.roles.includes('request')) : [])
       .filter((row) => overlaps(row.box, box))
       .map((row) => inflateBox(row.box, 1))
     const isCovered = (mark: Mark): boolean =>
-      (mark.kind === 'text' && overlaps(textBox(mark), box)) ||
+      (mark.kind === 'text' && (isCard || !mark.roles.includes('message')) && overlaps(textBox(mark), box)) ||
       (mark.roles.includes('request') && rows.some((row) => overlaps(row, boxAround(mark, 1, 1))))
-    return marks.flatMap((mark) => (isCovered(mark) ? transformMarks([mark], { ...ORIGIN, opacity }) : mark))
-  }, below)
+    return rest.flatMap((mark) => (isCovered(mark) ? transformMarks([mark], { ...ORIGIN, opacity }) : mark))
+  }, marks)
 }

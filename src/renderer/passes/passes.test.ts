@@ -9,7 +9,7 @@ import {
 import type { Flight, MemberView, World } from '../../model/frames/world.ts'
 import { arcPath, boxAround, ORIGIN } from '../graphics/geometry.ts'
 import { listDrawnItems, shapeMark, textMark, withRole, transformMarks } from '../graphics/mark.ts'
-import { makeRoomForCard } from './overlays.ts'
+import { hideCovered } from './overlays.ts'
 import { createEmphasis, type FeaturedPart } from '../../model/frames/emphasis.ts'
 
 type Overrides = Parameters<typeof drawTestStage>[1]
@@ -155,7 +155,7 @@ test('a card hides each row of the request list that it touches, and no other', 
     )
   const box = { x: 300, y: 0, width: 100, height: 10 }
   const card = shapeMark('callout', '', { roles: ['card'], item: { kind: 'callout', box } })
-  expect(makeRoomForCard([...row('a', 15), ...row('b', 40)], [card]).map(({ id }) => id)).toEqual([
+  expect(hideCovered([...row('a', 15), ...row('b', 40)], [card]).map(({ id }) => id)).toEqual([
     'b',
     'b:command',
   ])

@@ -1,5 +1,5 @@
 /** The request list: the latest requests, each with its member and its state or result. */
-import { greatest } from 'd3'
+import { greatest, sort } from 'd3'
 
 import { clientDisplayName } from '../../i18n/translator.ts'
 import type { ClientRequestView, ClientView, Flight } from '../../model/frames/world.ts'
@@ -51,10 +51,11 @@ export const getRequestRows = oncePerDrawing((context): readonly RequestRow[] =>
   const boxes = context.layout.homes.requests.slice(0, context.hasSelectionCard === true ? 1 : undefined)
   const listed = listRequests(context)
   const own = listed.filter((one) => !isShared(one, context))
-  const rows = own.slice(0, Math.min(MAX_ROWS, boxes.length))
-  const newest = own.find(({ client }) => client.name === USER_CLIENT_NAME)
-  if (newest !== undefined && context.style.requests.sharesRow && !rows.includes(newest))
-    rows.splice(-1, 1, newest)
+  // Each client's newest request comes before anyone's older ones, and the user's before all.
+  const rank = (one: ListedRequest): number =>
+    own.find(({ client }) => client === one.client) !== one ? 2 : Number(one.client.name !== USER_CLIENT_NAME)
+  const chosen = sort(own, rank).slice(0, Math.min(MAX_ROWS, boxes.length))
+  const rows = own.filter((one) => chosen.includes(one))
   const shared = summarizeShared(listed.filter((one) => !own.includes(one)))
   return [...rows, ...shared].flatMap((row, i) => (boxes[i] === undefined ? [] : { ...row, box: boxes[i] }))
 })

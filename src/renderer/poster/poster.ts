@@ -46,7 +46,7 @@ export function drawStagePoster(
       size,
       emphasis,
       hidesHints,
-      // These cards report what only an observer knows, as in the running figure.
+      // These rows report what only an observer knows, as in the running figure.
       isFreePlay: emphasis.requests !== undefined,
       events: still.events ?? [],
     })

@@ -14,8 +14,8 @@ import {
   lineBetween,
   linePath,
   nearestPointInBox,
-  polarToPoint,
   type Box,
+  ORIGIN,
 } from '../graphics/geometry.ts'
 import { listDrawnItems, shapeMark, textBox, textMark, type DrawnItem, type Mark } from '../graphics/mark.ts'
 import { placeBox } from '../layout/place-box.ts'
@@ -67,7 +67,7 @@ export function noteMarks(context: DrawContext, below: readonly Mark[]): readonl
   const note = { title, explanation, subjects }
   const { card, requests } = glide.to.homes
   if (card !== undefined) return homeMarks(note, card, context)
-  const floating = style.notes.mayFloat && target !== 'heartbeat' ? floatingMarks(note, context) : []
+  const floating = style.notes.mayFloat && target !== 'heartbeat' ? floatingMarks(note, items, context) : []
   const line = requests.at(-1)
   return floating.length > 0 || line === undefined ? floating : homeMarks(note, line, context)
 }
@@ -97,10 +97,14 @@ function homeMarks({ title, explanation, subjects }: Note, home: Box, context: D
     ...(subject === undefined
       ? []
       : [
-          shapeMark('annotation:subject', boxPath(inflateBox(subject, 4), RADIUS.card), {
-            ...frame,
-            width: STROKE.highlight,
-          }),
+          shapeMark(
+            'annotation:subject',
+            boxPath(inflateBox(subject, 4), subject.width === subject.height ? subject.width : RADIUS.card),
+            {
+              ...frame,
+              width: STROKE.highlight,
+            },
+          ),
         ]),
     shapeMark('annotation', boxPath(box, isCard ? RADIUS.card : RADIUS.large), {
       ...frame,
@@ -115,13 +119,17 @@ function homeMarks({ title, explanation, subjects }: Note, home: Box, context: D
 /** Draws a note beside the part that it names, with a line to it. Empty if it would cover anything. */
 function floatingMarks(
   { title, explanation, subjects }: Note,
-  { glide, disc }: DrawContext,
+  items: readonly DrawnItem[],
+  { glide, disc, style }: DrawContext,
 ): readonly Mark[] {
   const size = clamp(13 * glide.to.k, 14, 20)
   const width = Math.ceil(
     Math.max(estimateTextWidth(title, size, WEIGHT.bold), estimateTextWidth(explanation, FONT_SIZE.body)),
   )
   const height = Math.ceil(1.3 * size + 18)
+  const avoided = items.flatMap(({ message, box }) =>
+    style.skipsTransitions && message !== undefined ? box : [],
+  )
   const places = subjects.flatMap(({ member, box: subject }) =>
     // A line from above or below would cross the member's name or its other rows.
     [-1, 1].flatMap((side) => {
@@ -132,6 +140,7 @@ function floatingMarks(
         height: height + 4,
         near,
         spare: [member],
+        avoided,
       })
       const center = boxCenter(box)
       const cost = distance(center, { x, y }) + 4 * Math.abs(center.y - y)
@@ -176,7 +185,7 @@ function findSubject(
       ({ kind, entry }) =>
         kind === 'entry' && entry !== undefined && entry.index > after && entry.index <= upTo,
     )?.box
-  const ring = onDisc(boxAround(polarToPoint(disc.timer.radius, 90), disc.timer.width, 2 * disc.timer.width))
+  const ring = onDisc(boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius))
   switch (target) {
     case 'list':
     case 'log':

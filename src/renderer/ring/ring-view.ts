@@ -1,3 +1,5 @@
+import { least, mean, range, sum } from 'd3'
+
 import type { Flight } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 import {
@@ -9,8 +11,10 @@ import {
   pointToward,
   type Box,
   type Point,
+  boxAround,
+  circleOverlapDepth,
+  pointOnCurve,
 } from '../graphics/geometry.ts'
-import { lineAxis } from '../layout/walls.ts'
 import { bandsPass } from '../passes/band.ts'
 import { findEntrySlot } from '../passes/log-tail.ts'
 import { membersPass, outlinesPass } from '../passes/members.ts'
@@ -106,7 +110,7 @@ function findLinkTrack(
   }
 }
 
-/** Returns the track between a request's row and its member. Members in a line are reached from the side, past the others. */
+/** Returns the track between a request's row and its member. */
 function findClientTrack(flight: Flight, glyph: Box, context: DrawContext): Track | null {
   const { layout, disc } = context
   const isReply = flight.type === 'ClientReply'
@@ -118,20 +122,34 @@ function findClientTrack(flight: Flight, glyph: Box, context: DrawContext): Trac
   // The command is at the left of the row.
   const command = inflateBox({ ...row, width: row.width / 2 }, -row.height / 4)
   const origin = nearestPointInBox(command, member)
-  const axis = layout.positions.size > 1 ? lineAxis([...layout.positions.values()]) : null
-  const corner = axis === 'x' ? { x: member.x, y: origin.y } : { x: origin.x, y: member.y }
-  const isBent = axis !== null && distance(corner, member) > disc.radius + glyph.height
-  const control = isBent ? corner : lerpPoint(origin, member, 0.5)
+  const control = findDetour(origin, member, glyph, context)
   const nearRow = pointToward(origin, control, row.height / 4 + measureReach(glyph, origin, control))
   const nearMember = pointToward(member, control, disc.radius + measureReach(glyph, member, control))
-  const middle = isBent ? corner : lerpPoint(nearRow, nearMember, 0.5)
   return isReply
     ? {
         origin: pointToward(member, control, disc.radius - 10),
         start: nearMember,
-        control: middle,
+        control,
         end: nearRow,
         destination: origin,
       }
-    : { origin, start: nearRow, control: middle, end: nearMember, destination: member }
+    : { origin, start: nearRow, control, end: nearMember, destination: member }
+}
+
+/** Returns the control point of a curve from a request's row to a member that passes the other members, straight if it can. */
+function findDetour(from: Point, to: Point, glyph: Box, { layout, disc }: DrawContext): Point {
+  const centers = [...layout.positions.values()]
+  const middle = lerpPoint(from, to, 0.5)
+  const hub = { x: mean(centers, ({ x }) => x) ?? 0, y: mean(centers, ({ y }) => y) ?? 0 }
+  const controls = [hub, lerpPoint(middle, hub, 2), { x: to.x, y: from.y }, { x: from.x, y: to.y }].filter(
+    (control) => distance(control, to) > disc.radius + glyph.width,
+  )
+  const measureIntrusion = (control: Point): number =>
+    sum(range(0.1, 1, 0.1), (share) => {
+      const box = boxAround(pointOnCurve(from, control, to, share), glyph.width, glyph.height)
+      return sum(centers, (center) =>
+        center === to ? 0 : Math.max(0, circleOverlapDepth(box, center, disc.radius)),
+      )
+    })
+  return least([middle, ...controls], measureIntrusion) ?? middle
 }

@@ -52,9 +52,12 @@ export const wallsPass: DrawPass = (context) => {
   const [before, after] = [from.ring?.walls ?? [], to.ring?.walls ?? []]
   const isHealed = after.length === 0
   const settled = before.length === 0 ? share : 1
+  const braces = braceMarks(context)
+  // A lesson has a tint only where a label explains it.
+  const hasTint = context.has('link') || braces.length > 0
   const marks = [
-    ...(isHealed ? before : after).flatMap((wall, i) => wallMarks(`partition:${i}`, wall, settled)),
-    ...withRole('quorum', braceMarks(context)),
+    ...(isHealed ? before : after).flatMap((wall, i) => wallMarks(`partition:${i}`, wall, settled, hasTint)),
+    ...withRole('quorum', braces),
   ]
   return transformMarks(marks, {
     ...ORIGIN,
@@ -63,7 +66,12 @@ export const wallsPass: DrawPass = (context) => {
 }
 
 /** Draws a wall and its tint. It is straight while `settled` is 0, and has its shape at 1. */
-function wallMarks(id: string, { side, region, lines, outward }: Wall, settled: number): readonly Mark[] {
+function wallMarks(
+  id: string,
+  { side, region, lines, outward }: Wall,
+  settled: number,
+  hasTint = true,
+): readonly Mark[] {
   const depthOf = ({ x, y }: Point): number => x * outward.x + y * outward.y
   const innermost = min(region, depthOf) ?? 0
   const format = (point: Point): string => {
@@ -78,7 +86,7 @@ function wallMarks(id: string, { side, region, lines, outward }: Wall, settled: 
           fill: TINTS[(side - 1) % TINTS.length] ?? null,
         }),
       ],
-      { ...ORIGIN, opacity: TINT_OPACITY * settled },
+      { ...ORIGIN, opacity: hasTint ? TINT_OPACITY * settled : 0 },
     ),
     shapeMark(id, path, { ...LINE, roles: ['partition'] }),
   ]

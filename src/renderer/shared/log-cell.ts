@@ -38,7 +38,7 @@ interface RowText {
   readonly layout: 'row'
   /** Empty to center the contents. */
   readonly index: string
-  /** Texts for the entry's contents, longest first. */
+  /** Texts for the entry's contents, longest first. An empty one leaves the cell to the index. */
   readonly labels: readonly string[]
   /** Whether the label is data, such as `pet=cat`, rather than a description. */
   readonly isData: boolean
@@ -150,6 +150,7 @@ function rowTextMarks(
   const room = box.width - 1.5 * pad - indent
   const label =
     labels.find((text) => estimateTextWidth(text, size, WEIGHT.regular, isData) <= room) ?? labels.at(-1)
+  if (label === '') return [textMark(`${id}:index`, index, { y, size, mono: true, weight: WEIGHT.bold })]
   const marks: Mark[] = []
   if (index !== '')
     marks.push(

@@ -30,6 +30,8 @@ export interface StageStyle {
 interface MemberStyle {
   /** The main thing in a disc. */
   readonly content: 'entries' | 'timer' | 'variables'
+  /** The one row of a small disc: its latest write, or its last entry with the index, which a caption may name. */
+  readonly briefRow: 'write' | 'last-entry'
   /** Whether a removed member keeps its seat after it has stopped. */
   readonly keepsGone: boolean
   /** Whether a committed entry is filled even if its member does not know that yet. */
@@ -155,6 +157,7 @@ function computeStyle(options: StageOptions): StageStyle {
     listsWritesOnly,
     members: {
       content: hasVariables ? 'variables' : isAboutTimers ? 'timer' : 'entries',
+      briefRow: mode === 'outline' ? 'last-entry' : 'write',
       keepsGone: showsGoneMembers(options),
       // A lesson's ring hides the messages that would advance a member's commit index.
       fillsAllCommitted: isLesson && logs === undefined,

@@ -1,0 +1,16 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+
+/** Asks which mode the stage is in, or which view it shows. */
+const TESTS_MODE =
+  /\b(isFreePlay|isStill|isPresenting|isSpotlight)\b|\bemphasis\.(mode|arrangement|isWritesOnly)\b|\bcontext\.(inside|logs) [!=]== undefined|\binside [!=]== undefined/
+
+/** The close-ups have not been converted yet. */
+const FOLDERS = ['passes', 'ring', 'logs']
+
+test('the renderer’s passes read the style, and never test a mode or a view', () => {
+  const files = FOLDERS.flatMap((folder) =>
+    readdirSync(`src/renderer/${folder}`).map((file) => `src/renderer/${folder}/${file}`),
+  ).filter((file) => !file.endsWith('.test.ts'))
+  expect(files.filter((file) => TESTS_MODE.test(readFileSync(file, 'utf8')))).toEqual([])
+})
