@@ -147,8 +147,6 @@ export const picture = {
   ownCopy: (p: { to: string }) => `From ${p.to}’s own copy`,
   ownCopyBrief: (p: { to: string }) => `${p.to}’s own copy`,
   ownCopyLacks: (p: { to: string; value: string }) => `${p.to}’s own copy lacks ${p.value}`,
-  serializableRead: (p: { to: string }) => `Serializable read from ${p.to}`,
-  serializableReadBrief: 'Serializable',
   stale: 'Stale',
   staleValue: (p: { value: string }) => `${p.value}: stale`,
   missedValue: (p: { value: string }) => `${p.value} was saved before you asked`,

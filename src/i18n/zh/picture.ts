@@ -136,8 +136,6 @@ export const picture: Catalog<'picture'> = {
   ownCopy: (p) => `来自 ${p.to} 自己的副本`,
   ownCopyBrief: (p) => `${p.to} 的副本`,
   ownCopyLacks: (p) => `${p.to} 的副本里没有 ${p.value}`,
-  serializableRead: (p) => `串行读，发给 ${p.to}`,
-  serializableReadBrief: '串行读',
   stale: '已过时',
   staleValue: (p) => `${p.value}：已过时`,
   missedValue: (p) => `读取之前已写入 ${p.value}`,

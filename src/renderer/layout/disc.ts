@@ -5,7 +5,7 @@ import type { StageLayer } from '../../model/frames/layers.ts'
 import { clamp, type Box } from '../graphics/geometry.ts'
 import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageLayout } from './layout.ts'
-import { measureBand, type Band } from './seat.ts'
+import { measureBand, type Band, TINY_DISC_EMS } from './seat.ts'
 import { measureCloseUpPresence } from './close-up-layout.ts'
 
 /** Where the parts of a member go, in pixels from the center of its disc. The same for all members. */
@@ -51,6 +51,8 @@ export function measureDisc(
   const r = DISC_RADIUS * k
   if ((logs?.openness ?? 0) + measureCloseUpPresence(closeUps) >= TAIL_FADE_OUT.to)
     return measureRowDisc(r, minFontSize, logs?.isWritesOnly !== true || has('role') || has('term'))
+  if (has('index') && r < TINY_DISC_EMS * minFontSize)
+    return { ...measureRowDisc(r, minFontSize), band: measureBand(r, minFontSize) }
   if (keyLength !== undefined && has('name') && has('list') && !has('log') && r >= 3.2 * minFontSize)
     return measureOneKeyDisc(r, minFontSize, keyLength)
   const isSmall = r < (size.width < NARROW_STAGE_WIDTH && has('index') ? 6.4 : 5.2) * minFontSize

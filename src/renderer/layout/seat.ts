@@ -18,13 +18,15 @@ export interface Band extends Box {
 /** The pixels between two seats, through which a wall can pass. */
 export const SEAT_GAP = 8
 
+/** Below this radius, in multiples of the minimum font size, a disc has no log, and its band is higher. */
+export const TINY_DISC_EMS = 2.4
+
 /** Returns the band across the bottom of a disc, below its revision. */
 export function measureBand(radius: number, minFontSize: number): Band {
   const fontSize = clamp(0.165 * radius, minFontSize, 18)
   const width = 2.2 * radius
   const height = clamp(0.55 * radius, 1.25 * fontSize, 1.9 * fontSize)
-  // The smallest discs have nothing below their names.
-  const y = (radius < 2.4 * minFontSize ? 0.5 : 0.86) * radius
+  const y = (radius < TINY_DISC_EMS * minFontSize ? 0.5 : 0.86) * radius
   return { x: -width / 2, y, width, height, fontSize }
 }
 

@@ -42,7 +42,12 @@ const BACKGROUND_OPACITY = 0.25
 /** Playback milliseconds in which a message leaves its sender. */
 const LAUNCH_MS = 260
 /** The part of its track on which a message rests. Nearer to its ends, the copies of a broadcast would overlap. */
-const RESTING_STRETCH: Interval = { from: 0.35, to: 0.65 }
+const USUAL_RESTING_STRETCH: Interval = { from: 0.35, to: 0.65 }
+/** A client's message passes other members on its way, so it rests by its own. */
+const RESTING_STRETCHES: Partial<Record<Flight['type'], Interval>> = {
+  ClientRequest: { from: 0.92, to: 1 },
+  ClientReply: { from: 0, to: 0.08 },
+}
 /** Beyond this many messages, the oldest are not drawn. */
 const MAX_MESSAGES = 80
 
@@ -262,10 +267,8 @@ function wasDiscCrowded(name: Name, at: number, { events, viewMs, disc }: DrawCo
 function shareOf(flight: Flight, track: Track, context: DrawContext): number {
   const { at } = flight.sent
   const share = clamp((context.at - at) / Math.max(1, flightEnd(flight) - at))
-  const rests = isResting(context) && share < 1
-  return (
-    (rests ? lerp(RESTING_STRETCH.from, RESTING_STRETCH.to, share) : share) * reachOf(flight, track, context)
-  )
+  const { from, to } = RESTING_STRETCHES[flight.type] ?? USUAL_RESTING_STRETCH
+  return (isResting(context) && share < 1 ? lerp(from, to, share) : share) * reachOf(flight, track, context)
 }
 
 /** Returns the share of its track that a message covers in all. A partition or a cut link stops it on the way. */

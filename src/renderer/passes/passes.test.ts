@@ -68,7 +68,7 @@ describe('a band', () => {
 
   test('holds one thing: a count, a fault, a vote, a countdown, or else the lag', () => {
     const lagging = { last: { index: 12, term: 2 }, commit: 12, durable: 12 }
-    const fault = { disk: { ...HEALTHY.members[0]!.disk, isFull: true } }
+    const fault = { disk: { ...HEALTHY.members[0]!.disk, isFull: true as const } }
     const describeN1 = (changes: Partial<MemberView>, parts: readonly FeaturedPart[]) => {
       const { members, cluster, ...rest } = withN1({ ...lagging, ...changes })
       const world = {

@@ -22,7 +22,7 @@ export function formatCommand({ what, about }: Pick<ClientRequestView, 'what' | 
   return about !== undefined && 'id' in what ? command.replace(what.id, about) : command
 }
 
-export function isSerializableRead({ what }: Pick<ClientRequestView, 'what'>): boolean {
+function isSerializableRead({ what }: Pick<ClientRequestView, 'what'>): boolean {
   return what.verb === 'get' && what.serializable
 }
 
@@ -57,10 +57,6 @@ export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'abou
 export function hasFailed({ state, what, outcome, text }: ClientRequestView): boolean {
   const isStreamEnd = what.verb === 'watch' || isInterrupted(text)
   return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
-}
-
-export function isSuccess({ state, what, text }: ClientRequestView): boolean {
-  return state === 'ok' && !(what.verb === 'txn' && text.startsWith('FAILURE'))
 }
 
 /** The result of a request and the reason for it, each in ever shorter forms. */
