@@ -12,6 +12,8 @@ import {
   type Line,
   type Point,
   nearestPointOnLine,
+  pointOnCurve,
+  pointToward,
 } from '../graphics/geometry.ts'
 import { listSeatBoxes, SEAT_GAP } from './seat.ts'
 
@@ -122,11 +124,15 @@ function encloseInRing(
     (mean(own, ({ x }) => x) ?? 0) - (from.x + to.x) / 2,
     (mean(own, ({ y }) => y) ?? 0) - (from.y + to.y) / 2,
   ]
+  const bisectors = centers.flatMap((other) => (own.includes(other) ? [] : findBisector(own, other)))
   const hull = polygonHull([...outline, ...exits].map(({ x, y }) => [x, y])) ?? []
   return {
-    polygon: clipPolygon(
-      hull.map(([x, y]) => ({ x, y })),
-      centers.filter((center) => !own.includes(center)).map((other) => findBisector(own, other)),
+    polygon: roundCorners(
+      clipPolygon(
+        hull.map(([x, y]) => ({ x, y })),
+        bisectors,
+      ),
+      radius / 2,
     ),
     outward: { x: dx / Math.hypot(dx, dy), y: dy / Math.hypot(dx, dy) },
   }
@@ -145,6 +151,17 @@ function encloseInLine({ first, length }: Run, centers: readonly Point[], axis: 
     polygon: [corner(from, -FAR), corner(to, -FAR), corner(to, FAR), corner(from, FAR)],
     outward: { x: 0, y: 0 },
   }
+}
+
+/** Replaces each corner between two long edges by a curve that begins at most `reach` pixels before it. */
+function roundCorners(polygon: readonly Point[], reach: number): readonly Point[] {
+  return polygon.flatMap((corner, i) => {
+    const [before = corner, after = corner] = [polygon.at(i - 1), polygon[(i + 1) % polygon.length]]
+    const length = Math.min(reach, distance(corner, before) / 2, distance(corner, after) / 2)
+    if (length < SEAT_GAP) return corner
+    const [from, to] = [pointToward(corner, before, length), pointToward(corner, after, length)]
+    return range(7).map((step) => pointOnCurve(from, corner, to, step / 6))
+  })
 }
 
 /** A half-plane, as a function that is positive for the points inside it and grows with their distance from its edge. */

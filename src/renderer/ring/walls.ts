@@ -45,6 +45,8 @@ const TINT_OPACITY = 0.4
 const BRACE_LABEL_EMS = 2.5
 /** The pixels between the points of a wall at which a label can sit. */
 const LABEL_STEP = 6
+/** A side's label lists its members if that takes at most this many characters. */
+const MAX_NAMES_LENGTH = 10
 
 /** Draws the walls. A new one is there at once, as the straight line that a user draws, and then bends around its members. */
 export const wallsPass: DrawPass = (context) => {
@@ -174,7 +176,7 @@ function labelMarks(
   action: string | null,
   context: DrawContext,
 ): readonly Mark[] {
-  const { world, t, has, hidesHints, layout } = context
+  const { world, t, has, hidesHints, layout, shorten } = context
   const size = Math.max(FONT_SIZE.note, layout.minFontSize)
   const majority = findQuorumSide(sides, world)
   const taken: Box[] = []
@@ -188,14 +190,23 @@ function labelMarks(
   const marks = walls.flatMap((wall, i) => {
     const isMajority = wall.members.some((name) => majority?.includes(name))
     // The open side is A.
-    const letter = walls.length > 1 ? [String.fromCodePoint('A'.charCodeAt(0) + wall.side)] : []
-    const describe = (isIt: boolean): string => [...letter, t(isIt ? 'majority' : 'noMajority')].join(': ')
-    const long =
-      hidesHints === true || !has('link') ? undefined : take([wall], describe(true), describe(false))
-    const box = long ?? (letter.length === 0 ? undefined : take([wall], ...letter))
-    if (box === undefined) return []
-    const text = long === undefined ? letter.join('') : describe(isMajority)
-    return pillMarks(`side:${i}`, { kind: 'annotation', text, box }, size, isMajority ? 'i2' : 'bad', true)
+    const letter = walls.length > 1 ? String.fromCodePoint('A'.charCodeAt(0) + wall.side) : ''
+    const names = wall.members.map(shorten).join(', ')
+    // A label on a wall is as close to the other side, so it says whose it is if it can.
+    const prefixes = letter === '' && names.length <= MAX_NAMES_LENGTH ? [names, ''] : [letter]
+    const forms = [
+      ...(hidesHints === true || !has('link') ? [] : prefixes).map(
+        (prefix) => (isIt: boolean) => `${prefix && `${prefix}: `}${t(isIt ? 'majority' : 'noMajority')}`,
+      ),
+      ...(letter === '' ? [] : [() => letter]),
+    ]
+    for (const describe of forms) {
+      const box = take([wall], describe(true), describe(false))
+      if (box === undefined) continue
+      const item = { kind: 'annotation', text: describe(isMajority), box } as const
+      return pillMarks(`side:${i}`, item, size, isMajority ? 'i2' : 'bad', true)
+    }
+    return []
   })
   if (action === null) return marks
   const box = take(walls, action)
