@@ -103,6 +103,7 @@ export const stage = {
     `${p.what}, ${p.from} to ${p.to}, term ${p.term}`,
   messageNoTerm: (p: { what: string; from: string; to: string }) => `${p.what}, ${p.from} to ${p.to}`,
   members: 'Members',
+  link: 'link',
   links: 'Links',
   messages: 'Messages in flight',
   /** Accessible name of a member that is drawn only as a key list. */

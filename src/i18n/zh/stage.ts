@@ -97,6 +97,7 @@ export const stage: Catalog<'stage'> = {
   messageButton: (p) => `${p.what}，从 ${p.from} 到 ${p.to}，任期 ${p.term}`,
   messageNoTerm: (p) => `${p.what}，从 ${p.from} 到 ${p.to}`,
   members: '成员',
+  link: '链路',
   links: '链路',
   messages: '路上的消息',
   crashServer: (p) => `让 ${p.name} 宕机，它存的键：${p.words.length === 0 ? '无' : p.words.join('、')}`,

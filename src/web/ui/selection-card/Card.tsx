@@ -10,7 +10,7 @@ import { useWhyCard, type WhyCardSubject } from '../shared/why-context.tsx'
 import styles from './Card.module.css'
 import type { Field } from './message-fields.ts'
 
-/** The frame of the message, member and entry cards. It fills its parent's width, and has two columns if that is wide. */
+/** The frame of a selection's card. It fills its parent's width, and has two columns if that is wide. */
 export function Card({
   label,
   title,

@@ -145,26 +145,33 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
       {peer === undefined ? label : <MemberName name={peer} />}
     </Button>
   )
-  const { common, more } = listMemberFaults(member, world, t, fsyncMs * 1000)
-  const renderGroup = (label: string, actions: readonly MemberAction[], hasHeading = false) =>
+  const { common, more, links } = listMemberFaults(member, world, t, fsyncMs * 1000)
+  const renderGroup = (
+    label: string,
+    actions: readonly MemberAction[],
+    { hasHeading = true, columns = '' } = {},
+  ) =>
     actions.length > 0 && (
       <div className={styles.group}>
         {hasHeading && <span aria-hidden>{label}</span>}
-        <Toolbar aria-label={label}>{actions.map(renderButton)}</Toolbar>
+        <Toolbar className={columns} aria-label={label}>
+          {actions.map(renderButton)}
+        </Toolbar>
       </div>
     )
   return (
     <>
-      {renderGroup(t('stage.requestsGroup'), listRequests(member, t))}
-      {renderGroup(t('stage.faultsGroup'), common, true)}
-      {renderGroup(t('stage.roleGroup'), listRoleActions(member, world, t, mode), true)}
+      {renderGroup(t('stage.requestsGroup'), listRequests(member, t), { hasHeading: false })}
+      {renderGroup(t('stage.faultsGroup'), common, { columns: styles.threeColumns })}
+      {renderGroup(t('stage.roleGroup'), listRoleActions(member, world, t, mode))}
       {more.length > 0 && (
         <Disclosure
           label={t('stage.moreFaults')}
           isOpen={showsMore}
           onToggle={() => setShowsMore(!showsMore)}
         >
-          {renderGroup(t('stage.moreFaults'), more)}
+          {renderGroup(t('stage.moreFaults'), more, { hasHeading: false })}
+          {renderGroup(t('stage.links'), links, { columns: styles.fourColumns })}
         </Disclosure>
       )}
     </>

@@ -36,13 +36,17 @@ function listActions(
   ]
 }
 
-const RUNNING_FAULTS = 'Crash, Pause, Shut down, Torn write, Isolate, Slow, Full, Lying fsync, Corrupt'
+const RUNNING_FAULTS =
+  'Crash, Pause, Isolate, Slow disk, Fill disk, Corrupt, Shut down, Torn write, Lying fsync'
 
 test.each<[Partial<MemberView>, string]>([
-  [{}, `Campaign, Transfer leadership, Remove, ${RUNNING_FAULTS}`],
+  [{}, `Campaign, Make leader, Remove, ${RUNNING_FAULTS}`],
   [{ role: 'leader' }, `Remove, ${RUNNING_FAULTS}`],
-  [{ status: 'down' }, 'Remove, Replace, Restart, Isolate, Slow, Full, Lying fsync, Corrupt, Wipe'],
-  [{ status: 'paused' }, 'Remove, Crash, Resume, Torn write, Isolate, Slow, Full, Lying fsync, Corrupt'],
+  [{ status: 'down' }, 'Remove, Replace, Restart, Wipe, Isolate, Slow disk, Fill disk, Corrupt, Lying fsync'],
+  [
+    { status: 'paused' },
+    'Remove, Crash, Resume, Isolate, Slow disk, Fill disk, Corrupt, Torn write, Lying fsync',
+  ],
   [{ isVoter: false, isLearner: true }, `Promote, Remove, ${RUNNING_FAULTS}`],
   [{ status: 'down', unstarted: true }, 'Remove, Start'],
   [{ isVoter: false }, 'Crash, Pause, Shut down, Torn write'],
@@ -65,10 +69,10 @@ test.each<[string, Partial<MemberView>, NetworkLinksView['groups'], object]>([
   ['Pause', {}, null, { kind: 'pause', member: 'n1' }],
   ['Resume', { status: 'paused' }, null, { kind: 'resume', member: 'n1' }],
   ['Campaign', {}, null, { kind: 'campaign', member: 'n1' }],
-  ['Transfer leadership', {}, null, { kind: 'transfer', member: 'n1' }],
+  ['Make leader', {}, null, { kind: 'transfer', member: 'n1' }],
   ['Promote', { isVoter: false, isLearner: true }, null, { request: { verb: 'member-promote' } }],
-  ['Slow', {}, null, { kind: 'slow-disk', member: 'n1', micros: SLOW_FSYNC_MICROS }],
-  ['Slow', { disk: SLOW_DISK }, null, { kind: 'slow-disk', member: 'n1', micros: 4000 }],
+  ['Slow disk', {}, null, { kind: 'slow-disk', member: 'n1', micros: SLOW_FSYNC_MICROS }],
+  ['Slow disk', { disk: SLOW_DISK }, null, { kind: 'slow-disk', member: 'n1', micros: 4000 }],
   ['Isolate', {}, null, { kind: 'partition', groups: [['n2', 'n3'], ['n1']] }],
   ['Switch sides', {}, [['n1', 'n2'], ['n3']], { kind: 'partition', groups: [['n2'], ['n3', 'n1']] }],
   ['Switch sides', {}, [['n2', 'n3'], ['n1']], { kind: 'heal' }],

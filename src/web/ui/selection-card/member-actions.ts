@@ -53,15 +53,15 @@ export function listRequests(
 }
 
 /**
- * Returns a member's faults and their repairs: the common ones, and those that are one click away. `fsyncMicros` is the
- * duration of a normal fsync.
+ * Returns a member's faults and their repairs: the common ones, the rarer ones, and a switch for each link. `fsyncMicros`
+ * is the duration of a normal fsync.
  */
 export function listMemberFaults(
   member: MemberView,
   world: World,
   t: Translator,
   fsyncMicros: number,
-): Readonly<Record<'common' | 'more', readonly MemberAction[]>> {
+): Readonly<Record<'common' | 'more' | 'links', readonly MemberAction[]>> {
   const { name, status, disk } = member
   const { isFull = false, fsyncLies = false } = disk
   const isSlow = disk.fsyncMicros >= SLOW_FSYNC_MICROS / 2 && disk.fsyncMicros > fsyncMicros
@@ -99,11 +99,11 @@ export function listMemberFaults(
       ...(disk.tearsNextWrite && { isOn: true, isDisabled: true }),
     },
     isInCluster && fault('lyingFsync', { kind: 'fsync-lies', member: name, lies: !fsyncLies }, fsyncLies),
-    ...(hasLinks ? listLinkCuts(name, world, t) : []),
   ]
   return {
     common: common.filter((action) => action !== false),
     more: more.filter((action) => action !== false),
+    links: hasLinks ? listLinkCuts(name, world, t) : [],
   }
 }
 

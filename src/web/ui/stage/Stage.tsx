@@ -243,7 +243,9 @@ function StageDrawing({
           style={boxStyle(layout.homes.card)}
           data-yields={(isPlaying && items.some(({ kind }) => kind === 'callout')) || undefined}
         >
-          <SelectionCard selection={cardSelection} />
+          <div className={styles.cardFrame}>
+            <SelectionCard selection={cardSelection} />
+          </div>
         </div>
       )}
       <Transcript marks={snapshot.marks} isPlaying={isPlaying} />

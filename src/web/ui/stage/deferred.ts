@@ -4,8 +4,8 @@ import { deferredComponent } from '../kit/deferred-component.tsx'
 export const ClientForm = deferredComponent(
   async () => (await import('./controls/ClientForm.tsx')).ClientForm,
 )
-export const LinkToolbar = deferredComponent(
-  async () => (await import('./controls/LinkToolbar.tsx')).LinkToolbar,
+export const LinkCard = deferredComponent(
+  async () => (await import('../selection-card/LinkCard.tsx')).LinkCard,
 )
 export const MessageCard = deferredComponent(
   async () => (await import('../selection-card/MessageCard.tsx')).MessageCard,

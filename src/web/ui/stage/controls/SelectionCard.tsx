@@ -7,7 +7,7 @@ import { useMediaQuery } from '../../kit/use-media.ts'
 import { EntryCard } from '../../selection-card/EntryCard.tsx'
 import { WalRecordCard } from '../../selection-card/WalRecordCard.tsx'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
-import { LinkToolbar, MemberCard, MessageCard } from '../deferred.ts'
+import { LinkCard, MemberCard, MessageCard } from '../deferred.ts'
 
 /** Returns the selection if it has a card in the current view, or else null. */
 export function useCardSelection(): AppSelection | null {
@@ -52,7 +52,7 @@ export function SelectionCard({ selection }: { readonly selection: AppSelection 
     case 'member':
       return <MemberCard key={selection.member} name={selection.member} />
     case 'link':
-      return <LinkToolbar a={selection.a} b={selection.b} />
+      return <LinkCard a={selection.a} b={selection.b} />
     case 'message':
       return <MessageCard key={selection.id} id={selection.id} />
     case 'entry':

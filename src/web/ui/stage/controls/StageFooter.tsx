@@ -30,9 +30,11 @@ export function StageFooter({ hasCardPlace = false }: { readonly hasCardPlace?: 
   // A member's card is a popover, unless an opened member leaves it nowhere to float.
   if (selection === null || hasCardPlace || (selection.kind === 'member' && stage.member === null))
     return null
-  const card = <SelectionCard selection={selection} />
-  if (selection.kind === 'link') return card
-  return <CardDock staysBelow={selection.kind === 'entry' && stage.kind === 'logs'}>{card}</CardDock>
+  return (
+    <CardDock staysBelow={selection.kind === 'entry' && stage.kind === 'logs'}>
+      <SelectionCard selection={selection} />
+    </CardDock>
+  )
 }
 
 /** Returns the selection if it is something drawn on the stage, or else null. */

@@ -1,4 +1,4 @@
-import { memo } from 'react'
+import { memo, useEffect, useState } from 'react'
 
 import { clientDisplayName, type Translator } from '../../../../i18n/translator.ts'
 import { useT } from '../../kit/use-t.ts'
@@ -46,39 +46,57 @@ export function StageHitTargets(props: TargetsProps) {
   )
 }
 
-/** A button over each row of the request list. Pointing at it outlines its member, and a click opens its client's form. */
+/**
+ * A button over each row of the request list. On touch, a row of the strip keeps its height of 24 px or more (WCAG 2.5.8),
+ * because a taller target would cover its neighbor or a member. The action bar's menu opens the same form.
+ */
 function RequestButtons({ items, selection }: TargetsProps) {
   const t = useT()
-  const session = useSession()
   const rows = items.filter(({ kind }) => kind === 'client')
   if (rows.length === 0) return null
   return (
-    <div role="group" aria-label={t('stage.requestList')}>
-      {rows.map(({ client = '', to = '', text = '', box }, i) => {
-        const outline = (): void => session.hover({ kind: 'member', member: to })
-        const clear = (): void => session.hover(null)
-        return (
-          <button
-            // A row keeps the focus when a newer request takes its place.
-            key={i}
-            type="button"
-            className={styles.target}
-            style={boxStyle(box)}
-            aria-label={t('stage.requestRow', {
-              name: clientDisplayName(client, t.lang),
-              lines: text.split('\n'),
-            })}
-            aria-expanded={selection?.kind === 'client' && selection.client === client}
-            data-request=""
-            onClick={() => session.select({ kind: 'client', client })}
-            onPointerEnter={outline}
-            onFocus={outline}
-            onPointerLeave={clear}
-            onBlur={clear}
-          />
-        )
-      })}
+    <div role="group" aria-label={t('stage.requestList')} data-focus-successor="[data-request]">
+      {rows.map((row, i) => (
+        <RequestButton
+          // A row keeps the focus when a newer request takes its place.
+          key={i}
+          row={row}
+          isOpen={selection?.kind === 'client' && selection.client === row.client}
+        />
+      ))}
     </div>
+  )
+}
+
+/** Outlines its request's member while it has the pointer or the keyboard's focus. A click opens its client's form. */
+function RequestButton({ row, isOpen }: { readonly row: DrawnItem; readonly isOpen: boolean }) {
+  const t = useT()
+  const session = useSession()
+  const { client = '', to = '', text = '', box } = row
+  const [isActive, setActive] = useState(false)
+  // No event reports that the row has gone, or that it shows another request.
+  useEffect(() => {
+    if (!isActive) return
+    const hover = { kind: 'member', member: to } as const
+    session.hover(hover)
+    return () => {
+      if (session.store.getState().view.hover === hover) session.hover(null)
+    }
+  }, [session, isActive, to])
+  return (
+    <button
+      type="button"
+      className={styles.target}
+      style={boxStyle(box)}
+      aria-label={t('stage.requestRow', { name: clientDisplayName(client, t.lang), lines: text.split('\n') })}
+      aria-expanded={isOpen}
+      data-request=""
+      onClick={() => session.select({ kind: 'client', client })}
+      onPointerEnter={() => setActive(true)}
+      onPointerLeave={() => setActive(false)}
+      onFocus={() => setActive(true)}
+      onBlur={() => setActive(false)}
+    />
   )
 }
 
