@@ -45,7 +45,7 @@ test('on a phone, a member’s card does not cover a menu', async ({ page, site 
   await page.goto(site + PAUSED)
   await locateButton(page, 'Crash n1').click()
   await page.getByRole('button', { name: /^n2, / }).click()
-  await expect(locateButton(page, 'Torn write')).toBeVisible()
+  await expect(locateButton(page, 'More faults')).toBeVisible()
   await locateButton(page, 'More actions').press('Enter')
   await page.getByRole('menuitem', { name: /^Undo/ }).click()
   await expect(locateButton(page, 'Crash n1')).toBeAttached()
@@ -62,7 +62,7 @@ test('a drawn line shows its sides, partitions on release, and heals on a click'
   await expect(
     page.getByText(`The leader, ${leader}, would be on the side that cannot commit.`),
   ).toBeVisible()
-  await expect(page.getByTestId('stage').locator('svg').getByText('4 members: a majority')).toBeVisible()
+  await expect(page.getByTestId('stage').locator('svg').getByText('no majority')).toBeVisible()
   await page.keyboard.press('Escape')
   await page.mouse.up()
   expect(await countInputs(page)).toBe(before)

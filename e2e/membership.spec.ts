@@ -76,7 +76,7 @@ test('by keyboard: Enter leads into a member’s card, which transfers leadershi
   ).toBeFocused()
   await tabTo(page, /^Campaign$/, 4)
   await page.keyboard.press('ArrowRight')
-  await expect(page.getByRole('button', { name: 'Transfer leadership' })).toBeFocused()
+  await expect(page.getByRole('button', { name: 'Make leader' })).toBeFocused()
   await actAndSkip(page, () => page.keyboard.press('Enter'), 1)
   await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(other)
   await expect(locateMemberButton(page, other)).toBeFocused()

@@ -3,7 +3,13 @@ import type { Locator } from '@playwright/test'
 import { axeViolations } from './axe.ts'
 import { waitForQuiet } from './quiet-page.ts'
 import { expect, test } from './site.ts'
-import { chooseFromMenu, locateMemberButton, locateMemberButtons, locateMemberCard } from './user-actions.ts'
+import {
+  chooseFromMenu,
+  locateMemberButton,
+  locateMemberButtons,
+  locateMemberCard,
+  tabTo,
+} from './user-actions.ts'
 
 test('a message opens in flight, can be delayed, and then says what its receiver did', async ({
   page,
@@ -31,10 +37,38 @@ test('a message opens in flight, can be delayed, and then says what its receiver
   await expect(card.getByRole('button', { name: 'Drop' })).toHaveCount(0)
 })
 
-test('a member’s card unfolds its state, which a link reproduces', async ({ page, site }) => {
+test('on a laptop, a member’s card opens above the requests, moves no member, and unfolds its state for a link', async ({
+  page,
+  site,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
   await page.goto(`${site}#v=1&t=3s&play=0`)
+  await expect(locateMemberButton(page, 'n3')).toBeVisible()
+  await page.evaluate(`etcdscope.act('as you etcdctl put a 1')`)
+  await waitForQuiet(page)
+  const readSeats = () =>
+    page.evaluate(() =>
+      window.etcdscope!.drawn().marks.flatMap(({ kind, box }) => (kind === 'member' ? [box] : [])),
+    )
+  const seats = await readSeats()
+  const memberCard = locateMemberCard(page, 'n2')
+
+  await test.step('the keyboard reaches the card and the list, and Escape returns to the member', async () => {
+    await locateMemberButton(page, 'n2').press('Space')
+    await tabTo(page, /^you, client: put a 1, /, 12)
+    await tabTo(page, /^Write$/, 40)
+    await expect(memberCard).toBeInViewport({ ratio: 1 })
+    await expectClear(memberCard, page.locator('[data-member], [data-request]'))
+    await waitForQuiet(page)
+    expect(await readSeats()).toEqual(seats)
+    expect(await axeViolations(page)).toEqual([])
+    await page.keyboard.press('Escape')
+    await expect(memberCard).toHaveCount(0)
+    await expect(locateMemberButton(page, 'n2')).toBeFocused()
+  })
+
   await locateMemberButton(page, 'n3').click()
-  await page.getByRole('button', { name: 'State', exact: true }).click()
+  await page.getByRole('button', { name: 'Raft state and storage' }).click()
   await expect(page).toHaveURL(/select=member:n3:state/)
   await page.reload()
   const card = page.getByRole('region', { name: 'State of n3' })

@@ -114,7 +114,7 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     await expect.poll(drawnKinds).not.toContain('wal-segment')
 
     await page.click('button[data-member=n1]')
-    await page.click('[popover] button', 'Pause')
+    await page.click('[data-actions] button', 'Pause')
     await page.find('button[data-member=n1][aria-label*=paused]')
   })
 

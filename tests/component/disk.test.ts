@@ -137,22 +137,22 @@ test('restoring a backup on every crashed member brings back the old value', asy
 test('every fault button sends its fault, and each toggle can be switched off again', async () => {
   const page = await openPage(SMALL_WAL)
   await showDiskOf(page, 'n1')
-  for (const [name, input] of [
-    ['Full', { kind: 'disk-full', full: true }],
-    ['Full', { kind: 'disk-full', full: false }],
-    ['Lying fsync', { kind: 'fsync-lies', lies: true }],
-    ['Lying fsync', { kind: 'fsync-lies', lies: false }],
-    ['Slow', { kind: 'slow-disk', micros: 100_000 }],
-    ['Slow', { kind: 'slow-disk', micros: defaultAppClusterConfig(3).fsyncMs * 1000 }],
+  for (const [name, input, disclosure] of [
+    ['Fill disk', { kind: 'disk-full', full: true }],
+    ['Fill disk', { kind: 'disk-full', full: false }],
+    ['Lying fsync', { kind: 'fsync-lies', lies: true }, 'More faults'],
+    ['Lying fsync', { kind: 'fsync-lies', lies: false }, 'More faults'],
+    ['Slow disk', { kind: 'slow-disk', micros: 100_000 }],
+    ['Slow disk', { kind: 'slow-disk', micros: defaultAppClusterConfig(3).fsyncMs * 1000 }],
     ['Keep a copy', { kind: 'copy-dir', as: 'A' }],
-    ['Torn write', { kind: 'torn-write' }],
-    ['Shut down', { kind: 'stop' }],
+    ['Torn write', { kind: 'torn-write' }, 'More faults'],
+    ['Shut down', { kind: 'stop' }, 'More faults'],
     ['Wipe', { kind: 'wipe' }],
     ['Restore copy A', { kind: 'restore-dir', copy: 'A' }],
     ['Restart', { kind: 'restart' }],
   ] as const) {
     if (name.includes('copy')) await clickButton(page, name, getPanel(page))
-    else await chooseMemberAction(page, 'n1', name)
+    else await chooseMemberAction(page, 'n1', name, disclosure)
     expect(readInputs(page).at(-1), name).toMatchObject({ ...input, member: 'n1' })
     if (input.kind === 'stop') await advanceTime(page, 2)
   }

@@ -27,7 +27,7 @@ test('an exercise is found by search and solved by pointer, and the CLI grades i
   expect(page.hash).toBe('#exercise=n3-leads')
   await clickButton(page, /Hint/)
   expect(getExercise()).toHaveTextContent('ignore vote requests')
-  await chooseMemberAction(page, 'n3', 'Transfer leadership')
+  await chooseMemberAction(page, 'n3', 'Make leader')
   await advanceTime(page, 2)
   expect(getExercise()).toHaveTextContent('Solved.')
   await clickButton(page, 'Copy my solution')

@@ -79,13 +79,13 @@ test('a tab has a dot from a new revision or WAL file until the user has looked 
 
 test('a member’s faults, the traffic switch, Undo, Redo and Reset all work', async () => {
   const page = await openPage(IDLE_RUN)
-  for (const [member, action, input] of [
+  for (const [member, action, input, disclosure] of [
     ['n1', 'Pause', { kind: 'pause', member: 'n1' }],
-    ['n2', 'Slow', { kind: 'slow-disk', member: 'n2' }],
-    ['n2', 'Cut the link to n3', { kind: 'cut', from: 'n3', to: 'n2' }],
-    ['n2', 'Cut the link to n3', { kind: 'restore-link', from: 'n3', to: 'n2' }],
+    ['n2', 'Slow disk', { kind: 'slow-disk', member: 'n2' }],
+    ['n2', 'Cut the link to n3', { kind: 'cut', from: 'n3', to: 'n2' }, 'More faults'],
+    ['n2', 'Cut the link to n3', { kind: 'restore-link', from: 'n3', to: 'n2' }, 'More faults'],
   ] as const) {
-    await chooseMemberAction(page, member, action)
+    await chooseMemberAction(page, member, action, disclosure)
     expect(readInputs(page).at(-1), action).toMatchObject(input)
   }
   await chooseFromMenu(page, 'More actions', 'Background traffic')
@@ -152,6 +152,28 @@ test('an isolated leader can be written to while it is selected, and undo report
   expect(readInputs(page).at(-1)).toMatchObject({ request: { key: 'fruit' }, to: [leader] })
   await page.user.keyboard('{Escape}{Control>}z{/Control}')
   expect(getNarration(page)).toHaveTextContent(/Undone: .*put fruit mango/)
+})
+
+test('pointing at a request outlines its member, until its row goes', async () => {
+  const page = await openPage(IDLE_RUN)
+  await writeKeys(page, [1])
+  const findOutline = () => page.document.querySelector('[data-mark^=hover]')
+  await page.user.hover(page.getByRole('button', { name: /^you, client: put tea/ }))
+  expect(findOutline()).not.toBeNull()
+  await page.call((api) => api.seek('2s'))
+  expect(page.queryByRole('group', { name: 'Latest requests' })).toBeNull()
+  expect(findOutline()).toBeNull()
+})
+
+test('a link’s card cuts one direction, and restores it', async () => {
+  const page = await openPage(IDLE_RUN)
+  await page.user.click(getMemberButton(page, 'n1'))
+  await clickButton(page, 'link n1 to n2')
+  const card = page.getByRole('region', { name: 'Actions: n1 – n2' })
+  await clickButton(page, 'Cut n2 → n1', card)
+  expect(readInputs(page).at(-1)).toEqual({ kind: 'cut', from: 'n2', to: 'n1' })
+  await clickButton(page, 'Restore n2 → n1', card)
+  expect(readInputs(page).at(-1)).toEqual({ kind: 'restore-link', from: 'n2', to: 'n1' })
 })
 
 test('S opens the leader’s state, and M cycles through the messages in flight', async () => {

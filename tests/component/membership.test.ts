@@ -110,7 +110,7 @@ test('by pointer: a member’s card opens its server log, and a log line seeks t
     within(page.getByRole('list', { name }))
       .getAllByRole('listitem')
       .filter(({ textContent }) => pattern.test(textContent))
-  await chooseMemberAction(page, leader, 'Server log')
+  await chooseMemberAction(page, leader, 'Server log', 'Raft state and storage')
   expect(findLines(/published/)).toHaveLength(1)
   await clickButton(page, /^Go to/, findLines(/became leader at term 2$/)[0])
   // At that moment no later lines exist, and the first entry of the term is not yet committed.

@@ -87,10 +87,17 @@ export function clickPowerButton(page: Page, name: string): Promise<void> {
   return clickButton(page, new RegExp(name), page.getByRole('group', { name: 'Power buttons' }))
 }
 
-/** Opens a member's card, and clicks one of its buttons. */
-export async function chooseMemberAction(page: Page, name: string, action: Name): Promise<void> {
+/** Opens a member's card, and clicks one of its buttons. `disclosure` names the part of the card to open first. */
+export async function chooseMemberAction(
+  page: Page,
+  name: string,
+  action: Name,
+  disclosure?: string,
+): Promise<void> {
   await page.user.click(getMemberButton(page, name))
-  await clickButton(page, action, page.getByRole('region', { name: `Actions: ${name}` }))
+  const card = page.getByRole('region', { name: `Actions: ${name}` })
+  if (disclosure !== undefined) await clickButton(page, disclosure, card)
+  await clickButton(page, action, card)
 }
 
 /** Moves the playhead forward by `seconds` of simulated time. Prefer this to playing, which draws every frame. */
