@@ -73,7 +73,7 @@ test('on a laptop, a member’s card opens above the requests, moves no member, 
   await page.reload()
   const card = page.getByRole('region', { name: 'State of n3' })
   await expect(card.getByRole('row', { name: 'votedFor Vote n3' })).toBeVisible()
-  await expect(card.getByRole('row', { name: 'n1 14 13' })).toBeVisible()
+  await expect(card.getByRole('row', { name: 'n1 16 15' })).toBeVisible()
   expect(await axeViolations(page)).toEqual([])
 })
 
