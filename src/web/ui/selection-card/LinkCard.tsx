@@ -22,21 +22,23 @@ export function LinkCard({ a, b }: { readonly a: Name; readonly b: Name }) {
       subtitle={t('stage.link')}
       focusSuccessor={`button[data-member=${JSON.stringify(a)}]`}
     >
-      <Toolbar
-        className={`${styles.actions} ${styles.linkActions}`}
-        aria-label={t('stage.faultsGroup')}
-        data-actions=""
-      >
-        {getLinkActions(a, b, world, t).map(({ id, label, inputs }) => (
-          <ToolbarButton
-            key={id}
-            className={controls.button}
-            onClick={() => playAction(session, () => session.act(...inputs))}
-          >
-            {label}
-          </ToolbarButton>
-        ))}
-      </Toolbar>
+      <div>
+        <Toolbar
+          className={`${styles.actions} ${styles.linkActions}`}
+          aria-label={t('stage.faultsGroup')}
+          data-actions=""
+        >
+          {getLinkActions(a, b, world, t).map(({ id, label, inputs }) => (
+            <ToolbarButton
+              key={id}
+              className={controls.button}
+              onClick={() => playAction(session, () => session.act(...inputs))}
+            >
+              {label}
+            </ToolbarButton>
+          ))}
+        </Toolbar>
+      </div>
     </Card>
   )
 }
