@@ -86,7 +86,7 @@ const STRIPS = {
       'wait 5100ms',
       'ask <follower> Read its own copy',
     ],
-    from: 'client get.*\\nWaiting',
+    from: 'client get[^]*Waiting',
     ms: Array(7).fill(400),
   },
   'add-member': {
