@@ -27,5 +27,6 @@ export const STAGE_SIZES: readonly TestStage[] = [
   createStage('a projector', { width: 709, height: 309, isPresenting: true }, 'none'),
   createStage('a figure', { width: 700, height: 412 }, 'none'),
   createStage('a playground in a figure', { width: 700, height: 428 }, 'status'),
+  createStage('a figure at 400% zoom', { width: 320, height: 120 }, 'status'),
   createStage('a figure on a phone', { width: 358, height: 400 }, 'none'),
 ]

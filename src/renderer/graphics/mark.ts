@@ -58,6 +58,8 @@ export type MarkRole =
   /** The one card that is open, and the rows of the request list, which make room for it. */
   | 'card'
   | 'request'
+  /** A member's band or a wall's label, which no message may hide. */
+  | 'note'
   /** The outcome on a decision's card. */
   | 'verdict'
   /** The background of a close-up. */

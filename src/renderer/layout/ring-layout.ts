@@ -1,5 +1,5 @@
 /** Seats the members of the cluster view. The seats depend on their number and their area, and on nothing that happens. */
-import { bisectLeft, extent, pairs } from 'd3'
+import { bisectLeft, extent, pairs, range } from 'd3'
 
 import {
   boxCenter,
@@ -29,6 +29,9 @@ interface Ellipse {
 
 const K_MIN = 0.2
 const K_STEP = 0.02
+const MIN_RING_SCALE = 0.3
+/** The width and height of a seat in pixels at scale 1, roughly. */
+const SEAT_WIDTH = 2.3 * DISC_RADIUS
 /** The pixels between a seat and the edge of its area. */
 const MARGIN = 3
 
@@ -51,6 +54,15 @@ const MAX_PACKED_EMS = 5.4
 export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
   const row = size.arrangement === 'row' ? seatInLine(count, area, size) : null
   if (row !== null) return row
+  const ring = fitRing(count, area, size)
+  // A stage that is too low for a ring may still have room for a row.
+  const k = Math.min(area.width / count - SEAT_GAP, area.height - 3 * SEAT_GAP) / SEAT_WIDTH
+  if (ring.k >= MIN_RING_SCALE || k <= ring.k) return ring
+  const { x, y } = boxCenter(area)
+  return { k, centers: range(count).map((i) => ({ x: x + ((i - (count - 1) / 2) * area.width) / count, y })) }
+}
+
+function fitRing(count: number, area: Box, size: StageSize): Seats {
   const minFontSize = measureMinFontSize(size)
   // The scale is 1 at 1000 × 520, and grows with the square root of the stage's area.
   const largest = clamp(Math.sqrt((size.width * size.height) / (1000 * 520)), 1, 1.7)
@@ -141,11 +153,9 @@ function seatInLine(count: number, area: Box, size: StageSize): Seats | null {
   if (count > 3) return null
   const { width, height } = area
   const minFontSize = measureMinFontSize(size)
-  // A seat is about this many times as large as its disc.
-  const seat = 2.3 * DISC_RADIUS
-  const inRow = Math.min(width / count - 2 * SEAT_GAP, height - BRACE.below - 2 * SEAT_GAP) / seat
+  const inRow = Math.min(width / count - 2 * SEAT_GAP, height - BRACE.below - 2 * SEAT_GAP) / SEAT_WIDTH
   const inColumn = Math.min(
-    (height / count - 3 * SEAT_GAP) / seat,
+    (height / count - 3 * SEAT_GAP) / SEAT_WIDTH,
     (width - 2 * BRACE.beside) / (2 * DISC_RADIUS),
   )
   const isRow = inRow >= inColumn * 0.9

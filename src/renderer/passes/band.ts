@@ -71,7 +71,10 @@ export const bandsPass: DrawPass = (context) =>
     const label = count === undefined ? chooseLabel(member, context) : null
     const marks =
       count !== undefined ? countMarks(member, count, context) : label && labelMarks(name, label, context)
-    return transformMarks(marks ?? [], { ...center, scale: context.layout.presence?.get(name) ?? 1 })
+    return transformMarks(withRole('note', marks ?? []), {
+      ...center,
+      scale: context.layout.presence?.get(name) ?? 1,
+    })
   })
 
 /** Returns the first that applies: a fault, what the member has just done, its countdown, or the entries that it lacks. */

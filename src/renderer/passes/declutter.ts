@@ -42,8 +42,8 @@ function measureSeparation(a: Box, b: Box): number {
 
 /**
  * Keeps messages from printing over other text. A message without room shrinks to a blank chip, and opens again
- * once it is clear, so the copies of a broadcast unfold as they spread out. A token passes over resting text instead,
- * because it has to reach a row. Translucent messages have no text.
+ * once it is clear, so the copies of a broadcast unfold as they spread out. A token passes over any resting text but a
+ * note's, because it has to reach a row. Translucent messages have no text.
  *
  * @param messages The marks of each message, in paint order. Later ones get room first.
  * @param below The marks that are at rest.
@@ -55,18 +55,21 @@ export function declutterMessages(
   below: readonly Mark[],
   { isTight, isResting }: { readonly isTight: boolean; readonly isResting: boolean },
 ): readonly Mark[] {
-  let resting: readonly Box[] | undefined
+  let texts: readonly { readonly box: Box; readonly isNote: boolean }[] | undefined
   const opened: Box[] = []
   const decluttered = messages.toReversed().map((marks) => {
     const body = marks.find(({ item }) => item !== undefined)
     const [item] = listDrawnItems(marks)
     if (body === undefined || item === undefined) return marks
     if (isTight ? item.box.height <= MIN_HEIGHT : marks.every(({ kind }) => kind !== 'text')) return marks
-    resting ??= below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 1) : []))
+    texts ??= below.flatMap((mark) =>
+      mark.kind === 'text' ? { box: inflateBox(textBox(mark), 1), isNote: mark.roles.includes('note') } : [],
+    )
     const { box } = item
     const roomAmong = (others: readonly Box[]): number =>
       Math.min(1, ...others.map((other) => scaleToClear(box, other)))
-    const restingRoom = item.kind === 'token' && !isTight ? 1 : roomAmong(resting)
+    const passesOver = item.kind === 'token' && !isTight
+    const restingRoom = roomAmong(texts.filter(({ isNote }) => isNote || !passesOver).map((text) => text.box))
     const room = Math.min(restingRoom, roomAmong(opened))
     const scale = clamp(room, Math.min(1, MIN_HEIGHT / box.height))
     const opacity = isTight ? 1 : clamp(restingRoom / scale, MIN_CHIP_OPACITY)

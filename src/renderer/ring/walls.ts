@@ -273,7 +273,7 @@ function pillMarks(
   isSolid: boolean,
 ): readonly Mark[] {
   const { x, y } = boxCenter(item.box)
-  return [
+  return withRole('note', [
     shapeMark(id, boxPath(item.box, RADIUS.pill), {
       fill: isSolid ? ink : 'bg2',
       stroke: ink,
@@ -287,5 +287,5 @@ function pillMarks(
       weight: WEIGHT.bold,
       fill: isSolid ? 'on-term' : ink,
     }),
-  ]
+  ])
 }
