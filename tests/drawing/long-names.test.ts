@@ -36,7 +36,7 @@ describe.each([
       const texts = marks.filter((mark) => mark.kind === 'text')
       for (const mark of texts) {
         const box = textBox(mark)
-        expect(mark.text).not.toContain('ip-')
+        if (!mark.id.includes(':name')) expect(mark.text).not.toContain('ip-')
         expect(box.x > -1 && box.x + box.width < width + 1, mark.text).toBe(true)
       }
       const labels = names.map((name) => {
@@ -52,7 +52,36 @@ describe.each([
       // A narrow close-up may have no room for the members, and names its own in its title.
       if (labels.join('') === '')
         expect(texts.find(({ id }) => id.startsWith('panel:title'))?.text).toContain(expected[0])
-      else expect(labels).toEqual(expected)
+      else
+        expect(labels).toEqual(
+          expected.map((short): unknown => expect.stringMatching(`(^|-)${short}($|\\.)`)),
+        )
     },
   )
+})
+
+test.each([
+  [
+    'control-plane-1 control-plane-2 control-plane-3',
+    1400,
+    640,
+    'control-plane-1 control-plane-2 control-plane-3',
+  ],
+  ['control-plane-1 control-plane-2 control-plane-3', 390, 440, 'plane-1 plane-2 plane-3'],
+  [
+    'etcd-frankfurt-1 etcd-frankfurt-2 etcd-london-1',
+    1400,
+    640,
+    'etcd-frankfurt-1 etcd-frankfurt-2 etcd-london-1',
+  ],
+  ['ip-10-0-12-34.ec2.internal ip-10-0-13-34.ec2.internal', 1400, 640, 'ip-10-0-12-34 ip-10-0-13-34'],
+])('the discs of %s at %i×%i read %s', (members, width, height, expected) => {
+  const names = members.split(' ')
+  const story = `# Title\n\n~~~lab playground\nset members=${names.join()}\nwait until somebody leads\n~~~\n\nText.`
+  const [still] = buildStoryStillFrames(playStoryOrThrow(story))
+  const texts = buildStillFrameDrawing(still!, 'en', { size: { width, height } }).filter(
+    (mark) => mark.kind === 'text',
+  )
+  const labels = names.map((name) => texts.find(({ id }) => id.startsWith(`member:${name}:name`))?.text)
+  expect(labels.join(' ')).toBe(expected)
 })

@@ -31,6 +31,11 @@ import { WriteStepper } from './WriteStepper.tsx'
 
 const MAX_LINKS = 2
 
+/** The length in letters above which a caption needs a smaller font. */
+const MAX_LENGTH = 150
+/** The length in letters up to which a caption has room for long member names. */
+const MAX_LENGTH_WITH_FULL_NAMES = 110
+
 /**
  * Shows the current caption, its links and an invitation for new users, and announces the caption through
  * aria-live.
@@ -53,6 +58,7 @@ export function CaptionBar() {
     invitation === null || caption.subject !== 'hint' || caption.text === ''
       ? split
       : { headline: p`${split.headline}${t('why.invite')}`, detail: p`${invitation}` }
+  const keepsNames = measureLength(caption.text) <= MAX_LENGTH_WITH_FULL_NAMES
   const isViolation = caption.event?.kind === 'violation'
   const explainable = caption.hasWhyCard ? caption.event : null
   // Remember the last explainable event, so that the shortcut still works just after its caption has gone.
@@ -80,7 +86,7 @@ export function CaptionBar() {
           <p
             className={styles.caption}
             data-narration=""
-            data-long={isLong(shorten(caption.text)) || undefined}
+            data-long={measureLength(shorten(caption.text)) > MAX_LENGTH || undefined}
           >
             <span className={styles.headline}>
               {isViolation && (
@@ -88,10 +94,10 @@ export function CaptionBar() {
                   <ViolationIcon size={22} />
                 </span>
               )}
-              <RichText parts={headline} />
+              <RichText parts={headline} keepsNames={keepsNames} />
             </span>
             <span className={styles.detail}>
-              <RichText parts={detail} />
+              <RichText parts={detail} keepsNames={keepsNames} />
             </span>
           </p>
           <div className={styles.links}>
@@ -122,9 +128,9 @@ export function CaptionBar() {
   )
 }
 
-/** Returns whether a caption needs a smaller font to fit. A Han character counts as two letters. */
-function isLong(text: string): boolean {
-  return text.replace(/\p{Script=Han}/gu, 'mm').length > 150
+/** Returns a caption's length in letters. A Han character counts as two. */
+function measureLength(text: string): number {
+  return text.replace(/\p{Script=Han}/gu, 'mm').length
 }
 
 /** Returns the text that names the gestures, while the playground is at rest before the first action. Otherwise null. */

@@ -1,25 +1,34 @@
 import { useNameShortener } from '../../session/session-context.tsx'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
+import { KEEP_NAMES, type NameShortener } from '../../../model/frames/short-names.ts'
 import styles from './RichText.module.css'
 import { termLineCssColor, termColorStyle } from './term-colors.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 
 /** Renders text parts with their styles: Raft terms in their color, keys in monospace. Only built-in pages have links. */
-export function RichText({ parts }: { readonly parts: readonly RichTextPart[] }) {
+export function RichText({
+  parts,
+  keepsNames = false,
+}: {
+  readonly parts: readonly RichTextPart[] /** Leaves long member names whole. */
+  readonly keepsNames?: boolean
+}) {
+  const shortener = useNameShortener()
+  const shorten = keepsNames ? KEEP_NAMES : shortener
   return parts.map((part, i) =>
     part.href?.startsWith('https://') === true ? (
       <a key={i} className={styles.link} href={part.href} target="_blank" rel="noreferrer">
-        <PartSpan part={part} />
+        <PartSpan part={part} shorten={shorten} />
       </a>
     ) : (
-      <PartSpan key={i} part={part} />
+      <PartSpan key={i} part={part} shorten={shorten} />
     ),
   )
 }
 
-function PartSpan({ part }: { readonly part: RichTextPart }) {
+function PartSpan({ part, shorten }: { readonly part: RichTextPart; readonly shorten: NameShortener }) {
   const name = [styles[part.kind], part.strong ? styles.strong : ''].join(' ')
-  const text = useNameShortener()(part.text)
+  const text = shorten(part.text)
   if (part.kind === 'text' && !part.strong) return text
   if (part.kind === 'write') return <WriteChip part={part} />
   const isName = part.kind === 'member' && part.member !== USER_CLIENT_NAME
