@@ -147,13 +147,13 @@ test('every view has the same actions, and at most 30 controls besides the membe
     await page.getByRole('tab', { name: view }).click()
     await waitForIdle(page)
     await expect(bar(page).getByRole('button')).toHaveText([
-      'Write a key',
-      'Read',
       'Add member',
       'Partition',
       'Undo',
       'Reset',
       '',
+      'Read',
+      'Write a key',
     ])
     await expect(quorum(page)).toBeVisible()
   }

@@ -188,7 +188,7 @@ test('the leader can be crashed with few key presses, and the next winner is ann
     await expect(page.getByRole('main')).toBeFocused()
     // Without a skip link, only the header comes first.
     await page.getByRole('banner').getByRole('button').last().focus()
-    await tabTo(page, /^Write a key/, 1)
+    await tabTo(page, width < 900 ? /^Write a key/ : /^Add member/, 1)
   }
 
   await page.reload()
@@ -199,7 +199,7 @@ test('the leader can be crashed with few key presses, and the next winner is ann
   await expect(page.locator(':focus')).toHaveCSS('clip-path', 'none')
   await page.keyboard.press('Enter')
   expect(page.url()).toBe(url)
-  await expect(page.getByRole('button', { name: 'Write a key' })).toBeFocused()
+  await expect(page.getByRole('button', { name: 'Add member' })).toBeFocused()
   await page.keyboard.press('k')
   await expect(page).toHaveURL(/[#&]r=/)
   await advanceTime(page, 4)

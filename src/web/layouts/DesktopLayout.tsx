@@ -67,7 +67,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
         {hasActions && isPlayground && (
           <div className={styles.actions}>
             <ErrorBoundary>
-              <ActionBar />
+              <ActionBar endsWithRequests />
             </ErrorBoundary>
           </div>
         )}

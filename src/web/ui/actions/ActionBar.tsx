@@ -23,15 +23,34 @@ import { NewClusterDialog } from '../new-cluster/NewClusterDialog.tsx'
 /** The one row of actions on the cluster, which is the same in every view. */
 export function ActionBar({
   isCompact = false,
+  endsWithRequests = false,
 }: {
   /** Moves Undo and Reset into the menu, for a row as narrow as a phone. */
   readonly isCompact?: boolean
+  /** Puts *Read* and *Write a key* last, under the stage's request list. */
+  readonly endsWithRequests?: boolean
 }) {
   const t = useT('actions')
   const { write, read, addMember, partition, undo, redo, reset } = useBarActions()
   const shorten = useNameShortener()
   const nameLength = useApp(({ moment }) =>
     Math.max(2, ...(moment?.world.members ?? []).map(({ name }) => shorten(name).length)),
+  )
+  const writeButton = (
+    <BarButton
+      className={controls.solid}
+      title={`${write.hint} ( N )`}
+      aria-keyshortcuts="n"
+      data-action={write.id}
+      onClick={write.run}
+    >
+      {keepNamesWhole(write.label)}
+    </BarButton>
+  )
+  const readButton = (
+    <BarButton title={`${read.hint} ( R )`} aria-keyshortcuts="r" data-action={read.id} onClick={read.run}>
+      {keepNamesWhole(read.label)}
+    </BarButton>
   )
   return (
     <section
@@ -40,18 +59,8 @@ export function ActionBar({
       className={styles.bar}
       aria-label={t('title')}
     >
-      <BarButton
-        className={controls.solid}
-        title={`${write.hint} ( N )`}
-        aria-keyshortcuts="n"
-        data-action={write.id}
-        onClick={write.run}
-      >
-        {keepNamesWhole(write.label)}
-      </BarButton>
-      <BarButton title={`${read.hint} ( R )`} aria-keyshortcuts="r" data-action={read.id} onClick={read.run}>
-        {keepNamesWhole(read.label)}
-      </BarButton>
+      {!endsWithRequests && writeButton}
+      {!endsWithRequests && readButton}
       {[addMember, partition, ...(isCompact ? [] : [...undo, ...reset])].map(
         ({ id, label, hint, isDisabled, run }) => (
           // A disabled button would lose the focus.
@@ -67,6 +76,8 @@ export function ActionBar({
         ),
       )}
       <MoreActions history={isCompact ? [...undo, ...redo, ...reset] : redo} />
+      {endsWithRequests && readButton}
+      {endsWithRequests && writeButton}
     </section>
   )
 }
@@ -76,7 +87,7 @@ function keepNamesWhole(label: string): string {
   return label.replaceAll('-', '-\u2060')
 }
 
-/** The menu at the end of the row. `history` has those of Undo, Redo and Reset that got no button. */
+/** The menu of the less common actions. `history` has those of Undo, Redo and Reset that got no button. */
 function MoreActions({ history }: { readonly history: readonly BarAction[] }) {
   const t = useT()
   const session = useSession()
