@@ -105,7 +105,7 @@ export function createPageWindow(host: WindowHost): { window: PageWindow; close:
     Object.defineProperty(window, name, { value, configurable: true, writable: true })
   window.addEventListener('error', ({ error }) => host.onError(error))
   closeDialogsOnEscape(window)
-  Object.assign(window.document, { fullscreenElement: null })
+  Object.assign(window.document, { fullscreenElement: null, fonts: new EventTarget() })
   window.document.documentElement.dataset.etcdscope = 'loading'
   window.document.body.innerHTML = '<div id="root"></div>'
   return { window, close: () => happy.happyDOM.close() }

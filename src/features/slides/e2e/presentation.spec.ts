@@ -82,6 +82,22 @@ test.describe('in presentation mode', () => {
     expect(question).toBeGreaterThan(1.2 * answer)
   })
 
+  test('a story reserves the height of its tallest caption, which then needs no scrolling', async ({
+    page,
+    site,
+  }) => {
+    const box = page.locator('[data-story]')
+    const measure = () => box.evaluate((one) => ({ room: one.clientHeight, needed: one.scrollHeight }))
+    await page.goto(`${site}#scene=log-truncation&present=1&motion=reduced`)
+    await waitForStep(page)
+    await waitForQuiet(page)
+    const tall = await measure()
+    expect(tall.needed).toBe(tall.room)
+    expect(await findSmallText(page)).toEqual([])
+    await page.goto(`${site}#scene=single-server&present=1&motion=reduced`)
+    await expect.poll(async () => (await measure()).room).toBeLessThan(Math.min(200, tall.room))
+  })
+
   test('all text of a scene is large enough to read', async ({ page, site }) => {
     await page.goto(`${site}#scene=up-to-date-log&step=3&motion=reduced`)
     await expect(page.locator('[data-story=here]')).toBeVisible()

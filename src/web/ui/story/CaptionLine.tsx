@@ -27,7 +27,7 @@ export function CaptionLine({
         data-narration=""
         className={styles.caption}
         data-caption=""
-        data-long={overflowScope(lengthOf(plainText ?? ''), short ? MAX_CHARS_WITH_QUIZ : MAX_CHARS)}
+        data-long={lengthOf(plainText ?? '') > (short ? MAX_CHARS_WITH_QUIZ : MAX_CHARS) || undefined}
         aria-live={live}
       >
         {/* The paragraph stays, because a screen reader ignores the text that a new live region starts with. */}
@@ -47,13 +47,6 @@ export function CaptionLine({
 /** Number of characters above which a caption exceeds two lines at the largest font size. */
 const MAX_CHARS = 104
 const MAX_CHARS_WITH_QUIZ = 82
-
-/** Additional characters that fit in two lines in presentation mode, where a line has the full width. */
-const EXTRA_PRESENTATION_CHARS = 24
-
-function overflowScope(length: number, limit: number): 'here' | 'everywhere' | undefined {
-  return length > limit + EXTRA_PRESENTATION_CHARS ? 'everywhere' : length > limit ? 'here' : undefined
-}
 
 /** Returns the display length of text, counting each CJK character as two. */
 function lengthOf(text: string): number {

@@ -10,6 +10,7 @@ import {
   type StoryState,
 } from '../../session/story/story-state.ts'
 import { useSession, useStepSelector } from '../../session/session-context.tsx'
+import type { StepMachineState } from '../../session/steps/step-machine.ts'
 import type { StoryBranch } from '../../../story/story.ts'
 import { splitCaption } from '../captions/split-caption.ts'
 import { GlossaryText } from '../shared/GlossaryText.tsx'
@@ -22,11 +23,20 @@ import { KUBERNETES_HOMONYMS } from '../../../story/guide/terms.ts'
 
 /**
  * Shows the current story step: its caption from the start of its motion, and at its end the subcaption, or a quiz question
- * with its answers. A clip sets `asks` to false.
+ * with its answers. A clip sets `asks` to false. `turn` replaces the player's record of the last answer.
  */
-export function StoryCaption({ now, asks = true }: { readonly now: StoryState; readonly asks?: boolean }) {
+export function StoryCaption({
+  now,
+  asks = true,
+  turn,
+}: {
+  readonly now: StoryState
+  readonly asks?: boolean
+  readonly turn?: StepMachineState['context']['turn'] | undefined
+}) {
   const t = useT('guide')
   const live = useLiveMode()
+  const lastTurn = useStepSelector(({ context }) => context.turn)
   const { context } = now
   if (now.phase === 'failed') return <CaptionLine note={context.problem ?? ''}>{t('failed')}</CaptionLine>
   const caption = getCurrentStoryCaption(context)
@@ -43,7 +53,7 @@ export function StoryCaption({ now, asks = true }: { readonly now: StoryState; r
     <>
       {asks && (
         <div aria-live={live} aria-atomic>
-          <ChosenAnswer context={context} />
+          <ChosenAnswer context={context} turn={turn === undefined ? lastTurn : turn} />
         </div>
       )}
       <CaptionLine
@@ -69,9 +79,14 @@ export function StoryCaption({ now, asks = true }: { readonly now: StoryState; r
 }
 
 /** Shows the chosen quiz answer with its verdict and the correct answer, or the chosen follow-up question. */
-function ChosenAnswer({ context: { story, step, answer } }: { readonly context: StoryContext }) {
+function ChosenAnswer({
+  context: { story, step, answer },
+  turn,
+}: {
+  readonly context: StoryContext
+  readonly turn: StepMachineState['context']['turn']
+}) {
   const t = useT('guide')
-  const turn = useStepSelector(({ context }) => context.turn)
   // An answer without a caption of its own leads straight to the next step, which displays it.
   const storyStep = getCurrentStoryStep({ story, step: answer === null ? step - 1 : step })
   const { answers = [], followUps = [] } = storyStep ?? {}

@@ -1,17 +1,12 @@
 import { X } from 'lucide-react'
-import { useEffect, useState, type ReactNode } from 'react'
+import { useEffect, useMemo, useState, type ReactNode } from 'react'
 
 import { withHashParams } from '../../../../base/hash-params.ts'
 import { partsToPlainText } from '../../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../../i18n/prose-parts.ts'
 import { getStoryCaptionAt, positionAfter } from '../../../../web/session/story/story-position.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
-import {
-  useApp,
-  useSession,
-  useStorySelector,
-  useDetailLevel,
-} from '../../../../web/session/session-context.tsx'
+import { useApp, useSession, useStorySelector } from '../../../../web/session/session-context.tsx'
 import { getStoryMode, isStoryNarrating, type StoryState } from '../../../../web/session/story/story-state.ts'
 import { getPlaylistLinks, type Guide } from '../../../../story/guide/guide.ts'
 import { storyRefToPageName } from '../../../../story/story-ref.ts'
@@ -26,8 +21,9 @@ import {
   useGuideForNavigation,
 } from '../../../../web/ui/story/story-navigation.ts'
 import { CaptionBox, LiveCaption, useCaptionStepper } from './CaptionBox.tsx'
+import { listCaptionStates, type CaptionState } from './caption-states.ts'
 import { StoryCaption } from '../../../../web/ui/story/StoryCaption.tsx'
-import { hasPresentableFigure, hasPresentationSidebar, PresentationSidebar } from './PresentationSidebar.tsx'
+import { hasPresentationSidebar, PresentationSidebar } from './PresentationSidebar.tsx'
 import { SceneListDialog } from './SceneListDialog.tsx'
 import styles from './PresentationView.module.css'
 import { PRESENTATION_KEYMAP } from '../keymap.ts'
@@ -81,8 +77,6 @@ export function PresentationView({
   const places = buildStoryNavItems(now.context, guide).filter(({ name }) => name !== null)
   const isNarrating = isStoryNarrating(now)
   const isCovered = isNarrating && !areToolsOpen
-  // The simplified view draws the requests itself, and has a sidebar only for a figure.
-  const isSimple = useDetailLevel().arrangement !== undefined
   const isInside = useApp(({ view }) => view.stage.member !== null)
   const { story } = now.context
   const caption = getStoryCaptionAt(story, now.context)
@@ -90,7 +84,7 @@ export function PresentationView({
     story !== null &&
     caption !== null &&
     getStoryMode(now.context) === 'story' &&
-    (isSimple ? hasPresentableFigure(caption) : hasPresentationSidebar(story, caption))
+    hasPresentationSidebar(story, caption)
   const logsToggle = useLogsToggle()
   const next = (): void => {
     if (areToolsOpen) closeTools()
@@ -118,6 +112,23 @@ export function PresentationView({
     cancel: areToolsOpen ? closeTools : onLeave,
     leave: onLeave,
   }))
+  const renderCaption = ({ now: state, turn }: CaptionState, liveCaption: ReactNode): ReactNode => (
+    <>
+      <SceneHeading
+        now={state}
+        onList={places.length > 1 ? () => setListOpen(true) : null}
+        onBreak={() => setToolsOpen(true)}
+        onCode={showQrCode}
+        onLeave={onLeave}
+      />
+      {state.context.source?.kind === 'story' && <p className={styles.task}>{tGuide('unverifiedAuthor')}</p>}
+      {!isStoryNarrating(state) && <ExerciseInstructions now={state} />}
+      {isStoryNarrating(state) ? <StoryCaption now={state} turn={turn} /> : liveCaption}
+      <PlaylistTransition now={state} guide={guide} />
+      {state.phase === 'takenOver' && <p className={styles.task}>{t('away')}</p>}
+    </>
+  )
+  const measureKey = useMemo(() => [story, guide, t.lang], [story, guide, t.lang])
   const scale = Math.min(width / DESIGN_SIZE.width, height / DESIGN_SIZE.height)
   const size = { zoom: scale, width: width / scale, height: height / scale }
   return (
@@ -146,21 +157,15 @@ export function PresentationView({
       </div>
       {areToolsOpen && <FaultTools onDone={closeTools} />}
       {!isHidden && (
-        <CaptionBox label={t('room')} storyState={isNarrating ? now.phase : undefined}>
-          <SceneHeading
-            now={now}
-            onList={places.length > 1 ? () => setListOpen(true) : null}
-            onBreak={() => setToolsOpen(true)}
-            onCode={showQrCode}
-            onLeave={onLeave}
-          />
-          {now.context.source?.kind === 'story' && (
-            <p className={styles.task}>{tGuide('unverifiedAuthor')}</p>
+        <CaptionBox
+          label={t('room')}
+          storyState={isNarrating ? now.phase : undefined}
+          samples={listCaptionStates(now).map((state) =>
+            renderCaption(state, <div className={styles.liveRoom} />),
           )}
-          {!isNarrating && <ExerciseInstructions now={now} />}
-          {isNarrating ? <StoryCaption now={now} /> : <LiveCaption narration={narration.narration} />}
-          <PlaylistTransition now={now} guide={guide} />
-          {now.phase === 'takenOver' && <p className={styles.task}>{t('away')}</p>}
+          measureKey={measureKey}
+        >
+          {renderCaption({ now }, <LiveCaption narration={narration.narration} />)}
         </CaptionBox>
       )}
       <button
