@@ -404,9 +404,9 @@ describe('a write', () => {
     const done = { state: 'ok', doneAt: FIXTURE_TIME, revision: 7 } as const
     const requests = createRequests({ to: 'n1' }, done, { to: 'n4', lostAt: FIXTURE_TIME }, { to: 'n5' })
     const rows = [
-      'put k v | to n5 | Waiting 0.0 / 5 s',
-      'put k v | to n4 | Waiting 0.0 / 5 s | Write lost via n4',
-      'put k v | to n2 | Saved as revision 7',
+      'put k v | → n5 | Waiting 0.0 / 5 s',
+      'put k v | → n4 | Waiting 0.0 / 5 s | Write lost via n4',
+      'put k v | → n2 | Saved as revision 7',
     ]
     expect(listRows([{ name: 'you', requests }])).toEqual(rows)
     expect(listRows([{ name: 'you', requests }], { hasSelectionCard: true })).toEqual(rows.slice(0, 1))

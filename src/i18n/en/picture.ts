@@ -113,7 +113,6 @@ export const picture = {
   lostBecause: (p: { reason: string }) => `Write lost: ${p.reason}`,
   lostVia: (p: { to: string }) => `Write lost via ${p.to}`,
   lostViaBrief: (p: { to: string }) => `${p.to}: lost`,
-  sentTo: (p: { to: string }) => `to ${p.to}`,
   obstacle: ({ kind, member, isPast }: RequestObstacle & { isPast: boolean }) => {
     const [is, cannot, has] = isPast ? ['was', 'could not', 'had'] : ['is', 'cannot', 'has']
     return {

@@ -102,7 +102,6 @@ export const picture: Catalog<'picture'> = {
   lostBecause: (p) => `写入已丢失：${p.reason}`,
   lostVia: (p) => `发给 ${p.to} 的写入已丢失`,
   lostViaBrief: (p) => `${p.to}：丢失`,
-  sentTo: (p) => `发给 ${p.to}`,
   obstacle: ({ kind, member, isPast }) => {
     const who = isPast ? `当时 ${member}` : member
     return {

@@ -25,6 +25,9 @@ export const WIDE_STAGE_WIDTH = 900
 /** A projector, or a stage that features the quorum, has a column if it is so low that the ring could not use the width. */
 const FLAT_STAGE = { minWidth: 480, minAspect: 2.05 }
 
+/** On a lower stage, a featured quorum has no strip of its own, and takes a line of the request list's. */
+const MIN_HEIGHT_FOR_QUORUM = 200
+
 export const NOTE_HEIGHT = 26
 /** The room above the column's list for its heading, in pixels. */
 export const LIST_HEADING_HEIGHT = 24
@@ -44,7 +47,7 @@ export function layoutHomes(
   const isFlat = width >= FLAT_STAGE.minWidth && width >= FLAT_STAGE.minAspect * (height - top)
   return width >= WIDE_STAGE_WIDTH || (isFlat && (hasQuorum || size.isPresenting === true))
     ? layoutColumn(size, top, hasNote)
-    : layoutStrip(size, top, hasNote, hasQuorum)
+    : layoutStrip(size, top, hasNote, hasQuorum && height - top >= MIN_HEIGHT_FOR_QUORUM)
 }
 
 function layoutColumn(size: StageSize, top: number, hasNote: boolean) {

@@ -57,7 +57,7 @@ export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
   const ring = fitRing(count, area, size)
   // A stage that is too low for a ring may still have room for a row.
   const k = Math.min(area.width / count - SEAT_GAP, area.height - 3 * SEAT_GAP) / SEAT_WIDTH
-  if (ring.k >= MIN_RING_SCALE || k <= ring.k) return ring
+  if (ring.k >= MIN_RING_SCALE || (ring.k > K_MIN && k <= ring.k)) return ring
   const { x, y } = boxCenter(area)
   return { k, centers: range(count).map((i) => ({ x: x + ((i - (count - 1) / 2) * area.width) / count, y })) }
 }

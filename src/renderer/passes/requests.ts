@@ -115,7 +115,7 @@ export const requestsPass: DrawPass = (context) => {
     const isStacked = height >= MIN_STACKED_EMS * context.layout.minFontSize
     const size = Math.max(context.layout.minFontSize, isStacked ? height / 4.2 : clamp(0.5 * height, 0, 13))
     const box = boxAround(ORIGIN, width, height)
-    const texts = describeRow(row, isOnlyUser, isStacked, context)
+    const texts = describeRow(row, isOnlyUser, context)
     const cells = (isStacked ? layoutStacked : layoutLine)(texts, box, size)
     const heading = textMark('requests', context.t(isOnlyUser ? 'yourRequests' : 'requests'), {
       x: box.x + 2,
@@ -146,7 +146,6 @@ interface RowTexts extends RequestReport {
 function describeRow(
   { client, request, others }: ListedRequest,
   isOnlyUser: boolean,
-  isStacked: boolean,
   context: DrawContext,
 ): RowTexts {
   const { t, at, has, shorten, style } = context
@@ -160,7 +159,8 @@ function describeRow(
       ? describeUserRequest(request, context)
       : { results: states, reasons: [], isAlert: hasFailed(request) }
   const name = clientDisplayName(client.name, t.lang)
-  const arrow = `→ ${shorten(to)}`
+  const sender = client.stalled === true ? t('stalledClient', { name }) : name
+  const arrows = [to, shorten(to)].map((member) => `→ ${member}`)
   const more = others === undefined || others === 0 ? '' : ` · ${t('moreSources', { n: others })}`
   return {
     ...report,
@@ -170,12 +170,8 @@ function describeRow(
     commands:
       what.verb === 'put' && !has('value') ? [`put ${what.key}`] : listCommandForms(request).map(shorten),
     routes: isOnlyUser
-      ? [isStacked ? t('sentTo', { to }) : arrow]
-      : [
-          `${client.stalled === true ? t('stalledClient', { name }) : name} ${arrow}`,
-          `${name} ${arrow}`,
-          arrow,
-        ],
+      ? arrows
+      : [...arrows.map((arrow) => `${sender} ${arrow}`), `${name} ${arrows[1]}`, ...arrows],
     hasStar: request === findStarredRequest(context),
     prefersReason: report.isAlert && (state === 'waiting' || (state !== 'ok' && lostAt !== undefined)),
   }

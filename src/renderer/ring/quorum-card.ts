@@ -64,11 +64,12 @@ export function quorumMarks(context: DrawContext): readonly Mark[] {
       ...ORIGIN,
       opacity: area === column || glide.from.homes.quorum !== undefined ? 1 : glide.share,
     })
-  const progress = motion.quorumChange?.progress
+  const isStanding = isFeatured(context, 'quorum')
+  const progress = motion.quorumChange?.progress ?? (isStanding ? 1 : undefined)
   const line = homes.requests.at(-1)
   if (progress === undefined || line === undefined || !has('quorum') || hidesHints === true) return []
   const card = describeQuorum(context, progress)
-  const opacity = progressIn(OPEN, progress) * (1 - progressIn(CLOSE, progress))
+  const opacity = isStanding ? 1 : progressIn(OPEN, progress) * (1 - progressIn(CLOSE, progress))
   if (homes.card === undefined)
     return transformMarks(lineMarks(card, line, context), { ...boxCenter(line), opacity })
   const box = placeInColumn(
