@@ -15,6 +15,8 @@ export interface LogsLayout {
   readonly cellHeight: number
   /** The distance between a disc and its row. */
   readonly discGap: number
+  /** The x of the button that scrolls to older entries. It is in the line of the indexes, left of the discs. */
+  readonly olderButtonX: number
   /** The columns of Raft's variables, which end where the cells begin. Omitted if the logs would be left too little room. */
   readonly table?: {
     readonly variables: readonly RaftVariable[]
@@ -74,7 +76,7 @@ const TABLE = {
   minRestWidth: 260,
 }
 /** A lane's height in pixels, and the least share of their pitch that the rows keep when they make room for lanes. */
-const LANE = { height: 26, minPitchShare: 0.8 }
+const LANE = { height: { notation: 26, labeled: 48 }, minPitchShare: 0.8 }
 /** A cell's height as a share of the row pitch. Close rows of labeled cells need more of it. */
 const CELL_SHARE = { usual: 0.64, close: 0.74 }
 /** The largest sizes in pixels of what is beside the cells. They give up room to a projector's large labels, and to a table that has to be brief. */
@@ -102,6 +104,15 @@ export function decisionCardLeft(
   return gutter.x + Math.min(0, gutter.width - width)
 }
 
+/** In pixels, as in the style sheet of `LogsControls`. */
+export const OLDER_BUTTON_WIDTH = 28
+/** The pixels left of the discs that the heading of the indexes takes. */
+const INDEX_TITLE_ROOM = 40
+
+function placeOlderButton(discsLeft: number): number {
+  return Math.max(1, discsLeft - INDEX_TITLE_ROOM - OLDER_BUTTON_WIDTH)
+}
+
 /** Lays out one row per member. `groups` holds the sides of a partition as indexes into `members`. */
 export function layoutLogRows(
   { members, size, reserved, notation, hasNote = false, variables = [], lanes = [] }: LogsLayoutParams,
@@ -125,7 +136,15 @@ export function layoutLogRows(
       ({ member, toward = member }) => slotOf(member) + (slotOf(toward) < slotOf(member) ? -0.5 : 0.5),
     ),
   )
-  const { rowPitch, widening } = fitLanes(evenPitch, room, slots, laneSlots.size)
+  const cellShare = CELL_SHARE[evenPitch < 60 && !notation ? 'close' : 'usual']
+  const laneHeight = LANE.height[notation ? 'notation' : 'labeled']
+  const { rowPitch, widening } = fitLanes(
+    { count: laneSlots.size, height: laneHeight },
+    evenPitch,
+    cellShare,
+    room,
+    slots,
+  )
   /** Returns the distance in pixels from the top of the cells to a position in slots. */
   const offsetOf = (slot: number): number =>
     slot * rowPitch + widening * [...laneSlots].filter((lane) => lane <= slot).length
@@ -188,10 +207,9 @@ export function layoutLogRows(
     logs: {
       cells,
       rowPitch,
-      cellHeight: Math.round(
-        Math.min(isNarrow ? 50 : 76, rowPitch * CELL_SHARE[rowPitch < 60 && !notation ? 'close' : 'usual']),
-      ),
+      cellHeight: Math.round(Math.min(isNarrow ? 50 : 76, rowPitch * cellShare)),
       discGap,
+      olderButtonX: placeOlderButton(arcWidth),
       ...(table && { table }),
       isNarrow,
       gutter: isNarrow ? (hasGutterBelow ? below : null) : beside,
@@ -203,15 +221,21 @@ export function layoutLogRows(
 }
 
 /**
- * Returns the row pitch that leaves room for `count` lanes, and the pixels by which each widens its gap. `pitch` is the
+ * Returns the row pitch that leaves room for `count` lanes of a `height`, and the pixels by which each widens its gap. `pitch` is the
  * one without lanes, and `room` the height for all `slots`.
  */
-function fitLanes(pitch: number, room: number, slots: number, count: number) {
-  const gapShare = 1 - CELL_SHARE.usual
-  const fitting = (room - count * LANE.height) / (slots - count * gapShare)
+function fitLanes(
+  { count, height }: { readonly count: number; readonly height: number },
+  pitch: number,
+  cellShare: number,
+  room: number,
+  slots: number,
+) {
+  const gapShare = 1 - cellShare
+  const fitting = (room - count * height) / (slots - count * gapShare)
   const rowPitch = clamp(fitting, LANE.minPitchShare * pitch, pitch)
   const spare = (room - slots * rowPitch) / Math.max(1, count)
-  return { rowPitch, widening: Math.max(0, Math.min(spare, LANE.height - gapShare * rowPitch)) }
+  return { rowPitch, widening: Math.max(0, Math.min(spare, height - gapShare * rowPitch)) }
 }
 
 /** The largest sizes of a list of writes, and the room on both sides of its rows, in pixels. */
@@ -274,6 +298,7 @@ export function layoutWriteRows(
       rowPitch,
       cellHeight: Math.round(0.58 * rowPitch),
       discGap,
+      olderButtonX: placeOlderButton(x - most.radius),
       isNarrow,
       gutter: null,
       footer,

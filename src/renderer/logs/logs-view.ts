@@ -14,13 +14,14 @@ import { isFeatured } from '../shared/emphasis.ts'
 import type { MessageStyle } from '../shared/message-style.ts'
 import { arcsPass, partitionLinesPass } from './arcs.ts'
 import { bracketPass, countedColumnPass, measureTicks } from './bracket.ts'
+import { findCargo } from './cargo.ts'
 import { comparisonPass, subjectRowPass } from './comparison.ts'
 import { cutWallsPass } from './cut-walls.ts'
 import { getLogGrid } from './grid.ts'
 import { decisionCardPass, legendPass } from './gutter.ts'
 import { progressPass, variablesPass } from './notation.ts'
 import { rowsPass } from './rows.ts'
-import { transferMarks, transfersPass } from './transfers.ts'
+import { transfersPass } from './transfers.ts'
 import { unmetNeedPass } from './unmet-need.ts'
 
 /** The Logs view: a row per member, and a column per index. */
@@ -62,7 +63,8 @@ export const LOGS_VIEW: StageView = {
 function fitMessage(flight: Flight, style: MessageStyle, context: DrawContext): MessageStyle | null {
   const { type, reject, index, logTerm } = flight
   const { layout, t } = context
-  if (transferMarks(flight, context) !== null) return null
+  const grid = getLogGrid(context)
+  if (grid !== null && findCargo(flight, grid, context) !== null) return null
   if (type === 'MsgAppResp' && reject && context.style.messages.isBrief)
     return { shape: 'answer', text: '', counts: false }
   if (style.shape === 'answer' && style.isSpelledOut === true)

@@ -6,6 +6,11 @@ import { STROKE } from '../graphics/measures.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { measureGap, type LogGrid } from './grid.ts'
 
+/** An overwritten entry takes this share of its lane, so that it stays apart from the next row. */
+const LANE_SHARE = 0.6
+/** Its greatest height, in multiples of the minimum font size. */
+const MAX_HEIGHT_EMS = 1.7
+
 /** Returns the truncation that removed a member's entry, if the emphasis or the open callout is about it. */
 export function findOverwritten(
   name: Name,
@@ -18,8 +23,8 @@ export function findOverwritten(
 }
 
 /**
- * Returns where an overwritten entry goes: in its cell if that is now empty, and otherwise below it. Null if the rows
- * are too close.
+ * Returns where an overwritten entry goes: in its cell if that is now empty, and otherwise in the lane below, attached to
+ * the cell that replaced it. Null if that has no room for its text.
  */
 export function placeOverwritten(
   cell: Box,
@@ -27,14 +32,10 @@ export function placeOverwritten(
   grid: LogGrid,
   minFontSize: number,
 ): Box | null {
-  const { notation } = grid.layout
   if (isEmpty) return cell
   const gap = measureGap(grid, boxCenter(cell).y, 1)
-  // Between close rows and above the footer, it overlaps the cell that replaced it. In the paper's notation, that would
-  // hide the new term, so it gets flatter instead.
-  const height = notation ? Math.min(gap - 3, minFontSize + 4) : clamp(gap - 3, minFontSize, 26)
-  const y = cell.y + cell.height + Math.min(2, gap - height - 1)
-  return gap < minFontSize / 2 ? null : { ...cell, y, height }
+  const height = clamp(LANE_SHARE * gap, minFontSize, MAX_HEIGHT_EMS * minFontSize)
+  return height + 2 > gap ? null : { ...cell, y: cell.y + cell.height + 1, height }
 }
 
 /** Strikes out a cell around the origin. `progress` runs from 0 to 1. */

@@ -26,6 +26,7 @@ import {
   type LogGrid,
   type VisibleSpan,
 } from './grid.ts'
+import { OLDER_BUTTON_WIDTH } from '../layout/logs-layout.ts'
 import { findOverwritten, placeOverwritten, strikeMarks } from './overwritten.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { snapshotMarks } from './snapshot-block.ts'
@@ -124,7 +125,9 @@ function indexMarks(
     anchor: 'end',
     size: minFontSize + 0.5,
   })
-  const hasRoom = layout.table === undefined && title.x >= estimateTextWidth(t('index'), minFontSize + 0.5)
+  const hasOlder = spans.some(({ first, isFold }) => isFold && first === 1)
+  const room = title.x - (hasOlder ? layout.olderButtonX + OLDER_BUTTON_WIDTH : 0)
+  const hasRoom = layout.table === undefined && room >= estimateTextWidth(t('index'), minFontSize + 0.5)
   return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity })
 }
 
@@ -453,16 +456,14 @@ function overwrittenMarks(
   const appearance = box && describeCell(entry?.term ?? event.oldTerm, entry, box, grid, context)
   if (box === null || appearance === null) return []
   const id = `lost:${member.name}:${index}`
-  // A cell that is too flat for text shows its term only by its color.
-  const text = box.height < context.layout.minFontSize ? undefined : appearance.text
   // The text is painted over the strike, so that it stays legible.
   const marks = [
-    ...logCellMarks(id, box, { color: appearance.color, text, hatch: 0, filled: 0 }),
+    ...logCellMarks(id, box, { ...appearance, hatch: 0, filled: 0 }),
     ...strikeMarks(id, box, 1, STROKE.regular),
   ]
   const isText = ({ kind }: Mark): number => Number(kind === 'text')
   return transformMarks(
     marks.toSorted((a, b) => isText(a) - isText(b)),
-    { ...boxCenter(box), rotate: -Math.min(4, 120 / box.width) },
+    boxCenter(box),
   )
 }

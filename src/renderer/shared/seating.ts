@@ -83,13 +83,10 @@ export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOpt
       reserved,
       notation: logs.notation,
       variables: RAFT_VARIABLES.filter((one) => parts.includes(one)),
-      // The paper's notation has too many rows for anything to fit between them.
-      ...(logs.notation && {
-        lanes: [
-          ...truncations.map(({ member }) => ({ member })),
-          ...appends.map(({ from, to }) => ({ member: to, toward: from })),
-        ].filter(({ member }) => members.includes(member)),
-      }),
+      lanes: [
+        ...truncations.map(({ member }) => ({ member })),
+        ...appends.map(({ from, to }) => ({ member: to, toward: from })),
+      ].filter(({ member }) => members.includes(member)),
       hasNote: rulesOff.length > 0,
       ...(isWritesOnly && { writes: { hasCount: COUNTING_LAYERS.some((layer) => layers.includes(layer)) } }),
     }

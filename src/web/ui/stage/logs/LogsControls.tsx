@@ -15,8 +15,6 @@ import { readCapabilities } from '../../../session/capabilities.ts'
 
 /** The height of a button in the row of indexes, in pixels. */
 const HEADING_HEIGHT = 24
-/** In pixels, as in the style sheet. */
-const MIN_BUTTON_WIDTH = 28
 
 /** Makes the Logs view scrollable, and readable by keyboard and screen reader. `items` are drawn from `world`. */
 export function LogsControls({
@@ -42,24 +40,17 @@ export function LogsControls({
   const drawn = useMemo(() => ({ world, items }), [world, items])
   const table = useReadingPace(drawn, isPlaying)
   const firstIndex = listColumnIndexes(items)[0] ?? 0
-  const firstCell = items.find(({ kind, entry }) => kind === 'entry' && entry?.index === firstIndex)
-  const hasOlder = isInteractive && firstCell !== undefined && firstIndex > getIndexBounds(world).first
+  const hasOlder = isInteractive && firstIndex > getIndexBounds(world).first
   // On a narrow stage, the first row's power button is right below.
   const overhang = layout.isNarrow ? 0 : (layout.rowPitch - layout.cellHeight) / 4
   const headingTop = layout.cells.y - HEADING_HEIGHT + overhang
-  // The button may be wider than the fold, and must not cover the variables' headings.
-  const minOlderRight = layout.table === undefined ? 0 : layout.cells.x + MIN_BUTTON_WIDTH
   return (
     <div className={styles.controls} role="group">
       {hasOlder && (
         <button
           type="button"
           className={`${controls.button} ${styles.heading} ${styles.older}`}
-          style={{
-            top: headingTop,
-            left: Math.max(firstCell.box.x, minOlderRight),
-            width: firstCell.box.x - layout.cells.x,
-          }}
+          style={{ top: headingTop, left: layout.olderButtonX }}
           aria-label={texts.older}
           onClick={() => session.setView({ logsEnd: firstIndex - 1 })}
         >
