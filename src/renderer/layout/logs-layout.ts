@@ -59,6 +59,8 @@ export const LINE_HEIGHT = 28
 const [HEADER_HEIGHT, NOTE_ROOM, CARD_HEIGHT, REQUEST_HEIGHT] = [24, NOTE_HEIGHT + 6, 156, 24]
 /** A narrow stage gets a gutter only if its rows keep this pitch, in pixels. */
 const MIN_PITCH_WITH_GUTTER = { usual: 40, longNames: 56 }
+/** Without that gutter, the count takes this share of the line below the rows, and a request the rest. */
+const COUNT_SHARE = 0.42
 /** A name with more characters than this needs a larger disc. */
 const MAX_SHORT_NAME_LENGTH = 6
 /** The width in pixels of the ticks and the bracket on a narrow stage. */
@@ -182,7 +184,7 @@ export function layoutLogRows(
     ? splitLine(line)
     : hasGutterBelow
       ? [2, 1].map((row) => ({ ...line, y: below.y + row * (REQUEST_HEIGHT + 4) + 10 }))
-      : [line]
+      : [{ ...line, x: line.x + COUNT_SHARE * line.width, width: (1 - COUNT_SHARE) * line.width }]
   const noteX = isNarrow ? 8 : arcWidth
   const note = {
     x: noteX,

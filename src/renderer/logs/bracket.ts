@@ -7,6 +7,8 @@ import { boxPath, clamp, formatCoord, lerp, ORIGIN } from '../graphics/geometry.
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { isMajority, responseMarks } from '../shared/quorum-bar.ts'
 import { estimateTextWidth, wrapText } from '../graphics/text-width.ts'
+import { LINE_HEIGHT } from '../layout/logs-layout.ts'
+import { getRequestRows } from '../passes/requests.ts'
 import { findCount, type Count } from './count.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { countPips, type Pip } from '../../model/frames/voter-tallies.ts'
@@ -258,7 +260,9 @@ function labelMarks(
     context.layout.minFontSize + 1.5,
     isWritesOnly ? WRITES_LABEL.note : isNarrow ? 0 : grid.fontSize,
   )
-  const room = isNarrow ? footer.width : context.size.width - beside.x - 8
+  const request = getRequestRows(context).find(({ box }) => box.y < footer.y + LINE_HEIGHT)?.box
+  const lineWidth = request === undefined ? footer.width : request.x - footer.x - 8
+  const room = isNarrow ? lineWidth : context.size.width - beside.x - 8
   const largest = isWritesOnly
     ? WRITES_LABEL.headline
     : isIdle
@@ -266,10 +270,13 @@ function labelMarks(
       : noteSize * (gutter === null ? 1.1 : count === null ? 1.7 : 1.45)
   const size = Math.min(largest, room / estimateTextWidth(headline, 1, WEIGHT.bold))
   const indent = isNarrow ? estimateTextWidth(headline, size, WEIGHT.bold) + 10 : 0
-  // Beside the rows, each clause has its own line.
-  const lines = (isNarrow ? [note] : note.split(/(?<=[,\uff0c]) ?/)).flatMap((clause) =>
-    wrapText(clause, room - indent, noteSize, isNarrow ? 1 : 2),
-  )
+  // Beside the rows, each clause has its own line. Below them, a note that does not fit keeps at most its last clause.
+  const clauses = note.split(/(?<=[,\uff0c]) ?/)
+  const lines = isNarrow
+    ? [note, ...clauses.slice(-1)]
+        .filter((one) => one !== '' && estimateTextWidth(one, noteSize) <= room - indent)
+        .slice(0, 1)
+    : clauses.flatMap((clause) => wrapText(clause, room, noteSize, 2))
   const height = isNarrow ? size : size + 1.4 * noteSize * lines.length
   const width = Math.max(
     estimateTextWidth(headline, size, WEIGHT.bold),

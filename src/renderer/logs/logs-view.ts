@@ -1,7 +1,7 @@
 import type { Flight } from '../../model/frames/world.ts'
 import { boxCenter, type Box, type Point } from '../graphics/geometry.ts'
 import { WEIGHT } from '../graphics/measures.ts'
-import { estimateTextWidth } from '../graphics/text-width.ts'
+import { estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import type { Arc } from '../layout/lineup.ts'
 import { arcToTrack, findMemberArc, keepOnStage } from '../passes/arc-track.ts'
 import { bandsPass } from '../passes/band.ts'
@@ -17,7 +17,7 @@ import { bracketPass, countedColumnPass, measureTicks } from './bracket.ts'
 import { findCargo } from './cargo.ts'
 import { comparisonPass, subjectRowPass } from './comparison.ts'
 import { cutWallsPass } from './cut-walls.ts'
-import { getLogGrid } from './grid.ts'
+import { getLogGrid, measureGap, type LogGrid } from './grid.ts'
 import { decisionCardPass, legendPass } from './gutter.ts'
 import { progressPass, variablesPass } from './notation.ts'
 import { rowsPass } from './rows.ts'
@@ -65,6 +65,8 @@ function fitMessage(flight: Flight, style: MessageStyle, context: DrawContext): 
   const { layout, t } = context
   const grid = getLogGrid(context)
   if (grid !== null && findCargo(flight, grid, context) !== null) return null
+  if (grid !== null && style.shape === 'token' && context.style.skipsTransitions)
+    return { ...style, label: fitRestingWrite(style.text, grid, context) }
   if (type === 'MsgAppResp' && reject && context.style.messages.isBrief)
     return { shape: 'answer', text: '', counts: false }
   if (style.shape === 'answer' && style.isSpelledOut === true)
@@ -74,6 +76,13 @@ function fitMessage(flight: Flight, style: MessageStyle, context: DrawContext): 
   const hasRoom = estimateTextWidth(note, layout.minFontSize, WEIGHT.medium) <= (layout.lineup?.arcRoom ?? 0)
   const text = `${label} ${t('logEndsAt', { index })}`
   return { shape: 'tag', text, label, lastTerm: logTerm, ...(hasRoom && { note }) }
+}
+
+/** Shortens a write that rests beyond the ends of the rows, so that it covers no cell. Its value is the last to go. */
+function fitRestingWrite(text: string, { right }: LogGrid, { size, layout, style }: DrawContext): string {
+  const fontSize = style.messages.scale * layout.minFontSize
+  const fit = (label: string): string => truncateText(label, size.width - right - fontSize, fontSize, true)
+  return fit(text) === text ? text : fit(text.slice(text.indexOf('=') + 1))
 }
 
 /** Returns the path of a message that does not travel along a column. Raft's take the arcs, and a client's and a proposal travel beyond the ends of the rows. */
@@ -92,13 +101,16 @@ function findArc(flight: Flight, glyph: Box, context: DrawContext): Arc | null {
     return { start, end, control: { x: end.x, y: y + direction * 0.8 * grid.layout.rowPitch } }
   }
   if (type !== 'ClientRequest' && type !== 'ClientReply' && type !== 'MsgProp')
-    return findMemberArc(flight, glyph, context)
+    return findRestingSpot(flight, glyph, grid, context) ?? findMemberArc(flight, glyph, context)
+  const beyondRows = grid.right + glyph.width / 2 + 4
   const rowEnd = (name: string): Point | undefined => {
     const center = positions.get(name)
-    return center && keepOnStage({ x: grid.right + glyph.width / 2 + 4, y: center.y }, glyph, context)
+    return center && keepOnStage({ x: beyondRows, y: center.y }, glyph, context)
   }
   const box = findRequestBox(flight, context)
-  const client = box && keepOnStage({ x: boxCenter(box).x, y: box.y - glyph.height / 2 }, glyph, context)
+  const client =
+    box &&
+    keepOnStage({ x: Math.max(beyondRows, boxCenter(box).x), y: box.y - glyph.height / 2 }, glyph, context)
   const [start, end] = [
     type === 'ClientRequest' ? client : rowEnd(from),
     type === 'ClientReply' ? client : rowEnd(to),
@@ -106,4 +118,24 @@ function findArc(flight: Flight, glyph: Box, context: DrawContext): Arc | null {
   if (start === undefined || end === undefined) return null
   const y = type === 'MsgProp' ? (start.y + end.y) / 2 : Math.min(start.y, end.y)
   return { start, end, control: { x: Math.max(start.x, end.x), y } }
+}
+
+/**
+ * In a still picture, a message that is too wide for the arcs rests between two discs: before the member that it asks, or
+ * after the one that answers. Returns that point as an arc, or null for any other message.
+ */
+function findRestingSpot(
+  { type, from, to }: Flight,
+  glyph: Box,
+  grid: LogGrid,
+  context: DrawContext,
+): Arc | null {
+  const { positions, lineup } = context.layout
+  const [near, far] = (type.endsWith('Resp') ? [from, to] : [to, from]).map((name) => positions.get(name))
+  const fits = glyph.width + 4 <= (lineup?.arcRoom ?? Infinity)
+  if (!context.style.skipsTransitions || fits || near === undefined || far === undefined) return null
+  const direction = Math.sign(far.y - near.y)
+  const y = near.y + (direction * (grid.layout.cellHeight + measureGap(grid, near.y, direction))) / 2
+  const spot = keepOnStage({ x: 0, y }, glyph, context)
+  return { start: spot, control: spot, end: spot }
 }
