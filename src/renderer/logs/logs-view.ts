@@ -108,9 +108,14 @@ function findArc(flight: Flight, glyph: Box, context: DrawContext): Arc | null {
     return center && keepOnStage({ x: beyondRows, y: center.y }, glyph, context)
   }
   const box = findRequestBox(flight, context)
+  // On a narrow stage, the middle of a request's row is below the cells, which a message from there would cross.
   const client =
     box &&
-    keepOnStage({ x: Math.max(beyondRows, boxCenter(box).x), y: box.y - glyph.height / 2 }, glyph, context)
+    keepOnStage(
+      { x: grid.layout.isNarrow ? beyondRows : boxCenter(box).x, y: box.y - glyph.height / 2 },
+      glyph,
+      context,
+    )
   const [start, end] = [
     type === 'ClientRequest' ? client : rowEnd(from),
     type === 'ClientReply' ? client : rowEnd(to),
