@@ -93,7 +93,7 @@ function layoutStrip(size: StageSize, top: number, hasNote: boolean, hasQuorum: 
 }
 
 /** The greatest width of a request in one line, in pixels. */
-const MAX_LINE_WIDTH = 380
+const MAX_LINE_WIDTH = 345
 
 /** Returns two rows side by side at the end of a line, the right one first. */
 export function splitLine(line: Box): readonly Box[] {
