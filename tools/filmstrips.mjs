@@ -374,7 +374,7 @@ async function press(page, name) {
 async function pressInCard(page, [member, ...words]) {
   await page.getByRole('button', { name: new RegExp(`^${member}, `) }).press('Enter')
   await page
-    .getByRole('toolbar', { name: 'Requests' })
+    .getByRole('group', { name: 'Requests', exact: true })
     .getByRole('button', { name: words.join(' '), exact: true })
     .click()
 }

@@ -106,6 +106,14 @@ describe('a member', () => {
     expect(rowsOf(restart, 390)).toEqual(['16 k=16'])
   })
 
+  test('outlines a fold if a story highlights an entry in it', () => {
+    const { marks } = drawTestStage(createHealthyTestWorld(5), {
+      entryAt: (index, term) => ({ ...entryAt(index, term)!, kind: index > 16 ? 'no-op' : 'put' }),
+      emphasis: createEmphasis({ mode: 'outline', entries: [{ member: 'n1', index: 18, term: 3 }] }),
+    })
+    expect(marks.filter(({ id }) => id.startsWith('highlight:'))).toHaveLength(1)
+  })
+
   test('has a cross on each of your writes that is lost, in place of the star', () => {
     const listBadges = (fate: Partial<ClientRequestView>) => {
       const what = { verb: 'put', key: 'k', value: 'v' }
@@ -427,6 +435,8 @@ describe('a write', () => {
     expect(
       listRows(clients).map((row) => row.replace(/^put k v \| |\| waiting 0.0 \/ 5 s/gi, '').trim()),
     ).toEqual(['c1 → n2', 'c1 → n2', 'you → n2', 'app → n2  · +2 more'])
+    const strip = listRows(clients, { size: { width: 800, height: 500 } })
+    expect(strip.map((row) => /\w+ →/.exec(row)?.[0])).toEqual(['you →', 'app →'])
   })
 
   test('can be clicked in flight, and so can the link under it', () => {

@@ -1,4 +1,4 @@
-import { easeCubicInOut } from 'd3'
+import { easeCubicInOut, sort } from 'd3'
 
 import { defined } from '../base/assert.ts'
 import { getNameShortener, withShortNames } from '../model/frames/short-names.ts'
@@ -96,7 +96,6 @@ export function buildStageDrawing(
   const motion = computeMotion(drawInputs)
   const { layout, glide } = arrange(options, world, motion, tween)
   const reuse = reuseWhileUnchanged(options, [world, moment.entryAt, moment.storage?.at(-1), t, layout])
-  const isSettled = hasSettled(drawInputs, motion)
   const context: DrawContext = Object.assign(drawInputs, {
     // While the view changes, the layout has parts of both.
     view: layout.logs !== undefined ? LOGS_VIEW : layout.lineup !== undefined ? CLOSE_UP_VIEW : RING_VIEW,
@@ -104,14 +103,14 @@ export function buildStageDrawing(
     layout,
     glide,
     disc: reuse('disc', () => measureDiscs(layout, drawInputs)),
-    isSettled,
     reuse,
     insideView,
   })
   const picture = applyEmphasis(drawPasses(context), context)
   const marks = [...picture, ...entryStarMarks(picture, context)]
   const isBusy =
-    !isSettled || marks.some(({ roles, item }) => item?.kind === 'callout' || roles.includes('message'))
+    !hasSettled(drawInputs, motion) ||
+    marks.some(({ roles, item }) => item?.kind === 'callout' || roles.includes('message'))
   return { marks, layout, isBusy }
 }
 
@@ -152,7 +151,12 @@ function drawPasses(context: DrawContext): readonly Mark[] {
     ),
     ...card.filter(({ roles, item }) => roles.includes('card') && item !== undefined),
   ]
-  return [...hideCovered(marks, covers), ...card]
+  return [...sort(hideCovered(marks, covers), paintLevel), ...card]
+}
+
+/** Notes are drawn before the messages, which keep off their text, but painted over all except those that they count. */
+function paintLevel({ roles }: Mark): number {
+  return roles.includes('counted') ? 2 : Number(roles.includes('note'))
 }
 
 function measureDiscs(layout: StageLayout, { style, world, has }: DrawInputs): DiscMetrics {

@@ -66,6 +66,7 @@ export const picture = {
   majority: 'majority',
   heal: 'Heal',
   noMajority: 'no majority',
+  noSideHasMajority: 'neither side has a majority',
   partition: 'partition',
   // Messages
   heartbeat: 'heartbeat',
@@ -128,10 +129,10 @@ export const picture = {
       'message-loss': `The network ${is} losing messages`,
     }[kind]
   },
-  obstacleBrief: ({ kind, member }: RequestObstacle) =>
+  obstacleBrief: ({ kind, member, isPast }: RequestObstacle & { isPast: boolean }) =>
     ({
-      down: `${member}: down`,
-      paused: `${member}: paused`,
+      down: `${member}${isPast ? ' was' : ':'} down`,
+      paused: `${member}${isPast ? ' was' : ':'} paused`,
       'no-majority': `${member}: no majority`,
       'leader-unreachable': `${member}: cut off`,
       'no-leader': `${member}: no leader`,

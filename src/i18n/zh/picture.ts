@@ -57,6 +57,7 @@ export const picture: Catalog<'picture'> = {
   majority: '过半',
   heal: '恢复网络',
   noMajority: '未过半',
+  noSideHasMajority: '两边都未过半',
   partition: '网络分区',
   heartbeat: '心跳',
   entries: (p) => `${p.n} 个条目`,
@@ -117,10 +118,10 @@ export const picture: Catalog<'picture'> = {
       'message-loss': '网络大量丢包',
     }[kind]
   },
-  obstacleBrief: ({ kind, member }) =>
+  obstacleBrief: ({ kind, member, isPast }) =>
     ({
-      down: `${member} 宕机`,
-      paused: `${member} 暂停`,
+      down: `${member} ${isPast ? '当时' : ''}宕机`,
+      paused: `${member} ${isPast ? '当时' : ''}暂停`,
       'no-majority': `${member} 连不上多数`,
       'leader-unreachable': `${member} 被隔开`,
       'no-leader': `${member} 没有领导者`,

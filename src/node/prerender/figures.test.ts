@@ -34,7 +34,7 @@ test.each([
   ['catch-up', '20 is gone'],
 ] as const)('the still of the %s demo shows its point in both layouts', (id, point) => {
   const { draw, drawPreview } = figureOf(`demo-${id}`).still
-  const [wide = 0, both] = [drawPreview(), draw()].map(({ svg }) => svg.split(`>${point}<`).length - 1)
+  const [wide = 0, both] = [drawPreview(), draw()].map(({ svg }) => svg.split(`>${point}`).length - 1)
   expect(wide).toBeGreaterThan(0)
   expect(both).toBeGreaterThan(wide)
   expect(draw().alt).toContain(draw().caption)

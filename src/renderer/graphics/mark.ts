@@ -58,8 +58,9 @@ export type MarkRole =
   /** The one card that is open, and the rows of the request list, which make room for it. */
   | 'card'
   | 'request'
-  /** A member's band or a wall's label, which no message may hide. */
+  /** A member's band or a wall's label, which no message may hide, and a response that lands in a band. */
   | 'note'
+  | 'counted'
   /** The outcome on a decision's card. */
   | 'verdict'
   /** The background of a close-up. */

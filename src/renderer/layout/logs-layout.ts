@@ -59,7 +59,9 @@ export const LINE_HEIGHT = 28
 const [HEADER_HEIGHT, NOTE_ROOM, CARD_HEIGHT, REQUEST_HEIGHT] = [24, NOTE_HEIGHT + 6, 156, 24]
 /** A narrow stage gets a gutter only if its rows keep this pitch, in pixels. */
 const MIN_PITCH_WITH_GUTTER = { usual: 40, longNames: 56 }
-/** Without that gutter, the count takes this share of the line below the rows, and a request the rest. */
+/** Without that gutter, the count and a request have a line each down to this pitch. Below it, they share one. */
+const MIN_PITCH_WITH_TWO_LINES = 34
+/** The count's share of that line. */
 const COUNT_SHARE = 0.42
 /** A name with more characters than this needs a larger disc. */
 const MAX_SHORT_NAME_LENGTH = 6
@@ -129,7 +131,8 @@ export function layoutLogRows(
   const hasLongNames = members.some(({ length }) => length > MAX_SHORT_NAME_LENGTH)
   const minPitch = MIN_PITCH_WITH_GUTTER[hasLongNames ? 'longNames' : 'usual']
   const hasGutterBelow = isNarrow && height - top - CARD_HEIGHT >= count * minPitch
-  const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : LINE_HEIGHT + 4)
+  const lines = isNarrow && height - top - 2 * LINE_HEIGHT >= count * MIN_PITCH_WITH_TWO_LINES ? 2 : 1
+  const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : lines * LINE_HEIGHT + 4)
   const { length: slots, centerOf, dividers } = assignSlots(groups)
   const evenPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
   const slotOf = (name: Name): number => centerOf(members.indexOf(name))
@@ -184,7 +187,9 @@ export function layoutLogRows(
     ? splitLine(line)
     : hasGutterBelow
       ? [2, 1].map((row) => ({ ...line, y: below.y + row * (REQUEST_HEIGHT + 4) + 10 }))
-      : [{ ...line, x: line.x + COUNT_SHARE * line.width, width: (1 - COUNT_SHARE) * line.width }]
+      : lines > 1
+        ? [{ ...line, y: line.y + LINE_HEIGHT }]
+        : [{ ...line, x: line.x + COUNT_SHARE * line.width, width: (1 - COUNT_SHARE) * line.width }]
   const noteX = isNarrow ? 8 : arcWidth
   const note = {
     x: noteX,

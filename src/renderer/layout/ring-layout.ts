@@ -27,7 +27,8 @@ interface Ellipse {
   readonly ry: number
 }
 
-const K_MIN = 0.2
+/** The least scale of a ring, and that of a row on a stage with no room at all. */
+const [K_MIN, K_FLOOR] = [0.2, 0.1]
 const K_STEP = 0.02
 const MIN_RING_SCALE = 0.3
 /** The width and height of a seat in pixels at scale 1, roughly. */
@@ -56,7 +57,10 @@ export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
   if (row !== null) return row
   const ring = fitRing(count, area, size)
   // A stage that is too low for a ring may still have room for a row.
-  const k = Math.min(area.width / count - SEAT_GAP, area.height - 3 * SEAT_GAP) / SEAT_WIDTH
+  const k = Math.max(
+    K_FLOOR,
+    Math.min(area.width / count - SEAT_GAP, area.height - 3 * SEAT_GAP) / SEAT_WIDTH,
+  )
   if (ring.k >= MIN_RING_SCALE || (ring.k > K_MIN && k <= ring.k)) return ring
   const { x, y } = boxCenter(area)
   return { k, centers: range(count).map((i) => ({ x: x + ((i - (count - 1) / 2) * area.width) / count, y })) }
@@ -160,8 +164,8 @@ function seatInLine(count: number, area: Box, size: StageSize): Seats | null {
   )
   const isRow = inRow >= inColumn * 0.9
   const k = Math.min(MAX_LINE_SCALE, isRow ? inRow : inColumn)
-  if (k < 0.4) return null
-  const pitch = Math.min((isRow ? width : height) / count, 230 * k)
+  if (k < K_MIN) return null
+  const pitch = Math.min((isRow ? width : height) / count, Math.max(230 * k, isRow ? BRACE.beside : 0))
   const { above, below } = measureSeat(DISC_RADIUS * k, minFontSize)
   const { x, y } = boxCenter({ ...area, y: area.y + (above - below) / 2 })
   const offsets = Array.from({ length: count }, (_, i) => (i - (count - 1) / 2) * pitch)

@@ -264,7 +264,9 @@ function placeCount(
     return { ...count, box, text: brief, size, textCenter: { x: (contents - textWidth) / 2, y }, cells }
   }
   const fraction = counts
-    .map((one) => (hidesHints === true ? countPips(one) : `${countPips(one)}/${one.quorum}`))
+    .map((one) =>
+      hidesHints === true ? countPips(one) : `${Math.min(countPips(one), one.quorum)}/${one.quorum}`,
+    )
     .join(' + ')
   // "4/3 votes" would look like a mistake.
   const isOver = !isJoint && (hidesHints === true || countPips(counts[0]) > counts[0].quorum)
@@ -308,16 +310,15 @@ function countMarks(
   return transformMarks(marks, { ...ORIGIN, opacity })
 }
 
-/** Returns the point in a member's band at which its latest vote or acknowledgment is counted, or null if it has no count. */
+/** Returns the point in a member's band at which its latest vote or acknowledgment is counted, or null if it has no cells. */
 export function findCountCell(member: Name, isRejection: boolean, context: DrawContext): Point | null {
   const [count, center] = [getCounts(context).get(member), context.layout.positions.get(member)]
   if (count === undefined || center === undefined) return null
   const {
     cells,
-    textCenter,
     counts: [bar],
   } = count
-  if (cells === null) return { x: center.x + textCenter.x, y: center.y + textCenter.y }
+  if (cells === null) return null
   const cell = isRejection
     ? bar.pips.length - Math.max(1, countPips(bar, 'down'))
     : Math.max(0, countPips(bar) - 1)

@@ -240,7 +240,7 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
   const position = lerpPoint(point, { x, y: target.y }, landed)
   // On its way to the band, a response passes through its receiver unseen, so that it covers no text.
   const radii = cell !== null ? distance(position, track.destination) / context.disc.radius : Infinity
-  return transformMarks(marks, {
+  return transformMarks(cell === null ? marks : withRole('counted', marks), {
     ...position,
     scale: row === null ? lerp(1, 0.5, landed) : 1,
     opacity: opacity * progressIn(RIM_FADE_IN, radii),

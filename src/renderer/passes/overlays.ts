@@ -105,7 +105,11 @@ export const selectionPass: DrawPass = (
           owner === member &&
           (kind === 'entry'
             ? entry?.index === index
-            : kind === 'fold' && !isBesideLogs && range?.last === index),
+            : kind === 'fold' &&
+              !isBesideLogs &&
+              range !== undefined &&
+              range.first <= index &&
+              index <= range.last),
       )
       // The Logs view has outlined a compared entry already, under its tag.
       const isTagged =
@@ -116,7 +120,7 @@ export const selectionPass: DrawPass = (
       return row === undefined || isTagged
         ? []
         : shapeMark(
-            `highlight:${row.id}`,
+            `highlight:entry:${member}:${index}`,
             isBesideLogs ? boxPath(inflateBox(row.box, 2.5), RADIUS.card) : boxPath(row.box, RADIUS.small),
             { stroke: 'i1', width: STROKE.strong },
           )

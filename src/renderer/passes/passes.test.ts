@@ -160,3 +160,27 @@ test('a card hides each row of the request list that it touches, and no other', 
     'b:command',
   ])
 })
+
+test('a wall’s label names its side, unless neither has a majority', () => {
+  const labelOf = (groups: string[][]) => textsOf(createHealthyTestWorld(4, groups), /^side:/)
+  expect(labelOf([['n1', 'n2', 'n3'], ['n4']])).toEqual(['n4: no majority'])
+  expect(
+    labelOf([
+      ['n1', 'n2'],
+      ['n3', 'n4'],
+    ]),
+  ).toEqual(['neither side has a majority'])
+})
+
+test('a stage of any height can be drawn', () => {
+  const reserved = [{ x: 0, y: 0, width: 300, height: 48 }]
+  for (let height = 41; height < 200; height += 6)
+    for (const width of [90, 360, 1000]) {
+      const { marks } = drawTestStage(createHealthyTestWorld(5, [['n1'], ['n2', 'n3', 'n4', 'n5']]), {
+        size: { width, height },
+        reserved,
+        rulesOff: ['off'],
+      })
+      expect(JSON.stringify(marks)).not.toMatch(/NaN|"[xy]":null/)
+    }
+})

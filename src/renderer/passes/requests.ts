@@ -54,17 +54,27 @@ export const getRequestRows = oncePerDrawing((context): readonly RequestRow[] =>
   // Each client's newest request comes before anyone's older ones, and the user's before all.
   const rank = (one: ListedRequest): number =>
     own.find(({ client }) => client === one.client) !== one ? 2 : Number(one.client.name !== USER_CLIENT_NAME)
-  const chosen = sort(own, rank).slice(0, Math.min(MAX_ROWS, boxes.length))
-  const rows = own.filter((one) => chosen.includes(one))
   const shared = summarizeShared(listed.filter((one) => !own.includes(one)))
+  // In free play, old requests would otherwise keep the shared row out of a strip for good.
+  const room = Math.max(1, boxes.length - (context.style.requests.sharesRow ? shared.length : 0))
+  const chosen = sort(own, rank).slice(0, Math.min(MAX_ROWS, room))
+  const rows = own.filter((one) => chosen.includes(one))
   return [...rows, ...shared].flatMap((row, i) => (boxes[i] === undefined ? [] : { ...row, box: boxes[i] }))
 })
 
-/** Returns the row that a client's message leaves from or returns to. Without one, that is the far end of the list. */
+/** Returns the row that a client's message leaves from or returns to. A request without one uses the shared row, or else the place above the list. */
 export function findRequestBox({ request }: Flight, context: DrawContext): Box | undefined {
   const rows = getRequestRows(context)
-  const row = rows.find((one) => one.request.request === request) ?? rows.at(-1)
-  return row?.box ?? context.layout.homes.requests[0]
+  const row =
+    rows.find((one) => one.request.request === request) ?? rows.find(({ others }) => others !== undefined)
+  const last = rows.at(-1)?.box
+  return row?.box ?? (last && { ...last, y: last.y - last.height }) ?? context.layout.homes.requests[0]
+}
+
+/** Returns the line of the strip that a card may keep for long: the last, unless the newest request is in it. */
+export function findSpareLine(context: DrawContext): Box | undefined {
+  const { requests } = context.layout.homes
+  return requests.length > 1 || getRequestRows(context).length === 0 ? requests.at(-1) : undefined
 }
 
 /** Returns the requests that the style lists, newest first. */

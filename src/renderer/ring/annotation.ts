@@ -24,6 +24,7 @@ import { isLosingQuorum } from '../passes/timers.ts'
 import { FONT_SIZE, STROKE, WEIGHT, RADIUS } from '../graphics/measures.ts'
 import { placeInColumn } from '../layout/homes.ts'
 import type { Name } from '../../model/name.ts'
+import { findSpareLine } from '../passes/requests.ts'
 
 /** The catalog key of each annotation. The first line of its text is the term, and the rest explains it. */
 const ANNOTATIONS = {
@@ -65,10 +66,10 @@ export function noteMarks(context: DrawContext, below: readonly Mark[]): readonl
   // Heartbeats come and go, and their note stays.
   if (subjects.length === 0 && target !== 'heartbeat') return []
   const note = { title, explanation, subjects }
-  const { card, requests } = glide.to.homes
+  const { card } = glide.to.homes
   if (card !== undefined) return homeMarks(note, card, context)
   const floating = style.notes.mayFloat && target !== 'heartbeat' ? floatingMarks(note, items, context) : []
-  const line = requests.at(-1)
+  const line = findSpareLine(context)
   return floating.length > 0 || line === undefined ? floating : homeMarks(note, line, context)
 }
 
@@ -181,10 +182,10 @@ function findSubject(
   const onDisc = (box: Box): Box => ({ ...box, x: center.x + box.x, y: center.y + box.y })
   const own = items.filter((item) => item.member === name)
   const lastEntry = (after: number, upTo: number): Box | undefined =>
-    own.findLast(
-      ({ kind, entry }) =>
-        kind === 'entry' && entry !== undefined && entry.index > after && entry.index <= upTo,
-    )?.box
+    own.findLast(({ entry, range }) => {
+      const index = entry?.index ?? range?.last ?? -1
+      return index > after && index <= upTo
+    })?.box
   const ring = onDisc(boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius))
   switch (target) {
     case 'list':

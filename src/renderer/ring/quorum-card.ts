@@ -19,6 +19,7 @@ import {
 } from '../shared/quorum-bar.ts'
 import { fitNames } from '../shared/fit-names.ts'
 import { placeInColumn } from '../layout/homes.ts'
+import { findSpareLine } from '../passes/requests.ts'
 
 /** The phases of a change: a card opens, a seat comes or goes, and then the line moves. */
 const OPEN: Interval = { from: 0, to: 0.08 }
@@ -66,7 +67,7 @@ export function quorumMarks(context: DrawContext): readonly Mark[] {
     })
   const isStanding = isFeatured(context, 'quorum')
   const progress = motion.quorumChange?.progress ?? (isStanding ? 1 : undefined)
-  const line = homes.requests.at(-1)
+  const line = isStanding ? findSpareLine(context) : homes.requests.at(-1)
   if (progress === undefined || line === undefined || !has('quorum') || hidesHints === true) return []
   const card = describeQuorum(context, progress)
   const opacity = isStanding ? 1 : progressIn(OPEN, progress) * (1 - progressIn(CLOSE, progress))

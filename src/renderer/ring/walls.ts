@@ -63,7 +63,7 @@ export const wallsPass: DrawPass = (context) => {
   ]
   return transformMarks(marks, {
     ...ORIGIN,
-    opacity: isHealed ? 1 - share : from.ring === undefined ? share : 1,
+    opacity: isHealed ? 1 - share : 1,
   })
 }
 
@@ -180,9 +180,9 @@ function labelMarks(
   const size = Math.max(FONT_SIZE.note, layout.minFontSize)
   const majority = findQuorumSide(sides, world)
   const taken: Box[] = []
-  /** Returns the room for the widest of `texts` on one of the walls, and takes it. */
-  const take = (on: readonly Wall[], ...texts: readonly string[]): Box | undefined => {
-    const width = Math.max(...texts.map((text) => estimateTextWidth(text, size, WEIGHT.bold))) + size
+  /** Returns the room for a label on one of the walls, and takes it. */
+  const take = (on: readonly Wall[], text: string): Box | undefined => {
+    const width = estimateTextWidth(text, size, WEIGHT.bold) + size
     const box = findLabelBox(on, width, 1.75 * size, taken, context)
     if (box !== undefined) taken.push(inflateBox(box, 4))
     return box
@@ -194,16 +194,19 @@ function labelMarks(
     const names = wall.members.map(shorten).join(', ')
     // A label on a wall is as close to the other side, so it says whose it is if it can.
     const prefixes = letter === '' && names.length <= MAX_NAMES_LENGTH ? [names, ''] : [letter]
-    const forms = [
-      ...(hidesHints === true || !has('link') ? [] : prefixes).map(
-        (prefix) => (isIt: boolean) => `${prefix && `${prefix}: `}${t(isIt ? 'majority' : 'noMajority')}`,
-      ),
-      ...(letter === '' ? [] : [() => letter]),
-    ]
-    for (const describe of forms) {
-      const box = take([wall], describe(true), describe(false))
+    const verdict = t(isMajority ? 'majority' : 'noMajority')
+    // The open side has no label, and must not pass for a majority.
+    const verdicts =
+      majority === undefined && letter === ''
+        ? [t('noSideHasMajority'), verdict]
+        : prefixes.map((prefix) => `${prefix && `${prefix}: `}${verdict}`)
+    for (const text of [
+      ...(hidesHints === true || !has('link') ? [] : verdicts),
+      ...(letter === '' ? [] : [letter]),
+    ]) {
+      const box = take([wall], text)
       if (box === undefined) continue
-      const item = { kind: 'annotation', text: describe(isMajority), box } as const
+      const item = { kind: 'annotation', text, box } as const
       return pillMarks(`side:${i}`, item, size, isMajority ? 'i2' : 'bad', true)
     }
     return []

@@ -49,8 +49,6 @@ export interface DrawContext extends DrawInputs {
   /** The layouts at the start and the end of the current glide, and how far it has come. */
   readonly glide: { readonly from: StageLayout; readonly to: StageLayout; readonly share: number }
   readonly disc: DiscMetrics
-  /** Whether all transitions are over, so that only timers, messages and the request list can change. */
-  readonly isSettled: boolean
   /**
    * Returns the result of `compute`, which may be from an earlier frame with the same world, storage, options and layout. So
    * `compute` must not depend on the playhead, the events, the messages or the motion. `key` identifies it.

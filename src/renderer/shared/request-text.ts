@@ -74,7 +74,9 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
   const obstacle = verdict?.kind === 'blocked' ? verdict.obstacle : findRequestObstacle(request, world)
   const isBlocked = obstacle !== null && hidesHints !== true
   const reasons = isBlocked
-    ? [t('obstacle', { ...obstacle, isPast: state !== 'waiting' }), t('obstacleBrief', obstacle)]
+    ? (['obstacle', 'obstacleBrief'] as const).map((key) =>
+        t(key, { ...obstacle, isPast: state !== 'waiting' }),
+      )
     : []
   const plain = { results: [full, brief].map(capitalize), reasons, isAlert: isBlocked || hasFailed(request) }
   if (lostAt !== undefined && hidesHints !== true) {

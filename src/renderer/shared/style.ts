@@ -1,6 +1,6 @@
 /**
- * Resolves the modes into values. This is the only place that asks whether the stage is in free play, at a story's step or
- * in a spotlight, and which view it shows. The passes read the answers.
+ * Resolves the modes into values. It asks whether the stage is in free play, at a story's step or in a spotlight, and
+ * which view it shows. The passes only read the answers.
  */
 import { RAFT_VARIABLES, type FeaturedPart } from '../../model/frames/emphasis.ts'
 import { STAGE_LAYERS, type StageLayer } from '../../model/frames/layers.ts'

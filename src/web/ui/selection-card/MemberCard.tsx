@@ -9,7 +9,6 @@ import { useApp, useSession, useWorldWithoutTimers, useCapabilities } from '../.
 import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import controls from '../kit/controls.module.css'
 import { useMediaQuery, useViewport } from '../kit/use-media.ts'
-import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { useT } from '../kit/use-t.ts'
 import { playAction } from '../shared/session-actions.ts'
 import { usePlaybackHold } from '../shared/session-hooks.ts'
@@ -154,9 +153,9 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
     actions.length > 0 && (
       <div className={styles.group}>
         {hasHeading && <span aria-hidden>{label}</span>}
-        <Toolbar className={columns} aria-label={label}>
+        <div role="group" className={columns} aria-label={label}>
           {actions.map(renderButton)}
-        </Toolbar>
+        </div>
       </div>
     )
   return (
@@ -241,5 +240,5 @@ function Links({ member }: { readonly member: MemberView }) {
 }
 
 function Button({ className = '', ...props }: ComponentProps<'button'>) {
-  return <ToolbarButton className={`${controls.button} ${className}`} {...props} />
+  return <button type="button" className={`${controls.button} ${className}`} {...props} />
 }

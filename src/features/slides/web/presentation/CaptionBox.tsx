@@ -69,7 +69,9 @@ export function CaptionBox({
         <div
           className={styles.samples}
           // `offsetHeight` is rounded, which could leave the tallest sample without room.
-          ref={(stack) => void (stack && setMeasured({ key: measureKey, height: stack.offsetHeight + 1 }))}
+          ref={(stack) => {
+            if (stack !== null) setMeasured({ key: measureKey, height: stack.offsetHeight + 1 })
+          }}
         >
           {samples.map((sample, i) => (
             <div key={i}>{sample}</div>
