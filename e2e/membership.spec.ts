@@ -74,9 +74,7 @@ test('by keyboard: Enter leads into a member’s card, which transfers leadershi
   await expect(
     page.locator('[data-actions]').getByRole('button', { name: 'Write', exact: true }),
   ).toBeFocused()
-  await tabTo(page, /^Campaign$/, 4)
-  await page.keyboard.press('ArrowRight')
-  await expect(page.getByRole('button', { name: 'Make leader' })).toBeFocused()
+  await tabTo(page, /^Make leader$/, 10)
   await actAndSkip(page, () => page.keyboard.press('Enter'), 1)
   await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(other)
   await expect(locateMemberButton(page, other)).toBeFocused()

@@ -64,7 +64,7 @@ function layoutColumn(size: StageSize, top: number, hasNote: boolean) {
   const card = { x, y: first, width, height: rowAt(0).y - LIST_HEADING_HEIGHT - GAP - first }
   return {
     homes: { requests, card, ...(hasNote && { note }) },
-    ring: { x: 0, y: top, width: x - 2 * GAP, height: size.height - top },
+    ring: { x: 0, y: top, width: x - (isWide ? MARGIN : GAP), height: size.height - top },
   }
 }
 

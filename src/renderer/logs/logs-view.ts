@@ -23,6 +23,7 @@ import { progressPass, variablesPass } from './notation.ts'
 import { rowsPass } from './rows.ts'
 import { transfersPass } from './transfers.ts'
 import { unmetNeedPass } from './unmet-need.ts'
+import { NOTE_SCALE } from '../passes/message-glyph.ts'
 
 /** The Logs view: a row per member, and a column per index. */
 export const LOGS_VIEW: StageView = {
@@ -74,15 +75,14 @@ function fitMessage(flight: Flight, style: MessageStyle, context: DrawContext): 
   if ((type !== 'MsgVote' && type !== 'MsgPreVote') || context.style.listsWritesOnly) return style
   const [label, note] = [t(type === 'MsgVote' ? 'askVote' : 'askPreVote'), t('logEndsBrief', { index })]
   const size = context.style.messages.scale * layout.minFontSize
-  const fits = (text: string): boolean =>
-    estimateTextWidth(text, size, WEIGHT.bold) + size <= (layout.lineup?.arcRoom ?? 0)
+  const fits = (width: number): boolean => width + size <= (layout.lineup?.arcRoom ?? 0)
   const text = `${label} ${t('logEndsAt', { index })}`
   return {
     shape: 'tag',
     text,
-    label: fits(label) ? label : '?',
+    label: fits(estimateTextWidth(label, size, WEIGHT.bold)) ? label : '?',
     lastTerm: logTerm,
-    ...(fits(note) && { note }),
+    ...(fits(estimateTextWidth(note, Math.max(layout.minFontSize, NOTE_SCALE * size))) && { note }),
   }
 }
 

@@ -19,7 +19,7 @@ import {
 } from '../graphics/mark.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
-import type { Band } from '../layout/seat.ts'
+import { type Band, measureBand } from '../layout/seat.ts'
 import { oncePerDrawing, type DrawContext, type DrawPass } from '../shared/draw-context.ts'
 import { CYLINDER } from '../shared/glyphs.ts'
 import { quorumBarMarks, quorumBarWidth, quorumCellOffset, responseMarks } from '../shared/quorum-bar.ts'
@@ -181,7 +181,10 @@ function findFittingText(texts: readonly string[], band: Band): string | undefin
   return texts.find((text) => fitLine(band, measureText(text, band)).width <= band.width)
 }
 
-function labelMarks(name: Name, label: Label, { disc: { band } }: DrawContext): readonly Mark[] {
+function labelMarks(name: Name, label: Label, { disc, layout }: DrawContext): readonly Mark[] {
+  // Only a count is enlarged.
+  const fontSize = Math.min(disc.band.fontSize, measureBand(disc.radius, layout.minFontSize).fontSize)
+  const band = { ...disc.band, fontSize }
   const { texts, icon, ink, progress, role } = label
   const size = band.fontSize
   const text = findFittingText(texts, band)
@@ -231,7 +234,8 @@ function placeCount(
   count: Count,
   { disc: { band }, layout: { minFontSize }, t, hidesHints }: DrawContext,
 ): PlacedCount {
-  const { kind, counts, texts, outcome } = count
+  const { kind, counts, cause } = count
+  const [texts, outcome] = cause === undefined ? [count.texts, count.outcome] : [[cause], cause]
   const size = band.fontSize
   const voters = counts[0].pips.length
   const room = band.width - 2 * COUNT_EMS.pad * size

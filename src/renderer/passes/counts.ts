@@ -22,6 +22,8 @@ import { createUnnamedCount, isMajority, type BallotKind } from '../shared/quoru
 import { isDownOrRemoved } from '../shared/seating.ts'
 
 const VOTES_FADE_IN: Interval = { from: 0, to: 0.25 }
+/** The share of a timeout's effect for which the count that it starts says "timed out". */
+const TIMEOUT_SHARE = 0.65
 /** How long the acks of an entry stay after its commit. */
 const ACKS_LINGER: Linger = { stayMs: 900, fadeMs: 600 }
 
@@ -40,6 +42,8 @@ export interface Count {
   readonly texts: readonly string[]
   /** Set once it is decided, to a word that replaces the numbers. */
   readonly outcome?: string
+  /** Set at first, to the reason that it is taken, which replaces the text. */
+  readonly cause?: string
   readonly opacity: number
   /** Set if it cannot reach a quorum. */
   readonly isHopeless?: boolean
@@ -117,7 +121,9 @@ function findCampaignCount(member: MemberView, context: DrawContext): Count | nu
     const won = createUnnamedCount(counts[0].pips.length, trial.quorum, trial.grants)
     return { ...describeVotes(member, true, [won], context), texts: [t('preVoteWon')] }
   }
-  return describeVotes(member, ballots.pre, counts, context)
+  const { timingOut = 1 } = motion.of(name)
+  const isFresh = timingOut < TIMEOUT_SHARE && countPips(counts[0]) === 1 && context.has('message')
+  return { ...describeVotes(member, ballots.pre, counts, context), ...(isFresh && { cause: t('timedOut') }) }
 }
 
 /** Counts the members that have voted for a leader. The late votes are added as they arrive. */

@@ -198,6 +198,8 @@ function answerIcon(flight: Flight): string {
   if (reportsFailure(flight)) return CROSS
   return flight.reject ? BACK_ARROW : CHECK
 }
+/** The font size of a tag's second line, as a share of its first's. */
+export const NOTE_SCALE = 0.88
 /** The maximum length of a token's text, in characters. */
 const MAX_TOKEN_COLUMNS = 18
 
@@ -267,7 +269,7 @@ export function messageGlyph(
   const hasStar = mono && style.hasStar
   const icon = style.shape === 'snapshot' ? CYLINDER : style.shape === 'answer' ? answerIcon(flight) : null
   const iconWidth = icon === null && !hasStar ? 0 : size * (style.shape === 'snapshot' ? 1.5 : 1.1)
-  const noteSize = Math.max(layout.minFontSize, 0.88 * size)
+  const noteSize = Math.max(layout.minFontSize, NOTE_SCALE * size)
   const textWidth = Math.max(
     estimateTextWidth(text, size, WEIGHT.bold, mono),
     estimateTextWidth(note ?? '', noteSize),
