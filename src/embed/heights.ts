@@ -14,7 +14,7 @@ export const DEFAULT_HEIGHT: FigureHeight = [560, 650]
 export const EXERCISE_HEIGHT: FigureHeight = [680, 760]
 
 export const PLAYGROUND_HEIGHTS: Readonly<Record<PlaygroundView, FigureHeight>> = {
-  cluster: [600, 620],
+  cluster: [620, 620],
   logs: [520, 560],
   wal: [540, 610],
   revisions: [550, 640],

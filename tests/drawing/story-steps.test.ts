@@ -88,9 +88,9 @@ test.each(LECTURE)("in %s, every client's response and every rejected vote is dr
       const clients = still.world.clients.filter(
         (one) => one.name !== WORKLOAD_CLIENT_NAME && one.requests.length > 0,
       )
-      // The lowest stage has a row for only the newest request.
+      // Beside a projector's figure, there is a row for only the newest request.
       const answered =
-        size.width < 600 && size.height < 290
+        size.width < 600 && size.isPresenting === true
           ? sort(clients, ({ requests }) => requests.at(-1)!.request).slice(-1)
           : clients
       const rejections = checks.some((one) => / refuses (n\d|an older log)/.test(one))

@@ -124,7 +124,7 @@ export function measureVariablesDisc({
 }: Pick<StageLayout, 'k' | 'minFontSize'>): DiscMetrics {
   const r = DISC_RADIUS * k
   const row = { ...measureRowDisc(r, minFontSize), band: measureBand(r, minFontSize) }
-  if (r < 3.2 * minFontSize) return row
+  if (r < 3 * minFontSize) return row
   const size = clamp(0.2 * r, minFontSize, 20)
   const pitch = Math.min(1.3 * size, 0.3 * r + 1)
   return {

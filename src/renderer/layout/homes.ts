@@ -38,12 +38,14 @@ const [MARGIN, GAP] = [16, 5]
 
 /** Returns the homes, and the area that is left for the seats and the walls. */
 export function layoutHomes(
-  params: Pick<StageLayoutParams, 'size' | 'reserved' | 'hasNote'>,
+  params: Pick<StageLayoutParams, 'size' | 'reserved' | 'hasNote' | 'hasNoRequests'>,
   hasQuorum: boolean,
 ): { readonly homes: StageHomes; readonly ring: Box } {
   const { size, reserved, hasNote = false } = params
   const { width, height } = size
   const top = measureTopBar(reserved)
+  if (size.isPresenting === true && params.hasNoRequests === true && !hasNote && !hasQuorum)
+    return { homes: { requests: [] }, ring: { x: 0, y: top, width, height: height - top } }
   const isFlat = width >= FLAT_STAGE.minWidth && width >= FLAT_STAGE.minAspect * (height - top)
   return width >= WIDE_STAGE_WIDTH || (isFlat && (hasQuorum || size.isPresenting === true))
     ? layoutColumn(size, top, hasNote)
@@ -75,7 +77,7 @@ function layoutStrip(size: StageSize, top: number, hasNote: boolean, hasQuorum: 
   const strip = { x: GAP, y: height - rowHeight - 3, width: width - 2 * GAP, height: rowHeight }
   const requests = !isNarrow
     ? splitLine(strip)
-    : height - top >= 290 && !hasQuorum
+    : height - top >= (size.isPresenting === true ? 360 : 290) && !hasQuorum
       ? [strip, { ...strip, y: strip.y - rowHeight - 3 }]
       : [strip]
   const quorumHeight = hasQuorum ? Math.round(clamp(0.25 * (height - top), 96, 200)) : 0

@@ -18,6 +18,8 @@ export interface StageLayoutParams {
   readonly reserved: readonly Box[]
   /** Whether to reserve a line for the note on disabled safety rules. */
   readonly hasNote?: boolean
+  /** Set if no request will be listed, so that a projector can give all its room to the members. */
+  readonly hasNoRequests?: boolean
 }
 
 /** Returns the least font size in pixels. That of a presentation becomes 26 px after zooming. */

@@ -1,5 +1,5 @@
 /** Seats the members of the cluster view. The seats depend on their number and their area, and on nothing that happens. */
-import { bisectLeft, extent, pairs, range } from 'd3'
+import { bisectLeft, cross, extent, pairs, range } from 'd3'
 
 import {
   boxCenter,
@@ -47,8 +47,8 @@ interface RingShape {
 const STRETCH = { beside: 1.7, alone: 2.3 }
 /** With this much, no link of up to five members passes through a third one. */
 const REGULARITY = 0.7
-/** The shape with the most room. It is used only for discs below a radius in multiples of the minimum font size. */
-const PACKED: RingShape = { stretch: 2.6, regularity: 0 }
+/** The shapes with more room. They are used only for discs below a radius in multiples of the minimum font size. */
+const PACKED: readonly RingShape[] = [0.85, 0.4, 0].map((regularity) => ({ stretch: 2.6, regularity }))
 const MAX_PACKED_EMS = 5.4
 
 /** Seats `count` members in an area of a stage, as large as they fit: in a lesson's row, or else in a ring. */
@@ -78,10 +78,11 @@ function fitRing(count: number, area: Box, size: StageSize): Seats {
     const radius = DISC_RADIUS * k
     const { above, below, side } = measureSeat(radius, minFontSize)
     const fitsOne = above + below + 2 * MARGIN <= area.height && 2 * (side + MARGIN) <= area.width
-    for (const shape of radius > MAX_PACKED_EMS * minFontSize ? [regular] : [regular, PACKED]) {
+    for (const shape of radius > MAX_PACKED_EMS * minFontSize ? [regular] : [regular, ...PACKED]) {
       const centers = seatInRing(count, area, radius, minFontSize, shape)
       const fits = fitsOne && areSeatsApart(centers, radius, minFontSize, measureLink(k, count, area, size))
-      if ((fits && isOpen(centers, radius)) || k <= K_MIN) return { centers, k }
+      if ((fits && isOpen(centers, radius) && (count > 5 || areLinksClear(centers, radius))) || k <= K_MIN)
+        return { centers, k }
     }
   }
 }
@@ -95,6 +96,13 @@ function isOpen(centers: readonly Point[], radius: number): boolean {
         (c) => c === a || c === b || distanceToLine(c, lineBetween(a, b)) >= 2 * radius + SEAT_GAP,
       ),
     )
+  )
+}
+
+/** Returns whether no link passes through a third disc. Where one does, the ring looks like a zigzag. */
+function areLinksClear(centers: readonly Point[], radius: number): boolean {
+  return cross(centers, centers).every(([a, b]) =>
+    centers.every((c) => c === a || c === b || distanceToLine(c, lineBetween(a, b)) >= radius),
   )
 }
 

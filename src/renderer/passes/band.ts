@@ -244,17 +244,18 @@ function placeCount(
   const brief = outcome ?? nameCount(countPips(counts[0]))
   const isJoint = counts.length > 1
   if (!isJoint && band.height >= MIN_TALL_EMS * size) {
+    // The cells matter more than the text.
+    const textSize = Math.max(minFontSize, 0.84 * size)
     const side = Math.min(
       COUNT_EMS.tallCell * size,
       room / quorumBarWidth(voters, 1),
-      (band.height - 1.5 * size) / 1.7,
+      (band.height - 1.3 * textSize) / 1.7,
     )
-    // The quorum is worth a smaller font.
-    const sizeOf = (one: string): number => size * Math.min(1, room / measureText(one, band))
-    const text = texts.find((one) => sizeOf(one) >= Math.max(minFontSize, 0.8 * size)) ?? brief
+    const sizeOf = (one: string): number => Math.min(textSize, (size * room) / measureText(one, band))
+    const text = texts.find((one) => sizeOf(one) >= Math.max(minFontSize, 0.9 * textSize)) ?? brief
     const width = quorumBarWidth(voters, side)
-    const left = { x: -width / 2 + side / 8, y: band.y + (band.height - 1.2 * size) / 2 }
-    const textCenter = { x: 0, y: band.y + band.height - 0.85 * size }
+    const left = { x: -width / 2 + side / 8, y: band.y + (band.height - 1.2 * textSize) / 2 }
+    const textCenter = { x: 0, y: band.y + band.height - 0.85 * textSize }
     if (side >= COUNT_EMS.minCell * size && sizeOf(text) >= minFontSize)
       return { ...count, box: band, text, size: sizeOf(text), textCenter, cells: { left, side } }
   }
@@ -307,7 +308,7 @@ function countMarks(
             y: textCenter.y + BASELINE_EMS * size,
             size,
             weight: WEIGHT.bold,
-            fill: ink,
+            fill: isHopeless === true ? 'bad' : 'i1',
           }),
         ]),
   ]

@@ -16,8 +16,19 @@ import {
   nearestPointInBox,
   type Box,
   ORIGIN,
+  arcPath,
+  circlePath,
+  type Point,
 } from '../graphics/geometry.ts'
-import { listDrawnItems, shapeMark, textBox, textMark, type DrawnItem, type Mark } from '../graphics/mark.ts'
+import {
+  listDrawnItems,
+  shapeMark,
+  textBox,
+  textMark,
+  type DrawnItem,
+  type Mark,
+  termLineColor,
+} from '../graphics/mark.ts'
 import { placeBox } from '../layout/place-box.ts'
 import { estimateTextWidth, BASELINE_EMS, truncateText } from '../graphics/text-width.ts'
 import { isLosingQuorum } from '../passes/timers.ts'
@@ -46,6 +57,8 @@ const ANNOTATIONS = {
 interface Note {
   readonly title: string
   readonly explanation: string
+  /** Whether it names a timer, of which its card then has a small copy. */
+  readonly isAboutRim: boolean
   /** The part, on each member that has it. */
   readonly subjects: readonly { readonly member: Name; readonly box: Box }[]
 }
@@ -65,26 +78,34 @@ export function noteMarks(context: DrawContext, below: readonly Mark[]): readonl
   })
   // Heartbeats come and go, and their note stays.
   if (subjects.length === 0 && target !== 'heartbeat') return []
-  const note = { title, explanation, subjects }
+  const note = { title, explanation, subjects, isAboutRim: target === 'timer' }
   const { card } = glide.to.homes
   if (card !== undefined) return homeMarks(note, card, context)
-  const floating = style.notes.mayFloat && target !== 'heartbeat' ? floatingMarks(note, items, context) : []
+  const floating = style.notes.isResting && target !== 'heartbeat' ? floatingMarks(note, items, context) : []
   const line = findSpareLine(context)
   return floating.length > 0 || line === undefined ? floating : homeMarks(note, line, context)
 }
 
-/** Draws a note in the card place or in a line of the strip, and outlines the nearest part that it names. */
-function homeMarks({ title, explanation, subjects }: Note, home: Box, context: DrawContext): readonly Mark[] {
+/** Draws a note in the card place or in a line of the strip, and in a resting picture outlines the nearest part that it names. */
+function homeMarks(
+  { title, explanation, subjects, isAboutRim }: Note,
+  home: Box,
+  context: DrawContext,
+): readonly Mark[] {
   const { homes, minFontSize } = context.glide.to
   const isCard = home === homes.card
   const size = isCard ? Math.max(FONT_SIZE.label, minFontSize) : Math.max(FONT_SIZE.note, minFontSize)
   const box = isCard ? placeInColumn(homes, home, home.width, 4.6 * size) : home
   const { x, y } = boxCenter(box)
-  const subject = least(subjects, (one) => distance(boxCenter(one.box), { x, y }))?.box
+  // In a moving picture, an outline would pull the eye from the motion.
+  const subject = least(context.style.notes.isResting ? subjects : [], (one) =>
+    distance(boxCenter(one.box), { x, y }),
+  )?.box
   const frame = { stroke: 'i1', width: STROKE.regular } as const
   const line = truncateText(`${title}: ${explanation}`, (box.width - size) / 1.05, size)
   const texts = isCard
     ? [
+        ...(isAboutRim ? rimMarks({ x: box.x + 2 * size, y }, 1.1 * size, context) : []),
         textMark('annotation:title', title, {
           x,
           y: y - 0.25 * size,
@@ -114,6 +135,17 @@ function homeMarks({ title, explanation, subjects }: Note, home: Box, context: D
       item: { kind: 'annotation', text: `${title}\n${explanation}`, box },
     }),
     ...texts,
+  ]
+}
+
+function rimMarks(center: Point, radius: number, { world, colorTerm }: DrawContext): readonly Mark[] {
+  const paint = { ...center, width: 0.4 * radius }
+  return [
+    shapeMark('annotation:track', circlePath(radius), { ...paint, stroke: 'bg3' }),
+    shapeMark('annotation:rim', arcPath(radius, 0, 250), {
+      ...paint,
+      stroke: termLineColor(colorTerm(world.cluster.term)),
+    }),
   ]
 }
 

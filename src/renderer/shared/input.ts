@@ -20,6 +20,8 @@ export interface StageOptions {
   readonly emphasis: Emphasis
   readonly selection: SelectableStageItem | null
   readonly hover: SelectableStageItem | null
+  /** Whether another step of the story lists requests, so that their room stays reserved in one that does not. */
+  readonly reservesRequests?: boolean
   /** Whether the page shows the selection's card in the card place. */
   readonly hasSelectionCard?: boolean
   /** The partition that the user is drawing. */

@@ -23,7 +23,7 @@ export interface Seating {
 
 type SeatingOptions = Pick<
   StageOptions,
-  'size' | 'reserved' | 'emphasis' | 'inside' | 'logs' | 'rulesOff' | 'isFreePlay'
+  'size' | 'reserved' | 'emphasis' | 'inside' | 'logs' | 'rulesOff' | 'isFreePlay' | 'reservesRequests'
 >
 
 export function isDownOrRemoved(member: MemberView): boolean {
@@ -99,6 +99,7 @@ export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOpt
     size: { ...size, ...(arrangement && { arrangement }) },
     reserved,
     hasNote,
+    hasNoRequests: options.reservesRequests !== true && !layers.includes('client'),
   }
   const hasQuorum = parts.includes('quorum')
   return layouts.getOrCompute(JSON.stringify([params, hasQuorum]), () => layoutStage(params, hasQuorum))

@@ -23,8 +23,8 @@ export interface StageStyle {
   readonly decisions: DecisionStyle
   readonly messages: MessagesStyle
   readonly network: NetworkStyle
-  /** How much of a story's note is shown, and whether the picture rests under it, so that it may float. */
-  readonly notes: { readonly explainsResets: boolean; readonly mayFloat: boolean }
+  /** Whether a note explains the timers' resets, and whether the picture rests, so that a note may float or outline its subject. */
+  readonly notes: { readonly explainsResets: boolean; readonly isResting: boolean }
 }
 
 interface MemberStyle {
@@ -217,7 +217,7 @@ function computeStyle(options: StageOptions): StageStyle {
     },
     notes: {
       explainsResets: features('timer-resets') && (messages?.includes('MsgHeartbeat') ?? true),
-      mayFloat: mode !== 'spotlight',
+      isResting: mode !== 'spotlight',
     },
   }
 }

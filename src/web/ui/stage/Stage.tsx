@@ -62,6 +62,7 @@ import { passFocusToMember } from '../kit/focus.ts'
 import { SelectionCard, useCardSelection } from './controls/SelectionCard.tsx'
 import { selectDrawnView } from '../../session/inside-member.ts'
 import { WIDE_STAGE_WIDTH } from '../../../renderer/layout/homes.ts'
+import { allStoryCaptions, type PlayedStory } from '../../../story/story.ts'
 
 /** The extra pixels that a close-up needs to keep its handles in a figure that zooming has made short. */
 const HANDLE_ROOM = 40
@@ -268,6 +269,9 @@ function useStageOptions(
     run.recording?.config,
   ])
   const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
+  const reservesRequests = useStorySelector(
+    ({ context: { story } }) => story !== null && listsRequests(story),
+  )
   const reserved = useReservedBoxes(size)
   const emphasis = useEmphasis()
   const inside = useInsideOptions()
@@ -286,6 +290,7 @@ function useStageOptions(
       selection: selectionToStageItem(selected),
       hover: selectionToStageItem(hovered) ?? ((inside ?? logs) === undefined ? memberOf(selected) : null),
       hasSelectionCard,
+      reservesRequests,
       slash,
       powerButtons: hasPowerButtons ? { hovered: hoveredPower } : undefined,
       hidesHints,
@@ -306,6 +311,7 @@ function useStageOptions(
       selected,
       hovered,
       hasSelectionCard,
+      reservesRequests,
       slash,
       hasPowerButtons,
       hoveredPower,
@@ -321,6 +327,10 @@ function useStageOptions(
       logs,
     ],
   )
+}
+
+function listsRequests(story: PlayedStory): boolean {
+  return allStoryCaptions(story).some(({ layers }) => layers?.includes('client') ?? true)
 }
 
 /** Longer than the ghost's entrance takes at the slowest tempo. */
