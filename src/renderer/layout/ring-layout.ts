@@ -43,8 +43,8 @@ interface RingShape {
   readonly regularity: number
 }
 
-/** The stretch of a ring beside a column, and on a stage that it has to fill. */
-const STRETCH = { beside: 1.7, alone: 2.3 }
+/** The stretch of a ring, and that with which five or more members fill a stage without a column. */
+const STRETCH = { usual: 1.7, filling: 2.3 }
 /** With this much, no link of up to five members passes through a third one. */
 const REGULARITY = 0.7
 /** The shapes with more room. They are used only for discs below a radius in multiples of the minimum font size. */
@@ -71,7 +71,7 @@ function fitRing(count: number, area: Box, size: StageSize): Seats {
   // The scale is 1 at 1000 × 520, and grows with the square root of the stage's area.
   const largest = clamp(Math.sqrt((size.width * size.height) / (1000 * 520)), 1, 1.7)
   const regular = {
-    stretch: area.width < size.width ? STRETCH.beside : STRETCH.alone,
+    stretch: area.width < size.width || count < 5 ? STRETCH.usual : STRETCH.filling,
     regularity: count > 5 ? 0 : REGULARITY,
   }
   for (let k = largest; ; k -= K_STEP) {
