@@ -7,6 +7,7 @@ import {
   createTestWorld,
   drawTestStage,
   FIXTURE_TIME,
+  createTestRequest,
 } from '../../tests/support/worlds.ts'
 import type { TraceEvent, TraceEventData } from '../model/events/trace.ts'
 import { STAGE_LAYERS } from '../model/frames/layers.ts'
@@ -383,30 +384,13 @@ describe('a write', () => {
     expect([500, 1200, 1600].map(opacityAfter)).toEqual([1, 0.5, undefined])
   })
 
-  const what = { verb: 'put', key: '/registry/pods/default/nginx', value: 'a-rather-long-value' } as const
-  const request: ClientRequestView = {
-    request: 1,
-    what,
-    to: 'n2',
-    isForeground: true,
-    sentAt: FIXTURE_TIME,
-    deadline: FIXTURE_TIME + 5_000_000,
-    state: 'waiting',
-    doneAt: null,
-    text: '',
-    value: null,
-    revision: 0,
-    responseCount: 0,
-    outcome: null,
-  }
-
   const short = { verb: 'put', key: 'k', value: 'v' } as const
   const listRows = (clients: World['clients'], overrides: Overrides = {}) =>
     draw({ ...createHealthyTestWorld(5), clients }, { isFreePlay: true, ...overrides }).flatMap(
       ({ kind, text }) => (kind === 'client' ? text!.replaceAll('\n', ' | ') : []),
     )
   const createRequests = (...changes: readonly Partial<ClientRequestView>[]) =>
-    changes.map((change, i) => ({ ...request, what: short, request: i + 1, ...change }))
+    changes.map((change, i) => createTestRequest({ what: short, request: i + 1, ...change }))
 
   test('has one of three rows, newest first, which names its member and says if it is lost', () => {
     const done = { state: 'ok', doneAt: FIXTURE_TIME, revision: 7 } as const

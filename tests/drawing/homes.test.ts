@@ -2,7 +2,7 @@ import { range } from 'd3'
 import { expect, test } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
-import type { ClientRequestView, MemberView, World } from '../../src/model/frames/world.ts'
+import type { MemberView, World } from '../../src/model/frames/world.ts'
 import {
   boxCenter,
   inflateBox,
@@ -13,7 +13,7 @@ import {
 import { listDrawnItems, textBox } from '../../src/renderer/graphics/mark.ts'
 import { touchesSeat } from '../../src/renderer/layout/seat.ts'
 import { STAGE_SIZES } from '../support/stage-sizes.ts'
-import { createTestMemberView, createTestWorld, drawTestStage, FIXTURE_TIME } from '../support/worlds.ts'
+import { createTestMemberView, createTestWorld, drawTestStage, createTestRequest } from '../support/worlds.ts'
 
 /** `layout.test.ts` checks that the homes are disjoint. This checks that a stage on which everything happens keeps to them. */
 
@@ -30,24 +30,10 @@ function createBusyWorld(names: readonly string[]): World {
     { role: 'candidate', ballots: { ...ballots, pre: false, outgoing: names.slice(0, 3) } },
   ]
   const world = createTestWorld(names.map((name, i) => createTestMemberView(name, states[i % states.length])))
-  const clients = ['app', 'c1', '@a-client-with-a-long-name', 'you'].map((name, i) => {
-    const request: ClientRequestView = {
-      request: i + 1,
-      what: { verb: 'put', key: '/registry/pods/default/nginx', value: 'a-rather-long-value' },
-      to: names.at(-1)!,
-      isForeground: true,
-      sentAt: FIXTURE_TIME,
-      deadline: FIXTURE_TIME + 5_000_000,
-      state: 'waiting',
-      doneAt: null,
-      text: '',
-      value: null,
-      revision: 0,
-      responseCount: 0,
-      outcome: null,
-    }
-    return { name, requests: [request] }
-  })
+  const clients = ['app', 'c1', '@a-client-with-a-long-name', 'you'].map((name, i) => ({
+    name,
+    requests: [createTestRequest({ request: i + 1, to: names.at(-1)! })],
+  }))
   const groups = [0, 1, 2].map((side) => names.filter((_, i) => i % 3 === side))
   return {
     ...world,

@@ -1,6 +1,6 @@
 import type { Lang } from '../../src/base/lang.ts'
 import { quorumSize } from '../../src/base/quorum.ts'
-import type { Flight, MemberView, World } from '../../src/model/frames/world.ts'
+import type { Flight, MemberView, World, ClientRequestView } from '../../src/model/frames/world.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
 import { STILL_OPTIONS, type StageMoment, type StageOptions } from '../../src/renderer/shared/input.ts'
 import { buildStageDrawing, type LayoutTween, type StageDrawing } from '../../src/renderer/stage-drawing.ts'
@@ -107,6 +107,26 @@ export function createTestFlight(id: number, overrides: Partial<Flight> = {}): F
     arrivesAt: FIXTURE_TIME + 7000,
     dropped: null,
     delayed: false,
+    ...overrides,
+  }
+}
+
+/** Returns a put with a long key and value, which was sent to n2 at `FIXTURE_TIME` and is still waiting. */
+export function createTestRequest(overrides: Partial<ClientRequestView> = {}): ClientRequestView {
+  return {
+    request: 1,
+    what: { verb: 'put', key: '/registry/pods/default/nginx', value: 'a-rather-long-value' },
+    to: 'n2',
+    isForeground: true,
+    sentAt: FIXTURE_TIME,
+    deadline: FIXTURE_TIME + 5_000_000,
+    state: 'waiting',
+    doneAt: null,
+    text: '',
+    value: null,
+    revision: 0,
+    responseCount: 0,
+    outcome: null,
     ...overrides,
   }
 }

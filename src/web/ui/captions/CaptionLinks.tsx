@@ -208,10 +208,10 @@ function useAskForVotesLink({ subject, event }: FrameCaption): CaptionLink | nul
   const t = useShortNames(useT('stage'))
   const session = useSession()
   const [hasActions, offer] = [useHasActionBar(), useVoteOffer()]
-  const showsLogs = useApp(({ view }) => view.stage.member === null)
+  const isCloseUp = useApp(({ view }) => view.stage.member !== null)
   // A member falls behind through faults and the writes that it misses.
   const isRelated = event === null ? subject !== 'request' : event.kind === 'crashed' || isWriteSuccess(event)
-  if (offer === null || !showsLogs || !hasActions || !isRelated) return null
+  if (offer === null || isCloseUp || !hasActions || !isRelated) return null
   const { name } = offer
   return {
     label: t('askForVotes', offer),

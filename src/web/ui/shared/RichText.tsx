@@ -10,7 +10,8 @@ export function RichText({
   parts,
   keepsNames = false,
 }: {
-  readonly parts: readonly RichTextPart[] /** Leaves long member names whole. */
+  readonly parts: readonly RichTextPart[]
+  /** Leaves long member names whole. */
   readonly keepsNames?: boolean
 }) {
   const shortener = useNameShortener()
