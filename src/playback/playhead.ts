@@ -1,4 +1,6 @@
 import type { PacingSegment } from '../model/frames/episode.ts'
+import type { PacedSegment } from './speed/floor.ts'
+import { ActionList } from './speed/action-list.ts'
 import { buildPlaybackPacing, type PlaybackPacing } from './speed/pacing.ts'
 import { instantOf, afterHold, type PlayheadTime, atLastPhase, isMidInstant } from '../model/playhead-time.ts'
 import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../model/position.ts'
@@ -37,17 +39,16 @@ export class Playhead {
   private seq = 0
   private pacing: PlaybackPacing | null = null
   private pacedBy: readonly PacingSegment[] | null = null
+  private actions = new ActionList([])
   private holds: HoldKinds = 'none'
   private rested: SimMicros | null = null
   private userTempo = 1
   /** A temporary factor on the automatic pace, to reach an awaited position sooner. */
   boost = 1
-  /** Another such factor, for the idle time before an unfinished action goes on. */
-  waitBoost = 1
 
   /** The combined factor on the automatic pace. */
   get tempo(): number {
-    return this.userTempo * this.boost * this.waitBoost
+    return this.userTempo * this.boost
   }
 
   /** See `PlayheadClock.restedAt`. */
@@ -120,12 +121,18 @@ export class Playhead {
   }
 
   /** Updates the automatic pacing from new segments. Cheap if nothing has changed. */
-  updatePacing(segments: readonly PacingSegment[], holds: HoldKinds): void {
-    if (segments === this.pacedBy && holds === this.holds) return
+  updatePacing(segments: readonly PacingSegment[], holds: HoldKinds, actions = this.actions): void {
+    if (segments === this.pacedBy && holds === this.holds && actions === this.actions) return
+    this.actions = actions
     this.holds = holds
     this.pacedBy = segments
     const paced = holds === 'motion' ? segments.map(withoutReadingTime) : segments
-    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, holds !== 'none')
+    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, holds !== 'none', actions)
+  }
+
+  /** Returns the segments with only the key events that get time. */
+  pacedSegments(): readonly PacedSegment[] {
+    return this.pacing?.segments ?? []
   }
 
   viewMs(at: PlayheadTime): number {

@@ -396,14 +396,14 @@ describe('a write', () => {
     const done = { state: 'ok', doneAt: FIXTURE_TIME, revision: 7 } as const
     const requests = createRequests({ to: 'n1' }, done, { to: 'n4', lostAt: FIXTURE_TIME }, { to: 'n5' })
     const rows = [
-      'put k v | → n5 | Waiting 0.0 / 5 s',
-      'put k v | → n4 | Waiting 0.0 / 5 s | Write lost via n4',
+      'put k v | → n5 | Sending',
+      'put k v | → n4 | Waiting | Write lost via n4',
       'put k v | → n2 | Saved as revision 7',
     ]
     expect(listRows([{ name: 'you', requests }])).toEqual(rows)
     expect(listRows([{ name: 'you', requests }], { hasSelectionCard: true })).toEqual(rows.slice(0, 1))
     expect(listRows([{ name: 'you', requests }], { size: { width: 390, height: 280 } })).toEqual([
-      'put k v | → n5 | Waiting 0.0 / 5 s',
+      'put k v | → n5 | Sending',
     ])
   })
 
@@ -416,9 +416,12 @@ describe('a write', () => {
         requests: own.map((i) => all[i]!),
       }),
     )
-    expect(
-      listRows(clients).map((row) => row.replace(/^put k v \| |\| waiting 0.0 \/ 5 s/gi, '').trim()),
-    ).toEqual(['c1 → n2', 'c1 → n2', 'you → n2', 'app → n2  · +2 more'])
+    expect(listRows(clients).map((row) => row.replace(/^put k v \| |\| sending/gi, '').trim())).toEqual([
+      'c1 → n2',
+      'c1 → n2',
+      'you → n2',
+      'app → n2  · +2 more',
+    ])
     const strip = listRows(clients, { size: { width: 800, height: 500 } })
     expect(strip.map((row) => /\w+ →/.exec(row)?.[0])).toEqual(['you →', 'app →'])
   })

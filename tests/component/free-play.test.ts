@@ -117,6 +117,26 @@ test('speed, theme and help are two clicks away, and acting resumes playback unl
   expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
 })
 
+test('actions leave the user’s pause alone, so two members can crash at one instant', async () => {
+  const page = await openPage('')
+  await clickButton(page, 'Pause')
+  for (const name of ['Crash n1', 'Crash n2', 'Write 10']) await clickButton(page, name)
+  const crashes = page.api.recording().inputs.filter(({ input }) => input.kind === 'crash')
+  expect(crashes.map(({ pos }) => pos.at)).toEqual([crashes[0]?.pos.at, crashes[0]?.pos.at])
+  expect(readClusterStatus(page)).toBe('3 of 5 up, 3 needed')
+  expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
+  await clickButton(page, 'Let it run')
+  expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
+})
+
+test('the play button and the speed menu say when playback waits for the user', async () => {
+  const page = await openPage('')
+  await chooseFromMenu(page, 'More actions', /^Custom request/)
+  expect(page.getByRole('button', { name: 'Pause. Waiting for you' })).toHaveTextContent('Waiting for you')
+  await clickButton(page, 'Speed: auto')
+  expect(page.getByText('Time waits for you.')).toBeVisible()
+})
+
 test('the action bar is hidden in presentation mode and in a story', async () => {
   const page = await openPage(`${IDLE_RUN}&present=1`)
   for (const [hash, count] of [

@@ -6,6 +6,7 @@ import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { readingMs } from '../../src/i18n/captions.ts'
+import type { CaptionSubject } from '../../src/web/ui/captions/caption-subject.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
@@ -23,6 +24,7 @@ type Options = Omit<Parameters<typeof samplePlayback>[1], 'stepMs'>
 
 interface Showing {
   readonly text: string
+  readonly subject: CaptionSubject
   readonly kind: string
   /** Real ms from the start of playback. */
   readonly startMs: number
@@ -31,7 +33,7 @@ interface Showing {
   readonly isCutOff: boolean
 }
 
-/** Returns each text in the caption bar with the time for which it stays. A dropped caption leaves an empty text. */
+/** Returns each text in the caption bar with the time for which it stays. */
 function listShowings(recording: Recording, options: Options): readonly Showing[] {
   const showings: Showing[] = []
   let [ms, before] = [0, 0]
@@ -49,10 +51,13 @@ function listShowings(recording: Recording, options: Options): readonly Showing[
 }
 
 function listFlashes(recording: Recording, options: Options): readonly string[] {
-  // The first caption may have begun before playback did.
+  // The first caption may have begun before playback did. A reminder only fills a gap with what the reader has just done.
   return listShowings(recording, options)
     .slice(1)
-    .filter(({ text, ms, isCutOff }) => text !== '' && !isCutOff && ms + FRAME_MS < readingMs(text))
+    .filter(
+      ({ text, ms, isCutOff, subject }) =>
+        subject !== 'reminder' && !isCutOff && ms + FRAME_MS < readingMs(text),
+    )
     .map(({ text, ms }) => `seed ${recording.seed}, ${ms} ms: ${text}`)
 }
 
@@ -123,7 +128,7 @@ describe.each(LANGS)('in %s', (lang) => {
   ] as const)('%s keeps all of its captions, without a gap', (_, recording, inside, kinds) => {
     const showings = listShowings(recording, { from: START, to: START + 3 * SECOND, lang, inside })
     expect(showings.map(({ kind }) => kind).filter((kind) => kind !== 'state')).toEqual(kinds)
-    expect(showings.filter(({ text }) => text === '')).toEqual([])
+    expect(showings.filter(({ subject }) => subject === 'reminder')).toEqual([])
   })
 
   test.each([0.1, 1, 2])('at a fixed speed of %s, a failover flashes no caption', (speed) => {

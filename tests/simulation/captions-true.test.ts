@@ -75,8 +75,6 @@ test('over random runs, the caption is true of every sampled frame', () => {
   for (const recording of [...recordings, ISOLATED, LATE_APPEND, MINORITY, UNHEARD, DISRUPTIVE]) {
     for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
       for (const caption of [sample.caption, sample.captionIfPaused()]) {
-        // Playback may leave a caption out, but a pause always shows one.
-        if (caption === sample.caption && caption.text === '') continue
         const { pattern, isTrue } = checkClaim({ ...sample, caption })
         seen.add(pattern)
         if (!isTrue) falseCaptions.add(`seed ${recording.seed}: ${caption.text}`)

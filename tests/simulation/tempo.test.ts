@@ -3,9 +3,11 @@ import { expect, test } from 'vitest'
 
 import type { TraceEvent } from '../../src/model/events/trace.ts'
 import type { Name } from '../../src/model/name.ts'
-import { posAtEndOfInstant } from '../../src/model/position.ts'
+import type { RecordedInput } from '../../src/model/recording/recording.ts'
+import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
+import { ActionList } from '../../src/playback/speed/action-list.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { planAddMember } from '../../src/worker/plan/membership.ts'
 import { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
@@ -123,6 +125,15 @@ function createScene(from: Rehearsal): Scene {
   return { cluster, leader, followers: followers as unknown as Scene['followers'] }
 }
 
+/** Returns a rehearsal's inputs as the user's actions. */
+function listActions({ inputs }: Rehearsal): ActionList {
+  const actions: { pos: Pos; tasks: RecordedInput[] }[] = []
+  for (const one of inputs)
+    if (one.input.kind === 'start') actions.at(-1)?.tasks.push(one)
+    else actions.push({ pos: one.pos, tasks: [] })
+  return new ActionList(actions)
+}
+
 function measure({ prepare, act, isDone }: Row, seed: number, from: Rehearsal): number {
   const scene = createScene(from)
   const { cluster } = scene
@@ -138,7 +149,7 @@ function measure({ prepare, act, isDone }: Row, seed: number, from: Rehearsal): 
     [],
   )
   run.moveTo(posAtEndOfInstant(done.at + SECOND))
-  const pacing = buildPlaybackPacing(run.segmentsFor(null), true)
+  const pacing = buildPlaybackPacing(run.segmentsFor(null), true, listActions(acted))
   return (pacing.viewMs(done.at) - pacing.viewMs(clickedAt)) / 1000
 }
 
@@ -161,7 +172,7 @@ interface StuckRow {
   readonly fault: (scene: Scene, member: Name) => unknown
   /** Set if a read would succeed. Otherwise, every other seed sends a read. */
   readonly isWriteOnly?: true
-  /** An action while the request waits. The time to the timeout is measured from it. */
+  /** An action while the request waits. The time to the timeout is measured from its outcome. */
   readonly meanwhile?: (scene: Scene) => unknown
 }
 
@@ -243,10 +254,16 @@ test.each(STUCK_ROWS)(
         explainedAt += 5000
       expect(lookAt(deadline + SECOND)[0]).toMatchObject({ doneAt: deadline, verdict: { kind: 'blocked' } })
       return [null, ...CLOSE_UPS.map((focus) => ({ member: leader, kind: focus }))].map((opened) => {
-        const pacing = buildPlaybackPacing(run.segmentsFor(opened), true)
+        const pacing = buildPlaybackPacing(run.segmentsFor(opened), true, listActions(cluster))
+
         const between = (start: number, end: number): number =>
           (pacing.viewMs(end) - pacing.viewMs(start)) / 1000
-        return { why: between(sentAt, explainedAt), timeout: between(cluster.now, deadline) }
+        // A newer action has the floor until its last key event.
+        const newer = pacing.segments
+          .at(-1)!
+          .keyEvents.findLast(({ readMs, holdMs, event }) => readMs + holdMs > 0 && event.at < deadline)
+        const freeAt = row.meanwhile === undefined ? sentAt : afterHold(newer?.event.at ?? cluster.now)
+        return { why: between(sentAt, explainedAt), timeout: between(freeAt, deadline) }
       })
     })
     const why = Math.max(...samples.map((one) => one.why))
@@ -269,13 +286,13 @@ test('a write has been shown within 6.5 s in a close-up, and within 13 s in the 
       [],
     )
     run.moveTo(posAtEndOfInstant(clickedAt + SECOND))
-    return { run, member, clickedAt }
+    return { run, member, clickedAt, actions: listActions(cluster) }
   })
   for (const focus of CLOSE_UPS) {
-    const seconds = writes.map(({ run, member, clickedAt }) => {
+    const seconds = writes.map(({ run, member, clickedAt, actions }) => {
       const segments = run.segmentsFor({ member, kind: focus })
       const last = segments.at(-1)!.keyEvents.findLast(({ inside }) => inside !== undefined)!
-      const pacing = buildPlaybackPacing(segments, true)
+      const pacing = buildPlaybackPacing(segments, true, actions)
       return (pacing.viewMs(afterHold(last.event.at)) - pacing.viewMs(clickedAt)) / 1000
     })
     console.log(

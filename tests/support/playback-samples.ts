@@ -5,6 +5,7 @@ import type { Flight, World } from '../../src/model/frames/world.ts'
 import type { UndoPoint } from '../../src/model/protocol/messages.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { Playhead, type PlaybackSpeed } from '../../src/playback/playhead.ts'
+import { ActionList } from '../../src/playback/speed/action-list.ts'
 import type { LogEntryStore } from '../../src/web/session/store/entry-store.ts'
 import { createInitialAppState } from '../../src/web/session/store/initial-state.ts'
 import { appendSimFrames, applyPlayheadPos, applyRunReset } from '../../src/web/session/store/reducers.ts'
@@ -74,7 +75,7 @@ export function* samplePlayback(
   const head = new Playhead()
   head.jump(reset.pos)
   const segments = run.segmentsFor(opened)
-  head.updatePacing(segments, speed === 'auto' ? 'all' : 'none')
+  head.updatePacing(segments, speed === 'auto' ? 'all' : 'none', new ActionList(userActions))
   const viewMs = (at: number): number => head.viewMs(at)
   for (; head.exact() < to; head.advance(stepMs, speed, to)) {
     state = applyPlayheadPos(state, head.pos())
@@ -85,7 +86,7 @@ export function* samplePlayback(
       describeFrame(
         {
           moment,
-          run: { ...runState, segments, userActions },
+          run: runState,
           at,
           stage: opened ?? CLUSTER_VIEW,
           pacing: head,

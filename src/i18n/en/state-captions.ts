@@ -78,6 +78,7 @@ const condition: StateTexts['condition'] = (c) => {
 export const stateTexts: StateTexts = {
   request,
   condition,
+  lastAction: (action) => b`Last action: ${action}`,
   openedDown: (member) =>
     p`${b`${name(member)} is down, so its memory is empty.`} Only its disk remains. A restart rebuilds the rest from the WAL and the db.`,
   hints: {

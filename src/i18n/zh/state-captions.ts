@@ -72,6 +72,7 @@ const condition: StateTexts['condition'] = (c) => {
 export const stateTexts: StateTexts = {
   request,
   condition,
+  lastAction: (action) => b`上一个操作：${action}`,
   openedDown: (member) =>
     p`${b`${name(member)} 未运行，内存是空的。`}只剩下磁盘。重启时，其余部分都从 WAL 和 db 重建。`,
   hints: {

@@ -43,8 +43,17 @@ export interface SlowMotionEpisode {
   readonly burstGap?: SimMicros
   /** Playback microseconds that replace the budget for the episode's kind. It then does not count as a repeat. */
   readonly budget?: number
+  /** The factor by which pacing has shortened its playback time, if any. */
+  readonly share?: number
   /** Set once an election has ended without a winner. */
   readonly failed?: true
+  /** The position of the input that it follows from. Unset if only a timer has caused it. */
+  readonly owner?: Pos
+}
+
+/** Returns the time at which an episode ends for pacing. It lasts at least a microsecond, and at most the pacing horizon. */
+export function endOfEpisode({ start, end }: SlowMotionEpisode): SimMicros {
+  return Math.max(start + 1, Math.min(end ?? Infinity, start + PACING_HORIZON_MICROS))
 }
 
 /**
@@ -67,6 +76,9 @@ export interface PacingSegment {
 /** `id` is the trace ID of the request's `client-sent` event. While it is open, its `end` is its deadline. */
 export interface RequestWait {
   readonly id: number
+  readonly request: number
+  /** The position of the input that has sent it. */
+  readonly owner: Pos
   readonly end: SimMicros
   readonly deadline: SimMicros
 }
@@ -80,6 +92,8 @@ export interface KeyEvent {
   readonly readMs: number
   /** Set if the event is the latest of several that share one caption: quick writes, or the rejections of one campaign. */
   readonly count?: number
+  /** As in an episode. */
+  readonly owner?: Pos
   /**
    * Set if this is a key event only inside `member`. `request` is the user's request that the event serves, if any.
    */

@@ -198,8 +198,8 @@ export interface ClientRequestView {
   readonly eventCount?: number
   /** The outcome of a write whose client stopped waiting, or for which the user still waits. Null while undecided. */
   readonly outcome: WriteOutcome | null
-  /** Set while the user waits, if the reply is on its way, or if the proposal or the latest ReadIndex request was lost. */
-  readonly transit?: 'answered' | 'lost'
+  /** Set while the user waits, if the request is in a log, if the reply is on its way, or if the proposal or the latest ReadIndex request was lost. */
+  readonly transit?: 'logged' | 'answered' | 'lost'
   readonly verdict?: RequestVerdict
   /** When a write of the user's was reported as lost. */
   readonly lostAt?: SimMicros

@@ -19,13 +19,9 @@ export class SlowMotionEpisodeList {
     event: TraceEvent,
     root: number,
     member: Name | null,
-    {
-      isForeground = false,
-      burstGap,
-      budget,
-    }: { readonly isForeground?: boolean; readonly burstGap?: SimMicros; readonly budget?: number } = {},
+    details: Partial<Pick<SlowMotionEpisode, 'isForeground' | 'burstGap' | 'budget' | 'owner'>> = {},
   ): number {
-    if (!isForeground && !this.repeats.admit(kind)) return OMITTED_EPISODE
+    if (details.isForeground !== true && !this.repeats.admit(kind)) return OMITTED_EPISODE
     const first = kind === 'election' && !this.electionSeen
     this.electionSeen ||= kind === 'election'
     this.list.push({
@@ -36,9 +32,8 @@ export class SlowMotionEpisodeList {
       root,
       member,
       first,
-      isForeground,
-      ...(burstGap !== undefined && { burstGap }),
-      ...(budget !== undefined && { budget }),
+      isForeground: false,
+      ...details,
     })
     return this.list.length - 1
   }

@@ -6,7 +6,8 @@ import type { Name } from '../../model/name.ts'
 import type { SimInputKind } from '../../model/input/input.ts'
 import { KeyEventTracker } from './key-events.ts'
 import { LeaderIntervalTracker, type LeaderInterval } from './leader-intervals.ts'
-import type { SimMicros } from '../../model/position.ts'
+import { isCatchUpMessage, OwnerTracker, posBefore } from './owner-tracker.ts'
+import type { Pos, SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
 import { isStreamingRequest } from '../../model/input/client-request.ts'
@@ -19,8 +20,6 @@ const MAX_WRITE_MICROS: SimMicros = 300_000
 const ISOLATION_MICROS: SimMicros = 2_000_000
 /** The playback time of an isolated request, which is that of the user's own. */
 const ISOLATED_REQUEST_BUDGET = 3_800_000
-/** The playback time of a write that the user sends soon after another. */
-const QUICK_WRITE_BUDGET = 2_500_000
 /** The playback time of the user's read, with and without the round trip of a read index. */
 const READ_BUDGETS = { linearizable: 4_800_000, serializable: 2_200_000 }
 /** The length given to episodes for instantaneous events. */
@@ -44,6 +43,7 @@ const NON_FAULT_INPUTS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
 export class SlowMotionEpisodeBuilder {
   private list: SlowMotionEpisodeList
   private roots = new EventRootCauseIndex()
+  private owners = new OwnerTracker()
   private elections: ElectionEpisodeTracker
   private leaderTracker: LeaderIntervalTracker
   private keyTracker = new KeyEventTracker()
@@ -85,14 +85,15 @@ export class SlowMotionEpisodeBuilder {
     if (event.kind === 'client-sent' && isRemoteClientName(event.client))
       return this.observeRemoteRequest(event, root)
     if (event.kind === 'input') this.list.repeats.reset()
+    const owner = this.owners.observe(event, root)
     this.leaderTracker.observe(event)
     this.trackWaits(event)
     this.latestPut = trackLatestPut(this.latestPut, event)
     const burst = this.burstAt(event)
-    if (burst === null) this.keyTracker.observe(abridgeEvent(event))
+    if (burst === null) this.keyTracker.observe(abridgeEvent(event), owner)
     else if (event.kind === 'client-sent') this.keyTracker.continueBurst(abridgeEvent(event), burst.isPlanned)
     this.elections.observe(event, root)
-    this.observeOthers(event, root)
+    this.observeOthers(event, root, owner)
   }
 
   /** Returns the episodes ordered by first event. Open episodes have a null end. */
@@ -116,6 +117,7 @@ export class SlowMotionEpisodeBuilder {
     const copy = new SlowMotionEpisodeBuilder(this.config, this.picked)
     copy.list = this.list.clone()
     copy.roots = this.roots.clone()
+    copy.owners = this.owners.clone()
     copy.elections = this.elections.clone(copy.list)
     copy.leaderTracker = this.leaderTracker.clone()
     copy.keyTracker = this.keyTracker.clone()
@@ -137,7 +139,13 @@ export class SlowMotionEpisodeBuilder {
       for (const [request, { end }] of this.userWaits)
         if (end <= at || this.keyTracker.isJustLost(request)) this.userWaits.delete(request)
     if (event.kind === 'client-sent' && event.isForeground && !isStreamingRequest(event.what))
-      this.userWaits.set(event.request, { id, end: event.deadline, deadline: event.deadline })
+      this.userWaits.set(event.request, {
+        id,
+        request: event.request,
+        owner: posBefore(event),
+        end: event.deadline,
+        deadline: event.deadline,
+      })
     if (event.kind !== 'client-done') return
     const wait = this.userWaits.get(event.request)
     if (wait !== undefined) this.userWaits.set(event.request, { ...wait, end: at })
@@ -178,14 +186,18 @@ export class SlowMotionEpisodeBuilder {
     this.list.close(this.list.open('heartbeat', event, root, event.from), event.at + 1000 * flightMs)
   }
 
-  private observeOthers(event: TraceEvent, root: number): void {
+  private observeOthers(event: TraceEvent, root: number, owner: Pos | undefined): void {
+    const owned = owner === undefined ? undefined : { owner }
     switch (event.kind) {
       case 'input':
         if (event.input.kind === 'restart')
-          this.replays.set(event.input.member, this.list.open('replay', event, root, event.input.member))
+          this.replays.set(
+            event.input.member,
+            this.list.open('replay', event, root, event.input.member, owned),
+          )
         else if (!NON_FAULT_INPUTS.has(event.input.kind)) {
           this.list.close(
-            this.list.open('fault', event, root, memberOf(event.input)),
+            this.list.open('fault', event, root, memberOf(event.input), owned),
             event.at + INSTANT_MICROS,
           )
         }
@@ -196,13 +208,13 @@ export class SlowMotionEpisodeBuilder {
       case 'client-sent': {
         const burst = this.burstAt(event)
         const index = this.list.open('write', event, root, event.to, {
+          ...owned,
           isForeground: event.isForeground,
           ...(event.isForeground &&
             event.what.verb === 'get' && {
               budget: READ_BUDGETS[event.what.serializable ? 'serializable' : 'linearizable'],
             }),
           ...(burst?.isPlanned === true && { burstGap: burst.gap }),
-          ...(burst?.isPlanned === false && event.isForeground && { budget: QUICK_WRITE_BUDGET }),
         })
         this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
         return
@@ -219,7 +231,10 @@ export class SlowMotionEpisodeBuilder {
         // The rejection of a stale log is worth its own time, so it does not nest in the election.
         const isStale = event.reject && this.staleRejecters.delete(event.from)
         if (kind !== null)
-          this.flights.set(event.msg, this.list.open(kind, event, isStale ? event.id : root, event.from))
+          this.flights.set(
+            event.msg,
+            this.list.open(kind, event, isStale ? event.id : root, event.from, owned),
+          )
         return
       }
       case 'vote':
@@ -231,7 +246,7 @@ export class SlowMotionEpisodeBuilder {
         return
       case 'truncated':
         this.end(this.truncations, event.member, event.at)
-        this.truncations.set(event.member, this.list.open('truncation', event, root, event.member))
+        this.truncations.set(event.member, this.list.open('truncation', event, root, event.member, owned))
         return
       case 'synced':
       case 'crashed':
@@ -240,7 +255,10 @@ export class SlowMotionEpisodeBuilder {
         return
       case 'role':
         if (event.from === 'leader')
-          this.list.close(this.list.open('step-down', event, root, event.member), event.at + INSTANT_MICROS)
+          this.list.close(
+            this.list.open('step-down', event, root, event.member, owned),
+            event.at + INSTANT_MICROS,
+          )
         return
       default:
     }
@@ -259,18 +277,10 @@ function memberOf(input: object): Name | null {
   return 'from' in input && typeof input.from === 'string' ? input.from : null
 }
 
-function flightKind({
-  type,
-  reject,
-  index,
-  entries,
-  commit,
-}: TraceEventOf<'sent'>): 'rejection' | 'handover' | 'snapshot' | null {
-  if (reject) return 'rejection'
-  if (type === 'MsgTimeoutNow') return 'handover'
-  // A batch of entries that were committed without a member catches it up, as a snapshot would.
-  const isCatchUp = type === 'MsgApp' && entries > 1 && (index === 0 || index + 1 < commit)
-  return type === 'MsgSnap' || isCatchUp ? 'snapshot' : null
+function flightKind(event: TraceEventOf<'sent'>): 'rejection' | 'handover' | 'snapshot' | null {
+  if (event.reject) return 'rejection'
+  if (event.type === 'MsgTimeoutNow') return 'handover'
+  return isCatchUpMessage(event) ? 'snapshot' : null
 }
 
 /** A put that an input sends at most this long after another one continues a burst. */

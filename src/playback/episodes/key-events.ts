@@ -10,7 +10,8 @@ import type { SimInputKind } from '../../model/input/input.ts'
 import { isMemberChange } from '../../model/input/client-request.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { BURST_MICROS } from '../../model/input/burst.ts'
-import type { SimMicros } from '../../model/position.ts'
+import { posBefore } from './owner-tracker.ts'
+import type { Pos, SimMicros } from '../../model/position.ts'
 
 /** How an event is timed the first time that its `group` occurs after a user action. */
 interface Timing extends Omit<KeyEvent, 'event'> {
@@ -18,7 +19,7 @@ interface Timing extends Omit<KeyEvent, 'event'> {
 }
 
 /** Enough to read a typical headline. Pacing is the same in every language, so the text itself has no say. */
-const READ_MS = 2100
+export const READ_MS = 2100
 /** The user already knows what they just did, and its headline is short. */
 const READ_ACTION_MS = 1800
 /** An election has several of these in a row. */
@@ -85,15 +86,18 @@ export class KeyEventTracker {
   private storage = new StorageKeyEventTracker()
   private storageRepeats = new RepeatLimit()
 
-  observe(event: TraceEvent): void {
+  /** @param owner The position of the input that the event follows from, if any. */
+  observe(event: TraceEvent, owner?: Pos): void {
+    const add = (key: Omit<KeyEvent, 'event'>): void =>
+      void this.found.push({ event, ...key, ...(owner !== undefined && { owner }) })
     const stored = this.storage.observe(event, this.userRequests)
     if (event.kind === 'input') this.storageRepeats.reset()
     if (stored !== null && (stored.request !== undefined || this.storageRepeats.admit(event.kind))) {
       const { holdMs, ...inside } = stored
-      this.found.push({ event, holdMs, readMs: READ_WRITE_STAGE_MS[event.kind] ?? 0, inside })
+      add({ holdMs, readMs: READ_WRITE_STAGE_MS[event.kind] ?? 0, inside })
     }
     if (event.kind === 'input') this.counts.clear()
-    if (this.mergeRepeat(event)) return this.track(event)
+    if (this.mergeRepeat(event, add)) return this.track(event)
     const timing = this.timingOf(event)
     this.track(event)
     if (timing === null) return
@@ -101,7 +105,7 @@ export class KeyEventTracker {
     const count = (this.counts.get(group) ?? 0) + 1
     this.counts.set(group, count)
     if (count > MAX_OCCURRENCES) return
-    this.found.push({ event, holdMs: count === 1 ? holdMs : Math.min(holdMs, BRIEF_HOLD_MS), readMs })
+    add({ holdMs: count === 1 ? holdMs : Math.min(holdMs, BRIEF_HOLD_MS), readMs })
   }
 
   /** Observes a remote client's request, and gives it the key events of one that the user has just sent. */
@@ -128,7 +132,7 @@ export class KeyEventTracker {
       this.found = this.found.filter((key) => key.event.at < event.at)
     this.latestRequests.add(event.request)
     this.requestCounts = { ...this.requestCounts, sent: this.requestCounts.sent + 1 }
-    this.found.push({ event, holdMs: 0, readMs: 0, count: this.requestCounts.sent })
+    this.found.push({ event, holdMs: 0, readMs: 0, count: this.requestCounts.sent, owner: posBefore(event) })
   }
 
   /** Returns whether a write was reported as lost since the last action. */
@@ -164,13 +168,13 @@ export class KeyEventTracker {
   }
 
   /** Records an event that shares its caption with earlier ones, and returns whether it is one. */
-  private mergeRepeat(event: TraceEvent): boolean {
+  private mergeRepeat(event: TraceEvent, add: (key: Omit<KeyEvent, 'event'>) => void): boolean {
     if (event.kind === 'client-done' && this.requestCounts.sent > 1 && event.status === 'ok') {
       if (!this.latestRequests.has(event.request)) return false
       const count = this.requestCounts.succeeded + 1
       // Only the last response is captioned.
       const readMs = event.at < this.plannedUntil ? 0 : READ_MS
-      if (this.latestRequests.size === 1) this.found.push({ event, holdMs: 0, readMs, count })
+      if (this.latestRequests.size === 1) add({ holdMs: 0, readMs, count })
       return true
     }
     if (event.kind !== 'vote' || event.reason !== 'stale-log') return false
@@ -183,8 +187,7 @@ export class KeyEventTracker {
     if (previous?.count !== undefined && event.at - previous.event.at < SAME_ROUND_MICROS)
       this.found.splice(this.found.lastIndexOf(previous), 1)
     if (repeats <= MAX_OCCURRENCES)
-      this.found.push({
-        event,
+      add({
         holdMs: 0,
         readMs: this.staleCampaigns === 1 ? READ_REJECTIONS_MS : READ_MS,
         count,

@@ -138,11 +138,18 @@ test('speed drops immediately at an input, without slowing anything before it', 
 })
 
 test('a long episode is capped at 1 s, and speeds stay within their bounds', () => {
-  const pacing = buildPlaybackPacing([segment([episode('election', SECOND, 30 * SECOND)])])
-  expect(pacing.speedAt(1.5 * SECOND)).toEqual({ speed: 1 / 5, reason: 'election' })
+  const pacing = buildPlaybackPacing([segment([episode('write', SECOND, 30 * SECOND)])])
+  expect(pacing.speedAt(1.5 * SECOND)).toEqual({ speed: expect.closeTo(1 / 3.8) as number, reason: 'write' })
   expect(pacing.speedAt(3 * SECOND).reason).toBe('idle')
   const tiny = buildPlaybackPacing([segment([episode('truncation', SECOND, SECOND)])])
   expect(tiny.speedAt(SECOND).speed).toBe(1 / 2000)
+})
+
+test('an election that drags on gets no more time than one that fails', () => {
+  const election = episode('election', SECOND, null)
+  expect(seconds(buildPlaybackPacing([segment([election])]), { ...election, end: 2 * SECOND })).toBeLessThan(
+    2.5,
+  )
 })
 
 test('simulating further does not change pacing more than a second before the previous end', () => {

@@ -1,6 +1,9 @@
 import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
+import { BURST_MICROS } from '../../model/input/burst.ts'
 import { insertHolds, planHolds } from './holds.ts'
-import { skipWait } from './skip-wait.ts'
+import { ActionList } from './action-list.ts'
+import { giveFloor, joinLateInputs, type PacedSegment } from './floor.ts'
+import { Practice } from './practice.ts'
 import {
   truncateSpeedCurve,
   smoothPlaybackSpeeds,
@@ -16,7 +19,7 @@ import { partitionPoint } from '../../base/partition-point.ts'
 
 /**
  * The automatic playback speed (docs/pacing.md): a strictly increasing, invertible mapping between simulated time and
- * playback time. It depends only on the recording and its run, never on what the user has watched.
+ * playback time. It depends only on the run and the user's actions, never on what the user has watched.
  */
 export interface PlaybackPacing {
   /** Converts a time to milliseconds of playback since the start of the run. */
@@ -30,19 +33,30 @@ export interface PlaybackPacing {
   speedAt(at: SimMicros): { readonly speed: number; readonly reason: PacingReason }
   /** The linear pieces of the speed curve, in order and without gaps. The last is infinite. */
   readonly pieces: readonly SpeedCurvePiece[]
+  /** The segments with only what gets time, from which the captions come. */
+  readonly segments: readonly PacedSegment[]
 }
 
 /**
  * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
  * changes anything more than 1 s before the simulated time.
- * With `hasHolds`, playback also holds at key events, plays bursts of writes briskly, skips the wait for a stuck
- * request, and slows down for each heartbeat.
+ * With `hasHolds`, playback also holds at key events, plays bursts of writes briskly, skips the waits of the
+ * user's actions, and slows down for each heartbeat.
  */
-export function buildPlaybackPacing(segments: readonly PacingSegment[], hasHolds = false): PlaybackPacing {
-  return pacingOf(allPieces(segments, hasHolds))
+export function buildPlaybackPacing(
+  all: readonly PacingSegment[],
+  hasHolds = false,
+  actions = new ActionList([]),
+): PlaybackPacing {
+  const practice = new Practice()
+  const segments = joinLateInputs(all, actions).map((segment) => {
+    const paced = giveFloor(hasHolds ? speedUpBursts(segment) : withoutHeartbeats(segment), actions, hasHolds)
+    return practice.shorten(paced, actions.ownerOf(segment.from))
+  })
+  return { ...integrate(allPieces(segments, hasHolds)), segments }
 }
 
-function pacingOf(pieces: readonly SpeedCurvePiece[]): PlaybackPacing {
+function integrate(pieces: readonly SpeedCurvePiece[]): Omit<PlaybackPacing, 'segments'> {
   const starts = cumulate(pieces)
   const indexAt = (at: PlayheadTime): number => Math.max(0, partitionPoint(pieces, ({ t0 }) => t0 <= at) - 1)
   return {
@@ -63,20 +77,17 @@ function pacingOf(pieces: readonly SpeedCurvePiece[]): PlaybackPacing {
   }
 }
 
-function allPieces(segments: readonly PacingSegment[], hasHolds: boolean): readonly SpeedCurvePiece[] {
+function allPieces(segments: readonly PacedSegment[], hasHolds: boolean): readonly SpeedCurvePiece[] {
   const pieces: SpeedCurvePiece[] = []
   const ordinals: EpisodeOrdinalsByTraceId = new Map()
   let anchor: number | null = null
   for (const [i, segment] of segments.entries()) {
     const to = i === segments.length - 1 ? Infinity : (segment.to?.at ?? Infinity)
     if (to <= segment.from.at) continue
-    const { segment: paced, until } = hasHolds
-      ? skipWait(speedUpBursts(segment))
-      : { segment: withoutHeartbeats(segment), until: 0 }
-    const plateaus = targetPlaybackSpeeds(paced, to + PACING_HORIZON_MICROS, to, ordinals, until)
+    const plateaus = targetPlaybackSpeeds(segment, to + PACING_HORIZON_MICROS, to, ordinals)
     const curve = smoothPlaybackSpeeds(plateaus, anchor)
-    const unheld = pacingOf(curve)
-    const holds = hasHolds ? planHolds(paced.keyEvents, (at) => unheld.viewMs(at)) : []
+    const unheld = integrate(curve)
+    const holds = hasHolds ? planHolds(segment.keyEvents, (at) => unheld.viewMs(at)) : []
     const used = truncateSpeedCurve(curve, to)
     anchor = used.at(-1)?.s1 ?? null
     pieces.push(...insertHolds(used, holds))
@@ -93,7 +104,7 @@ function speedUpBursts(segment: PacingSegment): PacingSegment {
   const episodes = segment.episodes.map((episode) =>
     episode.burstGap === undefined || episode.burstGap === 0
       ? episode
-      : { ...episode, end: episode.start + episode.burstGap, budget: 350_000 },
+      : { ...episode, end: episode.start + BURST_MICROS, budget: 350_000 },
   )
   return { ...segment, episodes }
 }

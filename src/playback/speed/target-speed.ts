@@ -1,9 +1,10 @@
 import {
   type SlowMotionEpisode,
   type SlowMotionEpisodeKind,
-  type PacingSegment,
+  endOfEpisode,
   PACING_HORIZON_MICROS,
 } from '../../model/frames/episode.ts'
+import type { PacedSegment } from './floor.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 /** The reason for the current automatic playback speed. */
@@ -18,15 +19,13 @@ export interface SpeedPlateau {
 }
 
 const SECOND = 1_000_000
-/** The maximum length of an episode. One that is still open after this long is treated as ending then. */
-const MAX_EPISODE_MICROS = SECOND
 const SLOWEST = 1 / 2000
 const FASTEST = 1 / 2
 const IDLE_SPEED_WITH_LEADER = 1 / 10
 /** The speed while the cluster waits for a timeout. */
 export const MAX_AUTO_SPEED = 0.7
-/** The speed while a request of the user's is stuck. */
-export const WAITING_SPEED = 2
+/** The speed while an action of the user's has to wait. */
+const WAITING_SPEED = 2
 /** The playback microseconds in which a heartbeat crosses its link, and the speed from then until the next one. */
 const HEARTBEAT_FLIGHT = 0.5 * SECOND
 const SPEED_BETWEEN_HEARTBEATS = 0.3
@@ -35,7 +34,7 @@ const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {
   election: 5 * SECOND,
   write: 3.8 * SECOND,
   truncation: 3 * SECOND,
-  rejection: 1.8 * SECOND,
+  rejection: 1.5 * SECOND,
   'step-down': 1 * SECOND,
   replay: 1 * SECOND,
   fault: 0.4 * SECOND,
@@ -46,12 +45,6 @@ const FIRST_ELECTION = 7 * SECOND
 /** A failed election is usually a single round trip, where a successful one takes three. */
 const FAILED_ELECTION = 1.6 * SECOND
 const BACKGROUND_WRITE = 1.2 * SECOND
-/**
- * The maximum playback time of the first election or write after a user action, including slowdowns from unrelated
- * episodes.
- */
-const MAX_ELECTION_PLAYBACK = 7.6 * SECOND
-const MAX_WRITE_PLAYBACK = 4.3 * SECOND
 
 type NoteworthyEpisode = SlowMotionEpisode & { readonly kind: SlowMotionEpisodeKind }
 
@@ -61,8 +54,6 @@ interface BudgetedEpisode {
   readonly end: SimMicros
   readonly kind: SlowMotionEpisodeKind
   readonly speed: number
-  /** Playback microseconds that slower, unrelated episodes may add to this one. Infinity if there is no limit. */
-  readonly maxDelay: number
 }
 
 /**
@@ -73,14 +64,13 @@ export type EpisodeOrdinalsByTraceId = Map<number, number>
 
 /**
  * Computes the target playback speeds of a segment, without gaps, from its start to `until` (which may be Infinity).
- * Adds the episodes that start before `countUntil` to `ordinals`. The time before `waitsUntil` is skipped.
+ * Adds the episodes that start before `countUntil` to `ordinals`.
  */
 export function targetPlaybackSpeeds(
-  segment: PacingSegment,
+  segment: PacedSegment,
   until: SimMicros,
   countUntil: SimMicros,
   ordinals: EpisodeOrdinalsByTraceId,
-  waitsUntil: SimMicros = 0,
 ): readonly SpeedPlateau[] {
   const from = segment.from.at
   const episodes = assignBudgets(segment, countUntil, ordinals).filter(
@@ -91,9 +81,8 @@ export function targetPlaybackSpeeds(
   const mark = (at: SimMicros | null): void => {
     if (at !== null && at > from && at < until) edges.add(at)
   }
-  mark(waitsUntil)
   for (const { start, end } of episodes) [start, end].forEach(mark)
-  for (const interval of [...segment.leaderIntervals, ...heartbeats])
+  for (const interval of [...segment.leaderIntervals, ...segment.skips, ...heartbeats])
     [interval.from, interval.to].forEach(mark)
   const sorted = [...edges].sort((x, y) => x - y)
   const plateaus: SpeedPlateau[] = []
@@ -101,8 +90,6 @@ export function targetPlaybackSpeeds(
   let nextEpisode = 0
   let nextInterval = 0
   let nextHeartbeat = 0
-  // The playback microseconds that slower episodes have added to each one so far.
-  const delays = new Map<BudgetedEpisode, number>()
   for (const [i, at] of sorted.entries()) {
     active = active.filter(({ end }) => end > at)
     for (
@@ -120,43 +107,14 @@ export function targetPlaybackSpeeds(
       nextInterval++
     const hasLeader = (segment.leaderIntervals[nextInterval]?.from ?? Infinity) <= at
     while ((heartbeats[nextHeartbeat]?.to ?? Infinity) <= at) nextHeartbeat++
-    const idle =
-      at < waitsUntil
-        ? { speed: WAITING_SPEED, reason: 'waiting' as const }
-        : idleSpeed(hasLeader, at, heartbeats[nextHeartbeat])
-    const slowest = slowestOf(active, at, delays)
-    const pace = slowest ?? idle
-    const to = sorted[i + 1] ?? until
-    for (const one of active) {
-      delays.set(one, (delays.get(one) ?? 0) + (to - at) * (1 / pace.speed - 1 / one.speed))
-    }
-    appendPlateau(plateaus, { from: at, to, ...pace })
+    const idle = segment.skips.some((skip) => skip.from <= at && at < skip.to)
+      ? { speed: WAITING_SPEED, reason: 'waiting' as const }
+      : idleSpeed(hasLeader, at, heartbeats[nextHeartbeat])
+    const slowest = active.toSorted((a, b) => a.speed - b.speed)[0]
+    const pace = slowest === undefined ? idle : { speed: slowest.speed, reason: slowest.kind }
+    appendPlateau(plateaus, { from: at, to: sorted[i + 1] ?? until, ...pace })
   }
   return plateaus
-}
-
-/**
- * Returns the lowest speed among the active episodes, or null if there are none. An episode is sped up if it would
- * stretch another beyond its `maxDelay`, except that a write never speeds up an election.
- */
-function slowestOf(
-  active: readonly BudgetedEpisode[],
-  at: SimMicros,
-  delays: ReadonlyMap<BudgetedEpisode, number>,
-): { speed: number; reason: PacingReason } | null {
-  let least: { speed: number; reason: PacingReason } | null = null
-  for (const one of active) {
-    let { speed } = one
-    for (const other of active) {
-      if (other.maxDelay === Infinity || speed >= other.speed) continue
-      if (one.kind === 'election' && other.kind === 'write') continue
-      const overlap = Math.min(one.end, other.end) - at
-      const allowedDelay = Math.max(0, other.maxDelay - (delays.get(other) ?? 0))
-      speed = Math.max(speed, rounded(overlap / (overlap / other.speed + allowedDelay)))
-    }
-    if (least === null || speed < least.speed) least = { speed, reason: one.kind }
-  }
-  return least
 }
 
 /** @param heartbeat The first of `heartbeatSpeeds` that ends after `at`. */
@@ -176,7 +134,7 @@ function idleSpeed(
 function heartbeatSpeeds(episodes: readonly SlowMotionEpisode[]): readonly SpeedPlateau[] {
   const heartbeats = episodes.filter(({ kind }) => kind === 'heartbeat')
   return heartbeats.flatMap((heartbeat, i): readonly SpeedPlateau[] => {
-    const [from, to, next = Infinity] = [heartbeat.start, endOf(heartbeat), heartbeats[i + 1]?.start]
+    const [from, to, next = Infinity] = [heartbeat.start, endOfEpisode(heartbeat), heartbeats[i + 1]?.start]
     const flight = {
       from,
       to,
@@ -199,7 +157,7 @@ function appendPlateau(plateaus: SpeedPlateau[], next: SpeedPlateau): void {
 }
 
 function assignBudgets(
-  segment: PacingSegment,
+  segment: PacedSegment,
   countUntil: SimMicros,
   ordinals: EpisodeOrdinalsByTraceId,
 ): readonly BudgetedEpisode[] {
@@ -220,11 +178,10 @@ function assignBudgets(
       counts.set(episode.kind, ordinal)
       if (episode.start < countUntil) ordinals.set(episode.id, ordinal)
     }
-    const end = endOf(episode)
-    const speed = rounded(
-      Math.min(FASTEST, Math.max(SLOWEST, (end - episode.start) / playbackBudgetOf(episode, ordinal))),
-    )
-    out.push({ start: episode.start, end, kind: episode.kind, speed, maxDelay: maxDelayOf(episode, ordinal) })
+    const end = endOfEpisode(episode)
+    const budget = playbackBudgetOf(episode, ordinal) * (episode.share ?? 1)
+    const speed = rounded(Math.min(FASTEST, Math.max(SLOWEST, (end - episode.start) / budget)))
+    out.push({ start: episode.start, end, kind: episode.kind, speed })
   }
   return out
 }
@@ -242,24 +199,17 @@ function hasFixedBudget({ kind, isForeground, budget }: SlowMotionEpisode): bool
   return budget !== undefined || (kind === 'write' && !isForeground)
 }
 
-function maxDelayOf(episode: SlowMotionEpisode, ordinal: number): number {
-  const { kind, first, failed } = episode
-  if (ordinal > 1 || failed === true || hasFixedBudget(episode)) return Infinity
-  if (kind === 'write') return MAX_WRITE_PLAYBACK - BUDGETS.write
-  return kind === 'election' ? MAX_ELECTION_PLAYBACK - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
-}
-
 function playbackBudgetOf(episode: NoteworthyEpisode, ordinal: number): number {
   if (hasFixedBudget(episode)) return episode.budget ?? BACKGROUND_WRITE
   const fullBudget = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
   let part = fullBudget
   for (let i = 1; i < ordinal && part > fullBudget / 5; i++) part *= 0.6
-  return Math.min(Math.max(part, fullBudget / 5), episode.failed === true ? FAILED_ELECTION : Infinity)
-}
-
-function endOf(episode: SlowMotionEpisode): SimMicros {
-  const latest = episode.start + MAX_EPISODE_MICROS
-  return Math.max(episode.start + 1, Math.min(episode.end ?? latest, latest))
+  const dragsOn =
+    episode.kind === 'election' && endOfEpisode(episode) - episode.start === PACING_HORIZON_MICROS
+  return Math.min(
+    Math.max(part, fullBudget / 5),
+    episode.failed === true || dragsOn ? FAILED_ELECTION : Infinity,
+  )
 }
 
 /**
@@ -267,9 +217,9 @@ function endOf(episode: SlowMotionEpisode): SimMicros {
  * inside it.
  */
 function isInside(inner: SlowMotionEpisode, outer: SlowMotionEpisode): boolean {
-  if (inner === outer || inner.start < outer.start || inner.start >= endOf(outer)) return false
+  if (inner === outer || inner.start < outer.start || inner.start >= endOfEpisode(outer)) return false
   const moment = inner.kind === 'step-down' || inner.kind === 'fault'
-  if (!moment && endOf(inner) > endOf(outer)) return false
-  const same = inner.start === outer.start && endOf(inner) === endOf(outer)
+  if (!moment && endOfEpisode(inner) > endOfEpisode(outer)) return false
+  const same = inner.start === outer.start && endOfEpisode(inner) === endOfEpisode(outer)
   return !same || outer.id < inner.id
 }

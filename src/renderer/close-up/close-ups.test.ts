@@ -50,7 +50,7 @@ test.each<[CloseUp, RegExp, string]>([
   [
     'wal',
     /^wal:(replay|timer:state|db:label)$/,
-    'a restart replays 5 entries into memory | the db is this far | purge in 27 s',
+    'a restart replays 5 entries into memory | the db is this far | purge every 30 s',
   ],
   ['wal', /^wal:counter:rule$/, '…2-…7.snap'],
   ['revisions', /^(counter:\d|line:)/, '8 | compacted at 4'],

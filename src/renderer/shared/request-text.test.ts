@@ -22,7 +22,7 @@ const SENT = {
 test.each<[Partial<ClientRequestView>, string, string]>([
   [{ state: 'waiting' }, 'waiting 0.5 / 5 s', 'waiting'],
   [{ state: 'waiting', deadline: 1e10 }, 'waiting 0.5 s', 'waiting'],
-  [{ state: 'waiting', responseCount: 1 }, 'listening, 0.5 s', 'listening'],
+  [{ state: 'waiting', responseCount: 1 }, 'listening', 'listening'],
   [{ state: 'waiting', eventCount: 2 }, 'got 2 events', 'got 2 events'],
   [{}, 'ok · revision 7', 'ok'],
   [{ what: GET, value: 'red' }, 'n2: red', 'red'],
@@ -40,6 +40,26 @@ test.each<[Partial<ClientRequestView>, string, string]>([
   const t = createCatalogTranslator('picture', 'en')
   expect(formatRequestState(request, 1_500_000, t)).toBe(full)
   expect(formatRequestState(request, 1_500_000, t, 'brief')).toBe(brief)
+})
+
+test.each<[Partial<ClientRequestView>, string]>([
+  [{}, 'sending'],
+  [{ what: GET }, 'reading'],
+  [{ transit: 'logged' }, 'replicating'],
+  [{ transit: 'answered' }, 'replying'],
+  [{ transit: 'lost' }, 'waiting'],
+  [{ isForeground: false }, 'waiting'],
+])('until it is stuck, a request with %j names its phase, "%s", and has no clock', (changes, phase) => {
+  const request = {
+    ...SENT,
+    state: 'waiting',
+    isForeground: true,
+    responseCount: 0,
+    ...changes,
+  } as ClientRequestView
+  expect(formatRequestState(request, request.sentAt + 40_000, createCatalogTranslator('picture', 'en'))).toBe(
+    phase,
+  )
 })
 
 test.each<[Parameters<typeof listCommandForms>[0], string[]]>([

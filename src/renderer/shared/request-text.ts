@@ -9,6 +9,9 @@ import type { PictureTexts } from './input.ts'
 /** A request whose deadline is further away than this many seconds is a stream or a remote client's, and has none. */
 const MAX_DEADLINE_SECONDS = 3600
 
+/** A request counts its seconds only after this long. A healthy one is done sooner, in slow motion, in which a clock would crawl. */
+const STUCK_MICROS = 200_000
+
 /** The errors that a row names, by a part of etcd's message. */
 const KNOWN_ERRORS = [
   ['required revision has been compacted', 'errorCompacted'],
@@ -145,8 +148,16 @@ function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
+/** Returns how far a waiting request has got. That is known only for a foreground request. */
+function findPhase({ what, transit, isForeground, lostAt }: ClientRequestView) {
+  if (!isForeground || transit === 'lost' || lostAt !== undefined) return 'waiting'
+  if (transit === 'answered') return 'replying'
+  if (transit === 'logged') return 'replicating'
+  return what.verb === 'get' ? 'reading' : 'sending'
+}
+
 /**
- * Describes a request at simulated time `at`: `waiting 0.5 / 5 s`, `ok · revision 7`, `outcome unknown`. The brief form
+ * Describes a request at simulated time `at`: `replicating`, `waiting 0.5 / 5 s`, `ok · revision 7`, `outcome unknown`. The brief form
  * has no times or revisions.
  */
 export function formatRequestState(
@@ -162,10 +173,11 @@ export function formatRequestState(
   switch (state) {
     case 'waiting': {
       if (request.eventCount !== undefined) return t('watchEvents', { n: request.eventCount })
-      if (isBrief) return t(request.responseCount > 0 ? 'listening' : 'waiting')
-      const spent = formatSeconds(Math.max(0, at - request.sentAt))
+      if (request.responseCount > 0) return t('listening')
+      if (isBrief) return t('waiting')
+      if (at - request.sentAt < STUCK_MICROS) return t(findPhase(request))
+      const spent = formatSeconds(at - request.sentAt)
       const limit = Math.round((request.deadline - request.sentAt) / 1_000_000)
-      if (request.responseCount > 0) return t('listeningFor', { spent })
       return t('waitingFor', { spent, limit: limit > MAX_DEADLINE_SECONDS ? '' : String(limit) })
     }
     case 'ok':

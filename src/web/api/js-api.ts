@@ -92,7 +92,11 @@ export function installPublicApi(session: Session, target: object, drawn?: Etcds
 /** In an embed, Play and Pause mean what the control bar's button does. */
 function getTransport(session: Session): Pick<Session['embed'], 'play' | 'pause' | 'isPlaying'> {
   if (readCapabilities(session).hasControlBar) return session.embed
-  return { ...session, isPlaying: () => selectPlaybackMode(session.modes.getSnapshot()) === 'playing' }
+  return {
+    play: session.play,
+    pause: session.pauseForUser,
+    isPlaying: () => selectPlaybackMode(session.modes.getSnapshot()) === 'playing',
+  }
 }
 
 function reject(reason: string): Promise<never> {

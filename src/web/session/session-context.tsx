@@ -122,10 +122,12 @@ export function useRequestedView(): View {
 /** Returns whether the run plays, or will once a pending Play or Pause has had its turn. */
 export function useIsPlaying(): boolean {
   const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
-  const pending = usePendingCommands(
-    (all) => all.findLast(({ type }) => ['play', 'playFreely', 'pause'].includes(type))?.type,
+  const isPausedByUser = useUiModeSelector(({ context }) => context.isPausedByUser)
+  const pressed = usePendingCommands(
+    (all) => all.findLast(({ type }) => type === 'play' || type === 'pause')?.type,
   )
-  return pending === undefined ? isPlaying : pending !== 'pause'
+  const isActing = usePendingCommands((all) => all.some(({ type }) => type === 'playFreely'))
+  return pressed === undefined ? isPlaying || (isActing && !isPausedByUser) : pressed === 'play'
 }
 
 /** Returns what the page shows and what the reader may do. */

@@ -18,6 +18,9 @@ const is = (member: MemberView, role: MemberView['role'], term = member.term): b
   isUp(member) && member.role === role && member.term === term
 export const termAt = ({ runs, last }: MemberView, index: number): number | undefined =>
   index > last.index ? undefined : runs.findLast((run) => run.index <= index)?.term
+/** Returns the last index that a leader knows a follower to have. */
+const matchOf = (follower: MemberView, leader: MemberView): number =>
+  leader.progress?.find(({ peer }) => peer === follower.name)?.match ?? Infinity
 /** A member that has applied its own removal drops every proposal, and is about to exit. */
 const hasLeft = (member: MemberView): boolean =>
   isRemovedMember(member) && member.voterSets.every(({ names }) => !names.includes(member.name))
@@ -94,6 +97,11 @@ type Claim = readonly [RegExp, (reading: Reading) => boolean]
 
 /** The claims of rare states and of the close-ups. These cannot go stale unnoticed, because a state without a pattern fails. */
 const STATE_CLAIMS: readonly Claim[] = [
+  [
+    /^Last action: /,
+    // Only a crash names a state, and no later action can have ended that.
+    ({ caption, named: [a] }) => !caption.text.endsWith(' crashed') || !isUp(a),
+  ],
   [/^Your (?:earlier )?\w+ (?:has to wait|cannot)/, isReasonTrue],
   [
     /^[a-z]\d.* (?:is|are) (?:cut off from the leader|down|paused|not started yet)\.(?:$| \S+ leads a majority)/,
@@ -170,10 +178,13 @@ export const CLAIMS: readonly Claim[] = [
   ],
   [/commits entr(?:y|ies \d+ to) (\d+)/, ({ named: [a], numbers: [index] }) => a.commit >= index],
   [
-    /earlier entries\. Its log ends before entry (\d+)/,
-    ({ named: [a], numbers: [index], isHeld }) => isHeld || a.last.index < index,
+    /earlier entries\. Its log ended before entry (\d+)/,
+    ({ named: [a, b], numbers: [index], isHeld }) => isHeld || matchOf(a, b) < index,
   ],
-  [/has to catch up .* Its log is empty/, ({ named: [a], isHeld }) => isHeld || a.last.index === 0],
+  [
+    /catches up from the beginning\. Its log was empty/,
+    ({ named: [a, b], isHeld }) => isHeld || matchOf(a, b) === 0,
+  ],
   [/sends \S+ a snapshot/, ({ named: [a] }) => is(a, 'leader')],
   [/crashed\.|shuts down|exits(:| with)/, ({ named: [a] }) => !isUp(a)],
   [/^\S+ (?:restarts|starts|resumes)\.|truncates|installs the snapshot/, ({ named: [a] }) => isUp(a)],

@@ -64,12 +64,15 @@ const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
   'its links': ({ caption, links }) =>
     LINKS.every(([link, needs]) => !links.some((one) => link.test(one)) || needs.test(caption.text)),
   'a stuck request': (sample) =>
-    !hasStuckRequest(sample) || sample.caption.event !== null || sample.caption.text.startsWith('Your '),
+    // Playback may have no time for the reason, but a pause always shows it.
+    (!sample.isPaused && sample.caption.text.startsWith('Last action: ')) ||
+    !hasStuckRequest(sample) ||
+    sample.caption.event !== null ||
+    sample.caption.text.startsWith('Your '),
 }
 
-/** Returns what the caption disagrees with. Playback may leave a caption out, but a pause always shows one. */
+/** Returns what the caption disagrees with. */
 export function listContradictions(sample: PageSample): readonly string[] {
-  if (sample.caption.text === '' && !sample.isPaused) return []
   return Object.keys(CHECKS).filter((name) => !CHECKS[name]!(sample))
 }
 

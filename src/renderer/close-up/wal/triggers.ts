@@ -69,7 +69,6 @@ export function purgeTriggerMarks(box: Box, picture: WalPicture): readonly Mark[
   const closed = firing?.transition.phases.get('closeUp') ?? 1
   const isFiring = closed < 1 || ripple < 1
   const rotate = LID_ANGLE * easeCubicInOut(clamp(2 * ripple) * (1 - closed))
-  const seconds = Math.max(0, Math.ceil((purgeAt - context.at) / 1e6))
   return triggerMarks('wal:timer', box, picture, {
     icon: [
       shapeMark('wal:bin', BIN.body, ICON),
@@ -78,7 +77,7 @@ export function purgeTriggerMarks(box: Box, picture: WalPicture): readonly Mark[
     filled: isFiring ? 1 : 1 - (purgeAt - context.at) / PURGE_INTERVAL_MICROS,
     ripple,
     isTimer: true,
-    state: [isFiring ? t('purgeNow') : t('nextPurge', { seconds })],
+    state: [isFiring ? t('purgeNow') : t('purgeInterval', { seconds: PURGE_INTERVAL_MICROS / 1e6 })],
     rule: [t('purgeRule', { keep }), t('keepNewest', { keep })],
   })
 }

@@ -41,7 +41,7 @@ function ExerciseToolbar() {
       ))}
       <ToolbarButton
         className={controls.button}
-        onClick={() => (isPlaying ? session.pause() : session.play())}
+        onClick={() => (isPlaying ? session.pauseForUser() : session.play())}
       >
         {t(isPlaying ? 'stopTime' : 'letTimeRun')}
       </ToolbarButton>

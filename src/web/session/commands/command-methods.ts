@@ -74,9 +74,12 @@ export interface CommandMethods {
   /** Performs an action on a member's storage. */
   actOnStorage(action: StorageAction, member: Name): Promise<void>
   play(speed?: PlaybackSpeed): void
-  /** Plays, for an action that follows. A story that rests between two steps ends instead of going on. */
+  /** Plays for an action that follows, unless the user has paused. A story that rests between two steps ends instead of going on. */
   playFreely(): void
+  /** Pauses for the page's own purposes, until the next action. */
   pause(): void
+  /** Pauses at the user's request. Actions then leave the run paused. */
+  pauseForUser(): void
   toggle(): void
   /** Applies the speed that the user has chosen. */
   chooseSpeed(speed: PlaybackSpeed): void
@@ -172,6 +175,7 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
     },
     playFreely: () => post({ type: 'playFreely' }),
     pause: () => post({ type: 'pause' }),
+    pauseForUser: () => post({ type: 'pause', isByUser: true }),
     toggle: () => post({ type: 'toggle' }),
     chooseSpeed: (speed) => post({ type: 'chooseSpeed', speed }),
     step: (n, unit) => send({ type: 'step', n, unit }),

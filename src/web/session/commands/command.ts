@@ -63,7 +63,7 @@ interface CommandFields {
 
   play: object
   playFreely: object
-  pause: object
+  pause: { isByUser?: boolean }
   toggle: object
   chooseSpeed: { speed: PlaybackSpeed }
   scrubStart: object

@@ -24,10 +24,14 @@ export function createPlanHandlers(parts: SessionParts) {
   return {
     plan: async ({ goal }) => {
       const { lang, motion } = store.getState().view
+      const { canSeek } = readCapabilities(parts)
       // Going straight to the end would be a seek.
-      if (!readCapabilities(parts).canSeek || (goal.kind === 'storage' && motion === 'full'))
+      if (!canSeek || (goal.kind === 'storage' && motion === 'full'))
         await commands.perform({ type: 'playFreely' })
-      const skipsSteps = selectPlaybackMode(modes.getSnapshot()) !== 'playing'
+      const now = modes.getSnapshot()
+      // The steps wait for a user who has paused, unless that user is spared all motion.
+      const waitsForPlay = now.context.isPausedByUser && (motion === 'full' || !canSeek)
+      const skipsSteps = selectPlaybackMode(now) !== 'playing' && !waitsForPlay
       const response = run.reportIfError(
         await run.request({ kind: 'plan', at: frames.actionPos(), goal, skipsSteps }),
       )

@@ -14,7 +14,7 @@ export function createPlayheadHandlers({ store, frames, run, modes, player }: Se
     frames.seekPhase(to.at)
   }
   const scrub = (at: PlayheadTime): Promise<void> => seek(posAtEndOfInstant(Math.max(0, at)))
-  const pause = (): void => modes.send({ type: 'PAUSE' })
+  const pause = (isByUser = false): void => modes.send({ type: 'PAUSE', isByUser })
   const play = (): void => {
     modes.send({ type: 'PLAY' })
     player.send({ type: 'RESUME' })
@@ -23,13 +23,13 @@ export function createPlayheadHandlers({ store, frames, run, modes, player }: Se
     play,
     playFreely: () => {
       if (player.getSnapshot().hasTag('at-rest')) player.send({ type: 'CLOSE' })
-      play()
+      if (!modes.getSnapshot().context.isPausedByUser) play()
     },
-    pause,
-    toggle: () => (selectPlaybackMode(modes.getSnapshot()) === 'playing' ? pause() : play()),
+    pause: ({ isByUser }) => pause(isByUser),
+    toggle: () => (selectPlaybackMode(modes.getSnapshot()) === 'playing' ? pause(true) : play()),
     chooseSpeed: ({ speed }) => player.send({ type: 'SPEED', speed }),
     step: async ({ n, unit }) => {
-      pause()
+      pause(true)
       if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.currentPos(), n, unit })
     },
     seek: ({ to }) => seek(to),

@@ -4,7 +4,8 @@ import { assign, setup } from 'xstate'
 export type UiModeEvent =
   /** With `onlyFor`, a paused run plays only until those lines have ended. */
   | { readonly type: 'PLAY'; readonly onlyFor?: 'console' | 'script' }
-  | { readonly type: 'PAUSE' }
+  /** `isByUser` marks the user's own pause, which an action does not end. */
+  | { readonly type: 'PAUSE'; readonly isByUser?: boolean }
   /** The user starts or stops dragging the playhead. */
   | { readonly type: 'SCRUB_START' | 'SCRUB_END' }
   /** The tab was hidden or became visible again. */
@@ -25,6 +26,8 @@ interface UiModesMachineContext {
   readonly holds: number
   /** The `onlyFor` of the last `PLAY`. */
   readonly playsOnlyFor: 'console' | 'script' | null
+  /** Whether the user has paused since the last `PLAY`. */
+  readonly isPausedByUser: boolean
 }
 
 /** Type-only placeholder for XState. */
@@ -43,6 +46,11 @@ export const uiModesMachineSetup = setup({
     dropReader: assign({ holds: ({ context }) => context.holds - 1 }),
     recordPlay: assign({
       playsOnlyFor: ({ event }) => (event.type === 'PLAY' ? (event.onlyFor ?? null) : null),
+      isPausedByUser: false,
+    }),
+    recordPause: assign({
+      isPausedByUser: ({ context, event }) =>
+        context.isPausedByUser || (event.type === 'PAUSE' && event.isByUser === true),
     }),
   },
 })

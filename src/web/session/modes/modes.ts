@@ -30,6 +30,7 @@ const playbackHoldStateNode = uiModesMachineSetup.createStateConfig({
 })
 
 const PLAY = { target: 'playing', actions: 'recordPlay' } as const
+const PAUSE = { target: 'paused', actions: 'recordPause' } as const
 
 /** Playback pauses after this many milliseconds without user activity. */
 export const PAUSE_WHEN_IDLE_MS = 180_000
@@ -40,7 +41,7 @@ export const PAUSE_WHEN_IDLE_MS = 180_000
  */
 const playbackStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'paused',
-  on: { HALT: '.halted', PLAY: { actions: 'recordPlay' } },
+  on: { HALT: '.halted', PLAY: { actions: 'recordPlay' }, PAUSE: { actions: 'recordPause' } },
   states: {
     paused: {
       on: { PLAY, SCRUB_START: 'scrubbing' },
@@ -48,7 +49,7 @@ const playbackStateNode = uiModesMachineSetup.createStateConfig({
     playing: {
       after: { [PAUSE_WHEN_IDLE_MS]: 'idle' },
       on: {
-        PAUSE: 'paused',
+        PAUSE,
         SCRUB_START: 'scrubbingWhilePlaying',
         HIDE: 'hidden',
         ACTIVITY: { target: 'playing', reenter: true },
@@ -58,13 +59,13 @@ const playbackStateNode = uiModesMachineSetup.createStateConfig({
       on: { ACTIVITY: 'paused', PLAY, SCRUB_START: 'scrubbing' },
     },
     hidden: {
-      on: { SHOW: 'playing', PLAY, PAUSE: 'paused' },
+      on: { SHOW: 'playing', PLAY, PAUSE },
     },
     scrubbing: {
       on: { SCRUB_END: 'paused', PLAY: { ...PLAY, target: 'scrubbingWhilePlaying' } },
     },
     scrubbingWhilePlaying: {
-      on: { SCRUB_END: 'playing', PAUSE: 'scrubbing' },
+      on: { SCRUB_END: 'playing', PAUSE: { ...PAUSE, target: 'scrubbing' } },
     },
     halted: { on: { RESTART: 'paused' } },
   },
@@ -77,7 +78,7 @@ const playbackStateNode = uiModesMachineSetup.createStateConfig({
 export const uiModesMachine = uiModesMachineSetup.createMachine({
   id: 'modes',
   type: 'parallel',
-  context: { holds: 0, playsOnlyFor: null },
+  context: { holds: 0, playsOnlyFor: null, isPausedByUser: false },
   states: {
     playback: playbackStateNode,
     form: clientFormStateNode,

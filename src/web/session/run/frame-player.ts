@@ -1,3 +1,4 @@
+import { shallow } from 'zustand/shallow'
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { WorkerClient } from './worker-client.ts'
@@ -5,7 +6,7 @@ import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/mes
 import { isMidInstant, afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
 import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import type { AppState, PlaybackFrame } from '../store/app-state.ts'
+import type { AppState, PlaybackFrame, RunState } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
 import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
 import {
@@ -15,6 +16,8 @@ import {
   type PlayheadClock,
   type PlaybackPace,
 } from '../../../playback/playhead.ts'
+import { ActionList } from '../../../playback/speed/action-list.ts'
+import type { PacedSegment } from '../../../playback/speed/floor.ts'
 import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-frames.ts'
 import type { CommandQueue } from '../commands/command-queue.ts'
 import type { Capabilities } from '../capabilities.ts'
@@ -36,9 +39,6 @@ const TASK_TEMPOS: Partial<Record<PlaybackPace['reason'], number>> = {
   'event-hold': 4,
 }
 const DEFAULT_TASK_TEMPO = 2
-
-/** The factor on the idle pace while an action waits for its turn, until `leadMicros` before it goes on. */
-const WAIT = { tempo: 15, leadMicros: 300_000 }
 
 /** The limits within which the step player lets the playhead move. */
 export interface PlaybackDirection {
@@ -63,6 +63,8 @@ export class FramePlayer {
   private readonly advanceListeners = new Set<(ms: number) => void>()
   private memoryFullAt: SimMicros | null = null
   private kindOfPace: Capabilities['pace'] = 'live'
+  /** The user's actions as pacing takes them, and what that list was built from. */
+  private actions: { readonly list: ActionList; readonly sources: readonly unknown[] } | null = null
   /** Whether the playhead has played on through batched frames since its last jump, so that the picture may lag behind it. */
   private isBetweenBatches = false
 
@@ -106,6 +108,11 @@ export class FramePlayer {
 
   atViewMs(ms: number): PlayheadTime {
     return this.head.atViewMs(ms)
+  }
+
+  pacedSegments(): readonly PacedSegment[] {
+    this.updatePacing()
+    return this.head.pacedSegments()
   }
 
   /** Handles an animation frame, advancing the playhead by the elapsed real time if playing. */
@@ -233,7 +240,7 @@ export class FramePlayer {
     if (reset.epoch < this.store.getState().run.epoch && reset.reason !== 'load') return
     this.publishPosition()
     this.jumpHead(reset.pos)
-    this.head.updatePacing(reset.segments, this.holds())
+    this.head.updatePacing(reset.segments, this.holds(), this.listActions(reset.undoPoints, reset.recording))
     this.ahead.restart(reset.pos, false)
     this.memoryFullAt = null
     this.store.setState((state) => applyRunReset(state, reset))
@@ -269,23 +276,26 @@ export class FramePlayer {
 
   private updatePacing(): void {
     const { run, view } = this.store.getState()
-    this.head.updatePacing(run.segments, this.holds())
-    this.head.waitBoost = this.isWaitingForAction() ? WAIT.tempo : 1
+    this.head.updatePacing(run.segments, this.holds(), this.listActions(run.userActions, run.recording))
     // Inside a member, the holds are the motions to watch.
     if (this.kindOfPace === 'task' && view.stage.member === null)
       this.head.setTempo(TASK_TEMPOS[this.runningPace().reason] ?? DEFAULT_TASK_TEMPO)
   }
 
-  /** Returns whether free play shows only heartbeats until an unfinished action goes on. Its own steps would skip that, but a later action ends them. */
-  private isWaitingForAction(): boolean {
-    if (this.direction !== null || this.head.boost !== 1 || this.runningPace().reason !== 'idle') return false
-    const now = this.head.micros()
-    const { run } = this.store.getState()
-    const recorded = this.kindOfPace === 'recording' ? run.recording?.inputs : undefined
-    let next = recorded?.find(({ pos }) => pos.at > now)?.pos.at ?? Infinity
-    for (const { pos, tasks = [] } of run.userActions)
-      for (const task of tasks) if (pos.at <= now && task.pos.at > now) next = Math.min(next, task.pos.at)
-    return next < Infinity && next - now > WAIT.leadMicros
+  /** Returns the user's actions. The reader of a recording waits for its author's inputs in the same way. */
+  private listActions(userActions: RunState['userActions'], recording: RunState['recording']): ActionList {
+    const recorded =
+      this.kindOfPace === 'recording' && this.direction === null ? recording?.inputs : undefined
+    const sources = [userActions, recorded]
+    if (this.actions === null || !shallow(sources, this.actions.sources))
+      this.actions = {
+        list: new ActionList(
+          userActions,
+          recorded?.map(({ pos }) => pos.at),
+        ),
+        sources,
+      }
+    return this.actions.list
   }
 
   private holds(): HoldKinds {

@@ -55,7 +55,7 @@ export function CaptionBar() {
   const shorten = useNameShortener()
   const split = splitCaption(caption.parts)
   const { headline, detail } =
-    invitation === null || caption.subject !== 'hint' || caption.text === ''
+    invitation === null || caption.subject !== 'hint'
       ? split
       : { headline: p`${split.headline}${t('why.invite')}`, detail: p`${invitation}` }
   const keepsNames = measureLength(caption.text) <= MAX_LENGTH_WITH_FULL_NAMES
@@ -151,11 +151,19 @@ function useInvitation(): string | null {
   return isDue && hasActions ? t('gestures', { canSlash }) : null
 }
 
-/** The note beside the links: what an undo took back, or that the user has left a branch. */
+/** The note beside the links: what an undo took back, that an action waits for Play, or that the user has left a branch. */
 function NoteLine() {
   const t = useT()
   const session = useSession()
-  const [undone, hasLeftBranch] = useApp(({ run }) => [run.undone, run.hasLeftBranch] as const)
+  const [undone, hasLeftBranch, hasJustActed] = useApp(
+    ({ run, moment }) =>
+      [
+        run.undone,
+        run.hasLeftBranch,
+        moment !== null && run.userActions.at(-1)?.pos.at === moment.pos.at,
+      ] as const,
+  )
+  const isActionPaused = useUiModeSelector(({ context }) => context.isPausedByUser) && hasJustActed
   if (undone !== null)
     return (
       <p className={styles.note}>
@@ -163,6 +171,15 @@ function NoteLine() {
         <RichText parts={formatCompletedUserAction(undone, t.lang)} /> ·{' '}
         <button type="button" className={controls.link} onClick={() => void session.redo()}>
           {t('shell.redo')}
+        </button>
+      </p>
+    )
+  if (isActionPaused)
+    return (
+      <p className={styles.note}>
+        {t('timeline.stillPaused')} ·{' '}
+        <button type="button" className={controls.link} onClick={() => session.play()}>
+          {t('timeline.playOn')}
         </button>
       </p>
     )

@@ -1,14 +1,17 @@
 /** The one rule that chooses what the caption is about (docs/pacing.md). `frame-caption.ts` then fits it to the time that there is. */
 import type { Lang } from '../../../base/lang.ts'
-import { asCaptionData, type RichTextPart } from '../../../i18n/text-part.ts'
+import { formatCompletedUserAction } from '../../../i18n/captions.ts'
+import { asCaptionData, codeTextPart, type RichTextPart } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { getCaptionPriority } from '../../../model/events/event-display.ts'
 import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
 import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
-import type { World } from '../../../model/frames/world.ts'
+import type { ClientRequestView, World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { isStreamingRequest } from '../../../model/input/client-request.ts'
+import { formatCommand } from '../../../renderer/shared/request-text.ts'
+import type { Input } from '../../../model/input/input.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
 import { splitCaption } from './split-caption.ts'
 
@@ -16,7 +19,7 @@ import { splitCaption } from './split-caption.ts'
 const PRECEDENCE = [
   // The reader's action, its result, or a decision at which playback holds.
   'action',
-  // The reader's latest request, if it cannot finish.
+  // The request of the reader's newest action, if it cannot finish.
   'request',
   // Why an earlier request or every write is stuck, or a change of leader or members.
   'outage',
@@ -26,6 +29,8 @@ const PRECEDENCE = [
   'fault',
   // A description of the current view.
   'hint',
+  // The newest action, while none of the above would stay long enough to be read.
+  'reminder',
 ] as const
 export type CaptionSubject = (typeof PRECEDENCE)[number]
 
@@ -58,20 +63,38 @@ function isReadersConcern({ event, holdMs }: KeyEvent): boolean {
   )
 }
 
-/** Returns the most important thing to say about a world, regardless of how it came about. */
+/** Returns the caption that names the newest action, for the moments in which nothing else would stay long enough to be read. */
+export function describeLastAction(input: Input, lang: Lang): readonly RichTextPart[] {
+  // The undo line names the client too, which is the reader here.
+  const what =
+    input.kind === 'client'
+      ? [codeTextPart(formatCommand({ what: input.request }))]
+      : formatCompletedUserAction(input, lang)
+  return getLanguagePack(lang).states.lastAction(what)
+}
+
+/**
+ * Returns the most important thing to say about a world, regardless of how it came about.
+ * @param ownRequests The numbers of the requests that the newest action sends. By default, the latest request is its own.
+ */
 export function describeState(
   world: World,
   { stage, hidesHints = false }: CaptionView,
   lang: Lang,
+  ownRequests?: readonly number[],
 ): { readonly subject: CaptionSubject; readonly parts: readonly RichTextPart[] } {
   const { states } = getLanguagePack(lang)
   const sent = world.clients
     .filter(({ name }) => name === USER_CLIENT_NAME)
     .flatMap(({ requests }) => requests)
     .filter(({ what }) => !isStreamingRequest(what))
-  for (const [age, request] of sent.toSorted((a, b) => b.request - a.request).entries()) {
+    .toSorted((a, b) => a.request - b.request)
+  const isOwn = ({ request }: ClientRequestView): boolean => ownRequests?.includes(request) === true
+  // Of the action's own requests, the first has waited longest, so its reason changes least.
+  const ranked = [...sent.filter(isOwn), ...sent.filter((one) => !isOwn(one)).toReversed()]
+  for (const [age, request] of ranked.entries()) {
     const obstacle = findRequestObstacle(request, world)
-    const isEarlier = age > 0
+    const isEarlier = age > 0 && !isOwn(request)
     // A loss has a caption of its own, and leaves nothing to wait for.
     if (obstacle === null || hidesHints || request.lostAt !== undefined) continue
     const { verb } = request.what
@@ -79,7 +102,7 @@ export function describeState(
     const mustCommit = (verb === 'put' || verb === 'del') && request.outcome?.outcome !== 'committed'
     const action = verb === 'get' ? 'read' : mustCommit ? 'write' : 'request'
     const parts = states.request(asCaptionData({ ...obstacle, action, isEarlier } as const))
-    return { subject: isEarlier ? 'outage' : 'request', parts }
+    return { subject: isEarlier || ownRequests?.length === 0 ? 'outage' : 'request', parts }
   }
 
   const condition = findClusterCondition(world)

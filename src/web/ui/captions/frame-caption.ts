@@ -7,7 +7,8 @@ import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { groupByInstant } from '../../../playback/episodes/key-events.ts'
 import { afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
-import { comparePos, posAtEndOfInstant } from '../../../model/position.ts'
+import { comparePos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
+import type { RecordedInput } from '../../../model/recording/recording.ts'
 import type { World } from '../../../model/frames/world.ts'
 import {
   formatEventCaption,
@@ -17,8 +18,7 @@ import {
   formatEventSeries,
 } from '../../../i18n/captions.ts'
 import { partsToPlainText, type RichTextPart } from '../../../i18n/text-part.ts'
-import type { PlaybackPacing } from '../../../playback/speed/pacing.ts'
-import type { PlaybackSpeed } from '../../../playback/playhead.ts'
+import type { PlaybackSpeed, Playhead } from '../../../playback/playhead.ts'
 import type { DisplayedMoment, RunState } from '../../session/store/app-state.ts'
 import { frameIndexAt } from '../../../playback/loaded-frames.ts'
 import { splitCaption, toHeadline } from './split-caption.ts'
@@ -28,6 +28,7 @@ import { BURST_MICROS } from '../../../model/input/burst.ts'
 import {
   type CaptionSubject,
   type CaptionView,
+  describeLastAction,
   describeState,
   findEventSubject,
   outranks,
@@ -37,17 +38,17 @@ import type { View } from '../../../model/view.ts'
 /** Everything that the caption depends on. */
 export interface CaptionFrame extends CaptionView {
   readonly moment: Pick<DisplayedMoment, 'pos' | 'world' | 'events'>
-  readonly run: Pick<RunState, 'segments' | 'frames' | 'simulatedTo' | 'userActions'>
+  readonly run: Pick<RunState, 'frames' | 'simulatedTo' | 'recording' | 'userActions'>
   readonly at: PlayheadTime
   readonly isPaused: boolean
-  readonly pacing: Pick<PlaybackPacing, 'viewMs' | 'atViewMs'>
+  readonly pacing: Pick<Playhead, 'viewMs' | 'atViewMs' | 'pacedSegments'>
   readonly speed: PlaybackSpeed
   readonly tempo: number
 }
 
 export interface FrameCaption {
   readonly subject: CaptionSubject
-  /** The headline and, if there is time to read it, the second line. Empty if there is no time for either. */
+  /** The headline and, if there is time to read it, the second line. */
   readonly parts: readonly RichTextPart[]
   /** The same as plain text. */
   readonly text: string
@@ -60,6 +61,8 @@ interface Context extends CaptionFrame {
   readonly lang: Lang
   /** The simulated time of the next recorded action, or Infinity. */
   readonly actionAt: number
+  /** The numbers of the requests that the newest action sends. */
+  readonly ownRequests: readonly number[]
   /** The captions of the worlds that have been described in this view and language. */
   readonly states: WeakMap<World, FrameCaption>
 }
@@ -93,6 +96,8 @@ export const NO_CAPTION: FrameCaption = {
 const MAX_AGE_MS = 7000
 /** An expired caption stays if the next event's is due within this many real ms. */
 const MIN_IDLE_MS = 3000
+/** The real ms for which an action without a caption of its own is named. */
+const REMINDER_MS = 1800
 /** Of the events that are more real ms behind the playhead than this, only the last can affect its caption. */
 const WINDOW_MS = 30_000
 /** A write is committed and answered within this many simulated microseconds of the rotation or snapshot that it causes. */
@@ -109,13 +114,46 @@ let stateCache = { view: '', states: new WeakMap<World, FrameCaption>() }
  * leave out whatever would not stay long enough to be read.
  */
 export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
-  const { moment, run, at } = frame
-  const segment = run.segments.findLast(({ from }) => comparePos(from, moment.pos) < 0)
-  const instants = listInstants(segment?.keyEvents ?? [], frame)
-  const view = `${lang} ${frame.stage.kind} ${frame.stage.member} ${frame.hidesHints}`
+  const action = findNewestAction(frame)
+  const caption = findReadableCaption(frame, action?.pos.at ?? 0, lang)
+  if (caption !== NO_CAPTION) return caption
+  const parts =
+    action === null
+      ? toHeadline(describeState(frame.moment.world, frame, lang).parts)
+      : describeLastAction(action.input, lang)
+  return { ...NO_CAPTION, subject: 'reminder', parts, text: partsToPlainText(parts) }
+}
+
+/** Returns where the user last acted, with the action's first input, which may come later. In a story, returns the last input. */
+function findNewestAction({ run, moment }: CaptionFrame): RecordedInput | null {
+  const inputs = run.recording?.inputs ?? []
+  const action = run.userActions.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)
+  const task = action?.tasks?.find((one) => 'input' in one)
+  if (action !== undefined && task !== undefined) return { pos: action.pos, input: task.input }
+  const own = action && inputs[action.inputs]
+  return own !== undefined && comparePos(own.pos, moment.pos) < 0
+    ? own
+    : (inputs.findLast(({ pos }) => comparePos(pos, moment.pos) < 0) ?? null)
+}
+
+/** Returns what there is time to read about the run since `actedAt`, or `NO_CAPTION`. */
+function findReadableCaption(frame: CaptionFrame, actedAt: SimMicros, lang: Lang): FrameCaption {
+  const { moment, pacing, at } = frame
+  const segment = pacing.pacedSegments().findLast(({ from }) => comparePos(from, moment.pos) < 0)
+  // An action that has to wait for its turn has no segment of its own yet.
+  const isWaiting = segment !== undefined && segment.from.at < actedAt
+  const instants = listInstants(segment?.keyEvents.filter(({ event }) => event.at >= actedAt) ?? [], frame)
+  const ownRequests = isWaiting ? [] : (segment?.ownRequests ?? [])
+  const view = `${lang} ${frame.stage.kind} ${frame.stage.member} ${frame.hidesHints} ${ownRequests.join()}`
   if (stateCache.view !== view) stateCache = { view, states: new WeakMap() }
   // The run after the next action has no say, because a user who acts live could not have been foreseen.
-  const context = { ...frame, lang, actionAt: segment?.to?.at ?? Infinity, states: stateCache.states }
+  const context = {
+    ...frame,
+    lang,
+    ownRequests,
+    actionAt: segment?.to?.at ?? Infinity,
+    states: stateCache.states,
+  }
   const stepped = findSteppedCaption(instants.flat(), frame, lang)
   if (stepped !== null) {
     const state = describeWorld(moment.world, context)
@@ -136,9 +174,22 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const latest = candidates.findLast((one, i) => isPast(one) && isShown(one, i))
   const next = candidates.find((one, i) => !isPast(one) && isShown(one, i))
   const nextMs = next?.startMs ?? Infinity
-  if (latest === undefined) return fitState(realMs(frame, segment?.from.at ?? 0), nextMs, context)
+  if (latest === undefined) {
+    const actedMs = realMs(frame, Math.max(actedAt, segment?.from.at ?? 0))
+    // The state must not speak of older requests before the action has been named.
+    const isBuried =
+      actedAt > 0 && ownRequests.length === 0 && !frame.isPaused && hasOpenRequest(moment.world)
+    const fromMs = actedMs + (isBuried ? REMINDER_MS : 0)
+    return realMs(frame, at) < fromMs ? NO_CAPTION : fitState(fromMs, nextMs, context)
+  }
   const { caption, endMs } = fitEvent(latest, next, context)
   return realMs(frame, at) < endMs ? caption : fitState(endMs, nextMs, context)
+}
+
+function hasOpenRequest({ clients }: World): boolean {
+  return clients.some(({ requests }) =>
+    requests.some(({ state, isForeground }) => isForeground && state === 'waiting'),
+  )
 }
 
 /**
@@ -256,7 +307,7 @@ function fit(
 function describeWorld(world: World, context: Context): FrameCaption {
   const known = context.states.get(world)
   if (known !== undefined) return known
-  const { subject, parts } = describeState(world, context, context.lang)
+  const { subject, parts } = describeState(world, context, context.lang, context.ownRequests)
   const caption = { ...NO_CAPTION, subject, parts, text: partsToPlainText(parts) }
   context.states.set(world, caption)
   return caption

@@ -8,7 +8,6 @@ import { isStillTrue } from './still-true.ts'
 type Changes = Partial<MemberView>
 const DOWN = { status: 'down' } as const
 const BALLOTS = { pre: false, term: 4, quorum: 2, voters: [], outgoing: [], votes: [] }
-const REJECTED = { leader: 'n2', prev: { index: 15, term: 4 }, hint: { index: 14 }, ownTerm: 3 }
 
 // Each row has an event about n2, a state of n2 that it describes, and changes that each end it. The log ends at 19.
 test.each<[string, object, Changes, Changes[]]>([
@@ -25,12 +24,6 @@ test.each<[string, object, Changes, Changes[]]>([
   ['transfer', { stage: 'begun', to: 'n1' }, { role: 'leader', transferee: 'n1' }, [{ transferee: null }]],
   ['appended', { last: 19 }, { role: 'leader', commit: 18 }, [{ commit: 19 }, { term: 5 }, DOWN]],
   ['committed', {}, { role: 'leader' }, [{ role: 'follower' }, { term: 5 }]],
-  [
-    'append-rejected',
-    REJECTED,
-    { commit: 14 },
-    [{ commit: 15 }, { lead: 'n1' }, { runs: [{ index: 15, term: 4 }] }],
-  ],
   ['append-ignored', { lastIndex: 19 }, {}, [{ last: { index: 20, term: 4 } }]],
   ['snapshot-sent', { to: 'n2', index: 19 }, { role: 'leader', applied: 18 }, [{ applied: 19 }]],
   ['written', { last: 19, overwritten: 0 }, { durable: 18 }, [{ durable: 19 }, DOWN]],
@@ -43,6 +36,30 @@ test.each<[string, object, Changes, Changes[]]>([
     isStillTrue(event, createTestWorld([createTestMemberView('n2', { ...state, ...changes })]))
   expect(isTrue({})).toBe(true)
   expect(endings.filter(isTrue)).toEqual([])
+})
+
+test('the caption of a rejected append lasts until the leader knows that the follower has caught up', () => {
+  const event = {
+    kind: 'append-rejected',
+    member: 'n2',
+    leader: 'n1',
+    prev: { index: 15, term: 4 },
+  } as TraceEvent
+  const isTrue = (match: number, changes: Changes = {}) => {
+    const leader = createTestMemberView('n1', {
+      progress: [{ peer: 'n2', match }] as unknown as MemberView['progress'],
+    })
+    return isStillTrue(
+      event,
+      createTestWorld([leader, createTestMemberView('n2', { lead: 'n1', ...changes })]),
+    )
+  }
+  expect([isTrue(14), isTrue(15), isTrue(14, { lead: 'n3' }), isTrue(14, DOWN)]).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ])
 })
 
 test.each([

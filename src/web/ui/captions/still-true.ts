@@ -47,10 +47,11 @@ export function isStillTrue(event: TraceEvent, world: World): boolean {
         member.progress?.some(({ peer, state }) => peer === event.peer && state === event.state) === true
       )
     case 'append-rejected': {
-      const { index, term } = event.prev
-      if (!isUp || member.lead !== event.leader || member.commit >= index) return false
-      if (event.hint.index === 0 && event.ownTerm === 0) return member.last.index === 0
-      return member.last.index < index || member.runs.findLast((run) => run.index <= index)?.term !== term
+      // The catch-up lasts until the leader knows of its success.
+      const progress = find(event.leader)?.progress?.find(({ peer }) => peer === event.member)
+      return (
+        isUp && member.lead === event.leader && progress !== undefined && progress.match < event.prev.index
+      )
     }
     case 'append-ignored':
       return isUp && member.last.index === event.lastIndex

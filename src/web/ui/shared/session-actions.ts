@@ -5,7 +5,7 @@ import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { readCapabilities } from '../../session/capabilities.ts'
 
 /**
- * Starts an action and plays what it causes. With reduced motion, the user steps through it instead, except in an
+ * Starts an action and plays what it causes, unless the user has paused. With reduced motion, the user steps through it instead, except in an
  * embedded playground, which has no buttons for that, and on the tour, which waits for the outcome.
  */
 export function playAction(session: Session, start: () => Promise<unknown>): void {

@@ -1,9 +1,14 @@
-import { Pause, Play, StepBack, StepForward } from 'lucide-react'
+import { Hourglass, Pause, Play, StepBack, StepForward } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { isAwaitingQuizAnswer } from '../../session/story/story-state.ts'
 import { useT } from '../kit/use-t.ts'
-import { useIsPlaying, useSession, useStorySelector } from '../../session/session-context.tsx'
+import {
+  useIsPlaying,
+  useSession,
+  useStorySelector,
+  useUiModeSelector,
+} from '../../session/session-context.tsx'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import styles from './PlaybackControls.module.css'
 
@@ -14,18 +19,21 @@ export function PlaybackButtons({ stepUnit }: { readonly stepUnit?: PlaybackStep
   const t = useT()
   const session = useSession()
   const isPlaying = useIsPlaying()
+  const isHeld = useUiModeSelector((modes) => modes.hasTag('held'))
+  const Icon = !isPlaying ? Play : isHeld ? Hourglass : Pause
   // Disabled while a story asks a question, because moving the playhead would reveal the answer.
   const isQuestionOpen = useStorySelector(isAwaitingQuizAnswer)
   return (
     <div className={styles.transport}>
       {stepUnit !== undefined && <StepButton direction={-1} unit={stepUnit} />}
       <TransportButton
-        name={t(isPlaying ? 'timeline.pause' : 'timeline.play')}
+        name={t(!isPlaying ? 'timeline.play' : isHeld ? 'timeline.pauseWhileHeld' : 'timeline.pause')}
         plays
         disabled={isQuestionOpen}
-        onClick={() => (isPlaying ? session.pause() : session.play())}
+        onClick={() => (isPlaying ? session.pauseForUser() : session.play())}
       >
-        {isPlaying ? <Pause {...PLAYBACK_ICON_PROPS} /> : <Play {...PLAYBACK_ICON_PROPS} />}
+        <Icon {...PLAYBACK_ICON_PROPS} />
+        {isPlaying && isHeld && <span className={styles.held}>{t('timeline.waitsForYou')}</span>}
       </TransportButton>
       {stepUnit !== undefined && <StepButton direction={1} unit={stepUnit} />}
     </div>

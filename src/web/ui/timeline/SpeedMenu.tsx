@@ -10,7 +10,7 @@ import styles from './PlaybackControls.module.css'
 import type { JumpToEventKind } from '../../../model/protocol/messages.ts'
 import { PLAYBACK_ICON_PROPS, StepButton } from './PlaybackButtons.tsx'
 import { PLAYBACK_STEP_UNITS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import type { PlaybackSpeed } from '../../../playback/playhead.ts'
+import type { PlaybackPace, PlaybackSpeed } from '../../../playback/playhead.ts'
 import { LANDMARKS } from '../../session/commands/command.ts'
 
 /**
@@ -45,6 +45,7 @@ export function SpeedMenu(stepping: StepRowProps) {
       {(close) => (
         <>
           <SpeedRow />
+          <PaceLine />
           <StepRow {...stepping} />
           <RunUntilButtons onClose={close} />
           <JumpToEventRows onClose={close} />
@@ -63,6 +64,18 @@ const TEMPOS: readonly { readonly factor: number; readonly label: string }[] = [
   { factor: 2, label: '2' },
   { factor: 4, label: '4' },
 ]
+
+/** Any other reason for the pace is an episode, which slows time down. */
+const PACE_WORDS: Partial<
+  Record<PlaybackPace['reason'], 'paused' | 'waiting' | 'held' | 'skipped' | 'idle'>
+> = {
+  paused: 'paused',
+  'user-hold': 'waiting',
+  'event-hold': 'held',
+  waiting: 'skipped',
+  leaderless: 'skipped',
+  idle: 'idle',
+}
 
 /** Selects a fixed playback speed, or Auto and its tempo. */
 function SpeedRow() {
@@ -121,6 +134,17 @@ function SpeedRow() {
   function labelOf(i: number): string {
     return TEMPOS[i]?.label ?? '1'
   }
+}
+
+/** Says what the Auto speed is doing with time just now. */
+function PaceLine() {
+  const t = useT('timeline')
+  const { speed, reason } = useApp(({ playback }) => playback.pace)
+  return reason === 'fixed' ? null : (
+    <p className={styles.pace}>
+      {t(`pace ${PACE_WORDS[reason] ?? 'slowed'}`, { speed: formatPlaybackSpeed(speed) })}
+    </p>
+  )
 }
 
 function parseSpeed(value: string): PlaybackSpeed {

@@ -1,0 +1,65 @@
+import { mean, quantile, sum } from 'd3'
+import { expect, test } from 'vitest'
+
+import {
+  ACTIONS,
+  type ActionTiming,
+  type ImpatientRun,
+  playImpatiently,
+  timeOnFreshPage,
+} from '../support/impatient-play.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
+
+/** Checks that older actions do not bury the newest (docs/pacing.md). `TEST_SCALE=15` plays 300 sequences. */
+
+const MAX_DELAY_SECONDS = 2
+/** The tempo table's aim for a request that times out. */
+const TIMEOUT_SECONDS = 8
+
+test('after impatient play, the last action shows its outcome about as soon as on a fresh page', async () => {
+  const fresh = new Map<string, ActionTiming>()
+  for (const action of ACTIONS) fresh.set(action, await timeOnFreshPage(action))
+  const runs: (ImpatientRun & { readonly seed: number })[] = []
+  for (const seed of fuzzSeeds(20)) runs.push({ seed, ...(await playImpatiently(seed)) })
+
+  const isLate = ({ action, seconds, elections, hasTimedOut }: ImpatientRun): boolean => {
+    const usual = fresh.get(action)!
+    const electionSeconds = Math.max(0, elections - usual.elections) * fresh.get('crash the leader')!.seconds
+    return seconds > usual.seconds + electionSeconds + (hasTimedOut ? TIMEOUT_SECONDS : 0) + MAX_DELAY_SECONDS
+  }
+  const summarize = (some: readonly ImpatientRun[]): string =>
+    [
+      `${some.filter((run) => !isLate(run)).length} of ${some.length} in time`,
+      ...[0.5, 0.95, 1].map(
+        (p) => `p${100 * p} ${quantile(some, p, ({ seconds }) => seconds)?.toFixed(1)} s`,
+      ),
+      `caption ${toPercent(measureCaptionShare(some))}`,
+      `blank ${toPercent(mean(some, ({ blankShare }) => blankShare) ?? 0)}`,
+    ].join(', ')
+  const late = runs
+    .filter(isLate)
+    .map(
+      ({ seed, earlier, action, seconds }) =>
+        `seed ${seed}: ${[...earlier, action].join(', ')}: ${seconds} s`,
+    )
+  const rows = ACTIONS.map(
+    (action) =>
+      `${action} (${fresh.get(action)?.seconds} s): ${summarize(runs.filter((run) => run.action === action))}`,
+  )
+  console.log([...rows, `all: ${summarize(runs)}`, ...late].join('\n'))
+
+  expect(late.length).toBeLessThanOrEqual(0.05 * runs.length)
+  expect(measureCaptionShare(runs)).toBeGreaterThan(0.9)
+  expect(runs.filter(({ blankShare }) => blankShare > 0)).toEqual([])
+})
+
+/** Returns the share of all the waiting in which the caption is about the last action. */
+function measureCaptionShare(runs: readonly ImpatientRun[]): number {
+  return (
+    sum(runs, ({ seconds, captionShare }) => seconds * captionShare) / sum(runs, ({ seconds }) => seconds)
+  )
+}
+
+function toPercent(share: number): string {
+  return `${(100 * share).toFixed(1)}%`
+}
