@@ -1,6 +1,7 @@
 /** The action bar, the members' cards and the offers under a caption. */
 import { expect, test } from 'vitest'
 
+import type { Recording } from '../../src/model/recording/recording.ts'
 import { openPage, type Page } from '../support/page/open-page.ts'
 import {
   advanceTime,
@@ -120,8 +121,8 @@ test('speed, theme and help are two clicks away, and acting resumes playback unl
 test('actions leave the user’s pause alone, so two members can crash at one instant', async () => {
   const page = await openPage('')
   await clickButton(page, 'Pause')
-  for (const name of ['Crash n1', 'Crash n2', 'Write 10']) await clickButton(page, name)
-  const crashes = page.api.recording().inputs.filter(({ input }) => input.kind === 'crash')
+  for (const name of ['Crash n1', 'Crash n2', 'Add member']) await clickButton(page, name)
+  const crashes = (page.api.recording() as Recording).inputs.filter(({ input }) => input.kind === 'crash')
   expect(crashes.map(({ pos }) => pos.at)).toEqual([crashes[0]?.pos.at, crashes[0]?.pos.at])
   expect(readClusterStatus(page)).toBe('3 of 5 up, 3 needed')
   expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
