@@ -1,4 +1,4 @@
-/** Checks two rules in the ring and the Logs view: what is counted is shown, and hiding never lies. */
+/** Checks three rules in the ring and the Logs view: numbers are true, what is counted is shown, and hiding never lies. */
 import { expect, test } from 'vitest'
 
 import { createEmphasis } from '../../src/model/frames/emphasis.ts'
@@ -10,6 +10,7 @@ import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import type { Mark } from '../../src/renderer/graphics/mark.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
+import { drawAllLabels, listFalseLabels } from '../support/captions/stage-claims.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
@@ -24,13 +25,14 @@ const SIZES = [
 /** In pixels. */
 const MIN_CELL_SIDE = 10
 
-function findProblems(marks: readonly Mark[], { members, cluster }: World): readonly string[] {
+function findProblems(marks: readonly Mark[], world: World): readonly string[] {
+  const { members, cluster } = world
   const texts = marks.filter((mark) => mark.kind === 'text').filter(({ text }) => text !== '')
   const count = texts.find(
     ({ id, text }) =>
       /^index:|^entry:.*:index$/.test(id) || /^(\d+ .*behind|\d+ entries|entry \d+.*)$/.test(text),
   )
-  const problems: string[] = []
+  const problems = [...listFalseLabels(marks, world)]
   for (const member of members) {
     const own = marks.filter(({ item }) => item?.member === member.name)
     for (const { id, item, fill } of own) {
@@ -53,7 +55,7 @@ function findProblems(marks: readonly Mark[], { members, cluster }: World): read
   return problems
 }
 
-test('over random runs, every entry is labeled and filled truthfully, with any one layer hidden', () => {
+test('over random runs, entries, bands and the quorum are drawn truthfully, with any one layer hidden', () => {
   const problems = new Set<string>()
   let count = 0
   for (const seed of coveringSeeds(12)) {
@@ -78,20 +80,30 @@ test('over random runs, every entry is labeled and filled truthfully, with any o
   expect(count).toBeGreaterThan(STAGE_LAYERS.length)
 })
 
+test('after a restore, the committed log is that of the restored cluster', () => {
+  const { members, cluster } = getStoryStills('lesson-disaster-recovery')[8]!.world
+  expect(cluster.committed).toMatchObject({
+    last: Math.max(...members.map(({ commit }) => commit)),
+    lost: [],
+  })
+})
+
 const STORIES = [...readGuide('en').cards.values()]
   .filter(({ links }) => links === null)
   .map(({ name }) => name)
 
-test.each(STORIES)('at every step of %s, every entry is labeled and filled truthfully', (name) => {
+test.each(STORIES)('at every step of %s, entries, bands and the quorum are drawn truthfully', (name) => {
   const { steps } = playBuiltInStory(name)
-  const problems = getStoryStills(name).flatMap((still, i) =>
-    (still.inside === undefined ? SIZES : []).flatMap((size) => {
+  const problems = getStoryStills(name).flatMap((still, i) => [
+    ...(still.inside === undefined ? SIZES : []).flatMap((size) => {
       const marks = buildStillFrameDrawing(still, 'en', {
         size,
         emphasis: buildCaptionEmphasis(steps[i]!, []),
       })
       return findProblems(marks, still.world).map((problem) => `step ${i + 1} at ${size.width}: ${problem}`)
     }),
-  )
+    // The reader can switch to the ring at any step, or take over.
+    ...listFalseLabels(drawAllLabels(still.world), still.world).map((problem) => `step ${i + 1}: ${problem}`),
+  ])
   expect(problems).toEqual([])
 })

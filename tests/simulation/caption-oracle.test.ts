@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 
-import { listContradictions } from '../support/captions/oracle.ts'
+import { listContradictions, listFalseNumbers } from '../support/captions/oracle.ts'
 import { playRandomly, PRESETS, samplePage } from '../support/captions/random-play.tsx'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
@@ -13,12 +13,16 @@ afterAll(() => void vi.unstubAllGlobals())
 const REGRESSION_SEEDS = [196, 216]
 
 test.each([...fuzzSeeds(PRESETS.length), ...REGRESSION_SEEDS])(
-  'in free play with seed %i, no caption contradicts the page',
+  'in free play with seed %i, no caption or number contradicts the page',
   async (seed) => {
     const found = new Set<string>()
-    for await (const sample of playRandomly(seed))
+    for await (const sample of playRandomly(seed)) {
+      // A pause changes only the caption.
+      if (!sample.isPaused)
+        for (const problem of listFalseNumbers(sample)) found.add(`${problem} (${sample.pill})`)
       for (const other of listContradictions(sample))
         found.add(`“${sample.caption.text}” contradicts ${other} (${sample.view}; ${sample.pill})`)
+    }
     expect([...found]).toEqual([])
   },
 )

@@ -232,7 +232,7 @@ const FATAL_CAUSES = {
 export const processCaptions = {
   started: (e) =>
     e.restart
-      ? p`${b`${memberTextPart(e.member)} restarts.`} It replays its WAL, and recovers ${termPart(e.term)} and its log up to entry ${e.last.index} (${termPart(e.last.term)}).${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
+      ? p`${b`${memberTextPart(e.member)} restarts.`} ${e.last.index === 0 ? 'Its WAL has no entries yet.' : p`It replays its WAL, and recovers ${termPart(e.term)} and its log up to entry ${e.last.index} (${termPart(e.last.term)}).`}${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
       : p`${b`${memberTextPart(e.member)} starts.`} Every member begins as a follower.`,
   crashed: (e) => {
     const head = b`${memberTextPart(e.member)}, ${e.role === 'leader' ? 'the' : 'a'} ${e.role}, crashed.`

@@ -36,7 +36,7 @@ export const help = {
 
 export const legend = {
   title: 'Legend',
-  rows: 'Each disc is a member, and its rows are the last entries of its log. A row is hatched until it is on disk, outlined until it is committed, and then filled with the color of its term. etcd writes some entries for itself, for example when a member starts. Below the rows are its WAL files and its revision. A star marks your latest write.',
+  rows: 'Each disc is a member, and its rows are the last entries of its log. A row is hatched until it is on disk, hollow until its member knows that it is committed, and then filled with the color of its term. A restart can make it hollow again, because a new commit index gets no fsync of its own. etcd writes some entries for itself, for example when a member starts. Below the rows are its WAL files and its revision. A star marks your latest write.',
   ring: 'The ring is the election timer. Heartbeats refill it, and a follower starts an election when it runs out. A leader has a crown and a halo. A pre-candidate has a dashed outline in the color of its term, and a candidate a double one. A learner has a dashed rim.',
   failure:
     'The power button on a member’s rim crashes or restarts it. Red always means a failure: a member that is down, a cut in the network, a rejection or a lost quorum.',

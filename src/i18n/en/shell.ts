@@ -1,5 +1,5 @@
 import type { UserError } from '../../model/errors/user-error.ts'
-import { pluralize } from './phrases.ts'
+import { formatList, pluralize } from './phrases.ts'
 import type { SafetyRule } from '../../model/recording/config.ts'
 
 export const shell = {
@@ -240,8 +240,9 @@ export const status = {
   split: 'Split: ',
   leaderCutOff: 'Leader cut off: ',
   learnerCutOff: 'Learner cut off: ',
-  count: (p: { n: number; voters: number; isSplit: boolean; quorum: number | null }) =>
-    `${p.n} of ${p.voters} ${p.isSplit ? 'connected' : 'up'}${p.quorum === null ? '' : `, ${p.quorum} needed`}`,
+  /** With `hasNonVoters`, the stage has more members than are counted: a learner, or one that is joining or leaving. */
+  count: (p: { n: number; voters: number; hasNonVoters: boolean; isSplit: boolean; quorum: number | null }) =>
+    `${p.n} of ${p.voters} ${p.hasNonVoters ? `${pluralize(p.voters, 'voter', 'voters')} ` : ''}${p.isSplit ? 'connected' : 'up'}${p.quorum === null ? '' : `, ${p.quorum} needed`}`,
   outgoing: (p: { count: string }) => `old voters: ${p.count}`,
   countedBy: (p: { name: string }) => `by ${p.name}’s member list`,
 }
@@ -287,8 +288,10 @@ export const showMe = {
     `The entries that ${p.member} lacks are already on their way to it. Crash it, write a key, and ask again.`,
   'no-answer': (p: { member: string }) =>
     `No member would compare logs with ${p.member} in time. Repair the other faults, and ask again.`,
-  'member-limit': (p: { max: number }) =>
-    `The playground has room for ${p.max} members, so remove one before you add another.`,
+  'member-limit': (p: { max: number; joining: readonly string[] }) =>
+    p.joining.length === 0
+      ? `The playground has room for ${p.max} members, so remove one before you add another.`
+      : `${formatList(p.joining)} ${pluralize(p.joining.length, 'is', 'are')} still joining. That makes ${p.max} members, and the playground has no room for more.`,
   'vote-check-off': 'No vote can be rejected for a stale log, because that rule is turned off in this run.',
   'write-rejected': (p: { text: string }) => `etcd rejects your writes: “${p.text}”.`,
 }

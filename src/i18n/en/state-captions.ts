@@ -4,7 +4,8 @@ import { memberListParts, pluralize, termPart } from './phrases.ts'
 
 const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => {
   const yours = p`Your ${isEarlier ? 'earlier ' : ''}${action}`
-  const waits = b`${yours} has to wait.`
+  // It may yet be lost, so this promises nothing.
+  const waits = b`${yours} has no answer yet.`
   const stuck = b`${yours} cannot ${action === 'write' ? 'commit' : 'finish'}.`
   switch (kind) {
     case 'down':
@@ -16,6 +17,8 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => 
       return p`${b`${yours} cannot finish.`} ${name(member)} is cut off from the leader.`
     case 'no-leader':
       return p`${waits} ${name(member)} needs a leader first.`
+    case 'leader-changed':
+      return p`${waits} A leader took it, but ${name(member)} needs a new one to learn the outcome.`
     case 'slow-disk':
       return p`${waits} ${name(member)}’s disk is slow.`
     case 'overwritten':

@@ -111,12 +111,15 @@ export const storageTexts: StorageTexts = {
     caption: (e) => {
       const losesWrites = e.isTorn || e.lostEntries > 0 || e.lostSegment
       const head = b`${memberTextPart(e.member)} crashed: its memory is gone, ${losesWrites ? 'and so is its last write' : 'but its disk remains'}.`
+      if (e.last === 0) return p`${head} No entry had reached its WAL yet.`
       if (e.isTorn)
         return p`${head} The power failed during a write, so the WAL ends in a torn record after entry ${e.last}.`
       if (e.lostSegment)
         return p`${head} No fsync had covered the new segment, so the WAL ends at entry ${e.last}.`
       if (e.lostEntries > 0)
         return p`${head} It lost ${count(e.lostEntries, 'entry', 'entries')} that no fsync had covered, so the WAL ends at entry ${e.last}.`
+      if (e.consistentIndex === 0)
+        return p`${head} The db is still empty, but the WAL has everything up to entry ${e.last}.`
       return e.consistentIndex < e.last
         ? p`${head} The db has only reached entry ${e.consistentIndex}, but the WAL has everything up to ${e.last}.`
         : p`${head} The WAL has the log up to entry ${e.last}, and the db has the keys.`
@@ -127,6 +130,7 @@ export const storageTexts: StorageTexts = {
   },
   replayed: {
     caption: (e) => {
+      if (e.last === 0) return p`${b`${memberTextPart(e.member)} restarts.`} Its WAL has no entries yet.`
       const rest =
         e.next > e.last
           ? p`The db already includes entry ${e.last}, so nothing is applied again.`

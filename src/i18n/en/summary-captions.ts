@@ -89,6 +89,8 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
       return p`${memberListParts(c.cutOff)} ${pluralize(c.cutOff.length, 'is', 'are')} cut off. ${verdict}`
     case 'return':
       return p`${name(c.member)} is back. ${recovery}`
+    case 'forgotten-commit':
+      return c.state === 'led' ? p`${name(c.member)} restarts.` : p`${name(c.member)} is back. ${recovery}`
     case 'reconnect':
       return p`Messages get through again. ${recovery}`
     case 'campaign':
@@ -100,6 +102,8 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
   if (c.cause === 'second-leader') return p`${name(c.rival)} was not told, but it can commit nothing.`
+  if (c.cause === 'forgotten-commit')
+    return p`${c.from === c.to ? p`Entry ${c.to} is committed, but comes` : p`Entries ${c.from} to ${c.to} are committed, but come`} back hollow: the commit index was not fsynced.`
   if (c.cause === 'return' && c.replayedTo !== null && c.state !== 'leader-cut-off')
     return p`It replayed its WAL up to entry ${c.replayedTo}.`
   switch (c.state) {
@@ -119,9 +123,11 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
       if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
         return p`No heartbeat reaches ${name(c.starved)}.`
       if (c.tolerance === null) return p`${name(c.leader)} still has a majority.`
-      if (c.tolerance === 0) return p`One more crash could stop all writes.`
-      return c.tolerance === 1
-        ? p`One more crash is survivable.`
-        : p`${c.tolerance} more crashes are survivable.`
+      return p`${describeTolerance(c.tolerance.count)}${c.tolerance.isLimitedByCuts ? ', with these links cut' : ''}.`
   }
+}
+
+function describeTolerance(count: number): string {
+  if (count <= 0) return 'One more crash could stop all writes'
+  return count === 1 ? 'One more crash is survivable' : `${count} more crashes are survivable`
 }

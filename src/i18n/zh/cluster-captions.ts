@@ -218,7 +218,7 @@ const FATAL_CAUSES = {
 export const processCaptions = {
   started: (e) =>
     e.restart
-      ? p`${b`${memberTextPart(e.member)} 重启了。`}它重放 WAL，恢复了${termPart(e.term)}和日志，最后是条目 ${e.last.index}（${termPart(e.last.term)}）。${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
+      ? p`${b`${memberTextPart(e.member)} 重启了。`}${e.last.index === 0 ? '它的 WAL 里还没有条目。' : p`它重放 WAL，恢复了${termPart(e.term)}和日志，最后是条目 ${e.last.index}（${termPart(e.last.term)}）。`}${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
       : p`${b`${memberTextPart(e.member)} 启动了。`}每个成员一开始都是跟随者。`,
   crashed: (e) => {
     const head = b`${ROLE_NAMES[e.role]} ${memberTextPart(e.member)} 宕机。`

@@ -230,7 +230,7 @@ export const status: Catalog<'status'> = {
   leaderCutOff: '领导者被隔离：',
   learnerCutOff: '学习者被隔离：',
   count: (p) =>
-    `${p.n}/${p.voters} ${p.isSplit ? '互通' : '在线'}${p.quorum === null ? '' : `，至少要 ${p.quorum} 台`}`,
+    `${p.n}/${p.voters} ${p.hasNonVoters ? '投票成员' : ''}${p.isSplit ? '互通' : '在线'}${p.quorum === null ? '' : `，至少要 ${p.quorum} 台`}`,
   outgoing: (p) => `旧配置：${p.count}`,
   countedBy: (p) => `以 ${p.name} 的成员列表为准`,
 }
@@ -267,7 +267,10 @@ export const showMe: Catalog<'showMe'> = {
     `${p.leader === null ? `在线投票成员的日志都不比 ${p.member} 新` : `在线的成员中，只有领导者 ${p.leader} 的日志比 ${p.member} 新`}，所以没有成员会拒绝它。请先重启一个条目更多的成员。`,
   'catches-up': (p) => `${p.member} 缺少的条目已经在路上了。请先让它宕机，写入一个键，再试一次。`,
   'no-answer': (p) => `没有成员能及时与 ${p.member} 比较日志。请先修复其他故障，再试一次。`,
-  'member-limit': (p) => `这里最多容纳 ${p.max} 个成员，请先移除一个再添加。`,
+  'member-limit': (p) =>
+    p.joining.length === 0
+      ? `这里最多容纳 ${p.max} 个成员，请先移除一个再添加。`
+      : `${p.joining.join('、')} 还在加入，加入后就有 ${p.max} 个成员，已到这里的上限。`,
   'vote-check-off': '这次运行关闭了投票时的日志检查，日志落后也不会被拒绝。',
   'write-rejected': (p) => `etcd 拒绝了你的写入：“${p.text}”。`,
 }

@@ -11,7 +11,7 @@ const FAULTS = {
 
 const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => {
   const yours = p`你${isEarlier ? '之前' : ''}的${ACTIONS[action]}`
-  const waits = b`${yours}只能等待。`
+  const waits = b`${yours}还没有得到响应。`
   const stuck = b`${yours}无法${action === 'write' ? '提交' : '完成'}。`
   switch (kind) {
     case 'down':
@@ -23,6 +23,8 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => 
       return p`${b`${yours}无法完成。`}${name(member)} 与领导者断开了。`
     case 'no-leader':
       return p`${waits}${name(member)} 要先有领导者。`
+    case 'leader-changed':
+      return p`${waits}原领导者已收下它，但 ${name(member)} 要等新领导者才能知道结果。`
     case 'slow-disk':
       return p`${waits}${name(member)} 的磁盘很慢。`
     case 'overwritten':

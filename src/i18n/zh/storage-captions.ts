@@ -109,10 +109,12 @@ export const storageTexts: StorageTexts = {
     caption: (e) => {
       const losesWrites = e.isTorn || e.lostEntries > 0 || e.lostSegment
       const head = b`${memberTextPart(e.member)} 宕机：内存清空，${losesWrites ? '最后的写入也丢了' : '磁盘还在'}。`
+      if (e.last === 0) return p`${head}还没有条目写进它的 WAL。`
       if (e.isTorn) return p`${head}写一半就断电，WAL 在条目 ${e.last} 之后留下一条残缺的记录。`
       if (e.lostSegment) return p`${head}新的一段还没 fsync，WAL 只到条目 ${e.last}。`
       if (e.lostEntries > 0)
         return p`${head}还没 fsync 的 ${e.lostEntries} 个条目丢了，WAL 只到条目 ${e.last}。`
+      if (e.consistentIndex === 0) return p`${head}db 还是空的，但 WAL 一直保存到条目 ${e.last}。`
       return e.consistentIndex < e.last
         ? p`${head}db 只到条目 ${e.consistentIndex}，但 WAL 一直保存到条目 ${e.last}。`
         : p`${head}WAL 保存着到条目 ${e.last} 的日志，db 保存着键。`
@@ -123,6 +125,7 @@ export const storageTexts: StorageTexts = {
   },
   replayed: {
     caption: (e) => {
+      if (e.last === 0) return p`${b`${memberTextPart(e.member)} 重启了。`}它的 WAL 里还没有条目。`
       const rest =
         e.next > e.last
           ? p`db 已包含条目 ${e.last}，不需要重新应用。`

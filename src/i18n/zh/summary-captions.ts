@@ -76,6 +76,8 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
       return p`${memberListParts(c.cutOff)} 被隔离，${verdict}`
     case 'return':
       return p`${name(c.member)} 回来了，${recovery}`
+    case 'forgotten-commit':
+      return c.state === 'led' ? p`${name(c.member)} 重启了。` : p`${name(c.member)} 回来了，${recovery}`
     case 'reconnect':
       return p`消息又能送达了，${recovery}`
     case 'campaign':
@@ -87,6 +89,8 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
   if (c.cause === 'second-leader') return p`旧领导者 ${name(c.rival)} 还不知道，但它无法提交任何写入。`
+  if (c.cause === 'forgotten-commit')
+    return p`条目 ${c.from === c.to ? c.to : p`${c.from} 至 ${c.to}`} 已提交，却变回了空心，因为提交索引没有 fsync。`
   if (c.cause === 'return' && c.replayedTo !== null && c.state !== 'leader-cut-off')
     return p`它把 WAL 重放到了条目 ${c.replayedTo}。`
   switch (c.state) {
@@ -103,6 +107,6 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
       if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
         return p`${name(c.starved)} 收不到心跳了。`
       if (c.tolerance === null) return p`跟随 ${name(c.leader)} 的成员仍然过半。`
-      return c.tolerance === 0 ? p`再宕机一台，写入就可能全部停止。` : p`还能再宕机 ${c.tolerance} 台。`
+      return p`${c.tolerance.isLimitedByCuts ? '由于有链路断开，' : ''}${c.tolerance.count <= 0 ? '再宕机一台，写入就可能全部停止' : `还能再宕机 ${c.tolerance.count} 台`}。`
   }
 }

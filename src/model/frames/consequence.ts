@@ -2,7 +2,9 @@
 import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import { summarizeCluster } from './cluster-status.ts'
-import { isLeaderCutOff, isNetworkLinkUp, remainingFailureTolerance } from './reachability.ts'
+import { trueCommitIndex } from './entry-status.ts'
+import { isLeaderCutOff, isNetworkLinkUp } from './reachability.ts'
+import { findTolerance, type Tolerance } from './tolerance.ts'
 import type { World } from './world.ts'
 
 /** Whether writes can commit, and if not, why. */
@@ -23,8 +25,10 @@ type Cause =
       readonly isDecisive: boolean
     }
   | { readonly cause: 'pause' | 'campaign'; readonly member: Name }
-  /** `replayedTo` is the last index that a restart has read from the WAL. It is null after a pause. */
+  /** `replayedTo` is the last index that a restart has read from the WAL. It is null after a pause, or if there was none. */
   | { readonly cause: 'return'; readonly member: Name; readonly replayedTo: number | null }
+  /** A member has restarted with the committed entries `from` to `to`, but with a commit index before them. */
+  | { readonly cause: 'forgotten-commit'; readonly member: Name; readonly from: number; readonly to: number }
   | { readonly cause: 'cut'; readonly from: Name; readonly to: Name; readonly isBoth: boolean }
   /** `cutOff` are the running voters outside the majority. */
   | { readonly cause: 'partition'; readonly cutOff: readonly Name[] }
@@ -37,7 +41,7 @@ export type Consequence = Cause &
     /** A running voter that the leader's heartbeats no longer reach, if any. */
     readonly starved: Name | null
     /** The number of further crashes that the cluster survives, or null if that is not to be given away. */
-    readonly tolerance: number | null
+    readonly tolerance: Tolerance | null
   }
 
 const availabilities = new WeakMap<World, Availability>()
@@ -68,7 +72,7 @@ export function findConsequence(event: TraceEvent, world: World): Consequence | 
     ({ name, status, isVoter }) =>
       leader !== null && isVoter && status === 'running' && !isNetworkLinkUp(world.links, leader, name),
   )
-  const tolerance = Math.max(0, remainingFailureTolerance(world))
+  const tolerance = findTolerance(summarizeCluster(world), world)
   return { ...cause, ...availability, starved: starved?.name ?? null, tolerance }
 }
 
@@ -95,10 +99,17 @@ function findCause(event: TraceEvent, world: World): Cause | null {
       const [{ up, connected }] = summarizeCluster(world).sets
       return { cause: 'partition', cutOff: up.filter((name) => !connected.includes(name)) }
     }
-    case 'started':
-      return event.restart && event.repairs.length === 0 && state() !== 'led'
-        ? { cause: 'return', member: event.member, replayedTo: event.last.index }
-        : null
+    case 'started': {
+      const { member, restart, repairs, last } = event
+      const started = world.members.find(({ name }) => name === member)
+      if (!restart || repairs.length > 0 || started === undefined) return null
+      const committed = trueCommitIndex(started, world)
+      if (committed > started.commit)
+        return { cause: 'forgotten-commit', member, from: started.commit + 1, to: committed }
+      return state() === 'led'
+        ? null
+        : { cause: 'return', member, replayedTo: last.index === 0 ? null : last.index }
+    }
     case 'resumed':
       return state() === 'led' ? null : { cause: 'return', member: event.member, replayedTo: null }
     case 'link-restored':

@@ -17,3 +17,14 @@ test.each([
   const write = { to, state: 'waiting', what: { verb: 'put', key: 'a', value: '1' } } as ClientRequestView
   expect(findRequestObstacle(write, { ...healthy, links: { ...healthy.links, groups } })?.kind).toBe(kind)
 })
+
+test('a write that a leader has appended did not lack one', () => {
+  const write = {
+    to: 'n1',
+    state: 'waiting',
+    what: { verb: 'put' },
+    transit: 'appended',
+  } as ClientRequestView
+  const links = { ...healthy.links, groups: [['n1', 'n3'], ['n2']] }
+  expect(findRequestObstacle(write, { ...healthy, links })?.kind).toBe('leader-changed')
+})

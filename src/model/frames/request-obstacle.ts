@@ -34,12 +34,12 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   const isStalled = (one: MemberView): boolean =>
     isBlockedOnFsync(one) || (!isRead && one.disk.fsyncMicros > one.tickMicros)
   if (isStalled(member)) return { kind: 'slow-disk', member: to }
-  if (!isLed) return { kind: 'no-leader', member: to }
+  if (!isLed) return { kind: transit === 'appended' ? 'leader-changed' : 'no-leader', member: to }
   const stalled = world.members.filter((one) => one.status === 'running' && isStalled(one))
   if (stalled.includes(leader)) return { kind: 'slow-disk', member: leader.name }
   if (stalled[0] !== undefined && !reachesMajority(leader, world, stalled))
     return { kind: 'slow-disk', member: stalled[0].name }
-  if (member.lead !== leader.name) return { kind: 'no-leader', member: to }
+  if (member.lead !== leader.name && transit !== 'appended') return { kind: 'no-leader', member: to }
   return transit === 'lost' ? { kind: 'read-index-lost', member: to } : null
 }
 

@@ -1,7 +1,7 @@
 import { isLogBehind } from '../events/elections.ts'
 import type { Name } from '../name.ts'
 import { summarizeCluster } from './cluster-status.ts'
-import { isLeftBehind } from './reachability.ts'
+import { isLeftBehind } from './log-lag.ts'
 import type { MemberView, World } from './world.ts'
 
 /** An offer of *Ask for votes*: the member `name` comes back, campaigns, and is rejected for its stale log. */

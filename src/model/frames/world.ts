@@ -198,8 +198,11 @@ export interface ClientRequestView {
   readonly eventCount?: number
   /** The outcome of a write whose client stopped waiting, or for which the user still waits. Null while undecided. */
   readonly outcome: WriteOutcome | null
-  /** Set while the user waits, if the reply is on its way, or if the proposal or the latest ReadIndex request was lost. */
-  readonly transit?: 'answered' | 'lost'
+  /**
+   * Set while the user waits: a leader has appended the request to its log, the reply is on its way, or the proposal or the
+   * latest ReadIndex request was lost.
+   */
+  readonly transit?: 'appended' | 'answered' | 'lost'
   readonly verdict?: RequestVerdict
   /** When a write of the user's was reported as lost. */
   readonly lostAt?: SimMicros
@@ -227,6 +230,8 @@ export interface RequestObstacle {
     | 'leader-unreachable'
     /** The member reaches a majority, which has no leader yet, or none that the member knows of. */
     | 'no-leader'
+    /** A leader has appended the write, and no longer leads. The member learns the outcome from the next one. */
+    | 'leader-changed'
     | 'slow-disk'
     /** A later leader has committed without the write's entry. */
     | 'overwritten'

@@ -27,7 +27,9 @@ export type PlanGoal =
 
 /** Why a goal cannot be reached from the current state. */
 export type PlanObstacle =
-  | { readonly why: 'member-limit' | 'vote-check-off' }
+  | { readonly why: 'vote-check-off' }
+  /** `members` fill the playground. They include those that earlier actions have yet to add. */
+  | { readonly why: 'member-limit'; readonly members: readonly Name[] }
   /** No running voter has a newer log than `member`, except `leader` if that is set. */
   | { readonly why: 'nobody-ahead'; readonly member: Name; readonly leader: Name | null }
   /** `member` cannot campaign, its missing entries are on their way (`catches-up`), or other faults get in the way (`no-answer`). */

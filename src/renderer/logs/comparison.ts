@@ -1,4 +1,4 @@
-import { findCompactedNeed } from '../../model/frames/reachability.ts'
+import { findCompactedNeed } from '../../model/frames/log-lag.ts'
 import { easeCubicInOut } from 'd3'
 
 import { progressIn, type Interval } from '../graphics/animation.ts'

@@ -1,7 +1,7 @@
 /** Shows why a member gets a snapshot: the entry that it needs next lies in the leader's compacted block. */
 import { easeCubicInOut } from 'd3'
 
-import { findCompactedNeed } from '../../model/frames/reachability.ts'
+import { findCompactedNeed } from '../../model/frames/log-lag.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'

@@ -1,7 +1,7 @@
 /** The band across the bottom of a member's disc. It holds one thing, the first that applies. */
 import { easeBackOut, least } from 'd3'
 
-import { countEntriesBehind, findCompactedNeed, isLeftBehind } from '../../model/frames/reachability.ts'
+import { findCompactedNeed, findLogLag, isLeftBehind } from '../../model/frames/log-lag.ts'
 import { countPips } from '../../model/frames/voter-tallies.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
@@ -155,13 +155,17 @@ function describeCountdown(
 }
 
 function describeLag(member: MemberView, { style, world, t }: DrawContext): Label | null {
-  if (!style.bands.hasLag) return null
-  const [n, isStale] = [countEntriesBehind(member, world), isLeftBehind(member, world)]
-  if (!isStale && n < MIN_LAG) return null
+  const lag = style.bands.hasLag ? findLogLag(member, world) : null
+  if (lag === null) return null
+  const isStale = isLeftBehind(member, world)
+  if (!isStale && lag.committed < MIN_LAG) return null
+  const [full, brief] = lag.hasDiverged
+    ? [t('divergedAt', { index: lag.next }), t('diverged')]
+    : [t('behindBy', { n: lag.entries }), t('behindBrief', { n: lag.entries })]
   const texts =
     findCompactedNeed(member, world) === null
-      ? [t('behindBy', { n }), t('behindBrief', { n })]
-      : [t('needsSnapshot'), t('needsSnapshotBrief'), t('behindBrief', { n })]
+      ? [full, brief]
+      : [t('needsSnapshot'), t('needsSnapshotBrief'), brief]
   return { texts, icon: 'behind', ink: isStale ? 'bad' : 'i1' }
 }
 

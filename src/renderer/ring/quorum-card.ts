@@ -2,6 +2,9 @@
 import { easeCubicInOut, interpolateObject, max, sum } from 'd3'
 
 import { quorumSize } from '../../base/quorum.ts'
+import { summarizeCluster, type ClusterSummary } from '../../model/frames/cluster-status.ts'
+import { findTolerance } from '../../model/frames/tolerance.ts'
+import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
@@ -46,15 +49,28 @@ interface QuorumCard {
   /** It has a fraction while the line moves. */
   readonly quorum: number
   readonly quorumText: string
+  readonly verdict: Verdict
   readonly isHypothetical?: true
+}
+
+/** How many more voters may fail. It is never animated, so it is true in every frame. */
+interface Verdict {
+  /** Longest first. */
+  readonly texts: readonly string[]
+  /** Set once failures have used up the margin. */
+  readonly isCritical: boolean
+}
+
+function getSummary({ world, reuse }: DrawContext): ClusterSummary {
+  return reuse('cluster-summary', () => summarizeCluster(world))
 }
 
 /** Draws the quorum while it is featured, and for a moment when the voters change. Empty at any other time. */
 export function quorumMarks(context: DrawContext): readonly Mark[] {
-  const { world, motion, glide, has, hidesHints } = context
+  const { motion, glide, has, hidesHints } = context
   const { homes } = glide.to
   // A joint configuration has two quorums, which one row cannot show.
-  if (world.cluster.joint !== null) return []
+  if (getSummary(context).sets.length > 1) return []
   const column =
     homes.card &&
     placeInColumn(homes, homes.card, homes.card.width, Math.min(homes.card.height, 1.1 * homes.card.width))
@@ -151,6 +167,7 @@ function featuredMarks(area: Box, isInColumn: boolean, context: DrawContext): re
     })),
     quorum,
     quorumText: t('needed', { n: quorum }),
+    verdict: describeSpare(seats.filter(({ state }) => state === 'up').length - quorum, true, context),
     isHypothetical: true,
   }
   const box = interpolateObject(whole, half(-1))(share)
@@ -164,21 +181,31 @@ function featuredMarks(area: Box, isInColumn: boolean, context: DrawContext): re
 }
 
 /** Describes the voters at `progress`, from 0 to 1, of their latest change. */
-function describeQuorum({ t, world, motion, shorten }: DrawContext, progress: number): QuorumCard {
-  const change = motion.quorumChange
+function describeQuorum(context: DrawContext, progress: number): QuorumCard {
+  const { t, world, motion, shorten, reuse } = context
+  const [{ names, connected, quorum }] = getSummary(context).sets
+  // The member whose list counts may not have applied the change yet.
+  const change = motion.quorumChange?.to.voters === names.length ? motion.quorumChange : null
   const changed = easeCubicInOut(progressIn(SEAT_CHANGE, progress))
-  const seats = world.members.flatMap(({ name, status, unstarted, last, isVoter }): Seat | [] => {
+  const seats = world.members.flatMap(({ name, status, unstarted }): Seat | [] => {
+    const isVoter = names.includes(name)
     const presence = name === change?.subject ? (isVoter ? changed : 1 - changed) : Number(isVoter)
-    const state =
-      unstarted || (status === 'running' && last.index === 0) ? 'new' : status === 'running' ? 'up' : 'down'
+    // A seat that is leaving shows its member's process.
+    const isUp = isVoter ? connected.includes(name) : status === 'running'
+    const state = unstarted ? 'new' : isUp ? 'up' : 'down'
     const { starting = 1, stopping = 1 } = motion.of(name)
     const upShare = easeCubicInOut({ up: starting, down: 1 - stopping, new: 0 }[state])
     return presence > 0 ? { name: shorten(name), state, presence, upShare } : []
   })
-  if (change === null) {
-    const { voters, quorum } = world.cluster
-    return { titles: [t('voterCount', { n: voters })], seats, quorum, quorumText: t('needed', { n: quorum }) }
-  }
+  const verdict = reuse('quorum-verdict', () => describeTolerance(context))
+  if (change === null)
+    return {
+      titles: [t('voterCount', { n: names.length })],
+      seats,
+      quorum,
+      quorumText: t('needed', { n: quorum }),
+      verdict,
+    }
   const { from, to, subject: name } = change
   const added = change.isPromotion ? 'voterPromoted' : 'voterAdded'
   const voters = t('votersChange', { from: from.voters, to: to.voters })
@@ -187,6 +214,39 @@ function describeQuorum({ t, world, motion, shorten }: DrawContext, progress: nu
     seats,
     quorum: lerp(from.quorum, to.quorum, easeCubicInOut(progressIn(LINE_MOVE, progress))),
     quorumText: t('quorumChange', { from: from.quorum, to: to.quorum }),
+    verdict,
+  }
+}
+
+/** Says how many more voters may fail, and why, if something other than a crash or a pause makes them fewer. */
+function describeTolerance(context: DrawContext): Verdict {
+  const { t, world, shorten } = context
+  const summary = getSummary(context)
+  const [{ names, up, connected }] = summary.sets
+  const { count, isLimitedByCuts } = findTolerance(summary, world)
+  const unstarted = world.members.flatMap((one) =>
+    one.unstarted && names.includes(one.name) ? one.name : [],
+  )
+  const blame = (key: 'votersCutOff' | 'votersUnstarted', [name, ...others]: readonly Name[]) =>
+    name === undefined ? null : t(key, { name: shorten(name), n: 1 + others.length })
+  const why = isLimitedByCuts
+    ? t('linksCut')
+    : (blame(
+        'votersCutOff',
+        up.filter((name) => !connected.includes(name)),
+      ) ?? blame('votersUnstarted', unstarted))
+  const plain = describeSpare(count, connected.length + unstarted.length < names.length, context)
+  if (why === null || count < 0) return plain
+  const reasons = [...plain.texts, t('mayFail', { n: count })].map((verdict) =>
+    t('mayFailBecause', { verdict, why }),
+  )
+  return { ...plain, texts: [...reasons, ...plain.texts] }
+}
+
+function describeSpare(spare: number, hasFailure: boolean, { t }: DrawContext): Verdict {
+  return {
+    texts: [spare < 0 ? t('noMajority') : t(hasFailure ? 'moreMayFail' : 'mayFail', { n: spare })],
+    isCritical: spare < 0 || (spare === 0 && hasFailure),
   }
 }
 
@@ -203,9 +263,9 @@ function countSeatsBefore(seat: Seat, seats: readonly Seat[]): number {
 /** Draws a card around the origin. Its verdict is red once failures have used up the margin. */
 function cardMarks(
   id: string,
-  { titles, seats, quorum, quorumText, isHypothetical }: QuorumCard,
+  { titles, seats, quorum, quorumText, verdict: { texts, isCritical }, isHypothetical }: QuorumCard,
   { width, height }: Box,
-  { t, world, colorTerm, shorten, layout: { minFontSize } }: DrawContext,
+  { world, colorTerm, shorten, layout: { minFontSize } }: DrawContext,
 ): readonly Mark[] {
   const box = boxAround(ORIGIN, width, height)
   const size = Math.max(minFontSize, Math.min(height / 9, width / 17))
@@ -216,20 +276,8 @@ function cardMarks(
   )
   const left = { x: -quorumBarWidth(count, side) / 2 + side / 8, y: -0.65 * size }
   const line = quorumLineMark(`${id}:line`, quorum, left, side)
-  const up = seats.filter(({ state }) => state === 'up').length
-  const spare = up - Math.round(quorum)
-  const hasFailure = seats.some(({ state }) => state === 'down')
-  const isCritical = spare < 0 || (spare === 0 && hasFailure)
-  // The status pill counts a new member as soon as it runs, but it adds no margin until it has a log.
-  const isTemporary = isCritical && isHypothetical !== true && seats.some(({ state }) => state === 'new')
-  const verdict =
-    spare < 0
-      ? t('noMajority')
-      : isTemporary
-        ? t('noneMayFailYet')
-        : t(hasFailure ? 'moreMayFail' : 'mayFail', { n: spare })
-  const title =
-    titles.find((text) => estimateTextWidth(text, size, WEIGHT.bold) <= width - size) ?? titles.at(-1) ?? ''
+  const fit = (forms: readonly string[]): string =>
+    forms.find((text) => estimateTextWidth(text, size, WEIGHT.bold) <= width - size) ?? forms.at(-1) ?? ''
   const [top, bottom] = [left.y - 0.8 * side, left.y + 0.8 * side]
   const reach = (width - estimateTextWidth(quorumText, size, WEIGHT.medium) - size / 2) / 2
   const footerHeight = Math.min(1.6 * size, height / 2 - bottom - 1.35 * size - 2)
@@ -247,10 +295,10 @@ function cardMarks(
       width: STROKE.regular,
       dash: isHypothetical ? DASH.long : [],
       roles: ['card'],
-      item: { kind: 'annotation', text: `${titles.at(-1)}, ${quorumText}, ${verdict}`, box },
+      item: { kind: 'annotation', text: `${titles.at(-1)}, ${quorumText}, ${texts[0]}`, box },
     }),
     shapeMark(`${id}:footer`, boxPath(footer, RADIUS.large), { fill: isCritical ? 'bad-fill' : 'bg3' }),
-    textMark(`${id}:title`, title, { y: top - 0.4 * size, size, weight: WEIGHT.bold }),
+    textMark(`${id}:title`, fit(titles), { y: top - 0.4 * size, size, weight: WEIGHT.bold }),
     ...seats.flatMap((seat, i) => {
       const x = left.x + measureSeatOffset(seat, seats, quorum, side)
       const marks = seatMarks(`${id}:${i}`, seat.state, ORIGIN, side, term, {
@@ -270,7 +318,7 @@ function cardMarks(
       size: Math.max(minFontSize, 0.9 * size),
       weight: WEIGHT.medium,
     }),
-    textMark(`${id}:verdict`, verdict, {
+    textMark(`${id}:verdict`, fit(texts), {
       y: boxCenter(footer).y + BASELINE_EMS * size,
       size,
       weight: WEIGHT.bold,

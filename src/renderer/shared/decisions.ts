@@ -1,5 +1,5 @@
 /** Builds the callouts for the decisions that members make. Each shows the values that its event recorded. */
-import { findCompactedNeed } from '../../model/frames/reachability.ts'
+import { findCompactedNeed } from '../../model/frames/log-lag.ts'
 import { quorumSize } from '../../base/quorum.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../model/events/membership.ts'
 import { isLogBehind } from '../../model/events/elections.ts'

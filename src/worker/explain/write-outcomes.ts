@@ -52,7 +52,7 @@ export class WriteOutcomeIndex {
       case 'sent': {
         const { id, type, request } = event
         if (type === 'MsgProp' || type === 'MsgReadIndex') this.forwards.push({ id, request })
-        if (type === 'MsgReadIndex' && this.isDropped(request, id))
+        if (type === 'MsgReadIndex' && this.transitOf(request, id) === 'lost')
           this.losses.push({ id, request, isLost: false })
         return
       }
@@ -119,10 +119,12 @@ export class WriteOutcomeIndex {
     return this.writes.get(request)?.findLast(({ id }) => id < until) ?? null
   }
 
-  /** Returns whether a request was dropped on its way to the leader. */
-  isDropped(request: number, until: number): boolean {
-    if (this.entryOf(request, until) !== null) return false
+  /** Returns whether a leader has appended a request, or it was lost on its way there. Null if neither has happened. */
+  transitOf(request: number, until: number): 'appended' | 'lost' | null {
+    if (this.entryOf(request, until) !== null) return 'appended'
     return this.losses.findLast((one) => one.request === request && one.id < until)?.isLost === true
+      ? 'lost'
+      : null
   }
 
   /** Returns the trace ID of the first entry applied after time `at`, or Infinity if there is none. */
@@ -172,12 +174,16 @@ export class WriteOutcomeIndex {
   private commit({ id, leads, member, term, to, runs }: TraceEventOf<'committed'>): void {
     if (!leads) return
     const { last, runs: known, lost } = this.commits.at(-1) ?? NOTHING_COMMITTED
+    // A cluster that is restored from a backup, or has lost its disks, uses the same terms again for other entries.
+    const electedId = this.elected.findLast((win) => win.term === term)?.id ?? -1
+    const reusesTerm = (this.commits.at(-1)?.id ?? 0) < electedId && (known.at(-1)?.term ?? 0) >= term
     // With a disabled rule or a disk that lost acknowledged data, members may commit different entries at the same
     // index.
     const forgotten = runs.find(
       (run) =>
         run.index <= last &&
-        (findCommittedEntryRange({ last, runs: known }, run.index)?.term ?? 0) !== run.term,
+        ((reusesTerm && run.term === term) ||
+          (findCommittedEntryRange({ last, runs: known }, run.index)?.term ?? 0) !== run.term),
     )
     const kept = forgotten === undefined ? known : known.filter(({ index }) => index < forgotten.index)
     const from = forgotten === undefined ? last : forgotten.index - 1
@@ -201,7 +207,10 @@ export class WriteOutcomeIndex {
       lost:
         forgotten === undefined
           ? lost
-          : [...lost, ...markLostFrom(from + 1, last, known, { leader: member, term })],
+          : // A lost entry of the leader's own term could not be told from the one that takes its place.
+            [...lost, ...markLostFrom(from + 1, last, known, { leader: member, term })].filter(
+              (range) => range.term !== term,
+            ),
     })
   }
 }

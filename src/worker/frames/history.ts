@@ -142,12 +142,11 @@ export class RunHistory {
     const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes: this.outcomes })
     const ended = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
     if (ended === undefined) return null
-    const until = sim.trace.length
+    const transit = this.outcomes.transitOf(request, sim.trace.length)
     // A write that reached no log is lost only because its client has given up.
     const { lostAt: _, ...undecided } = ended
-    const sent = this.outcomes.entryOf(request, until) === null ? undecided : ended
-    const isDropped = this.outcomes.isDropped(request, until)
-    return findRequestObstacle({ ...sent, state: 'waiting', ...(isDropped && { transit: 'lost' }) }, world)
+    const sent = transit === 'appended' ? ended : undecided
+    return findRequestObstacle({ ...sent, state: 'waiting', ...(transit !== null && { transit }) }, world)
   }
 
   /** Adds a marker if the cluster has just lost or regained its quorum, as the status pill counts it. */

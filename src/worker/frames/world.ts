@@ -156,7 +156,7 @@ function withOutcomes(client: ClientView, sim: Simulation, { outcomes, verdicts 
     const isAnswered = [...sim.flights.values()].some(
       (flight) => flight.type === 'ClientReply' && flight.request === request,
     )
-    const transit = isAnswered ? 'answered' : outcomes.isDropped(request, until) ? 'lost' : null
+    const transit = isAnswered ? 'answered' : outcomes.transitOf(request, until)
     return { ...one, outcome: outcomes.outcomeOf(request, until), ...(transit !== null && { transit }) }
   })
   return requests.every((one, i) => one === client.requests[i]) ? client : { ...client, requests }

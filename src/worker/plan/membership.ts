@@ -32,7 +32,8 @@ export function planAddMember(
 ): PlanResult {
   awaitMemberChanges(from)
   const missing = joining.filter((name) => from.sim.findMember(name) === undefined)
-  if (from.members.length + missing.length >= MAX_PLAYGROUND_MEMBERS) return err({ why: 'member-limit' })
+  const members = [...new Set([...from.members.map(({ name }) => name), ...missing])]
+  if (members.length >= MAX_PLAYGROUND_MEMBERS) return err({ why: 'member-limit', members })
   if (restarts !== undefined && from.act({ kind: 'restart', member: restarts })) {
     from.wait(3 * from.heartbeatMicros)
     from.play([0, IDLE_MS])

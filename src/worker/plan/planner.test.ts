@@ -44,7 +44,10 @@ describe('adding and removing members', () => {
         expect(countRunning(player)).toBe(n)
       }
       expect(waits).toContain('wait-connections')
-      expect(planGoal(player.sim, ADD)).toEqual({ ok: false, error: { why: 'member-limit' } })
+      expect(planGoal(player.sim, ADD)).toEqual({
+        ok: false,
+        error: { why: 'member-limit', members: player.sim.members.map(({ name }) => name) },
+      })
     },
   )
 

@@ -67,7 +67,7 @@ function isReasonTrue(reading: Reading): boolean {
   if (/is (?:down|paused)/.test(text)) return isContact && text.includes(`is ${a.status}`)
   if (text.includes('reach a majority')) return isContact && !reachesMajority(a, reading)
   if (text.includes('cut off')) return isContact && leaders.some((leader) => !areLinked(a, leader, reading))
-  if (text.includes('needs a leader'))
+  if (/needs a (?:leader|new one)/.test(text))
     return isContact && (hasNoMajorityLeader(reading) || leaders.some(({ name }) => name !== a.lead))
   if (text.includes('losing messages')) return waiting.length > 0 && world.links.lossPermille > 0
   if (text.includes('disk is slow'))
@@ -94,7 +94,7 @@ type Claim = readonly [RegExp, (reading: Reading) => boolean]
 
 /** The claims of rare states and of the close-ups. These cannot go stale unnoticed, because a state without a pattern fails. */
 const STATE_CLAIMS: readonly Claim[] = [
-  [/^Your (?:earlier )?\w+ (?:has to wait|cannot)/, isReasonTrue],
+  [/^Your (?:earlier )?\w+ (?:has no answer yet|cannot)/, isReasonTrue],
   [
     /^[a-z]\d.* (?:is|are) (?:cut off from the leader|down|paused|not started yet)\.(?:$| \S+ leads a majority)/,
     isFaultTrue,

@@ -1,6 +1,7 @@
 /** Finds what a caption contradicts, from its English text alone. It imports nothing from the code that chose it. */
 import { isNetworkLinkUp } from '../../../src/model/frames/reachability.ts'
 import { checkClaim } from './claims.ts'
+import { drawAllLabels, listFalseLabels, readCard } from './stage-claims.ts'
 import { STORAGE_CLAIMS } from './storage-claims.ts'
 import { areVerdictsTrue } from './verdict-claims.ts'
 import type { PageSample } from './random-play.tsx'
@@ -47,16 +48,14 @@ const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
       return match === null || opened === undefined || holds(opened, Number(match[1]))
     }),
   'the count in the pill': ({ caption, pill }) => {
-    const [counted = 0, voters, quorum = 0] = /(\d+) of (\d+) \w+, (\d+) needed/
-      .exec(pill)!
-      .slice(1)
-      .map(Number)
+    const [counted = 0, voters, quorum = 0] = readPill(pill)
     const spare = /(One|\d+) more crash(?: is|es are) survivable/.exec(caption.text)?.[1]
     const size = /^No majority: .* (\d+) voters.* quorum is (\d+)/.exec(caption.text)
     if (size !== null) return Number(size[1]) === voters && Number(size[2]) === quorum
     // With a link cut, another member may reach more voters than the leader does.
     return spare === undefined || pill.startsWith('Split') || counted - quorum >= (Number(spare) || 1)
   },
+  'the first index, 1': ({ caption }) => !/\bentry 0\b/.test(caption.text),
   'the pill': ({ caption, pill }) =>
     PILLS.every(([says, needs]) => !says.test(caption.text) || needs.test(pill)),
   'the view': ({ caption, view }) =>
@@ -71,6 +70,28 @@ const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
 export function listContradictions(sample: PageSample): readonly string[] {
   if (sample.caption.text === '' && !sample.isPaused) return []
   return Object.keys(CHECKS).filter((name) => !CHECKS[name]!(sample))
+}
+
+/** Returns the voters that the pill counts, all voters, and the quorum. */
+function readPill(pill: string): readonly number[] {
+  return /(\d+) of (\d+) [a-z ]+, (\d+) needed/.exec(pill)!.slice(1).map(Number)
+}
+
+/** Returns the numbers on the stage that contradict the run or the pill. */
+export function listFalseNumbers({ world, events, at, pill }: PageSample): readonly string[] {
+  const marks = drawAllLabels(world, { events, at })
+  const [, voters = 0, quorum] = readPill(pill)
+  const card = marks.find(({ id }) => id === 'seats')?.item?.text
+  const drawn = marks.filter(({ id }) => /^member:[^:]+$/.test(id)).length
+  const agrees =
+    card === undefined ||
+    (readCard(card).join() === `${voters},${quorum}` &&
+      card.includes('no majority') === pill.startsWith('No quorum'))
+  return [
+    ...listFalseLabels(marks, world),
+    ...(agrees ? [] : [`the card says “${card}”`]),
+    ...(drawn > voters && !pill.includes('voter') ? [`${drawn} members are drawn`] : []),
+  ]
 }
 
 /** Returns whether the reader has waited a second for a request that needs a majority, at a member that no message reaches. */

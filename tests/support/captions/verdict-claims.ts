@@ -94,6 +94,8 @@ const VERDICT_CLAIMS: readonly (readonly [RegExp, ...Predicate[]])[] = [
   [/survived the outage/, isNamed, hasSurvived],
   [/(?:(\d+) (?:others?|writes|of your writes) )?survived/, hasSurvived],
   [/never reached the leader/, isWaiting, isInNoLog],
+  [/^Your (?:earlier )?write .* needs a leader first/, isWaiting, isInNoLog],
+  [/A leader took it/, isWaiting, (...args) => !isInNoLog(...args)],
   [/has committed without it/, isWaiting, isSuperseded],
   [/(?<!log )(?:was|is) stale/, isStaleRead],
 ]

@@ -1,11 +1,12 @@
 import { Check, TriangleAlert } from 'lucide-react'
 
-import { remainingFailureTolerance, isLeaderCutOff } from '../../../model/frames/reachability.ts'
+import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
+import { isLeaderCutOff } from '../../../model/frames/reachability.ts'
+import { findTolerance } from '../../../model/frames/tolerance.ts'
 import type { World } from '../../../model/frames/world.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { formatDisabledRules } from '../../../i18n/captions.ts'
 import type { Translator } from '../../../i18n/translator.ts'
-import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { useShortNames, useApp } from '../../session/session-context.tsx'
 import { termLineCssColor } from '../../ui/shared/term-colors.ts'
@@ -16,14 +17,9 @@ import styles from './ClusterSummary.module.css'
 export function ClusterSummary() {
   const t = useShortNames(useT())
   const cluster = useApp((state) => state.moment?.world.cluster ?? null)
-  const tolerance = useApp(({ moment }) => (moment === null ? 0 : remainingFailureTolerance(moment.world)))
+  const [voters, quorum, tolerance] = useApp(({ moment }) => countVoters(moment?.world))
   const [leaderTerm, alone] = useApp(({ moment }) => leadership(moment?.world))
   const violations = useApp((state) => state.moment?.world.violations.length ?? 0)
-  // Without a leader, what counts is the list of the members that could elect one.
-  const [ownVoters, ownQuorum] = useApp(({ moment }) => {
-    const status = moment === null ? null : findClusterCondition(moment.world)
-    return status?.state === 'outdated-list' ? [status.voters, status.quorum] : [null, null]
-  })
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const off = config === null ? [] : getDisabledSafetyRules(config)
   if (cluster === null) return <div className={styles.summary} />
@@ -43,9 +39,9 @@ export function ClusterSummary() {
       <li>
         {cluster.joint !== null
           ? t('shell.joint', { now: cluster.joint.incoming.length, old: cluster.joint.outgoing.length })
-          : t(tolerance < 0 || ownVoters !== null ? 'shell.votersNoQuorum' : 'shell.votersCanLose', {
-              voters: ownVoters ?? cluster.voters,
-              quorum: ownQuorum ?? cluster.quorum,
+          : t(tolerance < 0 ? 'shell.votersNoQuorum' : 'shell.votersCanLose', {
+              voters,
+              quorum,
               n: tolerance,
             })}
       </li>
@@ -75,6 +71,14 @@ export function ClusterSummary() {
       <li>{t('shell.revision', { n: cluster.revision })}</li>
     </ul>
   )
+}
+
+/** Returns the number of voters and the quorum, as the status pill counts them, and how many more may fail. */
+function countVoters(world: World | undefined): readonly [number, number, number] {
+  if (world === undefined) return [0, 0, 0]
+  const summary = summarizeCluster(world)
+  const [{ names, quorum }] = summary.sets
+  return [names.length, quorum, findTolerance(summary, world).count]
 }
 
 /** Formats the leader label, adding the leader's term if another member has reached a higher one. */

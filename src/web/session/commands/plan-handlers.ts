@@ -1,4 +1,5 @@
 import type { PlanGoal, PlanObstacle } from '../../../model/steps/plan.ts'
+import type { Name } from '../../../model/name.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../../model/recording/default-members.ts'
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
@@ -15,7 +16,8 @@ export function createPlanHandlers(parts: SessionParts) {
   const { store, frames, run, modes, notices, player, commands } = parts
   const reportObstacle = (goal: PlanGoal, obstacle: PlanObstacle): void => {
     const t = createCatalogTranslator('showMe', store.getState().view.lang)
-    notices.show('info', describeObstacle(t, obstacle), {
+    const present = store.getState().moment?.world.members.map(({ name }) => name) ?? []
+    notices.show('info', describeObstacle(t, obstacle, present), {
       ...(goal.kind === 'storage' && !store.getState().run.isLive && { offersReset: true }),
       ...(goal.kind === 'ask-for-votes' && { isCaption: true }),
     })
@@ -45,10 +47,17 @@ export function createPlanHandlers(parts: SessionParts) {
   } satisfies Partial<CommandHandlers>
 }
 
-function describeObstacle(t: CatalogTranslator<'showMe'>, obstacle: PlanObstacle): string {
+function describeObstacle(
+  t: CatalogTranslator<'showMe'>,
+  obstacle: PlanObstacle,
+  present: readonly Name[],
+): string {
   switch (obstacle.why) {
     case 'member-limit':
-      return t('member-limit', { max: MAX_PLAYGROUND_MEMBERS })
+      return t('member-limit', {
+        max: MAX_PLAYGROUND_MEMBERS,
+        joining: obstacle.members.filter((name) => !present.includes(name)),
+      })
     case 'write-rejected':
       return t('write-rejected', obstacle)
     case 'nobody-ahead':

@@ -17,7 +17,7 @@ import type { TraceEvent } from '../../../model/events/trace.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import type { Session } from '../../session/session.ts'
 import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
-import { countEntriesBehind, findCompactedNeed, isLeftBehind } from '../../../model/frames/reachability.ts'
+import { findCompactedNeed, findLogLag, isLeftBehind } from '../../../model/frames/log-lag.ts'
 import { MAX_COMPACTING_WRITES } from '../../../model/steps/plan.ts'
 import { isRemovedMember, termAtIndex, type MemberView } from '../../../model/frames/world.ts'
 import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
@@ -259,7 +259,7 @@ function selectMissedEntry({
   if (member === undefined) return none
   const isCompacted = findCompactedNeed(member, world) !== null
   if (!isCompacted && world.cluster.maxLogEntries >= MAX_COMPACTING_WRITES) return none
-  return [member.name, member.last.index + 1, countEntriesBehind(member, world) > 1, isCompacted]
+  return [member.name, member.last.index + 1, findLogLag(member, world)?.committed !== 1, isCompacted]
 }
 
 function isWriteSuccess(event: TraceEvent | null): boolean {

@@ -1,13 +1,4 @@
-import {
-  use,
-  useEffect,
-  useEffectEvent,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from 'react'
+import { use, useEffectEvent, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 
 import { isSpotlight } from '../../../renderer/shared/emphasis.ts'
 import { useT } from '../kit/use-t.ts'
@@ -15,7 +6,6 @@ import {
   useApp,
   useSession,
   useCoarseWorld,
-  useStepSelector,
   useStorySelector,
   useCapabilities,
 } from '../../session/session-context.tsx'
@@ -44,6 +34,7 @@ import { layoutSeating, seatMembers } from '../../../renderer/shared/seating.ts'
 import type { SelectableStageItem } from '../../../model/frames/emphasis.ts'
 import { hitTestStage } from '../../../renderer/shared/selection.ts'
 import { selectHasStar } from './stage-moment.ts'
+import { useJoiningMember } from './use-joining-member.ts'
 import { StageDrawer } from './stage-drawer.ts'
 import { StagePicture } from './painter/StagePicture.tsx'
 import { usePlayback } from '../shared/frame-loop.ts'
@@ -331,28 +322,6 @@ function useStageOptions(
 
 function listsRequests(story: PlayedStory): boolean {
   return allStoryCaptions(story).some(({ layers }) => layers?.includes('client') ?? true)
-}
-
-/** Longer than the ghost's entrance takes at the slowest tempo. */
-const JOINING_MEMORY_MS = 2000
-
-/** Returns the member that an action is waiting to add. It is remembered for a moment afterward, so that its ghost appears only once. */
-function useJoiningMember(): StageOptions['joining'] {
-  const waiting = useStepSelector(({ context: { sequence, index } }) => {
-    const caption = sequence?.kind === 'action' ? sequence.planned[index]?.caption : null
-    return caption != null && 'joining' in caption ? caption.joining : undefined
-  })
-  const [name, setName] = useState(waiting)
-  if (waiting !== undefined && waiting !== name) setName(waiting)
-  useEffect(() => {
-    if (waiting !== undefined || name === undefined) return
-    const timer = setTimeout(() => setName(undefined), JOINING_MEMORY_MS)
-    return () => clearTimeout(timer)
-  }, [waiting, name])
-  return useMemo(
-    () => (name === undefined ? undefined : { name, isWaiting: name === waiting }),
-    [name, waiting],
-  )
 }
 
 /** Maps an entry or file selected in a panel to its member, so that the stage can highlight it. */

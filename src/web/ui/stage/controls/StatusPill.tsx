@@ -1,9 +1,11 @@
 import { summarizeCluster } from '../../../../model/frames/cluster-status.ts'
+import { seatMembers } from '../../../../renderer/shared/seating.ts'
 import { useShortNames, useCoarseWorld, useCapabilities } from '../../../session/session-context.tsx'
 import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
 import { termColorStyle } from '../../shared/term-colors.ts'
 import { ViolationIcon } from '../../shared/ViolationIcon.tsx'
+import { useJoiningMember } from '../use-joining-member.ts'
 import styles from './StatusPill.module.css'
 
 /**
@@ -16,12 +18,16 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
   const shell = useT('shell')
   const world = useCoarseWorld()
   const { hidesHints } = useCapabilities()
+  const joining = useJoiningMember()
   if (world === null) return null
   const { status, leader, isAwaitingStepDown, sets, countedBy } = summarizeCluster(world)
+  const { members, gone } = seatMembers(world, joining)
+  const hasNonVoters = members.some((name) => !gone.includes(name) && !sets[0].names.includes(name))
   const [count, outgoing] = sets.map(({ names, up, connected, quorum }) =>
     t('count', {
       n: connected.length,
       voters: names.length,
+      hasNonVoters,
       isSplit: connected.length < up.length,
       quorum: hidesHints ? null : quorum,
     }),

@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest'
 
 import { createHealthyTestWorld } from '../../../tests/support/worlds.ts'
-import { remainingFailureTolerance, reachableVoters, largestConnectedGroup } from './reachability.ts'
+import { summarizeCluster } from './cluster-status.ts'
+import { reachableVoters } from './reachability.ts'
+import { findTolerance } from './tolerance.ts'
 import type { NetworkLinksView, World } from './world.ts'
 
-const names = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`)
+const countTolerance = (world: World): number => findTolerance(summarizeCluster(world), world).count
 const cutBetween = (world: World, ...pairs: readonly string[]): World => {
   const cuts: NetworkLinksView['cuts'] = pairs.map((pair) => ({ from: `n${pair[0]}`, to: `n${pair[1]}` }))
   return { ...world, links: { ...world.links, cuts } }
@@ -15,10 +17,9 @@ it('an even split of four members leaves no majority, although all are running',
     ['n1', 'n2'],
     ['n3', 'n4'],
   ])
-  expect(largestConnectedGroup(names(4), split)).toEqual(['n1', 'n2'])
-  expect(remainingFailureTolerance(split)).toBe(-1)
-  expect(remainingFailureTolerance(createHealthyTestWorld(4))).toBe(1)
-  expect(remainingFailureTolerance(createHealthyTestWorld(5, [['n5'], ['n1', 'n2', 'n3', 'n4']]))).toBe(1)
+  expect(countTolerance(split)).toBe(-1)
+  expect(countTolerance(createHealthyTestWorld(4))).toBe(1)
+  expect(countTolerance(createHealthyTestWorld(5, [['n5'], ['n1', 'n2', 'n3', 'n4']]))).toBe(1)
 })
 
 it('a voter that is down, paused or in another cluster does not count', () => {
@@ -27,17 +28,16 @@ it('a voter that is down, paused or in another cluster does not count', () => {
     ...world,
     members: world.members.map((one) => (one.name === 'n3' ? { ...one, ...over } : one)),
   })
-  expect(remainingFailureTolerance(changed({ status: 'down' }))).toBe(0)
-  expect(remainingFailureTolerance(changed({ status: 'paused' }))).toBe(0)
+  expect(countTolerance(changed({ status: 'down' }))).toBe(0)
+  expect(countTolerance(changed({ status: 'paused' }))).toBe(0)
   expect(reachableVoters('n1', changed({ clusterId: 'other' }))).toEqual(['n1', 'n2'])
 })
 
 it('no failure is tolerated if only one voter can reach the others', () => {
   // n1 is the only member connected to all others.
   const star = cutBetween(createHealthyTestWorld(5), '23', '24', '25', '34', '35', '45')
-  expect(largestConnectedGroup(names(5), star)).toHaveLength(5)
-  expect(remainingFailureTolerance(star)).toBe(0)
+  expect(findTolerance(summarizeCluster(star), star)).toEqual({ count: 0, isLimitedByCuts: true })
   // A one-way cut is enough to disconnect two members, but a third still reaches both.
-  expect(remainingFailureTolerance(cutBetween(createHealthyTestWorld(3), '12'))).toBe(0)
-  expect(remainingFailureTolerance(cutBetween(createHealthyTestWorld(5), '12'))).toBe(2)
+  expect(countTolerance(cutBetween(createHealthyTestWorld(3), '12'))).toBe(0)
+  expect(countTolerance(cutBetween(createHealthyTestWorld(5), '12'))).toBe(2)
 })
