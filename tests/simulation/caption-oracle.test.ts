@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 
 import { listContradictions, listFalseNumbers } from '../support/captions/oracle.ts'
 import { playRandomly, PRESETS, samplePage } from '../support/captions/random-play.tsx'
@@ -26,6 +26,30 @@ test.each([...fuzzSeeds(PRESETS.length), ...REGRESSION_SEEDS])(
     expect([...found]).toEqual([])
   },
 )
+
+test.each([
+  [
+    ['etcdctl put a b', 'wait 200ms', 'crash n1', 'wait 200ms'],
+    'n1',
+    /^n1 restarts, unaware that entry \d+ is committed\. Its commit index was not fsynced/,
+  ],
+  [
+    ['etcdctl member add n6 --peer-urls=http://10.0.0.6:2380', 'start n6', 'crash n6', 'wait 200ms'],
+    'n6',
+    /^n6 restarts\. Its WAL has no entries yet/,
+  ],
+])('after %j, the caption says what %s has recovered', async (lines, member, text) => {
+  const { session, playFor } = await driveSession({ play: false })
+  onTestFinished(() => session.dispose())
+  session.store.getInitialState = session.store.getState
+  for (const line of lines) await session.runLine(line, false)
+  session.playFreely()
+  await session.act({ kind: 'restart', member })
+  await playFor(100)
+  const sample = samplePage(session, true)
+  expect(sample.caption.text).toMatch(text)
+  expect(listContradictions(sample)).toEqual([])
+})
 
 test('the oracle rejects invented verdicts', async () => {
   const { session, playFor } = await driveSession()

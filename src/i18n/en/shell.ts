@@ -291,7 +291,7 @@ export const showMe = {
   'member-limit': (p: { max: number; joining: readonly string[] }) =>
     p.joining.length === 0
       ? `The playground has room for ${p.max} members, so remove one before you add another.`
-      : `${formatList(p.joining)} ${pluralize(p.joining.length, 'is', 'are')} still joining. That makes ${p.max} members, and the playground has no room for more.`,
+      : `Counting ${formatList(p.joining)}, you have ${p.max} members. The playground has no room for more.`,
   'vote-check-off': 'No vote can be rejected for a stale log, because that rule is turned off in this run.',
   'write-rejected': (p: { text: string }) => `etcd rejects your writes: “${p.text}”.`,
 }

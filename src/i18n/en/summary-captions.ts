@@ -90,7 +90,9 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
     case 'return':
       return p`${name(c.member)} is back. ${recovery}`
     case 'forgotten-commit':
-      return c.state === 'led' ? p`${name(c.member)} restarts.` : p`${name(c.member)} is back. ${recovery}`
+      return c.state === 'led'
+        ? p`${name(c.member)} restarts, unaware that ${describeEntries(c)} committed.`
+        : p`${name(c.member)} is back. ${recovery}`
     case 'reconnect':
       return p`Messages get through again. ${recovery}`
     case 'campaign':
@@ -103,7 +105,7 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 function formatDetail(c: Facts): readonly RichTextPart[] {
   if (c.cause === 'second-leader') return p`${name(c.rival)} was not told, but it can commit nothing.`
   if (c.cause === 'forgotten-commit')
-    return p`${c.from === c.to ? p`Entry ${c.to} is committed, but comes` : p`Entries ${c.from} to ${c.to} are committed, but come`} back hollow: the commit index was not fsynced.`
+    return p`Its commit index was not fsynced, so ${describeEntries(c)} hollow until a leader confirms the commit.`
   if (c.cause === 'return' && c.replayedTo !== null && c.state !== 'leader-cut-off')
     return p`It replayed its WAL up to entry ${c.replayedTo}.`
   switch (c.state) {
@@ -130,4 +132,11 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
 function describeTolerance(count: number): string {
   if (count <= 0) return 'One more crash could stop all writes'
   return count === 1 ? 'One more crash is survivable' : `${count} more crashes are survivable`
+}
+
+function describeEntries({
+  from,
+  to,
+}: Extract<Facts, { cause: 'forgotten-commit' }>): readonly RichTextPart[] {
+  return from === to ? p`entry ${to} is` : p`entries ${from} to ${to} are`
 }

@@ -270,7 +270,7 @@ export const showMe: Catalog<'showMe'> = {
   'member-limit': (p) =>
     p.joining.length === 0
       ? `这里最多容纳 ${p.max} 个成员，请先移除一个再添加。`
-      : `${p.joining.join('、')} 还在加入，加入后就有 ${p.max} 个成员，已到这里的上限。`,
+      : `算上 ${p.joining.join('、')}，已经有 ${p.max} 个成员，这里容纳不下更多了。`,
   'vote-check-off': '这次运行关闭了投票时的日志检查，日志落后也不会被拒绝。',
   'write-rejected': (p) => `etcd 拒绝了你的写入：“${p.text}”。`,
 }

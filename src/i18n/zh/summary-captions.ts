@@ -77,7 +77,9 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
     case 'return':
       return p`${name(c.member)} 回来了，${recovery}`
     case 'forgotten-commit':
-      return c.state === 'led' ? p`${name(c.member)} 重启了。` : p`${name(c.member)} 回来了，${recovery}`
+      return c.state === 'led'
+        ? p`${name(c.member)} 重启了，但不知道${describeEntries(c)} 已提交。`
+        : p`${name(c.member)} 回来了，${recovery}`
     case 'reconnect':
       return p`消息又能送达了，${recovery}`
     case 'campaign':
@@ -90,7 +92,7 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 function formatDetail(c: Facts): readonly RichTextPart[] {
   if (c.cause === 'second-leader') return p`旧领导者 ${name(c.rival)} 还不知道，但它无法提交任何写入。`
   if (c.cause === 'forgotten-commit')
-    return p`条目 ${c.from === c.to ? c.to : p`${c.from} 至 ${c.to}`} 已提交，却变回了空心，因为提交索引没有 fsync。`
+    return p`提交索引没有 fsync，所以在领导者确认之前，${describeEntries(c)} 是空心的。`
   if (c.cause === 'return' && c.replayedTo !== null && c.state !== 'leader-cut-off')
     return p`它把 WAL 重放到了条目 ${c.replayedTo}。`
   switch (c.state) {
@@ -109,4 +111,11 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
       if (c.tolerance === null) return p`跟随 ${name(c.leader)} 的成员仍然过半。`
       return p`${c.tolerance.isLimitedByCuts ? '由于有链路断开，' : ''}${c.tolerance.count <= 0 ? '再宕机一台，写入就可能全部停止' : `还能再宕机 ${c.tolerance.count} 台`}。`
   }
+}
+
+function describeEntries({
+  from,
+  to,
+}: Extract<Facts, { cause: 'forgotten-commit' }>): readonly RichTextPart[] {
+  return from === to ? p`条目 ${to}` : p`条目 ${from} 至 ${to}`
 }

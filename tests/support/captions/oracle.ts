@@ -1,5 +1,6 @@
 /** Finds what a caption contradicts, from its English text alone. It imports nothing from the code that chose it. */
 import { isNetworkLinkUp } from '../../../src/model/frames/reachability.ts'
+import { isRemovedMember } from '../../../src/model/frames/world.ts'
 import { checkClaim } from './claims.ts'
 import { drawAllLabels, listFalseLabels, readCard } from './stage-claims.ts'
 import { STORAGE_CLAIMS } from './storage-claims.ts'
@@ -56,6 +57,13 @@ const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
     return spare === undefined || pill.startsWith('Split') || counted - quorum >= (Number(spare) || 1)
   },
   'the first index, 1': ({ caption }) => !/\bentry 0\b/.test(caption.text),
+  'the restarted log': ({ caption: { text, event } }) => {
+    const [, from, to = from] = /entr\w+ (\d+)(?: to (\d+))? \w+ hollow/.exec(text) ?? []
+    return (
+      from === undefined ||
+      (event?.kind === 'started' && event.commit < Number(from) && Number(to) <= event.last.index)
+    )
+  },
   'the pill': ({ caption, pill }) =>
     PILLS.every(([says, needs]) => !says.test(caption.text) || needs.test(pill)),
   'the view': ({ caption, view }) =>
@@ -82,7 +90,13 @@ export function listFalseNumbers({ world, events, at, pill }: PageSample): reado
   const marks = drawAllLabels(world, { events, at })
   const [, voters = 0, quorum] = readPill(pill)
   const card = marks.find(({ id }) => id === 'seats')?.item?.text
-  const drawn = marks.filter(({ id }) => /^member:[^:]+$/.test(id)).length
+  // A member that is gone, and the ghost of one that was refused, only fade out.
+  const drawn = marks.filter(
+    ({ item }) =>
+      item?.kind === 'member' &&
+      item.text?.endsWith('not added') !== true &&
+      !world.members.some((one) => one.name === item.member && one.status === 'down' && isRemovedMember(one)),
+  ).length
   const agrees =
     card === undefined ||
     (readCard(card).join() === `${voters},${quorum}` &&

@@ -88,6 +88,12 @@ test('the wait of an action is still skipped after a later action', async () => 
   )
 })
 
+test('the member limit names the members that are not on the stage yet', async () => {
+  const { session } = await openPlayground(true)
+  await Promise.all(Array.from({ length: 5 }, () => session.addMember()))
+  expect(session.store.getState().notice?.text).toMatch(/Counting .*n8 and n9, you have 9 members/)
+})
+
 test('a script line waits for a `wait` that is still playing', async () => {
   const { session, playUntil } = await openPlayground(false)
   session.chooseSpeed(2)
