@@ -241,8 +241,18 @@ export const status = {
   leaderCutOff: 'Leader cut off: ',
   learnerCutOff: 'Learner cut off: ',
   /** With `hasNonVoters`, the stage has more members than are counted: a learner, or one that is joining or leaving. */
-  count: (p: { n: number; voters: number; hasNonVoters: boolean; isSplit: boolean; quorum: number | null }) =>
-    `${p.n} of ${p.voters} ${p.hasNonVoters ? `${pluralize(p.voters, 'voter', 'voters')} ` : ''}${p.isSplit ? 'connected' : 'up'}${p.quorum === null ? '' : `, ${p.quorum} needed`}`,
+  count: (p: {
+    n: number
+    voters: number
+    hasNonVoters: boolean
+    isSplit: boolean
+    quorum: number | null
+  }) => {
+    const voters = pluralize(p.voters, 'voter', 'voters')
+    // A phone has no room for "voters connected".
+    const [up, connected] = p.hasNonVoters ? [`${voters} up`, voters] : ['up', 'connected']
+    return `${p.n} of ${p.voters} ${p.isSplit ? connected : up}${p.quorum === null ? '' : `, ${p.quorum} needed`}`
+  },
   outgoing: (p: { count: string }) => `old voters: ${p.count}`,
   countedBy: (p: { name: string }) => `by ${p.name}’s member list`,
 }

@@ -104,7 +104,8 @@ function findCause(event: TraceEvent, world: World): Cause | null {
       const started = world.members.find(({ name }) => name === member)
       if (!restart || repairs.length > 0 || started === undefined) return null
       const committed = trueCommitIndex(started, world)
-      if (committed > started.commit)
+      // A leader that is cut off is the bigger news.
+      if (committed > started.commit && state() !== 'leader-cut-off')
         return { cause: 'forgotten-commit', member, from: started.commit + 1, to: committed }
       return state() === 'led'
         ? null
