@@ -53,7 +53,7 @@ test('by keyboard: a learner is added and promoted', async ({ page, site }) => {
   await pressUntilFocused('ArrowDown', page.getByRole('menuitem', { name: 'Add a learner' }))
   await actAndSkip(page, enter, 1)
   await expect(locateMemberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
-  await expect(clusterStatus(page)).toContainText('3 of 3 up, 2 needed')
+  await expect(clusterStatus(page)).toContainText('3 of 3 voters up, 2 needed')
   await tabTo(page, /^n4, /)
   await enter()
   await expect(locateMemberCard(page, 'n4').getByRole('button', { name: 'Promote' })).toBeVisible()
