@@ -1,6 +1,6 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 
-import { listContradictions } from '../support/captions/oracle.ts'
+import { listContradictions, listFalseNumbers } from '../support/captions/oracle.ts'
 import { playRandomly, PRESETS, samplePage } from '../support/captions/random-play.tsx'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
@@ -13,15 +13,43 @@ afterAll(() => void vi.unstubAllGlobals())
 const REGRESSION_SEEDS = [196, 216]
 
 test.each([...fuzzSeeds(PRESETS.length), ...REGRESSION_SEEDS])(
-  'in free play with seed %i, no caption contradicts the page',
+  'in free play with seed %i, no caption or number contradicts the page',
   async (seed) => {
     const found = new Set<string>()
-    for await (const sample of playRandomly(seed))
+    for await (const sample of playRandomly(seed)) {
+      // A pause changes only the caption.
+      if (!sample.isPaused)
+        for (const problem of listFalseNumbers(sample)) found.add(`${problem} (${sample.pill})`)
       for (const other of listContradictions(sample))
         found.add(`“${sample.caption.text}” contradicts ${other} (${sample.view}; ${sample.pill})`)
+    }
     expect([...found]).toEqual([])
   },
 )
+
+test.each([
+  [
+    ['etcdctl put a b', 'wait 200ms', 'crash n1', 'wait 200ms'],
+    'n1',
+    /^n1 restarts, unaware that entry \d+ is committed\. Its commit index was not fsynced/,
+  ],
+  [
+    ['etcdctl member add n6 --peer-urls=http://10.0.0.6:2380', 'start n6', 'crash n6', 'wait 200ms'],
+    'n6',
+    /^n6 restarts\. Its WAL has no entries yet/,
+  ],
+])('after %j, the caption says what %s has recovered', async (lines, member, text) => {
+  const { session, playFor } = await driveSession({ play: false })
+  onTestFinished(() => session.dispose())
+  session.store.getInitialState = session.store.getState
+  for (const line of lines) await session.runLine(line, false)
+  session.playFreely()
+  await session.act({ kind: 'restart', member })
+  await playFor(100)
+  const sample = samplePage(session, true)
+  expect(sample.caption.text).toMatch(text)
+  expect(listContradictions(sample)).toEqual([])
+})
 
 test('the oracle rejects invented verdicts', async () => {
   const { session, playFor } = await driveSession()

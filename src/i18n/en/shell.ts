@@ -1,5 +1,5 @@
 import type { UserError } from '../../model/errors/user-error.ts'
-import { pluralize } from './phrases.ts'
+import { formatList, pluralize } from './phrases.ts'
 import type { SafetyRule } from '../../model/recording/config.ts'
 
 export const shell = {
@@ -250,8 +250,19 @@ export const status = {
   split: 'Split: ',
   leaderCutOff: 'Leader cut off: ',
   learnerCutOff: 'Learner cut off: ',
-  count: (p: { n: number; voters: number; isSplit: boolean; quorum: number | null }) =>
-    `${p.n} of ${p.voters} ${p.isSplit ? 'connected' : 'up'}${p.quorum === null ? '' : `, ${p.quorum} needed`}`,
+  /** With `hasNonVoters`, the stage has more members than are counted: a learner, or one that is joining or leaving. */
+  count: (p: {
+    n: number
+    voters: number
+    hasNonVoters: boolean
+    isSplit: boolean
+    quorum: number | null
+  }) => {
+    const voters = pluralize(p.voters, 'voter', 'voters')
+    // A phone has no room for "voters connected".
+    const [up, connected] = p.hasNonVoters ? [`${voters} up`, voters] : ['up', 'connected']
+    return `${p.n} of ${p.voters} ${p.isSplit ? connected : up}${p.quorum === null ? '' : `, ${p.quorum} needed`}`
+  },
   outgoing: (p: { count: string }) => `old voters: ${p.count}`,
   countedBy: (p: { name: string }) => `by ${p.name}’s member list`,
 }
@@ -297,8 +308,10 @@ export const showMe = {
     `The entries that ${p.member} lacks are already on their way to it. Crash it, write a key, and ask again.`,
   'no-answer': (p: { member: string }) =>
     `No member would compare logs with ${p.member} in time. Repair the other faults, and ask again.`,
-  'member-limit': (p: { max: number }) =>
-    `The playground has room for ${p.max} members, so remove one before you add another.`,
+  'member-limit': (p: { max: number; joining: readonly string[] }) =>
+    p.joining.length === 0
+      ? `The playground has room for ${p.max} members, so remove one before you add another.`
+      : `Counting ${formatList(p.joining)}, you have ${p.max} members. The playground has no room for more.`,
   'vote-check-off': 'No vote can be rejected for a stale log, because that rule is turned off in this run.',
   'write-rejected': (p: { text: string }) => `etcd rejects your writes: “${p.text}”.`,
 }

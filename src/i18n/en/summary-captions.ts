@@ -89,6 +89,10 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
       return p`${memberListParts(c.cutOff)} ${pluralize(c.cutOff.length, 'is', 'are')} cut off. ${verdict}`
     case 'return':
       return p`${name(c.member)} is back. ${recovery}`
+    case 'forgotten-commit':
+      return c.state === 'led'
+        ? p`${name(c.member)} restarts, unaware that ${describeEntries(c)} committed.`
+        : p`${name(c.member)} is back. ${recovery}`
     case 'reconnect':
       return p`Messages get through again. ${recovery}`
     case 'campaign':
@@ -100,6 +104,8 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
   if (c.cause === 'second-leader') return p`${name(c.rival)} was not told, but it can commit nothing.`
+  if (c.cause === 'forgotten-commit')
+    return p`Its commit index was not fsynced, so ${describeEntries(c)} hollow until a leader confirms the commit.`
   if (c.cause === 'return' && c.replayedTo !== null && c.state !== 'leader-cut-off')
     return p`It replayed its WAL up to entry ${c.replayedTo}.`
   switch (c.state) {
@@ -119,9 +125,18 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
       if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
         return p`No heartbeat reaches ${name(c.starved)}.`
       if (c.tolerance === null) return p`${name(c.leader)} still has a majority.`
-      if (c.tolerance === 0) return p`One more crash could stop all writes.`
-      return c.tolerance === 1
-        ? p`One more crash is survivable.`
-        : p`${c.tolerance} more crashes are survivable.`
+      return p`${describeTolerance(c.tolerance.count)}${c.tolerance.isLimitedByCuts ? ', with these links cut' : ''}.`
   }
+}
+
+function describeTolerance(count: number): string {
+  if (count <= 0) return 'One more crash could stop all writes'
+  return count === 1 ? 'One more crash is survivable' : `${count} more crashes are survivable`
+}
+
+function describeEntries({
+  from,
+  to,
+}: Extract<Facts, { cause: 'forgotten-commit' }>): readonly RichTextPart[] {
+  return from === to ? p`entry ${to} is` : p`entries ${from} to ${to} are`
 }

@@ -45,7 +45,7 @@ test.each<[Partial<ClientRequestView>, string, string]>([
 test.each<[Partial<ClientRequestView>, string]>([
   [{}, 'sending'],
   [{ what: GET }, 'reading'],
-  [{ transit: 'logged' }, 'replicating'],
+  [{ transit: 'appended' }, 'replicating'],
   [{ transit: 'answered' }, 'replying'],
   [{ transit: 'lost' }, 'waiting'],
   [{ isForeground: false }, 'waiting'],

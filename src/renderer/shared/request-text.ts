@@ -152,7 +152,7 @@ function capitalize(text: string): string {
 function findPhase({ what, transit, isForeground, lostAt }: ClientRequestView) {
   if (!isForeground || transit === 'lost' || lostAt !== undefined) return 'waiting'
   if (transit === 'answered') return 'replying'
-  if (transit === 'logged') return 'replicating'
+  if (transit === 'appended') return 'replicating'
   return what.verb === 'get' ? 'reading' : 'sending'
 }
 

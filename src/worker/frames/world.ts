@@ -156,8 +156,7 @@ function withOutcomes(client: ClientView, sim: Simulation, { outcomes, verdicts 
     const isAnswered = [...sim.flights.values()].some(
       (flight) => flight.type === 'ClientReply' && flight.request === request,
     )
-    const progress = outcomes.entryOf(request, until) === null ? null : 'logged'
-    const transit = isAnswered ? 'answered' : outcomes.isDropped(request, until) ? 'lost' : progress
+    const transit = isAnswered ? 'answered' : outcomes.transitOf(request, until)
     return { ...one, outcome: outcomes.outcomeOf(request, until), ...(transit !== null && { transit }) }
   })
   return requests.every((one, i) => one === client.requests[i]) ? client : { ...client, requests }

@@ -70,7 +70,7 @@ function isReasonTrue(reading: Reading): boolean {
   if (/is (?:down|paused)/.test(text)) return isContact && text.includes(`is ${a.status}`)
   if (text.includes('reach a majority')) return isContact && !reachesMajority(a, reading)
   if (text.includes('cut off')) return isContact && leaders.some((leader) => !areLinked(a, leader, reading))
-  if (text.includes('needs a leader'))
+  if (/needs a (?:leader|new one)/.test(text))
     return isContact && (hasNoMajorityLeader(reading) || leaders.some(({ name }) => name !== a.lead))
   if (text.includes('losing messages')) return waiting.length > 0 && world.links.lossPermille > 0
   if (text.includes('disk is slow'))
@@ -102,7 +102,7 @@ const STATE_CLAIMS: readonly Claim[] = [
     // Only a crash names a state, and no later action can have ended that.
     ({ caption, named: [a] }) => !caption.text.endsWith(' crashed') || !isUp(a),
   ],
-  [/^Your (?:earlier )?\w+ (?:has to wait|cannot)/, isReasonTrue],
+  [/^Your (?:earlier )?\w+ (?:has no answer yet|cannot)/, isReasonTrue],
   [
     /^[a-z]\d.* (?:is|are) (?:cut off from the leader|down|paused|not started yet)\.(?:$| \S+ leads a majority)/,
     isFaultTrue,
@@ -187,7 +187,7 @@ export const CLAIMS: readonly Claim[] = [
   ],
   [/sends \S+ a snapshot/, ({ named: [a] }) => is(a, 'leader')],
   [/crashed\.|shuts down|exits(:| with)/, ({ named: [a] }) => !isUp(a)],
-  [/^\S+ (?:restarts|starts|resumes)\.|truncates|installs the snapshot/, ({ named: [a] }) => isUp(a)],
+  [/^\S+ (?:restarts|starts|resumes)[.,]|truncates|installs the snapshot/, ({ named: [a] }) => isUp(a)],
   [/joins the cluster|is promoted/, ({ named: [a] }) => a.isVoter],
   [/is removed from/, ({ named: [a] }) => !a.isVoter && !a.isLearner],
   [/network is healed/, ({ world: { links } }) => links.groups === null && links.cuts.length === 0],
