@@ -176,7 +176,7 @@ export class WriteOutcomeIndex {
     const { last, runs: known, lost } = this.commits.at(-1) ?? NOTHING_COMMITTED
     // A cluster that is restored from a backup, or has lost its disks, uses the same terms again for other entries.
     const electedId = this.elected.findLast((win) => win.term === term)?.id ?? -1
-    const reusesTerm = (this.commits.at(-1)?.id ?? 0) < electedId && (known.at(-1)?.term ?? 0) >= term
+    const reusesTerm = (this.commits.at(-1)?.id ?? 0) < electedId && known.some((run) => run.term === term)
     // With a disabled rule or a disk that lost acknowledged data, members may commit different entries at the same
     // index.
     const forgotten = runs.find(
@@ -209,7 +209,7 @@ export class WriteOutcomeIndex {
           ? lost
           : // A lost entry of the leader's own term could not be told from the one that takes its place.
             [...lost, ...markLostFrom(from + 1, last, known, { leader: member, term })].filter(
-              (range) => range.term !== term,
+              (range) => !reusesTerm || range.term !== term,
             ),
     })
   }
