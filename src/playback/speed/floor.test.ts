@@ -79,12 +79,12 @@ test('an election counts as the request’s own only while there is no leader', 
 
 test('a late input of an older action opens no segment, and the wait for it is skipped', () => {
   const late = { ...write(6000, 6070), waits: [] }
-  const { segments, speedAt } = pace(
+  const pacing = pace(
     [write(1000, 1070, { to: pos(6000) }), late],
     [{ pos: pos(900), tasks: [{ pos: pos(6000) }] }, { pos: pos(1000) }],
   )
-  expect(segments).toHaveLength(1)
-  expect(speedAt(3000 * MS)).toEqual({ speed: 2, reason: 'waiting' })
+  expect(pacing.segments).toHaveLength(1)
+  expect(pacing.speedAt(3000 * MS)).toEqual({ speed: 2, reason: 'waiting' })
 })
 
 test('practice shortens the user’s writes, but not those of a story', () => {

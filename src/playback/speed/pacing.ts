@@ -2,7 +2,8 @@ import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/ep
 import { BURST_MICROS } from '../../model/input/burst.ts'
 import { insertHolds, planHolds } from './holds.ts'
 import { ActionList } from './action-list.ts'
-import { giveFloor, joinLateInputs, type PacedSegment } from './floor.ts'
+import { giveFloor, type PacedSegment } from './floor.ts'
+import { joinLateInputs } from './late-inputs.ts'
 import { Practice } from './practice.ts'
 import {
   truncateSpeedCurve,

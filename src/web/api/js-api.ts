@@ -93,8 +93,8 @@ export function installPublicApi(session: Session, target: object, drawn?: Etcds
 function getTransport(session: Session): Pick<Session['embed'], 'play' | 'pause' | 'isPlaying'> {
   if (readCapabilities(session).hasControlBar) return session.embed
   return {
-    play: session.play,
-    pause: session.pauseForUser,
+    play: () => session.play(),
+    pause: () => session.pauseForUser(),
     isPlaying: () => selectPlaybackMode(session.modes.getSnapshot()) === 'playing',
   }
 }
