@@ -48,7 +48,8 @@ const TWO_TERMS = [
  *
  * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `ask MEMBER BUTTON` (in its card),
  * `choose MENU ITEM` or `rewind SECONDS`, and starts once a drawn mark's `kind text` matches `from`, or the caption if the
- * strip is `inside` a member. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
+ * strip is `inside` a member. `ms` are the intervals of playback between its frames. In place of one, a pattern plays until
+ * the caption matches, and a string presses that link first. In a step, `<leader>`, `<follower>` and
  * `<followers>` stand for the members that had those roles at first, and `<others>` are all but `<follower>`. A step with
  * `<each>` runs once for every member.
  */
@@ -185,6 +186,28 @@ const STRIPS = {
   },
 }
 
+/** The faults of the member's card: its button, and then the captions and links from the click to the remedy. */
+const FAULTS = {
+  crash: ['Crash', 2500],
+  pause: ['Pause', 2500],
+  isolate: ['Isolate', 2500],
+  'cut-link': ['Cut the link to n2', 2500],
+  'shut-down': ['Shut down', /shuts down/],
+  slow: ['Slow disk', 'Write through', /commits/, 1200, /succeeded/, 'Fix its disk', /is fast/],
+  full: ['Fill disk', 'Write until', 3000, /exits/, 'Free space and restart', /restarts|is back/],
+  corrupt: ['Corrupt', 'Crash and restart', /exits/, 'Replace', /starts\./],
+  torn: ['Torn write', 'Have', /half a record/, 'Restart', /restarts/],
+  lying: ['Lying fsync', 'Write, then crash', /had lied/, 'Restart', /exits|is back/],
+  wipe: ['Wipe', 'Restart', /exits/, 'Replace', /starts\./],
+}
+for (const [id, [button, ...ms]] of Object.entries(FAULTS))
+  for (const role of ['follower', 'leader'])
+    STRIPS[`fault-${id}-${role}`] = {
+      steps: ['traffic off', ...(id === 'wipe' ? [`crash <${role}>`] : []), `ask <${role}> ${button}`],
+      from: 'member',
+      ms,
+    }
+
 const defaults = {
   size: '1440x900',
   theme: 'light',
@@ -270,9 +293,16 @@ async function shoot({ steps, from, ms, inside, view = 'cluster', maxMembers = 9
   const area = await findArea(page)
   const frames = [await page.screenshot(area)]
   for (const interval of ms) {
-    await page.evaluate(async (wait) => {
+    if (typeof interval === 'string') {
+      await page.getByRole('region', { name: 'Narration' }).getByRole('button', { name: interval }).click()
+      continue
+    }
+    await page.evaluate(async (until) => {
+      const sleep = (wait) => new Promise((resolve) => setTimeout(resolve, wait))
       window.etcdscope?.play()
-      await new Promise((resolve) => setTimeout(resolve, wait))
+      if (until instanceof RegExp)
+        for (let i = 0; i < 600 && !until.test(window.etcdscope?.drawn().caption ?? ''); i++) await sleep(50)
+      await sleep(until instanceof RegExp ? 500 : until)
       window.etcdscope?.pause()
     }, interval)
     frames.push(await page.screenshot(area))
@@ -373,10 +403,11 @@ async function press(page, name) {
 
 async function pressInCard(page, [member, ...words]) {
   await page.getByRole('button', { name: new RegExp(`^${member}, `) }).press('Enter')
-  await page
-    .getByRole('group', { name: 'Requests', exact: true })
-    .getByRole('button', { name: words.join(' '), exact: true })
-    .click()
+  const card = page.locator('[data-actions]')
+  const button = card.getByRole('button', { name: words.join(' '), exact: true })
+  await card.waitFor()
+  if ((await button.count()) === 0) await card.getByRole('button', { name: 'More faults' }).click()
+  await button.click()
 }
 
 async function saveSheet(frames, path) {

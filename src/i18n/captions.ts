@@ -12,6 +12,7 @@ import { getLanguagePack, type Translator, getTranslator } from './translator.ts
 import type { Input } from '../model/input/input.ts'
 import type { StorageEvent } from '../model/events/storage-topics.ts'
 import { readsOneValue } from '../model/input/client-request.ts'
+import { findWriteDisk } from '../model/frames/disk-faults.ts'
 import type { World } from '../model/frames/world.ts'
 import type { StepCaption, StepCaptionFacts } from '../model/steps/captions.ts'
 import type { SafetyRule } from '../model/recording/config.ts'
@@ -61,6 +62,8 @@ export function formatEventSeries(
       return summaries.readDone(asCaptionData({ ...event, to: done.to, verdict: done.verdict }))
     if (event.status !== 'ok' && (done?.lostAt ?? Infinity) <= event.at)
       return summaries.lostWriteDone(asCaptionData(event))
+    const disk = count === 1 ? findWriteDisk(event, world) : null
+    if (disk !== null) return summaries.writeDone(asCaptionData({ ...event, ...disk }))
   }
   if (count === 1) return null
   if (event.kind === 'client-sent') return summaries.writesSent(asCaptionData({ count }))

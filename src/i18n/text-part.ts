@@ -257,6 +257,10 @@ export interface SummaryTexts {
   ) => readonly RichTextPart[] | null
   /** The client gives up on a write that an observer knows to be lost. */
   readonly lostWriteDone: StateClaimTemplate<TraceEventOf<'client-done'>>
+  /** A put has succeeded after waiting for a slow disk, or in spite of a full one. */
+  readonly writeDone: StateClaimTemplate<
+    TraceEventOf<'client-done'> & { readonly member: Name; readonly fault: 'slow' | 'full' }
+  >
   readonly writesSent: StateClaimTemplate<{ readonly count: number }>
   readonly writesDone: StateClaimTemplate<TraceEventOf<'client-done'> & { readonly count: number }>
 }

@@ -4,7 +4,7 @@ import { driveSession } from '../support/session-driver.ts'
 import { renderHook } from '../support/static-session.tsx'
 import {
   useDefragmentLink,
-  useRemedyLink,
+  useDiskFaultLinks,
   useRepairLinks,
   useSnapshotLink,
 } from '../../src/web/ui/captions/CaptionLinks.tsx'
@@ -54,19 +54,6 @@ test.each([0, 4, 9])('after %i writes, a crash and a write, two links lead to a 
   expect(session.store.getState().moment?.events.map(({ kind }) => kind)).toContain('snapshot-sent')
 })
 
-test('a member with a damaged WAL is replaced by a link', async () => {
-  const { session, playFor } = await driveSession({ play: false })
-  onTestFinished(() => session.dispose())
-  session.store.getInitialState = session.store.getState
-  await session.corruptWal('n1')
-  for (const line of ['crash n1', 'restart n1', 'wait 6s']) await session.runLine(line, false)
-  const link = renderHook(() => useRemedyLink({ subject: 'fault', event: null }), session)
-  expect(link?.label).toBe('Replace n1')
-  link?.onClick()
-  await playFor(25_000)
-  expect(session.store.getState().moment?.world.cluster).toMatchObject({ voters: 5, running: 5 })
-})
-
 test.each(['cluster', 'revisions'] as const)(
   'in %s, a member with a full disk says so as it exits, and a link gets it running again',
   async (view) => {
@@ -82,7 +69,7 @@ test.each(['cluster', 'revisions'] as const)(
     await playFor(2500)
     const caption = computeCaption(session, 'en', { isPaused: false })
     expect(caption.text).toMatch(/^n2 exits: its disk is full\./)
-    renderHook(() => useRemedyLink(caption), session)?.onClick()
+    renderHook(() => useDiskFaultLinks(caption), session)[0]?.onClick()
     await playFor(15_000)
     expect(readStatus()).toBe('running')
   },

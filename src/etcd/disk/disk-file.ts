@@ -18,7 +18,7 @@ interface Block {
  * Invariant: durableLength ≤ length ≤ blocks × BLOCK_BYTES, and every block but the last is full.
  */
 export class DiskFile {
-  static readonly EMPTY = new DiskFile([], 0, 0, 0)
+  static readonly EMPTY = new DiskFile([], 0, 0, 0, [])
 
   private constructor(
     private readonly blocks: readonly Block[],
@@ -26,6 +26,8 @@ export class DiskFile {
     readonly length: number,
     readonly durableLength: number,
     private readonly allocated: number,
+    /** The positions, in bits, that differ from what was written. Only an observer knows them; etcd must not look. */
+    private readonly flipped: readonly number[],
   ) {}
 
   /** File size as a directory listing shows it, including preallocated space. */
@@ -33,9 +35,13 @@ export class DiskFile {
     return Math.max(this.length, this.allocated)
   }
 
+  get isCorrupt(): boolean {
+    return this.flipped.length > 0
+  }
+
   /** Returns the file preallocated to `bytes`. Passing 0 releases the unwritten space. */
   withPreallocation(bytes: number): DiskFile {
-    return new DiskFile(this.blocks, this.length, this.durableLength, bytes)
+    return new DiskFile(this.blocks, this.length, this.durableLength, bytes, this.flipped)
   }
 
   append(bytes: Uint8Array): DiskFile {
@@ -52,14 +58,15 @@ export class DiskFile {
       end += part.length
       rest = rest.subarray(part.length)
     }
-    return new DiskFile(blocks, end, this.durableLength, this.allocated)
+    return new DiskFile(blocks, end, this.durableLength, this.allocated, this.flipped)
   }
 
   truncate(length: number): DiskFile {
     assert(length >= 0 && length <= this.length, 'the truncated length is within the file')
     if (length === this.length) return this
     const blocks = this.blocks.slice(0, Math.ceil(length / BLOCK_BYTES))
-    return new DiskFile(blocks, length, Math.min(this.durableLength, length), this.allocated)
+    const flipped = this.flipped.filter((position) => position < 8 * length)
+    return new DiskFile(blocks, length, Math.min(this.durableLength, length), this.allocated, flipped)
   }
 
   /**
@@ -75,7 +82,7 @@ export class DiskFile {
     assert(length <= this.length, 'only written bytes can be synced')
     return length <= this.durableLength
       ? this
-      : new DiskFile(this.blocks, this.length, length, this.allocated)
+      : new DiskFile(this.blocks, this.length, length, this.allocated, this.flipped)
   }
 
   withFlippedBit(offset: number, bit: number): DiskFile {
@@ -86,7 +93,10 @@ export class DiskFile {
     const corrupted = bytes.slice()
     corrupted[offset % BLOCK_BYTES] = (corrupted[offset % BLOCK_BYTES] as number) ^ (1 << bit)
     blocks[at] = { bytes: corrupted, used }
-    return new DiskFile(blocks, this.length, this.durableLength, this.allocated)
+    const position = 8 * offset + bit
+    const others = this.flipped.filter((one) => one !== position)
+    const flipped = others.length < this.flipped.length ? others : [...others, position]
+    return new DiskFile(blocks, this.length, this.durableLength, this.allocated, flipped)
   }
 
   /** Returns the length of the prefix known to be identical to `other`, judging by shared blocks alone. */

@@ -229,6 +229,14 @@ const FATAL_CAUSES = {
   other: ' with a fatal error',
 } as const
 
+/** The exits that the member's card leads to, in plain words. The Disk panel and the server log have etcd's message. */
+const FATAL_EXPLANATIONS: Readonly<Record<string, string>> = {
+  'acked-entries-kept': 'The leader counts on them, so it stops instead of serving a shorter log.',
+  'empty-dir': 'The others know that it has run before. With its vote forgotten, it could vote twice.',
+  'no-room': 'It needed more space than it had preallocated. What it wrote before is intact.',
+  'torn-end': 'A record fails its check, so the log cannot be read back into memory.',
+}
+
 export const processCaptions = {
   started: (e) =>
     e.restart
@@ -236,6 +244,10 @@ export const processCaptions = {
       : p`${b`${memberTextPart(e.member)} starts.`} Every member begins as a follower.`,
   crashed: (e) => {
     const head = b`${memberTextPart(e.member)}, ${e.role === 'leader' ? 'the' : 'a'} ${e.role}, crashed.`
+    if (e.diskFault === 'torn')
+      return p`${head} The power failed during a write, so its WAL ends in half a record.`
+    if (e.diskFault === 'lying')
+      return p`${head} Its fsync had lied, so entries that it acknowledged are not on its disk.`
     if (e.lostEntries > 0)
       return p`${head} It lost ${e.lostEntries} ${pluralize(e.lostEntries, 'entry', 'entries')} that it had not yet fsynced.`
     return e.role === 'leader'
@@ -245,9 +257,10 @@ export const processCaptions = {
   stopped: (e) => {
     if (e.why === 'removed')
       return p`${b`${memberTextPart(e.member)} shuts down.`} It was permanently removed from the cluster.`
-    return e.why === 'clean'
-      ? p`${b`${memberTextPart(e.member)} shuts down cleanly.`} Everything that it applied is on disk.`
-      : p`${b`${memberTextPart(e.member)} exits${FATAL_CAUSES[classifyFatalError(e.text) ?? 'other']}.`} ${e.text}`
+    if (e.why === 'clean')
+      return p`${b`${memberTextPart(e.member)} shuts down cleanly.`} Everything that it applied is on disk.`
+    const cause = classifyFatalError(e.text) ?? 'other'
+    return p`${b`${memberTextPart(e.member)} exits${FATAL_CAUSES[cause]}.`} ${FATAL_EXPLANATIONS[cause] ?? e.text}`
   },
   closing: (e) =>
     p`${b`${memberTextPart(e.member)} is shutting down.`} It accepts no new requests, and waits up to ${formatLocalizedDuration(e.until - e.at)} for ${clientListParts(e.clients)} to disconnect.`,

@@ -13,6 +13,7 @@ import {
   type UserActionTextsByKind,
 } from '../text-part.ts'
 import { findIsolatedMember, type SimInputOfKind } from '../../model/input/input.ts'
+import { DISK_FAULTS } from './disk-fault-captions.ts'
 import { formatLocalizedDuration, memberListParts, clientPart } from './phrases.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
@@ -139,26 +140,25 @@ export const diskInputTexts = {
   'slow-disk': {
     done: (i) => p`${memberTextPart(i.member)} disk ${isSlowFsync(i) ? 'slowed' : 'is fast'}`,
     caption: (i) =>
-      p`${b`${memberTextPart(i.member)}’s disk is ${isSlowFsync(i) ? 'slow' : 'fast'}:`} an fsync takes ${formatLocalizedDuration(i.micros)}.`,
+      isSlowFsync(i)
+        ? p`${b`${memberTextPart(i.member)}’s disk is slow.`} An fsync takes ${formatLocalizedDuration(i.micros)}, and each write through it has to wait for one.`
+        : p`${b`${memberTextPart(i.member)}’s disk is fast.`} An fsync takes ${formatLocalizedDuration(i.micros)}.`,
   },
   'torn-write': {
     done: (i) => p`${memberTextPart(i.member)} write torn`,
-    caption: (i) =>
-      p`${b`${memberTextPart(i.member)}’s next write will be torn:`} the power fails when only half of it is on disk.`,
+    caption: (i) => DISK_FAULTS.tearing(i.member),
   },
   'fsync-lies': {
     done: (i) => p`${memberTextPart(i.member)}’s fsync ${i.lies ? 'lies' : 'works again'}`,
     caption: (i) =>
       i.lies
-        ? p`${b`${memberTextPart(i.member)}’s disk lies:`} fsync reports success without writing anything. A power failure will expose it.`
+        ? DISK_FAULTS.lying(i.member)
         : p`${b`${memberTextPart(i.member)}’s disk is honest again:`} fsync really writes.`,
   },
   'disk-full': {
     done: (i) => p`${memberTextPart(i.member)} ${i.full ? 'disk full' : 'disk has space'}`,
     caption: (i) =>
-      i.full
-        ? p`${b`${memberTextPart(i.member)}’s disk is full.`} It can still write to preallocated space, and exits when it needs more.`
-        : p`${b`${memberTextPart(i.member)}’s disk has space again`}.`,
+      i.full ? DISK_FAULTS.full(i.member) : p`${b`${memberTextPart(i.member)}’s disk has space again`}.`,
   },
   limit: {
     done: (i) => p`${LIMIT_NAMES[i.setting]} set to ${i.value}`,
@@ -171,7 +171,7 @@ export const diskInputTexts = {
     ...DAMAGED,
     caption: (i) =>
       i.file.endsWith('wal')
-        ? p`${b`A byte of ${memberTextPart(i.member)}’s WAL is corrupted.`} Only a restart reads it. If it is not yet fsynced, a crash may discard it first.`
+        ? DISK_FAULTS.corrupt(i.member)
         : p`${b`Byte ${i.offset} of ${memberTextPart(i.member)}’s ${codeTextPart(i.file)} is corrupted.`} This goes unnoticed until it is read.`,
   },
   'bit-rot': {
@@ -181,8 +181,7 @@ export const diskInputTexts = {
   },
   wipe: {
     done: (i) => p`${memberTextPart(i.member)} wiped`,
-    caption: (i) =>
-      p`${b`${memberTextPart(i.member)}’s data dir is gone`}, along with everything it had acknowledged.`,
+    caption: (i) => DISK_FAULTS.wiped(i.member),
   },
   'copy-dir': {
     done: (i) => p`${memberTextPart(i.member)} copied as ${i.as}`,

@@ -1,5 +1,6 @@
 /** The captions of free play that describe the present: a waiting request, the cluster's condition, or the view. */
 import { b, memberTextPart as name, p, type StateTexts } from '../text-part.ts'
+import { diskCondition } from './disk-fault-captions.ts'
 import { memberListParts, pluralize, termPart } from './phrases.ts'
 
 const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => {
@@ -68,6 +69,8 @@ const condition: StateTexts['condition'] = (c) => {
       return p`${b`${name(c.leader)} leads ${termPart(c.term)}, but is waiting for its disk.`} It sends no heartbeats until the fsync completes.`
     case 'alarm':
       return p`${b`The ${c.alarm} alarm is raised.`} The cluster rejects new values until it is disarmed.`
+    case 'disk':
+      return diskCondition(c.disk)
     case 'stale-leaders':
       return p`${b`${name(c.leader)} leads ${termPart(c.term)}.`} ${memberListParts(c.members)} still ${pluralize(c.members.length, 'believes that it leads', 'believe that they lead')}.`
     default:

@@ -54,6 +54,8 @@ export const summaryTexts: SummaryTexts = {
   },
   lostWriteDone: ({ what }) =>
     p`${b`${codeTextPart(formatClientCommand(what))} got no response, and is lost.`} It can never commit, but its client cannot know that.`,
+  writeDone: ({ what, member, fault }) =>
+    p`${b`${codeTextPart(formatClientCommand(what))} succeeded.`} ${fault === 'slow' ? p`The response had to wait for ${name(member)}’s slow fsync.` : p`${name(member)}’s disk is full, but its preallocated WAL segment still has room.`}`,
   writesSent: ({ count }) => b`You have sent ${count} writes.`,
   writesDone: ({ count, revision }) =>
     p`${b`Your ${count} writes succeeded.`} Each has its own revision, up to ${revision}.`,

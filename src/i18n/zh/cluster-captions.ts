@@ -215,6 +215,13 @@ const FATAL_CAUSES = {
   other: '发生致命错误',
 } as const
 
+const FATAL_EXPLANATIONS: Readonly<Record<string, string>> = {
+  'acked-entries-kept': '领导者认定它有这些条目，它宁可停止，也不带着残缺的日志运行。',
+  'empty-dir': '其他成员知道它运行过。它忘了自己投过的票，就可能重复投票。',
+  'no-room': '预分配的空间不够用了。之前写入的数据完好无损。',
+  'torn-end': '有一条记录没通过校验，日志无法读回内存。',
+}
+
 export const processCaptions = {
   started: (e) =>
     e.restart
@@ -222,6 +229,8 @@ export const processCaptions = {
       : p`${b`${memberTextPart(e.member)} 启动了。`}每个成员一开始都是跟随者。`,
   crashed: (e) => {
     const head = b`${ROLE_NAMES[e.role]} ${memberTextPart(e.member)} 宕机。`
+    if (e.diskFault === 'torn') return p`${head}写到一半时断电，它的 WAL 末尾只有半条记录。`
+    if (e.diskFault === 'lying') return p`${head}它的 fsync 撒了谎，确认过的条目并不在磁盘上。`
     if (e.lostEntries > 0) return p`${head}它丢失了 ${e.lostEntries} 个还没 fsync 的条目。`
     return e.role === 'leader'
       ? p`${head}它的心跳停了，不再重置各成员的选举计时器。`
@@ -229,9 +238,9 @@ export const processCaptions = {
   },
   stopped: (e) => {
     if (e.why === 'removed') return p`${b`${memberTextPart(e.member)} 自行停止。`}它已被永久移出集群。`
-    return e.why === 'clean'
-      ? p`${b`${memberTextPart(e.member)} 正常停止。`}应用过的内容都已写入磁盘。`
-      : p`${b`${memberTextPart(e.member)} 退出了：${FATAL_CAUSES[classifyFatalError(e.text) ?? 'other']}。`}${e.text}`
+    if (e.why === 'clean') return p`${b`${memberTextPart(e.member)} 正常停止。`}应用过的内容都已写入磁盘。`
+    const cause = classifyFatalError(e.text) ?? 'other'
+    return p`${b`${memberTextPart(e.member)} 退出了：${FATAL_CAUSES[cause]}。`}${FATAL_EXPLANATIONS[cause] ?? e.text}`
   },
   closing: (e) =>
     p`${b`${memberTextPart(e.member)} 正在停止。`}它不再接受新请求，并等待${clientListParts(e.clients)}断开，最多 ${formatLocalizedDuration(e.until - e.at)}。`,

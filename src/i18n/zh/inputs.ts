@@ -13,6 +13,7 @@ import {
   type UserActionTextsByKind,
 } from '../text-part.ts'
 import { findIsolatedMember, type SimInputOfKind } from '../../model/input/input.ts'
+import { DISK_FAULTS } from './disk-fault-captions.ts'
 import { formatLocalizedDuration, clientPart } from './phrases.ts'
 
 export const processInputTexts = {
@@ -132,25 +133,23 @@ export const diskInputTexts = {
   'slow-disk': {
     done: (i) => p`${memberTextPart(i.member)} 磁盘${isSlowFsync(i) ? '变慢' : '恢复正常'}`,
     caption: (i) =>
-      p`${b`${memberTextPart(i.member)} 的磁盘${isSlowFsync(i) ? '变慢了' : '恢复正常'}：`}一次 fsync 要 ${formatLocalizedDuration(i.micros)}。`,
+      isSlowFsync(i)
+        ? p`${b`${memberTextPart(i.member)} 的磁盘变慢了。`}一次 fsync 要 ${formatLocalizedDuration(i.micros)}，发给它的每次写入都要等这么久。`
+        : p`${b`${memberTextPart(i.member)} 的磁盘恢复正常。`}一次 fsync 要 ${formatLocalizedDuration(i.micros)}。`,
   },
   'torn-write': {
     done: (i) => p`${memberTextPart(i.member)} 下次写一半断电`,
-    caption: (i) => p`${b`${memberTextPart(i.member)} 下一次写入会断在半路：`}只有一半写到磁盘，就断电。`,
+    caption: (i) => DISK_FAULTS.tearing(i.member),
   },
   'fsync-lies': {
     done: (i) => p`${memberTextPart(i.member)} 的 fsync ${i.lies ? '谎报成功' : '恢复正常'}`,
     caption: (i) =>
-      i.lies
-        ? p`${b`${memberTextPart(i.member)} 的磁盘在撒谎：`}fsync 说写好了，其实什么也没写。断电才看得出来。`
-        : p`${b`${memberTextPart(i.member)} 的 fsync 恢复正常了`}。`,
+      i.lies ? DISK_FAULTS.lying(i.member) : p`${b`${memberTextPart(i.member)} 的 fsync 恢复正常了`}。`,
   },
   'disk-full': {
     done: (i) => p`${memberTextPart(i.member)} ${i.full ? '磁盘已满' : '磁盘有空间了'}`,
     caption: (i) =>
-      i.full
-        ? p`${b`${memberTextPart(i.member)} 的磁盘满了。`}预分配的空间还能写入，一旦不够用，它就会退出。`
-        : p`${b`${memberTextPart(i.member)} 的磁盘又有空间了`}。`,
+      i.full ? DISK_FAULTS.full(i.member) : p`${b`${memberTextPart(i.member)} 的磁盘又有空间了`}。`,
   },
   limit: {
     done: (i) => p`${LIMIT_NAMES[i.setting]} 已设为 ${i.value}`,
@@ -163,7 +162,7 @@ export const diskInputTexts = {
     ...DAMAGED,
     caption: (i) =>
       i.file.endsWith('wal')
-        ? p`${b`${memberTextPart(i.member)} 的 WAL 损坏了一个字节。`}重启时才会读到它。如果它还没 fsync，宕机可能先把它丢掉。`
+        ? DISK_FAULTS.corrupt(i.member)
         : p`${b`${memberTextPart(i.member)} 的 ${codeTextPart(i.file)} 第 ${i.offset} 字节变了，不再是当初写下的。`}读到它之前，谁也不知道。`,
   },
   'bit-rot': {
@@ -173,7 +172,7 @@ export const diskInputTexts = {
   },
   wipe: {
     done: (i) => p`${memberTextPart(i.member)} 的数据目录清空了`,
-    caption: (i) => p`${b`${memberTextPart(i.member)} 的数据目录没了`}，它的投票和确认过的条目也一起丢了。`,
+    caption: (i) => DISK_FAULTS.wiped(i.member),
   },
   'copy-dir': {
     done: (i) => p`${memberTextPart(i.member)} 存了副本 ${i.as}`,

@@ -1,4 +1,5 @@
 import { b, memberTextPart as name, p, type StateTexts } from '../text-part.ts'
+import { diskCondition } from './disk-fault-captions.ts'
 import { memberListParts, termPart } from './phrases.ts'
 
 const ACTIONS = { read: '读取', write: '写入', request: '请求' } as const
@@ -62,6 +63,8 @@ const condition: StateTexts['condition'] = (c) => {
       return p`${b`${name(c.leader)} 是${termPart(c.term)}的领导者，但正在等待磁盘。`}fsync 完成之前，它发不出心跳。`
     case 'alarm':
       return p`${b`${c.alarm} 告警已触发。`}解除之前，集群拒绝写入新值。`
+    case 'disk':
+      return diskCondition(c.disk)
     case 'stale-leaders':
       return p`${b`${name(c.leader)} 是${termPart(c.term)}的领导者。`}${memberListParts(c.members)} 仍以为自己是领导者。`
     default:

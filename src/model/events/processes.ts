@@ -33,6 +33,8 @@ export type ProcessLifecycleEvent =
       readonly lostBytes: number
       /** The total number of bytes that the member's files lost in the crash. Part of the trace hash. */
       readonly shrankBy: number
+      /** Set if the crash left a `torn` record, or lost entries that a `lying` fsync had reported as saved. */
+      readonly diskFault?: 'torn' | 'lying'
     }
   /** A process exited without losing data. `text` is its last log line, or '' after a clean exit. */
   | {

@@ -1,6 +1,7 @@
 /** The cluster's worst condition, for its caption. It refines the summary that the status pill shows, so the two agree. */
 import type { Name } from '../name.ts'
 import { type ClusterSummary, isCutOffFrom, summarizeCluster } from './cluster-status.ts'
+import { type DiskCondition, findDiskCondition } from './disk-faults.ts'
 import { clusterVoterSets } from './voter-sets.ts'
 import { isRemovedMember, type MemberView, type World } from './world.ts'
 
@@ -39,6 +40,7 @@ type Fault = {
 export type ClusterCondition =
   | ({ readonly severity: 'outage' } & Outage)
   | ({ readonly severity: 'fault' } & Fault)
+  | { readonly severity: 'fault'; readonly state: 'disk'; readonly disk: DiskCondition }
   | ({ readonly severity: 'none'; readonly state: 'healthy' } & Leadership)
 
 export function findClusterCondition(world: World): ClusterCondition {
@@ -51,6 +53,9 @@ export function findClusterCondition(world: World): ClusterCondition {
   if (isBlockedOnFsync(leader)) return { severity: 'outage', state: 'stalled-leader', ...leadership }
   if (alarm !== undefined) return { severity: 'outage', state: 'alarm', alarm }
 
+  // A disk fault explains why a member is down. On one that is up, it has done no harm yet, so it comes last.
+  const disks = world.members.flatMap((one) => findDiskCondition(one) ?? [])
+  const stopped = disks.find(({ phase }) => phase !== 'up')
   const faults: readonly (readonly [Fault['state'], (member: MemberView) => boolean])[] = [
     ['stale-leaders', (one) => one.believesItLeads && one.term < leader.term],
     ['cut-off', (one) => one.status === 'running' && isCutOffFrom(one, leader, world)],
@@ -59,9 +64,11 @@ export function findClusterCondition(world: World): ClusterCondition {
     ['unstarted', (one) => one.unstarted],
   ]
   for (const [state, hasFault] of faults) {
+    if (state === 'down' && stopped !== undefined) return { severity: 'fault', state: 'disk', disk: stopped }
     const members = namesOf(world.members.filter((one) => !isRemovedMember(one) && hasFault(one)))
     if (members.length > 0) return { severity: 'fault', state, members, ...leadership }
   }
+  if (disks[0] !== undefined) return { severity: 'fault', state: 'disk', disk: disks[0] }
   return { severity: 'none', state: 'healthy', ...leadership }
 }
 

@@ -78,6 +78,7 @@ function findCause(event: TraceEvent, world: World): Cause | null {
     case 'crashed': {
       const { member, role, lostEntries } = event
       if (lostEntries > 0 && state() === 'led') return null
+      if (event.diskFault !== undefined && state() !== 'no-quorum') return null
       const members = world.members.map((one) =>
         one.name === member ? { ...one, status: 'running' as const } : one,
       )

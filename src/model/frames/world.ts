@@ -34,6 +34,8 @@ export interface MemberView {
   readonly unstarted: boolean
   /** Set if its last process exited with a fatal error other than a full disk, which a restart alone does not fix. */
   readonly needsRepair?: true
+  /** Set while a graceful shutdown waits for clients to leave, or for the next leader. */
+  readonly isStopping?: true
   /** The removed member whose place this one took when it was added, if any. */
   readonly replaces?: Name
   readonly role: RaftRole
@@ -145,6 +147,10 @@ export interface DiskView {
   readonly fsyncLies?: true
   /** Set if the power will fail during the next write. */
   readonly tearsNextWrite?: true
+  /** Set while the WAL ends in half a record, which the next start truncates. */
+  readonly isTorn?: true
+  /** The file name of the newest WAL segment that has a flipped bit, if any. */
+  readonly corruptSegment?: string
   readonly fsyncMicros: number
   /** The fsync in progress, or null. */
   readonly sync: { readonly startedAt: SimMicros; readonly doneAt: SimMicros } | null

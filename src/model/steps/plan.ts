@@ -1,8 +1,9 @@
 import type { Name } from '../name.ts'
 import type { PlannedStep } from './step.ts'
 
-/** The actions of the inside view that take several timed inputs. */
-export type StorageAction = 'write-ten' | 'lease' | 'fill-page' | 'torn-write'
+/** The actions on a member's storage that take several timed inputs: the inside view's, and those that expose a disk fault. */
+export type StorageAction = CloseUpStorageAction | 'exhaust-disk' | 'write-and-crash'
+export type CloseUpStorageAction = 'write-ten' | 'lease' | 'fill-page' | 'torn-write'
 
 /** The most writes that a `compact-entry` goal sends. */
 export const MAX_COMPACTING_WRITES = 40

@@ -1,12 +1,13 @@
 /** The band across the bottom of a member's disc. It holds one thing, the first that applies. */
 import { easeBackOut, least } from 'd3'
 
+import { type DiskFault, hasDiskFault, listDiskFaults } from '../../model/frames/disk-faults.ts'
 import { countEntriesBehind, findCompactedNeed, isLeftBehind } from '../../model/frames/reachability.ts'
 import { countPips } from '../../model/frames/voter-tallies.ts'
-import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
+import { isRemovedMember, type DiskView, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { boxAround, boxPath, circlePath, ORIGIN, type Box, type Point } from '../graphics/geometry.ts'
+import { boxAround, boxPath, circlePath, lerp, ORIGIN, type Box, type Point } from '../graphics/geometry.ts'
 import {
   shapeMark,
   termLineColor,
@@ -31,8 +32,6 @@ const EVENT_GROW: Interval = { from: 0, to: 1 / 8 }
 const EVENT_FADE_OUT: Interval = { from: 7 / 8, to: 1 }
 /** A member that the leader can reach is labeled once it lacks this many committed entries. One is normal while a write spreads. */
 const MIN_LAG = 2
-/** A disk is labeled as slow from this fsync duration on. */
-const MIN_SLOW_FSYNC_MICROS = 50_000
 
 /** The sizes of a count, in multiples of the font size: a cell beside its text, one above it, and the margin at each end. */
 const COUNT_EMS = { minCell: 0.76, cell: 1.1, tallCell: 1.45, pad: 0.55 }
@@ -58,6 +57,8 @@ interface Label {
   readonly ink: ColorToken
   /** Set for an event, whose band is filled, and fades as this runs from 0 to 1. */
   readonly progress?: number
+  /** The share of the band that is filled, from 0 to 1. */
+  readonly gauge?: number
   readonly role?: MarkRole
 }
 
@@ -92,22 +93,31 @@ function chooseLabel(member: MemberView, context: DrawContext): Label | null {
   )
 }
 
-function describeFault(member: MemberView, context: DrawContext): Label | null {
-  const faults = diskFaultTexts(member, context)
-  if (faults.length > 0) return { texts: faults, icon: 'alert', ink: 'bad' }
-  return member.needsRepair === true ? { texts: [context.t('fatalError')], icon: 'alert', ink: 'bad' } : null
+/** The texts of each disk fault, longest first. */
+const FAULT_TEXTS: Readonly<Record<DiskFault, (t: DrawContext['t'], disk: DiskView) => readonly string[]>> = {
+  wiped: (t) => [t('wiped')],
+  corrupt: (t) => [t('corruptWal'), t('corrupt')],
+  tearing: (t) => [t('tornWrite'), t('tornWriteBrief')],
+  full: (t) => [t('fullDisk')],
+  lying: (t) => [t('lyingFsync')],
+  torn: (t) => [t('tornRecord')],
+  slow: (t, { fsyncMicros }) => [t('slowDiskBy', { ms: Math.round(fsyncMicros / 1000) }), t('slowDisk')],
 }
 
-/** Returns the texts for a disk's most urgent fault and the number of its others, longest first. Empty for a healthy disk. */
-function diskFaultTexts({ disk }: MemberView, { t }: DrawContext): readonly string[] {
-  const faults: (readonly string[])[] = []
-  if (disk.tearsNextWrite) faults.push([t('tornWrite'), t('tornWriteBrief')])
-  if (disk.isFull) faults.push([t('fullDisk')])
-  if (disk.fsyncLies) faults.push([t('lyingFsync')])
-  if (disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS)
-    faults.push([t('slowDiskBy', { ms: Math.round(disk.fsyncMicros / 1000) }), t('slowDisk')])
-  const [first = [], ...others] = faults
-  return others.length === 0 ? first : first.map((text) => `${text} +${others.length}`)
+/** Names a shutdown, or else a disk's most urgent fault, and counts its others. A slow fsync drags across the band. */
+function describeFault(member: MemberView, { t, at }: DrawContext): Label | null {
+  if (member.isStopping === true)
+    return { texts: [t('shuttingDown'), t('shuttingDownBrief')], icon: 'clock', ink: 'bad' }
+  const [fault, ...others] = listDiskFaults(member)
+  if (fault === undefined)
+    return member.needsRepair === true ? { texts: [t('fatalError')], icon: 'alert', ink: 'bad' } : null
+  const { disk } = member
+  const texts = FAULT_TEXTS[fault](t, disk).map((text) =>
+    others.length === 0 ? text : `${text} +${others.length}`,
+  )
+  const sync = hasDiskFault(member, 'slow') ? disk.sync : null
+  const gauge = sync && progressIn({ from: sync.startedAt, to: sync.doneAt }, at)
+  return { texts, icon: 'alert', ink: 'bad', ...(gauge !== null && { gauge }) }
 }
 
 function describeAction(member: MemberView, context: DrawContext): Label | null {
@@ -185,7 +195,7 @@ function labelMarks(name: Name, label: Label, { disc, layout }: DrawContext): re
   // Only a count is enlarged.
   const fontSize = Math.min(disc.band.fontSize, measureBand(disc.radius, layout.minFontSize).fontSize)
   const band = { ...disc.band, fontSize }
-  const { texts, icon, ink, progress, role } = label
+  const { texts, icon, ink, progress, gauge, role } = label
   const size = band.fontSize
   const text = findFittingText(texts, band)
   const line = fitLine(band, text === undefined ? ICON_EMS * size : measureText(text, band))
@@ -197,6 +207,7 @@ function labelMarks(name: Name, label: Label, { disc, layout }: DrawContext): re
       ...(progress === undefined ? { fill: 'bg2', stroke: ink, width: STROKE.regular } : { fill: ink }),
       item: { kind: 'annotation', member: name, text: text ?? texts[0] ?? '', box },
     }),
+    ...(gauge === undefined ? [] : [gaugeMark(`${id}:gauge`, box, gauge)]),
     text === undefined
       ? shapeMark(`${id}:icon`, ICONS[icon], { scale: size / 16, stroke: color, width: 2.2, round: true })
       : textMark(`${id}:text`, text, { y: BASELINE_EMS * size, size, weight: WEIGHT.bold, fill: color }),
@@ -207,6 +218,17 @@ function labelMarks(name: Name, label: Label, { disc, layout }: DrawContext): re
     scale: easeBackOut.overshoot(0.6)(progressIn(EVENT_GROW, progress ?? 1)),
     opacity: 1 - progressIn(EVENT_FADE_OUT, progress ?? 0),
   })
+}
+
+function gaugeMark(id: string, { x, y, width, height }: Box, share: number): Mark {
+  const inset = STROKE.regular
+  const box = {
+    x: x + inset,
+    y: y + inset,
+    width: lerp(height, width, share) - 2 * inset,
+    height: height - 2 * inset,
+  }
+  return shapeMark(id, boxPath(box, RADIUS.pill), { fill: 'bad', opacity: 0.25 })
 }
 
 /** A count in its band, relative to the center of its disc. */

@@ -10,6 +10,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { findStarredRequest, isStarredEntry, starMark } from '../shared/stars.ts'
+import { withWalFaults } from './wal-faults.ts'
 
 /** The parts of a rotation: the next file opens, and the full one joins the closed ones. */
 const OPEN_NEXT: Interval = { from: 0.15, to: 0.35 }
@@ -105,7 +106,9 @@ function walMarks(member: MemberView, context: DrawContext): readonly Mark[] {
   }
   if (hasStarInOpenSegment(member, context))
     marks.push(starMark(`${id}:star`, { x: level.x + level.width, y: disc.walY }, 0.62 * open.height, opened))
-  return marks
+  const corrupt = Math.max(0, disk.segments.indexOf(disk.corruptSegment ?? ''))
+  const strip = { left: closedAt(0).x, open, level, corrupt: corrupt < closed ? closedAt(corrupt) : level }
+  return withWalFaults(marks, member, strip)
 }
 
 /** Returns the index of a segment's first entry, which its name gives in hex. */
@@ -120,14 +123,23 @@ function hasStarInOpenSegment(member: MemberView, context: DrawContext): boolean
   return false
 }
 
-/** Says, in the revision's place, that the log of a member that is down is only on its disk. */
+/** Says, in the revision's place, that the log of a member that is down is only on its disk, or in the log's place that it cannot be read. */
 function diskNoteMarks(
-  { name, status, disk }: MemberView,
+  { name, status, disk, last }: MemberView,
   { disc, motion, t }: DrawContext,
 ): readonly Mark[] {
   if (status !== 'down' || disk.segments.length === 0 || disc.revisionY === null || disc.status === null)
     return []
   const [{ size }, opacity] = [disc.status, motion.of(name).stopping ?? 1]
+  if (disk.corruptSegment !== undefined && last.index === 0)
+    return [
+      textMark(`member:${name}:disk`, t('unreadableLog'), {
+        y: BASELINE_EMS * size,
+        size,
+        fill: 'bad',
+        opacity,
+      }),
+    ]
   return [textMark(`member:${name}:disk`, t('onDiskOnly'), { y: disc.revisionY, size, fill: 'i2', opacity })]
 }
 

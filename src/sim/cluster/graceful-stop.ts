@@ -24,6 +24,7 @@ function shutdownDeadline(cluster: SimClusterState, { clock }: SimMember): SimMi
  */
 export function beginGracefulStop(cluster: SimClusterState, member: SimMember): void {
   if (member.isDraining) return
+  member.isStopping = true
   const clients = streamingClients(cluster, member)
   if (clients.length === 0) return transferAndStop(cluster, member)
   const until = shutdownDeadline(cluster, member)

@@ -74,6 +74,8 @@ export class SimMember {
   flags: ServerFlags = {}
   /** True if the process is shutting down: it accepts no new clients and waits for open streams to end. */
   isDraining = false
+  /** True from the start of a graceful shutdown until the process exits. */
+  isStopping = false
 
   /** The member's --data-dir. */
   dataDir: string

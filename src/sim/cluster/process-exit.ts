@@ -28,10 +28,20 @@ export function crashProcess(
   const { lostBytes, shrankBy } = member.disk.crash(surviving)
   const kept = readPersistedRaftState(member.disk)
   const lostEntries = countLostEntries(server, kept)
-  cluster.emit({ kind: 'crashed', member: name, role, lostEntries, lostBytes, shrankBy })
+  const last = kept.snapshot.index + kept.entries.length
+  const hasLied = member.disk.ignoresFsync && lostBytes > 0 && last < server.durableIndex
+  const diskFault = hasLied ? 'lying' : kept.isTorn && 'torn'
+  cluster.emit({
+    kind: 'crashed',
+    member: name,
+    role,
+    lostEntries,
+    lostBytes,
+    shrankBy,
+    ...(diskFault && { diskFault }),
+  })
   const consistentIndex = readConsistentIndex(member.disk)
   if (consistentIndex !== null) {
-    const last = kept.snapshot.index + kept.entries.length
     cluster.emit({
       kind: 'memory-lost',
       member: name,
@@ -85,6 +95,7 @@ function endProcess(cluster: SimClusterState, member: SimMember, kept: Persisted
   member.sync = null
   member.tearNextSync = false
   member.isDraining = false
+  member.isStopping = false
   const { deferredTasks } = member
   member.deferredTasks = []
   cluster.queue.retain((task) => !('member' in task) || task.member !== name)

@@ -9,10 +9,9 @@ export function armTornWrite(cluster: SimClusterState, member: SimMember): void 
   else member.tearNextSync = true
 }
 
-/** Called when an fsync begins. If a torn write is armed, schedules the power failure for halfway through it. */
+/** Called when an fsync begins. If a torn write is armed, schedules the power failure for halfway through it, which disarms it. */
 export function scheduleTornWriteIfArmed(cluster: SimClusterState, member: SimMember): void {
   if (!member.tearNextSync) return
-  member.tearNextSync = false
   const middle = cluster.at + Math.floor(member.effectiveFsyncMicros / 2)
   cluster.schedule(middle, cluster.cause, { kind: 'tear', member: member.name })
 }

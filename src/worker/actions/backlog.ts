@@ -156,11 +156,11 @@ export function runWithoutTerminal(
   return { inputs: [...inputs, ...backlog.unsimulated], pos }
 }
 
-/** Converts the inputs of one action to tasks. Only client requests keep their time. */
+/** Converts the inputs of one action to tasks. Only client requests, and a crash that is to follow them, keep their time. */
 export function toTasks(inputs: readonly RecordedInput[]): readonly InputTask[] {
   let replaces: InputTask['replaces']
   return inputs.map(({ pos, input }) => {
-    if (input.kind !== 'client') return { input, pos, notBefore: 0 }
+    if (input.kind !== 'client') return { input, pos, notBefore: input.kind === 'crash' ? pos.at : 0 }
     if (input.request.verb === 'member-remove') replaces = input.request.id
     const task = { input, pos, notBefore: pos.at }
     return input.request.verb === 'member-add' && replaces !== undefined ? { ...task, replaces } : task

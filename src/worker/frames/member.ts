@@ -1,4 +1,5 @@
 import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
+import type { FileInfo } from '../../etcd/disk/disk.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import { isDiskFullError } from '../../etcd/server/storage/no-space.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
@@ -44,6 +45,7 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
     isVoter: member.membershipStatus === 'voter',
     unstarted: member.unstarted,
     ...(member.identity.replaces !== undefined && { replaces: member.identity.replaces }),
+    ...(member.isStopping && { isStopping: true }),
     role: status.role,
     term: status.term,
     vote: nameOf(sim, status.vote),
@@ -176,7 +178,9 @@ function diskOf(sim: Simulation, member: SimMember): DiskView {
     durableBytes += durable
     segmentFill = Math.min(1, bytes / sim.config.walSegmentBytes)
   }
-  const segments = files.slice(-MAX_LISTED_SEGMENTS).map(({ path }) => path.slice(path.lastIndexOf('/') + 1))
+  const baseName = ({ path }: FileInfo): string => path.slice(path.lastIndexOf('/') + 1)
+  const segments = files.slice(-MAX_LISTED_SEGMENTS).map(baseName)
+  const corrupt = files.findLast(({ path }) => member.disk.plainFile(path)?.isCorrupt)
   return {
     fsyncMicros: member.fsyncMicros,
     sync: member.sync,
@@ -187,6 +191,8 @@ function diskOf(sim: Simulation, member: SimMember): DiskView {
     ...(member.disk.full && { isFull: true }),
     ...(member.disk.ignoresFsync && { fsyncLies: true }),
     ...(member.tearNextSync && { tearsNextWrite: true }),
+    ...(member.diskState?.isTorn && { isTorn: true }),
+    ...(corrupt !== undefined && { corruptSegment: baseName(corrupt) }),
   }
 }
 

@@ -13,6 +13,8 @@ import type { CloseUp } from '../../model/view.ts'
 const MARGIN_MICROS: SimMicros = 60_000
 /** Six values of this size in bytes overflow any leaf, since a page has 4096. */
 const LARGE_VALUE_BYTES = 700
+/** This many sample writes fill the playground's WAL segment. With a larger one, large values make the db grow instead. */
+const MAX_SMALL_WRITES = 20
 /** etcd's shortest lease at the default election timeout, in seconds. */
 const LEASE_TTL = 2
 
@@ -24,6 +26,8 @@ export const STORAGE_ACTIONS: Readonly<Record<StorageAction, PlanAction>> = {
   lease: inOpenedMember('revisions', showLease),
   'fill-page': inOpenedMember('db', fillPage),
   'torn-write': inOpenedMember('wal', showTornWrite),
+  'exhaust-disk': exhaustDisk,
+  'write-and-crash': writeAndCrash,
 }
 
 /** Makes an action play in one of the opened member's close-ups. */
@@ -98,6 +102,30 @@ function showTornWrite(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.send(sampleWrite(rehearsal), contactFor(rehearsal, null) ?? member)
   const hasCrashed = (): boolean => rehearsal.sim.member(member).status === 'down'
   rehearsal.waitUntil(hasCrashed, rehearsal.electionMicros)
+  return end(rehearsal)
+}
+
+/** Writes until `member`, whose disk is full, has to grow a file and exits. */
+function exhaustDisk(rehearsal: Rehearsal, member: Name): PlanResult {
+  const hasExited = (): boolean => rehearsal.sim.member(member).status === 'down'
+  for (let i = 0; i < 2 * MAX_SMALL_WRITES && !hasExited(); i++) {
+    const write = burstWrite(rehearsal.sim.requestCount, i < MAX_SMALL_WRITES ? null : LARGE_VALUE_BYTES)
+    rehearsal.send(write, contactFor(rehearsal, null) ?? member)
+    rehearsal.waitUntil(hasExited, gapAfter(i))
+  }
+  return end(rehearsal)
+}
+
+/** Crashes `member` once the leader has its acknowledgment of a write. */
+function writeAndCrash(rehearsal: Rehearsal, member: Name): PlanResult {
+  const done = rehearsal.call(
+    sampleWrite(rehearsal),
+    contactFor(rehearsal, null) ?? member,
+    rehearsal.electionMicros,
+  )
+  if (done?.state === 'error') return err(obstacleOf(done))
+  rehearsal.wait(rehearsal.sim.member(member).fsyncMicros + MARGIN_MICROS)
+  rehearsal.act({ kind: 'crash', member })
   return end(rehearsal)
 }
 

@@ -28,6 +28,12 @@ import { createPowerInput, isNetworkFaulty } from '../../session/fault-inputs.ts
 import type { Input } from '../../../model/input/input.ts'
 import { findReplayView, replayEvent, type ReplayView } from '../../session/steps/replay-event.ts'
 import { useVoteOffer } from '../shared/use-vote-offer.ts'
+import {
+  DISK_FAULT_ACTIONS,
+  type DiskFaultAction,
+  findCaptionedDisk,
+  listDiskFaultActions,
+} from './disk-fault-actions.ts'
 import type { FrameCaption } from './frame-caption.ts'
 import { passFocusToMember } from '../kit/focus.ts'
 
@@ -46,7 +52,7 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
   const links = [
     useOwnCopyLink(caption),
     ...repairs,
-    useRemedyLink(caption),
+    ...useDiskFaultLinks(caption),
     useSnapshotLink(caption),
     useDefragmentLink(caption),
     useRotationLink(caption),
@@ -151,43 +157,31 @@ export function useRepairLinks(event: TraceEvent | null = null): readonly Captio
 
 /** Returns whether a member is stopped and would keep running. One whose data is lost or damaged must be replaced instead. */
 function canBringBack({ status, unstarted, disk, needsRepair }: MemberView): boolean {
-  if (status === 'down' && (disk.isFull === true || needsRepair === true)) return false
+  if (
+    status === 'down' &&
+    (disk.isFull === true || disk.corruptSegment !== undefined || needsRepair === true)
+  )
+    return false
   return status === 'paused' || (status === 'down' && (unstarted || disk.segments.length > 0))
 }
 
-/** Offers the remedy for a member that is down with a full disk or damaged data, under its exit or the fault or outage that it leaves. */
-export function useRemedyLink({
-  subject,
-  event,
-}: Pick<FrameCaption, 'subject' | 'event'>): CaptionLink | null {
+/** Offers the next steps for the disk fault that the caption is about. */
+export function useDiskFaultLinks(caption: Pick<FrameCaption, 'subject' | 'event'>): readonly CaptionLink[] {
   const t = useShortNames(useT('why'))
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useCapabilities().hidesHints]
-  const [member, isDamaged] = useApp(({ moment }) => {
-    // A replacement has to be committed.
-    const canReplace = moment?.world.cluster.leaderHasQuorum === true
-    const found = moment?.world.members.find(
-      (one) =>
-        one.status === 'down' &&
-        !isRemovedMember(one) &&
-        (one.needsRepair === true ? canReplace : one.disk.isFull === true) &&
-        (event?.kind !== 'stopped' || event.member === one.name),
-    )
-    return [found?.name, found?.needsRepair === true] as const
+  const [name, ...actions] = useApp(({ moment }): readonly [Name | null, ...DiskFaultAction[]] => {
+    const disk = moment && findCaptionedDisk(caption, moment.world)
+    return moment && disk ? [disk.member, ...listDiskFaultActions(disk, moment.world)] : [null]
   })
-  const isRelated = event === null ? subject === 'fault' || subject === 'outage' : event.kind === 'stopped'
-  if (member === undefined || !isRelated || !hasActions || hidesHints) return null
-  return {
-    label: t(isDamaged ? 'replaceDamaged' : 'freeSpace', { name: member }),
+  if (name === null || !hasActions || hidesHints) return []
+  return actions.map((action) => ({
+    label: t(`disk.${action}`, { name }),
     onClick: () => {
-      passFocusToMember(member)
-      playAction(session, () =>
-        isDamaged
-          ? session.removeMember(member, { replace: true })
-          : session.act({ kind: 'disk-full', member, full: false }, { kind: 'restart', member }),
-      )
+      passFocusToMember(name)
+      playAction(session, () => DISK_FAULT_ACTIONS[action](session, name))
     },
-  }
+  }))
 }
 
 function selectBlockingMember({ moment, route }: AppState): Name | null {

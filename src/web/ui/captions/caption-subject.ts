@@ -4,6 +4,7 @@ import { asCaptionData, type RichTextPart } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { getCaptionPriority } from '../../../model/events/event-display.ts'
 import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
+import { findDiskCondition } from '../../../model/frames/disk-faults.ts'
 import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
 import type { World } from '../../../model/frames/world.ts'
@@ -86,7 +87,7 @@ export function describeState(
   const opened = world.members.find(({ name }) => name === stage.member)
   // A lone member's crash needs no word about the quorum.
   const isOutage = condition.severity === 'outage' && world.members.length > 1
-  if (opened?.status === 'down' && !opened.unstarted && !isOutage)
+  if (opened?.status === 'down' && !opened.unstarted && !isOutage && findDiskCondition(opened) === null)
     return { subject: 'fault', parts: states.openedDown(asCaptionData(opened.name)) }
   if (condition.severity !== 'none') {
     const parts = states.condition(asCaptionData(condition))

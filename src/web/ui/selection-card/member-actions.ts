@@ -1,4 +1,5 @@
 import type { Translator } from '../../../i18n/translator.ts'
+import { hasDiskFault } from '../../../model/frames/disk-faults.ts'
 import type { VoteOffer } from '../../../model/frames/vote-offers.ts'
 import { isRemovedMember, type MemberView, type World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
@@ -64,7 +65,7 @@ export function listMemberFaults(
 ): Readonly<Record<'common' | 'more' | 'links', readonly MemberAction[]>> {
   const { name, status, disk } = member
   const { isFull = false, fsyncLies = false } = disk
-  const isSlow = disk.fsyncMicros >= SLOW_FSYNC_MICROS / 2 && disk.fsyncMicros > fsyncMicros
+  const isSlow = hasDiskFault(member, 'slow') && disk.fsyncMicros > fsyncMicros
   const [power, pause] = [createPowerInput(member), status === 'paused' ? 'resume' : 'pause'] as const
   const isInCluster = !isRemovedMember(member) && !member.unstarted
   const hasLinks = isInCluster && canPartition(world)

@@ -5,7 +5,7 @@ import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import { samplePair } from '../../../../model/input/example-words.ts'
 import type { Input } from '../../../../model/input/input.ts'
 import type { Name } from '../../../../model/name.ts'
-import type { StorageAction } from '../../../../model/steps/plan.ts'
+import type { CloseUpStorageAction } from '../../../../model/steps/plan.ts'
 import { isObjectKey } from '../../../../model/stored-objects.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import { chooseContact, selectWrittenKey } from '../../../session/sample-requests.ts'
@@ -56,7 +56,7 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
     isDisabled: isStopped || isLearner,
     run: () => send(request, name),
   })
-  const plan = (id: StorageAction): CloseUpAction => ({
+  const plan = (id: CloseUpStorageAction): CloseUpAction => ({
     id,
     label: t(id),
     isDisabled: isStopped && id !== 'write-ten',
