@@ -202,3 +202,15 @@ function applyStep(disk: Disk, model: Model, step: Step, seed: number): void {
     model.bytes.length = model.durable
   }
 }
+
+test('a file is corrupt until its flipped bit is flipped back or truncated', () => {
+  const disk = new Disk()
+  disk.create('a')
+  disk.append('a', new Uint8Array(4))
+  const flip = () => disk.flipBit('a', 2, 0)
+  const states = [flip, () => disk.fsync('a'), flip, flip, () => disk.truncate('a', 2)].map((change) => {
+    change()
+    return disk.plainFile('a')?.isCorrupt
+  })
+  expect(states).toEqual([true, true, false, true, false])
+})

@@ -234,7 +234,7 @@ const FATAL_EXPLANATIONS: Readonly<Record<string, string>> = {
   'acked-entries-kept': 'The leader counts on them, so it stops instead of serving a shorter log.',
   'empty-dir': 'The others know that it has run before. With its vote forgotten, it could vote twice.',
   'no-room': 'It needed more space than it had preallocated. What it wrote before is intact.',
-  'torn-end': 'A record fails its check, so the log cannot be read back into memory.',
+  'torn-end': 'It cannot read past the bad record, and refuses to start with part of its log.',
 }
 
 export const processCaptions = {

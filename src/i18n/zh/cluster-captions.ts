@@ -219,7 +219,7 @@ const FATAL_EXPLANATIONS: Readonly<Record<string, string>> = {
   'acked-entries-kept': '领导者认定它有这些条目，它宁可停止，也不带着残缺的日志运行。',
   'empty-dir': '其他成员知道它运行过。它忘了自己投过的票，就可能重复投票。',
   'no-room': '预分配的空间不够用了。之前写入的数据完好无损。',
-  'torn-end': '有一条记录没通过校验，日志无法读回内存。',
+  'torn-end': '损坏的记录之后都读不出来，它不肯带着残缺的日志启动。',
 }
 
 export const processCaptions = {

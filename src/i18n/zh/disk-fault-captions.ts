@@ -17,7 +17,7 @@ export const DISK_FAULTS: Readonly<Record<DiskFault, Template>> = {
     p`${b`${name(member)} 的 WAL 损坏了一个字节。`}etcd 只在重启时读取 WAL，在那之前不会有任何异常。`,
   tearing: (member) => p`${b`${name(member)} 下一次写入会断在半路。`}只有一半写到磁盘，就会断电。`,
   full: (member) =>
-    p`${b`${name(member)} 的磁盘满了。`}它还能继续写入预分配的 WAL 段，等到需要更多空间时就会退出。`,
+    p`${b`${name(member)} 的磁盘满了。`}它还能继续写入预分配的 WAL 文件，等到需要更多空间时就会退出。`,
   lying: (member) => p`${b`${name(member)} 的 fsync 在撒谎。`}它报告成功却没有落盘，要到宕机时才会暴露。`,
   torn: (member) =>
     p`${b`${name(member)} 的 WAL 末尾有半条记录。`}它从未确认过这次写入，所以重启时可以放心截掉。`,

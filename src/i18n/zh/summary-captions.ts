@@ -43,7 +43,7 @@ export const summaryTexts: SummaryTexts = {
   lostWriteDone: ({ what }) =>
     p`${b`${quote(formatClientCommand(what))}没有收到响应，已经丢失。`}它永远不会提交，但客户端无从得知。`,
   writeDone: ({ what, member, fault }) =>
-    p`${b`${quote(formatClientCommand(what))}成功了。`}${fault === 'slow' ? p`响应一直等到 ${name(member)} 缓慢的 fsync 完成。` : p`${name(member)} 的磁盘满了，但预分配的 WAL 段还有空间。`}`,
+    p`${b`${quote(formatClientCommand(what))}成功了。`}${fault === 'slow' ? p`响应一直等到 ${name(member)} 缓慢的 fsync 完成。` : p`${name(member)} 的磁盘满了，但预分配的 WAL 文件还有空间。`}`,
   writesSent: ({ count }) => b`你已发出 ${count} 次写入。`,
   writesDone: ({ count, revision }) =>
     p`${b`你的 ${count} 次写入都成功了。`}每次写入各有一个修订号，最新的是 ${revision}。`,

@@ -15,7 +15,7 @@ interface Strip {
 
 /** Glyphs for a strip that is 10 units high. */
 const CRACK = 'M2.5-8.5L-2.5-2.5L2.5 2L-2 8.5'
-const BOLT = 'M2.5-8L-4.5 1.5H-0.5L-2.5 8L4.5-1.5H0.5Z'
+const BOLT = 'M3-9.5L-6 2H-1L-3 9.5L6-2H1Z'
 const HOURGLASS = 'M-3.5-5H3.5L-3.5 5H3.5Z'
 
 type FaultDrawing = (
@@ -41,7 +41,7 @@ const FAULT_DRAWINGS: Readonly<Record<DiskFault, FaultDrawing>> = {
   },
   lying: (id, { open }) => ({
     over: [
-      shapeMark(`${id}:veil`, boxPath(open, RADIUS.small), { fill: 'bg2', stroke: 'bg2', opacity: 0.7 }),
+      shapeMark(`${id}:veil`, boxPath(open, RADIUS.small), { stroke: 'bg2', width: STROKE.strong }),
       shapeMark(id, boxPath(open, RADIUS.small), { stroke: 'bad', width: STROKE.regular, dash: DASH.short }),
     ],
   }),

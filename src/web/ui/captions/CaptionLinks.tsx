@@ -33,6 +33,7 @@ import {
   type DiskFaultAction,
   findCaptionedDisk,
   listDiskFaultActions,
+  selectFsyncMicros,
 } from './disk-fault-actions.ts'
 import type { FrameCaption } from './frame-caption.ts'
 import { passFocusToMember } from '../kit/focus.ts'
@@ -170,9 +171,12 @@ export function useDiskFaultLinks(caption: Pick<FrameCaption, 'subject' | 'event
   const t = useShortNames(useT('why'))
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useCapabilities().hidesHints]
-  const [name, ...actions] = useApp(({ moment }): readonly [Name | null, ...DiskFaultAction[]] => {
+  const [name, ...actions] = useApp((state): readonly [Name | null, ...DiskFaultAction[]] => {
+    const { moment } = state
     const disk = moment && findCaptionedDisk(caption, moment.world)
-    return moment && disk ? [disk.member, ...listDiskFaultActions(disk, moment.world)] : [null]
+    return moment && disk
+      ? [disk.member, ...listDiskFaultActions(disk, moment.world, selectFsyncMicros(state))]
+      : [null]
   })
   if (name === null || !hasActions || hidesHints) return []
   return actions.map((action) => ({

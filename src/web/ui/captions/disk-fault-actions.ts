@@ -12,6 +12,7 @@ import type { World } from '../../../model/frames/world.ts'
 import type { Name } from '../../../model/name.ts'
 import { createSlowDiskFault } from '../../session/fault-inputs.ts'
 import type { Session } from '../../session/session.ts'
+import type { AppState } from '../../session/store/app-state.ts'
 import type { FrameCaption } from './frame-caption.ts'
 
 /** The actions, by the key of their label. */
@@ -22,10 +23,8 @@ export const DISK_FAULT_ACTIONS = {
   tear: (session) => session.writeSample(),
   exhaust: (session, member) => session.actOnStorage('exhaust-disk', member),
   writeAndCrash: (session, member) => session.actOnStorage('write-and-crash', member),
-  speedUp: (session, member) => {
-    const fsyncMs = session.store.getState().run.recording?.config.fsyncMs ?? 0
-    return session.act(createSlowDiskFault(member, fsyncMs * 1000))
-  },
+  speedUp: (session, member) =>
+    session.act(createSlowDiskFault(member, selectFsyncMicros(session.store.getState()))),
   makeRoom: (session, member) => session.act({ kind: 'disk-full', member, full: false }),
   fixFsync: (session, member) => session.act({ kind: 'fsync-lies', member, lies: false }),
   freeSpace: (session, member) =>
@@ -69,8 +68,12 @@ export function findCaptionedDisk(
   return culprit && diskOf(culprit.member)
 }
 
-/** Returns the next steps for a fault that would work now. */
-export function listDiskFaultActions(disk: DiskCondition, world: World): readonly DiskFaultAction[] {
+/** Returns the next steps for a fault that would work now. `fsyncMicros` is the duration of a normal fsync. */
+export function listDiskFaultActions(
+  disk: DiskCondition,
+  world: World,
+  fsyncMicros: number,
+): readonly DiskFaultAction[] {
   const { state, leader: leaderName } = getAvailability(world)
   // A replacement waits for an election by itself.
   if (disk.phase === 'failed') return state === 'no-quorum' ? [] : ['replace']
@@ -79,5 +82,11 @@ export function listDiskFaultActions(disk: DiskCondition, world: World): readonl
   )
   if (member === undefined || member.status === 'paused') return []
   const canWrite = state === 'led' && leader !== undefined && !isCutOffFrom(member, leader, world)
-  return (NEXT_STEPS[disk.fault][disk.phase] ?? []).filter((action) => canWrite || !WRITING.has(action))
+  return (NEXT_STEPS[disk.fault][disk.phase] ?? []).filter((action) =>
+    action === 'speedUp' ? member.disk.fsyncMicros > fsyncMicros : canWrite || !WRITING.has(action),
+  )
+}
+
+export function selectFsyncMicros({ run }: AppState): number {
+  return (run.recording?.config.fsyncMs ?? 0) * 1000
 }
