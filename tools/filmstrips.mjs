@@ -196,9 +196,9 @@ const FAULTS = {
   slow: ['Slow disk', 'Write through', /commits/, 1200, /succeeded/, 'Fix its disk', /is fast/],
   full: ['Fill disk', 'Write until', 3000, /exits/, 'Free space and restart', /restarts|is back/],
   corrupt: ['Corrupt', 'Crash and restart', /exits/, 'Replace', /starts\./],
-  torn: ['Torn write', 'Have', /half a record/, 'Restart', /restarts/],
-  lying: ['Lying fsync', 'Write, then crash', /had lied/, 'Restart', /exits|is back/],
-  wipe: ['Wipe', 'Restart', /exits/, 'Replace', /starts\./],
+  torn: ['Torn write', 'Have', /half a record/, 'Try restarting', /restarts/],
+  lying: ['Lying fsync', 'Write, then crash', /had lied/, 'Try restarting', /exits|is back/],
+  wipe: ['Wipe', 'Try restarting', /exits/, 'Replace', /starts\./],
 }
 for (const [id, [button, ...ms]] of Object.entries(FAULTS))
   for (const role of ['follower', 'leader'])

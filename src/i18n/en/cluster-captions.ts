@@ -229,13 +229,15 @@ const FATAL_CAUSES = {
   other: ' with a fatal error',
 } as const
 
-/** The exits that the member's card leads to, in plain words. The Disk panel and the server log have etcd's message. */
-const FATAL_EXPLANATIONS: Readonly<Record<string, string>> = {
-  'acked-entries-kept': 'The leader counts on them, so it stops instead of serving a shorter log.',
-  'empty-dir': 'The others know that it has run before. With its vote forgotten, it could vote twice.',
-  'no-room': 'It needed more space than it had preallocated. What it wrote before is intact.',
-  'torn-end': 'It cannot read past the bad record, and refuses to start with part of its log.',
-}
+/** The exits that the member's card leads to, in plain words. `text` is etcd's message, which the Disk panel also has. */
+const FATAL_EXPLANATIONS: Readonly<Record<string, (text: BrandedCaptionString) => readonly RichTextPart[]>> =
+  {
+    'acked-entries-kept': () => p`The leader counts on them, so it stops instead of serving a shorter log.`,
+    'empty-dir': () =>
+      p`The others know that it has run before. With its vote forgotten, it could vote twice.`,
+    'no-room': () => p`It needed more space than it had preallocated. What it wrote before is intact.`,
+    'torn-end': (text) => p`It cannot read its log back, so it gives up with “${text}”.`,
+  }
 
 export const processCaptions = {
   started: (e) =>
@@ -260,7 +262,7 @@ export const processCaptions = {
     if (e.why === 'clean')
       return p`${b`${memberTextPart(e.member)} shuts down cleanly.`} Everything that it applied is on disk.`
     const cause = classifyFatalError(e.text) ?? 'other'
-    return p`${b`${memberTextPart(e.member)} exits${FATAL_CAUSES[cause]}.`} ${FATAL_EXPLANATIONS[cause] ?? e.text}`
+    return p`${b`${memberTextPart(e.member)} exits${FATAL_CAUSES[cause]}.`} ${FATAL_EXPLANATIONS[cause]?.(e.text) ?? e.text}`
   },
   closing: (e) =>
     p`${b`${memberTextPart(e.member)} is shutting down.`} It accepts no new requests, and waits up to ${formatLocalizedDuration(e.until - e.at)} for ${clientListParts(e.clients)} to disconnect.`,

@@ -218,7 +218,7 @@ export const why = {
     `Press a power button to crash a member${p.canSlash ? ', or draw a line to split the network' : ''}.`,
   bringBackAndRetry: (p: { name: string }) => `Bring ${p.name} back and retry`,
   writeUntilSnapshot: (p: { name: string }) => `Write until ${p.name} needs a snapshot`,
-  'disk.restart': (p: { name: string }) => `Restart ${p.name}`,
+  'disk.restart': (p: { name: string }) => `Try restarting ${p.name}`,
   'disk.reboot': (p: { name: string }) => `Crash and restart ${p.name}`,
   'disk.write': (p: { name: string }) => `Write through ${p.name}`,
   'disk.tear': (p: { name: string }) => `Have ${p.name} write now`,

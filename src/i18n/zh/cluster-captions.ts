@@ -8,6 +8,7 @@ import {
   entryTextPart,
   type BrandedCaptionData,
   type RichTextPart,
+  type BrandedCaptionString,
   type EventCaptionTemplate,
   isServerTimeout,
   formatClientCommand,
@@ -215,12 +216,13 @@ const FATAL_CAUSES = {
   other: '发生致命错误',
 } as const
 
-const FATAL_EXPLANATIONS: Readonly<Record<string, string>> = {
-  'acked-entries-kept': '领导者认定它有这些条目，它宁可停止，也不带着残缺的日志运行。',
-  'empty-dir': '其他成员知道它运行过。它忘了自己投过的票，就可能重复投票。',
-  'no-room': '预分配的空间不够用了。之前写入的数据完好无损。',
-  'torn-end': '损坏的记录之后都读不出来，它不肯带着残缺的日志启动。',
-}
+const FATAL_EXPLANATIONS: Readonly<Record<string, (text: BrandedCaptionString) => readonly RichTextPart[]>> =
+  {
+    'acked-entries-kept': () => p`领导者认定它有这些条目，它宁可停止，也不带着残缺的日志运行。`,
+    'empty-dir': () => p`其他成员知道它运行过。它忘了自己投过的票，就可能重复投票。`,
+    'no-room': () => p`预分配的空间不够用了。之前写入的数据完好无损。`,
+    'torn-end': (text) => p`它读不回自己的日志，只能报错退出：“${text}”。`,
+  }
 
 export const processCaptions = {
   started: (e) =>
@@ -240,7 +242,7 @@ export const processCaptions = {
     if (e.why === 'removed') return p`${b`${memberTextPart(e.member)} 自行停止。`}它已被永久移出集群。`
     if (e.why === 'clean') return p`${b`${memberTextPart(e.member)} 正常停止。`}应用过的内容都已写入磁盘。`
     const cause = classifyFatalError(e.text) ?? 'other'
-    return p`${b`${memberTextPart(e.member)} 退出了：${FATAL_CAUSES[cause]}。`}${FATAL_EXPLANATIONS[cause] ?? e.text}`
+    return p`${b`${memberTextPart(e.member)} 退出了：${FATAL_CAUSES[cause]}。`}${FATAL_EXPLANATIONS[cause]?.(e.text) ?? e.text}`
   },
   closing: (e) =>
     p`${b`${memberTextPart(e.member)} 正在停止。`}它不再接受新请求，并等待${clientListParts(e.clients)}断开，最多 ${formatLocalizedDuration(e.until - e.at)}。`,
