@@ -193,11 +193,11 @@ const FAULTS = {
   isolate: ['Isolate', 2500],
   'cut-link': ['Cut the link to n2', 2500],
   'shut-down': ['Shut down', /shuts down/],
-  slow: ['Slow disk', 'Write through', /commits/, 1200, /succeeded/, 'Fix its disk', /is fast/],
+  slow: ['Slow disk', 'Write through', /commits/, 1200, /succeeded/, 'Fix', /is fast/],
   full: ['Fill disk', 'Write until', 3000, /exits/, 'Free space and restart', /restarts|is back/],
   corrupt: ['Corrupt', 'Crash and restart', /exits/, 'Replace', /starts\./],
-  torn: ['Torn write', 'Have', /half a record/, 'Try restarting', /restarts/],
-  lying: ['Lying fsync', 'Write, then crash', /had lied/, 'Try restarting', /exits|is back/],
+  torn: ['Torn write', 'Have', /mid-write|half a record/, 'Try restarting', /restarts/],
+  lying: ['Lying fsync', 'Write, then crash', /loses acknowledged/, 'Try restarting', /exits|is back/],
   wipe: ['Wipe', 'Try restarting', /exits/, 'Replace', /starts\./],
 }
 for (const [id, [button, ...ms]] of Object.entries(FAULTS))

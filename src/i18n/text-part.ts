@@ -7,6 +7,7 @@ import type { Name } from '../model/name.ts'
 import type { Claim, ClaimOfKind } from '../model/claims/claim.ts'
 import type { ExplainableEventKind } from '../model/events/event-specs.ts'
 import type { StorageEventKind } from '../model/events/storage-topics.ts'
+import type { WriteDisk } from '../model/frames/disk-faults.ts'
 import type { ClusterCondition } from '../model/frames/cluster-condition.ts'
 import type { RequestObstacle, RequestVerdict } from '../model/frames/world.ts'
 import type { Consequence } from '../model/frames/consequence.ts'
@@ -257,10 +258,8 @@ export interface SummaryTexts {
   ) => readonly RichTextPart[] | null
   /** The client gives up on a write that an observer knows to be lost. */
   readonly lostWriteDone: StateClaimTemplate<TraceEventOf<'client-done'>>
-  /** A put has succeeded after waiting for a slow disk, or in spite of a full one. */
-  readonly writeDone: StateClaimTemplate<
-    TraceEventOf<'client-done'> & { readonly member: Name; readonly fault: 'slow' | 'full' }
-  >
+  /** A put has succeeded after waiting for a slow disk, or in spite of a torn or a full one. */
+  readonly writeDone: StateClaimTemplate<TraceEventOf<'client-done'> & WriteDisk>
   readonly writesSent: StateClaimTemplate<{ readonly count: number }>
   readonly writesDone: StateClaimTemplate<TraceEventOf<'client-done'> & { readonly count: number }>
 }

@@ -18,7 +18,7 @@ beforeAll(() => {
 })
 afterAll(() => void vi.unstubAllGlobals())
 
-/** The caption that each fault leads to. */
+/** The caption that each fault leads to. Playback often has time only for a headline. */
 const CONSEQUENCES: Readonly<Record<string, RegExp>> = {
   Crash: /is down/,
   Pause: /is paused/,
@@ -28,8 +28,8 @@ const CONSEQUENCES: Readonly<Record<string, RegExp>> = {
   'Slow disk': /had to wait for n\d’s slow fsync/,
   'Fill disk': /exits: its disk is full/,
   Corrupt: /exits: its WAL is damaged/,
-  'Torn write': /ends in half a record/,
-  'Lying fsync': /entries that it acknowledged are not on its disk/,
+  'Torn write': /loses power in mid-write/,
+  'Lying fsync': /loses acknowledged entries/,
   Wipe: /exits: it cannot rejoin without its data/,
 }
 
@@ -78,7 +78,8 @@ test.each([...FAULTS].flatMap((label) => ['follower', 'leader'].map((role) => [l
     session.playFreely()
     for (let ms = 0; ms < 60_000 && !isOver(); ms += 400) {
       await playFor(400)
-      const caption = computeCaption(session, 'en', { isPaused: true })
+      const caption = computeCaption(session, 'en', { isPaused: false })
+      if (caption.text === '') continue
       const { world, events } = session.store.getState().moment!
       expect(checkClaim({ world, events, caption, at: session.clock().at }).isTrue, caption.text).toBe(true)
       const links = renderHook(() => useDiskFaultLinks(caption), session)

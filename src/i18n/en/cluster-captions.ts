@@ -247,9 +247,9 @@ export const processCaptions = {
   crashed: (e) => {
     const head = b`${memberTextPart(e.member)}, ${e.role === 'leader' ? 'the' : 'a'} ${e.role}, crashed.`
     if (e.diskFault === 'torn')
-      return p`${head} The power failed during a write, so its WAL ends in half a record.`
+      return p`${b`${memberTextPart(e.member)} loses power in mid-write.`} Its WAL ends in half a record.`
     if (e.diskFault === 'lying')
-      return p`${head} Its fsync had lied, so entries that it acknowledged are not on its disk.`
+      return p`${b`${memberTextPart(e.member)} crashes, and loses acknowledged entries.`} Its fsync had lied, so they never reached the disk.`
     if (e.lostEntries > 0)
       return p`${head} It lost ${e.lostEntries} ${pluralize(e.lostEntries, 'entry', 'entries')} that it had not yet fsynced.`
     return e.role === 'leader'

@@ -54,8 +54,14 @@ export const summaryTexts: SummaryTexts = {
   },
   lostWriteDone: ({ what }) =>
     p`${b`${codeTextPart(formatClientCommand(what))} got no response, and is lost.`} It can never commit, but its client cannot know that.`,
-  writeDone: ({ what, member, fault }) =>
-    p`${b`${codeTextPart(formatClientCommand(what))} succeeded.`} ${fault === 'slow' ? p`The response had to wait for ${name(member)}’s slow fsync.` : p`${name(member)}’s disk is full, but its preallocated WAL segment still has room.`}`,
+  writeDone: ({ what, member, fault }) => {
+    const details = {
+      slow: p`The response had to wait for ${name(member)}’s slow fsync.`,
+      torn: p`${name(member)} lost power during a write, so its WAL ends in half a record.`,
+      full: p`${name(member)}’s disk is full, but its preallocated WAL segment still has room.`,
+    }
+    return p`${b`${codeTextPart(formatClientCommand(what))} succeeded.`} ${details[fault]}`
+  },
   writesSent: ({ count }) => b`You have sent ${count} writes.`,
   writesDone: ({ count, revision }) =>
     p`${b`Your ${count} writes succeeded.`} Each has its own revision, up to ${revision}.`,

@@ -231,8 +231,10 @@ export const processCaptions = {
       : p`${b`${memberTextPart(e.member)} 启动了。`}每个成员一开始都是跟随者。`,
   crashed: (e) => {
     const head = b`${ROLE_NAMES[e.role]} ${memberTextPart(e.member)} 宕机。`
-    if (e.diskFault === 'torn') return p`${head}写到一半时断电，它的 WAL 末尾只有半条记录。`
-    if (e.diskFault === 'lying') return p`${head}它的 fsync 撒了谎，确认过的条目并不在磁盘上。`
+    if (e.diskFault === 'torn')
+      return p`${b`${memberTextPart(e.member)} 写到一半时断电。`}它的 WAL 末尾只有半条记录。`
+    if (e.diskFault === 'lying')
+      return p`${b`${memberTextPart(e.member)} 宕机，丢了确认过的条目。`}它的 fsync 撒了谎，这些条目从未落盘。`
     if (e.lostEntries > 0) return p`${head}它丢失了 ${e.lostEntries} 个还没 fsync 的条目。`
     return e.role === 'leader'
       ? p`${head}它的心跳停了，不再重置各成员的选举计时器。`

@@ -42,8 +42,14 @@ export const summaryTexts: SummaryTexts = {
   },
   lostWriteDone: ({ what }) =>
     p`${b`${quote(formatClientCommand(what))}没有收到响应，已经丢失。`}它永远不会提交，但客户端无从得知。`,
-  writeDone: ({ what, member, fault }) =>
-    p`${b`${quote(formatClientCommand(what))}成功了。`}${fault === 'slow' ? p`响应一直等到 ${name(member)} 缓慢的 fsync 完成。` : p`${name(member)} 的磁盘满了，但预分配的 WAL 文件还有空间。`}`,
+  writeDone: ({ what, member, fault }) => {
+    const details = {
+      slow: p`响应一直等到 ${name(member)} 缓慢的 fsync 完成。`,
+      torn: p`${name(member)} 写到一半时断电，它的 WAL 末尾只有半条记录。`,
+      full: p`${name(member)} 的磁盘满了，但预分配的 WAL 文件还有空间。`,
+    }
+    return p`${b`${quote(formatClientCommand(what))}成功了。`}${details[fault]}`
+  },
   writesSent: ({ count }) => b`你已发出 ${count} 次写入。`,
   writesDone: ({ count, revision }) =>
     p`${b`你的 ${count} 次写入都成功了。`}每次写入各有一个修订号，最新的是 ${revision}。`,

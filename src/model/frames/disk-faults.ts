@@ -46,16 +46,23 @@ export function findDiskCondition(member: MemberView): DiskCondition | null {
     : { member: member.name, phase, fault }
 }
 
-/** Returns the disk that a successful put has waited for, or else one that is full and has not stopped it. */
+export interface WriteDisk {
+  readonly member: Name
+  readonly fault: 'slow' | 'torn' | 'full'
+}
+
+/** Returns the slow disk that a successful put has waited for, or else a torn or a full one that has not stopped it. */
 export function findWriteDisk(
   { request, what, status, at }: TraceEventOf<'client-done'>,
   { clients, members }: World,
-): { readonly member: Name; readonly fault: 'slow' | 'full' } | null {
+): WriteDisk | null {
   const sent = clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
   if (sent === undefined || status !== 'ok' || what.verb !== 'put') return null
   const contact = members.find(({ name }) => name === sent.to)
   if (contact !== undefined && hasDiskFault(contact, 'slow') && at - sent.sentAt >= contact.disk.fsyncMicros)
     return { member: contact.name, fault: 'slow' }
+  const torn = members.find((one) => hasDiskFault(one, 'torn') && !isRemovedMember(one))
+  if (torn !== undefined) return { member: torn.name, fault: 'torn' }
   const full = members.find((one) => one.status === 'running' && hasDiskFault(one, 'full'))
   return full === undefined ? null : { member: full.name, fault: 'full' }
 }

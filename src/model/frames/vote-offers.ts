@@ -1,3 +1,4 @@
+import { findDiskCondition } from './disk-faults.ts'
 import { isLogBehind } from '../events/elections.ts'
 import type { Name } from '../name.ts'
 import { summarizeCluster } from './cluster-status.ts'
@@ -26,6 +27,10 @@ export function listVoteOffers(world: World): readonly VoteOffer[] {
 }
 
 /** A paused member finds the missing entries in its queue, and one without a log does not know that it votes. */
-function canCampaignStale({ status, last, disk, needsRepair }: MemberView): boolean {
-  return status !== 'paused' && last.index > 0 && disk.isFull !== true && needsRepair !== true
+function canCampaignStale(member: MemberView): boolean {
+  const { status, last, disk, needsRepair } = member
+  const isRestartInDoubt = findDiskCondition(member)?.phase === 'down'
+  return (
+    status !== 'paused' && last.index > 0 && disk.isFull !== true && needsRepair !== true && !isRestartInDoubt
+  )
 }

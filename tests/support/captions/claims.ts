@@ -186,7 +186,7 @@ export const CLAIMS: readonly Claim[] = [
   ],
   [/has to catch up .* Its log is empty/, ({ named: [a], isHeld }) => isHeld || a.last.index === 0],
   [/sends \S+ a snapshot/, ({ named: [a] }) => is(a, 'leader')],
-  [/crashed\.|shuts down|exits(:| with)/, ({ named: [a] }) => !isUp(a)],
+  [/crashed\.|crashes, and|loses power|shuts down|exits(:| with)/, ({ named: [a] }) => !isUp(a)],
   [/^\S+ (?:restarts|starts|resumes)\.|truncates|installs the snapshot/, ({ named: [a] }) => isUp(a)],
   [/joins the cluster|is promoted/, ({ named: [a] }) => a.isVoter],
   [/is removed from/, ({ named: [a] }) => !a.isVoter && !a.isLearner],
