@@ -229,6 +229,16 @@ const FATAL_CAUSES = {
   other: ' with a fatal error',
 } as const
 
+/** The exits that the member's card leads to, in plain words. `text` is etcd's message, which the Disk panel also has. */
+const FATAL_EXPLANATIONS: Readonly<Record<string, (text: BrandedCaptionString) => readonly RichTextPart[]>> =
+  {
+    'acked-entries-kept': () => p`The leader counts on them, so it stops instead of serving a shorter log.`,
+    'empty-dir': () =>
+      p`The others know that it has run before. With its vote forgotten, it could vote twice.`,
+    'no-room': () => p`It needed more space than it had preallocated. What it wrote before is intact.`,
+    'torn-end': (text) => p`It cannot read its log back, so it gives up with “${text}”.`,
+  }
+
 export const processCaptions = {
   started: (e) =>
     e.restart
@@ -236,6 +246,10 @@ export const processCaptions = {
       : p`${b`${memberTextPart(e.member)} starts.`} Every member begins as a follower.`,
   crashed: (e) => {
     const head = b`${memberTextPart(e.member)}, ${e.role === 'leader' ? 'the' : 'a'} ${e.role}, crashed.`
+    if (e.diskFault === 'torn')
+      return p`${b`${memberTextPart(e.member)} loses power in mid-write.`} Its WAL ends in half a record.`
+    if (e.diskFault === 'lying')
+      return p`${b`${memberTextPart(e.member)} crashes, and loses acknowledged entries.`} Its fsync had lied, so they never reached the disk.`
     if (e.lostEntries > 0)
       return p`${head} It lost ${e.lostEntries} ${pluralize(e.lostEntries, 'entry', 'entries')} that it had not yet fsynced.`
     return e.role === 'leader'
@@ -245,9 +259,10 @@ export const processCaptions = {
   stopped: (e) => {
     if (e.why === 'removed')
       return p`${b`${memberTextPart(e.member)} shuts down.`} It was permanently removed from the cluster.`
-    return e.why === 'clean'
-      ? p`${b`${memberTextPart(e.member)} shuts down cleanly.`} Everything that it applied is on disk.`
-      : p`${b`${memberTextPart(e.member)} exits${FATAL_CAUSES[classifyFatalError(e.text) ?? 'other']}.`} ${e.text}`
+    if (e.why === 'clean')
+      return p`${b`${memberTextPart(e.member)} shuts down cleanly.`} Everything that it applied is on disk.`
+    const cause = classifyFatalError(e.text) ?? 'other'
+    return p`${b`${memberTextPart(e.member)} exits${FATAL_CAUSES[cause]}.`} ${FATAL_EXPLANATIONS[cause]?.(e.text) ?? e.text}`
   },
   closing: (e) =>
     p`${b`${memberTextPart(e.member)} is shutting down.`} It accepts no new requests, and waits up to ${formatLocalizedDuration(e.until - e.at)} for ${clientListParts(e.clients)} to disconnect.`,
