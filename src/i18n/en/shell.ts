@@ -170,6 +170,7 @@ export const timeline = {
   pause: 'Pause',
   waitsForYou: 'Waiting for you',
   pauseWhileHeld: 'Pause. Waiting for you',
+  timeWaits: 'Time waits',
   stillPaused: 'Time is paused',
   playOn: 'Let it run',
   step: 'Step',

@@ -161,6 +161,7 @@ export const timeline: Catalog<'timeline'> = {
   pause: '暂停',
   waitsForYou: '正在等你',
   pauseWhileHeld: '暂停。正在等你',
+  timeWaits: '时间暂停中',
   stillPaused: '时间已暂停',
   playOn: '继续运行',
   step: '前进一步',

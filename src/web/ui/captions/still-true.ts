@@ -23,6 +23,12 @@ export function isStillTrue(event: TraceEvent, world: World): boolean {
   // Good news would mislead while no write can commit.
   const hasQuorum = (): boolean => getAvailability(world).state !== 'no-quorum'
   switch (event.kind) {
+    case 'input':
+      // The caption of a disk fault says what it waits for.
+      if (event.input.kind === 'torn-write') return find(event.input.member)?.disk.tearsNextWrite === true
+      return (
+        event.input.kind !== 'disk-full' || !event.input.full || find(event.input.member)?.status !== 'down'
+      )
     case 'campaign':
       return isCampaigning(member, event.term, event.type === 'pre')
     case 'vote':

@@ -2,7 +2,7 @@ import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { useT, useTexts } from '../kit/use-t.ts'
-import { useSession } from '../../session/session-context.tsx'
+import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
@@ -30,6 +30,9 @@ export function Card({
 }) {
   const t = useT()
   const session = useSession()
+  // On a phone, the card covers the play button, which says this elsewhere.
+  const isHeld = useApp(({ playback }) => playback.pace.reason === 'user-hold')
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   return (
     <section className={styles.card} aria-label={label} data-focus-successor={focusSuccessor}>
       <div className={styles.head}>
@@ -37,6 +40,7 @@ export function Card({
           <b>{title}</b> <span>{subtitle}</span>
         </p>
         <code translate="no">{tag}</code>
+        {isHeld && isHandheld && <small className={styles.held}>{t('timeline.timeWaits')}</small>}
         <button
           type="button"
           className={controls.quiet}
