@@ -262,12 +262,12 @@ function useStageOptions(
   hasSelectionCard: boolean,
 ): StageOptions {
   const t = useT()
-  const [selected, hovered, motion, config] = useApp(({ view, run }) => [
-    view.selection,
-    view.hover,
-    view.motion,
-    run.recording?.config,
-  ])
+  const [selected, hovered, motion] = useApp(({ view }) => [view.selection, view.hover, view.motion])
+  // Every action brings a new copy of the configuration, so only its values are selected.
+  const electionMs = useApp(({ run }) => run.recording?.config.electionMs ?? 1000)
+  const disabledRules = useApp(({ run: { recording } }) =>
+    recording === null || isHalf ? [] : getDisabledSafetyRules(recording.config),
+  )
   const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
   const reservesRequests = useStorySelector(
     ({ context: { story } }) => story !== null && listsRequests(story),
@@ -295,8 +295,8 @@ function useStageOptions(
       powerButtons: hasPowerButtons ? { hovered: hoveredPower } : undefined,
       hidesHints,
       joining,
-      rulesOff: formatDisabledRules(config === undefined || isHalf ? [] : getDisabledSafetyRules(config), t),
-      electionMicros: (config?.electionMs ?? 1000) * 1000,
+      rulesOff: formatDisabledRules(disabledRules, t),
+      electionMicros: electionMs * 1000,
       isStill: motion === 'reduced' || emphasis.mode === 'outline',
       // A spotlight is the playground's picture, narrowed to one mechanism.
       isFreePlay: (!isInStory || isSpotlight({ emphasis })) && hasLayer(emphasis, 'menu'),
@@ -317,8 +317,8 @@ function useStageOptions(
       hoveredPower,
       hidesHints,
       joining,
-      config,
-      isHalf,
+      disabledRules,
+      electionMs,
       t,
       motion,
       isInStory,
