@@ -1,6 +1,6 @@
 /** The messages between the page and the paint worker. Each carries the ID of the canvas that it is about. */
 import { defined } from '../../../../base/assert.ts'
-import type { Mark } from '../../../../renderer/graphics/mark.ts'
+import { isSameMark, type Mark } from '../../../../renderer/graphics/mark.ts'
 import type { CanvasSetup } from './canvas-painter.ts'
 
 export type PaintRequest = { readonly id: number } & (
@@ -14,14 +14,17 @@ export interface PaintResponse {
   readonly id: number
 }
 
-/** A drawing in which each mark that the previous drawing also had is replaced by its index there. */
+/** A drawing in which each mark that looks as it did in the previous drawing is replaced by its index there. */
 export type DrawingDelta = readonly (Mark | number)[]
 
-/** Encodes `marks` so that copying it to the worker costs little. Marks are compared by identity. */
+/** Encodes `marks` so that copying it to the worker costs little. Most marks of a member in motion are new objects that look the same. */
 export function diffDrawings(previous: readonly Mark[], marks: readonly Mark[]): DrawingDelta {
-  const indexes = new Map<Mark, number>()
-  previous.forEach((mark, i) => indexes.set(mark, i))
-  return marks.map((mark) => indexes.get(mark) ?? mark)
+  const indexes = new Map<string, number>()
+  previous.forEach(({ id }, i) => indexes.set(id, i))
+  return marks.map((mark) => {
+    const index = indexes.get(mark.id)
+    return index !== undefined && isSameMark(defined(previous[index], 'a mark'), mark) ? index : mark
+  })
 }
 
 /** Reverses `diffDrawings`. */
