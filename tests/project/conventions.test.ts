@@ -185,6 +185,22 @@ test('every mark that is drawn with a background or a shadow survives forced col
   expect(lost, 'add forced-color-adjust: none').toEqual([])
 })
 
+test('a selector that goes on after :has() ends in a class, an attribute or a tag', () => {
+  // Otherwise Chromium restyles everything below each element that a :has() is about, such as the body, when any text changes.
+  const endsInWildcard = /:has\(\)\S* (.* )?(\*|(:(not|has)\(\))+)$/
+  const omitArguments = (selectors: string): string =>
+    selectors.replace(/:(has|not)\(([^()]|\([^()]*\))*\)/g, ':$1()')
+  const slow = source
+    .filter((file) => file.endsWith('.css'))
+    .flatMap((file) =>
+      [...read(file).matchAll(/(?<=^|[{};/])([^{};/]*)\{/g)]
+        .flatMap(([, selectors = '']) => omitArguments(selectors).split(','))
+        .filter((selector) => endsInWildcard.test(selector.trim()))
+        .map((selector) => `${file}: ${selector.trim()}`),
+    )
+  expect(slow).toEqual([])
+})
+
 test('every size query uses a breakpoint from breakpoints.ts, with < or >=', () => {
   const media = { width: Object.values(WIDTHS), height: Object.values(HEIGHTS) }
   const allowed: Record<string, Record<string, readonly number[]>> = {
