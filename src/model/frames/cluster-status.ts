@@ -35,8 +35,19 @@ export interface ClusterSummary {
   readonly countedBy: Name | null
 }
 
-/** Summarizes the cluster by the leader's member list or, without a leader, by that of the live member that has applied the most. */
+const summaries = new WeakMap<World, ClusterSummary>()
+
+/**
+ * Summarizes the cluster by the leader's member list or, without a leader, by that of the live member that has applied the most.
+ * It is cached, because a caption is checked against hundreds of worlds, and asks about each several times.
+ */
 export function summarizeCluster(world: World): ClusterSummary {
+  const known = summaries.get(world) ?? buildSummary(world)
+  summaries.set(world, known)
+  return known
+}
+
+function buildSummary(world: World): ClusterSummary {
   const informed = world.members
     .filter(({ voterSets }) => voterSets.some(({ names }) => names.length > 0))
     .toSorted((a, b) => Number(a.status === 'down') - Number(b.status === 'down') || b.applied - a.applied)

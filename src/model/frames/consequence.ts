@@ -40,16 +40,8 @@ export type Consequence = Cause &
     readonly tolerance: number | null
   }
 
-const availabilities = new WeakMap<World, Availability>()
-
-/** Returns whether writes can commit. It is cached, because a caption is checked against hundreds of worlds. */
+/** Returns whether writes can commit. */
 export function getAvailability(world: World): Availability {
-  const known = availabilities.get(world) ?? findAvailability(world)
-  availabilities.set(world, known)
-  return known
-}
-
-function findAvailability(world: World): Availability {
   const { status, leader, unaware } = summarizeCluster(world)
   if (leader !== null) return { state: 'led', leader }
   if (status === 'no-quorum') return { state: 'no-quorum', leader: unaware }
