@@ -237,6 +237,8 @@ export class KeyEventTracker {
         return this.isOpen(event.request) ? timing : null
       }
       case 'write-lost':
+        // The election that a fault has started must not wait for the second line.
+        return caption(event.kind)
       case 'write-committed':
         return caption(event.kind, READ_FATE_MS)
       case 'outage-ended':
