@@ -120,6 +120,19 @@ describe.each(VIEWS)('in $lang, with $inside open', ({ lang, inside }) => {
   })
 })
 
+test('a real client’s traffic is no action, so it neither ends a caption nor is named in one', () => {
+  const puts = Array.from(
+    { length: 25 },
+    (_, i) => [0.1 * (i + 1), { ...PUT, client: '@app', to: ['n1'] }] as const,
+  )
+  const recording = runWith([0, { kind: 'crash', member: LEADER }], ...puts)
+  const options = { from: START, to: START + 2.5 * SECOND, lang: 'en' } as const
+  expect(listFlashes(recording, options)).toEqual([])
+  expect(listShowings(recording, options).filter(({ text }) => text.startsWith('Last action: put'))).toEqual(
+    [],
+  )
+})
+
 describe.each(LANGS)('in %s', (lang) => {
   test.each([
     ['a write', WRITE, null, ['client-sent', 'committed', 'client-done']],

@@ -35,6 +35,7 @@ test('after impatient play, the last action shows its outcome about as soon as o
       ),
       `caption ${toPercent(measureCaptionShare(some))}`,
       `blank ${toPercent(mean(some, ({ blankShare }) => blankShare) ?? 0)}`,
+      `reminder ${toPercent(mean(some, ({ reminderShare }) => reminderShare) ?? 0)}`,
     ].join(', ')
   const late = runs
     .filter(isLate)
@@ -52,6 +53,7 @@ test('after impatient play, the last action shows its outcome about as soon as o
   expect(late.length).toBeLessThanOrEqual(0.05 * runs.length + 2)
   expect(measureCaptionShare(runs)).toBeGreaterThan(0.8)
   expect(runs.filter(({ blankShare }) => blankShare > 0)).toEqual([])
+  expect(mean(runs, ({ reminderShare }) => reminderShare)).toBeLessThan(0.15)
 })
 
 /** Returns the share of all the waiting in which the caption is about the last action. */

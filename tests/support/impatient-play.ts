@@ -37,8 +37,9 @@ export interface ActionTiming {
 
 export interface ImpatientRun extends ActionTiming {
   readonly earlier: readonly ActionName[]
-  /** The share of all frames that have no caption, from 0 to 1. */
+  /** The shares of all frames that have no caption, and one that only names the last action, from 0 to 1. */
   readonly blankShare: number
+  readonly reminderShare: number
 }
 
 /** An action that has been pressed. */
@@ -66,10 +67,12 @@ export async function playImpatiently(seed: number): Promise<ImpatientRun> {
   const { session, playUntil } = driver
   const earlier: ActionName[] = []
   const choose = (): ActionName => rng.pick(ACTIONS.filter((action) => isOffered(action, getWorld(session))))
-  let [frames, blanks] = [0, 0]
-  const countBlank = (): void => {
+  let [frames, blanks, reminders] = [0, 0, 0]
+  const countCaption = (): void => {
     frames++
-    if (computeCaption(session, 'en').text === '') blanks++
+    const { text, subject } = computeCaption(session, 'en')
+    if (text === '') blanks++
+    if (subject === 'reminder') reminders++
   }
   try {
     for (let left = rng.pick([2, 3, 4, 5, 6, 7]); left > 0; left--) {
@@ -80,10 +83,10 @@ export async function playImpatiently(seed: number): Promise<ImpatientRun> {
       earlier.push(action)
       await press(action, session, rng)
       let framesLeft = rng.pick(GAPS_MS) / 40
-      await playUntil(() => (countBlank(), framesLeft-- === 0))
+      await playUntil(() => (countCaption(), framesLeft-- === 0))
     }
-    const timing = await timeAction(choose(), driver, rng, countBlank)
-    return { ...timing, earlier, blankShare: blanks / frames }
+    const timing = await timeAction(choose(), driver, rng, countCaption)
+    return { ...timing, earlier, blankShare: blanks / frames, reminderShare: reminders / frames }
   } finally {
     session.dispose()
   }

@@ -29,6 +29,8 @@ export class OwnerTracker {
   private returns = new Map<Name, Pos>()
   private reconnection: Pos | undefined
   private fault: Pos | undefined
+  /** The last fault before the latest election, whose winner repairs the other logs. */
+  private election: Pos | undefined
 
   /** Consumes the next event, whose causal chain begins at the event `root`, and returns its owner. */
   observe(event: TraceEvent, root: number): Pos | undefined {
@@ -46,11 +48,13 @@ export class OwnerTracker {
     copy.returns = new Map(this.returns)
     copy.reconnection = this.reconnection
     copy.fault = this.fault
+    copy.election = this.election
     return copy
   }
 
   private track(event: TraceEvent): void {
     if (event.kind === 'input') this.trackInput(event)
+    if (event.kind === 'election' && event.result === 'won' && !event.pre) this.election = this.fault
     if (event.kind === 'client-sent' && event.isForeground) {
       this.chains.set(event.id, posBefore(event))
       this.requests.set(event.request, posBefore(event))
@@ -71,7 +75,7 @@ export class OwnerTracker {
   private ownerOf(event: TraceEvent, root: number): Pos | undefined {
     const lagging = findLaggingMember(event)
     // A write may be what reveals that a member is behind, but it is not the reason.
-    if (lagging !== null) return latest(this.returns.get(lagging), this.reconnection)
+    if (lagging !== null) return [this.returns.get(lagging), this.reconnection, this.election].reduce(latest)
     switch (event.kind) {
       case 'client-done':
       case 'proposal-dropped':

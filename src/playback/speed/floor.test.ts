@@ -87,6 +87,13 @@ test('a late input of an older action opens no segment, and the wait for it is s
   expect(pacing.speedAt(3000 * MS)).toEqual({ speed: 2, reason: 'waiting' })
 })
 
+test('the wait for a recorded input is skipped, and what happens during it keeps its time', () => {
+  const segment = write(1000, 1070, { keyEvents: [{ ...decision('committed', 1050, 1000), holdMs: 800 }] })
+  const pacing = buildPlaybackPacing([segment], true, new ActionList([], [1000 * MS, 6000 * MS]))
+  expect(pacing.viewMs(1070 * MS) - pacing.viewMs(1000 * MS)).toBeCloseTo(3800 + 800, -1)
+  expect(pacing.speedAt(3000 * MS).reason).toBe('waiting')
+})
+
 test('practice shortens the user’s writes, but not those of a story', () => {
   const starts = [1000, 2000, 3000, 4000, 5000]
   const segments = starts.map((start) => write(start, start + 70, { to: pos(start + 1000) }))

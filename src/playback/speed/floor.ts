@@ -12,7 +12,7 @@ import {
 } from '../../model/frames/episode.ts'
 import { comparePos, type Pos, type SimMicros } from '../../model/position.ts'
 import { type ActionList, NO_ACTION } from './action-list.ts'
-import { fitIntoWaits, isNews, listStuckRequests, shortenJourneys } from './waits.ts'
+import { fitIntoWaits, isAlwaysShown, isNews, listStuckRequests, shortenJourneys } from './waits.ts'
 
 /** An interval [from, to) of simulated time. */
 interface TimeSpan {
@@ -53,10 +53,11 @@ const ELECTION_EVENTS: ReadonlySet<TraceEventKind> = new Set(['campaign', 'vote'
 export function giveFloor(segment: PacingSegment, actions: ActionList, skipsWaits: boolean): PacedSegment {
   const from = segment.from.at
   const stuck = skipsWaits ? listStuckRequests(segment) : []
-  // The first claim that covers a time has the floor then.
+  const gaps = listInputClaims(segment, actions, skipsWaits)
+  // The first claim that covers a time has the floor then. The wait for a recorded input is skipped, but hides nothing.
   const claims = [
     ...listRequestClaims(segment, actions, stuck),
-    ...listInputClaims(segment, actions, skipsWaits),
+    ...gaps.filter(({ action }) => action !== NO_ACTION),
     ...listEffectClaims(segment, actions),
   ].toSorted((a, b) => b.action - a.action || Number(b.kind === 'wait') - Number(a.kind === 'wait'))
   const holderAt = (at: SimMicros): Claim | undefined => claims.find((one) => one.from <= at && at < one.to)
@@ -72,8 +73,7 @@ export function giveFloor(segment: PacingSegment, actions: ActionList, skipsWait
 
   const keyEvents = segment.keyEvents.filter(
     ({ event, owner }) =>
-      event.kind === 'violation' ||
-      (event.kind === 'stopped' && event.why === 'fatal') ||
+      isAlwaysShown(event) ||
       isAdmitted({ at: event.at, owner, isElection: ELECTION_EVENTS.has(event.kind) }),
   )
 
@@ -92,7 +92,7 @@ export function giveFloor(segment: PacingSegment, actions: ActionList, skipsWait
 
   return {
     ...fitIntoWaits({ ...segment, keyEvents, episodes }, stuck, (at) => holderAt(at)?.kind === 'wait'),
-    skips: claims.filter(({ kind }) => kind === 'wait'),
+    skips: [...new Set([...claims, ...gaps])].filter(({ kind }) => kind === 'wait'),
     ownRequests: listOwnWaits(segment, actions).map(({ request }) => request),
   }
 }

@@ -6,6 +6,7 @@ import {
   type RequestWait,
   type SlowMotionEpisode,
 } from '../../model/frames/episode.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 const SECOND = 1_000_000
@@ -72,12 +73,17 @@ export function fitIntoWaits(
   return { ...segment, keyEvents, episodes }
 }
 
-/** The caption says why the action waits, so only a fatal exit needs time to be read. */
+/** The caption says why the action waits, so only a violation or a fatal exit needs time to be read. */
 function shortenHold(key: KeyEvent): KeyEvent {
   const { event, holdMs, inside } = key
-  if (event.kind === 'stopped' && event.why === 'fatal') return key
+  if (isAlwaysShown(event)) return key
   if (inside !== undefined) return { ...key, readMs: 0, holdMs: holdMs * WAITING_SHARES.motion }
   return { ...key, readMs: 0, holdMs: holdMs < MIN_DECISION_MS ? 0 : holdMs }
+}
+
+/** Returns whether an event gets its time whoever has the floor. */
+export function isAlwaysShown(event: TraceEvent): boolean {
+  return event.kind === 'violation' || (event.kind === 'stopped' && event.why === 'fatal')
 }
 
 /** Returns false for what a stuck cluster repeats endlessly, such as background writes and elections that fail or drag on. */

@@ -48,7 +48,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const hasSide = hasPanels || showsWhyCard
   return (
     <div
-      className={`${styles.desktop} ${isShort ? styles.short : ''}`}
+      className={styles.desktop}
       data-page={page}
       data-story-kind={storyKind}
       data-simple={isSimple || undefined}

@@ -26,7 +26,7 @@ interface UiModesMachineContext {
   readonly holds: number
   /** The `onlyFor` of the last `PLAY`. */
   readonly playsOnlyFor: 'console' | 'script' | null
-  /** Whether the user has paused since the last `PLAY`. */
+  /** Whether the user has paused since the last `PLAY` that was not `onlyFor` some lines. */
   readonly isPausedByUser: boolean
 }
 
@@ -46,7 +46,9 @@ export const uiModesMachineSetup = setup({
     dropReader: assign({ holds: ({ context }) => context.holds - 1 }),
     recordPlay: assign({
       playsOnlyFor: ({ event }) => (event.type === 'PLAY' ? (event.onlyFor ?? null) : null),
-      isPausedByUser: false,
+      // The run is paused again once those lines have ended.
+      isPausedByUser: ({ context, event }) =>
+        context.isPausedByUser && event.type === 'PLAY' && event.onlyFor !== undefined,
     }),
     recordPause: assign({
       isPausedByUser: ({ context, event }) =>

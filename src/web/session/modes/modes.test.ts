@@ -80,6 +80,19 @@ test.each([
   expect(isAdvancing()).toBe(true)
 })
 
+test('the user’s pause outlasts a console line, and ends with Play', () => {
+  const modes = createActor(uiModesMachine).start()
+  const events = [
+    { type: 'PAUSE', isByUser: true },
+    { type: 'PLAY', onlyFor: 'console' },
+    { type: 'PAUSE' },
+    { type: 'PLAY' },
+    { type: 'PAUSE' },
+  ] as const
+  const flags = events.map((event) => (modes.send(event), modes.getSnapshot().context.isPausedByUser))
+  expect(flags).toEqual([true, true, true, false, false])
+})
+
 test('playback resumes only after the last hold is released', () => {
   const { send, moves: isAdvancing } = started('PLAY', 'HOLD', 'HOLD', 'LEAVE')
   expect(isAdvancing()).toBe(false)

@@ -163,7 +163,9 @@ function NoteLine() {
         moment !== null && run.userActions.at(-1)?.pos.at === moment.pos.at,
       ] as const,
   )
-  const isActionPaused = useUiModeSelector(({ context }) => context.isPausedByUser) && hasJustActed
+  const isActionPaused =
+    useUiModeSelector((now) => now.context.isPausedByUser && selectPlaybackMode(now) === 'paused') &&
+    hasJustActed
   if (undone !== null)
     return (
       <p className={styles.note}>

@@ -8,6 +8,9 @@ import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { groupByInstant } from '../../../playback/episodes/key-events.ts'
 import { afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
+import type { Input } from '../../../model/input/input.ts'
+import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
+import type { UndoPoint } from '../../../model/protocol/messages.ts'
 import type { RecordedInput } from '../../../model/recording/recording.ts'
 import type { World } from '../../../model/frames/world.ts'
 import {
@@ -114,26 +117,27 @@ let stateCache = { view: '', states: new WeakMap<World, FrameCaption>() }
  * leave out whatever would not stay long enough to be read.
  */
 export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
-  const action = findNewestAction(frame)
+  const { run, moment } = frame
+  const action = run.userActions.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)
   const caption = findReadableCaption(frame, action?.pos.at ?? 0, lang)
   if (caption !== NO_CAPTION) return caption
+  const input = findNamingInput(action, frame)
   const parts =
-    action === null
-      ? toHeadline(describeState(frame.moment.world, frame, lang).parts)
-      : describeLastAction(action.input, lang)
+    input === null
+      ? toHeadline(describeState(moment.world, frame, lang).parts)
+      : describeLastAction(input, lang)
   return { ...NO_CAPTION, subject: 'reminder', parts, text: partsToPlainText(parts) }
 }
 
-/** Returns where the user last acted, with the action's first input, which may come later. In a story, returns the last input. */
-function findNewestAction({ run, moment }: CaptionFrame): RecordedInput | null {
-  const inputs = run.recording?.inputs ?? []
-  const action = run.userActions.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)
+/** Returns the input that names an action: its first task, or its last input at once. Without one, returns a story's latest input. */
+function findNamingInput(action: UndoPoint | undefined, { run, moment }: CaptionFrame): Input | null {
   const task = action?.tasks?.find((one) => 'input' in one)
-  if (action !== undefined && task !== undefined) return { pos: action.pos, input: task.input }
-  const own = action && inputs[action.inputs]
-  return own !== undefined && comparePos(own.pos, moment.pos) < 0
-    ? own
-    : (inputs.findLast(({ pos }) => comparePos(pos, moment.pos) < 0) ?? null)
+  if (task !== undefined) return task.input
+  const isPast = ({ pos, input }: RecordedInput): boolean =>
+    comparePos(pos, moment.pos) < 0 && !isRemoteTraffic(input)
+  const inputs = run.recording?.inputs ?? []
+  const own = inputs.findLast((one) => one.pos.at === action?.pos.at && isPast(one))
+  return (own ?? inputs.findLast(isPast))?.input ?? null
 }
 
 /** Returns what there is time to read about the run since `actedAt`, or `NO_CAPTION`. */
