@@ -45,6 +45,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     await locatePowerButton(page, first).click()
     await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
     await selectPlaybackSpeed(page, '1×')
+    await page.getByRole('button', { name: 'Let it run' }).click()
     await waitForLeader(page, [first])
   })
   const second = await waitForLeader(page, [first])

@@ -234,7 +234,8 @@ export interface StateTexts {
     RequestObstacle & { readonly action: 'read' | 'write' | 'request'; readonly isEarlier: boolean }
   >
   readonly condition: StateClaimTemplate<Exclude<ClusterCondition, { readonly state: 'healthy' }>>
-  readonly lastAction: (action: readonly RichTextPart[]) => readonly RichTextPart[]
+  readonly lastAction: (action: readonly RichTextPart[], isQueued: boolean) => readonly RichTextPart[]
+  readonly underWay: StateClaimTemplate<'read' | 'write' | 'request'>
   readonly openedDown: StateClaimTemplate<Name>
   /** The hint for each view of a healthy cluster. `member` is the opened one. */
   readonly hints: Readonly<

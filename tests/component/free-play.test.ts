@@ -124,10 +124,39 @@ test('actions leave the user’s pause alone, so two members can crash at one in
   for (const name of ['Crash n1', 'Crash n2', 'Add member']) await clickButton(page, name)
   const crashes = (page.api.recording() as Recording).inputs.filter(({ input }) => input.kind === 'crash')
   expect(crashes.map(({ pos }) => pos.at)).toEqual([crashes[0]?.pos.at, crashes[0]?.pos.at])
-  expect(readClusterStatus(page)).toBe('3 of 5 up, 3 needed')
+  expect(readClusterStatus(page)).toBe('3 of 5 voters up, 3 needed')
   expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
   await clickButton(page, 'Let it run')
   expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
+})
+
+test('each queued addition has a ghost at once, which a later action leaves in place', async () => {
+  const page = await openPage('')
+  await clickButton(page, 'Pause')
+  for (const name of ['Add member', 'Add member', 'Add member']) await clickButton(page, name)
+  expect(page.api.drawn().caption).toMatch(/^member add n8 is queued/)
+  await clickButton(page, 'Write a key')
+  const ghosts = page.api.drawn().marks.filter(({ text }) => text?.endsWith('joining…'))
+  expect(ghosts.map(({ member }) => member)).toEqual(['n6', 'n7', 'n8'])
+})
+
+test('a caption’s offer ends a pause', async () => {
+  const page = await openPage('')
+  await clickButton(page, 'Crash n3')
+  await clickButton(page, 'Pause')
+  for (const name of ['Crash n1', 'Crash n2']) await clickButton(page, name)
+  await clickButton(page, /^Bring n. back/)
+  expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
+})
+
+test('an action closes the why-card, which would hold it', async () => {
+  const page = await openPage('#motion=reduced')
+  await clickButton(page, 'Crash n3')
+  await advanceTime(page, 1.2)
+  await clickButton(page, 'Why?')
+  await expect.poll(() => page.queryByText(/^Why does/)).not.toBeNull()
+  await clickButton(page, 'Read')
+  expect(page.queryByText(/^Why does/)).toBeNull()
 })
 
 test('the play button and the speed menu say when playback waits for the user', async () => {

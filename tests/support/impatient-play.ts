@@ -254,6 +254,7 @@ function isAbout({ event, subject, text }: FrameCaption, { member }: Pressed, se
   const isLeaderless = getAvailability(getWorld(session)).state !== 'led'
   // A planned action says what it waits for in a notice, which covers the caption.
   if (session.store.getState().notice !== null) return true
+  if (subject === 'reminder' || /^Your \w+ has no answer yet\.$/.test(text)) return true
   if (event === null) return text !== '' && (subject === 'request' ? requests.length > 0 : isLeaderless)
   if (listOwnInstants(session).includes(event.at)) return true
   if ('request' in event) return requests.some(({ request }) => request === event.request)

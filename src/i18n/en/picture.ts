@@ -23,6 +23,7 @@ export const picture = {
   'pre-candidate': 'pre-candidate',
   preCandidateBrief: 'pre-vote',
   learner: 'learner',
+  outnumberedLeader: 'leader, no majority',
   cutOffLeader: 'leader, cut off',
   paused: 'paused',
   down: 'down',

@@ -229,6 +229,7 @@ export const why = {
   'disk.fixFsync': (p: { name: string }) => `Fix ${p.name}’s fsync`,
   'disk.freeSpace': (p: { name: string }) => `Free space and restart ${p.name}`,
   'disk.replace': (p: { name: string }) => `Replace ${p.name}`,
+  resume: (p: { name: string }) => `Resume ${p.name}`,
   bringBack: (p: { name: string }) => `Bring ${p.name} back`,
   reconnect: 'Reconnect the members',
   'replay.logs': 'Compare the logs',

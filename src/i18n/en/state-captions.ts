@@ -84,7 +84,11 @@ const condition: StateTexts['condition'] = (c) => {
 export const stateTexts: StateTexts = {
   request,
   condition,
-  lastAction: (action) => b`Last action: ${action}`,
+  lastAction: (action, isQueued) =>
+    isQueued
+      ? p`${b`${action} is queued.`} It is sent as soon as etcd can take it.`
+      : b`Last action: ${action}`,
+  underWay: (action) => b`Your ${action} has no answer yet.`,
   openedDown: (member) =>
     p`${b`${name(member)} is down, so its memory is empty.`} Only its disk remains. A restart rebuilds the rest from the WAL and the db.`,
   hints: {

@@ -3,7 +3,7 @@ import { formatList } from './phrases.ts'
 
 export const stepCaptions: StepCaptionTable = {
   'wait-leader': () => p`${b`Fast-forwarding until there is a leader.`}`,
-  'wait-connections': () => p`${b`Fast-forwarding.`} Connections must be up for 5 s.`,
+  'wait-connections': () => p`${b`Fast-forwarding.`} Members must be up for 5 s.`,
   'wait-expiry': () => p`${b`Fast-forwarding until the lease expires.`} No client is renewing it.`,
   'compact-entry': ({ index }) => p`${b`You write until the leader compacts entry ${index}.`}`,
   'ask-for-votes': ({ member, crashed, revival, reconnects, delaysOthers }) => {

@@ -18,6 +18,7 @@ export const picture: Catalog<'picture'> = {
   'pre-candidate': '预候选人',
   preCandidateBrief: '预投票',
   learner: '学习者',
+  outnumberedLeader: '领导者（无多数）',
   cutOffLeader: '领导者（被隔离）',
   paused: '已暂停',
   down: '宕机',

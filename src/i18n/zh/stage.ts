@@ -203,6 +203,7 @@ export const why: Catalog<'why'> = {
   'disk.fixFsync': (p) => `修好 ${p.name} 的 fsync`,
   'disk.freeSpace': (p) => `腾出空间并重启 ${p.name}`,
   'disk.replace': (p) => `替换 ${p.name}`,
+  resume: (p) => `恢复 ${p.name}`,
   bringBack: (p) => `恢复 ${p.name}`,
   reconnect: '重新连通所有成员',
   'replay.logs': '比较日志',

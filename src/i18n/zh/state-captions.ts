@@ -77,7 +77,9 @@ const condition: StateTexts['condition'] = (c) => {
 export const stateTexts: StateTexts = {
   request,
   condition,
-  lastAction: (action) => b`上一个操作：${action}`,
+  lastAction: (action, isQueued) =>
+    isQueued ? p`${b`${action} 正在排队。`}etcd 一旦可以受理，就会发出。` : b`上一个操作：${action}`,
+  underWay: (action) => b`你的${ACTIONS[action]}还没有得到响应。`,
   openedDown: (member) =>
     p`${b`${name(member)} 未运行，内存是空的。`}只剩下磁盘。重启时，其余部分都从 WAL 和 db 重建。`,
   hints: {

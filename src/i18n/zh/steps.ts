@@ -2,7 +2,7 @@ import { b, memberTextPart as name, p, type StepCaptionTable } from '../text-par
 
 export const stepCaptions: StepCaptionTable = {
   'wait-leader': () => p`${b`快进到选出领导者。`}`,
-  'wait-connections': () => p`${b`快进后自动发送请求。`}连接要先保持满 5 秒。`,
+  'wait-connections': () => p`${b`快进后自动发送请求。`}各成员要先在线满 5 秒。`,
   'wait-expiry': () => p`${b`快进到租约过期。`}没有客户端为它续约。`,
   'compact-entry': ({ index }) => p`${b`持续写入，直到领导者的日志不再保留条目 ${index}。`}`,
   'ask-for-votes': ({ member, crashed, revival, reconnects, delaysOthers }) => {

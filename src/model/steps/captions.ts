@@ -7,9 +7,8 @@ export type StepCaption<K extends keyof StepCaptionFacts = keyof StepCaptionFact
 
 /** The facts from the run that each caption of an action states, by key. The texts are in `src/i18n/<lang>/steps.ts`. */
 export interface StepCaptionFacts {
-  /** `joining` is the member that is added after the wait. */
-  'wait-leader': { readonly joining?: Name }
-  'wait-connections': { readonly joining?: Name }
+  'wait-leader': object
+  'wait-connections': object
   'wait-expiry': object
   'compact-entry': { readonly index: number }
   /** The inputs that prepare a campaign of `member`. `crashed` is the leader, and `delaysOthers` stands for `long-timers`. */

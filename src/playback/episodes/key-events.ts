@@ -363,6 +363,11 @@ export class KeyEventTracker {
         return
       case 'crashed':
       case 'stopped':
+        if (event.kind === 'stopped' && event.why === 'fatal') {
+          // The writes that have led to the exit must not replace its caption.
+          this.latestRequests.clear()
+          this.isWriting = false
+        }
         if (event.member === this.leader) this.leader = null
         this.campaigns.delete(event.member)
         return

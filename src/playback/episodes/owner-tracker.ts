@@ -11,9 +11,7 @@ const FAULTS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
   'cut',
   'partition',
 ])
-/** The inputs after which one member, or any member, may have to catch up. */
 const RETURNS: ReadonlySet<SimInputKind> = new Set<SimInputKind>(['restart', 'start', 'resume'])
-const RECONNECTIONS: ReadonlySet<SimInputKind> = new Set<SimInputKind>(['heal', 'restore-link', 'partition'])
 
 /**
  * Finds each event's **owner**: the position of the input that it follows from. An event that only a timer has caused, such as
@@ -26,8 +24,10 @@ export class OwnerTracker {
   private requests = new Map<number, Pos>()
   /** The log index of each of those that is open and has an entry. */
   private entries = new Map<number, number>()
+  /** The input that last brought each member back, after which it may have to catch up. */
   private returns = new Map<Name, Pos>()
-  private reconnection: Pos | undefined
+  /** The members that a cut or a partition may have left behind. */
+  private separated: readonly Name[] = []
   private fault: Pos | undefined
   /** The last fault before the latest election, whose winner repairs the other logs. */
   private election: Pos | undefined
@@ -46,7 +46,7 @@ export class OwnerTracker {
     copy.requests = new Map(this.requests)
     copy.entries = new Map(this.entries)
     copy.returns = new Map(this.returns)
-    copy.reconnection = this.reconnection
+    copy.separated = this.separated
     copy.fault = this.fault
     copy.election = this.election
     return copy
@@ -69,13 +69,18 @@ export class OwnerTracker {
     this.chains.set(id, pos)
     if (FAULTS.has(input.kind)) this.fault = pos
     if (RETURNS.has(input.kind) && 'member' in input) this.returns.set(input.member, pos)
-    if (RECONNECTIONS.has(input.kind)) this.reconnection = pos
+    if (['heal', 'restore-link', 'partition'].includes(input.kind))
+      for (const member of this.separated) this.returns.set(member, pos)
+    if (input.kind === 'heal') this.separated = []
+    if (input.kind === 'cut') this.separated = [...new Set([...this.separated, input.from, input.to])]
+    if (input.kind === 'partition')
+      this.separated = [...new Set([...this.separated, ...listMinority(input.groups)])]
   }
 
   private ownerOf(event: TraceEvent, root: number): Pos | undefined {
     const lagging = findLaggingMember(event)
     // A write may be what reveals that a member is behind, but it is not the reason.
-    if (lagging !== null) return [this.returns.get(lagging), this.reconnection, this.election].reduce(latest)
+    if (lagging !== null) return latest(this.returns.get(lagging), this.election)
     switch (event.kind) {
       case 'client-done':
       case 'proposal-dropped':
@@ -85,7 +90,7 @@ export class OwnerTracker {
       case 'write-lost':
         return latest(this.requests.get(event.request), this.fault)
       case 'outage-ended':
-        return [...this.returns.values()].reduce(latest, this.reconnection)
+        return [...this.returns.values()].reduce(latest, undefined)
       // These may serve several requests, but have only one causal chain.
       case 'committed':
         return latest(this.chains.get(root), this.ownerOfEntries(event.to))
@@ -108,6 +113,11 @@ export class OwnerTracker {
       if (index <= last) found = latest(found, this.requests.get(request))
     return found
   }
+}
+
+/** Returns the members of the sides that have at most half of all. */
+function listMinority(sides: readonly (readonly Name[])[]): readonly Name[] {
+  return sides.filter(({ length }) => 2 * length <= sides.flat().length).flat()
 }
 
 /** Returns the member whose catch-up an event belongs to, or null. */

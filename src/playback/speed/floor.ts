@@ -5,6 +5,7 @@
 import type { TraceEventKind } from '../../model/events/trace.ts'
 import {
   endOfEpisode,
+  type KeyEvent,
   PACING_HORIZON_MICROS,
   type PacingSegment,
   type RequestWait,
@@ -47,6 +48,16 @@ interface Contender {
 const MIN_SKIP_MICROS: SimMicros = 300_000
 /** Playback is back at the idle speed this long before that input. */
 const SKIP_LEAD_MICROS: SimMicros = 50_000
+/** The success of a request that has taken this long is news, even after a newer action. */
+const SLOW_REQUEST_MICROS: SimMicros = 300_000
+/** The events that say what has become of a request, other than its reply. */
+const FATES: ReadonlySet<TraceEventKind> = new Set([
+  'write-lost',
+  'write-committed',
+  'outage-ended',
+  'member-change-rejected',
+  'proposal-dropped',
+])
 const ELECTION_EVENTS: ReadonlySet<TraceEventKind> = new Set(['campaign', 'vote', 'election', 'quorum-lost'])
 
 /** Applies the rule to a segment. Unless `skipsWaits` is set, a wait counts as any other part of a request. */
@@ -71,10 +82,20 @@ export function giveFloor(segment: PacingSegment, actions: ActionList, skipsWait
     return actions.ownerOf(owner) >= holder.action
   }
 
+  /** Returns whether an event only carries on an older action's story, which the newest has ended. */
+  const isOldNews = ({ event, owner }: KeyEvent): boolean => {
+    if (owner === undefined || actions.ownerOf(owner) >= actions.ownerOf(segment.from)) return false
+    // An input that comes much later begins a story of its own.
+    if (owner.at >= from + PACING_HORIZON_MICROS) return false
+    if (event.kind !== 'client-done') return !FATES.has(event.kind) && !ELECTION_EVENTS.has(event.kind)
+    return event.status === 'ok' && event.at - owner.at < SLOW_REQUEST_MICROS
+  }
+
   const keyEvents = segment.keyEvents.filter(
-    ({ event, owner }) =>
-      isAlwaysShown(event) ||
-      isAdmitted({ at: event.at, owner, isElection: ELECTION_EVENTS.has(event.kind) }),
+    (key) =>
+      isAlwaysShown(key.event) ||
+      (!isOldNews(key) &&
+        isAdmitted({ at: key.event.at, owner: key.owner, isElection: ELECTION_EVENTS.has(key.event.kind) })),
   )
 
   /** Returns the part of an episode that gets time. One that has lost the floor goes on once the floor is free. */

@@ -250,9 +250,11 @@ function ghostMarks(name: string, context: DrawContext): readonly Mark[] {
   const { disc, linesOf } = context.reuse('names', () => fitDiscNames(context))
   const id = `member:${name}`
   const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
-  const latest = events.findLast((event) => 'what' in event && event.what.verb === 'member-add')
+  const latest = events.findLast(
+    (event) => 'what' in event && event.what.verb === 'member-add' && event.what.name === name,
+  )
   const isRefused =
-    joining?.isWaiting !== true &&
+    joining?.waiting.includes(name) !== true &&
     (latest?.kind === 'member-change-rejected' || latest?.kind === 'client-done')
   const [status, ink] = isRefused ? ([t('notAdded'), 'bad'] as const) : ([t('joining'), 'i3'] as const)
   const item = { kind: 'member', member: name, text: `${name} ${status}`, box } as const
@@ -280,7 +282,10 @@ export function statusTexts(member: MemberView, { t, has, world, disc }: DrawCon
     has('term') && disc.variables === undefined ? [t('termNumber', { term }), t('termBrief', { term })] : []
   const role = member.status === 'paused' ? t('paused') : t(member.isLearner ? 'learner' : member.role)
   if (!has('role') && member.status !== 'paused') return terms
-  const roles = isLeaderCutOff(member, world) ? [t('cutOffLeader'), role] : [role]
+  const hasCut = world.links.groups !== null || world.links.cuts.length > 0
+  const roles = isLeaderCutOff(member, world)
+    ? [t(hasCut ? 'cutOffLeader' : 'outnumberedLeader'), role]
+    : [role]
   const isPlain = member.role === 'follower' && member.status === 'running' && !member.isLearner
   return [
     ...roles.flatMap((one) => terms.map((text) => `${one} · ${text}`)),

@@ -204,7 +204,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   'client-sent': {
     ms: GHOST_MS,
     animate: ({ what }, progress, { reseatings }, { world, joining }) => {
-      if (what.verb !== 'member-add' || what.name === joining?.name) return
+      if (what.verb !== 'member-add' || joining?.sent.includes(what.name) === true) return
       const vacated = world.members.find(({ name }) => name === what.name)?.replaces ?? findVacantSeat(world)
       reseatings.push({ undo: (after) => replaceSeat(after, what.name, vacated ?? []), progress })
     },

@@ -30,8 +30,8 @@ export interface StageOptions {
   readonly powerButtons?: PowerButtonOptions | undefined
   /** Whether to leave out what would give an answer away: how far a member is behind, and how many make a quorum. */
   readonly hidesHints?: boolean
-  /** The latest member whose `member add` had to wait. Its ghost appears during the wait, before the request is sent. */
-  readonly joining?: { readonly name: Name; readonly isWaiting: boolean } | undefined
+  /** The members whose `member add` is `waiting` for its turn, or was `sent` after a wait. Their ghosts appear on the press. */
+  readonly joining?: { readonly waiting: readonly Name[]; readonly sent: readonly Name[] } | undefined
   /** Texts that name the disabled safety rules, longest first. Empty if no rule is off. */
   readonly rulesOff: readonly string[]
   readonly electionMicros: SimMicros

@@ -47,10 +47,11 @@ export function seatMembers({ members, links, clients }: World, joining?: StageO
     seat(what.name, () => true)
     groups &&= groups.map((group) => (group.includes(to) ? [...group, what.name] : group))
   }
-  if (joining?.isWaiting === true && !seats.includes(joining.name)) {
-    seat(joining.name, () => true)
+  for (const name of joining?.waiting ?? []) {
+    if (seats.includes(name)) continue
+    seat(name, () => true)
     const largest = groups?.toSorted((a, b) => b.length - a.length)[0]
-    groups &&= groups.map((group) => (group === largest ? [...group, joining.name] : group))
+    groups &&= groups.map((group) => (group === largest ? [...group, name] : group))
   }
   return { members: seats, groups, gone }
 }

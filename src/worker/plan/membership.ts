@@ -116,7 +116,7 @@ function requestChange(from: Rehearsal, request: MembershipRequest) {
     const helps = tryRequest(later, request).state === 'ok'
     const waited = later.clone()
     waited.play(helps ? WAIT_MS : SKIP_MS)
-    waited.endStep(helps ? { kind, ...(request.verb === 'member-add' && { joining: request.name }) } : null)
+    waited.endStep(helps ? { kind } : null)
     return tryRequest(waited, request)
   }
   if (later.sim.leader() === null) {

@@ -102,6 +102,11 @@ const STATE_CLAIMS: readonly Claim[] = [
     // Only a crash names a state, and no later action can have ended that.
     ({ caption, named: [a] }) => !caption.text.endsWith(' crashed') || !isUp(a),
   ],
+  [/ is queued\./, ({ caption }) => caption.text.startsWith('member ')],
+  [
+    /^Your \w+ has no answer yet\.$/,
+    ({ world }) => world.clients.some(({ requests }) => requests.some(({ state }) => state === 'waiting')),
+  ],
   [/^Your (?:earlier )?\w+ (?:has no answer yet|cannot)/, isReasonTrue],
   [
     /^[a-z]\d.* (?:is|are) (?:cut off from the leader|down|paused|not started yet)\.(?:$| \S+ leads a majority)/,

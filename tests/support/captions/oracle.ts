@@ -73,6 +73,7 @@ const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
   'a stuck request': (sample) =>
     // Playback may have no time for the reason, but a pause always shows it.
     (!sample.isPaused && sample.caption.text.startsWith('Last action: ')) ||
+    sample.caption.text.includes(' is queued.') ||
     !hasStuckRequest(sample) ||
     sample.caption.event !== null ||
     sample.caption.text.startsWith('Your '),

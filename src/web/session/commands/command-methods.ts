@@ -74,8 +74,8 @@ export interface CommandMethods {
   /** Performs an action on a member's storage. */
   actOnStorage(action: StorageAction, member: Name): Promise<void>
   play(speed?: PlaybackSpeed): void
-  /** Plays for an action that follows, unless the user has paused. A story that rests between two steps ends instead of going on. */
-  playFreely(): void
+  /** Plays for an action that follows, unless the user has paused and `endsPause` is unset. A story that rests between two steps ends instead of going on. */
+  playFreely(options?: { readonly endsPause?: boolean }): void
   /** Pauses for the page's own purposes, until the next action. */
   pause(): void
   /** Pauses at the user's request. Actions then leave the run paused. */
@@ -173,7 +173,7 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
       if (speed !== undefined) post({ type: 'chooseSpeed', speed })
       post({ type: 'play' })
     },
-    playFreely: () => post({ type: 'playFreely' }),
+    playFreely: (options) => post({ type: 'playFreely', ...options }),
     pause: () => post({ type: 'pause' }),
     pauseForUser: () => post({ type: 'pause', isByUser: true }),
     toggle: () => post({ type: 'toggle' }),

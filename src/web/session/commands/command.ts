@@ -62,7 +62,7 @@ interface CommandFields {
   moveLive: { move: LiveMove }
 
   play: object
-  playFreely: object
+  playFreely: { endsPause?: boolean }
   pause: { isByUser?: boolean }
   toggle: object
   chooseSpeed: { speed: PlaybackSpeed }

@@ -30,6 +30,9 @@ export function createPlanHandlers(parts: SessionParts) {
       // Going straight to the end would be a seek.
       if (!canSeek || (goal.kind === 'storage' && motion === 'full'))
         await commands.perform({ type: 'playFreely' })
+      // Its caption announces what follows, so it cannot wait for Play.
+      if (goal.kind === 'ask-for-votes' && motion === 'full' && modes.getSnapshot().context.isPausedByUser)
+        await commands.perform({ type: 'playFreely', endsPause: true })
       const now = modes.getSnapshot()
       // The steps wait for a user who has paused, unless that user is spared all motion.
       const waitsForPlay = now.context.isPausedByUser && (motion === 'full' || !canSeek)

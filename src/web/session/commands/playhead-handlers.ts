@@ -21,9 +21,9 @@ export function createPlayheadHandlers({ store, frames, run, modes, player }: Se
   }
   return {
     play,
-    playFreely: () => {
+    playFreely: ({ endsPause = false }) => {
       if (player.getSnapshot().hasTag('at-rest')) player.send({ type: 'CLOSE' })
-      if (!modes.getSnapshot().context.isPausedByUser) play()
+      if (endsPause || !modes.getSnapshot().context.isPausedByUser) play()
     },
     pause: ({ isByUser }) => pause(isByUser),
     toggle: () => (selectPlaybackMode(modes.getSnapshot()) === 'playing' ? pause(true) : play()),

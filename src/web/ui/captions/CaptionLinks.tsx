@@ -11,7 +11,7 @@ import {
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { useHasActionBar, useStageControls } from '../stage/controls/use-stage-controls.ts'
-import { playAction } from '../shared/session-actions.ts'
+import { playOffer } from '../shared/session-actions.ts'
 import styles from './CaptionBar.module.css'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { selectStorage } from '../../session/inside-member.ts'
@@ -93,7 +93,7 @@ function useOwnCopyLink({ event }: FrameCaption): CaptionLink | null {
     label: t('readOwnCopyOf', { name: to }),
     onClick: () => {
       passFocusToMember(to)
-      playAction(session, () => session.act(input))
+      playOffer(session, () => session.act(input))
     },
   }
 }
@@ -112,7 +112,7 @@ function selectBlockedRead({ moment }: AppState) {
   return { request: last.request, what: last.what, to: last.to }
 }
 
-/** Offers a step toward a lost quorum, or to restart or remove the member because of which etcd has refused a new one. */
+/** Offers a step toward a lost quorum, to resume a paused member, or to restart or remove the member because of which etcd has refused a new one. */
 export function useRepairLinks(event: TraceEvent | null = null): readonly CaptionLink[] {
   const t = useShortNames(useT())
   const session = useSession()
@@ -122,7 +122,7 @@ export function useRepairLinks(event: TraceEvent | null = null): readonly Captio
     label,
     onClick: () => {
       passFocusToMember(member)
-      playAction(session, act)
+      playOffer(session, act)
     },
   })
   if (!hasActions || hidesHints || world === null) return []
@@ -142,7 +142,16 @@ export function useRepairLinks(event: TraceEvent | null = null): readonly Captio
       link(t('actions.removeMember', { name: blocking }), blocking, () => session.removeMember(blocking)),
     ]
   const { status, sets } = summarizeCluster(world)
-  if (status !== 'no-quorum') return []
+  const paused = world.members.find((one) => one.status === 'paused')
+  // A paused member has no power button that would bring it back.
+  if (status !== 'no-quorum')
+    return paused !== undefined && (event === null || event.kind === 'paused')
+      ? [
+          link(t('why.resume', paused), paused.name, () =>
+            session.act({ kind: 'resume', member: paused.name }),
+          ),
+        ]
+      : []
   if (sets.every(({ up, quorum }) => up.length >= quorum))
     return isNetworkFaulty(world)
       ? [link(t('why.reconnect'), world.cluster.leader, () => session.act({ kind: 'heal' }))]
@@ -183,7 +192,7 @@ export function useDiskFaultLinks(caption: Pick<FrameCaption, 'subject' | 'event
     label: t(`disk.${action}`, { name }),
     onClick: () => {
       passFocusToMember(name)
-      playAction(session, () => DISK_FAULT_ACTIONS[action](session, name))
+      playOffer(session, () => DISK_FAULT_ACTIONS[action](session, name))
     },
   }))
 }
@@ -215,7 +224,7 @@ function useAskForVotesLink({ subject, event }: FrameCaption): CaptionLink | nul
     label: t('askForVotes', offer),
     onClick: () => {
       passFocusToMember(name)
-      playAction(session, () => session.askForVotes(name))
+      playOffer(session, () => session.askForVotes(name))
     },
   }
 }
@@ -236,7 +245,7 @@ export function useSnapshotLink({
     label: t(isCompacted ? 'bringBack' : 'writeUntilSnapshot', { name }),
     onClick: () => {
       passFocusToMember(name)
-      playAction(session, () =>
+      playOffer(session, () =>
         isCompacted ? session.act({ kind: 'restart', member: name }) : session.compactEntry(next),
       )
     },
@@ -287,7 +296,7 @@ export function useDefragmentLink({ event }: Pick<FrameCaption, 'event'>): Capti
     onClick: () => {
       passFocusToMember(name)
       if (hasTabs) session.switchView('db', name)
-      playAction(session, () => session.act(input))
+      playOffer(session, () => session.act(input))
     },
   }
 }

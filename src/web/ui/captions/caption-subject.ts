@@ -64,14 +64,20 @@ function isReadersConcern({ event, holdMs }: KeyEvent): boolean {
   )
 }
 
-/** Returns the caption that names the newest action, for the moments in which nothing else would stay long enough to be read. */
-export function describeLastAction(input: Input, lang: Lang): readonly RichTextPart[] {
+function nameRequest({ what: { verb }, outcome }: ClientRequestView): 'read' | 'write' | 'request' {
+  // Of a committed write, only the reply is outstanding.
+  const mustCommit = (verb === 'put' || verb === 'del') && outcome?.outcome !== 'committed'
+  return verb === 'get' ? 'read' : mustCommit ? 'write' : 'request'
+}
+
+/** Returns the caption that names the newest action, while it `isQueued` or nothing else would stay long enough to be read. */
+export function describeLastAction(input: Input, isQueued: boolean, lang: Lang): readonly RichTextPart[] {
   // The undo line names the client too, which is the reader here.
   const what =
     input.kind === 'client'
       ? [codeTextPart(formatCommand({ what: input.request }))]
       : formatCompletedUserAction(input, lang)
-  return getLanguagePack(lang).states.lastAction(what)
+  return getLanguagePack(lang).states.lastAction(what, isQueued)
 }
 
 /**
@@ -98,15 +104,16 @@ export function describeState(
     const isEarlier = age > 0 && !isOwn(request)
     // A loss has a caption of its own, and leaves nothing to wait for.
     if (obstacle === null || hidesHints || request.lostAt !== undefined) continue
-    const { verb } = request.what
-    // Of a committed write, only the reply is stuck.
-    const mustCommit = (verb === 'put' || verb === 'del') && request.outcome?.outcome !== 'committed'
-    const action = verb === 'get' ? 'read' : mustCommit ? 'write' : 'request'
+    const action = nameRequest(request)
     const parts = states.request(asCaptionData({ ...obstacle, action, isEarlier } as const))
     return { subject: isEarlier || ownRequests?.length === 0 ? 'outage' : 'request', parts }
   }
 
   const condition = findClusterCondition(world)
+  const own = sent.find((one) => isOwn(one) && one.state === 'waiting' && one.lostAt === undefined)
+  // The cluster's standing faults are no answer to the reader's request.
+  if (own !== undefined && condition.severity !== 'outage')
+    return { subject: 'hint', parts: states.underWay(asCaptionData(nameRequest(own))) }
   const opened = world.members.find(({ name }) => name === stage.member)
   // A lone member's crash needs no word about the quorum.
   const isOutage = condition.severity === 'outage' && world.members.length > 1

@@ -119,13 +119,20 @@ let stateCache = { view: '', states: new WeakMap<World, FrameCaption>() }
 export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const { run, moment } = frame
   const action = run.userActions.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)
-  const caption = findReadableCaption(frame, action?.pos.at ?? 0, lang)
+  const [first] = action?.tasks ?? []
+  const isQueued =
+    first !== undefined &&
+    'input' in first &&
+    first.input.kind === 'client' &&
+    first.pos.at > moment.pos.at &&
+    moment.world.violations.length === 0
+  const caption = isQueued ? NO_CAPTION : findReadableCaption(frame, action?.pos.at ?? 0, lang)
   if (caption !== NO_CAPTION) return caption
   const input = findNamingInput(action, frame)
   const parts =
     input === null
       ? toHeadline(describeState(moment.world, frame, lang).parts)
-      : describeLastAction(input, lang)
+      : describeLastAction(input, isQueued, lang)
   return { ...NO_CAPTION, subject: 'reminder', parts, text: partsToPlainText(parts) }
 }
 
@@ -144,10 +151,8 @@ function findNamingInput(action: UndoPoint | undefined, { run, moment }: Caption
 function findReadableCaption(frame: CaptionFrame, actedAt: SimMicros, lang: Lang): FrameCaption {
   const { moment, pacing, at } = frame
   const segment = pacing.pacedSegments().findLast(({ from }) => comparePos(from, moment.pos) < 0)
-  // An action that has to wait for its turn has no segment of its own yet.
-  const isWaiting = segment !== undefined && segment.from.at < actedAt
   const instants = listInstants(segment?.keyEvents.filter(({ event }) => event.at >= actedAt) ?? [], frame)
-  const ownRequests = isWaiting ? [] : (segment?.ownRequests ?? [])
+  const ownRequests = (segment?.from.at ?? 0) < actedAt ? [] : (segment?.ownRequests ?? [])
   const view = `${lang} ${frame.stage.kind} ${frame.stage.member} ${frame.hidesHints} ${ownRequests.join()}`
   if (stateCache.view !== view) stateCache = { view, states: new WeakMap() }
   // The run after the next action has no say, because a user who acts live could not have been foreseen.

@@ -8,7 +8,7 @@ import { readCapabilities } from '../../session/capabilities.ts'
  * Starts an action and plays what it causes, unless the user has paused. With reduced motion, the user steps through it instead, except in an
  * embedded playground, which has no buttons for that, and on the tour, which waits for the outcome.
  */
-export function playAction(session: Session, start: () => Promise<unknown>): void {
+export function playAction(session: Session, start: () => Promise<unknown>, endsPause = false): void {
   const { motion, selection } = session.store.getState().view
   // On a phone, a member's card holds playback.
   if (selection?.kind === 'member' && matchMedia(HANDHELD_MEDIA_QUERY).matches) session.select(null)
@@ -18,8 +18,13 @@ export function playAction(session: Session, start: () => Promise<unknown>): voi
     readCapabilities(session).figurePlayground !== null ||
     session.tour.getState().isActive
   )
-    session.playFreely()
+    session.playFreely({ endsPause })
   void start()
+}
+
+/** Starts the action of a caption's link. It offers to show something, so it ends the user's pause too. */
+export function playOffer(session: Session, start: () => Promise<unknown>): void {
+  playAction(session, start, true)
 }
 
 /** Writes or reads at the selected member, if any. Its card makes way for the request's, unless the user is watching its state. */

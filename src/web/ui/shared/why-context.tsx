@@ -1,5 +1,6 @@
 import { createContext, use, useMemo, useState, type ReactNode } from 'react'
 
+import { useApp } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 
 type MomentEvent = NonNullable<AppState['moment']>['events'][number]
@@ -22,9 +23,15 @@ const WhyContext = createContext<WhyCardState>({
   close: () => undefined,
 })
 
-/** Provides the open why-card's state to the components that open or display it. */
+/** Provides the open why-card's state to the components that open or display it. An action closes the card, which would hold it. */
 export function WhyCardProvider({ children }: { readonly children: ReactNode }) {
   const [target, setTarget] = useState<WhyCardSubject | null>(null)
+  const actions = useApp(({ run }) => run.userActions.length)
+  const [seenActions, setSeenActions] = useState(actions)
+  if (actions !== seenActions) {
+    setSeenActions(actions)
+    if (actions > seenActions) setTarget(null)
+  }
   const state = useMemo<WhyCardState>(
     () => ({ target, open: setTarget, close: () => setTarget(null) }),
     [target],

@@ -34,7 +34,7 @@ import { layoutSeating, seatMembers } from '../../../renderer/shared/seating.ts'
 import type { SelectableStageItem } from '../../../model/frames/emphasis.ts'
 import { hitTestStage } from '../../../renderer/shared/selection.ts'
 import { selectHasStar } from './stage-moment.ts'
-import { useJoiningMember } from './use-joining-member.ts'
+import { useJoiningMembers } from './use-joining-members.ts'
 import { StageDrawer } from './stage-drawer.ts'
 import { StagePicture } from './painter/StagePicture.tsx'
 import { usePlayback } from '../shared/frame-loop.ts'
@@ -133,7 +133,7 @@ function StageDrawing({
   const recording = useApp(({ run }) => run.recording)
   const tween = useLayoutTween(
     layout,
-    useStorySelector(isStoryNarrating) || joining?.isWaiting === true ? layout : recording,
+    useStorySelector(isStoryNarrating) || (joining?.waiting.length ?? 0) > 0 ? layout : recording,
     isReducedMotion,
   )
   useStageShortcuts(world, selected, hasMenu)
@@ -270,7 +270,7 @@ function useStageOptions(
   const hasStar = useApp(selectHasStar) && !isInStory
   const slash = useApp(({ view }) => view.slash)
   const { hidesHints, hasPowerButtons: offersPower } = useCapabilities()
-  const joining = useJoiningMember()
+  const joining = useJoiningMembers()
   const isCovered = use(StageCoverContext)
   const hasPowerButtons = offersPower && !isHalf && !isCovered
   return useMemo(

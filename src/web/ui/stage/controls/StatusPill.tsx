@@ -5,7 +5,7 @@ import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
 import { termColorStyle } from '../../shared/term-colors.ts'
 import { ViolationIcon } from '../../shared/ViolationIcon.tsx'
-import { useJoiningMember } from '../use-joining-member.ts'
+import { useJoiningMembers } from '../use-joining-members.ts'
 import styles from './StatusPill.module.css'
 
 /**
@@ -18,7 +18,7 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
   const shell = useT('shell')
   const world = useCoarseWorld()
   const { hidesHints } = useCapabilities()
-  const joining = useJoiningMember()
+  const joining = useJoiningMembers()
   if (world === null) return null
   const { status, leader, isAwaitingStepDown, sets, countedBy } = summarizeCluster(world)
   const { members, gone } = seatMembers(world, joining)
