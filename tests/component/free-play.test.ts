@@ -159,6 +159,17 @@ test('an action closes the why-card, which would hold it', async () => {
   expect(page.queryByText(/^Why does/)).toBeNull()
 })
 
+test('before the last action, the caption says that it is a replay, and leads back', async () => {
+  const page = await openPage('#motion=reduced')
+  await clickButton(page, 'Crash n1')
+  await advanceTime(page, 1)
+  await page.api.seek('4s')
+  await expect.poll(() => page.queryByRole('button', { name: 'Back to now' })).not.toBeNull()
+  await clickButton(page, 'Back to now')
+  expect(readClusterStatus(page)).toBe('4 of 5 up, 3 needed')
+  expect(page.queryByRole('button', { name: 'Back to now' })).toBeNull()
+})
+
 test('the play button and the speed menu say when playback waits for the user', async () => {
   const page = await openPage('')
   await chooseFromMenu(page, 'More actions', /^Custom request/)

@@ -101,7 +101,7 @@ export const replicationCaptions = {
   },
   'append-rejected': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
-      ? p`${b`${memberTextPart(e.member)} catches up from the beginning.`} Its log was empty, so it asked ${memberTextPart(e.leader)} for all entries.`
+      ? p`${b`${memberTextPart(e.member)} starts to catch up.`} Its log was empty, so it asked ${memberTextPart(e.leader)} for all entries.`
       : p`${b`${memberTextPart(e.member)} asked ${memberTextPart(e.leader)} for earlier entries.`} ${e.ownTerm === 0 ? p`Its log ended before entry ${e.prev.index}` : p`Its entry ${e.prev.index} was from ${termPart(e.ownTerm)}, not ${termPart(e.prev.term)}`}, so the leader goes back${e.hint.index < e.prev.index ? p` to ${e.hint.index}` : ''}.`,
   'append-ignored': (e) =>
     p`${b`${memberTextPart(e.member)} already has ${e.first === e.last ? p`entry ${e.last}` : p`entries ${e.first} to ${e.last}`}, and keeps its log up to ${e.lastIndex}.`} A shorter AppendEntries truncates nothing. Only a conflicting entry does.`,

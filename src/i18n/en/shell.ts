@@ -171,6 +171,8 @@ export const timeline = {
   waitsForYou: 'Waiting for you',
   pauseWhileHeld: 'Pause. Waiting for you',
   timeWaits: 'Time waits',
+  inPast: 'This is a replay',
+  backToNow: 'Back to now',
   stillPaused: 'Time is paused',
   playOn: 'Let it run',
   step: 'Step',

@@ -92,7 +92,7 @@ export const replicationCaptions = {
     p`${b`${memberTextPart(e.member)} 截掉了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的日志在那里是${termPart(e.newTerm)}的条目。${formatWereCommitted(e)}`,
   'append-rejected': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
-      ? p`${b`${memberTextPart(e.member)} 从头开始追赶。`}它的日志原本是空的，所以向 ${memberTextPart(e.leader)} 请求完整的日志。`
+      ? p`${b`${memberTextPart(e.member)} 开始追赶。`}它的日志原本是空的，所以向 ${memberTextPart(e.leader)} 请求完整的日志。`
       : p`${b`${memberTextPart(e.member)} 向 ${memberTextPart(e.leader)} 请求更早的条目。`}${e.ownTerm === 0 ? p`它的日志当时还没到条目 ${e.prev.index}` : p`它的条目 ${e.prev.index} 当时属于${termPart(e.ownTerm)}，而不是${termPart(e.prev.term)}`}，所以请领导者回退${e.hint.index < e.prev.index ? p`到 ${e.hint.index} ` : '后'}再试。`,
   'append-ignored': (e) =>
     p`${b`${memberTextPart(e.member)} 已有条目 ${e.first === e.last ? p`${e.last}` : p`${e.first} 到 ${e.last}`}，日志仍然到 ${e.lastIndex}。`}较短的 AppendEntries 不会截掉条目，有冲突才会。`,

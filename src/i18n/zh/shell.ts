@@ -162,6 +162,8 @@ export const timeline: Catalog<'timeline'> = {
   waitsForYou: '正在等你',
   pauseWhileHeld: '暂停。正在等你',
   timeWaits: '时间暂停中',
+  inPast: '正在回放',
+  backToNow: '回到现在',
   stillPaused: '时间已暂停',
   playOn: '继续运行',
   step: '前进一步',

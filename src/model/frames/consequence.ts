@@ -5,7 +5,7 @@ import { summarizeCluster } from './cluster-status.ts'
 import { trueCommitIndex } from './entry-status.ts'
 import { isLeaderCutOff, isNetworkLinkUp } from './reachability.ts'
 import { findTolerance, type Tolerance } from './tolerance.ts'
-import type { World } from './world.ts'
+import type { MemberView, World } from './world.ts'
 
 /** Whether writes can commit, and if not, why. */
 export type Availability =
@@ -114,7 +114,9 @@ function findCause(event: TraceEvent, world: World): Cause | null {
       return state() === 'no-quorum' ? { cause: 'campaign', member: event.member } : null
     case 'election': {
       const { member, term } = event
-      const rival = world.members.find((one) => one.term < term && isLeaderCutOff(one, world))?.name
+      const isUnaware = (one: MemberView): boolean =>
+        isLeaderCutOff(one, world) || (one.status === 'paused' && one.role === 'leader')
+      const rival = world.members.find((one) => one.term < term && isUnaware(one))?.name
       return event.result === 'won' && !event.pre && rival !== undefined
         ? { cause: 'second-leader', member, term, rival }
         : null

@@ -73,6 +73,11 @@ export interface PacingSegment {
   readonly waits?: readonly RequestWait[]
 }
 
+/** Returns whether a leader hears from a quorum at a time. At the instant of its win, it does not yet. */
+export function hasLeaderAt({ leaderIntervals }: PacingSegment, at: SimMicros): boolean {
+  return leaderIntervals.some(({ from, to }) => from < at && at < (to ?? Infinity))
+}
+
 /** `id` is the trace ID of the request's `client-sent` event. While it is open, its `end` is its deadline. */
 export interface RequestWait {
   readonly id: number

@@ -304,6 +304,8 @@ export class KeyEventTracker {
         if (event.input.kind === 'campaign' || event.input.kind === 'client') this.staleCampaigns = 0
         if (!SUPERSEDING_INPUTS.has(event.input.kind)) return
         if (event.input.kind !== 'client' && event.at < this.plannedUntil) return
+        // A membership change may have been queued long before the request that is open now.
+        if (event.input.kind === 'client' && isMemberChange(event.input.request)) return
         this.latestRequests.clear()
         this.requestCounts = { sent: 0, succeeded: 0 }
         return

@@ -47,7 +47,7 @@ function pace(segments: readonly PacingSegment[], actions: readonly PacedAction[
 
 const TWO_ACTIONS = [{ pos: pos(900) }, { pos: pos(1000) }]
 
-test('an older action gets no time while a request is open, and only its slow motion after the reply', () => {
+test('an older action gets no time while a request is open, and gets it back after the reply', () => {
   const { seconds } = pace(
     [
       write(1000, 1070, {
@@ -59,13 +59,15 @@ test('an older action gets no time while a request is open, and only its slow mo
   )
   expect(seconds(1000, 1070)).toBeCloseTo(3.8, 1)
   expect(seconds(1200, 1202)).toBeCloseTo(2.2, 1)
-  expect(seconds(1300, 1301)).toBeLessThan(0.1)
+  expect(seconds(1300, 1301)).toBeGreaterThan(2.5)
 })
 
-test('the loss of an older write is still news once the floor is free', () => {
-  const keyEvents = [decision('write-lost', 1020, 900), decision('write-lost', 1300, 900)]
-  const { segments } = pace([write(1000, 1070, { keyEvents })], TWO_ACTIONS)
-  expect(segments[0]?.keyEvents.map(({ event }) => event.at)).toEqual([1300 * MS])
+test('after a fault, an older action keeps a caption only for the fate of its request', () => {
+  const keyEvents = [decision('truncated', 1200, 900), decision('write-lost', 1300, 900)]
+  const fault = { ...write(1000, 1070), episodes: [], waits: [], keyEvents }
+  expect(pace([fault], TWO_ACTIONS).segments[0]?.keyEvents.map(({ event }) => event.kind)).toEqual([
+    'write-lost',
+  ])
 })
 
 test('a violation holds whoever has the floor', () => {

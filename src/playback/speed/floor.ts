@@ -5,6 +5,7 @@
 import type { TraceEventKind } from '../../model/events/trace.ts'
 import {
   endOfEpisode,
+  hasLeaderAt,
   type KeyEvent,
   PACING_HORIZON_MICROS,
   type PacingSegment,
@@ -82,9 +83,11 @@ export function giveFloor(segment: PacingSegment, actions: ActionList, skipsWait
     return actions.ownerOf(owner) >= holder.action
   }
 
-  /** Returns whether an event only carries on an older action's story, which the newest has ended. */
+  const ownWaits = listOwnWaits(segment, actions)
+  /** Returns whether an event only carries on an older action's story. It must not replace a fault's caption and its offers. */
   const isOldNews = ({ event, owner }: KeyEvent): boolean => {
-    if (owner === undefined || actions.ownerOf(owner) >= actions.ownerOf(segment.from)) return false
+    if (ownWaits.length > 0 || owner === undefined || actions.ownerOf(owner) >= actions.ownerOf(segment.from))
+      return false
     // An input that comes much later begins a story of its own.
     if (owner.at >= from + PACING_HORIZON_MICROS) return false
     if (event.kind !== 'client-done') return !FATES.has(event.kind) && !ELECTION_EVENTS.has(event.kind)
@@ -114,7 +117,7 @@ export function giveFloor(segment: PacingSegment, actions: ActionList, skipsWait
   return {
     ...fitIntoWaits({ ...segment, keyEvents, episodes }, stuck, (at) => holderAt(at)?.kind === 'wait'),
     skips: [...new Set([...claims, ...gaps])].filter(({ kind }) => kind === 'wait'),
-    ownRequests: listOwnWaits(segment, actions).map(({ request }) => request),
+    ownRequests: ownWaits.map(({ request }) => request),
   }
 }
 
@@ -173,9 +176,4 @@ function listEffectClaims(segment: PacingSegment, actions: ActionList): readonly
     effects.push([from, Math.min(ledAt, from + PACING_HORIZON_MICROS)])
   }
   return effects.map(([start, to]) => ({ action, kind: 'effect', from: start - PACING_HORIZON_MICROS, to }))
-}
-
-function hasLeaderAt({ leaderIntervals }: PacingSegment, at: SimMicros): boolean {
-  // The winner's own interval begins with its win.
-  return leaderIntervals.some(({ from, to }) => from < at && at < (to ?? Infinity))
 }

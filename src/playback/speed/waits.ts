@@ -1,5 +1,6 @@
 /** Fits the wait of an action that has the floor into a few seconds of playback (docs/pacing.md). */
 import {
+  hasLeaderAt,
   type KeyEvent,
   PACING_HORIZON_MICROS,
   type PacingSegment,
@@ -12,6 +13,8 @@ import type { SimMicros } from '../../model/position.ts'
 const SECOND = 1_000_000
 /** The shares of their usual times that a motion inside a member and an election get during a wait. */
 const WAITING_SHARES = { motion: 0.5, election: 0.4 }
+/** Without a leader, a request is stuck after this long, which is when its row starts to count. */
+const LEADERLESS_PATIENCE_MICROS: SimMicros = 200_000
 /** A decision with a shorter hold does not interrupt a wait. */
 const MIN_DECISION_MS = 2500
 /** The simulated time in which a stuck request gets as far as it can, or finishes once it is free, and its playback time. */
@@ -19,12 +22,13 @@ const ROUND_TRIP = { micros: 40_000, budget: 1.3 * SECOND }
 /** The end of a wait that would otherwise be over before its reason has been read. */
 const COUNTDOWN = { micros: 400_000, budget: 1.5 * SECOND }
 
-/** Returns the requests that time out, or stay open for a pacing horizon within a segment. */
-export function listStuckRequests({ from, waits = [] }: PacingSegment): readonly RequestWait[] {
-  return waits.filter(
-    ({ owner, end, deadline }) =>
-      end > Math.max(from.at, owner.at) + (end === deadline ? 0 : PACING_HORIZON_MICROS),
-  )
+/** Returns the requests that time out, or stay open for long within a segment. */
+export function listStuckRequests(segment: PacingSegment): readonly RequestWait[] {
+  return (segment.waits ?? []).filter(({ owner, end, deadline }) => {
+    const since = Math.max(segment.from.at, owner.at)
+    const patience = hasLeaderAt(segment, since) ? PACING_HORIZON_MICROS : LEADERLESS_PATIENCE_MICROS
+    return end > since + (end === deadline ? 0 : patience)
+  })
 }
 
 /** Ends the episode of each stuck request after one round trip. A write that continues a burst is brief already. */

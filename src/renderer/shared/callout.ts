@@ -243,11 +243,13 @@ export function calloutLineMarks(
   minFontSize: number,
 ): readonly Mark[] {
   const row = blocks.find((block) => block.kind === 'numbers')?.rows.at(-1)
+  // The line has no room for the question, so a bare yes or no would answer nothing.
+  const outcome = verdict.replace(/^\p{L}{1,3}(?:: |：)/u, '')
   const texts = [
     ...(row === undefined
       ? []
-      : [`${member} · ${row.label} ${row.values.join(` ${row.sign} `)} · ${verdict}`]),
-    `${member} · ${verdict}`,
+      : [`${member} · ${row.label} ${row.values.join(` ${row.sign} `)} · ${outcome}`]),
+    `${member} · ${outcome}`,
   ]
   const sizeOf = (text: string): number => (box.width - 12) / estimateTextWidth(text, 1, WEIGHT.bold)
   const text = texts.find((one) => sizeOf(one) >= minFontSize) ?? texts.at(-1) ?? ''

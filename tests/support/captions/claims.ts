@@ -197,10 +197,7 @@ export const CLAIMS: readonly Claim[] = [
     /earlier entries\. Its log ended before entry (\d+)/,
     ({ named: [a, b], numbers: [index], isHeld }) => isHeld || matchOf(a, b) < index,
   ],
-  [
-    /catches up from the beginning\. Its log was empty/,
-    ({ named: [a, b], isHeld }) => isHeld || matchOf(a, b) === 0,
-  ],
+  [/starts to catch up\. Its log was empty/, ({ named: [a, b], isHeld }) => isHeld || matchOf(a, b) === 0],
   [/sends \S+ a snapshot/, ({ named: [a] }) => is(a, 'leader')],
   [/crashed\.|crashes, and|loses power|shuts down|exits(:| with)/, ({ named: [a] }) => !isUp(a)],
   [/^\S+ (?:restarts|starts|resumes)[.,]|truncates|installs the snapshot/, ({ named: [a] }) => isUp(a)],

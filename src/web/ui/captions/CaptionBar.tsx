@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 
 import { formatCompletedUserAction } from '../../../i18n/captions.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
 import { useIsWhyCardInline } from '../explain/use-inline-why-card.ts'
 import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT } from '../kit/use-t.ts'
@@ -151,7 +152,7 @@ function useInvitation(): string | null {
   return isDue && hasActions ? t('gestures', { canSlash }) : null
 }
 
-/** The note beside the links: what an undo took back, that an action waits for Play, or that the user has left a branch. */
+/** The note beside the links: what an undo took back, that the user has rewound or left a branch, or that an action waits for Play. */
 function NoteLine() {
   const t = useT()
   const session = useSession()
@@ -166,6 +167,8 @@ function NoteLine() {
   const isActionPaused =
     useUiModeSelector((now) => now.context.isPausedByUser && selectPlaybackMode(now) === 'paused') &&
     hasJustActed
+  const isInPast = useApp(({ run, moment }) => (run.userActions.at(-1)?.pos.at ?? 0) > (moment?.pos.at ?? 0))
+  const { isAppPlayground } = useCapabilities()
   if (undone !== null)
     return (
       <p className={styles.note}>
@@ -173,6 +176,19 @@ function NoteLine() {
         <RichText parts={formatCompletedUserAction(undone, t.lang)} /> ·{' '}
         <button type="button" className={controls.link} onClick={() => void session.redo()}>
           {t('shell.redo')}
+        </button>
+      </p>
+    )
+  if (isInPast && isAppPlayground)
+    return (
+      <p className={styles.note}>
+        {t('timeline.inPast')} ·{' '}
+        <button
+          type="button"
+          className={controls.link}
+          onClick={() => void session.seek(posAtEndOfInstant(session.store.getState().run.seenTo))}
+        >
+          {t('timeline.backToNow')}
         </button>
       </p>
     )

@@ -145,7 +145,7 @@ export function useRepairLinks(event: TraceEvent | null = null): readonly Captio
   const paused = world.members.find((one) => one.status === 'paused')
   // A paused member has no power button that would bring it back.
   if (status !== 'no-quorum')
-    return paused !== undefined && (event === null || event.kind === 'paused')
+    return paused !== undefined && (event === null || event.kind === 'paused' || event.kind === 'election')
       ? [
           link(t('why.resume', paused), paused.name, () =>
             session.act({ kind: 'resume', member: paused.name }),

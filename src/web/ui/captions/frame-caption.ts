@@ -268,10 +268,26 @@ function fitEvent(
   return { caption: fit(candidate, isTotal ? -Infinity : candidate.startMs, endMs, context), endMs }
 }
 
-/** Returns as much of the state's caption as can be read while its text stays the same, within a span of real ms. */
+/** Returns the state's caption, or else its headline, if that stays the same long enough within a span of real ms. */
 function fitState(fromMs: number, toMs: number, context: Context): FrameCaption {
+  const whole = fitSteadyText(fromMs, toMs, context, (world) => describeWorld(world, context))
+  if (whole !== NO_CAPTION) return whole
+  return fitSteadyText(fromMs, toMs, context, (world) => {
+    const caption = describeWorld(world, context)
+    const parts = toHeadline(caption.parts)
+    return { ...caption, parts, text: partsToPlainText(parts) }
+  })
+}
+
+/** Returns as much of what `describe` says as can be read while it stays the same. */
+function fitSteadyText(
+  fromMs: number,
+  toMs: number,
+  context: Context,
+  describe: (world: World) => FrameCaption,
+): FrameCaption {
   const { run, moment, at, actionAt } = context
-  const idle = describeWorld(moment.world, context)
+  const idle = describe(moment.world)
   const [here, nowMs, neededMs] = [
     frameIndexAt(run.frames, moment.pos),
     realMs(context, at),
@@ -279,7 +295,7 @@ function fitState(fromMs: number, toMs: number, context: Context): FrameCaption 
   ]
   const differs = (i: number): boolean => {
     const step = run.frames[i]
-    return step !== undefined && describeWorld(step.world, context).text !== idle.text
+    return step !== undefined && describe(step.world).text !== idle.text
   }
   const msOf = (i: number): number => realMs(context, run.frames[i]?.pos.at ?? Infinity)
   let [startMs, endMs] = [fromMs, toMs]
