@@ -140,6 +140,14 @@ test('each queued addition has a ghost at once, which a later action leaves in p
   expect(ghosts.map(({ member }) => member)).toEqual(['n6', 'n7', 'n8'])
 })
 
+test('a queued removal names its member', async () => {
+  const page = await openPage('')
+  await clickButton(page, 'Pause')
+  await clickButton(page, 'Add member')
+  await chooseMemberAction(page, 'n1', 'Remove')
+  expect(page.api.drawn().caption).toMatch(/^member remove n1 is queued/)
+})
+
 test('a caption’s offer ends a pause', async () => {
   const page = await openPage('')
   await clickButton(page, 'Crash n3')

@@ -84,11 +84,11 @@ export function giveFloor(segment: PacingSegment, actions: ActionList, skipsWait
   }
 
   const ownWaits = listOwnWaits(segment, actions)
-  /** Returns whether an event only carries on an older action's story. It must not replace a fault's caption and its offers. */
+  /** Returns whether an event is a routine effect of an older action. It must not replace a fault's caption and its offers. */
   const isOldNews = ({ event, owner }: KeyEvent): boolean => {
     if (ownWaits.length > 0 || owner === undefined || actions.ownerOf(owner) >= actions.ownerOf(segment.from))
       return false
-    // An input that comes much later begins a story of its own.
+    // An input that comes much later is news of its own.
     if (owner.at >= from + PACING_HORIZON_MICROS) return false
     if (event.kind !== 'client-done') return !FATES.has(event.kind) && !ELECTION_EVENTS.has(event.kind)
     return event.status === 'ok' && event.at - owner.at < SLOW_REQUEST_MICROS

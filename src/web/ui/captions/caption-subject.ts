@@ -1,7 +1,6 @@
 /** The one rule that chooses what the caption is about (docs/pacing.md). `frame-caption.ts` then fits it to the time that there is. */
 import type { Lang } from '../../../base/lang.ts'
-import { formatCompletedUserAction } from '../../../i18n/captions.ts'
-import { asCaptionData, codeTextPart, type RichTextPart } from '../../../i18n/text-part.ts'
+import { asCaptionData, type RichTextPart } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { getCaptionPriority } from '../../../model/events/event-display.ts'
 import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
@@ -11,8 +10,6 @@ import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
 import type { ClientRequestView, World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { isStreamingRequest } from '../../../model/input/client-request.ts'
-import { formatCommand } from '../../../renderer/shared/request-text.ts'
-import type { Input } from '../../../model/input/input.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
 import { splitCaption } from './split-caption.ts'
 
@@ -68,16 +65,6 @@ function nameRequest({ what: { verb }, outcome }: ClientRequestView): 'read' | '
   // Of a committed write, only the reply is outstanding.
   const mustCommit = (verb === 'put' || verb === 'del') && outcome?.outcome !== 'committed'
   return verb === 'get' ? 'read' : mustCommit ? 'write' : 'request'
-}
-
-/** Returns the caption that names the newest action, while it `isQueued` or nothing else would stay long enough to be read. */
-export function describeLastAction(input: Input, isQueued: boolean, lang: Lang): readonly RichTextPart[] {
-  // The undo line names the client too, which is the reader here.
-  const what =
-    input.kind === 'client'
-      ? [codeTextPart(formatCommand({ what: input.request }))]
-      : formatCompletedUserAction(input, lang)
-  return getLanguagePack(lang).states.lastAction(what, isQueued)
 }
 
 /**

@@ -8,10 +8,7 @@ import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { groupByInstant } from '../../../playback/episodes/key-events.ts'
 import { afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
-import type { Input } from '../../../model/input/input.ts'
-import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
-import type { UndoPoint } from '../../../model/protocol/messages.ts'
-import type { RecordedInput } from '../../../model/recording/recording.ts'
+import { describeAction, isQueued } from './action-caption.ts'
 import type { World } from '../../../model/frames/world.ts'
 import {
   formatEventCaption,
@@ -31,7 +28,6 @@ import { BURST_MICROS } from '../../../model/input/burst.ts'
 import {
   type CaptionSubject,
   type CaptionView,
-  describeLastAction,
   describeState,
   findEventSubject,
   outranks,
@@ -119,32 +115,13 @@ let stateCache = { view: '', states: new WeakMap<World, FrameCaption>() }
 export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const { run, moment } = frame
   const action = run.userActions.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)
-  const [first] = action?.tasks ?? []
-  const isQueued =
-    first !== undefined &&
-    'input' in first &&
-    first.input.kind === 'client' &&
-    first.pos.at > moment.pos.at &&
-    moment.world.violations.length === 0
-  const caption = isQueued ? NO_CAPTION : findReadableCaption(frame, action?.pos.at ?? 0, lang)
+  const isWaiting = isQueued(action, moment.pos) && moment.world.violations.length === 0
+  const caption = isWaiting ? NO_CAPTION : findReadableCaption(frame, action?.pos.at ?? 0, lang)
   if (caption !== NO_CAPTION) return caption
-  const input = findNamingInput(action, frame)
   const parts =
-    input === null
-      ? toHeadline(describeState(moment.world, frame, lang).parts)
-      : describeLastAction(input, isQueued, lang)
+    describeAction(action, run.recording, moment, lang) ??
+    toHeadline(describeState(moment.world, frame, lang).parts)
   return { ...NO_CAPTION, subject: 'reminder', parts, text: partsToPlainText(parts) }
-}
-
-/** Returns the input that names an action: its first task, or its last input at once. Without one, returns a story's latest input. */
-function findNamingInput(action: UndoPoint | undefined, { run, moment }: CaptionFrame): Input | null {
-  const task = action?.tasks?.find((one) => 'input' in one)
-  if (task !== undefined) return task.input
-  const isPast = ({ pos, input }: RecordedInput): boolean =>
-    comparePos(pos, moment.pos) < 0 && !isRemoteTraffic(input)
-  const inputs = run.recording?.inputs ?? []
-  const own = inputs.findLast((one) => one.pos.at === action?.pos.at && isPast(one))
-  return (own ?? inputs.findLast(isPast))?.input ?? null
 }
 
 /** Returns what there is time to read about the run since `actedAt`, or `NO_CAPTION`. */
