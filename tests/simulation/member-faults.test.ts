@@ -79,7 +79,6 @@ test.each([...FAULTS].flatMap((label) => ['follower', 'leader'].map((role) => [l
     for (let ms = 0; ms < 60_000 && !isOver(); ms += 400) {
       await playFor(400)
       const caption = computeCaption(session, 'en', { isPaused: false })
-      if (caption.text === '') continue
       const { world, events } = session.store.getState().moment!
       expect(checkClaim({ world, events, caption, at: session.clock().at }).isTrue, caption.text).toBe(true)
       const links = renderHook(() => useDiskFaultLinks(caption), session)

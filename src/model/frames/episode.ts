@@ -9,6 +9,12 @@ import type { CloseUp } from '../view.ts'
  */
 export const PACING_HORIZON_MICROS: SimMicros = 1_000_000
 
+/**
+ * After this long, a request's row counts its seconds, and playback skips its wait for a leader. A healthy request is done
+ * sooner, in slow motion, in which a clock would crawl.
+ */
+export const STUCK_REQUEST_MICROS: SimMicros = 200_000
+
 export type SlowMotionEpisodeKind =
   | 'election'
   | 'rejection'
@@ -39,8 +45,8 @@ export interface SlowMotionEpisode {
   readonly first: boolean
   /** Whether it belongs to a request of the user's or of a script's. */
   readonly isForeground: boolean
-  /** For a write that continues a planned burst, the time since the previous one. */
-  readonly burstGap?: SimMicros
+  /** Set for a write of a planned burst that comes later than the previous one. */
+  readonly continuesBurst?: true
   /** Playback microseconds that replace the budget for the episode's kind. It then does not count as a repeat. */
   readonly budget?: number
   /** The factor by which pacing has shortened its playback time, if any. */

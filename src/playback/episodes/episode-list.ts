@@ -19,7 +19,7 @@ export class SlowMotionEpisodeList {
     event: TraceEvent,
     root: number,
     member: Name | null,
-    details: Partial<Pick<SlowMotionEpisode, 'isForeground' | 'burstGap' | 'budget' | 'owner'>> = {},
+    details: Partial<Pick<SlowMotionEpisode, 'isForeground' | 'continuesBurst' | 'budget' | 'owner'>> = {},
   ): number {
     if (details.isForeground !== true && !this.repeats.admit(kind)) return OMITTED_EPISODE
     const first = kind === 'election' && !this.electionSeen

@@ -214,7 +214,7 @@ export class SlowMotionEpisodeBuilder {
             event.what.verb === 'get' && {
               budget: READ_BUDGETS[event.what.serializable ? 'serializable' : 'linearizable'],
             }),
-          ...(burst?.isPlanned === true && { burstGap: burst.gap }),
+          ...(burst?.isPlanned === true && burst.gap > 0 && { continuesBurst: true }),
         })
         this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
         return

@@ -70,7 +70,7 @@ test('after a fault, an older action keeps a caption only for the fate of its re
   ])
 })
 
-test('a violation holds whoever has the floor', () => {
+test('a violation holds even while another action has the floor', () => {
   const { seconds } = pace(
     [write(1000, 1070, { keyEvents: [decision('violation', 1020, 900)] })],
     TWO_ACTIONS,

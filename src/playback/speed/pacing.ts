@@ -103,7 +103,7 @@ function withoutHeartbeats(segment: PacingSegment): PacingSegment {
 /** Gives each write that continues a planned burst 0.35 s of playback until the next one is due. Smoothing adds about 0.15 s. */
 function speedUpBursts(segment: PacingSegment): PacingSegment {
   const episodes = segment.episodes.map((episode) =>
-    episode.burstGap === undefined || episode.burstGap === 0
+    episode.continuesBurst !== true
       ? episode
       : { ...episode, end: episode.start + BURST_MICROS, budget: 350_000 },
   )

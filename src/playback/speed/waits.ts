@@ -6,6 +6,7 @@ import {
   type PacingSegment,
   type RequestWait,
   type SlowMotionEpisode,
+  STUCK_REQUEST_MICROS,
 } from '../../model/frames/episode.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { SimMicros } from '../../model/position.ts'
@@ -13,8 +14,6 @@ import type { SimMicros } from '../../model/position.ts'
 const SECOND = 1_000_000
 /** The shares of their usual times that a motion inside a member and an election get during a wait. */
 const WAITING_SHARES = { motion: 0.5, election: 0.4 }
-/** Without a leader, a request is stuck after this long, which is when its row starts to count. */
-const LEADERLESS_PATIENCE_MICROS: SimMicros = 200_000
 /** A decision with a shorter hold does not interrupt a wait. */
 const MIN_DECISION_MS = 2500
 /** The simulated time in which a stuck request gets as far as it can, or finishes once it is free, and its playback time. */
@@ -26,7 +25,7 @@ const COUNTDOWN = { micros: 400_000, budget: 1.5 * SECOND }
 export function listStuckRequests(segment: PacingSegment): readonly RequestWait[] {
   return (segment.waits ?? []).filter(({ owner, end, deadline }) => {
     const since = Math.max(segment.from.at, owner.at)
-    const patience = hasLeaderAt(segment, since) ? PACING_HORIZON_MICROS : LEADERLESS_PATIENCE_MICROS
+    const patience = hasLeaderAt(segment, since) ? PACING_HORIZON_MICROS : STUCK_REQUEST_MICROS
     return end > since + (end === deadline ? 0 : patience)
   })
 }
@@ -37,7 +36,7 @@ export function shortenJourneys(
   stuck: readonly RequestWait[],
 ): readonly SlowMotionEpisode[] {
   return episodes.map((episode) =>
-    stuck.some(({ id }) => id === episode.id) && (episode.burstGap ?? 0) === 0
+    stuck.some(({ id }) => id === episode.id) && episode.continuesBurst !== true
       ? { ...episode, end: episode.start + ROUND_TRIP.micros, budget: ROUND_TRIP.budget }
       : episode,
   )
@@ -85,7 +84,7 @@ function shortenHold(key: KeyEvent): KeyEvent {
   return { ...key, readMs: 0, holdMs: holdMs < MIN_DECISION_MS ? 0 : holdMs }
 }
 
-/** Returns whether an event gets its time whoever has the floor. */
+/** Returns whether an event gets its time even while another action has the floor. */
 export function isAlwaysShown(event: TraceEvent): boolean {
   return event.kind === 'violation' || (event.kind === 'stopped' && event.why === 'fatal')
 }

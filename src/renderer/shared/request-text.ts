@@ -1,6 +1,7 @@
 import { formatSeconds, toPrintableText } from '../../base/text.ts'
 import { isInterrupted } from '../../model/events/clients.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
+import { STUCK_REQUEST_MICROS } from '../../model/frames/episode.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
 import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
 import type { DrawInputs } from './draw-context.ts'
@@ -8,9 +9,6 @@ import type { PictureTexts } from './input.ts'
 
 /** A request whose deadline is further away than this many seconds is a stream or a remote client's, and has none. */
 const MAX_DEADLINE_SECONDS = 3600
-
-/** A request counts its seconds only after this long. A healthy one is done sooner, in slow motion, in which a clock would crawl. */
-const STUCK_MICROS = 200_000
 
 /** The errors that a row names, by a part of etcd's message. */
 const KNOWN_ERRORS = [
@@ -175,7 +173,7 @@ export function formatRequestState(
       if (request.eventCount !== undefined) return t('watchEvents', { n: request.eventCount })
       if (request.responseCount > 0) return t('listening')
       if (isBrief) return t('waiting')
-      if (at - request.sentAt < STUCK_MICROS) return t(findPhase(request))
+      if (at - request.sentAt < STUCK_REQUEST_MICROS) return t(findPhase(request))
       const spent = formatSeconds(at - request.sentAt)
       const limit = Math.round((request.deadline - request.sentAt) / 1_000_000)
       return t('waitingFor', { spent, limit: limit > MAX_DEADLINE_SECONDS ? '' : String(limit) })
