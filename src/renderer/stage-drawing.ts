@@ -12,7 +12,6 @@ import { LOGS_VIEW } from './logs/logs-view.ts'
 import { READ_ROUND_MS } from './passes/counts.ts'
 import { hideCovered } from './passes/overlays.ts'
 import { RING_VIEW } from './ring/ring-view.ts'
-import { applyEmphasis } from './shared/apply-emphasis.ts'
 import type { DrawContext, DrawInputs, InsideRenderer, Motion } from './shared/draw-context.ts'
 import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
 import { isFlightEmphasized } from './shared/emphasis.ts'
@@ -106,7 +105,7 @@ export function buildStageDrawing(
     reuse,
     insideView,
   })
-  const picture = applyEmphasis(drawPasses(context), context)
+  const picture = drawPasses(context)
   const marks = [...picture, ...entryStarMarks(picture, context)]
   const isBusy =
     !hasSettled(drawInputs, motion) ||

@@ -5,12 +5,13 @@ import { expect, test } from 'vitest'
 const TESTS_MODE =
   /\b(isFreePlay|isStill|isPresenting|isSpotlight)\b|\bemphasis\.(mode|arrangement|isWritesOnly)\b|\bcontext\.(inside|logs) [!=]== undefined|\binside [!=]== undefined/
 
-/** The close-ups have not been converted yet. */
-const FOLDERS = ['passes', 'ring', 'logs']
+const FOLDERS = ['passes', 'ring', 'logs', 'close-up', 'storage']
 
 test('the renderer’s passes read the style, and never test a mode or a view', () => {
   const files = FOLDERS.flatMap((folder) =>
-    readdirSync(`src/renderer/${folder}`).map((file) => `src/renderer/${folder}/${file}`),
-  ).filter((file) => !file.endsWith('.test.ts'))
+    readdirSync(`src/renderer/${folder}`, { recursive: true, encoding: 'utf8' }).map(
+      (file) => `src/renderer/${folder}/${file}`,
+    ),
+  ).filter((file) => /(?<!\.test)\.ts$/.test(file))
   expect(files.filter((file) => TESTS_MODE.test(readFileSync(file, 'utf8')))).toEqual([])
 })

@@ -83,8 +83,6 @@ export interface StageDetailLevel {
   readonly isWritesOnly?: true
   /** Set if an opened member is bare: it has the stage to itself. */
   readonly isBare?: true
-  /** Set if an opened member has only those of its optional parts that are featured. */
-  readonly hasChosenParts?: true
 }
 
 /**

@@ -73,7 +73,7 @@ function titleMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark
   const place = placeTitleButton(closeUp)
   const button = view === undefined ? [] : powerButtonMarks(view, context, place)
   const indent = button.length === 0 ? 0 : 2 * place.radius + 6
-  const size = space.isNarrow || header.height < 40 ? 16 : 20
+  const size = space.font.title
   const name = context.shorten(member)
   const room = header.width - actionsWidth - indent
   const style = { x: header.x + indent, y: header.y + header.height / 2 + 2 + BASELINE_EMS * size, size }
@@ -96,7 +96,7 @@ function titleMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark
       ...style,
       // It follows the title, because a recorded story has a link at the other end of this line.
       x: style.x + width + 0.75 * size,
-      size: space.minFontSize + 2,
+      size: space.font.body,
       fill: view.status === 'down' ? 'bad' : 'i2',
     }),
   ]

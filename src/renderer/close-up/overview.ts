@@ -88,7 +88,7 @@ function unflushedMarks(
   rows: Box,
   { context, space, steps }: CloseUpInput,
 ): readonly Mark[] {
-  const size = space.minFontSize
+  const size = space.font.small
   const newest = steps.at(-1)?.view.db?.rows.at(-1)
   const y = rows.y + rows.height + size + 2
   if (newest?.isCommitted !== false) return []
@@ -159,7 +159,7 @@ function bandMarks({ medium, box, label }: Band, input: CloseUpInput): readonly 
   const isUnsafe = medium === 'disk' && view?.ignoresFsync === true
   const note = context.t(isLost ? 'memoryEmpty' : isUnsafe ? 'fsyncOff' : `${medium}Note`)
   const outline = boxPath(box, RADIUS.large)
-  const style = { size: space.minFontSize, fill: isLost || isUnsafe ? 'bad' : 'i2', halo: null } as const
+  const style = { size: space.font.small, fill: isLost || isUnsafe ? 'bad' : 'i2', halo: null } as const
   return [
     shapeMark(
       `inside:${medium}`,
@@ -187,7 +187,7 @@ function headingMarks(
 ): readonly Mark[] {
   const [id, box] = [`inside:${part}`, headingOf(part)]
   const text = t(`inside ${part}`)
-  const size = label === null ? space.minFontSize : space.isNarrow ? FONT_SIZE.body : FONT_SIZE.label
+  const size = label === null ? space.font.small : space.isNarrow ? FONT_SIZE.body : FONT_SIZE.label
   const note = t(label === null ? `inside ${medium}` : `inside ${part} note`)
   return [
     shapeMark(id, '', { item: { kind: 'heading', part, text, box } }),
@@ -240,7 +240,7 @@ function applyMarks(log: Box, index: Box, input: CloseUpInput): readonly Mark[] 
     ...fittingLabel('inside:apply:label', [context.t('apply')], gap - 6, {
       y: -9,
       anchor: 'middle',
-      size: space.minFontSize,
+      size: space.font.small,
       fill: 'i2',
     }),
   ]

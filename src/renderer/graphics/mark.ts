@@ -43,7 +43,7 @@ interface MarkBase {
   readonly roles: readonly MarkRole[]
 }
 
-/** What a mark is part of, or is there for. `applyEmphasis` and the lights select marks by role, and never by ID. */
+/** What a mark is part of, or is there for. The lights select marks by role, and never by ID. */
 export type MarkRole =
   /** The parts of the cluster. A `brace` counts one side of a partition. */
   | 'message'

@@ -13,8 +13,16 @@ export interface CloseUpSpace {
   readonly area: Box
   /** Whether to use the layout for phones. */
   readonly isNarrow: boolean
-  /** The least font size in pixels: 12, or more in a presentation. */
-  readonly minFontSize: number
+  readonly font: PanelFontSizes
+}
+
+/** The only sizes of text in a close-up's panel, in pixels. If a text does not fit, the drawing shows less. */
+export interface PanelFontSizes {
+  /** For details, such as indexes and statuses. */
+  readonly small: number
+  /** For keys, values and the labels that matter most. */
+  readonly body: number
+  readonly title: number
 }
 
 /** A close-up on the stage. All boxes are in stage pixels. */
@@ -41,6 +49,16 @@ export interface CloseUpParams extends StageLayoutParams {
   /** Whether to leave out the members. */
   readonly isBare?: boolean
 }
+
+/** The sizes of text in an area that is at least `MIN_LARGE_AREA` pixels, in a presentation, and in any other. */
+const FONT_SIZES = {
+  large: { small: 13, body: 16, title: 20 },
+  presented: { small: 14, body: 17, title: 20 },
+  compact: { small: 12, body: 14, title: 16 },
+} as const satisfies Readonly<Record<string, PanelFontSizes>>
+const MIN_LARGE_AREA = { width: 760, height: 260 }
+/** The pixels that a text keeps from the sides of the box that it is in. */
+export const TEXT_MARGIN = 6
 
 /** A narrower area, in pixels, gets the layout for phones. */
 const MIN_WIDE_WIDTH = 660
@@ -77,9 +95,9 @@ const measureRow = scaleLinear(
   ],
 ).clamp(true)
 const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
-/** The sizes in pixels of the title, and of the newest request's row between it and the actions. */
+/** The widths in pixels of the title, and of the newest request's row between it and the actions. */
 const TITLE_WIDTH = 230
-const REQUEST = { minWidth: 190, maxWidth: 380, height: 24 }
+const REQUEST = { minWidth: 190, maxWidth: 380 }
 
 /** Returns the least height in pixels of a stage with a close-up. It then has no row of members. */
 export function minCloseUpHeight(reserved: readonly Box[], canAct: boolean): number {
@@ -129,22 +147,22 @@ export function layoutCloseUp(
     height: hasActions || panel.height > MIN_ROOMY_HEIGHT ? HEADER_HEIGHT : BARE_HEADER_HEIGHT,
   }
   const y = header.y + header.height
-  const space = {
-    area: { ...header, y, height: size.height - BOTTOM - y },
-    isNarrow: header.width < MIN_WIDE_WIDTH,
-    minFontSize: size.isPresenting === true ? 14 : 12,
-  }
+  const area = { ...header, y, height: size.height - BOTTOM - y }
+  const isLarge = area.width >= MIN_LARGE_AREA.width && area.height >= MIN_LARGE_AREA.height
+  const font = FONT_SIZES[size.isPresenting === true ? 'presented' : isLarge ? 'large' : 'compact']
+  const space = { area, isNarrow: header.width < MIN_WIDE_WIDTH, font }
   const seat = seats.positions.get(member)
   const notch =
     seat === undefined ? null : seats.lineup.isRow ? { x: seat.x, y: panel.y } : { x: panel.x, y: seat.y }
   const actionsWidth = hasActions ? ACTIONS_WIDTH[space.isNarrow ? 'narrow' : 'wide'] : 0
   const end = header.x + header.width - actionsWidth
   const width = Math.min(REQUEST.maxWidth, end - header.x - TITLE_WIDTH)
+  // A row's text is half as high as the row.
   const request = {
     x: end - width,
-    y: header.y + (header.height - REQUEST.height) / 2,
+    y: header.y + header.height / 2 - font.small,
     width,
-    height: REQUEST.height,
+    height: 2 * font.small,
   }
   return {
     ...seats,

@@ -58,7 +58,9 @@ export function layoutStage(input: StageLayoutParams, hasQuorum = false): StageL
 export function layoutCloseUpStage(input: CloseUpParams): StageLayout {
   const { closeUp, ...seats } = layoutCloseUp(input, groupsOf(input))
   const { size, reserved } = input
-  return { ...seats, size, reserved, minFontSize: closeUp.space.minFontSize, closeUps: [closeUp] }
+  // The members' text does not grow with the panel's.
+  const minFontSize = Math.ceil(measureMinFontSize(size))
+  return { ...seats, size, reserved, minFontSize, closeUps: [closeUp] }
 }
 
 /** Lays out the Logs view. */

@@ -53,7 +53,7 @@ export interface Transition<Phase extends string> {
   /** The progress of each of its phases, from 0 to 1. */
   readonly phases: ReadonlyMap<Phase | Settle, number>
   /** Whether it is drawn finished, with arrows and outlines in place of motion. */
-  readonly isStill: boolean
+  readonly isFrozen: boolean
   /** Whether playback holds for it. Otherwise it may overlap with others. */
   readonly isHeld: boolean
 }
@@ -169,7 +169,7 @@ function findTransitions<Piece extends PieceBase, Phase extends string>(
     transitions.unshift(timeTransition(describeChange(before, last.view, causes), choreography, at, context))
     end = start > first ? 0 : start
   }
-  const first = transitions.findIndex(({ phases, isStill }) => isStill || phases.get('settle') !== 1)
+  const first = transitions.findIndex(({ phases, isFrozen }) => isFrozen || phases.get('settle') !== 1)
   return first < 0 ? [] : transitions.slice(first)
 }
 
@@ -192,8 +192,8 @@ function timeTransition<Piece extends PieceBase, Phase extends string>(
     return [phase, clamp(1 + elapsedMs / ms)] as const
   })
   const { before, after } = change
-  const isStill = ageMs === Infinity && instantOf(now) === at
-  return { before, after, phases: new Map(progress), isStill, isHeld: heldMs > MIN_HOLD_MS }
+  const isFrozen = ageMs === Infinity && instantOf(now) === at
+  return { before, after, phases: new Map(progress), isFrozen, isHeld: heldMs > MIN_HOLD_MS }
 }
 
 function applyTransition<Piece extends PieceBase, Phase extends string>(

@@ -79,7 +79,7 @@ export function fallMarks(
 
 /** Returns the opacity of the outline that a fallen piece leaves behind until its neighbors close up. */
 export function outlineOpacity({ transition }: Passage<string>): number {
-  return transition.isStill ? 1 : 1 - (transition.phases.get('settle') ?? 1)
+  return transition.isFrozen ? 1 : 1 - (transition.phases.get('settle') ?? 1)
 }
 
 /** Draws a token around the origin. A write has the `color` of what it becomes, and any other token is outlined. */

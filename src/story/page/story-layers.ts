@@ -66,16 +66,12 @@ export function getCaptionDetailLevel({
 }: CaptionLayers & { readonly sideView?: StorySideViewSpec | undefined }): StageDetailLevel &
   Partial<Pick<Emphasis, 'parts'>> {
   const annotation = explains === null ? {} : { explains }
-  // An opened member's parts simplify it. The other views' parts add to the picture.
   const isOpened = sideView !== undefined && getStoryInsideView(sideView) !== null
-  const parts = sideView?.parts && {
-    parts: sideView.parts,
-    ...(isOpened && { hasChosenParts: true as const }),
-  }
+  const parts = sideView?.parts && { parts: sideView.parts }
   if (layers === null) return { ...FULL_DETAIL_LEVEL, ...parts, ...annotation }
   return {
     layers,
-    ...(isOpened && parts && { isBare: true }),
+    ...(isOpened && { isBare: true }),
     // Heartbeats move, so they carry their own label.
     named: explains === 'heartbeat' ? explains : null,
     arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : 'row',

@@ -304,7 +304,7 @@ function linkMarks(
 /** Draws the token that carries an object from its writer through the API server and etcd to its lane, or a request there and back. */
 export function exchangeTokenMarks(picture: RevisionsPicture): readonly Mark[] {
   const exchange = findExchange(picture)
-  const phases = exchange?.transition?.isStill === false ? exchange.transition.phases : undefined
+  const phases = exchange?.transition?.isFrozen === false ? exchange.transition.phases : undefined
   if (exchange === null || phases === undefined) return []
   const { row, request, caller } = exchange
   const places = measurePlaces(picture)

@@ -46,7 +46,7 @@ export function measureDensity({ width, height }: Box): keyof typeof OBJECT_SIZE
 export function measureObjectRegions({ space, context }: CloseUpInput, view: RevisionsView): Regions {
   const [noteHeight, laneCount] = [measurePanelHeight(space, context), view.lanes.length + 1]
   const { area } = space
-  const [density, small] = [measureDensity(area), space.minFontSize]
+  const [density, small] = [measureDensity(area), space.font.small]
   const font = {
     small,
     value: small + (density === 'roomy' ? 4 : 1),

@@ -34,7 +34,7 @@ export function measureMetrics(width: number, smallFont: number): PanelMetrics {
  * that the lanes stay in place.
  */
 export function measurePanelHeight(
-  { area, minFontSize }: CloseUpSpace,
+  { area, font: { small: minFontSize } }: CloseUpSpace,
   context: DrawContext,
 ): { readonly least: number; readonly most: number } {
   const { excerpt, commands = [] } = context.inside ?? {}

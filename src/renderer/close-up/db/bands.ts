@@ -33,7 +33,10 @@ const HEIGHTS = [150, 280, 480]
 /** The tallest picture in pixels. It is centered in a taller area. */
 const MAX_HEIGHT = 600
 
-export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace, featuresFile: boolean): Bands {
+export function measureBands(
+  { area, isNarrow, font: { small: minFontSize } }: CloseUpSpace,
+  featuresFile: boolean,
+): Bands {
   const height = Math.min(area.height, MAX_HEIGHT)
   const size = (...heights: readonly number[]): number =>
     Math.round(scaleLinear(HEIGHTS, heights).clamp(true)(height))

@@ -34,7 +34,10 @@ const layoutPieces = memoizeLayout((view, bands: Bands) =>
 export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const picture = buildPicture(input)
   if (picture === null) {
-    const { area, minFontSize } = input.space
+    const {
+      area,
+      font: { small: minFontSize },
+    } = input.space
     return factLabel('db:none', [input.context.t('noDb')], area.width, {
       ...boxCenter(area),
       anchor: 'middle',

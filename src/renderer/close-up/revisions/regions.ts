@@ -3,7 +3,6 @@ import { scaleLinear } from 'd3'
 import type { Box } from '../../graphics/geometry.ts'
 import { NARROW_STAGE_WIDTH } from '../../graphics/measures.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
-import { showsOptionalPart } from '../../shared/apply-emphasis.ts'
 import type { Emphasis } from '../../../model/frames/emphasis.ts'
 
 /** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. A part that is left out has no height. */
@@ -32,11 +31,11 @@ const HEIGHTS = { least: 150, title: 240, rowKey: 300, full: 440 }
 
 /** Divides the close-up's room. The lanes are the history if a key is selected or a story chooses it. */
 export function measureRegions(
-  { area, minFontSize: small }: CloseUpSpace,
+  { area, font: { small } }: CloseUpSpace,
   emphasis: Emphasis,
   { key, canAct = false }: { readonly key: string | null; readonly canAct?: boolean },
 ): Regions {
-  const hasRows = showsOptionalPart(emphasis, 'db-rows')
+  const hasRows = emphasis.parts.includes('db-rows')
   const isHistory = key !== null || !hasRows || emphasis.parts.includes('history')
   const [isWide, hasTitle] = [area.width >= NARROW_STAGE_WIDTH, area.height >= HEIGHTS.title]
   // For a user who can select, the room stays, so that no row moves away under the pointer.

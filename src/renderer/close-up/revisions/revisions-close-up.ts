@@ -63,7 +63,10 @@ export function keyStoreMarks(
   { index, rows }: { readonly index: Box; readonly rows: Box },
   findEntry?: (index: number) => Point | undefined,
 ): readonly Mark[] {
-  const { area, minFontSize: small } = input.space
+  const {
+    area,
+    font: { small },
+  } = input.space
   const { inside } = input.context
   const none = { ...index, height: 0 }
   const regions = {

@@ -16,7 +16,7 @@ import {
 import { shapeMark, textMark, transformMarks, withRole, type Mark } from '../../graphics/mark.ts'
 import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../graphics/text-width.ts'
-import { isRoleShown } from '../../shared/apply-emphasis.ts'
+import { isFeatured } from '../../shared/emphasis.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { factLabel, fallMarks, fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
 import { fileCellMarks } from './cells.ts'
@@ -158,9 +158,7 @@ function gaugeMarks(file: File, picture: WalPicture): readonly Mark[] {
   const y = band.middle + BASELINE_EMS * size
   const isSyncing =
     !view.ignoresFsync && picture.cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
-  const bytes = isRoleShown('rotation', context)
-    ? [context.t('openBytes', { bytes: Math.round(pose.bytes) })]
-    : []
+  const bytes = true ? [context.t('openBytes', { bytes: Math.round(pose.bytes) })] : []
   const states = isSyncing ? [context.t('syncing'), 'fsync'] : [...bytes, context.t('open')]
   const room = band.hasText ? Math.min(7.5 * size, band.width / 3.5) : 0
   const status = fittingLabel(`${id}:state`, states, room, { x: band.x, y, size, fill: 'i2' })
@@ -230,7 +228,7 @@ function statusMarks(file: File, picture: WalPicture): readonly Mark[] {
       size,
       ...(isStrong ? { weight: WEIGHT.bold, fill: 'i1' } : { fill: 'i2' }),
     })
-  const hasPurge = keep > 0 && isRoleShown('purge', picture.context)
+  const hasPurge = keep > 0 && isFeatured(picture.context, 'purge')
   if (pose.released > 0.5) {
     if (!hasPurge) return label([t('notNeeded')])
     return pose.surplus > 0.5
@@ -240,11 +238,7 @@ function statusMarks(file: File, picture: WalPicture): readonly Mark[] {
   // Until a new snapshot has released its files, none is said to be needed.
   const isDecided = (findPhase(picture, 'release')?.progress ?? 1) > 0.5 && picture.indexOf('snapshot') > 0
   const [last, open] = picture.view.wal.segments.slice(-2)
-  const isJustClosed =
-    isRoleShown('rotation', picture.context) &&
-    last === file.segment &&
-    open !== undefined &&
-    open.records.length <= 1
+  const isJustClosed = true && last === file.segment && open !== undefined && open.records.length <= 1
   const isInQuestion = isDecided || (pose.surplus > 0.5 && picture.view.wal.snapshot === null)
   return label(
     hasPurge && isInQuestion

@@ -56,7 +56,7 @@ export function composeWalPicture(
   { context, space, steps }: CloseUpInput,
   { log, files }: WalBoxes,
 ): WalPicture {
-  const geometry = measureWal(files, space.minFontSize, context.inside?.entry ?? null, isSpotlight(context))
+  const geometry = measureWal(files, space.font.small, context.inside?.entry ?? null, isSpotlight(context))
   const { pitch, bandHeight } = geometry
   const blend = defined(
     blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, context),
@@ -87,7 +87,7 @@ export function composeWalPicture(
     ...blend,
     context,
     geometry,
-    minFontSize: space.minFontSize,
+    minFontSize: space.font.small,
     cells,
     entries: cells.filter(
       (cell) => holdsEntries(cell.record) && !cell.record.isOverwritten && presenceOf(cell) > 0,

@@ -3,7 +3,6 @@ import { scaleBand, scaleLinear } from 'd3'
 import { boxCenter, boxPath, clamp, type Box, type Point } from '../../graphics/geometry.ts'
 import { shapeMark, withRole, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, WEIGHT } from '../../graphics/measures.ts'
-import { isRoleShown } from '../../shared/apply-emphasis.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
@@ -27,11 +26,11 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { context, space } = input
   const { area } = space
   const triggers = (['snapshot', 'purge'] as const).filter(
-    (role) => isRoleShown(role, context) && area.height >= MIN_HEIGHT.triggers,
+    (role) => isFeatured(context, role) && area.height >= MIN_HEIGHT.triggers,
   )
   const triggerHeight = triggers.length === 0 ? 0 : clamp((0.15 * area.height) / triggers.length, 30, 64)
   const hasLog =
-    isRoleShown('replay', context) && area.height >= MIN_HEIGHT[triggers.length > 0 ? 'both' : 'log']
+    isFeatured(context, 'replay') && area.height >= MIN_HEIGHT[triggers.length > 0 ? 'both' : 'log']
   const logHeight = clamp(0.24 * area.height - 1.5 * triggerHeight, 44, 104)
   const title = measureTitle(logHeight)
   const log = { ...area, y: area.y + title, height: logHeight }
