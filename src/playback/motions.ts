@@ -11,6 +11,7 @@ export type InsideView = Exclude<CloseUp, 'inside'>
 /** The playback ms of each view's phases. The view's `listPhases` in src/renderer says when they occur, and in what order. */
 export const PHASE_MS = {
   wal: {
+    reveal: 700,
     crash: 1500,
     repair: 1600,
     replay: 3400,
@@ -97,8 +98,8 @@ const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?
     'snapshot-saved': { phases: ['db', 'sweep', 'flag', 'release'] },
     purged: { phases: ['timer', 'purge', 'closeUp'] },
     'snapshot-restored': { phases: ['db', 'sweep', 'flag', 'release'] },
-    'memory-lost': { phases: ['crash'], minHoldMs: 3000 },
-    stopped: { phases: ['crash'] },
+    'memory-lost': { phases: ['reveal', 'crash'] },
+    stopped: { phases: ['reveal', 'crash'] },
     replayed: { phases: ['repair', 'replay'], minHoldMs: 6000 },
   },
   revisions: {

@@ -23,7 +23,7 @@ const SIZES = [
 ]
 /** What a story can add to each view. */
 const PARTS: Readonly<Record<CloseUp, readonly FeaturedPart[]>> = {
-  wal: ['replay', 'purge', 'db-rows'],
+  wal: ['replay', 'purge', 'db-marker'],
   revisions: ['db-rows'],
   db: [],
   inside: [],

@@ -72,14 +72,12 @@ function traceOutline(mark: ShapeMark): Outline {
   const { d, scale, rotate } = mark
   if (!polylines.has(d)) polylines.set(d, pointsOnPath(d))
   const [cos, sin] = [Math.cos((rotate * Math.PI) / 180), Math.sin((rotate * Math.PI) / 180)]
-  const lines = polylines
-    .get(d)!
-    .map((line) =>
-      line.map(([x, y]) => ({
-        x: mark.x + scale * (x * cos - y * sin),
-        y: mark.y + scale * (x * sin + y * cos),
-      })),
-    )
+  const lines = polylines.get(d)!.map((line) =>
+    line.map(([x, y]) => ({
+      x: mark.x + scale * (x * cos - y * sin),
+      y: mark.y + scale * (x * sin + y * cos),
+    })),
+  )
   const [xs, ys] = [lines.flat().map(({ x }) => x), lines.flat().map(({ y }) => y)]
   const [x, y] = [Math.min(...xs), Math.min(...ys)]
   return { mark, lines, box: { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y } }

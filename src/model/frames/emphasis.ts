@@ -65,16 +65,14 @@ export const SPOTLIGHT_PARTS = [
   'add-first',
   /** The lanes of the revisions close-up have the values, even if no key is selected. */
   'history',
-  /** The revisions close-up has the db's rows. Without `history` or a selected key, the lanes above them are the key index. The WAL has them too, and the db's marker. */
+  /** The revisions close-up has the db's rows. Without `history` or a selected key, the lanes above them are the key index. */
   'db-rows',
-  /** The WAL's open file has its gauge and size limit. */
-  'rotation',
-  /** The WAL has the count toward the next snapshot, and the db's marker. */
-  'snapshot',
-  /** The WAL has the purge's timer and rule. */
+  /** The WAL has the purge and a restart's bracket, even if no file can go. */
   'purge',
-  /** The WAL has the Raft log in memory above it. */
+  /** The WAL has the Raft log in memory above it and a restart's bracket, even without a restart. */
   'replay',
+  /** The WAL has the marker of how far the db is, even without a restart. */
+  'db-marker',
   /** The db close-up has no notes of its own, and gives their room to the file and its size. */
   'db-file',
 ] as const

@@ -45,6 +45,8 @@ export interface StorageView {
   readonly member: Name
   /** Null while the member is down. */
   readonly memory: MemoryView | null
+  /** `recent` while the member is down and for a few seconds after it restarts, and `past` from then on. */
+  readonly restart: 'none' | 'recent' | 'past'
   /** Whether fsync reports success without writing, so that a crash can lose more than is marked as not synced. */
   readonly ignoresFsync: boolean
   readonly wal: WalView
@@ -66,11 +68,8 @@ export interface MemoryView {
   readonly commit: number
   readonly applied: number
   readonly revision: number
-  /** The index whose application triggers the next snapshot, and the time of the next purge, if one is scheduled. */
-  readonly snapshotDueAt: number
+  /** The time of the next purge, if one is scheduled. */
   readonly purgeAt: SimMicros | null
-  /** `--snapshot-count`: a snapshot is due once more entries than this have been applied since the last. */
-  readonly snapshotCount: number
   /** `--quota-backend-bytes`, or 0 for none, and whether the NOSPACE alarm is raised. */
   readonly quotaBytes: number
   readonly hasNoSpaceAlarm: boolean
@@ -99,8 +98,6 @@ export interface WalView {
   readonly maxSegments: number
   /** The snapshot at which a restart would begin, with the name of its file. A file counts once the WAL has recorded it. */
   readonly snapshot: { readonly name: string; readonly index: number; readonly term: number } | null
-  /** Whether a leader's snapshot has replaced some of the listed entries, which may then never have been committed. */
-  readonly hasReceivedSnapshot: boolean
   /** The last index that a restart would read back after a crash now. Null if the WAL cannot be read. */
   readonly replayEnd: number | null
 }

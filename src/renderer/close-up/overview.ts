@@ -13,9 +13,9 @@ import {
   type Mark,
   type TextMark,
 } from '../graphics/mark.ts'
-import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
-import type { CloseUpSpace } from '../layout/close-up-layout.ts'
+import { TEXT_MARGIN, type CloseUpSpace } from '../layout/close-up-layout.ts'
 import { fittingLabel } from '../storage/piece-marks.ts'
 import type { CloseUpInput } from './input.ts'
 import { HANDLE_HEIGHT } from './revisions/regions.ts'
@@ -54,7 +54,7 @@ export function overviewMarks(input: CloseUpInput): readonly Mark[] {
   const log = limitHeight(memory.drawingOf('log'), MAX_HEIGHT.log)
   const db = disk.drawingOf('db')
   const rows = limitHeight({ ...db, height: db.height - HANDLE_HEIGHT }, MAX_HEIGHT.rows)
-  const logAndWal = logAndWalMarks(input, { log, files: disk.drawingOf('wal') }).map(standForEntry)
+  const logAndWal = logAndWalMarks(input, log, disk.drawingOf('wal')).map(standForEntry)
   const findEntry = (wanted: number): Point => {
     const cell = listDrawnItems(logAndWal).find(
       ({ kind, entry }) => kind === 'entry' && entry?.index === wanted,
@@ -125,7 +125,7 @@ function layoutBands({ area, isNarrow }: CloseUpSpace): readonly [Band, Band] {
   const isLabeled = area.height >= MIN_LABELED_HEIGHT
   const padding = clamp(area.height / 30 - 3, 2, 12)
   const [labelHeight, headingHeight] = [isLabeled ? 14 + padding : 0, 17 + padding]
-  const [inset, gap] = [isNarrow ? -2 : 8, toGap(area.width)]
+  const [inset, gap] = [isNarrow ? 0 : 8, toGap(area.width)]
   const columns = scaleBand([0, 1], [area.x + inset, area.x + area.width - inset + gap])
   const chrome = labelHeight + headingHeight + padding
   const room = area.height - 2 * chrome - padding
@@ -140,7 +140,7 @@ function layoutBands({ area, isNarrow }: CloseUpSpace): readonly [Band, Band] {
       })
     return {
       medium,
-      box: { x: area.x - 5, y, width: area.width + 10, height: chrome + height },
+      box: { x: area.x - TEXT_MARGIN, y, width: area.width + 2 * TEXT_MARGIN, height: chrome + height },
       label: isLabeled ? { x: area.x + inset, y: y + 3, width: area.width, height: labelHeight } : null,
       headingOf: rowAt(labelHeight, headingHeight),
       drawingOf: rowAt(labelHeight + headingHeight, height),
@@ -176,7 +176,9 @@ function bandMarks({ medium, box, label }: Band, input: CloseUpInput): readonly 
           }),
         ]
       : []),
-    ...(label === null ? [] : titleMarks(`inside:${medium}`, context.t(`${medium}Name`), note, label, style)),
+    ...(label === null
+      ? []
+      : titleMarks(`inside:${medium}`, context.t(`${medium}Name`), note, label, style, style.size)),
   ]
 }
 
@@ -187,7 +189,7 @@ function headingMarks(
 ): readonly Mark[] {
   const [id, box] = [`inside:${part}`, headingOf(part)]
   const text = t(`inside ${part}`)
-  const size = label === null ? space.font.small : space.isNarrow ? FONT_SIZE.body : FONT_SIZE.label
+  const size = label === null ? space.font.small : space.font.body
   const note = t(label === null ? `inside ${medium}` : `inside ${part} note`)
   return [
     shapeMark(id, '', { item: { kind: 'heading', part, text, box } }),
@@ -199,6 +201,7 @@ function headingMarks(
         note,
         { ...box, width: box.width - ICON_WIDTH },
         { size, fill: 'i1', halo: part === 'db' ? 'bg0' : null },
+        space.font.small,
       ),
     ),
   ]
@@ -211,6 +214,7 @@ function titleMarks(
   note: string,
   line: Box,
   { size, fill, halo }: Pick<TextMark, 'size' | 'fill' | 'halo'>,
+  noteSize: number,
 ): readonly Mark[] {
   const y = boxCenter(line).y + BASELINE_EMS * size
   const indent = estimateTextWidth(title, size, WEIGHT.bold) + size / 2
@@ -219,7 +223,7 @@ function titleMarks(
     ...fittingLabel(`${id}:note`, [note], line.width - indent, {
       x: line.x + indent,
       y,
-      size: Math.min(size, FONT_SIZE.body),
+      size: noteSize,
       halo,
       fill: 'i2',
     }),

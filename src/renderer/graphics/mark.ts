@@ -70,14 +70,6 @@ export type MarkRole =
   | 'wal'
   | 'index'
   | 'db'
-  /** The things that trigger a WAL's motions: the size limit, the count toward the next snapshot, and the purge's rule. */
-  | 'rotation'
-  | 'snapshot'
-  | 'purge'
-  /** Around a WAL: the bracket of what a restart replays, the memory that it refills, and the marker of how far the db is. */
-  | 'bracket'
-  | 'replay'
-  | 'consistent-index'
 
 /** Adds a role to marks. */
 export function withRole(role: MarkRole, marks: readonly Mark[]): readonly Mark[] {

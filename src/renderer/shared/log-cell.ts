@@ -1,6 +1,16 @@
 import { MIN_OPACITY } from '../graphics/animation.ts'
-import { boxAround, boxPath, hatchPath, ORIGIN, type Box, clamp, inflateBox } from '../graphics/geometry.ts'
 import {
+  boxAround,
+  boxPath,
+  hatchPath,
+  ORIGIN,
+  type Box,
+  clamp,
+  inflateBox,
+  lerp,
+} from '../graphics/geometry.ts'
+import {
+  fadeText,
   shapeMark,
   termFillColor,
   termLineColor,
@@ -21,6 +31,8 @@ export interface LogCell {
   readonly hatch: number
   /** How far the cell is filled from the left, from 0 to 1. It is full once the entry is committed. */
   readonly filled: number
+  /** How far the cell has paled because a snapshot covers its entry, from 0 to 1. */
+  readonly faded?: number
   readonly text?: RowText | StackedText | TermText | undefined
   /** Set for the dashed trace of an entry that is on disk, but not in memory. */
   readonly isUnloaded?: boolean
@@ -72,19 +84,23 @@ const LABEL_MARGIN = 6
 const MAX_SHORT_KEY_LENGTH = 6
 /** A cell that is filled beyond this share is drawn as one solid shape. */
 const SOLID_THRESHOLD = 0.99
+/** The opacities of a faded cell. Its text keeps a contrast of at least 4.5:1 in both themes. */
+const FADED_OPACITY = { shape: 0.35, text: 0.8 } as const
 
-/** Draws a cell around the origin: hatched until fsync, outlined once on disk, and filled once committed. */
+/** Draws a cell around the origin: hatched in memory, outlined on disk, filled once committed, and pale under a snapshot. */
 export function logCellMarks(
   id: string,
   { width, height }: Pick<Box, 'width' | 'height'>,
-  { color, hatch, filled, text, isUnloaded = false, isSelected = false, item }: LogCell,
+  { color, hatch, filled, faded = 0, text, isUnloaded = false, isSelected = false, item }: LogCell,
 ): readonly Mark[] {
   const box = boxAround(ORIGIN, Math.max(MIN_OPACITY, width), height)
   const { fill, line } =
     typeof color === 'number' ? { fill: termFillColor(color), line: termLineColor(color) } : color
   const [radius, isSolid] = [logCellRadius(box), filled > SOLID_THRESHOLD]
+  const opacity = lerp(1, FADED_OPACITY.shape, faded)
   const marks: Mark[] = [
     shapeMark(id, boxPath(box, radius), {
+      opacity,
       item: item && { ...item, box },
       ...(isUnloaded ? { dash: DASH.short } : { fill: isSolid ? fill : 'bg2' }),
       stroke: isSolid ? null : line,
@@ -92,9 +108,12 @@ export function logCellMarks(
     }),
   ]
   if (filled > 0 && !isSolid)
-    marks.push(shapeMark(`${id}:fill`, boxPath({ ...box, width: width * filled }, radius), { fill }))
-  if (hatch > 0) marks.push(hatchMark(id, box, line, hatch))
-  if (text !== undefined) marks.push(...cellTextMarks(id, box, text, isSolid ? null : line))
+    marks.push(shapeMark(`${id}:fill`, boxPath({ ...box, width: width * filled }, radius), { fill, opacity }))
+  if (hatch > 0) marks.push(hatchMark(id, box, line, hatch * opacity))
+  if (text !== undefined) {
+    const texts = cellTextMarks(id, box, text, isSolid ? null : line)
+    marks.push(...fadeText(texts, lerp(1, FADED_OPACITY.text, faded)))
+  }
   if (isSelected)
     marks.push(
       shapeMark(`${id}:selected`, boxPath(inflateBox(box, 2), radius + 2), {

@@ -10,13 +10,14 @@ import {
 } from '../graphics/mark.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../graphics/text-width.ts'
+import { TEXT_MARGIN, type PanelFontSizes } from '../layout/close-up-layout.ts'
 import { hatchMark } from '../shared/log-cell.ts'
 import { elide } from './piece-marks.ts'
 
 /** The opacity of a row or a revision that a read passes by. */
 export const DIMMED_OPACITY = 0.35
-/** The characters that a line must have room for before it is large, and before the key and the value share it. */
-const [LARGE_LINE_CHARS, SHARED_LINE_CHARS] = [7, 11]
+/** The characters that a line must have room for before it has a value, is large, and has the key too. */
+const [MIN_VALUE_CHARS, LARGE_LINE_CHARS, SHARED_LINE_CHARS] = [3, 6, 10]
 
 interface DbRow {
   /** A box around the origin. */
@@ -38,13 +39,13 @@ interface DbRow {
   readonly item: MarkItem | undefined
 }
 
-/** Draws a row with as much of its revision, key and value as fits. `minFontSize` is in pixels. */
-export function dbRowMarks(id: string, row: DbRow, minFontSize: number): readonly Mark[] {
+/** Draws a row with as much of its revision, key and value as fits. */
+export function dbRowMarks(id: string, row: DbRow, { small, body }: PanelFontSizes): readonly Mark[] {
   const { box, hue, hatch, dim = 0, highlight = 0, isDoomed = false, item } = row
   const d = boxPath(box, Math.min(RADIUS.large, box.width / 6))
   const fill = isDoomed ? 0 : (1 - hatch) * lerp(1, DIMMED_OPACITY, dim)
-  const isLarge = box.height >= 5 * minFontSize && fits(LARGE_LINE_CHARS, box, minFontSize + 3)
-  const [size, isPale] = [minFontSize + (isLarge ? 3 : 0), dim > 0.5 || isDoomed]
+  const isLarge = box.height >= 3.5 * body && countChars(box, body) >= LARGE_LINE_CHARS
+  const [size, isPale] = [isLarge ? body : small, dim > 0.5 || isDoomed]
   const lines = listLines(row, size)
   const leading = Math.min(1.6 * size, (box.height - 4) / lines.length)
   return [
@@ -60,9 +61,9 @@ export function dbRowMarks(id: string, row: DbRow, minFontSize: number): readonl
       ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.highlight, opacity: highlight })]
       : []),
     ...lines.map((line, i) =>
-      textMark(`${id}:${i}`, truncateText(line, box.width, i === 0 ? minFontSize : size, true), {
+      textMark(`${id}:${i}`, line, {
         y: (i - (lines.length - 1) / 2) * leading + BASELINE_EMS * size,
-        size: i === 0 ? minFontSize : size,
+        size: i === 0 ? small : size,
         mono: true,
         weight: i === lines.length - 1 && !isPale ? WEIGHT.bold : WEIGHT.regular,
         fill: isPale ? 'i3' : 'i1',
@@ -71,29 +72,31 @@ export function dbRowMarks(id: string, row: DbRow, minFontSize: number): readonl
   ]
 }
 
-function fits(chars: number, { width }: Box, size: number): boolean {
-  return chars * MONO_CHAR_EMS * size <= width
+/** Returns how many monospace characters of a size fit between a box's margins. */
+function countChars({ width }: Box, size: number): number {
+  return Math.floor((width - 2 * TEXT_MARGIN) / (MONO_CHAR_EMS * size))
 }
 
-/** Returns a row's lines of text. A low row gives up its key, which its color still shows. */
+/** Returns a row's lines of text. A low row gives up its key, which its color still shows, and a narrow one all but its revision. */
 function listLines({ box, content }: DbRow, size: number): readonly string[] {
   if (content === null) return []
   const { revision, key } = content
+  const [width, chars] = [box.width - 2 * TEXT_MARGIN, countChars(box, size)]
+  const room = Math.floor((box.height - 2) / (size + 1))
+  if (room < 1 || chars < revision.length) return []
   // Large sample values are padded with dots, which the ellipsis can stand for.
-  const [value, room] = [
-    content.value?.replace(/(?<!\.)\.+…$/, '…') ?? '×',
-    Math.floor(box.height / (size + 2)),
-  ]
+  const value = content.value?.replace(/(?<!\.)\.+…$/, '…') ?? '×'
   const pair = `${key}${content.value === null ? ' ' : '='}${value}`
-  const isShared =
-    fits(SHARED_LINE_CHARS, box, size) && estimateTextWidth(pair, size, WEIGHT.bold, true) < box.width
-  if (room < 2)
-    return [
-      fits(Math.max(6, revision.length + 3), box, size) ? `${revision} ${isShared ? pair : value}` : revision,
-    ]
+  const fits = (text: string): boolean => estimateTextWidth(text, size, WEIGHT.bold, true) <= width
+  const shorten = (text: string): string => truncateText(text, width, size, true)
+  if (room < 2) {
+    const hasValue = chars >= revision.length + 1 + MIN_VALUE_CHARS
+    return [[`${revision} ${pair}`].find(fits) ?? (hasValue ? shorten(`${revision} ${value}`) : revision)]
+  }
   // Log entries have numbers too, so say which kind this is.
-  const title = fits(Math.max(7, revision.length + 5), box, size) ? `rev ${revision}` : revision
-  if (isShared) return [title, pair]
-  if (!fits(4, box, size)) return [title]
-  return room < 3 ? [title, value] : [title, content.isObject ? key : elide(key, box.width, size), value]
+  const title = chars >= Math.max(6, revision.length + 4) ? `rev ${revision}` : revision
+  if (chars >= SHARED_LINE_CHARS && fits(pair)) return [title, pair]
+  if (chars < MIN_VALUE_CHARS) return [title]
+  const name = content.isObject ? shorten(key) : elide(key, width, size)
+  return room < 3 ? [title, shorten(value)] : [title, name, shorten(value)]
 }

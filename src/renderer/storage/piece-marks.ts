@@ -108,9 +108,9 @@ export function fadeInOut(progress: number, steepness = 7): number {
   return clamp(Math.min(progress, 1 - progress) * steepness)
 }
 
-/** Replaces the leading zeros of both numbers in a segment's or a snapshot's name: `…3-…22.wal`. */
+/** Drops the leading zeros of both numbers in a segment's or a snapshot's name: `3-22.wal`. */
 export function shortenFileName(name: string): string {
-  return name.replaceAll(/\b0+(?=[\da-f])/g, '…')
+  return name.replaceAll(/\b0+(?=[\da-f])/g, '')
 }
 
 /** Formats a size as etcdctl does, in powers of 1,000. */

@@ -3,7 +3,6 @@ import type { FlightMessageType } from '../../model/events/network.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
 import { STAGE_LAYERS } from '../../model/frames/layers.ts'
-import type { OpenedMember } from '../../model/frames/storage.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
 import { getStoryInsideView, getStoryLogsView, type StorySideViewSpec } from '../../story/page/side-view.ts'
@@ -45,9 +44,9 @@ const CLUSTER_TOPICS = {
 const STORAGE_TOPICS: readonly (Topic & { readonly view: string })[] = [
   { view: 'db', test: is('defragmented') },
   { view: 'revisions', test: is('rows-compacted') },
-  { view: 'wal', test: (event) => event.kind === 'purged' && event.path.endsWith('.wal'), room: ['purge'] },
-  { view: 'wal', test: is('snapshot-saved'), room: ['snapshot'] },
-  { view: 'wal', test: is('wal-cut'), room: ['rotation'] },
+  { view: 'wal', test: (event) => event.kind === 'purged' && event.path.endsWith('.wal') },
+  { view: 'wal', test: is('snapshot-saved') },
+  { view: 'wal', test: is('wal-cut') },
 ]
 
 /** In a story about the cluster, a step with fewer requests fills a WAL only by chance. */
@@ -105,9 +104,7 @@ export function chooseEmphasis(step: PlainStep, steps: readonly PlainStep[]): Pa
   const opened = getStoryInsideView(sideView)
   const isElectionNext = step.leader === undefined && isAboutTimers(steps[index + 1]?.events ?? [])
   const chosen =
-    opened === null
-      ? emphasizeCluster(sideView, events, all, isElectionNext)
-      : emphasizeMember(opened, events, all)
+    opened === null ? emphasizeCluster(sideView, events, all, isElectionNext) : emphasizeMember(events)
   const isAboutStorage = steps.some((one) => getStoryInsideView(one.sideView) !== null)
   // Campaigns that cannot win would distract from a request.
   const hidesVotes =
@@ -122,27 +119,15 @@ export function chooseEmphasis(step: PlainStep, steps: readonly PlainStep[]): Pa
   }
 }
 
-/** `events` are those of the step, and `all` those of every step in this view. */
-function emphasizeMember(
-  { member, kind }: OpenedMember,
-  events: readonly TraceEvent[],
-  all: readonly TraceEvent[],
-): Partial<Emphasis> {
-  if (kind === 'revisions') return { parts: ['history', 'db-rows'], messages: [] }
-  const isOwn = (event: TraceEvent): boolean => 'member' in event && event.member === member
-  const restarts = is('memory-lost', 'replayed')
-  const room = listRoom(STORAGE_TOPICS, all.filter(isOwn))
+/** A close-up finds its own parts. Of the messages, it keeps only a client's, if a step has a result to show. */
+function emphasizeMember(events: readonly TraceEvent[]): Partial<Emphasis> {
   const hasAnswer = events.some(
     (event) => event.kind === 'client-done' && (event.status !== 'ok' || event.what.verb === 'get'),
   )
-  // A figure is too low for both the Raft log and what triggers a snapshot or a purge.
-  const hasLog = (room.every((part) => part === 'rotation') ? all : events).filter(isOwn).some(restarts)
-  return {
-    parts: kind === 'db' ? ['db-file'] : ['rotation', ...(hasLog ? (['replay'] as const) : room)],
-    messages: hasAnswer ? ['ClientRequest'] : [],
-  }
+  return { messages: hasAnswer ? ['ClientRequest'] : [] }
 }
 
+/** `events` are those of the step, and `all` those of every step in this view. */
 function emphasizeCluster(
   sideView: StorySideViewSpec,
   events: readonly TraceEvent[],

@@ -32,8 +32,7 @@ const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
   cluster: ['currentTerm', 'votedFor'],
   logs: RAFT_VARIABLES,
   terms: RAFT_VARIABLES,
-  inside: ['replay', 'db-rows'],
-  wal: ['rotation', 'snapshot', 'purge', 'replay', 'db-rows'],
+  wal: ['purge', 'replay', 'db-marker'],
   revisions: ['history', 'db-rows'],
 }
 
@@ -42,7 +41,7 @@ export interface StorySideViewSpec {
   readonly view: string
   /** The view's arguments: a member's name, and then a key. Playing a line fills in the first member if it names none. */
   readonly args: readonly string[]
-  /** The parts after `with`. An opened member then has no others. */
+  /** The parts after `with`, which are added to the view. */
   readonly parts?: readonly FeaturedPart[]
   /** For a played `show sequence`, the time that the diagram spans: from that line to the caption. */
   readonly stretch?: TimeStretch

@@ -6,7 +6,12 @@ import type { EntrySummary } from '../../model/events/entry-summary.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
 import type { Entry } from '../../etcd/pb/raftpb.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { STORAGE_LIMITS, type MemoryView, type StorageRead } from '../../model/frames/storage.ts'
+import {
+  STORAGE_LIMITS,
+  type MemoryView,
+  type StorageRead,
+  type StorageView,
+} from '../../model/frames/storage.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
@@ -15,6 +20,15 @@ import { formatKey, formatValue } from './storage-text.ts'
 
 /** How long a read stays in the view after its reply has arrived. */
 const READ_SHOWN_MICROS: SimMicros = 3_000_000
+/** How long a restart is recent. In that time, the member hears from a leader and applies what its db lacked. */
+const RECENT_RESTART_MICROS: SimMicros = 3_000_000
+
+/** Returns whether a member has been down on its present files, and whether that is recent. */
+export function describeRestart(sim: Simulation, member: SimMember): StorageView['restart'] {
+  if (member.server === null) return member.unstarted ? 'none' : 'recent'
+  if (member.incarnation <= member.priorIncarnations + 1) return 'none'
+  return sim.pos.at - member.startedAt < RECENT_RESTART_MICROS ? 'recent' : 'past'
+}
 
 /** Builds the view of a member's process, or returns null if it is down. */
 export function buildMemoryView(
@@ -39,9 +53,7 @@ export function buildMemoryView(
     commit: committed,
     applied: server.applied,
     revision: kv.rev,
-    snapshotDueAt: server.snapshots.last + server.options.config.snapshotCount + 1,
     purgeAt: sim.timerDueAt(name, 'purge') ?? null,
-    snapshotCount: server.options.config.snapshotCount,
     quotaBytes: server.options.quotaBytes,
     hasNoSpaceAlarm: api.alarms.some(({ alarm }) => alarm === 'NOSPACE'),
     keys: kv.keys,

@@ -10,7 +10,7 @@ import type { RunHistory } from './history.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
 import { findRevisionRequest, listWatches } from './revision-requests.ts'
 import { buildDbView } from './storage-db.ts'
-import { buildMemoryView, findServedRead } from './storage-memory.ts'
+import { buildMemoryView, describeRestart, findServedRead } from './storage-memory.ts'
 import { buildRevisionsView } from './storage-revisions.ts'
 import { listSnapFiles, WalViewBuilder } from './storage-wal.ts'
 
@@ -54,6 +54,7 @@ export class StorageRecorder {
     const exchanges = this.run.history.exchanges.countBefore(sim.trace.length)
     const fingerprint = [
       exchanges,
+      describeRestart(sim, member),
       ...requestsFingerprintOf(sim, member, picked),
       ...fingerprintOf(sim, member),
     ]
@@ -89,6 +90,7 @@ export function buildStorageView(
   const db = buildDbView(member, served, origins)
   return {
     member: member.name,
+    restart: describeRestart(sim, member),
     ignoresFsync: member.disk.ignoresFsync,
     memory: buildMemoryView(sim, member, served),
     wal: wal.build(sim, member),

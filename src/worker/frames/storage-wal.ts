@@ -85,7 +85,6 @@ export class WalViewBuilder {
       segmentBytes: walSegmentBytes,
       maxSegments: maxWals,
       snapshot,
-      hasReceivedSnapshot: hasReceivedSnapshot([...this.scans.values()]),
       replayEnd: isCorrupt ? null : Math.max(start, last ?? 0),
     }
   }
@@ -102,17 +101,6 @@ function listEntries({ records }: WalSegmentRecordIndex, syncedBytes: number, la
     lowestIndex = Math.min(lowestIndex, index)
   }
   return { entries: entries.reverse(), lowestIndex }
-}
-
-/** Returns whether any snapshot record is ahead of the entries before it, as only a leader's can be. */
-function hasReceivedSnapshot(scans: readonly WalSegmentRecordIndex[]): boolean {
-  let last: IndexedWalRecord | undefined
-  for (const { records } of scans)
-    for (const record of records) {
-      if (record.type === 'entry') last = record
-      else if (last !== undefined && (record.index > last.index || record.term > last.term)) return true
-    }
-  return false
 }
 
 const DECODED = new WeakMap<IndexedWalRecord, Entry | null>()

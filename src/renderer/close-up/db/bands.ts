@@ -8,6 +8,7 @@ export interface Bands {
   readonly isNarrow: boolean
   /** Font sizes in pixels. */
   readonly font: {
+    readonly body: number
     readonly small: number
     readonly note: number
     readonly title: number
@@ -34,7 +35,7 @@ const HEIGHTS = [150, 280, 480]
 const MAX_HEIGHT = 600
 
 export function measureBands(
-  { area, isNarrow, font: { small: minFontSize } }: CloseUpSpace,
+  { area, isNarrow, font: { small: minFontSize, body } }: CloseUpSpace,
   featuresFile: boolean,
 ): Bands {
   const height = Math.min(area.height, MAX_HEIGHT)
@@ -61,6 +62,7 @@ export function measureBands(
   return {
     isNarrow,
     font: {
+      body,
       small: minFontSize,
       note: minFontSize + (isNarrow ? 0 : 3),
       title,

@@ -90,7 +90,7 @@ function rowMarks(row: LivePiece<'row'>, minLabeledWidth: number, picture: DbPic
     : ({ kind: 'db-row', member: picture.blend.view.member, revision: slice.main, text, box } as const)
   const content = slice.rows === 1 && box.width >= minLabeledWidth ? { ...slice, revision } : null
   const marks = [
-    ...dbRowMarks(id, { box, content, hue, hatch, item }, picture.bands.font.small),
+    ...dbRowMarks(id, { box, content, hue, hatch, item }, picture.bands.font),
     ...dividerMarks(row, box),
   ]
   const center = boxCenter(pose)

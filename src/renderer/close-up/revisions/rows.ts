@@ -80,7 +80,11 @@ function cellMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): readonly
     hatch: clamp(pose.level),
     item,
   }
-  return dbRowMarks(id, { ...cell, ...styleOf(piece, picture) }, picture.regions.font.small)
+  return dbRowMarks(
+    id,
+    { ...cell, ...styleOf(piece, picture) },
+    { ...picture.regions.font, body: picture.regions.font.value },
+  )
 }
 
 export function overflowMarks(piece: LivePiece<'overflow'>, picture: RevisionsPicture): readonly Mark[] {

@@ -1,6 +1,7 @@
 /** Draws the cells of the WAL and of the Raft log, and carries entries from one to the other. */
 import { easeSinInOut } from 'd3'
 
+import { findCommittedEntryRange } from '../../../model/frames/entry-status.ts'
 import type { WalRecordView } from '../../../model/frames/storage.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../../graphics/animation.ts'
 import {
@@ -15,16 +16,12 @@ import {
 } from '../../graphics/geometry.ts'
 import { fadeText, shapeMark, transformMarks, type Mark, type MarkItem } from '../../graphics/mark.ts'
 import { STROKE } from '../../graphics/measures.ts'
-import { logCellMarks, logCellRadius } from '../../shared/log-cell.ts'
-import {
-  describeEntries,
-  describeInWords,
-  walCellTextMarks,
-  type WalCellText,
-} from '../../shared/wal-cell.ts'
+import { lastFilledIndex } from '../../shared/emphasis.ts'
+import { logCellMarks } from '../../shared/log-cell.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { fallMarks, formatSize, outlineOpacity, slotMarks } from '../../storage/piece-marks.ts'
-import { presenceOf, shareUpTo, type Cell, type LogCell, type WalPicture } from './picture.ts'
+import { describeEntries, describeInWords, walCellTextMarks, type WalCellText } from './cell-text.ts'
+import { presenceOf, shareUpTo, type Cell, type LivePiece, type WalPicture } from './picture.ts'
 
 /** The part of a write in which the entry travels to its file. Before that, it appears in the Raft log. */
 const WRITE_TRAVEL: Interval = { from: 0.25, to: 1 }
@@ -32,9 +29,11 @@ const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
 /** The part of a replay in which the cells are read, and the share that an entry then takes to reach the Raft log. */
 const READING: Interval = { from: 0.05, to: 0.8 }
 const RISE_SHARE = 0.2
+/** Reading this many entries takes all of `READING`. Fewer are read at the same pace, and so sooner. */
+const LONG_REPLAY = 12
 const LARGE_ENTRY_BYTES = 150
 
-/** Draws a cell in its file. It is hatched until fsync, gray once a snapshot covers it, and struck out once overwritten. */
+/** Draws a cell in its file. It looks as it does in any log, and is struck out once overwritten. */
 export function fileCellMarks(cell: Cell, picture: WalPicture): readonly Mark[] {
   const { id, record, box, pose, file } = cell
   // A cell comes and goes with its file.
@@ -52,9 +51,12 @@ export function fileCellMarks(cell: Cell, picture: WalPicture): readonly Mark[] 
   const staying = clamp(pose.opacity) * (1 - (exit?.progress ?? 0))
   if (record.type !== 'entry' || enter?.phase !== 'write')
     return placeCell(recordMarks(cell, box, picture), box, staying * (enter?.progress ?? 1))
-  const source = picture.logCells.find(
-    ({ record: { type, index, term } }) => type === 'entry' && index === record.index && term === record.term,
-  )?.box
+  const source = picture
+    .all('logCell')
+    .find(
+      ({ record: { type, index, term } }) =>
+        type === 'entry' && index === record.index && term === record.term,
+    )?.pose
   const traveled = progressIn(WRITE_TRAVEL, enter.progress)
   // Without a hold, there is no time to cross the picture.
   const from =
@@ -64,10 +66,12 @@ export function fileCellMarks(cell: Cell, picture: WalPicture): readonly Mark[] 
 }
 
 /** Draws a cell of the Raft log. After a restart, it rises from its cell in the WAL as that is read. */
-export function memoryCellMarks(cell: LogCell, picture: WalPicture): readonly Mark[] {
-  const { id, record, box, pose, enter, exit } = cell
-  const { context, view } = picture
+export function memoryCellMarks(cell: LivePiece<'logCell'>, picture: WalPicture): readonly Mark[] {
+  const { id, record, pose, enter, exit } = cell
+  const { context, view, geometry } = picture
   if (pose.opacity <= 0) return []
+  const box: Box = pose
+  const faded = measureFading(cell, picture)
   const text = describeRecord(record, picture)
   const { index, term } = record
   const item =
@@ -80,35 +84,61 @@ export function memoryCellMarks(cell: LogCell, picture: WalPicture): readonly Ma
       // An fsync that completes the quorum, as a sole voter's does, is seen before its commit.
       hatch: clamp(2 * pose.hatch - 1),
       filled: clamp(pose.filled) * (record.isSynced ? clamp(1 - 2 * pose.hatch) : 1),
+      faded,
       isSelected: isRising || isEmphasized(record, picture),
       item: exit === undefined ? { ...item, member: view.member } : undefined,
     }),
-    ...walCellTextMarks(id, size, text, picture.minFontSize),
+    ...walCellTextMarks(id, size, text, geometry.font, faded > 0.5),
   ]
   if (enter?.phase === 'write' && record.type === 'entry' && exit === undefined)
     return placeCell(draw(box), box, clamp(pose.opacity) * clamp(enter.progress / WRITE_TRAVEL.from))
   if (enter?.phase !== 'replay' || exit !== undefined) return placeCell(draw(box), box, presenceOf(cell))
-  const replayed = listReplayedCells(picture)
-  const turn = Math.max(
-    0,
-    replayed.findLastIndex((one) => one.record.firstIndex <= index),
-  )
-  const from = lerp(READING.from, READING.to, turn / Math.max(1, replayed.length))
+  const source = picture.entries.findLast((one) => one.record.firstIndex <= index)
+  const { first, count, reading } = measureReplay(picture)
+  const from = lerp(reading.from, reading.to, clamp((index - first) / Math.max(1, count)))
   const risen = progressIn({ from, to: from + RISE_SHARE }, enter.transition.phases.get('replay') ?? 1)
-  const at = moveBox(replayed[turn]?.box ?? box, box, risen)
+  const at = moveBox(source?.box ?? box, box, risen)
   return placeCell(draw(at, risen < 1), at, clamp(pose.opacity) * clamp(7 * risen))
 }
 
-function listReplayedCells({ entries, indexOf }: WalPicture): readonly Cell[] {
-  return entries.filter(({ record }) => record.index > indexOf('snapshot'))
+/** Returns the entries that a restart replays, and the part of its phase in which they are read. */
+function measureReplay({ indexOf }: WalPicture) {
+  const snapshot = Math.round(indexOf('snapshot'))
+  const count = Math.max(0, Math.round(indexOf('durable')) - snapshot)
+  const to = lerp(READING.from, READING.to, clamp(count / LONG_REPLAY, 1 / LONG_REPLAY, 1))
+  return { first: snapshot + 1, count, reading: { from: READING.from, to } }
 }
 
-/** Returns the cell that a restart is reading, if any. */
-export function findReadCell(picture: WalPicture): Cell | undefined {
+/** Returns how many entries a restart has begun to read, or null unless it is replaying. */
+export function countReplayed(picture: WalPicture): number | null {
   const progress = findPhase(picture, 'replay')?.progress ?? 1
-  if (progress <= 0 || progress >= 1) return undefined
-  const cells = listReplayedCells(picture)
-  return cells[Math.floor(progressIn(READING, progress) * cells.length)] ?? cells.at(-1)
+  const { count, reading } = measureReplay(picture)
+  return progress <= 0 || progress >= 1 ? null : Math.ceil(progressIn(reading, progress) * count)
+}
+
+/** Returns whether a restart is reading a cell. */
+function isBeingRead({ record }: Cell, picture: WalPicture): boolean {
+  const done = countReplayed(picture) ?? 0
+  const index = measureReplay(picture).first + done - 1
+  return done > 0 && !record.isOverwritten && record.firstIndex <= index && index <= record.index
+}
+
+/** Returns how far the snapshot covers a cell's entries, from 0 to 1. */
+function measureFading(cell: Pick<Cell, 'record'>, { indexOf }: WalPicture): number {
+  return cell.record.count === 0 ? 0 : shareUpTo(cell, indexOf('snapshot'))
+}
+
+/** Returns how far a file's cell is filled: fully once its member knows that all its entries are committed. */
+function measureFill(cell: Cell, picture: WalPicture): number {
+  const { context, view, indexOf } = picture
+  const { count, index, term, isOverwritten } = cell.record
+  // A leader's snapshot can replace entries that were never committed, without overwriting their records.
+  const committed = findCommittedEntryRange(context.world.cluster.committed, index)
+  const isReplaced = index <= indexOf('snapshot') && committed !== null && committed.term !== term
+  if (count === 0 || isOverwritten || isReplaced) return 0
+  const member = context.world.members.find(({ name }) => name === view.member)
+  const commit = member?.status === 'down' ? lastFilledIndex(member, context) : indexOf('commit')
+  return clamp(commit - index + 1)
 }
 
 function moveBox(from: Box, to: Box, progress: number): Box {
@@ -126,52 +156,38 @@ function placeCell(marks: readonly Mark[], box: Box, presence: number): readonly
 /** Draws a record around the origin. */
 function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[] {
   const { id, name, record, pose, exit } = cell
-  const { context, view, minFontSize } = picture
+  const { context, view, geometry } = picture
   const { type, term, offset } = record
   const box = boxAround(ORIGIN, size.width, size.height)
   const text = describeRecord(record, picture)
   const item = exit === undefined ? { ...describeItem(cell, text), member: view.member, box } : undefined
   if (type === 'torn' || type === 'corrupt') {
     const tooth = box.height / 4
-    const torn = `M${box.x} ${box.y}h${box.width}l-7 ${tooth}l7 ${tooth}l-9 ${tooth}l5 ${tooth}H${box.x}Z`
+    const torn = `M${box.x} ${box.y}h${box.width}l-5 ${tooth}l5 ${tooth}l-5 ${tooth}l3 ${tooth}H${box.x}Z`
     const paint = { fill: 'bad-fill', stroke: 'bad', width: STROKE.strong, item } as const
     return [
       shapeMark(id, type === 'torn' ? torn : boxPath(box), paint),
-      ...walCellTextMarks(id, box, text, minFontSize),
+      ...walCellTextMarks(id, box, text, geometry.font),
     ]
   }
   const selected = context.inside?.record
   const isSelected =
-    cell === findReadCell(picture) ||
+    isBeingRead(cell, picture) ||
     (selected?.segment === name && selected.offset === offset) ||
     isEmphasized(record, picture)
   const [hatch, strike] = [clamp(pose.hatch), clamp(pose.strike)]
-  const gray = type === 'vote' ? 0 : Math.max(strike, shareUpTo(cell, picture.indexOf('snapshot')))
-  const color = gray >= 1 ? ({ fill: 'l1', line: 'l3' } as const) : context.colorTerm(term)
+  const faded = Math.max(strike, measureFading(cell, picture))
+  const filled = measureFill(cell, picture) * (1 - hatch)
   const marks = [
-    ...logCellMarks(id, box, { color, hatch, filled: type === 'vote' ? 0 : 1 - hatch, isSelected, item }),
+    ...logCellMarks(id, box, { color: context.colorTerm(term), hatch, filled, faded, isSelected, item }),
   ]
-  if (gray > 0 && gray < 1)
-    marks.push(
-      shapeMark(`${id}:gray`, boxPath({ ...box, width: gray * box.width }, logCellRadius(box)), {
-        fill: 'l1',
-      }),
-    )
-  // A fold looks like a stack of cells.
-  if (type === 'fold')
-    marks.push(
-      shapeMark(`${id}:edges`, [3, 7].map((x) => `M${box.x + x} ${box.y}v${box.height}`).join(''), {
-        stroke: 'bg2',
-        width: STROKE.thin,
-      }),
-    )
   if (strike > 0) {
     const line = `M${box.x} ${-box.y}l${box.width * strike} ${-box.height * strike}`
     marks.push(shapeMark(`${id}:strike`, line, { stroke: 'i1', width: STROKE.regular }))
   }
   if (text.isData && item !== undefined)
     marks.push(shapeMark(`${id}:contents`, '', { item: { kind: 'label', text: text.label, box } }))
-  return [...marks, ...walCellTextMarks(id, box, text, minFontSize, gray > 0.5)]
+  return [...marks, ...walCellTextMarks(id, box, text, geometry.font, faded > 0.5)]
 }
 
 /** Returns whether a record is the selected entry, or a write that the caption quotes. */

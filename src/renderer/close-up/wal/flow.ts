@@ -1,94 +1,139 @@
-/** Fits a WAL's files into rows, as words are fitted into lines. They are equally wide while that leaves enough cells, and then the oldest give up theirs first. */
+/** Fits a WAL's files into a row. The oldest entries fold first, and then the oldest files give way to a placeholder. */
+import { sum } from 'd3'
+
 import { foldRecords } from '../../../model/frames/fold-records.ts'
 import type { WalRecordView, WalSegmentView, WalView } from '../../../model/frames/storage.ts'
-import { clamp } from '../../graphics/geometry.ts'
+import { shortenFileName } from '../../storage/piece-marks.ts'
 
-/** The cells that fit into a row beside one gap, and the rows that fit into the box. */
-export interface FlowLimits {
-  readonly columns: number
-  readonly rows: number
+/** Widths in pixels. */
+export interface FlowMeasures {
+  /** The width of a row. */
+  readonly width: number
+  readonly cellWidth: number
+  /** The width of a fold, and of an entry that set up the cluster. */
+  readonly foldWidth: number
+  readonly cellGap: number
+  /** The distance from a file's outline to its cells, and to the next file. */
+  readonly padding: number
+  readonly fileGap: number
+  readonly nameCharWidth: number
+}
+
+/** A record's cell. `x` is in pixels from the first cell's left edge. */
+export interface FlowedCell {
+  readonly record: WalRecordView
+  readonly x: number
+  readonly width: number
 }
 
 export interface FlowedFile {
   /** Null for the placeholder of the files that are not drawn. */
   readonly segment: WalSegmentView | null
-  readonly cells: readonly WalRecordView[]
-  /** Its width and its distance from the left edge, in cells. */
-  readonly slots: number
-  readonly column: number
+  readonly cells: readonly FlowedCell[]
+  /** Its distance from the left edge and its width, in pixels. */
+  readonly x: number
+  readonly width: number
   readonly row: number
 }
 
-/** In cells: the gap between two files, and the least widths of a closed file, of the open one, and of equally wide ones. */
-export const FILE_GAP = 0.25
-const MIN_SLOTS = { closed: 2 - FILE_GAP, open: 3, equal: 4 }
-/** A file that has only a fold is stretched to at most this many cells, so that it does not outweigh the writes. */
-const MAX_STRETCHED_SLOTS = 5
+type SizedFile = Omit<FlowedFile, 'row' | 'x'>
+
+/** The cells that the open file keeps, and that it has room for, before any older file is left out. */
+const OPEN_CELLS = { kept: 3, room: 4 }
 /** The usual bytes of a segment's header, and of a small put with the HardState record that commits it. */
 const [HEADER_BYTES, WRITE_BYTES] = [96, 88]
 
-/** Returns the files that fit, oldest first. The entry with index `spared` keeps its cell if there is any room. */
-export function flowFiles(wal: WalView, limits: FlowLimits, spared: number | null): readonly FlowedFile[] {
+/**
+ * Returns the files that fit into `rows` rows, oldest first. The newest is always among them. The entry with index `spared`
+ * keeps its cell if there is any room.
+ */
+export function flowFiles(
+  wal: WalView,
+  measures: FlowMeasures,
+  rows: number,
+  spared: number | null,
+): readonly FlowedFile[] {
+  const { width: rowWidth, cellWidth, cellGap, padding, foldWidth, nameCharWidth } = measures
   const snapshot = wal.snapshot?.index ?? 0
   const setupEnd = findSetupEnd(wal)
-  // The open file has room for the writes that will probably fill it, so that it need not grow with each.
-  const capacity = Math.ceil((wal.segmentBytes - HEADER_BYTES) / WRITE_BYTES)
-  const sizeFile = (segment: WalSegmentView, limit: number) => {
-    const { records, state } = segment
-    // An open file that folds its entries keeps a slot free, so that it does not look full.
-    const free = Number(state === 'open' && capacity > limit && limit > MIN_SLOTS.equal)
-    const wanted = foldRecords(foldSetup(records, setupEnd, snapshot), limit - free, snapshot, spared)
-    // A file that overflows its row gives up its vote and its spared entry.
-    const cells =
-      wanted.length <= limits.columns
-        ? wanted
-        : foldRecords(
-            wanted.filter(({ type }) => type !== 'vote'),
-            limits.columns,
-            snapshot,
-          )
-    const least = state === 'open' ? clamp(capacity, MIN_SLOTS.open, limit) : MIN_SLOTS.closed
-    return { segment, cells, slots: Math.max(least, cells.length) }
+  const measureFile = (cells: number): number => cells * (cellWidth + cellGap) - cellGap + 2 * padding
+  /** The writes that will probably fill a file. */
+  const capacity = Math.max(1, Math.ceil((wal.segmentBytes - HEADER_BYTES) / WRITE_BYTES))
+  const sizeFile = (segment: WalSegmentView, limit: number, keeps = spared): SizedFile => {
+    const { records, state, bytes, name } = segment
+    const folded = foldRecords(foldSetup(records, setupEnd, snapshot), limit, snapshot, keeps)
+    const cells = flowCells(folded, measures, setupEnd)
+    const filled = measureCells(cells) + 2 * padding
+    const least = Math.max(foldWidth + 2 * padding, nameCharWidth * shortenFileName(name).length + padding)
+    if (state !== 'open') return { segment, cells, width: Math.max(filled, least) }
+    // The open file has a free place for the next write, until it is full.
+    const free = bytes < wal.segmentBytes ? cellWidth + cellGap : 0
+    const room = Math.min(rowWidth, measureFile(Math.min(capacity, OPEN_CELLS.room)))
+    return { segment, cells, width: Math.max(filled + free, room, least) }
   }
-  for (const candidate of listCandidates(wal.segments, limits, sizeFile)) {
-    const flowed = wrap(candidate, limits.columns)
-    if (flowed.every(({ row }) => row < limits.rows)) return flowed
+  for (const candidate of listCandidates(wal, measures, sizeFile)) {
+    const flowed = wrap(candidate, measures)
+    if (flowed.every(({ row, width }) => row < rows && width <= rowWidth))
+      // The open file takes what is left of its row, so that it need not grow with each write.
+      return flowed.map((file) =>
+        file.segment?.state === 'open'
+          ? { ...file, width: Math.max(file.width, Math.min(rowWidth - file.x, measureFile(capacity))) }
+          : file,
+      )
   }
-  return wrap(
-    wal.segments.slice(-1).map((segment) => sizeFile(segment, limits.columns)),
-    limits.columns,
-  )
+  // In the narrowest box, the open file is alone. It gives up its free place, and its cells shrink if they must.
+  return wal.segments.slice(-1).map((segment) => {
+    const { cells } = sizeFile(segment, Math.floor(rowWidth / (cellWidth + cellGap)), null)
+    return { segment, cells: squeezeCells(cells, rowWidth - 2 * padding), x: 0, width: rowWidth, row: 0 }
+  })
 }
-
-type SizedFile = Omit<FlowedFile, 'row' | 'column'>
 
 /** Yields ways to size the files, from the most detailed to the least. `sizeFile` folds a file into `limit` cells. */
 function* listCandidates(
-  all: readonly WalSegmentView[],
-  { columns, rows }: FlowLimits,
+  { segments: all, olderSegments }: WalView,
+  { width, foldWidth }: FlowMeasures,
   sizeFile: (segment: WalSegmentView, limit: number) => SizedFile,
 ): Generator<readonly SizedFile[]> {
-  for (const [dropped, { seq }] of all.entries()) {
+  const most = Math.floor(width / foldWidth)
+  const placeholder = { segment: null, cells: [], width: foldWidth }
+  for (const dropped of all.keys()) {
     const segments = all.slice(dropped)
-    const earlier = (room: number) =>
-      seq === 0 ? [] : [{ segment: null, cells: [], slots: room - FILE_GAP }]
-    const files = segments.map((segment) => sizeFile(segment, columns))
-    for (let slots = Math.max(...files.map((file) => file.slots)); slots >= MIN_SLOTS.equal; slots--) {
-      // The placeholder is as wide as the files that it replaces in its row, so that the others keep their columns.
-      const replaced = 1 + ((seq - 1) % Math.floor((columns + 2 * FILE_GAP) / (slots + FILE_GAP)))
-      const least = Math.min(slots, MAX_STRETCHED_SLOTS)
-      const equal = segments.map((segment) => sizeFile(segment, slots))
-      yield [
-        ...earlier(replaced * (least + FILE_GAP)),
-        ...equal.map((file) => ({ ...file, slots: Math.max(least, file.slots) })),
-      ]
-    }
+    const files = segments.map((segment) => sizeFile(segment, most))
     for (const [i, segment] of segments.entries())
-      for (let limit = columns; limit >= (segment.state === 'open' ? MIN_SLOTS.open : 1); limit--) {
+      for (let limit = most; limit >= (segment.state === 'open' ? OPEN_CELLS.kept : 1); limit--) {
         files[i] = sizeFile(segment, limit)
-        yield [...earlier(Math.min(2, rows)), ...files]
+        yield dropped + olderSegments > 0 ? [placeholder, ...files] : files
       }
   }
+  const open = all.at(-1)
+  for (let limit = most; open !== undefined && limit >= OPEN_CELLS.kept; limit--)
+    yield [sizeFile(open, limit)]
+}
+
+/** Puts records side by side. `setupEnd` is the result of `findSetupEnd`. */
+export function flowCells(
+  records: readonly WalRecordView[],
+  { cellWidth, foldWidth, cellGap }: FlowMeasures,
+  setupEnd: number,
+): readonly FlowedCell[] {
+  const widthOf = ({ type, index }: WalRecordView): number =>
+    type === 'fold' || (type === 'entry' && index <= setupEnd) ? foldWidth : cellWidth
+  return records.map((record, i) => ({
+    record,
+    x: sum(records.slice(0, i), (one) => widthOf(one) + cellGap),
+    width: widthOf(record),
+  }))
+}
+
+/** Returns the pixels from the first cell's left edge to the last one's right edge. */
+export function measureCells(cells: readonly FlowedCell[]): number {
+  return sum(cells.slice(-1), ({ x, width }) => x + width)
+}
+
+/** Narrows cells that take more than `room` pixels. */
+export function squeezeCells(cells: readonly FlowedCell[], room: number): readonly FlowedCell[] {
+  const scale = Math.min(1, room / measureCells(cells))
+  return cells.map(({ record, x, width }) => ({ record, x: scale * x, width: scale * width }))
 }
 
 /** Folds the entries up to `setupEnd`, on each side of the snapshot with index `snapshot`. */
@@ -101,12 +146,12 @@ export function foldSetup(
   return [...foldRecords(records.slice(0, end), 1, snapshot), ...records.slice(end)]
 }
 
-function wrap(files: readonly SizedFile[], columns: number): readonly FlowedFile[] {
-  let [row, column] = [0, 0]
+function wrap(files: readonly SizedFile[], { width, fileGap }: FlowMeasures): readonly FlowedFile[] {
+  let [row, x] = [0, 0]
   return files.map((file) => {
-    if (column > 0 && column + file.slots > columns + FILE_GAP) [row, column] = [row + 1, 0]
-    const placed = { ...file, row, column }
-    column += file.slots + FILE_GAP
+    if (x > 0 && x + file.width > width) [row, x] = [row + 1, 0]
+    const placed = { ...file, row, x }
+    x += file.width + fileGap
     return placed
   })
 }

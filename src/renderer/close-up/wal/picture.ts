@@ -13,88 +13,65 @@ import {
   type Transition,
   type Way,
 } from '../../storage/choreography.ts'
-import { isSpotlight } from '../../shared/emphasis.ts'
 import type { StorageChange } from '../../storage/storage-change.ts'
 import type { CloseUpInput } from '../input.ts'
 import { findSetupEnd } from './flow.ts'
-import { CELL_GAP, layoutWal, measureWal, type Marker, type WalGeometry, type WalPiece } from './pieces.ts'
+import { layoutWal, type Marker, type WalPiece } from './pieces.ts'
+import { measureWal, type WalFrame, type WalGeometry } from './regions.ts'
 
 export type LivePiece<K extends WalPiece['kind'] = WalPiece['kind']> = Live<
   Extract<WalPiece, { kind: K }>,
   WalPhase
 >
 
-/** Cells at the playhead, with their boxes in stage pixels. */
+/** A file's cell at the playhead, with its box in stage pixels. */
 export type Cell = LivePiece<'cell'> & { readonly box: Box; readonly file: LivePiece<'file'> }
-export type LogCell = LivePiece<'logCell'> & { readonly box: Box }
-
-/** The boxes of the Raft log's row, which may be left out, and of the files. Both have the same width. */
-export interface WalBoxes {
-  readonly log: Box | null
-  readonly files: Box
-}
 
 /** Everything that the WAL is drawn from. */
 export interface WalPicture extends Blend<WalPiece, WalPhase> {
   readonly context: DrawContext
   readonly geometry: WalGeometry
-  readonly minFontSize: number
   /** The visible cells, in the order of the WAL. */
   readonly cells: readonly Cell[]
   /** Those of them that the markers can point at. */
   readonly entries: readonly Cell[]
-  /** Whether the Raft log has a row. */
-  readonly hasLog: boolean
-  readonly logCells: readonly LogCell[]
   /** See `findSetupEnd`. */
   readonly setupEnd: number
   /** Returns a marker's index, which has a fraction while it moves. */
   readonly indexOf: (marker: Marker) => number
 }
 
-export function composeWalPicture(
-  { context, space, steps }: CloseUpInput,
-  { log, files }: WalBoxes,
-): WalPicture {
-  const geometry = measureWal(files, space.font.small, context.inside?.entry ?? null, isSpotlight(context))
-  const { pitch, bandHeight } = geometry
+export function composeWalPicture({ context, space, steps }: CloseUpInput, frame: WalFrame): WalPicture {
+  const geometry = measureWal(frame, space.font, context.inside?.entry ?? null)
+  const { padding, gaugeHeight } = geometry
   const blend = defined(
     blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, context),
     'a close-up has steps',
   )
-  const slotIn = (row: Box, slot: number, span = 1): Box => ({
-    x: row.x + CELL_GAP + slot * pitch,
-    y: row.y,
-    width: span * pitch - CELL_GAP,
-    height: row.height,
-  })
   const cells = blend
     .all('file')
     .toSorted((a, b) => a.segment.seq - b.segment.seq)
     .flatMap((file) => {
-      const row = {
-        ...file.pose,
-        y: file.pose.y + CELL_GAP,
-        height: file.pose.height - 2 * CELL_GAP - bandHeight,
-      }
+      const { x, y, height, open } = file.pose
+      const row = { y: y + padding, height: height - 2 * padding - open * gaugeHeight }
       return blend
         .all('cell')
         .filter(({ name, pose }) => name === file.segment.name && pose.opacity > 0)
         .sort((a, b) => a.record.offset - b.record.offset)
-        .map((cell) => ({ ...cell, file, box: slotIn(row, cell.pose.slot, cell.pose.span) }))
+        .map((cell) => ({
+          ...cell,
+          file,
+          box: { ...row, x: x + padding + cell.pose.x, width: cell.pose.width },
+        }))
     })
   return {
     ...blend,
     context,
     geometry,
-    minFontSize: space.font.small,
     cells,
     entries: cells.filter(
       (cell) => holdsEntries(cell.record) && !cell.record.isOverwritten && presenceOf(cell) > 0,
     ),
-    hasLog: log !== null,
-    logCells:
-      log === null ? [] : blend.all('logCell').map((cell) => ({ ...cell, box: slotIn(log, cell.pose.slot) })),
     setupEnd: findSetupEnd((blend.transitions[0]?.before ?? blend.view).wal),
     indexOf: (marker) => blend.all(marker)[0]?.pose.index ?? 0,
   }
@@ -106,7 +83,7 @@ export function presenceOf({ pose, enter, exit }: LivePiece): number {
 }
 
 /** Returns the share of a cell's entries that lie at or before `index`. */
-export function shareUpTo({ record }: Cell, index: number): number {
+export function shareUpTo({ record }: Pick<Cell, 'record'>, index: number): number {
   return clamp((index - record.firstIndex + 1) / (record.index - record.firstIndex + 1))
 }
 
@@ -123,6 +100,8 @@ function listPhases({ before, after, causes, crashes, repairs, starts, writes, r
       before.wal.segments.length + before.wal.olderSegments
   const ms = PHASE_MS.wal
   return {
+    // Crash: the Raft log comes into view, and is then lost.
+    reveal: crashes && before.restart !== 'recent' && ms.reveal,
     crash: crashes && ms.crash,
     repair: repairs && ms.repair,
     replay: starts && ms.replay,
@@ -156,17 +135,32 @@ const TIMING: Readonly<Record<WalPiece['kind'], Partial<Record<Way, readonly Wal
     move: ['write', 'release'],
     exit: ['crash', 'write', 'release'],
   },
+  memory: { enter: ['crash', 'replay'], exit: REFLOW },
+  purge: { enter: REFLOW, move: REFLOW, exit: ['closeUp', 'crash'] },
+  bracket: { enter: ['db', 'crash', 'replay'] },
+  dbMarker: { enter: ['crash', 'replay'] },
   snapshot: { move: ['sweep'] },
   durable: { move: ['write', 'sweep'] },
   db: { move: ['db'] },
-  applied: { move: ['db'] },
+  commit: {},
 }
 
 export const WAL_CHOREOGRAPHY: Choreography<WalPiece, WalPhase> = {
   listPhases,
   phasesOf: (piece, way) => TIMING[piece.kind][way] ?? [],
-  split: splitRotation,
+  split: (transition) => splitCrash(transition).flatMap(splitRotation),
   timeWithoutHold: (phases) => ({ ms: phases.length <= 2 ? WRITE_MS : MAX_EFFECT_MS - 50, delayMs: 0 }),
+}
+
+/** The parts that a restart needs appear first, so that the crash has a Raft log to take away. */
+function splitCrash(transition: Transition<WalPhase>): readonly Transition<WalPhase>[] {
+  const revealed = transition.phases.get('reveal')
+  if (revealed === undefined) return [transition]
+  const running = { ...transition.before, restart: 'recent' as const }
+  return [
+    { ...transition, after: running, phases: new Map([['settle', revealed]]) },
+    { ...transition, before: running },
+  ]
 }
 
 /** The write that causes a rotation lands in the full file first, and only then do the files make room for the next. */

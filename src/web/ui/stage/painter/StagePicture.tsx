@@ -45,7 +45,12 @@ export function StagePicture({ drawer, size, snapshot: { isPlaying, marks } }: P
   return (
     <>
       {!isCanvasShown && (
-        <svg className={`${styles.layer} ${styles.picture}`} aria-hidden="true" focusable="false">
+        <svg
+          className={`${styles.layer} ${styles.picture}`}
+          aria-hidden="true"
+          focusable="false"
+          textRendering="geometricPrecision"
+        >
           <SvgMarks marks={marks} />
         </svg>
       )}

@@ -37,6 +37,8 @@ export function paintCanvas(
   ctx.fillStyle = palette.colors.bg0
   ctx.fillRect(0, 0, size.width + 1, size.height + 1)
   let font = ''
+  // Hinting would round each letter's width, and the renderer places text by the exact ones.
+  ctx.textRendering = 'geometricPrecision'
   for (const mark of marks) {
     const turn = (mark.rotate * Math.PI) / 180
     const scale = mark.scale * pixelRatio
