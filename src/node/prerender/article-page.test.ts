@@ -37,7 +37,7 @@ const CLAIMS: readonly (readonly [claim: string, figure: string | null, words: s
   ['a write is logged before it commits', 'recovery', 'is in n3’s WAL'],
   ['the WAL and the db recover a member together', 'recovery', 'applies the entry again'],
   ['a snapshot lets old segments be purged', 'snapshot', 'so the purge deletes them'],
-  ['segments are named in hexadecimal', 'rotation', 'in hexadecimal'],
+  ['segments are named in hexadecimal', 'snapshot', 'in hexadecimal'],
   ['a snapshot is named after a term and an index', null, 'named after the term and index'],
 ]
 

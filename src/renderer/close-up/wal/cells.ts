@@ -29,8 +29,8 @@ const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
 /** The part of a replay in which the cells are read, and the share that an entry then takes to reach the Raft log. */
 const READING: Interval = { from: 0.05, to: 0.8 }
 const RISE_SHARE = 0.2
-/** Reading this many entries takes all of `READING`. Fewer are read at the same pace, and so sooner. */
-const LONG_REPLAY = 12
+/** Reading this many cells takes all of `READING`. Fewer are read at the same pace, and so sooner. */
+const LONG_REPLAY = 8
 const LARGE_ENTRY_BYTES = 150
 
 /** Draws a cell in its file. It looks as it does in any log, and is struck out once overwritten. */
@@ -93,34 +93,34 @@ export function memoryCellMarks(cell: LivePiece<'logCell'>, picture: WalPicture)
   if (enter?.phase === 'write' && record.type === 'entry' && exit === undefined)
     return placeCell(draw(box), box, clamp(pose.opacity) * clamp(enter.progress / WRITE_TRAVEL.from))
   if (enter?.phase !== 'replay' || exit !== undefined) return placeCell(draw(box), box, presenceOf(cell))
-  const source = picture.entries.findLast((one) => one.record.firstIndex <= index)
-  const { first, count, reading } = measureReplay(picture)
-  const from = lerp(reading.from, reading.to, clamp((index - first) / Math.max(1, count)))
+  const { replayed, reading } = measureReplay(picture)
+  const turn = Math.max(
+    0,
+    replayed.findLastIndex((one) => one.record.firstIndex <= index),
+  )
+  const from = lerp(reading.from, reading.to, turn / Math.max(1, replayed.length))
   const risen = progressIn({ from, to: from + RISE_SHARE }, enter.transition.phases.get('replay') ?? 1)
-  const at = moveBox(source?.box ?? box, box, risen)
+  const at = moveBox(replayed[turn]?.box ?? box, box, risen)
   return placeCell(draw(at, risen < 1), at, clamp(pose.opacity) * clamp(7 * risen))
 }
 
-/** Returns the entries that a restart replays, and the part of its phase in which they are read. */
-function measureReplay({ indexOf }: WalPicture) {
-  const snapshot = Math.round(indexOf('snapshot'))
-  const count = Math.max(0, Math.round(indexOf('durable')) - snapshot)
-  const to = lerp(READING.from, READING.to, clamp(count / LONG_REPLAY, 1 / LONG_REPLAY, 1))
-  return { first: snapshot + 1, count, reading: { from: READING.from, to } }
+/** Returns the cells that a restart replays, and the part of its phase in which they are read. */
+function measureReplay({ entries, indexOf }: WalPicture) {
+  const replayed = entries.filter(({ record }) => record.index > indexOf('snapshot'))
+  const to = lerp(READING.from, READING.to, clamp(Math.max(1, replayed.length) / LONG_REPLAY))
+  return { replayed, reading: { from: READING.from, to } }
 }
 
-/** Returns how many entries a restart has begun to read, or null unless it is replaying. */
-export function countReplayed(picture: WalPicture): number | null {
+/** Returns the cell and the index of the entry that a restart is reading, or null if it is not. */
+export function findReading(picture: WalPicture): { readonly cell: Cell; readonly index: number } | null {
   const progress = findPhase(picture, 'replay')?.progress ?? 1
-  const { count, reading } = measureReplay(picture)
-  return progress <= 0 || progress >= 1 ? null : Math.ceil(progressIn(reading, progress) * count)
-}
-
-/** Returns whether a restart is reading a cell. */
-function isBeingRead({ record }: Cell, picture: WalPicture): boolean {
-  const done = countReplayed(picture) ?? 0
-  const index = measureReplay(picture).first + done - 1
-  return done > 0 && !record.isOverwritten && record.firstIndex <= index && index <= record.index
+  if (progress <= 0 || progress >= 1) return null
+  const { replayed, reading } = measureReplay(picture)
+  const position = progressIn(reading, progress) * replayed.length
+  const turn = Math.min(Math.floor(position), replayed.length - 1)
+  const cell = replayed[turn]
+  if (cell === undefined) return null
+  return { cell, index: Math.round(lerp(cell.record.firstIndex, cell.record.index, position - turn)) }
 }
 
 /** Returns how far the snapshot covers a cell's entries, from 0 to 1. */
@@ -172,7 +172,7 @@ function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[
   }
   const selected = context.inside?.record
   const isSelected =
-    isBeingRead(cell, picture) ||
+    cell === findReading(picture)?.cell ||
     (selected?.segment === name && selected.offset === offset) ||
     isEmphasized(record, picture)
   const [hatch, strike] = [clamp(pose.hatch), clamp(pose.strike)]

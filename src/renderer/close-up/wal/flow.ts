@@ -38,8 +38,8 @@ export interface FlowedFile {
 
 type SizedFile = Omit<FlowedFile, 'row' | 'x'>
 
-/** The cells that the open file keeps, and that it has room for, before any older file is left out. */
-const OPEN_CELLS = { kept: 3, room: 4 }
+/** The open file has room for this many cells, and folds no further, before any older file is left out. */
+const MIN_OPEN_CELLS = 3
 /** The usual bytes of a segment's header, and of a small put with the HardState record that commits it. */
 const [HEADER_BYTES, WRITE_BYTES] = [96, 88]
 
@@ -68,7 +68,7 @@ export function flowFiles(
     if (state !== 'open') return { segment, cells, width: Math.max(filled, least) }
     // The open file has a free place for the next write, until it is full.
     const free = bytes < wal.segmentBytes ? cellWidth + cellGap : 0
-    const room = Math.min(rowWidth, measureFile(Math.min(capacity, OPEN_CELLS.room)))
+    const room = Math.min(rowWidth, measureFile(Math.min(capacity, MIN_OPEN_CELLS)))
     return { segment, cells, width: Math.max(filled + free, room, least) }
   }
   for (const candidate of listCandidates(wal, measures, sizeFile)) {
@@ -100,14 +100,13 @@ function* listCandidates(
     const segments = all.slice(dropped)
     const files = segments.map((segment) => sizeFile(segment, most))
     for (const [i, segment] of segments.entries())
-      for (let limit = most; limit >= (segment.state === 'open' ? OPEN_CELLS.kept : 1); limit--) {
+      for (let limit = most; limit >= (segment.state === 'open' ? MIN_OPEN_CELLS : 1); limit--) {
         files[i] = sizeFile(segment, limit)
         yield dropped + olderSegments > 0 ? [placeholder, ...files] : files
       }
   }
   const open = all.at(-1)
-  for (let limit = most; open !== undefined && limit >= OPEN_CELLS.kept; limit--)
-    yield [sizeFile(open, limit)]
+  for (let limit = most; open !== undefined && limit >= MIN_OPEN_CELLS; limit--) yield [sizeFile(open, limit)]
 }
 
 /** Puts records side by side. `setupEnd` is the result of `findSetupEnd`. */

@@ -10,7 +10,7 @@ import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { CYLINDER } from '../../shared/glyphs.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { factLabel } from '../../storage/piece-marks.ts'
-import { countReplayed } from './cells.ts'
+import { findReading } from './cells.ts'
 import { fade, measureNameEnd, NAME } from './files.ts'
 import { presenceOf, shareUpTo, type Cell, type LivePiece, type WalPicture } from './picture.ts'
 
@@ -139,8 +139,10 @@ function bracketLabelMarks(
 ): readonly Mark[] {
   const { context, geometry, indexOf } = picture
   const { box, font } = geometry
-  const n = Math.max(0, Math.round(indexOf('durable')) - Math.round(indexOf('snapshot')))
-  const done = countReplayed(picture)
+  const from = Math.round(indexOf('snapshot'))
+  const n = Math.max(0, Math.round(indexOf('durable')) - from)
+  const reading = findReading(picture)
+  const done = reading && clamp(reading.index - from, 0, n)
   const texts =
     done === null
       ? [context.t('toReplay', { n }), context.t('toReplayBrief', { n })]
@@ -208,7 +210,7 @@ export function dbMarkerMarks(picture: WalPicture): readonly Mark[] {
     shapeMark('wal:db:icon', CYLINDER, {
       x: left + size / 2,
       y: file.pose.y - NAME.rise - 0.4 * size,
-      scale: (size / 19) * (1 + flushing),
+      scale: (size / 19) * (1 + flushing / 2),
       stroke: 't4',
       width: STROKE.strong,
     }),

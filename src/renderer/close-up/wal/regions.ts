@@ -39,7 +39,7 @@ export interface WalRegions {
 /** The characters that a cell has room for: `city=rome` on one line, `city=` on the first of two, and a fold's "12 entries". */
 const CELL_CHARS = { oneLine: 9, twoLines: 5, fold: 8 }
 /** A cell's height in pixels: with only its index, with its contents too, and at most. */
-export const CELL_HEIGHT = { least: 18, labeled: 50, most: 104 }
+export const CELL_HEIGHT = { least: 18, labeled: 50, most: 116 }
 /** The height in pixels of a gauge without room for the limit's handle. */
 const THIN_GAUGE = 6
 /** The pixels around the Raft log's cells, and between the memory and the disk. */
