@@ -202,8 +202,11 @@ test('Skip ends the wait for a purge, once that has a file to delete', async () 
     await clickButton(page, 'Write 10')
     await advanceTime(page, 2)
   }
+  const first = `${'0'.repeat(16)}-${'0'.repeat(16)}.wal`
+  expect(readDrawnTexts(page, 'wal-segment')).toContain(first)
   await clickButton(page, 'Skip to the purge')
-  await page.runUntil(() => readDrawnTexts(page, 'label').includes('1 file deleted'))
+  await page.runUntil(() => !readDrawnTexts(page, 'wal-segment').includes(first))
+  expect(page.queryByRole('button', { name: 'Skip to the purge' })).toBeNull()
 })
 
 test('the keyboard can select an entry while the run plays', async () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
-import type { Mark } from '../../src/renderer/graphics/mark.ts'
+import { listDrawnItems } from '../../src/renderer/graphics/mark.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { drawCloseUp, STAGES } from '../support/close-up-drawing.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
@@ -38,10 +38,6 @@ function playHold(recording: Recording, at: number, focus: 'wal' | 'inside'): re
   return held
 }
 
-function textsOf(marks: readonly Mark[], id: RegExp): readonly string[] {
-  return marks.flatMap((mark) => (mark.kind === 'text' && id.test(mark.id) ? mark.text : []))
-}
-
 test('the log begins after the entries that a snapshot’s caption says have left', () => {
   const end = playHold(TRAFFIC_RECORDING, timesOf('snapshot-saved')[1]!, 'inside').at(-1)!
   const marks = drawCloseUp(end, 'inside', { size: STAGES.desktop, isResting: true })
@@ -51,15 +47,17 @@ test('the log begins after the entries that a snapshot’s caption says have lef
   expect(end.caption.text).toContain(`${Math.min(...indexes) - 1} leave memory`)
 })
 
-test('a segment that the caption calls no longer needed is never labeled as needed', () => {
-  const labels = playHold(TRAFFIC_RECORDING, timesOf('snapshot-saved')[1]!, 'wal').flatMap((sample) => {
-    expect(sample.caption.text).toContain('no longer needed')
-    const marks = drawCloseUp(sample, 'wal', { size: STAGES.desktop })
-    const released = sample.storage.at(-1)!.view.wal.segments.filter(({ state }) => state === 'released')
-    return released.flatMap(({ name }) => textsOf(marks, new RegExp(`${name}:status`)))
-  })
-  expect(labels.filter((text) => text.startsWith('needed'))).toEqual([])
-  expect(labels.at(-1)).toContain('not needed')
+test('a segment that the caption calls no longer needed lies before the snapshot’s flag', () => {
+  const end = playHold(TRAFFIC_RECORDING, timesOf('snapshot-saved')[1]!, 'wal').at(-1)!
+  expect(end.caption.text).toContain('no longer needed')
+  const items = listDrawnItems(drawCloseUp(end, 'wal', { size: STAGES.desktop }))
+  const flag = items.find(({ kind }) => kind === 'snapshot')!.box
+  const released = end.storage.at(-1)!.view.wal.segments.filter(({ state }) => state === 'released')
+  const files = items.filter(
+    ({ kind, text }) => kind === 'wal-segment' && released.some(({ name }) => name === text),
+  )
+  expect(files).not.toEqual([])
+  for (const { box } of files) expect(box.x + box.width).toBeLessThan(flag.x + flag.width)
 })
 
 test('a crash that takes a new segment away does not say that the disk remains', () => {

@@ -27,6 +27,13 @@ const SUBJECTS: Readonly<Record<CloseUp, readonly MarkItem['kind'][]>> = {
   db: ['db-page'],
   inside: ['entry', 'wal-segment', 'revision', 'db-row'],
 }
+/** The WAL is a single row. */
+const MIN_SUBJECT_SHARE: Readonly<Record<CloseUp, number>> = {
+  wal: 0.35,
+  revisions: 0.5,
+  db: 0.5,
+  inside: 0.5,
+}
 const LOW_PHONE = { width: 320, height: minCloseUpHeight(TABS, false) }
 
 /** Returns the default run at a few moments: early, after a snapshot, just before a purge, and much later. */
@@ -56,7 +63,7 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
     moments = sampleDefaultRun(focus)
   })
 
-  test('takes most of the stage, gives its subject at least half of that, and keeps all members clear of it', () => {
+  test('takes most of the stage, gives its subject much of that, and keeps all members clear of it', () => {
     for (const sample of moments)
       for (const size of [STAGES.desktop, STAGES.phone]) {
         const items = listDrawnItems(drawCloseUp(sample, focus, { size, isResting: true }))
@@ -69,7 +76,7 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
         expect(
           spanOf(subject) / (area.width * area.height),
           `${size.width} px at ${sample.at}`,
-        ).toBeGreaterThan(0.5)
+        ).toBeGreaterThan(MIN_SUBJECT_SHARE[focus])
         const members = items.filter(({ kind }) => kind === 'member')
         expect(members.map(({ member }) => member)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5'])
         expect(members.filter(({ box }) => subject.some((one) => overlaps(one, box)))).toEqual([])
@@ -124,9 +131,9 @@ const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null
   ['read-the-past', true, ['get city · city=rome', 'compacted at 8', 'read at 6', null]],
   ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
   ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
-  ['wal-rotation', false, ['17', 'over 390 B', 'closed at 440 B', '20']],
-  ['snapshot', false, ['12', 'snapshot now', '0 to replay', 'Snapshot at 13', 'a restart replays 1 entry']],
-  ['purge', false, [null, '20', 'purging now', '2 files deleted', null]],
+  ['wal-rotation', false, ['11', 'over 390 B', 'closed at 472 B', '14']],
+  ['snapshot', false, ['15', 'the db is this far', 'Snapshot at 18', 'a restart replays 2 entries', null]],
+  ['purge', false, [null, 'the next purge deletes 2 files', 'purging 2 files', 'jam=plum', null]],
 ]
 
 // A story ends its steps at shares of a hold, which must match the close-ups' phases.

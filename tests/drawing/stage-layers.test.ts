@@ -224,13 +224,13 @@ test('every `show` argument has a figure, is drawn on the stage, or is the serve
 
 test('`with` takes only the parts of its view', () => {
   const parse = (line: string) => parseStorySideView(line.split(' '))
-  expect(parse('wal n1 with purge snapshot')).toEqual({
+  expect(parse('wal n1 with replay purge')).toEqual({
     view: 'wal',
     args: ['n1'],
-    parts: ['snapshot', 'purge'],
+    parts: ['purge', 'replay'],
   })
   expect(parse('revisions n1 with')).toEqual({ view: 'revisions', args: ['n1', 'with'] })
-  expect(['wal with', 'wal with history', 'log with purge', 'with purge'].map(parse)).toEqual([
+  expect(['wal with', 'wal with db-rows', 'log with purge', 'with purge'].map(parse)).toEqual([
     null,
     null,
     null,
@@ -245,8 +245,9 @@ test.each([
     ['db', 'Key index'],
   ],
   ['revisions n1 with db-rows', ['Key index', 'db', 'rev 2', 'rev 6'], ['version 1', 'v1', 'History']],
-  ['wal n1 with rotation', ['limit 1,200 B', 'closed'], ['MEMORY: Raft log', 'a restart replays 13 entries']],
-  ['inside n1 with replay', ['Raft log', 'Key index', 'WAL', 'db'], []],
+  ['wal n1', ['limit 1,200 B'], ['MEMORY: Raft log', 'a restart replays 13 entries']],
+  ['wal n1 with replay', ['MEMORY: Raft log', 'a restart replays 13 entries'], []],
+  ['inside n1', ['Raft log', 'Key index', 'WAL', 'db'], []],
 ])('`show %s` draws only what it names, on a desktop and on a phone', (view, wanted, unwanted) => {
   const commands = [
     'put tea cold',
@@ -347,14 +348,29 @@ test.each([688, 358])('at %i px, the article’s lost write stays in its row, st
 })
 
 test('the article’s power failure loses the entry, only its row, or neither', () => {
-  const countKinds = (marks: readonly Mark[]) =>
-    ['wal-record', 'db-row'].map((kind) => marks.filter(({ item }) => item?.kind === kind).length)
+  const describeEnd = (marks: readonly Mark[]) => [
+    marks.filter(({ item }) => item?.kind === 'wal-record').length,
+    ...listTexts(marks, /^wal:db:label$/),
+  ]
   const variants = listStoryVariants(playBuiltInStory('article-recovery'))
-  expect(variants.map((story) => countKinds(drawStep(story, -1, 688)))).toEqual([
-    [2, 2],
-    [3, 2],
-    [3, 3],
+  expect(variants.map((story) => describeEnd(drawStep(story, -1, 688)))).toEqual([
+    [2, 'the db is this far'],
+    [3, 'not in the db yet'],
+    [3, 'the db is this far'],
   ])
+})
+
+test.each([
+  ['article-recovery', ['', 'memory bracket', 'memory bracket db']],
+  ['article-snapshot', ['', '', 'bracket purge', 'bracket']],
+])('%s adds the parts of its WAL one step at a time', (id, parts) => {
+  const ids = { memory: 'wal:memory', bracket: 'wal:replay', purge: 'wal:bin', db: 'wal:db' }
+  const story = playBuiltInStory(id)
+  const listParts = (marks: readonly Mark[]): string =>
+    Object.entries(ids)
+      .flatMap(([part, wanted]) => (marks.some((mark) => mark.id === wanted) ? part : []))
+      .join(' ')
+  expect(story.steps.map((_, i) => listParts(drawStep(story, i, 688)))).toEqual(parts)
 })
 
 test('the read layer draws the question to the leader and its answer', () => {

@@ -6,6 +6,7 @@ import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { distance, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
+import { shortenFileName } from '../../src/renderer/storage/piece-marks.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
 import { findTextProblems, STAGES } from '../support/close-up-drawing.ts'
@@ -42,40 +43,47 @@ function textsOf(marks: readonly Mark[], id: RegExp): readonly string[] {
   )
 }
 
-test('the snapshot shortens the bracket step by step, and its flag covers no entry', async () => {
-  for (const frames of await film('snapshot')) {
-    const counts = frames.flatMap((marks) =>
-      textsOf(marks, /^wal:replay$/).map((text) => Number(/\d+/.exec(text))),
-    )
-    expect(counts).toHaveLength(frames.length)
-    expect(new Set(counts.slice(counts.lastIndexOf(13), counts.indexOf(0))).size).toBeGreaterThan(2)
-    expect(counts.at(-1)).toBe(1)
-    // The db gains a row for city, and keeps the old one.
-    expect(textsOf(frames[0]!, /^wal:rows/).join()).not.toContain('lima')
-    expect(textsOf(frames.at(-1)!, /^wal:rows/).join()).toMatch(/oslo.*lima/)
-    expect(textsOf(frames.at(-1)!, /^wal:flag:text/)).toEqual(['Snapshot at 13'])
+test('the snapshot shortens the bracket step by step, and makes the second replay the shorter one', async () => {
+  const stepMs = 100
+  for (const frames of await film('snapshot', SIZES, stepMs)) {
+    const labels = frames.map((marks) => textsOf(marks, /^wal:replay$/).join())
+    const counts = labels.map((text) => Number(/\d+(?=\D*$)/.exec(text)))
+    expect(
+      new Set(counts.slice(counts.lastIndexOf(18), counts.indexOf(0, counts.lastIndexOf(18)))).size,
+    ).toBeGreaterThan(2)
+    // The last entry's label stays while that rises, so it does not count.
+    const measureReading = (n: number): number =>
+      stepMs * labels.filter((text) => text.endsWith(` of ${n}`) && !text.includes(`${n} of`)).length
+    expect(measureReading(15)).toBeGreaterThan(2 * measureReading(2))
+    expect(measureReading(2)).toBeGreaterThan(0)
+    expect(textsOf(frames.at(-1)!, /^wal:flag:text/)).toEqual(['Snapshot at 18'])
     const items = listDrawnItems(frames.at(-1)!)
+    expect(items.flatMap(({ kind, entry }) => (kind === 'entry' ? entry?.index : []))).toEqual([19, 20])
     const flag = items.find(({ kind }) => kind === 'snapshot')!.box
     expect(items.filter(({ kind, box }) => kind === 'wal-record' && overlaps(box, flag))).toEqual([])
   }
 })
 
-test('before the purge, each closed file says why it goes or stays, and only those before the snapshot reach the bin', async () => {
+test('the purge’s demo opens and ends on the files alone, and those that it has marked reach the bin', async () => {
+  const findBin = (marks: readonly Mark[]) => marks.find(({ id }) => id === 'wal:bin')
+  const namesOf = (marks: readonly Mark[]) => [
+    ...new Set(marks.map(({ id }) => shortenFileName(id.split(':')[1]!))),
+  ]
   for (const frames of await film('purge', SIZES, 80)) {
-    const before = frames.find((marks) => textsOf(marks, /^wal:timer:state/).includes('purging now'))!
-    expect(
-      textsOf(before, /\.wal:status$/)
-        .toSorted()
-        .join(' | '),
-    ).toMatch(/^(before the snapshot.* \| ){2}stays|need.*( \| (to be purged|will go)){2}$/)
+    expect([frames[0]!, frames.at(-1)!].map(findBin)).toEqual([undefined, undefined])
+    const before = frames.find((marks) => textsOf(marks, /^wal:timer:state/).includes('purging 2 files'))!
     const binned = frames.flatMap((marks) => {
-      const bin = marks.find(({ id }) => id === 'wal:bin')!
+      const bin = findBin(marks)
       return marks.filter(
-        (mark) => mark.id.endsWith('.wal:name') && mark.scale < 1 && distance(mark, bin) < 40,
+        (mark) => bin && mark.id.includes('.wal:name') && mark.scale < 1 && distance(mark, bin) < 40,
       )
     })
-    expect([...new Set(textsOf(binned, /./))]).toEqual(['…0-…0.wal', '…1-…c.wal'])
-    expect(textsOf(frames.at(-1)!, /^wal:purged/)).toEqual(['2 files deleted'])
+    expect(namesOf(binned)).toEqual(['0-0.wal', '1-c.wal'])
+    expect(namesOf(before.filter(({ id }) => id.endsWith(':purgeable')))).toEqual(namesOf(binned))
+    expect(namesOf(frames.at(-1)!.filter(({ item }) => item?.kind === 'wal-segment'))).toEqual([
+      '2-10.wal',
+      '3-14.wal',
+    ])
   }
 })
 
@@ -162,9 +170,9 @@ test('a follower that has caught up keeps the snapshot that it received, in colo
   expect(textsOf(frames.at(-1)!, /^snapshot:n5:text$/)).toEqual(['Snapshot at 26'])
 })
 
-test('no texts overlap in a story that shows the WAL with its snapshot', () => {
+test('no texts overlap in a story that shows the WAL with the db’s marker', () => {
   const text = readGuide('en').cards.get('article-snapshot')!.text
-  const story = playStoryOrThrow(text.replace('with purge', 'with snapshot'))
+  const story = playStoryOrThrow(text.replace('show wal n1', '$& with db-marker'))
   for (const [i, still] of buildStoryStillFrames(story).entries())
     for (const size of SIZES) {
       const emphasis = buildCaptionEmphasis(story.steps[i]!, [])

@@ -7,6 +7,7 @@ import type { TraceEventOf } from '../../src/model/events/trace.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
 import { buildStorageView } from '../../src/worker/frames/storage-steps.ts'
+import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { dataDirFiles } from '../../src/sim/cluster/export-data-dir.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
@@ -33,11 +34,18 @@ function exportFiles(member: SimMember, afterCrash: boolean): ReadonlyMap<string
 const SIZES = [...Object.values(STAGES), { width: 660, height: 260 }]
 
 function drawWal(run: SeekableRun, member: SimMember, size: StageSize): readonly Mark[] {
-  const storage = [{ pos: run.sim.pos, causes: [], view: buildStorageView(run.sim, member, run.history) }]
-  return drawCloseUp({ ...BACKDROP, storage }, 'wal', { size, isResting: true })
+  const { sim, history } = run
+  const storage = [{ pos: sim.pos, causes: [], view: buildStorageView(sim, member, history) }]
+  const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
+  return drawCloseUp({ ...BACKDROP, world, storage }, 'wal', { size, isResting: true })
 }
 
-/** The members beside the WAL, which these tests do not look at. */
+/** A filled cell has no outline. */
+function isFilled(marks: readonly Mark[], id: string): boolean {
+  return marks.some((mark) => mark.id === id && mark.kind === 'shape' && mark.stroke === null)
+}
+
+/** The rest of a sample, which these tests do not look at. */
 const BACKDROP = [...samplePlayback(TRAFFIC_RECORDING, { from: SECOND, to: SECOND + 1, stepMs: 1e6 })][0]!
 
 /** Lists the cells with entries inside a file, from left to right. */
@@ -59,6 +67,9 @@ function expectFilesMatch(marks: readonly Mark[], member: SimMember): readonly s
   const older = Number(/\d+/.exec(items.find(({ id }) => id.startsWith('wal:older'))?.text ?? '0'))
   expect(drawn.map(({ text }) => text)).toEqual(names.slice(older))
   const seen = older > 0 ? ['older'] : []
+  const { server } = member
+  // After a restart, the db may be ahead of the commit index that the WAL had synced.
+  const commit = Math.max(server?.node.status().committed ?? 0, server?.backendState.consistentIndex ?? 0)
   const markOf = (id: string) => marks.find((mark) => mark.id === id)
   for (const file of drawn) {
     const entries = readWalRecords(files.get(file.text!)!).filter(({ type }) => type === 'entry')
@@ -70,6 +81,9 @@ function expectFilesMatch(marks: readonly Mark[], member: SimMember): readonly s
       else expect([entry, record?.offset]).toEqual([{ index, term }, offset])
       const isSynced = durable.some((one) => one.offset === offset)
       expect(markOf(`${id}:hatch`) === undefined, `${id} is synced`).toBe(isSynced)
+      if (server?.node.entry(index)?.term === term)
+        expect(isFilled(marks, id), `${id} is committed`).toBe(isSynced && index <= commit)
+      seen.push(isFilled(marks, id) ? 'committed' : 'uncommitted')
       seen.push(kind, ...(isSynced ? [] : ['unsynced']), ...(markOf(`${id}:strike`) ? ['overwritten'] : []))
     }
     expect(entries).toEqual([])
@@ -132,7 +146,15 @@ test('in random runs, the cells equal the exported files, and the bracket what a
     }
   }
   expect([...new Set(seen)]).toEqual(
-    expect.arrayContaining(['fold', 'older', 'unsynced', 'replay after a snapshot', 'whole replay']),
+    expect.arrayContaining([
+      'fold',
+      'older',
+      'unsynced',
+      'committed',
+      'uncommitted',
+      'replay after a snapshot',
+      'whole replay',
+    ]),
   )
 })
 
@@ -149,29 +171,72 @@ test('the default playground opens on its clients’ writes, in cells of one wid
   }
 })
 
-/** Returns the texts of n3's WAL after these lines have run in the playground. */
-function readWalAfter(...lines: readonly string[]): string {
+/** Draws n3's WAL after these lines have run in the playground. */
+function drawWalAfter(...lines: readonly string[]): readonly Mark[] {
   const story = playStoryOrThrow(['# Test', '', '```lab playground', ...lines, '```', '', 'Done.'].join('\n'))
   const run = new SeekableRun(story.runs[0]!.recording, [], { isPaced: false })
   run.moveTo(story.steps[0]!.pos)
-  const marks = drawWal(run, run.sim.member('n3'), STAGES.desktop)
-  return marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' | ')
+  return drawWal(run, run.sim.member('n3'), STAGES.desktop)
 }
 
-test('entries that a leader’s snapshot has replaced are not said to be in the db', () => {
-  const text = readWalAfter(
+function readWalAfter(...lines: readonly string[]): string {
+  return drawWalAfter(...lines)
+    .flatMap((mark) => (mark.kind === 'text' ? mark.text : []))
+    .join(' | ')
+}
+
+/** The optional parts, each with the ID of one of its marks. */
+const PARTS = {
+  memory: 'wal:memory',
+  db: 'wal:db',
+  flag: 'wal:flag',
+  bracket: 'wal:replay',
+  purge: 'wal:bin',
+}
+
+test.each([
+  ['wait 1s', ''],
+  ['write 2; wait 1s', ''],
+  ['write 10; wait 1s', 'flag bracket'],
+  ['write 20; wait 1s', 'flag bracket purge'],
+  ['write 20; at 31s', 'flag bracket'],
+  ['crash n3; wait 10s', 'memory db bracket'],
+  ['crash n3; wait 1s; restart n3; wait 1s', 'memory db bracket'],
+  ['crash n3; wait 1s; restart n3; wait 4s', 'bracket'],
+  ['crash n2; wait 1s', ''],
+])('after "%s", the files have the parts "%s"', (lines, parts) => {
+  const ids = drawWalAfter(...lines.split('; ')).map(({ id }) => id)
+  expect(
+    Object.entries(PARTS)
+      .flatMap(([part, id]) => (ids.includes(id) ? part : []))
+      .join(' '),
+  ).toBe(parts)
+})
+
+test('a name is whole where it fits, and otherwise has no leading zeros', () => {
+  const runs = drawWalAfter('wait 1s').flatMap((mark) =>
+    mark.kind === 'text' && mark.id.includes(':name:') ? mark.text : [],
+  )
+  expect(runs).toEqual(['0-0.wal', '0'.repeat(15), '1-', '0'.repeat(15), 'c.wal'])
+})
+
+test('an entry that a leader’s snapshot has replaced is not drawn as committed', () => {
+  const marks = drawWalAfter(
     'limit snapshotCount 8',
-    'crash n3',
+    'partition n3 | n1 n2 n4 n5',
+    'as c2 etcdctl --endpoints=127.0.0.1:32379 put lost 1 &',
     'wait 3s',
     'write 20',
     'wait 1s',
-    'restart n3',
+    'heal',
     'wait until n3 gets a snapshot',
     'write 2',
     'wait 1s',
   )
-  expect(text).toContain('a restart skips these')
-  expect(text).not.toContain('already')
+  const cells = listDrawnItems(marks).filter(({ kind }) => kind === 'wal-record')
+  const outlined = cells.filter(({ id }) => !isFilled(marks, id))
+  expect(outlined.map(({ entry }) => entry)).toEqual([{ index: 20, term: 2 }])
+  expect(cells.length).toBeGreaterThan(2)
 })
 
 test('a corrupt WAL keeps its snapshot, and has no bracket', () => {
@@ -203,7 +268,7 @@ test('nothing pops or jumps, and every motion of the design occurs', () => {
   expect(problems).toEqual([])
   const motions = [
     /:lid$/,
-    /:gray$/,
+    /^wal:memory:lost$/,
     /^wal:flag/,
     /^purged/,
     /:torn:/,

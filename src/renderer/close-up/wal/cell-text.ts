@@ -67,11 +67,11 @@ export function walCellTextMarks(
   if (heading === undefined) return []
   const countLines = (size: number): number =>
     Math.floor((height - font.small - LINE_GAP.least) / (size + LINE_GAP.least))
-  const forms = (isData ? [font.body, font.small] : [font.small])
-    .filter((size) => countLines(size) > 0)
-    .flatMap((size) =>
-      [[label], lines.length <= countLines(size) ? lines : [brief]].map((texts) => ({ size, texts })),
-    )
+  const sizes = (isData ? [font.body, font.small] : [font.small]).filter((size) => countLines(size) > 0)
+  const forms = [
+    ...sizes.map((size) => ({ size, texts: [label] })),
+    ...sizes.map((size) => ({ size, texts: lines.length <= countLines(size) ? lines : [brief] })),
+  ]
   const { size = font.small, texts = [] } =
     forms.find((form) => form.texts.every((text) => fits(text, form.size, isData))) ?? forms.at(-1) ?? {}
   const leading = Math.min(size + LINE_GAP.most - 2 * texts.length, (height - 2) / (texts.length + 1))

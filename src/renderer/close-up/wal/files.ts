@@ -86,6 +86,7 @@ export function earlierFilesMarks(
   const item = { kind: 'label', text: `${n} ${text.label}`, box: pose } as const
   const marks = [
     shapeMark(id, boxPath(pose, RADIUS.card), { fill: 'bg3', stroke: 'l2', item }),
+    ...purgeableMarks(id, pose),
     ...transformMarks(walCellTextMarks(id, pose, text, geometry.font), boxCenter(pose)),
   ]
   return fade(marks, 2 * presenceOf(piece) - 1)
@@ -102,19 +103,20 @@ function outlineMarks({ id, segment, pose, exit }: File, { view, geometry }: Wal
   const item = { kind: 'wal-segment', member: view.member, text: segment.name, box } as const
   // Until its first fsync, a crash takes the file away.
   const dash = segment.syncedBytes === 0 ? DASH.long : []
-  const purgeable = shapeMark(`${id}:purgeable`, outline, {
-    stroke: 'bad',
-    width: STROKE.strong,
-    dash: DASH.regular,
-  })
   return [
     shapeMark(id, outline, { fill: 'bg0', stroke: 'l3', dash, item: exit === undefined ? item : undefined }),
     ...fade(
       [shapeMark(`${id}:open`, outline, { fill: 'bg2', stroke: 'i1', width: STROKE.strong, dash })],
       pose.open,
     ),
-    ...fade([purgeable], pose.purgeable),
+    ...purgeableMarks(id, pose),
   ]
+}
+
+/** Outlines what the next purge deletes. */
+function purgeableMarks(id: string, pose: LivePiece<'earlier'>['pose']): readonly Mark[] {
+  const paint = { stroke: 'bad', width: STROKE.strong, dash: DASH.regular } as const
+  return fade([shapeMark(`${id}:purgeable`, boxPath(pose, RADIUS.card), paint)], pose.purgeable)
 }
 
 /** Draws a file's name above it, with pale leading zeros. */
@@ -132,7 +134,7 @@ function nameMarks(file: File, picture: WalPicture): readonly Mark[] {
       mono: true,
       anchor: 'start',
       weight: isZeros ? WEIGHT.regular : WEIGHT.bold,
-      fill: isZeros || pose.released > 0.5 ? 'i3' : 'i1',
+      fill: isZeros ? 'i4' : pose.released > 0.5 ? 'i3' : 'i1',
     })
   })
 }

@@ -38,7 +38,7 @@ export interface FlowedFile {
 
 type SizedFile = Omit<FlowedFile, 'row' | 'x'>
 
-/** The open file has room for this many cells, and folds no further, before any older file is left out. */
+/** The open file folds into no fewer cells. It has room for this many while any older entry can still fold. */
 const MIN_OPEN_CELLS = 3
 /** The usual bytes of a segment's header, and of a small put with the HardState record that commits it. */
 const [HEADER_BYTES, WRITE_BYTES] = [96, 88]
@@ -68,7 +68,8 @@ export function flowFiles(
     if (state !== 'open') return { segment, cells, width: Math.max(filled, least) }
     // The open file has a free place for the next write, until it is full.
     const free = bytes < wal.segmentBytes ? cellWidth + cellGap : 0
-    const room = Math.min(rowWidth, measureFile(Math.min(capacity, MIN_OPEN_CELLS)))
+    const room =
+      limit > MIN_OPEN_CELLS ? Math.min(rowWidth, measureFile(Math.min(capacity, MIN_OPEN_CELLS))) : 0
     return { segment, cells, width: Math.max(filled + free, room, least) }
   }
   for (const candidate of listCandidates(wal, measures, sizeFile)) {

@@ -40,7 +40,7 @@ export type WalPiece =
       { readonly segment: WalSegmentView; readonly uncounted: number }
     >
   /** Stands for the files that have no room. */
-  | Of<'earlier', keyof Box, { readonly count: number }>
+  | Of<'earlier', keyof Box | 'purgeable', { readonly count: number }>
   /** A cell of the file `name`. `x` is relative to the file's first cell. */
   | Of<'cell', 'x' | 'width' | 'hatch' | 'strike', { readonly name: string; readonly record: WalRecordView }>
   /** A cell of the Raft log in memory. */
@@ -103,11 +103,14 @@ function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeom
   )
   const drawn = files.filter(({ segment }) => segment !== null).length
   const hidden = wal.olderSegments + wal.segments.length - drawn
-  const purgeable = countPurgeable(wal)
+  const purgeable = purgeHeight > 0 ? countPurgeable(wal) : 0
   const pieces = files.flatMap(({ segment, cells, x, width, row }, i): readonly WalPiece[] => {
     const y = top + row * (chrome + cellHeight) + nameHeight
     const place = { opacity: 1, x: box.x + x, y, width, height: cellHeight + 2 * padding }
-    if (segment === null) return [{ kind: 'earlier', id: `wal:older:${hidden}`, pose: place, count: hidden }]
+    if (segment === null) {
+      const pose = { ...place, purgeable: Number(purgeable > 0) }
+      return [{ kind: 'earlier', id: `wal:older:${hidden}`, pose, count: hidden }]
+    }
     const isOpen = segment.state === 'open'
     const pose = {
       ...place,
@@ -117,7 +120,7 @@ function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeom
       bytes: (segment.records.at(-1)?.isSynced !== false && segment.syncedBytes) || segment.bytes,
       open: Number(isOpen),
       released: Number(segment.state === 'released'),
-      purgeable: Number(purgeHeight > 0 && wal.olderSegments + wal.segments.indexOf(segment) < purgeable),
+      purgeable: Number(wal.olderSegments + wal.segments.indexOf(segment) < purgeable),
     }
     const uncounted = i === 0 ? hidden : 0
     return [

@@ -98,9 +98,9 @@ export function divideWal(view: StorageView, geometry: WalGeometry): WalRegions 
   const measureFiles = (rows: number, cell: number): number =>
     rows * (measureRowChrome(geometry) + cell) + gaugeHeight
   const title = measureMediumTitle(geometry)
-  const log = { ...box, y: box.y + title, height: clamp(0.14 * box.height, 36, 64) }
+  const log = { ...box, y: box.y + title, height: clamp(0.15 * box.height, 36, 68) }
   const memory = { ...box, height: title + log.height + MEMORY_GAP }
-  const above = memory.height + MEMORY_GAP + title
+  const above = memory.height + MEMORY_GAP + title + Math.floor(box.height / 40)
   const hasMemory =
     logHome === null &&
     (view.restart === 'recent' || asksFor.replay) &&
