@@ -177,13 +177,20 @@ export function pathBaseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
 
-/** Parses a WAL segment's path: its sequence number, its first index in decimal and in hex, and its name without padding. */
-export function parseSegmentPath(path: string): Readonly<Record<'seq' | 'index' | 'hex' | 'name', string>> {
+/** Matches the zeros that pad a number in the name of a WAL segment or a snapshot. */
+export const FILE_NAME_PADDING = /\b0+(?=[\da-f])/g
+
+/** Returns the name of a WAL segment or a snapshot without the zeros that pad its numbers, such as `2-10.wal`. */
+export function unpaddedFileName(path: string): string {
+  return pathBaseName(path).replaceAll(FILE_NAME_PADDING, '')
+}
+
+/** Parses a WAL segment's path: its sequence number, and its first index in decimal and in hex. */
+export function parseSegmentPath(path: string): Readonly<Record<'seq' | 'index' | 'hex', string>> {
   const [seq = 0, index = 0] = pathBaseName(path)
     .split('-')
     .map((field) => Number.parseInt(field, 16))
-  const hex = index.toString(16)
-  return { seq: String(seq), index: String(index), hex: `0x${hex}`, name: `…${seq.toString(16)}-…${hex}.wal` }
+  return { seq: String(seq), index: String(index), hex: `0x${index.toString(16)}` }
 }
 
 /** Returns the term of each truncated entry, or just the event's old term if the entry details are no longer known. */

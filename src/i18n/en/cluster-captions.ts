@@ -13,7 +13,7 @@ import {
   type EventCaptionTemplate,
   isServerTimeout,
   formatClientCommand,
-  pathBaseName,
+  unpaddedFileName,
 } from '../text-part.ts'
 import {
   clientPart,
@@ -182,7 +182,7 @@ export const diskCaptions = {
   'wal-cut': (e) =>
     p`${b`${memberTextPart(e.member)} filled a WAL file and opened the next.`} Each member rotates its own files.`,
   purged: (e) =>
-    p`${b`${memberTextPart(e.member)} purges ${codeTextPart(pathBaseName(e.path))}.`} Newer files have made it obsolete.`,
+    p`${b`${memberTextPart(e.member)} purges ${codeTextPart(unpaddedFileName(e.path))}.`} Newer files have made it obsolete.`,
 } satisfies EventCaptionTable
 
 export const networkCaptions = {

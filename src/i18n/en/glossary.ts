@@ -218,7 +218,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   hexadecimal: {
     term: 'hexadecimal',
-    definition: 'WAL and snapshot files are numbered in base 16: the 29 in …29.wal means entry 41.',
+    definition: 'WAL and snapshot files are numbered in base 16: the 29 in 2-29.wal means entry 41.',
     forms: ['hexadecimal'],
   },
   'crc-chain': {

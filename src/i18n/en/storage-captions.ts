@@ -1,7 +1,7 @@
 import { humanBytes } from '../../base/text.ts'
 import {
   parseSegmentPath,
-  pathBaseName,
+  unpaddedFileName,
   b,
   codeTextPart,
   memberTextPart,
@@ -78,7 +78,7 @@ export const storageTexts: StorageTexts = {
       const { seq, index, hex } = parseSegmentPath(e.path)
       return p`${b`The WAL segment is full, so ${memberTextPart(e.member)} closes it and starts the next.`} Its name is its sequence number, ${seq}, and its first entry, ${index} (${hex} in hexadecimal).`
     },
-    question: (e) => p`Why is the file named ${codeTextPart(parseSegmentPath(e.path).name)}?`,
+    question: (e) => p`Why is the file named ${codeTextPart(unpaddedFileName(e.path))}?`,
     answer: (e) =>
       p`The first number puts the segments in order. The second says that this one starts at entry ${parseSegmentPath(e.path).index}. So ${memberTextPart(e.member)} can tell from the names alone where a replay must begin, and which files a snapshot has made obsolete.`,
   },
@@ -92,13 +92,13 @@ export const storageTexts: StorageTexts = {
   purged: {
     caption: (e) =>
       e.path.endsWith('.wal')
-        ? p`${b`${memberTextPart(e.member)} deletes old WAL segments, starting with ${codeTextPart(parseSegmentPath(e.path).name)}.`} Every 30 seconds, etcd purges the segments that a snapshot covers, but keeps the newest ${e.limit}.`
+        ? p`${b`${memberTextPart(e.member)} deletes old WAL segments, starting with ${codeTextPart(unpaddedFileName(e.path))}.`} Every 30 seconds, etcd purges the segments that a snapshot covers, but keeps the newest ${e.limit}.`
         : p`${b`${memberTextPart(e.member)} deletes an old snapshot file.`} Every 30 seconds, etcd purges all but the newest ${e.limit}.`,
     question: () => p`When can a file be deleted?`,
     answer: (e) =>
       e.path.endsWith('.wal')
         ? p`A restart reads the WAL only from the last snapshot on, so ${memberTextPart(e.member)} releases the segments that end before it. A background task then deletes released segments while there are more files than ${codeTextPart('--max-wals')}, which is ${e.limit} here.`
-        : p`A restart needs only the latest snapshot. ${codeTextPart(pathBaseName(e.path))} was beyond ${codeTextPart('--max-snapshots')}, which is ${e.limit} here.`,
+        : p`A restart needs only the latest snapshot. ${codeTextPart(unpaddedFileName(e.path))} was beyond ${codeTextPart('--max-snapshots')}, which is ${e.limit} here.`,
   },
   'snapshot-sent': {
     caption: (e) =>

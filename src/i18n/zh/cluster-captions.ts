@@ -12,7 +12,7 @@ import {
   type EventCaptionTemplate,
   isServerTimeout,
   formatClientCommand,
-  pathBaseName,
+  unpaddedFileName,
 } from '../text-part.ts'
 import {
   clientPart,
@@ -169,7 +169,7 @@ export const diskCaptions = {
   'wal-cut': (e) =>
     p`${b`${memberTextPart(e.member)} 写满了一个 WAL 文件，新开了下一个。`}每个成员各自切分自己的 WAL。`,
   purged: (e) =>
-    p`${b`${memberTextPart(e.member)} 清理了 ${codeTextPart(pathBaseName(e.path))}。`}有了更新的文件，它已经没用了。`,
+    p`${b`${memberTextPart(e.member)} 清理了 ${codeTextPart(unpaddedFileName(e.path))}。`}有了更新的文件，它已经没用了。`,
 } satisfies EventCaptionTable
 
 export const networkCaptions = {

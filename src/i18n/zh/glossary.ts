@@ -190,7 +190,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   hexadecimal: {
     term: '十六进制文件名',
-    definition: '文件名里的数字是十六进制：…29.wal 里的 29，就是条目 41。',
+    definition: '文件名里的数字是十六进制：2-29.wal 里的 29，就是条目 41。',
     forms: ['十六进制'],
   },
   'crc-chain': {

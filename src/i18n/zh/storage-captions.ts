@@ -1,7 +1,7 @@
 import { humanBytes } from '../../base/text.ts'
 import {
   parseSegmentPath,
-  pathBaseName,
+  unpaddedFileName,
   b,
   codeTextPart,
   memberTextPart,
@@ -76,7 +76,7 @@ export const storageTexts: StorageTexts = {
       const { seq, index, hex } = parseSegmentPath(e.path)
       return p`${b`这一段写满了，${memberTextPart(e.member)} 切分 WAL，新开一段。`}文件名是序号 ${seq} 和起始索引 ${index}（十六进制 ${hex}）。`
     },
-    question: (e) => p`文件为什么叫 ${codeTextPart(parseSegmentPath(e.path).name)}？`,
+    question: (e) => p`文件为什么叫 ${codeTextPart(unpaddedFileName(e.path))}？`,
     answer: (e) =>
       p`第一个数给各段排序，第二个数说明这一段从条目 ${parseSegmentPath(e.path).index} 开始。只看文件名，${memberTextPart(e.member)} 就知道重放该从哪里读起，以及有了快照后哪些文件不再需要。`,
   },
@@ -90,13 +90,13 @@ export const storageTexts: StorageTexts = {
   purged: {
     caption: (e) =>
       e.path.endsWith('.wal')
-        ? p`${b`${memberTextPart(e.member)} 从 ${codeTextPart(parseSegmentPath(e.path).name)} 起删除旧的段。`}etcd 每 30 秒清理一次已被快照覆盖的段，但保留最新的 ${e.limit} 段。`
+        ? p`${b`${memberTextPart(e.member)} 从 ${codeTextPart(unpaddedFileName(e.path))} 起删除旧的段。`}etcd 每 30 秒清理一次已被快照覆盖的段，但保留最新的 ${e.limit} 段。`
         : p`${b`${memberTextPart(e.member)} 删除了一个旧的快照文件。`}etcd 每 30 秒清理一次，只保留最新的 ${e.limit} 个。`,
     question: () => p`文件什么时候可以删除？`,
     answer: (e) =>
       e.path.endsWith('.wal')
         ? p`重启只从最近的快照读起，所以 ${memberTextPart(e.member)} 会释放在快照之前结束的段。文件数超过 ${codeTextPart('--max-wals')}（这里是 ${e.limit}）时，后台任务就删除已释放的段。`
-        : p`重启只需要最新的快照。${codeTextPart(pathBaseName(e.path))} 超出了 ${codeTextPart('--max-snapshots')}（这里是 ${e.limit}）。`,
+        : p`重启只需要最新的快照。${codeTextPart(unpaddedFileName(e.path))} 超出了 ${codeTextPart('--max-snapshots')}（这里是 ${e.limit}）。`,
   },
   'snapshot-sent': {
     caption: (e) =>

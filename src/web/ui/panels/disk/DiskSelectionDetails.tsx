@@ -1,5 +1,6 @@
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 
+import { FILE_NAME_PADDING } from '../../../../i18n/text-part.ts'
 import { useT } from '../../kit/use-t.ts'
 import type { DbFileDetails, DiskFilesView, SnapFileDetails } from '../../../../model/panels/disk.ts'
 import { WalRecordHexDump } from '../../bytes/WalRecordHexDump.tsx'
@@ -92,11 +93,17 @@ interface DetailsCardProps {
 }
 
 function DetailsCard({ path, title, rows }: DetailsCardProps) {
+  const paddings = path.match(FILE_NAME_PADDING) ?? []
   return (
     <section className={`${styles.slot} ${styles.card}`} aria-label={title}>
       <strong>{title}</strong>{' '}
       <code translate="no" className={styles.path}>
-        {path}
+        {path.split(FILE_NAME_PADDING).map((part, i) => (
+          <Fragment key={i}>
+            {paddings[i - 1]}
+            <b>{part}</b>
+          </Fragment>
+        ))}
       </code>
       <dl className={styles.facts}>
         {rows.map(([name, value], i) => (
