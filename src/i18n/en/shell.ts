@@ -330,8 +330,7 @@ export const tour = {
   'crash fact': 'A write succeeds once a majority has it on disk.',
   'crash task': (p: TourFacts) => `What if the leader fails? Press the power button on ${p.member}.`,
   'restart fact': 'The cluster works as long as a majority runs.',
-  'restart task': (p: TourFacts) =>
-    `${p.member} still has its log on disk. Press its play button to restart it.`,
+  'restart task': (p: TourFacts) => `${p.member} still has its log on disk. Press the plug to restart it.`,
   'partition fact': 'Networks fail too.',
   'partition task': 'Drag a line between the members, or press “Partition”.',
   'heal fact': 'Only the side with a majority can commit writes.',

@@ -298,7 +298,7 @@ export const tour: Catalog<'tour'> = {
   'crash fact': '过半成员存到磁盘上，写入才算成功。',
   'crash task': (p) => `领导者宕机了会怎样？按一下 ${p.member} 的电源按钮。`,
   'restart fact': '只要过半成员在运行，集群就能工作。',
-  'restart task': (p) => `${p.member} 的日志还在磁盘上。按它的启动按钮让它重启。`,
+  'restart task': (p) => `${p.member} 的日志还在磁盘上。按一下插头按钮，让它重启。`,
   'partition fact': '网络也会出故障。',
   'partition task': '在成员之间拖出一条线，或者点“网络分区”。',
   'heal fact': '只有过半的一边才能提交写入。',

@@ -7,7 +7,8 @@ import { measurePowerButton } from '../layout/seat.ts'
 /** The radius for which the icons are drawn. */
 const UNITS = 16
 const POWER = 'M0-7.6V-0.6M4.5-4.9A6.7 6.7 0 1 1-4.5-4.9'
-const PLAY = 'M-3.4-5.6L6.2 0L-3.4 5.6Z'
+/** A plug, because a triangle means *Play*, and a circular arrow *Replay*. */
+const PLUG = 'M-3-9V-4M3-9V-4M-6-4H6V-1A6 6 0 0 1-6-1ZM0 5V9.5'
 const HOVER_SCALE = 1.14
 
 /** Returns whether a member has a power button. A removed member that has exited cannot return. */
@@ -30,7 +31,7 @@ export function powerButtonMarks(
     member.status === 'down'
       ? [
           shapeMark(id, circlePath(UNITS), { fill: 'i1' }),
-          shapeMark(`${id}:icon`, PLAY, { fill: 'bg0', stroke: 'bg0', round: true }),
+          shapeMark(`${id}:icon`, PLUG, { fill: 'bg0', stroke: 'bg0', width: 2.2, round: true }),
         ]
       : [
           shapeMark(id, circlePath(UNITS), isHovered ? { fill: 'bad' } : { fill: 'bg2', stroke: 'l3' }),
