@@ -23,8 +23,11 @@ export function buildLegendMember(world: World, lang: Lang): readonly Mark[] {
     runs: [{ index: 1, term }],
     firstIndex: 1,
     last: { index: 9, term },
+    snapshotIndex: 0,
     durable: 8,
     commit: 7,
+    // The sample may be a member that is down.
+    lastKnownCommit: 7,
     timer: { startedAt: 0, firesAt: 1400 * electionMs },
     quorumCheck: null,
   }))

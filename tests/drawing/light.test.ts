@@ -56,14 +56,14 @@ test('a write lights up its own entries only', () => {
   expect(lit('tea=ho')).toEqual([])
 })
 
-test('an entry that a lesson draws as committed lights up before its member learns of the commit', () => {
+test('in a lesson, a committed entry lights up only where its member knows of the commit', () => {
   const healthy = createHealthyTestWorld(3)
   const members = healthy.members.map((one) => (one.name === 'n1' ? { ...one, commit: 18 } : one))
   const committed = { last: 19, runs: [{ index: 15, term: 3, leader: 'n2' }], lost: [] }
   const world = { ...healthy, members, cluster: { ...healthy.cluster, committed } }
   const { marks } = drawTestStage(world, { emphasis: createEmphasis({ arrangement: 'apart' }) })
   const lit = findLitMarks(getLight('committed'), marks, { world, flights: [], entryAt: () => undefined })
-  expect(lit.map(({ id }) => id)).toContain('entry:n1:19')
+  expect(lit.map(({ id }) => id).filter((id) => id.endsWith(':19'))).toEqual(['entry:n2:19', 'entry:n3:19'])
 })
 
 test.each(['leeder', '', 'constructor', '=hot'])('"%s" is not the name of a light', (name) => {

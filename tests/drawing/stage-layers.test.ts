@@ -165,7 +165,7 @@ test('lessons draw no layer before introducing it', () => {
     for (const { layers, explains, sideView } of storyWithStills(page).story.steps) {
       // The Logs view ignores the layers, and has a legend for the states of an entry.
       if (getStoryLogsView(sideView) !== null) {
-        for (const layer of ['log', 'memory', 'disk', 'commit']) known.add(layer)
+        for (const layer of ['log', 'commit']) known.add(layer)
         continue
       }
       // Close-ups and sequence diagrams have no layers either.

@@ -29,6 +29,7 @@ export function createTestMemberView(name: string, overrides: Partial<MemberView
     ],
     firstIndex: 1,
     last: { term: 3, index: 19 },
+    snapshotIndex: 0,
     durable: 19,
     commit: 19,
     applied: 19,

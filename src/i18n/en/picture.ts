@@ -282,6 +282,7 @@ export const picture = {
   legendCommitted: 'committed',
   legendCommitIndex: 'commit index',
   legendDurable: 'on disk',
+  legendCovered: 'in a snapshot',
   legendBuffered: 'only in memory',
   legendOverwritten: 'overwritten',
   currentTermBrief: 'term',

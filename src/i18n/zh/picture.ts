@@ -264,6 +264,7 @@ export const picture: Catalog<'picture'> = {
   legendCommitted: '已提交',
   legendCommitIndex: '提交索引',
   legendDurable: '已落盘',
+  legendCovered: '已在快照中',
   legendBuffered: '只在内存里',
   legendOverwritten: '被覆盖',
   currentTermBrief: '任期',

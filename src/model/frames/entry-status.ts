@@ -129,10 +129,7 @@ export function findCommittedEntryRange(
   return index > last ? null : (runs.findLast((run) => run.index <= index) ?? null)
 }
 
-/**
- * Returns how much of a member's disk is committed, whether or not the member knows. Lessons show this. So does a member
- * that is down, whose own commit index may move back at the crash, which would look like lost data.
- */
+/** Returns how much of a member's disk is committed, whether or not the member knows. */
 export function trueCommitIndex(member: MemberView, { cluster: { committed } }: World): number {
   const log = { runs: committed.runs, firstIndex: 1, last: { index: committed.last, term: 0 } }
   let commit = Math.min(committed.last, member.durable)

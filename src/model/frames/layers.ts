@@ -7,7 +7,7 @@
  * - `name`, `timer`, `crown` (on the leader), `heartbeat`
  * - `ballot`: vote requests and responses; `votes`: the same, and a quorum bar that counts them
  * - `log`: the last writes in the log, in place of the keys
- * - `memory`: entries are hatched; `disk`: until they are on disk; `commit`: the commit index. No layer hides that an entry is committed
+ * - `commit`: the commit index. No layer hides whether an entry is in memory, on disk or committed
  * - `brace`: the size of each side of a partition, and which has a quorum; `time`: a timeline of leaders
  * - `term`: term colors and numbers
  * - `role`: each member's role, and a leader's CheckQuorum timer
@@ -29,8 +29,6 @@ export const STAGE_LAYERS = [
   'crown',
   'heartbeat',
   'log',
-  'memory',
-  'disk',
   'commit',
   'brace',
   'time',
@@ -48,8 +46,9 @@ export const STAGE_LAYERS = [
 export type StageLayer = (typeof STAGE_LAYERS)[number]
 
 /**
- * The parts of the picture that have an annotation. All are layers but three: `snapshot` is the row that replaces
- * compacted entries, `check` the timer of a leader that hears from no majority, and `row` an opened member's newest db row.
+ * The parts of the picture that have an annotation. Most are layers. `memory` and `disk` are an entry in that state,
+ * `snapshot` is the row that replaces compacted entries, `check` the timer of a leader that hears from no majority, and `row`
+ * an opened member's newest db row.
  */
 export const ANNOTATED_PARTS = [
   'list',

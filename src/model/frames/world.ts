@@ -59,9 +59,14 @@ export interface MemberView {
   readonly runs: readonly SameTermEntryRange[]
   readonly firstIndex: number
   readonly last: TermAndIndex
-  /** The highest log index that would survive a crash now. */
+  /** The index of its latest snapshot, or 0. The log keeps some of the entries that it covers, for slow followers. */
+  readonly snapshotIndex: number
+  /** The index up to which this log would survive a crash now. */
   readonly durable: number
+  /** While the member is down, the commit index on its disk, which gets no fsync of its own. */
   readonly commit: number
+  /** Set while it is down: how much of the log on its disk it knew to be committed when it stopped. At least `commit`. */
+  readonly lastKnownCommit?: number
   readonly applied: number
   readonly revision: number
   readonly list: KeyListView

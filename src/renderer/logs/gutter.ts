@@ -1,5 +1,5 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
-import { termAtIndex } from '../../model/frames/world.ts'
+import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import {
   calloutCardMarks,
@@ -91,6 +91,14 @@ export const legendPass: DrawPass = (context) => {
     const terms = world.members.map((one) => (filled === 1 ? termAtIndex(one, one.commit) : one.last.term))
     return logCellMarks(id, swatch, { color: Math.max(1, ...terms), filled, hatch })
   }
+  const covered = world.members.find(({ snapshotIndex, firstIndex }) => snapshotIndex >= firstIndex)
+  const fadedCell = (member: MemberView) =>
+    logCellMarks('legend:covered', swatch, {
+      color: termAtIndex(member, member.snapshotIndex),
+      filled: 1,
+      hatch: 0,
+      faded: 1,
+    })
   const markers = Object.entries(PROGRESS_MARKERS).map(([name, d]) => ({
     text: name,
     marks: [shapeMark(`legend:${name}`, d, { fill: 'i1' })],
@@ -106,6 +114,7 @@ export const legendPass: DrawPass = (context) => {
     { text: t('legendCommitted'), marks: cell('legend:committed', 1, 0) },
     { text: t('legendDurable'), marks: cell('legend:durable', 0, 0) },
     { text: t('legendBuffered'), marks: cell('legend:buffered', 0, 1) },
+    ...(covered === undefined ? [] : [{ text: t('legendCovered'), marks: fadedCell(covered) }]),
     ...(showsCommitIndex(context) ? [{ text: t('legendCommitIndex'), marks: [bar] }] : []),
   ]
   const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }

@@ -4,7 +4,7 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { entryOfTerm } from '../../model/raft-logs/table.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
-import { entryProgress, type DrawContext, type DrawPass } from '../shared/draw-context.ts'
+import { entryProgress, fadeProgress, type DrawContext, type DrawPass } from '../shared/draw-context.ts'
 import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { entryLabels, isClientEntry } from '../shared/entry-text.ts'
 import {
@@ -17,7 +17,7 @@ import {
   type Mark,
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../graphics/text-width.ts'
-import { hatchMark, logCellMarks, type LogCell } from '../shared/log-cell.ts'
+import { FADED_OPACITY, hatchMark, logCellMarks, type LogCell } from '../shared/log-cell.ts'
 import {
   getLogGrid,
   headingBaseline,
@@ -46,14 +46,13 @@ const FALL_FADE_OUT: Interval = { from: 0.5, to: 1 }
 /** A column or fold gets its text only once it has mostly replaced what was there. */
 const SPAN_TEXT_FADE_IN: Interval = { from: 0.6, to: 1 }
 
-/** The opacity of a row that a decision is not about, of the cells of a member that is down, and of the oldest fold. */
-const OPACITY = { bystander: 0.3, down: 0.8, downWrite: 0.6, history: 0.55 }
+/** The opacity of a row that a decision is not about, and of the cells of a member that is down. */
+const OPACITY = { bystander: 0.3, down: 0.8 }
 /** Indexes that are closer than this read as one number. */
 const MIN_INDEX_GAP_EMS = 0.4
 const FALL_DEGREES = 14
 /** In characters. */
 const USUAL_LABEL_LENGTH = 8
-const DOWN_COLORS = { fill: 'bg3', line: 'l3' } as const
 
 /** Draws each member's log as a row of cells, under a line of indexes. */
 export const rowsPass: DrawPass = (context) => {
@@ -136,17 +135,18 @@ function rowMarks({ member, y }: LogGridRow, grid: LogGrid, context: DrawContext
   const motion = context.motion.of(name)
   const isOut = isDownOrRemoved(member)
   const out = isOut ? (motion.stopping ?? 1) : 1 - (motion.starting ?? 1)
-  if (grid.layout.isWritesOnly) return grid.spans.flatMap((span) => entryMarks(member, span, grid, context))
-  const cells = [
-    ...snapshotMarks(member, grid, context),
-    ...grid.spans.flatMap((span) =>
-      fadeText(
-        (span.isFold ? foldMarks : entryMarks)(member, span, grid, context),
-        progressIn(SPAN_TEXT_FADE_IN, span.opacity),
-      ),
-    ),
-    ...commitBarMarks(member, grid, context),
-  ]
+  const cells = grid.layout.isWritesOnly
+    ? grid.spans.flatMap((span) => entryMarks(member, span, grid, context))
+    : [
+        ...snapshotMarks(member, grid, context),
+        ...grid.spans.flatMap((span) =>
+          fadeText(
+            (span.isFold ? foldMarks : entryMarks)(member, span, grid, context),
+            progressIn(SPAN_TEXT_FADE_IN, span.opacity),
+          ),
+        ),
+        ...commitBarMarks(member, grid, context),
+      ]
   const { cells: area, cellHeight, rowPitch, openness } = grid.layout
   const left = area.x - context.disc.radius - (grid.layout.table === undefined ? 0 : grid.layout.discGap)
   const band = {
@@ -252,30 +252,24 @@ function entryMarks(
   grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const { name, durable, disk } = member
+  const { name, durable } = member
   const index = span.first
   const [term, box] = [termAtIndex(member, index), grid.boxOf(name, index)]
   if (term === 0 || box === null) return []
-  const { commits, truncation } = context.motion.of(name)
+  const motion = context.motion.of(name)
   const entry = context.entryAt(index, term, name)
-  const isReplacement = truncation !== undefined && index >= truncation.event.from
   const arrival = arrivalOf(member, index, context)
-  // Until its fsync, the disk still holds the entries that were truncated.
-  const isBuffered = index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at)
+  const isBuffered = index > durable
   const appearance = describeCell(term, entry, box, grid, context)
   if (appearance === null) return []
-  const { isWritesOnly = false } = grid.layout
-  const isDown = isWritesOnly && member.status === 'down'
-  const isCommitted = index <= lastFilledIndex(member, context)
+  const isCommitted = index <= lastFilledIndex(member)
   const storedState = isBuffered ? 'buffered' : 'durable'
   const state = !isCommitted ? storedState : index <= member.applied ? 'applied' : 'committed'
   const cell = {
     ...appearance,
-    ...(isDown && { color: DOWN_COLORS }),
-    hatch: Number(
-      isBuffered && arrival.y === 0 && (!isWritesOnly || context.has('memory') || context.has('disk')),
-    ),
-    filled: isCommitted ? easeCubicInOut(entryProgress(commits, index)) : 0,
+    hatch: Number(isBuffered && arrival.y === 0),
+    filled: isCommitted ? easeCubicInOut(entryProgress(motion.commits, index)) : 0,
+    faded: fadeProgress(member, motion, index),
   }
   const text = `${index} ${entryLabels(entry, context)[0] ?? ''}`.trim()
   const item = span.isCurrent
@@ -288,7 +282,7 @@ function entryMarks(
   return transformMarks(logCellMarks(id, box, { ...cell, isSelected, item }), {
     x,
     y: y + arrival.y,
-    opacity: Math.max(MIN_OPACITY, arrival.opacity * span.opacity * (isDown ? OPACITY.downWrite : 1)),
+    opacity: Math.max(MIN_OPACITY, arrival.opacity * span.opacity),
   })
 }
 
@@ -299,13 +293,15 @@ function foldMarks(
   grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const { name, runs, durable } = member
-  const commit = lastFilledIndex(member, context)
+  const { name, runs, durable, snapshotIndex } = member
+  const commit = lastFilledIndex(member)
   const [first, last] = [Math.max(span.first, member.firstIndex), Math.min(span.last, member.last.index)]
   const box = grid.boxOf(name, first, last)
   if (first > last || box === null) return []
   const id = `fold:${name}:${span.first}${span.first === 1 ? '' : `-${span.last}`}`
-  const starts = [...new Set([first, commit + 1, durable + 1, ...runs.map(({ index }) => index)])]
+  const starts = [
+    ...new Set([first, snapshotIndex + 1, commit + 1, durable + 1, ...runs.map(({ index }) => index)]),
+  ]
     .filter((index) => index >= first && index <= last)
     .sort((a, b) => a - b)
   const along = (index: number): number => box.x + (box.width * (index - first)) / (last - first + 1)
@@ -313,12 +309,12 @@ function foldMarks(
     const piece = { ...box, x: along(start), width: along(starts[i + 1] ?? last + 1) - along(start) }
     const term = termAtIndex(member, start)
     const outline = { stroke: termLineColor(term), width: STROKE.regular }
+    const faded = fadeProgress(member, context.motion.of(name), (starts[i + 1] ?? last + 1) - 1)
     return [
-      shapeMark(
-        `${id}:${start}`,
-        boxPath(piece, 2),
-        start <= commit ? { fill: termFillColor(term) } : { fill: 'bg2', ...outline },
-      ),
+      shapeMark(`${id}:${start}`, boxPath(piece, 2), {
+        ...(start <= commit ? { fill: termFillColor(term) } : { fill: 'bg2', ...outline }),
+        opacity: lerp(1, FADED_OPACITY.shape, faded),
+      }),
       ...(start > durable ? [hatchMark(`${id}:${start}`, piece, outline.stroke)] : []),
     ]
   })
@@ -342,8 +338,7 @@ function foldMarks(
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
   ]
   const arrival = arrivalOf(member, first, context)
-  const emphasis = span.first === 1 ? OPACITY.history : 1
-  const opacity = arrival.opacity * span.opacity * emphasis * grid.opacity
+  const opacity = arrival.opacity * span.opacity * grid.opacity
   return transformMarks(marks, { x: 0, y: arrival.y, opacity: Math.max(MIN_OPACITY, opacity) })
 }
 

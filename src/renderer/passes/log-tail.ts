@@ -3,7 +3,7 @@ import { easeCubicInOut, easeCubicOut, easeQuadIn, sum } from 'd3'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { termAtIndex, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { slotBox, type DiscMetrics } from '../layout/disc.ts'
-import { entryProgress, type DrawInputs, type MemberMotion } from '../shared/draw-context.ts'
+import { entryProgress, fadeProgress, type DrawInputs, type MemberMotion } from '../shared/draw-context.ts'
 import { boxCenter, type Box, clamp, lerp, lerpPoint, ORIGIN } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark, type MarkItem } from '../graphics/mark.ts'
 import { isWriteEntry, isClientEntry, putLabels, entryLabels, isInternalEntry } from '../shared/entry-text.ts'
@@ -25,15 +25,16 @@ const REPLAY_START_SCALE = 0.2
 interface Row {
   readonly id: string
   readonly kind: Extract<MarkItem['kind'], 'entry' | 'fold' | 'key' | 'snapshot'>
-  /** The entry's index and term, or 0 for a key. In a fold they are the last entry's, and it begins at `first`. */
+  /** The entry's index and term, or 0 for a key. A fold runs from `first` to `index`, and its term is 0 if it has several. */
   readonly index: number
   readonly first?: number
   readonly term: number
   /** Texts for the row, longest first. */
   readonly labels: readonly string[]
-  /** How far the row has arrived and how far it is filled, from 0 to 1. */
+  /** How far the row has arrived, is filled and has faded, from 0 to 1. */
   readonly arrived: number
   readonly filled: number
+  readonly faded: number
   readonly isHatched: boolean
   readonly isFaint?: boolean
   readonly isUnloaded?: boolean
@@ -155,7 +156,7 @@ function rowsOf(
 ): readonly Row[] {
   const { has, entryAt, t } = context
   const { name, firstIndex, last } = member
-  const plain = { index: 0, term: 0, arrived: 1, filled: 1, isHatched: false }
+  const plain = { index: 0, term: 0, arrived: 1, filled: 1, faded: 0, isHatched: false }
   if (!has('log'))
     return (has('list') ? member.list.items : []).map((item, i, all) => ({
       ...plain,
@@ -166,7 +167,7 @@ function rowsOf(
       // Lessons do not explain unconfirmed keys.
       isFaint: item.unconfirmed && !has('value'),
     }))
-  const commit = lastFilledIndex(member, context)
+  const commit = lastFilledIndex(member)
   const arriving = motion.appends.filter(({ isCrowded }) => isCrowded !== true)
   const filling = motion.appends.at(-1)?.isCrowded === true ? [] : motion.commits
   const { picked } = context.world.cluster
@@ -189,7 +190,8 @@ function rowsOf(
       ],
       arrived: entryProgress(arriving, index),
       filled: index <= commit ? easeCubicInOut(entryProgress(filling, index)) : 0,
-      isHatched: (has('memory') || has('disk')) && index > member.durable,
+      faded: fadeProgress(member, motion, index),
+      isHatched: index > member.durable,
       isFaint: picked !== undefined && index !== picked.index,
       entry,
     }
@@ -213,6 +215,7 @@ function foldRows(entry: Row, next: Row, { t }: DrawInputs): Row {
     id: entry.id,
     kind: 'fold',
     first: entry.index,
+    term: entry.term === next.term ? next.term : 0,
     labels: [t('internalEntries')],
     arrived: entry.arrived,
     filled: (entry.filled + (count - 1) * next.filled) / count,
@@ -221,14 +224,16 @@ function foldRows(entry: Row, next: Row, { t }: DrawInputs): Row {
 
 /** Draws a row around the origin. */
 function rowMarks(
-  { name, status, term: ownTerm }: MemberView,
+  { name, status }: MemberView,
   row: Row,
   slot: Box,
   disc: DiscMetrics,
   { has, colorTerm, style }: DrawInputs,
 ): readonly Mark[] {
-  const { id, kind, index, first, term, labels, filled } = row
+  const { id, kind, index, first, term, labels, filled, faded } = row
   const neutral = { fill: 'bg3', line: 'l3' } as const
+  // A key has no term, so it has a color only while colors do not stand for terms.
+  const isPlainKey = kind === 'key' && status !== 'down' && !style.colorsTerms
   const from = kind === 'snapshot' ? '≤' : first === undefined ? '' : `${first}–`
   const number = has('index') && index > 0 ? `${from}${index}` : ''
   const isIndexEnough = disc.isBrief && style.members.briefRow === 'last-entry'
@@ -247,10 +252,11 @@ function rowMarks(
     id,
     { ...slot, height },
     {
-      color: kind === 'key' && status !== 'down' ? colorTerm(ownTerm) : term > 0 ? colorTerm(term) : neutral,
+      color: term > 0 || isPlainKey ? colorTerm(term) : neutral,
       hatch: Number(row.isHatched),
       isUnloaded: row.isUnloaded === true,
       filled,
+      faded,
       text,
       item: {
         kind,
@@ -289,6 +295,7 @@ function truncatedRowMarks(
       labels: entryLabels(entry, context),
       arrived: 1,
       filled: 0,
+      faded: 0,
       isHatched: false,
       entry,
     } as const

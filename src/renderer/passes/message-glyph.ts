@@ -47,7 +47,8 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         putLabels(what, context)[0],
         flight.request === findStarredRequest(context)?.request,
       ]
-      return { shape: 'token', text, index: landsAt, hasStar }
+      const term = to?.role === 'leader' ? to.term : world.cluster.term
+      return { shape: 'token', text, index: landsAt, term, hasStar }
     }
     case 'MsgApp': {
       if (flight.entries === 0) {
@@ -76,6 +77,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         shape: 'token',
         text,
         index: last?.index ?? index + flight.entries,
+        term: last?.term ?? flight.entriesTerm,
         hasStar: isStarredEntry(last, context),
       }
     }
@@ -96,9 +98,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         )
       if (isRepeatedAck(flight, context) || isHousekeepingAt(index, from, context))
         return ifAll({ shape: 'dot', isResponse: true })
-      // In a lesson, acknowledgments teach how a write commits, and are hidden afterward.
-      const isTaught = has('disk') && !has('commit') && isWriteEntry(entryAt(index, flight.term))
-      return showsAll || isTaught ? { shape: 'answer', text: '', counts: true } : null
+      return ifAll({ shape: 'answer', text: '', counts: true })
     }
     case 'MsgPreVote':
     case 'MsgVote':
@@ -213,7 +213,8 @@ export function messageGlyph(
   const id = `message:${flight.id}`
   const size = context.style.messages.scale * clamp(10 * layout.k, layout.minFontSize, 18)
   // A client's messages have no term.
-  const hue = termLineColor(context.colorTerm(flight.term || context.world.cluster.term))
+  const term = style.shape === 'token' ? style.term : flight.term || context.world.cluster.term
+  const hue = termLineColor(context.colorTerm(term))
   if (style.shape === 'dot') {
     const radius = size * (style.isResponse ? 0.26 : 0.4)
     const box = boxAround(ORIGIN, 2 * radius, 2 * radius)

@@ -3,7 +3,7 @@ import type { NameShortener } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StageLayer } from '../../model/frames/layers.ts'
-import type { Flight } from '../../model/frames/world.ts'
+import type { Flight, MemberView } from '../../model/frames/world.ts'
 import type { OpenCallout } from './callout.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
 import type { Box, Point } from '../graphics/geometry.ts'
@@ -115,10 +115,21 @@ export function entryProgress(transitions: readonly EntryTransition[], index: nu
   return transitions.findLast(({ first, last }) => first <= index && index <= last)?.progress ?? 1
 }
 
+/** Returns how far an entry has faded, from 0 to 1. It fades once its member's snapshot covers it. */
+export function fadeProgress(
+  { snapshotIndex }: MemberView,
+  { covering }: MemberMotion,
+  index: number,
+): number {
+  return index <= snapshotIndex ? entryProgress(covering ?? [], index) : 0
+}
+
 /** A member's transitions. Each number is a progress from 0 to 1, and is absent when nothing is under way. */
 export interface MemberMotion {
   readonly appends: EntryTransition[]
   readonly commits: EntryTransition[]
+  /** The entries that its latest snapshots have just covered. */
+  covering?: readonly EntryTransition[]
   truncation?: { readonly event: TraceEventOf<'truncated'>; readonly progress: number }
   /** Set if it has just lost entries in a crash. Its log ended at `lastBefore`. */
   loss?: { readonly lastBefore: number; readonly progress: number }

@@ -183,6 +183,11 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
       reseatRemoved(member, starting, motion, context)
     },
   },
+  'snapshot-taken': {
+    ms: 700,
+    animate: ({ member, since, index }, progress, { of }) =>
+      (of(member).covering = [...(of(member).covering ?? []), { first: since + 1, last: index, progress }]),
+  },
   'snapshot-received': {
     ms: DROP_MS,
     animate: ({ member, index, lastBefore }, progress, { of, logChanges }, { world }) => {

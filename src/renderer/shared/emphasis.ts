@@ -9,10 +9,8 @@ import {
 } from '../../model/frames/world.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { HighlightedEntry, Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
-import { trueCommitIndex } from '../../model/frames/entry-status.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { StageOptions } from './input.ts'
-import type { DrawInputs } from './draw-context.ts'
 
 type Emphasized = Pick<StageOptions, 'emphasis'>
 
@@ -25,13 +23,11 @@ export function isFeatured({ emphasis }: Emphasized, part: FeaturedPart): boolea
 }
 
 /**
- * Returns the index up to which a member's entries are drawn as committed, whatever the layers. That is its own commit
- * index, unless it is down, which may have moved that back, or the style fills all that is committed.
+ * Returns the index up to which a member's entries are filled, in every view and with any layers: what it knows to be
+ * committed or, while it is down, what it last knew.
  */
-export function lastFilledIndex(member: MemberView, { style, world }: DrawInputs): number {
-  return style.members.fillsAllCommitted || member.status === 'down'
-    ? trueCommitIndex(member, world)
-    : member.commit
+export function lastFilledIndex({ commit, lastKnownCommit }: MemberView): number {
+  return lastKnownCommit ?? commit
 }
 
 /** Returns whether a message is among those that the emphasis leaves in the picture. */

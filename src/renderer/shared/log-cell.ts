@@ -85,7 +85,7 @@ const MAX_SHORT_KEY_LENGTH = 6
 /** A cell that is filled beyond this share is drawn as one solid shape. */
 const SOLID_THRESHOLD = 0.99
 /** The opacities of a faded cell. Its text keeps a contrast of at least 4.5:1 in both themes. */
-const FADED_OPACITY = { shape: 0.35, text: 0.8 } as const
+export const FADED_OPACITY = { shape: 0.35, text: 0.8 } as const
 
 /** Draws a cell around the origin: hatched in memory, outlined on disk, filled once committed, and pale under a snapshot. */
 export function logCellMarks(

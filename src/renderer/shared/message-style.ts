@@ -12,6 +12,8 @@ type MessageShape =
       readonly shape: 'token'
       readonly text: string
       readonly index: number | null
+      /** The term of its entry, or the one that a write is about to get. */
+      readonly term: number
       readonly hasStar: boolean
     }
   /** A message that changes nothing. */

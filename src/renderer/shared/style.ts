@@ -34,8 +34,6 @@ interface MemberStyle {
   readonly briefRow: 'write' | 'last-entry'
   /** Whether a removed member keeps its seat after it has stopped. */
   readonly keepsGone: boolean
-  /** Whether a committed entry is filled even if its member does not know that yet. */
-  readonly fillsAllCommitted: boolean
   readonly marksViolations: boolean
   /** Whether a campaign that an input starts is drawn as a timeout. */
   readonly inputsAreTimeouts: boolean
@@ -159,8 +157,6 @@ function computeStyle(options: StageOptions): StageStyle {
       content: hasVariables ? 'variables' : isAboutTimers ? 'timer' : 'entries',
       briefRow: mode === 'outline' ? 'last-entry' : 'write',
       keepsGone: showsGoneMembers(options),
-      // A lesson's ring hides the messages that would advance a member's commit index.
-      fillsAllCommitted: isLesson && logs === undefined,
       // Lessons describe violations in the caption instead.
       marksViolations: !isLesson,
       inputsAreTimeouts: mode === 'spotlight',

@@ -104,6 +104,7 @@ export function switchDataDir(
 function onDataDirChanged(cluster: SimClusterState, member: SimMember): void {
   member.diskState = readPersistedRaftState(member.disk)
   member.lastKvStore = null
+  member.lastKnownCommit = 0
   member.diskTampered = true
   const walClusterId = readWalIds(member.disk)?.clusterId
   const runs = cluster.members.some(

@@ -42,6 +42,8 @@ export class SimMember {
   diskState: PersistedRaftState | null = null
   /** Read-only key-value store of the last process when it exited, or null if no process has run on these files. */
   lastKvStore: KvStore | null = null
+  /** The last entry on disk that the last process knew to be committed, or 0 if no process has run on these files. */
+  lastKnownCommit = 0
   /** Process number, from 1. Incremented on every start. */
   incarnation = 0
   startedAt: SimMicros = 0

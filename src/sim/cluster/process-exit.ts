@@ -92,6 +92,7 @@ function endProcess(cluster: SimClusterState, member: SimMember, kept: Persisted
   member.server = null
   member.diskState = kept
   if (server !== null && server.kv.rev >= (member.lastKvStore?.rev ?? 0)) member.lastKvStore = server.kv
+  if (server !== null) member.lastKnownCommit = findKeptCommit(server, kept)
   member.sync = null
   member.tearNextSync = false
   member.isDraining = false
@@ -105,6 +106,12 @@ function endProcess(cluster: SimClusterState, member: SimMember, kept: Persisted
   for (const { incoming } of server?.api.pendingForwards ?? [])
     if (incoming.via !== null)
       notifyForwardedRequestLost(cluster, cluster.memberById(incoming.via), incoming.request)
+}
+
+/** Returns the index of the last entry on disk that a server knows to be committed. The disk may still hold entries that it has truncated. */
+function findKeptCommit({ node }: ServerState, { entries, hardState }: PersistedRaftState): number {
+  const last = entries.findLast(({ index, term }) => index <= node.committed && node.term(index) === term)
+  return last?.index ?? hardState.commit
 }
 
 /** Returns the index of the last entry that the db file includes, or null if there is no readable one. */

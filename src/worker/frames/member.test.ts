@@ -20,6 +20,18 @@ test('a crashed member shows the commit index on its disk, which an isolated lea
   expect(n1).toMatchObject({ status: 'down', commit: n1!.last.index - 1 })
 })
 
+test('a crashed member keeps the commit index that it last knew, until its files are replaced', () => {
+  const viewAfter = (lines: string) => {
+    const { sim } = playLabScript(`wait 50ms\ncampaign n1\nwait 500ms\netcdctl put a 1\nwait 50ms\n${lines}`)
+    return buildMemberView(sim, sim.member('n2'))
+  }
+  const { commit } = viewAfter('')
+  const crashed = viewAfter('crash n2\netcdctl put b 2')
+  expect(crashed.lastKnownCommit).toBe(commit)
+  expect(crashed.commit).toBeLessThan(commit)
+  expect(viewAfter('crash n2\nwipe n2').lastKnownCommit).toBe(0)
+})
+
 const S = 1_000_000
 
 test('a member’s key list survives a crash, and keys not yet reapplied are dimmed until they are', () => {

@@ -2,6 +2,7 @@ import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { FileInfo } from '../../etcd/disk/disk.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import { isDiskFullError } from '../../etcd/server/storage/no-space.ts'
+import type { ServerState } from '../../etcd/server/server-state.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
@@ -64,7 +65,8 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
     runs: splitLogByTerm(first, status.lastIndex, (index) => node.term(index)),
     firstIndex: first,
     last: { index: status.lastIndex, term: status.lastTerm },
-    durable: server.durableIndex,
+    snapshotIndex: server.snapshots.last,
+    durable: findDurableEnd(server),
     commit: status.committed,
     applied: server.applied,
     revision: server.kv.rev,
@@ -86,6 +88,7 @@ function projectDown(sim: Simulation, member: SimMember): MemberView {
   const before = kept?.snapshot ?? { index: 0, term: 0 }
   const first = before.index + 1
   const last = entries.at(-1) ?? before
+  const commit = kept?.hardState.commit ?? 0
   return {
     name: member.name,
     id: idToHex(member.id),
@@ -105,8 +108,10 @@ function projectDown(sim: Simulation, member: SimMember): MemberView {
     runs: splitLogByTerm(first, last.index, (index) => entries[index - first]?.term ?? 0),
     firstIndex: first,
     last: { index: last.index, term: last.term },
+    snapshotIndex: before.index,
     durable: last.index,
-    commit: kept?.hardState.commit ?? 0,
+    commit,
+    lastKnownCommit: Math.max(commit, member.lastKnownCommit),
     applied: 0,
     revision: 0,
     list: buildKeyListView(member.lastKvStore, null),
@@ -118,6 +123,13 @@ function projectDown(sim: Simulation, member: SimMember): MemberView {
     disk: diskOf(sim, member),
     tickMicros: member.tickMicros,
   }
+}
+
+/** Returns the index up to which a server's log is on disk. After a truncation, the disk holds the old entries until the next fsync. */
+function findDurableEnd({ node, durableIndex }: ServerState): number {
+  let index = durableIndex
+  while (index >= node.firstIndex && node.storage.term(index) !== node.term(index)) index--
+  return index
 }
 
 /** Computes the election timer. It counts whole ticks, so it started at the member's last tick before the reset. */

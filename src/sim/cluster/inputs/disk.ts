@@ -120,6 +120,7 @@ export const diskFaultHandlers = {
       member.disk = new Disk()
       member.diskState = readPersistedRaftState(member.disk)
       member.lastKvStore = null
+      member.lastKnownCommit = 0
       member.diskTampered = true
     },
   },
@@ -153,6 +154,7 @@ export const diskFaultHandlers = {
       member.disk = kept.disk.clone()
       member.diskState = readPersistedRaftState(member.disk)
       member.lastKvStore = null
+      member.lastKnownCommit = 0
       member.diskTampered = true
     },
   },

@@ -33,6 +33,7 @@ function memberView(name: string, term: number): MemberView {
     lead: null,
     runs: [{ index: 1, term: 1 }],
     firstIndex: 1,
+    snapshotIndex: 0,
     last: { index: 3, term: 1 },
     durable: 3,
     commit: 3,
