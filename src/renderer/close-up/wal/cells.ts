@@ -137,7 +137,7 @@ function measureFill(cell: Cell, picture: WalPicture): number {
   const isReplaced = index <= indexOf('snapshot') && committed !== null && committed.term !== term
   if (count === 0 || isOverwritten || isReplaced) return 0
   const member = context.world.members.find(({ name }) => name === view.member)
-  const commit = member?.status === 'down' ? lastFilledIndex(member, context) : indexOf('commit')
+  const commit = member?.status === 'down' ? lastFilledIndex(member) : indexOf('commit')
   return clamp(commit - index + 1)
 }
 
