@@ -8,7 +8,7 @@ test.each([
   ['cluster', ['n3 leader', 'entry 19 city=rome']],
   ['logs', ['n1 follower', 'entry 19 city=rome', 'n2 follower']],
   ['inside', ['MEMORY', 'entry 19', 'Key index', 'Key pet', 'DISK', 'open', 'Revision 7 pet=dog', 'n1']],
-  ['wal', ['MEMORY', 'entry 19', 'DISK', 'next snapshot', '0.wal, closed', 'c.wal, open · 824 B', 'n1']],
+  ['wal', ['0.wal', 'setup', 'c.wal, open · 824 B', 'entry 19, city=rome', 'limit', 'n1']],
   ['revisions', ['Key pet', 'Revision 3 pet', 'Key size', 'on disk', 'Revision 7 pet=dog', 'n1']],
   ['db', ['root bucket', 'oslo', 'rome', '2 of 5 pages free', 'n1']],
   ['sequence', ['put city rome', 'AppendEntries .19., n3 → n1', 'n3: commit 19']],

@@ -131,7 +131,7 @@ const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null
   ['read-the-past', true, ['get city · city=rome', 'compacted at 8', 'read at 6', null]],
   ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
   ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
-  ['wal-rotation', false, ['11', 'over 390 B', 'closed at 472 B', '14']],
+  ['wal-rotation', false, ['11', 'over 390 B', 'new file 2, from entry 14 (hex e)', '14']],
   ['snapshot', false, ['15', 'the db is this far', 'Snapshot at 18', 'a restart replays 2 entries', null]],
   ['purge', false, [null, 'the next purge deletes 2 files', 'purging 2 files', 'jam=plum', null]],
 ]

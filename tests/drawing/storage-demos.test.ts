@@ -2,11 +2,11 @@
 import { range } from 'd3'
 import { expect, test } from 'vitest'
 
+import { unpaddedFileName } from '../../src/i18n/text-part.ts'
 import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { distance, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
-import { shortenFileName } from '../../src/renderer/storage/piece-marks.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
 import { findTextProblems, STAGES } from '../support/close-up-drawing.ts'
@@ -67,7 +67,7 @@ test('the snapshot shortens the bracket step by step, and makes the second repla
 test('the purge’s demo opens and ends on the files alone, and those that it has marked reach the bin', async () => {
   const findBin = (marks: readonly Mark[]) => marks.find(({ id }) => id === 'wal:bin')
   const namesOf = (marks: readonly Mark[]) => [
-    ...new Set(marks.map(({ id }) => shortenFileName(id.split(':')[1]!))),
+    ...new Set(marks.map(({ id }) => unpaddedFileName(id.split(':')[1]!))),
   ]
   for (const frames of await film('purge', SIZES, 80)) {
     expect([frames[0]!, frames.at(-1)!].map(findBin)).toEqual([undefined, undefined])

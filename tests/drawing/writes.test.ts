@@ -109,13 +109,13 @@ function drawBareStorage(show: string, width: number, segmentBytes: number) {
 }
 
 test.each([688, 358])('a bare WAL labels each write, and folds etcd’s own entries at %i px', (width) => {
-  const { indexes, texts } = drawBareStorage('wal n1 with rotation', width, 380)
-  expect(indexes).toEqual([8, 9, 10, 11])
-  expect(texts).toEqual(expect.arrayContaining(['cold', 'warm', 'hot', 'cluster setup']))
+  const { indexes, texts } = drawBareStorage('wal n1', width, 1100)
+  expect(indexes).toEqual([9, 10, 11])
+  expect(texts).toEqual(expect.arrayContaining(['cold', 'warm', 'hot', 'setup']))
 })
 
 test('a bare overview folds the entries before the first write, and says which row a crash would lose', () => {
-  const { indexes, texts } = drawBareStorage('inside n1 with replay', 688, 4096)
+  const { indexes, texts } = drawBareStorage('inside n1', 688, 4096)
   expect(indexes).toEqual([9, 10, 11])
   expect(texts).not.toContain('8')
   expect(texts).toContain('not flushed yet')

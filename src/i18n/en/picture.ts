@@ -315,7 +315,6 @@ export const picture = {
   limitBrief: (p: { bytes: number }) => formatLimit(p.bytes),
   overLimit: (p: { bytes: number }) => `over ${formatLimit(p.bytes)}`,
   openBytes: (p: { bytes: number }) => `open · ${formatInteger(p.bytes)} B`,
-  closedFull: (p: { bytes: number }) => `closed at ${formatInteger(p.bytes)} B`,
   syncing: 'awaiting fsync',
   segmentName: (p: { seq: number; index: number; hex: string }) =>
     `new file ${p.seq}, from entry ${p.index} (hex ${p.hex})`,
@@ -326,7 +325,7 @@ export const picture = {
   purging: (p: { n: number }) => `purging ${p.n} ${pluralize(p.n, 'file', 'files')}`,
   purgesNothing: 'nothing to purge',
   purgeRule: (p: { seconds: number; keep: number }) =>
-    `Every ${p.seconds} s, files before the snapshot go. The newest ${p.keep} always ${pluralize(p.keep, 'stays', 'stay')}.`,
+    `Every ${p.seconds} s, files before the snapshot go. The newest ${pluralize(p.keep, 'always stays', `${p.keep} always stay`)}.`,
   purgeRuleBrief: (p: { seconds: number; keep: number }) =>
     `every ${p.seconds} s, keeps the newest ${p.keep}`,
   dbHasUpTo: (p: { index: number }) => `saved in the db up to ${p.index}`,

@@ -297,7 +297,6 @@ export const picture: Catalog<'picture'> = {
   limitBrief: (p) => formatLimit(p.bytes),
   overLimit: (p) => `超过 ${formatLimit(p.bytes)}`,
   openBytes: (p) => `当前段 · ${p.bytes} B`,
-  closedFull: (p) => `写到 ${p.bytes} B，已关闭`,
   syncing: '等待 fsync',
   segmentName: (p) => `新文件 ${p.seq}，从条目 ${p.index} 开始（十六进制 ${p.hex}）`,
   firstEntry: (p) => `从条目 ${p.index}（0x${p.hex}）开始`,

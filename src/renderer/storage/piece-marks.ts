@@ -108,11 +108,6 @@ export function fadeInOut(progress: number, steepness = 7): number {
   return clamp(Math.min(progress, 1 - progress) * steepness)
 }
 
-/** Drops the leading zeros of both numbers in a segment's or a snapshot's name: `3-22.wal`. */
-export function shortenFileName(name: string): string {
-  return name.replaceAll(/\b0+(?=[\da-f])/g, '')
-}
-
 /** Formats a size as etcdctl does, in powers of 1,000. */
 export function formatSize(bytes: number): string {
   const power = clamp(Math.floor(Math.log10(Math.max(1, bytes)) / 3), 0, 3)

@@ -126,7 +126,7 @@ function projectDown(sim: Simulation, member: SimMember): MemberView {
 }
 
 /** Returns the index up to which a server's log is on disk. After a truncation, the disk holds the old entries until the next fsync. */
-function findDurableEnd({ node, durableIndex }: ServerState): number {
+export function findDurableEnd({ node, durableIndex }: ServerState): number {
   let index = durableIndex
   while (index >= node.firstIndex && node.storage.term(index) !== node.term(index)) index--
   return index

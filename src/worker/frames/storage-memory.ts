@@ -16,6 +16,7 @@ import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { maskObjectFields } from '../../model/events/abridge.ts'
+import { findDurableEnd } from './member.ts'
 import { formatKey, formatValue } from './storage-text.ts'
 
 /** How long a read stays in the view after its reply has arrived. */
@@ -49,7 +50,7 @@ export function buildMemoryView(
     entries,
     firstIndex,
     lastIndex,
-    durable: server.durableIndex,
+    durable: findDurableEnd(server),
     commit: committed,
     applied: server.applied,
     revision: kv.rev,

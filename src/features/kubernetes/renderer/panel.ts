@@ -1,10 +1,11 @@
 /** The box below the lanes. It shows the selected revision, a story's excerpt of the WAL, or the recorded terminal. */
 import { pairs } from 'd3'
 
+import { unpaddedFileName } from '../../../i18n/text-part.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
 import type { WalExcerpt } from '../../../story/page/side-view.ts'
 import { boxPath, clamp } from '../../../renderer/graphics/geometry.ts'
-import { fittingLabel, shortenFileName } from '../../../renderer/storage/piece-marks.ts'
+import { fittingLabel } from '../../../renderer/storage/piece-marks.ts'
 import { shapeMark, textMark, type Mark } from '../../../renderer/graphics/mark.ts'
 import { MONO_CHAR_EMS, wrapText } from '../../../renderer/graphics/text-width.ts'
 import type { RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
@@ -125,7 +126,7 @@ function excerptMarks(
   const start = Math.max(0, row) * columns + column
   const bytes = `${before.slice(-start).padStart(start)}${match}${after}`.replaceAll(/[^!-~]/g, '.')
   const [x, top] = [note.x + PADDING.x, note.y + PADDING.y + leading + 2]
-  const facts = { member: view.member, file: shortenFileName(excerpt.file), offset, matches }
+  const facts = { member: view.member, file: unpaddedFileName(excerpt.file), offset, matches }
   const texts = getLanguagePack(context.t.lang).kubernetes
   const title = texts.walExcerpt(facts)
   const item = { kind: 'label', text: `${title}: ${match}`, box: note } as const

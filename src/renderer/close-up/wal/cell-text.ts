@@ -72,8 +72,8 @@ export function walCellTextMarks(
     ...sizes.map((size) => ({ size, texts: [label] })),
     ...sizes.map((size) => ({ size, texts: lines.length <= countLines(size) ? lines : [brief] })),
   ]
-  const { size = font.small, texts = [] } =
-    forms.find((form) => form.texts.every((text) => fits(text, form.size, isData))) ?? forms.at(-1) ?? {}
+  const { size, texts } = forms.find((form) => form.texts.every((text) => fits(text, form.size, isData))) ??
+    forms.at(-1) ?? { size: font.small, texts: [] }
   const leading = Math.min(size + LINE_GAP.most - 2 * texts.length, (height - 2) / (texts.length + 1))
   const y = (line: number): number => (line - texts.length / 2) * leading + BASELINE_EMS * size
   return [

@@ -1,13 +1,14 @@
 /** Draws the files: their names, outlines and states, and the open one's gauge. */
 import { easeBounceOut, easeCubicInOut, easeSinInOut, scaleLinear } from 'd3'
 
+import { FILE_NAME_PADDING, unpaddedFileName } from '../../../i18n/text-part.ts'
 import { MIN_OPACITY } from '../../graphics/animation.ts'
 import { boxCenter, boxPath, circlePath, clamp, lerp, lerpPoint, ORIGIN } from '../../graphics/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
-import { factLabel, fallMarks, shortenFileName } from '../../storage/piece-marks.ts'
+import { factLabel, fallMarks } from '../../storage/piece-marks.ts'
 import { describeInWords, walCellTextMarks } from './cell-text.ts'
 import { fileCellMarks } from './cells.ts'
 import { presenceOf, type LivePiece, type WalPicture } from './picture.ts'
@@ -25,8 +26,8 @@ const [SLIDE_PX, BINNED_WIDTH] = [80, 24]
 export const NAME = { indent: 2, rise: 7, gap: 8 }
 /** The room that a whole name leaves for its file's state, in multiples of the font size. */
 const STATE_EMS = 8
-/** The leading zeros of either number in a file's name. */
-const ZEROS = /(\b0+(?=[\da-f]))/
+/** Splits a name so that every second run is zeros. */
+const ZEROS = new RegExp(`(${FILE_NAME_PADDING.source})`)
 
 /** Returns a file's name: whole if that fits beside its state, and otherwise without the leading zeros. */
 function chooseName({ segment, uncounted, pose }: File, { geometry, all }: WalPicture): string {
@@ -34,7 +35,7 @@ function chooseName({ segment, uncounted, pose }: File, { geometry, all }: WalPi
   const room = pose.width - STATE_EMS * geometry.font.small
   // The db's marker needs the line of the names.
   if (uncounted === 0 && name.length * geometry.nameCharWidth <= room && !hasDbMarker({ all })) return name
-  return `${uncounted > 0 ? `+${uncounted} ` : ''}${shortenFileName(name)}`
+  return `${uncounted > 0 ? `+${uncounted} ` : ''}${unpaddedFileName(name)}`
 }
 
 function hasDbMarker({ all }: Pick<WalPicture, 'all'>): boolean {
@@ -145,11 +146,9 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { context, view, geometry } = picture
   const { t } = context
   const isOpen = pose.open > 0.5
-  const [last, newest] = view.wal.segments.slice(-2)
-  const isJustClosed = last === file.segment && (newest?.records.length ?? 0) <= 1
   const isSyncing = picture.cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
   const texts = !isOpen
-    ? [...(isJustClosed ? [t('closedFull', file.segment)] : []), t('closed')]
+    ? [t('closed')]
     : view.ignoresFsync
       ? [t('fsyncOff')]
       : isSyncing

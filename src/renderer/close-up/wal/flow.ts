@@ -1,9 +1,9 @@
 /** Fits a WAL's files into a row. The oldest entries fold first, and then the oldest files give way to a placeholder. */
 import { sum } from 'd3'
 
+import { unpaddedFileName } from '../../../i18n/text-part.ts'
 import { foldRecords } from '../../../model/frames/fold-records.ts'
 import type { WalRecordView, WalSegmentView, WalView } from '../../../model/frames/storage.ts'
-import { shortenFileName } from '../../storage/piece-marks.ts'
 
 /** Widths in pixels. */
 export interface FlowMeasures {
@@ -64,7 +64,7 @@ export function flowFiles(
     const folded = foldRecords(foldSetup(records, setupEnd, snapshot), limit, snapshot, keeps)
     const cells = flowCells(folded, measures, setupEnd)
     const filled = measureCells(cells) + 2 * padding
-    const least = Math.max(foldWidth + 2 * padding, nameCharWidth * shortenFileName(name).length + padding)
+    const least = Math.max(foldWidth + 2 * padding, nameCharWidth * unpaddedFileName(name).length + padding)
     if (state !== 'open') return { segment, cells, width: Math.max(filled, least) }
     // The open file has a free place for the next write, until it is full.
     const free = bytes < wal.segmentBytes ? cellWidth + cellGap : 0

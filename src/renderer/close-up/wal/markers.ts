@@ -37,7 +37,7 @@ function measureLabelLine(
   { pose }: LivePiece<'file'>,
   { geometry: { box, bracketHeight } }: WalPicture,
 ): Box {
-  return { ...box, y: pose.floor + BRACKET_DROP + 2, height: bracketHeight - BRACKET_DROP - 2 }
+  return { ...box, y: pose.floor + BRACKET_DROP + 2, height: bracketHeight - BRACKET_DROP - 5 }
 }
 
 /** Draws the snapshot's flag, and after it the bracket of the entries that a restart replays. */

@@ -92,7 +92,7 @@ function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeom
     clamp(
       (room.height - gaugeHeight) / rows - chrome,
       CELL_HEIGHT.least,
-      Math.min(CELL_HEIGHT.most, 1.3 * cellWidth),
+      Math.min(CELL_HEIGHT.most, 1.5 * cellWidth),
     ),
   )
   const height = rows * (chrome + cellHeight) + gaugeHeight

@@ -38,6 +38,8 @@ export interface WalRegions {
 
 /** The characters that a cell has room for: `city=rome` on one line, `city=` on the first of two, and a fold's "12 entries". */
 const CELL_CHARS = { oneLine: 9, twoLines: 5, fold: 8 }
+/** In a narrower row, in pixels, too few writes would fit if each had its key and value on one line. */
+const MIN_ONE_LINE_WIDTH = 760
 /** A cell's height in pixels: with only its index, with its contents too, and at most. */
 export const CELL_HEIGHT = { least: 18, labeled: 50, most: 116 }
 /** The height in pixels of a gauge without room for the limit's handle. */
@@ -47,18 +49,18 @@ export const MEMORY_GAP = 7
 
 export function measureWal(frame: WalFrame, font: PanelFontSizes, spared: number | null): WalGeometry {
   const { width, height } = frame.box
-  const isWide = width >= NARROW_STAGE_WIDTH
+  const [isWide, hasOneLine] = [width >= NARROW_STAGE_WIDTH, width >= MIN_ONE_LINE_WIDTH]
   const widthOf = (chars: number, size: number): number =>
     Math.ceil(chars * MONO_CHAR_EMS * size) + 2 * TEXT_MARGIN
   const padding = isWide ? 8 : 4
-  const [nameHeight, gaugeHeight, bracketHeight] = [font.small + 8, font.small + 12, font.body + 18]
+  const [nameHeight, gaugeHeight, bracketHeight] = [font.small + 8, font.small + 12, font.body + 20]
   const spare = height - nameHeight - 2 * padding
   return {
     ...frame,
     font,
     width,
-    cellWidth: widthOf(isWide ? CELL_CHARS.oneLine : CELL_CHARS.twoLines, font.body),
-    foldWidth: widthOf(isWide ? CELL_CHARS.fold : CELL_CHARS.twoLines + 1, font.small),
+    cellWidth: widthOf(hasOneLine ? CELL_CHARS.oneLine : CELL_CHARS.twoLines, font.body),
+    foldWidth: widthOf(hasOneLine ? CELL_CHARS.fold : CELL_CHARS.twoLines + 1, font.small),
     cellGap: isWide ? 6 : 3,
     padding,
     fileGap: isWide ? 14 : 8,
