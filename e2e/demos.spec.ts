@@ -101,7 +101,7 @@ function listDemosOn(display: (typeof DISPLAYS)[number]): readonly string[] {
 /** A kind of mark and a part of its text, which the last step of a demo must show. */
 const HELD_MARKS: Partial<Record<string, readonly [string, string]>> = {
   'revision-history': ['db-row', 'riga'],
-  'wal-rotation': ['wal-segment', '0000000000000003-'],
+  'wal-rotation': ['wal-segment', '0000000000000002-'],
   snapshot: ['snapshot', '13'],
 }
 
