@@ -147,9 +147,16 @@ const STRIPS = {
   'db-split': {
     inside: 'leader',
     view: 'db',
-    steps: ['traffic off', 'wait 300ms', ...LARGE_PUTS.slice(9), 'wait 400ms', 'press Grow the tree'],
+    steps: ['traffic off', 'wait 300ms', ...LARGE_PUTS.slice(9), 'wait 400ms', 'press Write 4 kB'],
     from: 'is full, so',
-    ms: [1900, 1000, 500, 1100, 1200, 1200, 1000],
+    ms: [200, 300, 300, 400, 400, 400, 600],
+  },
+  'db-lookup': {
+    inside: 'leader',
+    view: 'db',
+    steps: [...GROWN, 'press Look up “blob”'],
+    from: 'first looks in',
+    ms: [200, 300, 300, 500, 700, 800, 900],
   },
   'db-compaction': {
     inside: 'leader',

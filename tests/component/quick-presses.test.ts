@@ -36,7 +36,7 @@ const ACTIONS = [
   ['Write 10', 'wal', puts(10)],
   ['Crash during a write', 'wal', ['torn-write', 'put']],
   ['Lease a key', 'revisions', ['lease-grant', 'put']],
-  ['Grow the tree', 'db', puts(6)],
+  ['Write 4 kB', 'db', puts(6)],
   ['Add member', 'cluster', ['member-add', 'start']],
   ['Replace', 'cluster', ['member-remove', 'member-add', 'start']],
 ] as const

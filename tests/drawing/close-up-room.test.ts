@@ -25,7 +25,7 @@ const SIZES = [
 const PARTS: Readonly<Record<CloseUp, readonly FeaturedPart[]>> = {
   wal: ['replay', 'purge', 'db-marker'],
   revisions: ['db-rows'],
-  db: [],
+  db: ['db-tree'],
   inside: [],
 }
 

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 
 import type { Lang } from '../../src/base/lang.ts'
 import { Rng } from '../../src/base/rng.ts'
+import { createEmphasis, NO_EMPHASIS, type Emphasis } from '../../src/model/frames/emphasis.ts'
 import type { ClientRequest } from '../../src/model/input/client-request.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
-import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { boxCenter, distance, overlapArea } from '../../src/renderer/graphics/geometry.ts'
 import type { StageMoment, StageOptions } from '../../src/renderer/shared/input.ts'
 import { listDrawnItems, textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
@@ -23,6 +23,7 @@ import { findMotionProblems, MAX_FADE } from '../support/motion-problems.ts'
 
 const [START, GAP] = [3_000_000, 130_000]
 const INSIDE = { member: 'n1', kind: 'db', entry: null, key: null, line: null } as const
+const WITH_TREE = createEmphasis({ parts: ['db-tree'] })
 const SIZES = [
   { width: 1182, height: 548 },
   { width: 720, height: 400 },
@@ -75,8 +76,8 @@ function drawAtRest(
   const { sim } = run
   const storage = [{ pos: sim.pos, causes: [], view: buildStorageView(sim, sim.member('n1'), run.history) }]
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
-  const moment = { inside: INSIDE, storage, at: sim.pos.at, isStill: true, size: SIZES[0], ...overrides }
-  return drawTestStage(world, moment, null, lang).marks
+  const moment = { inside: INSIDE, storage, at: sim.pos.at, isStill: true, size: SIZES[0] }
+  return drawTestStage(world, { ...moment, emphasis: WITH_TREE, ...overrides }, null, lang).marks
 }
 
 function runTo(recording: Recording, at: number): SeekableRun {
@@ -102,10 +103,6 @@ function expectStripToMatch(marks: readonly Mark[], { meta, pages }: Db['file'])
     )
   const free = uses.filter((use) => use === 'free').length
   expect(textOf(marks, 'db:free')).toMatch(new RegExp(`^${free} of ${uses.length} pages free`))
-  expect([textOf(marks, 'db:meta'), textOf(marks, 'db:root')]).toEqual([
-    `${meta.page} meta`,
-    `${meta.root} root bucket`,
-  ])
   const cells = listDrawnItems(marks)
     .filter(({ id }) => id.startsWith('db:cell:'))
     .sort((a, b) => a.box.x - b.box.x)
@@ -116,6 +113,10 @@ function expectStripToMatch(marks: readonly Mark[], { meta, pages }: Db['file'])
 }
 
 function expectTreeToMatch(marks: readonly Mark[], { file, rows }: Db): void {
+  expect([textOf(marks, 'db:meta'), textOf(marks, 'db:root')]).toEqual([
+    `${file.meta.page} meta`,
+    `${file.meta.root} root bucket`,
+  ])
   const items = listDrawnItems(marks)
   const pageOf = (id: string): number => Number.parseInt(textOf(marks, id) ?? '')
   for (const { id } of marks) {
@@ -154,13 +155,15 @@ function expectTreeToMatch(marks: readonly Mark[], { file, rows }: Db): void {
   )
 }
 
-function expectPictureToMatch(marks: readonly Mark[], member: SimMember): void {
-  const db = readDb(member)
+function expectPictureToMatch(run: SeekableRun): void {
+  const db = readDb(run.sim.member('n1'))
+  const marks = drawAtRest(run)
+  expectStripToMatch(drawAtRest(run, { emphasis: NO_EMPHASIS }), db.file)
   expectStripToMatch(marks, db.file)
   expectTreeToMatch(marks, db)
 }
 
-/** Lists the texts that are too small, shortened, off the stage or on top of each other, in either language. */
+/** Lists the texts that are too small, off the stage or on top of each other, in either language. */
 function findTextProblems(
   run: SeekableRun,
   sizes: readonly StageOptions['size'][] = SIZES,
@@ -171,7 +174,6 @@ function findTextProblems(
       const texts = marks.flatMap((mark) => (mark.kind === 'text' ? { ...mark, box: textBox(mark) } : []))
       const problems = texts.flatMap(({ id, box, text, size: fontSize }, i) => [
         ...(fontSize < 12 ? [`${id} is small`] : []),
-        ...(id.startsWith('db:note') && text.endsWith('…') ? [`“${text}” is shortened`] : []),
         ...(overlapArea(box, { x: 0, y: 0, ...size }) < box.width * box.height - 1
           ? [`“${text}” is cut off`]
           : []),
@@ -193,7 +195,7 @@ test('on random runs, the pages equal the exported db file, and all text is read
     for (const i of groups.keys()) {
       // Every other sample comes before the backend has committed.
       run.moveTo(posAtEndOfInstant(START + i * GAP + (i % 2 === 0 ? 15_000 : GAP - 1)))
-      expectPictureToMatch(drawAtRest(run), run.sim.member('n1'))
+      expectPictureToMatch(run)
       expect(findTextProblems(run, rotateColumns(i + seed, SIZES)), `seed ${seed}, input ${i}`).toEqual([])
     }
   }
@@ -202,9 +204,9 @@ test('on random runs, the pages equal the exported db file, and all text is read
 test('a tree of three levels folds, and keeps the path of a lookup', () => {
   const puts = Array.from({ length: 700 }, (_, i) => put(`k${i}`, 900))
   const run = runTo(record([puts, [], [], [get('k100')]]), START + 4 * GAP)
-  const marks = drawAtRest(run)
+  const marks = drawAtRest(run, { emphasis: NO_EMPHASIS })
   expect(readDb(run.sim.member('n1')).file.depth).toBe(3)
-  expectPictureToMatch(marks, run.sim.member('n1'))
+  expectPictureToMatch(run)
   expect(findTextProblems(run)).toEqual([])
   // The root bucket, two branches and the row.
   expect(marks.filter(({ id }) => /^db:lookup:\d$/.test(id))).toHaveLength(4)
@@ -223,42 +225,33 @@ function play(recording: Recording, stepMs: number): Iterable<PlaybackSample> {
   return samplePlayback(recording, { from: START - 1000, to, stepMs, inside: 'n1', focus: 'db' })
 }
 
-function draw({ world, events, at, viewMs, storage }: PlaybackSample): readonly Mark[] {
-  const options = { events, at, viewMs, storage, inside: INSIDE, size: SIZES[0] }
+function draw({ world, events, at, viewMs, storage }: PlaybackSample, emphasis: Emphasis): readonly Mark[] {
+  const options = { emphasis, events, at, viewMs, storage, inside: INSIDE, size: SIZES[0] }
   return drawTestStage({ ...world, clients: [] }, options).marks
 }
 
-test('the notes explain a split, a lookup, a compaction and a defragmentation in order', () => {
-  const notes: string[] = []
-  for (const marks of Array.from(play(record(TOUR), 200), draw)) {
-    const note = `${textOf(marks, 'db:note:0')} ${textOf(marks, 'db:size')}`
-    if (note !== notes.at(-1)) notes.push(note)
+test('the tree is there only for the lookup, and only the defragmentation shrinks the file', () => {
+  const states: string[] = []
+  for (const sample of play(record(TOUR), 200)) {
+    const marks = draw(sample, NO_EMPHASIS)
+    const parts = [
+      textOf(marks, 'db:root') !== undefined && textOf(marks, 'db:lookup'),
+      marks.some(({ id }) => id.endsWith(':leaf:outline')) && textOf(marks, 'db:size'),
+      textOf(marks, 'db:new-file'),
+    ]
+    const state = parts.filter(Boolean).join() || 'file'
+    if (state !== states.at(-1)) states.push(state)
   }
-  const story = new RegExp(
-    [
-      'leaf is full',
-      'leaf splits',
-      'copy the changed pages',
-      'switch to meta page',
-      'free the old pages',
-      'doc is at revision 8',
-      'descends',
-      'Row 8 says',
-      'deletes old rows',
-      String.raw`does not shrink\. db file: (\d+) kB`,
-      String.raw`into a new file\. db file: \1 kB`,
-      String.raw`replaces the old one\. db file: (\d+) kB`,
-    ].join('.*'),
-    's',
-  )
-  const [, compacted, defragmented] = story.exec(notes.join('\n')) ?? []
-  expect(Number(defragmented), notes.join('\n')).toBeLessThan(Number(compacted))
+  const story = /revision 8\nfile\ndb file: (\d+) kB\n.*new file: (\d+) kB\nfile/s
+  const [, compacted, defragmented] = story.exec(states.join('\n')) ?? []
+  expect(Number(defragmented), states.join('\n')).toBeLessThan(Number(compacted))
+  expect(states.filter((state) => state.startsWith('key index'))).toHaveLength(1)
 })
 
 test.each([
-  ['crash', true],
-  ['stop', false],
-] as const)('after a %s, a note says that the open transaction was lost: %s', (kind, isLost) => {
+  ['crash', false],
+  ['stop', true],
+] as const)('after a %s, the row of the open transaction is in the file: %s', (kind, isKept) => {
   const written = record([[put('a', 1)]])
   const run = runTo(written, START)
   while (textOf(drawAtRest(run), 'db:pending:label') === undefined && run.sim.pos.at < START + 10 * GAP)
@@ -266,14 +259,7 @@ test.each([
   expect(textOf(drawAtRest(run), 'db:pending:label')).toContain('1 row')
   const pos = posAtEndOfInstant(run.sim.pos.at + 1)
   const recording = createTestRecording([...written.inputs, { pos, input: { kind, member: 'n1' } }], 1, 1)
-  const notes = Array.from(play(recording, 20), (sample) => textOf(draw(sample), 'db:note:0') ?? '')
-  expect(
-    notes.some((note) => note.includes('was lost')),
-    [...new Set(notes)].join('\n'),
-  ).toBe(isLost)
-  expect(textOf(drawAtRest(runTo(recording, START + 5_000_000)), 'db:note:0')).toContain(
-    'only the file is left',
-  )
+  expect(textOf(drawAtRest(runTo(recording, START + 5_000_000)), 'db:row:2') === '2 a').toBe(isKept)
 })
 
 test('the newest row is named even if it is a sliver', () => {
@@ -285,7 +271,7 @@ test('at every width, rows of similar size are all labeled, or none is', () => {
   const puts = Array.from({ length: 13 }, (_, i) => put('k', 1 + (i % 3) * 3))
   const run = runTo(record([puts]), START + GAP)
   const counts = Array.from({ length: 40 }, (_, i) => {
-    const marks = drawAtRest(run, { size: { width: 318 + 5 * i, height: 460 } })
+    const marks = drawAtRest(run, { size: { width: 318 + 15 * i, height: 460 } })
     return marks.filter(({ id }) => /^db:row:\d+:0$/.test(id)).length
   })
   expect(new Set(counts)).toEqual(new Set([0, puts.length]))
@@ -324,16 +310,23 @@ function comparePages(was: readonly Mark[], is: readonly Mark[]): readonly strin
     const hasJumped = from?.center && to?.center && distance(from.center, to.center) > MAX_MOVE
     return isVisible && hasJumped ? `${id} jumps` : []
   })
-  return problems.map((problem) => `“${textOf(is, 'db:note:0')}”: ${problem}`)
+  return problems.map((problem) => `${textOf(is, 'db:size')}: ${problem}`)
 }
 
-test('nothing pops or jumps', () => {
+test.each([
+  ['as it opens', NO_EMPHASIS],
+  ['with the tree', WITH_TREE],
+])('nothing pops or jumps %s', (_, emphasis) => {
   const runs = [
     [...TOUR, [put('b', 1)], [{ kind: 'crash', member: 'n1' } as const]],
     ...fuzzSeeds(1).map((seed) => randomGroups(seed, 8)),
   ]
   for (const [i, groups] of runs.entries()) {
     const samples = play(record(groups), 1000 / 60)
-    expect(findMotionProblems(samples, { draw, compare: comparePages }), `run ${i}`).toEqual([])
+    const problems = findMotionProblems(samples, {
+      draw: (sample) => draw(sample, emphasis),
+      compare: comparePages,
+    })
+    expect(problems, `run ${i}`).toEqual([])
   }
 })

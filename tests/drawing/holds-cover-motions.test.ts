@@ -19,7 +19,7 @@ import { CLOSE_UPS } from '../../src/model/view.ts'
 const LIST_PHASES: Readonly<Record<InsideView, (change: StorageChange) => Record<string, number | false>>> = {
   wal: WAL_CHOREOGRAPHY.listPhases,
   revisions: REVISIONS_CHOREOGRAPHY.listPhases,
-  db: (change) => choreographyOf([change.after]).listPhases(change),
+  db: (change) => choreographyOf([change.after], true).listPhases(change),
 }
 
 /** Phases that only now and then fall on an event's instant. The renderer then shortens the whole motion to fit. */

@@ -8,7 +8,7 @@ const CHANGES: Readonly<Record<string, string>> = {
   'member-promote': 'promoted',
 }
 
-type LookupFacts = Readonly<Record<'key' | 'revision' | 'value', string>>
+type QuotaFacts = Readonly<{ size: string; times: number }>
 
 function formatLimit(bytes: number): string {
   return bytes % 1e6 === 0 ? `${bytes / 1e6} MB` : `${formatInteger(bytes)} B`
@@ -361,7 +361,7 @@ export const picture = {
   compactAt: (p: { revision: number }) => `compact at ${p.revision}`,
   compactedAt: (p: { revision: number }) => `compacted at ${p.revision}`,
   olderRows: (p: { n: number }) => `${p.n} older`,
-  noSpaceAlarm: 'alarm: NOSPACE',
+  noSpaceAlarm: 'NOSPACE alarm',
   noDb: 'no readable db file',
   snapshotOfDb: 'snapshot: the whole db',
   dbCopy: (p: { index: number }) => `the leader’s db, up to entry ${p.index}`,
@@ -409,15 +409,15 @@ export const picture = {
   compactionTitle: (p: { revision: number }) => `Compaction at ${p.revision}`,
   struckOut: ({ text }: { text: string }) => `Revision ${text}, struck out`,
   compactionRule: 'Values replaced by then are deleted. The rest stay.',
-  // The db close-up. A note is a headline, and a line that explains it.
+  // The db close-up
   treeTitle: 'B+tree',
-  treeSubtitle: 'of the key bucket, by revision',
   metaPage: 'meta',
   rootPage: 'root',
   branchPage: 'branch',
   leafPage: 'leaf',
   otherPage: 'other',
   freePage: 'free',
+  emptiedPage: 'empty',
   namedPage: (p: { name: string; id: string }) => `${p.name} · page ${p.id}`,
   rootBucket: 'root bucket',
   inlineBucket: 'key bucket, inline in the root bucket’s page',
@@ -435,44 +435,10 @@ export const picture = {
   freePages: (p: { n: number; of: number }) => `${p.n} of ${p.of} pages free`,
   pagesPerCell: (p: { n: number }) => `${p.n} pages per cell`,
   quota: (p: { size: string }) => `quota ${p.size}`,
-  inlineNote: 'A small bucket has no page of its own.\nIt gets one when its rows take more than 1 KiB.',
-  leafNote: 'All rows fit in one leaf page.\nNew revisions go at the end, until the page is full.',
-  treeNote:
-    'Leaves hold the rows, in revision order.\nA branch lists the first revision of each page below it.',
-  dbDownNote: 'The member is down, so only the file is left.\nIt keeps the tree of the last commit.',
-  dbLostNote: 'The open transaction was lost with the memory.\nThe file keeps the tree of the last commit.',
-  restoreNote:
-    'The leader’s snapshot replaces the whole file.\nIt is a copy of the leader’s db, page for page.',
-  writeNote: 'A write adds a row to the open transaction.\nThe file does not change until the next commit.',
-  fullNote: 'The last leaf is full.\nIts rows no longer fit in its page.',
-  outgrowNote: 'The bucket is too large to stay inline.\nIt gets a leaf page of its own.',
-  splitNote: 'The leaf splits.\nThe branch above lists where each new leaf starts.',
-  mergeNote: 'The next commit removes the deleted rows.\nEmpty leaves are dropped, and sparse ones merge.',
-  copyNote: 'Commit, 1 of 3: copy the changed pages.\nThe copies go to free pages, or else the file grows.',
-  switchNote: (p: { page: number }) =>
-    `Commit, 2 of 3: switch to meta page ${p.page}.\nIt points to the copies, so the change is durable.`,
-  freeNote: 'Commit, 3 of 3: free the old pages.\nThe next commit can reuse them.',
-  sweepNote: (p: { revision: number }) =>
-    `Compaction at revision ${p.revision} deletes old rows.\nEach key keeps the value that it had then.`,
-  freePagesNote: (p: { n: number }) =>
-    `${p.n} pages are free, but the file does not shrink.\nLater writes reuse them. Only defragmentation makes the file smaller.`,
-  dbRebuildNote:
-    'Defragmentation copies the rows into a new file.\nThe old file’s free pages are not copied.',
-  replaceNote: (p: { before: string; size: string }) =>
-    `The new file replaces the old one.\nThe db goes from ${p.before} to ${p.size}. Even a new file has free pages.`,
-  overQuotaNote: 'The file has outgrown its quota.\nThe NOSPACE alarm rejects every put.',
-  alarmNote: 'The file fits its quota, but the alarm is still on.\nPuts fail until you disarm it.',
-  dbIndexNote: (p: LookupFacts) =>
-    `The key index says: ${p.key} is at revision ${p.revision}.\nThe tree is sorted by revision, so it cannot find a key.`,
-  descendNote: (p: LookupFacts) =>
-    `Revision ${p.revision} descends the tree.\nA branch leads to the last page that starts at or before ${p.revision}.`,
-  searchLeafNote: (p: LookupFacts) =>
-    `There is only one leaf to search.\nIts rows are sorted, so revision ${p.revision} is quick to find.`,
-  foundNote: (p: LookupFacts) =>
-    `Row ${p.revision} says: ${p.key} is “${p.value}”.\nThe index gave the revision, and the tree led to its row.`,
-  bufferedNote: (p: LookupFacts) =>
-    `Row ${p.revision} says: ${p.key} is “${p.value}”.\nIt is still in the open transaction, so no page is read.`,
-  notFoundNote: (p: { key: string }) => `The key index has no value for ${p.key}.\nNo page is read.`,
+  farQuota: (p: QuotaFacts) => `quota ${p.size}: ${p.times.toLocaleString('en')} times this file`,
+  farQuotaBrief: (p: QuotaFacts) => `quota ${p.size} (${p.times.toLocaleString('en')}×)`,
+  noSpaceAlarmEffect: 'NOSPACE alarm: every put fails',
+  writeCost: (p: { cost: string; left: string }) => `It needs ${p.cost}, and only ${p.left} is left.`,
   // Annotations: a term, and a line that explains it
   explainList: 'its keys\nwhat it has stored',
   explainCrown: 'leader\nthe others follow it',

@@ -236,11 +236,12 @@ export const actions = {
   lookUpShort: 'Look up',
   shrink: 'Shrink the file',
   shrinkShort: 'Shrink',
-  growShort: 'Grow',
-  'fill-page': 'Grow the tree',
+  'fill-page': 'Write 4 kB',
   lookUp: (p: { key: string }) => `Look up “${p.key}”`,
   compactAll: 'Compact all history',
   defragment: 'Defragment',
+  defragmentAll: 'Defragment every member',
+  disarm: 'Disarm the alarm',
   'torn-write': 'Crash during a write',
 }
 

@@ -105,6 +105,6 @@ export const stateTexts: StateTexts = {
     revisions: ({ member }) =>
       p`${b`${name(member)} stores every change as a new revision.`} Old values stay readable until you compact them.`,
     db: ({ member }) =>
-      p`${b`${name(member)} keeps its rows in a B+tree of pages, in one file.`} Write enough, and a leaf splits.`,
+      p`${b`${name(member)} keeps its data in one file of pages.`} Writes make it grow. Look up a key to see the B+tree in it.`,
   },
 }

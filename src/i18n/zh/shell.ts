@@ -226,11 +226,12 @@ export const actions: Catalog<'actions'> = {
   lookUpShort: '查找',
   shrink: '缩小文件',
   shrinkShort: '缩小',
-  growShort: '长大',
-  'fill-page': '让 B+ 树长大',
+  'fill-page': '写入 4 kB',
   lookUp: (p) => `查找“${p.key}”`,
   compactAll: '压缩全部历史',
   defragment: '整理碎片',
+  defragmentAll: '整理所有成员的碎片',
+  disarm: '解除告警',
   'torn-write': '写一半就断电',
 }
 

@@ -96,6 +96,6 @@ export const stateTexts: StateTexts = {
     revisions: ({ member }) =>
       p`${b`${name(member)} 把每次改动存成一个新的修订号。`}压缩之前，旧值一直可读。`,
     db: ({ member }) =>
-      p`${b`${name(member)} 把各行存在一棵由页组成的 B+ 树里，整棵树在一个文件中。`}写得够多，叶子页就会分裂。`,
+      p`${b`${name(member)} 的数据都在一个文件里，按页存放。`}写入会让文件变大。查找一个键，就能看到其中的 B+ 树。`,
   },
 }

@@ -73,8 +73,8 @@ export const SPOTLIGHT_PARTS = [
   'replay',
   /** The WAL has the marker of how far the db is, even without a restart. */
   'db-marker',
-  /** The db close-up has no notes of its own, and gives their room to the file and its size. */
-  'db-file',
+  /** The db close-up has the B+tree above the file, even without a lookup. */
+  'db-tree',
 ] as const
 
 /** A part of the picture that can be featured. */

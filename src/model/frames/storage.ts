@@ -1,5 +1,6 @@
 import type { EntrySummary } from '../events/entry-summary.ts'
 import type { TraceEventKind } from '../events/trace.ts'
+import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { RevisionsCursor, RevisionsView } from './revisions.ts'
@@ -70,9 +71,6 @@ export interface MemoryView {
   readonly revision: number
   /** The time of the next purge, if one is scheduled. */
   readonly purgeAt: SimMicros | null
-  /** `--quota-backend-bytes`, or 0 for none, and whether the NOSPACE alarm is raised. */
-  readonly quotaBytes: number
-  readonly hasNoSpaceAlarm: boolean
   /** The number of keys in the key index, including deleted ones that are not compacted yet. */
   readonly keys: number
   /** The user's latest request, if it is a recent read of one key that this member has served. */
@@ -156,6 +154,33 @@ export interface DbView {
   /** The size in bytes, as `etcdctl endpoint status` reports it. */
   readonly bytes: number
   readonly pages: DbPagesView
+  readonly quota: QuotaView
+}
+
+/** etcd refuses a write if `DbView.bytes`, which includes the free pages, plus the write's cost reaches the quota. */
+export interface QuotaView {
+  /** `--quota-backend-bytes`, or 0 for none. */
+  readonly bytes: number
+  /** Whether the NOSPACE alarm is raised, for any member. */
+  readonly hasAlarm: boolean
+  /** The user's latest write to any member, if it was refused for lack of space, or succeeded while the quota is near. */
+  readonly write: QuotaWrite | null
+}
+
+export interface QuotaWrite {
+  readonly what: ClientRequest
+  /** etcd's message, or null if the write succeeded. */
+  readonly error: string | null
+  /** For a put, the bytes that the quota charges for it. */
+  readonly costBytes: number | null
+}
+
+/** A quota of up to 64 pages is near however small the file is, and a larger one once the file has a third of it. */
+const NEAR_QUOTA = { bytes: 64 * 4096, files: 3 }
+
+/** Returns whether there is a quota that can be drawn on the same scale as a file of `fileBytes`. */
+export function isQuotaNear(quotaBytes: number, fileBytes: number): boolean {
+  return quotaBytes > 0 && quotaBytes <= Math.max(NEAR_QUOTA.bytes, NEAR_QUOTA.files * fileBytes)
 }
 
 export interface DbRowView {
@@ -197,6 +222,8 @@ export interface DbPagesView {
   readonly tree: readonly DbPageView[]
   /** The number of rows that a compaction has deleted, but that are in the file until the next commit. */
   readonly deletedRows: number
+  /** The positions in `cells` whose leaves have only such rows. */
+  readonly emptiedCells: readonly number[]
   /** The rows that wait in the backend's open transaction. */
   readonly pending: readonly DbSliceView[]
 }

@@ -5,6 +5,7 @@ import { samplePlayback } from '../../../tests/support/playback-samples.ts'
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { InsideOptions } from '../shared/input.ts'
+import { createEmphasis, type Emphasis } from '../../model/frames/emphasis.ts'
 import { listDrawnItems } from '../graphics/mark.ts'
 import type { CloseUp } from '../../model/view.ts'
 
@@ -29,7 +30,11 @@ const [SAMPLE] = samplePlayback(createTestRecording(INPUTS, 1, 1, CONFIG), {
 })
 
 /** Returns the texts whose IDs match: of the items, or else of the text marks. */
-function textsOf(view: CloseUp, id: RegExp, options: Partial<InsideOptions> = {}): string {
+function textsOf(
+  view: CloseUp,
+  id: RegExp,
+  options: Partial<InsideOptions & { emphasis: Emphasis }> = {},
+): string {
   const marks = drawCloseUp(SAMPLE!, view, {
     size: STAGES.desktop,
     isResting: true,
@@ -51,9 +56,8 @@ test.each<[CloseUp, RegExp, string]>([
   ['revisions', /^(counter:\d|line:)/, '8 | compacted at 4'],
   ['revisions', /^index:\d:0:version$/, 'deleted'],
   ['revisions', /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
-  ['db', /^db:leaf:\d:(range|fill)$/, 'rev 3–5 | 3% of 4 KiB | rev 6–8 | 75% of 8 KiB'],
   ['db', /^db:(size|free)$/, 'db file: 49 kB | 5 of 12 pages free'],
-  ['db', /^db:note:0$/, '5 pages are free, but the file does not shrink.'],
+  ['db', /^db:(quota:label|root)$/, 'quota 2.1 GB: 44,000 times this file'],
 ])('after a snapshot and a compaction, the view %s labels %s with "%s"', (view, id, expected) => {
   expect(textsOf(view, id)).toBe(expected)
 })
@@ -64,6 +68,13 @@ test.each([
   [6, 'pet=dog'],
 ])('a read line at revision %i finds "%s"', (revision, expected) => {
   expect(textsOf('revisions', /^note$/, { line: { kind: 'read', key: 'pet', revision } })).toContain(expected)
+})
+
+test('with the tree, the db’s leaves have their revisions and how full they are', () => {
+  const emphasis = createEmphasis({ parts: ['db-tree'] })
+  expect(textsOf('db', /^db:leaf:\d:(range|fill)$/, { emphasis })).toBe(
+    'rev 3–5 | 3% of 4 KiB | rev 6–8 | 75% of 8 KiB',
+  )
 })
 
 test('the history of a key that was created again has two generations', () => {

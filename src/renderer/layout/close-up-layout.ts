@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3'
 
 import type { Name } from '../../model/name.ts'
-import { clamp, lerpPoint, type Box, type Line, type Point } from '../graphics/geometry.ts'
+import { clamp, lerp, lerpPoint, type Box, type Line, type Point } from '../graphics/geometry.ts'
 import { DISC_RADIUS, measureTopBar, type StageLayoutParams } from './layout-constraints.ts'
 import { assignSlots, fitDiscRadius, type Lineup } from './lineup.ts'
 import type { CloseUp } from '../../model/view.ts'
@@ -39,6 +39,8 @@ export interface CloseUpLayout {
   readonly notch: Point | null
   /** How far it has faded in, from 0 to 1. */
   readonly presence: number
+  /** How far the db close-up has made room for a story's `db-tree`, from 0 to 1. */
+  readonly treePresence: number
 }
 
 export interface CloseUpParams extends StageLayoutParams {
@@ -48,6 +50,8 @@ export interface CloseUpParams extends StageLayoutParams {
   readonly canAct: boolean
   /** Whether to leave out the members. */
   readonly isBare?: boolean
+  /** Whether `db-tree` is featured. */
+  readonly hasTree?: boolean
 }
 
 /** The sizes of text in an area that is at least `MIN_LARGE_AREA` pixels, in a presentation, and in any other. */
@@ -136,7 +140,7 @@ export function layoutCloseUp(
   params: CloseUpParams,
   groups: readonly (readonly number[])[],
 ): Omit<Seats, 'panel'> & { readonly closeUp: CloseUpLayout; readonly homes: StageHomes } {
-  const { member, kind, size, canAct } = params
+  const { member, kind, size, canAct, hasTree = false } = params
   const { panel, ...seats } = seatBesidePanel(params, groups)
   const hasActions = canAct && kind !== 'inside'
   const padding = panel.width < MIN_WIDE_WIDTH ? 8 : 16
@@ -166,7 +170,17 @@ export function layoutCloseUp(
   }
   return {
     ...seats,
-    closeUp: { member, kind, panel, header, actionsWidth, space, notch, presence: 1 },
+    closeUp: {
+      member,
+      kind,
+      panel,
+      header,
+      actionsWidth,
+      space,
+      notch,
+      presence: 1,
+      treePresence: Number(hasTree),
+    },
     homes: { requests: width >= REQUEST.minWidth ? [request] : [] },
   }
 }
@@ -242,7 +256,13 @@ export function blendCloseUps(
 ): readonly CloseUpLayout[] {
   const [before, after] = [from.at(-1), to.at(-1)]
   if (after !== undefined && before?.kind === after.kind)
-    return [{ ...after, notch: after.notch && lerpPoint(before.notch ?? after.notch, after.notch, share) }]
+    return [
+      {
+        ...after,
+        notch: after.notch && lerpPoint(before.notch ?? after.notch, after.notch, share),
+        treePresence: lerp(before.treePresence, after.treePresence, share),
+      },
+    ]
   return [
     ...(before === undefined ? [] : [{ ...before, presence: 1 - share }]),
     ...(after === undefined ? [] : [{ ...after, presence: share }]),

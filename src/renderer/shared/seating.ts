@@ -73,7 +73,18 @@ export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOpt
   const members = seating.members.filter((name) => showsGoneMembers(options) || !gone.includes(name))
   if (inside !== undefined) {
     const { member, kind, canAct = false } = inside
-    const closeUp = { ...seating, members, size, reserved, member, kind, canAct, isBare: isBare === true }
+    const hasTree = parts.includes('db-tree')
+    const closeUp = {
+      ...seating,
+      members,
+      size,
+      reserved,
+      member,
+      kind,
+      canAct,
+      isBare: isBare === true,
+      hasTree,
+    }
     return layouts.getOrCompute(JSON.stringify(closeUp), () => layoutCloseUpStage(closeUp))
   }
   if (logs !== undefined) {

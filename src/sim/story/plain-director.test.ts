@@ -79,7 +79,7 @@ test.each([
   [['etcdctl put tea hot', 'etcdctl compaction 9'], 'revisions history db-rows'],
   [['transfer n1; wait until only n1 leads'], 'cluster'],
   [['partition n3 | n1 n2 n4 n5; wait until 2 lead'], 'cluster timers'],
-  [['etcdctl defrag'], 'db db-file'],
+  [['etcdctl defrag'], 'db'],
   [['show nothing; write 10'], 'cluster'],
   [['show wal n1 with purge; write 10'], 'wal purge'],
 ])('all steps of %j show %s', (steps, picture) => {

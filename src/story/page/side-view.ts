@@ -34,6 +34,7 @@ const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
   terms: RAFT_VARIABLES,
   wal: ['purge', 'replay', 'db-marker'],
   revisions: ['history', 'db-rows'],
+  db: ['db-tree'],
 }
 
 /** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'city'] }`. */

@@ -12,18 +12,23 @@ import {
   type Revision,
   type MvccRevisionRow,
 } from '../../etcd/mvcc/revision.ts'
+import { decodeAlarmRow } from '../../etcd/server/storage/api-rows.ts'
 import { BackendImage } from '../../etcd/server/storage/backend-image.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
 import { STORAGE_LIMITS, type DbRowView, type DbView, type StorageRead } from '../../model/frames/storage.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import { listIndexedRevisions } from './storage-memory.ts'
 import { buildPagesView, summarizePages, type PageSummary } from './storage-pages.ts'
+import { buildQuotaView } from './storage-quota.ts'
 import { formatKey, formatValue } from './storage-text.ts'
 
 /** A db file as of one commit. */
 interface DbFile {
-  readonly view: Omit<DbView, 'rows' | 'pages'>
+  readonly view: Omit<DbView, 'rows' | 'pages' | 'quota'>
+  /** Whether the file records a NOSPACE alarm. */
+  readonly hasAlarm: boolean
   readonly pages: PageSummary
   /** The leaves of the `key` bucket, each with the number of rows before it. */
   readonly leaves: readonly { readonly page: BoltTreePage; readonly start: number }[]
@@ -33,10 +38,12 @@ type Change = readonly [Revision, MvccRevisionRow]
 
 /** Builds the view of a member's db: the rows in its file, followed by those that wait for the next commit. */
 export function buildDbView(
-  { disk, server }: SimMember,
+  sim: Simulation,
+  member: SimMember,
   read: StorageRead | null,
   origins: RevisionToEntryLookup,
 ): DbView | null {
+  const { disk, server } = member
   const file = readDbFile(disk, server !== null)
   if (file === null) return null
   const { leaves, view } = file
@@ -77,7 +84,8 @@ export function buildDbView(
   )
   const leaf = leaves.findLastIndex(({ start }) => start <= found)
   const pages = buildPagesView(file.pages, kv, pending, read?.found ? { revision: read.found, leaf } : null)
-  return { ...view, pages, rows, rowCount, compacted: Math.max(0, kv?.compactRev ?? view.compacted) }
+  const quota = buildQuotaView(sim, member, { bytes: view.bytes, hasAlarm: file.hasAlarm })
+  return { ...view, pages, quota, rows, rowCount, compacted: Math.max(0, kv?.compactRev ?? view.compacted) }
 }
 
 /** The key histories in the files of members that are down. */
@@ -180,5 +188,8 @@ function summarizeDb(db: BoltDb): DbFile {
     leafCount: leaves.length,
     bytes: db.size,
   }
-  return { view, pages, leaves }
+  const hasAlarm = (db.bucket('alarm')?.rows ?? [])
+    .flatMap(({ key }) => decodeAlarmRow({ key: fromBinaryString(key), value: EMPTY_BYTES }))
+    .some(({ alarm }) => alarm === 'NOSPACE')
+  return { view, hasAlarm, pages, leaves }
 }

@@ -38,7 +38,7 @@ export function buildMemoryView(
   read: StorageRead | null,
 ): MemoryView | null {
   if (server === null) return null
-  const { node, kv, api } = server
+  const { node, kv } = server
   const { firstIndex } = node
   const { lastIndex, committed } = node.status()
   const entries: EntrySummary[] = []
@@ -55,8 +55,6 @@ export function buildMemoryView(
     applied: server.applied,
     revision: kv.rev,
     purgeAt: sim.timerDueAt(name, 'purge') ?? null,
-    quotaBytes: server.options.quotaBytes,
-    hasNoSpaceAlarm: api.alarms.some(({ alarm }) => alarm === 'NOSPACE'),
     keys: kv.keys,
     read,
   }

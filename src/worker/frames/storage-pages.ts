@@ -30,7 +30,7 @@ const KEY_LENGTH = 16
 
 /** The facts about a file's pages that do not depend on the member's process. */
 export interface PageSummary {
-  readonly view: Omit<DbPagesView, 'tree' | 'pending' | 'deletedRows'>
+  readonly view: Omit<DbPagesView, 'tree' | 'pending' | 'deletedRows' | 'emptiedCells'>
   readonly rowCount: number
   /** All pages of the `key` bucket, in preorder. An inline bucket is one leaf. */
   readonly tree: readonly TreeNode[]
@@ -106,10 +106,13 @@ export function buildPagesView(
   const isListed = ({ firstLeaf, leafCount }: TreeNode): boolean =>
     firstLeaf + leafCount > firstListed ||
     (found !== null && found.leaf >= firstLeaf && found.leaf < firstLeaf + leafCount)
-  const markDeleted = (row: DbSliceView): DbSliceView =>
-    kv !== undefined && row.main <= kv.compactRev && kv.rowAt(row) === undefined
-      ? { ...row, isDeleted: true }
-      : row
+  const isDeleted = (revision: Revision | null): boolean =>
+    kv !== undefined &&
+    revision !== null &&
+    revision.main <= kv.compactRev &&
+    kv.rowAt(revision) === undefined
+  const markDeleted = (row: DbSliceView): DbSliceView => (isDeleted(row) ? { ...row, isDeleted: true } : row)
+  const deletedRows = kv === undefined ? 0 : Math.max(0, rowCount + pending.length - kv.rowCount)
   const slice = (rows: readonly DbSliceView[]): readonly DbSliceView[] =>
     mergeSmallRows(rows, view.pageBytes, found?.revision)
   return {
@@ -122,9 +125,25 @@ export function buildPagesView(
       bytes: encodedPageSize(page.items),
       slices: page.leaf ? slice(listRows(page).map(markDeleted)) : null,
     })),
-    deletedRows: kv === undefined ? 0 : Math.max(0, rowCount + pending.length - kv.rowCount),
+    deletedRows,
+    emptiedCells: deletedRows === 0 ? [] : listEmptiedCells(view, tree, isDeleted),
     pending: slice(pending.map(([revision, row]) => describePendingRow(revision, row))),
   }
+}
+
+/** Lists the cells of leaves in which every row is deleted. */
+function listEmptiedCells(
+  { cells, pagesPerCell }: PageSummary['view'],
+  tree: readonly TreeNode[],
+  isDeleted: (revision: Revision | null) => boolean,
+): readonly number[] {
+  const kept = new Set<number>()
+  for (const { page } of tree) {
+    if (!page.leaf || page.items.every(({ key }) => isDeleted(decodeRevisionBytes(fromBinaryString(key)))))
+      continue
+    for (let id = page.id; id < page.id + page.span; id++) kept.add(Math.floor(id / pagesPerCell))
+  }
+  return cells.flatMap((use, i) => (use === 'leaf' && !kept.has(i) ? i : []))
 }
 
 function describeRow(

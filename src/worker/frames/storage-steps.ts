@@ -11,6 +11,7 @@ import { reuseIfEqual } from './reuse-if-equal.ts'
 import { findRevisionRequest, listWatches } from './revision-requests.ts'
 import { buildDbView } from './storage-db.ts'
 import { buildMemoryView, describeRestart, findServedRead } from './storage-memory.ts'
+import { findLatestWrite } from './storage-quota.ts'
 import { buildRevisionsView } from './storage-revisions.ts'
 import { listSnapFiles, WalViewBuilder } from './storage-wal.ts'
 
@@ -87,7 +88,7 @@ export function buildStorageView(
 ): StorageView {
   const served = findServedRead(sim, member, picked)
   const origins = new RevisionToEntryLookup(history.revisions)
-  const db = buildDbView(member, served, origins)
+  const db = buildDbView(sim, member, served, origins)
   return {
     member: member.name,
     restart: describeRestart(sim, member),
@@ -104,6 +105,7 @@ function requestsFingerprintOf(sim: Simulation, member: SimMember, picked?: numb
   return [
     findServedRead(sim, member, picked)?.request,
     findRevisionRequest(sim, member, picked)?.request,
+    findLatestWrite(sim)?.request,
     listWatches(sim, member)
       .map(({ events }) => events.map(({ main }) => main))
       .join(' '),

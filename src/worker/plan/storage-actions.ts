@@ -1,4 +1,5 @@
 import { err, ok } from '../../base/result.ts'
+import { RPC_ERRORS } from '../../etcd/server/rpc/errors.ts'
 import { burstWrite, SIZED_BATCH_LENGTH, gapAfter, BURST_MICROS } from '../../model/input/burst.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
@@ -85,6 +86,8 @@ function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   const last = (): SimRequest | undefined => sent.at(-1)?.()
   rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
   const result = last()
+  // The close-up shows a write that the quota refuses.
+  if (result?.error === RPC_ERRORS.noSpace) return end(rehearsal)
   if (result?.state === 'error') return err(obstacleOf(result))
   const replied = rehearsal.now
   rehearsal.waitUntil(() => find('leaf-split') !== undefined, rehearsal.electionMicros)

@@ -36,7 +36,7 @@ export function fitsQuota({ options, backend }: ServerState, request: Partial<In
   return isFree || backend.size.total + cost < quotaBytes
 }
 
-function putCost({ key, value }: PutRequest): number {
+export function putCost({ key, value }: Pick<PutRequest, 'key' | 'value'>): number {
   return KV_OVERHEAD_BYTES + key.length + value.length
 }
 

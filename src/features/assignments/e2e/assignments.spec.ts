@@ -136,7 +136,7 @@ test('a run is copied as a story, and the editor opens the same text', async ({ 
 
 test('on a phone, the editor previews a whole close-up', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=5.8s&view=db&select=member:n3`)
-  await locateButton(page, 'Grow the tree').click()
+  await locateButton(page, 'Write 4 kB').click()
   await chooseFromMenu(page, 'Share', 'Edit as story')
   await expect(page.getByTestId('draft-caption')).toContainText('splits')
   await page.setViewportSize({ width: 390, height: 844 })

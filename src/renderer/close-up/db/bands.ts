@@ -1,19 +1,12 @@
-import { scaleLinear } from 'd3'
+import { scaleLinear, sum } from 'd3'
 
-import type { Box } from '../../graphics/geometry.ts'
-import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
+import { inflateBox, lerp, type Box } from '../../graphics/geometry.ts'
+import type { CloseUpSpace, PanelFontSizes } from '../../layout/close-up-layout.ts'
 
 /** The rows of the db close-up from top to bottom, in stage pixels. Each spans the whole width. */
 export interface Bands {
   readonly isNarrow: boolean
-  /** Font sizes in pixels. */
-  readonly font: {
-    readonly body: number
-    readonly small: number
-    readonly note: number
-    readonly title: number
-    readonly fileSize: number
-  }
+  readonly font: PanelFontSizes
   /** The current meta page and the root bucket. */
   readonly top: Box
   /** The room for all levels of branch pages and their edges. */
@@ -21,60 +14,70 @@ export interface Bands {
   readonly leaves: Box
   /** The line with the label of the open transaction. */
   readonly pending: Box
-  /** The gutter for explanations. */
-  readonly note: Box
+  /** The user's latest write. It takes the tree's place. */
+  readonly write: Box
+  /** The file's size and the alarm. */
   readonly fileTitle: Box
+  /** The file's cells, inside its outline. */
   readonly strip: Box
-  /** The legend and the quota, or during a defragmentation the new file. */
+  /** The free pages, the quota and the legend, or during a defragmentation the new file. */
   readonly below: Box
 }
 
 /** The area heights in pixels for which each band's height is given. A band leaves out the text that it is too low for. */
-const HEIGHTS = [150, 280, 480]
+const HEIGHTS = [150, 280, 460]
 /** The tallest picture in pixels. It is centered in a taller area. */
 const MAX_HEIGHT = 600
 
-export function measureBands(
-  { area, isNarrow, font: { small: minFontSize, body } }: CloseUpSpace,
-  featuresFile: boolean,
-): Bands {
+/** The pixels between the file's cells and its outline. */
+export const FRAME_PADDING = 4
+
+/** @param treePresence From 0, where the file is large and in the middle, to 1, where it has made room for the tree. */
+export function measureBands({ area, isNarrow, font }: CloseUpSpace, treePresence: number): Bands {
   const height = Math.min(area.height, MAX_HEIGHT)
   const size = (...heights: readonly number[]): number =>
     Math.round(scaleLinear(HEIGHTS, heights).clamp(true)(height))
-  const fixed = {
-    top: size(18, 22, 34),
-    pending: size(0, 20, 28),
-    note: isNarrow ? size(0, 46, 64) : size(0, 40, 52),
-    fileTitle: size(22, 22, 30),
-    strip: size(16, 22, 56),
-    below: size(20, 30, 62),
-    ...(featuresFile && {
-      note: 0,
-      fileTitle: size(22, 36, 48),
-      strip: size(16, 38, 56),
-      below: size(20, 46, 62),
-    }),
+  /** Centers rows of these heights in the area. */
+  const stack = <Band extends string>(heights: Record<Band, number>): Record<Band, Box> => {
+    let y = area.y + (area.height - sum(Object.values<number>(heights))) / 2
+    const take = (own: number): Box => ({ ...area, y: (y += own) - own, height: own })
+    const boxes = Object.entries<number>(heights).map(([band, own]) => [band, take(own)])
+    return Object.fromEntries(boxes) as Record<Band, Box>
   }
-  const title = minFontSize + (isNarrow ? 2 : 4)
-  const treeHeight = height - Object.values(fixed).reduce((sum, one) => sum + one)
-  let y = area.y + (area.height - height) / 2
-  const take = (own: number): Box => ({ x: area.x, y: (y += own) - own, width: area.width, height: own })
+  const alone = stack({
+    write: size(42, 66, 84),
+    fileTitle: size(27, 44, 56),
+    strip: size(38, 80, 136),
+    below: size(43, 86, 142),
+  })
+  const top = size(18, 24, 34)
+  const lower = {
+    pending: size(0, 22, 30),
+    fileTitle: size(22, 32, 46),
+    strip: size(18, 34, 62),
+    below: size(18, 34, 62),
+  }
+  const rest = height - top - sum(Object.values(lower))
+  const withTree = stack({
+    top,
+    branches: Math.round(0.42 * rest),
+    leaves: Math.round(0.58 * rest),
+    ...lower,
+  })
+  const glide = (band: 'fileTitle' | 'strip' | 'below'): Box =>
+    lerpBox(alone[band], withTree[band], treePresence)
   return {
     isNarrow,
-    font: {
-      body,
-      small: minFontSize,
-      note: minFontSize + (isNarrow ? 0 : 3),
-      title,
-      fileSize: featuresFile ? title + size(0, 7, 9) : title,
-    },
-    top: take(fixed.top),
-    branches: take(Math.round(0.42 * treeHeight)),
-    leaves: take(Math.round(0.58 * treeHeight)),
-    pending: take(fixed.pending),
-    note: take(fixed.note),
-    fileTitle: take(fixed.fileTitle),
-    strip: take(fixed.strip),
-    below: take(fixed.below),
+    font,
+    ...withTree,
+    write: alone.write,
+    fileTitle: glide('fileTitle'),
+    strip: inflateBox(glide('strip'), -FRAME_PADDING),
+    below: glide('below'),
   }
+}
+
+export function lerpBox(from: Box, to: Box, share: number): Box {
+  const at = (field: keyof Box): number => lerp(from[field], to[field], share)
+  return { x: at('x'), y: at('y'), width: at('width'), height: at('height') }
 }

@@ -1,12 +1,13 @@
 import { easeCubicInOut } from 'd3'
 
-import type { StorageStep } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../graphics/animation.ts'
 import { clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
 import type { Transition } from '../../storage/choreography.ts'
 import { fittingLabel, formatSize, slotMarks } from '../../storage/piece-marks.ts'
 import { transformMarks, type Mark } from '../../graphics/mark.ts'
-import { cellMarks, currentMetaMarks, lerpBox, stripMarks } from './file.ts'
+import { FRAME_PADDING, lerpBox } from './bands.ts'
+import { placeInStrip } from './file-layout.ts'
+import { cellMarks, currentMetaMarks, frameMark, stripMarks } from './file.ts'
 import type { Phase, DbPicture } from './picture.ts'
 import type { Piece } from './pieces.ts'
 import { WEIGHT } from '../../graphics/measures.ts'
@@ -16,8 +17,9 @@ const NEW_FILE_RISE: Interval = { from: 0.5, to: 1 }
 /** The share of the `rebuild` phase in which one page is copied. */
 const COPY_SHARE = 0.35
 /** The gap in pixels between the two files. */
-const FILE_GAP = 6
-const RECENT_MICROS = 1_000_000
+const FILE_GAP = 5
+/** How much faster than the `rebuild` phase the new file's outline appears, once the footer has left. */
+const FRAME_FADE_SPEED = 8
 
 /**
  * Draws a defragmentation in place of the strip. The live pages are copied into a new file below the old one, on the same
@@ -32,12 +34,12 @@ export function defragMarks(
   const [rebuilt, replaced] = [phases.get('rebuild') ?? 1, phases.get('replace') ?? 1]
   const [sources, pieces] = [[...layout(before).values()], [...layout(after).values()]]
   const [oldCells, cells] = [sources.filter(isKind('cell')), pieces.filter(isKind('cell'))]
-  const [first = bands.strip, second = first] = oldCells.map(({ pose }) => pose)
+  const [first = bands.strip, second = first] = oldCells.map(({ pose }) => placeInStrip(pose, bands))
   const scale = (after.db?.pages.pagesPerCell ?? 1) / (before.db?.pages.pagesPerCell ?? 1)
   const boxBelow = (i: number): Box => ({
     ...first,
     x: first.x + i * scale * (second.x - first.x),
-    y: bands.below.y + FILE_GAP,
+    y: bands.below.y + FILE_GAP + FRAME_PADDING,
     width: scale * first.width,
   })
   const risen = easeCubicInOut(progressIn(NEW_FILE_RISE, replaced))
@@ -47,16 +49,28 @@ export function defragMarks(
     const copied = clamp((rebuilt - ((1 - COPY_SHARE) * i) / cells.length) / COPY_SHARE)
     const source = content && findSource(content, contents, sources.filter(isKind('content')))
     const box = lerpBox(
-      lerpBox(source?.pose ?? boxBelow(i), boxBelow(i), easeCubicInOut(copied)),
-      pose,
+      lerpBox(source ? placeInStrip(source.pose, bands) : boxBelow(i), boxBelow(i), easeCubicInOut(copied)),
+      placeInStrip(pose, bands),
       risen,
     )
-    return transformMarks(cellMarks(content?.id ?? id, page, content?.use ?? 'free', box, true, picture), {
+    const cell = { id: content?.id ?? id, page, use: content?.use ?? 'free', box, isListed: true } as const
+    return transformMarks(cellMarks(cell, picture), {
       ...ORIGIN,
       opacity: clamp(5 * copied),
     })
   })
   const end = boxBelow(cells.length)
+  const last = boxBelow(cells.length - 1)
+  const frameBelow = { ...last, x: first.x, width: last.x + last.width - first.x }
+  const frame = pieces
+    .filter(isKind('frame'))
+    .map(({ id, pose }) =>
+      frameMark(
+        id,
+        lerpBox(frameBelow, placeInStrip(pose, bands), risen),
+        clamp(FRAME_FADE_SPEED * rebuilt - 1),
+      ),
+    )
   const label = fittingLabel(
     'db:new-file',
     [context.t('newFile', { size: formatSize(after.db?.bytes ?? 0) })],
@@ -64,7 +78,7 @@ export function defragMarks(
     {
       x: end.x + 8,
       y: end.y + end.height / 2 + 5,
-      size: bands.font.note,
+      size: bands.font.body,
       weight: WEIGHT.bold,
       fill: 'i1',
       opacity: clamp(4 * rebuilt - 3) * (1 - clamp(4 * risen)),
@@ -73,7 +87,7 @@ export function defragMarks(
   // The space that the file has given back stays outlined for a moment.
   const [oldEnd, newEnd] = [
     boxBelow(oldCells.length / scale).x,
-    (cells.at(-1)?.pose.x ?? 0) + (cells.at(-1)?.pose.width ?? 0) + FILE_GAP,
+    (cells.at(-1)?.pose.x ?? 0) + (cells.at(-1)?.pose.width ?? 0) + FRAME_PADDING + FILE_GAP,
   ]
   const returned = { ...first, x: newEnd, width: oldEnd - newEnd - FILE_GAP }
   const outlined = returned.width > 0 ? risen * (1 - (phases.get('settle') ?? 1)) : 0
@@ -81,22 +95,15 @@ export function defragMarks(
   return [
     ...transformMarks(oldFile, { ...ORIGIN, opacity: 1 - progressIn(OLD_FILE_FADE_OUT, replaced) }),
     ...slotMarks('db:returned', returned, outlined),
+    ...frame,
     ...newFile,
     ...label,
     ...pieces
       .filter(isKind('current'))
       .flatMap((current) =>
-        transformMarks(currentMetaMarks(current), { ...ORIGIN, opacity: phases.get('settle') ?? 1 }),
+        transformMarks(currentMetaMarks(current, picture), { ...ORIGIN, opacity: phases.get('settle') ?? 1 }),
       ),
   ]
-}
-
-export function findRecentDefrag(steps: readonly StorageStep[], now: number): DbPicture['defragmented'] {
-  const i = steps.findLastIndex(
-    ({ pos, causes }) => now - pos.at < RECENT_MICROS && causes.includes('defragmented'),
-  )
-  const [before, after] = [steps[i - 1]?.view.db?.bytes, steps[i]?.view.db?.bytes]
-  return before === undefined || after === undefined || before === after ? null : { before, after }
 }
 
 function isKind<K extends Piece['kind']>(kind: K) {

@@ -1,11 +1,15 @@
 import { easeCubicInOut } from 'd3'
 
-import type { DbPageUse } from '../../../model/frames/storage.ts'
+import { isQuotaNear, type DbPageUse } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../graphics/animation.ts'
-import { boxPath, clamp, inflateBox, lerp, ORIGIN, type Box } from '../../graphics/geometry.ts'
+import { boxPath, clamp, inflateBox, ORIGIN, type Box } from '../../graphics/geometry.ts'
+import { shapeMark, textBox, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
+import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { factLabel, formatSize } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
-import { estimateTextWidth } from '../../graphics/text-width.ts'
+import { FRAME_PADDING, lerpBox } from './bands.ts'
+import { placeInStrip } from './file-layout.ts'
 import {
   centeredLabel,
   opacityOf,
@@ -16,114 +20,165 @@ import {
   type LivePiece,
 } from './picture.ts'
 import { topBoxesOf } from './tree.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 const COPY_FADE_IN: Interval = { from: 0, to: 0.15 }
-const CELL_FADE_IN: Interval = { from: 0, to: 0.3 }
-/** The least size in pixels of a cell that names its use below its page ID. Smaller cells get a legend. */
-const MIN_NAMED_CELL = { width: 44, height: 34 }
-const LEGEND_USES = ['meta', 'root', 'branch', 'leaf', 'free'] as const
-const SWATCH_SIZE = 10
+const COMMON_USES: readonly DbPageUse[] = ['meta', 'root', 'leaf', 'free']
+const PAGE_USES: readonly DbPageUse[] = [...COMMON_USES, 'branch', 'other']
+const SWATCH_SIZE = 11
+/** The pixels between two labels on a line. */
+const LABEL_GAP = 12
+
+/** A page of the file as it is drawn. */
+interface Cell {
+  readonly id: string
+  readonly page: number
+  readonly use: DbPageUse
+  readonly box: Box
+  /** Whether it is among the drawn items. */
+  readonly isListed: boolean
+  /** How high its color stands, from 0 to 1. The default is full. */
+  readonly level?: number
+}
 
 /** Draws the file as a strip of pages. */
 export function stripMarks(picture: DbPicture): readonly Mark[] {
   const { blend } = picture
   return [
+    ...blend
+      .all('frame')
+      .map(({ id, pose }) => frameMark(id, placeInStrip(stretchFrame(pose, picture), picture.bands))),
     ...blend.all('cell').flatMap((cell) => freeCellMarks(cell, picture)),
     ...blend.all('content').flatMap((content) => contentMarks(content, picture)),
-    ...blend.all('current').flatMap(currentMetaMarks),
+    ...blend.all('current').flatMap((current) => currentMetaMarks(current, picture)),
   ]
 }
 
-export function currentMetaMarks({ id, pose }: LivePiece<'current'>): readonly Mark[] {
-  return [
-    shapeMark(id, boxPath(inflateBox(pose, -0.5), RADIUS.medium), { stroke: 'i1', width: STROKE.highlight }),
-  ]
+/** Keeps the file's outline ahead of the cells that it gains. */
+function stretchFrame(frame: Box, { blend }: DbPicture): Box {
+  const widths = blend.all('cell').flatMap(({ pose, enter }) => {
+    const share = progressIn(COPY_FADE_IN, enter?.progress ?? 0)
+    return share > 0 ? pose.x + share * pose.width - frame.x : []
+  })
+  return { ...frame, width: Math.max(frame.width, ...widths) }
 }
 
-function isNamed({ width, height }: Box): boolean {
-  return width >= MIN_NAMED_CELL.width && height >= MIN_NAMED_CELL.height
+/** Outlines a file around the box of its cells. */
+export function frameMark(id: string, cells: Box, opacity = 1): Mark {
+  const d = boxPath(inflateBox(cells, FRAME_PADDING), RADIUS.large)
+  return shapeMark(id, d, { fill: 'bg2', stroke: 'i1', width: STROKE.regular, opacity })
+}
+
+/** Outlines the meta page at which the tree starts. */
+export function currentMetaMarks({ id, pose }: LivePiece<'current'>, picture: DbPicture): readonly Mark[] {
+  const d = boxPath(inflateBox(placeInStrip(pose, picture.bands), -0.5), RADIUS.medium)
+  return transformMarks([shapeMark(id, d, { stroke: 'i1', width: STROKE.highlight })], {
+    ...ORIGIN,
+    opacity: picture.treeOpacity,
+  })
 }
 
 function paintOf(use: DbPageUse) {
-  return use === 'free' ? ({ stroke: 'l3', dash: DASH.short } as const) : { fill: PAGE_COLORS[use].fill }
+  return use === 'free'
+    ? ({ fill: 'bg2', stroke: 'l3', dash: DASH.short } as const)
+    : { fill: PAGE_COLORS[use].fill }
 }
 
-/** Draws a page of the file in `box`. */
-export function cellMarks(
-  id: string,
-  page: number,
-  use: DbPageUse,
-  box: Box,
-  isListed: boolean,
-  picture: DbPicture,
-): readonly Mark[] {
-  const { context, bands, db } = picture
-  const name = context.t(`${use}Page`)
-  const lift = isNamed(box) ? 8 : 0
-  const style = { size: bands.font.small, fill: use === 'free' ? 'i3' : 'i1' } as const
-  const ids = db.pages.pagesPerCell === 1 && box.width >= style.size + 4 ? [String(page)] : []
+/** Returns the size of text for the name in a cell of this width, or null if the legend has it. All names have one size. */
+function findNameSize(use: DbPageUse, width: number, { context, bands: { font } }: DbPicture): number | null {
+  const fits = (uses: readonly DbPageUse[], size: number): boolean =>
+    uses.every((one) => estimateTextWidth(context.t(`${one}Page`), size) <= width - 2 * TEXT_MARGIN)
+  if (fits(PAGE_USES, font.body)) return font.body
+  return fits([...COMMON_USES, use], font.small) ? font.small : null
+}
+
+export function cellMarks(cell: Cell, picture: DbPicture): readonly Mark[] {
+  const { id, page, use, box, isListed, level = 1 } = cell
+  const d = boxPath(box, RADIUS.medium)
+  const item = isListed ? pageItem(picture, page, picture.context.t(`${use}Page`), box) : undefined
+  if (use === 'free' || level === 1)
+    return [shapeMark(id, d, { ...paintOf(use), item }), ...cellLabelMarks(cell, picture)]
+  const filled = { ...box, y: box.y + (1 - level) * box.height, height: level * box.height }
+  const { fill, line } = PAGE_COLORS[use]
   return [
-    shapeMark(id, boxPath(box, RADIUS.medium), {
-      ...paintOf(use),
-      item: isListed ? pageItem(picture, page, name, box) : undefined,
-    }),
+    shapeMark(id, d, { fill: 'bg2', item }),
+    ...(level > 0 ? [shapeMark(`${id}:level`, boxPath(filled, RADIUS.medium), { fill })] : []),
+    shapeMark(`${id}:outline`, d, { stroke: line, opacity: clamp(4 * (1 - level)) }),
+    ...cellLabelMarks(cell, picture),
+  ]
+}
+
+/** Names a cell's use. Beside the tree, whose pages refer to it, a cell has its page ID, and its use only if both fit. */
+function cellLabelMarks({ id, page, use, box, level = 1 }: Cell, picture: DbPicture): readonly Mark[] {
+  const { context, bands, blend, db, treeOpacity } = picture
+  const { small } = bands.font
+  if (blend.all('quota').some(({ pose: { x } }) => x > box.x + 2 && x < box.x + box.width - 2)) return []
+  const size = findNameSize(use, box.width, picture)
+  const isEmptied = level < 0.5 && blend.all('emptied').some((one) => one.page === page)
+  const fill = use === 'free' || isEmptied ? 'i3' : 'i1'
+  const hasBoth = size !== null && box.height >= 3 * bands.font.body
+  const lift = hasBoth ? 0.65 * size : 0
+  const widestId = '0'.repeat(String(db.pages.count - 1).length)
+  const hasId =
+    db.pages.pagesPerCell === 1 &&
+    estimateTextWidth(widestId, small, WEIGHT.bold, true) <= box.width - 2 * TEXT_MARGIN
+  return [
     ...centeredLabel(
       `${id}:id`,
-      ids,
+      hasId ? [String(page)] : [],
       { ...box, y: box.y - lift },
-      { ...style, mono: true, weight: use === 'free' ? WEIGHT.regular : WEIGHT.bold },
+      { size: small, fill, mono: true, weight: WEIGHT.bold, opacity: treeOpacity },
     ),
-    ...centeredLabel(`${id}:use`, lift > 0 ? [name] : [], { ...box, y: box.y + lift }, style),
+    ...centeredLabel(
+      `${id}:use`,
+      size === null ? [] : [context.t(isEmptied ? 'emptiedPage' : `${use}Page`)],
+      { ...box, y: box.y + lift * treeOpacity },
+      { size: size ?? small, fill, opacity: hasBoth ? 1 : 1 - treeOpacity },
+    ),
   ]
 }
 
 /** Draws a cell's outline, which shows as far as no page covers it. */
 function freeCellMarks(cell: LivePiece<'cell'>, picture: DbPicture): readonly Mark[] {
-  const { id, pose, page, isFree, enter, exit } = cell
+  const { id, pose, page, isFree, exit } = cell
   const contents = picture.blend.all('content').filter((content) => content.page === page)
   const cover = Math.max(
     0,
     ...contents.map((one) => (one.enter?.phase === 'copy' ? Math.floor(opacityOf(one)) : opacityOf(one))),
   )
-  // The file grows before the copies arrive.
-  const grown =
-    enter?.phase === 'copy'
-      ? progressIn(CELL_FADE_IN, enter.transition.phases.get('copy') ?? 1)
-      : opacityOf(cell)
-  return transformMarks(cellMarks(id, page, 'free', pose, isFree && !exit, picture), {
+  const box = placeInStrip(pose, picture.bands)
+  return transformMarks(cellMarks({ id, page, use: 'free', box, isListed: isFree && !exit }, picture), {
     ...ORIGIN,
-    opacity: grown * (1 - cover),
+    opacity: opacityOf(cell) * (1 - cover),
   })
 }
 
-/** Draws a page in use. During a commit, its copy travels there from the tree. */
+/** Draws a page in use. A commit's copy travels there from the tree, or else fills its cell. A compaction drains it. */
 function contentMarks(content: LivePiece<'content'>, picture: DbPicture): readonly Mark[] {
   const { id, pose, page, use, enter, exit } = content
-  const source = enter?.phase === 'copy' ? findInTree(content, picture) : undefined
-  if (enter === undefined || source === undefined)
-    return transformMarks(cellMarks(id, page, use, pose, !exit, picture), {
-      ...ORIGIN,
-      opacity: opacityOf(content),
-    })
-  const start = {
-    ...pose,
-    x: source.x + (source.width - pose.width) / 2,
-    y: source.y + (source.height - pose.height) / 2,
+  const cell = { id, page, use, box: placeInStrip(pose, picture.bands), isListed: !exit }
+  if (enter?.phase !== 'copy') {
+    const emptied = picture.blend.all('emptied').find((one) => one.page === page)
+    // If a commit reuses the cell for another leaf, it fills again.
+    const drained = emptied === undefined ? 0 : exit ? (emptied.enter?.progress ?? 1) : opacityOf(emptied)
+    const marks = cellMarks({ ...cell, level: 1 - easeCubicInOut(drained) }, picture)
+    return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(content) })
   }
-  const box = lerpBox(start, pose, easeCubicInOut(enter.progress))
-  const opacity = progressIn(COPY_FADE_IN, enter.progress) * (1 - (exit?.progress ?? 0))
+  const share = easeCubicInOut(enter.progress)
+  const source = picture.treeOpacity > 0 ? findInTree(content, picture) : undefined
+  const start = source && {
+    ...cell.box,
+    x: source.x + (source.width - cell.box.width) / 2,
+    y: source.y + (source.height - cell.box.height) / 2,
+  }
+  const copy = start ? { ...cell, box: lerpBox(start, cell.box, share) } : { ...cell, level: share }
   // The outline tells the new copy from the old one, until that is freed.
-  const outline = {
+  const outline = shapeMark(`${id}:new`, boxPath(copy.box, RADIUS.medium), {
     stroke: PAGE_COLORS[use].line,
     width: STROKE.strong,
     opacity: 1 - (enter.transition.phases.get('settle') ?? 1),
-  }
-  const marks = [
-    ...cellMarks(id, page, use, box, !exit, picture),
-    shapeMark(`${id}:new`, boxPath(box, RADIUS.medium), outline),
-  ]
-  return transformMarks(marks, { ...ORIGIN, opacity })
+  })
+  const opacity = progressIn(COPY_FADE_IN, enter.progress) * (1 - (exit?.progress ?? 0))
+  return transformMarks([...cellMarks(copy, picture), outline], { ...ORIGIN, opacity })
 }
 
 function findInTree({ page }: LivePiece<'content'>, { blend, bands, db }: DbPicture): Box | undefined {
@@ -132,96 +187,96 @@ function findInTree({ page }: LivePiece<'content'>, { blend, bands, db }: DbPict
     ?.pose
 }
 
-export function lerpBox(from: Box, to: Box, share: number): Box {
-  const at = (field: keyof Box): number => lerp(from[field], to[field], share)
-  return { x: at('x'), y: at('y'), width: at('width'), height: at('height') }
+/** Returns the file's size in bytes. It changes when the strip does. */
+function findDrawnSize(picture: DbPicture): number {
+  return (stateAt(picture, ['copy', 'replace']).db ?? picture.db).bytes
 }
 
-/** Draws the file's size and its free pages above the strip. They change when the strip does. */
-export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
-  const { context, bands } = picture
-  const { fileTitle: box, font } = bands
-  const { bytes } = stateAt(picture, ['copy', 'replace']).db ?? picture.db
-  const { count, freeCount, pagesPerCell } = (stateAt(picture, ['free', 'replace']).db ?? picture.db).pages
-  const title = context.t('dbFile', { size: formatSize(bytes) })
-  const y = box.y + box.height - 0.5 * font.title
-  const x = box.x + estimateTextWidth(title, font.fileSize, WEIGHT.bold) + 10
-  const free = context.t('freePages', { n: freeCount, of: count })
-  const facts = [free, ...(pagesPerCell > 1 ? [context.t('pagesPerCell', { n: pagesPerCell })] : [])].join(
-    ' · ',
-  )
-  const right = box.x + box.width
-  return [
-    ...factLabel('db:size', [title], box.width, {
-      x: box.x,
-      y,
-      size: font.fileSize,
-      weight: WEIGHT.bold,
-      fill: 'i1',
-    }),
-    ...factLabel('db:free', [facts, free], right - x, { x, y, size: font.note }),
-  ]
+export function fileSizeMarks(picture: DbPicture): readonly Mark[] {
+  const { fileTitle: box, font } = picture.bands
+  const text = picture.context.t('dbFile', { size: formatSize(findDrawnSize(picture)) })
+  return factLabel('db:size', [text], box.width, {
+    x: box.x,
+    y: box.y + box.height - Math.min(10, box.height / 5),
+    size: font.title,
+    weight: WEIGHT.bold,
+    fill: 'i1',
+  })
 }
 
-/** Draws what is below the strip: the quota with the alarm, and a legend if the cells are too small to name their use. */
+/** Draws what is below the strip: the quota, the free pages, and a legend if the cells are too small to name their use. */
 export function fileFooterMarks(picture: DbPicture): readonly Mark[] {
-  const [cell] = picture.blend.all('cell')
-  const quotas = picture.blend.all('quota')
-  const hasRoom = quotas.length === 0 || picture.bands.below.height >= 2.5 * picture.bands.font.small
-  return [
-    ...quotas.flatMap((quota) => quotaMarks(quota, picture)),
-    ...(cell === undefined || isNamed(cell.pose) || !hasRoom ? [] : legendMarks(picture)),
-  ]
-}
-
-function quotaMarks(quota: LivePiece<'quota'>, { context, bands, blend }: DbPicture): readonly Mark[] {
-  const { id, pose, bytes } = quota
+  const { context, bands } = picture
   const { below, font } = bands
-  const hasAlarm = blend.view.memory?.hasNoSpaceAlarm === true
-  const text = [
-    context.t('quota', { size: formatSize(bytes) }),
-    ...(hasAlarm ? [context.t('noSpaceAlarm')] : []),
-  ].join(' · ')
-  const half = estimateTextWidth(text, font.note, WEIGHT.bold) / 2
-  const x = clamp(pose.x, below.x + half, below.x + below.width - half)
-  const marks = [
-    shapeMark(id, `M0 -4v${pose.height + 7}`, {
-      x: pose.x,
-      y: pose.y,
-      stroke: 'i1',
-      width: hasAlarm ? 4 : 2.5,
+  const { count, freeCount, pagesPerCell } = (stateAt(picture, ['free', 'replace']).db ?? picture.db).pages
+  const y = below.y + Math.min(8, below.height / 12) + font.body
+  const free = context.t('freePages', { n: freeCount, of: count })
+  const scale = pagesPerCell > 1 ? [`${free} · ${context.t('pagesPerCell', { n: pagesPerCell })}`] : []
+  const freeWidth = estimateTextWidth(free, font.body)
+  const quota = quotaLabelMarks(below.x + freeWidth + LABEL_GAP, y, picture)
+  const [end = below.x + below.width] = quota.flatMap((mark) =>
+    mark.kind === 'text' ? textBox(mark).x - LABEL_GAP : [],
+  )
+  return [
+    ...factLabel('db:free', [...scale, free], Math.max(freeWidth, end - below.x), {
+      x: below.x,
+      y,
+      size: font.body,
+      fill: 'i2',
     }),
-    ...factLabel(`${id}:label`, [text], below.width, {
-      x,
-      y: below.y + 3 + font.note,
-      size: font.note,
-      weight: WEIGHT.bold,
-      anchor: 'middle',
-      fill: 'i1',
-    }),
+    ...quota,
+    ...legendMarks(y + font.body + 5, picture),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(quota) })
 }
 
-function legendMarks({ context, bands: { below, font } }: DbPicture): readonly Mark[] {
-  const y = below.y + below.height
+/** Labels the quota below its line, but not further left than `left`. A far one says how far it really is. */
+function quotaLabelMarks(left: number, y: number, picture: DbPicture): readonly Mark[] {
+  const { context, bands, blend, db } = picture
+  const [line] = blend.all('quota')
+  if (line === undefined || db.quota.bytes === 0) return []
+  const bytes = findDrawnSize(picture)
+  const facts = { size: formatSize(db.quota.bytes), times: Number((db.quota.bytes / bytes).toPrecision(2)) }
+  const keys = isQuotaNear(db.quota.bytes, bytes)
+    ? (['quota'] as const)
+    : (['farQuota', 'farQuotaBrief', 'quota'] as const)
+  const right = bands.below.x + bands.below.width
+  const style = { y, size: bands.font.body, weight: WEIGHT.bold, anchor: 'middle', fill: 'i1' } as const
+  const texts = keys.map((key) => context.t(key, facts))
+  return factLabel('db:quota:label', texts, right - left, style).map((mark) => {
+    const half = mark.kind === 'text' ? textBox(mark).width / 2 : 0
+    return { ...mark, x: clamp(line.pose.x, left + half, right - half) }
+  })
+}
+
+/** Explains the colors of the cells that have no name, on the baseline `y`. The tree does that while it is there. */
+function legendMarks(y: number, picture: DbPicture): readonly Mark[] {
+  const { context, bands, blend, db, treePresence } = picture
+  const { below, font } = bands
+  const [cell] = blend.all('cell')
+  const uses = PAGE_USES.filter(
+    (use) =>
+      (COMMON_USES.includes(use) || db.pages.cells.includes(use)) &&
+      findNameSize(use, cell?.pose.width ?? 0, picture) === null,
+  )
   let { x } = below
-  return LEGEND_USES.flatMap((use) => {
+  const marks = uses.flatMap((use) => {
     const [name, left] = [context.t(`${use}Page`), x]
-    x += SWATCH_SIZE + estimateTextWidth(name, font.small) + 18
+    x += SWATCH_SIZE + 4 + estimateTextWidth(name, font.small) + (bands.isNarrow ? 8 : LABEL_GAP)
+    const top = y - BASELINE_EMS * font.small - SWATCH_SIZE / 2
     return [
       shapeMark(
         `db:legend:${use}`,
-        boxPath({ x: left, y: y - SWATCH_SIZE, width: SWATCH_SIZE, height: SWATCH_SIZE }, 2),
+        boxPath({ x: left, y: top, width: SWATCH_SIZE, height: SWATCH_SIZE }, 2),
         paintOf(use),
       ),
       textMark(`db:legend:${use}:name`, name, {
         x: left + SWATCH_SIZE + 4,
-        y: y - 0.5,
+        y,
         size: font.small,
         anchor: 'start',
         fill: 'i3',
       }),
     ]
   })
+  return transformMarks(marks, { ...ORIGIN, opacity: 1 - clamp(3 * treePresence) })
 }

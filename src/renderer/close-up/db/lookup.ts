@@ -1,6 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
-import type { RowRevision, StorageView } from '../../../model/frames/storage.ts'
+import type { RowRevision } from '../../../model/frames/storage.ts'
 import {
   boxCenter,
   boxPath,
@@ -14,7 +14,7 @@ import {
 import { findPhase } from '../../storage/choreography.ts'
 import { elide, fadeInOut, tokenMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
-import { centeredLabel, type DbPicture } from './picture.ts'
+import { centeredLabel, findFetchedRevision, type DbPicture } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { covers, findLeaf, pieceIdOf } from './tree-layout.ts'
 import { bottomOf, edgePath, findEdgeEnd, topBoxesOf } from './tree.ts'
@@ -28,13 +28,6 @@ const TRAVEL_SHARE = 0.7
 interface Stop {
   readonly box: Box
   readonly edge: string
-}
-
-/** Returns the revision whose row the user's read fetches, or null if the key index alone answers it. */
-export function findFetchedRevision({ memory, db }: StorageView): RowRevision | null {
-  const found = memory?.read?.found
-  const row = db?.rows.find(({ main, sub }) => main === found?.main && sub === found.sub)
-  return row === undefined || row.value === null ? null : row
 }
 
 /** Draws a read: the key index gives a revision, which descends to its row. The path stays while the read is recent. */
@@ -62,7 +55,7 @@ export function lookupMarks(picture: DbPicture): readonly Mark[] {
       item: { kind: 'callout', text: texts[0] ?? '', box: card },
     }),
     ...centeredLabel('db:lookup:label', texts, card, {
-      size: font.small + Number(!isNarrow),
+      size: font.small,
       weight: WEIGHT.bold,
     }),
     ...stops.flatMap(({ box, edge }, i) => {

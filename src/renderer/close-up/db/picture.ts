@@ -1,4 +1,10 @@
-import type { DbPageUse, DbView, StorageView, StorageStep } from '../../../model/frames/storage.ts'
+import type {
+  DbPageUse,
+  DbView,
+  RowRevision,
+  StorageView,
+  StorageStep,
+} from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../graphics/animation.ts'
 import type { DrawContext, DrawInputs } from '../../shared/draw-context.ts'
 import { boxCenter, type Box } from '../../graphics/geometry.ts'
@@ -6,6 +12,7 @@ import type { Blend, Live, Passage, PieceLayout, Choreography, Way } from '../..
 import { fittingLabel } from '../../storage/piece-marks.ts'
 import type { ColorToken, Mark, MarkItem } from '../../graphics/mark.ts'
 import { BASELINE_EMS } from '../../graphics/text-width.ts'
+import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import type { Bands } from './bands.ts'
 import type { Piece, PieceKind } from './pieces.ts'
 import type { StorageChange } from '../../storage/storage-change.ts'
@@ -20,10 +27,9 @@ export interface DbPicture {
   readonly bands: Bands
   readonly layout: PieceLayout<Piece>
   readonly blend: Blend<Piece, Phase>
-  /** The recent states on which playback holds. */
-  readonly held: readonly StorageView[]
-  /** The file's sizes in bytes around a defragmentation in the last simulated second, if it changed them. */
-  readonly defragmented: { readonly before: number; readonly after: number } | null
+  /** From 0 to 1: how far the file has made room for the tree, and how far the tree has faded in. */
+  readonly treePresence: number
+  readonly treeOpacity: number
   /** The db in the newest state. */
   readonly db: DbView
 }
@@ -78,7 +84,7 @@ export function centeredLabel(
   style: Parameters<typeof fittingLabel>[3] & { readonly size: number },
 ): readonly Mark[] {
   const { x, y } = boxCenter(box)
-  return fittingLabel(id, texts, box.width - 2, {
+  return fittingLabel(id, texts, box.width - 2 * TEXT_MARGIN, {
     x,
     y: y + BASELINE_EMS * style.size,
     anchor: 'middle',
@@ -94,8 +100,11 @@ const MIN_HOLD_MS = 800
 /** The number of recent steps that are checked for a hold, which bounds the work per frame. */
 const MAX_CHECKED_STEPS = 64
 
-/** Returns the phases in their order, with their playback milliseconds. Without a hold, rows only fall or shift. */
-function listPhases(change: StorageChange, isHeld: boolean) {
+/**
+ * Returns the phases in their order, with their playback milliseconds. Without a hold, rows only fall or shift. Without the
+ * tree, a commit only fills and frees pages.
+ */
+function listPhases(change: StorageChange, isHeld: boolean, hasTree: boolean) {
   const { before, after, causes, runs, restores, splits } = change
   const defragments = isHeld && runs && causes.includes('defragmented')
   const isRewritten = after.db?.pages.txid !== before.db?.pages.txid
@@ -106,13 +115,13 @@ function listPhases(change: StorageChange, isHeld: boolean) {
   return {
     crash: change.crashes && ms.crash,
     restore: restores && ms.restore,
-    write: isHeld && change.applies && ms.write,
+    write: hasTree && isHeld && change.applies && ms.write,
     sweep: runs && countDeletedRows(after) > countDeletedRows(before) && ms.sweep,
     shift: !isHeld && (change.applies || isRewritten) && ms.shift,
-    full: commits && (splits || outgrows) && ms.full,
-    reshape: commits && (splits || outgrows || countDeletedRows(before) > 0) && ms.reshape,
+    full: hasTree && commits && (splits || outgrows) && ms.full,
+    reshape: hasTree && commits && (splits || outgrows || countDeletedRows(before) > 0) && ms.reshape,
     copy: commits && ms.copy,
-    switch: commits && ms.switch,
+    switch: hasTree && commits && ms.switch,
     free: commits && ms.free,
     rebuild: defragments && ms.rebuild,
     replace: defragments && ms.replace,
@@ -121,7 +130,14 @@ function listPhases(change: StorageChange, isHeld: boolean) {
   }
 }
 
-export function countDeletedRows({ db }: StorageView): number {
+/** Returns the revision whose row the user's read fetches, or null if the key index alone answers it. */
+export function findFetchedRevision({ memory, db }: StorageView): RowRevision | null {
+  const found = memory?.read?.found
+  const row = db?.rows.find(({ main, sub }) => main === found?.main && sub === found.sub)
+  return row === undefined || row.value === null ? null : row
+}
+
+function countDeletedRows({ db }: StorageView): number {
   return db?.pages.deletedRows ?? 0
 }
 
@@ -142,10 +158,15 @@ const TIMING: Partial<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>>
   row: { exit: ['crash', 'sweep', ...RESHAPING] },
   hole: { enter: ['sweep', ...RESHAPING] },
   pending: { exit: ['reshape', 'switch', 'crash', 'shift'] },
+  frame: { move: ['copy', 'restore'] },
   cell: { enter: ['copy', 'restore'], move: ['copy', 'restore'], exit: ['restore'] },
   content: { enter: ['copy', 'restore'], move: ['copy', 'restore'], exit: ['free', 'restore'] },
   current: { move: ['switch'] },
-  quota: { move: ['copy'] },
+  emptied: { enter: ['sweep'], move: ['copy'], exit: ['free', 'restore'] },
+  quota: { move: ['copy', 'replace'] },
+  alarm: { enter: [], exit: [] },
+  write: { enter: [], exit: [] },
+  lookup: { move: ['index'] },
 }
 
 /** Returns the states on which playback holds. */
@@ -155,9 +176,17 @@ export function listHeldViews(steps: readonly StorageStep[], { viewMs }: DrawInp
 }
 
 /** Returns the choreography that explains the changes to the states in `held`, and keeps the others quiet. */
-export function choreographyOf(held: readonly StorageView[]): Choreography<Piece, Phase> {
+export function choreographyOf(
+  held: readonly StorageView[],
+  isTreeFeatured: boolean,
+): Choreography<Piece, Phase> {
   return {
-    listPhases: (change) => listPhases(change, held.includes(change.after)),
+    listPhases: (change) =>
+      listPhases(
+        change,
+        held.includes(change.after),
+        isTreeFeatured || findFetchedRevision(change.after) !== null,
+      ),
     phasesOf: ({ kind }, way) => TIMING[kind]?.[way] ?? RESHAPING,
   }
 }

@@ -1,4 +1,10 @@
-import type { DbPageUse, DbPageView, DbSliceView, RowRevision } from '../../../model/frames/storage.ts'
+import type {
+  DbPageUse,
+  DbPageView,
+  DbSliceView,
+  QuotaWrite,
+  RowRevision,
+} from '../../../model/frames/storage.ts'
 import type { Box } from '../../graphics/geometry.ts'
 import type { PiecePose } from '../../storage/choreography.ts'
 
@@ -24,12 +30,22 @@ interface PieceData {
   readonly hole: { readonly slice: DbSliceView }
   /** The bracket under the rows of the open transaction. */
   readonly pending: { readonly rows: number }
+  /** The outline around all cells. */
+  readonly frame: object
   /** A place in the file, and the page that occupies it. `page` is its ID, or the first of several. */
   readonly cell: { readonly page: number; readonly isFree: boolean }
   readonly content: { readonly page: number; readonly use: Exclude<DbPageUse, 'free'> }
   /** The marker on the current meta page. */
   readonly current: object
-  readonly quota: { readonly bytes: number }
+  /** A leaf in the file whose rows a compaction has all deleted, until the next commit frees it. */
+  readonly emptied: { readonly page: number }
+  /** The quota's line, and the break in the scale before one that is far. */
+  readonly quota: object
+  readonly break: object
+  readonly alarm: object
+  readonly write: { readonly write: QuotaWrite }
+  /** It is always there. Its opacity is 1 while a lookup needs the tree. */
+  readonly lookup: object
 }
 
 export type PieceKind = keyof PieceData

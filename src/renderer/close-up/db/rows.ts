@@ -13,6 +13,7 @@ import {
 } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
 import { estimateTextWidth } from '../../graphics/text-width.ts'
+import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { opacityOf, type DbPicture, type LivePiece } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { labelObjectKey } from '../../../model/stored-objects.ts'
@@ -25,7 +26,7 @@ const ROW_FADE_IN: Interval = { from: 0.65, to: 1 }
 /** The least width in pixels of a row that is told apart from its neighbors in a slice. */
 const MIN_ROW_WIDTH = 3
 /** The least width and height in pixels of a row that surely shows its key. */
-const MIN_NAMED_ROW = { width: 31, height: 42 }
+const MIN_NAMED_ROW = { width: 44, height: 42 }
 /** How many times as wide as a row without room for a label another one must be to get its own. */
 const LABELED_WIDTH_RATIO = 2
 /** The most pixels that the key takes in the label of the newest row. */
@@ -57,7 +58,7 @@ function findMinLabeledWidth({ blend, bands }: DbPicture): number {
 }
 
 function fitsRow(text: string, width: number, fontSize: number): boolean {
-  return estimateTextWidth(text, fontSize, WEIGHT.bold, true) <= width
+  return estimateTextWidth(text, fontSize, WEIGHT.bold, true) <= width - 2 * TEXT_MARGIN
 }
 
 /** Leaves a gap between neighbors. */

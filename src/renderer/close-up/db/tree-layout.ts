@@ -9,6 +9,7 @@ import {
 } from '../../../model/frames/storage.ts'
 import { boxCenter, clamp, type Box } from '../../graphics/geometry.ts'
 import { estimateTextWidth } from '../../graphics/text-width.ts'
+import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import type { Bands } from './bands.ts'
 import { compareRowRevisions, formatRevision, poseOf, type Piece } from './pieces.ts'
 import { WEIGHT } from '../../graphics/measures.ts'
@@ -96,7 +97,7 @@ function placeColumns(
   bands: Bands,
 ): readonly Piece[] {
   const { leaves, isNarrow } = bands
-  const [gap, foldWidth] = isNarrow ? [6, 48] : [10, 72]
+  const [gap, foldWidth] = isNarrow ? [6, 58] : [10, 72]
   const capacityOf = ({ span }: DbPageView): number => (span || INLINE_SHARE) * pageBytes
   // A leaf with overflow pages is at most twice as wide as the others.
   const drawnBytesOf = (page: DbPageView): number => Math.min(capacityOf(page), 2 * pageBytes)
@@ -171,12 +172,12 @@ function placeBranches({ tree }: DbPagesView, columns: readonly Column[], bands:
   const levels = drawn.at(-1)?.level ?? 0
   const height = clamp(band.height / (levels + 1.4), font.small + 3, MAX_BRANCH_HEIGHT)
   const gap = (band.height - levels * height) / (levels + 1)
-  const padding = isNarrow ? 10 : 32
+  const padding = isNarrow ? 2 * TEXT_MARGIN + 1 : 32
   return Array.from({ length: levels }, (_, level) => {
     const y = band.y + (level + 0.85) * gap + level * height
     let x = 0
     const take = (text: string): Box => {
-      const width = estimateTextWidth(text, font.small + 1, WEIGHT.bold, true) + padding
+      const width = estimateTextWidth(text, font.small, WEIGHT.bold, true) + padding
       return { x: (x += width) - width, y, width, height }
     }
     const row = drawn

@@ -13,6 +13,8 @@ import {
 import { findPhase } from '../../storage/choreography.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textBox, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS } from '../../graphics/text-width.ts'
+import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import type { Bands } from './bands.ts'
 import {
   centeredLabel,
@@ -40,6 +42,7 @@ export function treeMarks(picture: DbPicture): readonly Mark[] {
   return [
     ...blend.all('trunk').map(({ id, pose }) => shapeMark(id, edgePath(bottomOf(root), pose), EDGE)),
     ...blend.all('pointer').flatMap((pointer) => edgeMarks(pointer, picture)),
+    ...titleMarks(picture),
     ...topMarks(picture),
     ...blend.all('branch').flatMap((branch) => branchMarks(branch, picture)),
     ...blend.all('pointer').flatMap((pointer) => pointerMarks(pointer, picture)),
@@ -112,13 +115,24 @@ function listPageNames(
   return id === '' ? [name] : [t('namedPage', { name, id }), `${name} ${id}`, id]
 }
 
+function titleMarks({ context, bands }: DbPicture): readonly Mark[] {
+  const { top, font } = bands
+  return fittingLabel('db:title', [context.t('treeTitle')], topBoxesOf(bands).meta.x - TEXT_MARGIN - top.x, {
+    x: top.x,
+    y: boxCenter(top).y + BASELINE_EMS * font.body,
+    size: font.body,
+    weight: WEIGHT.bold,
+    fill: 'i1',
+  })
+}
+
 function topMarks(picture: DbPicture): readonly Mark[] {
   const { context, bands, db } = picture
   const { meta, root } = topBoxesOf(bands)
   const metaPage = (stateAt(picture, ['switch', 'replace']).db ?? db).pages.txid % 2
   const { rootPage } = db.pages
   const id = formatPageId((view) => view.db?.pages.rootPage ?? 0, picture)
-  const [size, y] = [bands.font.small + Number(!bands.isNarrow), boxCenter(root).y]
+  const [size, y] = [bands.font.small, boxCenter(root).y]
   return [
     shapeMark('db:meta:arrow', `M${meta.x + meta.width} ${y}H${root.x}m-6-4l6 4l-6 4`, EDGE),
     shapeMark('db:meta', boxPath(meta, RADIUS.large), {
@@ -146,7 +160,7 @@ function branchMarks(branch: LivePiece<'branch'>, picture: DbPicture): readonly 
   const [name, pageId] = [picture.context.t('branchPage'), formatTreePageId(id, page, picture)]
   const { fill, line } = PAGE_COLORS.branch
   const item = exit ? undefined : pageItem(picture, page.id, name, pose)
-  const style = { size: picture.bands.font.small + 1, weight: WEIGHT.bold }
+  const style = { size: picture.bands.font.small, weight: WEIGHT.bold }
   const marks = [
     shapeMark(id, boxPath(pose, RADIUS.small), { fill, stroke: line, item }),
     ...centeredLabel(
@@ -164,7 +178,7 @@ function pointerMarks(pointer: LivePiece<'pointer'>, { bands }: DbPicture): read
   const marks = [
     shapeMark(id, boxPath(pose, RADIUS.small), { fill: 'bg2', stroke: PAGE_COLORS.branch.line }),
     ...centeredLabel(`${id}:label`, [formatSeparator(separator)], pose, {
-      size: bands.font.small + 1,
+      size: bands.font.small,
       mono: true,
       weight: WEIGHT.bold,
     }),
@@ -197,7 +211,7 @@ function foldMarks(fold: LivePiece<'fold'>, { context, bands, blend }: DbPicture
       `${id}:count`,
       [String(leaves)],
       { ...front, y: front.y - 8 },
-      { size: size + 1, weight: WEIGHT.bold },
+      { size, weight: WEIGHT.bold },
     ),
     ...centeredLabel(
       `${id}:label`,
@@ -241,7 +255,7 @@ function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[]
   const name = fittingLabel(`${id}:label`, names, right - left, {
     x: left,
     y: top,
-    size: size + 1,
+    size,
     weight: WEIGHT.bold,
     fill: 'i1',
   })

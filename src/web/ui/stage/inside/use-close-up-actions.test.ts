@@ -29,7 +29,12 @@ function open(changes: Partial<MemberView> = {}, compacted = 0) {
     olderRows: 0,
     newerRows: 0,
   }
-  const storage = { member: 'n1', memory: history, db: history, revisions: history } as unknown as StorageView
+  const storage = {
+    member: 'n1',
+    memory: history,
+    db: { ...history, quota: { hasAlarm: false } },
+    revisions: history,
+  } as unknown as StorageView
   const session = createStaticSession(
     world,
     { stage: createView('inside', 'n1'), motion: 'reduced' },

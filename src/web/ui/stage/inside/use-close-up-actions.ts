@@ -9,7 +9,7 @@ import type { CloseUpStorageAction } from '../../../../model/steps/plan.ts'
 import { isObjectKey } from '../../../../model/stored-objects.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import { chooseContact, selectWrittenKey } from '../../../session/sample-requests.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useCapabilities, useSession } from '../../../session/session-context.tsx'
 import type { AppState } from '../../../session/store/app-state.ts'
 import { useT } from '../../kit/use-t.ts'
 import { playAction } from '../../shared/session-actions.ts'
@@ -34,7 +34,8 @@ const MAX_KEY_LENGTH = 7
 export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly CloseUpAction[]>> {
   const t = useT('actions')
   const session = useSession()
-  const { isStopped, isLearner, key, lookupKey, watch, revision, isCompacted } = useApp((state) => {
+  const { hidesHints } = useCapabilities()
+  const { isStopped, isLearner, key, lookupKey, watch, revision, isCompacted, hasAlarm } = useApp((state) => {
     const member = state.moment?.world.members.find((one) => one.name === name)
     const { memory, db, revisions } = selectStorage(state) ?? {}
     return {
@@ -45,6 +46,7 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
       watch: revisions?.watches.find((one) => one.client === USER_CLIENT_NAME)?.request,
       revision: memory?.revision ?? 0,
       isCompacted: (db?.compacted ?? 0) >= (memory?.revision ?? 0),
+      hasAlarm: db?.quota.hasAlarm === true,
     }
   })
   const act = (input: Input): void => playAction(session, () => session.act(input))
@@ -61,6 +63,12 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
     label: t(id),
     isDisabled: isStopped && id !== 'write-ten',
     run: () => void session.actOnStorage(id, name),
+  })
+  const command = (id: 'defragmentAll' | 'disarm', line: string): CloseUpAction => ({
+    id,
+    label: t(id),
+    isInMenu: true,
+    run: () => playAction(session, () => session.runLine(line, true)),
   })
   const watchRequest: ClientRequest = {
     verb: 'watch',
@@ -92,7 +100,7 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
       { ...plan('lease'), shortLabel: t('leaseShort') },
     ],
     db: [
-      { ...plan('fill-page'), shortLabel: t('growShort') },
+      plan('fill-page'),
       {
         ...ask(t('lookUp', { key: labelKey(lookupKey) }), {
           verb: 'get',
@@ -102,7 +110,10 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
         shortLabel: t('lookUpShort'),
       },
       { ...compact, isDisabled: compact.isDisabled === true || isCompacted, isInMenu: true },
-      { ...ask(t('defragment'), { verb: 'defragment' }), isInMenu: true },
+      // Any member whose file is still too large would raise the alarm again. An exercise leaves that to the reader.
+      ...(hasAlarm && !hidesHints
+        ? [command('defragmentAll', 'etcdctl defrag --cluster'), command('disarm', 'etcdctl alarm disarm')]
+        : [{ ...ask(t('defragment'), { verb: 'defragment' }), isInMenu: true } as const]),
     ],
   }
 }

@@ -1,0 +1,50 @@
+import { greatest } from 'd3'
+
+import { encodeUtf8 } from '../../base/bytes.ts'
+import { RPC_ERRORS } from '../../etcd/server/rpc/errors.ts'
+import { putCost } from '../../etcd/server/rpc/quota.ts'
+import { abridge } from '../../model/events/abridge.ts'
+import { isQuotaNear, type QuotaView, type QuotaWrite } from '../../model/frames/storage.ts'
+import type { ClientRequest } from '../../model/input/client-request.ts'
+import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+
+/** The requests that the quota can refuse, and those that make a refusal out of date. */
+const WRITES: ReadonlySet<ClientRequest['verb']> = new Set(['put', 'txn', 'lease-grant'])
+const REMEDIES: ReadonlySet<ClientRequest['verb']> = new Set(['compaction', 'defragment', 'alarm-disarm'])
+
+/** Builds the view of a member's quota. While the member is down, its alarm is the one in its `file`. */
+export function buildQuotaView(
+  sim: Simulation,
+  { server, quotaBytes }: SimMember,
+  file: { readonly bytes: number; readonly hasAlarm: boolean },
+): QuotaView {
+  const bytes = server?.options.quotaBytes ?? quotaBytes ?? sim.config.quotaBytes
+  const write = findLatestWrite(sim)
+  const isShown =
+    write !== undefined &&
+    (write.error === RPC_ERRORS.noSpace || (write.state === 'ok' && isQuotaNear(bytes, file.bytes)))
+  return {
+    bytes,
+    hasAlarm: server?.api.alarms.some(({ alarm }) => alarm === 'NOSPACE') ?? file.hasAlarm,
+    write: isShown ? describeWrite(write) : null,
+  }
+}
+
+/** Returns the user's latest write that has ended, unless the user has since begun to make room. */
+export function findLatestWrite({ clients }: Simulation): SimRequest | undefined {
+  const counts = ({ isForeground, state, what: { verb } }: SimRequest): boolean =>
+    isForeground && (REMEDIES.has(verb) || (WRITES.has(verb) && state !== 'waiting'))
+  const latest = greatest(
+    Array.from(clients, ({ requests }) => requests.findLast(counts) ?? []).flat(),
+    ({ request }) => request,
+  )
+  return latest !== undefined && WRITES.has(latest.what.verb) ? latest : undefined
+}
+
+function describeWrite({ what, error }: SimRequest): QuotaWrite {
+  const costBytes =
+    what.verb === 'put' ? putCost({ key: encodeUtf8(what.key), value: encodeUtf8(what.value) }) : null
+  return { what: abridge(what), error, costBytes }
+}
