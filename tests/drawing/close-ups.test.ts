@@ -24,14 +24,14 @@ import { CLOSE_UPS, type CloseUp } from '../../src/model/view.ts'
 const SUBJECTS: Readonly<Record<CloseUp, readonly MarkItem['kind'][]>> = {
   wal: ['wal-segment'],
   revisions: ['key', 'revision', 'db-row'],
-  db: ['db-page'],
+  db: ['db-page', 'line'],
   inside: ['entry', 'wal-segment', 'revision', 'db-row'],
 }
-/** The WAL is a single row. */
+/** The WAL is a single row, and so is the db file up to its quota. */
 const MIN_SUBJECT_SHARE: Readonly<Record<CloseUp, number>> = {
   wal: 0.35,
   revisions: 0.5,
-  db: 0.5,
+  db: 0.25,
   inside: 0.5,
 }
 const LOW_PHONE = { width: 320, height: minCloseUpHeight(TABS, false) }

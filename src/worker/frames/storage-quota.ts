@@ -1,5 +1,3 @@
-import { greatest } from 'd3'
-
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { RPC_ERRORS } from '../../etcd/server/rpc/errors.ts'
 import { putCost } from '../../etcd/server/rpc/quota.ts'
@@ -36,10 +34,10 @@ export function buildQuotaView(
 export function findLatestWrite({ clients }: Simulation): SimRequest | undefined {
   const counts = ({ isForeground, state, what: { verb } }: SimRequest): boolean =>
     isForeground && (REMEDIES.has(verb) || (WRITES.has(verb) && state !== 'waiting'))
-  const latest = greatest(
-    Array.from(clients, ({ requests }) => requests.findLast(counts) ?? []).flat(),
-    ({ request }) => request,
-  )
+  const latest = [...clients]
+    .flatMap(({ requests }) => requests.findLast(counts) ?? [])
+    .sort((a, b) => a.request - b.request)
+    .at(-1)
   return latest !== undefined && WRITES.has(latest.what.verb) ? latest : undefined
 }
 

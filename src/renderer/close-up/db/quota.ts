@@ -54,10 +54,16 @@ export function quotaRailMarks({ blend, bands: { strip } }: DbPicture): readonly
 
 export function quotaLineMarks({ blend, bands: { strip } }: DbPicture): readonly Mark[] {
   const d = `M0 ${-OVERHANG}v${strip.height + OVERHANG + FRAME_PADDING}`
+  const box = { x: -STROKE.heavy / 2, y: 0, width: STROKE.heavy, height: strip.height }
   return blend.all('quota').flatMap((quota) => {
     const line = { x: quota.pose.x, y: strip.y, width: STROKE.heavy }
     return [
-      shapeMark(quota.id, d, { ...line, stroke: 'i1', opacity: opacityOf(quota) }),
+      shapeMark(quota.id, d, {
+        ...line,
+        stroke: 'i1',
+        opacity: opacityOf(quota),
+        item: { kind: 'line', box },
+      }),
       ...blend
         .all('alarm')
         .map((alarm) =>
