@@ -154,7 +154,7 @@ const STRIPS = {
   'db-lookup': {
     inside: 'leader',
     view: 'db',
-    steps: [...GROWN, 'press Look up “blob”'],
+    steps: [...GROWN, 'etcdctl get doc1 --endpoints=<leader> &'],
     from: 'first looks in',
     ms: [200, 300, 300, 500, 700, 800, 900],
   },
