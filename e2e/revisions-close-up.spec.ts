@@ -23,9 +23,9 @@ function expectDrawn(page: Page, kind: string) {
 /** Drags a handle by a number of columns, with the mouse or a finger. */
 async function drag(page: Page, handle: Locator, columns: number, isTouch: boolean): Promise<void> {
   const box = (await handle.boundingBox())!
-  const row = (await page.getByRole('button', { name: /^Revision 5/ }).boundingBox())!
+  const column = (await page.getByRole('button', { name: /^Revision 5/ }).boundingBox())!
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
-  const to = x + columns * row.width
+  const to = x + columns * column.width
   expect(box.height).toBeGreaterThanOrEqual(44)
   if (isTouch)
     return swipe(
@@ -71,13 +71,13 @@ for (const isTouch of [false, true])
       await button(page, 'Compact at 4').click()
       await expect.poll(async () => (await inputs(page)).at(-1)).toMatchObject({ request: { revision: 4 } })
       await advanceTime(page, 0.1)
-      await expectDrawn(page, 'db-row').not.toContain('oslo')
-      await expectDrawn(page, 'db-row').toContain('lima')
+      await expectDrawn(page, 'revision').not.toContain('oslo')
+      await expectDrawn(page, 'revision').toContain('lima')
       await drag(page, readLine(page), -2, isTouch)
       await expectDrawn(page, 'label').toContain('etcdserver: mvcc: required revision has been compacted')
     })
 
-    test('a selected row shows its key', async ({ page, site }) => {
+    test('a selected revision shows its row and that row’s key', async ({ page, site }) => {
       await page.goto(site + CLOSE_UP)
       await page.getByRole('button', { name: /^Revision 7/ }).press('Enter')
       await expectDrawn(page, 'label').toContain('00 07 _ 00')
@@ -86,6 +86,8 @@ for (const isTouch of [false, true])
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
       await (isTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y))
       await expectDrawn(page, 'label').toContain('00 06 _ 00')
+      await expectDrawn(page, 'db-row').toContain('6 size=XL')
+      expect(await page.getByRole('button', { name: /^Revision 6/ }).boundingBox()).toEqual(box)
     })
   })
 
@@ -94,7 +96,7 @@ test('a click on the read line reads from the opened member, and one on the comp
   site,
 }) => {
   await page.goto(site + CLOSE_UP)
-  await expectDrawn(page, 'db-row').toContain('oslo')
+  await expectDrawn(page, 'revision').toContain('oslo')
   await readLine(page).click()
   await expect(readLine(page)).toBeFocused()
   await page.keyboard.press('Enter')
@@ -109,6 +111,6 @@ test('a click on the read line reads from the opened member, and one on the comp
     .poll(async () => (await inputs(page)).at(-1))
     .toMatchObject({ request: { verb: 'compaction' } })
   await advanceTime(page, 0.4)
-  await expectDrawn(page, 'db-row').not.toContain('oslo')
-  await expectDrawn(page, 'db-row').toContain('lima')
+  await expectDrawn(page, 'revision').not.toContain('oslo')
+  await expectDrawn(page, 'revision').toContain('lima')
 })

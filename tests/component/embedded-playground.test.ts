@@ -18,15 +18,15 @@ test('the revisions playground narrates a write as a revision, and compacts', as
   await clickButton(page, 'Write a key')
   await page.runUntil(() => {
     expect(page.api.drawn().caption).not.toContain('fsync')
-    return readDrawnTexts(page, 'db-row').includes('7 tea=hot')
+    return readDrawnTexts(page, 'revision').includes('7 tea=hot')
   })
   await page.user.click(page.getByRole('slider', { name: 'Revision to compact at' }))
-  expect(readDrawnTexts(page, 'db-row')).toContain('2 city=oslo')
+  expect(readDrawnTexts(page, 'revision')).toContain('2 city=oslo')
   await clickButton(page, 'Compact at 4')
   expect(page.api.state().playing).toBe(true)
   await page.call((api) => api.pause())
   await advanceTime(page, 1)
-  expect(readDrawnTexts(page, 'db-row')).not.toContain('2 city=oslo')
+  expect(readDrawnTexts(page, 'revision')).not.toContain('2 city=oslo')
 })
 
 test('with reduced motion, a playground waits for the first action and then plays it, by keyboard alone', async () => {

@@ -135,7 +135,7 @@ test('the Revisions view watches and deletes the selected key', async () => {
   await pressOn(page, page.getByRole('button', { name: 'Key pet' }), '{Enter}')
   await perform(page, 'Watch “pet”')
   await perform(page, 'Delete “pet”')
-  expect(readDrawnTexts(page, 'db-row')).toMatch(/^\d+ del pet/m)
+  expect(readDrawnTexts(page, 'revision')).toMatch(/^\d+ del pet/m)
   await perform(page, 'Stop watching')
   expect(readInputs(page).at(-1)).toMatchObject({ kind: 'interrupt' })
 
@@ -153,12 +153,12 @@ test('the keyboard brings folded history into view, and Escape returns to the ne
     Promise.all(Array.from({ length: 14 }, (_, size) => api.act(`etcdctl put size ${size}`))),
   )
   await advanceTime(page, 0.1)
-  expect(readDrawnTexts(page, 'fold')).toMatch(/^\d\d$/)
+  expect(readDrawnTexts(page, 'revision')).not.toContain('oslo')
   await pressOn(page, page.getByRole('slider', { name: 'Revision to read' }), '{Home}{ArrowRight}')
-  expect(readDrawnTexts(page, 'db-row')).toContain('2 city=oslo')
+  expect(readDrawnTexts(page, 'revision')).toContain('2 city=oslo')
   expect(readDrawnTexts(page, 'label')).toContain('city=oslo')
   await page.user.keyboard('{Escape}')
-  expect(readDrawnTexts(page, 'fold')).toMatch(/^\d\d$/)
+  expect(readDrawnTexts(page, 'revision')).not.toContain('oslo')
   expect(page.hash).toContain('view=revisions')
 })
 
@@ -167,16 +167,16 @@ test('selecting a key that has no lane gives it one', async () => {
   const page = await openPage(insideN2('revisions'), { width: 1280, height: 600 })
   await page.call((api) => Promise.all(Array.from('abcdefghij', (key) => api.act(`etcdctl put ${key} 1`))))
   await advanceTime(page, 0.1)
-  expect(readDrawnTexts(page, 'revision')).not.toMatch(/ d$/m)
+  expect(readDrawnTexts(page, 'revision')).not.toMatch(/ d=1$/m)
   await pressOn(page, page.getByRole('button', { name: 'Key d' }), '{Enter}')
-  expect(readDrawnTexts(page, 'revision')).toMatch(/ d$/m)
+  expect(readDrawnTexts(page, 'revision')).toMatch(/ d=1$/m)
   expect(readDrawnTexts(page, 'label')).toContain('version 1')
 })
 
 test('a leased key expires', async () => {
   const page = await openPage(insideN2('revisions'))
   await clickButton(page, 'Lease a key')
-  await page.runUntil(() => /lock.*lock/s.test(readDrawnTexts(page, 'db-row')))
+  await page.runUntil(() => /lock.*lock/s.test(readDrawnTexts(page, 'revision')))
 })
 
 test('a torn write crashes the member', async () => {

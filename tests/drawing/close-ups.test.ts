@@ -23,7 +23,7 @@ import { CLOSE_UPS, type CloseUp } from '../../src/model/view.ts'
 /** The kinds of the items that make up each close-up's subject. */
 const SUBJECTS: Readonly<Record<CloseUp, readonly MarkItem['kind'][]>> = {
   wal: ['wal-segment'],
-  revisions: ['key', 'revision', 'db-row'],
+  revisions: ['key', 'revision'],
   db: ['db-page'],
   inside: ['entry', 'wal-segment', 'revision', 'db-row'],
 }

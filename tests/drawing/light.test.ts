@@ -42,7 +42,7 @@ test.each([
   ['wait until heartbeats go out; wait 2ms', 'heartbeat'],
   ['crash n1; wait until MsgVote is on its way; wait 2ms', 'candidate vote quorum'],
   ['show logs; etcdctl put tea cold; wait 1ms', 'client log committed quorum tea=hot'],
-  ['show revisions n1 tea', 'revision tombstone db index tea=hot'],
+  ['show revisions n1 tea with db-rows', 'revision tombstone db index tea=hot'],
   ['show wal n1; crash n1; wait 1ms', 'wal segment snapshot db'],
   ['show inside n1', 'log wal segment db index tombstone'],
 ])('after "%s", there is something to light up for each of: %s', (lines, names) => {

@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, test, vi } from 'vitest'
 
 import { Rng } from '../../src/base/rng.ts'
 import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
+import { createEmphasis } from '../../src/model/frames/emphasis.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import type { RevisionsCursor } from '../../src/model/frames/revisions.ts'
 import type { StorageStep } from '../../src/model/frames/storage.ts'
@@ -12,14 +13,19 @@ import { randomRecording } from '../support/fuzz/random-run.ts'
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
 import { overlapArea } from '../../src/renderer/graphics/geometry.ts'
-import { STILL_OPTIONS, type InsideOptions, type StageOptions } from '../../src/renderer/shared/input.ts'
+import { STILL_OPTIONS, type StageOptions } from '../../src/renderer/shared/input.ts'
 import { listDrawnItems, textBox, type Mark, termFillColor } from '../../src/renderer/graphics/mark.ts'
 import { buildStageDrawing } from '../../src/renderer/stage-drawing.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { buildStorageView, StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
-import { drawRevisions, expectRevisionsToMatch, readExportedRows } from '../support/revisions-truth.ts'
+import {
+  drawRevisions,
+  expectRevisionsToMatch,
+  readExportedRows,
+  type RevisionsOptions,
+} from '../support/revisions-truth.ts'
 import { coveringSeeds, fuzzSeeds } from '../support/seeds.ts'
 import { comparePieces, findMotionProblems } from '../support/motion-problems.ts'
 import { rotateColumns } from '../support/scale.ts'
@@ -49,7 +55,7 @@ function stepAt(run: SeekableRun, cursor: RevisionsCursor = {}, member = MEMBER)
 }
 
 /** Runs lines, and returns a function that lists the texts of the drawn items whose ID starts with a prefix. */
-function show(lines: readonly string[], options: Partial<InsideOptions> = {}, workload = 0) {
+function show(lines: readonly string[], options: RevisionsOptions = {}, workload = 0) {
   const { recording, end } = record([...lines, 'wait 150ms'], workload)
   const run = new SeekableRun(recording, [], { isPaced: false })
   // The end of a script interrupts its watches.
@@ -111,6 +117,24 @@ describe('what the revisions close-up shows', () => {
     expect(rowCount).toBeGreaterThan(3 * seeds.length)
   })
 
+  test('it opens with the values, and a selection adds versions or rows without moving a bar', () => {
+    const { run, step, marks, texts } = show(HISTORY, { parts: [] })
+    const listBars = (some: readonly Mark[]) => listDrawnItems(some).filter(({ kind }) => kind === 'revision')
+    const listTexts = (some: readonly Mark[]) =>
+      some.flatMap((mark) => (mark.kind === 'text' ? mark.text : []))
+    expect(listTexts(marks)).toEqual(expect.arrayContaining(['oslo', 'lima', 'cat', 'deleted', 'dog', '6']))
+    expect([texts('note'), texts('db:'), listTexts(marks).includes('version 2')]).toEqual([[], [], false])
+    const ofKey = drawRevisions(run, step, { parts: [], key: 'pet' })
+    expect(listTexts(ofKey)).toEqual(expect.arrayContaining(['version 1', 'tombstone', 'new generation']))
+    const ofRow = drawRevisions(run, step, { parts: [], entry: step.view.revisions!.rows[0]!.index })
+    expectRevisionsToMatch(ofRow, readExportedRows(run, MEMBER), 6)
+    for (const selected of [ofKey, ofRow]) expect(listBars(selected)).toEqual(listBars(marks))
+  })
+
+  test('a member that is down shows its rows', () => {
+    expect(show([...HISTORY, 'wait 200ms', 'crash n1'], { parts: [] }).texts('db:')).toHaveLength(5)
+  })
+
   test('a selected row shows the bytes of its key', () => {
     const { run, step } = show([...HISTORY, TXN])
     for (const row of step.view.revisions!.rows) {
@@ -165,7 +189,7 @@ describe('what the revisions close-up shows', () => {
     const { marks, texts } = show([...HISTORY, TXN], { line: { kind: 'compact', revision } })
     const kept = texts('index:').filter((text) => {
       const [main, sub = 0] = text.split(' ')[0]!.split('.')
-      return !marks.some(({ id }) => id === `index:${main}:${sub}:struck`)
+      return !marks.some(({ id }) => id === `index:${main}:${sub}:strike`)
     })
     expect(show([...HISTORY, TXN, `etcdctl compact ${revision}`]).texts('index:')).toEqual(kept)
   })
@@ -207,7 +231,8 @@ describe('what the revisions close-up shows', () => {
       const { texts, marks } = show([...put('zoo=1'), `wait ${seconds}s`], { key }, 1)
       const bars = listDrawnItems(marks).filter(({ kind }) => kind === 'revision')
       const colorOf = (lane: string) =>
-        marks.find(({ id }) => id === `${bars.find(({ text }) => text!.endsWith(` ${lane}`))!.id}:fill`)!.fill
+        marks.find(({ id }) => id === `${bars.find(({ text }) => text!.split(/[ =]/)[1] === lane)!.id}:fill`)!
+          .fill
       return new Map(texts('lane:').map((lane) => [lane, colorOf(lane)]))
     }
     const lanes = lanesAfter(12)
@@ -301,8 +326,8 @@ function playRuns(): ReadonlyMap<string, readonly PlaybackSample[]> {
   return runs
 }
 
-/** The main marks of the lanes, bars, rows and lines. */
-const PIECE = /^((index|db):\d+:\d+|lane:.*:key|line:\w+:line)$/
+/** The main marks of the lanes, bars, numbers, rows and lines. */
+const PIECE = /^((index|db):\d+:\d+|axis:\d+|lane:.*:key|line:\w+:line)$/
 /** The most that a piece may move in one frame at 60 Hz, in pixels. */
 const MAX_MOVE = 60
 
@@ -312,22 +337,26 @@ describe('how the revisions close-up looks', () => {
     runs = playRuns()
   })
 
-  test('nothing pops or jumps, and lanes keep their order', () => {
-    for (const [name, samples] of runs) {
-      const problems = findMotionProblems(samples, {
-        draw(sample) {
-          const marks = draw(sample, { isStill: false })
-          const lanes = marks.filter(({ id, opacity }) => /^lane:.*:key$/.test(id) && opacity === 1)
-          const keys = lanes.toSorted((a, b) => a.y - b.y).map(({ id }) => id.slice(0, -':key'.length))
-          expect(keys, `${name} at ${sample.at}`).toEqual(keys.toSorted())
-          return marks
-        },
-        compare: comparePieces(PIECE, MAX_MOVE),
-        settleMs: 1600,
-      })
-      expect(problems, name).toEqual([])
-    }
-  })
+  test.each([[[]], [['db-rows']]] as const)(
+    'with the parts %j, nothing pops or jumps, and lanes keep their order',
+    (parts) => {
+      for (const [name, samples] of runs) {
+        const emphasis = createEmphasis({ parts })
+        const problems = findMotionProblems(samples, {
+          draw(sample) {
+            const marks = draw(sample, { isStill: false, emphasis })
+            const lanes = marks.filter(({ id, opacity }) => /^lane:.*:key$/.test(id) && opacity === 1)
+            const keys = lanes.toSorted((a, b) => a.y - b.y).map(({ id }) => id.slice(0, -':key'.length))
+            expect(keys, `${name} at ${sample.at}`).toEqual(keys.toSorted())
+            return marks
+          },
+          compare: comparePieces(PIECE, MAX_MOVE),
+          settleMs: 1600,
+        })
+        expect(problems, name).toEqual([])
+      }
+    },
+  )
 
   test('no resting text is small, cut off or covered, in either language', () => {
     const problems = new Set<string>()

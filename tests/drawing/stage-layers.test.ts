@@ -239,12 +239,8 @@ test('`with` takes only the parts of its view', () => {
 })
 
 test.each([
-  [
-    'revisions n1 tea with history',
-    ['History', 'read at 2', '→ tea=cold', 'tombstone', 'iced'],
-    ['db', 'Key index'],
-  ],
-  ['revisions n1 with db-rows', ['Key index', 'db', 'rev 2', 'rev 6'], ['version 1', 'v1', 'History']],
+  ['revisions n1 tea', ['read at 2', '→ tea=cold', 'tombstone', 'iced'], ['db', 'Key index']],
+  ['revisions n1 with db-rows', ['Key index', 'db', 'rev 2', 'rev 6'], ['version 1', 'v1']],
   ['wal n1', ['limit 1,200 B'], ['MEMORY: Raft log', 'a restart replays 13 entries']],
   ['wal n1 with replay', ['MEMORY: Raft log', 'a restart replays 13 entries'], []],
   ['inside n1', ['Raft log', 'Key index', 'WAL', 'db'], []],
@@ -301,19 +297,28 @@ test.each([688, 358])('at %i px, the quorum has a seat for each voter, clear of 
   }
 })
 
-test.each([688, 358])('at %i px, the article shows a large tally and a bare index', (width) => {
-  const election = drawStep(playBuiltInStory('article-election'), 3, width)
-  const tally = election.find(({ id }) => /^quorum:n\d:text$/.test(id))
-  const band = listDrawnItems(election).find(({ kind }) => kind === 'quorum')!
-  // It has its cells above its text, and is as wide as its seat allows.
-  expect(election.filter(({ id }) => /^quorum:n\d:0:\d:face$/.test(id))).toHaveLength(3)
-  expect(band.box.height).toBeGreaterThan(3 * (tally?.kind === 'text' ? tally.size : Infinity))
-  expect(band.box.width).toBeGreaterThan(
-    listDrawnItems(election).find(({ kind }) => kind === 'member')!.box.width,
-  )
-  const compaction = drawStep(playBuiltInStory('article-compaction'), 0, width)
-  expect(listTexts(compaction, /^index:\d.*:(revision|value)$/)).toEqual(['2', '3', '3', '4', '5', '×', '6'])
-})
+test.each([688, 358])(
+  'at %i px, the article shows a large tally, and adds the rows below the same history',
+  (width) => {
+    const election = drawStep(playBuiltInStory('article-election'), 3, width)
+    const tally = election.find(({ id }) => /^quorum:n\d:text$/.test(id))
+    const band = listDrawnItems(election).find(({ kind }) => kind === 'quorum')!
+    // It has its cells above its text, and is as wide as its seat allows.
+    expect(election.filter(({ id }) => /^quorum:n\d:0:\d:face$/.test(id))).toHaveLength(3)
+    expect(band.box.height).toBeGreaterThan(3 * (tally?.kind === 'text' ? tally.size : Infinity))
+    expect(band.box.width).toBeGreaterThan(
+      listDrawnItems(election).find(({ kind }) => kind === 'member')!.box.width,
+    )
+    const [history = [], withRows = []] = [0, 1].map((step) =>
+      drawStep(playBuiltInStory('article-compaction'), step, width),
+    )
+    expect(listTexts(history, /^(index:\d.*:value|db:\d.*)$/)).toEqual(['cold', 'warm', 'hot', 'iced'])
+    expect(withRows.filter(({ item }) => item?.kind === 'db-row')).toHaveLength(6)
+    expect(withRows.find(({ id }) => id === 'lane:tea')!.y).toBe(
+      history.find(({ id }) => id === 'lane:tea')!.y,
+    )
+  },
+)
 
 test.each([688, 358])('at %i px, a history shows what a watch has received', (width) => {
   const story = playStoryOrThrow(`# A watch
@@ -322,7 +327,7 @@ test.each([688, 358])('at %i px, a history shows what a watch has received', (wi
 set members=3
 campaign n1
 wait until n1 leads and everybody is up
-show revisions n1 tea with history
+show revisions n1 tea
 layers name value
 etcdctl put tea cold
 etcdctl put tea warm

@@ -1,5 +1,6 @@
 import { expect } from 'vitest'
 
+import { createEmphasis, type Emphasis } from '../../src/model/frames/emphasis.ts'
 import { STORAGE_LIMITS, type StorageStep } from '../../src/model/frames/storage.ts'
 import type { InsideOptions } from '../../src/renderer/shared/input.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../../src/renderer/graphics/mark.ts'
@@ -10,11 +11,13 @@ import { exportFiles } from './inside-truth.ts'
 import { drawTestStage } from './worlds.ts'
 import { elide } from '../../src/renderer/storage/piece-marks.ts'
 
-/** Draws the revisions close-up of a step, at the run's position. */
+export type RevisionsOptions = Partial<InsideOptions & Pick<Emphasis, 'parts'>>
+
+/** Draws the revisions close-up of a step, at the run's position. By default it has the db's rows, as in a story. */
 export function drawRevisions(
   run: SeekableRun,
   step: StorageStep,
-  options: Partial<InsideOptions> = {},
+  { parts = ['db-rows'], ...options }: RevisionsOptions = {},
 ): readonly Mark[] {
   const { sim } = run
   const { member } = step.view
@@ -29,7 +32,14 @@ export function drawRevisions(
   } as const
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
   const size = { width: 1182, height: 548 }
-  return drawTestStage(world, { inside, size, storage: [step], at: sim.pos.at, isStill: true }).marks
+  return drawTestStage(world, {
+    inside,
+    size,
+    emphasis: createEmphasis({ parts }),
+    storage: [step],
+    at: sim.pos.at,
+    isStill: true,
+  }).marks
 }
 
 /** Reads the rows that a member's db file has, or while it runs will have after its next commit. */
@@ -82,9 +92,19 @@ export function expectRevisionsToMatch(
     for (const bar of bars) {
       const { main, value } = rowOf(bar)
       const shown = textOf(`${bar.id}:value`)
-      expect(textOf(`${bar.id}:revision`)).toBe(String(main))
-      if (value !== null && textOf('index:title') === 'Key index') expect(shown).toBe('')
-      else expect((value ?? '×').startsWith(shown.replace('…', ''))).toBe(true)
+      expect(marks.some(({ id }) => id === `${bar.id}:tombstone`)).toBe(value === null)
+      if (textOf('index:title') === 'Key index') {
+        expect([textOf(`${bar.id}:revision`), shown]).toEqual([String(main), ''])
+        continue
+      }
+      expect(shown === '').toBe(value === null || value === '')
+      expect((value ?? '').startsWith(shown.replace('…', ''))).toBe(true)
+      // A bar starts below its revision's number, or in the fold.
+      const above = marks.find(
+        ({ id, x }) => /^axis:(\d+|fold)$/.test(id) && x > bar.box.x && x < bar.box.x + 20,
+      )
+      expect(above?.id).toBe(main < first ? 'axis:fold' : `axis:${main}`)
+      if (main >= first) expect(textOf(`axis:${main}`)).toBe(String(main))
     }
     const found = rows.findLast((row) => row.key === key && row.main <= revision)
     const crossed = bars.filter(({ box }) => box.x <= lineX && lineX <= box.x + box.width).map(rowOf)

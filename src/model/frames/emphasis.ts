@@ -63,9 +63,7 @@ export const SPOTLIGHT_PARTS = [
   'quorum',
   /** With `quorum`, while a voter is down, a second card warns if adding one would raise the quorum. */
   'add-first',
-  /** The lanes of the revisions close-up have the values, even if no key is selected. */
-  'history',
-  /** The revisions close-up has the db's rows. Without `history` or a selected key, the lanes above them are the key index. */
+  /** The revisions close-up has the db's rows. Without a selected key, the lanes above them are the key index. */
   'db-rows',
   /** The WAL has the purge and a restart's bracket, even if no file can go. */
   'purge',

@@ -16,8 +16,8 @@ import { elide } from './piece-marks.ts'
 
 /** The opacity of a row or a revision that a read passes by. */
 export const DIMMED_OPACITY = 0.35
-/** The characters that a line must have room for before it has a value, is large, and has the key too. */
-const [MIN_VALUE_CHARS, LARGE_LINE_CHARS, SHARED_LINE_CHARS] = [3, 6, 10]
+/** The characters that a line must have room for before it has a value, and before the key shares it. */
+const [MIN_VALUE_CHARS, SHARED_LINE_CHARS] = [3, 9]
 
 interface DbRow {
   /** A box around the origin. */
@@ -44,7 +44,7 @@ export function dbRowMarks(id: string, row: DbRow, { small, body }: PanelFontSiz
   const { box, hue, hatch, dim = 0, highlight = 0, isDoomed = false, item } = row
   const d = boxPath(box, Math.min(RADIUS.large, box.width / 6))
   const fill = isDoomed ? 0 : (1 - hatch) * lerp(1, DIMMED_OPACITY, dim)
-  const isLarge = box.height >= 3.5 * body && countChars(box, body) >= LARGE_LINE_CHARS
+  const isLarge = box.height >= 3.5 * body && countChars(box, body) >= SHARED_LINE_CHARS
   const [size, isPale] = [isLarge ? body : small, dim > 0.5 || isDoomed]
   const lines = listLines(row, size)
   const leading = Math.min(1.6 * size, (box.height - 4) / lines.length)

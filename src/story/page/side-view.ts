@@ -33,7 +33,7 @@ const PARTS_BY_VIEW: Readonly<Record<string, readonly FeaturedPart[]>> = {
   logs: RAFT_VARIABLES,
   terms: RAFT_VARIABLES,
   wal: ['purge', 'replay', 'db-marker'],
-  revisions: ['history', 'db-rows'],
+  revisions: ['db-rows'],
 }
 
 /** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'city'] }`. */

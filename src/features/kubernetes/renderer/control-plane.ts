@@ -116,7 +116,7 @@ export function controlPlaneMarks(picture: RevisionsPicture): readonly Mark[] {
   const isAsking = isRunning && /kubectl|^(watch|list)-/.test(command.text)
   const active = exchange?.caller ?? (isAsking && exchange?.row?.object?.writer == null ? 'kubectl' : null)
   const progress = (phase: Phase): number => exchange?.transition?.phases.get(phase) ?? 1
-  const size = Math.max(regions.font.small, apiServer.height > 30 ? regions.font.value - 1 : 0)
+  const size = Math.max(regions.font.small, apiServer.height > 30 ? regions.font.body - 1 : 0)
   const text = { x: labels.x + labels.width / 2, anchor: 'middle', size, fill: 'i1' } as const
   // A request that stores nothing leaves no manager in the object, so the command has to name it.
   const manager = exchange?.row?.object?.writer ?? /--field-manager=(\w+)/.exec(command?.text ?? '')?.[1]

@@ -49,8 +49,8 @@ export function measureObjectRegions({ space, context }: CloseUpInput, view: Rev
   const [density, small] = [measureDensity(area), space.font.small]
   const font = {
     small,
-    value: small + (density === 'roomy' ? 4 : 1),
-    title: small + (density === 'roomy' ? 4 : 2),
+    body: small + (density === 'roomy' ? 4 : 1),
+    title: small + (density === 'roomy' ? 7 : 6),
   }
   const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
   const controlPlaneHeight =
@@ -67,8 +67,8 @@ export function measureObjectRegions({ space, context }: CloseUpInput, view: Rev
   const note = { ...area, y: noteY, height: bottom - noteY }
   const lanes = { ...area, y: lanesY, height: note.y - 4 - lanesY }
   const rows = { ...lanes, y: lanes.y + lanes.height - 4, height: 0 }
-  const y = rows.y - HANDLE_HEIGHT / 2 + 4
-  return { isHistory: true, font, area, title, lanes, rows, readY: y, compactionY: y, note }
+  const handleY = rows.y - HANDLE_HEIGHT / 2 + 4
+  return { laneKind: 'objects', hasRows: false, font, area, title, lanes, rows, handleY, note }
 }
 
 /** Lays out Kubernetes objects in the order of their creation. Those of one kind share a hue. */

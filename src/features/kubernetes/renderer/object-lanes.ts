@@ -22,7 +22,7 @@ export function objectLaneMarks(lane: LivePiece<'lane'>, picture: RevisionsPictu
   const density = measureDensity(area)
   const width = pose.x - lanes.x - 8
   const isStacked = density === 'narrow' || pose.level >= OBJECT_LABEL_EMS * font.small
-  const size = density === 'narrow' ? font.small + 1 : clamp(pose.level / 2 - 2, font.small, font.value + 1)
+  const size = density === 'narrow' ? font.small + 1 : clamp(pose.level / 2 - 2, font.small, font.body + 1)
   const upper = { y: isStacked ? -2 : BASELINE_EMS * font.small, anchor: 'start' } as const
   const lower = { y: isStacked ? font.small + 1 : upper.y, size: font.small, anchor: 'start' } as const
   const line = shapeMark(`${id}:line`, `M${width + 8} 0H${lanes.width}`, { stroke: 'l1' })

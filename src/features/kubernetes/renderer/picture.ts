@@ -1,7 +1,8 @@
 import type { Mark } from '../../../renderer/graphics/mark.ts'
 import { textMark } from '../../../renderer/graphics/mark.ts'
-import { barMarks, speckMarks } from '../../../renderer/close-up/revisions/lanes.ts'
-import { compactedShadeMarks, compactionLineMarks } from '../../../renderer/close-up/revisions/lines.ts'
+import { barMarks } from '../../../renderer/close-up/revisions/bars.ts'
+import { speckMarks } from '../../../renderer/close-up/revisions/lanes.ts'
+import { compactedShadeMarks, lineMarks } from '../../../renderer/close-up/revisions/lines.ts'
 import type { ApplicationPicture, RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import { controlPlaneMarks, exchangeTokenMarks } from './control-plane.ts'
 import { objectLaneMarks } from './object-lanes.ts'
@@ -41,7 +42,7 @@ function draw(picture: RevisionsPicture): readonly Mark[] {
     ...all('lane').flatMap((lane) => objectLaneMarks(lane, picture)),
     ...all('speck').flatMap((speck) => speckMarks(speck, picture)),
     ...all('bar').flatMap((bar) => barMarks(bar, 'body', picture)),
-    ...all('compactionLine').flatMap((line) => compactionLineMarks(line, picture)),
+    ...lineMarks(picture),
     ...all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
     ...(hasControlPlane ? exchangeTokenMarks(picture) : []),
   ]

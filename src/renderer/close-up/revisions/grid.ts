@@ -4,7 +4,8 @@ import type { Emphasis } from '../../../model/frames/emphasis.ts'
 import type { KeyLane, RevisionsView } from '../../../model/frames/revisions.ts'
 import { clamp } from '../../graphics/geometry.ts'
 import type { RevisionLine } from '../../shared/input.ts'
-import { estimateTextWidth } from '../../graphics/text-width.ts'
+import { estimateTextWidth, MONO_CHAR_EMS } from '../../graphics/text-width.ts'
+import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import type { Regions } from './regions.ts'
 import { WEIGHT } from '../../graphics/measures.ts'
 import { keyHue } from '../../storage/key-hue.ts'
@@ -32,6 +33,9 @@ export interface Grid {
   readonly others: { readonly count: number; readonly y: number }
   readonly lanePitch: number
   readonly barHeight: number
+  /** The baseline of the history's revision numbers, and the font size of its values. */
+  readonly axisY?: number
+  readonly valueSize?: number
   /** The distance from the read line to the end of its column. */
   readonly readInset?: number
   /** The left edge of the first slot, the distance between slots, and their number. */
@@ -48,73 +52,113 @@ export interface Grid {
 
 /** The width in pixels of a lease's countdown, after its key. */
 export const LEASE_WIDTH = 20
+/** The gap in pixels between two columns, and between two rows of one column. */
+export const COLUMN_GAP = 4
 const MAX_LANES = 7
-const MIN_READ_INSET = 6
-const MIN_LABELED_LANE = 56
+const MIN_READ_INSET = 7
 /** Heights in pixels. */
-const [MIN_LANE, MAX_LANE, MIN_BAR, MAX_BAR] = [20, 100, 18, 50]
-/** The width of a column in ems: the least for a row, the least for a bar with a value, and the most. */
-const COLUMN_EMS = { row: 3.1, bar: 4.8, most: 9 }
+const [MIN_LANE, MAX_LANE, MIN_BAR, MAX_BAR, MAX_AXIS_GAP] = [22, 84, 18, 50, 22]
+/** The share of a lane's height that its bars take. In the history, the rest is for the selected key's labels. */
+const BAR_SHARE = { history: 0.66, index: 0.85 }
+/** A column has room for this many characters, depending on the longest value. */
+const VALUE_CHARS = { least: 4, most: 6 }
+/** The widest column, in ems. */
+const MAX_COLUMN_EMS = 9
 /** The room for the keys has two widths, so that it rarely changes: this one by the lanes' width, or for long keys a share of that. */
 const shortLabelWidth = scaleLinear([340, 640], [40, 84]).clamp(true)
 const LONG_LABEL_SHARE = 0.28
 /** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
 export const SLOTS = { min: 3, max: 12, short: 4 }
 
+/** Returns the pixels between the start of a column and its text. */
+export const measurePadding = scaleLinear([50, 110], [TEXT_MARGIN, 14]).clamp(true)
+
+/** Maps a bar's height to the largest font size of its value. */
+const largestText = scaleLinear([20, 28, 42], [14, 16, 20])
+
 export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   if (viewpoint.measureGrid !== undefined) return viewpoint.measureGrid(view, viewpoint)
-  const { lanes: box, isHistory, font } = viewpoint.regions
-  const shown = pickLanes(view, viewpoint, Math.max(MIN_LANE, 1.5 * font.value))
+  const { lanes: box, laneKind, font } = viewpoint.regions
+  const isHistory = laneKind === 'history'
+  const axisHeight = isHistory ? font.body + 2 : 0
+  const shown = pickLanes(view, viewpoint, MIN_LANE, axisHeight)
   const otherCount = view.keyCount - shown.length
   const count = Math.max(1, shown.length + Number(otherCount > 0))
-  const lanePitch = Math.min(MAX_LANE, box.height / count)
-  const laneY = (i: number): number => box.y + box.height / 2 + (i + 0.5 - count / 2) * lanePitch
-  const isLong = shown.some(
-    ({ key, lease }) =>
-      estimateTextWidth(key, font.value, WEIGHT.bold, true) >
-      shortLabelWidth(box.width) - (lease === null ? 4 : LEASE_WIDTH + 6),
+  // The history has a whole gap above its first bar and below its last.
+  const lanePitch = Math.min(
+    MAX_LANE,
+    (box.height - axisHeight) / (count + (isHistory ? 1 - BAR_SHARE.history : 0)),
   )
-  const labelWidth = isLong
-    ? Math.max(shortLabelWidth(box.width), LONG_LABEL_SHARE * box.width)
-    : shortLabelWidth(box.width)
-  const countFitting = (ems: number): number =>
-    clamp(Math.floor((box.width - labelWidth) / (ems * font.value)), SLOTS.min, SLOTS.max)
-  const taken = view.columns.length + Number(view.compacted > 0)
-  // Columns get as narrow as a row if nothing then has to be folded, and the values have room below their bars.
-  const fitsWhole =
-    lanePitch >= MIN_LABELED_LANE &&
-    taken + countFreeSlots(view, viewpoint, Infinity) <= countFitting(COLUMN_EMS.row)
-  const most = countFitting(isHistory && !fitsWhole ? COLUMN_EMS.bar : COLUMN_EMS.row)
+  const laneY = (i: number): number =>
+    box.y + (box.height + axisHeight) / 2 + (i + 0.5 - count / 2) * lanePitch
+  const labelWidth = measureLabels(shown, viewpoint.regions)
+  const width = box.width - labelWidth
+  const chars = countColumnChars(view)
+  const textWidth = (size: number): number => chars * MONO_CHAR_EMS * size
+  const countFitting = (column: number): number => clamp(Math.floor(width / column), SLOTS.min, SLOTS.max)
+  const most = countFitting(textWidth(font.small) + 2 * TEXT_MARGIN + COLUMN_GAP + 1)
+  const listed = isHistory ? withCurrentRevision(view) : view
+  const taken = listed.columns.length + Number(view.compacted > 0)
   const free = countFreeSlots(view, viewpoint, most - 1)
-  const slots = Math.min(most, Math.max(SLOTS.short, countFitting(COLUMN_EMS.most), taken + free))
-  const [left, pitch] = [box.x + labelWidth, (box.width - labelWidth) / slots]
+  const slots = Math.min(most, Math.max(SLOTS.short, countFitting(MAX_COLUMN_EMS * font.body), taken + free))
+  const [left, pitch] = [box.x + labelWidth, width / slots]
+  const barHeight = clamp(
+    Math.min(BAR_SHARE[isHistory ? 'history' : 'index'] * lanePitch, (isHistory ? 0.8 : 0.6) * pitch),
+    MIN_BAR,
+    MAX_BAR,
+  )
+  const padding = measurePadding(pitch - COLUMN_GAP)
+  const fits = (size: number): boolean =>
+    textWidth(size) + 2 * padding + COLUMN_GAP <= pitch && size <= largestText(barHeight)
   return {
     lanes: shown
       .toSorted((a, b) => (a.key < b.key ? -1 : 1))
       .map((lane, i) => ({ ...lane, hue: keyHue(lane.key), y: laneY(i), type: null })),
     others: { count: otherCount, y: laneY(count - 1) },
     lanePitch,
-    barHeight: clamp(
-      Math.min((isHistory ? 0.7 : 0.85) * lanePitch, (isHistory ? 0.42 : 0.6) * pitch),
-      MIN_BAR,
-      MAX_BAR,
-    ),
+    barHeight,
+    axisY: laneY(0) - barHeight / 2 - clamp(lanePitch - barHeight, 4, MAX_AXIS_GAP) - 1,
+    valueSize: [font.title, font.body].find(fits) ?? font.small,
     // The line passes after a value, or else nearer to its own dot than to the next.
-    readInset: Math.max(MIN_READ_INSET, (isHistory ? 0.16 : 0.52) * pitch - 12),
+    readInset: Math.max(MIN_READ_INSET, (isHistory ? 0.24 : 0.52) * pitch - 12),
     left,
     pitch,
     slots,
-    ...placeColumns(view, viewpoint.line, { left, pitch, slots }, free),
+    ...placeColumns(listed, viewpoint.line, { left, pitch, slots }, free),
   }
 }
 
-/** Returns the lanes that there is room for. If keys are left over, they take the last place together. */
+/** Returns the width in pixels of the room for the keys. */
+function measureLabels(lanes: readonly KeyLane[], { lanes: { width }, font }: Regions): number {
+  const short = shortLabelWidth(width)
+  const isLong = lanes.some(
+    ({ key, lease }) =>
+      estimateTextWidth(key, font.body, WEIGHT.bold, true) > short - (lease === null ? 4 : LEASE_WIDTH + 6),
+  )
+  return isLong ? Math.max(short, LONG_LABEL_SHARE * width) : short
+}
+
+/** Returns the number of characters that a column needs for its values and its revision. */
+function countColumnChars({ rows, revision }: RevisionsView): number {
+  const longest = Math.max(0, ...rows.map(({ value }) => value?.length ?? 0))
+  return Math.max(clamp(longest, VALUE_CHARS.least, VALUE_CHARS.most), String(revision).length)
+}
+
+/** Gives the current revision a column even if it has no row, as after a restore that has raised it. */
+function withCurrentRevision(view: RevisionsView): RevisionsView {
+  const { columns, revision, newerRows } = view
+  const isListed = newerRows > 0 || revision <= (columns.at(-1)?.main ?? 1)
+  return isListed ? view : { ...view, columns: [...columns, { main: revision, rowCount: 0 }] }
+}
+
+/** Returns the lanes that there is room for, besides `reserved` pixels. If keys are left over, they take the last place together. */
 export function pickLanes(
   view: RevisionsView,
   { regions, key: selected }: Viewpoint,
   minHeight: number,
+  reserved = 0,
 ): readonly KeyLane[] {
-  const room = clamp(Math.floor(regions.lanes.height / minHeight), 2, MAX_LANES)
+  const room = clamp(Math.floor((regions.lanes.height - reserved) / minHeight), 2, MAX_LANES)
   const isSelected = ({ key }: KeyLane): number => Number(key === selected)
   const ranked = view.lanes.toSorted((a, b) => isSelected(b) - isSelected(a))
   return ranked.slice(0, view.keyCount > room ? room - 1 : room)

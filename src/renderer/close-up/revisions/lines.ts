@@ -2,18 +2,22 @@
 import { easeCubicInOut } from 'd3'
 
 import type { StorageView } from '../../../model/frames/storage.ts'
-import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../graphics/geometry.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, type Box } from '../../graphics/geometry.ts'
 import type { RevisionLine } from '../../shared/input.ts'
+import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { shapeMark, textMark, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
-import { compactionLineX, measureGrid } from './grid.ts'
-import { memoryPresence, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
+import { COLUMN_GAP, compactionLineX, measureGrid } from './grid.ts'
+import { memoryPresence, presenceOf, rowsPresence, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { HANDLE_HEIGHT } from './regions.ts'
+import { listTextBoxes, verticalPath } from './vertical-path.ts'
 import { WEIGHT } from '../../graphics/measures.ts'
 
 const TITLE_EMS = 5.5
+/** The pixels beside a handle's text, and between two handles. */
+const [HANDLE_PADDING, HANDLE_GAP] = [10, 4]
 
 /** Returns whether a member runs, and has more than one revision that a line can take. */
 export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }: StorageView): boolean {
@@ -22,63 +26,143 @@ export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }:
   return kind === 'read' || revisions.compacted < revisions.revision
 }
 
-/** Draws a line's label, which is solid while the line is in use, and has arrows if it can be dragged. A picture without a note has none. */
-function handleMarks(
-  kind: RevisionLine['kind'],
-  text: string,
-  x: number,
-  y: number,
-  isActive: boolean,
+/** A line at the playhead. It is solid while it is in use. */
+interface Line {
+  readonly kind: RevisionLine['kind']
+  readonly label: string
+  readonly x: number
+  /** The lowest point that it crosses. */
+  readonly bottom: number
+  readonly isActive: boolean
+  readonly width: number
+  readonly opacity: number
+}
+
+/**
+ * Draws both lines, which pass behind `texts`, and their handles. The handles make way for each other, and for the count of
+ * newer rows.
+ */
+export function lineMarks(picture: RevisionsPicture, texts: readonly Box[] = []): readonly Mark[] {
+  const { all, regions } = picture
+  const { lanes, note, title, font, handleY, laneKind } = regions
+  const lines = [
+    ...all('compactionLine').map((piece) => describeCompactionLine(piece, picture)),
+    ...(laneKind === 'objects' ? [] : all('readLine').map((piece) => describeReadLine(piece, picture))),
+  ].filter(({ opacity }) => opacity > 0)
+  // The overview has no note, and no handles.
+  const hasHandles = note.height > 0
+  const newer = newerRowsMarks(picture)
+  // In a low close-up, the title shares the handles' line.
+  const left = lanes.x + (laneKind === 'index' && title.height === 0 ? TITLE_EMS * font.body : 0)
+  const right = Math.min(lanes.x + lanes.width + 4, ...listTextBoxes(newer).map(({ x }) => x - HANDLE_GAP))
+  const handles = placeHandles(lines, [left, right], picture)
+  const top = measureTop(picture)
+  return [
+    ...lines.map(({ kind, x, bottom, isActive, width, opacity }) => {
+      const end = hasHandles ? handleY + (Math.sign(top - handleY) * (HANDLE_HEIGHT - 2)) / 2 : top
+      const d = verticalPath(x, Math.min(top, end), Math.max(bottom, end), [
+        ...texts,
+        ...listTextBoxes(newer),
+      ])
+      return shapeMark(`line:${kind}:line`, d, { x, stroke: isActive ? 'i1' : 'l3', width, opacity })
+    }),
+    ...(hasHandles ? handles.flatMap((handle) => handleMarks(handle, picture)) : []),
+    ...newer,
+  ]
+}
+
+interface Handle extends Line {
+  readonly text: string
+  readonly box: Box
+}
+
+/** Puts each handle as near to its line as it can be between two limits, side by side if they would overlap. */
+function placeHandles(
+  lines: readonly Line[],
+  [left, right]: readonly [number, number],
   { context, regions, view }: RevisionsPicture,
+): readonly Handle[] {
+  const handles = lines
+    .toSorted((a, b) => a.x - b.x)
+    .map((line) => {
+      const canDrag = context.inside?.canAct === true && isLineMovable(line.kind, view)
+      const text = canDrag ? `‹ ${line.label} ›` : line.label
+      return {
+        line,
+        text,
+        width: estimateTextWidth(text, regions.font.small, WEIGHT.bold) + 2 * HANDLE_PADDING,
+      }
+    })
+  const [first, second] = handles
+  const boundary =
+    first === undefined || second === undefined
+      ? null
+      : clamp(
+          (first.line.x + second.line.x) / 2,
+          left + first.width + HANDLE_GAP / 2,
+          right - second.width - HANDLE_GAP / 2,
+        )
+  return handles.map(({ line, text, width }, i) => {
+    const from = boundary !== null && i === 1 ? boundary + HANDLE_GAP / 2 : left
+    const to = boundary !== null && i === 0 ? boundary - HANDLE_GAP / 2 : right
+    const center = { x: clamp(line.x, from + width / 2, to - width / 2), y: regions.handleY }
+    return { ...line, text, box: boxAround(center, width, HANDLE_HEIGHT - 2) }
+  })
+}
+
+function handleMarks(
+  { kind, label, text, box, isActive, opacity }: Handle,
+  { regions, view }: RevisionsPicture,
 ): readonly Mark[] {
-  const { lanes, title, note, font } = regions
-  if (note.height === 0) return []
-  const isHandle = context.inside?.canAct === true && isLineMovable(kind, view)
-  const [id, label, size] = [`line:${kind}`, isHandle ? `‹ ${text} ›` : text, font.small + 1]
-  const width = estimateTextWidth(label, size, WEIGHT.bold) + 20
-  // In a low close-up, the title shares the read handle's line.
-  const left = lanes.x + (kind === 'read' && title.height === 0 ? TITLE_EMS * font.title : 0)
-  const center = { x: clamp(x, left + width / 2, lanes.x + lanes.width + 4 - width / 2), y }
-  const box = boxAround(center, width, HANDLE_HEIGHT - 2)
+  const [id, size, { x, y }] = [`line:${kind}`, regions.font.small, boxCenter(box)]
   return [
     shapeMark(id, boxPath(box, HANDLE_HEIGHT), {
       fill: isActive ? 'i1' : 'bg2',
       stroke: isActive ? 'i1' : 'l3',
-      item: { kind: 'line', line: kind, member: view.member, text, box },
+      opacity,
+      item: { kind: 'line', line: kind, member: view.member, text: label, box },
     }),
-    textMark(`${id}:text`, label, {
-      x: center.x,
+    textMark(`${id}:text`, text, {
+      x,
       y: y + BASELINE_EMS * size,
       size,
       weight: WEIGHT.bold,
       fill: isActive ? 'bg0' : 'i2',
+      opacity,
     }),
   ]
 }
 
-/** Draws the read line. Without a read, it rests on the current revision, for a user who may drag it. */
-export function readLineMarks(line: LivePiece<'readLine'>, picture: RevisionsPicture): readonly Mark[] {
-  const { id, pose } = line
-  const { context, regions, all } = picture
+/** Counts the rows beyond the last column, at the end of the handles' line. */
+function newerRowsMarks(picture: RevisionsPicture): readonly Mark[] {
+  const { context, regions, history } = picture
+  const { lanes, font, handleY, laneKind } = regions
+  const n = history === null || laneKind === 'objects' ? 0 : measureGrid(history, picture).newerRows
+  const style = {
+    x: lanes.x + lanes.width - COLUMN_GAP,
+    y: handleY + BASELINE_EMS * font.small,
+    anchor: 'end',
+    size: font.small,
+  } as const
+  return n === 0
+    ? []
+    : fittingLabel('db:newer', [context.t('newerRows', { n }), `+${n} ›`], lanes.width / 5, style)
+}
+
+/** Without a read, the read line rests on the current revision, for a user who may drag it. */
+function describeReadLine(piece: LivePiece<'readLine'>, { context, regions, all }: RevisionsPicture): Line {
+  const { x, level } = piece.pose
   const read = all('request').findLast(({ verb }) => verb === 'get')
-  const isActive = read !== undefined && pose.level > 0.02
-  const marks = [
-    shapeMark(`${id}:line`, `M0 ${regions.readY}V${regions.lanes.y + regions.lanes.height}`, {
-      x: pose.x,
-      stroke: isActive ? 'i1' : 'l3',
-      width: lerp(1, 2.5, clamp(pose.level)),
-    }),
-    ...handleMarks(
-      'read',
-      isActive ? context.t('readAt', read) : context.t('readHandle'),
-      pose.x,
-      regions.readY,
-      isActive,
-      picture,
-    ),
-  ]
-  const visibility = context.inside?.canAct === true ? 1 : clamp(pose.level)
-  return visibility > 0 ? transformMarks(marks, { ...ORIGIN, opacity: visibility * presenceOf(line) }) : []
+  const isActive = read !== undefined && level > 0.02
+  return {
+    kind: 'read',
+    label: isActive ? context.t('readAt', read) : context.t('readHandle'),
+    x,
+    bottom: regions.lanes.y + regions.lanes.height,
+    isActive,
+    width: lerp(1, 2.5, clamp(level)),
+    opacity: presenceOf(piece) * (context.inside?.canAct === true ? 1 : clamp(level)),
+  }
 }
 
 /** Returns the compaction line's position. It sweeps over the old columns, and moves with them when they close up. */
@@ -99,19 +183,20 @@ export function compactedShadeMarks(
   line: LivePiece<'compactionLine'>,
   picture: RevisionsPicture,
 ): readonly Mark[] {
-  const { lanes, rows } = picture.regions
+  const { lanes } = picture.regions
+  const y = measureTop(picture)
   const x = (picture.all('fold')[0]?.pose.x ?? lanes.x) - 2
-  const box = { x, y: lanes.y, width: sweptX(line, picture) - x, height: rows.y + rows.height + 4 - lanes.y }
+  const box = { x, y, width: sweptX(line, picture) - x, height: measureBottom(picture) - y }
   return box.width < 1
     ? []
     : [shapeMark(`${line.id}:shade`, boxPath(box), { fill: 'i1', opacity: 0.05 * presenceOf(line) })]
 }
 
-/** Names the shaded slot once a compaction has emptied it. */
+/** Names the shaded slot below the key index once a compaction has emptied it. The history's axis has that name. */
 export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): readonly Mark[] {
   const { context, regions, history } = picture
   const emptied = findPhase(picture, 'close')?.progress ?? 1
-  if (history === null || history.compacted === 0 || emptied < 1) return []
+  if (history === null || history.compacted === 0 || emptied < 1 || regions.laneKind !== 'index') return []
   const { x, y } = boxCenter(fold.pose)
   const style = {
     x,
@@ -120,7 +205,7 @@ export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: RevisionsP
     size: regions.font.small,
     opacity: 1 - clamp(fold.pose.opacity),
   } as const
-  return fittingLabel('db:compacted', [context.t('compactedSlot')], fold.pose.width + 4, style)
+  return fittingLabel('db:compacted', [context.t('compactedSlot')], fold.pose.width - 2 * TEXT_MARGIN, style)
 }
 
 /** Until the first compaction, its line is only there to be dragged. */
@@ -132,30 +217,30 @@ function compactionLineVisibility(picture: RevisionsPicture): number {
   return !canAct && sweep?.transition.before.revisions?.compacted === 0 ? sweep.progress : 1
 }
 
-export function compactionLineMarks(
-  piece: LivePiece<'compactionLine'>,
-  picture: RevisionsPicture,
-): readonly Mark[] {
-  const { context, regions, line, history } = picture
+function describeCompactionLine(piece: LivePiece<'compactionLine'>, picture: RevisionsPicture): Line {
+  const { context, line, history } = picture
   const revision = history?.compacted ?? 0
   const isActive = line?.kind === 'compact' || (findPhase(picture, 'close')?.progress ?? 1) < 1
   const idle = revision > 0 ? context.t('compactedAt', { revision }) : context.t('compactHandle')
-  const x = sweptX(piece, picture)
-  const marks = [
-    shapeMark(`${piece.id}:line`, `M0 ${regions.lanes.y}V${regions.compactionY}`, {
-      x,
-      stroke: isActive ? 'i1' : 'l3',
-      width: isActive ? 2.5 : 1,
-    }),
-    ...handleMarks(
-      'compact',
-      line?.kind === 'compact' ? context.t('compactAt', line) : idle,
-      x,
-      regions.compactionY,
-      isActive,
-      picture,
-    ),
-  ]
-  const opacity = presenceOf(piece) * compactionLineVisibility(picture)
-  return opacity > 0 ? transformMarks(marks, { ...ORIGIN, opacity }) : []
+  return {
+    kind: 'compact',
+    label: line?.kind === 'compact' ? context.t('compactAt', line) : idle,
+    x: sweptX(piece, picture),
+    bottom: measureBottom(picture),
+    isActive,
+    width: isActive ? 2.5 : 1,
+    opacity: presenceOf(piece) * compactionLineVisibility(picture),
+  }
+}
+
+/** Returns the upper edge of the lanes, which in the history is just below the axis. */
+function measureTop({ all, regions }: RevisionsPicture): number {
+  const axis = all('axis')[0]
+  return axis === undefined ? regions.lanes.y : axis.pose.y + 3
+}
+
+/** Returns the lower edge of what a compaction cuts: the lanes, and the rows as far as they are shown. */
+function measureBottom(picture: RevisionsPicture): number {
+  const { lanes, rows } = picture.regions
+  return lerp(lanes.y + lanes.height, rows.y + rows.height + 2, rowsPresence(picture))
 }

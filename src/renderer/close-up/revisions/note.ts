@@ -13,10 +13,11 @@ import { formatCommand, formatRequestState } from '../../shared/request-text.ts'
 import { listEventProgress } from './tokens.ts'
 import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import type { ClientRequestView } from '../../../model/frames/world.ts'
-import { isFeatured } from '../../shared/emphasis.ts'
 import type { DrawInputs } from '../../shared/draw-context.ts'
 
 const PADDING = 10
+/** How much wider bold text is than regular text. */
+const BOLD_WIDTH = 1.05
 /** A person around the origin, 24 units high. */
 const PERSON = `${circlePath(5.5, 0, -6)}M-10 11a10 9 0 0 1 20 0Z`
 /** The progress of a response's flight at which it has reached the note. */
@@ -38,20 +39,20 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
   const { title = '', kind } = note
   const [isRequest, body] = [kind === 'request', note.text.replaceAll('\n', ' · ')]
   const text = isRequest && body !== '' ? `→ ${body}` : body
-  const icon = isRequest ? Math.min(box.height, 2.4 * font.value) : 0
+  const icon = isRequest ? Math.min(box.height, 2.4 * font.body) : 0
   const [x, middle, width] = [box.x + PADDING + icon, boxCenter(box).y, box.width - 2 * PADDING - icon]
   const indentAt = (size: number): number =>
     title === '' ? 0 : estimateTextWidth(title, size, WEIGHT.bold, isRequest) + 0.8 * size
   const room = Math.floor(box.height / (font.small + 2))
-  const fitting = [font.value + (isRequest ? 3 : -1), font.small + 1].find(
-    (size) => indentAt(size) + estimateTextWidth(text, size, WEIGHT.bold) <= width,
+  const fitting = [...(isRequest ? [font.title] : []), font.body, font.small].find(
+    (size) => size + 6 <= box.height && indentAt(size) + estimateTextWidth(text, size, WEIGHT.bold) <= width,
   )
   const size = fitting ?? font.small
   const titleLines = Number(fitting === undefined && room > 1 && title !== '')
   const indent = titleLines > 0 ? 0 : Math.min(width, indentAt(size))
   // An error gives up the names of etcd's packages before its end is cut off.
   const brief = fitting === undefined && room < 3 ? text.replace('etcdserver: mvcc: ', '') : text
-  const lines = wrapText(brief, width - indent, size, room - titleLines)
+  const lines = fitting === undefined ? wrapText(brief, width - indent, size, room - titleLines) : [text]
   const count = Math.max(1, titleLines + lines.length)
   const lineY = (i: number): number => middle + (i - (count - 1) / 2) * (size + 2) + BASELINE_EMS * size
   const style = { anchor: 'start', size, weight: WEIGHT.bold } as const
@@ -65,7 +66,7 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
     ...(isRequest
       ? [shapeMark('note:client', PERSON, { x: x - 0.6 * icon, y: middle, scale: icon / 34, fill: 'i2' })]
       : []),
-    textMark('note:title', truncateText(title, width, size, isRequest), {
+    textMark('note:title', truncateText(title, isRequest ? width : width / BOLD_WIDTH, size, isRequest), {
       ...style,
       x,
       y: lineY(0),
@@ -82,7 +83,7 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
   ]
 }
 
-/** Picks the most pressing note: on what is happening, then on what is selected, and else on what the user can select. */
+/** Picks the most pressing note: on what is happening, and else on what is selected. */
 function pickNote(picture: RevisionsPicture): Note | null {
   const { context, view, history, line, all } = picture
   const { t } = context
@@ -108,8 +109,8 @@ function pickNote(picture: RevisionsPicture): Note | null {
     describeRead(picture) ??
     describeLease(picture) ??
     describeWatch(picture) ??
-    describeRevision(isFeatured(context, 'history') ? undefined : latest, picture) ??
-    (context.inside?.canAct === true ? { text: t('selectHint') } : describeRequest(picture))
+    describeRequest(picture) ??
+    describeRevision(latest, picture)
   )
 }
 

@@ -92,6 +92,12 @@ const TIMING: Readonly<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>
     exit: ['crash', 'fall', ...COLUMNS_MOVE],
   },
   fold: { move: COLUMNS_MOVE },
+  axis: { enter: ['open'], move: ['open', ...COLUMNS_MOVE], exit: ['crash'] },
+  number: {
+    enter: ['rebuild', ...COLUMNS_MOVE],
+    move: COLUMNS_MOVE,
+    exit: ['crash', 'close', ...COLUMNS_MOVE],
+  },
   counter: { enter: ['tick', 'rebuild'], exit: ['crash', 'tick'] },
   readLine: { move: ['read', ...COLUMNS_MOVE], exit: ['crash'] },
   compactionLine: { move: COLUMNS_MOVE },

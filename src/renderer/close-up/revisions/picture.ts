@@ -57,6 +57,16 @@ export function memoryPresence(picture: RevisionsPicture): number {
   return starting?.phases.get('open') ?? 1
 }
 
+/** Returns how far the db's rows are shown, from 0 to 1. They matter for a selected revision, and from a crash until the index is rebuilt. */
+export function rowsPresence(picture: RevisionsPicture): number {
+  const { regions, context } = picture
+  if (regions.rows.height === 0) return 0
+  if (regions.hasRows || context.inside?.entry != null) return 1
+  const rebuild = findPhase(picture, 'rebuild')?.transition.phases
+  if (rebuild === undefined || picture.view.memory === null) return 1 - memoryPresence(picture)
+  return clamp(4 * (rebuild.get('discard') ?? 1)) * (1 - (rebuild.get('settle') ?? 1))
+}
+
 export function findLane({ all }: RevisionsPicture, id: string): LivePiece<'lane'> | undefined {
   return all('lane').find((lane) => lane.id === id)
 }

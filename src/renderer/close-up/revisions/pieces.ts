@@ -7,12 +7,20 @@ import {
 } from '../../../model/frames/revisions.ts'
 import { clamp, type Box } from '../../graphics/geometry.ts'
 import { memoizeLayout } from '../../storage/choreography.ts'
-import { columnEnd, compactionLineX, measureGrid, readLineX, type Grid, type Viewpoint } from './grid.ts'
+import {
+  COLUMN_GAP,
+  columnEnd,
+  compactionLineX,
+  measureGrid,
+  readLineX,
+  type Grid,
+  type Viewpoint,
+} from './grid.ts'
 import type { PiecePose } from '../../storage/choreography.ts'
 
 /** The properties of a piece that are interpolated between two states. */
 interface LanePose extends PiecePose {
-  /** For a row, 1 until it is committed. For a lane, its pitch. For the fold, its number of rows. */
+  /** For a row, 1 until it is committed. For a lane, its pitch. For the fold, its number of rows. For a number, 1 if it is current. For the axis, 1 if its first slot is the fold. */
   readonly level: number
 }
 
@@ -36,13 +44,20 @@ interface PieceData {
     Grid['lanes'][number],
     'lease' | 'type'
   >
-  readonly bar: Value & { readonly lane: string; readonly isRecreated: boolean }
+  readonly bar: Value & {
+    readonly lane: string
+    readonly isRecreated: boolean
+    readonly valueSize?: number | undefined
+  }
   /** A write to a key without a lane. */
   readonly speck: Value & { readonly lane: string }
   readonly row: Value
   /** The rows of a transaction that do not fit its column. */
   readonly overflow: { readonly count: number; readonly main: number }
   readonly fold: object
+  readonly axis: object
+  /** A column's revision on the axis. */
+  readonly number: { readonly revision: number }
   readonly counter: { readonly revision: number }
   readonly readLine: object
   readonly compactionLine: object
@@ -55,8 +70,6 @@ export type Piece<K extends PieceKind = PieceKind> = {
   [Kind in K]: { readonly kind: Kind; readonly id: string; readonly pose: LanePose } & PieceData[Kind]
 }[K]
 
-/** The gap in pixels between two columns, and between two rows of one column. */
-const COLUMN_GAP = 4
 const MIN_ROW_HEIGHT = 22
 /** The distance in pixels between the dots of writes that have no column. */
 const SPECK_PITCH = 24
@@ -78,6 +91,7 @@ export const layoutPieces = memoizeLayout(({ revisions, memory }, viewpoint: Vie
       ? []
       : [
           ...lanePieces(values, grid, revisions.application !== undefined),
+          ...(viewpoint.regions.laneKind === 'history' ? axisPieces(revisions, grid) : []),
           ...requestPieces(revisions, grid, viewpoint),
         ]),
   ]
@@ -159,7 +173,7 @@ function rowPieces(values: readonly Value[], grid: Grid, { regions }: Viewpoint)
 
 /** Gives each value a bar from its own column to that of its key's next change. One that is older starts in the fold. */
 function lanePieces(values: readonly Value[], grid: Grid, hasObjects: boolean): readonly Piece[] {
-  const { lanes, others, columns, left, pitch, barHeight, lanePitch } = grid
+  const { lanes, others, columns, left, pitch, barHeight, lanePitch, valueSize } = grid
   const [first, last] = [columns[0]?.main ?? Infinity, columns.at(-1)?.main ?? Infinity]
   const lanePiece = ({
     key,
@@ -191,16 +205,38 @@ function lanePieces(values: readonly Value[], grid: Grid, hasObjects: boolean): 
       const box = pose({ ...place, width: pitch - COLUMN_GAP })
       return isFirst ? [{ kind: 'speck', id: `speck:${id}`, pose: box, lane: laneId(null), ...value }] : []
     }
-    const isHidden = row.main > last || (isFolded && (until < first || row.value === null))
+    const isHidden = row.main > last || (isFolded && (until < first || (hasObjects && row.value === null)))
     const end = row.value === null || isHidden ? x + pitch : columnEnd(grid, until - 1)
     const box = pose({ x, width: end - x - COLUMN_GAP, opacity: Number(!isHidden) })
     const isRecreated = indexed.slice(0, i).findLast((one) => one.row.key === row.key)?.row.value === null
-    return [{ kind: 'bar', id: `index:${id}`, pose: box, lane: laneId(row.key), isRecreated, ...value }]
+    return [
+      { kind: 'bar', id: `index:${id}`, pose: box, lane: laneId(row.key), isRecreated, valueSize, ...value },
+    ]
   })
   return [
     ...lanes.map(lanePiece),
     ...(others.count > 0 ? [lanePiece({ key: null, y: others.y, lease: null, type: null })] : []),
     ...marks,
+  ]
+}
+
+/** Places the axis, and a number for each revision. Those without a column are hidden at either end. */
+function axisPieces(view: RevisionsView, grid: Grid): readonly Piece[] {
+  const { columns, left, pitch, axisY: y = 0 } = grid
+  const revisions = new Set([...view.columns, ...columns].map(({ main }) => main))
+  return [
+    { kind: 'axis', id: 'axis', pose: pose({ y, level: Number((columns[0]?.x ?? left) > left) }) },
+    ...[...revisions].map((revision): Piece => ({
+      kind: 'number',
+      id: `axis:${revision}`,
+      pose: pose({
+        x: slotX(grid, revision),
+        width: pitch - COLUMN_GAP,
+        opacity: Number(columns.some(({ main }) => main === revision)),
+        level: Number(revision === view.revision),
+      }),
+      revision,
+    })),
   ]
 }
 

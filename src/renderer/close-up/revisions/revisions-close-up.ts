@@ -1,33 +1,36 @@
-import { easeCubicInOut } from 'd3'
-
-import { boxCenter, boxPath, clamp, type Box, type Point } from '../../graphics/geometry.ts'
+import { boxCenter, boxPath, clamp, ORIGIN, type Box, type Point } from '../../graphics/geometry.ts'
 import { fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, withRole, type Mark } from '../../graphics/mark.ts'
+import { shapeMark, textMark, transformMarks, withRole, type Mark } from '../../graphics/mark.ts'
 import { estimateTextWidth } from '../../graphics/text-width.ts'
 import type { CloseUpInput } from '../input.ts'
 import { rowKeyMarks } from './row-key.ts'
 import { measureGrid } from './grid.ts'
 import { findQuotedRequest, noteMarks } from './note.ts'
-import { barMarks, generationMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
-import { compactedLabelMarks, compactedShadeMarks, compactionLineMarks, readLineMarks } from './lines.ts'
+import { axisMarks, counterMarks, measureCounter } from './axis.ts'
+import { barMarks, rowLinkMarks } from './bars.ts'
+import { generationMarks, laneMarks, speckMarks } from './lanes.ts'
+import { listTextBoxes } from './vertical-path.ts'
+import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
+import { compactedLabelMarks, compactedShadeMarks, lineMarks } from './lines.ts'
 import { findApplicationPicture } from './application-pictures.ts'
 import {
   findSelectedRow,
   memoryPresence,
   presenceOf,
+  rowsPresence,
   type ApplicationPicture,
   type RevisionsPicture,
   type LivePiece,
 } from './picture.ts'
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
-import { canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
+import { answerMarks, canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
 import { RADIUS, WEIGHT } from '../../graphics/measures.ts'
 import { blendStates, findPhase } from '../../storage/choreography.ts'
 import { REVISIONS_CHOREOGRAPHY } from './phases.ts'
 import { layoutPieces } from './pieces.ts'
 import { HANDLE_HEIGHT, measureRegions, type Regions } from './regions.ts'
 
-/** Draws a member's key index or history: a lane per key, a column per revision, and the db's rows below (README.md). */
+/** Draws a member's history: a lane per key, a column per revision, and the db's rows when they matter (README.md). */
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { context, space, steps } = input
   const newest = steps.at(-1)?.view.revisions
@@ -40,15 +43,14 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   if (picture === null) return []
   if (application !== undefined)
     return [...counterMarks(picture), ...emptyMarks(picture), ...application.draw(picture)]
-  const { rowKey, note, title, rows } = regions
+  const { rowKey, note, laneKind } = regions
   // Without room of its own, a selected row's key takes the note's place.
-  const isKeyInNote = rowKey === undefined && rows.height > 0 && findSelectedRow(picture) !== undefined
+  const isKeyInNote = rowKey === undefined && findSelectedRow(picture) !== undefined
+  const disk = [...diskMarks(picture), ...(rowKey === undefined ? [] : rowKeyMarks(rowKey, picture))]
   return [
     ...(isKeyInNote ? rowKeyMarks(note, picture) : noteMarks(picture)),
-    ...(title.height > 0 ? counterMarks(picture) : []),
-    ...withRole('index', lanesHeadingMarks(picture)),
-    ...(rows.height > 0 ? diskMarks(picture) : []),
-    ...(rowKey === undefined ? [] : rowKeyMarks(rowKey, picture)),
+    ...(laneKind === 'index' ? indexHeadingMarks(picture) : []),
+    ...transformMarks(disk, { ...ORIGIN, opacity: rowsPresence(picture) }),
     ...emptyMarks(picture),
     ...storeMarks(picture),
   ]
@@ -63,22 +65,19 @@ export function keyStoreMarks(
   { index, rows }: { readonly index: Box; readonly rows: Box },
   findEntry?: (index: number) => Point | undefined,
 ): readonly Mark[] {
-  const {
-    area,
-    font: { small },
-  } = input.space
+  const { area, font } = input.space
   const { inside } = input.context
   const none = { ...index, height: 0 }
-  const regions = {
-    isHistory: false,
-    font: { small, value: small + 1, title: small + 1 },
+  const regions: Regions = {
+    laneKind: 'index',
+    hasRows: true,
+    font,
     area,
     note: none,
     title: none,
     lanes: index,
     rows,
-    readY: index.y,
-    compactionY: rows.y + rows.height + HANDLE_HEIGHT / 2,
+    handleY: rows.y + rows.height + HANDLE_HEIGHT / 2,
   }
   const context = { ...input.context, inside: inside && { ...inside, canAct: false } }
   const picture = buildPicture({ ...input, context }, regions)
@@ -89,32 +88,36 @@ function storeMarks(
   picture: RevisionsPicture,
   findEntry?: (index: number) => Point | undefined,
 ): readonly Mark[] {
-  const { all, regions } = picture
+  const { all } = picture
+  const lanes = withRole(
+    'index',
+    all('lane').flatMap((lane) => [...laneMarks(lane, picture), ...generationMarks(lane, picture)]),
+  )
+  const labels = withRole(
+    'index',
+    all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
+  )
+  const texts = listTextBoxes([...lanes, ...labels])
+  const rows = withRole('db', [
+    ...all('row').flatMap((row) => rowMarks(row, picture)),
+    ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
+    ...all('fold').flatMap((fold) => [...compactedLabelMarks(fold, picture), ...foldMarks(fold, picture)]),
+  ])
   return [
     ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
+    ...axisMarks(picture),
+    ...lanes,
     ...withRole('index', [
-      ...all('lane').flatMap((lane) => [...laneMarks(lane, picture), ...generationMarks(lane, picture)]),
-      ...all('bar').flatMap((bar) => rowLinkMarks(bar, picture)),
+      ...all('bar').flatMap((bar) => rowLinkMarks(bar, picture, texts)),
       ...all('speck').flatMap((speck) => speckMarks(speck, picture)),
       ...all('bar').flatMap((bar) => barMarks(bar, 'body', picture)),
     ]),
-    ...all('compactionLine').flatMap((line) => compactionLineMarks(line, picture)),
-    ...all('readLine').flatMap((line) => readLineMarks(line, picture)),
-    ...withRole(
-      'index',
-      all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
-    ),
-    ...withRole('db', [
-      ...all('row').flatMap((row) => rowMarks(row, picture)),
-      ...newerRowsMarks(picture),
-      ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
-      ...(regions.rows.height > 0 ? all('fold') : []).flatMap((fold) => [
-        ...compactedLabelMarks(fold, picture),
-        ...foldMarks(fold, picture),
-      ]),
-    ]),
+    ...all('request').flatMap((request) => lookupMarks(request, picture, texts)),
+    ...lineMarks(picture, texts),
+    ...labels,
+    ...transformMarks(rows, { ...ORIGIN, opacity: rowsPresence(picture) }),
     ...all('request').flatMap((request) => [
-      ...lookupMarks(request, picture),
+      ...answerMarks(request, picture),
       ...canceledWatchMarks(request, picture),
     ]),
     ...all('cursor').flatMap((cursor) => cursorMarks(cursor, picture)),
@@ -125,61 +128,61 @@ function storeMarks(
 /** The width in pixels of the counter's label and the gaps around it, at the end of the heading's line. */
 const COUNTER_LABEL_WIDTH = 80
 
-/** Returns the font size of the counter's digits and their width, in pixels. */
-function measureCounter({ regions: { font }, all }: RevisionsPicture) {
-  const size = font.title + 4
-  const widths = all('counter').map(({ revision }) =>
-    estimateTextWidth(String(revision), size, WEIGHT.bold, true),
-  )
-  return { size, width: Math.max(0, ...widths) }
-}
-
-function lanesHeadingMarks(picture: RevisionsPicture): readonly Mark[] {
+function indexHeadingMarks(picture: RevisionsPicture): readonly Mark[] {
   const { t } = picture.context
-  const { title, font, isHistory } = picture.regions
-  const [name, y] = [t(isHistory ? 'historyTitle' : 'lanesTitle'), title.y + font.title]
-  const after = estimateTextWidth(name, font.title, WEIGHT.bold) + 6
-  const room = title.width - after - COUNTER_LABEL_WIDTH - measureCounter(picture).width
-  const subtitles = title.height > 0 ? t(isHistory ? 'historySubtitle' : 'lanesSubtitle').split('\n') : []
+  const { title, font } = picture.regions
+  const [name, y] = [t('lanesTitle'), title.y + (title.height > 0 ? font.title : font.body + 2)]
+  const after = estimateTextWidth(name, font.body, WEIGHT.bold) + 8
+  const room = title.width - after - COUNTER_LABEL_WIDTH - measureCounter(picture)
+  const subtitles = title.height > 0 ? t('lanesSubtitle').split('\n') : []
   return [
-    textMark('index:title', name, { x: title.x, y, anchor: 'start', size: font.title, weight: WEIGHT.bold }),
-    ...fittingLabel('index:subtitle', subtitles, room, {
-      x: title.x + after,
-      y,
-      size: font.title - 1,
-      fill: 'i2',
-    }),
+    ...withRole('index', [
+      textMark('index:title', name, { x: title.x, y, anchor: 'start', size: font.body, weight: WEIGHT.bold }),
+      ...fittingLabel('index:subtitle', subtitles, room, {
+        x: title.x + after,
+        y,
+        size: font.small,
+        fill: 'i2',
+      }),
+    ]),
+    ...(title.height > 0 ? counterMarks(picture) : []),
   ]
 }
 
 /** Draws the disk as a band behind the rows, with the db's heading. */
 function diskMarks(picture: RevisionsPicture): readonly Mark[] {
   const { context, regions, history } = picture
-  const { area, lanes, rows, font } = regions
+  const { area, rows, font } = regions
   const { left = Infinity } = history === null ? {} : measureGrid(history, picture)
-  const y = (lanes.y + lanes.height + rows.y) / 2
-  const band = { x: area.x - 6, y, width: area.width + 12, height: area.y + area.height + 2 - y }
+  const y = rows.y - clamp(rows.height / 7 - 2, 2, 7)
+  const band = {
+    x: area.x - TEXT_MARGIN,
+    y,
+    width: area.width + 2 * TEXT_MARGIN,
+    height: area.y + area.height + 2 - y,
+  }
+  const leading = font.small + 3
   const subtitle = context
     .t('rowsSubtitle')
     .split('\n')
-    .slice(0, Math.floor(rows.height / (font.small + 3)) - 1)
+    .slice(0, Math.floor((rows.height - font.body) / leading))
+  const top = { x: rows.x, y: rows.y + font.body }
   const labels = [
     textMark('db:title', context.t('rowsTitle'), {
-      x: rows.x,
-      y: rows.y + font.title,
+      ...top,
       anchor: 'start',
-      size: font.title,
+      size: font.body,
       weight: WEIGHT.bold,
     }),
     ...subtitle.flatMap((line, i) =>
       fittingLabel(
         `db:subtitle:${i}`,
         i === 0 ? [line, context.t('rowsSubtitleBrief')] : [line],
-        left - rows.x - 2,
+        left - rows.x - 4,
         {
-          x: rows.x,
-          y: rows.y + font.title + (i + 1) * (font.title + 1),
-          size: font.title - 2,
+          ...top,
+          y: top.y + (i + 1) * leading,
+          size: font.small,
           fill: 'i2',
         },
       ),
@@ -189,60 +192,6 @@ function diskMarks(picture: RevisionsPicture): readonly Mark[] {
     shapeMark('disk', boxPath(band, RADIUS.card), { fill: 'bg3', opacity: 0.7 }),
     ...withRole('db', labels),
   ]
-}
-
-/** Counts the rows beyond the last column. */
-function newerRowsMarks(picture: RevisionsPicture): readonly Mark[] {
-  const { context, regions, history } = picture
-  const { rows, font, compactionY } = regions
-  const n = history === null || rows.height === 0 ? 0 : measureGrid(history, picture).newerRows
-  const style = { x: rows.x + rows.width, y: compactionY + 4, anchor: 'end', size: font.small } as const
-  return n === 0
-    ? []
-    : fittingLabel('db:newer', [context.t('newerRows', { n }), `+${n} ›`], rows.width / 3, style)
-}
-
-/** Draws the store's revision as a counter that rolls on. */
-function counterMarks(picture: RevisionsPicture): readonly Mark[] {
-  const {
-    context,
-    regions: { title, font },
-    all,
-  } = picture
-  const counters = all('counter')
-  const [x, y] = [title.x + title.width, title.y + font.title]
-  const { size, width } = measureCounter(picture)
-  const opacity = clamp(counters.reduce((sum, counter) => sum + presenceOf(counter), 0))
-  return withRole('revision', [
-    ...fittingLabel('counter:label', [context.t('revisionCounter')], Infinity, {
-      x: x - width - 6,
-      y,
-      anchor: 'end',
-      size: font.title - 2,
-      opacity,
-    }),
-    ...counters.flatMap((counter) => {
-      const { id, revision, enter, exit } = counter
-      const roll = easeCubicInOut(enter?.progress ?? 1) + easeCubicInOut(exit?.progress ?? 0) - 1
-      const style = {
-        x,
-        y: y - 0.6 * size * roll,
-        anchor: 'end',
-        size,
-        mono: true,
-        weight: WEIGHT.bold,
-      } as const
-      const text = String(revision)
-      const item = { kind: 'label', text, box: { x: -width, y: -size, width, height: size } } as const
-      return presenceOf(counter) > 0
-        ? textMark(id, text, {
-            ...style,
-            opacity: presenceOf(counter),
-            item: exit === undefined ? item : undefined,
-          })
-        : []
-    }),
-  ])
 }
 
 /** Says why there are no lanes: memory is gone, or there are no keys. */
@@ -256,10 +205,10 @@ function emptyMarks(picture: RevisionsPicture): readonly Mark[] {
   const text = context.t(isDown ? 'memoryEmpty' : 'noKeys')
   return [
     ...slotMarks('index:outline', lanes, isDown ? opacity : 0, undefined, 10),
-    ...fittingLabel('index:empty', [text], lanes.width, {
+    ...fittingLabel('index:empty', [text], lanes.width - 2 * TEXT_MARGIN, {
       ...boxCenter(lanes),
       anchor: 'middle',
-      size: font.title,
+      size: font.body,
       opacity,
     }),
   ]

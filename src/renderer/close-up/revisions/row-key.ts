@@ -1,7 +1,7 @@
 /** Spells out the key under which the B+tree stores a row, as etcd's `RevToBytes` encodes it. */
 import { scaleLinear } from 'd3'
 
-import { boxCenter, boxPath, clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
+import { boxCenter, boxPath, ORIGIN, type Box } from '../../graphics/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, MONO_CHAR_EMS } from '../../graphics/text-width.ts'
@@ -10,13 +10,15 @@ import { findFocus, type RevisionsPicture } from './picture.ts'
 
 /** The four fields, and the percentages of the width at which each starts and ends. */
 const FIELDS = [
-  ['main', 0, 41],
-  ['separator', 42, 47],
-  ['sub', 48, 89],
+  ['main', 0, 40],
+  ['separator', 41, 48],
+  ['sub', 49, 89],
   ['tombstone', 90, 100],
 ] as const
 /** From this width in pixels, the key has a title and spaces between its bytes. */
-const MIN_SPACED_WIDTH = 560
+const MIN_SPACED_WIDTH = 600
+/** From this width in pixels, the bytes are large. */
+const MIN_LARGE_WIDTH = 760
 const TITLE_WIDTH = 84
 
 /** Returns the 8 big-endian bytes of a number, in hexadecimal. */
@@ -30,12 +32,12 @@ export function rowKeyMarks(box: Box, picture: RevisionsPicture): readonly Mark[
   if (focus === null) return []
   const { row, pose } = focus.piece
   const { t } = picture.context
-  const { small } = picture.regions.font
+  const { small, body } = picture.regions.font
   const [isSpaced, isTombstone] = [box.width >= MIN_SPACED_WIDTH, row.value === null]
   const x = scaleLinear([0, 100], [box.x + (isSpaced ? TITLE_WIDTH : 0), box.x + box.width])
   const hasNames = box.height >= 2 * small + 6
   const height = box.height - (hasNames ? small + 4 : 0)
-  const size = clamp(Math.min(0.55 * height, box.width / 46), small, small + 6)
+  const size = box.width >= MIN_LARGE_WIDTH && height >= body + 8 ? body : small
   const bytes = { main: toHexBytes(row.main), separator: ['_'], sub: toHexBytes(row.sub), tombstone: ['t'] }
   const fields = FIELDS.flatMap(([name, from, to]) => {
     const [id, isAbsent] = [`row-key:${name}`, name === 'tombstone' && !isTombstone]
@@ -50,7 +52,7 @@ export function rowKeyMarks(box: Box, picture: RevisionsPicture): readonly Mark[
       ),
       ...bytes[name].map((byte, i, all) => {
         const isPadding = i < all.length - 1 && all.slice(0, i + 1).every((one) => one === '00')
-        return textMark(`${id}:${i}`, byte, {
+        return textMark(`${id}:run:${i}`, byte, {
           x: center.x + (i - (all.length - 1) / 2) * (isSpaced ? 3 : 2) * MONO_CHAR_EMS * size,
           y: center.y + BASELINE_EMS * size,
           size,
@@ -58,9 +60,9 @@ export function rowKeyMarks(box: Box, picture: RevisionsPicture): readonly Mark[
           ...(isPadding || isAbsent ? { fill: 'i3' } : { weight: WEIGHT.bold }),
         })
       }),
-      ...fittingLabel(`${id}:name`, names, cell.width + 8, {
+      ...fittingLabel(`${id}:name`, names, cell.width - 4, {
         x: center.x,
-        y: box.y + box.height - 3,
+        y: box.y + box.height - 2,
         anchor: 'middle',
         size: small,
         fill: 'i2',
@@ -70,7 +72,7 @@ export function rowKeyMarks(box: Box, picture: RevisionsPicture): readonly Mark[
   const key = [...bytes.main, ...bytes.separator, ...bytes.sub, ...(isTombstone ? bytes.tombstone : [])]
   const bottom = pose.y + pose.height
   const guides = `M${pose.x} ${bottom}L${x(0)} ${box.y}M${pose.x + pose.width} ${bottom}L${x(FIELDS[isTombstone ? 3 : 2][2])} ${box.y}`
-  const title = { x: box.x, y: box.y + small + 2, size: small + 2 }
+  const title = { x: box.x, y: box.y + small + 2, size: small }
   const marks = [
     shapeMark('row-key', box.y > bottom ? guides : '', {
       stroke: 'i3',
@@ -85,7 +87,6 @@ export function rowKeyMarks(box: Box, picture: RevisionsPicture): readonly Mark[
     ...fittingLabel('row-key:size', hasNames ? [t('rowKeySize', { n: key.length })] : [], x(0) - box.x, {
       ...title,
       y: title.y + small + 4,
-      size: small,
     }),
     ...fields,
   ]

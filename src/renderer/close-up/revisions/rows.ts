@@ -1,9 +1,10 @@
 import { easeCubicInOut, easeSinInOut, range } from 'd3'
 
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../graphics/geometry.ts'
+import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { fallMarks, fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { estimateTextWidth, BASELINE_EMS } from '../../graphics/text-width.ts'
 import { measureGrid } from './grid.ts'
 import { keyHue } from '../../storage/key-hue.ts'
@@ -38,10 +39,15 @@ export function rowMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): re
     const { x, y } = boxCenter(pose)
     const style = { x, y: y + 4, anchor: 'middle', fill: 'i2', opacity: vacancyOpacity(timed) } as const
     return [
-      ...fittingLabel(`${piece.id}:deleted`, [picture.context.t('deletedRow')], pose.width, {
-        ...style,
-        size: picture.regions.font.small + 1,
-      }),
+      ...fittingLabel(
+        `${piece.id}:deleted`,
+        [picture.context.t('deletedRow')],
+        pose.width - 2 * TEXT_MARGIN,
+        {
+          ...style,
+          size: picture.regions.font.small,
+        },
+      ),
       ...placeMarks(marks, timed),
     ]
   }
@@ -80,11 +86,7 @@ function cellMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): readonly
     hatch: clamp(pose.level),
     item,
   }
-  return dbRowMarks(
-    id,
-    { ...cell, ...styleOf(piece, picture) },
-    { ...picture.regions.font, body: picture.regions.font.value },
-  )
+  return dbRowMarks(id, { ...cell, ...styleOf(piece, picture) }, picture.regions.font)
 }
 
 export function overflowMarks(piece: LivePiece<'overflow'>, picture: RevisionsPicture): readonly Mark[] {
@@ -93,7 +95,14 @@ export function overflowMarks(piece: LivePiece<'overflow'>, picture: RevisionsPi
   const box = boxAround(ORIGIN, pose.width, pose.height)
   const marks = [
     shapeMark(id, boxPath(box, RADIUS.large), { fill: 'bg3' }),
-    textMark(`${id}:0`, `+${count}`, { y: BASELINE_EMS * size, size, mono: true, weight: WEIGHT.bold }),
+    ...fittingLabel(`${id}:0`, [`+${count}`, '…'], box.width - 2 * TEXT_MARGIN, {
+      y: BASELINE_EMS * size,
+      anchor: 'middle',
+      size,
+      mono: true,
+      weight: WEIGHT.bold,
+      fill: 'i1',
+    }),
   ]
   return placeMarks(marks, piece)
 }
@@ -112,20 +121,22 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): r
   const top =
     focus !== null && focus.piece.pose.opacity <= 0 && focus.piece.pose.x <= pose.x + 1 ? focus : null
   const words = context.t('olderRowsLabel', { n }).split('\n')
-  const isWide = words.every((word) => estimateTextWidth(word, regions.font.small) <= box.width)
-  const text = isWide && pose.height >= 3 * (regions.font.small + 2) ? [String(n), ...words] : [`+${n}`]
+  const room = box.width - 2 * TEXT_MARGIN
+  const isWide = words.every((word) => estimateTextWidth(word, regions.font.small) <= room)
+  const text = isWide && pose.height >= 3 * (regions.font.small + 3) ? [String(n), ...words] : [`+${n}`]
   const card = (name: string, x: number): Mark => shapeMark(name, d, { x, fill: 'bg2', stroke: 'l3' })
   const stack = [
     card(`${id}:back`, -6),
     card(`${id}:middle`, -3),
     { ...card(id, 0), item: { kind: 'fold', text: String(n), box } } as const,
-    ...text.map((line, i) =>
-      textMark(`${id}:${i}`, line, {
+    ...text.flatMap((line, i) =>
+      fittingLabel(`${id}:${i}`, [line, String(n), '…'], room, {
         x: 3,
+        anchor: 'middle',
         y:
           (i - (text.length - 1) / 2) * Math.min(20, (pose.height - 4) / 3) +
           BASELINE_EMS * regions.font.small,
-        size: i === 0 ? regions.font.value : regions.font.small,
+        size: i === 0 && isWide ? regions.font.body : regions.font.small,
         weight: i === 0 ? WEIGHT.bold : WEIGHT.regular,
         fill: i === 0 ? 'i1' : 'i3',
         opacity: 1 - (top?.presence ?? 0),

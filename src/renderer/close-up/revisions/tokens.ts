@@ -7,15 +7,19 @@ import {
   boxCenter,
   circlePath,
   clamp,
-  distance,
+  formatCoord,
   lerpPoint,
   ORIGIN,
+  type Box,
   type Point,
 } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
-import { progressIn } from '../../graphics/animation.ts'
+import { progressIn, type Interval } from '../../graphics/animation.ts'
+import { measureDotEnd } from './bar-labels.ts'
+import { measureAnchor } from './bars.ts'
+import { verticalPath } from './vertical-path.ts'
 import { measureGrid } from './grid.ts'
 import {
   LOOKUP,
@@ -32,12 +36,14 @@ import { FONT_SIZE, STROKE } from '../../graphics/measures.ts'
 
 /** The least distance in pixels between a token's center and the edge of the close-up. */
 const TOKEN_MARGIN = 50
+/** An arrow appears once it is longer than its head, which has this many pixels. */
+const ARROW_HEAD = 8
 /** How far a revision's dot is from the end of its column, in columns. */
 const DOT_BEFORE_COLUMN_END = 0.8
 
 /** A token's text is as large as a bar's. */
 function tokenScale({ regions }: RevisionsPicture): number {
-  return regions.font.value / FONT_SIZE.note
+  return regions.font.body / FONT_SIZE.note
 }
 
 /** Returns the point in the note at which requests start and responses arrive. */
@@ -68,51 +74,55 @@ export function writeTokenMarks(
   })
 }
 
-/** Draws a read's way: from its line back to the key's last revision, and down to that row. The values then go to the note. */
-export function lookupMarks(request: LivePiece<'request'>, picture: RevisionsPicture): readonly Mark[] {
+/** Draws a read's way: in the key index from its line back to the key's last revision, and then down to that row. */
+export function lookupMarks(
+  request: LivePiece<'request'>,
+  picture: RevisionsPicture,
+  texts: readonly Box[],
+): readonly Mark[] {
   const { id, pose, enter, exit } = request
-  const { rows, isHistory } = picture.regions
-  if (request.verb !== 'get' || request.error !== null) return []
-  const [picked, answered] = [enter?.progress ?? 1, enter?.transition.phases.get('answer') ?? 1]
-  const found = findLookedUp(request, picture)
+  const { rows, hasRows, laneKind } = picture.regions
+  const bar = findLookedUp(request, picture)
+  const lane = bar && findLane(picture, bar.lane)
+  if (bar === undefined || lane === undefined || !hasRows || !request.lanes.includes(bar.row.key)) return []
+  const { y, height } = lane.pose
+  const x = bar.pose.x + measureAnchor(lane, picture)
+  const grow = (part: Interval, length: number): number =>
+    Math.round(length * easeCubicInOut(progressIn(part, enter?.progress ?? 1)))
+  const back =
+    laneKind === 'index' ? grow(LOOKUP.back, pose.x - bar.pose.x - measureDotEnd(bar, lane, picture)) : 0
+  const top = y + height / 2
+  const down = bar.row.value === null ? 0 : grow(LOOKUP.down, rows.y - 3 - top)
+  const paint = {
+    stroke: 'i1',
+    width: STROKE.highlight,
+    round: true,
+    opacity: 1 - (exit?.progress ?? 0),
+  } as const
+  const shaft = verticalPath(x, top, top + down, texts)
+  return [
+    ...(back < ARROW_HEAD
+      ? []
+      : [shapeMark(`${id}:back`, `M0 0H${-back}m8-6l-8 6l8 6`, { ...paint, x: pose.x, y })]),
+    ...(down < ARROW_HEAD
+      ? []
+      : [shapeMark(`${id}:down`, `${shaft}M-6 ${formatCoord(top + down - 8)}l6 8l6-8`, { ...paint, x })]),
+  ]
+}
+
+/** Draws the values that a read has found on their way to the note, from their rows or else from their bars. */
+export function answerMarks(request: LivePiece<'request'>, picture: RevisionsPicture): readonly Mark[] {
+  const { id, verb, error, lanes, revision, enter } = request
+  const { rows, hasRows } = picture.regions
+  if (verb !== 'get' || error !== null) return []
+  const answered = enter?.transition.phases.get('answer') ?? 1
   return picture.all('bar').flatMap((bar) => {
     const lane = findLane(picture, bar.lane)?.pose
     const { key, value } = bar.row
-    if (lane === undefined || !request.lanes.includes(key) || !isCurrentAt(bar, request.revision)) return []
-    const [x, radius] = [bar.pose.x + lane.height / 2, lane.height / 2]
-    // In a history, the bar itself leads back to the dot.
-    const [hasBack, hasDown] = [!isHistory, rows.height > 0 && value !== null]
-    const arrows = [
-      ...pointerMarks(
-        `${id}:back`,
-        { x: pose.x, y: lane.y },
-        { x: Math.min(pose.x, x + radius + 2), y: lane.y },
-        hasBack ? progressIn(LOOKUP.back, picked) : 0,
-      ),
-      ...pointerMarks(
-        `${id}:down`,
-        { x, y: lane.y + radius },
-        { x, y: rows.y - 3 },
-        hasDown ? progressIn(LOOKUP.down, picked) : 0,
-      ),
-    ]
-    const from = { x: bar.pose.x + lane.width / 2, y: rows.height > 0 ? boxCenter(rows).y : lane.y }
-    return [
-      ...transformMarks(bar.id === found?.id ? arrows : [], {
-        ...ORIGIN,
-        opacity: 1 - (exit?.progress ?? 0),
-      }),
-      ...(value === null ? [] : flyMarks(`${id}:${bar.id}:value`, value, from, answered, picture)),
-    ]
+    if (lane === undefined || value === null || !lanes.includes(key) || !isCurrentAt(bar, revision)) return []
+    const from = { x: bar.pose.x + lane.width / 2, y: hasRows ? boxCenter(rows).y : lane.y }
+    return flyMarks(`${id}:${bar.id}:value`, value, from, answered, picture)
   })
-}
-
-/** Draws a straight arrow that grows with `progress`, once it is longer than its head. */
-function pointerMarks(id: string, from: Point, to: Point, progress: number): readonly Mark[] {
-  const length = Math.round(distance(from, to) * easeCubicInOut(progress))
-  const rotate = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
-  const paint = { ...from, rotate, stroke: 'i1', width: STROKE.highlight, round: true } as const
-  return length < 8 ? [] : [shapeMark(id, `M0 0H${length}m-8-6l8 6l-8 6`, paint)]
 }
 
 /** Draws a response on its way to the note. */
@@ -195,9 +205,12 @@ export function canceledWatchMarks(
   if (verb !== 'watch' || lane === undefined) return []
   const marks = [
     ...eyeMarks(id),
-    shapeMark(`${id}:cross`, 'M-10 10L10-10', { stroke: 'bad', width: STROKE.heavy, round: true }),
+    shapeMark(`${id}:cross`, 'M-8 7L8-7', { stroke: 'bad', width: STROKE.heavy, round: true }),
   ]
-  return transformMarks(marks, { x: pose.x - 8, y: lane.pose.y, scale: 1.3, opacity: presenceOf(request) })
+  const { y, height } = lane.pose
+  // Like a cursor, it sits on the bar's upper edge, clear of the text.
+  const place = { x: pose.x - 8, y: y - Math.max(height / 2, 11), scale: clamp(height / 26, 0.75, 1.3) }
+  return transformMarks(marks, { ...place, opacity: presenceOf(request) })
 }
 
 function eyeMarks(id: string): readonly Mark[] {

@@ -8,12 +8,13 @@ export const PART_KINDS = [
   'wal-record',
   'wal-other-record',
   'key',
+  'revision',
   'db-row',
   'db-page',
 ] as const
 
 /** Returns an item's accessible name. That of a storage part includes its kind. */
 export function nameDrawnItem(t: Translator, { kind, text = '' }: DrawnItem): string {
-  const part = PART_KINDS.find((one) => one === (kind === 'revision' ? 'db-row' : kind))
-  return part === undefined ? text : t(`stage.part ${part}`, { text })
+  const part = PART_KINDS.find((one) => one === kind)
+  return part === undefined ? text : t(`stage.part ${part === 'revision' ? 'db-row' : part}`, { text })
 }

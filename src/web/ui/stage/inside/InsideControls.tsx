@@ -44,7 +44,7 @@ export function InsideControls({
       {closeUp !== undefined && canAct && <CloseUpActions closeUp={closeUp} />}
       {line === null && (
         <div role="group">
-          <Parts member={member} items={items} />
+          <Parts member={member} items={withoutDuplicates(items, closeUp?.kind)} />
         </div>
       )}
       {closeUp !== undefined && <CloseUpHandles closeUp={closeUp} items={items} />}
@@ -68,6 +68,16 @@ function toPartTarget(box: Box): Box {
     Math.max(MIN_PART_SIZE, box.height),
   )
   return { ...target, x: Math.max(0, target.x) }
+}
+
+/** A revision's bar and its row select the same. The bar stands for both in the revisions close-up, where rows come and go. */
+function withoutDuplicates(items: readonly DrawnItem[], view: CloseUp | undefined): readonly DrawnItem[] {
+  if (view !== 'revisions') return items.filter(({ kind }) => kind !== 'revision')
+  const hasBar = (row: DrawnItem): boolean =>
+    items.some(
+      ({ kind, revision, sub }) => kind === 'revision' && revision === row.revision && sub === row.sub,
+    )
+  return items.filter((item) => item.kind !== 'db-row' || !hasBar(item))
 }
 
 /** One tab stop that lets the keyboard and a screen reader go through the parts that can be selected. */
