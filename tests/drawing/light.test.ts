@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { createEmphasis } from '../../src/model/frames/emphasis.ts'
+import { createEmphasis } from '../../src/model/frames/emphasis.ts'
 import type { EntryLookup } from '../../src/model/frames/world.ts'
 import { findLitMarks, getLight } from '../../src/renderer/light.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
@@ -17,7 +18,8 @@ function drawAfter(lines: string): (name: string) => readonly string[] {
   const story = playStory(`# Test\n\n\`\`\`lab\n${script}\n\`\`\`\n\nA caption.\n`, { seed: 1 })
   if (!story.ok) throw new Error(JSON.stringify(story.error))
   const still = buildStoryStillFrames(story.value)[0]!
-  const marks = buildStillFrameDrawing(still, 'en', { size: { width: 1200, height: 800 } })
+  const emphasis = createEmphasis({ parts: story.value.steps[0]!.sideView.parts ?? [] })
+  const marks = buildStillFrameDrawing(still, 'en', { size: { width: 1200, height: 800 }, emphasis })
   const entryAt: EntryLookup = (index) => still.entries.find((entry) => entry.index === index)
   return (name) => findLitMarks(getLight(name), marks, { ...still, entryAt }).map(({ id }) => id)
 }

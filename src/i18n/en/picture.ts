@@ -372,7 +372,7 @@ export const picture = {
   lanesTitle: 'Key index',
   lanesSubtitle: 'in memory: each key’s revisions, and no values\nin memory, no values\nin memory',
   rowsTitle: 'db',
-  rowsSubtitle: 'on disk,\nby revision',
+  rowsSubtitle: 'on disk\nby revision',
   rowsSubtitleBrief: 'disk',
   revisionCounter: 'revision',
   valuesAt: (p: { revision: number }) => `At revision ${p.revision}`,

@@ -73,14 +73,14 @@ test('every figure but the last has a story of its own, and no such story is unu
   )
 })
 
-test('the figures write one key, and compaction a second one for its index', () => {
+test('the figures write one key', () => {
   const keys = [...stories].flatMap(([id, name]) =>
     listStoryVariants(playBuiltInStory(name))
       .flatMap(({ runs }) => runs.flatMap((run) => run.lines))
       .flatMap(({ text }) => [...text.matchAll(/(?:etcdctl |\\n)(?:put|del|get) (\w+)/g)])
       .map(([, key]) => (key === 'tea' ? key : `${key} in ${id}`)),
   )
-  expect(new Set(keys)).toEqual(new Set(['tea', 'pet in compaction']))
+  expect(new Set(keys)).toEqual(new Set(['tea']))
 })
 
 test.each(LANGS)('the sections lead to all the lessons, in order and by their numbers (%s)', (lang) => {

@@ -61,7 +61,8 @@ export function overviewMarks(input: CloseUpInput): readonly Mark[] {
     )
     return boxCenter(cell?.box ?? log)
   }
-  const store = keyStoreMarks(input, { index, rows }, findEntry)
+  const heading = headingMarks('db', disk, input)
+  const store = keyStoreMarks(input, { index, rows, heading }, findEntry)
   return [
     ...bandMarks(memory, input),
     ...bandMarks(disk, input),
@@ -71,8 +72,7 @@ export function overviewMarks(input: CloseUpInput): readonly Mark[] {
     ...applyMarks(log, index, input),
     ...logAndWal,
     ...store,
-    // The lines from the index to the rows pass behind this one.
-    ...headingMarks('db', disk, input),
+    ...heading,
     ...unflushedMarks(store, rows, input),
   ]
 }

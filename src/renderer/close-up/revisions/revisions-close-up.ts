@@ -58,11 +58,12 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 
 /**
  * Draws only the key index and the db's rows, into two boxes of the same `x` and width. A new write sets off from the
- * point that `findEntry` returns for its log index. Labels go on a line of `HANDLE_HEIGHT` below the rows.
+ * point that `findEntry` returns for its log index. Labels go on a line of `HANDLE_HEIGHT` below the rows, and
+ * lines pass behind the db's `heading`.
  */
 export function keyStoreMarks(
   input: CloseUpInput,
-  { index, rows }: { readonly index: Box; readonly rows: Box },
+  { index, rows, heading }: { readonly index: Box; readonly rows: Box; readonly heading: readonly Mark[] },
   findEntry?: (index: number) => Point | undefined,
 ): readonly Mark[] {
   const { area, font } = input.space
@@ -81,11 +82,12 @@ export function keyStoreMarks(
   }
   const context = { ...input.context, inside: inside && { ...inside, canAct: false } }
   const picture = buildPicture({ ...input, context }, regions)
-  return picture === null ? [] : storeMarks(picture, findEntry)
+  return picture === null ? [] : storeMarks(picture, heading, findEntry)
 }
 
 function storeMarks(
   picture: RevisionsPicture,
+  heading: readonly Mark[] = [],
   findEntry?: (index: number) => Point | undefined,
 ): readonly Mark[] {
   const { all } = picture
@@ -97,7 +99,7 @@ function storeMarks(
     'index',
     all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
   )
-  const texts = listTextBoxes([...lanes, ...labels])
+  const texts = listTextBoxes([...lanes, ...labels, ...heading])
   const rows = withRole('db', [
     ...all('row').flatMap((row) => rowMarks(row, picture)),
     ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
