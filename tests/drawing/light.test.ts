@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 
 import { createEmphasis } from '../../src/model/frames/emphasis.ts'
-import { createEmphasis } from '../../src/model/frames/emphasis.ts'
 import type { EntryLookup } from '../../src/model/frames/world.ts'
 import { findLitMarks, getLight } from '../../src/renderer/light.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'

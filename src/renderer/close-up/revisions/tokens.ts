@@ -10,6 +10,7 @@ import {
   formatCoord,
   lerpPoint,
   ORIGIN,
+  overlaps,
   type Box,
   type Point,
 } from '../../graphics/geometry.ts'
@@ -100,13 +101,15 @@ export function lookupMarks(
     opacity: 1 - (exit?.progress ?? 0),
   } as const
   const shaft = verticalPath(x, top, top + down, texts)
+  const headBox = boxAround({ x, y: top + down - ARROW_HEAD / 2 }, 2 * ARROW_HEAD, ARROW_HEAD + 2)
+  const head = texts.some((text) => overlaps(text, headBox))
+    ? ''
+    : `M-6 ${formatCoord(top + down - ARROW_HEAD)}l6 8l6-8`
   return [
     ...(back < ARROW_HEAD
       ? []
       : [shapeMark(`${id}:back`, `M0 0H${-back}m8-6l-8 6l8 6`, { ...paint, x: pose.x, y })]),
-    ...(down < ARROW_HEAD
-      ? []
-      : [shapeMark(`${id}:down`, `${shaft}M-6 ${formatCoord(top + down - 8)}l6 8l6-8`, { ...paint, x })]),
+    ...(down < ARROW_HEAD ? [] : [shapeMark(`${id}:down`, shaft + head, { ...paint, x })]),
   ]
 }
 
