@@ -144,7 +144,7 @@ function countColumnChars({ rows, revision }: RevisionsView): number {
   return Math.max(clamp(longest, VALUE_CHARS.least, VALUE_CHARS.most), String(revision).length)
 }
 
-/** Gives the current revision a column even if it has no row, as after a restore that has raised it. */
+/** Gives the current revision a column even if it has no row, as after a compaction that has deleted its tombstone. */
 function withCurrentRevision(view: RevisionsView): RevisionsView {
   const { columns, revision, newerRows } = view
   const isListed = newerRows > 0 || revision <= (columns.at(-1)?.main ?? 1)
