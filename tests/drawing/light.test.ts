@@ -17,7 +17,8 @@ function drawAfter(lines: string): (name: string) => readonly string[] {
   const story = playStory(`# Test\n\n\`\`\`lab\n${script}\n\`\`\`\n\nA caption.\n`, { seed: 1 })
   if (!story.ok) throw new Error(JSON.stringify(story.error))
   const still = buildStoryStillFrames(story.value)[0]!
-  const marks = buildStillFrameDrawing(still, 'en', { size: { width: 1200, height: 800 } })
+  const emphasis = createEmphasis({ parts: story.value.steps[0]!.sideView.parts ?? [] })
+  const marks = buildStillFrameDrawing(still, 'en', { size: { width: 1200, height: 800 }, emphasis })
   const entryAt: EntryLookup = (index) => still.entries.find((entry) => entry.index === index)
   return (name) => findLitMarks(getLight(name), marks, { ...still, entryAt }).map(({ id }) => id)
 }
@@ -42,7 +43,7 @@ test.each([
   ['wait until heartbeats go out; wait 2ms', 'heartbeat'],
   ['crash n1; wait until MsgVote is on its way; wait 2ms', 'candidate vote quorum'],
   ['show logs; etcdctl put tea cold; wait 1ms', 'client log committed quorum tea=hot'],
-  ['show revisions n1 tea', 'revision tombstone db index tea=hot'],
+  ['show revisions n1 tea with db-rows', 'revision tombstone db index tea=hot'],
   ['show wal n1; crash n1; wait 1ms', 'wal segment snapshot db'],
   ['show inside n1', 'log wal segment db index tombstone'],
 ])('after "%s", there is something to light up for each of: %s', (lines, names) => {
