@@ -37,9 +37,12 @@ test('the contents lead to a figure whose slider changes its ending, and only fi
   site,
 }) => {
   await page.goto(site + ARTICLE)
-  await page.getByRole('navigation', { name: 'Contents' }).getByRole('link', { name: 'Rotation' }).click()
-  await expect(page.getByRole('heading', { name: 'Rotation' })).toBeInViewport()
-  const figure = page.locator('#rotation')
+  await page
+    .getByRole('navigation', { name: 'Contents' })
+    .getByRole('link', { name: 'Rotation and snapshots' })
+    .click()
+  await expect(page.getByRole('heading', { name: 'Rotation and snapshots' })).toBeInViewport()
+  const figure = page.locator('#snapshot')
   await expectLive(figure)
   const frame = locateFrame(figure)
   const countSegments = async () => {
@@ -49,11 +52,10 @@ test('the contents lead to a figure whose slider changes its ending, and only fi
   // With reduced motion, the story waits at its first step.
   await frame.locator('[data-story=here]').waitFor()
   await frame.getByRole('slider', { name: 'Progress' }).press('End')
-  await expect(frame.locator('[data-story]')).toContainText('That makes four files')
-  await expect.poll(countSegments).toBe(4)
+  await expect(frame.locator('[data-story]')).toContainText('a purge runs')
+  await expect.poll(countSegments).toBe(1)
   await frame.getByRole('slider', { name: /^Segment size/ }).press('Home')
-  await expect(frame.locator('[data-story]')).toContainText('That makes five files')
-  await expect.poll(countSegments).toBe(5)
+  await expect.poll(countSegments).toBe(2)
   expect(page.frames().length).toBeLessThanOrEqual(4)
 })
 

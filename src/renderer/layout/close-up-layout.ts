@@ -39,8 +39,8 @@ export interface CloseUpLayout {
   readonly notch: Point | null
   /** How far it has faded in, from 0 to 1. */
   readonly presence: number
-  /** How far the db close-up has made room for a story's `db-tree`, from 0 to 1. */
-  readonly treePresence: number
+  /** How far the part that a story or a selection adds has arrived, from 0 to 1. No event of the run times that. */
+  readonly partPresence: number
 }
 
 export interface CloseUpParams extends StageLayoutParams {
@@ -50,8 +50,8 @@ export interface CloseUpParams extends StageLayoutParams {
   readonly canAct: boolean
   /** Whether to leave out the members. */
   readonly isBare?: boolean
-  /** Whether `db-tree` is featured. */
-  readonly hasTree?: boolean
+  /** Whether a story or a selection adds a part: the db's tree, or its rows below the revisions. */
+  readonly hasPart?: boolean
 }
 
 /** The sizes of text in an area that is at least `MIN_LARGE_AREA` pixels, in a presentation, and in any other. */
@@ -140,7 +140,7 @@ export function layoutCloseUp(
   params: CloseUpParams,
   groups: readonly (readonly number[])[],
 ): Omit<Seats, 'panel'> & { readonly closeUp: CloseUpLayout; readonly homes: StageHomes } {
-  const { member, kind, size, canAct, hasTree = false } = params
+  const { member, kind, size, canAct, hasPart = false } = params
   const { panel, ...seats } = seatBesidePanel(params, groups)
   const hasActions = canAct && kind !== 'inside'
   const padding = panel.width < MIN_WIDE_WIDTH ? 8 : 16
@@ -179,7 +179,7 @@ export function layoutCloseUp(
       space,
       notch,
       presence: 1,
-      treePresence: Number(hasTree),
+      partPresence: Number(hasPart),
     },
     homes: { requests: width >= REQUEST.minWidth ? [request] : [] },
   }
@@ -260,7 +260,7 @@ export function blendCloseUps(
       {
         ...after,
         notch: after.notch && lerpPoint(before.notch ?? after.notch, after.notch, share),
-        treePresence: lerp(before.treePresence, after.treePresence, share),
+        partPresence: lerp(before.partPresence, after.partPresence, share),
       },
     ]
   return [

@@ -73,7 +73,10 @@ export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOpt
   const members = seating.members.filter((name) => showsGoneMembers(options) || !gone.includes(name))
   if (inside !== undefined) {
     const { member, kind, canAct = false } = inside
-    const hasTree = parts.includes('db-tree')
+    const hasPart =
+      kind === 'db'
+        ? parts.includes('db-tree')
+        : kind === 'revisions' && (parts.includes('db-rows') || inside.entry !== null)
     const closeUp = {
       ...seating,
       members,
@@ -83,7 +86,7 @@ export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOpt
       kind,
       canAct,
       isBare: isBare === true,
-      hasTree,
+      hasPart,
     }
     return layouts.getOrCompute(JSON.stringify(closeUp), () => layoutCloseUpStage(closeUp))
   }

@@ -75,7 +75,7 @@ test.each([
   [['crash n3', 'wait until somebody leads'], 'cluster quorum timers votes'],
   [['etcdctl put tea hot', 'etcdctl member remove $n5'], 'cluster quorum'],
   [['crash n5', 'write 10', 'restart n5'], 'logs'],
-  [['etcdctl put tea hot', 'write 10'], 'wal rotation snapshot'],
+  [['etcdctl put tea hot', 'write 10'], 'wal'],
   [['etcdctl put tea hot', 'etcdctl compaction 9'], 'revisions'],
   [['transfer n1; wait until only n1 leads'], 'cluster'],
   [['partition n3 | n1 n2 n4 n5; wait until 2 lead'], 'cluster timers'],

@@ -66,7 +66,7 @@ export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 
 /** Returns null if the member has no readable db file. */
 function buildPicture({ context, space, steps }: CloseUpInput): DbPicture | null {
-  const featured = context.layout.closeUps?.find(({ kind }) => kind === 'db')?.treePresence ?? 0
+  const featured = context.layout.closeUps?.find(({ kind }) => kind === 'db')?.partPresence ?? 0
   const layout = layoutPieces(measureBands(space, 1))
   const blend = blendStates(
     steps,

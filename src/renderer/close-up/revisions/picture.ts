@@ -61,7 +61,13 @@ export function memoryPresence(picture: RevisionsPicture): number {
 export function rowsPresence(picture: RevisionsPicture): number {
   const { regions, context } = picture
   if (regions.rows.height === 0) return 0
-  if (regions.hasRows || context.inside?.entry != null) return 1
+  if (regions.laneKind === 'index' || context.world.cluster.picked !== undefined) return 1
+  const added = context.layout.closeUps?.find(({ kind }) => kind === 'revisions')?.partPresence ?? 0
+  return Math.max(added, measureRecovery(picture))
+}
+
+/** Returns how far the key index depends on the db's rows: from a crash or a leader's snapshot until it is rebuilt. */
+function measureRecovery(picture: RevisionsPicture): number {
   const rebuild = findPhase(picture, 'rebuild')?.transition.phases
   if (rebuild === undefined || picture.view.memory === null) return 1 - memoryPresence(picture)
   return clamp(4 * (rebuild.get('discard') ?? 1)) * (1 - (rebuild.get('settle') ?? 1))
