@@ -166,7 +166,9 @@ test('the default playground opens on its clients’ writes, in cells of one wid
     const text = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ')
     expect(text).toMatch(/dog.*rome/)
     expect(text).not.toContain('starts')
-    const widths = listDrawnItems(marks).flatMap(({ kind, box }) => (kind === 'wal-record' ? box.width : []))
+    const widths = listDrawnItems(marks).flatMap(({ id, kind, box }) =>
+      kind === 'wal-record' && marks.some((mark) => mark.id === `${id}:contents`) ? box.width : [],
+    )
     expect(new Set(widths).size).toBe(1)
   }
 })

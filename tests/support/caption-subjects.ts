@@ -31,7 +31,7 @@ const SUBJECT_KINDS: readonly SubjectKind[] = [
     mention: /(?:\brevisions?|修订号)\s*(\d+)\b/gi,
     marks: ['revision', 'db-row', 'label', 'line', 'client', 'watch', 'callout', 'entry'],
   },
-  { mention: /([\da-f…]+-?[\da-f…]+\.(?:wal|snap))\b/g },
+  { mention: /([\da-f]+-[\da-f]+\.(?:wal|snap))\b/g },
 ]
 
 /** Returns what a step's `text` names or states and its marks do not show. `page` is the story's Markdown. */
@@ -62,8 +62,9 @@ export function findMissingSubjects(
   const missing = [...SUBJECT_KINDS, ...keyKinds].flatMap(({ mention, marks: kinds }) => {
     const candidates = marks.filter(({ kind }) => kind === 'figure' || (kinds?.includes(kind) ?? true))
     return Array.from(text.matchAll(mention)).flatMap(([phrase, name = '']) => {
-      // A file name may be shortened in the middle.
-      const pattern = new RegExp(`(?<!\\w)${name.replaceAll('.', '\\.').replaceAll('…', '.*')}(?!\\w)`)
+      // A caption drops the leading zeros of a file name.
+      const padded = name.replace(/^(\w+)-(\w+)\./, '0*$1-0*$2\\.')
+      const pattern = new RegExp(`(?<!\\w)${padded}(?!\\w)`)
       const isDrawn = /^[nS]\d$/.test(name)
         ? candidates.some(
             (mark) => mark.member === name || (mark.kind === 'figure' && pattern.test(mark.text ?? '')),

@@ -356,7 +356,7 @@ export const picture: Catalog<'picture'> = {
   notFound: '不存在',
   noKeys: '没有键',
   deletedRow: '已删除',
-  axisBrief: '修订',
+  axisBrief: 'rev',
   olderSlot: '更早',
   compactedSlot: '已被压缩',
   downNote: '键索引随内存一起丢失。重启时会根据 db 中的行重建。',

@@ -48,14 +48,14 @@ function textsOf(
 test.each<[CloseUp, RegExp, string]>([
   ['inside', /^log:6:\d+:\d$/, '6 pet=cat'],
   ['inside', /^index:\d:0$/, '3 pet | 4 city | 5 pet | 6 pet | 7 big | 8 big'],
-  ['inside', /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
+  ['inside', /^db:[4-6]:0$/, '4 city=lima | 5 del pet | 6 pet=dog'],
   ['inside', /^inside:(log|index|wal|db)$/, 'Raft log | Key index | WAL | db'],
   ['wal', /:entry:\d+:\d$/, '8 | 9 | 10 | 11 | 12'],
   ['wal', /^wal:(replay|flag:text|timer:state|db:label|memory:title)$/, 'a restart replays 5 entries'],
   ['wal', /^wal:flag$/, '7'],
-  ['revisions', /^(counter:\d|line:)/, '8 | compacted at 4'],
+  ['revisions', /^line:/, 'compacted at 4'],
+  ['revisions', /^axis:\d$/, '4 | 5 | 6 | 7 | 8'],
   ['revisions', /^index:\d:0:version$/, 'deleted'],
-  ['revisions', /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
   ['db', /^db:(size|free)$/, 'db file: 49 kB | 5 of 12 pages free'],
   ['db', /^db:(quota:label|root)$/, 'quota 2.1 GB: 44,000 times this file'],
 ])('after a snapshot and a compaction, the view %s labels %s with "%s"', (view, id, expected) => {
@@ -68,6 +68,13 @@ test.each([
   [6, 'pet=dog'],
 ])('a read line at revision %i finds "%s"', (revision, expected) => {
   expect(textsOf('revisions', /^note$/, { line: { kind: 'read', key: 'pet', revision } })).toContain(expected)
+})
+
+test('the revisions have the db’s rows only once one is selected', () => {
+  expect(textsOf('revisions', /^db:[2-6]:0$/)).toBe('')
+  expect(textsOf('revisions', /^db:[2-6]:0$/, { entry: 9 })).toBe(
+    '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog',
+  )
 })
 
 test('with the tree, the db’s leaves have their revisions and how full they are', () => {

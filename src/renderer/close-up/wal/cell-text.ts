@@ -63,7 +63,9 @@ export function walCellTextMarks(
   const room = width - 2 * TEXT_MARGIN
   const fits = (text: string, size: number, mono: boolean): boolean =>
     estimateTextWidth(text, size, WEIGHT.regular, mono) <= room + 0.01
-  const heading = [title, `…${/\d+$/.exec(title)?.[0] ?? ''}`].find((text) => fits(text, font.small, false))
+  const heading = [title, `…${title.split(/[–…]/).at(-1) ?? ''}`].find((text) =>
+    fits(text, font.small, false),
+  )
   if (heading === undefined) return []
   const countLines = (size: number): number =>
     Math.floor((height - font.small - LINE_GAP.least) / (size + LINE_GAP.least))

@@ -52,7 +52,7 @@ export function useLayoutTween(
 
 function viewKey({ closeUps = [], logs }: StageLayout): string {
   if (logs !== undefined) return 'logs'
-  return closeUps.map(({ member, kind }) => `${member} ${kind}`).join()
+  return closeUps.map(({ member, kind, partPresence }) => `${member} ${kind} ${partPresence}`).join()
 }
 
 /** Returns whether a layout was for a stage of about the same size, so that gliding from it keeps the members in view. */
