@@ -10,7 +10,7 @@ const MARKS = [
 ]
 
 test('a caption passes if everything that it names is drawn', () => {
-  const text = 'n1 has color at entry 12, in 0000000000000001…0021.wal. c1 sees revision 3.'
+  const text = 'n1 has color at entry 12, in 1-21.wal. c1 sees revision 3.'
   expect(findMissingSubjects(text, ['color', 'size'], MARKS)).toEqual([])
 })
 

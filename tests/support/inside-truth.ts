@@ -101,7 +101,11 @@ export function readDb(member: SimMember) {
   return { file, rows: [...file.rows, ...pending] }
 }
 
-function expectDbToMatch(marks: readonly Mark[], { view: { db } }: StorageStep, member: SimMember): void {
+function expectDbToMatch(
+  marks: readonly Mark[],
+  { view: { db, memory } }: StorageStep,
+  member: SimMember,
+): void {
   const cells = listItems(marks, 'db').filter(({ kind }) => kind === 'db-row')
   if (!member.disk.has(DB_PATH)) return expect([db, cells]).toEqual([null, []])
   const { file, rows } = readDb(member)
@@ -124,6 +128,9 @@ function expectDbToMatch(marks: readonly Mark[], { view: { db } }: StorageStep, 
     return position
   })
   expect(drawn).toEqual([...new Set(drawn)].sort((a, b) => a - b))
-  expect(sumLabels(marks, /^db:older:0$/)).toBe(drawn[0] ?? 0)
-  expect(drawn.length + sumLabels(marks, /^db:(older:0|\d+:more:0|newer)$/)).toBe(rows.length)
+  const older = Number(listDrawnItems(marks).find(({ id }) => id === 'db:older')?.text ?? 0)
+  expect(older).toBe(drawn[0] ?? 0)
+  // The row that a read has found lies on top of the fold, in place of its count.
+  if (memory?.read == null) expect(sumLabels(marks, /^db:older:0$/)).toBe(older)
+  expect(older + drawn.length + sumLabels(marks, /^db:(\d+:more:0|newer)$/)).toBe(rows.length)
 }

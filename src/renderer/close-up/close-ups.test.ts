@@ -54,7 +54,7 @@ test.each<[CloseUp, RegExp, string]>([
   ['wal', /^wal:(replay|flag:text|timer:state|db:label|memory:title)$/, 'a restart replays 5 entries'],
   ['wal', /^wal:flag$/, '7'],
   ['revisions', /^line:/, 'compacted at 4'],
-  ['revisions', /^axis:\d$/, '4 | 5 | 6 | 7 | 8'],
+  ['revisions', /^axis:\d$/, '3 | 4 | 5 | 6 | 7 | 8'],
   ['revisions', /^index:\d:0:version$/, 'deleted'],
   ['db', /^db:(size|free)$/, 'db file: 49 kB | 5 of 12 pages free'],
   ['db', /^db:(quota:label|root)$/, 'quota 2.1 GB: 44,000 times this file'],

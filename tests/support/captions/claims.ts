@@ -130,7 +130,7 @@ const STATE_CLAIMS: readonly Claim[] = [
   ],
   [/its memory is empty/, ({ named: [a] }) => !isUp(a)],
   [
-    /logs each write first|appends every entry|stores every change|keeps its rows/,
+    /logs each write first|appends every entry|stores every change|keeps its data in one file/,
     ({ named: [a] }) => isUp(a),
   ],
   [

@@ -9,7 +9,7 @@ import type { PageSample } from './random-play.tsx'
 
 /** The captions that only describe a view, and so imply that all is well. */
 const HINT =
-  /ring around each follower|Each row is a member’s log|Each arrow is a message|logs each write first|appends every entry|stores every change|keeps its rows/
+  /ring around each follower|Each row is a member’s log|Each arrow is a message|logs each write first|appends every entry|stores every change|keeps its data in one file/
 const LED = /^(?:Split|Learner cut off|\d)/
 
 /** The pill text that each caption requires. */
