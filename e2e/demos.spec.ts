@@ -102,7 +102,7 @@ function listDemosOn(display: (typeof DISPLAYS)[number]): readonly string[] {
 const HELD_MARKS: Partial<Record<string, readonly [string, string]>> = {
   'revision-history': ['db-row', 'riga'],
   'wal-rotation': ['wal-segment', '0000000000000002-'],
-  snapshot: ['snapshot', '13'],
+  snapshot: ['snapshot', '18'],
 }
 
 /** Steps through the open demo or what-if to its last step. With `opensMenus`, it opens the menus there. */

@@ -82,3 +82,18 @@ test('a write that is refused below the quota says what it costs, and the alarm 
   expect(down).toMatchObject({ line: refused!.line, hasAlarm: true })
   expect(problems).toEqual([])
 })
+
+test('only a put that this member has applied is said to be saved', async () => {
+  const readOnly = String.raw`printf '\nget city\n\n\n' | etcdctl txn`
+  const { films } = await film(
+    60_000,
+    'etcdctl put jam fig',
+    readOnly,
+    'crash n1\nwait 4s\netcdctl put jam plum --endpoints=127.0.0.1:22379',
+  )
+  expect(films.map((frames) => read(frames.at(-1)!).write)).toEqual([
+    'put jam fig: Saved',
+    'put jam fig: Saved',
+    '',
+  ])
+})

@@ -1,4 +1,4 @@
-import { min } from 'd3'
+import { min, sum } from 'd3'
 import { expect, test } from 'vitest'
 
 import { Rng } from '../../src/base/rng.ts'
@@ -7,6 +7,9 @@ import type { TraceEventOf } from '../../src/model/events/trace.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import type { StageSize } from '../../src/renderer/layout/layout-constraints.ts'
 import { buildStorageView } from '../../src/worker/frames/storage-steps.ts'
+import { termAtIndex, type MemberView } from '../../src/model/frames/world.ts'
+import { lastFilledIndex } from '../../src/renderer/shared/emphasis.ts'
+import { buildMemberView } from '../../src/worker/frames/member.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { dataDirFiles } from '../../src/sim/cluster/export-data-dir.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
@@ -57,7 +60,7 @@ function listCells(items: readonly DrawnItem[], file: DrawnItem): readonly Drawn
 }
 
 /** Expects the picture to match the exported files, and returns the features that it had. */
-function expectFilesMatch(marks: readonly Mark[], member: SimMember): readonly string[] {
+function expectFilesMatch(marks: readonly Mark[], member: SimMember, view: MemberView): readonly string[] {
   const items = listDrawnItems(marks)
   const [files, surviving] = [exportFiles(member, false), exportFiles(member, true)]
   const names = [...files.keys()].filter((name) => name.endsWith('.wal'))
@@ -67,9 +70,7 @@ function expectFilesMatch(marks: readonly Mark[], member: SimMember): readonly s
   const older = Number(/\d+/.exec(items.find(({ id }) => id.startsWith('wal:older'))?.text ?? '0'))
   expect(drawn.map(({ text }) => text)).toEqual(names.slice(older))
   const seen = older > 0 ? ['older'] : []
-  const { server } = member
-  // After a restart, the db may be ahead of the commit index that the WAL had synced.
-  const commit = Math.max(server?.node.status().committed ?? 0, server?.backendState.consistentIndex ?? 0)
+  const commit = lastFilledIndex(view)
   const markOf = (id: string) => marks.find((mark) => mark.id === id)
   for (const file of drawn) {
     const entries = readWalRecords(files.get(file.text!)!).filter(({ type }) => type === 'entry')
@@ -81,7 +82,7 @@ function expectFilesMatch(marks: readonly Mark[], member: SimMember): readonly s
       else expect([entry, record?.offset]).toEqual([{ index, term }, offset])
       const isSynced = durable.some((one) => one.offset === offset)
       expect(markOf(`${id}:hatch`) === undefined, `${id} is synced`).toBe(isSynced)
-      if (server?.node.entry(index)?.term === term)
+      if (termAtIndex(view, index) === term && !markOf(`${id}:strike`))
         expect(isFilled(marks, id), `${id} is committed`).toBe(isSynced && index <= commit)
       seen.push(isFilled(marks, id) ? 'committed' : 'uncommitted')
       seen.push(kind, ...(isSynced ? [] : ['unsynced']), ...(markOf(`${id}:strike`) ? ['overwritten'] : []))
@@ -134,7 +135,7 @@ test('in random runs, the cells equal the exported files, and the bracket what a
       run.moveTo(posAtEndOfInstant(moment))
       for (const member of run.sim.members) {
         pictures.set(member.name, drawWal(run, member, rng.pick(SIZES)))
-        seen.push(...expectFilesMatch(pictures.get(member.name)!, member))
+        seen.push(...expectFilesMatch(pictures.get(member.name)!, member, buildMemberView(run.sim, member)))
       }
     }
     const traced = run.sim.trace.length
@@ -175,7 +176,11 @@ test('the default playground opens on its clients’ writes, in cells of one wid
 
 /** Draws n3's WAL after these lines have run in the playground. */
 function drawWalAfter(...lines: readonly string[]): readonly Mark[] {
-  const story = playStoryOrThrow(['# Test', '', '```lab playground', ...lines, '```', '', 'Done.'].join('\n'))
+  return drawWalOf('lab playground', lines)
+}
+
+function drawWalOf(block: string, lines: readonly string[]): readonly Mark[] {
+  const story = playStoryOrThrow(['# Test', '', '```' + block, ...lines, '```', '', 'Done.'].join('\n'))
   const run = new SeekableRun(story.runs[0]!.recording, [], { isPaced: false })
   run.moveTo(story.steps[0]!.pos)
   return drawWal(run, run.sim.member('n3'), STAGES.desktop)
@@ -213,6 +218,39 @@ test.each([
       .flatMap(([part, id]) => (ids.includes(id) ? part : []))
       .join(' '),
   ).toBe(parts)
+})
+
+test.each([30, 60])('after %i writes to small files, the next purge deletes as many as it says', (n) => {
+  const lines = ['limit walSegmentBytes 300', `write ${n}`, 'limit snapshotCount 100', 'write 30']
+  const countFiles = (marks: readonly Mark[]): number =>
+    sum(listDrawnItems(marks), ({ id, kind, text = '' }) =>
+      kind === 'wal-segment' ? 1 : id.startsWith('wal:older') ? Number.parseInt(text) : 0,
+    )
+  const [before, after] = [drawWalAfter(...lines, 'at 29s'), drawWalAfter(...lines, 'at 31s')]
+  const deleted = countFiles(before) - countFiles(after)
+  expect(deleted).toBeGreaterThan(1)
+  expect(listDrawnItems(before).map(({ text }) => text)).toContain(`the next purge deletes ${deleted} files`)
+})
+
+test('the setup ends before a second election', () => {
+  const marks = drawWalOf('lab', [
+    'set members=3',
+    'campaign n1',
+    'wait 1s',
+    'crash n1',
+    'wait 4s',
+    'restart n1',
+    'wait 2s',
+  ])
+  expect(listDrawnItems(marks).flatMap(({ range, entry }) => range?.last ?? entry?.index ?? [])).toEqual([
+    8, 9, 10,
+  ])
+})
+
+test('a lying disk is named while the member is down', () => {
+  expect(readWalAfter('fsync-lies n3', 'write 1', 'wait 1s', 'crash n3', 'wait 1ms')).toContain(
+    'unsafe: no fsync',
+  )
 })
 
 test('a name is whole where it fits, and otherwise has no leading zeros', () => {

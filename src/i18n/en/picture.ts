@@ -310,7 +310,7 @@ export const picture = {
   dbOfBrief: (p: { name: string }) => `${p.name}’s db`,
   noVote: 'no vote',
   noWal: 'no WAL files',
-  ownEntries: 'setup',
+  setupEntries: 'setup',
   segmentLimit: (p: { bytes: number }) => `limit ${formatLimit(p.bytes)}`,
   limitBrief: (p: { bytes: number }) => formatLimit(p.bytes),
   overLimit: (p: { bytes: number }) => `over ${formatLimit(p.bytes)}`,

@@ -292,7 +292,7 @@ export const picture: Catalog<'picture'> = {
   dbOfBrief: (p) => `${p.name} 的 db`,
   noVote: '未投票',
   noWal: '没有 WAL 文件',
-  ownEntries: '初始化',
+  setupEntries: '初始化',
   segmentLimit: (p) => `上限 ${formatLimit(p.bytes)}`,
   limitBrief: (p) => formatLimit(p.bytes),
   overLimit: (p) => `超过 ${formatLimit(p.bytes)}`,

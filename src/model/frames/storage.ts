@@ -48,6 +48,8 @@ export interface StorageView {
   readonly memory: MemoryView | null
   /** `recent` while the member is down and for a few seconds after it restarts, and `past` from then on. */
   readonly restart: 'none' | 'recent' | 'past'
+  /** The last index that the member knows to be committed or, while it is down, knew when it stopped. */
+  readonly commit: number
   /** Whether fsync reports success without writing, so that a crash can lose more than is marked as not synced. */
   readonly ignoresFsync: boolean
   readonly wal: WalView
@@ -66,7 +68,6 @@ export interface MemoryView {
   readonly firstIndex: number
   readonly lastIndex: number
   readonly durable: number
-  readonly commit: number
   readonly applied: number
   readonly revision: number
   /** The time of the next purge, if one is scheduled. */
@@ -90,6 +91,8 @@ export interface WalView {
   /** The newest segments, oldest first. */
   readonly segments: readonly WalSegmentView[]
   readonly olderSegments: number
+  /** The number of the oldest segments, listed or not, that the next purge deletes: those that are released, except the newest `maxSegments`. */
+  readonly purgeable: number
   /** The size in bytes at which the open segment is cut. */
   readonly segmentBytes: number
   /** `--max-wals`: the number of segments that a purge keeps, or 0 for all. */
@@ -163,7 +166,7 @@ export interface QuotaView {
   readonly bytes: number
   /** Whether the NOSPACE alarm is raised, for any member. */
   readonly hasAlarm: boolean
-  /** The user's latest write to any member, if it was refused for lack of space, or succeeded while the quota is near. */
+  /** The user's latest write to any member, if it was refused for lack of space, or is a put that this member has applied while the quota is near. */
   readonly write: QuotaWrite | null
 }
 
@@ -171,7 +174,7 @@ export interface QuotaWrite {
   readonly what: ClientRequest
   /** etcd's message, or null if the write succeeded. */
   readonly error: string | null
-  /** For a put, the bytes that the quota charges for it. */
+  /** For a put that was sent to this member, the bytes that the quota charges for it. */
   readonly costBytes: number | null
 }
 

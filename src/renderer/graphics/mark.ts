@@ -309,3 +309,8 @@ export function fadeText(marks: readonly Mark[], opacity: number): readonly Mark
     ? marks
     : marks.flatMap((mark) => (mark.kind === 'text' ? transformMarks([mark], { x: 0, y: 0, opacity }) : mark))
 }
+
+/** Multiplies the opacity of marks by a factor, which is clamped to between 0 and 1. Invisible ones are left out. */
+export function fadeMarks(marks: readonly Mark[], opacity: number): readonly Mark[] {
+  return transformMarks(marks, { x: 0, y: 0, opacity: Math.min(1, opacity) })
+}

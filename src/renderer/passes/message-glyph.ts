@@ -15,7 +15,7 @@ import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '..
 import { ackMarks, ballotMarks, ballotPath, type BallotKind } from '../shared/quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../graphics/text-width.ts'
 import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
-import { CROSS, HEART, HEART_SIZE, CYLINDER, STAR } from '../shared/glyphs.ts'
+import { CHECK, CROSS, HEART, HEART_SIZE, CYLINDER, STAR } from '../shared/glyphs.ts'
 import { findStarredRequest, isStarredEntry } from '../shared/stars.ts'
 import type { MessageStyle } from '../shared/message-style.ts'
 
@@ -191,7 +191,6 @@ const BALLOT_KINDS: Partial<Record<Flight['type'], BallotKind>> = {
   MsgVoteResp: 'vote',
 }
 
-const CHECK = 'M-4.6 0.4l3.4 4 6-8'
 const BACK_ARROW = 'M5 0H-4.5M-0.5-4L-4.5 0L-0.5 4'
 
 function answerIcon(flight: Flight): string {

@@ -29,3 +29,6 @@ export const STAR = `M${Array.from({ length: 10 }, (_, i) => {
   const [radius, angle] = [i % 2 === 0 ? 1 : 0.48, (i * Math.PI) / 5]
   return `${(radius * Math.sin(angle)).toFixed(3)} ${(-radius * Math.cos(angle)).toFixed(3)}`
 }).join('L')}Z`
+
+/** A check mark around the origin, about 10 units wide. */
+export const CHECK = 'M-4.6 0.4l3.4 4 6-8'

@@ -132,6 +132,11 @@ export function blendStates<Piece extends PieceBase, Phase extends string>(
   }
 }
 
+/** Returns how far a piece is there, from 0 to 1. */
+export function presenceOf({ pose, enter, exit }: Live<PieceBase, string>): number {
+  return clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
+}
+
 /** Returns the progress of the latest transition that has a phase, or null if none has. */
 export function findPhase<Phase extends string>(
   { transitions }: { readonly transitions: readonly Transition<Phase>[] },

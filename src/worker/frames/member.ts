@@ -111,7 +111,7 @@ function projectDown(sim: Simulation, member: SimMember): MemberView {
     snapshotIndex: before.index,
     durable: last.index,
     commit,
-    lastKnownCommit: Math.max(commit, member.lastKnownCommit),
+    lastKnownCommit: findKnownCommit(member),
     applied: 0,
     revision: 0,
     list: buildKeyListView(member.lastKvStore, null),
@@ -123,6 +123,11 @@ function projectDown(sim: Simulation, member: SimMember): MemberView {
     disk: diskOf(sim, member),
     tickMicros: member.tickMicros,
   }
+}
+
+/** Returns the last index that a member knows to be committed or, while it is down, knew when it stopped. */
+export function findKnownCommit({ server, diskState, lastKnownCommit }: SimMember): number {
+  return server?.node.committed ?? Math.max(diskState?.hardState.commit ?? 0, lastKnownCommit)
 }
 
 /** Returns the index up to which a server's log is on disk. After a truncation, the disk holds the old entries until the next fsync. */

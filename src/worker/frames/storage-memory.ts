@@ -26,8 +26,9 @@ const RECENT_RESTART_MICROS: SimMicros = 3_000_000
 
 /** Returns whether a member has been down on its present files, and whether that is recent. */
 export function describeRestart(sim: Simulation, member: SimMember): StorageView['restart'] {
-  if (member.server === null) return member.unstarted ? 'none' : 'recent'
-  if (member.incarnation <= member.priorIncarnations + 1) return 'none'
+  const starts = member.incarnation - member.priorIncarnations
+  if (member.server === null) return starts > 0 ? 'recent' : 'none'
+  if (starts <= 1) return 'none'
   return sim.pos.at - member.startedAt < RECENT_RESTART_MICROS ? 'recent' : 'past'
 }
 
@@ -40,7 +41,7 @@ export function buildMemoryView(
   if (server === null) return null
   const { node, kv } = server
   const { firstIndex } = node
-  const { lastIndex, committed } = node.status()
+  const { lastIndex } = node.status()
   const entries: EntrySummary[] = []
   for (let i = Math.max(firstIndex, lastIndex - STORAGE_LIMITS.entries + 1); i <= lastIndex; i++) {
     const entry = node.entry(i)
@@ -51,7 +52,6 @@ export function buildMemoryView(
     firstIndex,
     lastIndex,
     durable: findDurableEnd(server),
-    commit: committed,
     applied: server.applied,
     revision: kv.rev,
     purgeAt: sim.timerDueAt(name, 'purge') ?? null,

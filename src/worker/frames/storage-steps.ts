@@ -7,6 +7,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import type { RunHistory } from './history.ts'
+import { findKnownCommit } from './member.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
 import { findRevisionRequest, listWatches } from './revision-requests.ts'
 import { buildDbView } from './storage-db.ts'
@@ -92,6 +93,7 @@ export function buildStorageView(
   return {
     member: member.name,
     restart: describeRestart(sim, member),
+    commit: findKnownCommit(member),
     ignoresFsync: member.disk.ignoresFsync,
     memory: buildMemoryView(sim, member, served),
     wal: wal.build(sim, member),

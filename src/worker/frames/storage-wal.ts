@@ -49,6 +49,8 @@ export class WalViewBuilder {
         : (listSnapFiles(disk).findLast(({ index }) => index === diskState.snapshot.index) ?? null)
     const start = snapshot?.index ?? 0
     const firstNeeded = all.findLast(({ index }) => index <= start)?.seq ?? 0
+    const isNeeded = ({ seq, path }: { seq: number; path: string }): boolean =>
+      server === null ? seq >= firstNeeded : server.wal.isLocked(path)
     const segments: WalSegmentView[] = []
     let overwrittenFrom = Infinity
     let lastSynced: number | undefined
@@ -60,12 +62,11 @@ export class WalViewBuilder {
       // A picture never has room for many cells of the older files.
       const limit = segments.length < 2 ? STORAGE_LIMITS.records : STORAGE_LIMITS.records / 2
       const records = addContents(sim, scan, foldRecords(entries, limit, start))
-      const isNeeded = server === null ? seq >= firstNeeded : server.wal.isLocked(path)
       const segment: WalSegmentView = {
         name,
         seq,
         index,
-        state: isLast ? 'open' : isNeeded ? 'closed' : 'released',
+        state: isLast ? 'open' : isNeeded({ seq, path }) ? 'closed' : 'released',
         bytes: scan.end.kind === 'clean' ? scan.validBytes : scan.file.length,
         syncedBytes,
         records: other === undefined ? records : [...records, other].sort((a, b) => a.offset - b.offset),
@@ -82,6 +83,7 @@ export class WalViewBuilder {
     return {
       segments,
       olderSegments: all.length - segments.length,
+      purgeable: maxWals === 0 ? 0 : all.slice(0, -maxWals).filter((one) => !isNeeded(one)).length,
       segmentBytes: walSegmentBytes,
       maxSegments: maxWals,
       snapshot,

@@ -1,13 +1,10 @@
+import { presenceOf } from '../../../renderer/storage/choreography.ts'
 import { clamp } from '../../../renderer/graphics/geometry.ts'
 import { elide, fittingLabel } from '../../../renderer/storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../../renderer/graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../../renderer/graphics/text-width.ts'
 import { laneMarks } from '../../../renderer/close-up/revisions/lanes.ts'
-import {
-  presenceOf,
-  type LivePiece,
-  type RevisionsPicture,
-} from '../../../renderer/close-up/revisions/picture.ts'
+import { type LivePiece, type RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import { OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
 import { measureDensity, OBJECT_LABEL_EMS } from './layout.ts'
 import { STROKE, WEIGHT } from '../../../renderer/graphics/measures.ts'

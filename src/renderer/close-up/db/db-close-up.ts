@@ -1,7 +1,7 @@
 import type { StorageView } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../graphics/animation.ts'
-import { boxCenter, clamp, ORIGIN } from '../../graphics/geometry.ts'
-import { transformMarks, type Mark } from '../../graphics/mark.ts'
+import { boxCenter, clamp } from '../../graphics/geometry.ts'
+import { fadeMarks, type Mark } from '../../graphics/mark.ts'
 import { blendStates, findPhase, memoizeLayout } from '../../storage/choreography.ts'
 import { factLabel } from '../../storage/piece-marks.ts'
 import type { CloseUpInput } from '../input.ts'
@@ -47,14 +47,11 @@ export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   }
   const { treePresence, treeOpacity } = picture
   const withTree = (draw: (picture: DbPicture) => readonly Mark[]): readonly Mark[] =>
-    treeOpacity === 0 ? [] : transformMarks(draw(picture), { ...ORIGIN, opacity: treeOpacity })
+    treeOpacity === 0 ? [] : fadeMarks(draw(picture), treeOpacity)
   return [
     ...withTree(treeMarks),
     ...withTree(rowsMarks),
-    ...transformMarks(writeMarks(picture), {
-      ...ORIGIN,
-      opacity: 1 - progressIn(WRITE_FADE_OUT, treePresence),
-    }),
+    ...fadeMarks(writeMarks(picture), 1 - progressIn(WRITE_FADE_OUT, treePresence)),
     ...fileSizeMarks(picture),
     ...quotaRailMarks(picture),
     ...fileMarks(picture, input),
@@ -96,6 +93,6 @@ function fileMarks(picture: DbPicture, input: CloseUpInput): readonly Mark[] {
   const opacity = Math.max(settled, 1 - clamp(FOOTER_FADE_SPEED * progress))
   return [
     ...defragMarks(picture, old, transition),
-    ...transformMarks(fileFooterMarks(settled > 0 ? picture : old), { ...ORIGIN, opacity }),
+    ...fadeMarks(fileFooterMarks(settled > 0 ? picture : old), opacity),
   ]
 }

@@ -1,10 +1,10 @@
 import { easeCubicInOut } from 'd3'
 
 import { progressIn, type Interval } from '../../graphics/animation.ts'
-import { clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
+import { clamp, type Box } from '../../graphics/geometry.ts'
 import type { Transition } from '../../storage/choreography.ts'
 import { fittingLabel, formatSize, slotMarks } from '../../storage/piece-marks.ts'
-import { transformMarks, type Mark } from '../../graphics/mark.ts'
+import { fadeMarks, type Mark } from '../../graphics/mark.ts'
 import { FRAME_PADDING, lerpBox } from './bands.ts'
 import { placeInStrip } from './file-layout.ts'
 import { cellMarks, currentMetaMarks, frameMark, stripMarks } from './file.ts'
@@ -54,10 +54,7 @@ export function defragMarks(
       risen,
     )
     const cell = { id: content?.id ?? id, page, use: content?.use ?? 'free', box, isListed: true } as const
-    return transformMarks(cellMarks(cell, picture), {
-      ...ORIGIN,
-      opacity: clamp(5 * copied),
-    })
+    return fadeMarks(cellMarks(cell, picture), clamp(5 * copied))
   })
   const end = boxBelow(cells.length)
   const last = boxBelow(cells.length - 1)
@@ -93,16 +90,14 @@ export function defragMarks(
   const outlined = returned.width > 0 ? risen * (1 - (phases.get('settle') ?? 1)) : 0
   const oldFile = stripMarks(old).map((mark) => ({ ...mark, id: `old:${mark.id}`, item: undefined }))
   return [
-    ...transformMarks(oldFile, { ...ORIGIN, opacity: 1 - progressIn(OLD_FILE_FADE_OUT, replaced) }),
+    ...fadeMarks(oldFile, 1 - progressIn(OLD_FILE_FADE_OUT, replaced)),
     ...slotMarks('db:returned', returned, outlined),
     ...frame,
     ...newFile,
     ...label,
     ...pieces
       .filter(isKind('current'))
-      .flatMap((current) =>
-        transformMarks(currentMetaMarks(current, picture), { ...ORIGIN, opacity: phases.get('settle') ?? 1 }),
-      ),
+      .flatMap((current) => fadeMarks(currentMetaMarks(current, picture), phases.get('settle') ?? 1)),
   ]
 }
 

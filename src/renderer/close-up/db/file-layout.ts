@@ -59,7 +59,7 @@ export function layoutFile(db: DbView, bands: Bands): readonly Piece[] {
 /** Returns the pixels per cell. They stay the same while the file fits, so that its length is its size. */
 function choosePitch({ pages, quota, bytes }: DbView, { strip }: Bands): number {
   const isNear = isQuotaNear(quota.bytes, bytes)
-  const room = strip.width - (isNear ? 0 : FAR_QUOTA_WIDTH)
+  const room = Math.max(1, strip.width - (isNear ? 0 : FAR_QUOTA_WIDTH))
   const quotaCells = quota.bytes / pages.pageBytes / pages.pagesPerCell
   let pitch = Math.min(MAX_PITCH, room / (isNear ? QUOTA_HEADROOM * quotaCells : FULL_SIZE_PAGES))
   while (pitch * pages.cells.length > room + 0.01) pitch /= SCALE_STEP

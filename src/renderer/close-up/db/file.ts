@@ -2,8 +2,8 @@ import { easeCubicInOut } from 'd3'
 
 import { isQuotaNear, type DbPageUse } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../graphics/animation.ts'
-import { boxPath, clamp, inflateBox, ORIGIN, type Box } from '../../graphics/geometry.ts'
-import { shapeMark, textBox, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { boxPath, clamp, inflateBox, type Box } from '../../graphics/geometry.ts'
+import { fadeMarks, shapeMark, textBox, textMark, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
@@ -71,10 +71,7 @@ export function frameMark(id: string, cells: Box, opacity = 1): Mark {
 /** Outlines the meta page at which the tree starts. */
 export function currentMetaMarks({ id, pose }: LivePiece<'current'>, picture: DbPicture): readonly Mark[] {
   const d = boxPath(inflateBox(placeInStrip(pose, picture.bands), -0.5), RADIUS.medium)
-  return transformMarks([shapeMark(id, d, { stroke: 'i1', width: STROKE.highlight })], {
-    ...ORIGIN,
-    opacity: picture.treeOpacity,
-  })
+  return fadeMarks([shapeMark(id, d, { stroke: 'i1', width: STROKE.highlight })], picture.treeOpacity)
 }
 
 function paintOf(use: DbPageUse) {
@@ -146,10 +143,10 @@ function freeCellMarks(cell: LivePiece<'cell'>, picture: DbPicture): readonly Ma
     ...contents.map((one) => (one.enter?.phase === 'copy' ? Math.floor(opacityOf(one)) : opacityOf(one))),
   )
   const box = placeInStrip(pose, picture.bands)
-  return transformMarks(cellMarks({ id, page, use: 'free', box, isListed: isFree && !exit }, picture), {
-    ...ORIGIN,
-    opacity: opacityOf(cell) * (1 - cover),
-  })
+  return fadeMarks(
+    cellMarks({ id, page, use: 'free', box, isListed: isFree && !exit }, picture),
+    opacityOf(cell) * (1 - cover),
+  )
 }
 
 /** Draws a page in use. A commit's copy travels there from the tree, or else fills its cell. A compaction drains it. */
@@ -161,7 +158,7 @@ function contentMarks(content: LivePiece<'content'>, picture: DbPicture): readon
     // If a commit reuses the cell for another leaf, it fills again.
     const drained = emptied === undefined ? 0 : exit ? (emptied.enter?.progress ?? 1) : opacityOf(emptied)
     const marks = cellMarks({ ...cell, level: 1 - easeCubicInOut(drained) }, picture)
-    return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(content) })
+    return fadeMarks(marks, opacityOf(content))
   }
   const share = easeCubicInOut(enter.progress)
   const source = picture.treeOpacity > 0 ? findInTree(content, picture) : undefined
@@ -178,7 +175,7 @@ function contentMarks(content: LivePiece<'content'>, picture: DbPicture): readon
     opacity: 1 - (enter.transition.phases.get('settle') ?? 1),
   })
   const opacity = progressIn(COPY_FADE_IN, enter.progress) * (1 - (exit?.progress ?? 0))
-  return transformMarks([...cellMarks(copy, picture), outline], { ...ORIGIN, opacity })
+  return fadeMarks([...cellMarks(copy, picture), outline], opacity)
 }
 
 function findInTree({ page }: LivePiece<'content'>, { blend, bands, db }: DbPicture): Box | undefined {
@@ -278,5 +275,5 @@ function legendMarks(y: number, picture: DbPicture): readonly Mark[] {
       }),
     ]
   })
-  return transformMarks(marks, { ...ORIGIN, opacity: 1 - clamp(3 * treePresence) })
+  return fadeMarks(marks, 1 - clamp(3 * treePresence))
 }

@@ -13,7 +13,7 @@ import {
 } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { elide, fadeInOut, tokenMarks } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { fadeMarks, shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { centeredLabel, findFetchedRevision, type DbPicture } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { covers, findLeaf, pieceIdOf } from './tree-layout.ts'
@@ -76,7 +76,7 @@ export function lookupMarks(picture: DbPicture): readonly Mark[] {
     view === blend.view
       ? clamp(3 * (findPhase(blend, 'index')?.progress ?? 1))
       : 1 - (ending?.phases.get('settle') ?? 1)
-  return transformMarks(marks, { ...ORIGIN, opacity })
+  return fadeMarks(marks, opacity)
 }
 
 /** Lists the root bucket, one pointer in each branch, and the row. A row in the open transaction is read directly. */

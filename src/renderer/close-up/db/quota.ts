@@ -2,20 +2,19 @@
 import { easeCubicOut } from 'd3'
 
 import type { QuotaWrite } from '../../../model/frames/storage.ts'
-import { boxCenter, boxPath, clamp, formatCoord, ORIGIN, type Box } from '../../graphics/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { boxCenter, boxPath, clamp, formatCoord, type Box } from '../../graphics/geometry.ts'
+import { fadeMarks, shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../graphics/text-width.ts'
-import { CROSS } from '../../shared/glyphs.ts'
+import { CHECK, CROSS } from '../../shared/glyphs.ts'
 import { formatCommand } from '../../shared/request-text.ts'
 import { formatSize } from '../../storage/piece-marks.ts'
 import { FRAME_PADDING } from './bands.ts'
 import { FAR_QUOTA_WIDTH } from './file-layout.ts'
 import { opacityOf, type DbPicture, type LivePiece } from './picture.ts'
 
-/** These are about 16 units wide. The triangle is filled, and the others are stroked. */
+/** A warning sign, about 16 units wide. The triangle is filled, and the exclamation mark is stroked. */
 const WARNING = { triangle: 'M0-8L9 7H-9Z', exclamation: 'M0-2.5V1.5M0 4.3v0.2' }
-const CHECK = 'M-5 0L-1.5 4L5-4'
 /** The pixels around a sign's contents, and the width of its icon with the gap after it. */
 const [PADDING, ICON_WIDTH] = [12, 22]
 /** The pixels by which the quota's line sticks out of the strip, and by which a write drops into its place. */
@@ -107,7 +106,7 @@ export function alarmMarks({ context, blend, bands, db }: DbPicture): readonly M
       fill: 'bg2',
     }),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(alarm) })
+  return fadeMarks(marks, opacityOf(alarm))
 }
 
 /** Draws the user's latest write above the file, with etcd's response. */

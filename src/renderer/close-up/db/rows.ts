@@ -11,7 +11,7 @@ import {
   slotMarks,
   tokenMarks,
 } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
+import { fadeMarks, shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
 import { estimateTextWidth } from '../../graphics/text-width.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { opacityOf, type DbPicture, type LivePiece } from './picture.ts'
@@ -115,7 +115,7 @@ function pendingMarks(pending: LivePiece<'pending'>, picture: DbPicture): readon
   const { id, pose, rows } = pending
   const marks = bracketMarks(id, pose, picture.context.t('openTransaction', { n: rows }), picture)
   // The newest row's label fades in the other half of the time.
-  return transformMarks(marks, { ...ORIGIN, opacity: clamp(2 * opacityOf(pending) - 1) })
+  return fadeMarks(marks, clamp(2 * opacityOf(pending) - 1))
 }
 
 /** Names the last row in the file, unless it shows its key. The open transaction takes the label's place. */
@@ -133,7 +133,7 @@ function newestRowMarks(picture: DbPicture): readonly Mark[] {
   const key = elide(row.key, MAX_NEWEST_KEY_WIDTH, bands.font.small)
   const text = context.t('newestRow', { key, revision: formatRevision(row) })
   const marks = bracketMarks('db:newest', { x: pose.x + pose.width - width, width }, text, picture)
-  return transformMarks(marks, { ...ORIGIN, opacity })
+  return fadeMarks(marks, opacity)
 }
 
 /** Draws a labeled bracket below the leaves. */

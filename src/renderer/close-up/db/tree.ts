@@ -1,18 +1,10 @@
 import { sum } from 'd3'
 
 import type { DbPageView, StorageView } from '../../../model/frames/storage.ts'
-import {
-  boxAround,
-  boxCenter,
-  boxPath,
-  formatCoord,
-  ORIGIN,
-  type Box,
-  type Point,
-} from '../../graphics/geometry.ts'
+import { boxAround, boxCenter, boxPath, formatCoord, type Box, type Point } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
-import { shapeMark, textBox, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { fadeMarks, shapeMark, textBox, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS } from '../../graphics/text-width.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import type { Bands } from './bands.ts'
@@ -170,7 +162,7 @@ function branchMarks(branch: LivePiece<'branch'>, picture: DbPicture): readonly 
       style,
     ),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(branch) })
+  return fadeMarks(marks, opacityOf(branch))
 }
 
 function pointerMarks(pointer: LivePiece<'pointer'>, { bands }: DbPicture): readonly Mark[] {
@@ -183,7 +175,7 @@ function pointerMarks(pointer: LivePiece<'pointer'>, { bands }: DbPicture): read
       weight: WEIGHT.bold,
     }),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(pointer) })
+  return fadeMarks(marks, opacityOf(pointer))
 }
 
 /** Draws folded leaves as a stack. */
@@ -220,7 +212,7 @@ function foldMarks(fold: LivePiece<'fold'>, { context, bands, blend }: DbPicture
       { size },
     ),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(fold) })
+  return fadeMarks(marks, opacityOf(fold))
 }
 
 /** Rounds away from 100, so that a leaf is never called full while it has room, or while it overflows. */
@@ -279,5 +271,5 @@ function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[]
       y: pose.y + pose.height - 6,
     }),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(leaf) })
+  return fadeMarks(marks, opacityOf(leaf))
 }

@@ -1,6 +1,7 @@
 /** The revision numbers: an axis above the history, or a counter for lanes that have their numbers in dots. */
 import { easeCubicInOut } from 'd3'
 
+import { presenceOf } from '../../storage/choreography.ts'
 import { clamp } from '../../graphics/geometry.ts'
 import { textMark, withRole, type Mark } from '../../graphics/mark.ts'
 import { WEIGHT } from '../../graphics/measures.ts'
@@ -9,7 +10,7 @@ import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
 import { measureScroll } from './bars.ts'
 import { measurePadding } from './grid.ts'
-import { presenceOf, type RevisionsPicture } from './picture.ts'
+import { type RevisionsPicture } from './picture.ts'
 
 /** Numbers the history's columns. The store's current revision stands out, and a new one drops in. */
 export function axisMarks(picture: RevisionsPicture): readonly Mark[] {

@@ -1,6 +1,7 @@
 /** A bar is one value of a key, from its revision to the key's next change. */
 import { easeCubicInOut } from 'd3'
 
+import { presenceOf } from '../../storage/choreography.ts'
 import { boxAround, boxPath, clamp, formatCoord, lerp, type Box } from '../../graphics/geometry.ts'
 import { shapeMark, termFillColor, termLineColor, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, STROKE } from '../../graphics/measures.ts'
@@ -15,7 +16,6 @@ import {
   findLane,
   findSelectedRow,
   formatWrite,
-  presenceOf,
   rowsPresence,
   styleOf,
   vacancyOpacity,

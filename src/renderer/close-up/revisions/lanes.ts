@@ -1,3 +1,4 @@
+import { presenceOf } from '../../storage/choreography.ts'
 import { arcPath, boxAround, circlePath, clamp, formatCoord, ORIGIN } from '../../graphics/geometry.ts'
 import { elide, fallMarks, fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
@@ -5,7 +6,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { hasLabelRoom } from './bar-labels.ts'
 import { measureAnchor, measureScroll } from './bars.ts'
 import { LEASE_WIDTH } from './grid.ts'
-import { findLane, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
+import { findLane, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** Draws a lane's key. Only an application's lanes and the shared one have a line. A long key gets two lines if there is room: its directory, and then its name. */

@@ -3,7 +3,7 @@ import { greatest } from 'd3'
 import type { RevisionRow, RevisionsView } from '../../../model/frames/revisions.ts'
 import type { DrawContext } from '../../shared/draw-context.ts'
 import { clamp } from '../../graphics/geometry.ts'
-import { findPhase, type Blend, type Live } from '../../storage/choreography.ts'
+import { presenceOf, findPhase, type Blend, type Live } from '../../storage/choreography.ts'
 import type { Mark, MarkItem } from '../../graphics/mark.ts'
 import type { CloseUpInput } from '../input.ts'
 import type { Grid, Viewpoint } from './grid.ts'
@@ -43,11 +43,6 @@ export interface ApplicationPicture {
   ) => { readonly full: string; readonly labels: readonly string[] }
   /** Returns the label of the checkbox that lists the background keys. */
   readonly labelBackground: (count: number, lang: Lang) => string
-}
-
-/** Returns the opacity of a piece that fades in and out. */
-export function presenceOf({ pose, enter, exit }: LivePiece): number {
-  return clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
 }
 
 /** Returns how far the member's memory is there, from 0 while it is down to 1 while it runs. */

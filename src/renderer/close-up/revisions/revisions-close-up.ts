@@ -1,6 +1,6 @@
-import { boxCenter, boxPath, clamp, ORIGIN, type Box, type Point } from '../../graphics/geometry.ts'
+import { boxCenter, boxPath, clamp, type Box, type Point } from '../../graphics/geometry.ts'
 import { fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, withRole, type Mark } from '../../graphics/mark.ts'
+import { fadeMarks, shapeMark, textMark, withRole, type Mark } from '../../graphics/mark.ts'
 import { estimateTextWidth } from '../../graphics/text-width.ts'
 import type { CloseUpInput } from '../input.ts'
 import { rowKeyMarks } from './row-key.ts'
@@ -16,7 +16,6 @@ import { findApplicationPicture } from './application-pictures.ts'
 import {
   findSelectedRow,
   memoryPresence,
-  presenceOf,
   rowsPresence,
   type ApplicationPicture,
   type RevisionsPicture,
@@ -25,7 +24,7 @@ import {
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
 import { answerMarks, canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
 import { RADIUS, WEIGHT } from '../../graphics/measures.ts'
-import { blendStates, findPhase } from '../../storage/choreography.ts'
+import { presenceOf, blendStates, findPhase } from '../../storage/choreography.ts'
 import { REVISIONS_CHOREOGRAPHY } from './phases.ts'
 import { layoutPieces } from './pieces.ts'
 import { HANDLE_HEIGHT, measureRegions, type Regions } from './regions.ts'
@@ -50,7 +49,7 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   return [
     ...(isKeyInNote ? rowKeyMarks(note, picture) : noteMarks(picture)),
     ...(laneKind === 'index' ? indexHeadingMarks(picture) : []),
-    ...transformMarks(disk, { ...ORIGIN, opacity: rowsPresence(picture) }),
+    ...fadeMarks(disk, rowsPresence(picture)),
     ...emptyMarks(picture),
     ...storeMarks(picture),
   ]
@@ -117,7 +116,7 @@ function storeMarks(
     ...all('request').flatMap((request) => lookupMarks(request, picture, texts)),
     ...lineMarks(picture, texts),
     ...labels,
-    ...transformMarks(rows, { ...ORIGIN, opacity: rowsPresence(picture) }),
+    ...fadeMarks(rows, rowsPresence(picture)),
     ...all('request').flatMap((request) => [
       ...answerMarks(request, picture),
       ...canceledWatchMarks(request, picture),

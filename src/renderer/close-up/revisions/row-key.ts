@@ -1,8 +1,8 @@
 /** Spells out the key under which the B+tree stores a row, as etcd's `RevToBytes` encodes it. */
 import { scaleLinear } from 'd3'
 
-import { boxCenter, boxPath, ORIGIN, type Box } from '../../graphics/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { boxCenter, boxPath, type Box } from '../../graphics/geometry.ts'
+import { fadeMarks, shapeMark, textMark, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, MONO_CHAR_EMS } from '../../graphics/text-width.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
@@ -90,5 +90,5 @@ export function rowKeyMarks(box: Box, picture: RevisionsPicture): readonly Mark[
     }),
     ...fields,
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: focus.presence })
+  return fadeMarks(marks, focus.presence)
 }

@@ -2,9 +2,9 @@ import { easeCubicInOut, easeSinInOut, range } from 'd3'
 
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../graphics/geometry.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
-import { findPhase } from '../../storage/choreography.ts'
+import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { fallMarks, fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { fadeMarks, shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { estimateTextWidth, BASELINE_EMS } from '../../graphics/text-width.ts'
 import { measureGrid } from './grid.ts'
 import { keyHue } from '../../storage/key-hue.ts'
@@ -15,7 +15,6 @@ import {
   findFocus,
   findLane,
   formatWrite,
-  presenceOf,
   vacancyOpacity,
   type LivePiece,
   type RevisionsPicture,
@@ -142,9 +141,7 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): r
         opacity: 1 - (top?.presence ?? 0),
       }),
     ),
-    ...(top === null
-      ? []
-      : transformMarks(cellMarks(top.piece, picture), { ...ORIGIN, opacity: top.presence })),
+    ...(top === null ? [] : fadeMarks(cellMarks(top.piece, picture), top.presence)),
   ]
   const count = Math.min(removed, MAX_FALLING)
   const falling = range(count).flatMap((i) => {
@@ -152,10 +149,7 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): r
     const fallen = clamp(2 * progress - i / count)
     return fallMarks([card(`${id}:falling:${i}`, 0)], at, fallen, clamp(8 * fallen))
   })
-  return [
-    ...falling,
-    ...placeMarks(removed > 0 ? transformMarks(stack, { ...ORIGIN, opacity: clamp(left) }) : stack, fold),
-  ]
+  return [...falling, ...placeMarks(removed > 0 ? fadeMarks(stack, clamp(left)) : stack, fold)]
 }
 
 /** Returns how many of the folded rows a compaction under way deletes, and how far they have fallen. */

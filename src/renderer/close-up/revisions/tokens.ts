@@ -14,7 +14,7 @@ import {
   type Box,
   type Point,
 } from '../../graphics/geometry.ts'
-import { findPhase } from '../../storage/choreography.ts'
+import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
 import { progressIn, type Interval } from '../../graphics/animation.ts'
@@ -27,7 +27,6 @@ import {
   findLookedUp,
   findLane,
   formatWrite,
-  presenceOf,
   type LivePiece,
   type RevisionsPicture,
 } from './picture.ts'

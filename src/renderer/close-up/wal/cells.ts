@@ -16,12 +16,11 @@ import {
 } from '../../graphics/geometry.ts'
 import { fadeText, shapeMark, transformMarks, type Mark, type MarkItem } from '../../graphics/mark.ts'
 import { STROKE } from '../../graphics/measures.ts'
-import { lastFilledIndex } from '../../shared/emphasis.ts'
 import { logCellMarks } from '../../shared/log-cell.ts'
-import { findPhase } from '../../storage/choreography.ts'
+import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { fallMarks, formatSize, outlineOpacity, slotMarks } from '../../storage/piece-marks.ts'
 import { describeEntries, describeInWords, walCellTextMarks, type WalCellText } from './cell-text.ts'
-import { presenceOf, shareUpTo, type Cell, type LivePiece, type WalPicture } from './picture.ts'
+import { shareUpTo, type Cell, type LivePiece, type WalPicture } from './picture.ts'
 
 /** The part of a write in which the entry travels to its file. Before that, it appears in the Raft log. */
 const WRITE_TRAVEL: Interval = { from: 0.25, to: 1 }
@@ -130,15 +129,13 @@ function measureFading(cell: Pick<Cell, 'record'>, { indexOf }: WalPicture): num
 
 /** Returns how far a file's cell is filled: fully once its member knows that all its entries are committed. */
 function measureFill(cell: Cell, picture: WalPicture): number {
-  const { context, view, indexOf } = picture
+  const { context, indexOf } = picture
   const { count, index, term, isOverwritten } = cell.record
   // A leader's snapshot can replace entries that were never committed, without overwriting their records.
   const committed = findCommittedEntryRange(context.world.cluster.committed, index)
   const isReplaced = index <= indexOf('snapshot') && committed !== null && committed.term !== term
   if (count === 0 || isOverwritten || isReplaced) return 0
-  const member = context.world.members.find(({ name }) => name === view.member)
-  const commit = member?.status === 'down' ? lastFilledIndex(member) : indexOf('commit')
-  return clamp(commit - index + 1)
+  return clamp(indexOf('commit') - index + 1)
 }
 
 function moveBox(from: Box, to: Box, progress: number): Box {
@@ -224,5 +221,5 @@ function describeRecord(record: WalRecordView, { context: { t }, setupEnd }: Wal
   // All cells are equally wide, so a large write says its size in place of its value.
   if (record.entry?.kind === 'put' && record.entry.bytes >= LARGE_ENTRY_BYTES)
     return { ...text, lines: [record.entry.key, formatSize(record.entry.bytes)] }
-  return index <= setupEnd ? describeInWords(text.title, t('ownEntries')) : text
+  return index <= setupEnd ? describeInWords(text.title, t('setupEntries')) : text
 }

@@ -1,17 +1,18 @@
 /** Draws the files: their names, outlines and states, and the open one's gauge. */
 import { easeBounceOut, easeCubicInOut, easeSinInOut, scaleLinear } from 'd3'
 
+import { presenceOf } from '../../storage/choreography.ts'
 import { FILE_NAME_PADDING, unpaddedFileName } from '../../../i18n/text-part.ts'
 import { MIN_OPACITY } from '../../graphics/animation.ts'
-import { boxCenter, boxPath, circlePath, clamp, lerp, lerpPoint, ORIGIN } from '../../graphics/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { boxCenter, boxPath, circlePath, clamp, lerp, lerpPoint } from '../../graphics/geometry.ts'
+import { fadeMarks, shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { factLabel, fallMarks } from '../../storage/piece-marks.ts'
 import { describeInWords, walCellTextMarks } from './cell-text.ts'
 import { fileCellMarks } from './cells.ts'
-import { presenceOf, type LivePiece, type WalPicture } from './picture.ts'
+import { type LivePiece, type WalPicture } from './picture.ts'
 import { locateBin } from './purge.ts'
 
 type File = LivePiece<'file'>
@@ -55,8 +56,8 @@ export function fileMarks(file: File, picture: WalPicture): readonly Mark[] {
     ...outlineMarks(file, picture),
     ...nameMarks(file, picture),
     ...(hasDbMarker(picture) ? [] : stateMarks(file, picture)),
-    ...fade(gaugeMarks(file, picture), 4 * pose.open - 3),
-    ...fade(nameNoteMarks(file, picture), 1 - 3 * Math.max(0, ...cells.map(presenceOf))),
+    ...fadeMarks(gaugeMarks(file, picture), 4 * pose.open - 3),
+    ...fadeMarks(nameNoteMarks(file, picture), 1 - 3 * Math.max(0, ...cells.map(presenceOf))),
     ...cells.flatMap((cell) => fileCellMarks(cell, picture)),
     ...lockMarks(file, picture),
   ]
@@ -90,11 +91,7 @@ export function earlierFilesMarks(
     ...purgeableMarks(id, pose),
     ...transformMarks(walCellTextMarks(id, pose, text, geometry.font), boxCenter(pose)),
   ]
-  return fade(marks, 2 * presenceOf(piece) - 1)
-}
-
-export function fade(marks: readonly Mark[], opacity: number): readonly Mark[] {
-  return transformMarks(marks, { ...ORIGIN, opacity: clamp(opacity) })
+  return fadeMarks(marks, 2 * presenceOf(piece) - 1)
 }
 
 function outlineMarks({ id, segment, pose, exit }: File, { view, geometry }: WalPicture): readonly Mark[] {
@@ -106,7 +103,7 @@ function outlineMarks({ id, segment, pose, exit }: File, { view, geometry }: Wal
   const dash = segment.syncedBytes === 0 ? DASH.long : []
   return [
     shapeMark(id, outline, { fill: 'bg0', stroke: 'l3', dash, item: exit === undefined ? item : undefined }),
-    ...fade(
+    ...fadeMarks(
       [shapeMark(`${id}:open`, outline, { fill: 'bg2', stroke: 'i1', width: STROKE.strong, dash })],
       pose.open,
     ),
@@ -117,7 +114,7 @@ function outlineMarks({ id, segment, pose, exit }: File, { view, geometry }: Wal
 /** Outlines what the next purge deletes. */
 function purgeableMarks(id: string, pose: LivePiece<'earlier'>['pose']): readonly Mark[] {
   const paint = { stroke: 'bad', width: STROKE.strong, dash: DASH.regular } as const
-  return fade([shapeMark(`${id}:purgeable`, boxPath(pose, RADIUS.card), paint)], pose.purgeable)
+  return fadeMarks([shapeMark(`${id}:purgeable`, boxPath(pose, RADIUS.card), paint)], pose.purgeable)
 }
 
 /** Draws a file's name above it, with pale leading zeros. */
@@ -168,7 +165,10 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
     y: y - 0.4 * size,
     scale: size / 26,
   })
-  return fade(label.length > 0 || isOpen || room < 0.5 * size ? label : lock, Math.abs(2 * pose.open - 1))
+  return fadeMarks(
+    label.length > 0 || isOpen || room < 0.5 * size ? label : lock,
+    Math.abs(2 * pose.open - 1),
+  )
 }
 
 function padlockMarks(id: string): readonly Mark[] {
@@ -229,7 +229,7 @@ function lockMarks({ id, segment, pose }: File, { transitions }: WalPicture): re
   const lock = [shapeMark(`${id}:lock:disc`, circlePath(20), { fill: 'bg2' }), ...padlockMarks(`${id}:lock`)]
   const lid = boxPath({ ...pose, width: pose.width * easeCubicInOut(clamp(2 * dropped)) }, RADIUS.card)
   const marks = [
-    ...fade([shapeMark(`${id}:lid`, lid, { fill: 'i2' })], 0.35 * Math.ceil(dropped)),
+    ...fadeMarks([shapeMark(`${id}:lid`, lid, { fill: 'i2' })], 0.35 * Math.ceil(dropped)),
     ...transformMarks(lock, {
       ...center,
       y: center.y - 0.4 * pose.height * (1 - easeBounceOut(dropped)),
@@ -237,7 +237,7 @@ function lockMarks({ id, segment, pose }: File, { transitions }: WalPicture): re
       opacity: clamp(5 * dropped),
     }),
   ]
-  return fade(marks, pose.open)
+  return fadeMarks(marks, pose.open)
 }
 
 /** Says where a new file's name comes from, until its first entry arrives. */

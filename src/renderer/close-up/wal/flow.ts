@@ -159,7 +159,11 @@ function wrap(files: readonly SizedFile[], { width, fileGap }: FlowMeasures): re
 /** Returns the index of the last of the entries that etcd wrote for itself at the start of the WAL, or 0. */
 export function findSetupEnd({ segments }: WalView): number {
   const records = segments.flatMap((segment) => segment.records).filter(({ type }) => type !== 'vote')
-  const count = records.findIndex((record) => !isSetup(record))
+  // A second no-op is another election, and a member's second announcement is a restart.
+  const isRepeat = ({ entry }: WalRecordView, i: number): boolean =>
+    (entry?.kind === 'no-op' || entry?.kind === 'attributes') &&
+    records.slice(0, i).some((one) => one.entry?.kind === entry.kind && one.entry.subject === entry.subject)
+  const count = records.findIndex((record, i) => !isSetup(record) || isRepeat(record, i))
   return records.slice(0, count < 0 ? undefined : count).at(-1)?.index ?? 0
 }
 

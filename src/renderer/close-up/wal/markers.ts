@@ -3,16 +3,16 @@ import { easeBackOut, groups, sort } from 'd3'
 
 import { MIN_OPACITY } from '../../graphics/animation.ts'
 import { boxAround, boxCenter, boxPath, clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { fadeMarks, shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { CYLINDER } from '../../shared/glyphs.ts'
-import { findPhase } from '../../storage/choreography.ts'
+import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { factLabel } from '../../storage/piece-marks.ts'
 import { findReading } from './cells.ts'
-import { fade, measureNameEnd, NAME } from './files.ts'
-import { presenceOf, shareUpTo, type Cell, type LivePiece, type WalPicture } from './picture.ts'
+import { measureNameEnd, NAME } from './files.ts'
+import { shareUpTo, type Cell, type LivePiece, type WalPicture } from './picture.ts'
 
 /** The pixels from a row of files down to the bracket, and between the labels below that. */
 const [BRACKET_DROP, LABEL_GAP] = [9, 10]
@@ -128,7 +128,7 @@ function spanMarks({ file, left, width, begins, ends, line }: BracketSpan): read
   const box = { x: 0, y: -tick, width, height: tick }
   const item = { kind: 'bracket', text: file.segment.name, box } as const
   const paint = { x: left, y: line.y - 2, width: STROKE.highlight, round: true, stroke: 't2', item } as const
-  return fade([shapeMark(`${file.id}:bracket`, d, paint)], presenceOf(file))
+  return fadeMarks([shapeMark(`${file.id}:bracket`, d, paint)], presenceOf(file))
 }
 
 /** Puts the bracket's label below the middle of its widest row that has room, or else beside the flag. */

@@ -6,6 +6,7 @@ import { clamp, type Box } from '../../graphics/geometry.ts'
 import type { DrawContext } from '../../shared/draw-context.ts'
 import { MAX_EFFECT_MS } from '../../shared/effects.ts'
 import {
+  presenceOf,
   blendStates,
   type Blend,
   type Choreography,
@@ -77,11 +78,6 @@ export function composeWalPicture({ context, space, steps }: CloseUpInput, frame
   }
 }
 
-/** Returns how far a piece is there, from 0 to 1. */
-export function presenceOf({ pose, enter, exit }: LivePiece): number {
-  return clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
-}
-
 /** Returns the share of a cell's entries that lie at or before `index`. */
 export function shareUpTo({ record }: Pick<Cell, 'record'>, index: number): number {
   return clamp((index - record.firstIndex + 1) / (record.index - record.firstIndex + 1))
@@ -142,7 +138,7 @@ const TIMING: Readonly<Record<WalPiece['kind'], Partial<Record<Way, readonly Wal
   snapshot: { move: ['sweep'] },
   durable: { move: ['write', 'sweep'] },
   db: { move: ['db'] },
-  commit: {},
+  commit: { move: ['replay'] },
 }
 
 export const WAL_CHOREOGRAPHY: Choreography<WalPiece, WalPhase> = {

@@ -14,7 +14,6 @@ import {
 } from './flow.ts'
 import {
   CELL_HEIGHT,
-  countPurgeable,
   divideWal,
   hasBracket,
   measureRowChrome,
@@ -69,18 +68,13 @@ export const layoutWal = memoizeLayout((view: StorageView, geometry: WalGeometry
     ...filePieces(view, regions, geometry),
     ...logPieces(view, regions, geometry),
     ...part('bracket', hasBracket(view, geometry)),
-    ...part('dbMarker', restart === 'recent' || geometry.asksFor.dbMarker),
+    ...part('dbMarker', restart === 'recent' || geometry.featured.dbMarker),
     marker('snapshot', snapshot),
     marker('durable', wal.replayEnd ?? snapshot),
     marker('db', db?.consistentIndex ?? 0),
-    marker('commit', findKnownCommit(view)),
+    marker('commit', view.commit),
   ]
 })
-
-/** A crash can move the commit index back, but whatever the db has was committed. */
-function findKnownCommit({ memory, db }: StorageView): number {
-  return Math.max(memory?.commit ?? 0, db?.consistentIndex ?? 0)
-}
 
 function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeometry): readonly WalPiece[] {
   const { box, padding, nameHeight, gaugeHeight, cellWidth } = geometry
@@ -103,7 +97,7 @@ function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeom
   )
   const drawn = files.filter(({ segment }) => segment !== null).length
   const hidden = wal.olderSegments + wal.segments.length - drawn
-  const purgeable = purgeHeight > 0 ? countPurgeable(wal) : 0
+  const purgeable = purgeHeight > 0 ? wal.purgeable : 0
   const pieces = files.flatMap(({ segment, cells, x, width, row }, i): readonly WalPiece[] => {
     const y = top + row * (chrome + cellHeight) + nameHeight
     const place = { opacity: 1, x: box.x + x, y, width, height: cellHeight + 2 * padding }
@@ -163,7 +157,7 @@ function placeRecords(records: readonly WalRecordView[], cells: readonly FlowedC
 
 /** Lays out the Raft log like a file, in which an entry's offset is its index. */
 function logPieces(view: StorageView, regions: WalRegions, geometry: WalGeometry): readonly WalPiece[] {
-  const { memory, wal } = view
+  const { memory, wal, commit } = view
   const { log } = regions
   const around: readonly WalPiece[] =
     regions.memory === null
@@ -191,7 +185,6 @@ function logPieces(view: StorageView, regions: WalRegions, geometry: WalGeometry
     const cells = flowCells(folded, geometry, setupEnd)
     return limit > 2 && measureCells(cells) > log.width ? flow(limit - 1) : squeezeCells(cells, log.width)
   }
-  const commit = findKnownCommit(view)
   return [
     ...around,
     ...placeRecords(records, flow(records.length)).map(({ record, x, width, opacity }): WalPiece => ({

@@ -4,9 +4,9 @@ import { easeCubicInOut } from 'd3'
 import { arcPath, circlePath, clamp, type Box, type Point } from '../../graphics/geometry.ts'
 import { shapeMark, textBox, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { STROKE, WEIGHT } from '../../graphics/measures.ts'
-import { findPhase } from '../../storage/choreography.ts'
+import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { factLabel } from '../../storage/piece-marks.ts'
-import { presenceOf, type LivePiece, type WalPicture } from './picture.ts'
+import { type LivePiece, type WalPicture } from './picture.ts'
 
 /** The interval of etcd's file purge (`purgeFileInterval` in etcdserver), in simulated microseconds. */
 const PURGE_INTERVAL_MICROS = 30_000_000

@@ -1,5 +1,5 @@
 /** Decides which parts the WAL has in a state, and divides its room among them. */
-import type { StorageView, WalView } from '../../../model/frames/storage.ts'
+import type { StorageView } from '../../../model/frames/storage.ts'
 import { clamp, type Box } from '../../graphics/geometry.ts'
 import { NARROW_STAGE_WIDTH } from '../../graphics/measures.ts'
 import { MONO_CHAR_EMS } from '../../graphics/text-width.ts'
@@ -11,7 +11,7 @@ export interface WalFrame {
   readonly box: Box
   /** In the overview, the Raft log's own place. The purge is then left out. */
   readonly logHome: Box | null
-  readonly asksFor: { readonly replay: boolean; readonly purge: boolean; readonly dbMarker: boolean }
+  readonly featured: { readonly replay: boolean; readonly purge: boolean; readonly dbMarker: boolean }
 }
 
 /** The measures of the WAL in a frame, whatever it holds. Lengths are in stage pixels. */
@@ -73,15 +73,10 @@ export function measureWal(frame: WalFrame, font: PanelFontSizes, spared: number
 }
 
 /** Returns whether a restart's bracket is drawn: from the first snapshot or crash, or if a story asks. */
-export function hasBracket({ wal, restart }: StorageView, { asksFor, bracketHeight }: WalGeometry): boolean {
-  return bracketHeight > 0 && (wal.snapshot !== null || restart !== 'none' || asksFor.replay || asksFor.purge)
-}
-
-/** Returns how many files the next purge deletes: the oldest that are released, and not among the newest `--max-wals`. */
-export function countPurgeable({ segments, olderSegments, maxSegments }: WalView): number {
-  const released = segments.filter(({ state }) => state === 'released').length
-  if (maxSegments === 0 || released === 0) return 0
-  return clamp(olderSegments + segments.length - maxSegments, 0, olderSegments + released)
+export function hasBracket({ wal, restart }: StorageView, { featured, bracketHeight }: WalGeometry): boolean {
+  return (
+    bracketHeight > 0 && (wal.snapshot !== null || restart !== 'none' || featured.replay || featured.purge)
+  )
 }
 
 /** Returns the height of a row of files without that of its cells and of the gauge. */
@@ -96,7 +91,7 @@ export function measureMediumTitle({ font }: WalGeometry): number {
 
 /** Gives the Raft log its room during a restart, and the purge when a file can go, as long as the files keep enough. */
 export function divideWal(view: StorageView, geometry: WalGeometry): WalRegions {
-  const { box, logHome, asksFor, gaugeHeight, font } = geometry
+  const { box, logHome, featured, gaugeHeight, font } = geometry
   const measureFiles = (rows: number, cell: number): number =>
     rows * (measureRowChrome(geometry) + cell) + gaugeHeight
   const title = measureMediumTitle(geometry)
@@ -105,7 +100,7 @@ export function divideWal(view: StorageView, geometry: WalGeometry): WalRegions 
   const above = memory.height + MEMORY_GAP + title + Math.floor(box.height / 40)
   const hasMemory =
     logHome === null &&
-    (view.restart === 'recent' || asksFor.replay) &&
+    (view.restart === 'recent' || featured.replay) &&
     view.wal.segments.length > 0 &&
     box.height - above >= measureFiles(1, log.height)
   const left = box.height - (hasMemory ? above : 0)
@@ -113,7 +108,7 @@ export function divideWal(view: StorageView, geometry: WalGeometry): WalRegions 
   const hasPurge =
     logHome === null &&
     view.memory?.purgeAt != null &&
-    (countPurgeable(view.wal) > 0 || (asksFor.purge && view.wal.maxSegments > 0)) &&
+    (view.wal.purgeable > 0 || (featured.purge && view.wal.maxSegments > 0)) &&
     left - purge >= measureFiles(1, log.height)
   const purgeHeight = hasPurge ? purge : 0
   const files = { ...box, y: box.y + box.height - left, height: left - purgeHeight }

@@ -1,15 +1,15 @@
 import { boxCenter, boxPath, type Box } from '../../graphics/geometry.ts'
-import { shapeMark, withRole, type Mark } from '../../graphics/mark.ts'
+import { fadeMarks, shapeMark, withRole, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, WEIGHT } from '../../graphics/measures.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
-import { findPhase } from '../../storage/choreography.ts'
+import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
 import type { CloseUpInput } from '../input.ts'
 import { memoryCellMarks } from './cells.ts'
-import { earlierFilesMarks, fade, fileMarks } from './files.ts'
+import { earlierFilesMarks, fileMarks } from './files.ts'
 import { dbMarkerMarks, replayMarks } from './markers.ts'
-import { composeWalPicture, presenceOf, type LivePiece, type WalPicture } from './picture.ts'
+import { composeWalPicture, type LivePiece, type WalPicture } from './picture.ts'
 import { purgeMarks } from './purge.ts'
 import { measureMediumTitle, MEMORY_GAP } from './regions.ts'
 
@@ -17,12 +17,12 @@ import { measureMediumTitle, MEMORY_GAP } from './regions.ts'
 export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { context, space } = input
   const { area } = space
-  const asksFor = {
+  const featured = {
     replay: isFeatured(context, 'replay'),
     purge: isFeatured(context, 'purge'),
     dbMarker: isFeatured(context, 'db-marker'),
   }
-  const picture = composeWalPicture(input, { box: area, logHome: null, asksFor })
+  const picture = composeWalPicture(input, { box: area, logHome: null, featured })
   return [
     ...picture.all('memory').flatMap((memory) => mediaMarks(memory, area, picture)),
     ...pictureMarks(picture),
@@ -32,8 +32,8 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 
 /** Draws only the Raft log's cells and the WAL's files, for a picture that has its own headings. */
 export function logAndWalMarks(input: CloseUpInput, log: Box, files: Box): readonly Mark[] {
-  const asksFor = { replay: false, purge: false, dbMarker: false }
-  return pictureMarks(composeWalPicture(input, { box: files, logHome: log, asksFor }))
+  const featured = { replay: false, purge: false, dbMarker: false }
+  return pictureMarks(composeWalPicture(input, { box: files, logHome: log, featured }))
 }
 
 function pictureMarks(picture: WalPicture): readonly Mark[] {
@@ -58,9 +58,9 @@ function drawPicture(picture: WalPicture): readonly Mark[] {
       ...all('earlier').flatMap((piece) => earlierFilesMarks(piece, picture)),
       ...files.flatMap((file) => fileMarks(file, picture)),
     ]),
-    ...all('bracket').flatMap((piece) => fade(replayMarks(picture), presenceOf(piece))),
+    ...all('bracket').flatMap((piece) => fadeMarks(replayMarks(picture), presenceOf(piece))),
     ...all('dbMarker').flatMap((piece) =>
-      withRole('db', fade(dbMarkerMarks(picture), 2 * presenceOf(piece) - 1)),
+      withRole('db', fadeMarks(dbMarkerMarks(picture), 2 * presenceOf(piece) - 1)),
     ),
     ...withRole(
       'log',
@@ -96,13 +96,22 @@ function mediaMarks(piece: LivePiece<'memory'>, area: Box, picture: WalPicture):
   const marks = [
     shapeMark('wal:memory', outline, { fill: 'bg2', stroke: 'l3', dash: DASH.short }),
     shapeMark('wal:disk', boxPath(disk, RADIUS.large), { fill: 'bg1', stroke: 'l3' }),
-    ...fade([shapeMark('wal:memory:lost', outline, { fill: 'bad-fill', stroke: 'bad' })], lost),
-    ...fade(
+    ...fadeMarks([shapeMark('wal:memory:lost', outline, { fill: 'bad-fill', stroke: 'bad' })], lost),
+    ...fadeMarks(
       factLabel('wal:memory:empty', [t('memoryLost'), t('memoryEmpty')], area.width, notice),
       10 * lost - 9,
     ),
     ...factLabel('wal:memory:title', [t('logInMemory')], area.width, titleIn(memory)),
     ...factLabel('wal:disk:title', [t('walOnDisk')], area.width, titleIn(disk)),
+    // The db's marker takes the line on which the open file says this.
+    ...(view.ignoresFsync && picture.all('dbMarker').length > 0
+      ? factLabel('wal:disk:unsafe', [t('fsyncOff')], area.width / 2 - TEXT_MARGIN, {
+          ...titleIn(disk),
+          x: area.x + area.width - 2,
+          anchor: 'end',
+          fill: 'bad',
+        })
+      : []),
   ]
-  return fade(marks, presenceOf(piece))
+  return fadeMarks(marks, presenceOf(piece))
 }
