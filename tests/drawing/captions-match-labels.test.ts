@@ -66,5 +66,5 @@ test('a crash that takes a new segment away does not say that the disk remains',
   const { caption, storage } = playHold({ ...TRAFFIC_RECORDING, inputs }, at, 'wal').at(-1)!
   const [before, after] = storage.slice(-2).map(({ view }) => view.wal.segments.length)
   expect(after).toBe(before! - 1)
-  expect(caption.text).toMatch(/and so is its last write\. No fsync had covered the new segment/)
+  expect(caption.text).toMatch(/and so is its newest WAL file\. No fsync had covered the new segment/)
 })

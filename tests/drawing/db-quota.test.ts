@@ -75,7 +75,11 @@ test('the file outgrows its quota, a write is refused, and three commands make w
 })
 
 test('a write that is refused below the quota says what it costs, and the alarm stays while the member is down', async () => {
-  const { films, problems } = await film(22_000, 'write 1 of 2000 bytes  # fails\nwait 300ms', 'crash n1')
+  const { films, problems } = await film(
+    22_000,
+    `etcdctl put blob ${'x'.repeat(2000)}  # fails\nwait 300ms`,
+    'crash n1',
+  )
   const [refused, down] = films.map((frames) => read(frames.at(-1)!))
   expect(refused).toMatchObject({ kB: 20, isPastLine: false, hasAlarm: true })
   expect(refused!.write).toContain(`${ERROR}: It needs 2.3 kB, and only 1.5 kB is left.`)

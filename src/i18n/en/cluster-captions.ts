@@ -155,7 +155,7 @@ export const keySpaceCaptions = {
     p`${b`${memberTextPart(e.member)} resets the TTL of ${pluralize(e.leases, 'a lease', `${e.leases} leases`)}.`} Only the leader tracks lease expiry, so a new leader starts over.`,
   alarm: (e) => {
     if (!e.raised)
-      return p`${b`${e.subject === '' ? 'The' : p`${memberTextPart(e.subject)}’s`} alarm is disarmed.`} ${e.left === 0 ? 'The cluster accepts writes again' : 'Another alarm is still active'}.`
+      return p`${b`${e.subject === '' ? 'The' : p`${memberTextPart(e.subject)}’s`} alarm is disarmed${e.left === 0 ? '' : ', but another is still raised'}.`} ${e.left === 0 ? 'The cluster accepts writes again' : 'Writes fail until all are disarmed'}.`
     if (e.subject === '')
       return p`${b`Alarm: the members’ data differs.`} The cluster rejects writes until the alarm is disarmed.`
     return e.alarm === 'NOSPACE'

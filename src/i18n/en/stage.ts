@@ -64,7 +64,7 @@ export const stage = {
   sequenceView: 'Sequence',
   notation: 'Paper notation',
   notationHint: 'Show terms, nextIndex and matchIndex as in the Raft paper',
-  skipWait: 'Skip',
+  skipWait: 'Skip ahead',
   skipToPurge: 'Skip to the purge',
   showBytes: 'Show the bytes',
   map: (p: { name: string }) => `Parts of ${p.name}`,

@@ -109,8 +109,13 @@ export const storageTexts: StorageTexts = {
   },
   'memory-lost': {
     caption: (e) => {
-      const losesWrites = e.isTorn || e.lostEntries > 0 || e.lostSegment
-      const head = b`${memberTextPart(e.member)} crashed: its memory is gone, ${losesWrites ? 'and so is its last write' : 'but its disk remains'}.`
+      const loss =
+        e.isTorn || e.lostEntries > 0
+          ? 'and so is its last write'
+          : e.lostSegment
+            ? 'and so is its newest WAL file'
+            : 'but its disk remains'
+      const head = b`${memberTextPart(e.member)} crashed: its memory is gone, ${loss}.`
       if (e.last === 0) return p`${head} No entry had reached its WAL yet.`
       if (e.isTorn)
         return p`${head} The power failed during a write, so the WAL ends in a torn record after entry ${e.last}.`
@@ -137,7 +142,7 @@ export const storageTexts: StorageTexts = {
           : p`The db lacks ${range(e.next, e.last)}, and will catch up to the commit index.`
       return e.isRepaired
         ? p`${b`${memberTextPart(e.member)} restarts, and cuts the torn record off its WAL.`} No fsync had covered that record. The log resumes after entry ${e.last}.`
-        : p`${b`${memberTextPart(e.member)} restarts: it rebuilds its index from the db, and its log from the WAL.`} ${rest}`
+        : p`${b`${memberTextPart(e.member)} restarts: it rebuilds its key index from the db, and its log from the WAL.`} ${rest}`
     },
     question: (e) => p`How does ${memberTextPart(e.member)} get its memory back?`,
     answer: (e) =>

@@ -107,8 +107,13 @@ export const storageTexts: StorageTexts = {
   },
   'memory-lost': {
     caption: (e) => {
-      const losesWrites = e.isTorn || e.lostEntries > 0 || e.lostSegment
-      const head = b`${memberTextPart(e.member)} 宕机：内存清空，${losesWrites ? '最后的写入也丢了' : '磁盘还在'}。`
+      const loss =
+        e.isTorn || e.lostEntries > 0
+          ? '最后的写入也丢了'
+          : e.lostSegment
+            ? '最新的 WAL 文件也丢了'
+            : '磁盘还在'
+      const head = b`${memberTextPart(e.member)} 宕机：内存清空，${loss}。`
       if (e.last === 0) return p`${head}还没有条目写进它的 WAL。`
       if (e.isTorn) return p`${head}写一半就断电，WAL 在条目 ${e.last} 之后留下一条残缺的记录。`
       if (e.lostSegment) return p`${head}新的一段还没 fsync，WAL 只到条目 ${e.last}。`

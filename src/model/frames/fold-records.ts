@@ -37,6 +37,8 @@ function joinRecords(earlier: WalRecordView, later: WalRecordView): WalRecordVie
     firstIndex: Math.min(earlier.firstIndex, later.firstIndex),
     index: later.index,
     term: later.term,
+    hasSeveralTerms:
+      earlier.term !== later.term || earlier.hasSeveralTerms === true || later.hasSeveralTerms === true,
     count: earlier.count + later.count,
     isSynced: later.isSynced,
     isOverwritten: earlier.isOverwritten && later.isOverwritten,

@@ -64,8 +64,9 @@ export interface StorageView {
 export interface MemoryView {
   /** The last entries that the Raft log holds in memory, oldest first. */
   readonly entries: readonly EntrySummary[]
-  /** The index of the first entry in memory. Earlier ones were dropped after a snapshot. */
+  /** The index and term of the first entry in memory. Earlier ones were dropped after a snapshot. */
   readonly firstIndex: number
+  readonly firstTerm: number
   readonly lastIndex: number
   readonly durable: number
   readonly applied: number
@@ -131,7 +132,9 @@ export interface WalRecordView {
   readonly firstIndex: number
   readonly index: number
   readonly count: number
+  /** Of a fold, its last entry's term, and whether it has others too. */
   readonly term: number
+  readonly hasSeveralTerms?: boolean
   /** The contents of an `entry`, unless they cannot be decoded. Of a long key, only the end. */
   readonly entry?: Pick<EntrySummary, 'kind' | 'key' | 'value' | 'subject' | 'bytes'>
   /** The member that a `vote` is for, or null. */

@@ -50,6 +50,7 @@ export function buildMemoryView(
   return {
     entries,
     firstIndex,
+    firstTerm: node.entry(firstIndex)?.term ?? 0,
     lastIndex,
     durable: findDurableEnd(server),
     applied: server.applied,

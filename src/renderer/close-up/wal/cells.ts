@@ -16,7 +16,7 @@ import {
 } from '../../graphics/geometry.ts'
 import { fadeText, shapeMark, transformMarks, type Mark, type MarkItem } from '../../graphics/mark.ts'
 import { STROKE } from '../../graphics/measures.ts'
-import { logCellMarks } from '../../shared/log-cell.ts'
+import { logCellMarks, type LogCell } from '../../shared/log-cell.ts'
 import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { fallMarks, formatSize, outlineOpacity, slotMarks } from '../../storage/piece-marks.ts'
 import { describeEntries, describeInWords, walCellTextMarks, type WalCellText } from './cell-text.ts'
@@ -67,7 +67,7 @@ export function fileCellMarks(cell: Cell, picture: WalPicture): readonly Mark[] 
 /** Draws a cell of the Raft log. After a restart, it rises from its cell in the WAL as that is read. */
 export function memoryCellMarks(cell: LivePiece<'logCell'>, picture: WalPicture): readonly Mark[] {
   const { id, record, pose, enter, exit } = cell
-  const { context, view, geometry } = picture
+  const { view, geometry } = picture
   if (pose.opacity <= 0) return []
   const box: Box = pose
   const faded = measureFading(cell, picture)
@@ -79,7 +79,7 @@ export function memoryCellMarks(cell: LivePiece<'logCell'>, picture: WalPicture)
       : ({ kind: 'entry', text: `${index} ${text.label}`, entry: { index, term } } as const)
   const draw = (size: Box, isRising = false): readonly Mark[] => [
     ...logCellMarks(id, size, {
-      color: context.colorTerm(term),
+      color: colorOf(record, picture),
       // An fsync that completes the quorum, as a sole voter's does, is seen before its commit.
       hatch: clamp(2 * pose.hatch - 1),
       filled: clamp(pose.filled) * (record.isSynced ? clamp(1 - 2 * pose.hatch) : 1),
@@ -122,6 +122,13 @@ export function findReading(picture: WalPicture): { readonly cell: Cell; readonl
   return { cell, index: Math.round(lerp(cell.record.firstIndex, cell.record.index, position - turn)) }
 }
 
+/** A fold of several terms is gray, as in a disc, once terms have colors. */
+function colorOf({ term, hasSeveralTerms }: WalRecordView, { context }: WalPicture): LogCell['color'] {
+  return hasSeveralTerms === true && context.style.colorsTerms
+    ? { fill: 'l1', line: 'l3' }
+    : context.colorTerm(term)
+}
+
 /** Returns how far the snapshot covers a cell's entries, from 0 to 1. */
 function measureFading(cell: Pick<Cell, 'record'>, { indexOf }: WalPicture): number {
   return cell.record.count === 0 ? 0 : shareUpTo(cell, indexOf('snapshot'))
@@ -154,7 +161,7 @@ function placeCell(marks: readonly Mark[], box: Box, presence: number): readonly
 function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[] {
   const { id, name, record, pose, exit } = cell
   const { context, view, geometry } = picture
-  const { type, term, offset } = record
+  const { type, offset } = record
   const box = boxAround(ORIGIN, size.width, size.height)
   const text = describeRecord(record, picture)
   const item = exit === undefined ? { ...describeItem(cell, text), member: view.member, box } : undefined
@@ -176,7 +183,7 @@ function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[
   const faded = Math.max(strike, measureFading(cell, picture))
   const filled = measureFill(cell, picture) * (1 - hatch)
   const marks = [
-    ...logCellMarks(id, box, { color: context.colorTerm(term), hatch, filled, faded, isSelected, item }),
+    ...logCellMarks(id, box, { color: colorOf(record, picture), hatch, filled, faded, isSelected, item }),
   ]
   if (strike > 0) {
     const line = `M${box.x} ${-box.y}l${box.width * strike} ${-box.height * strike}`

@@ -16,6 +16,8 @@ import { shareUpTo, type Cell, type LivePiece, type WalPicture } from './picture
 
 /** The pixels from a row of files down to the bracket, and between the labels below that. */
 const [BRACKET_DROP, LABEL_GAP] = [9, 10]
+/** The pixels from the snapshot's line to the start of the bracket. */
+const BRACKET_INSET = 7
 /** On a shorter line, in pixels, the snapshot's flag has no index. */
 const MIN_INDEXED_LINE = 300
 
@@ -104,10 +106,15 @@ function measureBracket(picture: WalPicture) {
   const [from, to] = [indexOf('snapshot'), indexOf('durable')]
   const inside = entries.filter((cell) => shareUpTo(cell, to) > shareUpTo(cell, from))
   return groups(inside, ({ file }) => file).map(([file, cells], i, all) => {
-    const { x, width } = file.pose
+    const { x, y, width } = file.pose
     const begins = i === 0 && cells.some(({ record }) => record.firstIndex <= from + 1)
     const ends = i === all.length - 1
-    const left = begins ? Math.min(...cells.map((cell) => locateInCell(cell, from, picture))) + 7 : x
+    // Entries before the first file that is drawn are in the placeholder.
+    const start =
+      i === 0 ? Math.min(x, ...picture.all('earlier').flatMap(({ pose }) => (pose.y === y ? pose.x : []))) : x
+    const left = begins
+      ? Math.min(...cells.map((cell) => locateInCell(cell, from, picture))) + BRACKET_INSET
+      : start
     const right = ends
       ? Math.max(...cells.map((cell) => locateInCell(cell, to, picture))) - cellGap
       : Math.min(box.x + box.width, x + width + fileGap)

@@ -102,7 +102,7 @@ function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeom
     const y = top + row * (chrome + cellHeight) + nameHeight
     const place = { opacity: 1, x: box.x + x, y, width, height: cellHeight + 2 * padding }
     if (segment === null) {
-      const pose = { ...place, purgeable: Number(purgeable > 0) }
+      const pose = { ...place, purgeable: Number(purgeable >= hidden) }
       return [{ kind: 'earlier', id: `wal:older:${hidden}`, pose, count: hidden }]
     }
     const isOpen = segment.state === 'open'
@@ -164,7 +164,7 @@ function logPieces(view: StorageView, regions: WalRegions, geometry: WalGeometry
       ? []
       : [{ kind: 'memory', id: 'wal:memory', pose: { ...regions.memory, opacity: 1 } }]
   if (memory === null || log === null) return around
-  const { entries, firstIndex, durable } = memory
+  const { entries, firstIndex, firstTerm, durable } = memory
   const describe = (first: number, index: number, term: number) => ({
     offset: first,
     firstIndex: first,
@@ -176,7 +176,11 @@ function logPieces(view: StorageView, regions: WalRegions, geometry: WalGeometry
   })
   const records = entries.map((entry, i): WalRecordView =>
     i === 0 && entry.index > firstIndex
-      ? { type: 'fold', ...describe(firstIndex, entry.index, entry.term) }
+      ? {
+          type: 'fold',
+          ...describe(firstIndex, entry.index, entry.term),
+          hasSeveralTerms: firstTerm !== entry.term,
+        }
       : { type: 'entry', ...describe(entry.index, entry.index, entry.term), entry },
   )
   const setupEnd = findSetupEnd(wal)

@@ -16,7 +16,7 @@ const LID_ANGLE = 75
 const ICON = { fill: 'bg2', stroke: 'i1', width: STROKE.strong, round: true } as const
 const RIPPLE_MS = 1300
 /** The pixels after the first line that are left for the page's button, which skips the wait. */
-const SKIP_WIDTH = 56
+const SKIP_WIDTH = 92
 
 /** Returns the center of the bin in the purge's box. */
 export function locateBin({ x, y, height }: Box): Point {

@@ -113,5 +113,6 @@ function mediaMarks(piece: LivePiece<'memory'>, area: Box, picture: WalPicture):
         })
       : []),
   ]
-  return fadeMarks(marks, presenceOf(piece))
+  // It appears once the files have made room.
+  return fadeMarks(marks, 2 * presenceOf(piece) - 1)
 }

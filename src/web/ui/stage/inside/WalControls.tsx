@@ -57,7 +57,7 @@ function SkipToPurge({ timer }: { readonly timer: Box }) {
     void session.seek(posAtEndOfInstant(isStill ? purgeAt : purgeAt - PURGE_LEAD_MICROS))
     if (!isStill) session.play()
   }
-  const box = { x: timer.x + timer.width, y: timer.y - 6, width: 56, height: 44 }
+  const box = { x: timer.x + timer.width, y: timer.y - 6, width: 92, height: 44 }
   return (
     <button
       type="button"

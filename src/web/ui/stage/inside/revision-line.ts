@@ -7,7 +7,7 @@ import type { RevisionLine } from '../../../../renderer/shared/input.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import type { Session } from '../../../session/session.ts'
 import type { AppState } from '../../../session/store/app-state.ts'
-import { selectedKeyText } from './inside-selection.ts'
+import { selectChosenKey } from './inside-selection.ts'
 import { playAction } from '../../shared/session-actions.ts'
 
 type LineKind = RevisionLine['kind']
@@ -23,12 +23,12 @@ export function getLineRange(kind: LineKind, { compacted, revision }: RevisionsV
 
 /** Returns the key to read: the selected one, or the one that the line began with, or else the one with the most recent history. */
 export function selectKeyToRead(state: AppState): string {
-  const { selection, line } = state.view
+  const { line } = state.view
   const rows = selectStorage(state)?.revisions?.rows ?? []
   const recent = rows.filter(({ key }) => isKeyComplete(key)).slice(-RECENT_ROWS)
   const count = (key: string): number => recent.filter((row) => row.key === key).length
   const busiest = recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
-  return selectedKeyText(selection) ?? (line?.kind === 'read' ? line.key : busiest) ?? samplePair(0).key
+  return selectChosenKey(state) ?? (line?.kind === 'read' ? line.key : busiest) ?? samplePair(0).key
 }
 
 /** Puts a line at a revision, or as near to it as it can go. This only previews the read or the compaction. */

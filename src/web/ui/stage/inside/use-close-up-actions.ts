@@ -13,7 +13,8 @@ import { useApp, useCapabilities, useSession } from '../../../session/session-co
 import type { AppState } from '../../../session/store/app-state.ts'
 import { useT } from '../../kit/use-t.ts'
 import { playAction } from '../../shared/session-actions.ts'
-import { selectedKeyText } from './inside-selection.ts'
+import { useHurriedLine } from '../../shared/use-hurried-line.ts'
+import { selectChosenKey } from './inside-selection.ts'
 import type { CloseUp } from '../../../../model/view.ts'
 
 export interface CloseUpAction {
@@ -34,6 +35,7 @@ const MAX_KEY_LENGTH = 7
 export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly CloseUpAction[]>> {
   const t = useT('actions')
   const session = useSession()
+  const runLine = useHurriedLine()
   const { hidesHints } = useCapabilities()
   const { isStopped, isLearner, key, lookupKey, watch, revision, isCompacted, hasAlarm } = useApp((state) => {
     const member = state.moment?.world.members.find((one) => one.name === name)
@@ -68,7 +70,7 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
     id,
     label: t(id),
     isInMenu: true,
-    run: () => playAction(session, () => session.runLine(line, true)),
+    run: () => playAction(session, () => runLine(t(id), line)),
   })
   const watchRequest: ClientRequest = {
     verb: 'watch',
@@ -128,21 +130,20 @@ function labelKey(key: string): string {
   return shorten(isObjectKey(key) ? key.slice(key.lastIndexOf('/') + 1) : key, MAX_KEY_LENGTH)
 }
 
-/** Returns the selected key, or the one that the user wrote last, or else the listed one that has not changed for longest. */
+/** Returns the selected key, or the one that the user wrote last if it exists, or else the listed one that has not changed for longest. */
 function selectLookupKey(state: AppState): string {
   const rows = selectNameableRows(state)
-  const oldest = rows.find((row) => row.value !== null && rows.findLast(({ key }) => key === row.key) === row)
-  return (
-    selectedKeyText(state.view.selection) ??
-    selectWrittenKey(state, USER_CLIENT_NAME) ??
-    oldest?.key ??
-    samplePair(0).key
+  const current = rows.filter(
+    (row) => row.value !== null && rows.findLast(({ key }) => key === row.key) === row,
   )
+  const written = selectWrittenKey(state, USER_CLIENT_NAME)
+  const row = current.find(({ key }) => key === written) ?? current[0]
+  return selectChosenKey(state) ?? row?.key ?? samplePair(0).key
 }
 
 /** Returns the selected key, or else the first that exists, so that background writes do not change the choice. */
 function selectTargetKey(state: AppState): string {
-  const selected = selectedKeyText(state.view.selection)
+  const selected = selectChosenKey(state)
   if (selected !== null) return selected
   const rows = selectNameableRows(state)
   const exists = (key: string): boolean => rows.findLast((row) => row.key === key)?.value !== null
