@@ -91,7 +91,7 @@ function flagMarks(
     shapeMark('wal:flag:line', line, { x, stroke: 'i1', width: STROKE.heavy }),
     ...transformMarks(flag, {
       ...boxCenter(box),
-      scale: easeBackOut.overshoot(3)(raised),
+      scale: easeBackOut(raised),
       opacity: Math.max(MIN_OPACITY, raised),
     }),
   ]
