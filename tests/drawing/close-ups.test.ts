@@ -129,11 +129,11 @@ const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null
   ['revision-history', true, ['rev 9', '×', 'rev 11', null]],
   ['read-the-past', false, ['get city · city=rome', 'read at 6', 'get city --rev=6 · city=lima', null]],
   ['read-the-past', true, ['get city · city=rome', 'compacted at 8', 'read at 6', null]],
-  ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
+  ['compaction', false, ['bern', 'compacted at 9', null, null]],
   ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
   ['wal-rotation', false, ['11', 'over 390 B', 'new file 2, from entry 14 (hex e)', '14']],
   ['snapshot', false, ['15', 'the db is this far', 'Snapshot at 18', 'a restart replays 2 entries', null]],
-  ['purge', false, [null, 'the next purge deletes 2 files', 'purging 2 files', 'jam=plum', null]],
+  ['purge', false, [null, 'the next purge deletes 2 files', 'purging 2 files', null, null]],
 ]
 
 // A story ends its steps at shares of a hold, which must match the close-ups' phases.

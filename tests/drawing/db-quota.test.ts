@@ -77,7 +77,7 @@ test('the file outgrows its quota, a write is refused, and three commands make w
 test('a write that is refused below the quota says what it costs, and the alarm stays while the member is down', async () => {
   const { films, problems } = await film(
     22_000,
-    `etcdctl put blob ${'x'.repeat(2000)}  # fails\nwait 300ms`,
+    `etcdctl put blob ${'x'.repeat(2000)} --endpoints=127.0.0.1:2379  # fails\nwait 300ms`,
     'crash n1',
   )
   const [refused, down] = films.map((frames) => read(frames.at(-1)!))

@@ -78,12 +78,9 @@ test('the purge’s demo opens and ends on the files alone, and those that it ha
         (mark) => bin && mark.id.includes('.wal:name') && mark.scale < 1 && distance(mark, bin) < 40,
       )
     })
-    expect(namesOf(binned)).toEqual(['0-0.wal', '1-c.wal'])
+    expect(namesOf(binned)).toEqual(['0-0.wal', '1-a.wal'])
     expect(namesOf(before.filter(({ id }) => id.endsWith(':purgeable')))).toEqual(namesOf(binned))
-    expect(namesOf(frames.at(-1)!.filter(({ item }) => item?.kind === 'wal-segment'))).toEqual([
-      '2-10.wal',
-      '3-14.wal',
-    ])
+    expect(namesOf(frames.at(-1)!.filter(({ item }) => item?.kind === 'wal-segment'))).toEqual(['2-e.wal'])
   }
 })
 

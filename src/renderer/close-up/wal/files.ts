@@ -142,33 +142,27 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { id, pose } = file
   const { context, view, geometry } = picture
   const { t } = context
-  const isOpen = pose.open > 0.5
+  const [x, y, size] = [pose.x + pose.width - NAME.indent, pose.y - NAME.rise, geometry.font.small]
+  const room = x - measureNameEnd(file, picture) - NAME.gap
+  const style = { x, y, size, fill: 'i2', anchor: 'end' } as const
+  if (pose.open <= 0.5) {
+    const lock = transformMarks(padlockMarks(`${id}:closed`), {
+      x: x - 0.4 * size,
+      y: y - 0.4 * size,
+      scale: size / 26,
+    })
+    const label = factLabel(`${id}:state`, [t('closed')], room - size, { ...style, x: x - 1.1 * size })
+    // The lock must not seem to protect a file that is about to be purged.
+    return room < 0.5 * size ? [] : fadeMarks([...label, ...lock], (1 - 2 * pose.open) * (1 - pose.purgeable))
+  }
   const isSyncing = picture.cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
-  const texts = !isOpen
-    ? [t('closed')]
-    : view.ignoresFsync
-      ? [t('fsyncOff')]
-      : isSyncing
-        ? [t('syncing'), 'fsync']
-        : [t('openBytes', { bytes: Math.round(pose.bytes) }), t('open')]
-  const x = pose.x + pose.width - NAME.indent
-  const [y, size, room] = [
-    pose.y - NAME.rise,
-    geometry.font.small,
-    x - measureNameEnd(file, picture) - NAME.gap,
-  ]
-  const fill = isOpen && view.ignoresFsync ? 'bad' : 'i2'
-  const label = factLabel(`${id}:state`, texts, room, { x, y, size, fill, anchor: 'end' })
-  // A narrow file is marked as closed by the lock that dropped onto it.
-  const lock = transformMarks(padlockMarks(`${id}:closed`), {
-    x: x - 0.4 * size,
-    y: y - 0.4 * size,
-    scale: size / 26,
-  })
-  return fadeMarks(
-    label.length > 0 || isOpen || room < 0.5 * size ? label : lock,
-    Math.abs(2 * pose.open - 1),
-  )
+  const texts = view.ignoresFsync
+    ? [t('fsyncOff')]
+    : isSyncing
+      ? [t('syncing'), 'fsync']
+      : [t('openBytes', { bytes: Math.round(pose.bytes) }), t('open')]
+  const fill = view.ignoresFsync ? 'bad' : 'i2'
+  return factLabel(`${id}:state`, texts, room, { ...style, fill, opacity: 2 * pose.open - 1 })
 }
 
 function padlockMarks(id: string): readonly Mark[] {

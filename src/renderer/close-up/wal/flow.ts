@@ -65,7 +65,11 @@ export function flowFiles(
     const cells = flowCells(folded, measures, setupEnd)
     const filled = measureCells(cells) + 2 * padding
     const least = Math.max(foldWidth + 2 * padding, nameCharWidth * unpaddedFileName(name).length + padding)
-    if (state !== 'open') return { segment, cells, width: Math.max(filled, least) }
+    // A closed file is full, so its cells take all the width that its name needs.
+    if (state !== 'open') {
+      const width = Math.max(filled, least)
+      return { segment, cells: scaleCells(cells, (width - 2 * padding) / measureCells(cells)), width }
+    }
     // The open file has a free place for the next write, until it is full.
     const free = bytes < wal.segmentBytes ? cellWidth + cellGap : 0
     const room =
@@ -132,7 +136,10 @@ export function measureCells(cells: readonly FlowedCell[]): number {
 
 /** Narrows cells that take more than `room` pixels. */
 export function squeezeCells(cells: readonly FlowedCell[], room: number): readonly FlowedCell[] {
-  const scale = Math.min(1, room / measureCells(cells))
+  return scaleCells(cells, Math.min(1, room / measureCells(cells)))
+}
+
+function scaleCells(cells: readonly FlowedCell[], scale: number): readonly FlowedCell[] {
   return cells.map(({ record, x, width }) => ({ record, x: scale * x, width: scale * width }))
 }
 
