@@ -37,7 +37,7 @@ export function marksToSvg(
 /** Returns the start tag of a standalone SVG document, with any further `attributes` such as `role="img"`. */
 export function openSvgTag({ width, height }: StageSize, ...attributes: readonly string[]): string {
   const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`
-  return `<svg xmlns="http://www.w3.org/2000/svg" ${[size, ...attributes].join(' ')} font-family="${FONT}">`
+  return `<svg xmlns="http://www.w3.org/2000/svg" ${[size, ...attributes].join(' ')} font-family="${FONT}" text-rendering="geometricPrecision">`
 }
 
 /** Serializes marks to SVG elements, one per line. They inherit their font from the document. */
