@@ -21,7 +21,7 @@ const SIZES = [
   { width: 720, height: 340 },
   { width: 1280, height: 520, isPresenting: true },
 ]
-/** What a story can add to each view. */
+/** The parts that a story can add to each view. */
 const PARTS: Readonly<Record<CloseUp, readonly FeaturedPart[]>> = {
   wal: ['replay', 'purge', 'db-marker'],
   revisions: ['db-rows'],

@@ -42,7 +42,7 @@ export function findRoomProblems(marks: readonly Mark[]): readonly string[] {
       const box = textBox(text)
       const below = visible.slice(0, visible.indexOf(text)).flatMap((mark) => outlines.get(mark) ?? [])
       const home = below.findLast((outline) => outline.mark.fill !== null && encloses(outline, box))
-      // What lies under the text's opaque box cannot be seen.
+      // The text's opaque box hides the shapes below it.
       const shapes = [...outlines.values()].slice(home === undefined ? 0 : below.indexOf(home))
       return [
         ...texts

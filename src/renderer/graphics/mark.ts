@@ -43,7 +43,7 @@ interface MarkBase {
   readonly roles: readonly MarkRole[]
 }
 
-/** What a mark is part of, or is there for. The lights select marks by role, and never by ID. */
+/** The structure that a mark belongs to, or its purpose. The lights select marks by role, and never by ID. */
 export type MarkRole =
   /** The parts of the cluster. A `brace` counts one side of a partition. */
   | 'message'
