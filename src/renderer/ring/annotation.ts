@@ -96,16 +96,18 @@ function homeMarks(
   )?.box
   const frame = { stroke: 'i1', width: STROKE.regular } as const
   const line = truncateText(`${title}: ${explanation}`, (box.width - size) / 1.05, size)
+  // A card's text is centered in the room that the copy of a timer leaves.
+  const textX = isAboutRim ? x + 1.5 * size : x
   const texts = isCard
     ? [
         ...(isAboutRim ? rimMarks({ x: box.x + 2 * size, y }, 1.1 * size, context) : []),
         textMark('annotation:title', title, {
-          x,
+          x: textX,
           y: y - 0.25 * size,
           size: 1.25 * size,
           weight: WEIGHT.bold,
         }),
-        textMark('annotation:text', explanation, { x, y: y + 1.25 * size, size, fill: 'i2' }),
+        textMark('annotation:text', explanation, { x: textX, y: y + 1.25 * size, size, fill: 'i2' }),
       ]
     : [textMark('annotation:title', line, { x, y: y + BASELINE_EMS * size, size, weight: WEIGHT.medium })]
   return [
