@@ -69,6 +69,10 @@ test('acknowledgments are counted', () => {
   expect(listTexts(drawWrites(lines))).toContain('2 of 3')
 })
 
+test('with two leaders, the count says whose it is', () => {
+  expect(listTexts(drawWrites(TWO_LEADERS))).toEqual(expect.arrayContaining(['1 of 3', 'acks at n1']))
+})
+
 test('a rejected vote is explained without indexes', () => {
   const lines = `crash n2
 etcdctl put tea hot

@@ -216,7 +216,7 @@ function describeCount(
 function describeWritesCount(count: Count | null, context: DrawContext): readonly [string, string] {
   const {
     t,
-    world: { cluster },
+    world: { cluster, members },
     motion: { quorumChange },
   } = context
   const [headline, note] = describeCount(count, context)
@@ -225,7 +225,10 @@ function describeWritesCount(count: Count | null, context: DrawContext): readonl
     return [t('memberCount', { n: cluster.voters }), quorum]
   }
   if (count.kind !== 'ack') return [headline, count.outcome === 'open' ? t('votesFor', count) : note]
-  return [headline, count.outcome === 'committed' ? t('legendCommitted') : t('acknowledged')]
+  if (count.outcome === 'committed') return [headline, t('legendCommitted')]
+  // Beside another leader's successful write, a bare count would seem to be about that one.
+  const hasRival = members.some(({ name, believesItLeads }) => believesItLeads && name !== count.member)
+  return [headline, hasRival ? t('acksAt', count) : t('acknowledged')]
 }
 
 function isWriteEmphasized({ emphasis: { messages, targets }, flights }: DrawContext): boolean {
