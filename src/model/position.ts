@@ -51,7 +51,7 @@ export function formatDuration(micros: SimMicros): string {
 /** Parses a duration such as `12.480s`, `80ms`, `15us` or `2m` into whole microseconds. The unit is required. */
 export function parseDurationToMicros(text: string): Result<SimMicros> {
   const match = /^(\d+)(?:\.(\d+))?(us|µs|ms|s|m)$/.exec(text.trim())
-  if (match === null) return err(`"${text}" is not a time: write it like 12.480s or 80ms`)
+  if (match === null) return err(`"${text}" is not a time in us, ms, s or m: write it like 12.480s or 80ms`)
   const [, whole = '0', fraction = '', unit = 's'] = match
   const digits = unit === 'm' ? 0 : unit === 's' ? 6 : unit === 'ms' ? 3 : 0
   if (fraction.length > digits && /[1-9]/.test(fraction.slice(digits))) {

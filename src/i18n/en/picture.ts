@@ -118,7 +118,7 @@ export const picture = {
   lostAfterAckBrief: 'Acknowledged',
   neverCommits: (p: { to: string }) => `Sent to ${p.to}, it can never commit`,
   lostInTransit: (p: { to: string }) => `Write lost from ${p.to} to the leader`,
-  lostBecause: (p: { reason: string }) => `Write lost: ${p.reason}`,
+  lostBecause: (p: { reason: string }) => `Write lost · ${p.reason}`,
   lostVia: (p: { to: string }) => `Write lost via ${p.to}`,
   lostViaBrief: (p: { to: string }) => `${p.to}: lost`,
   obstacle: ({ kind, member, isPast }: RequestObstacle & { isPast: boolean }) => {

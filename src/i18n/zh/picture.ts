@@ -426,7 +426,7 @@ export const picture: Catalog<'picture'> = {
   pagesPerCell: (p) => `每格 ${p.n} 页`,
   quota: (p) => `配额 ${p.size}`,
   farQuota: (p) => `配额 ${p.size}：是这个文件的 ${p.times.toLocaleString('en')} 倍`,
-  farQuotaBrief: (p) => `配额 ${p.size}（${p.times.toLocaleString('en')} 倍）`,
+  farQuotaBrief: (p) => `配额 ${p.size}（文件的 ${p.times.toLocaleString('en')} 倍）`,
   noSpaceAlarmEffect: 'NOSPACE 告警：所有 put 都会失败',
   writeCost: (p) => `它需要 ${p.cost}，但只剩 ${p.left}。`,
   explainList: '它存的键\n它存下的数据',

@@ -33,7 +33,7 @@ test('every predicate and numeric metric has a Chinese translation', () => {
 
 test.each([
   ['only n1 n2 have city=oslo on disk', '只有 n1、n2 的磁盘上有 city=oslo'],
-  ['3 are voters and everybody is up to date', '3 个成员是投票成员，并且每个成员已跟上'],
+  ['3 are voters and everybody is up to date', '3 个成员有投票权，并且每个成员已跟上'],
   ['term of n3 > term of n1', 'n3 的任期 > n1 的任期'],
   ['"put city oslo" fails with "space exceeded"', '“put city oslo”被拒绝：“space exceeded”'],
 ])('translates the goal "%s" to %s', (text, zh) => {

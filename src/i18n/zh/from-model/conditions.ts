@@ -21,7 +21,7 @@ const PREDICATES: Patterns = {
   'is up': '在运行',
   'is down': '已宕机',
   'stops with TEXT': '自己停止，并报告“TEXT”',
-  'is a voter': '是投票成员',
+  'is a voter': '有投票权',
   'is a learner': '是学习者',
   'is removed': '已移除',
   'is up to date': '已跟上',
