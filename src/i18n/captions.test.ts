@@ -11,7 +11,13 @@ import type { EntryCommitStatus, EntryReplicationStatus } from '../model/claims/
 import { formatClusterStateClaim } from './format-why-card.ts'
 import { formatCompletedUserAction, formatEventCaption } from './captions.ts'
 
-const TEA = { request: 7, what: { verb: 'put', key: 'tea', value: 'hot' }, count: 1 } as const
+const TEA = {
+  request: 7,
+  what: { verb: 'put', key: 'tea', value: 'hot' },
+  count: 1,
+  isYours: true,
+  entry: null,
+} as const
 const LONG_KEY = 'registry/namespaces/kube-system/pods/ab'.padEnd(40, 'z')
 const ID = '8e9e05c52164694d'
 const own = { term: 3, index: 20 }

@@ -4,6 +4,7 @@ import type { ClientRequest } from '../model/input/client-request.ts'
 import { formatRequestForDisplay } from '../model/input/command-text.ts'
 import type { SimInputOfKind, SimInputKind } from '../model/input/input.ts'
 import type { Name } from '../model/name.ts'
+import type { TermAndIndex } from '../model/raft-state.ts'
 import type { Claim, ClaimOfKind } from '../model/claims/claim.ts'
 import type { ExplainableEventKind } from '../model/events/event-specs.ts'
 import type { StorageEventKind } from '../model/events/storage-topics.ts'
@@ -250,6 +251,12 @@ export interface StateTexts {
   readonly condition: StateClaimTemplate<Exclude<ClusterCondition, { readonly state: 'healthy' }>>
   readonly lastAction: (action: readonly RichTextPart[], isQueued: boolean) => readonly RichTextPart[]
   readonly underWay: StateClaimTemplate<'read' | 'write' | 'request'>
+  /** For a leader whose log ends in an uncommitted entry of an earlier term, which takes the `paper` setting. */
+  readonly olderTerm: StateClaimTemplate<{
+    readonly leader: Name
+    readonly term: number
+    readonly last: TermAndIndex
+  }>
   readonly openedDown: StateClaimTemplate<Name>
   /** The hint for each view of a healthy cluster. `member` is the opened one. */
   readonly hints: Readonly<

@@ -140,6 +140,26 @@ test.each<[string, (session: Session) => Promise<unknown>, SessionOptions['view'
   expect(replay.session.traceHash()).toBe(session.traceHash())
 })
 
+const CRASH_N1: Input = { kind: 'crash', member: 'n1' }
+const ISOLATE_N1: Input = { kind: 'partition', groups: [['n1'], ['n2', 'n3', 'n4', 'n5']] }
+
+test.each<[string, number, readonly Input[], RegExp]>([
+  ['write-path', 0, [CRASH_N1], /^put pet cat is lost\./],
+  ['write-path', 1, [ISOLATE_N1], /^put pet cat \(entry \d+\) is lost\./],
+  ['write-path', 2, [CRASH_N1], /^put pet cat \(entry \d+\) committed after all\./],
+  [
+    'figure-8',
+    FIGURE_8C_STEP + 2,
+    [{ kind: 'campaign', member: 'S2' }],
+    /^S2 leads, but cannot commit entry 2 yet\./,
+  ],
+])('a what-if in %s at step %i says what became of the story’s write', async (name, step, inputs, fate) => {
+  const { session, playUntil } = await openStory(name, step)
+  await session.act(...inputs)
+  session.play()
+  expect(await playUntil(() => fate.test(computeCaption(session, 'en').text))).toBeLessThan(ELECTION_MS)
+})
+
 test('Undo and returning to the story both restore its own run, and Redo takes it over again', async () => {
   const { session } = await openFigure8c()
   const [{ inputs }, hash] = [session.recording(), session.traceHash()]

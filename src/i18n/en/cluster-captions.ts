@@ -37,7 +37,7 @@ import {
 import { rules } from './shell.ts'
 import type { ViolationCause } from '../../model/events/run-events.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
-import { isInterrupted, type LostWrites } from '../../model/events/clients.ts'
+import { isInterrupted, type LostWrites, type WriteGroup } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -92,7 +92,7 @@ export const clientCaptions = {
   'write-lost': (e) =>
     p`${b`${formatLostWrites(e)} ${pluralize(e.count, 'is', 'are')} lost.`} ${formatLoss(e)}`,
   'write-committed': (e) =>
-    p`${b`${codeTextPart(formatClientCommand(e.what))} committed after all.`} It got no response, but a majority has it.`,
+    p`${b`${formatWrite(e)} committed after all.`} It got no response, but a majority has it.`,
   'outage-ended': ({ survived, lost, others }) => {
     if (lost !== null) {
       const rest =
@@ -102,11 +102,11 @@ export const clientCaptions = {
       return p`${b`${formatLostWrites(lost)} ${pluralize(lost.count, 'was', 'were')} lost in this outage.`} ${formatLoss(lost)}${rest}`
     }
     if (survived === null) return p`${b`The outage is over.`} A majority is back, and has committed an entry.`
-    const { count, what, isLate } = survived
-    const command = codeTextPart(formatClientCommand(what))
+    const { count, isLate, isYours } = survived
+    const command = formatWrite(survived)
     const late = 'got no response, but committed after all'
     if (count === 1) return p`${b`${command} survived the outage.`} It ${isLate ? late : 'was on disk'}.`
-    const writes = others > 0 ? p`${count} of your writes` : p`Your ${count} writes`
+    const writes = others > 0 || !isYours ? countWrites(survived) : p`Your ${count} writes`
     return p`${b`${writes} survived the outage.`} ${isLate ? p`${command} ${late}.` : p`The leader’s disk has them, including ${command}.`}`
   },
   'client-retry': (e) => {
@@ -158,12 +158,22 @@ const LOSS_REASONS = {
   acknowledged: 'was acknowledged, but the cluster no longer has it',
 } as const
 
-function formatLostWrites({ what, count }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
-  return count === 1 ? p`${codeTextPart(formatClientCommand(what))}` : p`${count} of your writes`
+/** Names the described write of a group, with its entry if that is how the reader knows it. */
+function formatWrite({ what, entry }: BrandedCaptionData<WriteGroup>): readonly RichTextPart[] {
+  const command = codeTextPart(formatClientCommand(what))
+  return entry === null ? [command] : p`${command} (entry ${entryTextPart(entry.index, entry.term)})`
 }
 
-function formatLoss({ what, why, count }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
-  return p`${count === 1 ? 'It' : codeTextPart(formatClientCommand(what))} ${LOSS_REASONS[why]}.`
+function countWrites({ count, isYours }: BrandedCaptionData<WriteGroup>): readonly RichTextPart[] {
+  return p`${count} ${isYours ? 'of your ' : ''}writes`
+}
+
+function formatLostWrites(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return lost.count === 1 ? formatWrite(lost) : countWrites(lost)
+}
+
+function formatLoss(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return p`${lost.count === 1 ? 'It' : formatWrite(lost)} ${LOSS_REASONS[lost.why]}.`
 }
 
 /** Formats a client name with the matching English verb form: `c1 asks`, `You ask`. */

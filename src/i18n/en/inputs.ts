@@ -59,7 +59,7 @@ export const raftInputTexts = {
     done: () => p`the timers are long this time`,
   },
   'take-over': {
-    done: () => p`timers and links are back to normal`,
+    done: () => p`the normal rules apply from here`,
   },
   transfer: {
     done: (i) => p`transfer to ${memberTextPart(i.member)}`,

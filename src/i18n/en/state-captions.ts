@@ -1,5 +1,5 @@
 /** The captions of free play that describe the present: a waiting request, the cluster's condition, or the view. */
-import { b, codeTextPart, memberTextPart as name, p, type StateTexts } from '../text-part.ts'
+import { b, codeTextPart, entryTextPart, memberTextPart as name, p, type StateTexts } from '../text-part.ts'
 import { diskCondition } from './disk-fault-captions.ts'
 import { memberListParts, pluralize, termPart } from './phrases.ts'
 
@@ -103,6 +103,8 @@ export const stateTexts: StateTexts = {
   underWay: (action) => b`Your ${action} has no answer yet.`,
   awaitsRelease: ({ key }) =>
     p`${b`Your command waits for another session.`} That one keeps ${codeTextPart(key)} until it exits or its lease expires.`,
+  olderTerm: ({ leader, term, last }) =>
+    p`${b`${name(leader)} leads, but cannot commit entry ${entryTextPart(last.index, last.term)} yet.`} It is from ${termPart(last.term)}, so it commits only with a new write in ${termPart(term)}.`,
   openedDown: (member) =>
     p`${b`${name(member)} is down, so its memory is empty.`} Only its disk remains. A restart rebuilds the rest from the WAL and the db.`,
   hints: {

@@ -34,7 +34,7 @@ import {
 import { rules } from './shell.ts'
 import type { ViolationCause } from '../../model/events/run-events.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
-import { isInterrupted, type LostWrites } from '../../model/events/clients.ts'
+import { isInterrupted, type LostWrites, type WriteGroup } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -82,17 +82,21 @@ export const clientCaptions = {
   },
   'write-lost': (e) => p`${b`${formatLostWrites(e)}丢失了。`}${formatLoss(e)}`,
   'write-committed': (e) =>
-    p`${b`${codeTextPart(formatClientCommand(e.what))} 最终还是提交了。`}它没有收到响应，但过半成员已经保存了它。`,
+    p`${b`${formatWrite(e)}最终还是提交了。`}它没有收到响应，但过半成员已经保存了它。`,
   'outage-ended': ({ survived, lost, others }) => {
     if (lost !== null)
       return p`${b`${formatLostWrites(lost)}在这次故障中丢失了。`}${formatLoss(lost)}${survived === null ? '' : p`另外 ${survived.count} 次写入还在。`}`
     if (survived === null) return p`${b`集群恢复了。`}过半成员已经恢复运行，并提交了条目。`
-    const { count, what, isLate } = survived
-    const command = codeTextPart(formatClientCommand(what))
+    const { count, isLate, isYours } = survived
+    const write = formatWrite(survived)
     const late = '没有收到响应，但最终提交了'
-    if (count === 1) return p`${b`集群恢复了，${command} 还在。`}它${isLate ? late : '保存在磁盘上'}。`
-    const writes = others > 0 ? p`你的写入有 ${count} 次` : p`你的 ${count} 次写入都`
-    return p`${b`集群恢复了，${writes}还在。`}${isLate ? p`${command} ${late}。` : p`磁盘保存了它们，包括 ${command}。`}`
+    if (count === 1) return p`${b`集群恢复了，${write}还在。`}它${isLate ? late : '保存在磁盘上'}。`
+    const writes = !isYours
+      ? p`有 ${count} 次写入`
+      : others > 0
+        ? p`你的写入有 ${count} 次`
+        : p`你的 ${count} 次写入都`
+    return p`${b`集群恢复了，${writes}还在。`}${isLate ? p`${write}${late}。` : p`磁盘保存了它们，包括 ${codeTextPart(formatClientCommand(survived.what))}。`}`
   },
   'client-retry': (e) => {
     const request = quote(formatClientCommand(e.what))
@@ -144,12 +148,18 @@ const LOSS_REASONS = {
   acknowledged: '曾经得到确认，但集群里已经没有它了',
 } as const
 
-function formatLostWrites({ what, count }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
-  return count === 1 ? p`${codeTextPart(formatClientCommand(what))} ` : p`你的 ${count} 次写入`
+/** Names the described write of a group as a sentence's subject, with its entry if that is how the reader knows it. */
+function formatWrite({ what, entry }: BrandedCaptionData<WriteGroup>): readonly RichTextPart[] {
+  const command = codeTextPart(formatClientCommand(what))
+  return entry === null ? p`${command} ` : p`${command}（条目 ${entryTextPart(entry.index, entry.term)}）`
 }
 
-function formatLoss({ what, why, count }: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
-  return p`${count === 1 ? '它' : p`${codeTextPart(formatClientCommand(what))} `}${LOSS_REASONS[why]}。`
+function formatLostWrites(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return lost.count === 1 ? formatWrite(lost) : p`${lost.isYours ? '你的' : '有'} ${lost.count} 次写入`
+}
+
+function formatLoss(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return p`${lost.count === 1 ? '它' : formatWrite(lost)}${LOSS_REASONS[lost.why]}。`
 }
 
 export const keySpaceCaptions = {

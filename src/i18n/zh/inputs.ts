@@ -56,7 +56,7 @@ export const raftInputTexts = {
     done: () => p`这一次计时器都偏长`,
   },
   'take-over': {
-    done: () => p`计时器和链路恢复正常`,
+    done: () => p`从这里起按正常规则运行`,
   },
   transfer: {
     done: (i) => p`移交给 ${memberTextPart(i.member)}`,

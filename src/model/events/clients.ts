@@ -1,4 +1,4 @@
-import type { ProposalDropReason } from '../raft-state.ts'
+import type { ProposalDropReason, TermAndIndex } from '../raft-state.ts'
 import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
@@ -29,11 +29,15 @@ export interface DroppedProposal {
 /** How far a lost write had come: into no log, into too few, or to its acknowledgment, which takes an unsafe setting or a damaged disk. */
 export type WriteLossReason = 'never-appended' | 'uncommitted' | 'acknowledged'
 
-/** `count` of the user's writes. The other fields describe one of them. */
-interface WriteGroup {
+/** `count` writes that the user has sent, or has inherited by taking over a story. From `request` on, the fields describe one of them. */
+export interface WriteGroup {
   readonly count: number
+  /** Whether the user has sent them all. */
+  readonly isYours: boolean
   readonly request: number
   readonly what: ClientRequest
+  /** The entry of an inherited write, by which a story's reader knows it. Null for the user's own, and if it has none. */
+  readonly entry: TermAndIndex | null
 }
 
 export interface LostWrites extends WriteGroup {
@@ -113,7 +117,7 @@ export type ClientEvent =
   /** Writes of the user can never commit, or are gone although they did. */
   | ({ readonly kind: 'write-lost' } & LostWrites)
   /** A write of the user is committed, although its client has given up. */
-  | { readonly kind: 'write-committed'; readonly request: number; readonly what: ClientRequest }
+  | ({ readonly kind: 'write-committed' } & WriteGroup)
   /** The first commit after a majority was down. It decides the user's writes, in place of the two events above. */
   | {
       readonly kind: 'outage-ended'

@@ -271,7 +271,8 @@ const SIM_INPUT_SPECS = {
   },
   /**
    * Ends what a story has staged out of sight: pending message faults, latencies of single links, clock speeds and stretched
-   * timeouts. The worker records it when the reader takes over (docs/decisions/runs.md).
+   * timeouts. From then on, the fates of its unsettled writes are reported. The worker records it when the reader takes over
+   * (docs/decisions/runs.md).
    */
   'take-over': {
     fields: {},

@@ -58,7 +58,7 @@ export class SimClusterState {
   queue = createTaskQueue()
   members: readonly SimMember[] = []
   clients: ReadonlyMap<Name, SimClient> = new Map()
-  /** The user's latest writes, oldest first. */
+  /** The user's latest writes and a story's unsettled ones, oldest first. */
   userWrites: readonly UserWrite[] = []
   /** Set from when a majority is down until the next commit. */
   isInOutage = false

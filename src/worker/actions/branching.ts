@@ -1,5 +1,5 @@
 import type { Pos } from '../../model/position.ts'
-import { isClusterStaged } from '../../sim/cluster/inputs/take-over.ts'
+import { needsTakeOver } from '../../sim/cluster/inputs/take-over.ts'
 import { findTakeOver, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
 import { defined } from '../../base/assert.ts'
 import { err, type Result } from '../../base/result.ts'
@@ -82,6 +82,6 @@ export function appendInputs(
 /** Records a `take-over` input at `at`, unless the run has had one by then or it would change nothing. Leaves the run after it. */
 export function takeOverStory(run: SeekableRun, at: Pos, lines: typeof runLine | undefined): void {
   const { prefix, pos } = truncateRunAt(run, at)
-  if (findTakeOver(prefix) === null && isClusterStaged(run.sim.cluster))
+  if (findTakeOver(prefix) === null && needsTakeOver(run.sim.cluster))
     appendInputs(run, [{ pos, input: { kind: 'take-over' } }], lines)
 }

@@ -110,6 +110,10 @@ const STATE_CLAIMS: readonly Claim[] = [
     ({ world }) =>
       world.clients[0]!.requests.some(({ state, what }) => state === 'waiting' && what.verb === 'watch'),
   ],
+  [
+    /^\S+ leads, but cannot commit entry/,
+    ({ named: [a] }) => a.role === 'leader' && a.last.term < a.term && a.commit < a.last.index,
+  ],
   [/ is queued\./, ({ caption }) => caption.text.startsWith('member ')],
   [
     /^Your \w+ has no answer yet\.$/,

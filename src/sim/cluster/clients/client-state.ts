@@ -46,9 +46,11 @@ export interface SimRequest {
   readonly accepted: boolean
 }
 
-/** One of the user's writes, with what its client cannot know (`write-fates.ts`). Immutable. */
+/** A write of the user's or of a story's, with what its client cannot know (`write-fates.ts`). Immutable. */
 export interface UserWrite extends Pick<SimRequest, 'request' | 'what'> {
-  /** `none` if the client has timed out or lost its connection. */
+  /** A story's write is `inherited` if it was unsettled when the reader took over. Until then, its fate is not reported. */
+  readonly origin: 'user' | 'story' | 'inherited'
+  /** `none` if the client has timed out, lost its connection or been interrupted. */
   readonly reply: 'waiting' | 'ok' | 'none'
   /** The entries that leaders have appended for it, or null if none has. */
   readonly entries: readonly TermAndIndex[] | null

@@ -63,6 +63,16 @@ test.each([
     [{ survived: { isLate: true } }],
   ],
   [
+    'a write can commit after it was interrupted',
+    `${put('a')}; wait 20ms; interrupt; wait 1s`,
+    [{ kind: 'write-committed', entry: null }],
+  ],
+  [
+    'a story’s write is not reported',
+    `${ISOLATE}; etcdctl --endpoints=127.0.0.1:2379 put a 1 &; wait 6s`,
+    [],
+  ],
+  [
     'a write that never reaches the leader is lost at its timeout',
     `partition n2 | n1 n3; ${put('a', 22379)}; wait 5100ms`,
     [{ why: 'never-appended' }],

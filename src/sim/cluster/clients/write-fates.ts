@@ -1,7 +1,10 @@
-/** Follows the user's writes as an observer of all members, and reports which are lost and which survive an outage. It never affects the run. */
+/**
+ * Follows the user's writes as an observer of all members, and reports which are lost and which survive an outage. It never
+ * affects the run. A story's writes are followed silently until they are settled, in case the reader takes over before that.
+ */
 import { decodeUtf8 } from '../../../base/bytes.ts'
 import type { ServerState } from '../../../etcd/server/server-state.ts'
-import type { WriteLossReason } from '../../../model/events/clients.ts'
+import { isInterrupted, type WriteGroup, type WriteLossReason } from '../../../model/events/clients.ts'
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import type { TraceEvent, TraceEventKind } from '../../../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
@@ -51,6 +54,22 @@ export function reportWriteFates(cluster: SimClusterState, since: number): void 
   const endsOutage = cluster.isInOutage && !isDown && hasCommitted && leader !== null
   if (endsOutage) cluster.isInOutage = false
   if (endsOutage || cluster.userWrites !== before) reportChanges(cluster, before, endsOutage)
+  if (cluster.userWrites.some(isSettledInStory))
+    cluster.userWrites = cluster.userWrites.filter((write) => !isSettledInStory(write))
+}
+
+/** Returns whether a story has a write that may yet commit or be lost, or whose client still waits. */
+export function hasUnsettledStoryWrite({ userWrites }: SimClusterState): boolean {
+  return userWrites.some(({ origin }) => origin === 'story')
+}
+
+/** Reports the fates of a story's unsettled writes from now on, like those of the user's own. */
+export function inheritStoryWrites(cluster: SimClusterState): void {
+  update(cluster, ({ origin }) => (origin === 'story' ? { origin: 'inherited' } : null))
+}
+
+function isSettledInStory({ origin, fate, reply }: UserWrite): boolean {
+  return origin === 'story' && (fate === 'lost' || (fate === 'committed' && reply !== 'waiting'))
 }
 
 /** Applies `change` to each write. The list keeps its identity if that returns null for all. */
@@ -64,12 +83,14 @@ function update(cluster: SimClusterState, change: (write: UserWrite) => Partial<
 function observe(cluster: SimClusterState, event: TraceEvent): void {
   switch (event.kind) {
     case 'client-sent': {
-      const { client, request, what } = event
+      const { client, request, what, isForeground } = event
       // The user's client also sends the console's requests.
-      if (client !== USER_CLIENT_NAME || !['put', 'del', 'txn'].includes(what.verb)) return
+      const isUsers = client === USER_CLIENT_NAME
+      if (!(isUsers || isForeground) || !['put', 'del', 'txn'].includes(what.verb)) return
       const write = {
         request,
         what,
+        origin: isUsers ? 'user' : 'story',
         reply: 'waiting',
         entries: null,
         row: null,
@@ -81,9 +102,9 @@ function observe(cluster: SimClusterState, event: TraceEvent): void {
       return
     }
     case 'client-done': {
-      const { request, status, client } = event
-      if (client !== USER_CLIENT_NAME) return
-      const isUnknown = status === 'timeout' || status === 'lost'
+      const { request, status, text } = event
+      if (!cluster.userWrites.some((one) => one.request === request)) return
+      const isUnknown = status === 'timeout' || status === 'lost' || isInterrupted(text)
       // A refused write, or a transaction that only reads, has nothing to lose.
       cluster.userWrites = cluster.userWrites.filter(
         (one) => one.request !== request || isUnknown || (status === 'ok' && one.row !== null),
@@ -223,10 +244,16 @@ function describeLoss(lost: readonly UserWrite[]) {
   // An acknowledged write is the worst news.
   const write = lost.findLast(({ reply }) => reply === 'ok') ?? lost.at(-1)
   if (write === undefined) return null
-  const { request, what, reply, entries } = write
+  const { reply, entries } = write
   const why: WriteLossReason =
     reply === 'ok' ? 'acknowledged' : entries === null ? 'never-appended' : 'uncommitted'
-  return { request, what, why, count: lost.length }
+  return { ...describeGroup(lost, write), why }
+}
+
+function describeGroup(writes: readonly UserWrite[], shown: UserWrite): WriteGroup {
+  const { request, what, origin, entries } = shown
+  const entry = origin === 'inherited' ? (entries?.at(-1) ?? null) : null
+  return { request, what, entry, count: writes.length, isYours: writes.every((one) => one.origin === 'user') }
 }
 
 function isLateCommit({ fate, reply }: UserWrite): boolean {
@@ -235,16 +262,17 @@ function isLateCommit({ fate, reply }: UserWrite): boolean {
 
 /** Reports each loss once, and each commit once its client has given up. */
 function reportChanges(cluster: SimClusterState, before: readonly UserWrite[], endsOutage: boolean): void {
+  const writes = cluster.userWrites.filter(({ origin }) => origin !== 'story')
   const listNew = (matches: (write: UserWrite) => boolean): readonly UserWrite[] => {
     const known = new Set(before.filter(matches).map(({ request }) => request))
-    return cluster.userWrites.filter((write) => matches(write) && !known.has(write.request))
+    return writes.filter((write) => matches(write) && !known.has(write.request))
   }
   const lost = describeLoss(listNew(({ fate }) => fate === 'lost'))
   const late = listNew(isLateCommit)
-  if (endsOutage) cluster.emit({ kind: 'outage-ended', lost, ...describeSurvivors(cluster.userWrites, late) })
+  if (endsOutage) cluster.emit({ kind: 'outage-ended', lost, ...describeSurvivors(writes, late) })
   else if (lost !== null) cluster.emit({ kind: 'write-lost', ...lost })
   const shown = late.findLast(({ wasOnDiskInOutage }) => !(endsOutage && wasOnDiskInOutage))
-  if (shown !== undefined) cluster.emit({ kind: 'write-committed', request: shown.request, what: shown.what })
+  if (shown !== undefined) cluster.emit({ kind: 'write-committed', ...describeGroup([shown], shown) })
 }
 
 function describeSurvivors(writes: readonly UserWrite[], late: readonly UserWrite[]) {
@@ -252,8 +280,6 @@ function describeSurvivors(writes: readonly UserWrite[], late: readonly UserWrit
   const kept = counted.filter(({ fate }) => fate === 'committed')
   const shown = kept.findLast((write) => late.includes(write)) ?? kept.at(-1)
   const survived =
-    shown === undefined
-      ? null
-      : { request: shown.request, what: shown.what, count: kept.length, isLate: late.includes(shown) }
+    shown === undefined ? null : { ...describeGroup(kept, shown), isLate: late.includes(shown) }
   return { survived, others: counted.length - kept.length }
 }

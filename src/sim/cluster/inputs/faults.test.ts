@@ -14,7 +14,7 @@ import {
   runSimUntil,
   runUntilLeader,
 } from '../../../../tests/support/runs.ts'
-import { isClusterStaged } from './take-over.ts'
+import { needsTakeOver } from './take-over.ts'
 import { inputErrorMessage } from '../../script/lab-runner.ts'
 
 function clusterWithLeader(members = 3): Simulation {
@@ -356,9 +356,9 @@ it('a takeover cancels pending message faults and resets timers and latencies, b
     { kind: 'crash', member: 'n3' },
   ]
   for (const input of staging) sim.apply(input)
-  expect(isClusterStaged(sim.cluster)).toBe(true)
+  expect(needsTakeOver(sim.cluster)).toBe(true)
   sim.apply({ kind: 'take-over' })
-  expect(isClusterStaged(sim.cluster)).toBe(false)
+  expect(needsTakeOver(sim.cluster)).toBe(false)
   runSimFor(sim, 4)
   expect(sim.leader()).not.toBeNull()
   expect([sim.links.isCut('n3', 'n1'), sim.member('n3').status]).toEqual([true, 'down'])

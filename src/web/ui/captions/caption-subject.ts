@@ -83,6 +83,11 @@ function nameRequest(
   return verb === 'get' ? 'read' : mustCommit ? 'write' : 'request'
 }
 
+/** Returns whether a leader has uncommitted entries, and none of its own term with which to commit them (§5.4.2). */
+function awaitsOwnEntry({ term, last, commit }: MemberView): boolean {
+  return last.term < term && commit < last.index
+}
+
 /**
  * Returns the most important thing to say about a world, regardless of how it came about.
  * @param ownRequests The numbers of the requests that the newest action sends. By default, the latest request is its own.
@@ -116,6 +121,11 @@ export function describeState(
   // The cluster's standing faults are no answer to the reader's request.
   if (own !== undefined && condition.severity !== 'outage')
     return { subject: 'hint', parts: states.underWay(asCaptionData(nameRequest(own, world))) }
+  const leader = world.members.find(({ name }) => name === world.cluster.leader)
+  if (leader !== undefined && condition.severity !== 'outage' && !hidesHints && awaitsOwnEntry(leader)) {
+    const { name, term, last } = leader
+    return { subject: 'outage', parts: states.olderTerm(asCaptionData({ leader: name, term, last })) }
+  }
   const opened = world.members.find(({ name }) => name === stage.member)
   // A lone member's crash needs no word about the quorum.
   const isOutage = condition.severity === 'outage' && world.members.length > 1
