@@ -251,7 +251,7 @@ export interface StateTexts {
   readonly condition: StateClaimTemplate<Exclude<ClusterCondition, { readonly state: 'healthy' }>>
   readonly lastAction: (action: readonly RichTextPart[], isQueued: boolean) => readonly RichTextPart[]
   readonly underWay: StateClaimTemplate<'read' | 'write' | 'request'>
-  /** For a leader whose log ends in an uncommitted entry of an earlier term, which takes the `paper` setting. */
+  /** For a leader that has no entry of its own term, and so cannot commit `last`. Only one that appends no no-op gets there. */
   readonly olderTerm: StateClaimTemplate<{
     readonly leader: Name
     readonly term: number

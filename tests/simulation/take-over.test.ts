@@ -151,7 +151,7 @@ test.each<[string, number, readonly Input[], RegExp]>([
     'figure-8',
     FIGURE_8C_STEP + 2,
     [{ kind: 'campaign', member: 'S2' }],
-    /^S2 leads, but cannot commit entry 2 yet\./,
+    /^A majority has entry 2, but S2 cannot advance its commitIndex\./,
   ],
 ])('a what-if in %s at step %i says what became of the story’s write', async (name, step, inputs, fate) => {
   const { session, playUntil } = await openStory(name, step)

@@ -59,7 +59,7 @@ export const raftInputTexts = {
     done: () => p`the timers are long this time`,
   },
   'take-over': {
-    done: () => p`the normal rules apply from here`,
+    done: () => p`you took over`,
   },
   transfer: {
     done: (i) => p`transfer to ${memberTextPart(i.member)}`,

@@ -104,7 +104,7 @@ export const stateTexts: StateTexts = {
   awaitsRelease: ({ key }) =>
     p`${b`Your command waits for another session.`} That one keeps ${codeTextPart(key)} until it exits or its lease expires.`,
   olderTerm: ({ leader, term, last }) =>
-    p`${b`${name(leader)} leads, but cannot commit entry ${entryTextPart(last.index, last.term)} yet.`} It is from ${termPart(last.term)}, so it commits only with a new write in ${termPart(term)}.`,
+    p`${b`A majority has entry ${entryTextPart(last.index, last.term)}, but ${name(leader)} cannot advance its commitIndex.`} The entry is from ${termPart(last.term)}, so that takes a new write in ${termPart(term)}.`,
   openedDown: (member) =>
     p`${b`${name(member)} is down, so its memory is empty.`} Only its disk remains. A restart rebuilds the rest from the WAL and the db.`,
   hints: {

@@ -56,7 +56,7 @@ export const raftInputTexts = {
     done: () => p`这一次计时器都偏长`,
   },
   'take-over': {
-    done: () => p`从这里起按正常规则运行`,
+    done: () => p`你接管了集群`,
   },
   transfer: {
     done: (i) => p`移交给 ${memberTextPart(i.member)}`,

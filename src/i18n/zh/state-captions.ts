@@ -94,7 +94,7 @@ export const stateTexts: StateTexts = {
   awaitsRelease: ({ key }) =>
     p`${b`你的命令在等另一个会话。`}对方退出或租约到期，才会释放 ${codeTextPart(key)}。`,
   olderTerm: ({ leader, term, last }) =>
-    p`${b`${name(leader)} 是领导者，但还不能提交条目 ${entryTextPart(last.index, last.term)}。`}它来自${termPart(last.term)}，要等${termPart(term)}有了新的写入，才能随之提交。`,
+    p`${b`过半成员都有条目 ${entryTextPart(last.index, last.term)}，${name(leader)} 却不能推进 commitIndex。`}这个条目来自${termPart(last.term)}，要等${termPart(term)}有新的写入才行。`,
   openedDown: (member) =>
     p`${b`${name(member)} 未运行，内存是空的。`}只剩下磁盘。重启时，其余部分都从 WAL 和 db 重建。`,
   hints: {

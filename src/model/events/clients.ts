@@ -114,9 +114,9 @@ export type ClientEvent =
       readonly from: Name
       readonly to: Name | null
     }
-  /** Writes of the user can never commit, or are gone although they did. */
+  /** The user's own or inherited writes can never commit, or are gone although they did. */
   | ({ readonly kind: 'write-lost' } & LostWrites)
-  /** A write of the user is committed, although its client has given up. */
+  /** One such write is committed, although its client has given up. */
   | ({ readonly kind: 'write-committed' } & WriteGroup)
   /** The first commit after a majority was down. It decides the user's writes, in place of the two events above. */
   | {

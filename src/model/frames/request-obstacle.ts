@@ -18,7 +18,7 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   const { state, what, to, outcome, transit, entry, lostAt } = request
   const member = world.members.find(({ name }) => name === to)
   if (state !== 'waiting' || transit === 'answered' || member === undefined) return null
-  // Only the user's writes of keys have `lostAt`. Other proposals are decided once their index is committed.
+  // Only the user's own and inherited writes of keys have `lostAt`. Other proposals are decided once their index is committed.
   if (lostAt !== undefined || outcome?.outcome === 'superseded') return { kind: 'overwritten', member: to }
   if (member.status !== 'running') return { kind: member.status, member: to }
   // A learner refuses at once.

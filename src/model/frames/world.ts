@@ -221,7 +221,7 @@ export interface ClientRequestView {
   /** Set while `transit` is `appended`: the request's entry. */
   readonly entry?: TermAndIndex
   readonly verdict?: RequestVerdict
-  /** When a write of the user's was reported as lost. */
+  /** When a write that the user has sent or inherited was reported as lost. */
   readonly lostAt?: SimMicros
 }
 

@@ -167,7 +167,7 @@ export class Simulation {
     return [...this.cluster.clients.values()]
   }
 
-  /** Returns when one of the user's writes was lost, before or after its commit, or null if it has not been. */
+  /** Returns when one of the user's own or inherited writes was lost, before or after its commit, or null if it has not been. */
   writeLostAt(request: number): SimMicros | null {
     const write = this.cluster.userWrites.findLast((one) => one.request === request)
     return write?.fate === 'lost' ? write.decidedAt : null

@@ -111,7 +111,7 @@ const STATE_CLAIMS: readonly Claim[] = [
       world.clients[0]!.requests.some(({ state, what }) => state === 'waiting' && what.verb === 'watch'),
   ],
   [
-    /^\S+ leads, but cannot commit entry/,
+    / cannot advance its commitIndex\./,
     ({ named: [a] }) => a.role === 'leader' && a.last.term < a.term && a.commit < a.last.index,
   ],
   [/ is queued\./, ({ caption }) => caption.text.startsWith('member ')],

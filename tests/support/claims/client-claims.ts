@@ -2,8 +2,8 @@ import { encodeUtf8 } from '../../../src/base/bytes.ts'
 import { ID_NONE } from '../../../src/base/id64.ts'
 import type { OpResponse } from '../../../src/etcd/pb/rpcpb.ts'
 import { findDisabledPrerequisiteRules } from '../../../src/model/claims/why-card.ts'
-import type { LostWrites, ReplyStatus } from '../../../src/model/events/clients.ts'
-import type { TraceEventOf } from '../../../src/model/events/trace.ts'
+import { isInterrupted, type LostWrites, type ReplyStatus } from '../../../src/model/events/clients.ts'
+import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../../src/model/input/client-name.ts'
 import { type ClientRequest, rangeEndForKeyOption } from '../../../src/model/input/client-request.ts'
 import type { Name } from '../../../src/model/name.ts'
@@ -164,7 +164,9 @@ function findReplyStatus(request: number, { sim }: ClaimCheckEvidence): ReplySta
 
 function isUnanswered(request: number, seen: ClaimCheckEvidence): boolean {
   const status = findReplyStatus(request, seen)
-  return status === 'timeout' || status === 'lost'
+  const isCanceled = (event: TraceEvent): boolean =>
+    event.kind === 'client-done' && event.request === request && isInterrupted(event.text)
+  return status === 'timeout' || status === 'lost' || seen.sim.trace.since(0).some(isCanceled)
 }
 
 function isLossTrue(lost: LostWrites, seen: ClaimCheckEvidence): boolean {

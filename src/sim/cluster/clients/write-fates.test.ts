@@ -5,14 +5,23 @@ import { playLabScript } from '../../../../tests/support/play.ts'
 import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
+import { needsTakeOver } from '../inputs/take-over.ts'
 import { RecordingPlayer } from '../player.ts'
+import type { Simulation } from '../simulation.ts'
 
 const put = (key: string, port = 2379): string =>
   `as you etcdctl --endpoints=127.0.0.1:${port} put ${key} 1 &`
 const all = (verb: string, flags = ''): string =>
   ['n1', 'n2', 'n3'].map((name) => `${verb} ${name}${flags}`).join('; ')
+const STORY_PUT = 'etcdctl --endpoints=127.0.0.1:2379 put story 1 &'
 const ISOLATE = 'partition n1 | n2 n3'
 const OUTAGE = `${all('crash')}; wait 100ms; ${all('restart')}; wait 4s`
+
+/** Plays lines, separated by semicolons, from 1.05 s on, when n1 leads three members. */
+const play = (lines: string) =>
+  playLabScript(`wait 50ms; campaign n1; wait 1s; ${lines}`.replaceAll('; ', '\n'), 1, 3)
+const listFates = ({ trace }: Simulation) =>
+  trace.since(0).filter(({ kind }) => /^(write|outage)-/.test(kind))
 
 test.each([
   [
@@ -68,8 +77,8 @@ test.each([
     [{ kind: 'write-committed', entry: null }],
   ],
   [
-    'a story’s write is not reported',
-    `${ISOLATE}; etcdctl --endpoints=127.0.0.1:2379 put a 1 &; wait 6s`,
+    'an interrupted transaction that only reads is not lost',
+    `printf '\\nget a\\n\\n\\n' | as you etcdctl txn &; wait 12ms; interrupt; wait 1s`,
     [],
   ],
   [
@@ -93,8 +102,42 @@ test.each([
     [{ lost: null }, { survived: null, lost: { why: 'acknowledged' } }],
   ],
 ])('%s', (_, lines, expected) => {
-  const { sim } = playLabScript(`wait 50ms; campaign n1; wait 1s; ${lines}`.replaceAll('; ', '\n'), 1, 3)
-  expect(sim.trace.since(0).filter(({ kind }) => /^(write|outage)-/.test(kind))).toMatchObject(expected)
+  expect(listFates(play(lines).sim)).toMatchObject(expected)
+})
+
+const LOST_THEN_OUTAGE = `${ISOLATE}; ${STORY_PUT}; wait 6s; heal; ${put('a', 22379)}; wait 1s; ${OUTAGE}`
+const ONLY_YOURS_SURVIVES = { survived: { count: 1, isYours: true }, lost: null, others: 0 }
+
+test.each([
+  ['that is lost before the takeover is never reported', LOST_THEN_OUTAGE, 7_000_000, [ONLY_YOURS_SURVIVES]],
+  [
+    'that is lost after it is reported, but counts in no later outage',
+    LOST_THEN_OUTAGE,
+    1_100_000,
+    [{ kind: 'write-lost', isYours: false, entry: { term: 2 } }, ONLY_YOURS_SURVIVES],
+  ],
+  [
+    'that succeeds after it counts in no later outage',
+    `${STORY_PUT}; ${put('a')}; wait 1s; ${OUTAGE}`,
+    1_060_000,
+    [ONLY_YOURS_SURVIVES],
+  ],
+])('a story’s write %s', (_, lines, takeOverAt, expected) => {
+  const { recording, sim } = play(lines)
+  const player = RecordingPlayer.start(recording)
+  player.runTo(posAtEndOfInstant(takeOverAt))
+  player.sim.apply({ kind: 'take-over' })
+  player.runTo(sim.pos)
+  expect(listFates(player.sim)).toMatchObject(expected)
+})
+
+test('a story needs a takeover for as long as a write is unsettled', () => {
+  const player = RecordingPlayer.start(play(`${STORY_PUT}; wait 1s`).recording)
+  const needsItAt = (at: number): boolean => {
+    player.runTo(posAtEndOfInstant(at))
+    return needsTakeOver(player.sim.cluster)
+  }
+  expect([1_040_000, 1_070_000, 1_500_000].map(needsItAt)).toEqual([false, true, false])
 })
 
 test('in random runs, no member ever applies a write that is reported as lost', () => {

@@ -8,6 +8,7 @@ import { isInterrupted, type WriteGroup, type WriteLossReason } from '../../../m
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import type { TraceEvent, TraceEventKind } from '../../../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { isReadOnlyRequest } from '../../../model/input/client-request.ts'
 import type { TermAndIndex } from '../../../model/raft-state.ts'
 import { configuredQuorum } from '../../../model/recording/config.ts'
 import type { SimClusterState } from '../cluster-state.ts'
@@ -54,8 +55,8 @@ export function reportWriteFates(cluster: SimClusterState, since: number): void 
   const endsOutage = cluster.isInOutage && !isDown && hasCommitted && leader !== null
   if (endsOutage) cluster.isInOutage = false
   if (endsOutage || cluster.userWrites !== before) reportChanges(cluster, before, endsOutage)
-  if (cluster.userWrites.some(isSettledInStory))
-    cluster.userWrites = cluster.userWrites.filter((write) => !isSettledInStory(write))
+  if (cluster.userWrites.some(isForgotten))
+    cluster.userWrites = cluster.userWrites.filter((write) => !isForgotten(write))
 }
 
 /** Returns whether a story has a write that may yet commit or be lost, or whose client still waits. */
@@ -68,8 +69,10 @@ export function inheritStoryWrites(cluster: SimClusterState): void {
   update(cluster, ({ origin }) => (origin === 'story' ? { origin: 'inherited' } : null))
 }
 
-function isSettledInStory({ origin, fate, reply }: UserWrite): boolean {
-  return origin === 'story' && (fate === 'lost' || (fate === 'committed' && reply !== 'waiting'))
+/** Returns whether a story's write needs no more following. An inherited one that is lost stays, because its row says so. */
+function isForgotten({ origin, fate, reply }: UserWrite): boolean {
+  if (origin === 'user') return false
+  return fate === 'lost' ? origin === 'story' : fate === 'committed' && reply !== 'waiting'
 }
 
 /** Applies `change` to each write. The list keeps its identity if that returns null for all. */
@@ -86,7 +89,8 @@ function observe(cluster: SimClusterState, event: TraceEvent): void {
       const { client, request, what, isForeground } = event
       // The user's client also sends the console's requests.
       const isUsers = client === USER_CLIENT_NAME
-      if (!(isUsers || isForeground) || !['put', 'del', 'txn'].includes(what.verb)) return
+      const isWrite = ['put', 'del', 'txn'].includes(what.verb) && !isReadOnlyRequest(what)
+      if (!isWrite || !(isUsers || isForeground)) return
       const write = {
         request,
         what,
@@ -276,7 +280,9 @@ function reportChanges(cluster: SimClusterState, before: readonly UserWrite[], e
 }
 
 function describeSurvivors(writes: readonly UserWrite[], late: readonly UserWrite[]) {
-  const counted = writes.filter(({ fate, wasOnDiskInOutage }) => wasOnDiskInOutage || fate === 'lost')
+  const counted = writes.filter(({ origin, fate, wasOnDiskInOutage }) =>
+    fate === 'lost' ? origin === 'user' : wasOnDiskInOutage,
+  )
   const kept = counted.filter(({ fate }) => fate === 'committed')
   const shown = kept.findLast((write) => late.includes(write)) ?? kept.at(-1)
   const survived =

@@ -8,6 +8,7 @@ import { findDiskCondition } from '../../../model/frames/disk-faults.ts'
 import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
 import { reachesMajority } from '../../../model/frames/reachability.ts'
+import { clusterVoterSets, matchIndexOf } from '../../../model/frames/voter-sets.ts'
 import {
   type ClientRequestView,
   type MemberView,
@@ -83,9 +84,15 @@ function nameRequest(
   return verb === 'get' ? 'read' : mustCommit ? 'write' : 'request'
 }
 
-/** Returns whether a leader has uncommitted entries, and none of its own term with which to commit them (§5.4.2). */
-function awaitsOwnEntry({ term, last, commit }: MemberView): boolean {
-  return last.term < term && commit < last.index
+/** Returns whether a majority has a leader's last entry, which it may not commit because it is from an earlier term (§5.4.2). */
+function awaitsOwnEntry(leader: MemberView, world: World): boolean {
+  const { term, last, commit } = leader
+  const hasLast = (voter: string): boolean => matchIndexOf(leader, voter) >= last.index
+  return (
+    last.term < term &&
+    commit < last.index &&
+    clusterVoterSets(world).every(({ names, quorum }) => names.filter(hasLast).length >= quorum)
+  )
 }
 
 /**
@@ -121,16 +128,18 @@ export function describeState(
   // The cluster's standing faults are no answer to the reader's request.
   if (own !== undefined && condition.severity !== 'outage')
     return { subject: 'hint', parts: states.underWay(asCaptionData(nameRequest(own, world))) }
-  const leader = world.members.find(({ name }) => name === world.cluster.leader)
-  if (leader !== undefined && condition.severity !== 'outage' && !hidesHints && awaitsOwnEntry(leader)) {
-    const { name, term, last } = leader
-    return { subject: 'outage', parts: states.olderTerm(asCaptionData({ leader: name, term, last })) }
-  }
   const opened = world.members.find(({ name }) => name === stage.member)
   // A lone member's crash needs no word about the quorum.
   const isOutage = condition.severity === 'outage' && world.members.length > 1
   if (opened?.status === 'down' && !opened.unstarted && !isOutage && findDiskCondition(opened) === null)
     return { subject: 'fault', parts: states.openedDown(asCaptionData(opened.name)) }
+  const leader = world.members.find(({ name }) => name === world.cluster.leader)
+  // This says more than that a member is missing, but a disk fault has a next step to offer.
+  const mayYield = condition.severity !== 'outage' && condition.state !== 'disk'
+  if (leader !== undefined && mayYield && !hidesHints && awaitsOwnEntry(leader, world)) {
+    const { name, term, last } = leader
+    return { subject: 'fault', parts: states.olderTerm(asCaptionData({ leader: name, term, last })) }
+  }
   if (condition.severity !== 'none') {
     const parts = states.condition(asCaptionData(condition))
     // Where a quorum is lacking, the second line gives its size.
