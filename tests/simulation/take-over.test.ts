@@ -160,6 +160,24 @@ test.each<[string, number, readonly Input[], RegExp]>([
   expect(await playUntil(() => fate.test(computeCaption(session, 'en').text))).toBeLessThan(ELECTION_MS)
 })
 
+test('a what-if captions the truncation that follows from its campaign', async () => {
+  const { session, playFor, playUntil } = await openStory('figure-8', FIGURE_8C_STEP + 4)
+  const campaign: Input = { kind: 'campaign', member: 'S1' }
+  for (const input of [
+    { kind: 'crash', member: 'S5' },
+    { kind: 'restart', member: 'S1' },
+    campaign,
+  ] as const) {
+    await session.act(input)
+    session.play()
+    await playFor(1500)
+  }
+  await session.act(campaign)
+  const isCaptioned = (): boolean =>
+    /^S\d truncates entry 2 of term 3/.test(computeCaption(session, 'en').text)
+  expect(await playUntil(isCaptioned)).toBeLessThan(ELECTION_MS)
+})
+
 test('Undo and returning to the story both restore its own run, and Redo takes it over again', async () => {
   const { session } = await openFigure8c()
   const [{ inputs }, hash] = [session.recording(), session.traceHash()]

@@ -3,13 +3,15 @@ import type { SimInputKind } from '../../model/input/input.ts'
 import type { Name } from '../../model/name.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 
-/** The inputs that can cost a write. */
-const FAULTS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
+/** The inputs that can cost a write, or change the leader. */
+const DISRUPTIONS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
   'crash',
   'stop',
   'pause',
   'cut',
   'partition',
+  'campaign',
+  'transfer',
 ])
 const RETURNS: ReadonlySet<SimInputKind> = new Set<SimInputKind>(['restart', 'start', 'resume'])
 
@@ -28,8 +30,8 @@ export class OwnerTracker {
   private returns = new Map<Name, Pos>()
   /** The members that a cut or a partition may have left behind. */
   private separated: readonly Name[] = []
-  private fault: Pos | undefined
-  /** The last fault before the latest election, whose winner repairs the other logs. */
+  private disruption: Pos | undefined
+  /** The last disruption before the latest election, whose winner repairs the other logs. */
   private election: Pos | undefined
 
   /** Consumes the next event, whose causal chain begins at the event `root`, and returns its owner. */
@@ -47,14 +49,14 @@ export class OwnerTracker {
     copy.entries = new Map(this.entries)
     copy.returns = new Map(this.returns)
     copy.separated = this.separated
-    copy.fault = this.fault
+    copy.disruption = this.disruption
     copy.election = this.election
     return copy
   }
 
   private track(event: TraceEvent): void {
     if (event.kind === 'input') this.trackInput(event)
-    if (event.kind === 'election' && event.result === 'won' && !event.pre) this.election = this.fault
+    if (event.kind === 'election' && event.result === 'won' && !event.pre) this.election = this.disruption
     if (event.kind === 'client-sent' && event.isForeground) {
       this.chains.set(event.id, posBefore(event))
       this.requests.set(event.request, posBefore(event))
@@ -67,7 +69,7 @@ export class OwnerTracker {
   private trackInput(event: TraceEventOf<'input'>): void {
     const [{ id, input }, pos] = [event, posBefore(event)]
     this.chains.set(id, pos)
-    if (FAULTS.has(input.kind)) this.fault = pos
+    if (DISRUPTIONS.has(input.kind)) this.disruption = pos
     if (RETURNS.has(input.kind) && 'member' in input) this.returns.set(input.member, pos)
     if (['heal', 'restore-link', 'partition'].includes(input.kind))
       for (const member of this.separated) this.returns.set(member, pos)
@@ -88,7 +90,7 @@ export class OwnerTracker {
       case 'write-committed':
         return this.requests.get(event.request)
       case 'write-lost':
-        return latest(this.requests.get(event.request), this.fault)
+        return latest(this.requests.get(event.request), this.disruption)
       case 'outage-ended':
         return [...this.returns.values()].reduce(latest, undefined)
       // These may serve several requests, but have only one causal chain.
