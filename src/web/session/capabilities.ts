@@ -68,7 +68,7 @@ interface Controls {
   readonly canCloseMember: boolean
   readonly canDragLines: boolean
   readonly hasPowerButtons: boolean
-  /** Whether a what-if gets a Campaign button per member, because the picture has no member cards, or is on a projector. */
+  /** Whether a what-if gets a Campaign button per member, because a picture of the whole cluster has no member cards, or is on a projector. */
   readonly needsCampaignButtons: boolean
   /** Whether a view has its own tools, such as the sequence diagram's zoom. */
   readonly hasViewTools: boolean
@@ -166,7 +166,10 @@ function listControls(
     canDragLines: hasActionBar && hasMenu && !isNarrating,
     // A tap that was meant for a member's card must not end a figure's story. A simplified story has no cards.
     hasPowerButtons: canAct && !(embed !== null && isNarrating && hasMenu),
-    needsCampaignButtons: canAct && (present || !hasMenu) && getStoryMode(story.context) !== 'exercise',
+    needsCampaignButtons:
+      canAct &&
+      (present || (!hasMenu && stage.member === null)) &&
+      getStoryMode(story.context) !== 'exercise',
     hasViewTools: (embed?.controls ?? 'full') === 'full' && !present,
     hasMessageTabStops: (embed?.controls ?? 'full') === 'full',
     offersReplays: canSeek && isOnPlayground && figurePlayground === null,
