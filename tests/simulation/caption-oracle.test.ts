@@ -78,7 +78,7 @@ test('the oracle rejects invented verdicts', async () => {
     `${write} is lost. It is not in the new leader’s log, so it can never commit.`,
     `${write} is lost. It got no response, and never reached a log.`,
     `${write} was lost in this outage. It was acknowledged, but the cluster no longer has it.`,
-    `${write} committed after all. It got no response, but a majority has it.`,
+    `${write} committed after all. It got no response, so its client cannot know that.`,
     `${write} survived the outage. It was on disk.`,
     `Your 2 writes survived the outage. The leader’s disk has them, including ${write}.`,
   ])

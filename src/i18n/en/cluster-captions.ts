@@ -92,7 +92,7 @@ export const clientCaptions = {
   'write-lost': (e) =>
     p`${b`${formatLostWrites(e)} ${pluralize(e.count, 'is', 'are')} lost.`} ${formatLoss(e)}`,
   'write-committed': (e) =>
-    p`${b`${formatWrite(e)} committed after all.`} It got no response, but a majority has it.`,
+    p`${b`${formatWrite(e)} committed after all.`} It got no response, so its client cannot know that.`,
   'outage-ended': ({ survived, lost, others }) => {
     if (lost !== null) {
       const rest =

@@ -98,7 +98,7 @@ export const replicationCaptions = {
       : null,
   truncated: (e) => {
     const one = e.from === e.last
-    return p`${b`${memberTextPart(e.member)} truncates ${one ? 'entry' : 'entries'} ${formatTruncatedRange(e)} of ${termListParts(truncatedEntryTerms(e))}${formatLostWrite(e.entries)}.`} The leader’s log has ${one ? 'an entry' : 'entries'} of ${termPart(e.newTerm)} there instead.${formatWereCommitted(e)}`
+    return p`${b`${memberTextPart(e.member)} truncates ${one ? 'entry' : 'entries'} ${formatTruncatedRange(e)} of ${termListParts(truncatedEntryTerms(e))}${formatLostWrite(e.entries)}.`} The leader’s entry ${e.from} is from ${termPart(e.newTerm)}.${formatWereCommitted(e)}`
   },
   'append-rejected': (e) =>
     e.hint.index === 0 && e.ownTerm === 0

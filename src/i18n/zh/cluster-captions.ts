@@ -81,8 +81,7 @@ export const clientCaptions = {
       : p`${b`${clientPart(e.client)}收到了改动通知`}：${quote(formatClientCommand(e.what))}。`
   },
   'write-lost': (e) => p`${b`${formatLostWrites(e)}丢失了。`}${formatLoss(e)}`,
-  'write-committed': (e) =>
-    p`${b`${formatWrite(e)}最终还是提交了。`}它没有收到响应，但过半成员已经保存了它。`,
+  'write-committed': (e) => p`${b`${formatWrite(e)}最终还是提交了。`}客户端没有收到响应，所以并不知道。`,
   'outage-ended': ({ survived, lost, others }) => {
     if (lost !== null)
       return p`${b`${formatLostWrites(lost)}在这次故障中丢失了。`}${formatLoss(lost)}${survived === null ? '' : p`另外 ${survived.count} 次写入还在。`}`

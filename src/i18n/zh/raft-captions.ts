@@ -90,7 +90,7 @@ export const replicationCaptions = {
       ? p`${b`${memberTextPart(e.member)} 把${summarizeEntries(e.entries)}作为条目 ${entryRangeParts(e.first, e.last, e.term)} 复制出去。`}它向跟随者发送 AppendEntries。过半成员写入磁盘后，条目才会提交。`
       : null,
   truncated: (e) =>
-    p`${b`${memberTextPart(e.member)} 截掉了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的日志在那里是${termPart(e.newTerm)}的条目。${formatWereCommitted(e)}`,
+    p`${b`${memberTextPart(e.member)} 截掉了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的条目 ${e.from} 来自${termPart(e.newTerm)}。${formatWereCommitted(e)}`,
   'append-rejected': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
       ? p`${b`${memberTextPart(e.member)} 开始追赶。`}它的日志原本是空的，所以向 ${memberTextPart(e.leader)} 请求完整的日志。`

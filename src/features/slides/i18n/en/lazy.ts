@@ -45,7 +45,7 @@ const presentation = {
   breakIt: 'Break it: x',
   showLogs: 'Logs: v',
   showCluster: 'Cluster: v',
-  putAway: 'Cancel: Esc',
+  putAway: 'Hide: Esc',
   code: 'QR: q',
   exit: 'Exit: Esc',
   exitLabel: 'Exit the presentation',
