@@ -154,7 +154,8 @@ describe.each([
     const [hash, planned] = [session.traceHash(), session.recording().inputs]
     await embed.takeOver()
     expect(session.traceHash()).toBe(hash)
-    const { inputs } = session.recording()
+    // The takeover is an input itself if a write is under way.
+    const inputs = session.recording().inputs.filter(({ input }) => input.kind !== 'take-over')
     expect(inputs).toEqual(planned.slice(0, inputs.length))
     expect(inputs.length).toBeLessThan(planned.length)
     await playFor(1000)

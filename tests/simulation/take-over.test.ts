@@ -149,7 +149,7 @@ test.each<[string, number, readonly Input[], RegExp]>([
   ['write-path', 2, [CRASH_N1], /^put pet cat \(entry \d+\) committed after all\./],
   [
     'figure-8',
-    FIGURE_8C_STEP + 2,
+    FIGURE_8C_STEP + 1,
     [{ kind: 'campaign', member: 'S2' }],
     /^A majority has entry 2, but S2 cannot advance its commitIndex\./,
   ],

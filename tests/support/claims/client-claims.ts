@@ -46,7 +46,7 @@ export const clientClaimCheckers = {
     )
   },
   'write-lost': isLossTrue,
-  'write-committed': (write, seen) => hasCommitStatus(write, true, seen) && isUnanswered(write.request, seen),
+  'write-committed': (write, seen) => isGroupTrue(write, true, seen) && isUnanswered(write.request, seen),
   'outage-ended': ({ survived, lost, others }, seen) =>
     seen.sim.leader() !== null &&
     (survived?.count ?? 0) + others <= listUserRequests(seen).length &&
@@ -181,7 +181,9 @@ function isGroupTrue(
   seen: ClaimCheckEvidence,
 ): boolean {
   const alike = listUserRequests(seen).filter((sent) => hasCommitStatus(sent, isCommitted, seen))
-  return hasCommitStatus(group, isCommitted, seen) && group.count > 0 && group.count <= alike.length
+  // These runs are never taken over, so no write is inherited.
+  const isOwn = group.isYours && group.entry === null
+  return isOwn && hasCommitStatus(group, isCommitted, seen) && group.count > 0 && group.count <= alike.length
 }
 
 /** Compares a write with the committed log. Only a run with Raft's guarantees has a single such log. */
