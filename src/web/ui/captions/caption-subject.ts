@@ -8,7 +8,7 @@ import { findDiskCondition } from '../../../model/frames/disk-faults.ts'
 import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
 import { reachesMajority } from '../../../model/frames/reachability.ts'
-import { clusterVoterSets, matchIndexOf } from '../../../model/frames/voter-sets.ts'
+import { matchIndexOf, memberVoterSets } from '../../../model/frames/voter-sets.ts'
 import {
   type ClientRequestView,
   type MemberView,
@@ -91,7 +91,7 @@ function awaitsOwnEntry(leader: MemberView, world: World): boolean {
   return (
     last.term < term &&
     commit < last.index &&
-    clusterVoterSets(world).every(({ names, quorum }) => names.filter(hasLast).length >= quorum)
+    memberVoterSets(leader, world).every(({ names, quorum }) => names.filter(hasLast).length >= quorum)
   )
 }
 
