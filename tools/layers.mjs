@@ -6,16 +6,17 @@ import { fileURLToPath } from 'node:url'
 /** The top-level folders of `src`, and the folders and packages that each may import. Tests are exempt. */
 const MAY_IMPORT = {
   base: '@scure/base',
-  model: 'base @noble/hashes valibot fflate shlex',
-  story: 'base model @noble/hashes marked shlex',
+  migrations: 'base valibot',
+  model: 'base migrations @noble/hashes valibot fflate shlex',
+  story: 'base migrations model @noble/hashes marked shlex',
   playback: 'base model',
   etcd: 'base model @noble/hashes @scure/base fflate',
-  sim: 'base model story etcd @noble/hashes shlex',
-  worker: 'base model story playback etcd sim @noble/hashes fflate shlex',
+  sim: 'base migrations model story etcd @noble/hashes shlex',
+  worker: 'base migrations model story playback etcd sim @noble/hashes fflate shlex',
   i18n: 'base model story',
   renderer: 'base model story playback i18n d3 svg-path-bbox',
-  embed: 'base model i18n',
-  web: 'base model story playback i18n renderer embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch uqr svg-path-bbox @fontsource-variable',
+  embed: 'base migrations model i18n',
+  web: 'base migrations model story playback i18n renderer embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch uqr svg-path-bbox @fontsource-variable',
   node: '.*',
 }
 

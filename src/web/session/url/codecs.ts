@@ -105,12 +105,7 @@ export const VERSION = plain<string>((text) =>
   /^[\w.+-]{1,40}$/.test(text) ? ok(text) : err({ is: 'message', text: 'expected a version, like 1.0.0' }),
 )
 
-/** Earlier links call the server log `log`. */
-function toCurrentPanelName(name: string): string {
-  return name === 'log' ? 'server-log' : name
-}
-
-export const PANEL = plain((text) => oneOf(PANEL_IDS)(toCurrentPanelName(text)))
+export const PANEL = plain(oneOf(PANEL_IDS))
 
 const EMBED_PART_NAMES = [...EMBEDDABLE_PANEL_IDS, 'narration', 'timeline'] as const
 
@@ -121,7 +116,7 @@ export const EMBED_PARTS: Codec<EmbedSettings['parts']> = {
     if (first !== 'stage') return err({ is: 'no-stage' })
     const parts = new Set<EmbedSettings['parts'][number]>()
     for (const name of rest) {
-      const known = oneOf(EMBED_PART_NAMES)(toCurrentPanelName(name))
+      const known = oneOf(EMBED_PART_NAMES)(name)
       if (!known.ok) return err({ is: 'no-parts', parts: EMBED_PART_NAMES })
       parts.add(known.value)
     }

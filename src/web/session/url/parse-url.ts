@@ -2,6 +2,7 @@ import { getOwn } from '../../../base/get-own.ts'
 import { shorten } from '../../../base/text.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
 import { LINK_BASE_PREFIX } from '../../../embed/protocol.ts'
+import { type LinkParam, migrateLinkParams } from '../../../migrations/link.ts'
 import type { ClusterConfig } from '../../../model/recording/config.ts'
 import {
   DEFAULT_RECORDING,
@@ -43,17 +44,17 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
   let state = EMPTY_URL_HASH_PARAMS
   const warnings: string[] = []
   const errors: UserError[] = []
-  let recordings = 0
+  const params: LinkParam[] = []
   for (const part of parts) {
     if (part === '') continue
     const equals = part.indexOf('=')
     const key = decode(equals < 0 ? part : part.slice(0, equals))
     const value = decode(equals < 0 ? '' : part.slice(equals + 1))
-    if (key === null || value === null) {
-      const broken = part.slice(0, 40)
-      errors.push({ why: 'bad-escape', part: broken })
-      continue
-    }
+    if (key === null || value === null) errors.push({ why: 'bad-escape', part: part.slice(0, 40) })
+    else params.push([key, value])
+  }
+  let recordings = 0
+  for (const [key, value] of migrateLinkParams(params)) {
     const parse = findParser(key, state)
     if (parse === null) {
       warnings.push(`"${key.slice(0, 40)}" in the URL is unknown and was ignored.`)
