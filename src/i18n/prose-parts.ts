@@ -92,6 +92,8 @@ function formatCaptionValue(
       return [termPart(fact.term)]
     case 'point':
       return [{ ...entryPart(fact), text: words.entryOfTerm(fact) }]
+    case 'end':
+      return [{ ...entryPart(fact), text: `${fact.term}·${fact.index}` }]
     case 'write':
       return [{ kind: 'write', index: fact.index, term: fact.term, text: fact.text, strong: false }]
     case 'entry':

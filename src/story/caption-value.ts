@@ -12,6 +12,8 @@ export type CaptionValue =
   | { readonly kind: 'term'; readonly term: number }
   /** An entry identified by term and index, shown as `3·10`. */
   | { readonly kind: 'point'; readonly term: number; readonly index: number }
+  /** The term and index of a log's last entry, shown as `3·12`. */
+  | { readonly kind: 'end'; readonly term: number; readonly index: number }
   /** A write as it appears in the log: its term and text, such as `city=oslo`. */
   | { readonly kind: 'write'; readonly term: number; readonly index: number; readonly text: string }
   /** An entry shown by its index alone. */

@@ -49,7 +49,7 @@ test('an exercise lists its request buttons', () => {
 })
 
 test.each([
-  ['layers votes log', '"votes log" is not a set of layers: choose one of replicas, leader,'],
+  ['layers ring', '"ring" is not a set of layers: choose one of replicas, leader,'],
   ['explain ring', '"ring" cannot be explained: choose one of list, crown,'],
   ['button put a', 'usage: button put city oslo'],
   ['button Stop it: crush n2', 'crush'],

@@ -167,6 +167,12 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     read: (context, [name]) => entryIndexCaptionValue(memberOf(context, name)?.last),
   },
   {
+    pattern: 'end of MEMBER',
+    isNumeric: false,
+    example: 'end of n1',
+    read: (context, [name]) => logEndValue(memberOf(context, name)),
+  },
+  {
     pattern: 'size of MEMBER',
     example: 'size of n1',
     read: (context, [name]) => dbSizeValue(memberOf(context, name), 'bytes'),
@@ -204,6 +210,10 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     read: (context, [name]) => integerValue(newestSnapshot(context, name)),
   },
 ]
+
+function logEndValue(member: MemberAtMoment | null): CaptionValue | null {
+  return member === null ? null : { kind: 'end', ...member.last }
+}
 
 /** Returns a member's db size or free space in kB, or null if the member is down. */
 function dbSizeValue(member: MemberAtMoment | null, what: 'bytes' | 'free'): CaptionValue | null {

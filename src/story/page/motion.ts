@@ -25,7 +25,7 @@ export const STORY_MOTIONS = {
   compaction: { kind: 'rows-compacted', phases: ['sweep', 'fall'] },
   defragmentation: { kind: 'defragmented', phases: ['replace'] },
   rotation: { kind: 'wal-cut', phases: ['full'] },
-  snapshot: { kind: 'snapshot-saved' },
+  snapshot: { kind: 'snapshot-saved', phases: ['db', 'sweep'] },
   purge: { kind: 'purged', phases: ['timer'] },
   crash: { kind: 'memory-lost' },
   replay: { kind: 'replayed' },

@@ -22,6 +22,7 @@ import {
 } from './script-line.ts'
 import { DEFAULT_STORY_SIDE_VIEW, type StorySideViewSpec, getStoryInsideView } from './side-view.ts'
 import type { CaptionLayers, ExerciseButton } from './story-layers.ts'
+import { upgradeStoryPage } from './upgrade-page.ts'
 
 /** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
 export interface CaptionOutline extends CaptionLayers {
@@ -99,7 +100,8 @@ export interface StoryOutline {
 }
 
 /** Builds a page's outline: its captions, its steps and the runs that they need. Throws `StoryError`. */
-export function buildStoryOutline(page: ParsedStoryPage): StoryOutline {
+export function buildStoryOutline(written: ParsedStoryPage): StoryOutline {
+  const page = upgradeStoryPage(written)
   const [isPlain, isScript] = [isPlainStory(page), isScriptStory(page)]
   return { ...new Outliner(page.blocks, isPlain).outline, isPlain, isScript, setupEnd: findSetupEnd(page) }
 }

@@ -76,6 +76,8 @@ export interface ParsedStoryPage {
   readonly next: readonly string[]
   /** The name of the recorded session that the page replays, or null. */
   readonly recording: string | null
+  /** The `version` in its front matter, or null. */
+  readonly version: number | null
   /** The page's content, excluding the title. */
   readonly blocks: readonly StoryMarkdownBlock[]
 }

@@ -2,6 +2,7 @@ import type { Token, Tokens } from 'marked'
 
 import { ok, err, type Result } from '../../base/result.ts'
 import { getOwn } from '../../base/get-own.ts'
+import { STORY_VERSION } from '../../migrations/story.ts'
 import { lexMarkdown } from './lex-markdown.ts'
 import { MAX_PAGE_LENGTH } from '../../model/story-limits.ts'
 import {
@@ -20,7 +21,7 @@ import { detectLang } from '../../base/lang.ts'
 
 /** Matches a line that is nested too deeply in lists or quotes. Built-in pages nest two levels deep. */
 const TOO_DEEP = /^[ \t>*+\-\d.)]{80}/
-const FRONT_MATTER_KEYS = ['next', 'recording', 'by', 'variant', 'still', 'order', 'icon'] as const
+const FRONT_MATTER_KEYS = ['next', 'recording', 'by', 'variant', 'still', 'order', 'icon', 'version'] as const
 type FrontMatter = Readonly<Partial<Record<(typeof FRONT_MATTER_KEYS)[number], readonly string[]>>>
 
 /** Parses a story's Markdown into blocks. It does not validate or play the script lines. */
@@ -54,6 +55,7 @@ function pageOf(source: string): ParsedStoryPage {
     lang: detectLang(proseToText(title.prose)),
     next: head.next ?? [],
     recording: head.recording?.[0] ?? null,
+    version: head.version === undefined ? null : Number(head.version[0]),
     blocks,
   }
 }
@@ -66,6 +68,7 @@ export function parseFrontMatter(text: string): { readonly head: FrontMatter; re
   if (lines[0]?.trimEnd() !== '---') return { head: {}, lines: 0 }
   const end = lines.findIndex((line, i) => i > 0 && line.trimEnd() === '---')
   if (end < 0) throw new StoryError(1, 'the front matter is not closed: a second --- is missing')
+  verifyVersion(lines.slice(0, end))
   const head: Record<string, readonly string[]> = {}
   for (const [i, line] of lines.slice(1, end).entries()) {
     if (line.trim() === '') continue
@@ -82,6 +85,24 @@ export function parseFrontMatter(text: string): { readonly head: FrontMatter; re
       .filter((one) => one !== '')
   }
   return { head, lines: end + 1 }
+}
+
+/** Throws `StoryError` for an unknown version. A later version may have other keys, so this comes before their errors. */
+function verifyVersion(lines: readonly string[]): void {
+  for (const [i, line] of lines.entries()) {
+    if (!line.startsWith('version:')) continue
+    const version = line.slice('version:'.length).trim()
+    if (!/^[1-9]\d{0,5}$/.test(version))
+      throw new StoryError(
+        i + 1,
+        `"version" is the story format's number, like this: version: ${STORY_VERSION}`,
+      )
+    if (Number(version) > STORY_VERSION)
+      throw new StoryError(
+        i + 1,
+        `this story has version ${version}, and this etcdscope reads versions 1 to ${STORY_VERSION}: open it in a newer release`,
+      )
+  }
 }
 
 /** Converts Markdown tokens to blocks. `first` is the line number of the first token. */

@@ -11,7 +11,7 @@ test.each(VIEW_NAMES)('`show %s` puts that view on the stage', (kind) => {
 })
 
 test('an unknown view gets an error that names the known ones', () => {
-  expect(() => parseStoryLine({ text: 'show log', line: 3 })).toThrow(
-    /^"log" cannot be shown: there are cluster, /,
+  expect(() => parseStoryLine({ text: 'show ring', line: 3 })).toThrow(
+    /^"ring" cannot be shown: there are cluster, /,
   )
 })
