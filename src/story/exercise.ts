@@ -1,4 +1,5 @@
 import type { Pos } from '../model/position.ts'
+import type { ShareLinkFingerprint } from '../model/recording/link-fingerprint.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { StoryCondition } from './conditions/parse-condition.ts'
 import type { StoryConditionAst } from './conditions/syntax.ts'
@@ -43,6 +44,21 @@ export interface DueScriptLine {
 export interface GoalText {
   readonly text: string
   readonly syntax: StoryConditionAst
+}
+
+/** The run in a submission link. */
+export interface SubmittedRun {
+  readonly recording: Recording
+  /** The position up to which it is graded. */
+  readonly until: Pos
+  /** The fingerprint that the link gives for its position `at`, if any. */
+  readonly expect?: { readonly at: Pos; readonly fingerprint: ShareLinkFingerprint }
+}
+
+/** The grade of a submission link. */
+export interface SubmissionGrade extends ExerciseGrade {
+  /** Whether the replay contradicts the link's fingerprint. That has no effect on the other fields. */
+  readonly replayDiffers: boolean
 }
 
 /** The result of grading a user's run of an exercise. */

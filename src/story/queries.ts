@@ -11,6 +11,7 @@ import type { CaptionValues } from './caption-value.ts'
 import type { DueScriptLine, ExerciseGrade } from './exercise.ts'
 import type { PlayedStory } from './story.ts'
 import type { Pos, SimMicros } from '../model/position.ts'
+import type { ShareLinkFingerprint } from '../model/recording/link-fingerprint.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { EntryView, Flight, World } from '../model/frames/world.ts'
 
@@ -66,6 +67,8 @@ export interface GoalCheckQuery {
 export interface GoalCheckResult {
   /** The position at which the goal was met, or null if it has not been. */
   readonly solved: Pos | null
+  /** The fingerprint of that position, or null without one. */
+  readonly solvedFingerprint: ShareLinkFingerprint | null
   /** For each part of the goal, whether it has been met so far. */
   readonly goalsReached: readonly boolean[]
   /** The index of the dead end that the run is in, or null. */

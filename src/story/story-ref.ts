@@ -1,4 +1,6 @@
 import type { Lang } from '../base/lang.ts'
+import { getExerciseVersion, inferExerciseVersion } from '../migrations/exercise-version.ts'
+import type { Recording } from '../model/recording/recording.ts'
 
 /** The file name prefix of built-in pages, for each URL key. */
 const PREFIXES = { lesson: 'lesson-', exercise: 'exercise-', demo: 'demo-', scene: '' } as const
@@ -21,6 +23,28 @@ export interface StoryUrlRef {
    * its first story.
    */
   readonly list?: string
+  /** The version of a built-in exercise, only if it is not the one in today's guide. */
+  readonly version?: number
+}
+
+/**
+ * Adds to a reference the version of the exercise that its link means.
+ * @param stated The value of the link's key `version`.
+ * @param attempt The link's recording. A link with neither means today's exercise.
+ */
+export function withExerciseVersion(
+  source: StoryUrlRef,
+  stated: number | null,
+  attempt: Recording | null,
+): StoryUrlRef {
+  if (source.kind !== 'exercise') return source
+  const version = stated ?? (attempt && inferExerciseVersion(source.id, attempt.config))
+  return version === null || version === getExerciseVersion(source.id) ? source : { ...source, version }
+}
+
+/** Returns the version of a built-in exercise, or null for another story. An assignment's link holds its whole text. */
+export function getStoryVersion({ kind, id, version }: StoryUrlRef): number | null {
+  return kind === 'exercise' ? (version ?? getExerciseVersion(id)) : null
 }
 
 /** The name of the article "How etcd works", which has stories of its own as figures. */

@@ -134,8 +134,8 @@ test('the version in links matches package.json and the changelog', async () => 
   expect(read('CHANGELOG.md')).toContain(`\n## ${ETCDSCOPE_VERSION}\n`)
 })
 
-/** Files that may name a language. */
-const LANGUAGE_EXEMPT = ['src/base/lang.ts']
+/** Files that may name a language. Archived exercises are frozen in the languages of their release. */
+const LANGUAGE_EXEMPT = ['src/base/lang.ts', 'src/migrations/exercise-texts.ts']
 
 test('only the language folders and the list of languages name a language or contain Chinese', () => {
   const anyLang = `(${LANGS.join('|')})`

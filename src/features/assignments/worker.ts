@@ -1,6 +1,6 @@
 import type { AssignmentSolutionSummary } from './model/solution-summary.ts'
 import type { Pos } from '../../model/position.ts'
-import type { ExerciseGrade } from '../../story/exercise.ts'
+import type { SubmissionGrade, SubmittedRun } from '../../story/exercise.ts'
 import type { PlayedStory } from '../../story/story.ts'
 import type { Result } from '../../base/result.ts'
 import type { StoryErrorInfo } from '../../story/page/page.ts'
@@ -19,10 +19,10 @@ declare module '../../model/protocol/queries.ts' {
       request: { text: string; recording: Recording; given: number; begins: Pos; until: Pos }
       response: AssignmentSolutionSummary
     }
-    /** Grades an attempt, like the `grade-run` query. */
+    /** Grades an attempt, like the `grade-run` query, and compares it with its fingerprint. */
     'grade-attempt': {
-      request: { text: string; run: { recording: Recording; until: Pos } | null }
-      response: ExerciseGrade
+      request: { text: string; run: SubmittedRun | null }
+      response: SubmissionGrade
     }
     /** Plays a draft page and runs all of its checks. The response is the story, or its first error. */
     'check-draft': { request: { text: string }; response: Result<PlayedStory, StoryErrorInfo> }

@@ -92,6 +92,8 @@ export const guide = {
   addStory: 'Add a story…',
   copyLink: 'Copy link',
   present: 'Present',
+  archived: (p: { version: number }) =>
+    `This is version ${p.version} of an exercise that has since changed or been removed.`,
   otherwise: 'This run has a different setup than the exercise. “Start again” resets it.',
   asides: 'Related questions',
   unverifiedAuthor: 'The author of this story is unverified.',

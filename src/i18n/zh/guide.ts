@@ -88,6 +88,7 @@ export const guide: Catalog<'guide'> = {
   addStory: '添加故事……',
   copyLink: '复制链接',
   present: '开讲',
+  archived: (p) => `这是练习的第 ${p.version} 版，这道练习后来已修改或删除。`,
   otherwise: '这次运行的开头和练习不一样。点“重新开始”就回到练习的开头。',
   asides: '相关问题',
   unverifiedAuthor: '这个故事的作者未经验证。',

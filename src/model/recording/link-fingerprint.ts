@@ -9,6 +9,11 @@ export interface ShareLinkFingerprint {
   readonly leader: Name | null
   readonly term: number
   readonly commit: number
+  /**
+   * Set if the link's exercise had been solved by then. Anyone can write this, so it earns nothing: it only keeps a
+   * grader from failing a run that no longer reaches the goal.
+   */
+  readonly wasSolved?: true
 }
 
 interface FingerprintSource {
@@ -21,20 +26,26 @@ export function computeLinkFingerprint({ cluster, members }: FingerprintSource):
   return { leader, term, commit: Math.max(0, ...members.map(({ commit }) => commit)) }
 }
 
+/** Compares the clusters' states. Only a grader can verify `wasSolved`. */
 export function isSameLinkFingerprint(one: ShareLinkFingerprint, other: ShareLinkFingerprint): boolean {
   return one.leader === other.leader && one.term === other.term && one.commit === other.commit
 }
 
-/** Formats a fingerprint for a URL: `n4,2,15`, or `-,3,15` if there was no leader. */
-export function formatLinkFingerprint({ leader, term, commit }: ShareLinkFingerprint): string {
-  return [leader ?? '-', term, commit].join()
+/** Formats a fingerprint for a URL: `n4,2,15`, `-,3,15` if there was no leader, or `n4,2,15,solved`. */
+export function formatLinkFingerprint({ leader, term, commit, wasSolved }: ShareLinkFingerprint): string {
+  return [leader ?? '-', term, commit, ...(wasSolved ? ['solved'] : [])].join()
 }
 
 export function parseLinkFingerprint(text: string): Result<ShareLinkFingerprint> {
-  const match = /^([\w.-]{1,64}),(\d{1,15}),(\d{1,15})$/.exec(text)
+  const match = /^([\w.-]{1,64}),(\d{1,15}),(\d{1,15})(,solved)?$/.exec(text)
   if (match === null) return err('expected a name, a term and an index, like n4,2,15')
-  const [, leader = '', term, commit] = match
-  return ok({ leader: leader === '-' ? null : leader, term: Number(term), commit: Number(commit) })
+  const [, leader = '', term, commit, solved] = match
+  return ok({
+    leader: leader === '-' ? null : leader,
+    term: Number(term),
+    commit: Number(commit),
+    ...(solved !== undefined && { wasSolved: true }),
+  })
 }
 
 /** Describes a link fingerprint in English. */

@@ -1,4 +1,5 @@
 import { comparePos, type Pos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
+import type { ShareLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import type { Recording, RecordedInput } from '../../model/recording/recording.ts'
 import type { CaptionValues } from '../../story/caption-value.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
@@ -8,13 +9,14 @@ import { RecordingPlayer } from '../cluster/player.ts'
 import type { DueScriptLine, ExerciseGrade } from '../../story/exercise.ts'
 import { WorkBudget, STORY_WORK_LIMITS, type WorkLimits } from './budget.ts'
 import { StoryRunObserver } from './run-observer.ts'
+import { computeSimFingerprint } from './sim-fingerprint.ts'
 import { StoryCommandHistory } from './command-history.ts'
 import { deepEqual } from '../../base/deep-equal.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** Work limits for a user's run, which takes longer than a scripted story. */
-const USER_RUN_LIMITS: WorkLimits = { ...STORY_WORK_LIMITS, steps: 3 * STORY_WORK_LIMITS.steps }
+export const USER_RUN_LIMITS: WorkLimits = { ...STORY_WORK_LIMITS, steps: 3 * STORY_WORK_LIMITS.steps }
 
 /**
  * A goal that the user must reach. It is evaluated at every step from the start of the exercise, and may keep state.
@@ -37,6 +39,8 @@ const NO_PAGE = { scheduledActions: [], solvedPlaceholders: new Map() }
 export class ExerciseGoalReplayer {
   /** Values of the page's placeholders at the moment the goal was reached. */
   facts: CaptionValues = {}
+  /** The fingerprint of that moment. */
+  solvedFingerprint: ShareLinkFingerprint | null = null
   /** The first moment at which the user had earned the most parts of the goal. */
   closest: ExerciseGrade['closest'] = null
   /** A scheduled action that the run should contain but does not. The run is not evaluated beyond it. */
@@ -148,6 +152,7 @@ export class ExerciseGoalReplayer {
     if (met > this.maxPartsMet) [this.maxPartsMet, this.closest] = [met, { pos: sim.pos, parts }]
     if (!this.goal.areReached) return
     this.solved = sim.pos
+    this.solvedFingerprint = computeSimFingerprint(sim)
     this.facts = Object.fromEntries(
       [...this.page.solvedPlaceholders].map(([text, read]) => [text, read(now)]),
     )

@@ -1,21 +1,53 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import { START_POS, type Pos } from '../../model/position.ts'
+import { comparePos, START_POS, type Pos } from '../../model/position.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
+import { isSameLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { formatClusterSetting } from '../../model/recording/settings.ts'
 import { ExerciseGoalTracker } from './goal-tracker.ts'
 import { formatStoryError } from '../../story/page/page.ts'
-import { evadesExerciseSetup, recordingStartsWith, type ExerciseGrade } from '../../story/exercise.ts'
-import { WorkBudgetExceededError } from './budget.ts'
-import { ExerciseGoalReplayer } from './goal-replayer.ts'
+import {
+  evadesExerciseSetup,
+  recordingStartsWith,
+  type ExerciseGrade,
+  type SubmissionGrade,
+  type SubmittedRun,
+} from '../../story/exercise.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
+import { WorkBudget, WorkBudgetExceededError } from './budget.ts'
+import { ExerciseGoalReplayer, USER_RUN_LIMITS } from './goal-replayer.ts'
 import { parseStory, playParsedStory, playStory } from './play-story.ts'
+import { computeSimFingerprint } from './sim-fingerprint.ts'
 
 /** Grades the run in a submitted link. If `run` is null, grades the untouched start of the exercise. */
-export function gradeExerciseAttempt(
-  text: string,
-  run: { readonly recording: Recording; readonly until: Pos } | null,
-): Result<ExerciseGrade> {
-  if (run !== null) return gradeExerciseRun(text, run.recording, run.until)
+export function gradeExerciseAttempt(text: string, run: SubmittedRun | null): Result<SubmissionGrade> {
+  const grade = run === null ? gradeUntouchedStart(text) : gradeExerciseRun(text, run.recording, run.until)
+  if (!grade.ok) return grade
+  return ok({ ...grade.value, replayDiffers: run !== null && contradictsFingerprint(run, grade.value) })
+}
+
+/** Returns whether a run's replay differs from its link's fingerprint. False if that is beyond the work budget. */
+function contradictsFingerprint({ recording, expect }: SubmittedRun, { solved }: ExerciseGrade): boolean {
+  if (expect === undefined) return false
+  if (expect.fingerprint.wasSolved === true && !solved) return true
+  const player = RecordingPlayer.start(recording)
+  const budget = new WorkBudget(USER_RUN_LIMITS)
+  try {
+    for (
+      let next = player.nextPos();
+      next !== null && comparePos(next, expect.at) <= 0;
+      next = player.nextPos()
+    )
+      if (player.step() === null) budget.spend(player.sim)
+      else budget.spendLine(player.sim)
+  } catch (error) {
+    if (error instanceof WorkBudgetExceededError) return false
+    throw error
+  }
+  return !isSameLinkFingerprint(expect.fingerprint, computeSimFingerprint(player.sim))
+}
+
+function gradeUntouchedStart(text: string): Result<ExerciseGrade> {
   const played = playStory(text, { seed: 1 })
   if (!played.ok) return err(formatStoryError(played.error))
   const [start] = played.value.runs

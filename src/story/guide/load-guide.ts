@@ -1,5 +1,6 @@
 import { type Lang, LANGS, pickByLang, DEFAULT_LANG } from '../../base/lang.ts'
 import type { Result } from '../../base/result.ts'
+import { loadArchivedExercise } from './exercise-archive.ts'
 import { findStoryMarkdown, decodeStoryFromUrl, type StoryMarkdownSource, type Guide } from './guide.ts'
 import { findRecordingName, type RecordedSession } from '../recorded-session.ts'
 import { isFaqEntry, type StoryUrlRef } from '../story-ref.ts'
@@ -69,6 +70,7 @@ export async function loadStoryMarkdown(
   lang: Lang,
 ): Promise<Result<StoryMarkdownSource>> {
   if (source.kind === 'story') return decodeStoryFromUrl(source)
+  if (source.version !== undefined) return loadArchivedExercise(source, lang)
   let found = findStoryMarkdown(await loadGuide(lang), source)
   for (const other of fallbackLangs(lang))
     if (!found.ok) found = findStoryMarkdown(await loadGuide(other), source)

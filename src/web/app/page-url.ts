@@ -1,7 +1,13 @@
 import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
 import { comparePos } from '../../model/position.ts'
+import { computeLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import { FULL_DETAIL_LEVEL } from '../../model/frames/layers.ts'
-import { isStoryRecorded, type StoryState, isAttemptingTask } from '../session/story/story-state.ts'
+import {
+  getAttemptFingerprint,
+  isStoryRecorded,
+  type StoryState,
+  isAttemptingTask,
+} from '../session/story/story-state.ts'
 import {
   invalidUrlValue,
   resolveRunFromUrlHash,
@@ -14,6 +20,7 @@ import { type AppState, type UiViewState, isRunPrivate } from '../session/store/
 import {
   formatUrlHash,
   viewToUrlFields,
+  replayToUrlFields,
   runToUrlFields,
   settingsToUrlFields,
 } from '../session/url/format-url.ts'
@@ -122,7 +129,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
 /** Returns the URL keys for what the user has changed in a story: its run, the playhead, the slider or the panel. */
 function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const { view, run, moment } = screen.state
-  const { story, step, resumes, settings, sliderIndex } = screen.story.context
+  const { source, story, step, resumes, settings, sliderIndex } = screen.story.context
   if (story === null || moment === null || run.recording === null) return {}
   const panel = view.showsSideView ? null : view.panel
   if (isRunPrivate(screen.state)) return { panel }
@@ -134,7 +141,9 @@ function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   if (story.task === null || !isAttemptingTask(screen.story)) return shown
   const hasWaited = !screen.isPlaying && comparePos(moment.pos, story.task.begins) !== 0
   const isAttempt = resumes || hasWaited || run.userActions.length > 0 || Object.keys(settings).length > 0
-  return isAttempt ? { ...changed, step: null } : shown
+  if (!isAttempt) return shown
+  const expect = getAttemptFingerprint(screen.story.context, moment.pos, computeLinkFingerprint(moment.world))
+  return { ...changed, ...replayToUrlFields(source, expect), step: null }
 }
 
 function playheadKeys({ state: { moment, view }, isPlaying }: UrlScreenState): Partial<UrlHashParams> {

@@ -61,8 +61,10 @@ function checkGoal(
     if (run !== null) trackedGoals.set(run, tracked)
   }
   const { watch, goals } = tracked
+  const solved = watch.solvedAt(until)
   return ok({
-    solved: watch.solvedAt(until),
+    solved,
+    solvedFingerprint: solved && watch.solvedFingerprint,
     goalsReached: watch.parts,
     deadEnd: goals.deadEnd,
     captionValues: watch.facts,

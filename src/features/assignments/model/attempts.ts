@@ -4,18 +4,24 @@ import { formatSeconds } from '../../../base/text.ts'
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
-import { parsePos, comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos } from '../../../model/position.ts'
+import { parsePos, comparePos, posAtEndOfInstant, MAX_RUN_MICROS } from '../../../model/position.ts'
 import { normalizeStudentName, regenerateStudentVariant } from '../../../model/raft-logs/exercise.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { formatUrlError } from '../../../model/errors/user-error-text.ts'
 import { decodeRecording } from '../../../model/recording/recording-link.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
+import { parseLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import { decodeStoryFromUrl } from '../../../story/guide/guide.ts'
-import { type StoryUrlRef, MAX_STUDENT_NAME_LENGTH } from '../../../story/story-ref.ts'
-import type { ExerciseGrade } from '../../../story/exercise.ts'
+import {
+  type StoryUrlRef,
+  getStoryVersion,
+  MAX_STUDENT_NAME_LENGTH,
+  withExerciseVersion,
+} from '../../../story/story-ref.ts'
+import type { ExerciseGrade, SubmissionGrade, SubmittedRun } from '../../../story/exercise.ts'
 
 /** How long to keep simulating after the last input, since a solution may take time to reach the goal. */
 const AFTER_LAST_INPUT = 10_000_000
+const VERSION = /^[1-9]\d{0,8}$/
 
 /** A student's submission, parsed from a line that the teacher pasted: a link, optionally with a name. */
 export interface StudentSubmission {
@@ -31,15 +37,23 @@ export interface StudentSubmission {
   readonly run: Result<SubmittedRun | null>
 }
 
-export interface SubmittedRun {
-  readonly recording: Recording
-  readonly until: Pos
-}
-
 /** A submission with its grade, shared by the page and the CLI. */
 export interface GradedSubmission {
   readonly attempt: StudentSubmission
-  readonly grade: Result<ExerciseGrade>
+  readonly grade: Result<SubmissionGrade>
+}
+
+/**
+ * Returns whether the teacher has to decide: the replay does not solve the exercise, but it is not the run that the link
+ * describes either.
+ */
+export function needsReview({ grade }: GradedSubmission): boolean {
+  return grade.ok && grade.value.replayDiffers && !grade.value.solved
+}
+
+/** Returns the version of the built-in exercise that a submission is graded against, or null for an assignment. */
+export function getGradedVersion({ source }: StudentSubmission): number | null {
+  return source && getStoryVersion(source)
 }
 
 /**
@@ -55,8 +69,21 @@ export function parseStudentSubmission(line: string): StudentSubmission {
   const link = trimSeparators(word.slice(begins))
   const keys = parseHashParams(link)
   const kind = (['exercise', 'story'] as const).find((key) => keys.has(key))
-  const source = kind === undefined ? null : { kind, id: keys.get(kind) ?? '' }
-  const run = source === null ? err('the link names no exercise') : runOf(keys.get('r'), keys.get('t'))
+  const version = keys.get('version')
+  const run: StudentSubmission['run'] =
+    kind === undefined
+      ? err('the link names no exercise')
+      : version === null || VERSION.test(version)
+        ? runOf(keys)
+        : err('the link’s version is not a number from 1')
+  const source =
+    kind === undefined
+      ? null
+      : withExerciseVersion(
+          { kind, id: keys.get(kind) ?? '' },
+          run.ok && version !== null ? Number(version) : null,
+          run.ok ? (run.value?.recording ?? null) : null,
+        )
   const studentName = trimSeparators([...words, word.slice(0, begins)].join(' ')) || (keys.get('by') ?? '')
   return resolveStudentVariant({
     studentName: sanitizeText(studentName.slice(0, MAX_STUDENT_NAME_LENGTH)),
@@ -106,7 +133,7 @@ export async function gradeSubmissionLine(
   grade: (
     source: StoryUrlRef,
     run: SubmittedRun | null,
-  ) => Promise<Result<ExerciseGrade>> | Result<ExerciseGrade>,
+  ) => Promise<Result<SubmissionGrade>> | Result<SubmissionGrade>,
 ): Promise<GradedSubmission> {
   const attempt = parseStudentSubmission(line)
   const { source, run } = attempt
@@ -118,7 +145,8 @@ export async function gradeSubmissionLine(
   }
 }
 
-function runOf(r: string | null, t: string | null): StudentSubmission['run'] {
+function runOf(keys: URLSearchParams): StudentSubmission['run'] {
+  const [r, t] = [keys.get('r'), keys.get('t')]
   if (r === null) return ok(null)
   const decoded = decodeRecording(r)
   if (!decoded.ok) return err(formatUrlError(decoded.error))
@@ -131,7 +159,12 @@ function runOf(r: string | null, t: string | null): StudentSubmission['run'] {
     at.value !== null && comparePos(at.value, last) > 0
       ? at.value
       : posAtEndOfInstant(last.at + AFTER_LAST_INPUT)
-  return ok({ recording, until: until.at > MAX_RUN_MICROS ? posAtEndOfInstant(MAX_RUN_MICROS) : until })
+  const fingerprint = parseLinkFingerprint(keys.get('expect') ?? '')
+  return ok({
+    recording,
+    until: until.at > MAX_RUN_MICROS ? posAtEndOfInstant(MAX_RUN_MICROS) : until,
+    ...(at.value !== null && fingerprint.ok && { expect: { at: at.value, fingerprint: fingerprint.value } }),
+  })
 }
 
 function assignmentId(source: StoryUrlRef): string {
@@ -152,11 +185,26 @@ const INVALID_REASONS: Readonly<Record<string, string>> = {
 }
 
 /** Returns why a submission is invalid or could not be graded, or '' if it counts. */
-export function describeInvalidSubmission(grade: Result<ExerciseGrade>): string {
+export function describeInvalidSubmission(grade: GradedSubmission['grade']): string {
   if (!grade.ok) return sanitizeText(grade.error)
   return grade.value.differs
-    .map((key) => INVALID_REASONS[key] ?? `${sanitizeText(key)} was changed`)
+    .map((key) => INVALID_REASONS[key] ?? `${sanitizeText(key)} differs from the assignment’s`)
     .join(', ')
+}
+
+/** Returns what the teacher should know about how a submission was graded, or '' if there is nothing. */
+export function describeGradingNotes(row: GradedSubmission): string {
+  if (!row.grade.ok) return ''
+  const version = row.attempt.source?.version
+  const reasons = describeInvalidSubmission(row.grade)
+  const notes = [
+    needsReview(row) && (reasons === '' ? 'needs review' : `needs review: ${reasons}`),
+    row.grade.value.replayDiffers &&
+      'the replay differs from what the link recorded, as it can after an update of etcdscope',
+    version !== undefined &&
+      `graded against version ${version} of the exercise, which has since changed or been removed`,
+  ]
+  return notes.filter((note) => note !== false).join('; ')
 }
 
 /**
@@ -183,7 +231,7 @@ export function findDuplicateSubmissions(
   return same
 }
 
-/** Formats grades as CSV, with one row per submission and one column per goal condition. */
+/** Formats grades as CSV, with one row per submission and one column per goal condition. `solved` is empty if it needs review. */
 export function formatGradesCsv(all: readonly GradedSubmission[]): string {
   const conditions = [
     ...new Set(all.flatMap(({ grade }) => (grade.ok ? grade.value.goals.map(({ text }) => text) : []))),
@@ -201,14 +249,16 @@ export function formatGradesCsv(all: readonly GradedSubmission[]): string {
     return [
       studentName,
       grade?.title ?? '',
-      grade?.solved ?? false,
+      needsReview(row) ? '' : (grade?.solved ?? false),
       (grade && secondsToSolve(grade)) ?? '',
       grade?.actions ?? 0,
       ...conditions.map((condition) => met(condition) ?? ''),
-      describeInvalidSubmission(result),
+      needsReview(row) ? '' : describeInvalidSubmission(result),
       earlier === undefined ? '' : all[earlier]?.attempt.studentName || `line ${earlier + 1}`,
       task,
       link,
+      getGradedVersion(row.attempt) ?? '',
+      describeGradingNotes(row),
     ]
   })
   const head = [
@@ -222,6 +272,8 @@ export function formatGradesCsv(all: readonly GradedSubmission[]): string {
     'same run as',
     'task id',
     'link',
+    'version',
+    'note',
   ]
   return [head, ...rows].map((row) => `${row.map((value) => cell(String(value))).join()}\n`).join('')
 }

@@ -14,6 +14,7 @@ test('outages add up, and only a solved attempt has a time', () => {
   const outages = [1, 10].map((from) => ({ from, to: from + 2 }))
   const summary = {
     solved: pos(30),
+    solvedFingerprint: null,
     took: 20,
     actions: [],
     lines: 1,

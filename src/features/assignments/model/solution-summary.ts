@@ -1,4 +1,5 @@
 import { comparePos, type Pos, type SimMicros } from '../../../model/position.ts'
+import type { ShareLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 
 /**
@@ -7,6 +8,8 @@ import type { Recording } from '../../../model/recording/recording.ts'
  */
 export interface AssignmentSolutionSummary {
   readonly solved: Pos | null
+  /** The fingerprint of that position, or null without one. */
+  readonly solvedFingerprint: ShareLinkFingerprint | null
   /** The time until the goal was reached or the attempt ended. */
   readonly took: SimMicros
   readonly actions: readonly { readonly after: SimMicros; readonly text: string }[]

@@ -53,6 +53,6 @@ test('a link without an exercise is reported and still gets a CSV row', async ()
   const { out, exit } = await grade('Bo #v=1&seed=4', '--csv')
   expect(exit).toBe(1)
   expect(out).toBe(
-    'name,task,solved,seconds,actions,not counted because,same run as,task id,link\nBo,,false,,0,the link names no exercise,,,#v=1&seed=4\n',
+    'name,task,solved,seconds,actions,not counted because,same run as,task id,link,version,note\nBo,,false,,0,the link names no exercise,,,#v=1&seed=4,,\n',
   )
 })

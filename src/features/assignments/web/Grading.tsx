@@ -10,7 +10,7 @@ import {
   findDuplicateSubmissions,
   type GradedSubmission,
   gradeSubmissionLine,
-  type SubmittedRun,
+  needsReview,
 } from '../model/attempts.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { PrimaryButton, EditorPanelFrame, downloadTextFile, EditorStatusStrip } from './EditorFrame.tsx'
@@ -20,6 +20,7 @@ import { getLanguagePack } from '../../../i18n/translator.ts'
 import { err } from '../../../base/result.ts'
 import type { Session } from '../../../web/session/session.ts'
 import { loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
+import type { SubmittedRun } from '../../../story/exercise.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { createDraftStore } from './draft-store.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
@@ -47,7 +48,10 @@ export function GradingPanel() {
   const t = useT('authoring')
   const { pasted, lines, graded } = useStudentGrades()
   const classes = new Map<string, GradedSubmission[]>()
-  for (const one of graded) classes.set(one.attempt.task, [...(classes.get(one.attempt.task) ?? []), one])
+  for (const one of graded) {
+    const key = JSON.stringify([one.attempt.task, archivedVersionOf([one])])
+    classes.set(key, [...(classes.get(key) ?? []), one])
+  }
   const sorted = [...classes].sort(([, a], [, b]) => b.length - a.length)
   return (
     <EditorPanelFrame title={t('gradeHead')}>
@@ -63,7 +67,12 @@ export function GradingPanel() {
         />
       ) : (
         sorted.map(([task, rows], index) => {
-          const isCopy = sorted.slice(0, index).some(([, others]) => titleOf(others) === titleOf(rows))
+          const isCopy = sorted
+            .slice(0, index)
+            .some(
+              ([, others]) =>
+                titleOf(others) === titleOf(rows) && archivedVersionOf(others) === archivedVersionOf(rows),
+            )
           return <AssignmentResults key={task} isCopy={isCopy && titleOf(rows) !== undefined} rows={rows} />
         })
       )}
@@ -73,6 +82,11 @@ export function GradingPanel() {
 
 function titleOf(rows: readonly GradedSubmission[]): string | undefined {
   return rows.flatMap(({ grade }) => (grade.ok ? [grade.value.title] : []))[0]
+}
+
+/** Returns the version of the built-in exercise that the rows attempt, or undefined unless it is an earlier one. */
+function archivedVersionOf(rows: readonly GradedSubmission[]): number | undefined {
+  return rows[0]?.attempt.source?.version
 }
 
 /**
@@ -96,10 +110,12 @@ function AssignmentResults({
     row.attempt.studentName.toLowerCase().includes(search.trim().toLowerCase())
   const { title = t('unread'), goals = [] } =
     rows.flatMap(({ grade }) => (grade.ok ? [grade.value] : []))[0] ?? {}
+  const version = titleOf(rows) === undefined ? undefined : archivedVersionOf(rows)
   return (
     <div>
       <h3>
         {title} {isCopy && <small>{t('otherText')}</small>}
+        {version !== undefined && <small>{t('archivedVersion', { version })}</small>}
       </h3>
       <div className={results.outcomes}>
         {GRADE_OUTCOMES.map((outcome) => {
@@ -163,6 +179,9 @@ function AssignmentResults({
           )}
         </tbody>
       </table>
+      {rows.some(({ grade }) => grade.ok && grade.value.replayDiffers) && (
+        <p className={results.creditNote}>{t('replayNote')}</p>
+      )}
       {rows.some((row) => ['partly', 'not'].includes(getGradeOutcome(row))) && (
         <p className={results.creditNote}>{t('creditNote')}</p>
       )}
@@ -193,7 +212,8 @@ function SubmissionRow({
   const { grade, attempt } = row
   const run = attempt.run.ok && grade.ok ? attempt.run.value : null
   const why = (key: string): string =>
-    key === 'start' || key === 'after' ? t(`broke-${key}`) : t('wasChanged', { key })
+    key === 'start' || key === 'after' ? t(`broke-${key}`) : t('settingDiffers', { key })
+  const reasons = grade.ok ? grade.value.differs.map(why).join(', ') : ''
   const show = (): void => {
     if (run === null || !grade.ok) return
     const { at, closest, begins, actions } = grade.value
@@ -206,7 +226,10 @@ function SubmissionRow({
     session.setView({ stage: hasTable ? LOGS_VIEW : CLUSTER_VIEW, showsNotation: hasTable })
     void session.load(
       run.recording,
-      at ?? last ?? closest?.pos ?? (grade.value.differs.length > 0 ? null : begins),
+      at ??
+        (needsReview(row) ? run.expect?.at : last) ??
+        closest?.pos ??
+        (grade.value.differs.length > 0 ? null : begins),
     )
   }
   return (
@@ -220,10 +243,17 @@ function SubmissionRow({
           </button>
         )}
         {sameAs !== null && <small className={results.why}> {t('sameAs', { who: other })}</small>}
+        {grade.ok && grade.value.replayDiffers && (
+          <small className={results.why}> {t('replayDiffers')}</small>
+        )}
       </th>
-      {!grade.ok || grade.value.closest === null ? (
+      {needsReview(row) ? (
         <td colSpan={goals + 2} className={results.why}>
-          {grade.ok ? t('changed', { why: grade.value.differs.map(why).join(', ') }) : grade.error}
+          {reasons === '' ? t('review') : t('reviewBecause', { why: reasons })}
+        </td>
+      ) : !grade.ok || grade.value.closest === null ? (
+        <td colSpan={goals + 2} className={results.why}>
+          {grade.ok ? t('changed', { why: reasons }) : grade.error}
         </td>
       ) : (
         <>
@@ -357,10 +387,12 @@ async function gradeOf(
   return response.ok ? response : err(formatUserError(response.error))
 }
 
-const GRADE_OUTCOMES = ['solvedIt', 'partly', 'not', 'uncounted'] as const
+const GRADE_OUTCOMES = ['solvedIt', 'review', 'partly', 'not', 'uncounted'] as const
 type GradeOutcome = (typeof GRADE_OUTCOMES)[number]
 
-export function getGradeOutcome({ grade }: GradedSubmission): GradeOutcome {
+export function getGradeOutcome(row: GradedSubmission): GradeOutcome {
+  const { grade } = row
+  if (needsReview(row)) return 'review'
   if (!grade.ok || grade.value.closest === null) return 'uncounted'
   return grade.value.solved ? 'solvedIt' : grade.value.closest.parts.includes(true) ? 'partly' : 'not'
 }

@@ -5,10 +5,11 @@ import { formatSeconds } from '../../../base/text.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
+import { computeLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { type StoryContext, isAttemptingTask } from '../../../web/session/story/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
-import { formatUrlHash } from '../../../web/session/url/format-url.ts'
+import { formatUrlHash, replayToUrlFields } from '../../../web/session/url/format-url.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { parseAuthorName, MAX_STUDENT_NAME_LENGTH } from '../../../story/story-ref.ts'
@@ -203,10 +204,23 @@ export function ReceivedAssignmentPanel() {
 /** Lets a student hand in an attempt that has not reached the goal. */
 function UnsolvedSubmission({ recording }: { readonly recording: Recording | null }) {
   const t = useT('authoring')
-  const story = useStorySelector(({ context }) => context.source?.id ?? null)
+  const session = useSession()
+  const source = useStorySelector(({ context }) => context.source)
   const [name, setName] = useState(() => readBrowserStorage('name') ?? '')
   const [isCopied, copy] = useCopyLink(() => writeBrowserStorage('name', name))
-  const params = { ...EMPTY_URL_HASH_PARAMS, story, author: name.trim() || null, recording, play: false }
+  const formatLink = (): string => {
+    const { moment } = session.store.getState()
+    return urlWithHash(
+      formatUrlHash({
+        ...EMPTY_URL_HASH_PARAMS,
+        ...replayToUrlFields(source, moment && computeLinkFingerprint(moment.world)),
+        author: name.trim() || null,
+        recording,
+        at: moment?.pos ?? null,
+        play: false,
+      }),
+    )
+  }
   return (
     <p className={styles.links}>
       <NameField
@@ -215,11 +229,7 @@ function UnsolvedSubmission({ recording }: { readonly recording: Recording | nul
         value={name}
         onChange={({ target }) => setName(target.value)}
       />
-      <button
-        type="button"
-        className={controls.link}
-        onClick={() => void copy(urlWithHash(formatUrlHash(params)))}
-      >
+      <button type="button" className={controls.link} onClick={() => void copy(formatLink())}>
         <span aria-live="polite">{t(isCopied ? 'copied' : 'sendUnsolved')}</span>
       </button>
     </p>
@@ -266,7 +276,10 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   if (!isOver) return children
   const hash = formatUrlHash({
     ...EMPTY_URL_HASH_PARAMS,
-    story: source?.id ?? null,
+    ...replayToUrlFields(
+      source,
+      summary.solvedFingerprint && { ...summary.solvedFingerprint, wasSolved: true },
+    ),
     author: name.trim() || null,
     recording,
     at: summary.solved,

@@ -33,6 +33,7 @@ export function summarizeAssignmentAttempt(
   const outages = impact.outages.map(({ from, to }) => ({ from, to: to ?? took }))
   return {
     solved,
+    solvedFingerprint: watch.solvedFingerprint,
     took,
     actions,
     lines: countTypedCommands(recording, begins, ends),

@@ -229,7 +229,7 @@ function isSameRun(a: Recording | null, b: Recording | null): boolean {
 /** Returns true if both routes belong to one history entry, such as two steps of a story, or two demos in a row. */
 export function isSameHistoryEntry(a: Route, b: Route): boolean {
   if (a.page !== 'story' || b.page !== 'story') return a.page === b.page && isDemoRoute(a) === isDemoRoute(b)
-  return a.source.kind === b.source.kind && a.source.id === b.source.id && a.source.list === b.source.list
+  return (['kind', 'id', 'list', 'version'] as const).every((key) => a.source[key] === b.source[key])
 }
 
 /** Returns the view settings that a page needs when it opens. */

@@ -5,7 +5,7 @@ import { type Texts, getTranslator } from '../../../i18n/translator.ts'
 import type { Result } from '../../../base/result.ts'
 import type { UrlError } from '../../../model/errors/user-error.ts'
 import { defined } from '../../../base/assert.ts'
-import { type StoryUrlRef, STORY_KINDS } from '../../../story/story-ref.ts'
+import { type StoryUrlRef, STORY_KINDS, withExerciseVersion } from '../../../story/story-ref.ts'
 import type { AppState } from '../store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from '../url/url-keys.ts'
 
@@ -54,6 +54,7 @@ const STORY_PAGE: PageSpec<'story'> = {
   },
   print: ({ source, step, author }) => ({
     ...(source.id !== '' && { [source.kind]: source.id }),
+    exerciseVersion: source.version ?? null,
     playlist: source.list ?? null,
     step: step > 0 && Number.isFinite(step) ? step + 1 : null,
     author,
@@ -130,7 +131,12 @@ export function storyRefFromUrlHash(state: UrlHashParams): StoryUrlRef | null {
   const list = state.playlist === null ? {} : { list: state.playlist }
   for (const kind of STORY_KINDS) {
     const id = state[kind]
-    if (id !== null) return { kind, id, ...(kind !== 'story' && list) }
+    if (id !== null)
+      return withExerciseVersion(
+        { kind, id, ...(kind !== 'story' && list) },
+        state.exerciseVersion,
+        state.recording,
+      )
   }
   return state.playlist === null ? null : { kind: 'scene', id: '', ...list }
 }

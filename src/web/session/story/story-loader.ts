@@ -91,7 +91,8 @@ export async function findStory(
   lang: Lang,
 ): Promise<StoryMarkdownSource & { readonly prebuilt: PrebuiltStory | null }> {
   const name = storyRefToPageName(source)
-  const prebuilt = isPrebuilt(name, lang) ? await loadPrebuiltStory(lang, name) : null
+  const prebuilt =
+    source.version === undefined && isPrebuilt(name, lang) ? await loadPrebuiltStory(lang, name) : null
   if (prebuilt !== null) return { source: canonicalStoryRef(name, source), text: prebuilt.text, prebuilt }
   const found = await loadStoryMarkdown(source, lang)
   if (!found.ok) throw new Error(found.error)
@@ -136,6 +137,7 @@ export function monitorExerciseGoal(
     const setupDiffers = grade.differs.length > 0
     return {
       solved: grade.at,
+      solvedFingerprint: null,
       goalsReached: setupDiffers ? [] : grade.parts,
       deadEnd: null,
       captionValues: {},

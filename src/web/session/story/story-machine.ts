@@ -1,6 +1,7 @@
 import { assertEvent, assign, fromCallback, fromPromise, setup, type SnapshotFrom } from 'xstate'
 
 import type { Pos, SimMicros } from '../../../model/position.ts'
+import type { ShareLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import type { CaptionValues } from '../../../story/caption-value.ts'
 import type { CaptionLayers } from '../../../story/page/story-layers.ts'
 import { storyAtSliderIndex, type PlayedStory, type StorySlider } from '../../../story/story.ts'
@@ -11,6 +12,8 @@ import { getStoryCaptionAt, type StoryPosition, positionOfStep } from './story-p
 export interface ExerciseGoalStatus {
   /** Position at which the goal was reached, or null while unsolved. */
   readonly solved: Pos | null
+  /** The fingerprint of that position, for a link to it. */
+  readonly solvedFingerprint: ShareLinkFingerprint | null
   /** For each of the assignment's goals, whether it is reached. */
   readonly goalsReached: readonly boolean[]
   /** The index of the dead end that the run is in, or null. */
@@ -64,6 +67,7 @@ interface RememberedStory {
 
 const INITIAL_GOAL_STATUS: ExerciseGoalStatus = {
   solved: null,
+  solvedFingerprint: null,
   goalsReached: [],
   deadEnd: null,
   captionValues: {},

@@ -1,6 +1,8 @@
 import type { Subscribable } from 'xstate'
 
 import { addElectionLayers, type StageDetailLevel } from '../../../model/frames/layers.ts'
+import { comparePos, type Pos } from '../../../model/position.ts'
+import type { ShareLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import type { SideBySideRun } from '../../../story/comparison.ts'
 import type { ExerciseControl } from '../../../story/exercise.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
@@ -127,6 +129,20 @@ const NO_CONTROLS: readonly ExerciseControl[] = []
 /** Returns the explanation of the dead end that the user's attempt is in, or null. */
 export function selectDeadEnd({ phase, context: { story, deadEnd } }: StoryState): StoryProse | null {
   return phase === 'attempting' ? (story?.task?.deadEnds[deadEnd ?? -1] ?? null) : null
+}
+
+/**
+ * Returns the fingerprint for a link to `at`, which says whether the open exercise is solved by then.
+ * @param shown The fingerprint of the cluster at `at`, or null if that is not on screen.
+ */
+export function getAttemptFingerprint(
+  { solved, solvedFingerprint }: StoryContext,
+  at: Pos,
+  shown: ShareLinkFingerprint | null,
+): ShareLinkFingerprint | null {
+  if (solved === null || comparePos(at, solved) < 0) return shown
+  const fingerprint = shown ?? (comparePos(at, solved) === 0 ? solvedFingerprint : null)
+  return fingerprint && { ...fingerprint, wasSolved: true }
 }
 
 /** Returns whether a quiz question is waiting for an answer. */

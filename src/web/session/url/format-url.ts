@@ -1,5 +1,5 @@
 import { formatHashParams } from '../../../base/hash-params.ts'
-import type { StoryUrlRef } from '../../../story/story-ref.ts'
+import { getStoryVersion, type StoryUrlRef } from '../../../story/story-ref.ts'
 import type { Pos } from '../../../model/position.ts'
 import type { ShareLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import {
@@ -52,13 +52,14 @@ function listKeysBefore(
  * includes any playlist, and the slider's option if the user has chosen one.
  */
 export function formatStoryUrlHash(
-  { kind, id, list }: StoryUrlRef,
+  { kind, id, list, version }: StoryUrlRef,
   step = 0,
   sliderIndex: number | null = null,
 ): string {
   return formatHashParams({
     ...(list !== undefined && { playlist: list }),
     [kind]: id,
+    ...(version !== undefined && { version: String(version) }),
     ...(step > 0 && Number.isFinite(step) && { step: String(step + 1) }),
     ...(sliderIndex !== null && { option: String(sliderIndex + 1) }),
   })
@@ -104,6 +105,17 @@ function embedToUrlFields({
   }
 }
 
+/** Returns the URL keys against which a recording is replayed: the task that it attempts, and its fingerprint. */
+export function replayToUrlFields(
+  task: StoryUrlRef | null,
+  expect: ShareLinkFingerprint | null,
+): Partial<UrlHashParams> {
+  return {
+    ...(task !== null && { [task.kind]: task.id, exerciseVersion: getStoryVersion(task) }),
+    ...(expect !== null && { engine: ETCDSCOPE_VERSION, expect }),
+  }
+}
+
 /**
  * Returns the URL hash that opens one exact moment, paused. `task` is the assignment that the run attempts, and
  * `expect` the moment's fingerprint, if known.
@@ -118,7 +130,7 @@ export function formatMomentUrlHash(
   const { panel, embed, present, isDetailsOpen } = view
   return formatUrlHash({
     ...EMPTY_URL_HASH_PARAMS,
-    ...(task !== null && { [task.kind]: task.id }),
+    ...replayToUrlFields(task, expect),
     recording,
     at,
     ...viewToUrlFields(view),
@@ -128,7 +140,6 @@ export function formatMomentUrlHash(
     ...(embed !== null && embedToUrlFields(embed)),
     present: present || null,
     play: false,
-    ...(expect === null ? {} : { engine: ETCDSCOPE_VERSION, expect }),
   })
 }
 

@@ -2,7 +2,7 @@ import type { Pos } from '../../../model/position.ts'
 import { computeLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import type { Session } from '../session.ts'
 import { isRunPrivate } from '../store/app-state.ts'
-import { isStoryRecorded, isAttemptingTask } from '../story/story-state.ts'
+import { getAttemptFingerprint, isStoryRecorded, isAttemptingTask } from '../story/story-state.ts'
 import { formatMomentUrlHash, formatStoryUrlHash } from './format-url.ts'
 import { readCapabilities } from '../capabilities.ts'
 
@@ -34,7 +34,7 @@ export function formatSessionLink(
     session.recording(),
     at ?? currentPos,
     exercise,
-    fingerprint,
+    getAttemptFingerprint(story.context, at ?? currentPos, fingerprint),
   )
   return `${page}#${hash}`
 }

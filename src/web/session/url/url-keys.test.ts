@@ -46,6 +46,7 @@ const VALUES: { readonly [Field in UrlField]: fc.Arbitrary<UrlHashParams[Field]>
   scene: name,
   lesson: name,
   exercise: name,
+  exerciseVersion: step,
   story: name,
   step,
   option: step,
@@ -77,7 +78,10 @@ const VALUES: { readonly [Field in UrlField]: fc.Arbitrary<UrlHashParams[Field]>
   present: flag,
   allow: fc.subarray(['https://example.org', 'http://localhost:3000', 'http://[::1]:80'], { minLength: 1 }),
   engine: fc.constantFrom('1.0.0', '2.0.0-rc.1+5'),
-  expect: fc.record({ leader: fc.option(member), term: fc.nat(), commit: fc.nat() }),
+  expect: fc.record(
+    { leader: fc.option(member), term: fc.nat(), commit: fc.nat(), wasSolved: fc.constant(true as const) },
+    { requiredKeys: ['leader', 'term', 'commit'] },
+  ),
   recording,
 }
 

@@ -75,6 +75,8 @@ const URL_KEYS = {
   lesson: key('lesson', NAME),
   /** With a recording, the link is a user's attempt at the exercise. */
   exercise: key('exercise', NAME),
+  /** The version of that exercise. Every attempt has one. */
+  exerciseVersion: key('version', plain(integerIn(1, Number.MAX_SAFE_INTEGER))),
   /** A user-written story page, encoded by `compressTextForUrl`. */
   story: key('story', ENCODED_STORY),
   /** One-based. */

@@ -65,7 +65,8 @@ const STORY_KEYS = ['scene', 'lesson', 'exercise', 'demo', 'step']
 export function toEmbedAttributes(link: string): readonly EmbedAttribute[] {
   const params = parseHashParams(link)
   const story = [...params].filter(([key]) => STORY_KEYS.includes(key))
-  if (story.some(([key]) => key !== 'step') && !params.has('r') && !params.has('option')) return story
+  if (story.some(([key]) => key !== 'step') && !['r', 'option', 'version'].some((key) => params.has(key)))
+    return story
   const pageKeys = {
     page: null,
     playlist: null,

@@ -38,6 +38,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
   const t = useT('guide')
   const live = useLiveMode()
   const { hints: opened, story, problem, solved: at, goalsReached, captionValues, setupDiffers } = now.context
+  const version = now.context.source?.version
   const [storyStep] = story?.steps ?? []
   const { goals = [], hints = [], solved = [], free = [] } = story?.task ?? {}
   const failed = now.phase === 'failed'
@@ -84,6 +85,9 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
             )}
           </p>
           {!failed && !isAttemptingTask(now) && <p className={styles.hint}>{t('staging')}</p>}
+          {story !== null && version !== undefined && (
+            <p className={styles.hint}>{t('archived', { version })}</p>
+          )}
           {problem !== null && <p className={styles.hint}>{problem}</p>}
           {now.phase === 'attempting' && (setupDiffers || opened > 0 || storyStep?.note != null) && (
             <p className={styles.hint} aria-live={live}>
