@@ -82,6 +82,10 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'long-url': { why: 'long-url' },
   'worker-stopped': { why: 'worker-stopped', message: 'out of memory' },
   'bad-recording': { why: 'bad-recording', problem: 'This recording is invalid: recording.seed is missing.' },
+  'recording-cut': {
+    why: 'recording-cut',
+    cut: { pos: { at: 2_500_000, seq: 0 }, feature: 'mixed-releases' },
+  },
   'replay-mismatch': {
     why: 'replay-mismatch',
     engine: '0.0.9',

@@ -1,4 +1,6 @@
 import { describeLinkFingerprint } from '../recording/link-fingerprint.ts'
+import type { RecordingCut } from '../recording/recording.ts'
+import { formatSimTime } from '../position.ts'
 import type { DatalessErrorCode, UserError, UrlError } from './user-error.ts'
 
 /** Formats a URL error as an English sentence, including the final period. */
@@ -114,6 +116,8 @@ export function formatUserError(r: UserError): string {
       return `The worker stopped: ${r.message}.`
     case 'bad-recording':
       return r.problem
+    case 'recording-cut':
+      return `This recording plays only up to ${formatSimTime(r.cut.pos.at)}. At that moment it ${REMOVED_FEATURE_USES[r.cut.feature]}, which etcdscope no longer simulates.`
     case 'replay-mismatch':
       return `This link was created with etcdscope ${r.engine}, where at this moment ${describeLinkFingerprint(r.was)}. In this version, the same run plays out differently.`
     case 'bad-url':
@@ -168,4 +172,10 @@ const PLAIN_MESSAGES: Readonly<Record<DatalessErrorCode, string>> = {
   'seek-locked': 'Moving through time is locked here.',
   'no-worker': 'The worker is not running.',
   'long-url': 'The URL is too long or has too many parameters.',
+}
+
+const REMOVED_FEATURE_USES: Readonly<Record<RecordingCut['feature'], string>> = {
+  'mixed-releases': 'moves a member to another etcd release',
+  downgrade: 'runs etcdctl downgrade',
+  migrate: 'runs etcdutl migrate',
 }

@@ -1,4 +1,5 @@
 import type { ShareLinkFingerprint } from '../recording/link-fingerprint.ts'
+import type { RecordingCut } from '../recording/recording.ts'
 import type { Name } from '../name.ts'
 
 /** Why an input cannot be applied in the current state. The engine checks this before applying it. */
@@ -60,6 +61,7 @@ type PageError =
   | { readonly why: 'worker-stopped'; readonly message: string }
   /** An invalid recording. `problem` is the parser's message, which names the field. */
   | { readonly why: 'bad-recording'; readonly problem: string }
+  | { readonly why: 'recording-cut'; readonly cut: RecordingCut }
   /** The state at a link's position differs from what it was in etcdscope version `engine`, which created the link. */
   | {
       readonly why: 'replay-mismatch'
@@ -128,7 +130,7 @@ export type UserError =
   | PageError
   | { readonly why: 'message'; readonly text: string }
 
-/** Returns whether an error only warns that a link now plays differently. The run is loaded anyway. */
+/** Returns whether an error only warns that a recording now plays differently. The run is loaded anyway. */
 export function isReplayMismatch({ why }: UserError): boolean {
-  return why === 'replay-mismatch'
+  return why === 'replay-mismatch' || why === 'recording-cut'
 }

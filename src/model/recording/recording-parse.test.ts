@@ -140,10 +140,6 @@ const bad: readonly (readonly [string, unknown, string])[] = [
   ],
 ]
 
-test('a recording of version 1 still opens, as one of the current version', () => {
-  expect(parseRecording({ ...FULL, version: 1 })).toEqual({ ok: true, value: FULL })
-})
-
 test.each(bad)(
   'rejects %s with a one-sentence error that names the problem',
   (_what, value, expectedError) => {

@@ -1,10 +1,12 @@
 import { lazy, optional, unknown } from 'valibot'
 
 import { ok, err, type Result } from '../../base/result.ts'
+import { migrateRecording, REMOVED_FEATURES } from '../../migrations/recording.ts'
 import { CLIENT_NAME_SCHEMA } from '../input/input-fields.ts'
 import { memberNamesAddedByInput, parseRecordedInput } from '../input/input-parse.ts'
 import { isRemoteTraffic } from '../input/remote-traffic.ts'
 import {
+  enumSchema,
   integerSchema,
   listSchema,
   objectSchema,
@@ -54,11 +56,12 @@ const RECORDING_SCHEMA = objectSchema({
     ),
   ),
   end: optional(pos),
+  cut: optional(objectSchema({ pos, feature: enumSchema(REMOVED_FEATURES) })),
 })
 
 /**
  * Validates a recording from an untrusted source. On failure, returns one sentence that names the bad field. Positions may be objects or
- * strings (`"12.480017s+3"`). A recording of an earlier version is returned as one of the current version.
+ * strings (`"12.480017s+3"`). A recording of an earlier version is upgraded, which may leave it with a `cut`.
  */
 export function parseRecording(value: unknown): Result<Recording> {
   const version =
@@ -67,7 +70,7 @@ export function parseRecording(value: unknown): Result<Recording> {
   if (typeof version !== 'number' || version < 1 || version > RECORDING_VERSION)
     return err(versionError(version))
   const invalid = (problem: string): Result<never> => err(`This recording is invalid: ${problem}.`)
-  const shape = validateWithSchema(RECORDING_SCHEMA, value, 'recording')
+  const shape = validateWithSchema(RECORDING_SCHEMA, migrateRecording(value, version), 'recording')
   if (!shape.ok) return invalid(shape.error)
   for (const field of ['inputs', 'typed'] as const) {
     const i = firstOutOfOrder(shape.value[field] ?? [])
@@ -83,7 +86,15 @@ export function parseRecording(value: unknown): Result<Recording> {
   }
   if (inputs.filter(({ input }) => !isRemoteTraffic(input)).length > RECORDING_LIMITS.actions)
     return invalid(`recording.inputs has more than ${RECORDING_LIMITS.actions} actions`)
-  return ok({ ...shape.value, version: RECORDING_VERSION, inputs })
+  return ok(endAtCut({ ...shape.value, version: RECORDING_VERSION, inputs }))
+}
+
+/** Ends a recording at its cut, if it has one, and drops the lines that were typed from then on. */
+function endAtCut(recording: Recording): Recording {
+  const { cut, typed } = recording
+  if (cut === undefined) return recording
+  const kept = typed?.filter((line) => comparePos(line.pos, cut.pos) < 0)
+  return { ...recording, end: cut.pos, ...(kept && { typed: kept }) }
 }
 
 /** Validates a cluster configuration from an untrusted source. */

@@ -1,11 +1,12 @@
+import type { RemovedFeature } from '../../migrations/recording.ts'
 import { type ClusterConfig, withNormalTimeouts } from './config.ts'
 import type { Name } from '../name.ts'
 import type { Input } from '../input/input.ts'
 import { type Pos, type SimMicros, comparePos, formatPos } from '../position.ts'
 
 /**
- * The recording version that this build writes. Raise it when existing recordings would play differently, and refresh
- * the hashes in `tests/recordings`. Earlier versions have the same format, and play with this version's behavior.
+ * The recording version that this build writes. Raise it when the format changes or existing recordings would play
+ * differently, and refresh the hashes in `tests/recordings`. A new format also needs a step in `src/migrations/recording.ts`.
  */
 export const RECORDING_VERSION = 5
 
@@ -30,6 +31,14 @@ export interface Recording {
    * branch.
    */
   readonly end?: Pos
+  /** Set by the parser if it has dropped inputs. The page and the command line report it, and then remove it. */
+  readonly cut?: RecordingCut
+}
+
+/** The first input of a recording that uses a deleted feature. The recording ends just before it. */
+export interface RecordingCut {
+  readonly pos: Pos
+  readonly feature: RemovedFeature
 }
 
 /**
@@ -99,6 +108,11 @@ export function recordingToJson(recording: Recording): unknown {
  * them.
  */
 export const MAX_COMMAND_LENGTH = 65_536
+
+/** Returns a position to open, or that of the cut if it is earlier. */
+export function limitToCut(at: Pos | null, cut: RecordingCut | undefined): Pos | null {
+  return at !== null && cut !== undefined && comparePos(cut.pos, at) < 0 ? cut.pos : at
+}
 
 /** Returns the position of a recording's `take-over` input, or null if it has none. */
 export function findTakeOver({ inputs }: Recording): Pos | null {

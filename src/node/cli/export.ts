@@ -38,6 +38,7 @@ export function exportDataDirsCommand(args: ParsedArgs, io: CommandIo): number {
   }
   const plan = parseCliRunPlan(toRunArgs(args))
   if (!plan.ok) return usageError(io, plan.error)
+  for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
   const { sim } = executeCliRunPlan(plan.value)
   const chosen = selectMembers(sim, getFlag(args, 'member') ?? 'all')
   if (!chosen.ok) return usageError(io, chosen.error)

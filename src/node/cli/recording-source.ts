@@ -10,9 +10,14 @@ import type { PlayedStory } from '../../story/story.ts'
 import { readGuide, readSession } from '../read-guide.ts'
 import { type ClusterConfig, defaultAppClusterConfig } from '../../model/recording/config.ts'
 import { type Pos, parsePos } from '../../model/position.ts'
-import { formatUrlError } from '../../model/errors/user-error-text.ts'
+import { formatUrlError, formatUserError } from '../../model/errors/user-error-text.ts'
 import { decodeRecording } from '../../model/recording/recording-link.ts'
-import { RECORDING_LIMITS, RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
+import {
+  limitToCut,
+  RECORDING_LIMITS,
+  RECORDING_VERSION,
+  type Recording,
+} from '../../model/recording/recording.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
 import {
@@ -26,12 +31,22 @@ import { URL_KEY_NAMES } from '../../web/session/url/parse-url.ts'
 export interface LoadedRecordingArg {
   readonly recording: Recording
   readonly at: Pos | null
-  /** Warnings about parts of the link that were ignored. */
+  /** Warnings about parts of the link or the recording that were ignored. */
   readonly notes?: readonly string[]
 }
 
 /** Loads a recording from a CLI argument: a link, the bare value of its `r` parameter, or the path of a JSON file. */
 export function loadRecordingArg(text: string): Result<LoadedRecordingArg> {
+  const loaded = fromArg(text)
+  if (!loaded.ok) return loaded
+  const { cut, ...recording } = loaded.value.recording
+  if (cut === undefined) return loaded
+  const { at, notes = [] } = loaded.value
+  const note = formatUserError({ why: 'recording-cut', cut })
+  return ok({ recording, at: limitToCut(at, cut), notes: [...notes, note] })
+}
+
+function fromArg(text: string): Result<LoadedRecordingArg> {
   const hash = text.indexOf('#')
   if (hash >= 0) return fromHash(text.slice(hash + 1))
   if (/^(v=1&|r=)/.test(text)) return fromHash(text)

@@ -1,4 +1,6 @@
 import type { UrlError, UserError } from '../../../model/errors/user-error.ts'
+import { formatSimTime } from '../../../model/position.ts'
+import type { RecordingCut } from '../../../model/recording/recording.ts'
 
 const REJECTED_VOTE_HINT = '想看到它：让一个跟随者宕机，写一个键，再从它的卡片上发起选举。'
 
@@ -158,6 +160,8 @@ export function formatUserErrorZh(r: UserError): string {
       return `模拟已停止：“${r.message}”。`
     case 'bad-recording':
       return `这份运行记录读不了，问题是：“${r.problem}”`
+    case 'recording-cut':
+      return `这份运行记录只能播放到 ${formatSimTime(r.cut.pos.at)}：接下来的操作是${REMOVED_FEATURE_USES[r.cut.feature]}，etcdscope 已不再模拟这项功能。`
     case 'replay-mismatch':
       return `这个链接由 etcdscope ${r.engine} 生成。那时，这一刻${r.was.leader === null ? '没有领导者' : `的领导者是 ${r.was.leader}`}，任期 ${r.was.term}，已提交到 ${r.was.commit}。现在重放同一次运行，走向不一样了。`
     case 'bad-url':
@@ -198,4 +202,10 @@ function formatUrlErrorZh(p: UrlError): string {
     case 'message':
       return `读到的问题是：“${p.text}”。`
   }
+}
+
+const REMOVED_FEATURE_USES: Readonly<Record<RecordingCut['feature'], string>> = {
+  'mixed-releases': '把一个成员换成另一个 etcd 版本',
+  downgrade: '执行 etcdctl downgrade',
+  migrate: '执行 etcdutl migrate',
 }

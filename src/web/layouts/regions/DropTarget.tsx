@@ -1,5 +1,7 @@
 import { useLayoutEffect, useState } from 'react'
 
+import { RECORDING_LIMITS } from '../../../model/recording/recording.ts'
+import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { useIsLive, useSession } from '../../session/session-context.tsx'
@@ -8,7 +10,7 @@ import { type DroppedItem, getDroppedItems, isFileDrag } from '../../ui/kit/file
 import { OpenFilesDialog } from '../../ui/open-files/OpenFilesDialog.tsx'
 import styles from './DropTarget.module.css'
 
-/** Handles drop and paste on the whole page. A Markdown story is played, and other files are opened as a real etcd's. */
+/** Handles drop and paste on the whole page. A Markdown story or a JSON recording is played, and other files are opened as a real etcd's. */
 export function DropTarget() {
   const t = useT()
   const session = useSession()
@@ -35,6 +37,8 @@ export function DropTarget() {
       // A story becomes part of the URL, so other Markdown, such as incident notes, must not be taken for one.
       if (file?.name.endsWith('.md') === true && other === undefined)
         void file.text().then((text) => (isStory(text) ? openStory(session, text) : openFiles()))
+      else if (file?.name.endsWith('.json') === true && other === undefined && !isLive)
+        void openRecording(session, file)
       else openFiles()
     }
     const paste = (event: ClipboardEvent): void => {
@@ -64,6 +68,21 @@ export function DropTarget() {
 
 function openStory(session: Session, text: string): void {
   session.openStory({ kind: 'story', id: compressTextForUrl(text) })
+}
+
+async function openRecording(session: Session, file: File): Promise<void> {
+  const parsed = parseRecording(file.size > RECORDING_LIMITS.bytes ? null : await readJson(file))
+  if (parsed.ok) await session.startRun(parsed.value, parsed.value.end)
+  else session.showError({ why: 'bad-recording', problem: parsed.error })
+}
+
+/** Resolves to null if the file cannot be read or is not JSON. */
+async function readJson(file: File): Promise<unknown> {
+  try {
+    return JSON.parse(await file.text())
+  } catch {
+    return null
+  }
 }
 
 /** Returns whether text looks like a story page: it has a title and a `lab` block. */

@@ -13,6 +13,7 @@ import type {
 } from '../../../model/protocol/messages.ts'
 import type { WorkerConnection } from './worker-connection.ts'
 import type { LineOutput } from '../../../model/protocol/queries.ts'
+import { limitToCut } from '../../../model/recording/recording.ts'
 import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
@@ -168,7 +169,11 @@ export class WorkerRunManager {
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
     const opened = getOpenedMember(this.store.getState())
     const extras = { ...options, ...(this.source && { isLive: true }) }
-    return this.requestDrawable({ kind: 'load', recording: parsed.value, at, opened, ...extras })
+    const { cut, ...playable } = parsed.value
+    const request = { recording: playable, at: limitToCut(at, cut), opened, ...extras }
+    const response = await this.requestDrawable({ kind: 'load', ...request })
+    if (response.ok && cut !== undefined) this.notices.showError({ why: 'recording-cut', cut })
+    return response
   }
 
   /** Reports that the worker has crashed. The page's own recording and `playhead` stand in if the worker sent none. */

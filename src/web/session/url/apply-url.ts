@@ -79,6 +79,8 @@ export function findReplayMismatch(
   { recording, at, engine, expect }: UrlHashParams,
 ): UserError | null {
   if (recording === null || at === null || expect === null || moment === null) return null
+  // A recording that was cut has its own notice.
+  if (recording.cut !== undefined) return null
   const is = computeLinkFingerprint(moment.world)
   return isSameLinkFingerprint(expect, is)
     ? null
