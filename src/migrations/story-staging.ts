@@ -1,8 +1,11 @@
 /** The staging lines of version 1 of the story format, and the closest line of version 2 for each. */
 import { getOwn } from '../base/get-own.ts'
 
+/** The words of a line, without its comment. */
+export type LineWords = readonly string[]
+
 /** Returns the closest line, '' to drop the line, or null if it needs no migration or was never valid. */
-type Migration = (args: readonly string[]) => string | null
+type Migration = (args: LineWords) => string | null
 
 const MIGRATIONS: Readonly<Record<string, Migration>> = {
   layers: migrateLayers,
@@ -14,7 +17,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
 }
 
 /** Returns today's form of a staging line that only version 1 accepted, or '' if there is none. Otherwise returns null. */
-export function migrateStagingLine(verb: string, args: readonly string[]): string | null {
+export function migrateStagingLine(verb: string, args: LineWords): string | null {
   return getOwn(MIGRATIONS, verb)?.(args) ?? null
 }
 
@@ -47,7 +50,7 @@ const OMISSION_COSTS: Readonly<Record<string, number>> = {
   ...{ message: 6, index: 6, wal: 12, log: 20, menu: 100 },
 }
 
-function migrateLayers(args: readonly string[]): string | null {
+function migrateLayers(args: LineWords): string | null {
   const isPreset = PRESET_LAYERS.some(({ preset }) => preset === args.join(' '))
   if (isPreset || args.length === 0 || !args.every((layer) => Object.hasOwn(OMISSION_COSTS, layer)))
     return null
@@ -72,7 +75,7 @@ const RENAMED_PARTS: Readonly<Record<string, Readonly<Record<string, string>>>> 
   revisions: { history: '' },
 }
 
-function migrateShow([view = '', ...rest]: readonly string[]): string | null {
+function migrateShow([view = '', ...rest]: LineWords): string | null {
   const split = rest.includes('with') ? rest.indexOf('with') : rest.length
   const [args, parts] = [rest.slice(0, split), rest.slice(split + 1)]
   const isServerLog = view === 'logs' && args.length === 1
@@ -83,12 +86,34 @@ function migrateShow([view = '', ...rest]: readonly string[]): string | null {
   return ['show', name, ...args, ...(kept.size > 0 ? ['with', ...kept] : [])].join(' ')
 }
 
-/** The close-ups now add these parts when they start to matter. */
+/** The parts of a close-up that a `spotlight` line could name. */
 const CLOSE_UP_PARTS = ['history', 'db-rows', 'rotation', 'snapshot', 'purge', 'replay', 'db-file']
 
-function migrateSpotlight(args: readonly string[]): string | null {
+function migrateSpotlight(args: LineWords): string | null {
   if (args.join(' ') === 'off') return 'spotlight'
   if (!args.some((part) => part === 'countdowns' || CLOSE_UP_PARTS.includes(part))) return null
   const parts = args.filter((part) => !CLOSE_UP_PARTS.includes(part))
   return ['spotlight', ...parts.map((part) => (part === 'countdowns' ? 'timers' : part))].join(' ')
+}
+
+/** For each close-up, the parts that a spotlight featured and that `with` still adds. */
+const FEATURED_PARTS: Readonly<Record<string, LineWords>> = {
+  wal: ['snapshot', 'purge', 'replay', 'db-rows'],
+  revisions: ['db-rows'],
+}
+
+/**
+ * Adds `with` to the `show` lines of a block that drew more in version 1: by default, or because of the block's spotlight.
+ * A caption may talk about those parts. Every other line is returned as the same object.
+ */
+export function restoreCloseUpParts(block: readonly LineWords[]): readonly LineWords[] {
+  const spotlit = new Set(block.findLast(([verb]) => verb === 'spotlight'))
+  return block.map((words) => {
+    const [verb, view = '', ...args] = words
+    if (verb !== 'show' || args.includes('with')) return words
+    const parts = new Set(getOwn(FEATURED_PARTS, view)?.filter((part) => spotlit.has(part)))
+    if (view === 'revisions' && args.length < 2 && !spotlit.has('history')) parts.add('db-rows')
+    if (view === 'db' && !spotlit.has('db-file')) parts.add('db-tree')
+    return parts.size === 0 ? words : [...words, 'with', ...parts]
+  })
 }

@@ -14,6 +14,8 @@ import { MAX_PAGE_LENGTH } from '../../model/story-limits.ts'
 import { StoryError, type ParsedStoryPage, type StoryErrorInfo } from '../../story/page/page.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
 import { parseStoryPage } from '../../story/page/parse-page.ts'
+import { asEarlierVersion } from '../../story/page/upgrade-page.ts'
+import { STORY_VERSION } from '../../migrations/story.ts'
 import {
   fillInSliderValue,
   findSlider,
@@ -136,13 +138,13 @@ export function playParsedStory(
   parsed: ParsedStory,
   options: PlayStoryOptions,
 ): Result<PlayedStory, StoryFailure> {
-  if (parsed.slider === undefined) return playVariant(parsed, options)
+  if (parsed.slider === undefined) return playFittingVersion(parsed, options)
   const { name, values, label, index, variants } = parsed.slider
   const { steps, bytes } = options.limits ?? STORY_WORK_LIMITS
   const limits = { steps: steps / values.length, bytes }
   const played: StorySlider['options'][number][] = []
   for (const [i, value] of values.entries()) {
-    const story = playVariant(defined(variants[i], 'every value has a story'), { ...options, limits })
+    const story = playFittingVersion(defined(variants[i], 'every value has a story'), { ...options, limits })
     if (!story.ok) {
       const { fault, captions } = story.error
       return err({ fault: { ...fault, text: nameSliderValue(name, value, fault.text) }, captions })
@@ -150,6 +152,31 @@ export function playParsedStory(
     played.push({ value, label: fillInSliderValue(label, name, value), story: story.value })
   }
   return ok({ ...defined(played[index], 'a slider has a default').story, slider: { index, options: played } })
+}
+
+/**
+ * Plays a story in today's version of the format. If that fails, and its text also fits an earlier version, it plays in
+ * that one. A failed command counts even for a reader, who must get the version that the author has verified.
+ */
+function playFittingVersion(
+  parsed: ParsedStory,
+  options: PlayStoryOptions,
+): Result<PlayedStory, StoryFailure> {
+  const page = asEarlierVersion(parsed.page, parsed.outline.isPlain)
+  if (page === null) return playVariant(parsed, options)
+  const strict = { ...options, checksCommands: true }
+  const current = playVariant(parsed, strict)
+  if (current.ok) return current
+  const earlier = playVariant({ page, outline: buildStoryOutline(page) }, strict)
+  if (!earlier.ok)
+    return options.verify === true || options.checksCommands === true ? current : playVariant(parsed, options)
+  const { line, text } = current.error.fault
+  const warning = {
+    line,
+    text: `the story plays as version ${page.version}, without automatic direction. With "version: ${STORY_VERSION}" in its front matter, this line is an error: ${text}`,
+  }
+  const { warnings } = earlier.value
+  return ok({ ...earlier.value, ...(warnings && { warnings: [warning, ...warnings] }) })
 }
 
 /** Plays one outline, trying seeds until one matches. If none does, returns the error of the first seed. */
