@@ -1,5 +1,6 @@
 import { formatHashParams, parseHashParams } from '../base/hash-params.ts'
 import type { Lang } from '../base/lang.ts'
+import { migratePageName } from '../migrations/page-names.ts'
 import type { EtcdScopeAttributes } from './api.d.ts'
 
 /** Inputs for building an embed frame's URL, from the element's attributes or from a snippet generator. */
@@ -79,7 +80,7 @@ export function figureName(attribute: (name: string) => string | null): string |
   if (kind === undefined) return null
   const id = kind === 'playground' ? (attribute('view') ?? 'cluster') : (attribute(kind) ?? '')
   if (!/^[a-z\d-]+$/.test(id)) return null
-  return kind === 'scene' ? id : `${kind}-${id}`
+  return migratePageName(kind === 'scene' ? id : `${kind}-${id}`)
 }
 
 /** Returns the site-relative path of a figure's still. `name` is a `figureName`. */

@@ -98,6 +98,7 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
     value: 'log2',
     problem: { is: 'not-one-of', options: ['log', 'disk'] },
   },
+  'skipped-story': { why: 'skipped-story', name: 'nowhere' },
   'bad-escape': { why: 'bad-escape', part: 't=%4' },
   several: { why: 'several', all: [{ why: 'no-key' }, { why: 'no-run' }] },
   etcd: { why: 'etcd', text: 'member peer urls not provided' },

@@ -12,7 +12,7 @@ export const PAGE_SUCCESSORS: Readonly<Record<string, string>> = {
   'faq-failed-comparison': 'faq-create-if-absent',
   'faq-full-restart': 'lesson-crash-recovery',
   'faq-get-then-watch': 'article-watch',
-  'faq-higher-term': 'two-leaders',
+  'faq-higher-term': 'leader-failover',
   'faq-key-ttl': 'lease-keepalive',
   'faq-leader-commit': 'write-path',
   'faq-lock-scope': 'lesson-client-guarantees',

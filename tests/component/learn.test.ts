@@ -218,6 +218,14 @@ test('Teach leads with the lecture, and a copy of it can be edited and presented
   expect(page.hash).toMatch(/#playlist=.*space-quota&.*present=1/)
 })
 
+test('a deleted page opens its successor, and a playlist names the stories that it skips', async () => {
+  const page = await openPage('#scene=two-data-centers&step=3&motion=reduced')
+  expect(page.getByRole('banner')).toHaveTextContent('Network partitions')
+  await page.goto('#playlist=log-truncation,nowhere,figure-8&motion=reduced')
+  expect(page.getByRole('banner')).toHaveTextContent('Figure 7')
+  expect(page.getByText('There is no story "nowhere", so the playlist skips it.')).toBeVisible()
+})
+
 test('a playlist advances from one scene to the next', async () => {
   const page = await openPage('#page=teach&motion=reduced')
   await clickButton(page, /15 stories/)

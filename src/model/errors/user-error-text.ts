@@ -124,6 +124,8 @@ export function formatUserError(r: UserError): string {
       return `The URL has an invalid parameter ${r.key}=${r.value}: ${formatUrlError(r.problem)}`
     case 'bad-escape':
       return `The URL has an invalid percent-encoding in "${r.part}".`
+    case 'skipped-story':
+      return `There is no story "${r.name}", so the playlist skips it.`
     case 'several':
       return r.all.map(formatUserError).join(' ')
     case 'etcd':

@@ -76,6 +76,8 @@ type PageError =
       readonly problem: UrlError
     }
   | { readonly why: 'bad-escape'; readonly part: string }
+  /** A name in a custom playlist that is not a story. */
+  | { readonly why: 'skipped-story'; readonly name: string }
   | { readonly why: 'several'; readonly all: readonly UserError[] }
 
 /** Why a value in the page's URL is invalid. */

@@ -3,10 +3,11 @@ import { readFileSync } from 'node:fs'
 import { parseHashParams } from '../../base/hash-params.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { playStory } from '../../sim/story/play-story.ts'
-import { findStoryMarkdown } from '../../story/guide/guide.ts'
+import { findStoryMarkdown, listUnknownPlaylistNames } from '../../story/guide/guide.ts'
 import { formatStoryError } from '../../story/page/page.ts'
 import { STORY_KINDS } from '../../story/story-ref.ts'
 import type { PlayedStory } from '../../story/story.ts'
+import { migrateLinkParams } from '../../migrations/link.ts'
 import { readGuide, readSession } from '../read-guide.ts'
 import { type ClusterConfig, defaultAppClusterConfig } from '../../model/recording/config.ts'
 import { type Pos, parsePos } from '../../model/position.ts'
@@ -82,7 +83,7 @@ function fromJson(path: string, text: string): Result<LoadedRecordingArg> {
 }
 
 function fromHash(hash: string): Result<LoadedRecordingArg> {
-  const keys = new Map(parseHashParams(`#${hash}`))
+  const keys = new Map(migrateLinkParams([...parseHashParams(`#${hash}`)]))
   const notes = [...keys.keys()]
     .filter((key) => !URL_KEY_NAMES.includes(key) && !key.startsWith('set.'))
     .map((key) => `"${key.slice(0, 40)}" in the link is unknown and was ignored`)
@@ -97,6 +98,9 @@ function fromHash(hash: string): Result<LoadedRecordingArg> {
     return linked.ok ? ok({ ...linked.value, notes }) : linked
   }
   const staged = fromGuide(keys)
+  const list = keys.get('playlist')
+  for (const name of list === undefined ? [] : listUnknownPlaylistNames(readGuide('en'), list))
+    notes.push(`there is no story "${name.slice(0, 40)}", so the playlist skips it`)
   if (staged !== null) return staged.ok ? ok({ ...staged.value, notes }) : staged
   const recording = fromSettings(keys)
   return recording.ok ? ok({ recording: recording.value, at: at.value, notes }) : recording

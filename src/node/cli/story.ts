@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { formatSeconds } from '../../base/text.ts'
 import { type Lang, LANGS, isLang } from '../../base/lang.ts'
 import { ok, type Result } from '../../base/result.ts'
+import { migratePageName } from '../../migrations/page-names.ts'
 import { checkStory, formatAuthorNotes, type StoryCheckResult } from '../../sim/story/check-story.ts'
 import type { PlayStoryOptions } from '../../sim/story/play-story.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
@@ -95,8 +96,9 @@ export function checkFigureStory(text: string, options: PlayStoryOptions): Story
 function readStory(file: string, lang: Lang): Result<string> {
   if (/^[\w-]+$/.test(file) && !existsSync(file)) {
     const guide = readGuide(lang)
-    const card =
-      guide.cards.get(file) ?? guide.cards.get(`lesson-${file}`) ?? guide.cards.get(`exercise-${file}`)
+    const [card] = [file, `lesson-${file}`, `exercise-${file}`].flatMap(
+      (name) => guide.cards.get(migratePageName(name)) ?? [],
+    )
     const found = card === undefined ? findStoryMarkdown(guide, pageNameToStoryRef(file)) : ok(card)
     return found.ok ? ok(found.value.text) : found
   }

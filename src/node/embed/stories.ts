@@ -8,6 +8,7 @@ import type { EmbedAttribute } from '../../embed/snippet.ts'
 import { formatAuthorNotes } from '../../sim/story/check-story.ts'
 import { phraseSimilarity } from '../../story/conditions/syntax.ts'
 import { formatStoryError, NO_CAPTION_ERROR } from '../../story/page/page.ts'
+import { migratePageName } from '../../migrations/page-names.ts'
 import { parseStoryPage } from '../../story/page/parse-page.ts'
 import { isDemo } from '../../story/story-ref.ts'
 import { readTextFile } from '../cli/recording-source.ts'
@@ -49,8 +50,9 @@ export async function findStories(names: readonly string[], folder: string): Pro
 /** Looks for a scene, then a lesson, then an exercise, then a demo. */
 function findBuiltIn(id: string): readonly NamedStory[] {
   const known = listStoryFigures(DEFAULT_LANG)
-  const figure =
-    known.get(id) ?? known.get(`lesson-${id}`) ?? known.get(`exercise-${id}`) ?? known.get(`demo-${id}`)
+  const [figure] = [id, `lesson-${id}`, `exercise-${id}`, `demo-${id}`].flatMap(
+    (name) => known.get(migratePageName(name)) ?? [],
+  )
   if (figure === undefined) {
     const near = greatest(known.keys(), (name) => phraseSimilarity([id], name)) ?? ''
     const hint =

@@ -73,6 +73,11 @@ export function getPlaylistLinks(guide: Guide, list: string | undefined): readon
   )
 }
 
+/** Returns the names in a custom playlist that are not stories, and that `getPlaylistLinks` therefore leaves out. */
+export function listUnknownPlaylistNames(guide: Guide, list: string): readonly string[] {
+  return guide.cards.has(list) ? [] : list.split(',').filter((name) => guide.cards.get(name)?.links !== null)
+}
+
 function isLesson({ name }: GuideLink): boolean {
   return pageNameToStoryRef(name).kind === 'lesson'
 }

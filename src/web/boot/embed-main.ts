@@ -1,6 +1,7 @@
 /** The boot script of `embed.html`. It shows no poster, because the host page has the figure's still. */
 import { parseHashParams } from '../../base/hash-params.ts'
 import { LINK_BASE_PREFIX } from '../../embed/protocol.ts'
+import { migratePageName } from '../../migrations/page-names.ts'
 import { STORY_KINDS, storyRefToPageName } from '../../story/story-ref.ts'
 import { prebuiltStoryPath, preloadPrebuiltFile } from '../session/story/prebuilt-request.ts'
 import { boot, preload } from './boot.ts'
@@ -19,6 +20,6 @@ const connect = (url: string): SharedWorkerConnection =>
 boot(connect, () => {
   const kind = STORY_KINDS.find((one) => params.has(one))
   if (kind === undefined) return preload('controls')
-  const name = storyRefToPageName({ kind, id: params.get(kind) ?? '' })
+  const name = migratePageName(storyRefToPageName({ kind, id: params.get(kind) ?? '' }))
   if (/^[\w-]+$/.test(name)) preloadPrebuiltFile(prebuiltStoryPath(getReaderLang(), name))
 })

@@ -170,6 +170,8 @@ export function formatUserErrorZh(r: UserError): string {
         : `地址里的 ${r.key}=${r.value} 用不了：${formatUrlErrorZh(r.problem)}`
     case 'bad-escape':
       return `地址里“${r.part}”的百分号写错了。`
+    case 'skipped-story':
+      return `没有“${r.name}”这个故事，播放列表会跳过它。`
     case 'several':
       return r.all.map(formatUserErrorZh).join('')
   }

@@ -43,6 +43,7 @@ export function createStoryActor({
   client,
   player,
   commands,
+  notices,
 }: Omit<SessionParts, 'story'>): StoryActor {
   const { embed } = store.getState().view
   const isFigure = embed !== null
@@ -69,6 +70,7 @@ export function createStoryActor({
     store,
     client,
     commands,
+    notices,
     currentPos: () => frames.currentPos(),
   }
   const loadStory = async (request: StoryLoadRequest): Promise<LoadedStory> => {

@@ -7,9 +7,18 @@ import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../.
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { formatClusterSetting } from '../../../model/recording/settings.ts'
-import { canonicalStoryRef, type StoryMarkdownSource } from '../../../story/guide/guide.ts'
-import { isPrebuilt, loadRecordedSession, loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
-import { storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.ts'
+import {
+  canonicalStoryRef,
+  listUnknownPlaylistNames,
+  type StoryMarkdownSource,
+} from '../../../story/guide/guide.ts'
+import {
+  isPrebuilt,
+  loadGuide,
+  loadRecordedSession,
+  loadStoryMarkdown,
+} from '../../../story/guide/load-guide.ts'
+import { LECTURE_PAGE, storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.ts'
 import { evadesExerciseSetup, recordingStartsWith, type DueScriptLine } from '../../../story/exercise.ts'
 import { storyPartContainingStep, type PlayedStory } from '../../../story/story.ts'
 import type { WorkerClient } from '../run/worker-client.ts'
@@ -21,6 +30,7 @@ import type { Result } from '../../../base/result.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import { loadPictures } from '../pages/features.ts'
 import type { CommandQueue } from '../commands/command-queue.ts'
+import type { NoticePublisher } from '../notice-publisher.ts'
 
 /**
  * Default seed for stories, which their texts were proofread with. Another seed gives the same story with different
@@ -31,6 +41,8 @@ const SEED = 1
 const GOAL_CHECK_INTERVAL_MS = 200
 /** The simulated time for which an embedded exercise plays before its goal is checked, unless the reader acts. */
 const FIGURE_HEAD_START: SimMicros = 200_000
+/** A notice lists at most this many of a playlist's unknown names. */
+const MAX_REPORTED_NAMES = 5
 
 /** The parts of a session needed to load stories and check goals. */
 export interface StoryLoaderDeps {
@@ -42,17 +54,19 @@ export interface StoryLoaderDeps {
   readonly client: WorkerClient
   readonly currentPos: () => Pos
   readonly commands: CommandQueue
+  readonly notices: NoticePublisher
 }
 
 /** Loads a story's page in the user's language and has the worker simulate it unless the build has. Rejects with an English message. */
 export async function loadAndSimulateStory(
-  { isFigure, linkBase, store, client }: StoryLoaderDeps,
+  { isFigure, linkBase, store, client, notices }: StoryLoaderDeps,
   { source, settings, resumes, isAssignment, step }: StoryLoadRequest,
 ): Promise<LoadedStory> {
   const { run, view } = store.getState()
   const play = async (how: PlayStoryQuery): Promise<PlayedStory> =>
     responseOrThrow(await client.request({ kind: 'play-story', ...how }))
-  const { prebuilt, ...found } = await findStory(source, view.lang)
+  const { prebuilt, ...page } = await findStory(source, view.lang)
+  const found = { ...page, source: await dropUnknownStories(page.source, view.lang, notices) }
   const attempt = resumes ? run.recording : null
   const how = {
     text: found.text,
@@ -83,6 +97,23 @@ export async function loadAndSimulateStory(
     .filter(([key, value]) => value !== formatClusterSetting(config, key))
   const again = changed.length === 0 ? story : await play({ ...how, settings: Object.fromEntries(changed) })
   return { ...found, story: storyPartContainingStep(again, Infinity) }
+}
+
+/** Removes the names that are not stories from a custom playlist, and tells the reader which. */
+async function dropUnknownStories(
+  source: StoryUrlRef,
+  lang: Lang,
+  notices: NoticePublisher,
+): Promise<StoryUrlRef> {
+  const { list, ...alone } = source
+  if (list === undefined || list === LECTURE_PAGE) return source
+  const unknown = listUnknownPlaylistNames(await loadGuide(lang), list)
+  if (unknown.length === 0) return source
+  const all = unknown.slice(0, MAX_REPORTED_NAMES).map((name) => ({ why: 'skipped-story', name }) as const)
+  // Like a URL's other errors, this notice outlasts the loading of the story's run.
+  notices.showError({ why: 'several', all })
+  const known = list.split(',').filter((name) => !unknown.includes(name))
+  return known.length === 0 ? alone : { ...alone, list: known.join(',') }
 }
 
 /** Loads a story's prebuilt file, or else its source from the guide or the URL. Rejects if there is no such story. */
