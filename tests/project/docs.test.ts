@@ -30,6 +30,7 @@ const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclud
 const EXAMPLE_FILES = [
   'replace-cp-2-then-a-cafe.md',
   'false-ok.md',
+  'copy-as-story.md',
   'outage.md',
   'FILE.md',
   'story.md',

@@ -88,7 +88,10 @@ test.each([
     'has version 3, and this etcdscope reads versions 1 to 2',
   ],
 ])('error %# names the author’s line', (text, line, message) => {
-  expect(checkStory(text, { seed: 1 }).fault).toEqual({ line, text: expect.stringContaining(message) })
+  expect(checkStory(text, { seed: 1 }).fault).toEqual({
+    line,
+    text: expect.stringContaining(message) as string,
+  })
 })
 
 test('a story that fits both versions, and plays only as the first, does so with a warning', () => {
@@ -97,7 +100,7 @@ test('a story that fits both versions, and plays only as the first, does so with
     QUESTION,
   )
   expect(checkStory(text, { seed: 1 }).notes?.warnings).toEqual([
-    { line: 6, text: expect.stringContaining('plays as version 1') },
+    { line: 6, text: expect.stringContaining('plays as version 1') as string },
   ])
   expect(checkStory(withVersion('1', text), { seed: 1 }).notes?.warnings).toEqual([])
   expect(checkStory(withVersion('2', text), { seed: 1 }).fault?.line).toBe(9)
