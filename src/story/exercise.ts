@@ -88,9 +88,13 @@ export interface ExerciseGrade {
   readonly closest: { readonly pos: Pos; readonly parts: readonly boolean[] } | null
 }
 
-/** Returns whether `run` starts with all the inputs of `start`, at the same positions. */
+/** Returns whether `run` starts with all the inputs of `start`, at the same positions. It ignores `inLine`, which only captions read. */
 export function recordingStartsWith(run: Recording, start: Recording): boolean {
-  return JSON.stringify(run.inputs.slice(0, start.inputs.length)) === JSON.stringify(start.inputs)
+  const serialize = ({ inputs }: Recording): string =>
+    JSON.stringify(inputs.slice(0, start.inputs.length), (key, value: unknown) =>
+      key === 'inLine' ? undefined : value,
+    )
+  return serialize(run) === serialize(start)
 }
 
 /**
