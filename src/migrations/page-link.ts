@@ -11,7 +11,7 @@ const PLACE_KEYS = ['step', 'until', 'option', 't']
 /**
  * Leads a link to a deleted page to the start of its successor, also in a playlist. A run that the reader has made from
  * that page opens by itself, because it is their work, and the successor's captions do not describe it. A submission is
- * unchanged, because it is graded against the exercise that it names.
+ * unchanged, because it is graded against the exercise that it names. So is a link to a given version of an exercise.
  */
 export function migratePageParams(params: Params): Params {
   const values = new Map(params)
@@ -25,7 +25,7 @@ export function migratePageParams(params: Params): Params {
     ([key, value]) => [key, key === 'playlist' ? migratePlaylist(value) : value] as const,
   )
   const without = (keys: readonly string[]): Params => migrated.filter(([key]) => !keys.includes(key))
-  if (successor === ref) return migrated
+  if (successor === ref || (kind === 'exercise' && values.has('version'))) return migrated
   if (values.has('r'))
     return kind === 'exercise' ? params : without([...STORY_KEYS, 'playlist', 'step', 'until', 'option'])
   const rest = without([...STORY_KEYS, ...PLACE_KEYS])

@@ -2,6 +2,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
+import { defined } from '../../src/base/assert.ts'
+
 const RELEASED_DIR = join(import.meta.dirname, '../fixtures/released')
 
 /** The state that the release itself showed at the sample's position. */
@@ -36,8 +38,21 @@ export interface LinkSample {
   readonly texts?: readonly string[]
 }
 
+/** A row of the commit's own `grade --json`. It has further fields, which must all stay the same. */
+export interface SubmissionSample {
+  readonly who: string
+  readonly link: string
+  readonly solved: boolean
+}
+
+export const listSubmissionSamples = () => listSamples<SubmissionSample>('submissions.json')
 export const listRecordingSamples = () => listSamples<RecordingSample>('recordings.json')
 export const listLinkSamples = () => listSamples<LinkSample>('links.json')
+
+export function getSubmissionLink(commit: string, who: string): string {
+  const sample = listSubmissionSamples().find((one) => one.commit === commit && one.who === who)
+  return defined(sample, `${commit} has a submission by ${who}`).link
+}
 
 export function getRecordingPath({ commit, file }: { commit: string; file: string }): string {
   return join(RELEASED_DIR, commit, 'recordings', file)
