@@ -218,7 +218,7 @@ export class Figure implements ScheduledFigure {
       await Promise.all([frame.call('ready'), this.sendStyle(frame, this.readStyle())])
     } catch (thrown) {
       const error = thrown as Error
-      if (this.src === null) return this.fail(error, this.texts.storyMissing, this.buildUrl(false))
+      if (this.src === null) return this.fail(error, this.describeMissingStory(), this.buildUrl(false))
       // Any other error, such as a worker's that has stopped, is not the file's fault.
       this.isStoryBroken = /^line \d/.test(error.message)
       if (!this.isStoryBroken) return this.fail(error, this.texts.failed, this.buildUrl(false))
@@ -239,6 +239,12 @@ export class Figure implements ScheduledFigure {
     const frameTitle = await frame.call('frameTitle').catch(ignore)
     if (this.element.title === '' && typeof frameTitle === 'string')
       frame.iframe.title = `etcd: ${frameTitle}`
+  }
+
+  private describeMissingStory(): string {
+    const name = figureName((attribute) => this.element.getAttribute(attribute))
+    const isStory = name !== null && !this.element.hasAttribute('playground')
+    return this.texts.storyMissing + (isStory ? this.texts.useSrc({ file: `${name}.md` }) : '')
   }
 
   private play(): void {

@@ -1,6 +1,7 @@
 import { chromium, expect as expectPage } from '@playwright/test'
 import { execFileSync, spawnSync } from 'node:child_process'
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -13,12 +14,13 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, type TestContext } from 'vitest'
 
 import { hashStory } from '../../src/embed/own-stills.ts'
 import { EMBED_COMMAND } from '../../src/embed/snippet.ts'
 import { ETCDSCOPE_VERSION } from '../../src/model/recording/recording.ts'
 import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
+import { readOwnStills } from '../../src/node/embed/folder-stories.ts'
 import { MANIFEST_PATH, readManifest } from '../../src/node/embed/owned-folder.ts'
 import { serveStaticFiles } from '../../src/node/static-files.ts'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
@@ -61,6 +63,15 @@ function embed(...args: readonly string[]): string {
   const { status, stdout, stderr } = etcdscope('embed', ...args)
   expect(status, stderr).toBe(0)
   return stdout
+}
+
+/** Serves a folder until the test ends, and returns a browser tab for it, with its URL. */
+async function serveToBrowser(root: string, context: TestContext) {
+  const server = await serveStaticFiles({ root })
+  context.onTestFinished(server.close)
+  const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
+  context.onTestFinished(() => browser.close())
+  return { page: await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce' }), url: server.url }
 }
 
 test('the package cannot be published, installs nothing else, and has the licenses of its command', () => {
@@ -109,6 +120,7 @@ test('story exits with 1 for a broken file, and has the guide with its recording
 test.each([
   [[], 'missing required argument'],
   [['out', 'two-leadres'], 'did you mean "two-leaders"?'],
+  [['out', '--remove', 'two-leaders'], 'no story "two-leaders" to remove'],
   [['out', '*.md'], '*.md cannot be read'],
   [['out', 'story.md'], 'story.md, line 4'],
   [['out', `${ROOT}tests/fixtures/own-runbook/false-ok.md`], 'line 12: this command fails'],
@@ -135,8 +147,8 @@ test('a still is drawn again only if its story or the player has changed, and ke
   rmSync(join(site, 'edits', paths[2] ?? ''))
   expect(run()).toEqual({ verbs: 'Kept,Drew,Drew,Kept', paths })
   expect(read(`edits/${paths[1]}`)).toContain('Our leader is down')
-  const table = Object.fromEntries(texts.map((text, i) => [hashStory(text), paths[i]]))
-  expect(read('edits/etcd-scope.js')).toContain(`(${JSON.stringify(table)})`)
+  const table = new Map(texts.map((text, i) => [hashStory(text), paths[i]]))
+  expect(new Map(readOwnStills(join(site, 'edits')))).toEqual(table)
   expect(read('edits/etcd-scope.js')).not.toMatch(/[\u0080-\uffff]/)
 
   const css = 'node_modules/etcdscope/player/etcd-scope.css'
@@ -145,7 +157,70 @@ test('a still is drawn again only if its story or the player has changed, and ke
   const updated = run()
   write(css, original)
   expect(updated).toEqual({ verbs: 'Drew,Drew,Drew,Drew', paths })
-  expect(embed('edits')).toMatch(/^Removed .*two-leaders/m)
+
+  const before = readManifest(join(site, 'edits'))
+  embed('edits')
+  expect(readManifest(join(site, 'edits'))).toEqual(before)
+  expect(new Map(readOwnStills(join(site, 'edits')))).toEqual(table)
+
+  rmSync(join(site, 'a/My outage.md'))
+  embed('edits', '--remove', 'two-leaders', '--remove', 'a/My outage.md')
+  const gone = before.filter((path) => !existsSync(join(site, 'edits', path)))
+  expect(gone).toEqual(before.filter((path) => path.includes('two-leaders') || path === paths[0]))
+  expect(
+    readOwnStills(join(site, 'edits'))
+      .map(([, path]) => path)
+      .toSorted(),
+  ).toEqual(paths.slice(1).toSorted())
+})
+
+describe('an update of a site from an earlier release', () => {
+  /** Copies a frozen site, with a stand-in for each file of its manifest that the sample leaves out. */
+  function restoreSite(commit: string): string {
+    cpSync(join(ROOT, 'tests/fixtures/released', commit, 'site'), join(site, commit), { recursive: true })
+    const folder = `${commit}/etcdscope`
+    for (const path of readManifest(join(site, folder)))
+      if (!existsSync(join(site, folder, path))) write(`${folder}/${path}`, 'outdated')
+    return folder
+  }
+  const listStills = (folder: string) =>
+    readManifest(join(site, folder)).filter((path) => path.startsWith('stills/'))
+  const listOutdated = (folder: string) =>
+    listFilesRecursively(join(site, folder)).filter((path) => read(`${folder}/${path}`) === 'outdated')
+
+  test('a3395b0f: built-in stories play, even deleted ones, and an own story keeps its still and says what to do', async (context) => {
+    const folder = restoreSite('a3395b0f')
+    const [stills, own] = [listStills(folder), read(`${folder}/stills/en/my-story.svg`)]
+    expect(embed(folder)).toContain('src="my-story.md"')
+    expect(listStills(folder)).toEqual(expect.arrayContaining(stills))
+    expect(listOutdated(folder)).toEqual([])
+    expect(read(`${folder}/stills/en/my-story.svg`)).toBe(own)
+    expect(etcdscope('embed', folder, '--remove', 'figure-7').stderr).toContain(
+      'needed by a story that stays',
+    )
+
+    write(
+      'a3395b0f/index.html',
+      `${read('a3395b0f/index.html')}<etcd-scope scene="log-truncation"></etcd-scope>`,
+    )
+    const { page, url } = await serveToBrowser(join(site, 'a3395b0f'), context)
+    await page.goto(url)
+    const figure = page.locator('etcd-scope').first()
+    await expectPage(figure.getByRole('status')).toContainText('src="my-story.md"', { timeout: 300_000 })
+    await expectPage(figure.locator('> img')).not.toHaveJSProperty('naturalWidth', 0)
+    await page.evaluate(`document.querySelectorAll('etcd-scope')[1].ready()`)
+  })
+
+  test('41987584d: built-in stories are drawn again, and an own story keeps its still', () => {
+    const folder = restoreSite('41987584d')
+    const stills = listStills(folder)
+    embed(folder)
+    expect(listStills(folder)).toEqual(expect.arrayContaining(stills))
+    expect(listOutdated(folder)).toEqual([])
+    expect(readOwnStills(join(site, folder))).toEqual([
+      [hashStory(read('41987584d/my-story.md')), 'stills/own/my-story-d3f138cf.svg'],
+    ])
+  })
 })
 
 test('in a Hugo site, it prints the shortcode, and a command that installs it until that has run', () => {
@@ -208,11 +283,7 @@ describe('the folder', () => {
     ].map((attribute) => `<etcd-scope ${attribute}></etcd-scope>`)
     const head = printed.replaceAll('FOLDER_URL', '/etcdscope').match(/<(link|script) .*/g) ?? []
     write('public/index.html', `<!doctype html><html lang="en">${[...head, ...figures].join('')}`)
-    const server = await serveStaticFiles({ root: join(site, 'public') })
-    context.onTestFinished(server.close)
-    const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
-    context.onTestFinished(() => browser.close())
-    const page = await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce' })
+    const { page, url } = await serveToBrowser(join(site, 'public'), context)
     const failures: string[] = []
     page.on('pageerror', ({ message }) => failures.push(message))
     page.on(
@@ -222,7 +293,7 @@ describe('the folder', () => {
     )
     const requested: string[] = []
     page.on('request', (request) => requested.push(request.url()))
-    await page.goto(server.url)
+    await page.goto(url)
 
     const captions = [/leader/, /[a-z]{4}/, /WAL|segment/, /Our leader is gone/]
     for (const [i, caption] of captions.entries()) {
@@ -235,7 +306,7 @@ describe('the folder', () => {
       await expectPage(frame.getByRole('alert')).toHaveCount(0)
     }
     expect(failures).toEqual([])
-    expect(requested).toContain(`${server.url}etcdscope/stories/en/lesson-votes.bin`)
-    expect(requested.filter((url) => url.includes('-guide-'))).toEqual([])
+    expect(requested).toContain(`${url}etcdscope/stories/en/lesson-votes.bin`)
+    expect(requested.filter((one) => one.includes('-guide-'))).toEqual([])
   })
 })

@@ -22,6 +22,7 @@ const COPIED_FILES = new Map([
   ...[
     'LICENSE',
     'NOTICE',
+    'CHANGELOG.md',
     'hugo/layouts/shortcodes/etcdscope.html',
     'docs/embed.md',
     'docs/api.md',

@@ -18,6 +18,8 @@ export const element = {
   loading: 'Loading the figure…',
   failed: 'This figure could not be loaded, because a file is missing or blocked.',
   storyMissing: 'This figure could not be loaded, because its story was not found.',
+  useSrc: ({ file }: StoryFileFacts) =>
+    ` If the story is your own, serve its file with your site, and name it with src="${file}".`,
   fileMissing: ({ file }: StoryFileFacts) => `The story ${file} was not found.`,
   fileUnreachable: ({ file }: StoryFileFacts) => `The story ${file} could not be fetched.`,
   fileIsHtml: ({ file }: StoryFileFacts) =>

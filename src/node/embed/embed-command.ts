@@ -6,6 +6,15 @@ import { defined } from '../../base/assert.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import { usageError } from '../cli/args.ts'
 import type { CliCommandSpec } from '../cli/program.ts'
+import {
+  ELEMENT_SCRIPT,
+  getOwnStillPath,
+  listFolderStories,
+  listNamesOfId,
+  readOwnStills,
+  supplyOwnStills,
+  type FolderStory,
+} from './folder-stories.ts'
 import { formatInstructions } from './instructions.ts'
 import { readManifest, readOwnFile, replaceOwnFiles, type Files } from './owned-folder.ts'
 import type { NamedStory } from './stories.ts'
@@ -19,19 +28,24 @@ export interface Player {
   readonly root: string
 }
 
-const ELEMENT_SCRIPT = 'etcd-scope.js'
+interface EmbedArgs {
+  readonly dir: string
+  /** The stories to add or draw again. */
+  readonly names: readonly string[]
+  readonly removals: readonly string[]
+}
 
 export function createEmbedCommand(loadPlayer: () => Player | Promise<Player>): CliCommandSpec {
   return {
     usage: 'embed <dir> [stories...]',
     description:
       'Write the player, the playground and all demos into a folder of your site. Name a built-in story to add it, ' +
-      'or your own Markdown file to check it and draw its still.',
-    options: {},
+      'or your own Markdown file to check it and draw its still. The stories that are already there stay.',
+    options: { '--remove <story>': "remove a story's files from the folder; repeatable" },
     examples: ['embed static/etcdscope', 'embed static/etcdscope two-leaders static/stories/*.md'],
-    run: async ({ positional: [dir = '', ...names] }, io) => {
+    run: async ({ positional: [dir = '', ...names], flags }, io) => {
       try {
-        io.out(`${await embed(dir, names, loadPlayer)}\n`)
+        io.out(`${await embed({ dir, names, removals: flags.get('remove') ?? [] }, loadPlayer)}\n`)
         return 0
       } catch (error) {
         // A system error, such as a folder without write permission, explains itself too.
@@ -45,8 +59,7 @@ export function createEmbedCommand(loadPlayer: () => Player | Promise<Player>): 
 
 /** Runs the command, and returns what it prints. */
 async function embed(
-  dir: string,
-  names: readonly string[],
+  { dir, names, removals }: EmbedArgs,
   loadPlayer: () => Player | Promise<Player>,
 ): Promise<string> {
   if (dir === '') throw new UsageError('Name the folder to write to.')
@@ -54,10 +67,27 @@ async function embed(
   // Fail before the slow parts, if possible.
   readManifest(folder)
   // The other commands do not need the renderer, which this imports.
-  const stories = names.length === 0 ? [] : await (await import('./stories.ts')).findStories(names, folder)
+  const loadStories = () => import('./stories.ts')
+  const named = names.length === 0 ? [] : await (await loadStories()).findStories(names, folder)
   const player = await loadPlayer()
 
-  const files = new Map(player.files)
+  const present = listFolderStories(folder, player.files)
+  const removed = new Map(removals.map((name) => [name, findRemoval(name, folder, present)]))
+  const namedPaths = named.flatMap(({ files }) => files.map(([path]) => path))
+  const staying = present.filter(
+    (story) => ![...removed.values()].includes(story) && !namedPaths.some((path) => story.files.has(path)),
+  )
+  const stories = [...named]
+  const authors: FolderStory[] = []
+  for (const story of staying) {
+    const builtIn = story.name === null ? null : await (await loadStories()).findBuiltInByName(story.name)
+    if (builtIn === null) authors.push(story)
+    else stories.push(builtIn)
+  }
+
+  const files = new Map([...player.files, ...authors.flatMap((story) => [...story.files])])
+  // A still that is drawn again gets a new entry, so that an edited story never shows its old one.
+  const stills = Object.fromEntries(readOwnStills(folder).filter(([, path]) => files.has(path)))
   const build = hashAll([ETCDSCOPE_VERSION, ...player.files.values()])
   const report: string[] = []
   for (const story of stories) {
@@ -65,21 +95,44 @@ async function embed(
     const kept = readCurrentFiles(folder, story, stamp)
     const notes = kept === null ? story.verify() : []
     for (const [path, content] of kept ?? renderFiles(story, stamp)) files.set(path, content)
+    if (story.own !== null) stills[story.own.hash] = story.own.stillPath
     const still = story.own === null ? '' : `: ${story.own.stillPath}`
     report.push(`${kept === null ? 'Drew' : 'Kept'} the still of ${story.label}${still}`)
     report.push(...notes.map((note) => `  ${note}`))
   }
-  files.set(
-    ELEMENT_SCRIPT,
-    supplyOwnStills(defined(files.get(ELEMENT_SCRIPT), 'the player has a script'), stories),
-  )
-  const removed = replaceOwnFiles(folder, files).filter((path) => path.endsWith('.svg'))
-  if (removed.length > 0)
-    report.push(`Removed the stills of stories that you did not name this time: ${removed.join(', ')}`)
+  report.push(...authors.map(describeAuthorsStory))
+  for (const [name, story] of removed) {
+    if ([...story.files.keys()].some((path) => files.has(path)))
+      throw new UsageError(`Nothing was written, because ${name} is needed by a story that stays.`)
+    report.push(`Removed ${name}`)
+  }
+  const script = defined(files.get(ELEMENT_SCRIPT), 'the player has a script')
+  replaceOwnFiles(folder, files.set(ELEMENT_SCRIPT, supplyOwnStills(script, stills)))
 
   const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0)
   report.push(`${dir} is up to date, with ${files.size + 1} files (${(bytes / 1e6).toFixed(1)} MB).`)
-  return `${formatInstructions(folder, player.root, stories)}\n\n${report.join('\n')}`
+  return `${formatInstructions(folder, player.root, named)}\n\n${report.join('\n')}`
+}
+
+/**
+ * Returns the story that `--remove` names, or throws `UsageError`.
+ * @param name An ID, the path of an own story, which may no longer exist, or the path of a still as the command prints it.
+ */
+function findRemoval(name: string, folder: string, present: readonly FolderStory[]): FolderStory {
+  const [found] = [
+    ...listNamesOfId(name).flatMap((one) => present.filter((story) => story.name === one)),
+    ...present.filter(({ files }) => files.has(name) || files.has(getOwnStillPath(folder, resolve(name)))),
+  ]
+  if (found === undefined) throw new UsageError(`There is no story "${name}" to remove in this folder.`)
+  return found
+}
+
+/** Reports on a story that is kept as it is, because it was not named and is not built in. */
+function describeAuthorsStory({ name, files }: FolderStory): string {
+  const kept = `Kept your still ${[...files.keys()].filter((path) => path.endsWith('.svg')).join(', ')}`
+  return name === null
+    ? kept
+    : `${kept}\n  ${name} is not a built-in story. To play it, serve ${name}.md with your site, and give its figure src="${name}.md".`
 }
 
 /** Renders a story's files. Each still ends with `stamp`, which identifies the story's text and the player that drew it. */
@@ -98,13 +151,6 @@ function readCurrentFiles(folder: string, { files }: NamedStory, stamp: string):
     found.set(path, content)
   }
   return found
-}
-
-/** Wraps the element's script in a function whose parameter is the table that `src/embed/own-stills.ts` reads. */
-function supplyOwnStills(script: string | Uint8Array, stories: readonly NamedStory[]): string {
-  const entries = stories.flatMap(({ own }) => (own === null ? [] : [[own.hash, own.stillPath]]))
-  const table = JSON.stringify(Object.fromEntries(entries))
-  return `(function(OWN_STILLS){${Buffer.from(script).toString()}\n})(${table});\n`
 }
 
 function hashAll(parts: readonly (string | Uint8Array)[]): string {

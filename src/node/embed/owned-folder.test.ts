@@ -31,7 +31,7 @@ const list = (): readonly string[] => readdirSync(folder, { recursive: true, enc
 test('a second run replaces and removes its own files, and keeps the others', () => {
   write({ 'embed.html': 'old', 'stills/zh/a.svg': 'old' })
   writeFileSync(join(folder, 'notes.txt'), 'mine')
-  expect(write({ 'embed.html': 'new' })).toEqual(['stills/zh/a.svg'])
+  write({ 'embed.html': 'new' })
   expect(list()).toEqual(['embed.html', MANIFEST_PATH, 'notes.txt'])
   expect(readFileSync(join(folder, 'embed.html'), 'utf8')).toBe('new')
 })
@@ -55,7 +55,7 @@ test('an edited manifest or a symbolic link cannot reach a file outside the fold
   writeFileSync(join(folder, MANIFEST_PATH), JSON.stringify({ files }))
   expect(() => write({ 'stills/a.svg': '' })).toThrow('already exists')
   expect(readOwnFile(folder, 'stills/a.svg')).toBeNull()
-  expect(write({})).toEqual([])
+  write({})
   expect(readFileSync(join(site, 'a.svg'), 'utf8')).toBe('mine')
 })
 

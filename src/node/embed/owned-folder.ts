@@ -24,11 +24,11 @@ const OWN_PATH =
   /^((embed|workers)\.html?|etcd-scope\.(js|css)|licences\.txt|(assets|stills|stories)(\/[\w-]+)*\/[\w-]+(\.[\w-]+)+)$/
 
 /**
- * Replaces the files of an earlier run with `files`, and returns the paths of those that it removed. An unchanged file is
+ * Replaces the files of an earlier run with `files`, and removes the rest of them. An unchanged file is
  * not written, because a site's live reload may watch it. Throws `UsageError`, before it changes anything, if another file
  * or a symbolic link is in the way.
  */
-export function replaceOwnFiles(folder: string, files: Files): readonly string[] {
+export function replaceOwnFiles(folder: string, files: Files): void {
   const owned = readManifest(folder)
   for (const path of files.keys()) {
     const obstacle = findObstacle(folder, path, owned.includes(path))
@@ -41,7 +41,6 @@ export function replaceOwnFiles(folder: string, files: Files): readonly string[]
   for (const [path, content] of files) writeIfChanged(join(folder, path), content)
   for (const path of stale) removeFile(folder, path)
   writeManifest(folder, [...files.keys()])
-  return stale
 }
 
 /** Returns the paths that an earlier run wrote. Throws `UsageError` if the folder is a file, or the manifest is not ours. */

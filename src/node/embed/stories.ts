@@ -1,14 +1,15 @@
 import { greatest } from 'd3'
-import { basename, parse, relative, resolve, sep } from 'node:path'
+import { basename, resolve } from 'node:path'
 
 import { defined } from '../../base/assert.ts'
-import { DEFAULT_LANG, LANGS } from '../../base/lang.ts'
+import { DEFAULT_LANG, LANGS, type Lang } from '../../base/lang.ts'
+import { stillPath } from '../../embed/frame-url.ts'
 import { hashStory } from '../../embed/own-stills.ts'
 import type { EmbedAttribute } from '../../embed/snippet.ts'
+import { migratePageName } from '../../migrations/page-names.ts'
 import { formatAuthorNotes } from '../../sim/story/check-story.ts'
 import { phraseSimilarity } from '../../story/conditions/syntax.ts'
 import { formatStoryError, NO_CAPTION_ERROR } from '../../story/page/page.ts'
-import { migratePageName } from '../../migrations/page-names.ts'
 import { parseStoryPage } from '../../story/page/parse-page.ts'
 import { isDemo } from '../../story/story-ref.ts'
 import { readTextFile } from '../cli/recording-source.ts'
@@ -16,9 +17,10 @@ import { checkFigureStory } from '../cli/story.ts'
 import { createStoryFigure, listPrebuiltFiles, toStillFile, type SiteFile } from '../prerender/figures.ts'
 import { listStoryFigures, prepareRendering } from '../prerender/site-files.ts'
 import { readSession } from '../read-guide.ts'
+import { getOwnStillPath, listNamesOfId } from './folder-stories.ts'
 import { UsageError } from './usage-error.ts'
 
-/** A story that is named on the command line. It is played only to verify it or to render a file. */
+/** A story that is named on the command line, or a built-in one that the folder has. It is played only to verify it or to render a file. */
 export interface NamedStory {
   /** Its ID, or its path as the user wrote it. */
   readonly label: string
@@ -47,25 +49,43 @@ export async function findStories(names: readonly string[], folder: string): Pro
   return [...new Map(stories.map((story) => [story.own?.file ?? story.label, story])).values()]
 }
 
-/** Looks for a scene, then a lesson, then an exercise, then a demo. */
+/** Returns the built-in story with exactly this name in any release, or null. */
+export async function findBuiltInByName(name: string): Promise<NamedStory | null> {
+  await prepareRendering()
+  return listStoryFigures(DEFAULT_LANG).has(migratePageName(name)) ? createBuiltIn(name) : null
+}
+
 function findBuiltIn(id: string): readonly NamedStory[] {
   const known = listStoryFigures(DEFAULT_LANG)
-  const [figure] = [id, `lesson-${id}`, `exercise-${id}`, `demo-${id}`].flatMap(
-    (name) => known.get(migratePageName(name)) ?? [],
-  )
-  if (figure === undefined) {
-    const near = greatest(known.keys(), (name) => phraseSimilarity([id], name)) ?? ''
+  const name = listNamesOfId(id).find((one) => known.has(migratePageName(one)))
+  if (name === undefined) {
+    const near = greatest(known.keys(), (one) => phraseSimilarity([id], one)) ?? ''
     const hint =
       phraseSimilarity([id], near) >= 0.4 ? `did you mean "${near}"?` : 'the gallery lists them all.'
     throw new UsageError(`There is no built-in story "${id}": ${hint}`)
   }
-  const { name, attributes } = figure
-  if (isDemo(name)) return []
+  return isDemo(name) && known.has(name) ? [] : [createBuiltIn(name)]
+}
+
+/** A deleted page gets its successor's files, and that still under its own name too, which an `<img>` or Hugo may look for. */
+function createBuiltIn(name: string): NamedStory {
+  const current = migratePageName(name)
+  const getFigure = (lang: Lang) =>
+    defined(listStoryFigures(lang).get(current), 'every language has every story')
   const files = LANGS.flatMap((lang) => {
-    const translated = defined(listStoryFigures(lang).get(name), 'every language has every story')
-    return [...listPrebuiltFiles([translated], lang), toStillFile(translated.still)]
+    const figure = getFigure(lang)
+    const own = isDemo(current) ? [] : [...listPrebuiltFiles([figure], lang), toStillFile(figure.still)]
+    return name === current ? own : [...own, toStillFile({ ...figure.still, path: stillPath(lang, name) })]
   })
-  return [{ label: name, text: '', own: null, attributes, verify: () => [], files }]
+  const label = name === current ? name : `${name} (now ${current})`
+  return {
+    label,
+    text: '',
+    own: null,
+    attributes: getFigure(DEFAULT_LANG).attributes,
+    verify: () => [],
+    files,
+  }
 }
 
 function readOwnStory(path: string, folder: string): NamedStory {
@@ -73,13 +93,13 @@ function readOwnStory(path: string, folder: string): NamedStory {
   if (!read.ok) throw new UsageError(read.error)
   const text = read.value
   const file = resolve(path)
-  const stillPath = getOwnStillPath(relative(folder, file))
+  const still = getOwnStillPath(folder, file)
   const page = parseStoryPage(text)
   const lang = page.ok ? page.value.lang : DEFAULT_LANG
   return {
     label: path,
     text,
-    own: { file, hash: hashStory(text), stillPath },
+    own: { file, hash: hashStory(text), stillPath: still },
     attributes: [['src', basename(file)]],
     verify: () => {
       const check = checkFigureStory(text, { seed: 1, readSession })
@@ -88,18 +108,6 @@ function readOwnStory(path: string, folder: string): NamedStory {
       return formatAuthorNotes(check)
     },
     // The file's own name could make it a demo or a lesson.
-    files: [[stillPath, () => createStoryFigure('story', text, lang).still.draw().svg]],
+    files: [[still, () => createStoryFigure('story', text, lang).still.draw().svg]],
   }
-}
-
-/**
- * Returns the path of an own story's still, such as `stills/own/outage-5f1c09aa.svg`. It is ASCII, and depends only on the
- * story's path relative to the folder, so it survives edits and differs between two files of the same name.
- */
-function getOwnStillPath(storyPath: string): string {
-  const words = parse(storyPath)
-    .name.toLowerCase()
-    .slice(0, 80)
-    .match(/[a-z\d]+/g) ?? ['story']
-  return `stills/own/${words.join('-')}-${hashStory(storyPath.replaceAll(sep, '/'))}.svg`
 }
