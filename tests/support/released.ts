@@ -30,7 +30,7 @@ export interface RecordingSample {
 export interface LinkSample {
   readonly name: string
   readonly link: string
-  /** Absent for a page without a run. */
+  /** Absent for a story, and for a page without a run. */
   readonly shows?: ShownState
   /** The labels of the selected tabs, pressed buttons and checked options. */
   readonly selected: readonly string[]
