@@ -213,6 +213,7 @@ describe('an update of a site from an earlier release', () => {
 
   test('41987584d: built-in stories are drawn again, and an own story keeps its still', () => {
     const folder = restoreSite('41987584d')
+    write(`${folder}/etcd-scope.js`, read('41987584d/last-line-of-script.txt'))
     const stills = listStills(folder)
     embed(folder)
     expect(listStills(folder)).toEqual(expect.arrayContaining(stills))
