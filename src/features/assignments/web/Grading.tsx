@@ -244,7 +244,7 @@ function SubmissionRow({
         )}
         {sameAs !== null && <small className={results.why}> {t('sameAs', { who: other })}</small>}
         {grade.ok && grade.value.replayDiffers && (
-          <small className={results.why}> {t('replayDiffers')}</small>
+          <small className={results.why}> · {t('replayDiffers')}</small>
         )}
       </th>
       {needsReview(row) ? (

@@ -128,7 +128,7 @@ test('the grading screen gives each version its own table, and leaves a differin
     'Get a vote rejected for a stale log version 1, which has since changed or been removed',
     'Rotate the WAL at entry 16 version 1, which has since changed or been removed',
   ])
-  expect(page.getByRole('row', { name: /^Bo/ })).toHaveTextContent(/^Bo replay differsneeds review$/)
+  expect(page.getByRole('row', { name: /^Bo/ })).toHaveTextContent(/^Bo · replay differsneeds review$/)
   expect(page.getByRole('button', { name: '1 needs review' })).toBeVisible()
   expect(page.queryByRole('button', { name: /not solved|not counted/ })).toBeNull()
 })
