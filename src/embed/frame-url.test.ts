@@ -20,8 +20,8 @@ function urlFor(attributes: Readonly<Record<string, string>>): string {
 test('the element’s attributes produce a URL that the app parses without errors', () => {
   const url = urlFor({ scene: 'figure-8', parts: 'stage+disk+timeline', lock: 'act' })
   expect(url.startsWith(`${SITE}#`)).toBe(true)
-  const { state, warnings, errors } = parseUrlHash(url.slice(url.indexOf('#')))
-  expect([warnings, errors]).toEqual([[], []])
+  const { state, errors } = parseUrlHash(url.slice(url.indexOf('#')))
+  expect(errors).toEqual([])
   expect(state).toMatchObject({
     scene: 'figure-8',
     theme: 'dark',
@@ -61,8 +61,8 @@ test.each([
   'view',
 ])('the attribute %s cannot inject a URL key', (name) => {
   for (const value of ['stage&seed=9', 'stage%26seed=9', '#&seed=9', '\ud800&seed=9']) {
-    const { state, warnings, errors } = parseUrlHash(new URL(urlFor({ playground: '', [name]: value })).hash)
-    expect([state.seed, warnings, errors.length]).toEqual([null, [], 1])
+    const { state, errors } = parseUrlHash(new URL(urlFor({ playground: '', [name]: value })).hash)
+    expect([state.seed, errors.length]).toEqual([null, 1])
     expect(state.embed).not.toBeNull()
   }
 })

@@ -99,6 +99,8 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
     problem: { is: 'not-one-of', options: ['log', 'disk'] },
   },
   'skipped-story': { why: 'skipped-story', name: 'nowhere' },
+  'unknown-url-key': { why: 'unknown-url-key', key: 'sede' },
+  'cut-url': { why: 'cut-url' },
   'bad-escape': { why: 'bad-escape', part: 't=%4' },
   several: { why: 'several', all: [{ why: 'no-key' }, { why: 'no-run' }] },
   etcd: { why: 'etcd', text: 'member peer urls not provided' },

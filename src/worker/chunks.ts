@@ -1,7 +1,7 @@
 import type { validateDataDirs } from '../etcd/datadir/parse-data-dirs.ts'
 import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
 import { isMembershipInput } from './actions/backlog.ts'
-import type { RunBeforeAction } from './actions/undo-history.ts'
+import type { RunWithActions } from './actions/undo-branches.ts'
 import type * as planner from './plan/planner.ts'
 import type { QueryHandlers, WorkerFeature } from './query-handler.ts'
 import type * as lines from './actions/run-line.ts'
@@ -52,7 +52,7 @@ export function collectChunkLoaders(features: readonly WorkerFeature[]): ChunkLo
 const COMMAND_CHUNKS: {
   readonly [K in keyof RunCommands]: (
     command: WorkerRequest<K>,
-    current: CurrentRun | null,
+    current: RunWithActions | null,
   ) => readonly (ChunkName | false)[]
 } = {
   load: ({ opened, story, recording: { config, typed } }) => [
@@ -76,18 +76,16 @@ const COMMAND_CHUNKS: {
 }
 
 /** Returns true if console commands may still be running. They create inputs, so changing the run must continue them. */
-function hasConsoleInput(current: CurrentRun | null): boolean {
+function hasConsoleInput(current: RunWithActions | null): boolean {
   return current?.recording.typed !== undefined
 }
 
 /** Returns true if the planner may have to choose the time of a membership request again. */
-function hasMembershipTasks(current: CurrentRun | null): boolean {
+function hasMembershipTasks(current: RunWithActions | null): boolean {
   return (current?.undoPoints ?? []).some(({ tasks = [] }) =>
     tasks.some((task) => 'input' in task && isMembershipInput(task.input)),
   )
 }
-
-type CurrentRun = Pick<RunBeforeAction, 'recording' | 'undoPoints'>
 
 /** Distinguishes commands from queries. */
 export function isRunCommand(request: WorkerRequest): request is WorkerRequest<keyof RunCommands> {
@@ -95,13 +93,13 @@ export function isRunCommand(request: WorkerRequest): request is WorkerRequest<k
 }
 
 /** Returns the chunks that must be loaded before a request is handled. A query needs only its handler. */
-export function requiredChunks(request: WorkerRequest, current: CurrentRun | null): readonly ChunkName[] {
+export function requiredChunks(request: WorkerRequest, current: RunWithActions | null): readonly ChunkName[] {
   return isRunCommand(request) ? commandChunks(request, current) : [request.kind]
 }
 
 function commandChunks<K extends keyof RunCommands>(
   command: WorkerRequest<K>,
-  current: CurrentRun | null,
+  current: RunWithActions | null,
 ): readonly ChunkName[] {
   const kind: K = command.kind
   return COMMAND_CHUNKS[kind](command, current).filter((name) => name !== false)

@@ -3,9 +3,9 @@ import { assertNever, defined } from '../base/assert.ts'
 import type { OpenedMember } from '../model/frames/storage.ts'
 import { ok, err, type Result } from '../base/result.ts'
 import {
+  NO_BRANCHES,
   WORKER_PROTOCOL_VERSION,
   type MessageToWorker,
-  type ParkingSlot,
   type RunCommands,
   type WorkerResult,
   type MessageFromWorker,
@@ -35,6 +35,7 @@ import {
 import type { QueryHandlers } from './query-handler.ts'
 import type { WorkerQueries, WorkerQuery } from '../model/protocol/queries.ts'
 import type { RequestMessage } from '../base/request-client.ts'
+import { ParkedRuns } from './run/parked-runs.ts'
 import { ReadAhead } from './run/read-ahead.ts'
 import { advanceWithinBudget } from './run/load-budget.ts'
 import type { TakeWarmRun } from './warm-up.ts'
@@ -71,7 +72,7 @@ export class WorkerHost {
   private readonly options: WorkerHostOptions
   private run: SeekableRun | null = null
   private undoHistory: UndoHistory | null = null
-  private readonly parked = new Map<ParkingSlot, { run: SeekableRun; undoHistory: UndoHistory }>()
+  private readonly parked = new ParkedRuns()
   private readonly readAhead: ReadAhead
   /** The member that the inside view shows, or null. */
   private opened: OpenedMember | null = null
@@ -172,7 +173,7 @@ export class WorkerHost {
     if (run.live !== null && !LIVE_COMMANDS.has(message.kind)) return err({ why: 'live-run' })
     switch (message.kind) {
       case 'park':
-        this.parked.set(message.slot, { run, undoHistory })
+        this.parked.add(message.id, run)
         return ok(null)
       case 'catch-up':
         return this.catchUp(run, message.to)
@@ -201,44 +202,42 @@ export class WorkerHost {
    * Loads a recording at position `at`, or if that is null at the end of time 0, once the members have started. On
    * error the current run is kept.
    */
-  private load({
-    recording,
-    at,
-    undo,
-    opened = null,
-    isLive = false,
-    stopsAtEnd = false,
-    story,
-    parkedIn,
-  }: WorkerRequest<'load'>): WorkerResult<'load'> {
-    const parked = parkedIn && this.parked.get(parkedIn)
-    if (parkedIn && parked) {
-      this.parked.delete(parkedIn)
-      this.run = parked.run
-      this.undoHistory = parked.undoHistory
-      this.opened = opened
-      this.run.moveTo(at ?? posAtEndOfInstant(0))
-      return this.postReset('load')
-    }
-    if (at !== null && !isLive && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
+  private load(request: WorkerRequest<'load'>): WorkerResult<'load'> {
+    const { recording, undo, branches = NO_BRANCHES, opened = null, playedTo = 0, parkedAs } = request
+    const start = request.at ?? posAtEndOfInstant(0)
+    const parked = parkedAs === undefined ? null : this.parked.take(parkedAs)
+    const replayed = parked === null ? this.replay(request, start) : ok(parked)
+    if (!replayed.ok) return replayed
+    const run = replayed.value
+    if (run === parked || playedTo > start.at) run.moveTo(start)
+    if (request.story === 'taken-over') takeOverStory(run, start, this.chunks.line)
+    const again = this.run !== null && sameInputs(this.run.recording, recording)
+    this.run = run
+    this.opened = opened
+    this.undoHistory = new UndoHistory(again ? this.undoHistory : null)
+    if (undo !== undefined) this.undoHistory.restore(run.recording, undo, branches)
+    return this.postReset('load', { playedTo: Math.min(playedTo, run.endsAt) })
+  }
+
+  /** Simulates a recording up to `start`, or as far as it had been played if that is later. */
+  private replay(
+    { recording, isLive = false, stopsAtEnd = false, story, branches, playedTo = 0 }: WorkerRequest<'load'>,
+    start: Pos,
+  ): Result<SeekableRun, UserError> {
+    const end = playedTo > start.at ? posAtEndOfInstant(playedTo) : start
+    if (!isLive && end.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'message', text })
     const live = isLive ? new LiveFeed(recording) : null
-    const start = at ?? posAtEndOfInstant(0)
     const warmRun = this.options.takeWarmRun?.(recording, start)
     const run =
       (isLive ? null : warmRun) ??
       new SeekableRun(live?.recording ?? recording, INVARIANT_CHECKERS, { limits: this.options.limits, live })
     if (stopsAtEnd) run.stopsAt = recording.end?.at ?? null
-    if (!advanceWithinBudget(run, start)) return err({ why: 'too-costly' })
+    if (branches !== undefined) run.advance(end)
+    else if (!advanceWithinBudget(run, end)) return err({ why: 'too-costly' })
     run.isStory = story !== undefined || findTakeOver(recording) !== null
-    if (story === 'taken-over') takeOverStory(run, start, this.chunks.line)
-    const again = this.run !== null && sameInputs(this.run.recording, recording)
-    this.run = run
-    this.opened = opened
-    this.undoHistory = new UndoHistory(again ? this.undoHistory : null)
-    if (undo !== undefined) this.undoHistory.restoreActions(undo)
-    return this.postReset('load')
+    return ok(run)
   }
 
   private seek(run: SeekableRun, target: SeekTarget): WorkerResult<'seek'> {
@@ -319,7 +318,10 @@ export class WorkerHost {
   }
 
   /** Posts a reset for the new position and cancels the outdated read-ahead. */
-  private postReset(reason: RunResetMessage['reason']): Result<Pos, UserError> {
+  private postReset(
+    reason: RunResetMessage['reason'],
+    more?: Pick<RunResetMessage, 'playedTo'>,
+  ): Result<Pos, UserError> {
     const { run, undoHistory } = this
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
     this.epoch++
@@ -327,7 +329,7 @@ export class WorkerHost {
     const storage = this.opened === null || Recorder === undefined ? null : new Recorder(run, this.opened)
     const reset = buildRunResetMessage(this.epoch, reason, run, undoHistory, storage)
     this.readAhead.reset(run, new SimFrameBuilder(this.epoch, run, reset.world, storage))
-    this.options.post(reset)
+    this.options.post({ ...reset, ...more })
     return ok(reset.pos)
   }
 

@@ -1,4 +1,3 @@
-import { fireEvent } from '@testing-library/dom'
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
@@ -15,14 +14,6 @@ const UPGRADE = defined(
 function readSelected({ document }: Page): readonly (string | null)[] {
   const selected = document.querySelectorAll('[aria-selected=true],[aria-checked=true],[aria-pressed=true]')
   return Array.from(selected, (element) => element.textContent || element.getAttribute('aria-label'))
-}
-
-async function dropFile(page: Page, name: string, text: string): Promise<void> {
-  const file = { name, size: text.length, text: () => Promise.resolve(text) }
-  const drop = new page.window.Event('drop', { bubbles: true, cancelable: true })
-  Object.assign(drop, { dataTransfer: { types: ['Files'], files: [file], items: [] } })
-  fireEvent(page.document.body, drop)
-  await page.runFor(300)
 }
 
 test.each(listLinkSamples())('the link $name from $commit shows what it showed then', async (sample) => {
@@ -42,17 +33,10 @@ test('a link that uses a deleted feature opens just before it, and says why', as
   expect(page.api.recording()).not.toHaveProperty('cut')
 })
 
-test('a dropped or loaded recording says so too, in Chinese, and other JSON is refused', async () => {
+test('a recording that a script loads says so too, in Chinese', async () => {
   const page = await openPage('#lang=zh&motion=reduced')
-  await dropFile(page, 'package.json', '{}')
-  expect(readStatuses(page)).toContain('This is not a recording')
-
-  const text = readFileSync(getRecordingPath(UPGRADE), 'utf8')
-  await dropFile(page, UPGRADE.file, text)
-  expect(page.api.state()).toMatchObject(UPGRADE.shows)
-  expect(readStatuses(page)).toContain('只能播放到 6.151423s')
-
-  await page.call((api) => api.load({ seed: 2 }))
-  await page.call((api) => api.load({ recording: JSON.parse(text) as object }))
+  const recording = JSON.parse(readFileSync(getRecordingPath(UPGRADE), 'utf8')) as object
+  await page.call((api) => api.load({ recording }))
   expect(readInputs(page)).toHaveLength(UPGRADE.inputs)
+  expect(readStatuses(page)).toContain('只能播放到 6.151423s')
 })

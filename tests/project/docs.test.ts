@@ -110,7 +110,7 @@ test('no Vitest command in the docs has a filter after -u, which would update ev
   expect(documents.filter((file) => /vitest [^`#\n]*(-u|--update) +\w/.test(read(file)))).toEqual([])
 })
 
-test('every URL hash in the docs parses without errors or warnings', () => {
+test('every URL hash in the docs parses without errors', () => {
   const hashes = documents.flatMap((file) =>
     [...read(file).matchAll(/#((?:v=1|(?:scene|lesson|exercise|playlist|seed|demo)=\w)[^\s`"<]*)/g)].map(
       ([, hash = '']) => hash,
@@ -119,10 +119,7 @@ test('every URL hash in the docs parses without errors or warnings', () => {
   installFeatures(features)
   onTestFinished(() => installFeatures({}))
   expect(hashes.length).toBeGreaterThan(8)
-  const wrong = hashes.filter((hash) => {
-    const { warnings, errors } = parseUrlHash(hash)
-    return warnings.length + errors.length > 0
-  })
+  const wrong = hashes.filter((hash) => parseUrlHash(hash).errors.length > 0)
   expect(wrong).toEqual([])
 })
 

@@ -138,7 +138,7 @@ describe.each([
       await session.settled()
     }
     expect(observeScreen()).toEqual(before)
-    expect(state().parkedRun).toBeNull()
+    expect(state().kept.origin).toBe('own')
     await session.redo()
     expect(session.recording().inputs).toHaveLength(3)
     for (let i = 0; i < 3; i++) await session.undo()
@@ -212,14 +212,15 @@ describe('opened files', () => {
     vi.stubGlobal('navigator', { language: 'en' })
     onTestFinished(() => void vi.unstubAllGlobals())
     await openReadersRun(FILES)
-    const before = observeScreen()
+    const [before, runId] = [observeScreen(), state().kept.id]
     await driver.openDemo('commit')
     // Back may pass the entry of a demo that was taken over.
-    for (const hash of ['#seed=5', '#v=1'])
+    const entries = { '#seed=5': null, '#v=1': runId }
+    for (const [hash, id] of Object.entries(entries))
       await driver.session.dispatch({
         type: 'openUrl',
         to: urlHashToDestination(hash),
-        undo: [],
+        runId: id,
         isFirst: false,
       })
     expect(observeScreen()).toEqual(before)
@@ -230,7 +231,7 @@ describe('opened files', () => {
     const before = observeScreen()
     await driver.openDemo('commit')
     await driver.session.startRun(createTestRecording([], 7))
-    await driver.session.dispatch({ type: 'closeStory', to: undefined })
+    await driver.session.dispatch({ type: 'returnToRun', run: driver.session.runs.listRecent()[0] })
     expect(observeScreen()).toEqual(before)
   })
 

@@ -173,11 +173,10 @@ describe('navigation', () => {
   test('an action while a demo is loading takes it over', async () => {
     driver = await driveSession()
     await Promise.all([driver.openDemo('election'), driver.session.act({ kind: 'crash', member: 'n5' })])
-    expect([demoId(), state().parkedRun?.run.userActions, state().run.userActions.length]).toEqual([
-      null,
-      [],
-      1,
-    ])
+    expect([demoId(), state().run.userActions.length]).toEqual([null, 1])
+    driver.session.returnToRun()
+    await driver.session.settled()
+    expect(state().run.userActions).toEqual([])
   })
 
   test.each([

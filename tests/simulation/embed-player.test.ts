@@ -437,7 +437,7 @@ describe('a figure that a URL opens', () => {
     vi.stubGlobal('navigator', { language: 'en' })
     onTestFinished(() => void vi.unstubAllGlobals())
     const to = urlHashToDestination(`${hash}&embed=stage+narration&controls=play`)
-    await session.dispatch({ type: 'openUrl', to, undo: [], isFirst: false })
+    await session.dispatch({ type: 'openUrl', to, runId: null, isFirst: false })
   }
 
   test('forgets that the previous one was taken over', async () => {

@@ -142,7 +142,7 @@ test('load({ exercise }) starts the exercise, and link() includes later actions'
   const page = await api()
   await page.load({ exercise: 'n3-leads' })
   await page.act('crash n1')
-  expect(page.link()).toMatch(/#v=1&exercise=n3-leads&version=1&t=.*&r=/)
+  expect(page.link()).toMatch(/#v=1&exercise=n3-leads&version=1&inputs=\d+&t=.*&r=/)
 })
 
 test('calls take effect in the order in which they were made, even if nothing awaits them', async () => {

@@ -20,9 +20,11 @@ export function storageGoal(action: StorageAction): PlanGoal {
 export function startActingWorker(recording = DEFAULT_RECORDING, at = PLAYGROUND_START_POS) {
   const worker = startSyncWorker(RUN_LIMITS, { line, plan })
   let reset = worker.move({ kind: 'load', recording, at })
+  let { branches } = reset
   const send = (request: WorkerRequest): unknown => {
     const reports = worker.send(request)
     reset = reports.find((report) => report.kind === 'reset') ?? reset
+    branches = reset.branches ?? branches
     const last = reports.at(-1)
     assert(last?.kind === 'done' || last?.kind === 'failed', 'the worker responds')
     return last.kind === 'done' ? last.response : last.error
@@ -35,10 +37,19 @@ export function startActingWorker(recording = DEFAULT_RECORDING, at = PLAYGROUND
       send({ kind: 'run-line', at: reset.pos, line: text, watch: true, ...options }),
     undo: () => send({ kind: 'undo', at: reset.pos, input: null }),
     redo: () => send({ kind: 'redo' }),
-    reload: () =>
-      send(
-        structuredClone({ kind: 'load', recording: reset.recording, at: reset.pos, undo: reset.undoPoints }),
-      ),
+    /** Loads the run and its history from JSON, as the page does from browser storage. */
+    reload: () => {
+      const request = {
+        kind: 'load',
+        recording: reset.recording,
+        at: reset.pos,
+        undo: reset.undoPoints,
+        branches,
+      }
+      return send(JSON.parse(JSON.stringify(request)) as WorkerRequest)
+    },
+    /** The size of the history as JSON. */
+    historyLength: () => JSON.stringify(branches).length,
     skip: (ms: number) => {
       if (ms !== 0) reset = worker.seek(posAtEndOfInstant(reset.pos.at + ms * 1000))
     },

@@ -161,7 +161,7 @@ function openSession(scheduler?: fc.Scheduler): Session {
 }
 
 function observe(session: Session) {
-  const { status, view, run, playback, route, parkedRun } = session.store.getState()
+  const { status, view, run, playback, route, kept } = session.store.getState()
   // Two runs that break in the same way would still be equal.
   if (status.kind === 'halted') expect(status.message).toContain(FATAL_KEY)
   expect(session.story.getSnapshot().context.problem ?? 'worker').toMatch(/worker|simulation/i)
@@ -175,7 +175,7 @@ function observe(session: Session) {
     status: status.kind,
     view: view.stage,
     route,
-    isParked: parkedRun !== null,
+    origin: kept.origin,
     player: [session.player.getSnapshot().value, session.player.getSnapshot().context.index],
     story: [session.story.getSnapshot().phase, session.story.getSnapshot().context.step],
   }

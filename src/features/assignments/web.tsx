@@ -27,7 +27,7 @@ const Strip = lazyComponent(async () => (await import('./web/Authoring.tsx')).Au
 const page: PageSpec<'editor'> = {
   page: 'editor',
   section: 'teach',
-  run: 'user',
+  run: 'preview',
   opensTaskPanel: true,
   keys: { create: oneOf(EDITORS) },
   parse: ({ pageKeys }) => {
@@ -43,6 +43,7 @@ const useStarted = create<{ readonly source: StoryUrlRef | null }>(() => ({ sour
 /** Adds the open editor or a received assignment to the layout. An assignment first shows its instructions, with playback held. */
 function LayoutWrapper({ children }: { readonly children: ReactNode }) {
   const labels = useTexts('assignmentLabels')
+  const lang = useApp(({ view }) => view.lang)
   const editor = useApp(({ route }) => (route.page === 'editor' ? route.editor : null))
   const mode = useStorySelector(({ context: { source, story } }) =>
     source === null ? editor : source.kind === 'story' && story?.task != null ? 'received' : null,
@@ -50,12 +51,14 @@ function LayoutWrapper({ children }: { readonly children: ReactNode }) {
   const source = useStorySelector(({ context }) => (context.resumes ? null : context.source))
   const isWaiting = useStarted().source !== source && source !== null && mode === 'received'
   usePlaybackHold(isWaiting)
+  const getDraftLink = async () => (await import('./web/Authoring.tsx')).getDraftLink(lang)
   if (isWaiting) return <BriefScreen onBegin={() => useStarted.setState({ source })} />
   const task: TaskPanel | null = mode && {
     title: labels[`${mode}Tab`],
     body: <Panel mode={mode} />,
     isWide: mode === 'grades',
     isStagePreview: mode === 'script',
+    getLink: mode === 'script' ? getDraftLink : undefined,
     renderCaption: (caption, withNotices) => (
       <Strip mode={mode} withNotices={withNotices}>
         {caption}

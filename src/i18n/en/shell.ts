@@ -57,7 +57,11 @@ export const shell = {
   'draft.unplayable':
     'A story cannot replay this run within its limits: play a shorter one, or copy the link.',
   'draft.too-long': 'This run exceeds a story’s limits: reset it, and play only the part that you need.',
+  notStored:
+    'This browser’s storage is blocked or full, so your work is not saved here. To keep it, copy its link from Share.',
   privateOpen: 'Sharing is off, because this run starts from your files.',
+  storyLinkCopied: 'Link copied: it plays your story.',
+  tooLargeForLink: 'This run is too large for a link. Undo its largest writes, and try again.',
   linkCopied: 'Link copied: it opens at this moment.',
   theme: (p: { theme: string }) => `Theme: ${p.theme}`,
   themeLight: 'light',
@@ -300,7 +304,19 @@ export const showMe = {
   isNew: 'New to etcd?',
   readArticle: 'Read how it works',
   end: 'End the demo',
-  onDemoCluster: 'This is a demo’s cluster.',
+  'from-demo': 'This is a demo’s cluster.',
+  'from-story': 'This is a story’s cluster.',
+  'from-link': 'This cluster is from a link.',
+  'from-new': 'This is a new cluster.',
+  recent: 'Recent clusters',
+  recentMenu: 'Recent clusters…',
+  recentIntro: 'This browser keeps the last few clusters that you have worked on.',
+  noRecent: 'There is no other cluster yet.',
+  recentRun: (p: { members: number; actions: number; seconds: string }) =>
+    `${pluralize(p.members, '1 member', `${p.members} members`)}, ${pluralize(p.actions, '1 action', `${p.actions} actions`)}, ${p.seconds} s`,
+  'kept-demo': 'from a demo',
+  'kept-story': 'from a story',
+  'kept-link': 'from a link',
   back: 'Back to my cluster',
   reset: 'Reset to defaults',
   'not-voter': (p: { member: string }) =>

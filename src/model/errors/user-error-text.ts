@@ -122,6 +122,10 @@ export function formatUserError(r: UserError): string {
       return `This link was created with etcdscope ${r.engine}, where at this moment ${describeLinkFingerprint(r.was)}. In this version, the same run plays out differently.`
     case 'bad-url':
       return `The URL has an invalid parameter ${r.key}=${r.value}: ${formatUrlError(r.problem)}`
+    case 'unknown-url-key':
+      return `"${r.key}" in the URL is unknown and was ignored.`
+    case 'cut-url':
+      return 'This link was cut short, so its run is missing. Copy the whole link, and open it again.'
     case 'bad-escape':
       return `The URL has an invalid percent-encoding in "${r.part}".`
     case 'skipped-story':

@@ -78,6 +78,8 @@ type PageError =
   | { readonly why: 'bad-escape'; readonly part: string }
   /** A name in a custom playlist that is not a story. */
   | { readonly why: 'skipped-story'; readonly name: string }
+  | { readonly why: 'unknown-url-key'; readonly key: string }
+  | { readonly why: 'cut-url' }
   | { readonly why: 'several'; readonly all: readonly UserError[] }
 
 /** Why a value in the page's URL is invalid. */

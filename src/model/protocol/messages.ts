@@ -1,7 +1,7 @@
 import type { PacingSegment } from '../frames/episode.ts'
 import type { Input } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
-import type { RecordedInput, Recording } from '../recording/recording.ts'
+import type { RecordedInput, Recording, TypedTerminalLine } from '../recording/recording.ts'
 import type { UserError } from '../errors/user-error.ts'
 import type { PlaybackStepUnit } from '../events/event-display.ts'
 import type { TraceEvent } from '../events/trace.ts'
@@ -27,7 +27,7 @@ import type { Result } from '../../base/result.ts'
  * The version of the page-worker protocol. Both come from one build, so a mismatch means that one was loaded from a
  * stale cache.
  */
-export const WORKER_PROTOCOL_VERSION = 3
+export const WORKER_PROTOCOL_VERSION = 4
 
 /** A message from the page to the worker. */
 export type MessageToWorker =
@@ -77,9 +77,6 @@ export type WorkerRequest<K extends keyof WorkerRequests = keyof WorkerRequests>
 /** The outcome of a request of kind `K`. */
 export type WorkerResult<K extends keyof WorkerRequests> = Result<WorkerRequests[K]['response'], UserError>
 
-/** The kind of story that has replaced a run. Both slots are in use when a lesson opens from a demo's cluster. */
-export type ParkingSlot = 'demo' | 'story'
-
 /**
  * The requests that change the run or the position in it. The worker posts a `reset` before it responds. A response of
  * type `Pos` is the new position.
@@ -95,6 +92,10 @@ export interface RunCommands {
       at: Pos | null
       /** The user actions in the recording that can be undone. */
       undo?: readonly UndoPoint[]
+      /** The rest of the undo history. Only a run that the reader has made has one, so it is replayed without a work budget. */
+      branches?: UndoBranches
+      /** How far the run had been played. It is simulated that far, so that its timeline is complete. */
+      playedTo?: SimMicros
       /** The member that the inside view shows, as for `open-member`. */
       opened?: OpenedMember | null
       /** Whether the run happens elsewhere. It then grows only through `extend`, and never goes beyond what that has sent.
@@ -107,13 +108,13 @@ export interface RunCommands {
        * that at once, at `at`.
        */
       story?: 'staged' | 'taken-over'
-      /** The slot in which `park` has kept this run. A worker that has been restarted since replays it instead. */
-      parkedIn?: ParkingSlot
+      /** The ID under which `park` may have kept this run. Otherwise it is replayed. */
+      parkedAs?: string
     }
     response: Pos
   }
-  /** Keeps the run and its undo history in memory while others are loaded. It replaces the run in that slot. */
-  park: { request: { slot: ParkingSlot }; response: null }
+  /** Keeps the simulated run in memory while others are loaded, so that returning to it is quick. Only the latest few stay. */
+  park: { request: { id: string }; response: null }
   /**
    * Reports the storage of the `opened` member from now on, or of none, and paces playback for that view. The worker resets to `at`.
    */
@@ -169,6 +170,42 @@ export interface UndoPoint {
   readonly pos: Pos
   /** The parts of the action that a later one must not erase, including those that have run. */
   readonly tasks?: readonly ActionTask[]
+}
+
+/**
+ * The runs that Undo and Redo lead to, where cutting off the current run's end does not give them. Runs are numbered: 0 is the
+ * current one, and n is the result of `patches[n - 1]`. The page stores this, so a change needs a migration.
+ */
+export interface UndoBranches {
+  readonly patches: readonly RunPatch[]
+  /** Undoing the action at index `point` of `run` leads to the run `to`. */
+  readonly undo: readonly { readonly run: number; readonly point: number; readonly to: number }[]
+  /** The next to be redone is first. Its `run` differs from `fork` on, by an action at `pos` whose first input is `input`. */
+  readonly redo: readonly {
+    readonly run: number
+    readonly fork: Pos
+    readonly pos: Pos
+    readonly input: Input | null
+  }[]
+}
+
+export const NO_BRANCHES: UndoBranches = { patches: [], undo: [], redo: [] }
+
+/** A run, as its difference from the run with the number `base`. */
+export interface RunPatch {
+  readonly base: number
+  readonly inputs: ListPatch<RecordedInput>
+  readonly typed: ListPatch<TypedTerminalLine>
+  readonly undoPoints: ListPatch<UndoPoint>
+  readonly end?: Pos
+  /** How far it had been simulated. */
+  readonly reach: SimMicros
+}
+
+/** The first `keep` items of another list, followed by `add`. */
+export interface ListPatch<T> {
+  readonly keep: number
+  readonly add: readonly T[]
 }
 
 /** A part of an action that may lie in the simulated future. */
@@ -253,6 +290,10 @@ export interface RunResetMessage {
   readonly done: number
   readonly undoable: boolean
   readonly undoPoints: readonly UndoPoint[]
+  /** Omitted after a seek, which does not change them. */
+  readonly branches?: UndoBranches
+  /** For a `load`, its `playedTo`, as far as the run goes. */
+  readonly playedTo?: SimMicros
   readonly redoable: boolean
   /** Whether the last action was taken in the past and displaced later actions, to which an undo returns. */
   readonly hasLeftBranch: boolean

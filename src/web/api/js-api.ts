@@ -17,14 +17,14 @@ import { defaultClusterConfig, getDisabledSafetyRules } from '../../model/record
 import { RECORDING_VERSION, ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import { isReplayMismatch } from '../../model/errors/user-error.ts'
 import { parseLabScriptHeader, SCRIPT_MEMBER_COUNT } from '../../story/script/script-header.ts'
-import { formatUrlError } from '../../model/errors/user-error-text.ts'
+import { formatUrlError, formatUserError } from '../../model/errors/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import { LANDMARKS } from '../session/commands/command.ts'
 import type { Session } from '../session/session.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
-import type { AppState, Notice } from '../session/store/app-state.ts'
+import type { AppSelection, AppState, Notice } from '../session/store/app-state.ts'
 import { PLAYBACK_STEP_UNITS } from '../../model/events/event-display.ts'
-import { viewStateFromUrlHash, parseUrlHash } from '../session/url/parse-url.ts'
+import { findOpenedMember, viewStateFromUrlHash, parseUrlHash } from '../session/url/parse-url.ts'
 import { formatEventCaption } from '../../i18n/captions.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { selectPlaybackMode } from '../session/modes/modes.ts'
@@ -212,14 +212,12 @@ function show(session: Session, view: ShowView): void {
   const params = new URLSearchParams()
   for (const [key, value] of Object.entries(view))
     params.set(key, String(typeof value === 'boolean' ? Number(value) : value))
-  const { state, errors, warnings } = parseUrlHash(formatHashParams(params))
+  const { state, errors } = parseUrlHash(formatHashParams(params))
   const [bad] = errors
   if (bad?.why === 'bad-url')
     throw new Error(`The view has an invalid field ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
-  if (warnings[0] !== undefined) throw new Error(warnings[0])
-  const { selection } = state
-  if (state.view !== null)
-    session.switchView(state.view, selection !== null && 'member' in selection ? selection.member : null)
+  if (bad !== undefined) throw new Error(formatUserError(bad))
+  if (state.view !== null) session.switchView(state.view, findOpenedMember(state))
   // Reduced motion is the reader's own choice.
   void session.dispatch({ type: 'setView', view: viewStateFromUrlHash({ ...state, motion: null }) })
 }
@@ -276,7 +274,7 @@ function apiEventsForStateChange(before: AppState, after: AppState): readonly Ap
   }
   if (after.view.selection !== before.view.selection) {
     const { selection } = after.view
-    out.push({ event: 'selection', selection: selection === null ? null : SELECTION.format(selection) })
+    out.push({ event: 'selection', selection: formatSelection(selection) })
   }
   return out
 }
@@ -329,7 +327,7 @@ export function buildApiStateSnapshot(session: Session, lines: readonly ClientLi
     speed: state.playback.speed,
     lesson: source?.kind === 'lesson' ? source.id : null,
     step: source === null ? null : step + 1,
-    selection: state.view.selection === null ? null : SELECTION.format(state.view.selection),
+    selection: formatSelection(state.view.selection),
     inFlight: inFlight(state, session.playhead()),
     narration: latestCaptionText(state),
   }
@@ -381,4 +379,11 @@ function latestCaptionText({ moment, view }: AppState): string {
 /** Returns whether the cluster has started and the page shows everything that its URL names. */
 function selectIsReady({ status, isOpeningUrl }: AppState): boolean {
   return status.kind === 'ready' && !isOpeningUrl
+}
+
+/** Names what is selected. Unlike in a URL, an entry has one name, wherever it was clicked. */
+function formatSelection(selection: AppSelection | null): string | null {
+  if (selection?.kind !== 'entry') return selection && SELECTION.format(selection)
+  const { kind, member, index, term } = selection
+  return SELECTION.format({ kind, member, index, term })
 }

@@ -8,9 +8,10 @@ import { selectDemoId, isAtLastCaption } from '../session/story/story-state.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE } from '../session/url/session-link.ts'
 import type { Session } from '../session/session.ts'
 import { hasStartedCourse } from '../session/store/progress.ts'
-import { readBrowserStorage } from '../session/store/browser-storage.ts'
+import { mayUseBrowserStorage, readBrowserStorage } from '../session/store/browser-storage.ts'
+import { storageFailure } from '../session/work/work-store.ts'
 import { urlHashToDestination } from './page-url.ts'
-import { returnToArticle, startRouter, undoStackFromHistoryState } from './router.ts'
+import { readHistoryRunId, returnToArticle, startRouter } from './router.ts'
 import { waitForWorker } from '../boot/handoff.ts'
 import type { PostedMessage } from '../../model/protocol/messages.ts'
 import type { WorkerConnection } from '../session/run/worker-connection.ts'
@@ -46,7 +47,8 @@ export function createSessionFromUrl(
     spawn: async () => (await Promise.all([startSimulationWorker(), texts, needed]))[0],
     recording: first.recording,
     at: first.at,
-    undo: undoStackFromHistoryState(),
+    openedUrl: { to: first, runId: readHistoryRunId() },
+    isPersistent: liveRun === undefined && mayUseBrowserStorage(),
     view: {
       ...first.view,
       // A figure has the layers that its author chose, and no switch for them.
@@ -62,6 +64,7 @@ export function createSessionFromUrl(
   const session = liveRun ? withLivePage(created) : created
   const api = installPublicApi(withSender(session, 'host'), window, () => drawn(session))
   if (boot !== undefined) boot.retry = () => retryLoading(session)
+  protectWork(session)
   trackProgress(session)
   syncTempoToStory(session)
   if (location.hash.length < 2 && hasStartedCourse())
@@ -87,6 +90,19 @@ export function createSessionFromUrl(
     events: PUBLIC_API_EVENT_NAMES,
   })
   return session
+}
+
+/** Saves the playhead before the page goes away, and says once if the reader's work cannot be stored. */
+function protectWork(session: Session): void {
+  addEventListener('pagehide', () => session.runs.save())
+  // A phone discards a hidden tab without another event.
+  document.addEventListener('visibilitychange', () => session.runs.save())
+  const report = (): void => {
+    const text = getTranslator(session.store.getState().view.lang)('shell.notStored')
+    session.showNotice('info', text, { staysUntilAction: true })
+  }
+  // The action that could not be saved may post a notice of its own.
+  storageFailure.subscribe(() => void session.settled().then(report))
 }
 
 /**
@@ -124,7 +140,7 @@ async function startSimulationWorker(): Promise<WorkerConnection> {
  */
 function retryLoading(session: Session): void {
   const state = session.store.getState()
-  if (isRunPrivate(state.parkedRun ?? state)) open(location.href, '_blank', 'noopener')
+  if (isRunPrivate(state) || session.runs.hasPrivateRun()) open(location.href, '_blank', 'noopener')
   else if (state.view.embed !== null && state.run.userActions.length > 0)
     open(session.link(), '_blank', 'noopener')
   else location.reload()

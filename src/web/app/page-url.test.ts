@@ -70,7 +70,10 @@ function rewrite(
   const moment = { pos: at ?? START_POS, hash: '', world: createHealthyTestWorld(3), events: [] }
   const state = { ...initial, route, moment, run: { ...initial.run, recording } }
   const params = parseHashParams(
-    screenStateToUrlHash({ state, story, isInTour, isPlaying: isPlaying ?? play }, url),
+    screenStateToUrlHash(
+      { state, story, isInTour, isPlaying: isPlaying ?? play, playhead: moment.pos.at },
+      url,
+    ),
   )
   params.delete('v')
   return Object.fromEntries(params)

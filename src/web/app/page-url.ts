@@ -1,5 +1,5 @@
 import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
-import { comparePos } from '../../model/position.ts'
+import { comparePos, type SimMicros } from '../../model/position.ts'
 import { computeLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import { FULL_DETAIL_LEVEL } from '../../model/frames/layers.ts'
 import {
@@ -12,12 +12,15 @@ import {
   invalidUrlValue,
   resolveRunFromUrlHash,
   parseUrlHash,
+  stageFromUrl,
   viewStateFromUrlHash,
   embedFromUrl,
 } from '../session/url/parse-url.ts'
 import { loadViewPreferences, startsTour } from '../session/preferences.ts'
 import { type AppState, type UiViewState, isRunPrivate } from '../session/store/app-state.ts'
 import {
+  findPlayedTo,
+  getAnswerKey,
   formatUrlHash,
   viewToUrlFields,
   replayToUrlFields,
@@ -26,7 +29,6 @@ import {
 } from '../session/url/format-url.ts'
 import { getPage, parseRoute, isDemoRoute } from '../session/pages/pages.ts'
 import type { UrlDestination } from '../session/url/url-destination.ts'
-import { createView, type ViewName } from '../../model/view.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, pickUrlSettings } from '../session/url/url-keys.ts'
 import { DEFAULT_VIEW_STATE } from '../session/store/initial-state.ts'
 
@@ -35,7 +37,7 @@ const MAX_ERRORS = 3
 
 /** Parses a URL hash, with or without `#`. Every setting that it omits gets its default, so the result never depends on the previous page. */
 export function urlHashToDestination(hash: string): UrlDestination {
-  const { state: url, warnings, errors } = parseUrlHash(hash)
+  const { state: url, errors } = parseUrlHash(hash)
   const route = parseRoute(url)
   const isInTour = (startsTour(hash) || url.tour) && route.page === 'playground' && url.embed === null
   const run = resolveRunFromUrlHash(url)
@@ -64,15 +66,9 @@ export function urlHashToDestination(hash: string): UrlDestination {
     view,
     isInTour,
     play: url.play ?? (url.embed === null && view.motion !== 'reduced'),
-    warnings: [...warnings, ...run.warnings],
+    warnings: run.warnings,
     errors: [...errors, ...pageErrors, ...run.errors].slice(0, MAX_ERRORS),
   }
-}
-
-/** Returns the view. A close-up opens the selected member instead of selecting it, so that its menu stays closed. */
-function stageFromUrl(kind: ViewName, { selection }: UrlHashParams) {
-  const stage = createView(kind, selection !== null && 'member' in selection ? selection.member : undefined)
-  return { stage, selection: stage.member !== null && selection?.kind === 'member' ? null : selection }
 }
 
 /** The state that the URL has to reproduce. */
@@ -81,6 +77,8 @@ export interface UrlScreenState {
   readonly story: StoryState
   readonly isInTour: boolean
   readonly isPlaying: boolean
+  /** The simulated time on screen, which may be later than the last step. */
+  readonly playhead: SimMicros
 }
 
 /**
@@ -103,7 +101,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
     ...settingsToUrlFields(view, 'display', isDefault),
     allow: opened.allow,
   }
-  if (spec.run !== 'user' || isDemoRoute(route)) {
+  if (spec.run === 'story' || spec.run === 'none' || isDemoRoute(route)) {
     const keys = spec.run === 'story' ? storyRunKeys(screen) : {}
     const params = parseHashParams(formatUrlHash({ ...url, ...keys }))
     // A short story link reads better without the version.
@@ -121,6 +119,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
     ...url,
     ...runToUrlFields(run.recording),
     ...playheadKeys(screen),
+    playedTo: screen.isPlaying ? null : findPlayedTo(screen.state, screen.playhead),
     panel,
     speed,
   })
@@ -134,7 +133,13 @@ function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const panel = view.showsSideView ? null : view.panel
   if (isRunPrivate(screen.state)) return { panel }
   const option = sliderIndex === null ? null : sliderIndex + 1
-  const shown = { panel, option, selection: view.selection }
+  const shown = {
+    panel,
+    option,
+    selection: view.selection,
+    slide: view.slide,
+    answer: getAnswerKey(screen.story),
+  }
   if (isStoryRecorded(screen.story)) return shown
   const changed = { recording: run.recording, ...playheadKeys(screen), panel }
   if (screen.story.phase === 'takenOver') return { ...changed, option, step: step + 1 }

@@ -1,13 +1,12 @@
 import { shallow } from 'zustand/shallow'
 
-import { parseHashParams } from '../../base/hash-params.ts'
 import type { Session } from '../session/session.ts'
 import { type AppState, isRunPrivate } from '../session/store/app-state.ts'
 import { screenStateToUrlHash, urlHashToDestination, type UrlScreenState } from './page-url.ts'
 import { viewToUrlFields } from '../session/url/format-url.ts'
 import type { UrlDestination } from '../session/url/url-destination.ts'
-import type { UndoPoint } from '../../model/protocol/messages.ts'
-import { isPlayingOrHidden } from '../session/modes/modes.ts'
+import { isPlayingOrHidden, selectPlaybackMode } from '../session/modes/modes.ts'
+import { hasActions } from '../session/work/kept-run.ts'
 import { pickUrlSettings } from '../session/url/url-keys.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
@@ -32,25 +31,25 @@ export function startRouter(session: Session, first: UrlDestination): void {
   let recentUpdates: number[] = []
   let isScheduled = false
 
-  const screen = (state = store.getState()): UrlScreenState => ({
-    state,
+  const screen = (): UrlScreenState => ({
+    state: store.getState(),
     story: story.getSnapshot(),
     isInTour: tour.getState().isActive,
     isPlaying: isPlayingOrHidden(modes.getSnapshot()),
+    playhead: session.playhead(),
   })
 
   async function show(to: UrlDestination, isFirst: boolean): Promise<void> {
     current = latest = to
     synced = null
     store.setState({ isOpeningUrl: true })
-    const isReady = session.dispatch({ type: 'openUrl', to, undo: undoStackFromHistoryState(), isFirst })
+    const isReady = session.dispatch({ type: 'openUrl', to, runId: readHistoryRunId(), isFirst })
     const isUntouched = watchUserInput()
     await isReady.finally(() => {
       if (latest === to) store.setState({ isOpeningUrl: false })
     })
-    // The URL stays as it was typed, unless the user or a script changed something while it was loading.
-    const hasActed = store.getState().run.userActions.length > undoStackFromHistoryState().length
-    const inputs = isUntouched() && !hasActed ? urlInputs(screen()) : []
+    // The URL stays as it was typed, unless it has opened a kept run, or the user or a script changed something while it was loading.
+    const inputs = isUntouched() && !hasActions(store.getState().run) ? urlInputs(screen()) : []
     if (current !== to) return
     synced = inputs
     schedule()
@@ -61,11 +60,10 @@ export function startRouter(session: Session, first: UrlDestination): void {
     const hash = screenStateToUrlHash(now, latest.url)
     const { article } = readHistoryState()
     recentUpdates.push(performance.now())
-    // Undo points belong to a recording, which a URL has only together with a time.
     try {
       history[method](
         {
-          undo: parseHashParams(hash).has('t') ? now.state.run.userActions : [],
+          run: now.state.kept.id,
           article:
             article === null || now.state.route.page !== 'story'
               ? null
@@ -89,6 +87,8 @@ export function startRouter(session: Session, first: UrlDestination): void {
     isScheduled = false
     const now = screen()
     const isNewEntry = now.state.visit !== visit
+    // A browser lists every URL among the visited pages, so a drag writes only its result.
+    if (!isNewEntry && selectPlaybackMode(modes.getSnapshot()) === 'scrubbing') return
     if (!isWritable() || (!isNewEntry && (synced === null || shallow(synced, urlInputs(now))))) return
     recentUpdates = recentUpdates.filter((time) => performance.now() - time < RATE_LIMIT.perMs)
     if (!isNewEntry && recentUpdates.length >= RATE_LIMIT.updates) {
@@ -106,14 +106,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
     isScheduled = true
   }
 
-  store.subscribe((state, before) => {
-    // The URL is not updated during playback, so save the playhead for the Back button.
-    const left = screen(before)
-    const isLeaving = state.visit !== before.visit && before.visit === visit && synced !== null
-    if (isLeaving && left.isPlaying && before.run.userActions.length > 0 && isWritable())
-      write(left, 'replaceState')
-    schedule()
-  })
+  store.subscribe(schedule)
   story.subscribe(schedule)
   modes.subscribe(schedule)
   tour.subscribe(schedule)
@@ -129,9 +122,9 @@ export function startRouter(session: Session, first: UrlDestination): void {
   void show(first, true)
 }
 
-/** Returns the undo stack saved with the current history entry. It survives a reload, but is not part of a shared link. */
-export function undoStackFromHistoryState(): readonly UndoPoint[] {
-  return readHistoryState().undo
+/** Returns the ID of the run that the current history entry showed, or null. It survives a reload, but is not part of a link. */
+export function readHistoryRunId(): string | null {
+  return readHistoryState().run
 }
 
 /** Saves the way back in a new history entry, if a link in one of the guide's static pages has led to it. */
@@ -144,7 +137,7 @@ function rememberArticle(): void {
   )
     return
   const article = { url: referrer, distance: history.length > 1 ? 1 : null }
-  history.replaceState({ undo: [], article } satisfies HistoryState, '')
+  history.replaceState({ run: null, article } satisfies HistoryState, '')
 }
 
 /** Goes back to the article whose link has opened the story. Returns false if none has. */
@@ -158,7 +151,7 @@ export function returnToArticle(): boolean {
 }
 
 interface HistoryState {
-  readonly undo: readonly UndoPoint[]
+  readonly run: string | null
   /**
    * The article that has opened the app, until the user goes to a page that is not a story. `distance` counts the history
    * entries back to it, and is null in a new tab.
@@ -167,7 +160,7 @@ interface HistoryState {
 }
 
 function readHistoryState(): HistoryState {
-  return { undo: [], article: null, ...(history.state as Partial<HistoryState> | null) }
+  return { run: null, article: null, ...(history.state as Partial<HistoryState> | null) }
 }
 
 /** Returns the values that `screenStateToUrlHash` depends on. The playhead counts only while it rests. */
@@ -178,8 +171,9 @@ function urlInputs({ state, story, isInTour, isPlaying }: UrlScreenState): reado
     ...Object.values(pickUrlSettings(view, 'display')),
     view.isDetailsOpen,
     JSON.stringify(viewToUrlFields(view)),
-    ...[route, view.showsSideView, isInTour, isRunPrivate(state)],
+    ...[route, state.kept.id, view.showsSideView, isInTour, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.phase, story.context.settings],
+    ...[story.context.answer, story.context.part],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
   ]
 }

@@ -36,6 +36,9 @@ import { createRunHandlers } from './commands/run-handlers.ts'
 import type { FirstRun, SessionParts } from './session-parts.ts'
 import { followWrite } from './steps/followed-write.ts'
 import { applyUrl } from './url/apply-url.ts'
+import type { UrlDestination } from './url/url-destination.ts'
+import { createKeptRun, identify } from './work/kept-run.ts'
+import { RunKeeper } from './work/run-keeper.ts'
 import { readCapabilities } from './capabilities.ts'
 
 export interface SessionOptions extends FirstRun {
@@ -45,6 +48,10 @@ export interface SessionOptions extends FirstRun {
   /** If true, `recording` is not opened. A feature opens the run with `session.live`. */
   readonly isLive?: boolean
   readonly play: boolean
+  /** The URL that `recording` comes from, and the run of its history entry. A kept run may then open in its place. */
+  readonly openedUrl?: { readonly to: UrlDestination; readonly runId: string | null }
+  /** Whether the reader's runs are kept in browser storage. */
+  readonly isPersistent?: boolean
   readonly speed?: PlaybackSpeed
   /** Main session that this one runs side by side with. This one follows its playhead and shares its playback state. */
   readonly mainSession?: Session
@@ -81,21 +88,26 @@ export function createSession(options: SessionOptions): Session {
       : new SideFramePlayer(store, client, commands, mainSession)
   const notices = new NoticePublisher(store)
   const run: WorkerRunManager = new WorkerRunManager(client, options.spawn, store, notices)
-  const recording = (): Recording => store.getState().run.recording ?? options.recording
+  const recording = (): Recording => store.getState().run.recording ?? first.value.recording
   const core = { store, modes, commands, client, run, frames, notices }
   const player = createStepPlayer(core)
   const story: StoryActor = createStoryActor({ ...core, player })
   const parts: SessionParts = { ...core, player, story }
+  const keeper = new RunKeeper(parts, options.isPersistent ?? false)
+  const first =
+    options.openedUrl === undefined
+      ? identify(createKeptRun('new', options.recording, options.at, options.play))
+      : keeper.findForUrl(options.openedUrl.to, options.openedUrl.runId)
 
   const stopFollowingModes = syncFramesWithMode(parts)
   const stopActivityTracking = mainSession === undefined ? startModes(modes, options.play) : () => undefined
   const stopFollowingView = syncOpenedMember(parts)
   const methods = createCommandMethods(store, commands.dispatch)
   const tourMethods = createTourMethods(parts, isLive, () => methods.resetRun(), options.tour)
-  const navigation = createPageNavigator(parts, options, options.leaveApp)
+  const navigation = createPageNavigator(parts, keeper, options.leaveApp)
   const { embed, handlers: embedHandlers, stop: stopEmbedPlayer } = createEmbedPlayer(parts, options)
   const handlers: CommandHandlers = {
-    ...createRunHandlers(parts, options),
+    ...createRunHandlers(parts, first.value),
     ...createPlanHandlers(parts),
     ...createPlayheadHandlers(parts),
     ...createViewHandlers(store),
@@ -110,7 +122,7 @@ export function createSession(options: SessionOptions): Session {
           ...parts,
           tour: tourMethods.tour,
           navigate: navigation.navigateToUrl,
-          closeDemo: navigation.closeDemoByUrl,
+          keeper,
         },
         fields,
       ),
@@ -129,7 +141,7 @@ export function createSession(options: SessionOptions): Session {
   commands.actor.start()
   player.start()
   story.start()
-  if (!isLive) void run.open(options.recording, options.at, options.undo)
+  if (!isLive) void keeper.start(first)
 
   const session: Session = {
     store,
@@ -139,6 +151,7 @@ export function createSession(options: SessionOptions): Session {
     player,
     live: createLiveRunControls(parts),
     embed,
+    runs: keeper,
     ...methods,
     ...tourMethods,
     ...createPlayheadMethods(parts),
@@ -156,6 +169,7 @@ export function createSession(options: SessionOptions): Session {
     traceHash: () => store.getState().moment?.hash ?? '',
     dispose: () => {
       commands.stop()
+      keeper.stop()
       stopActivityTracking()
       stopFollowingView()
       stopEmbedPlayer()

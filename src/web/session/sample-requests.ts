@@ -1,11 +1,11 @@
 /** Chooses the requests of *Write a key* and *Read*, and the member that gets them. */
-import type { World } from '../../model/frames/world.ts'
+import { isRemovedMember, type World } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { READER_KEYS, readerPair } from '../../model/input/example-words.ts'
 import type { Name } from '../../model/name.ts'
 import { isNetworkFaulty } from './fault-inputs.ts'
 import { selectStorage } from './inside-member.ts'
-import type { AppState } from './store/app-state.ts'
+import type { AppState, ClientFormFields } from './store/app-state.ts'
 
 /**
  * Returns a put of a value that the run has never written. The keys take turns, but in an opened member the put goes to
@@ -58,4 +58,14 @@ export function chooseContact(preferred: Name | null, world: World | undefined):
   const running = world?.members.filter(({ status }) => status === 'running') ?? []
   const voters = running.filter(({ isVoter }) => isVoter).map(({ name }) => name)
   return voters.find((name) => name === preferred) ?? world?.cluster.leader ?? voters[0] ?? running[0]?.name
+}
+
+/** Lists the members to which the request form can send. */
+export function listFormTargets(world: World | undefined): readonly Name[] {
+  return (world?.members ?? []).filter((member) => !isRemovedMember(member)).map(({ name }) => name)
+}
+
+/** Returns the member that the form has chosen, or null for the leader. A choice lasts only as long as its member. */
+export function getFormTarget({ to }: ClientFormFields, world: World | undefined): Name | null {
+  return listFormTargets(world).find((name) => name === to) ?? null
 }

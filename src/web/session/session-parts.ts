@@ -1,7 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Pos } from '../../model/position.ts'
-import type { UndoPoint } from '../../model/protocol/messages.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { CommandQueue } from './commands/command-queue.ts'
 import type { UiModesActor } from './modes/modes.ts'
@@ -30,6 +29,4 @@ export interface SessionParts {
 export interface FirstRun {
   readonly recording: Recording
   readonly at: Pos | null
-  /** The user actions in `recording` that can be undone. */
-  readonly undo?: readonly UndoPoint[]
 }

@@ -16,6 +16,7 @@ import type { WorkerMethods } from './methods/worker-methods.ts'
 import type { EmbedPlayer } from './embed/embed-player.ts'
 import type { CommandActor } from './commands/command-machine.ts'
 import type { CommandMethods } from './commands/command-methods.ts'
+import type { RunKeeper } from './work/run-keeper.ts'
 import type { PageSpec } from './pages/pages.ts'
 
 /**
@@ -38,6 +39,8 @@ export interface Session
   readonly player: StepPlayer
   /** The player behind an embed's control bar. For use only with the capability `hasControlBar`. */
   readonly embed: EmbedPlayer
+  /** The reader's runs. `returnToRun` opens one. */
+  readonly runs: Pick<RunKeeper, 'listRecent' | 'hasPrivateRun' | 'save'>
   /** For use only if `run.isLive`. */
   readonly live: LiveRunControls
 
@@ -52,7 +55,11 @@ export interface Session
   spawnWorker(): Promise<WorkerConnection>
 
   /** Shows a notice. `text` must already be in the user's language. */
-  showNotice(tone: 'error' | 'info', text: string, more?: Pick<Notice, 'continues' | 'explanation'>): void
+  showNotice(
+    tone: 'error' | 'info',
+    text: string,
+    more?: Pick<Notice, 'continues' | 'explanation' | 'staysUntilAction'>,
+  ): void
   showError(error: UserError): void
   dismissNotice(): void
 

@@ -1,36 +1,16 @@
-import type { ActionTask, UndoPoint } from '../../model/protocol/messages.ts'
+import type { ActionTask, UndoBranches, UndoPoint } from '../../model/protocol/messages.ts'
 import type { Input } from '../../model/input/input.ts'
 import { comparePos, type Pos, type SimMicros } from '../../model/position.ts'
 import { findRecordingDivergence, type Recording } from '../../model/recording/recording.ts'
-
-interface UndoneAction {
-  readonly recording: Recording
-  readonly undoPoints: readonly UndoPoint[]
-  /** The position from which the run with the action differs. */
-  readonly fork: Pos
-  /** Position of the undone action. */
-  readonly pos: Pos
-  /** The action's first input, or null for a command that did not affect the cluster. */
-  readonly input: Input | null
-  /** How far the run had been simulated before the undo. */
-  readonly reach: SimMicros
-}
-
-/** A run as it was before an action. */
-export interface RunBeforeAction {
-  readonly recording: Recording
-  readonly undoPoints: readonly UndoPoint[]
-  /** How far it had been simulated. */
-  readonly reach: SimMicros
-}
+import { packBranches, unpackBranches, type RunBeforeAction, type UndoneAction } from './undo-branches.ts'
 
 /** Undo and redo history of the user's actions in a run. */
 export class UndoHistory {
   /** The user's actions in this page, oldest first. */
   undoPoints: readonly UndoPoint[]
   private undone: UndoneAction[] = []
-  /** For each action that displaced later inputs, the run that had them. A reload or another config loses these. */
-  private readonly displaced = new WeakMap<UndoPoint, RunBeforeAction>()
+  /** For each action that displaced later inputs, the run that had them. Another config loses these. */
+  private displaced = new WeakMap<UndoPoint, RunBeforeAction>()
 
   /** `before` is the history of a run with the same inputs. Without it, no action counts as the user's. */
   constructor(before: UndoHistory | null = null) {
@@ -133,10 +113,18 @@ export class UndoHistory {
     return { recording: sliceRecording(recording, act.inputs, act.typed), pos: act.pos }
   }
 
-  /** Restores the action list when the user returns to an earlier run. */
-  restoreActions(undoPoints: readonly UndoPoint[]): void {
+  /** Returns the history besides `undoPoints` as plain data. `recording` is the current run. */
+  packBranches(recording: Recording): UndoBranches {
+    const { undoPoints, undone, displaced } = this
+    return packBranches({ recording, undoPoints }, { undone, displaced })
+  }
+
+  /** Restores the history when the user returns to an earlier run. */
+  restore(recording: Recording, undoPoints: readonly UndoPoint[], branches: UndoBranches): void {
+    const { undone, displaced } = unpackBranches({ recording, undoPoints }, branches)
     this.undoPoints = undoPoints
-    this.undone = []
+    this.undone = undone
+    this.displaced = displaced
   }
 
   redo(): UndoneAction | null {

@@ -26,14 +26,10 @@ import {
   truncateRunAt,
 } from './branching.ts'
 import { isRedundantGoal, isRedundantInput } from './redundancy.ts'
+import type { RunBeforeAction } from './undo-branches.ts'
 import type { WorkerChunks } from '../chunks.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
-import {
-  type RunBeforeAction,
-  type UndoHistory,
-  listBegunActions,
-  listUnfinishedTasks,
-} from './undo-history.ts'
+import { type UndoHistory, listBegunActions, listUnfinishedTasks } from './undo-history.ts'
 import { PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 
 /** The most inputs whose pacing is computed before an action's response. Each takes a forecast of the run. */

@@ -31,6 +31,7 @@ export function buildRunResetMessage(
     maxMicros: run.live === null ? run.endsAt : Infinity,
     undoable: undoHistory.isUndoable,
     undoPoints: undoHistory.undoPoints,
+    ...(reason !== 'seek' && { branches: undoHistory.packBranches(run.recording) }),
     redoable: undoHistory.isRedoable,
     hasLeftBranch: undoHistory.hasLeftBranch,
     undone: undoHistory.undoneInput,

@@ -31,6 +31,8 @@ export interface PageOptions extends Partial<Device> {
   readonly readsAheadWhilePaused?: boolean
   /** Pass another page's `localStorage` to open a second tab in the same browser. */
   readonly localStorage?: globalThis.Storage
+  /** The tab's own storage, such as a copy of another's for a duplicated tab. */
+  readonly sessionStorage?: globalThis.Storage
 }
 
 /** Testing Library's queries, without `findBy…`, which waits in real time. */
@@ -54,6 +56,9 @@ export async function openPage(url = '', options: PageOptions = {}): Promise<Pag
   return Object.assign(tab, Object.fromEntries(bound) as Queries)
 }
 
+/** Each tab's clock starts a day after that of the one before, so what it stores is the latest. */
+let openedTabs = 0
+
 /**
  * The page's clock stands still between calls. Each action resolves when the page and its worker have nothing left to do and
  * `PAUSE_MS` have passed, so a test can assert at once, and every run sees the same states.
@@ -63,15 +68,15 @@ class Tab {
   /** The pointer and the keyboard, from user-event. */
   user!: UserEvent
   readonly localStorage: globalThis.Storage
+  readonly sessionStorage: globalThis.Storage
   /** The files that the page has saved, oldest first. */
   readonly downloads: Blob[] = []
   /** The URLs of other documents and new tabs that the page has opened. They are not loaded. */
   readonly openedUrls: string[] = []
 
   private readonly workers: InProcessWorker[] = []
-  private readonly clock = createClock(Date.UTC(2025, 0))
+  private readonly clock = createClock(Date.UTC(2025, 0, ++openedTabs))
   private readonly history: TabHistory
-  private readonly sessionStorage = new Storage()
   private readonly errors: unknown[] = []
   /** The slices of read-ahead that wait for playback. */
   private readonly slices: (() => void)[] = []
@@ -86,6 +91,7 @@ class Tab {
     const fireHashChange = () => this.window.dispatchEvent(new this.window.Event('hashchange'))
     this.history = new TabHistory(url, () => this.clock.setTimeout(fireHashChange, 0))
     this.localStorage = options.localStorage ?? new Storage()
+    this.sessionStorage = options.sessionStorage ?? new Storage()
     if (options.isFirstVisit !== true && options.localStorage === undefined)
       this.localStorage.setItem('etcdscope.shows', 'all')
   }
@@ -97,6 +103,11 @@ class Tab {
   /** The URL's hash with its `#`, or an empty string. */
   get hash(): string {
     return this.history.location.hash
+  }
+
+  /** Every URL that the page has written, as a browser lists them among the visited pages. */
+  get writtenUrls(): readonly string[] {
+    return this.history.written
   }
 
   /** The public API, for reading. Make changes through `call`. */
@@ -170,9 +181,10 @@ class Tab {
 
   async close(): Promise<void> {
     for (const { worker } of this.workers.splice(0)) worker.terminate()
+    const closed = this.closeWindow()
     this.clock.reset()
     this.heldAnswers = null
-    await this.closeWindow()
+    await closed
     if (this.errors.length > 0) throw this.errors.shift()
   }
 
@@ -198,7 +210,11 @@ class Tab {
       onError: (error) => this.errors.push(error),
     })
     this.window = window
-    this.closeWindow = close
+    this.closeWindow = () => {
+      this.closeWindow = () => Promise.resolve()
+      window.dispatchEvent(new window.Event('pagehide'))
+      return close()
+    }
     this.user = this.createUser()
     runPageScript(window, inject('pageScript'))
   }

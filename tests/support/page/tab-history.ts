@@ -9,6 +9,7 @@ interface Entry {
  */
 export class TabHistory {
   readonly location: URL
+  readonly written: string[] = []
   private entries: Entry[]
   private index = 0
 
@@ -31,6 +32,7 @@ export class TabHistory {
 
   replaceState(state: unknown, _title: string, url: string): void {
     this.location.href = new URL(url, this.location).href
+    this.written.push(this.location.href)
     this.entries[this.index] = { url: this.location.href, state: structuredClone(state) }
   }
 

@@ -6,7 +6,7 @@ import { ScriptEditorPanel, ScriptEditorStrip } from './ScriptEditor.tsx'
 import { GradingPanel, GradingStrip } from './Grading.tsx'
 import { ReceivedAssignmentPanel, ReceivedAssignmentStrip } from './ReceivedAssignment.tsx'
 
-export { editRunAsStory } from './ScriptEditor.tsx'
+export { editRunAsStory, getDraftLink } from './ScriptEditor.tsx'
 // The instructions share this chunk, so that an assignment's controls have loaded when it begins.
 export { AssignmentBriefScreen } from './AssignmentBriefScreen.tsx'
 

@@ -22,9 +22,11 @@ export interface AuthoringStripProps {
 /** Side panel of an authoring tool, with a heading, a close button and its fields. */
 export function EditorPanelFrame({
   title,
+  tools,
   children,
 }: {
   readonly title: string
+  readonly tools?: ReactNode
   readonly children: ReactNode
 }) {
   const t = useT('authoring')
@@ -40,6 +42,7 @@ export function EditorPanelFrame({
         <h2 ref={heading} tabIndex={-1}>
           {title}
         </h2>
+        {tools}
         <button
           type="button"
           className={controls.quiet}

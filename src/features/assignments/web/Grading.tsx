@@ -26,16 +26,15 @@ import { createDraftStore } from './draft-store.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { CLUSTER_VIEW, LOGS_VIEW } from '../../../model/view.ts'
 
-const useStudentGrades = createDraftStore<ClassGrades>(
-  'links',
-  {
-    pasted: '',
-    lines: null,
-    graded: [],
-    shown: null,
-  },
-  ['pasted'],
-)
+const NO_GRADES: ClassGrades = { pasted: '', lines: null, graded: [], shown: null }
+
+// The list has students' names, which the next user of a shared computer must not find.
+const { useDraft: useStudentGrades } = createDraftStore({
+  name: 'links',
+  empty: NO_GRADES,
+  fields: ['pasted'],
+  lasts: () => 'tab',
+})
 
 const change = useStudentGrades.setState
 const MAX_LISTED_ACTIONS = 8

@@ -1,5 +1,7 @@
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react'
 
+import type { Lang } from '../../../base/lang.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
 import type { Session } from '../../../web/session/session.ts'
@@ -8,13 +10,13 @@ import {
   placeholderCompletions,
   type StoryEditorCompletions,
 } from '../model/completions.ts'
-import type { StoryErrorInfo, StoryProse } from '../../../story/page/page.ts'
+import type { StoryProse } from '../../../story/page/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { useWorkerQuery } from '../../../web/ui/shared/use-worker-query.ts'
 import { CopyLinkButton, OpenOrSaveStoryLinks, EditorPanelFrame, EditorStatusStrip } from './EditorFrame.tsx'
-import { getLanguagePack } from '../../../i18n/translator.ts'
 import { draftStory } from '../../../web/ui/share/draft-story.ts'
-import { createDraftStore } from './draft-store.ts'
+import { EarlierDraftsMenu } from './EarlierDraftsMenu.tsx'
+import { openDraft, useDraft, wrapScriptAsStory, isCaretInLabScript } from './script-draft.ts'
 import styles from './Authoring.module.css'
 import { storyPageUrl } from '../../../web/ui/shared/links.ts'
 import { listAuthorNotes } from '../../../story/story.ts'
@@ -23,54 +25,24 @@ import { RichText } from '../../../web/ui/shared/RichText.tsx'
 import { sideViewToViewState } from '../../../web/session/store/side-view-state.ts'
 import { findPreview } from '../model/draft-preview.ts'
 
-const SAMPLE_SCRIPT = `set members=5
-wait until everybody is up
-etcdctl put city oslo
-crash leader
-wait until somebody leads
-etcdctl get city
-`
 const MAX_SUGGESTIONS = 8
 /** Lines that the caret passes more quickly are not loaded. */
 const PREVIEW_DELAY_MS = 120
 const NONE: StoryEditorCompletions = { from: 0, words: [] }
 
-interface Draft {
-  readonly typed: string
-  /** The text that the editor began with. Anything else is the author's work. */
-  readonly original: string
-  readonly caret: number
-  /** The current error, with its line number relative to the typed text, or null. */
-  readonly error: StoryErrorInfo | null
-  /** The numbers of the typed lines that have a warning. */
-  readonly warnedLines: readonly number[]
-  /** Output of the line that the caret is on. */
-  readonly printed: string
-}
-
-const useDraft = createDraftStore<Draft>(
-  'script',
-  {
-    typed: SAMPLE_SCRIPT,
-    original: SAMPLE_SCRIPT,
-    caret: SAMPLE_SCRIPT.length,
-    error: null,
-    warnedLines: [],
-    printed: '',
-  },
-  ['typed', 'original', 'caret'],
-)
-
-/** Opens the editor on the session's run as a story. If the author has edited another text, they may keep that instead. */
+/** Opens the editor on the session's run as a story. The previous text stays among the earlier drafts. */
 export async function editRunAsStory(session: Session): Promise<void> {
   const draft = await draftStory(session)
   if (draft === null) return
   session.dismissNotice()
-  const { typed, original } = useDraft.getState()
-  const { replaceDraft } = getLanguagePack(session.store.getState().view.lang).assignmentLabels
-  if (typed === original || confirm(replaceDraft))
-    useDraft.setState({ typed: draft.text, original: draft.text, caret: draft.text.length })
+  openDraft({ typed: draft.text, caret: draft.text.length })
   session.navigate({ page: 'editor', editor: 'script' })
+}
+
+/** Returns the link that plays the editor's text. */
+export function getDraftLink(lang: Lang): string {
+  const { someScript, scriptEnd } = getLanguagePack(lang).authoring
+  return storyPageUrl(wrapScriptAsStory(useDraft.getState().typed, someScript, scriptEnd).text)
 }
 
 export function ScriptEditorPanel() {
@@ -102,7 +74,7 @@ export function ScriptEditorPanel() {
     accept(words[0])
   }
   return (
-    <EditorPanelFrame title={t('scriptHead')}>
+    <EditorPanelFrame title={t('scriptHead')} tools={<EarlierDraftsMenu />}>
       <div className={styles.editor}>
         <div>
           {/* An invisible copy of the text wraps as the field does, which places the line numbers. */}
@@ -260,31 +232,5 @@ export function ScriptEditorStrip() {
     >
       <CopyLinkButton link={page === null ? null : storyPageUrl(page)} />
     </EditorStatusStrip>
-  )
-}
-
-/** The script editor's text, converted to a story page. */
-export interface ScriptEditorStory {
-  readonly text: string
-  /** Number of generated lines before the first typed line. */
-  readonly lineOffset: number
-}
-
-const FENCE = /^\s*(```|~~~)/
-
-/** Wraps a bare script in a story page with one `lab script` block. Text that is already a story is returned unchanged. */
-function wrapScriptAsStory(typed: string, title: string, end: string): ScriptEditorStory {
-  if (typed.split('\n').some((line) => FENCE.test(line))) return { text: typed, lineOffset: 0 }
-  return { text: `# ${title}\n\n~~~lab script\n${typed}\n~~~\n\n${end}\n`, lineOffset: 3 }
-}
-
-/** Returns whether the end of `before` is in lab script: anywhere in a bare script, or inside a story's `lab` block. */
-function isCaretInLabScript(before: string, typed: string): boolean {
-  if (!typed.split('\n').some((line) => FENCE.test(line))) return true
-  return /^\s*(```|~~~)lab/.test(
-    before
-      .split('\n')
-      .slice(0, -1)
-      .findLast((line) => FENCE.test(line)) ?? '',
   )
 }

@@ -168,6 +168,10 @@ export function formatUserErrorZh(r: UserError): string {
       return r.key === 'r'
         ? `链接里的运行记录读不了：${formatUrlErrorZh(r.problem)}`
         : `地址里的 ${r.key}=${r.value} 用不了：${formatUrlErrorZh(r.problem)}`
+    case 'unknown-url-key':
+      return `无法识别地址里的“${r.key}”，已忽略。`
+    case 'cut-url':
+      return '这个链接被截断了，缺少运行记录。请复制完整的链接再打开。'
     case 'bad-escape':
       return `地址里“${r.part}”的百分号写错了。`
     case 'skipped-story':

@@ -23,7 +23,9 @@ import { LANGUAGES, otherLangs } from '../../../base/lang.ts'
 import { writeBrowserStorage } from '../../session/store/browser-storage.ts'
 import type { ThemeSetting } from '../../session/store/app-state.ts'
 import { OpenFilesDialog } from '../../ui/open-files/OpenFilesDialog.tsx'
-import { ShowMeMenu, BackToMyCluster } from '../../ui/show-me/ShowMe.tsx'
+import { BackToMyCluster, selectOtherCluster } from '../../ui/my-clusters/BackToMyCluster.tsx'
+import { RecentClustersDialog } from '../../ui/my-clusters/RecentClustersDialog.tsx'
+import { ShowMeMenu } from '../../ui/show-me/ShowMe.tsx'
 import { StoryTitle } from '../../ui/story/StoryTitle.tsx'
 
 /** Page header: the logo, the main pages or the open story's title, Share, the language and a menu for the rest. */
@@ -44,10 +46,10 @@ export function Header({
   const isStory = useStorySelector(selectOpenStoryKind) !== undefined
   const isSimple = useIsSimpleLayout()
   const isLive = useIsLive()
-  // On phones, the way back takes the room of the logo and the links.
-  const isOnDemoCluster = useApp(({ route, parkedRun }) => route.page === 'playground' && parkedRun !== null)
-  // On phones, the title of a story or a live run needs the logo's room.
-  const hasLogo = !phone || (!isStory && !isLive && !isOnDemoCluster)
+  const other = useApp(selectOtherCluster)
+  // On phones, a title or the way back needs the logo's room. The way back from a demo or a story also needs that of the links.
+  const hasLogo = !phone || (!isStory && !isLive && other === null)
+  const hasLinks = !phone || (other !== 'demo' && other !== 'story')
   const canShare = !isSimple && !isLive
   const linkTo = (page: PageName) => ({
     href: `#${formatHashParams({ page })}`,
@@ -76,12 +78,12 @@ export function Header({
           <StoryTitle phone={phone} />
         ) : isLive ? (
           <FeatureSlot name="live-title" />
-        ) : phone && isOnDemoCluster ? null : (
+        ) : !hasLinks ? null : (
           <nav className={styles.pages} aria-label={t('shell.pages')}>
             {listPages().map(
               ({ page, headerLabel }) =>
                 headerLabel &&
-                !(hasShowMe && page === section) && (
+                !(page === section && (hasShowMe || !hasLogo)) && (
                   <a key={page} {...linkTo(page)} aria-current={page === section ? 'page' : undefined}>
                     {headerLabel(t.lang)}
                   </a>
@@ -89,7 +91,7 @@ export function Header({
             )}
           </nav>
         )}
-        {isOnDemoCluster && <BackToMyCluster hasRoom={!phone} />}
+        <BackToMyCluster hasRoom={!phone} />
         <div className={styles.tools}>
           {hasShowMe && <ShowMeMenu />}
           {canShare && !phone && (
@@ -215,7 +217,7 @@ function SimpleLayoutToggle({ phone }: { readonly phone: boolean }) {
 /** The header's "More" menu. It includes Share's items if `hasShare` is set, for headers with no room for that button. */
 function HeaderMenu({ onHelp, hasShare }: { readonly onHelp: () => void; readonly hasShare: boolean }) {
   const t = useT()
-  const [isDialogOpen, setDialogOpen] = useState(false)
+  const [dialog, setDialog] = useState<'files' | 'recent' | null>(null)
   const isClusterShown = useApp(selectHasCluster)
   const isLive = useIsLive()
   const trigger = (
@@ -234,7 +236,8 @@ function HeaderMenu({ onHelp, hasShare }: { readonly onHelp: () => void; readonl
         )}
         {!isLive && (
           <>
-            <MenuItem onSelect={() => setDialogOpen(true)}>{t('shell.openFiles')}</MenuItem>
+            <MenuItem onSelect={() => setDialog('recent')}>{t('showMe.recentMenu')}</MenuItem>
+            <MenuItem onSelect={() => setDialog('files')}>{t('shell.openFiles')}</MenuItem>
             {isClusterShown && <RunItems />}
             <MenuSeparator />
           </>
@@ -242,7 +245,9 @@ function HeaderMenu({ onHelp, hasShare }: { readonly onHelp: () => void; readonl
         <PreferenceItems />
         <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
       </Menu>
-      {isDialogOpen && createPortal(<OpenFilesDialog onClose={() => setDialogOpen(false)} />, document.body)}
+      {dialog === 'files' && createPortal(<OpenFilesDialog onClose={() => setDialog(null)} />, document.body)}
+      {dialog === 'recent' &&
+        createPortal(<RecentClustersDialog onClose={() => setDialog(null)} />, document.body)}
     </>
   )
 }

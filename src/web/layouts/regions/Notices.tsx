@@ -159,7 +159,7 @@ function useNoticeAutoDismiss() {
     })
   }, [notice, session])
   useEffect(() => {
-    if (notice === null || isHeld || hasOffer(notice) || isUrlNotice(notice) || isEndOfRunNotice(notice))
+    if (notice === null || isHeld || hasOffer(notice) || staysUntilAction(notice) || isEndOfRunNotice(notice))
       return
     const timer = setTimeout(() => session.dismissNotice(), displayDurationMs(notice))
     return () => clearTimeout(timer)
@@ -188,7 +188,7 @@ type PlaybackSnapshot = Pick<AppState, 'run' | 'moment' | 'route' | 'view'> & {
 function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot): boolean {
   if (notice.continues !== undefined && now.route !== before.route) return true
   // Loading the URL's own run clears the last action.
-  if (notice.continues !== undefined || isUrlNotice(notice))
+  if (notice.continues !== undefined || staysUntilAction(notice))
     return now.run.lastAction !== null && now.run.lastAction !== before.run.lastAction
   if (isEndOfRunNotice(notice)) return (now.moment?.pos.at ?? 0) < (before.moment?.pos.at ?? 0)
   if (now.run.recording !== before.run.recording || now.mode === 'scrubbing') return true
@@ -199,7 +199,8 @@ function hasOffer({ continues, offersReset }: Notice): boolean {
   return continues !== undefined || offersReset === true
 }
 
-function isUrlNotice({ error }: Notice): boolean {
+function staysUntilAction({ error, ...notice }: Notice): boolean {
+  if (notice.staysUntilAction === true) return true
   return error !== null && (error.why === 'several' || isReplayMismatch(error))
 }
 

@@ -11,6 +11,7 @@ import type { Recording } from '../../../model/recording/recording.ts'
 import type { StorageAction } from '../../../model/steps/plan.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
+import type { IdentifiedRun } from '../work/kept-run.ts'
 import type { Route } from '../pages/route.ts'
 import type { LoadRecordingOptions } from '../run/run-manager.ts'
 import type { StepMachineEvent } from '../steps/step-machine.ts'
@@ -117,10 +118,7 @@ export interface CommandMethods {
    */
   followWrite(request: number): Promise<void>
 
-  /**
-   * Shows a page. The current run stays, except that a story loads its own, and leaving a story for a page without a run
-   * restores the run that the story replaced. So does leaving a recorded story for any page.
-   */
+  /** Shows a page. A story or an editor has a run of its own, and leaving it brings the playground's back. */
   navigate(route: Route): void
   /**
    * Opens a guide page at a zero-based step, and remembers the current screen for `closeStory`.
@@ -132,6 +130,8 @@ export interface CommandMethods {
    * @param to Defaults to the page that the story was opened from, or to Learn if it was opened by its URL.
    */
   closeStory(to?: Route): void
+  /** Shows a kept run in the playground, by default the reader's own, as a new history entry. */
+  returnToRun(run?: IdentifiedRun): void
   /** Plays a new run in the playground from `at`, as a new history entry. Resolves when the run is shown. */
   startRun(recording: Recording, at?: Pos): Promise<void>
   /** Starts over with the current seed and settings, or with the default run after a private run. Back undoes it. */
@@ -197,6 +197,7 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
     navigate: (route) => post({ type: 'navigate', route }),
     openStory: (source, step, onReturn) => post({ type: 'openStory', source, step, onReturn }),
     closeStory: (to) => post({ type: 'closeStory', to }),
+    returnToRun: (run) => post({ type: 'returnToRun', run }),
     startRun: (recording, at) => send({ type: 'startRun', recording, at }),
     resetRun: () => send({ type: 'resetRun' }),
   }

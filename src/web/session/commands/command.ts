@@ -4,7 +4,7 @@ import type { Input } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
 import type { PlayheadTime } from '../../../model/playhead-time.ts'
 import type { Pos } from '../../../model/position.ts'
-import type { JumpToEventKind, RequestSpan, UndoPoint } from '../../../model/protocol/messages.ts'
+import type { JumpToEventKind, RequestSpan } from '../../../model/protocol/messages.ts'
 import type { LineOutput, ScriptLineOutput } from '../../../model/protocol/queries.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { PlanGoal } from '../../../model/steps/plan.ts'
@@ -15,6 +15,7 @@ import type { LiveMove, LoadRecordingOptions } from '../run/run-manager.ts'
 import type { StepMachineEvent } from '../steps/step-machine.ts'
 import type { ClientFormFields, Notice, UiViewState } from '../store/app-state.ts'
 import type { StoryMachineEvent } from '../story/story-machine.ts'
+import type { IdentifiedRun } from '../work/kept-run.ts'
 import type { UrlDestination } from '../url/url-destination.ts'
 import {
   type CloseUp,
@@ -81,8 +82,9 @@ interface CommandFields {
   /** Continues the story's run in the playground, from the displayed moment. */
   exploreStory: object
   closeStory: { to: Route | undefined }
-  /** `isFirst` is true at page load, when the session already has the URL's run. */
-  openUrl: { to: UrlDestination; undo: readonly UndoPoint[]; isFirst: boolean }
+  /** `isFirst` is true at page load, when the session already has the URL's run. `runId` is the run of its history entry. */
+  openUrl: { to: UrlDestination; runId: string | null; isFirst: boolean }
+  returnToRun: { run: IdentifiedRun | undefined }
 
   'embed.play': object
   'embed.pause': object
@@ -154,6 +156,7 @@ export const COMMAND_EFFECTS: Readonly<
   exploreStory: 'steps',
   closeStory: 'page',
   openUrl: 'page',
+  returnToRun: 'page',
   'embed.play': 'steps',
   'embed.pause': 'steps',
   'embed.toggle': 'steps',

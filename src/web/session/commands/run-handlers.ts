@@ -1,3 +1,4 @@
+import { deepEqual } from '../../../base/deep-equal.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
 import type { World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
@@ -11,12 +12,13 @@ import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import type { AppState, ClientFormFields } from '../store/app-state.ts'
-import { chooseContact, nextSampleWrite, selectReadKey } from '../sample-requests.ts'
+import { chooseContact, getFormTarget, nextSampleWrite, selectReadKey } from '../sample-requests.ts'
 import type { FirstRun, SessionParts } from '../session-parts.ts'
 import { canPartition, createPartitionFault, findFaultTarget } from '../fault-inputs.ts'
 import type { Command, CommandHandlers, CommandOutcome } from './command.ts'
 import { WatchedLines } from './watched-lines.ts'
 import { selectPlaybackMode } from '../modes/modes.ts'
+import { hasActions } from '../work/kept-run.ts'
 import { changeView } from '../store/change-view.ts'
 
 /** Creates the handlers of the commands that change the run. They report errors as a notice. */
@@ -108,10 +110,11 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
     restart: async () => {
       const { status, run: shown } = store.getState()
       const died = status.kind === 'halted' ? status.recording : null
+      const isUnchanged = died === null || deepEqual(died, shown.recording)
       await run.open(
         died ?? shown.recording ?? first.recording,
         shown.recording === null ? first.at : frames.currentPos(),
-        shown.userActions,
+        { undo: shown.userActions, ...(isUnchanged && hasActions(shown) && { branches: shown.branches }) },
       )
       if (store.getState().status.kind === 'ready') modes.send({ type: 'RESTART' })
     },
@@ -129,7 +132,7 @@ export function toFailedOutput(error: UserError): LineOutput {
  */
 function formToInput(form: ClientFormFields, world: World | undefined): Result<Input, UserError> {
   if (form.key === '') return err({ why: 'no-key' })
-  const to = form.to ?? chooseContact(null, world)
+  const to = getFormTarget(form, world) ?? chooseContact(null, world)
   if (to === undefined) return err({ why: 'nobody-runs' })
   return ok({ kind: 'client', client: USER_CLIENT_NAME, request: requestOf(form), to: [to] })
 }

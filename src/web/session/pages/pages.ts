@@ -16,8 +16,11 @@ export interface PageSpec<P extends PageName = PageName> {
   readonly section: PageName
   /** Gives the page its own link in the header, to `#page=<name>`. */
   readonly headerLabel?: Texts<string>
-  /** Whose run is on screen. The URL includes the user's run, and a story's only once the user has changed it. */
-  readonly run: 'user' | 'story' | 'none'
+  /**
+   * Whose run is on screen. The URL includes the user's run and a tool's `preview`, and a story's only once the user has changed
+   * it. The user's run is set aside while another is on screen.
+   */
+  readonly run: 'user' | 'preview' | 'story' | 'none'
   /** Validators for the page's own URL keys. `parse` finds the valid values in `pageKeys`. */
   readonly keys?: Readonly<Record<string, (value: string) => Result<unknown, UrlError>>>
   /** Returns the route that a URL names, or null if it names another page. */
@@ -119,6 +122,11 @@ export function routeToStoryPage(source: StoryUrlRef, step = 0): Route {
 
 export function isDemoRoute(route: Route): boolean {
   return route.page === 'playground' && route.demo !== undefined
+}
+
+/** Returns whether a route shows a run of its own instead of the playground's. */
+export function bringsOwnRun(route: Route): boolean {
+  return isDemoRoute(route) || ['story', 'preview'].includes(getPage(route.page).run)
 }
 
 /** Returns whether the page shows a cluster. The other pages keep the user's run in the background. */

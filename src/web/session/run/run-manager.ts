@@ -3,9 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { err, type Result } from '../../../base/result.ts'
 import type { WorkerClient } from './worker-client.ts'
 import type {
-  ParkingSlot,
   RunCommands,
-  UndoPoint,
   WorkerRequest,
   WorkerResult,
   SeekTarget,
@@ -26,16 +24,10 @@ import type { OpenedMember } from '../../../model/frames/storage.ts'
 import { withMember } from '../../../model/view.ts'
 import { changeView } from '../store/change-view.ts'
 
-export interface LoadRecordingOptions {
-  /** The user actions in the recording that can be undone. */
-  readonly undo?: readonly UndoPoint[]
-  /** True if playback must stop at the recording's `end`, if it has one. */
-  readonly stopsAtEnd?: boolean
-  /** Set for the run of a narrated story, as in the `load` request. */
-  readonly story?: 'staged' | 'taken-over'
-  /** The slot in which the worker was asked to `park` this run. */
-  readonly parkedIn?: ParkingSlot
-}
+export type LoadRecordingOptions = Pick<
+  WorkerRequest<'load'>,
+  'undo' | 'branches' | 'playedTo' | 'stopsAtEnd' | 'story' | 'parkedAs'
+>
 
 /** The requests that a live run's source applies at its own present, whatever their position says. */
 export type LiveActionKind = 'act' | 'plan'
@@ -76,8 +68,8 @@ export class WorkerRunManager {
   ) {}
 
   /** Starts a worker and loads a recording. The store's `status` reports success or failure. */
-  open(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {
-    this.opening = this.startAndLoad(recording, at, undo)
+  open(recording: unknown, at: Pos | null, options?: LoadRecordingOptions): Promise<void> {
+    this.opening = this.startAndLoad(recording, at, options)
     return this.opening
   }
 
@@ -86,15 +78,16 @@ export class WorkerRunManager {
     return this.opening
   }
 
-  /** Loads another run in the same worker. If it is rejected, the current run stays. */
-  async load(recording: unknown, at: Pos | null, options: LoadRecordingOptions = {}): Promise<void> {
-    if (this.store.getState().run.isLive) return this.notices.showError({ why: 'live-run' })
+  /** Loads another run in the same worker. Resolves to false if it is rejected, and the current run stays. */
+  async load(recording: unknown, at: Pos | null, options: LoadRecordingOptions = {}): Promise<boolean> {
+    if (this.store.getState().run.isLive) return this.reportIfError(err({ why: 'live-run' })).ok
     // A change of page does not wait for the worker to start, but its run has to.
     await this.opening
     // The selection can name a private key or member, so it must not outlive the run.
     if (isRunPrivate(this.store.getState())) changeView(this.store, { selection: null })
     const response = this.reportIfError(await this.requestLoad(recording, at, options))
     if (!response.ok && this.store.getState().run.recording === null) this.fail(response.error)
+    return response.ok
   }
 
   async seek(to: SeekTarget): Promise<WorkerResult<'seek'>> {
@@ -145,7 +138,11 @@ export class WorkerRunManager {
     return response
   }
 
-  private async startAndLoad(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {
+  private async startAndLoad(
+    recording: unknown,
+    at: Pos | null,
+    options?: LoadRecordingOptions,
+  ): Promise<void> {
     this.store.setState({ status: { kind: 'loading' } })
     try {
       this.client.disconnect()
@@ -155,7 +152,7 @@ export class WorkerRunManager {
       this.fail({ why: 'message', text })
       return
     }
-    const response = await this.requestLoad(recording, at, undo && { undo })
+    const response = await this.requestLoad(recording, at, options)
     if (!response.ok && this.store.getState().status.kind === 'loading') this.fail(response.error)
   }
 

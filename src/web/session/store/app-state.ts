@@ -8,7 +8,7 @@ import { type Pos, type SimMicros, comparePos } from '../../../model/position.ts
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { ParkingSlot, UndoPoint, SimFrame } from '../../../model/protocol/messages.ts'
+import type { UndoBranches, UndoPoint, SimFrame } from '../../../model/protocol/messages.ts'
 import type { EventLogEntry, TimelineMarker } from '../../../model/frames/event-log.ts'
 import type { StageDetailLevel } from '../../../model/frames/layers.ts'
 import type { Flight, World } from '../../../model/frames/world.ts'
@@ -36,19 +36,23 @@ export interface AppState {
   readonly status: SimulationStatus
   /** Whether the router is still loading the story or the run that the URL names. */
   readonly isOpeningUrl: boolean
-  /** The user's own run while a demo's cluster is on screen, or null. */
-  readonly parkedRun: ParkedRun | null
+  /** Which of the runs that `RunKeeper` keeps is on screen, and whether the reader has one of their own. */
+  readonly kept: { readonly id: string; readonly origin: RunOrigin; readonly hasOwnRun: boolean }
   /** The error or info notice currently shown, or null. */
   readonly notice: Notice | null
 }
 
-/** A screen that a story has replaced. The worker keeps its simulation and its undo history. */
-export interface ParkedRun extends Pick<AppState, 'route' | 'run' | 'view' | 'playback'> {
-  readonly slot: ParkingSlot
-  /** The playhead, including its phase. */
-  readonly at: Pos
-  readonly isPlaying: boolean
-}
+/**
+ * Where a run comes from.
+ *
+ * - `own`: the reader has started it, or acted in a `new` one.
+ * - `new`: a URL without a recording, or a script.
+ * - `link`: a URL with a recording. Acting in it makes it `own` only for a reader who has no such run.
+ * - `demo`, `story`: the reader has taken one over.
+ * - `page`: it belongs to the open story, demo or editor, and the playground never shows it.
+ */
+export const RUN_ORIGINS = ['own', 'new', 'link', 'demo', 'story', 'page'] as const
+export type RunOrigin = (typeof RUN_ORIGINS)[number]
 
 export interface RunState {
   /** Whether the run is live (see `LiveRunSource`), even before its source has connected. It never changes. */
@@ -62,6 +66,7 @@ export interface RunState {
   readonly undoable: boolean
   /** The user's own actions in this run. */
   readonly userActions: readonly UndoPoint[]
+  readonly branches: UndoBranches
   /** The view in which each action was taken, as a `show` line names it, by formatted position. It outlasts undo and demos. */
   readonly actionViews: ReadonlyMap<string, string>
   readonly redoable: boolean
@@ -95,7 +100,8 @@ export interface RunState {
 
 /** A run to which Undo or Redo may return, and how far it had been played. */
 interface LeftRun {
-  readonly recording: Recording
+  /** Identifies its inputs. */
+  readonly checksum: number
   readonly seenTo: SimMicros
 }
 
@@ -203,6 +209,8 @@ interface StoryViewState {
   readonly showsSideView: boolean
   /** Whether the open story's summary is shown over its last step. */
   readonly isSummaryOpen: boolean
+  /** The one-based slide of a lecture's recap that covers the story, or null. */
+  readonly slide: number | null
 }
 
 /** Settings that come from the user's preferences or the URL, and outlive a run. */
@@ -270,6 +278,8 @@ export interface Notice {
   readonly isCaption?: true
   /** Set if only a new cluster helps, so the notice has a Reset button. */
   readonly offersReset?: true
+  /** Set if the notice stays until the user acts or dismisses it. */
+  readonly staysUntilAction?: true
   /** The story and step that the notice's Continue button opens. */
   readonly continues?: StoryBookmark
 }

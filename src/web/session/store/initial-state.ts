@@ -1,4 +1,5 @@
 import { MAX_RUN_MICROS } from '../../../model/position.ts'
+import { NO_BRANCHES } from '../../../model/protocol/messages.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
 import { LogEntryStore } from './entry-store.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
@@ -26,7 +27,7 @@ export function createInitialAppState(
     view: { ...DEFAULT_VIEW_STATE, ...view },
     status: { kind: 'loading' },
     isOpeningUrl: false,
-    parkedRun: null,
+    kept: { id: '', origin: 'new', hasOwnRun: false },
     notice: null,
   }
 }
@@ -38,6 +39,7 @@ const EMPTY_RUN_STATE: Omit<RunState, 'isLive'> = {
   maxMicros: MAX_RUN_MICROS,
   undoable: false,
   userActions: [],
+  branches: NO_BRANCHES,
   actionViews: new Map(),
   redoable: false,
   hasLeftBranch: false,
@@ -83,4 +85,5 @@ export const DEFAULT_VIEW_STATE: UiViewState = {
   embed: null,
   showsFirstActionHint: true,
   isSummaryOpen: false,
+  slide: null,
 }

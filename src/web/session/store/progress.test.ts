@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
 import { setTourCompleted, startsTour } from '../preferences.ts'
@@ -36,4 +37,14 @@ test.each([
 ])('whether an empty hash starts the tour after %s', (_, visit, starts) => {
   visit()
   expect(['', '#', '#seed=1'].map(startsTour)).toEqual([starts, starts, false])
+})
+
+test('the progress that release 1.0 stored opens, with its bookmark in the successor of a deleted scene', () => {
+  const sample = readFileSync('tests/fixtures/released/a3395b0f/storage.json', 'utf8')
+  const { browser } = JSON.parse(sample) as { browser: Record<string, string> }
+  for (const [key, value] of Object.entries(browser)) localStorage.setItem(key, value)
+  expect(loadGuideProgress()).toEqual({
+    seen: ['lesson:votes', 'scene:log-truncation'],
+    last: { source: { kind: 'lesson', id: 'partitions' }, step: 0 },
+  })
 })

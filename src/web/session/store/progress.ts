@@ -1,5 +1,6 @@
+import { migrateProgress, PROGRESS_VERSION, type StoredProgress } from '../../../migrations/stored-work.ts'
 import { STORY_KINDS, storyKey, type StoryUrlRef } from '../../../story/story-ref.ts'
-import { writeBrowserStorage, readBrowserStorage } from './browser-storage.ts'
+import { writeBrowserStorage, readStoredJson } from './browser-storage.ts'
 
 /** The user's progress through the guide, stored only in this browser. */
 export interface GuideProgress {
@@ -15,25 +16,12 @@ export interface StoryBookmark {
   readonly step: number
 }
 
-const EMPTY_GUIDE_PROGRESS: GuideProgress = { seen: [], last: null }
-
 export function loadGuideProgress(): GuideProgress {
-  try {
-    const stored = JSON.parse(readBrowserStorage('progress') ?? 'null') as {
-      seen?: unknown
-      last?: { kind?: unknown; id?: unknown; list?: unknown; step?: unknown } | null
-    } | null
-    const seen = Array.isArray(stored?.seen) ? stored.seen.filter((one) => typeof one === 'string') : []
-    const { id, list, step } = stored?.last ?? {}
-    const kind = STORY_KINDS.find((one) => one === stored?.last?.kind)
-    const source =
-      kind === undefined || typeof id !== 'string'
-        ? null
-        : { kind, id, ...(typeof list === 'string' && { list }) }
-    return { seen, last: source === null || typeof step !== 'number' ? null : { source, step } }
-  } catch {
-    return EMPTY_GUIDE_PROGRESS
-  }
+  const { seen, last } = migrateProgress(readStoredJson('progress'))
+  const kind = STORY_KINDS.find((one) => one === last?.kind)
+  if (last === null || kind === undefined) return { seen, last: null }
+  const { id, list, step } = last
+  return { seen, last: { source: { kind, id, ...(list !== undefined && { list }) }, step } }
 }
 
 /** Stores the user's current story step. `ended` means it is the last step or the exercise is solved. */
@@ -49,9 +37,10 @@ export function saveGuideProgress(source: StoryUrlRef, step: number, ended: bool
   writeBrowserStorage(
     'progress',
     JSON.stringify({
+      version: PROGRESS_VERSION,
       seen: next.seen,
       last: next.last === null ? null : { ...next.last.source, step: next.last.step },
-    }),
+    } satisfies StoredProgress),
   )
 }
 

@@ -1,4 +1,6 @@
 import { formatShownView } from './side-view-state.ts'
+import { encodeUtf8 } from '../../../base/bytes.ts'
+import { crc32c } from '../../../base/crc32c.ts'
 import { isInEventLog } from '../../../model/events/event-display.ts'
 import { instantOf } from '../../../model/playhead-time.ts'
 import { formatPos, comparePos, type Pos } from '../../../model/position.ts'
@@ -12,7 +14,7 @@ import type {
 import { trimEventLog } from '../../../model/frames/event-log.ts'
 import type { EntryView, Flight, World, ClientView } from '../../../model/frames/world.ts'
 import { LogEntryStore } from './entry-store.ts'
-import { findRecordingDivergence } from '../../../model/recording/recording.ts'
+import { findRecordingDivergence, type Recording } from '../../../model/recording/recording.ts'
 import type { AppState, DisplayedMoment, RunState, AppSelection, PlaybackFrame } from './app-state.ts'
 import { frameIndexAt } from '../../../playback/loaded-frames.ts'
 
@@ -52,6 +54,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     maxMicros: reset.maxMicros,
     undoable: reset.undoable,
     userActions: reset.undoPoints,
+    branches: reset.branches ?? before.branches,
     actionViews:
       action === undefined
         ? before.actionViews
@@ -258,11 +261,9 @@ function lastAction(before: RunState, reset: RunResetMessage): RunState['lastAct
  */
 function playedExtentOf({ recording, seenTo, leftRuns }: RunState, reset: RunResetMessage): number {
   if (reset.reason === 'seek') return seenTo
-  if (reset.reason === 'load') return 0
-  const known =
-    reset.reason === 'act'
-      ? undefined
-      : leftRuns.findLast((left) => findRecordingDivergence(left.recording, reset.recording) === null)
+  if (reset.reason === 'load') return reset.playedTo ?? 0
+  const checksum = reset.reason === 'act' ? null : checksumInputs(reset.recording)
+  const known = leftRuns.findLast((left) => left.checksum === checksum)
   const fork = recording === null ? null : findRecordingDivergence(recording, reset.recording)
   return known?.seenTo ?? Math.min(seenTo, fork?.at ?? reset.pos.at)
 }
@@ -272,7 +273,18 @@ function updateLeftRuns(before: RunState, { reason }: RunResetMessage, seenTo: n
   const { recording, leftRuns } = before
   if (reason === 'load' || recording === null) return []
   if (reason === 'seek' || (reason === 'act' && before.seenTo <= seenTo)) return leftRuns
-  return [...leftRuns, { recording, seenTo: before.seenTo }].slice(-MAX_LEFT_RUNS)
+  return [...leftRuns, { checksum: checksumInputs(recording), seenTo: before.seenTo }].slice(-MAX_LEFT_RUNS)
+}
+
+/** Ignores the order of an input's keys, which parsing a stored recording changes. */
+function checksumInputs({ inputs }: Recording): number {
+  const sortKeys = (_key: string, value: unknown): unknown =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.entries(value)
+          .filter(([, field]) => field !== undefined)
+          .sort(([a], [b]) => (a < b ? -1 : 1))
+      : value
+  return crc32c(encodeUtf8(JSON.stringify(inputs, sortKeys)))
 }
 
 /** Clears a selection that does not exist in the new run, and fills in a selected entry's missing term. */

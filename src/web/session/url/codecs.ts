@@ -81,6 +81,22 @@ export const ENCODED_STORY = plain<string>((text) =>
   text === '' || /[^\w-]/.test(text) ? err({ is: 'broken-link' }) : ok(text),
 )
 
+const MEMBER_NAME = new RegExp(`^[\\w.-]{1,${MAX_NAME_LENGTH}}$`)
+
+export const MEMBER = plain<string>((text) =>
+  MEMBER_NAME.test(text) ? ok(text) : err({ is: 'message', text: 'expected a member, like n2' }),
+)
+
+/** A step's quiz answer or what-if, and the caption within it. The URL counts from 1, as in `2` or `2.3`, and the value from 0. */
+export const ANSWER: Codec<{ readonly answer: number; readonly part: number }> = {
+  parse: (text) => {
+    const match = /^([1-9]\d{0,2})(?:\.([1-9]\d{0,2}))?$/.exec(text)
+    if (match === null) return err({ is: 'message', text: 'expected a number, like 2 or 2.3' })
+    return ok({ answer: Number(match[1]) - 1, part: Number(match[2] ?? 1) - 1 })
+  },
+  format: ({ answer, part }) => (part === 0 ? `${answer + 1}` : `${answer + 1}.${part + 1}`),
+}
+
 /** The number of members, or their names. */
 export const MEMBERS = plain<string>((text) => {
   const initialCluster = withUrlError(parseMemberList)(text)
@@ -159,7 +175,7 @@ export const SELECTION: Codec<AppSelection> = { parse: parseSelection, format: f
 function parseSelection(text: string): UrlParseResult<AppSelection> {
   const parts = text.split(':')
   const [kind = '', a = '', b = '', c = ''] = parts
-  const name = new RegExp(`^[\\w.-]{1,${MAX_NAME_LENGTH}}$`)
+  const name = MEMBER_NAME
   const digits = /^\d{1,15}$/
   if (kind === 'member' && parts.length === 2 && name.test(a)) return ok({ kind: 'member', member: a })
   if (kind === 'member' && parts.length === 3 && name.test(a) && b === 'state')
@@ -168,24 +184,33 @@ function parseSelection(text: string): UrlParseResult<AppSelection> {
   if (kind === 'link' && parts.length === 3 && name.test(a) && name.test(b)) return ok({ kind: 'link', a, b })
   if (kind === 'msg' && parts.length === 2 && digits.test(a)) return ok({ kind: 'message', id: Number(a) })
   if (kind === 'event' && parts.length === 2 && digits.test(a)) return ok({ kind: 'event', id: Number(a) })
-  if (
-    kind === 'entry' &&
-    parts.length >= 3 &&
-    parts.length <= 4 &&
-    name.test(a) &&
-    digits.test(b) &&
-    /^\d{0,15}$/.test(c)
-  ) {
-    return ok({ kind: 'entry', member: a, index: Number(b), term: Number(c) })
-  }
+  const entry =
+    kind === 'entry' && parts.length <= 4 && name.test(a) && digits.test(b) ? parseEntryDetail(c) : null
+  if (entry !== null) return ok({ kind: 'entry', member: a, index: Number(b), term: 0, ...entry })
   const bytes = kind === 'key' && parts.length === 2 ? fromBase64url(a) : null
   if (bytes !== null) return ok({ kind: 'key', key: toBinaryString(bytes) })
-  const file = /^file:([^:]+):(member\/[A-Za-z0-9./_-]{1,200})(?:@(\d{1,15}))?$/.exec(text)
+  const file = /^file:([^:]+):([\w./-]{1,200})(?:@(\d{1,15}))?$/.exec(text)
   if (file !== null && name.test(a)) {
     const [, member = '', path = '', offset] = file
     return ok({ kind: 'file', member, path, offset: offset === undefined ? null : Number(offset) })
   }
   return err({ is: 'no-selection' })
+}
+
+type EntrySelection = Extract<AppSelection, { kind: 'entry' }>
+
+/** Parses what may follow an entry's index: its term, `card`, or the revision that was clicked, as in `rev5` and `rev5.1`. */
+function parseEntryDetail(text: string): Partial<EntrySelection> | null {
+  if (/^\d{0,15}$/.test(text)) return { term: Number(text) }
+  if (text === 'card') return { showsCard: true }
+  const [, revision, sub] = /^rev(\d{1,15})(?:\.(\d{1,15}))?$/.exec(text) ?? []
+  if (revision === undefined) return null
+  return { revision: Number(revision), ...(sub !== undefined && { sub: Number(sub) }) }
+}
+
+function formatEntryDetail({ revision, sub, showsCard }: EntrySelection): string {
+  if (revision === undefined) return showsCard === true ? ':card' : ''
+  return `:rev${revision}${sub === undefined ? '' : `.${sub}`}`
 }
 
 function formatSelection(selection: AppSelection): string {
@@ -199,7 +224,7 @@ function formatSelection(selection: AppSelection): string {
     case 'client':
       return `client:${selection.client}`
     case 'entry':
-      return `entry:${selection.member}:${selection.index}`
+      return `entry:${selection.member}:${selection.index}${formatEntryDetail(selection)}`
     case 'file':
       return `file:${selection.member}:${selection.path}${selection.offset === null ? '' : `@${selection.offset}`}`
     case 'event':

@@ -15,7 +15,7 @@ test.each<[Partial<UiViewState>, string]>([
   [{ isDetailsOpen: true }, 'panel=console'],
   [
     { stage: createView('inside', 'n1'), selection: { kind: 'member', member: 'n2' } },
-    'view=inside select=member:n1',
+    'view=inside member=n1 select=member:n2',
   ],
   [
     { stage: createView('inside', 'n1'), selection: { kind: 'entry', member: 'n1', index: 4, term: 2 } },
@@ -29,6 +29,6 @@ test.each<[Partial<UiViewState>, string]>([
   const hash = formatMomentUrlHash(createInitialAppState(view), DEFAULT_RECORDING, START_POS)
   const pairs = decodeURIComponent(hash)
     .split('&')
-    .filter((pair) => !/^[vtr]=/.test(pair))
+    .filter((pair) => !/^([vtr]|inputs)=/.test(pair))
   expect(pairs.join(' ')).toBe(`${expected} play=0`.trim())
 })

@@ -1,6 +1,6 @@
 import { formatHashParams } from '../../../base/hash-params.ts'
 import { getStoryVersion, type StoryUrlRef } from '../../../story/story-ref.ts'
-import type { Pos } from '../../../model/position.ts'
+import { type Pos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
 import type { ShareLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import {
   type ClusterConfig,
@@ -20,6 +20,7 @@ import {
   type UrlField,
   type UrlHashParams,
 } from './url-keys.ts'
+import type { StoryState } from '../story/story-state.ts'
 import { DEFAULT_VIEW_STATE } from '../store/initial-state.ts'
 
 /** Serializes the state to a URL hash, without the leading `#`. */
@@ -41,6 +42,8 @@ function listKeysBefore(
     return Object.entries(pageKeys).flatMap(([name, text]) =>
       text === undefined ? [] : [[name, text] as const],
     )
+  // A link that has this key but has lost its end, where the recording is, can say so.
+  if (field === 'release' && recording !== null) return [['inputs', String(recording.inputs.length)]]
   if (field === 'history') return settings.map(([name, text]) => [`set.${name}`, text])
   // The disabled rules cannot be read in the encoded recording.
   const off = field === 'recording' && recording !== null ? getDisabledSafetyRules(recording.config) : []
@@ -76,16 +79,37 @@ export function settingsToUrlFields(
   )
 }
 
-/** Returns the URL keys for the view and its settings. In a close-up, a selection that does not name the opened member gives way to it. */
+/** Returns the URL keys for the view and its settings. In a close-up, the selection names the opened member if it can. */
 export function viewToUrlFields(view: UiViewState): Partial<UrlHashParams> {
   const { stage, selection } = view
-  const namesMember = selection !== null && 'member' in selection && selection.member === stage.member
+  const namesMember =
+    selection !== null &&
+    selection.kind !== 'member' &&
+    'member' in selection &&
+    selection.member === stage.member
   return {
     ...settingsToUrlFields(view, 'screen'),
     view: stage.kind === 'cluster' ? null : stage.kind,
     ...(stage.kind !== 'logs' && { notation: null }),
-    ...(stage.member !== null && !namesMember && { selection: { kind: 'member', member: stage.member } }),
+    ...(stage.member !== null &&
+      selection === null && { selection: { kind: 'member', member: stage.member } }),
+    ...(selection !== null && !namesMember && { member: stage.member }),
   }
+}
+
+/** Returns the quiz answer or what-if that a story shows, for the URL key `answer`. */
+export function getAnswerKey({ context: { answer, part } }: StoryState): UrlHashParams['answer'] {
+  return answer === null ? null : { answer, part }
+}
+
+/** Returns the end of the playground's timeline if that is after `at`, or else null. */
+export function findPlayedTo(
+  { route, run, view }: Pick<AppState, 'route' | 'run' | 'view'>,
+  at: SimMicros,
+): Pos | null {
+  return route.page === 'playground' && view.embed === null && run.seenTo > at
+    ? posAtEndOfInstant(run.seenTo)
+    : null
 }
 
 /** The inverse of `embedFromUrl`, except for a clip's first step. */
@@ -121,7 +145,7 @@ export function replayToUrlFields(
  * `expect` the moment's fingerprint, if known.
  */
 export function formatMomentUrlHash(
-  { view, route }: Pick<AppState, 'view' | 'route'>,
+  { view, route, run }: Pick<AppState, 'view' | 'route' | 'run'>,
   recording: Recording,
   at: Pos,
   task: StoryUrlRef | null = null,
@@ -133,6 +157,7 @@ export function formatMomentUrlHash(
     ...replayToUrlFields(task, expect),
     recording,
     at,
+    playedTo: findPlayedTo({ view, route, run }, at.at),
     ...viewToUrlFields(view),
     panel: (route.page === 'playground' && embed === null ? isDetailsOpen : panel !== DEFAULT_PANEL)
       ? panel

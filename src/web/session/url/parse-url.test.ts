@@ -42,11 +42,10 @@ test.each(['member:*', 'file:*:member/snap/db'])('select=%s takes the longest me
   expect(parseUrlHash(`select=${pattern.replace('*', member)}`).state.selection).toMatchObject({ member })
 })
 
-test('an unknown key produces a warning and the other keys still apply', () => {
-  const { state, warnings, errors } = parseUrlHash('#v=1&colour=red&panel=disk')
+test('an unknown key is reported, and the other keys still apply', () => {
+  const { state, errors } = parseUrlHash('#v=1&colour=red&panel=disk')
   expect(state.panel).toBe('disk')
-  expect(warnings).toHaveLength(1)
-  expect(errors).toEqual([])
+  expect(errors).toEqual([{ why: 'unknown-url-key', key: 'colour' }])
 })
 
 test.each([
@@ -68,7 +67,7 @@ test.each([
 })
 
 test('a hash cannot reach an inherited property', () => {
-  expect(parseUrlHash('constructor=1&__proto__=1&toString=1').warnings).toHaveLength(3)
+  expect(parseUrlHash('constructor=1&__proto__=1&toString=1').errors).toHaveLength(3)
 })
 
 test('a recording overrides the seed and settings, with a warning', () => {
@@ -103,7 +102,7 @@ test('a link to a run with a disabled rule names the rule in readable form', () 
   const config = { ...recording.config, rulesOff: ['majority-quorum'] as const }
   const hash = formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, recording: { ...recording, config } })
   expect(hash).toContain('&off=majority-quorum&r=')
-  expect(parseUrlHash(hash).warnings).toEqual([])
+  expect(parseUrlHash(hash).errors).toEqual([])
 })
 
 test('a hash that is too long or has too many parameters is one error', () => {

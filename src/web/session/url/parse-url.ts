@@ -1,4 +1,5 @@
 import { getOwn } from '../../../base/get-own.ts'
+import { unescapeHash } from '../../../base/hash-params.ts'
 import { shorten } from '../../../base/text.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
 import { LINK_BASE_PREFIX } from '../../../embed/protocol.ts'
@@ -9,6 +10,8 @@ import {
   PLAYGROUND_START_POS,
   createPlaygroundRecording,
 } from '../../../model/recording/default-recordings.ts'
+import { createView, type ViewName } from '../../../model/view.ts'
+import type { Name } from '../../../model/name.ts'
 import type { Pos } from '../../../model/position.ts'
 import { DEFAULT_RELEASE } from '../../../model/releases/releases.ts'
 import { parseClusterConfig } from '../../../model/recording/recording-parse.ts'
@@ -23,9 +26,7 @@ import { EMPTY_URL_HASH_PARAMS, listSettingKeys, URL_ROWS, type UrlHashParams } 
 
 export interface ParsedUrlHash {
   readonly state: UrlHashParams
-  /** Console warnings about unknown keys. */
-  readonly warnings: readonly string[]
-  /** User-facing errors, one for each invalid value. */
+  /** User-facing errors, one for each unknown key and invalid value. */
   readonly errors: readonly UserError[]
 }
 
@@ -34,15 +35,14 @@ export const MAX_HASH_LENGTH = 2_000_000
 const MAX_PARAMETERS = 200
 
 /**
- * Parses a URL hash, with or without `#`. Unknown keys yield warnings and invalid values yield errors; the other keys
+ * Parses a URL hash, with or without `#`. Unknown keys and invalid values yield errors; the other keys
  * still apply. If the hash is too long, none does.
  */
 export function parseUrlHash(hash: string): ParsedUrlHash {
-  const parts = hash.replace(/^#/, '').split('&', MAX_PARAMETERS + 1)
+  const parts = unescapeHash(hash.replace(/^#/, '')).split('&', MAX_PARAMETERS + 1)
   if (hash.length > MAX_HASH_LENGTH || parts.length > MAX_PARAMETERS)
-    return { state: EMPTY_URL_HASH_PARAMS, warnings: [], errors: [{ why: 'long-url' }] }
+    return { state: EMPTY_URL_HASH_PARAMS, errors: [{ why: 'long-url' }] }
   let state = EMPTY_URL_HASH_PARAMS
-  const warnings: string[] = []
   const errors: UserError[] = []
   const params: LinkParam[] = []
   for (const part of parts) {
@@ -54,29 +54,40 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
     else params.push([key, value])
   }
   let recordings = 0
-  for (const [key, value] of migrateLinkParams(params)) {
+  const current = migrateLinkParams(params)
+  for (const [key, value] of current) {
     const parse = findParser(key, state)
     if (parse === null) {
-      warnings.push(`"${key.slice(0, 40)}" in the URL is unknown and was ignored.`)
+      errors.push({ why: 'unknown-url-key', key: shorten(key, MAX_QUOTED_LENGTH) })
       continue
     }
     // A recording can inflate a thousandfold, so a link may have only one.
     const parsed: ReturnType<KeyParser> =
-      key === 'r' && ++recordings > 1 ? err({ is: 'broken-link' }) : parse(value)
+      key === 'r' && ++recordings > 1 ? err({ is: 'broken-link' }) : parseWithoutPunctuation(parse, value)
     if (parsed.ok) state = { ...state, ...parsed.value }
     else errors.push(invalidUrlValue(key, value, parsed.error))
     // A typo in the parts must not turn a locked embed into the full page.
     if (key === 'embed' && state.embed === null) state = { ...state, embed: ['narration'] }
   }
-  return { state, warnings, errors }
+  const has = (name: string): boolean => current.some(([key]) => key === name)
+  return { state, errors: has('inputs') && !has('r') ? [{ why: 'cut-url' }] : errors }
+}
+
+/** A link in a sentence may take that sentence's punctuation along. It is dropped if the value is invalid with it. */
+function parseWithoutPunctuation(parse: KeyParser, value: string): ReturnType<KeyParser> {
+  const parsed = parse(value)
+  const bare = value.replace(/[^\w-]{1,3}$/, '')
+  const retried = parsed.ok || bare === value ? parsed : parse(bare)
+  return retried.ok ? retried : parsed
 }
 
 /** Returns the fields that one key's value sets. */
 type KeyParser = (text: string) => Result<Partial<UrlHashParams>, UrlError>
 
-/** The keys that only inform. The recording determines which rules are `off`. */
+/** The keys that only inform. The recording determines which rules are `off`, and how many `inputs` there are. */
 const INFO_KEYS: Readonly<Record<string, KeyParser>> = {
   v: (text) => (text === '1' ? ok({}) : err({ is: 'other-version' })),
+  inputs: () => ok({}),
   off: () => ok({}),
 }
 
@@ -225,6 +236,19 @@ function applyUrlSettings(
 function checkConfig(config: ClusterConfig): Result<unknown> {
   const problem = validateClusterConfig(config)
   return problem === null ? parseClusterConfig(config) : err(problem)
+}
+
+/** Returns the view. A close-up opens the selected member instead of selecting it, so that its menu stays closed. */
+export function stageFromUrl(kind: ViewName, url: UrlHashParams) {
+  const { selection } = url
+  const stage = createView(kind, findOpenedMember(url) ?? undefined)
+  const isOpened = stage.member !== null && url.member === null && selection?.kind === 'member'
+  return { stage, selection: isOpened ? null : selection }
+}
+
+/** Returns the member that a URL's close-up opens, or null for the default one. */
+export function findOpenedMember({ member, selection }: UrlHashParams): Name | null {
+  return member ?? (selection !== null && 'member' in selection ? selection.member : null)
 }
 
 /** Returns the view settings that a URL has keys for. */

@@ -1,18 +1,18 @@
 /** Plans the steps that open a URL. `apply-url.ts` executes them. */
-import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import { isSameHistoryEntry } from '../pages/navigation.ts'
 import { getPage, isDemoRoute } from '../pages/pages.ts'
 import type { Route } from '../pages/route.ts'
-import { type AppState, type UiViewState, isRunPrivate } from '../store/app-state.ts'
+import type { AppState, UiViewState } from '../store/app-state.ts'
 import type { StoryMachineEvent } from '../story/story-machine.ts'
 import type { StoryState } from '../story/story-state.ts'
+import { stageFromUrl } from './parse-url.ts'
 import type { UrlDestination } from './url-destination.ts'
 import { pickUrlSettings } from './url-keys.ts'
 
 export type UrlStep =
-  /** Closes a demo, which brings back the run that it has parked. */
-  | { readonly do: 'unpark-run' }
+  /** Keeps the playground's run with its view, before the URL changes either. */
+  | { readonly do: 'set-aside' }
   /** Ends the story, the steps and the tour of the previous page, which must not react to the new run. */
   | { readonly do: 'leave-page' }
   | { readonly do: 'set-view'; readonly view: Partial<UiViewState> }
@@ -25,6 +25,8 @@ export type UrlStep =
   | { readonly do: 'load-run'; readonly overStory?: true }
   /** Waits for the page to load. If the user leaves it first, the remaining steps are dropped. */
   | { readonly do: 'settle' }
+  /** Goes to the answer and the time that the URL names within the story's step. */
+  | { readonly do: 'seek-in-step' }
   /** Sets whether a demo plays once it has loaded. */
   | { readonly do: 'set-playing' }
   /** Plays or pauses as the buttons do. */
@@ -33,22 +35,29 @@ export type UrlStep =
   | { readonly do: 'check-replay' }
 
 /** The screen from which a URL is opened. Null at page load, when the session was created with the URL's run and view. */
-type Origin = (Pick<AppState, 'route' | 'parkedRun'> & { readonly story: StoryState }) | null
+type Origin = (Pick<AppState, 'route'> & { readonly story: StoryState }) | null
 
 /** Returns the steps that lead to a URL's screen, in order. It is a pure function. */
 export function planUrl(to: UrlDestination, from: Origin): readonly UrlStep[] {
   const { route } = to
-  if (route.page === 'story') return planStory(to, route, from)
-  if (isDemoRoute(route)) return planDemo(to, from)
-  if (getPage(route.page).run === 'user') return planUsersRun(to, from)
-  return [...when(from !== null, ...leave(to)), { do: 'navigate' }, { do: 'report-errors' }, { do: 'settle' }]
+  if (getPage(route.page).run === 'none')
+    return [
+      ...when(from !== null, ...leave(to)),
+      { do: 'navigate' },
+      { do: 'report-errors' },
+      { do: 'settle' },
+    ]
+  const plan =
+    route.page === 'story'
+      ? planStory(to, route, from)
+      : isDemoRoute(route)
+        ? planDemo(to, from)
+        : planUsersRun(to, from)
+  return [...when(from !== null, { do: 'set-aside' }), ...plan]
 }
 
 function planUsersRun(to: UrlDestination, from: Origin): readonly UrlStep[] {
-  const { route, recording, view } = to
-  // The history entry of a run from the user's files names no run, so Back finds it only here.
-  if (recording === DEFAULT_RECORDING && from?.parkedRun != null && isRunPrivate(from.parkedRun))
-    return [{ do: 'unpark-run' }]
+  const { route, view } = to
   const isLater = from !== null
   return [
     ...when(isLater, ...leave(to)),
@@ -64,7 +73,7 @@ function planUsersRun(to: UrlDestination, from: Origin): readonly UrlStep[] {
   ]
 }
 
-/** A demo parks the user's run with its view and its speed, so only the display changes. */
+/** A demo brings its own view and speed, so only the display changes. */
 function planDemo(to: UrlDestination, from: Origin): readonly UrlStep[] {
   return [
     ...when(
@@ -77,6 +86,7 @@ function planDemo(to: UrlDestination, from: Origin): readonly UrlStep[] {
     { do: 'report-errors' },
     ...when(from !== null, { do: 'set-playing' }),
     { do: 'settle' },
+    ...when(to.url.answer !== null || to.url.at !== null, { do: 'seek-in-step' }),
   ]
 }
 
@@ -86,7 +96,10 @@ function planStory(to: UrlDestination, route: Route<'story'>, from: Origin): rea
   const open: readonly UrlStep[] =
     !hasRun && isStepOfOpenStory(route, from)
       ? [
-          { do: 'set-view', view: { ...pickUrlSettings(view, 'display'), selection: view.selection } },
+          {
+            do: 'set-view',
+            view: { ...pickUrlSettings(view, 'display'), selection: view.selection, slide: url.slide },
+          },
           { do: 'send-to-story', event: { type: 'GO', step: route.step } },
         ]
       : [
@@ -100,9 +113,12 @@ function planStory(to: UrlDestination, route: Route<'story'>, from: Origin): rea
     { do: 'report-errors' },
     { do: 'settle' },
     ...when(hasRun, { do: 'load-run', overStory: true }),
+    ...when(!hasRun && url.answer !== null, { do: 'seek-in-step' }),
     // A story's step has just set its own view.
     ...showPanel(to),
     ...when(url.selection !== null, { do: 'set-view', view: { selection: url.selection } }),
+    ...(hasRun && url.view !== null ? [{ do: 'set-view', view: stageFromUrl(url.view, url) } as const] : []),
+    ...when(url.slide !== null, { do: 'set-view', view: { slide: url.slide } }),
     ...when(hasRun, { do: 'play-or-pause' }, { do: 'check-replay' }),
   ]
 }

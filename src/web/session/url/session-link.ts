@@ -1,9 +1,11 @@
-import type { Pos } from '../../../model/position.ts'
+import { withHashParams } from '../../../base/hash-params.ts'
+import { formatPos, type Pos } from '../../../model/position.ts'
 import { computeLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import type { Session } from '../session.ts'
 import { isRunPrivate } from '../store/app-state.ts'
 import { getAttemptFingerprint, isStoryRecorded, isAttemptingTask } from '../story/story-state.ts'
-import { formatMomentUrlHash, formatStoryUrlHash } from './format-url.ts'
+import { ANSWER } from './codecs.ts'
+import { formatMomentUrlHash, formatStoryUrlHash, getAnswerKey } from './format-url.ts'
 import { readCapabilities } from '../capabilities.ts'
 
 /** Error message given instead of a link or API reply for a private run. See `isRunPrivate`. */
@@ -20,17 +22,28 @@ export function formatSessionLink(
   const page = pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
   const story = session.story.getSnapshot()
   const { source, step, sliderIndex } = story.context
-  if (source?.kind === 'demo' && at === undefined) return `${page}#${formatStoryUrlHash(source)}`
-  if (source !== null && source.kind !== 'demo' && (story.phase === 'here' || isStoryRecorded(story)))
-    return `${page}#${formatStoryUrlHash(source, step, sliderIndex)}`
-  const { route, view, moment } = session.store.getState()
+  const { route, view, moment, run } = session.store.getState()
+  const isDemo = source?.kind === 'demo' && at === undefined
+  // A figure links to the whole of its demo.
+  if (isDemo && !readCapabilities(session).canNavigate) return `${page}#${formatStoryUrlHash(source)}`
+  if (
+    source !== null &&
+    (source.kind === 'demo' ? isDemo : story.phase === 'here' || isStoryRecorded(story))
+  ) {
+    const answer = getAnswerKey(story)
+    return withHashParams(`${page}#${formatStoryUrlHash(source, step, sliderIndex)}`, {
+      answer: answer && ANSWER.format(answer),
+      slide: view.slide === null ? null : String(view.slide),
+      ...(isDemo && { t: formatPos(currentPos), play: '0' }),
+    })
+  }
   const exercise = isAttemptingTask(story) ? source : null
   const fingerprint = at === undefined && moment !== null ? computeLinkFingerprint(moment.world) : null
   // A figure that the reader has taken over opens as a playground.
   const playground = readCapabilities(session).figurePlayground
   const embed = view.embed && { ...view.embed, ...(playground !== null && { playground }) }
   const hash = formatMomentUrlHash(
-    { view: { ...view, embed }, route },
+    { view: { ...view, embed }, route, run },
     session.recording(),
     at ?? currentPos,
     exercise,

@@ -1,6 +1,8 @@
 import fc from 'fast-check'
+import { Lexer } from 'marked'
 import { expect, test } from 'vitest'
 
+import { formatHashParams } from '../../../base/hash-params.ts'
 import { LANGS } from '../../../base/lang.ts'
 import { MAX_STORY_STEP } from '../../../embed/frame-url.ts'
 import { MAX_RUN_MICROS, posAtEndOfInstant } from '../../../model/position.ts'
@@ -20,6 +22,11 @@ const flag = fc.boolean()
 const step = fc.integer({ min: 1, max: MAX_STORY_STEP })
 const time = fc.integer({ min: 0, max: MAX_RUN_MICROS })
 
+const entryDetail: fc.Arbitrary<{ showsCard?: true; revision?: number; sub?: number }> = fc.oneof(
+  fc.constant({ showsCard: true } as const),
+  fc.record({ revision: fc.nat(), sub: fc.nat() }, { requiredKeys: ['revision'] }),
+)
+
 const selection = fc.oneof<fc.Arbitrary<AppSelection>[]>(
   member.map((one) => ({ kind: 'member', member: one })),
   member.map((one) => ({ kind: 'member', member: one, showsState: true })),
@@ -28,7 +35,12 @@ const selection = fc.oneof<fc.Arbitrary<AppSelection>[]>(
   fc.nat().map((id) => ({ kind: 'message', id })),
   fc.nat().map((id) => ({ kind: 'event', id })),
   fc.tuple(member, fc.nat()).map(([one, index]) => ({ kind: 'entry', member: one, index, term: 0 })),
-  fc.option(fc.nat()).map((offset) => ({ kind: 'file', member: 'n1', path: 'member/wal/0.tmp', offset })),
+  fc
+    .tuple(member, fc.nat(), entryDetail)
+    .map(([one, index, detail]) => ({ kind: 'entry', member: one, index, term: 0, ...detail })),
+  fc
+    .tuple(member, fc.constantFrom('member', 'member/wal/0.tmp', 'member/snap/db'), fc.option(fc.nat()))
+    .map(([one, path, offset]) => ({ kind: 'file', member: one, path, offset })),
   fc.uint8Array({ minLength: 1 }).map((bytes) => ({ kind: 'key', key: String.fromCharCode(...bytes) })),
 )
 
@@ -49,6 +61,7 @@ const VALUES: { readonly [Field in UrlField]: fc.Arbitrary<UrlHashParams[Field]>
   exerciseVersion: step,
   story: name,
   step,
+  answer: fc.record({ answer: fc.nat(20), part: fc.nat(20) }),
   option: step,
   author: text,
   tour: flag,
@@ -59,6 +72,10 @@ const VALUES: { readonly [Field in UrlField]: fc.Arbitrary<UrlHashParams[Field]>
   history: flag,
   at: fc.oneof(time.map(posAtEndOfInstant), fc.record({ at: time, seq: fc.nat(1000) })),
   view: fc.constantFrom(...VIEW_NAMES),
+  playedTo: time.map(posAtEndOfInstant),
+  member,
+  serverLog: member,
+  slide: step,
   notation: flag,
   panel: fc.constantFrom(...PANEL_IDS),
   selection,
@@ -89,7 +106,7 @@ function expectRoundTrip(fields: Partial<UrlHashParams>): void {
   const state = { ...EMPTY_URL_HASH_PARAMS, ...fields }
   // A browser encodes some characters when it takes the hash.
   const { hash } = new URL(`https://example.org/#${formatUrlHash(state)}`)
-  expect(parseUrlHash(hash)).toEqual({ state, errors: [], warnings: [] })
+  expect(parseUrlHash(hash)).toEqual({ state, errors: [] })
 }
 
 test.each(URL_ROWS.map(([field]) => field))('any value of %s survives the URL', (field) => {
@@ -104,4 +121,50 @@ test('so does any combination of keys and settings', () => {
   fc.assert(fc.property(fc.record({ ...VALUES, settings }, { requiredKeys: [] }), expectRoundTrip), {
     seed: 1,
   })
+})
+
+const anyHash = fc
+  .record({ ...VALUES, author: fc.string({ unit: 'grapheme', minLength: 1 }) }, { requiredKeys: [] })
+  .map((fields) => formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...fields }))
+
+test('Markdown takes the whole of every link, which ends in a letter or a digit', () => {
+  const endsInPunctuation = fc
+    .constantFrom('_', '-', '.', '!', '~', '*')
+    .map((last) => formatHashParams({ by: last }))
+  fc.assert(
+    fc.property(fc.oneof(anyHash, endsInPunctuation), (hash) => {
+      const link = `https://example.org/#${hash}`
+      expect(link).toMatch(/[a-z\d]$/i)
+      expect(Lexer.lexInline(`See ${link}.`)[1]).toMatchObject({ type: 'link', href: link })
+    }),
+    { seed: 1 },
+  )
+})
+
+const shared = fc
+  .record({ recording, at: VALUES.at, expect: VALUES.expect, play: flag, selection })
+  .map((fields) => formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...fields }))
+
+test.each<[string, (hash: string) => string]>([
+  ['escaped as HTML', (hash) => hash.replaceAll('&', '&amp;')],
+  ['escaped as HTML twice', (hash) => hash.replaceAll('&', '&amp;amp;')],
+  ['percent-encoded', encodeURIComponent],
+  ...['.', ')', ').', '。', '>', ' '].map((end): [string, (hash: string) => string] => [
+    `followed by "${end}"`,
+    (hash) => hash + encodeURI(end),
+  ]),
+])('a link that is %s opens as before', (_, mangle) => {
+  fc.assert(
+    fc.property(shared, (hash) => expect(parseUrlHash(mangle(hash))).toEqual(parseUrlHash(hash))),
+    { seed: 1, numRuns: 30 },
+  )
+})
+
+test('a link that is cut anywhere after its first key has its run, or an error', () => {
+  const [hash = ''] = fc.sample(shared, { seed: 1, numRuns: 1 })
+  const whole = parseUrlHash(hash).state.recording
+  for (let length = 'v=1&i'.length; length < hash.length; length++) {
+    const { state, errors } = parseUrlHash(hash.slice(0, length))
+    if (errors.length === 0) expect(state.recording, hash.slice(0, length)).toEqual(whole)
+  }
 })

@@ -7,12 +7,14 @@ import { parseRelease } from '../../../model/releases/releases.ts'
 import { PLAYGROUND_VIEWS, VIEW_NAMES } from '../../../model/view.ts'
 import type { UiViewState } from '../store/app-state.ts'
 import {
+  ANSWER,
   type Codec,
   EMBED_PARTS,
   ENCODED_STORY,
   FLAG,
   integerIn,
   LOCK,
+  MEMBER,
   MEMBERS,
   NAME,
   NAMES,
@@ -29,8 +31,8 @@ import {
 } from './codecs.ts'
 
 /**
- * The scope of a setting in the URL. A `display` setting applies on every page. A `screen` setting belongs to a run, so a
- * demo parks it along with that run, and a link to a moment includes it.
+ * The scope of a setting in the URL. A `display` setting applies on every page. A `screen` setting belongs to a run, so it
+ * is set aside along with that run, and a link to a moment includes it.
  */
 export type SettingScope = 'display' | 'screen'
 
@@ -81,6 +83,7 @@ const URL_KEYS = {
   story: key('story', ENCODED_STORY),
   /** One-based. */
   step: key('step', STEP),
+  answer: key('answer', ANSWER),
   /** The one-based option of the story's slider. */
   option: key('option', plain(integerIn(1, Number.MAX_SAFE_INTEGER))),
   /** The student who submitted an attempt. */
@@ -95,11 +98,16 @@ const URL_KEYS = {
   /** Whether the new run begins with the playground's sample writes. */
   history: key('history', FLAG, false),
   at: key('t', POSITION),
+  /** The end of the timeline, if the run has been rewound. */
+  playedTo: key('played', POSITION),
 
-  /** For a close-up, the selection names the member. */
   view: key('view', plain(oneOf(VIEW_NAMES))),
+  /** The member of a close-up. By default it is the one that the selection names. */
+  member: key('member', MEMBER),
   notation: setting('notation', FLAG, 'showsNotation', 'screen'),
   panel: setting('panel', PANEL, 'panel', 'screen'),
+  serverLog: setting('server-log', MEMBER, 'serverLog', 'screen'),
+  slide: setting('slide', STEP, 'slide', 'screen'),
   /** An entry's term is 0 if the URL omits it, meaning whichever term the member has at that index. */
   selection: setting('select', SELECTION, 'selection', 'screen'),
   speed: key('speed', SPEED),

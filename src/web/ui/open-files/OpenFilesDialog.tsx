@@ -9,6 +9,7 @@ import controls from '../kit/controls.module.css'
 import { Dialog } from '../shared/Dialog.tsx'
 import { type DroppedItem, getDroppedItems, isFileDrag } from '../kit/files.ts'
 import styles from './OpenFilesDialog.module.css'
+import { openStoryFile } from './open-story.ts'
 import { readFiles } from './read-files.ts'
 
 /** Starts the cluster from the files of a real etcd. If they cannot be used, it says why and leaves the run as it is. */
@@ -48,12 +49,16 @@ export function OpenFilesDialog({
     return () => reading.abort()
   }, [session, items])
 
+  const open = async (chosen: readonly DroppedItem[]): Promise<void> =>
+    (await openStoryFile(session, chosen)) ? onClose() : setItems(chosen)
+  const receive = useEffectEvent((chosen: readonly DroppedItem[]) => void open(chosen))
+
   // While it is open, the dialog takes drops before the page does.
   useLayoutEffect(() => {
     const drop = (event: DragEvent): void => {
       if (!isFileDrag(event)) return
       event.preventDefault()
-      setItems(getDroppedItems(event))
+      receive(getDroppedItems(event))
     }
     addEventListener('drop', drop, true)
     return () => removeEventListener('drop', drop, true)
@@ -62,7 +67,7 @@ export function OpenFilesDialog({
   const choose = (isFolder: boolean): void => {
     const input = document.createElement('input')
     Object.assign(input, { type: 'file', multiple: true, webkitdirectory: isFolder })
-    input.addEventListener('change', () => setItems([...(input.files ?? [])]))
+    input.addEventListener('change', () => void open([...(input.files ?? [])]))
     input.click()
   }
 

@@ -1,11 +1,15 @@
+import { use } from 'react'
+
 import { figureName } from '../../../embed/frame-url.ts'
 import { EMBED_COMMAND, formatSnippet, INSTALL_PATH } from '../../../embed/snippet.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectHasCluster } from '../../session/pages/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
+import { parseUrlHash } from '../../session/url/parse-url.ts'
 import { copyText, checkShareable } from '../shared/links.ts'
 import { CommandMenuItems } from '../shared/commands.tsx'
+import { TaskPanelContext } from '../shared/task-panel-context.ts'
 import { downloadBlob } from '../kit/files.ts'
 import { draftStory } from './draft-story.ts'
 import { MenuItem } from '../kit/Menu.tsx'
@@ -18,22 +22,34 @@ import { findEmbedSite, rewindToFirstAction, toEmbedAttributes, toShareUrl } fro
 export function ShareMenuItems() {
   const t = useT()
   const session = useSession()
+  const getDraftLink = use(TaskPanelContext)?.getLink
   const hasRun = useApp(selectHasCluster)
   // Elsewhere the run already has a story, whose words a draft would lose.
   const isPlayground = useApp(({ route }) => route.page === 'playground' && route.demo === undefined)
   const copy = (text: string, confirmation: string): void =>
     void copyText(text).then((isCopied) => session.showNotice('info', isCopied ? confirmation : text))
 
+  /** A run can outgrow what a link may hold. */
+  const checkOpens = (link: string): boolean => {
+    const opens = parseUrlHash(new URL(link).hash).errors.length === 0
+    if (!opens) session.showNotice('error', t('shell.tooLargeForLink'))
+    return opens
+  }
+
   const copyLink = (): void => {
     if (!checkShareable(session)) return
     if (!hasRun) return copy(location.href, t('shell.pageLinkCopied'))
+    if (getDraftLink !== undefined)
+      return void getDraftLink().then((link) => copy(link, t('shell.storyLinkCopied')))
     const recording = session.recording()
     const note = getDisabledSafetyRules(recording.config).length > 0 ? ` ${t('rules.linkNote')}` : ''
-    copy(toShareUrl(session.link(), recording), t('shell.linkCopied') + note)
+    const link = toShareUrl(session.link(), recording)
+    if (checkOpens(link)) copy(link, t('shell.linkCopied') + note)
   }
-  const copyEmbedCode = (): void => {
+  const copyEmbedCode = async (): Promise<void> => {
     if (!checkShareable(session)) return
-    const link = toShareUrl(session.link(), session.recording())
+    const link = getDraftLink ? await getDraftLink() : toShareUrl(session.link(), session.recording())
+    if (!checkOpens(link)) return
     const site = findEmbedSite(link)
     const attributes = new Map(toEmbedAttributes(rewindToFirstAction(link, session.recording())))
     const name = figureName((key) => attributes.get(key) ?? null)
@@ -53,7 +69,7 @@ export function ShareMenuItems() {
   return (
     <>
       <MenuItem onSelect={copyLink}>{t('shell.copyLink')}</MenuItem>
-      {hasRun && <MenuItem onSelect={copyEmbedCode}>{t('shell.copyEmbedCode')}</MenuItem>}
+      {hasRun && <MenuItem onSelect={() => void copyEmbedCode()}>{t('shell.copyEmbedCode')}</MenuItem>}
       {isPlayground && <MenuItem onSelect={() => void copyStory()}>{t('shell.copyStory')}</MenuItem>}
       {isPlayground && <CommandMenuItems place="share-menu" />}
     </>

@@ -23,15 +23,14 @@ export function toShareUrl(link: string, recording: Recording): string {
   // In the views of storage, `select` names the opened member, and opens no menu. In the sequence view it opens a card.
   const view = VIEW_NAMES.find((kind) => kind === params.get('view')) ?? 'cluster'
   const opensMenu =
-    !hasTrait(view, 'hasMember') &&
-    !hasTrait(view, 'hasComponent') &&
+    (params.has('member') || (!hasTrait(view, 'hasMember') && !hasTrait(view, 'hasComponent'))) &&
     /^(member|link|msg|client)\b/.test(params.get('select') ?? '')
   const shared = opensMenu ? withHashParams(link, { select: null }) : link
   const run = runToUrlFields(recording)
   const isAttempt = ['exercise', 'story'].some((key) => params.has(key))
   if (run.recording != null || isAttempt || !params.has('r')) return shared
   const shortForm = parseHashParams(formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...run }))
-  return withHashParams(shared, { r: null, ...Object.fromEntries(shortForm) })
+  return withHashParams(shared, { r: null, inputs: null, ...Object.fromEntries(shortForm) })
 }
 
 /** About a second of idle playback. */
@@ -64,6 +63,8 @@ const STORY_KEYS = ['scene', 'lesson', 'exercise', 'demo', 'step']
  */
 export function toEmbedAttributes(link: string): readonly EmbedAttribute[] {
   const params = parseHashParams(link)
+  // A figure plays the whole of a demo.
+  if (params.has('demo')) params.delete('step')
   const story = [...params].filter(([key]) => STORY_KEYS.includes(key))
   if (story.some(([key]) => key !== 'step') && !['r', 'option', 'version'].some((key) => params.has(key)))
     return story
@@ -71,6 +72,7 @@ export function toEmbedAttributes(link: string): readonly EmbedAttribute[] {
     page: null,
     playlist: null,
     panel: null,
+    played: null,
     present: null,
     play: null,
     lang: null,

@@ -14,7 +14,6 @@ import { useT } from '../kit/use-t.ts'
 import { Pictogram, isPictogramName } from '../shared/Pictogram.tsx'
 import { termLineCssColor } from '../shared/term-colors.ts'
 import styles from './ShowMe.module.css'
-import { closeDemo } from './close-demo.ts'
 
 /** Returns the demos, of which the main ones have an icon, and the ID of the one that plays. */
 function useDemos() {
@@ -129,20 +128,6 @@ export function ShowMeMenu() {
       <MenuSeparator />
       {others.map(renderItem)}
     </Menu>
-  )
-}
-
-/** Returns from a demo's cluster to the user's own. With room, it also says which one is on screen. */
-export function BackToMyCluster({ hasRoom }: { readonly hasRoom: boolean }) {
-  const t = useT('showMe')
-  const session = useSession()
-  return (
-    <div className={styles.back}>
-      {hasRoom && <span>{t('onDemoCluster')}</span>}
-      <button type="button" className={controls.button} onClick={() => closeDemo(session)}>
-        {t('back')}
-      </button>
-    </div>
   )
 }
 

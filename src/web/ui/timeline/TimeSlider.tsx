@@ -1,7 +1,7 @@
-import { useEffect, type KeyboardEvent, type RefObject, type PointerEvent } from 'react'
+import { useEffect, useEffectEvent, type KeyboardEvent, type RefObject, type PointerEvent } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { useSession } from '../../session/session-context.tsx'
+import { useApp, useSession } from '../../session/session-context.tsx'
 import { usePlayheadEffect } from '../shared/frame-loop.ts'
 import { toLocalPoint } from '../kit/use-size.ts'
 import type { Session } from '../../session/session.ts'
@@ -25,19 +25,19 @@ export function TimeSlider({
 }) {
   const t = useT()
   const session = useSession()
-  usePlayheadEffect((at) => {
-    const seen = furthestPlayedTime(session, at)
+  const version = useApp(({ run }) => run.version)
+  const describe = (): void => {
+    const at = session.playhead()
     const setAria = (name: string, value: string | number): void =>
       slider.current?.setAttribute(`aria-${name}`, String(value))
-    setAria('valuemax', Math.round(seen / 1000))
+    setAria('valuemax', Math.round(furthestPlayedTime(session, at) / 1000))
     setAria('valuenow', Math.round(at / 1000))
     setAria('valuetext', describePlayhead(session, t.lang))
-  }, 2)
-  // While paused, the playhead does not move, but the language may change.
-  useEffect(
-    () => slider.current?.setAttribute('aria-valuetext', describePlayhead(session, t.lang)),
-    [slider, session, t.lang],
-  )
+  }
+  usePlayheadEffect(describe, 2)
+  // While paused, the playhead does not move, but the language may change, and an action may cut off the timeline.
+  const describeAgain = useEffectEvent(describe)
+  useEffect(() => describeAgain(), [version, t.lang])
   return (
     <div
       ref={slider}

@@ -44,6 +44,7 @@ const authoring = {
   noLeader: 'Each tick is an action. Where the line is hollow, there was no leader.',
   noWrites: 'Each tick is an action. Where the line is hollow, no write was acknowledged.',
 
+  earlierDrafts: 'Earlier drafts',
   scriptHead: 'A script, or a story in Markdown',
   suggestions: 'Suggestions; Tab accepts the first',
   someScript: 'A script',

@@ -3,7 +3,6 @@ const assignmentLabels = {
   script: 'Run a script or a story',
   scriptAbout: 'Paste a lab script or a Markdown story, and watch it play.',
   editAsStory: 'Edit as story',
-  replaceDraft: 'Replace the text that you have edited with this run’s story?',
   grades: 'Grade submissions',
   gradesAbout: 'Paste your students’ links. Each one is replayed and checked against the goal.',
   scriptTab: 'Script',

@@ -41,6 +41,7 @@ const authoring: Catalog<'authoring'> = {
   noLeader: '每条竖线是一步操作；空心的那一段里，集群没有领导者。',
   noWrites: '每条竖线是一步操作；空心的那一段里，写入都不成功。',
 
+  earlierDrafts: '以前的草稿',
   scriptHead: '写脚本，或者用 Markdown 写故事',
   suggestions: '这里可以写的内容；按 Tab 选第一个',
   someScript: '一段脚本',

@@ -4,7 +4,6 @@ const assignmentLabels: Catalog<'assignmentLabels'> = {
   script: '运行脚本或故事',
   scriptAbout: '粘贴实验脚本或 Markdown 故事，直接播放。',
   editAsStory: '作为故事编辑',
-  replaceDraft: '要用这次运行的故事替换你编辑过的内容吗？',
   grades: '批改作业',
   gradesAbout: '粘贴学生的链接，逐个重放并检查是否达成目标。',
   scriptTab: '脚本',

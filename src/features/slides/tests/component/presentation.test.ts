@@ -198,3 +198,20 @@ test('a playground run advances one caption at a time and pauses at each', async
   await page.user.keyboard('{PageUp}')
   expect(readCaptions(page).caption).toBe(captions[2])
 })
+
+test('a reload stays on a slide of the recap', async () => {
+  const page = await openPage('#playlist=raft-lecture&scene=single-server&step=2&present=1')
+  await page.user.keyboard('j{ArrowUp}{Enter}{ArrowRight}')
+  await page.reload()
+  expect(readSlideTitle(page)).toBe('AppendEntries')
+  await page.user.keyboard('{ArrowLeft}{ArrowLeft}')
+  await page.reload()
+  expect(readSlideTitle(page)).toBeNull()
+})
+
+test('Export starts with the picture on screen', async () => {
+  const page = await openPage('#view=revisions', { reducedMotion: true })
+  await chooseFromMenu(page, 'More', 'Export…')
+  expect(page.getByRole('checkbox', { name: 'Use the picture on screen' })).toBeChecked()
+  expect(page.getByRole('dialog')).toHaveTextContent('city')
+})

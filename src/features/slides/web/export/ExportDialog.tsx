@@ -26,12 +26,11 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   })
   const toFields = ({ from, to }: TimeStretch) => ({ from: formatSeconds(from, 3), to: formatSeconds(to, 3) })
   const [fields, setFields] = useState(() => toFields(presets[0] ?? { from: 0, to: end }))
-  // Only the picture on screen has a selection, or a step's highlights and caption.
+  // The sequence view is a picture of a stretch. Every other view starts with what the user is looking at.
   const [isOnScreen, setOnScreen] = useState(() => {
     const { selection, stage, stretch } = session.store.getState().view
-    const isAnnotated =
-      (selection !== null && stage.member === null) || isStoryNarrating(session.story.getSnapshot())
-    return presets.length === 0 || (stretch === null && isAnnotated)
+    const isAnnotated = selection !== null || isStoryNarrating(session.story.getSnapshot())
+    return presets.length === 0 || stage.kind !== 'sequence' || (stretch === null && isAnnotated)
   })
   const choose = (chosen: typeof fields): void => {
     setFields(chosen)
@@ -60,7 +59,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
                   key={preset}
                   type="button"
                   className={controls.button}
-                  aria-pressed={isChosen(times)}
+                  aria-pressed={!isOnScreen && isChosen(times)}
                   onClick={() => choose(toFields(times))}
                 >
                   {texts.presets[preset]}

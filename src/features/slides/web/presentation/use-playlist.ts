@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { clamp } from '../../../../renderer/graphics/geometry.ts'
 import { getPlaylistLinks, type Guide } from '../../../../story/guide/guide.ts'
 import { pageNameToStoryRef, storyRefToPageName } from '../../../../story/story-ref.ts'
-import { useSession } from '../../../../web/session/session-context.tsx'
+import { useApp, useSession } from '../../../../web/session/session-context.tsx'
 import type { StoryContext } from '../../../../web/session/story/story-state.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import type { StoryNavItem } from '../../../../web/ui/story/story-navigation.ts'
@@ -35,23 +35,22 @@ export function usePlaylist({ source, step }: StoryContext, guide: Guide | null)
   const links = guide === null ? [] : getPlaylistLinks(guide, list)
   const story = links.findIndex(({ name }) => source !== null && name === storyRefToPageName(source))
   const lecture = buildLecture(guide?.cards.get(list ?? ''), t)
-  /** The position of the slide that covers a story. Opening another story uncovers it. */
-  const [cover, setCover] = useState<{ story: number; position: number | null }>({
-    story: -1,
-    position: null,
-  })
-  if (cover.story !== story) {
-    const isOpening = cover.story < 0 && story === 0 && step === 0 && lecture !== null
-    setCover({ story, position: isOpening ? OUTLINE_POSITION : null })
-  }
+  const recapSlide = useApp(({ view }) => view.slide)
+  /** Whether the outline covers a story. Opening another story uncovers it. */
+  const [outline, setOutline] = useState({ story: -1, isShown: false })
+  if (outline.story !== story)
+    setOutline({ story, isShown: outline.story < 0 && story === 0 && step === 0 && lecture !== null })
   if (guide === null || list === undefined || story < 0) return null
   const getSlide = (at: number): TextSlide | null =>
     (at === OUTLINE_POSITION ? lecture?.outline : lecture?.recap[at - links.length]) ?? null
-  const position = cover.position ?? story
+  const recap = recapSlide === null ? null : links.length + recapSlide - 1
+  const position =
+    recap !== null && getSlide(recap) !== null ? recap : outline.isShown ? OUTLINE_POSITION : story
   const goTo = (to: number, toStep = 0): boolean => {
     const link = links[to]
     if (link === undefined && getSlide(to) === null) return false
-    setCover({ story, position: link === undefined ? to : null })
+    setOutline({ story, isShown: to === OUTLINE_POSITION })
+    session.setView({ slide: to < links.length ? null : to - links.length + 1 })
     if (link !== undefined && to !== story)
       session.openStory({ ...pageNameToStoryRef(link.name), list }, toStep)
     return true

@@ -6,6 +6,7 @@ import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession, useCapabilities } from '../../../session/session-context.tsx'
 import type { ClientView, World } from '../../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
+import { getFormTarget, listFormTargets } from '../../../session/sample-requests.ts'
 import type { ClientFormFields } from '../../../session/store/app-state.ts'
 import controls from '../../kit/controls.module.css'
 import { usePlayheadEffect } from '../../shared/frame-loop.ts'
@@ -159,7 +160,7 @@ function Fields({ world }: { readonly world: World }) {
         {(id) => (
           <select
             id={id}
-            value={form.to ?? ''}
+            value={getFormTarget(form, world) ?? ''}
             onChange={(event) =>
               set({ to: event.currentTarget.value === '' ? null : event.currentTarget.value })
             }
@@ -167,7 +168,7 @@ function Fields({ world }: { readonly world: World }) {
             <option value="">
               {leader === null ? t('stage.toLeader') : t('stage.toLeaderNow', { name: leader })}
             </option>
-            {world.members.map(({ name }) => (
+            {listFormTargets(world).map((name) => (
               <option key={name} value={name} translate="no">
                 {name}
               </option>

@@ -1,0 +1,108 @@
+import * as v from 'valibot'
+
+import { deepEqual } from '../../../base/deep-equal.ts'
+import type { Pos } from '../../../model/position.ts'
+import { NO_BRANCHES } from '../../../model/protocol/messages.ts'
+import { DEFAULT_RECORDING, hasSameSetup } from '../../../model/recording/default-recordings.ts'
+import { parseRecording } from '../../../model/recording/recording-parse.ts'
+import { type Recording, recordingToJson } from '../../../model/recording/recording.ts'
+import { type AppState, RUN_ORIGINS, type RunOrigin, type RunState } from '../store/app-state.ts'
+import { createWorkId, type Saved, type WorkKind } from './work-store.ts'
+
+/** A run with everything that the reader would miss: its undo and redo history, and how far it has played. */
+export interface KeptRun extends Pick<RunState, 'userActions' | 'branches' | 'seenTo' | 'leftRuns'> {
+  readonly origin: RunOrigin
+  readonly recording: Recording
+  /** The playhead, including its phase, or null for the start. */
+  readonly at: Pos | null
+  readonly isPlaying: boolean
+  /** How it was shown. This lasts until a reload, after which the URL has the view. */
+  readonly screen?: Pick<AppState, 'view' | 'playback'> & Pick<RunState, 'lastAction'>
+}
+
+/** A run with its ID in this tab. */
+export type IdentifiedRun = Pick<Saved<KeptRun>, 'id' | 'value'>
+
+export function identify(value: KeptRun): IdentifiedRun {
+  return { id: createWorkId(), value }
+}
+
+/** Returns a run in which the reader has not done anything. */
+export function createKeptRun(
+  origin: RunOrigin,
+  recording: Recording,
+  at: Pos | null,
+  isPlaying: boolean,
+): KeptRun {
+  return { origin, recording, at, isPlaying, userActions: [], branches: NO_BRANCHES, seenTo: 0, leftRuns: [] }
+}
+
+/** Returns whether a run has something to undo or redo. */
+export function hasActions({ userActions, branches }: Pick<KeptRun, 'userActions' | 'branches'>): boolean {
+  return userActions.length > 0 || branches.redo.length > 0
+}
+
+/** Returns whether a run comes from opened files. See `isRunPrivate`. */
+export function isKeptRunPrivate({ recording }: KeptRun): boolean {
+  return recording.config.dataDirs !== undefined
+}
+
+const POS = v.object({ at: v.number(), seq: v.number() })
+const POSITIONED = v.looseObject({ pos: POS })
+const UNDO_POINT = v.looseObject({ pos: POS, inputs: v.number(), typed: v.number() })
+const listPatch = (item: v.GenericSchema) => v.object({ keep: v.number(), add: v.array(item) })
+
+/** Only this page writes the history, so its inputs are not validated again. The recording is, which also migrates it. */
+const STORED_RUN = v.object({
+  origin: v.picklist(RUN_ORIGINS),
+  recording: v.unknown(),
+  at: v.nullable(POS),
+  isPlaying: v.boolean(),
+  seenTo: v.number(),
+  leftRuns: v.array(v.object({ checksum: v.number(), seenTo: v.number() })),
+  userActions: v.array(UNDO_POINT),
+  branches: v.object({
+    patches: v.array(
+      v.looseObject({
+        base: v.number(),
+        inputs: listPatch(POSITIONED),
+        typed: listPatch(POSITIONED),
+        undoPoints: listPatch(UNDO_POINT),
+      }),
+    ),
+    undo: v.array(v.object({ run: v.number(), point: v.number(), to: v.number() })),
+    redo: v.array(v.looseObject({ run: v.number(), fork: POS, pos: POS })),
+  }),
+})
+
+export const RUNS: WorkKind<KeptRun> = {
+  name: 'run',
+  lasts: (run) => {
+    if (isKeptRunPrivate(run)) return 'page'
+    if (hasActions(run)) return run.origin === 'page' ? 'tab' : 'browser'
+    if (run.origin !== 'own') return 'page'
+    return hasSameSetup(run.recording, DEFAULT_RECORDING) ? 'tab' : 'browser'
+  },
+  groupOf: (run) => {
+    if (run.origin === 'own') return hasActions(run) ? 'own' : 'own, untouched'
+    return run.origin === 'page' ? 'page' : hasActions(run) ? 'other' : 'other, untouched'
+  },
+  includes: ({ origin, recording, branches }, older) =>
+    origin === older.origin &&
+    recording.seed === older.recording.seed &&
+    recording.config.dataDirs === older.recording.config.dataDirs &&
+    deepEqual(recording.config, older.recording.config) &&
+    startsWith(recording.inputs, older.recording.inputs) &&
+    startsWith(recording.typed ?? [], older.recording.typed ?? []) &&
+    (older.branches.patches.length === 0 || deepEqual(branches, older.branches)),
+  toJson: (run) => ({ ...run, recording: recordingToJson(run.recording), screen: undefined }),
+  parse: (json) => {
+    const stored = v.safeParse(STORED_RUN, json)
+    const recording = stored.success ? parseRecording(stored.output.recording) : null
+    return recording?.ok === true ? { ...(stored.output as KeptRun), recording: recording.value } : null
+  },
+}
+
+function startsWith(list: readonly unknown[], start: readonly unknown[]): boolean {
+  return start.every((item, i) => deepEqual(item, list[i]))
+}

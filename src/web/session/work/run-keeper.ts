@@ -1,0 +1,259 @@
+import { deepEqual } from '../../../base/deep-equal.ts'
+import { instantOf } from '../../../model/playhead-time.ts'
+import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
+import { isPlayingOrHidden } from '../modes/modes.ts'
+import { bringsOwnRun } from '../pages/pages.ts'
+import type { LoadRecordingOptions } from '../run/run-manager.ts'
+import type { SessionParts } from '../session-parts.ts'
+import type { AppState, RunOrigin, UiViewState } from '../store/app-state.ts'
+import { changeView } from '../store/change-view.ts'
+import { DEFAULT_VIEW_STATE } from '../store/initial-state.ts'
+import type { UrlDestination } from '../url/url-destination.ts'
+import { pickUrlSettings } from '../url/url-keys.ts'
+import {
+  createKeptRun,
+  hasActions,
+  type IdentifiedRun,
+  identify,
+  isKeptRunPrivate,
+  type KeptRun,
+  RUNS,
+} from './kept-run.ts'
+import { createWorkId, type Saved, WorkStore } from './work-store.ts'
+
+/** The milliseconds after which a moved playhead is saved. An action is saved at once. */
+const SAVE_DELAY_MS = { playing: 5000, paused: 200 }
+
+/**
+ * The one owner of the reader's runs. It saves the run on screen as it changes, sets it aside while a page shows another, and
+ * brings it back. `AppState.kept` says which run is on screen.
+ */
+export class RunKeeper {
+  private readonly runs: WorkStore<KeptRun>
+  /** The run that `AppState.kept` names, until the worker has loaded it. */
+  private loading: IdentifiedRun | null = null
+  /** The version of the run that was set aside. It stays on screen until the page loads its own. */
+  private asideVersion: number | null = null
+  private timer: ReturnType<typeof setTimeout> | undefined
+
+  constructor(
+    private readonly parts: Omit<SessionParts, 'story'>,
+    isPersistent: boolean,
+  ) {
+    this.runs = new WorkStore(RUNS, isPersistent)
+    parts.store.subscribe((now, before) => this.handleChange(now, before))
+    let wasPlaying = false
+    parts.modes.subscribe((modes) => {
+      if (wasPlaying !== isPlayingOrHidden(modes)) this.saveSoon(true)
+      wasPlaying = isPlayingOrHidden(modes)
+    })
+  }
+
+  /** Starts the worker with the session's first run. */
+  async start(first: IdentifiedRun): Promise<void> {
+    const { recording, at } = first.value
+    this.beginLoading(first)
+    await this.parts.run.open(recording, at && { ...at, at: instantOf(at.at) }, toLoadOptions(first))
+    if (this.loading === first) this.finishLoading(first)
+  }
+
+  /** Replaces the run on screen, which is kept. If the worker rejects the new one, the old one stays. */
+  async open(next: IdentifiedRun, options?: LoadRecordingOptions): Promise<void> {
+    const { store, run: manager, commands } = this.parts
+    const { kept: left, run: shown } = store.getState()
+    this.setAside()
+    this.beginLoading(next)
+    const load = async (): Promise<void> => {
+      if (this.loading !== next) return
+      const { recording, at } = next.value
+      const pos = at && { ...at, at: instantOf(at.at) }
+      if (await manager.load(recording, pos, { ...toLoadOptions(next), ...options }))
+        return this.finishLoading(next)
+      this.loading = null
+      store.setState({ kept: left })
+    }
+    // A change of page does not wait for the worker to start.
+    if (shown.recording === null && store.getState().status.kind === 'loading') commands.followUp(load)
+    else await load()
+  }
+
+  /** Like `open`, and also restores how the run was playing. Without a run, opens the default playground. */
+  resume(run: IdentifiedRun | undefined): Promise<void> {
+    const { store, player, modes } = this.parts
+    const playsByDefault = store.getState().view.motion === 'full'
+    const next =
+      run ?? identify(createKeptRun('new', DEFAULT_RECORDING, PLAYGROUND_START_POS, playsByDefault))
+    this.setAside()
+    player.send({ type: 'CLOSE' })
+    player.send({ type: 'SPEED', speed: next.value.screen?.playback.speed ?? 'auto' })
+    modes.send({ type: next.value.isPlaying ? 'PLAY' : 'PAUSE' })
+    return this.open(next)
+  }
+
+  /** Brings back the view of a run after `resume`, since it may name a member that only that run has. */
+  async restoreView(run: IdentifiedRun | undefined): Promise<void> {
+    const { store, frames, run: manager } = this.parts
+    changeView(store, pickScreenView(run?.value.screen?.view ?? DEFAULT_VIEW_STATE))
+    if (this.loading !== null || run?.value.at == null) return
+    // Opening a member starts the current hold over.
+    await manager.syncOpenedMember(frames.currentPos())
+    frames.seekPhase(run.value.at.at)
+  }
+
+  /** Keeps the run on screen as it is now. Whatever happens to it from here on belongs to the page. */
+  setAside(): void {
+    const { kept, run } = this.parts.store.getState()
+    if (kept.origin === 'page') return
+    this.save()
+    if (this.loading === null && run.recording !== null && !run.isLive)
+      void this.parts.run.request({ kind: 'park', id: kept.id })
+    this.loading = null
+    this.asideVersion = run.version
+    this.name(createWorkId(), 'page')
+  }
+
+  /** Makes the page's run a run of the playground. */
+  adopt(origin: RunOrigin): void {
+    this.asideVersion = null
+    this.name(createWorkId(), origin)
+    this.save()
+  }
+
+  /** Saves the run on screen now. */
+  save(): void {
+    clearTimeout(this.timer)
+    this.timer = undefined
+    const { store } = this.parts
+    const { kept, run } = store.getState()
+    const value = this.loading?.value ?? this.capture()
+    if (value === null || run.isLive) return
+    if (kept.origin === 'page' && (!hasActions(value) || run.version === this.asideVersion)) return
+    const isClaimed =
+      hasActions(value) && (kept.origin === 'new' || (kept.origin === 'link' && !kept.hasOwnRun))
+    this.runs.save(kept.id, isClaimed ? { ...value, origin: 'own' } : value)
+    if (isClaimed) this.name(kept.id, 'own')
+  }
+
+  /** Returns the run that this tab's playground showed last, of those that pass `isWanted`. */
+  findLast(isWanted: (origin: RunOrigin) => boolean = () => true): IdentifiedRun | undefined {
+    return this.runs.listOwn().find(({ value: { origin } }) => origin !== 'page' && isWanted(origin))
+  }
+
+  /** Returns the reader's own run: this tab's, or else the latest in the browser. */
+  findOwn(): IdentifiedRun | undefined {
+    return (
+      this.findLast((origin) => origin === 'own') ??
+      this.runs.listOthers().find(({ value }) => value.origin === 'own')
+    )
+  }
+
+  /** Lists the runs with the reader's work in them, newest first, except the one on screen. */
+  listRecent(): readonly Saved<KeptRun>[] {
+    const { id } = this.parts.store.getState().kept
+    return [...this.runs.listOwn(), ...this.runs.listOthers()]
+      .filter(({ value }) => value.origin === 'own' || (value.origin !== 'page' && hasActions(value)))
+      .filter((run) => run.id !== id)
+      .sort((a, b) => b.savedAt - a.savedAt)
+  }
+
+  /**
+   * Returns the run that a URL opens: a kept one with its history if there is one, or else the URL's.
+   * @param id The run that the URL's history entry showed, or null.
+   */
+  findForUrl({ route, url, recording, at, play }: UrlDestination, id: string | null): IdentifiedRun {
+    const isPage = bringsOwnRun(route)
+    const isPlayground = route.page === 'playground' && !isPage
+    const candidates = (runs: readonly IdentifiedRun[]) =>
+      runs.filter(({ value }) => (value.origin === 'page') === isPage)
+    const hasRecording = ({ value }: IdentifiedRun): boolean => deepEqual(value.recording, recording)
+    const own = candidates(this.runs.listOwn())
+    const entry = isPlayground ? own.find((run) => run.id === id) : undefined
+    // Only a paused URL has the exact playhead, and the run may have gone on in a later history entry.
+    if (entry !== undefined && !(url.play === false && hasRecording(entry))) return entry
+    const found =
+      entry ??
+      (url.recording === null
+        ? undefined
+        : (own.find(hasRecording) ?? candidates(this.runs.listOthers()).find(hasRecording)))
+    if (found !== undefined) return { id: found.id, value: { ...found.value, at } }
+    // A page without a cluster keeps the tab's run in the background.
+    if (!isPage && !isPlayground && this.findLast() !== undefined)
+      return identify(createKeptRun('page', recording, at, play))
+    const origin = isPage ? 'page' : url.recording === null ? 'new' : 'link'
+    return identify({ ...createKeptRun(origin, recording, at, play), seenTo: url.playedTo?.at ?? 0 })
+  }
+
+  /** Returns whether a reload would lose a run, because it comes from opened files. */
+  hasPrivateRun(): boolean {
+    return this.runs.listOwn().some(({ value }) => isKeptRunPrivate(value))
+  }
+
+  stop(): void {
+    clearTimeout(this.timer)
+  }
+
+  private handleChange({ run, kept, moment }: AppState, before: AppState): void {
+    if (this.loading !== null) return
+    if (run.version === before.run.version) {
+      if (moment !== before.moment || run.seenTo !== before.run.seenTo) this.saveSoon()
+      return
+    }
+    // Only loading another run empties the history. That run must not be saved over this one.
+    if (hasActions(before.run) && !hasActions(run))
+      this.name(createWorkId(), kept.origin === 'own' || kept.origin === 'link' ? 'new' : kept.origin)
+    this.save()
+  }
+
+  private saveSoon(restarts = false): void {
+    if (this.timer !== undefined && !restarts) return
+    clearTimeout(this.timer)
+    const delay = SAVE_DELAY_MS[isPlayingOrHidden(this.parts.modes.getSnapshot()) ? 'playing' : 'paused']
+    this.timer = setTimeout(() => this.save(), delay)
+  }
+
+  private capture(): KeptRun | null {
+    const { store, frames, modes } = this.parts
+    const { kept, run, view, playback } = store.getState()
+    const { recording, userActions, branches, leftRuns, lastAction } = run
+    if (recording === null) return null
+    const [pos, time] = [frames.currentPos(), frames.clock().at]
+    return {
+      ...{ origin: kept.origin, recording, userActions, branches, leftRuns },
+      at: instantOf(time) === pos.at ? { ...pos, at: time } : pos,
+      seenTo: Math.max(run.seenTo, pos.at),
+      isPlaying: isPlayingOrHidden(modes.getSnapshot()),
+      screen: { view, playback, lastAction },
+    }
+  }
+
+  private beginLoading(run: IdentifiedRun): void {
+    this.loading = run
+    this.name(run.id, run.value.origin)
+  }
+
+  private finishLoading({ value: { leftRuns, screen } }: IdentifiedRun): void {
+    this.parts.store.setState(({ run }) => ({
+      run: { ...run, leftRuns, lastAction: screen?.lastAction ?? null },
+    }))
+    this.loading = this.asideVersion = null
+    this.save()
+  }
+
+  private name(id: string, origin: RunOrigin): void {
+    const { store } = this.parts
+    const hasOwnRun = store.getState().kept.hasOwnRun || origin === 'own' || this.findOwn() !== undefined
+    store.setState({ kept: { id, origin, hasOwnRun } })
+  }
+}
+
+function toLoadOptions({ id, value }: IdentifiedRun): LoadRecordingOptions {
+  const { userActions, branches, seenTo } = value
+  return { undo: userActions, playedTo: seenTo, parkedAs: id, ...(hasActions(value) && { branches }) }
+}
+
+/** Returns the parts of a view that a story replaces. */
+function pickScreenView(view: UiViewState): Partial<UiViewState> {
+  const { stage, logsEnd, line, stretch, detail, isDetailsOpen, serverLog, showsSideView } = view
+  const others = { stage, logsEnd, line, stretch, detail, isDetailsOpen, serverLog, showsSideView }
+  return { ...pickUrlSettings(view, 'screen'), ...others }
+}
