@@ -4,7 +4,8 @@ import fc from 'fast-check'
 import { Storage } from 'happy-dom'
 import { expect, test } from 'vitest'
 
-import { KEPT_PER_GROUP } from '../../src/web/session/work/work-store.ts'
+import type { ShowView } from '../../src/embed/api.d.ts'
+import { RUNS } from '../../src/web/session/work/kept-run.ts'
 import { openPage, PHONE, type Page } from '../support/page/open-page.ts'
 import {
   advanceTime,
@@ -18,6 +19,8 @@ import {
   readTexts,
   runLine,
 } from '../support/page/user-actions.ts'
+import { configFromFiles, readFixtureArchive } from '../support/real-files.ts'
+import { createTestRecording } from '../support/runs.ts'
 import { caseCount } from '../support/scale.ts'
 import { storyTitle } from '../support/story-title.ts'
 
@@ -166,18 +169,51 @@ test.each(['a new tab', 'a duplicate'])(
 )
 
 test('the browser keeps the last few runs, and links do not displace them', async () => {
-  const page = await openPage('', STILL)
+  const page = await openPage('#members=1', STILL)
   const stranger = await openCrashedRun('n4')
-  for (let seed = 1; seed <= KEPT_PER_GROUP + 1; seed++) {
-    await page.goto(`#seed=${seed}&members=1`)
-    await runLine(page, 'crash n1')
+  for (let i = 0; i <= RUNS.limit; i++) {
+    if (i > 0) await clickButton(page, 'Reset')
+    await runLine(page, `etcdctl put a ${i}`)
   }
   await page.goto(stranger.hash)
   await runLine(page, 'crash n1')
   await chooseFromMenu(page, 'More', 'Recent clusters…')
   const names = readTexts(within(page.getByRole('dialog')).getAllByRole('listitem'))
-  expect(names).toEqual(Array(KEPT_PER_GROUP).fill(expect.stringMatching(/^1 member, 1 action/)))
-  expect(listStoredRuns(page.localStorage)).toHaveLength(KEPT_PER_GROUP + 1)
+  expect(names).toEqual(Array(RUNS.limit).fill(expect.stringMatching(/^1 member, 1 action/)))
+  expect(listStoredRuns(page.localStorage)).toHaveLength(RUNS.limit + 1)
+})
+
+test('a link that names only a seed plays beside the reader’s run too', async () => {
+  const page = await openCrashedRun('n1')
+  await page.goto('#seed=7&members=3')
+  await runLine(page, 'crash n2')
+  await clickButton(page, BACK)
+  expect(listDown(page)).toEqual(['n1'])
+})
+
+test('after a link that the worker rejects, the run on screen is still the reader’s', async () => {
+  const page = await openCrashedRun('n1')
+  await page.goto('#members=9&set.workload=100&set.heartbeatMs=10&t=3500s')
+  expect(readStatuses(page)).toContain('computation')
+  await clickPowerButton(page, 'n2')
+  await goToPage(page, 'Learn')
+  await goToPage(page, 'Playground')
+  expect(listDown(page)).toEqual(['n1', 'n2'])
+})
+
+test('a private run leaves nothing in storage or in a URL, and Back returns to it', async () => {
+  const page = await openPage('#page=playground', STILL)
+  const config = configFromFiles(readFixtureArchive('datadir/a-single'))
+  await page.call((api) => api.load({ recording: { ...createTestRecording([]), config } }))
+  await page.call((api) => api.show({ panel: 'server-log', 'server-log': 'solo' } as ShowView))
+  await runLine(page, 'crash solo')
+  await clickButton(page, 'Reset')
+  await runLine(page, 'crash n1')
+  const stored = [...Object.values(page.localStorage), ...Object.values(page.sessionStorage)].join()
+  expect(stored).toContain('"crash"')
+  expect([stored, ...page.writtenUrls].filter((text) => /solo|dataDirs/.test(text))).toEqual([])
+  await page.goBack()
+  expect(page.api.state().members).toMatchObject([{ name: 'solo', role: 'down' }])
 })
 
 test('a run that a script loads does not overwrite the reader’s', async () => {

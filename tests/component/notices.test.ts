@@ -1,6 +1,6 @@
 /** When a notice appears and closes. In the browser tests, no notice expires. */
 import { fireEvent } from '@testing-library/dom'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 
 import { defaultAppClusterConfig } from '../../src/model/recording/config.ts'
 import { encodeRecording } from '../../src/model/recording/recording-link.ts'
@@ -91,11 +91,10 @@ test('an invalid URL shows an error message and falls back to the default run', 
   }
 })
 
-test('an unknown URL key is ignored with one console message', async () => {
-  const info = vi.spyOn(console, 'info').mockReturnValue()
-  onTestFinished(() => info.mockRestore())
-  expect(readMembers(await openPage('#v=1&colour=blue&play=0'))).toHaveLength(5)
-  expect(info).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/^etcdscope:.*colour/))
+test('an unknown URL key is reported, and the cluster opens', async () => {
+  const page = await openPage('#v=1&colour=blue&play=0')
+  expect(readMembers(page)).toHaveLength(5)
+  expect(readStatuses(page)).toContain('"colour" in the URL is unknown')
 })
 
 test('fast playback stops at the end of the run with a notice that stays until a rewind', async () => {

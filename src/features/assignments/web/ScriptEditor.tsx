@@ -35,7 +35,7 @@ export async function editRunAsStory(session: Session): Promise<void> {
   const draft = await draftStory(session)
   if (draft === null) return
   session.dismissNotice()
-  openDraft({ typed: draft.text, caret: draft.text.length })
+  openDraft({ typed: draft.text, original: draft.text, caret: draft.text.length })
   session.navigate({ page: 'editor', editor: 'script' })
 }
 

@@ -9,6 +9,9 @@ import {
 } from '../../../web/session/store/browser-storage.ts'
 import { createWorkId, type Saved, WorkStore } from '../../../web/session/work/work-store.ts'
 
+/** Each tab in which a text is edited adds a draft. */
+const KEPT_DRAFTS = 20
+
 interface DraftKind<T, Field extends keyof T> {
   readonly name: string
   readonly empty: T
@@ -43,6 +46,7 @@ export function createDraftStore<T extends object, Field extends keyof T & strin
   const drafts = new WorkStore<Draft>(
     {
       name,
+      limit: KEPT_DRAFTS,
       lasts,
       groupOf: lasts,
       includes: (draft, older) => draft[text] === older[text],

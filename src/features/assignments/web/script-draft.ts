@@ -12,6 +12,8 @@ etcdctl get city
 
 interface Draft {
   readonly typed: string
+  /** The text that the editor began with. Anything else is the author's work. */
+  readonly original: string
   readonly caret: number
   /** The current error, with its line number relative to the typed text, or null. */
   readonly error: StoryErrorInfo | null
@@ -23,6 +25,7 @@ interface Draft {
 
 const EMPTY_DRAFT: Draft = {
   typed: SAMPLE_SCRIPT,
+  original: SAMPLE_SCRIPT,
   caret: SAMPLE_SCRIPT.length,
   error: null,
   warnedLines: [],
@@ -36,8 +39,8 @@ export const {
 } = createDraftStore({
   name: 'script',
   empty: EMPTY_DRAFT,
-  fields: ['typed', 'caret'],
-  lasts: ({ typed }) => (typed === SAMPLE_SCRIPT || typed.trim() === '' ? 'tab' : 'browser'),
+  fields: ['typed', 'original', 'caret'],
+  lasts: ({ typed, original }) => (typed === original || typed.trim() === '' ? 'tab' : 'browser'),
 })
 
 /** The script editor's text, converted to a story page. */

@@ -171,7 +171,7 @@ export function formatUserErrorZh(r: UserError): string {
     case 'unknown-url-key':
       return `无法识别地址里的“${r.key}”，已忽略。`
     case 'cut-url':
-      return '这个链接被截断了，缺少运行记录。请复制完整的链接再打开。'
+      return '这个链接不完整，缺少运行记录。请复制完整的链接再打开。'
     case 'bad-escape':
       return `地址里“${r.part}”的百分号写错了。`
     case 'skipped-story':

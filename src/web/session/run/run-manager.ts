@@ -83,8 +83,8 @@ export class WorkerRunManager {
     if (this.store.getState().run.isLive) return this.reportIfError(err({ why: 'live-run' })).ok
     // A change of page does not wait for the worker to start, but its run has to.
     await this.opening
-    // The selection can name a private key or member, so it must not outlive the run.
-    if (isRunPrivate(this.store.getState())) changeView(this.store, { selection: null })
+    // The URL has these, and they can name a private key or member, so they must not outlive the run.
+    if (isRunPrivate(this.store.getState())) changeView(this.store, { selection: null, serverLog: null })
     const response = this.reportIfError(await this.requestLoad(recording, at, options))
     if (!response.ok && this.store.getState().run.recording === null) this.fail(response.error)
     return response.ok

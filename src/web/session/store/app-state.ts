@@ -46,8 +46,8 @@ export interface AppState {
  * Where a run comes from.
  *
  * - `own`: the reader has started it, or acted in a `new` one.
- * - `new`: a URL without a recording, or a script.
- * - `link`: a URL with a recording. Acting in it makes it `own` only for a reader who has no such run.
+ * - `new`: the default playground, or a script.
+ * - `link`: a URL that names a run. Acting in it makes it `own` only for a reader who has no such run.
  * - `demo`, `story`: the reader has taken one over.
  * - `page`: it belongs to the open story, demo or editor, and the playground never shows it.
  */

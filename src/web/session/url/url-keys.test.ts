@@ -155,7 +155,9 @@ test.each<[string, (hash: string) => string]>([
   ]),
 ])('a link that is %s opens as before', (_, mangle) => {
   fc.assert(
-    fc.property(shared, (hash) => expect(parseUrlHash(mangle(hash))).toEqual(parseUrlHash(hash))),
+    fc.property(shared, (hash) => {
+      expect(parseUrlHash(mangle(hash))).toEqual(parseUrlHash(hash))
+    }),
     { seed: 1, numRuns: 30 },
   )
 })

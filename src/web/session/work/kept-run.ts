@@ -77,6 +77,7 @@ const STORED_RUN = v.object({
 
 export const RUNS: WorkKind<KeptRun> = {
   name: 'run',
+  limit: 5,
   lasts: (run) => {
     if (isKeptRunPrivate(run)) return 'page'
     if (hasActions(run)) return run.origin === 'page' ? 'tab' : 'browser'

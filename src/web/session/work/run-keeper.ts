@@ -32,8 +32,8 @@ export class RunKeeper {
   private readonly runs: WorkStore<KeptRun>
   /** The run that `AppState.kept` names, until the worker has loaded it. */
   private loading: IdentifiedRun | null = null
-  /** The version of the run that was set aside. It stays on screen until the page loads its own. */
-  private asideVersion: number | null = null
+  /** The run that was set aside, and its version. It stays on screen until another has loaded. */
+  private aside: { readonly kept: AppState['kept']; readonly version: number } | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
 
   constructor(
@@ -60,8 +60,8 @@ export class RunKeeper {
   /** Replaces the run on screen, which is kept. If the worker rejects the new one, the old one stays. */
   async open(next: IdentifiedRun, options?: LoadRecordingOptions): Promise<void> {
     const { store, run: manager, commands } = this.parts
-    const { kept: left, run: shown } = store.getState()
     this.setAside()
+    const { kept: left, run: shown } = store.getState()
     this.beginLoading(next)
     const load = async (): Promise<void> => {
       if (this.loading !== next) return
@@ -70,7 +70,10 @@ export class RunKeeper {
       if (await manager.load(recording, pos, { ...toLoadOptions(next), ...options }))
         return this.finishLoading(next)
       this.loading = null
-      store.setState({ kept: left })
+      const stays = this.aside?.version === store.getState().run.version ? this.aside.kept : left
+      if (bringsOwnRun(store.getState().route)) store.setState({ kept: left })
+      else if (stays.origin === 'page') this.adopt('story')
+      else store.setState({ kept: stays })
     }
     // A change of page does not wait for the worker to start.
     if (shown.recording === null && store.getState().status.kind === 'loading') commands.followUp(load)
@@ -108,13 +111,13 @@ export class RunKeeper {
     if (this.loading === null && run.recording !== null && !run.isLive)
       void this.parts.run.request({ kind: 'park', id: kept.id })
     this.loading = null
-    this.asideVersion = run.version
+    this.aside = { kept, version: run.version }
     this.name(createWorkId(), 'page')
   }
 
   /** Makes the page's run a run of the playground. */
   adopt(origin: RunOrigin): void {
-    this.asideVersion = null
+    this.aside = null
     this.name(createWorkId(), origin)
     this.save()
   }
@@ -127,7 +130,7 @@ export class RunKeeper {
     const { kept, run } = store.getState()
     const value = this.loading?.value ?? this.capture()
     if (value === null || run.isLive) return
-    if (kept.origin === 'page' && (!hasActions(value) || run.version === this.asideVersion)) return
+    if (kept.origin === 'page' && (!hasActions(value) || run.version === this.aside?.version)) return
     const isClaimed =
       hasActions(value) && (kept.origin === 'new' || (kept.origin === 'link' && !kept.hasOwnRun))
     this.runs.save(kept.id, isClaimed ? { ...value, origin: 'own' } : value)
@@ -179,7 +182,7 @@ export class RunKeeper {
     // A page without a cluster keeps the tab's run in the background.
     if (!isPage && !isPlayground && this.findLast() !== undefined)
       return identify(createKeptRun('page', recording, at, play))
-    const origin = isPage ? 'page' : url.recording === null ? 'new' : 'link'
+    const origin = isPage ? 'page' : recording === DEFAULT_RECORDING ? 'new' : 'link'
     return identify({ ...createKeptRun(origin, recording, at, play), seenTo: url.playedTo?.at ?? 0 })
   }
 
@@ -235,7 +238,7 @@ export class RunKeeper {
     this.parts.store.setState(({ run }) => ({
       run: { ...run, leftRuns, lastAction: screen?.lastAction ?? null },
     }))
-    this.loading = this.asideVersion = null
+    this.loading = this.aside = null
     this.save()
   }
 

@@ -8,15 +8,14 @@ import {
   type StorageScope,
 } from '../store/browser-storage.ts'
 
-/** The number of items that are kept of each group, in a tab and in the browser. */
-export const KEPT_PER_GROUP = 5
-
 /** One kind of the reader's work, such as runs or drafts. */
 export interface WorkKind<T> {
   /** Part of each storage key. */
   readonly name: string
   /** How long an item lasts: until a reload, until its tab closes, or beyond that. */
   lasts(value: T): 'page' | StorageScope
+  /** The number of items that are kept of each group, in a tab and in the browser. */
+  readonly limit: number
   /** A new item displaces only an old one of its own group. */
   groupOf(value: T): string
   /** Returns whether nothing is lost if `value` replaces `older`. */
@@ -111,7 +110,7 @@ export class WorkStore<T> {
   private listSurplus(items: readonly Item<T>[]): readonly Item<T>[] {
     const groups = items.map(({ value }) => this.kind.groupOf(value))
     return items.filter(
-      (_, i) => groups.slice(0, i).filter((group) => group === groups[i]).length >= KEPT_PER_GROUP,
+      (_, i) => groups.slice(0, i).filter((group) => group === groups[i]).length >= this.kind.limit,
     )
   }
 

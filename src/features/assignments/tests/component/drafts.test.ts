@@ -46,6 +46,8 @@ test('Edit as story keeps the draft that it replaces', async () => {
   await runLine(page, 'crash n1')
   await chooseFromMenu(page, 'Share', 'Edit as story')
   expect(getScript(page)).not.toHaveValue(story('Mine'))
+  // A generated story can be made again, so it takes no draft's place.
+  expect(Object.keys(page.localStorage).filter((key) => key.includes('work.script'))).toHaveLength(1)
   await chooseDraft(page, /^Mine/)
   expect(getScript(page)).toHaveValue(story('Mine'))
 })
