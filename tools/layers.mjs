@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 
 /** The top-level folders of `src`, and the folders and packages that each may import. Tests are exempt. */
 const MAY_IMPORT = {
-  base: '@scure/base',
+  base: '@scure/base @exodus/bytes',
   migrations: 'base valibot',
   model: 'base migrations @noble/hashes valibot fflate shlex',
   story: 'base migrations model @noble/hashes marked shlex',

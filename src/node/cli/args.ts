@@ -59,6 +59,8 @@ export const DATA_DIR_FLAGS = {
 export interface CommandIo {
   readonly out: (text: string) => void
   readonly err: (text: string) => void
+  /** Says how far the command is, in one line. Call it as often as you like: `ProgressLine` decides what to show. */
+  readonly progress?: (text: string) => void
 }
 
 /** Prints a usage error to stderr and returns exit code 2. */

@@ -4,6 +4,7 @@ import { inspect } from 'node:util'
 import { escapeControlCharacters } from '../../base/text.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import type { ParsedArgs, CommandIo } from './args.ts'
+import { ProgressLine } from './progress-line.ts'
 
 /** A subcommand, with everything that its `--help` prints. */
 export interface CliCommandSpec {
@@ -84,9 +85,15 @@ export async function runCliProgram(
 export async function runCliAsProcess(
   program: (argv: readonly string[], io: CommandIo) => Promise<number>,
 ): Promise<void> {
+  const progress = new ProgressLine(process.stderr)
+  const print = (stream: NodeJS.WriteStream, text: string): void => {
+    progress.clear()
+    stream.write(escapeControlCharacters(text))
+  }
   const io: CommandIo = {
-    out: (text) => process.stdout.write(escapeControlCharacters(text)),
-    err: (text) => process.stderr.write(escapeControlCharacters(text)),
+    out: (text) => print(process.stdout, text),
+    err: (text) => print(process.stderr, text),
+    progress: (text) => progress.show(escapeControlCharacters(text)),
   }
   // The reader may close the pipe early: `etcdscope run … | head`.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -98,4 +105,5 @@ export async function runCliAsProcess(
     process.exit(1)
   })
   process.exitCode = await program(process.argv.slice(2), io)
+  progress.clear()
 }

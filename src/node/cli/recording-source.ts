@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs'
-
 import { parseHashParams } from '../../base/hash-params.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { playStory } from '../../sim/story/play-story.ts'
@@ -9,16 +7,12 @@ import { STORY_KINDS } from '../../story/story-ref.ts'
 import type { PlayedStory } from '../../story/story.ts'
 import { migrateLinkParams } from '../../migrations/link.ts'
 import { readGuide, readSession } from '../read-guide.ts'
+import { readTextFile } from '../read-text-file.ts'
 import { type ClusterConfig, defaultAppClusterConfig } from '../../model/recording/config.ts'
 import { type Pos, parsePos } from '../../model/position.ts'
 import { formatUrlError, formatUserError } from '../../model/errors/user-error-text.ts'
 import { decodeRecording } from '../../model/recording/recording-link.ts'
-import {
-  limitToCut,
-  RECORDING_LIMITS,
-  RECORDING_VERSION,
-  type Recording,
-} from '../../model/recording/recording.ts'
+import { limitToCut, RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
 import {
@@ -55,20 +49,6 @@ function fromArg(text: string): Result<LoadedRecordingArg> {
   if (file.ok) return fromJson(text, file.value)
   if (/^[A-Za-z0-9_-]{40,}$/.test(text)) return fromLink(text, null)
   return file
-}
-
-/** Reads a UTF-8 file without its byte order mark. Returns an error if it is unreadable or larger than a recording may be. */
-export function readTextFile(path: string): Result<string> {
-  let bytes: Buffer
-  try {
-    bytes = readFileSync(path)
-  } catch (error) {
-    const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
-    return err(`${path} cannot be read (${code})`)
-  }
-  return bytes.length > RECORDING_LIMITS.bytes
-    ? err(`${path} is larger than ${RECORDING_LIMITS.bytes / 2 ** 20} MB`)
-    : ok(bytes.toString('utf8').replace(/^\uFEFF/, ''))
 }
 
 function fromJson(path: string, text: string): Result<LoadedRecordingArg> {

@@ -25,7 +25,8 @@ import {
   type CommandIo,
 } from './args.ts'
 import { loadConfigFromDataDirs } from './data-dir-run.ts'
-import { loadRecordingArg, readTextFile, type LoadedRecordingArg } from './recording-source.ts'
+import { readTextFile } from '../read-text-file.ts'
+import { loadRecordingArg, type LoadedRecordingArg } from './recording-source.ts'
 import { formatRunReport, buildRunReport, type RunReport } from './run-report.ts'
 import { InvariantMonitor } from '../../sim/cluster/checkers/invariant-monitor.ts'
 

@@ -23,7 +23,7 @@ import {
   type CommandIo,
 } from './args.ts'
 import type { CliCommandSpec } from './program.ts'
-import { readTextFile } from './recording-source.ts'
+import { readTextFile } from '../read-text-file.ts'
 import { readGuidePages } from '../data-files.ts'
 import { readGuide, readSession } from '../read-guide.ts'
 

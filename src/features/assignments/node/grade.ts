@@ -18,7 +18,7 @@ import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type { ExerciseGrade, SubmissionGrade, SubmittedRun } from '../../../story/exercise.ts'
 import { getFlag, type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
 import { readGuide } from '../../../node/read-guide.ts'
-import { readTextFile } from '../../../node/cli/recording-source.ts'
+import { readTextFile } from '../../../node/read-text-file.ts'
 
 interface GradeRow extends Pick<SubmissionGrade, 'solved' | 'actions' | 'differs' | 'replayDiffers'> {
   /** For each condition of the goal, whether the submission had earned it when it came closest to solving it. */

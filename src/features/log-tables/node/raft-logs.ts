@@ -8,7 +8,7 @@ import {
   toPlainLogTable,
 } from '../../../model/raft-logs/table.ts'
 import { type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
-import { readTextFile } from '../../../node/cli/recording-source.ts'
+import { readTextFile } from '../../../node/read-text-file.ts'
 
 /**
  * Runs `etcdscope raft-logs`: says who can be elected with a table of logs, and whether Raft can produce it. Exits with 0 for
