@@ -168,19 +168,23 @@ test.each(['a new tab', 'a duplicate'])(
   },
 )
 
-test('the browser keeps the last few runs, and links do not displace them', async () => {
+test('the browser keeps the last few runs, and neither links nor stray clicks displace a longer one', async () => {
   const page = await openPage('#members=1', STILL)
   const stranger = await openCrashedRun('n4')
+  for (const key of ['a', 'b', 'c']) await runLine(page, `etcdctl put ${key} 1`)
   for (let i = 0; i <= RUNS.limit; i++) {
-    if (i > 0) await clickButton(page, 'Reset')
+    await clickButton(page, 'Reset')
     await runLine(page, `etcdctl put a ${i}`)
   }
   await page.goto(stranger.hash)
   await runLine(page, 'crash n1')
   await chooseFromMenu(page, 'More', 'Recent clusters…')
   const names = readTexts(within(page.getByRole('dialog')).getAllByRole('listitem'))
-  expect(names).toEqual(Array(RUNS.limit).fill(expect.stringMatching(/^1 member, 1 action/)))
-  expect(listStoredRuns(page.localStorage)).toHaveLength(RUNS.limit + 1)
+  expect(names.map((name) => name.split(', ')[1])).toEqual([
+    ...Array<string>(RUNS.limit).fill('1 action'),
+    '3 actions',
+  ])
+  expect(listStoredRuns(page.localStorage)).toHaveLength(RUNS.limit + 2)
 })
 
 test('a link that names only a seed plays beside the reader’s run too', async () => {

@@ -10,9 +10,11 @@ import {
   chooseFromMenu,
   clickButton,
   clickPowerButton,
+  clickTab,
   openPanel,
   readInputs,
   readMembers,
+  readShownView,
   readStatuses,
   readStoryState,
   readTexts,
@@ -149,6 +151,14 @@ test('the link to a paused demo opens that moment, with its caption', async () =
   expect(read(other)).toEqual(read(page))
   await other.call((api) => api.play())
   await other.runUntil(() => other.api.state().step === 4)
+})
+
+test('the link to a demo’s step has its whole caption, and the view that the reader chose', async () => {
+  const page = await openPage('#demo=wal-rotation&step=3&play=0')
+  await clickTab(page, 'Logs')
+  const other = await openPage(await copyLink(page))
+  const read = (tab: Page) => [readShownView(tab), tab.api.drawn().caption, readStoryState(tab)]
+  expect(read(other)).toEqual(['Logs', page.api.drawn().caption, 'here'])
 })
 
 test('the link to a demo’s what-if opens it', async () => {

@@ -201,12 +201,24 @@ export function ReceivedAssignmentPanel() {
   )
 }
 
+const useTypedName = create(() => ({ assignment: '', name: '' }))
+
+/** Returns the name that the student has typed in this assignment, before or after solving it, or else the stored one. */
+function useStudentName(): { readonly name: string; readonly setName: (name: string) => void } {
+  const assignment = useStorySelector(({ context }) => context.source?.id ?? '')
+  const typed = useTypedName()
+  return {
+    name: typed.assignment === assignment ? typed.name : (readBrowserStorage('name') ?? ''),
+    setName: (name) => useTypedName.setState({ assignment, name }),
+  }
+}
+
 /** Lets a student hand in an attempt that has not reached the goal. */
 function UnsolvedSubmission({ recording }: { readonly recording: Recording | null }) {
   const t = useT('authoring')
   const session = useSession()
   const source = useStorySelector(({ context }) => context.source)
-  const [name, setName] = useState(() => readBrowserStorage('name') ?? '')
+  const { name, setName } = useStudentName()
   const [isCopied, copy] = useCopyLink(() => writeBrowserStorage('name', name))
   const formatLink = (): string => {
     const { moment } = session.store.getState()
@@ -246,7 +258,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   const { source } = useStorySelector((now) => now.context)
   const { isViewingSolution, recording, until, summary } = useUserAttempt()
   const isOver = summary !== null && summary.solved !== null
-  const [name, setName] = useState(() => readBrowserStorage('name') ?? '')
+  const { name, setName } = useStudentName()
   const [isCopied, setCopied] = useState(false)
   const field = useRef<HTMLInputElement>(null)
   const send = useRef<HTMLButtonElement>(null)

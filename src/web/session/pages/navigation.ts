@@ -215,8 +215,12 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
       await leavePageRun()
       if (from !== null && to === undefined && !bringsOwnRun(from.route)) await keeper.restoreView(last)
     },
-    returnToRun: ({ run }) =>
-      showKeptRun(run ?? keeper.findOwn() ?? keeper.findLast((from) => from === 'new' || from === 'link')),
+    returnToRun: ({ run }) => {
+      notices.dismiss()
+      return showKeptRun(
+        run ?? keeper.findOwn() ?? keeper.findLast((from) => from === 'new' || from === 'link'),
+      )
+    },
     startRun: ({ recording, at }) => startRun('own', recording, at ?? null),
     resetRun: async () => {
       const { route, run, kept } = store.getState()

@@ -87,6 +87,7 @@ function planDemo(to: UrlDestination, from: Origin): readonly UrlStep[] {
     ...when(from !== null, { do: 'set-playing' }),
     { do: 'settle' },
     ...when(to.url.answer !== null || to.url.at !== null, { do: 'seek-in-step' }),
+    ...when(to.url.at !== null, ...showView(to)),
   ]
 }
 
@@ -117,7 +118,7 @@ function planStory(to: UrlDestination, route: Route<'story'>, from: Origin): rea
     // A story's step has just set its own view.
     ...showPanel(to),
     ...when(url.selection !== null, { do: 'set-view', view: { selection: url.selection } }),
-    ...(hasRun && url.view !== null ? [{ do: 'set-view', view: stageFromUrl(url.view, url) } as const] : []),
+    ...when(hasRun, ...showView(to)),
     ...when(url.slide !== null, { do: 'set-view', view: { slide: url.slide } }),
     ...when(hasRun, { do: 'play-or-pause' }, { do: 'check-replay' }),
   ]
@@ -135,6 +136,10 @@ function leave({ url, view }: UrlDestination): readonly UrlStep[] {
 
 function slide({ url: { option } }: UrlDestination): readonly UrlStep[] {
   return option === null ? [] : [{ do: 'send-to-story', event: { type: 'SLIDE', index: option - 1 } }]
+}
+
+function showView({ url }: UrlDestination): readonly UrlStep[] {
+  return url.view === null ? [] : [{ do: 'set-view', view: stageFromUrl(url.view, url) }]
 }
 
 function showPanel({ url: { panel, embed } }: UrlDestination): readonly UrlStep[] {

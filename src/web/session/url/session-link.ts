@@ -1,6 +1,7 @@
 import { withHashParams } from '../../../base/hash-params.ts'
-import { formatPos, type Pos } from '../../../model/position.ts'
+import { formatPos, type Pos, posAtEndOfInstant } from '../../../model/position.ts'
 import { computeLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
+import type { View } from '../../../model/view.ts'
 import type { Session } from '../session.ts'
 import { isRunPrivate } from '../store/app-state.ts'
 import { getAttemptFingerprint, isStoryRecorded, isAttemptingTask } from '../story/story-state.ts'
@@ -34,7 +35,7 @@ export function formatSessionLink(
     return withHashParams(`${page}#${formatStoryUrlHash(source, step, sliderIndex)}`, {
       answer: answer && ANSWER.format(answer),
       slide: view.slide === null ? null : String(view.slide),
-      ...(isDemo && { t: formatPos(currentPos), play: '0' }),
+      ...(isDemo && formatDemoMoment(view.stage, currentPos, story.phase === 'here')),
     })
   }
   const exercise = isAttemptingTask(story) ? source : null
@@ -50,4 +51,14 @@ export function formatSessionLink(
     getAttemptFingerprint(story.context, at ?? currentPos, fingerprint),
   )
   return `${page}#${hash}`
+}
+
+/** Returns the URL keys for a moment of a demo, whose reader may have switched the view. A time after a step's motion opens its rest. */
+function formatDemoMoment(
+  stage: View,
+  pos: Pos,
+  isResting: boolean,
+): Readonly<Record<string, string | null>> {
+  const t = formatPos(isResting ? posAtEndOfInstant(pos.at + 1) : pos)
+  return { t, view: stage.kind, member: stage.member, play: '0' }
 }

@@ -75,6 +75,9 @@ const STORED_RUN = v.object({
   }),
 })
 
+/** A run with up to this many actions may be a stray click, and does not displace a longer one. */
+const FEW_ACTIONS = 2
+
 export const RUNS: WorkKind<KeptRun> = {
   name: 'run',
   limit: 5,
@@ -85,8 +88,9 @@ export const RUNS: WorkKind<KeptRun> = {
     return hasSameSetup(run.recording, DEFAULT_RECORDING) ? 'tab' : 'browser'
   },
   groupOf: (run) => {
-    if (run.origin === 'own') return hasActions(run) ? 'own' : 'own, untouched'
-    return run.origin === 'page' ? 'page' : hasActions(run) ? 'other' : 'other, untouched'
+    const count = run.userActions.length + run.branches.redo.length
+    const size = count === 0 ? 'untouched' : count <= FEW_ACTIONS ? 'tried' : 'worked on'
+    return run.origin === 'page' ? 'page' : `${run.origin === 'own' ? 'own' : 'other'}, ${size}`
   },
   includes: ({ origin, recording, branches }, older) =>
     origin === older.origin &&
