@@ -3,7 +3,7 @@ import { Gunzip, Unzip, UnzipInflate } from 'fflate'
 import type { ByteSource } from '../../base/byte-source.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { DataDirProblem } from '../../model/recording/data-dirs.ts'
-import { hasBoltMagic, type DataDirFile, SparseFileBuilder } from './data-file.ts'
+import { hasBoltMagic, MAX_OPENED_FILES, type DataDirFile, SparseFileBuilder } from './data-file.ts'
 import { TarReader } from './tar.ts'
 import { isAllZeros } from '../../base/bytes.ts'
 
@@ -16,7 +16,6 @@ const MAX_INFLATED_BYTES = 2 * 1024 ** 3
 const MAX_NONZERO_BYTES = 512 * 1024 ** 2
 /** Compressed bytes to inflate at a time, so at most about 16 MB is produced between limit checks. */
 const CHUNK_BYTES = 16 * 1024
-const MAX_FILES = 10_000
 
 type ExtractedFiles = Result<readonly DataDirFile[], DataDirProblem>
 
@@ -70,9 +69,10 @@ function extractGzip(path: string, source: ByteSource): ExtractedFiles {
   })
   const error = inflateInChunks(source, budget, (chunk, isLast) => {
     gunzip.push(chunk, isLast)
-    return tar.problem === null
+    return tar.problem === null && !tar.ended
   })
-  if (error !== null) return err(error)
+  // What follows a complete tar need not be gzip: bsdtar pads its standard output with zeros.
+  if (error !== null && !tar.ended) return err(error)
   const name = path.slice(path.lastIndexOf('/') + 1).replace(/\.gz$/, '')
   return isDb === true ? ok([singleFile.finish(name)]) : finishTar(tar)
 }
@@ -89,7 +89,7 @@ function extractZip(source: ByteSource): ExtractedFiles {
   let open = 0
   const unzip = new Unzip((file) => {
     const builder = new SparseFileBuilder()
-    if (files.length + open >= MAX_FILES) problem = 'too-many-files'
+    if (files.length + open >= MAX_OPENED_FILES) problem = 'too-many-files'
     if (problem !== null) return
     open++
     file.ondata = (error, chunk, final) => {
@@ -97,7 +97,9 @@ function extractZip(source: ByteSource): ExtractedFiles {
       else if (budget.consume(chunk)) builder.add(chunk)
       if (!final) return
       open--
-      if (!file.name.endsWith('/')) files.push(builder.finish(file.name))
+      // Windows PowerShell 5.1 writes backslashes, although the format requires slashes.
+      const path = file.name.replaceAll('\\', '/')
+      if (!path.endsWith('/')) files.push(builder.finish(path))
     }
     file.start()
   })

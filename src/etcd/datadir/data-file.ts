@@ -8,6 +8,14 @@ export interface DataDirFile {
   readonly source: ByteSource
 }
 
+/** The most files in an archive or a folder that a user opens. */
+export const MAX_OPENED_FILES = 10_000
+
+/** Returns whether a path is that of a data dir's `member`, `member/wal` or `member/snap`. */
+export function isMemberFolder(path: string): boolean {
+  return /(?:^|\/)member(?:\/wal|\/snap)?$/.test(path)
+}
+
 export function createDataDirFile(path: string, bytes: Uint8Array): DataDirFile {
   return { path, source: byteSourceFromArray(bytes) }
 }

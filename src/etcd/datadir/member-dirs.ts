@@ -68,10 +68,13 @@ interface FileLocation {
   readonly name: string
 }
 
+/** Files that a desktop adds, with names like etcd's: macOS's `._NAME`, with the attributes of NAME, and Windows' thumbnails. */
+const SYSTEM_FILE = /^\._|^thumbs\.db$/i
+
 function locateFile({ path, source }: DataDirFile): FileLocation | null {
   const parts = path.split('/').filter((part) => part !== '' && part !== '.')
   const name = parts.pop()
-  if (name === undefined) return null
+  if (name === undefined || SYSTEM_FILE.test(name)) return null
   const folder = parts.pop()
   if (folder === 'wal' || folder === 'snap') {
     if (parts.at(-1) === 'member') parts.pop()

@@ -5,7 +5,7 @@ import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { splitBackupHash, validateBackupHash } from '../server/offline/db-file.ts'
 import { restoreDataDir } from '../server/offline/restore.ts'
-import { createDataDirFile, type DataDirFile } from './data-file.ts'
+import { createDataDirFile, isMemberFolder, type DataDirFile } from './data-file.ts'
 import { detectRelease } from './import-cluster.ts'
 import { groupFilesByMember, listFilesToCopy, type MemberDir } from './member-dirs.ts'
 import { type ParsedMemberDir, parseMemberDir } from './parsed-member.ts'
@@ -19,6 +19,7 @@ export interface OpenedDataDirs {
 
 /** Finds and parses the data directories among `files`. If there is none, it restores the snapshot among them. */
 export function openDataDirs(files: readonly DataDirFile[]): Result<OpenedDataDirs, DataDirProblem> {
+  if (files.some(({ path }) => isMemberFolder(path))) return err('linked-folder')
   const found = groupFilesByMember(files)
   if (found.length === 0) return err('not-etcd')
   const dirs = found.filter(({ wal }) => [...wal.keys()].some((name) => name.endsWith('.wal')))

@@ -82,8 +82,8 @@ export function validateDataDirs(config: ClusterConfig): string | null {
   return dirs.ok ? null : `This recording is invalid: ${dirs.error}.`
 }
 
-/** Maximum length of the encoded string. It must fit in a recording file. */
-const MAX_ENCODED_LENGTH = 12 * 1024 * 1024
+/** Maximum size after compression. In base64, that is the longest `dataDirs` that a recording may have. */
+const MAX_DEFLATED_BYTES = 12 * 1024 * 1024
 
 /** Encodes data dirs for `ClusterConfig.dataDirs`. Returns an error if they are too large. */
 export function encodeDataDirs(dirs: ImportedDataDirs): Result<string, 'too-large'> {
@@ -92,6 +92,6 @@ export function encodeDataDirs(dirs: ImportedDataDirs): Result<string, 'too-larg
     0,
   )
   if (bytes > MAX_DATA_DIRS_BYTES) return err('too-large')
-  const text = toBase64url(deflateSync(DATA_DIRS_SCHEMA.encode(dirs)))
-  return text.length > MAX_ENCODED_LENGTH ? err('too-large') : ok(text)
+  const deflated = deflateSync(DATA_DIRS_SCHEMA.encode(dirs))
+  return deflated.length > MAX_DEFLATED_BYTES ? err('too-large') : ok(toBase64url(deflated))
 }

@@ -17,11 +17,12 @@ export interface TarHeader {
   } | null
 }
 
-export type TarEntryType = 'file' | 'long-name' | 'pax' | 'other'
+export type TarEntryType = 'file' | 'symlink' | 'long-name' | 'pax' | 'other'
 
 const TYPES: Readonly<Record<number, TarEntryType>> = {
   0: 'file',
   0x30: 'file',
+  0x32: 'symlink',
   // GNU sparse file.
   0x53: 'file',
   0x4c: 'long-name',

@@ -1,6 +1,6 @@
 import type { ByteSource } from '../../base/byte-source.ts'
 import { concatBytes, decodeUtf8 } from '../../base/bytes.ts'
-import { type DataDirFile, SparseFileBuilder } from './data-file.ts'
+import { type DataDirFile, isMemberFolder, MAX_OPENED_FILES, SparseFileBuilder } from './data-file.ts'
 import {
   TAR_BLOCK_BYTES,
   parseTarHeader,
@@ -14,7 +14,6 @@ import {
   expandSparseFile,
 } from './tar-header.ts'
 
-const MAX_FILES = 10_000
 /** The most extents of one sparse file. Each is at least a 4 KiB block, so that is 400 MB of data. */
 const MAX_EXTENTS = 100_000
 /** Size limit for a long name or pax header. Anything larger means the input is not a tar archive. */
@@ -29,11 +28,16 @@ interface CurrentEntry {
   readonly holes: { readonly extents: SparseExtent[]; readonly size: number } | null
 }
 
-/** A streaming tar reader that supports sparse files (`tar -S`) and long names. It skips links and devices. */
+/**
+ * A streaming tar reader that supports sparse files (`tar -S`) and long names. It skips links and devices, except that a
+ * link in place of a member's folder is listed as a file, as in a zip.
+ */
 export class TarReader {
   readonly files: DataDirFile[] = []
   /** The error that stopped reading, or null. */
   problem: 'bad-archive' | 'too-many-files' | null = null
+  /** Whether the end-of-archive marker has been read. */
+  ended = false
   private block = new Uint8Array(TAR_BLOCK_BYTES)
   private blockBytes = 0
   private current: CurrentEntry | null = null
@@ -41,7 +45,6 @@ export class TarReader {
   private hasMoreExtents = false
   private content = 0
   private padding = 0
-  private ended = false
   private longName: string | null = null
   private pax: ReadonlyMap<string, string> = new Map()
 
@@ -102,7 +105,7 @@ export class TarReader {
     const paxSize = isText ? undefined : this.pax.get('size')
     const size = paxSize === undefined ? header.size : Number(paxSize)
     if (!Number.isSafeInteger(size) || (isText && size > MAX_HEADER_TEXT_BYTES)) this.problem = 'bad-archive'
-    if (type === 'file' && this.files.length >= MAX_FILES) this.problem = 'too-many-files'
+    if (!isText && this.files.length >= MAX_OPENED_FILES) this.problem = 'too-many-files'
     const path = this.pax.get('GNU.sparse.name') ?? this.pax.get('path') ?? this.longName ?? header.path
     this.current = { path, type, builder: new SparseFileBuilder(), size, holes }
     this.hasMoreExtents = holes?.more === true
@@ -128,7 +131,8 @@ export class TarReader {
     else {
       const expanded = current.type === 'file' ? this.expanded(source, current) : source
       if (expanded === null) this.problem = 'bad-archive'
-      else if (current.type === 'file') this.files.push({ path: current.path, source: expanded })
+      else if (current.type === 'file' || (current.type === 'symlink' && isMemberFolder(current.path)))
+        this.files.push({ path: current.path, source: expanded })
       this.longName = null
       this.pax = new Map()
     }

@@ -108,11 +108,13 @@ export const openFiles = {
   'no-wal': 'These files have no WAL: open a whole data directory, or a db file by itself.',
   'too-large':
     'These files are too large to simulate: the limit is 128 MB, or 12 MB when compressed, not counting WAL padding.',
-  'too-many-files': 'There are too many files here: open only the data directories.',
+  'too-many-files': 'There are too many files here, more than 10,000: open only the data directories.',
   'too-many-members': 'This cluster has more than 9 members, which is the most that can be simulated.',
   'unsupported-archive':
     'Only .tar, .tar.gz and .zip archives can be read: unpack this one and open its contents.',
   'bad-archive': 'This archive is damaged or truncated, or does not contain etcd’s files.',
+  'linked-folder':
+    'A member’s folder, such as member/wal, was packed as a symbolic link without its files: pack it again with tar -h.',
   'bad-snapshot': 'This snapshot is damaged or truncated, so it cannot be restored.',
   'several-snapshots': 'There are several snapshots here: open one of them.',
   'mixed-clusters': 'These data directories belong to different clusters: open those of one cluster.',

@@ -102,10 +102,12 @@ export const openFiles: Catalog<'openFiles'> = {
   'not-etcd': '这不是 etcd 的数据目录或快照，也不是它们的压缩包。',
   'no-wal': '这些文件里没有 WAL：请打开完整的数据目录，或者单独打开 db 文件。',
   'too-large': '这些文件太大，无法模拟：不计 WAL 的预分配空间，上限是 128 MB，压缩后 12 MB。',
-  'too-many-files': '文件太多：请只打开数据目录。',
+  'too-many-files': '文件太多，超过了 10,000 个：请只打开数据目录。',
   'too-many-members': '这个集群的成员超过 9 个，无法模拟。',
   'unsupported-archive': '只能读取 .tar、.tar.gz 和 .zip 压缩包：请先解压，再打开其中的文件。',
   'bad-archive': '这个压缩包已损坏、不完整，或者里面不是 etcd 的文件。',
+  'linked-folder':
+    '成员的某个目录（比如 member/wal）只打包了符号链接，没有里面的文件：请用 tar -h 重新打包。',
   'bad-snapshot': '这个快照已损坏或不完整，无法恢复。',
   'several-snapshots': '这里有多个快照：请只打开一个。',
   'mixed-clusters': '这些数据目录属于不同的集群：请只打开同一个集群的。',

@@ -60,6 +60,7 @@ export type DataDirProblem =
   | 'too-many-members'
   | 'unsupported-archive'
   | 'bad-archive'
+  | 'linked-folder'
   | 'bad-snapshot'
   | 'several-snapshots'
   | 'mixed-clusters'

@@ -87,6 +87,9 @@ function withMember(
  */
 const ZIP_MTIME = '1980-01-01T00:00:00'
 
+/** The attributes of a zip entry that is a regular Unix file with mode 0600, like etcd's own. */
+const OWNER_ONLY = { os: 3, attrs: 0o100600 * 2 ** 16 }
+
 /** Zips the members' data dirs, one directory each, with the same files that `etcdscope export` writes. */
 function buildDataDirDownload(sim: Simulation, members: readonly SimMember[]): DataDirExportView {
   const alone = members.length === 1 && sim.members.length > 1
@@ -96,7 +99,7 @@ function buildDataDirDownload(sim: Simulation, members: readonly SimMember[]): D
     dataDirFiles(member).map(({ path, bytes }) => [`${member.name}/${path}`, bytes] as const),
   )
   return {
-    zip: zipSync(Object.fromEntries(entries), { level: 6, mtime: ZIP_MTIME }),
+    zip: zipSync(Object.fromEntries(entries), { level: 6, mtime: ZIP_MTIME, ...OWNER_ONLY }),
     name: `etcd-${stem}-${formatSimTime(sim.pos.at)}.zip`,
     commands: members.map((member) => realEtcdBootCommand(sim, member, alone)),
   }
