@@ -116,6 +116,10 @@ const BROKEN: Readonly<Record<string, readonly [Parameters<Route['fulfill']>[0],
   'a server error': [{ status: 500 }, 'The story docs/outage.md could not be fetched.'],
   'an HTML page': [{ body: '<!DOCTYPE html><h1>Home</h1>' }, /^docs\/outage.md is a web page, not a story/],
   '50 MB': [{ body: Buffer.alloc(50e6, 'a') }, 'docs/outage.md is too long for a story.'],
+  'a file in GBK': [
+    { body: Buffer.from('2320d1a1bed9', 'hex') },
+    'docs/outage.md is not UTF-8 text: save it as UTF-8.',
+  ],
   'an empty file': [{ body: '' }, /^docs\/outage.md, line 1: /],
   'a typo': [{ body: formatStory('Oops.', 'crahs n1') }, /^docs\/outage.md, line 4: .*crash/],
   'a command that fails': [

@@ -1,5 +1,6 @@
 /** Fetches the file that `<etcd-scope src>` names. The frame then plays it as a story in a link, with the same limits. */
-import { MAX_PAGE_LENGTH } from '../model/story-limits.ts'
+import { decodeText } from '../base/decode-text.ts'
+import { MAX_PAGE_BYTES, MAX_PAGE_LENGTH } from '../model/story-limits.ts'
 
 export interface StoryFile {
   readonly text: string
@@ -10,7 +11,12 @@ export interface StoryFile {
 }
 
 /** Why a file is no story. Each is the key of a text in the catalog `element`. */
-export type StoryFileProblem = 'fileMissing' | 'fileUnreachable' | 'fileIsHtml' | 'fileTooLong'
+export type StoryFileProblem =
+  | 'fileMissing'
+  | 'fileUnreachable'
+  | 'fileIsHtml'
+  | 'fileTooLong'
+  | 'fileNotUtf8'
 
 /** Resolves to the story, or to the reason why there is none. It never rejects. */
 export async function fetchStoryFile(
@@ -22,10 +28,13 @@ export async function fetchStoryFile(
     const response = await fetch(src, { cache: 'no-cache', signal })
     if (response.status === 404) return 'fileMissing'
     if (!response.ok) return 'fileUnreachable'
-    const text = await readAtMost(response, MAX_PAGE_LENGTH + 1)
     // Many servers answer an unknown path with their home page.
-    if (response.headers.get('content-type')?.includes('html') || /^\s*<(!doctype|html)/i.test(text))
-      return 'fileIsHtml'
+    if (response.headers.get('content-type')?.includes('html')) return 'fileIsHtml'
+    const bytes = await readAtMost(response, MAX_PAGE_BYTES)
+    if (bytes === null) return 'fileTooLong'
+    const text = decodeText(bytes)
+    if (text === null) return 'fileNotUtf8'
+    if (/^\s*<(!doctype|html)/i.test(text)) return 'fileIsHtml'
     if (text.length > MAX_PAGE_LENGTH) return 'fileTooLong'
     return { text, title: /^# +(\S.*)/m.exec(text)?.[1] ?? null, encoded: await encodeForUrl(text) }
   } catch {
@@ -33,17 +42,20 @@ export async function fetchStoryFile(
   }
 }
 
-/** Reads a response as UTF-8, and stops the download once it has this many characters. */
-async function readAtMost({ body }: Response, length: number): Promise<string> {
-  const reader = body?.pipeThrough(new TextDecoderStream()).getReader()
-  let text = ''
-  while (reader !== undefined && text.length < length) {
-    const { done, value } = await reader.read()
-    if (done) return text
-    text += value
+/** Returns a response's bytes. If it has more than `count`, stops the download and returns null. */
+async function readAtMost({ body }: Response, count: number): Promise<Uint8Array | null> {
+  const reader = body?.getReader()
+  const bytes = new Uint8Array(count)
+  let length = 0
+  for (;;) {
+    const chunk = (await reader?.read())?.value
+    if (chunk === undefined) return bytes.subarray(0, length)
+    if (length + chunk.length > count) break
+    bytes.set(chunk, length)
+    length += chunk.length
   }
   void reader?.cancel()
-  return text
+  return null
 }
 
 /** Does what `compressTextForUrl` does, with the browser's deflate, which keeps the element's script small. */

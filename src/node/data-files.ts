@@ -8,12 +8,13 @@ import { fileURLToPath } from 'node:url'
 
 import type { Lang } from '../base/lang.ts'
 import { listGuidePages } from './list-guide-pages.ts'
+import { readGuideFile } from './read-text-file.ts'
 
 /** Returns the Markdown of each page in `guide/<lang>` by its name, in sorted order. */
 export function readGuidePages(lang: Lang): Readonly<Record<string, string>> {
   const folder = fileURLToPath(new URL(`../../guide/${lang}/`, import.meta.url))
   return Object.fromEntries(
-    [...listGuidePages(folder)].map(([name, path]) => [name, readFileSync(join(folder, path), 'utf8')]),
+    [...listGuidePages(folder)].map(([name, path]) => [name, readGuideFile(join(folder, path))]),
   )
 }
 

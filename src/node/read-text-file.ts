@@ -3,6 +3,7 @@ import { closeSync, openSync, readSync } from 'node:fs'
 import { decodeText } from '../base/decode-text.ts'
 import { err, ok, type Result } from '../base/result.ts'
 import { RECORDING_LIMITS } from '../model/recording/recording.ts'
+import { MAX_PAGE_BYTES } from '../model/story-limits.ts'
 
 /**
  * Reads a user's file with `decodeText`. Returns an error that names the file if it is unreadable, is not text or has more
@@ -19,6 +20,13 @@ export function readTextFile(path: string, maxBytes: number = RECORDING_LIMITS.b
   if (bytes.length > maxBytes) return err(`${path} is larger than ${maxBytes / 2 ** 20} MB`)
   const text = decodeText(bytes)
   return text === null ? err(`${path} is not UTF-8 text: save it as UTF-8`) : ok(text)
+}
+
+/** Reads a page of the guide. Throws if `readTextFile` fails. */
+export function readGuideFile(path: string): string {
+  const text = readTextFile(path, MAX_PAGE_BYTES)
+  if (!text.ok) throw new Error(text.error)
+  return text.value
 }
 
 function readAtMost(path: string, count: number): Uint8Array {

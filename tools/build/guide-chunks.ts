@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Plugin } from 'vite'
 
 import { listGuidePages } from '../../src/node/list-guide-pages.ts'
+import { readGuideFile } from '../../src/node/read-text-file.ts'
 import { isStoryPage } from '../../src/story/guide/guide.ts'
 import { listDemos } from '../../src/story/guide/list-demos.ts'
 import { isArticle } from '../../src/story/story-ref.ts'
@@ -28,17 +28,18 @@ export function guideChunksPlugin(): Plugin {
       handler(id) {
         const [, index = '', kind] = GUIDE_MODULE.exec(id) ?? []
         const folder = dirname(index)
-        const pages = [...listGuidePages(folder)]
-        if (kind !== 'pages') {
-          const stories = pages
-            .map(([name, path]) => ({ name, text: readFileSync(join(folder, path), 'utf8') }))
-            .filter(({ name, text }) => !isArticle(name) && isStoryPage(text))
-          const list = kind === 'demos' ? listDemos(stories) : stories.map(({ name }) => name)
-          return { code: `export default ${JSON.stringify(list)}`, moduleType: 'js' }
-        }
-        const imports = pages.map(([, path], i) => `import page${i} from './${path}?raw'\n`)
-        const entries = pages.map(([name], i) => `'${name}': page${i}`)
-        return { code: `${imports.join('')}export default { ${entries.join(', ')} }`, moduleType: 'js' }
+        const pages = [...listGuidePages(folder)].map(([name, path]) => ({
+          name,
+          text: readGuideFile(join(folder, path)),
+        }))
+        const stories = pages.filter(({ name, text }) => !isArticle(name) && isStoryPage(text))
+        const value =
+          kind === 'pages'
+            ? Object.fromEntries(pages.map(({ name, text }) => [name, text]))
+            : kind === 'demos'
+              ? listDemos(stories)
+              : stories.map(({ name }) => name)
+        return { code: `export default ${JSON.stringify(value)}`, moduleType: 'js' }
       },
     },
   }

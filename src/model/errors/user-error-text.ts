@@ -114,6 +114,10 @@ export function formatUserError(r: UserError): string {
         : `There was no ${r.what} before this moment.`
     case 'worker-stopped':
       return `The worker stopped: ${r.message}.`
+    case 'file-not-utf8':
+      return `${r.file} is not UTF-8 text: save it as UTF-8.`
+    case 'file-too-large':
+      return `${r.file} is larger than ${r.megabytes} MB.`
     case 'bad-recording':
       return r.problem
     case 'recording-cut':

@@ -60,6 +60,8 @@ type PageError =
   | { readonly why: PlainPageErrorCode }
   | { readonly why: 'worker-stopped'; readonly message: string }
   /** An invalid recording. `problem` is the parser's message, which names the field. */
+  | { readonly why: 'file-not-utf8'; readonly file: string }
+  | { readonly why: 'file-too-large'; readonly file: string; readonly megabytes: number }
   | { readonly why: 'bad-recording'; readonly problem: string }
   | { readonly why: 'recording-cut'; readonly cut: RecordingCut }
   /** The state at a link's position differs from what it was in etcdscope version `engine`, which created the link. */

@@ -59,6 +59,17 @@ const RECORDING_SCHEMA = objectSchema({
   cut: optional(objectSchema({ pos, feature: enumSchema(REMOVED_FEATURES) })),
 })
 
+/** Parses the text of a recording's file, as `parseRecording` does its value. */
+export function parseRecordingText(text: string): Result<Recording> {
+  let value: unknown
+  try {
+    value = JSON.parse(text)
+  } catch {
+    return err('This is not a recording: it is not JSON.')
+  }
+  return parseRecording(value)
+}
+
 /**
  * Validates a recording from an untrusted source. On failure, returns one sentence that names the bad field. Positions may be objects or
  * strings (`"12.480017s+3"`). A recording of an earlier version is upgraded, which may leave it with a `cut`.

@@ -2,7 +2,8 @@ import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 
-import { ok, type Result } from '../../../base/result.ts'
+import { decodeText } from '../../../base/decode-text.ts'
+import { err, ok, type Result } from '../../../base/result.ts'
 import { formatInputAsLabLine } from '../../../model/input/input-line.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { formatSimTime } from '../../../model/position.ts'
@@ -103,8 +104,14 @@ To break it, click a member on the page, or type a lab-script line here, such as
  */
 async function runStandardInput(cluster: LiveCluster, io: CommandIo): Promise<void> {
   let lineNumber = 0
-  for await (const text of createInterface({ input: process.stdin })) {
-    const line = parseLabLine(text, ++lineNumber)
+  // Latin-1 keeps the bytes, so that an invalid one costs only its own line.
+  for await (const bytes of createInterface({ input: process.stdin.setEncoding('latin1') })) {
+    const text = decodeText(Buffer.from(bytes, 'latin1'))
+    lineNumber++
+    const line =
+      text === null
+        ? err(`line ${lineNumber} is not UTF-8 text: save it as UTF-8`)
+        : parseLabLine(text, lineNumber)
     if (!line.ok) {
       usageError(io, line.error)
       continue

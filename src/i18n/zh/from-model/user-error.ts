@@ -158,6 +158,10 @@ export function formatUserErrorZh(r: UserError): string {
       return '模拟未运行。'
     case 'worker-stopped':
       return `模拟已停止：“${r.message}”。`
+    case 'file-not-utf8':
+      return `${r.file} 不是 UTF-8 文本：请用 UTF-8 编码重新保存。`
+    case 'file-too-large':
+      return `${r.file} 超过了 ${r.megabytes} MB 的上限。`
     case 'bad-recording':
       return `这份运行记录读不了，问题是：“${r.problem}”`
     case 'recording-cut':

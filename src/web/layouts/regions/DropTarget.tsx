@@ -4,10 +4,10 @@ import { useT } from '../../ui/kit/use-t.ts'
 import { useIsLive, useSession } from '../../session/session-context.tsx'
 import { type DroppedItem, getDroppedItems, isFileDrag } from '../../ui/kit/files.ts'
 import { OpenFilesDialog } from '../../ui/open-files/OpenFilesDialog.tsx'
-import { isStory, openStoryFile, openStory } from '../../ui/open-files/open-story.ts'
+import { isStory, openTextFile, openStory } from '../../ui/open-files/open-text.ts'
 import styles from './DropTarget.module.css'
 
-/** Handles drop and paste on the whole page. A Markdown story is played, and other files are opened as a real etcd's. */
+/** Handles drop and paste on the whole page. A story or a recording is played, and other files are opened as a real etcd's. */
 export function DropTarget() {
   const t = useT()
   const session = useSession()
@@ -30,7 +30,7 @@ export function DropTarget() {
       event.preventDefault()
       const items = getDroppedItems(event)
       const openFiles = (): void => (isLive ? session.showError({ why: 'live-run' }) : setDropped(items))
-      void openStoryFile(session, items).then((isOpened) => isOpened || openFiles())
+      void openTextFile(session, items).then((isOpened) => isOpened || openFiles())
     }
     const paste = (event: ClipboardEvent): void => {
       const text = event.clipboardData?.getData('text/plain') ?? ''

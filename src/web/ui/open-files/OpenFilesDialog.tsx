@@ -9,7 +9,7 @@ import controls from '../kit/controls.module.css'
 import { Dialog } from '../shared/Dialog.tsx'
 import { type DroppedItem, getDroppedItems, isFileDrag } from '../kit/files.ts'
 import styles from './OpenFilesDialog.module.css'
-import { openStoryFile } from './open-story.ts'
+import { openTextFile } from './open-text.ts'
 import { readFiles } from './read-files.ts'
 
 /** Starts the cluster from the files of a real etcd. If they cannot be used, it says why and leaves the run as it is. */
@@ -50,7 +50,7 @@ export function OpenFilesDialog({
   }, [session, items])
 
   const open = async (chosen: readonly DroppedItem[]): Promise<void> =>
-    (await openStoryFile(session, chosen)) ? onClose() : setItems(chosen)
+    (await openTextFile(session, chosen)) ? onClose() : setItems(chosen)
   const receive = useEffectEvent((chosen: readonly DroppedItem[]) => void open(chosen))
 
   // While it is open, the dialog takes drops before the page does.

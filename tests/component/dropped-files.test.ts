@@ -1,0 +1,40 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+
+import { openPage, type Page } from '../support/page/open-page.ts'
+
+const readSample = (name: string): Uint8Array<ArrayBuffer> =>
+  new Uint8Array(readFileSync(`tests/fixtures/encodings/${name}`))
+
+async function drop(page: Page, name: string, bytes: Uint8Array<ArrayBuffer>): Promise<void> {
+  const file = new page.window.File([bytes], name)
+  const items = [{ webkitGetAsEntry: () => null, getAsFile: () => file }]
+  const event = Object.assign(new page.window.Event('drop', { cancelable: true }), {
+    dataTransfer: { types: ['Files'], items },
+  })
+  await page.call(() => page.window.dispatchEvent(event))
+}
+
+test('a dropped story or recording in UTF-16 opens', async () => {
+  const page = await openPage('#motion=reduced')
+  const json = readSample('utf16.json')
+  const { seed, config } = JSON.parse(new TextDecoder('utf-16').decode(json)) as Record<string, unknown>
+  await drop(page, 'run.json', json)
+  expect(page.api.recording()).toMatchObject({ seed, config })
+  await drop(page, 'STORY.MD', readSample('utf16.md'))
+  expect(page.writtenUrls.at(-1)).toContain('story=')
+})
+
+test('a dropped file that is not UTF-8, is too large or is no recording gets a sentence, and the run stays', async () => {
+  const page = await openPage('#motion=reduced')
+  const before = page.api.traceHash()
+  for (const [name, bytes, sentence] of [
+    ['a.md', readSample('gbk.txt'), 'a.md is not UTF-8 text: save it as UTF-8.'],
+    ['b.md', new Uint8Array(2 ** 20 + 1), 'b.md is larger than 1 MB.'],
+    ['c.json', readSample('cr.lab'), 'This is not a recording: it is not JSON.'],
+  ] as const) {
+    await drop(page, name, bytes)
+    expect(page.getByText(sentence)).toBeVisible()
+  }
+  expect(page.api.traceHash()).toBe(before)
+})
