@@ -31,10 +31,12 @@ function run(script: string, mapLine = (line: LabScriptLine) => line) {
   writeFileSync(join(dir, 'a.lab'), script)
   const plan = parseCliRunPlan({ positional: [], flags: new Map([['script', [join(dir, 'a.lab')]]]) })
   if (!plan.ok) throw new Error(plan.error)
-  const { report, recording } = executeCliRunPlan({
+  const result = executeCliRunPlan({
     ...plan.value,
     script: plan.value.script?.map(mapLine) ?? null,
   })
+  if (!result.ok) throw new Error(result.error)
+  const { report, recording } = result.value
   const client = report.client.map(({ line, stdout, stderr, exit }) => ({ line, stdout, stderr, exit }))
   return { at: report.at, traceHash: report.traceHash, client, recording }
 }

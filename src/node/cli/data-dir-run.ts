@@ -1,8 +1,17 @@
-import { closeSync, readdirSync, statSync, fstatSync, openSync, readSync } from 'node:fs'
+import {
+  closeSync,
+  readdirSync,
+  statSync,
+  fstatSync,
+  openSync,
+  readSync,
+  realpathSync,
+  existsSync,
+} from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import type { DataDirFile } from '../../etcd/datadir/data-file.ts'
+import { isMemberFolder, MAX_OPENED_FILES, type DataDirFile } from '../../etcd/datadir/data-file.ts'
 import { type ParsedMemberDir, findMemberName } from '../../etcd/datadir/parsed-member.ts'
 import { openDataDirs } from '../../etcd/datadir/open-data-dirs.ts'
 import { configFromDataDirs } from '../../etcd/datadir/import-cluster.ts'
@@ -10,6 +19,8 @@ import type { ClusterConfig } from '../../model/recording/config.ts'
 import { openFiles as texts } from '../../i18n/en/dialogs.ts'
 import { extractIfArchive } from '../../etcd/datadir/archive.ts'
 import type { ByteSource } from '../../base/byte-source.ts'
+import { humanBytes } from '../../base/text.ts'
+import type { CommandIo } from './args.ts'
 
 /**
  * Builds a cluster config from the data dirs, archives or snapshot at `paths`. If `alone` names a member, only that one starts,
@@ -18,12 +29,13 @@ import type { ByteSource } from '../../base/byte-source.ts'
 export function loadConfigFromDataDirs(
   paths: readonly string[],
   alone: string | null,
+  progress?: CommandIo['progress'],
 ): Result<ClusterConfig> {
   const open: number[] = []
   try {
     const files: DataDirFile[] = []
     for (const path of paths) {
-      const read = readDataFiles(path, open)
+      const read = readDataFiles(path, open, progress)
       if (!read.ok) return err(`${path}: ${read.error}`)
       for (const file of read.value) files.push(file)
     }
@@ -53,10 +65,23 @@ const MAX_DEPTH = 6
  * Lists the files of a directory, archive or single file, adding the opened descriptors to `open`. Fails if the
  * path or the archive cannot be read.
  */
-export function readDataFiles(path: string, open: number[]): Result<readonly DataDirFile[]> {
+export function readDataFiles(
+  path: string,
+  open: number[],
+  progress?: CommandIo['progress'],
+): Result<readonly DataDirFile[]> {
   try {
-    if (statSync(path).isDirectory()) return ok(readTree(path, toAbsolutePosixPath(path), 0, open))
-    const source = openFileByteSource(path, open)
+    if (statSync(path).isDirectory()) {
+      const found = listTree(path)
+      if (!found.ok) return found
+      return ok(
+        found.value.map((file) => ({
+          path: toAbsolutePosixPath(file),
+          source: openFileByteSource(file, open, progress),
+        })),
+      )
+    }
+    const source = openFileByteSource(path, open, progress)
     const files = extractIfArchive(`${standaloneDir(path)}/${basename(path)}`, source)
     if (!files.ok) return err(texts[files.error])
     // Prefix the files of an archive with the archive's name.
@@ -87,21 +112,35 @@ function dataDirName(path: string): string {
   return basename(resolve(path)).replace(/\.(tar\.gz|tgz|tar|zip)$/, '')
 }
 
-function readTree(dir: string, under: string, depth: number, open: number[]): DataDirFile[] {
-  if (depth > MAX_DEPTH) return []
-  return readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {
-    const path = `${under}/${entry.name}`
-    if (entry.isDirectory()) return readTree(join(dir, entry.name), path, depth + 1, open)
-    return entry.isFile() ? [{ path, source: openFileByteSource(join(dir, entry.name), open) }] : []
-  })
+/** Lists the files under a directory, and follows symbolic links as etcd does. A file with several paths is listed once. */
+function listTree(root: string): Result<readonly string[]> {
+  const byRealPath = new Map<string, string>()
+  const pending = [{ path: root, ancestors: [] as readonly string[] }]
+  // The iterator also visits the entries that are added on the way.
+  for (const { path, ancestors } of pending) {
+    if (pending.length > MAX_OPENED_FILES) return err(texts['too-many-files'])
+    const isInMemberFolder = isMemberFolder(toAbsolutePosixPath(dirname(path)))
+    if (!existsSync(path)) {
+      if (isInMemberFolder || isMemberFolder(toAbsolutePosixPath(path)))
+        return err(`${path} is a link to something that is missing or cannot be read`)
+      continue
+    }
+    const [real, stats] = [realpathSync(path), statSync(path)]
+    if (stats.isFile() && (isInMemberFolder || !byRealPath.has(real))) byRealPath.set(real, path)
+    if (!stats.isDirectory() || ancestors.includes(real) || ancestors.length > MAX_DEPTH) continue
+    for (const name of readdirSync(path))
+      pending.push({ path: join(path, name), ancestors: [...ancestors, real] })
+  }
+  return ok([...byRealPath.values()])
 }
 
 /** Opens a file for reading in slices. Adds its descriptor to `open`, and the caller must close it. */
-function openFileByteSource(path: string, open: number[]): ByteSource {
+function openFileByteSource(path: string, open: number[], progress: CommandIo['progress']): ByteSource {
   const file = openSync(path, 'r')
   open.push(file)
   const { size } = fstatSync(file)
   const read = (from: number, to: number): Uint8Array => {
+    progress?.(`Reading ${basename(path)}: ${humanBytes(from)} of ${humanBytes(size)}`)
     const bytes = new Uint8Array(Math.max(0, Math.min(to, size) - from))
     let done = 0
     while (done < bytes.length) {

@@ -36,10 +36,12 @@ export function exportDataDirsCommand(args: ParsedArgs, io: CommandIo): number {
   ) {
     return usageError(io, 'export needs a recording, a link, --script FILE or --data-dir PATH')
   }
-  const plan = parseCliRunPlan(toRunArgs(args))
+  const plan = parseCliRunPlan(toRunArgs(args), io.progress)
   if (!plan.ok) return usageError(io, plan.error)
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
-  const { sim } = executeCliRunPlan(plan.value)
+  const run = executeCliRunPlan(plan.value, io.progress)
+  if (!run.ok) return usageError(io, run.error)
+  const { sim } = run.value
   const chosen = selectMembers(sim, getFlag(args, 'member') ?? 'all')
   if (!chosen.ok) return usageError(io, chosen.error)
   const written: ExportedMember[] = []

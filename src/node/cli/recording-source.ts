@@ -9,17 +9,18 @@ import { migrateLinkParams } from '../../migrations/link.ts'
 import { readGuide, readSession } from '../read-guide.ts'
 import { readTextFile } from '../read-text-file.ts'
 import { type ClusterConfig, defaultAppClusterConfig } from '../../model/recording/config.ts'
-import { type Pos, parsePos } from '../../model/position.ts'
+import type { Pos } from '../../model/position.ts'
 import { formatUrlError, formatUserError } from '../../model/errors/user-error-text.ts'
 import { decodeRecording } from '../../model/recording/recording-link.ts'
 import { limitToCut, RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { parseRecording } from '../../model/recording/recording-parse.ts'
+import { parseRecordingText } from '../../model/recording/recording-parse.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
 import {
   parseMemberList,
   applyClusterSetting,
   validateClusterConfig,
 } from '../../model/recording/settings.ts'
+import { POSITION } from '../../web/session/url/codecs.ts'
 import { URL_KEY_NAMES } from '../../web/session/url/parse-url.ts'
 
 /** A recording given on the command line, and the position that its link names, if any. */
@@ -52,13 +53,7 @@ function fromArg(text: string): Result<LoadedRecordingArg> {
 }
 
 function fromJson(path: string, text: string): Result<LoadedRecordingArg> {
-  let value: unknown
-  try {
-    value = JSON.parse(text)
-  } catch {
-    return err(`${path} is not JSON`)
-  }
-  const recording = parseRecording(value)
+  const recording = parseRecordingText(text)
   return recording.ok ? ok({ recording: recording.value, at: null }) : err(`${path}: ${recording.error}`)
 }
 
@@ -70,8 +65,8 @@ function fromHash(hash: string): Result<LoadedRecordingArg> {
   const version = keys.get('v') ?? '1'
   if (version !== '1') return err(`this link is of version ${version}; this etcdscope reads version 1`)
   const t = keys.get('t')
-  const at = t === undefined ? ok(null) : parsePos(t)
-  if (!at.ok) return at
+  const at = t === undefined ? ok(null) : POSITION.parse(t)
+  if (!at.ok) return err(`t: ${formatUrlError(at.error)}`)
   const r = keys.get('r')
   if (r !== undefined) {
     const linked = fromLink(r, at.value)

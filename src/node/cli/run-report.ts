@@ -7,6 +7,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { getDisabledSafetyRules } from '../../model/recording/config.ts'
 import { type Pos, formatSimTime, formatPos } from '../../model/position.ts'
 import type { ViolationCause } from '../../model/events/run-events.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
 import type { ExplainedViolation } from '../../sim/cluster/checkers/checker-set.ts'
 
 /** The output of `etcdscope run --json`. */
@@ -53,7 +54,10 @@ interface RunReportMember {
 export function buildRunReport(
   sim: Simulation,
   at: Pos,
-  violations: readonly ExplainedViolation[],
+  {
+    violations,
+    died,
+  }: { readonly violations: readonly ExplainedViolation[]; readonly died: RunReport['died'] },
   client: readonly LabLineResult[],
 ): RunReport {
   const members = sim.members.map((member) => ({
@@ -81,12 +85,16 @@ export function buildRunReport(
       allowedBy,
     })),
     rulesOff: getDisabledSafetyRules(sim.config),
-    died: sim.trace.since(sim.trace.firstRetainedId).flatMap((event) => {
-      if (event.kind !== 'stopped' || event.why !== 'fatal') return []
-      return [{ member: event.member, at: formatSimTime(event.at), line: event.text }]
-    }),
+    died,
     client,
   }
+}
+
+export function findFatalExits(events: readonly TraceEvent[]): RunReport['died'] {
+  return events.flatMap((event) => {
+    if (event.kind !== 'stopped' || event.why !== 'fatal') return []
+    return [{ member: event.member, at: formatSimTime(event.at), line: event.text }]
+  })
 }
 
 /**

@@ -1,7 +1,8 @@
-import { writeFileSync } from 'node:fs'
+import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from 'node:fs'
 
 import { ok, err, type Result } from '../../base/result.ts'
 import { playScript } from '../../sim/script/play-script.ts'
+import type { TraceRetention } from '../../sim/cluster/keyframes.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { defaultClusterConfig, configWithRelease, type ClusterConfig } from '../../model/recording/config.ts'
@@ -10,7 +11,13 @@ import { parseLabScriptHeader, SCRIPT_MEMBER_COUNT } from '../../story/script/sc
 import { parseLabScript, type LabScriptLine } from '../../story/script/lab-script.ts'
 import { posAtEndOfInstant, type Pos, parsePos } from '../../model/position.ts'
 import { validateDataDirs } from '../../etcd/datadir/parse-data-dirs.ts'
-import { recordingToJson, RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
+import {
+  recordingToJson,
+  RECORDING_LIMITS,
+  RECORDING_VERSION,
+  type Recording,
+} from '../../model/recording/recording.ts'
+import { parseRecording } from '../../model/recording/recording-parse.ts'
 import {
   applyClusterSetting,
   applyKeyValueSetting,
@@ -27,11 +34,14 @@ import {
 import { loadConfigFromDataDirs } from './data-dir-run.ts'
 import { readTextFile } from '../read-text-file.ts'
 import { loadRecordingArg, type LoadedRecordingArg } from './recording-source.ts'
-import { formatRunReport, buildRunReport, type RunReport } from './run-report.ts'
+import { RunGuard, RunLimitError, TOO_LONG_ERROR } from './run-guard.ts'
+import { findFatalExits, formatRunReport, buildRunReport, type RunReport } from './run-report.ts'
 import { InvariantMonitor } from '../../sim/cluster/checkers/invariant-monitor.ts'
 
 const DEFAULT_UNTIL = posAtEndOfInstant(30_000_000)
 const AFTER_LAST_INPUT = 5_000_000
+/** The run never goes back, so it keeps as little of its past as a player can. */
+const RETENTION: TraceRetention = { events: 4096, history: 0, keyframeBytes: 0 }
 
 interface RunPlan {
   readonly recording: Recording
@@ -46,10 +56,12 @@ interface RunPlan {
  * invariant is violated.
  */
 export function runSimulationCommand(args: ParsedArgs, io: CommandIo): number {
-  const plan = parseCliRunPlan(args)
+  const plan = parseCliRunPlan(args, io.progress)
   if (!plan.ok) return usageError(io, plan.error)
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
-  const { report, recording } = executeCliRunPlan(plan.value)
+  const run = executeCliRunPlan(plan.value, io.progress)
+  if (!run.ok) return usageError(io, run.error)
+  const { report, recording } = run.value
   const save = getFlag(args, 'save')
   if (save !== null) {
     const saved = saveRecording(save, recording)
@@ -68,24 +80,41 @@ export interface CliRunResult {
 }
 
 /**
- * Simulates a run plan to its end. The returned recording includes the script's inputs.
+ * Simulates a run plan to its end, or returns the limit that it exceeds. The returned recording includes the script's inputs.
  */
-export function executeCliRunPlan({ recording, script, until }: RunPlan): CliRunResult {
-  const player = RecordingPlayer.start(recording)
-  const watch = new InvariantMonitor(player.sim)
-  if (script === null) {
-    const end = until ?? DEFAULT_UNTIL
-    player.runTo(end, watch.observe)
-    const report = buildRunReport(player.sim, end, watch.violations, [])
-    return { report, recording: { ...recording, end }, sim: player.sim }
+export function executeCliRunPlan(
+  { recording, script, until }: RunPlan,
+  progress?: CommandIo['progress'],
+): Result<CliRunResult> {
+  const player = RecordingPlayer.start(recording, RETENTION)
+  const { sim } = player
+  const died: RunReport['died'][number][] = []
+  const watch = new InvariantMonitor(sim, true, { observe: (events) => died.push(...findFatalExits(events)) })
+  const stop = until ?? DEFAULT_UNTIL
+  const guard = new RunGuard(player, script === null ? stop.at : null, progress)
+  const afterStep = (): void => {
+    watch.observe(sim)
+    guard.check(sim)
   }
-  const { end, results, ...played } = playScript(player, script, watch.observe, until ?? undefined)
-  const report = buildRunReport(player.sim, end, watch.violations, results)
-  return { report, recording: { ...played.recording, end }, sim: player.sim }
+  try {
+    if (script === null) player.runTo(stop, afterStep)
+    const played =
+      script === null
+        ? { recording, end: stop, results: [] }
+        : playScript(player, script, afterStep, until ?? undefined)
+    const { end, results } = played
+    // A run that ends before its first step has events too.
+    watch.observe(sim)
+    const report = buildRunReport(sim, end, { violations: watch.violations, died }, results)
+    return ok({ report, recording: { ...played.recording, end }, sim })
+  } catch (error) {
+    if (error instanceof RunLimitError) return err(error.message)
+    throw error
+  }
 }
 
 /** Builds a run plan (recording, script and end position) from the arguments of `run`. */
-export function parseCliRunPlan(args: ParsedArgs): Result<RunPlan> {
+export function parseCliRunPlan(args: ParsedArgs, progress?: CommandIo['progress']): Result<RunPlan> {
   if (args.positional.length > 1) return err('give only one recording or link')
   const scriptPath = getFlag(args, 'script')
   const text = scriptPath === null ? ok(null) : readTextFile(scriptPath)
@@ -94,18 +123,24 @@ export function parseCliRunPlan(args: ParsedArgs): Result<RunPlan> {
   if (!script.ok) return err(`${scriptPath ?? ''}: ${script.error}`)
   const [given] = args.positional
   const source =
-    given === undefined ? sourceFromFlags(args, text.value ?? '') : sourceFromArgument(args, given)
+    given === undefined ? sourceFromFlags(args, text.value ?? '', progress) : sourceFromArgument(args, given)
   if (!source.ok) return source
   const problem = validateDataDirs(source.value.recording.config)
   if (problem !== null) return err(problem)
   const until = resolveEndPos(args, source.value, given !== undefined, script.value !== null)
   if (!until.ok) return until
+  if ((until.value?.at ?? sumWaits(script.value ?? [])) > RECORDING_LIMITS.micros) return err(TOO_LONG_ERROR)
   return ok({
     recording: source.value.recording,
     script: script.value,
     until: until.value,
     notes: source.value.notes ?? [],
   })
+}
+
+/** Returns the simulated time that a script takes at least. */
+function sumWaits(script: readonly LabScriptLine[]): number {
+  return script.reduce((sum, { action }) => sum + (action.kind === 'wait' ? action.micros : 0), 0)
 }
 
 function resolveEndPos(
@@ -121,7 +156,7 @@ function resolveEndPos(
   if (!given) return ok(DEFAULT_UNTIL)
   if (recording.end !== undefined) return ok(recording.end)
   const last = recording.inputs.at(-1)
-  return ok(posAtEndOfInstant((last?.pos.at ?? 0) + AFTER_LAST_INPUT))
+  return ok(posAtEndOfInstant(Math.min((last?.pos.at ?? 0) + AFTER_LAST_INPUT, RECORDING_LIMITS.micros)))
 }
 
 function sourceFromArgument(args: ParsedArgs, given: string): Result<LoadedRecordingArg> {
@@ -134,10 +169,14 @@ function sourceFromArgument(args: ParsedArgs, given: string): Result<LoadedRecor
 }
 
 /** Builds an empty recording from the flags, applying `--set` first and then the script's own header. */
-function sourceFromFlags(args: ParsedArgs, script: string): Result<LoadedRecordingArg> {
+function sourceFromFlags(
+  args: ParsedArgs,
+  script: string,
+  progress: CommandIo['progress'],
+): Result<LoadedRecordingArg> {
   const seed = parseIntegerFlag(args, 'seed', 0, Number.MAX_SAFE_INTEGER)
   if (!seed.ok) return seed
-  const cluster = configFromFlags(args)
+  const cluster = configFromFlags(args, progress)
   if (!cluster.ok) return cluster
   let config = cluster.value
   for (const assignment of args.flags.get('set') ?? []) {
@@ -161,7 +200,7 @@ function sourceFromFlags(args: ParsedArgs, script: string): Result<LoadedRecordi
 }
 
 /** Returns the config of a new cluster, or of the cluster whose data dirs were given. */
-function configFromFlags(args: ParsedArgs): Result<ClusterConfig> {
+function configFromFlags(args: ParsedArgs, progress: CommandIo['progress']): Result<ClusterConfig> {
   const members = getFlag(args, 'members')
   const paths = args.flags.get('data-dir') ?? []
   const alone = getFlag(args, 'force-new-cluster')
@@ -176,15 +215,32 @@ function configFromFlags(args: ParsedArgs): Result<ClusterConfig> {
         )
       : err('--force-new-cluster names the member of a --data-dir that starts alone')
   }
-  const dirs = loadConfigFromDataDirs(paths, alone)
+  const dirs = loadConfigFromDataDirs(paths, alone, progress)
   if (members === null)
     return dirs.ok && release.value !== null ? ok(configWithRelease(dirs.value, release.value)) : dirs
   return err('data dirs have their own members: leave --members out')
 }
 
+/** Writes a recording, unless it could not be opened again. One with a real cluster's data is for its owner alone. */
 function saveRecording(path: string, recording: Recording): Result<null> {
+  const json = recordingToJson(recording)
+  const reopened = parseRecording(json)
+  if (!reopened.ok) return err(`${path} was not written. ${reopened.error}`)
+  const text = `${JSON.stringify(json)}\n`
+  if (Buffer.byteLength(text) > RECORDING_LIMITS.bytes)
+    return err(
+      `${path} was not written, because it would be larger than ${RECORDING_LIMITS.bytes / 2 ** 20} MB`,
+    )
+  const isPrivate = recording.config.dataDirs !== undefined
   try {
-    writeFileSync(path, `${JSON.stringify(recordingToJson(recording))}\n`)
+    const file = openSync(path, 'w', isPrivate ? 0o600 : 0o666)
+    try {
+      // `open` leaves the mode of an existing file as it is.
+      if (isPrivate && fstatSync(file).isFile()) fchmodSync(file, 0o600)
+      writeFileSync(file, text)
+    } finally {
+      closeSync(file)
+    }
     return ok(null)
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'

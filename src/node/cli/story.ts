@@ -4,6 +4,7 @@ import { formatSeconds } from '../../base/text.ts'
 import { type Lang, LANGS, isLang } from '../../base/lang.ts'
 import { ok, type Result } from '../../base/result.ts'
 import { migratePageName } from '../../migrations/page-names.ts'
+import { MAX_PAGE_BYTES } from '../../model/story-limits.ts'
 import { checkStory, formatAuthorNotes, type StoryCheckResult } from '../../sim/story/check-story.ts'
 import type { PlayStoryOptions } from '../../sim/story/play-story.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
@@ -64,6 +65,7 @@ function verifyStoriesCommand(args: ParsedArgs, io: CommandIo): number {
     ...(release.value !== null && { release: release.value }),
   }
   const rows = files.map((file, i) => {
+    io.progress?.(`Playing story ${i + 1} of ${files.length}: ${file}`)
     const text = texts[i]
     const check = checkFigureStory(text?.ok === true ? text.value : '', options)
     if (!flags.has('json')) io.out(formatCheck(file, check, options.verify))
@@ -102,7 +104,7 @@ function readStory(file: string, lang: Lang): Result<string> {
     const found = card === undefined ? findStoryMarkdown(guide, pageNameToStoryRef(file)) : ok(card)
     return found.ok ? ok(found.value.text) : found
   }
-  return readTextFile(file)
+  return readTextFile(file, MAX_PAGE_BYTES)
 }
 
 function formatCheck(file: string, result: StoryCheckResult, proves: boolean): string {

@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 
 import { defined } from '../../base/assert.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
-import { usageError } from '../cli/args.ts'
+import { usageError, type CommandIo } from '../cli/args.ts'
 import type { CliCommandSpec } from '../cli/program.ts'
 import {
   ELEMENT_SCRIPT,
@@ -45,7 +45,7 @@ export function createEmbedCommand(loadPlayer: () => Player | Promise<Player>): 
     examples: ['embed static/etcdscope', 'embed static/etcdscope two-leaders static/stories/*.md'],
     run: async ({ positional: [dir = '', ...names], flags }, io) => {
       try {
-        io.out(`${await embed({ dir, names, removals: flags.get('remove') ?? [] }, loadPlayer)}\n`)
+        io.out(`${await embed({ dir, names, removals: flags.get('remove') ?? [] }, loadPlayer, io)}\n`)
         return 0
       } catch (error) {
         // A system error, such as a folder without write permission, explains itself too.
@@ -61,6 +61,7 @@ export function createEmbedCommand(loadPlayer: () => Player | Promise<Player>): 
 async function embed(
   { dir, names, removals }: EmbedArgs,
   loadPlayer: () => Player | Promise<Player>,
+  { progress }: CommandIo,
 ): Promise<string> {
   if (dir === '') throw new UsageError('Name the folder to write to.')
   const folder = resolve(dir)
@@ -69,7 +70,11 @@ async function embed(
   // The other commands do not need the renderer, which this imports.
   const loadStories = () => import('./stories.ts')
   const named = names.length === 0 ? [] : await (await loadStories()).findStories(names, folder)
-  const player = await loadPlayer()
+  // The build takes a while, and reports nothing. The timer fires between its steps.
+  const timer = setInterval(() => progress?.('Building the player'), 500)
+  const player = await Promise.resolve()
+    .then(loadPlayer)
+    .finally(() => clearInterval(timer))
 
   const present = listFolderStories(folder, player.files)
   const removed = new Map(removals.map((name) => [name, findRemoval(name, folder, present)]))
@@ -90,7 +95,8 @@ async function embed(
   const stills = Object.fromEntries(readOwnStills(folder).filter(([, path]) => files.has(path)))
   const build = hashAll([ETCDSCOPE_VERSION, ...player.files.values()])
   const report: string[] = []
-  for (const story of stories) {
+  for (const [i, story] of stories.entries()) {
+    progress?.(`Drawing story ${i + 1} of ${stories.length}: ${story.label}`)
     const stamp = `<!-- ${hashAll([build, story.text])} -->\n`
     const kept = readCurrentFiles(folder, story, stamp)
     const notes = kept === null ? story.verify() : []

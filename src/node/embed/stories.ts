@@ -7,6 +7,7 @@ import { stillPath } from '../../embed/frame-url.ts'
 import { hashStory } from '../../embed/own-stills.ts'
 import type { EmbedAttribute } from '../../embed/snippet.ts'
 import { migratePageName } from '../../migrations/page-names.ts'
+import { MAX_PAGE_BYTES } from '../../model/story-limits.ts'
 import { formatAuthorNotes } from '../../sim/story/check-story.ts'
 import { phraseSimilarity } from '../../story/conditions/syntax.ts'
 import { formatStoryError, NO_CAPTION_ERROR } from '../../story/page/page.ts'
@@ -89,7 +90,7 @@ function createBuiltIn(name: string): NamedStory {
 }
 
 function readOwnStory(path: string, folder: string): NamedStory {
-  const read = readTextFile(path)
+  const read = readTextFile(path, MAX_PAGE_BYTES)
   if (!read.ok) throw new UsageError(read.error)
   const text = read.value
   const file = resolve(path)

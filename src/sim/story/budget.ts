@@ -97,7 +97,7 @@ export class WorkBudget {
 }
 
 /** Returns the cost, in steps, of all that a simulation has done besides stepping. */
-function measureWork({ trace, requestWork, config }: Simulation): number {
+export function measureWork({ trace, requestWork, config }: Simulation): number {
   const perPassword = STEPS_PER_PASSWORD[config.dataDirs === undefined ? 'simulated' : 'real']
   return (
     trace.length + requestWork.responseBytes / RESPONSE_BYTES_PER_STEP + requestWork.passwords * perPassword

@@ -10,6 +10,8 @@ import {
 import { type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
 import { readTextFile } from '../../../node/read-text-file.ts'
 
+const MAX_FILE_BYTES = 2 ** 20
+
 /**
  * Runs `etcdscope raft-logs`: says who can be elected with a table of logs, and whether Raft can produce it. Exits with 0 for
  * every answer, and with 2 for a malformed table.
@@ -17,7 +19,7 @@ import { readTextFile } from '../../../node/read-text-file.ts'
 export function raftLogsCommand(args: ParsedArgs, io: CommandIo): number {
   const [path, ...more] = args.positional
   if (path === undefined || more.length > 0) return usageError(io, 'raft-logs needs one file')
-  const text = readTextFile(path)
+  const text = readTextFile(path, MAX_FILE_BYTES)
   if (!text.ok) return usageError(io, text.error)
   const parsed = parseLogTable(text.value)
   if (!parsed.ok) return usageError(io, `${path}: ${formatLogTableError(parsed.error)}`)
