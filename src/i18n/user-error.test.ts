@@ -81,8 +81,8 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'no-worker': { why: 'no-worker' },
   'long-url': { why: 'long-url' },
   'worker-stopped': { why: 'worker-stopped', message: 'out of memory' },
-  'file-not-utf8': { why: 'file-not-utf8', file: 'a.md' },
-  'file-too-large': { why: 'file-too-large', file: 'a.md', megabytes: 1 },
+  'file-not-utf8': { why: 'file-not-utf8', file: 'story.md' },
+  'file-too-large': { why: 'file-too-large', file: 'story.md', megabytes: 1 },
   'bad-recording': { why: 'bad-recording', problem: 'This recording is invalid: recording.seed is missing.' },
   'recording-cut': {
     why: 'recording-cut',

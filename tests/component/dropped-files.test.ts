@@ -29,8 +29,8 @@ test('a dropped file that is not UTF-8, is too large or is no recording gets a s
   const page = await openPage('#motion=reduced')
   const before = page.api.traceHash()
   for (const [name, bytes, sentence] of [
-    ['a.md', readSample('gbk.txt'), 'a.md is not UTF-8 text: save it as UTF-8.'],
-    ['b.md', new Uint8Array(2 ** 20 + 1), 'b.md is larger than 1 MB.'],
+    ['story.md', readSample('gbk.txt'), 'story.md is not UTF-8 text: save it as UTF-8.'],
+    ['story.md', new Uint8Array(2 ** 20 + 1), 'story.md is larger than 1 MB.'],
     ['c.json', readSample('cr.lab'), 'This is not a recording: it is not JSON.'],
   ] as const) {
     await drop(page, name, bytes)

@@ -43,6 +43,7 @@ const EXAMPLE_FILES = [
   'docs/runbook.md',
   'docs/etcdscope',
   'good.md',
+  'utf16.md',
   'bad.md',
   '_index.md',
   'docs/index.md',
