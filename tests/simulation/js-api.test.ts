@@ -101,7 +101,7 @@ test('a saved recording reloads to the same trace, and link() returns a single U
   await page.act('wait 3s')
   const [hash, at] = [page.traceHash(), page.state().at]
   const recording = page.recording()
-  expect(page.link()).toMatch(/^https:\/\/example\.org\/#v=1&t=/)
+  expect(page.link()).toMatch(/^https:\/\/example\.org\/#v=1&inputs=1&t=/)
   await page.load({ seed: 3 })
   await page.load({ recording })
   await page.seek(at)

@@ -53,6 +53,7 @@ test('an assignment is written in the script editor, solved from its link, submi
   const student = await openPage(await copyLink(page, 'Copy link'), STILL)
   expect(student.document.querySelector('section h2')).toHaveTextContent('Three are <b>gone</b>')
   await clickButton(student, 'Begin')
+  await clickTab(student, 'Task')
   await fill(student, student.getByRole('textbox', { name: /name/i }), 'Ana')
   await clickTab(student, 'Console')
   await enterCommand(student, 'restart n2')
