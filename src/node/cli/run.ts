@@ -53,7 +53,7 @@ interface RunPlan {
 
 /**
  * Runs `etcdscope run`: simulates a recording, a script or just a seed, and prints a report. Exits with 1 if an
- * invariant is violated.
+ * invariant is violated, or a line of the script could not be carried out.
  */
 export function runSimulationCommand(args: ParsedArgs, io: CommandIo): number {
   const plan = parseCliRunPlan(args, io.progress)
@@ -61,20 +61,22 @@ export function runSimulationCommand(args: ParsedArgs, io: CommandIo): number {
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
   const run = executeCliRunPlan(plan.value, io.progress)
   if (!run.ok) return usageError(io, run.error)
-  const { report, recording } = run.value
+  const { report, recording, failures } = run.value
   const save = getFlag(args, 'save')
   if (save !== null) {
     const saved = saveRecording(save, recording)
     if (!saved.ok) return usageError(io, saved.error)
   }
-  for (const { refused } of report.client) if (refused !== undefined) io.err(`etcdscope: ${refused}\n`)
+  for (const failure of failures) io.err(`etcdscope: ${failure}\n`)
   io.out(args.flags.has('json') ? `${JSON.stringify(report)}\n` : formatRunReport(report))
-  return report.violations.length > 0 ? 1 : 0
+  return report.violations.length + failures.length > 0 ? 1 : 0
 }
 
 export interface CliRunResult {
   readonly report: RunReport
   readonly recording: Recording
+  /** The script's lines that could not be carried out. */
+  readonly failures: readonly string[]
   /** The simulation in its final state. */
   readonly sim: Simulation
 }
@@ -100,13 +102,13 @@ export function executeCliRunPlan(
     if (script === null) player.runTo(stop, afterStep)
     const played =
       script === null
-        ? { recording, end: stop, results: [] }
+        ? { recording, end: stop, results: [], failures: [] }
         : playScript(player, script, afterStep, until ?? undefined)
-    const { end, results } = played
+    const { end, results, failures } = played
     // A run that ends before its first step has events too.
     watch.observe(sim)
     const report = buildRunReport(sim, end, { violations: watch.violations, died }, results)
-    return ok({ report, recording: { ...played.recording, end }, sim })
+    return ok({ report, recording: { ...played.recording, end }, failures, sim })
   } catch (error) {
     if (error instanceof RunLimitError) return err(error.message)
     throw error

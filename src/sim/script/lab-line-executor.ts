@@ -67,6 +67,8 @@ export interface StartedLabLine {
   readonly reads: boolean
   /** Why the line is invalid at this point, which is a mistake in the script. Null if it ran, even if it failed. */
   readonly refused: string | null
+  /** Whether it ended because what it waited for did not happen in time. */
+  readonly hasGivenUp: boolean
   /** Set if the line did nothing, because the state that it asks for already held. Such a line succeeds. */
   readonly redundant: InputRejection['why'] | null
 }
@@ -140,6 +142,7 @@ export class LabLineExecutor {
       streaming: false,
       reads: false,
       refused: null,
+      hasGivenUp: false,
       redundant: null,
       waits: null,
     }
@@ -333,6 +336,7 @@ export class LabLineExecutor {
     if (pos.at < due || (this.sim.nextAt() ?? Infinity) <= due) return
     if (until === null) return proceed()
     const stderr = `${until.what}: not within ${formatSimTime(MAX_LAB_WAIT_MICROS)} of virtual time\n`
+    defined(this.started[lineId], 'a waiting line was started').hasGivenUp = true
     this.end(lineId, { stderr, exit: LAB_LINE_EXIT_ERROR })
   }
 

@@ -1,9 +1,14 @@
 import { END_OF_INSTANT_SEQ, posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { LabScriptLine } from '../../story/script/lab-script.ts'
+import { extractErrorMessage } from '../../story/script/error-message.ts'
 import type { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
+import type { StartedLabLine } from './lab-line-executor.ts'
 import { LabScriptRunner, type LabLineResult } from './lab-runner.ts'
+
+/** Matches the error of an etcdctl command or flag that etcdscope lacks, and that real etcd would have run. */
+const NOT_SIMULATED = / is not simulated\b/
 
 export interface PlayedScript {
   /** The player's recording, followed by the script's inputs. */
@@ -12,6 +17,8 @@ export interface PlayedScript {
   /** Whether `until` was reached. */
   readonly isStopped: boolean
   readonly results: readonly LabLineResult[]
+  /** One message for each line that could not be carried out: `line 4: …`. An error from the simulated etcd is not one. */
+  readonly failures: readonly string[]
 }
 
 /**
@@ -36,5 +43,11 @@ export function playScript(
     end: until !== undefined && runner.stopped ? until : runner.pos,
     isStopped: runner.stopped,
     results,
+    failures: runner.started.flatMap((line) => describeFailure(line) ?? []),
   }
+}
+
+function describeFailure({ line, refused, hasGivenUp, stderr }: StartedLabLine): string | null {
+  const why = refused ?? (hasGivenUp || NOT_SIMULATED.test(stderr) ? extractErrorMessage(stderr) : null)
+  return why === null ? null : `line ${line.lineNumber}: ${why}`
 }
