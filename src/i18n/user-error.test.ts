@@ -61,6 +61,7 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'one-group': { why: 'one-group' },
   'no-run': { why: 'no-run' },
   'too-late': { why: 'too-late' },
+  'line-too-late': { why: 'line-too-late' },
   'long-wait': { why: 'long-wait' },
   'too-costly': { why: 'too-costly' },
   'memory-full': { why: 'memory-full' },

@@ -1,5 +1,6 @@
 /** Upgrades the JSON of a recording. Each version's frozen samples are in `tests/fixtures/released`. */
 import { getOwn } from '../base/get-own.ts'
+import { escapeRejectedCharacters, escapeWideSpaces } from './lab-line.ts'
 
 /** The deleted features that a recording may use: a member on another release, `etcdctl downgrade` and `etcdutl migrate`. */
 export const REMOVED_FEATURES = ['mixed-releases', 'downgrade', 'migrate'] as const
@@ -21,6 +22,7 @@ const STEPS: readonly (readonly [until: number, step: (recording: RawRecording) 
   [3, cutAtRemovedFeature],
   [4, renameReservedMembers],
   [5, markLockQueues],
+  [5, addCommands],
 ]
 
 /**
@@ -125,6 +127,25 @@ function markLockQueues(recording: RawRecording): RawRecording {
     if (isRead) prefixes.set(client, request.key)
     return isRead || isWatch ? { ...input, request: { ...request, inLine: true } } : input
   })
+}
+
+/** Matches a console line that may begin with a prompt, or with a verb in capitals. Both were arguments of `etcdctl`. */
+const FIRST_WORD_OF_ETCDCTL = /^\s*(?!ETCD(?:CTL)?_|[a-z-]+(?:[\s|&]|$))[^\s#]/
+
+/**
+ * Gives each typed line that would be parsed differently today a `command` with its old meaning. Its `text` stays, because only
+ * playing shows whether it is a command or the input of one, such as a transaction's comparison.
+ */
+function addCommands(recording: RawRecording): RawRecording {
+  const addCommand = (line: Json): Json => {
+    const { text, apart } = line
+    if (typeof text !== 'string') return line
+    const needsTool = apart !== true && FIRST_WORD_OF_ETCDCTL.test(text) && /[A-Z$%#>\u276f\uff04]/.test(text)
+    const command = (needsTool ? 'etcdctl ' : '') + escapeWideSpaces(escapeRejectedCharacters(text))
+    return command === text ? line : { ...line, command }
+  }
+  const { typed } = recording
+  return { ...recording, ...(typed && { typed: typed.map(addCommand) }) }
 }
 
 function mapInputs(recording: RawRecording, change: (input: Json) => Json): RawRecording {

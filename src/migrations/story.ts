@@ -1,11 +1,13 @@
 /**
  * Upgrades the `lab` blocks of a story. Version 1 had more words for staging, and no plain story had a question. A story
- * that names no version is version 1 if it has a line that only version 1 accepted.
+ * that names no version is version 1 if it has a line that only version 1 accepted. Until version 2, a command's text needed
+ * fewer quotes.
  */
+import { escapeRejectedCharacters, escapeWideSpaces } from './lab-line.ts'
 import { migrateStagingLine, restoreCloseUpParts, type LineWords } from './story-staging.ts'
 
 /** The version of the story format that this release reads without a migration. */
-export const STORY_VERSION = 2
+export const STORY_VERSION = 3
 
 /** A line of a `lab` block, without its indentation, and its one-based number in the page. */
 interface ScriptLine {
@@ -33,10 +35,57 @@ const RESETS = ['spotlight off', 'messages all']
  * line that no version accepted is left for the parser to report.
  */
 export function migrateStoryScript(script: StoryScript): readonly (readonly ScriptLine[])[] {
-  const { version, blocks, hasBranches } = script
+  const blocks = migrateStaging(script)
+  if (script.version !== null && script.version > 2) return blocks
+  const spacedWords = new Set(blocks.flat().flatMap(({ text }) => listSpacedKeyAndValue(text)))
+  return blocks.map((lines) => lines.map((one) => ({ ...one, text: escapeCommand(one.text, spacedWords) })))
+}
+
+/**
+ * Returns the lines with a character that is rejected today, in a story that may have been written today. It returns none
+ * if the story's `version` or its words show that it is older.
+ */
+export function listUnquotedLines(script: StoryScript): readonly ScriptLine[] {
+  if (script.version !== null || isVersion1(script)) return []
+  const lines = script.blocks.flatMap((block) => block.lines)
+  return lines.filter(({ text }) => escapeCommand(text, new Set()) !== text)
+}
+
+/** Matches what precedes a command that takes free text. An unquoted table of logs is not tokenized. */
+const BEFORE_COMMAND =
+  /^(?:(?:at|after)\s+\S+\s+|button\s[^:]*: +)?(?=(?:etcd(?:ctl|utl)?|as|printf|echo|restore|restore-dir|copy-dir|start|restart|set(?!\s+logs=))\s|ETCD)/
+
+/** Escapes the characters of a line's command that were text: those rejected today, and the spaces in `spacedWords`. */
+function escapeCommand(text: string, spacedWords: ReadonlySet<string>): string {
+  const before = BEFORE_COMMAND.exec(text)?.[0]
+  if (before === undefined) return text
+  const command = text
+    .slice(before.length)
+    .replaceAll(/[^ \t]+/g, (word) => (spacedWords.has(word) ? escapeWideSpaces(word) : word))
+  return before + escapeRejectedCharacters(command)
+}
+
+/**
+ * Returns the unquoted key or value of a complete `put` if it has a non-breaking or full-width space. Anywhere else, such a space
+ * stands between two words, and the line did not work.
+ */
+function listSpacedKeyAndValue(text: string): readonly string[] {
+  const words = text.split(/[ \t]+/).filter((word) => !word.startsWith('--'))
+  const [key = '', value = '#'] = words.includes('put') ? words.slice(words.indexOf('put') + 1) : []
+  if (/^[#&]/.test(value) || /["']/.test(key)) return []
+  return [key, value].filter((word) => /\S\s/.test(word) && !/["']|\s[-#&]/.test(word))
+}
+
+function isVersion1({ version, blocks }: StoryScript): boolean {
+  if (version !== null) return version === 1
+  return blocks.some(({ lines }) => lines.some(({ text }) => migrateLine(splitWords(text)) !== null))
+}
+
+/** Converts the staging words of version 1. */
+function migrateStaging(script: StoryScript): readonly (readonly ScriptLine[])[] {
+  const { blocks, hasBranches } = script
   const all = blocks.flatMap(({ lines }) => lines.map(({ text }) => splitWords(text)))
-  const isVersion1 = version === null ? all.some((words) => migrateLine(words) !== null) : version === 1
-  if (!isVersion1) return blocks.map(({ lines }) => lines)
+  if (!isVersion1(script)) return blocks.map(({ lines }) => lines)
   // A plain story has other timing and another client, so a story that its author directed must stay directed.
   const isDirected = hasBranches || all.some(([verb = '']) => DIRECTIVES.includes(verb))
   const usedVerbs = new Set<string | undefined>()

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 import type { MessageFromWorker, WorkerRequest, RunResetMessage } from '../../src/model/protocol/messages.ts'
@@ -14,6 +15,7 @@ import * as line from '../../src/worker/actions/run-line.ts'
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { handlePanel } from '../../src/worker/panels/handle-panel-query.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 /** A fake page that drives the worker host in the same thread. */
 class Page {
@@ -125,6 +127,30 @@ test('pasted lines run in order, each after the previous one finishes', async ()
     'put a 2 → OK\n0',
     'get a --print-value-only → 2\n0',
   ])
+})
+
+test('a session pasted from a tutorial runs, except for the lines that it names', async () => {
+  const page = await atLeader()
+  await page.type(
+    '$ etcdctl put color red\n$ etcdctl get color -w json | jq\nput a 1; etcdctl put b 2\n$ get\u00a0"" --prefix',
+  )
+  expect((await page.shown()).map((shown) => shown.split(' → ')[1])).toEqual([
+    'OK\n0',
+    expect.stringContaining('remove "| jq"'),
+    expect.stringContaining('";" is not supported'),
+    'color\nred\n0',
+  ])
+})
+
+test('the lines of a released recording print what they did, also after it is saved again', async () => {
+  const file = new URL('../fixtures/released/41987584d/console.json', import.meta.url)
+  const { recording, shown } = JSON.parse(readFileSync(file, 'utf8')) as {
+    recording: unknown
+    shown: string[]
+  }
+  const opened = unwrap(parseRecording(recording))
+  expect(await (await Page.open(opened, seconds(8))).shown()).toEqual(shown)
+  expect(parseRecording(recordingToJson(opened))).toEqual({ ok: true, value: opened })
 })
 
 test('an interactive command reads the typed lines, and the shell runs the rest', async () => {

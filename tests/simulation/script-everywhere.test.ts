@@ -171,13 +171,30 @@ test.each([
   expect(api.recording()).toEqual(before)
 })
 
-test('act reports a wait that outlasts the longest run', async () => {
+test.each([
+  ['5s', 'wait 60m'],
+  ['3590s', 'wait until leader'],
+  ['3599s', 'etcdctl get city'],
+])('after %s, "%s" would pass the hour: it fails, and leaves the run unchanged', async (time, line) => {
   const { api } = await openPage()
-  await api.load({ script: 'set members=1\ncrash n1\nwait 40m' })
-  expect(await api.act('wait 40m')).toMatchObject({
-    exit: EXIT_TIMED_OUT,
-    stderr: 'the run ended before the line did\n',
-  })
+  await api.load({ script: `set members=1\ncrash n1\nwait ${time}` })
+  const read = () => ({ ...readEnd(api), recording: api.recording() })
+  const before = read()
+  const { exit, stderr } = await api.act(line)
+  expect(exit).not.toBe(0)
+  expect(stderr).toContain('more than an hour')
+  expect(read()).toEqual(before)
+  expect(await api.act('restart n1')).toMatchObject({ exit: 0 })
+})
+
+test('the console refuses waits that together pass the hour', async () => {
+  const { api, session } = await openPage()
+  await api.load({ script: 'set members=1\ncrash n1\nwait 5s' })
+  const before = api.recording()
+  expect((await session.runLine('wait 30m\nwait 30m', true, true)).stderr).toContain('more than an hour')
+  expect(api.recording()).toEqual(before)
+  expect((await session.runLine('wait 40m', true, true)).stderr).toBe('')
+  expect((await session.runLine('wait 40m', true, true)).stderr).toContain('more than an hour')
 })
 
 const SMALL_BUDGET = { ...RUN_LIMITS, lineSteps: 400_000 }

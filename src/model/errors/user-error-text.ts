@@ -165,6 +165,8 @@ const PLAIN_MESSAGES: Readonly<Record<DatalessErrorCode, string>> = {
   'long-wait': 'A wait or command takes too much work to simulate: shorten it, or stop it with Ctrl-C.',
   'too-costly': 'That moment takes more computation to reach than a link is allowed.',
   'too-late': 'That moment is more than an hour into the run.',
+  'line-too-late':
+    'That line would end more than an hour into the run, so it was not run. Wait for less, or rewind.',
   'run-ends': 'The run stops here, at the limit of one virtual hour. Rewind, or reload to start over.',
   'memory-full':
     'The run stops here because the cluster holds as much data as this tab can. You can still rewind it or save it with Share.',

@@ -106,6 +106,7 @@ export type UrlError =
 type PlainWorkerErrorCode =
   | 'no-run'
   | 'too-late'
+  | 'line-too-late'
   | 'too-costly'
   | 'long-wait'
   | 'run-ends'

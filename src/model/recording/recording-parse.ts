@@ -49,6 +49,8 @@ const RECORDING_SCHEMA = objectSchema({
       objectSchema({
         pos,
         text: stringSchema(MAX_COMMAND_LENGTH),
+        // It may escape every character of `text`, and add the tool's name.
+        command: optional(stringSchema(3 * MAX_COMMAND_LENGTH)),
         apart: optional(trueOrOmittedSchema),
         client: optional(CLIENT_NAME_SCHEMA),
       }),

@@ -8,7 +8,7 @@ import { type Pos, type SimMicros, comparePos, formatPos } from '../position.ts'
  * The recording version that this build writes. Raise it when the format changes or existing recordings would play
  * differently, and refresh the hashes in `tests/recordings`. A new format also needs a step in `src/migrations/recording.ts`.
  */
-export const RECORDING_VERSION = 5
+export const RECORDING_VERSION = 6
 
 /** The version of etcdscope. Links record which version created them. */
 export const ETCDSCOPE_VERSION = '2.0.0'
@@ -49,6 +49,8 @@ export interface RecordingCut {
 export interface TypedTerminalLine {
   readonly pos: Pos
   readonly text: string
+  /** The line to parse if the shell reads this one, where `text` would mean something else. A program's stdin gets `text`. */
+  readonly command?: string
   readonly apart?: true
   /** The client that typed the line. Defaults to c1, as in lab scripts. */
   readonly client?: Name

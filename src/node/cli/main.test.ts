@@ -166,7 +166,7 @@ test.each(CLI_COMMANDS)(
 test('story fails a file that a figure could not play, but not a page of the guide without steps', async () => {
   const { out, exit } = await etcdscope(
     'story',
-    file('text', '# Title\n\n```labs\nwait 1s\n```\n\nA caption.\n'),
+    file('text', '# Title\n\n```text\nwait 1s\n```\n\nA caption.\n'),
   )
   expect([exit, out]).toEqual([1, expect.stringContaining('the story has no caption')])
   const playlist = fileURLToPath(new URL('../../../guide/zh/bugs.md', import.meta.url))
@@ -270,4 +270,19 @@ test('since 3.5.36, --force-new-cluster fails on a db that is ahead of its WAL',
   expect(await forceNewCluster('3.5.36')).toContain(
     'adjusted commit index 16 exceeds the last WAL entry index 3',
   )
+})
+
+test.each([
+  ['crash n9', 1, 'line 2: '],
+  ['crash n1\nwait until leader', 1, 'line 3: wait until leader: not within'],
+  ['etcdctl get a -w protobuf', 1, 'line 2: protobuf output is not simulated'],
+  ['etcdctl put city “new york”', 2, 'line 2: “ is a curly'],
+  ['etcdctl compact 40', 0, ''],
+  ['crash n1\netcdctl get a', 0, ''],
+  ['$ etcdctl put a b\nwait\u00a01s', 0, ''],
+])('run with %j exits with %i', async (lines, code, message) => {
+  const script = file('exit.lab', `wait until leader\n${lines}\n`)
+  const { err, exit } = await etcdscope('run', '--members', '1', '--script', script)
+  expect(exit).toBe(code)
+  expect(err).toEqual(message === '' ? '' : expect.stringContaining(message))
 })

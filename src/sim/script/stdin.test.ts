@@ -12,12 +12,12 @@ test.each(EOF_ERRORS)('watch -i on %s reports the end of its input', (release, e
   )
 })
 
-test('a redirection is input, and any other < is text', () => {
+test('a redirection is input, and a quoted < is text', () => {
   const { results } = playLabScript(`wait until leader
 etcdctl put k1 <<< 'one two'
 etcdctl put k2 '</dev/null'
-etcdctl put k3 <value>
-etcdctl put k4 a<<b
+etcdctl put k3 '<value>'
+etcdctl put k4 "a<<b"
 etcdctl get k --prefix --print-value-only`)
   expect(results.at(-1)?.stdout).toBe('one two\n\n</dev/null\n<value>\na<<b\n')
 })

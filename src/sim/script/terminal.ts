@@ -2,6 +2,7 @@ import { ok, type Result } from '../../base/result.ts'
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import { isLabVerb, parseLabLine, type LabScriptLine } from '../../story/script/lab-script.ts'
+import { splitLabLine } from '../../story/script/lab-words.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../model/panels/console.ts'
 import type { Simulation } from '../cluster/simulation.ts'
@@ -40,6 +41,8 @@ export interface TerminalLine {
 
 interface TypedEntry {
   readonly text: string
+  /** The text to parse if the shell reads the line. */
+  readonly command: string
   readonly typedAt: Pos
   readonly apart: boolean
   readonly client: Name
@@ -79,8 +82,8 @@ export class SimTerminal {
     return one === undefined ? undefined : this.toTerminalLine(one)
   }
 
-  /** Submits a line or a control character on behalf of `client`. */
-  type(text: string, client: Name, apart: boolean): void {
+  /** Submits a line or a control character on behalf of `client`. The shell reads `command`, and a running program `text`. */
+  type(text: string, client: Name, apart: boolean, command = text): void {
     const { pos } = this.sim
     if (text.startsWith(CTRL_C)) this.interrupt(text.slice(1))
     else if (text === CTRL_D) {
@@ -95,6 +98,7 @@ export class SimTerminal {
     } else if (!isBlank(text) || this.foreground !== null) {
       const one: TypedEntry = {
         text,
+        command,
         typedAt: pos,
         apart,
         client,
@@ -105,7 +109,7 @@ export class SimTerminal {
         readAt: null,
       }
       this.typed.push(one)
-      if (apart) this.start(one, parseLabLine(text, 1))
+      if (apart) this.start(one, parseLabLine(command, 1))
     }
     this.settle()
   }
@@ -186,7 +190,7 @@ export class SimTerminal {
     if (next === undefined) return false
     if (open === null) {
       if (isBlank(next.text)) next.readAt = this.sim.pos
-      else this.start(next, parseTerminalLine(next.text))
+      else this.start(next, parseTerminalLine(next.command))
       return true
     }
     if (!open.reads) return false
@@ -250,8 +254,10 @@ function isBlank(text: string): boolean {
 
 /** Parses a line typed by the user, who may omit the leading `etcdctl`. */
 export function parseTerminalLine(text: string): Result<LabScriptLine> {
-  const verb = /^\s*([^\s|&]*)/.exec(text)?.[1] ?? ''
-  const isFullCommand = isLabVerb(verb) || verb.startsWith('#')
-  const line = parseLabLine(isFullCommand ? text : `etcdctl ${text}`, 1)
+  const { command } = splitLabLine(text)
+  const verb = /^[^ |&]*/.exec(command)?.[0] ?? ''
+  // A verb in capitals is an error that suggests the right one.
+  const isFullCommand = command === '' || isLabVerb(verb) || isLabVerb(verb.toLowerCase())
+  const line = parseLabLine(isFullCommand ? text : `etcdctl ${command}`, 1)
   return line.ok ? ok({ ...line.value, text }) : line
 }

@@ -49,7 +49,7 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
     ),
     nearMiss: playthroughs.some(({ role }) => role === 'near-miss'),
   }
-  const played = playParsedStory(opened.value, { verify: true, ...options })
+  const played = playParsedStory(opened.value, { verify: true, checksText: true, ...options })
   if (!played.ok) return { title, lang, ...played.error, seedsSkipped: 0, notes: null, has }
   const fault = findMissingStep(text, played.value)
   if (fault !== null) return { title, lang, fault, captions: [], seedsSkipped: 0, notes: null, has }

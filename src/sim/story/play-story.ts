@@ -15,6 +15,7 @@ import { StoryError, type ParsedStoryPage, type StoryErrorInfo } from '../../sto
 import type { RecordedSession } from '../../story/recorded-session.ts'
 import { parseStoryPage } from '../../story/page/parse-page.ts'
 import { asEarlierVersion } from '../../story/page/upgrade-page.ts'
+import { findMisreadText, findUncaptionedBlock } from '../../story/page/unplayed-text.ts'
 import { STORY_VERSION } from '../../migrations/story.ts'
 import {
   fillInSliderValue,
@@ -57,6 +58,8 @@ export interface PlayStoryOptions {
   readonly verify?: boolean
   /** Only looks for failed commands, which needs no further runs. */
   readonly checksCommands?: boolean
+  /** Whether to reject a page with a block or a line that would not play as its author meant. */
+  readonly checksText?: boolean
   /** Also records an exercise's `solution`. */
   readonly withSolution?: boolean
 }
@@ -138,13 +141,13 @@ export function playParsedStory(
   parsed: ParsedStory,
   options: PlayStoryOptions,
 ): Result<PlayedStory, StoryFailure> {
-  if (parsed.slider === undefined) return playFittingVersion(parsed, options)
+  if (parsed.slider === undefined) return playCheckedText(parsed, options)
   const { name, values, label, index, variants } = parsed.slider
   const { steps, bytes } = options.limits ?? STORY_WORK_LIMITS
   const limits = { steps: steps / values.length, bytes }
   const played: StorySlider['options'][number][] = []
   for (const [i, value] of values.entries()) {
-    const story = playFittingVersion(defined(variants[i], 'every value has a story'), { ...options, limits })
+    const story = playCheckedText(defined(variants[i], 'every value has a story'), { ...options, limits })
     if (!story.ok) {
       const { fault, captions } = story.error
       return err({ fault: { ...fault, text: nameSliderValue(name, value, fault.text) }, captions })
@@ -152,6 +155,17 @@ export function playParsedStory(
     played.push({ value, label: fillInSliderValue(label, name, value), story: story.value })
   }
   return ok({ ...defined(played[index], 'a slider has a default').story, slider: { index, options: played } })
+}
+
+/** Plays a story without a slider, and verifies its text if `checksText` is set. */
+function playCheckedText(parsed: ParsedStory, options: PlayStoryOptions): Result<PlayedStory, StoryFailure> {
+  if (options.checksText !== true) return playFittingVersion(parsed, options)
+  // A skipped block comes first, because it may be why a later line fails.
+  const misread = findMisreadText(parsed.page, parsed.outline)
+  if (misread !== null) return err({ fault: misread, captions: [] })
+  const played = playFittingVersion(parsed, options)
+  const fault = played.ok ? findUncaptionedBlock(parsed.page, parsed.outline) : null
+  return fault === null ? played : err({ fault, captions: [] })
 }
 
 /**

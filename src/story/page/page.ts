@@ -62,8 +62,8 @@ export type StoryMarkdownBlock =
   | StoryListBlock
   | { readonly kind: 'paragraph'; readonly line: number; readonly prose: StoryProse }
   | { readonly kind: 'heading'; readonly line: number; readonly depth: number; readonly prose: StoryProse }
-  /** A code block in any language other than `lab`. */
-  | { readonly kind: 'code'; readonly line: number; readonly text: string }
+  /** A code block in any language other than `lab`. `language` is the first word after its fence, if it has one. */
+  | { readonly kind: 'code'; readonly line: number; readonly text: string; readonly language?: string }
   | { readonly kind: 'quote'; readonly line: number; readonly blocks: readonly StoryMarkdownBlock[] }
   /** A table whose first row is the header. */
   | { readonly kind: 'table'; readonly line: number; readonly rows: readonly (readonly StoryProse[])[] }

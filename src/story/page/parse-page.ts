@@ -175,14 +175,16 @@ function itemsOf(items: readonly Tokens.ListItem[], first: number): readonly Sto
 
 function codeOf({ raw, lang = '', text }: Tokens.Code, line: number): StoryMarkdownBlock {
   const [, fence] = /^ *(`{3,}|~{3,})/.exec(raw) ?? []
-  const [name, ...marks] = lang.trim().split(/\s+/)
+  const [name = '', ...marks] = lang.trim().split(/\s+/)
   if (fence === undefined) return { kind: 'code', line, text }
   const lines = raw.trimEnd().split('\n')
   const isClosed = lines.length > 1 && lines.at(-1)?.trim().startsWith(fence) === true
   const swallowed = name === 'lab' && lines.slice(1, -1).some((one) => one.trim().startsWith(fence))
   if (!isClosed || swallowed)
     throw new StoryError(line, `this block is not closed: a line with ${fence} is missing`)
-  return name === 'lab' ? labOf(lines.slice(1, -1), marks.join(' '), line) : { kind: 'code', line, text }
+  return name === 'lab'
+    ? labOf(lines.slice(1, -1), marks.join(' '), line)
+    : { kind: 'code', line, text, language: name }
 }
 
 function labOf(lines: readonly string[], named: string, line: number): LabBlock {

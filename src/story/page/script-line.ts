@@ -3,7 +3,7 @@ import { parseDurationToMicros, type SimMicros } from '../../model/position.ts'
 import { resolveSettingKey } from '../../model/recording/setting-names.ts'
 import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
 import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../script/lab-script.ts'
-import { labWordToLiteral } from '../script/lab-words.ts'
+import { labWordToLiteral, splitLabLine, tokenizeLabLine } from '../script/lab-words.ts'
 import { parseSeedAssignment } from '../script/script-header.ts'
 import {
   parseStoryCondition,
@@ -69,9 +69,9 @@ const ANY_MEMBER = /^(somebody|everybody|nobody)$/
 
 /** Parses one line of a `lab` block, or returns null for a comment. Throws `StoryError` if it is invalid. */
 export function parseStoryLine({ text: typed, line }: LabBlockLine): ParsedStoryLine | null {
-  const text = withoutComment(typed)
+  const { command, comment } = splitLabLine(typed)
+  const text = command.trim()
   if (text === '') return null
-  const comment = typed.trim().slice(text.length)
   try {
     return {
       text,
@@ -88,8 +88,9 @@ export function parseStoryLine({ text: typed, line }: LabBlockLine): ParsedStory
 function actionOf(text: string, line: number): StoryLineAction {
   const [verb = '', ...words] = text.split(/\s+/)
   const rest = words.join(' ')
+  const spaced = `${verb} ${rest}`
   const isLabWait =
-    LAB_WAIT_FORMS.test(text) || (WAIT_FOR_ENTRY.test(text) && !ANY_MEMBER.test(words[1] ?? ''))
+    LAB_WAIT_FORMS.test(spaced) || (WAIT_FOR_ENTRY.test(spaced) && !ANY_MEMBER.test(words[1] ?? ''))
   if (verb === 'wait' && words[0] === 'until' && !isLabWait)
     return { kind: 'wait', condition: parseStoryCondition(words.slice(1).join(' ')) }
   // A user's run has no script lines to measure from.
@@ -129,7 +130,7 @@ function actionOf(text: string, line: number): StoryLineAction {
   }
   if (verb === 'after') {
     const after = parseDurationToMicros(words[0] ?? '')
-    const later = words.slice(1).join(' ')
+    const later = text.replace(/^after +\S+ */, '')
     if (!after.ok) throw new StoryError(line, 'usage: after 6m restart n2')
     return { kind: 'after', after: after.value, line: labLine(later, line) }
   }
@@ -139,6 +140,9 @@ function actionOf(text: string, line: number): StoryLineAction {
 function parseSet(text: string, words: readonly string[], line: number): StoryLineAction {
   const parsed = parseLabLine(text, line)
   const [first = '', second = ''] = words
+  const tokens = tokenizeLabLine(text)
+  // An unquoted table of logs has its own syntax, in which `;` separates the rows.
+  if (!tokens.ok && !/^logs=[^"'\p{Pi}]/u.test(first)) throw new StoryError(line, tokens.error)
   // In a story, a value with spaces needs no quotes, such as a table of logs or a list of names.
   if (!parsed.ok && (!/.=./.test(first) || second.includes('='))) throw new StoryError(line, parsed.error)
   const assignment =
@@ -169,20 +173,6 @@ function labLine(text: string, line: number, otherVerbs?: readonly string[]): La
   const parsed = parseLabLine(text, line, otherVerbs)
   if (!parsed.ok) throw new StoryError(line, parsed.error)
   return parsed.value
-}
-
-/** Strips a trailing comment, which begins with an unquoted `#` at the start of a word. */
-function withoutComment(text: string): string {
-  let quote = ''
-  for (let i = 0; i < text.length; i++) {
-    const letter = text.charAt(i)
-    if (letter === '\\' && quote !== "'") i++
-    else if (quote !== '') {
-      if (letter === quote) quote = ''
-    } else if (letter === '"' || letter === "'") quote = letter
-    else if (letter === '#' && (i === 0 || /\s/.test(text.charAt(i - 1)))) return text.slice(0, i).trim()
-  }
-  return text.trim()
 }
 
 /** Returns the write made by an `etcdctl put` line as the log shows it, such as `city=oslo`. Null for other lines. */

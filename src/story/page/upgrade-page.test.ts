@@ -81,11 +81,11 @@ test.each([
   [story('light quorum; show log; layers name ring'), 6, '"name ring" is not a set of layers'],
   [story('light quorum; show log; check n1 is down'), 6, '"n1 is down" is not true here'],
   [withVersion('2', story('show log')), 7, '"log" cannot be shown'],
-  [withVersion('two', story('show logs')), 2, 'like this: version: 2'],
+  [withVersion('two', story('show logs')), 2, 'like this: version: 3'],
   [
-    `---\nvoice: calm\nversion: 3\n---\n${story('zoom')}`,
+    `---\nvoice: calm\nversion: 4\n---\n${story('zoom')}`,
     3,
-    'has version 3, and this etcdscope reads versions 1 to 2',
+    'has version 4, and this etcdscope reads versions 1 to 3',
   ],
 ])('error %# names the author’s line', (text, line, message) => {
   expect(checkStory(text, { seed: 1 }).fault).toEqual({

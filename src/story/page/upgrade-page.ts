@@ -21,7 +21,7 @@ export function asEarlierVersion(page: ParsedStoryPage, isPlain: boolean): Parse
   return version === null ? null : { ...page, version }
 }
 
-function toStoryScript({ version, blocks }: ParsedStoryPage): StoryScript {
+export function toStoryScript({ version, blocks }: ParsedStoryPage): StoryScript {
   return { version, blocks: listLabBlocks(blocks), hasBranches: blocks.some(isBranching) }
 }
 

@@ -6,14 +6,17 @@ import { resolveSettingKey, validateSetArguments } from '../../model/recording/s
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import {
+  formatLabTokens,
   labWordToLiteral,
   parseRevisionVariable,
+  splitLabLine,
   tokenizeLabLine,
   validateScriptLength,
   type LabToken,
   type LabShellWord,
 } from './lab-words.ts'
 import { describeUnknownVerb } from './suggest-verb.ts'
+import { USE_BUILT_IN_VARIABLES } from './unsupported-syntax.ts'
 import { type SimMicros, parseDurationToMicros } from '../../model/position.ts'
 
 export interface LabScriptLine {
@@ -123,7 +126,9 @@ export function parseLabLine(
   const tokens = tokenizeLabLine(text)
   if (!tokens.ok) return tokens
   const action = parseAction(tokens.value, otherVerbs)
-  return action.ok ? ok({ lineNumber, text: text.trim(), action: action.value }) : action
+  if (!action.ok) return action
+  const { command, comment } = splitLabLine(text)
+  return ok({ lineNumber, text: (command + comment).trim(), action: action.value })
 }
 
 /**
@@ -148,7 +153,7 @@ function parseAction(tokens: readonly LabToken[], otherVerbs: readonly string[])
   const verb = first.kind === 'word' ? labWordToLiteral(first.word) : first.text
   if (beginsCommand(verb)) return parseCommand(tokens, null)
   if (verb === 'printf' || verb === 'echo') return parsePipe(verb, tokens)
-  if (isShellAssignment(first)) return err(NO_VARIABLES)
+  if (verb === 'export') return err(USE_BUILT_IN_VARIABLES)
   if (verb === null) return err('a line must start with a verb')
   if (STORY_ONLY_VERBS.includes(verb)) return err(`"${verb}" works only ${IN_STORY}`)
   if (!LAB_VERBS.includes(verb))
@@ -200,15 +205,6 @@ function parseCommand(tokens: readonly LabToken[], stdin: LabShellWord | null): 
   )
 }
 
-const NO_VARIABLES =
-  'a script cannot assign variables: run the command alone, and write $rev for the current revision, $lease for the latest lease, or $ and a name for a member ID'
-
-/** Returns whether a line's first token starts a shell assignment, such as `rev=$(etcdctl …)`. */
-function isShellAssignment(token: LabToken): boolean {
-  const [text] = token.kind === 'word' ? token.word : []
-  return typeof text === 'string' && /^(export$|\w+=(\$\(|`))/.test(text)
-}
-
 function beginsCommand(word: string | null): boolean {
   return (
     ETCD_TOOLS.some((tool) => tool === word) || word === SERVER || word === 'as' || VARIABLE.test(word ?? '')
@@ -252,7 +248,10 @@ function etcdctl(
   let { stdin } = how
   for (let token = rest.shift(); token !== undefined; token = rest.shift()) {
     if (token.kind === 'word') argv.push(token.word)
-    else if (token.text === '|') return err('a pipe takes only printf or echo: quote any other "|"')
+    else if (token.text === '|')
+      return err(
+        `a pipe works only from printf or echo into etcdctl: remove "${formatLabTokens([token, ...rest.slice(0, 1)])}" and all that follows`,
+      )
     else if (token.text === '&') return err('"&" is allowed only at the end of a line')
     else if (token.text === '<<') return err("a here-document is not supported: use printf '…' | etcdctl …")
     else if (token.text === '</dev/null') stdin = ['']

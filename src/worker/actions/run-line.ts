@@ -1,3 +1,4 @@
+import { defined } from '../../base/assert.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { EXIT_TIMED_OUT, STOPPED_EARLY, TIMED_OUT } from '../../sim/script/lab-runner.ts'
 import { getLineTimeLimit } from '../../sim/script/lab-line-executor.ts'
@@ -14,6 +15,7 @@ import {
 import { type Recording, MAX_COMMAND_LENGTH } from '../../model/recording/recording.ts'
 import { ConsoleTranscript, type ConsoleContinueResult } from '../console/console-timeline.ts'
 import type { LineTask } from '../../model/protocol/messages.ts'
+import type { UserError } from '../../model/errors/user-error.ts'
 import type { Backlog } from './backlog.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import type { QueryHandler } from '../query-handler.ts'
@@ -45,9 +47,12 @@ export interface RunConsoleLineOptions {
   readonly notBefore?: SimMicros
 }
 
+const fail = (text: string): Result<never, UserError> => err({ why: 'message', text })
+const PAST_THE_HOUR: Result<never, UserError> = err({ why: 'line-too-late' })
+
 /**
  * Runs command lines at position `at`, where the recording is `prefix`, along with `backlog`, and returns the new
- * recording. Does not move the run.
+ * recording. Does not move the run. Fails if a line would end after the run's limit of an hour.
  */
 export function runConsoleLine(
   run: SeekableRun,
@@ -56,27 +61,32 @@ export function runConsoleLine(
   backlog: Backlog,
   text: string,
   options: RunConsoleLineOptions,
-): Result<CommandLineOutcome> {
+): Result<CommandLineOutcome, UserError> {
   const { watch, typed = false, isScheduled = false } = options
   const texts = text.split('\n')
   if (texts.some(({ length }) => length > MAX_COMMAND_LENGTH))
-    return err(`a line has at most ${MAX_COMMAND_LENGTH} characters`)
+    return fail(`a line has at most ${MAX_COMMAND_LENGTH} characters`)
   const transcript = ConsoleTranscript.of(run)
   const timing = { pos: at, notBefore: 0 }
   const listWaiting = (tasks: readonly LineTask[], pos: Pos): readonly LineTask[] =>
     tasks.filter((task) => comparePos(backlog.positions.get(task) ?? pos, pos) > 0)
   if (typed) {
-    const tasks = texts.map((line): LineTask => {
+    const actions = texts.map((line): LabScriptAction => {
       const parsed = parseTerminalLine(line)
-      return {
-        ...timing,
-        line,
-        queue: 'console',
-        isMembership: parsed.ok && isMembershipLine(parsed.value.action),
-      }
+      return parsed.ok ? parsed.value.action : { kind: 'nothing' }
     })
+    if (waitsPastTheHour(at, actions)) return PAST_THE_HOUR
+    const tasks = actions.map((action, i): LineTask => ({
+      ...timing,
+      line: texts[i] ?? '',
+      queue: 'console',
+      isMembership: isMembershipLine(action),
+    }))
     backlog.add(tasks)
-    const { recording, pos } = transcript.continueWithBacklog(prefix, at, backlog)
+    const task = defined(tasks[0], 'a text has a first line')
+    const { recording, pos, line } = transcript.continueWithBacklog(prefix, at, backlog, { task })
+    // The first line may have waited its turn.
+    if (waitsPastTheHour(line?.startedAt ?? at, actions)) return PAST_THE_HOUR
     return ok({
       ...outputOf(null, null),
       recording,
@@ -86,10 +96,11 @@ export function runConsoleLine(
     })
   }
   const parsed = parseLabLine(text, 1)
-  if (!parsed.ok) return err(parsed.error)
+  if (!parsed.ok) return fail(parsed.error)
   const { action } = parsed.value
   if (action.kind === 'nothing')
     return ok({ ...outputOf(null, null), recording: null, waiting: [], endedAt: at, seenAt: at })
+  if (waitsPastTheHour(at, [action])) return PAST_THE_HOUR
   const waitsItsTurn = !isScheduled && (watch ? !isFault(action) : action.kind === 'etcdctl')
   const task: LineTask = {
     ...timing,
@@ -102,12 +113,13 @@ export function runConsoleLine(
   const timeLimit = watch ? undefined : getLineTimeLimit(action)
   const result = transcript.continueWithBacklog(prefix, at, backlog, { task, timeLimit })
   const { pos, line } = result
-  if (line === null) return err('the run ends before the line can start')
+  if (line === null) return PAST_THE_HOUR
   const waiting = listWaiting([task], pos)
   const start = waiting.length > 0 ? line.typedAt : pos
   const deadline = getDeadline(start, action)
   const seenAt = watch ? endOfWatch(start, line, deadline) : pos
   const timedOut = watch ? seenAt === null : result.timedOut === true
+  if (timedOut && deadline.at === MAX_RUN_MICROS) return PAST_THE_HOUR
   // During a long wait, the commands in the background get further than the run has recorded.
   const hasEffect =
     line.endedAt === null ||
@@ -127,7 +139,7 @@ export const handleForecastLine: QueryHandler<'forecast-line'> = ({ line: text, 
   const isSame = (one: { readonly text: string; readonly apart?: boolean }): boolean =>
     one.apart === true && one.text === text
   const typed = run?.recording.typed?.filter(isSame)[occurrence]
-  const parsed = parseLabLine(text, 1)
+  const parsed = parseLabLine(typed?.command ?? text, 1)
   if (run === null || typed === undefined || !parsed.ok) return ok(null)
   const deadline = getDeadline(typed.pos, parsed.value.action)
   const line = ConsoleTranscript.of(run).linesUpTo(deadline).filter(isSame)[occurrence]
@@ -154,6 +166,11 @@ function isFault(action: LabScriptAction): boolean {
 
 function isWait({ kind }: LabScriptAction): boolean {
   return kind === 'wait' || kind === 'wait-until' || kind === 'wait-for-entry'
+}
+
+function waitsPastTheHour(start: Pos, actions: readonly LabScriptAction[]): boolean {
+  const micros = actions.reduce((sum, action) => sum + (action.kind === 'wait' ? action.micros : 0), 0)
+  return start.at + micros > MAX_RUN_MICROS
 }
 
 function getDeadline(start: Pos, action: LabScriptAction): Pos {

@@ -208,7 +208,7 @@ export class UserAction {
     const { prefix, pos } = truncateRunAt(run, at)
     this.backlog = createBacklog(this.unfinished, pos, this.chunks)
     const outcome = this.lines.runConsoleLine(run, prefix, pos, this.backlog, request.line, request)
-    if (!outcome.ok) return err({ why: 'message', text: outcome.error })
+    if (!outcome.ok) return outcome
     const { recording, waiting, ...response } = outcome.value
     if (recording !== null) {
       this.record(prefix, pos, waiting.length > 0 ? { tasks: waiting } : {})

@@ -74,8 +74,8 @@ export class TerminalSimulation {
     this.live = true
   }
 
-  type({ text, apart, client = SCRIPT_CLIENT_NAME }: TypedTerminalLine): void {
-    this.terminal.type(text, client, apart === true)
+  type({ text, command, apart, client = SCRIPT_CLIENT_NAME }: TypedTerminalLine): void {
+    this.terminal.type(text, client, apart === true, command)
   }
 
   /** Applies an input from outside the terminal. Only valid after `goLive`. */

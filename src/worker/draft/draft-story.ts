@@ -99,7 +99,8 @@ function groupIntoActions(
     )
     const isApart = one.pos.at - (previous?.pos.at ?? 0) > BURST_MICROS && one.input.kind !== 'start'
     if (action !== undefined || previous === undefined || (isApart && !starts.some(hasBegun))) {
-      const typed = recording.typed?.findLast(({ pos }) => comparePos(pos, one.pos) === 0)?.text
+      const line = recording.typed?.findLast(({ pos }) => comparePos(pos, one.pos) === 0)
+      const typed = line?.command ?? line?.text
       groups.push({ inputs: [], typed, shown: action?.shown ?? shown })
     }
     groups.at(-1)?.inputs.push(one)

@@ -27,7 +27,7 @@ function typeLines(texts: readonly string[], members: number): SeekableRun {
       watch: true,
       typed: true,
     })
-    if (!outcome.ok) throw new Error(outcome.error)
+    if (!outcome.ok) throw new Error(JSON.stringify(outcome.error))
     run.fork(pos, outcome.value.recording ?? prefix)
   }
   run.moveTo(at(texts.length + 1))

@@ -1,3 +1,5 @@
+import { quote } from 'shlex'
+
 import { changedSettings } from '../../../src/model/recording/settings.ts'
 import type { ClusterConfig } from '../../../src/model/recording/config.ts'
 import { normalizeHostPort } from '../../../src/etcd/etcdctl/peer-urls.ts'
@@ -81,5 +83,5 @@ function txnInput({ compare, success, failure }: ClientTxnRequest): string {
 
 /** Returns the lab script `set` lines that turn the `byDefault` config into `config`. */
 export function configToSetLines(config: ClusterConfig, byDefault: ClusterConfig): readonly string[] {
-  return changedSettings(config, byDefault).map(([key, text]) => `set ${key}=${text}`)
+  return changedSettings(config, byDefault).map(([key, text]) => `set ${key}=${quote(text)}`)
 }

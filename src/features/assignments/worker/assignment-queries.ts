@@ -20,7 +20,7 @@ export const handleGradeAttempt: QueryHandler<'grade-attempt'> = ({ text, run })
   gradeExerciseAttempt(text, run)
 
 export const handleCheckDraft: QueryHandler<'check-draft'> = ({ text }) =>
-  ok(playStory(text, { seed: 1, untrusted: true, verify: true }))
+  ok(playStory(text, { seed: 1, untrusted: true, verify: true, checksText: true }))
 
 function summarizeSubmission({
   text,

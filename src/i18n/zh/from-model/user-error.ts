@@ -122,6 +122,8 @@ export function formatUserErrorZh(r: UserError): string {
       return '要运行到那个时刻，计算量超出了一个链接的上限。'
     case 'too-late':
       return '太远了：这次运行最多只到一小时。'
+    case 'line-too-late':
+      return '一次运行最长一小时，这一行会超出上限，所以没有执行。请缩短等待时间，或先回退。'
     case 'run-ends':
       return '就到这里了：页面最多跟着集群走一小时（集群里的时间）。可以往回看，也可以重新加载页面，从头开始。'
     case 'memory-full':

@@ -7,6 +7,7 @@ import type { PanelQueryResult } from '../use-panel-query.ts'
 import { ok, err, type Result } from '../../../../base/result.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
 import { validateClusterConfig } from '../../../../model/recording/settings.ts'
+import { splitLabLine } from '../../../../story/script/lab-words.ts'
 import { parseLabScriptHeader } from '../../../../story/script/script-header.ts'
 
 /**
@@ -88,7 +89,7 @@ function oldestPendingStart(
   if (response === null || typeof response === 'string') return null
   const line = response.view.console.lines.find(({ state }) => state === 'waits')
   if (line?.startedAt == null) return null
-  return line.text.trimStart().startsWith('wait ')
+  return splitLabLine(line.text).command.startsWith('wait ')
     ? line.startedAt.at - NORMAL_SPEED_MICROS
     : line.startedAt.at
 }
@@ -115,7 +116,7 @@ export function parseClusterRestart(typed: string, current: Recording): Result<C
   const lines = typed.split('\n')
   const settings = lines
     .slice(0, count)
-    .map((line) => line.trim())
+    .map((line) => splitLabLine(line).command)
     .flatMap((line) => (line.startsWith('set') ? line.slice('set'.length).trim() : []))
   if (settings.every((one) => LIVE_SETTING_PATTERN.test(one))) return null
   const error = validateClusterConfig(config)
