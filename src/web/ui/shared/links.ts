@@ -18,29 +18,37 @@ export async function copyText(source: string): Promise<boolean> {
     await navigator.clipboard.writeText(text)
     return true
   } catch {
-    return copyBySelection(text)
+    return copyByCommand(text)
   }
 }
 
-function copyBySelection(text: string): boolean {
-  const area = document.createElement('textarea')
-  area.value = text
-  area.setAttribute('readonly', '')
-  area.className = 'copy-source'
-  document.body.append(area)
+/** `execCommand` reports success even if it has copied nothing, so the `copy` event supplies the text and is the proof. */
+function copyByCommand(text: string): boolean {
+  let isCopied = false
+  const supplyText = (event: ClipboardEvent): void => {
+    event.preventDefault()
+    event.clipboardData?.setData('text/plain', text)
+    isCopied = event.clipboardData !== null
+  }
+  // Safari copies only if something is selected, and everything outside a modal dialog is inert.
+  const area = Object.assign(document.createElement('textarea'), {
+    value: text,
+    readOnly: true,
+    className: 'copy-source',
+  })
+  const parent = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body
   const before = document.activeElement
+  parent.append(area)
   area.select()
-  const copied = runCopy()
-  area.remove()
-  if (before instanceof HTMLElement) before.focus()
-  return copied
-}
-
-function runCopy(): boolean {
+  document.addEventListener('copy', supplyText)
   try {
-    return (document as unknown as { execCommand(name: string): boolean }).execCommand('copy')
+    return (document as unknown as { execCommand(name: string): boolean }).execCommand('copy') && isCopied
   } catch {
     return false
+  } finally {
+    document.removeEventListener('copy', supplyText)
+    area.remove()
+    if (before instanceof HTMLElement) before.focus()
   }
 }
 
