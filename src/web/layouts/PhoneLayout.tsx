@@ -5,7 +5,7 @@ import { useApp, useIsLive, useStorySelector } from '../session/session-context.
 import { HANDHELD_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 import { useMediaQuery, useViewport } from '../ui/kit/use-media.ts'
 import { useWhyCard } from '../ui/shared/why-context.tsx'
-import { useIsTermsExercise, useStorySideView } from '../ui/shared/use-side-view.ts'
+import { useIsTermsExercise, useStorySideView, useHomeworkLogsHeight } from '../ui/shared/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { ActionBar } from './deferred.ts'
 import { StageFooter } from '../ui/stage/controls/StageFooter.tsx'
@@ -53,6 +53,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       element?.addEventListener(type, () => setSheetUsed(true), { once: true })
   }, [])
   const isSheetCollapsed = useIsTermsExercise() && !isSheetUsed && !showsWhyCard
+  const logsHeight = useHomeworkLogsHeight()
   const sheet = usePaneSize(
     'sheet',
     isSheetCollapsed ? { ...bounds, min: TABS_HEIGHT, initial: TABS_HEIGHT } : bounds,
@@ -65,10 +66,12 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       // An exercise in the simplified layout uses the story grid: stage and caption only.
       data-story-kind={isSimple ? 'story' : storyKind}
       data-page={page}
+      data-homework={logsHeight > 0 || undefined}
       data-subject={subject !== null || (storyKind === 'story' && needsTallStage) || undefined}
       data-keyboard={visibleArea !== null || undefined}
       style={
         {
+          '--logs': `${logsHeight}px`,
           '--sheet': `${sheet.value}px`,
           ...(visibleArea !== null && { height: visibleArea.height, translate: `0 ${visibleArea.top}px` }),
         } as CSSProperties

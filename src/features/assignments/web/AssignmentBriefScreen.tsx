@@ -1,9 +1,9 @@
-import { useRef, useState } from 'react'
+import { useRef, useState, type CSSProperties } from 'react'
 
 import { useSession, useStorySelector } from '../../../web/session/session-context.tsx'
 import { isAttemptingTask } from '../../../web/session/story/story-state.ts'
 import { AssignmentBrief, AssignmentBriefStrip } from './ReceivedAssignment.tsx'
-import { useIsTermsExercise } from '../../../web/ui/shared/use-side-view.ts'
+import { useIsTermsExercise, useHomeworkLogsHeight } from '../../../web/ui/shared/use-side-view.ts'
 import { Header } from '../../../web/layouts/regions/Header.tsx'
 import { HelpDialog } from '../../../web/layouts/regions/HelpDialog.tsx'
 import { StageBody } from '../../../web/layouts/regions/StageBody.tsx'
@@ -30,6 +30,7 @@ export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => voi
   const isReady = useStorySelector(isAttemptingTask)
   // While the student compares logs, no election timer may run out.
   const staysPaused = useIsTermsExercise()
+  const logsHeight = useHomeworkLogsHeight()
   const usedPointer = useRef(false)
   const begin = (): void => {
     if (!usedPointer.current) focusWorkspace()
@@ -38,7 +39,7 @@ export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => voi
     else session.play()
   }
   return (
-    <div className={styles.briefScreen}>
+    <div className={styles.briefScreen} style={{ '--logs': `${logsHeight}px` } as CSSProperties}>
       <Header onHelp={() => setHelp(true)} />
       <div inert>{isReady && <StageBody />}</div>
       <AssignmentBrief />

@@ -40,3 +40,17 @@ export function useSideViewTab(): readonly [subject: StorySideViewSpec | null, i
     ? [null, false]
     : [sideView, isSelected]
 }
+
+/** The height in pixels at which a log's name and terms are legible. */
+const LOG_ROW_HEIGHT = 28
+/** The height in pixels of the indexes above the logs, and of the vote count below them. */
+const LOG_MARGINS = 52
+
+/** Returns the height in pixels that a homework's logs need, or 0 unless a received assignment is solved on whole logs. */
+export function useHomeworkLogsHeight(): number {
+  return useStorySelector(({ context }) =>
+    context.source?.kind === 'story' && isTermsExercise(context)
+      ? LOG_MARGINS + LOG_ROW_HEIGHT * (context.story?.runs[0]?.recording.config.initialCluster.length ?? 0)
+      : 0,
+  )
+}

@@ -26,7 +26,12 @@ import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './controls/StageFooter.tsx'
 import { StageControls } from './controls/StageControls.tsx'
-import { useReservedBoxes, useLogsOptions, useCanDragLines } from './controls/use-stage-controls.ts'
+import {
+  useReservedBoxes,
+  useLogsOptions,
+  useCanDragLines,
+  useIsHomeworkOnPhone,
+} from './controls/use-stage-controls.ts'
 import { useStageShortcuts } from './controls/use-stage-shortcuts.ts'
 import { formatDisabledRules } from '../../../i18n/captions.ts'
 import type { StageOptions } from '../../../renderer/shared/input.ts'
@@ -275,7 +280,8 @@ function useStageOptions(
   const { hidesHints, hasPowerButtons: offersPower } = useCapabilities()
   const joining = useJoiningMembers()
   const isCovered = use(StageCoverContext)
-  const hasPowerButtons = offersPower && !isHalf && !isCovered
+  const isHomework = useIsHomeworkOnPhone()
+  const hasPowerButtons = offersPower && !isHalf && !isCovered && !isHomework
   return useMemo(
     () => ({
       size,

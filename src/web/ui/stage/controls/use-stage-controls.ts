@@ -6,6 +6,7 @@ import { useApp, useDetailLevel, useCapabilities } from '../../../session/sessio
 import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { TaskPanelContext } from '../../shared/task-panel-context.ts'
+import { useHomeworkLogsHeight } from '../../shared/use-side-view.ts'
 import type { LogsOptions } from '../../../../renderer/shared/input.ts'
 import { selectDrawnView } from '../../../session/inside-member.ts'
 import { listReservedBoxes } from './reserved-boxes.ts'
@@ -15,6 +16,13 @@ import { hasTrait } from '../../../../model/view.ts'
 function useIsPreviewOnPhone(): boolean {
   const isPreview = use(TaskPanelContext)?.isStagePreview === true
   return useMediaQuery(PHONE_MEDIA_QUERY) && isPreview
+}
+
+/** Returns whether a homework's logs need the whole stage, as they do on a phone. Its members still have their cards. */
+export function useIsHomeworkOnPhone(): boolean {
+  const isHomework = useHomeworkLogsHeight() > 0
+  const showsLogs = useApp(({ view }) => view.stage.kind === 'logs')
+  return useMediaQuery(PHONE_MEDIA_QUERY) && isHomework && showsLogs
 }
 
 /** Returns whether the action bar is offered, and has room. */
@@ -39,11 +47,12 @@ export function useStageControls() {
   const hasMenu = hasLayer(useDetailLevel(), 'menu')
   // Above a phone's sheet, the ring needs the room.
   const isCramped = hasDetails && phone && isDetailsOpen && kind === 'cluster'
-  const hasTabs = !useIsPreviewOnPhone() && hasViewTabs && !isCramped
+  const isHomework = useIsHomeworkOnPhone()
+  const hasTabs = !useIsPreviewOnPhone() && hasViewTabs && !isCramped && !isHomework
   // A figure has a fixed height, all of which an opened member needs.
   const hasRoomForStatus = !hasTrait(kind, 'hasComponent') && (ownsWindow || !isInside)
   return {
-    hasStatus: hasActions && hasMenu && hasRoomForStatus,
+    hasStatus: hasActions && hasMenu && hasRoomForStatus && !isHomework,
     isInside,
     hasDetails,
     hasTabs,
