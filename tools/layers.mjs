@@ -28,9 +28,9 @@ const LAYERS = {
   web: ['session', 'ui api', 'boot', 'layouts', 'app'],
 }
 
-/** The parts of a feature. Each may import what the named core folder may, that folder itself, and the listed parts. */
+/** The parts of a feature. Each may import what the named core folder may, that folder itself, and the listed parts and packages. */
 const FEATURE_PARTS = {
-  model: ['story', 'model'],
+  model: ['story', 'model', 'd3-dsv linkify-it'],
   worker: ['worker', 'model worker'],
   i18n: ['i18n', 'model i18n'],
   renderer: ['renderer', 'model i18n renderer'],
@@ -87,11 +87,11 @@ const rules = [
       dependencyTypesNot: ['type-only'],
     },
   },
-  ...Object.entries(FEATURE_PARTS).map(([part, [folder, parts]]) => ({
+  ...Object.entries(FEATURE_PARTS).map(([part, [folder, parts, packages = '']]) => ({
     name: `a feature's ${part} may import only src/${folder}, what that may import, and its own ${parts}`,
     from: { path: `^src/features/[^/]+/${part}[/.]`, pathNot },
     to: {
-      pathNot: `^(src/|node_modules/)?${anyOf(`${folder} ${MAY_IMPORT[folder]}`)}(/|$)|^src/features/[^/]+/${anyOf(parts)}/`,
+      pathNot: `^(src/|node_modules/)?${anyOf(`${folder} ${MAY_IMPORT[folder]} ${packages}`)}(/|$)|^src/features/[^/]+/${anyOf(parts)}/`,
     },
   })),
   ...readdirSync(`${root}src`)

@@ -75,6 +75,11 @@ export interface ExerciseGrade {
   /** The number of requests and faults that the user issued between the setup and solving the exercise. */
   readonly actions: number
   /**
+   * How many of those were made during playback, at an arbitrary microsecond. Any other has a time that many users get, by
+   * acting while paused, stepping to an event or waiting for a round duration.
+   */
+  readonly freelyTimedActions: number
+  /**
    * Reasons that the run does not count: settings changed without being `free`, or `start`, `seed`, `cover` or `after`
    * for a broken rule.
    */

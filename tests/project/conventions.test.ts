@@ -134,8 +134,15 @@ test('the version in links matches package.json and the changelog', async () => 
   expect(read('CHANGELOG.md')).toContain(`\n## ${ETCDSCOPE_VERSION}\n`)
 })
 
-/** Files that may name a language. Archived exercises are frozen in the languages of their release. */
-const LANGUAGE_EXEMPT = ['src/base/lang.ts', 'src/migrations/exercise-texts.ts']
+/**
+ * Files that may name a language. Archived exercises are frozen in the languages of their release, and a class list's
+ * language need not be the page's.
+ */
+const LANGUAGE_EXEMPT = [
+  'src/features/assignments/model/student-names.ts',
+  'src/base/lang.ts',
+  'src/migrations/exercise-texts.ts',
+]
 
 test('only the language folders and the list of languages name a language or contain Chinese', () => {
   const anyLang = `(${LANGS.join('|')})`

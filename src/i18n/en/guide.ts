@@ -124,6 +124,7 @@ export const guide = {
   leaderKeepsEntry: (p: { member: string; index: number }) =>
     `${p.member} won, but a leader never overwrites its own entry ${p.index}.`,
   termOver: (p: { term: number }) => `Nobody can lead term ${p.term} anymore.`,
+  secondElection: 'That is a second election, and the task allows only one.',
   outOfReach: 'The goal is now out of reach.',
   startAgain: 'Start again',
   nextExercise: 'Next exercise',

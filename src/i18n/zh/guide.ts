@@ -118,6 +118,7 @@ export const guide: Catalog<'guide'> = {
   electionLost: (p) => `${p.member} 在任期 ${p.term} 的选举中落选了。`,
   leaderKeepsEntry: (p) => `${p.member} 当选了，但领导者不会覆盖自己的条目 ${p.index}。`,
   termOver: (p) => `任期 ${p.term} 不会再有领导者了。`,
+  secondElection: '这是第二次选举，而题目只允许一次。',
   outOfReach: '目标已无法达成。',
   startAgain: '重新开始',
   nextExercise: '下一个练习',

@@ -1,5 +1,10 @@
 import { Rng } from '../../base/rng.ts'
-import { predictElections, type LogEnd } from './elections.ts'
+import {
+  getEarlierVariantGoal,
+  migrateVariantValue,
+  VARIANT_VERSION,
+} from '../../migrations/student-variant.ts'
+import { predictElections, type LogEnd, type PredictedElection } from './elections.ts'
 import {
   currentTermOf,
   majorityOf,
@@ -67,6 +72,11 @@ export interface StudentVariant {
   readonly student: string
 }
 
+/** Identifies one student's exercise: the table, and the version of its goal. */
+export interface VersionedVariant extends StudentVariant {
+  readonly version: number
+}
+
 /**
  * Returns an exercise on a table, or null if no server can be elected. The entry to overwrite is one that is on a
  * majority, as in Figure 8 of the paper, or else the newest that can be lost.
@@ -76,34 +86,39 @@ export function buildLogExercise(table: LogTable): LogExercise | null {
   if (winners.length === 0) return null
   const holders = ({ index, term }: LogEnd): LogTable =>
     table.filter(({ terms }) => terms[index - 1] === term)
+  // A server that is down or in a later term does not accept the winner's entries.
+  const canOverwrite = ({ candidate, term }: PredictedElection, entry: LogEnd): boolean =>
+    holders(entry).every((row) => row.name !== candidate && !row.isDown && currentTermOf(table, row) <= term)
   const losable = table
     .flatMap(({ terms }) => terms.map((term) => ({ term, index: terms.indexOf(term) + 1 })))
     .sort((a, b) => b.term - a.term)
-    .filter(
-      (entry) =>
-        winners.some(({ candidate }) => holders(entry).every(({ name }) => name !== candidate)) &&
-        !holders(entry).some(({ isDown }) => isDown),
-    )
-  return exerciseToErase(
-    table,
-    losable.find((entry) => holders(entry).length >= majorityOf(table)) ?? losable[0] ?? null,
-  )
+    .filter((entry) => winners.some((winner) => canOverwrite(winner, entry)))
+  const erases = losable.find((entry) => holders(entry).length >= majorityOf(table)) ?? losable[0] ?? null
+  return { erases, lines: formatExerciseLines(table, formatGoal(erases)) }
 }
 
 /** Returns a student's exercise. A whole class has the same goal. */
-export function buildStudentExercise(variant: StudentVariant): LogExercise {
-  return exerciseToErase(studentLogTable(variant), RANDOM_TABLE_TARGET)
+export function buildStudentExercise(variant: VersionedVariant): LogExercise {
+  const goal = getEarlierVariantGoal(variant.version) ?? formatGoal(RANDOM_TABLE_TARGET)
+  return { erases: RANDOM_TABLE_TARGET, lines: formatExerciseLines(studentLogTable(variant), goal) }
 }
 
-function exerciseToErase(table: LogTable, erases: LogEnd | null): LogExercise {
-  // A lost election raises the term, so naming the term rules out trying every server in turn.
-  const [term = 0, ...others] = new Set(table.map((row) => currentTermOf(table, row)))
-  const goal = [
-    erases === null ? 'somebody leads' : `nobody has entry ${erases.index} of term ${erases.term}`,
-    ...(others.length === 0 ? [`term = ${term + 1}`] : []),
+/** The term cannot stand for the number of elections, because several servers can campaign for the same one. */
+function formatGoal(erases: LogEnd | null): string {
+  const outcome =
+    erases === null ? 'somebody leads' : `entry ${erases.index} of term ${erases.term} is overwritten`
+  return `${outcome} and elections so far = 1`
+}
+
+function formatExerciseLines(table: LogTable, goal: string): readonly string[] {
+  return [
+    tableScript(table).trimEnd(),
+    'set seed=1',
+    'set electionMs=50000',
+    'wait 1ms',
+    'show terms',
+    `goal ${goal}`,
   ]
-  const setup = [tableScript(table).trimEnd(), 'set seed=1', 'set electionMs=50000', 'wait 1ms']
-  return { erases, lines: [...setup, 'show terms', `goal ${goal.join(' and ')}`] }
 }
 
 /** Returns a student's table. Case and spacing in the name make no difference. */
@@ -116,18 +131,23 @@ export function normalizeStudentName(name: string): string {
 }
 
 /** Returns the front matter line that marks a page as one student's variant. */
-export function formatStudentVariant({ classSeed, student }: StudentVariant): string {
-  return `variant: ${classSeed} ${student.replaceAll(/\s+/g, ' ').trim()}`
+export function formatStudentVariant({ version, classSeed, student }: VersionedVariant): string {
+  return `variant: v${version} ${classSeed} ${student.replaceAll(/\s+/g, ' ').trim()}`
 }
 
 /**
  * If a page claims to be a student's variant, returns it with the page that such a student must have solved. That page
- * is regenerated from the seed and the name, so editing the link cannot make the exercise easier.
+ * is regenerated from the seed and the name, so editing the link cannot make the exercise easier. Returns null for the
+ * version of a later release, whose goal is unknown.
  */
-export function regenerateStudentVariant(page: string): (StudentVariant & { readonly page: string }) | null {
-  const [, seed, student] = /^---\n(?:by: .*\n)?variant: (\d{1,9}) (.{1,80})\n/.exec(page) ?? []
-  if (student === undefined) return null
-  const variant = { classSeed: Number(seed), student }
+export function regenerateStudentVariant(
+  page: string,
+): (VersionedVariant & { readonly page: string }) | null {
+  const [, value = ''] = /^---\n(?:by: .*\n)?variant: (.*)\n/.exec(page) ?? []
+  const [, version, seed, student] =
+    /^v([1-9]\d{0,3}) (\d{1,9}) (.{1,80})$/.exec(migrateVariantValue(value)) ?? []
+  if (student === undefined || Number(version) > VARIANT_VERSION) return null
+  const variant = { version: Number(version), classSeed: Number(seed), student }
   const title = /^# .{1,60}/m.exec(page)?.[0] ?? '# Raft logs'
   const { lines } = buildStudentExercise(variant)
   return { ...variant, page: [title, '', '```lab', ...lines, '```', '', 'Solve it.', ''].join('\n') }

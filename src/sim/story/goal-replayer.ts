@@ -46,6 +46,8 @@ export class ExerciseGoalReplayer {
   /** A scheduled action that the run should contain but does not. The run is not evaluated beyond it. */
   missing: DueScriptLine | null = null
   readonly scheduledActions: ScheduledActionVerifier
+  /** Indexes of the inputs so far that came at a time when nothing else happened. */
+  readonly inputsBetweenEvents = new Set<number>()
   private maxPartsMet = -1
   private readonly typed = new StoryCommandHistory()
   /** Number of the recording's typed lines processed so far. */
@@ -98,7 +100,9 @@ export class ExerciseGoalReplayer {
         this.evaluate()
         continue
       }
+      const before = player.sim.pos.at
       const input = player.step()
+      if (input !== null && coming.at > before) this.inputsBetweenEvents.add(player.inputsDone - 1)
       this.evaluate()
       if (input === null) this.budget.spend(player.sim)
       else this.budget.spendLine(player.sim)

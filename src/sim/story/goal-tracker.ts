@@ -32,7 +32,7 @@ export class ExerciseGoalTracker {
 
   /**
    * Returns `parts`, less those that earn nothing until their goal is reached: the ones that were true from the start,
-   * and a limit on the term.
+   * and a limit on the elections.
    */
   get earnedParts(): readonly boolean[] {
     const reachedCount = this.goals.slice(0, this.done).flatMap(splitGoalConjuncts).length
@@ -45,7 +45,7 @@ export class ExerciseGoalTracker {
     if (goal === undefined) return
     this.isFree ??= this.goals
       .flatMap(splitGoalConjuncts)
-      .map((part) => part.test(context) || limitsTerm(part))
+      .map((part) => part.test(context) || limitsElections(part))
     const current = splitGoalConjuncts(goal).map((part) => part.test(context))
     const holds = current.every(Boolean)
     if (!holds) this.armed = true
@@ -65,10 +65,10 @@ export function goalConditions({ goals }: Pick<StoryOutline, 'goals'>): readonly
   return goals.flatMap(({ action }) => (action.kind === 'goal' ? [action.condition] : []))
 }
 
-/** Returns whether a condition fixes or caps the leader's term. Any won election satisfies it, so it is a rule and not an achievement. */
-function limitsTerm({ syntax }: StoryCondition): boolean {
+/** Returns whether a condition fixes or caps the leader's term or the number of elections. Any won election satisfies it, so it is a rule and not an achievement. */
+function limitsElections({ syntax }: StoryCondition): boolean {
   if (syntax.kind !== 'comparison' || syntax.operator.startsWith('>')) return false
-  return syntax.left.kind === 'metric' && syntax.left.pattern === 'term'
+  return syntax.left.kind === 'metric' && ['term', 'elections so far'].includes(syntax.left.pattern)
 }
 
 /** Returns the conditions that must all hold at once for a goal to be reached. */

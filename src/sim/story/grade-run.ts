@@ -2,7 +2,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 import { comparePos, START_POS, type Pos } from '../../model/position.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { isSameLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
-import type { Recording } from '../../model/recording/recording.ts'
+import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
 import { formatClusterSetting } from '../../model/recording/settings.ts'
 import { ExerciseGoalTracker } from './goal-tracker.ts'
 import { formatStoryError } from '../../story/page/page.ts'
@@ -94,6 +94,7 @@ export function gradeExerciseRun(text: string, recording: Recording, until: Pos)
     const at = differs.length > 0 ? null : solvedAt
     const actions = own.length
     const { parts = [], closest = null } = (differs.length > 0 ? null : watch) ?? {}
+    const between = new Set([...(watch?.inputsBetweenEvents ?? [])].map((index) => inputs[index]))
     const isUntouched = actions === 0 && at === null
     return ok({
       title,
@@ -103,6 +104,7 @@ export function gradeExerciseRun(text: string, recording: Recording, until: Pos)
       solved: at !== null,
       at,
       actions,
+      freelyTimedActions: own.filter((one) => between.has(one) && !isRoundTime(one, own, begins)).length,
       differs,
       parts,
       closest: closest && isUntouched ? { pos: begins, parts: goals.map(() => false) } : closest,
@@ -111,6 +113,15 @@ export function gradeExerciseRun(text: string, recording: Recording, until: Pos)
     if (error instanceof WorkBudgetExceededError) return err('this run is too long to grade')
     throw error
   }
+}
+
+/** Scripts and the console wait for multiples of this. */
+const ROUND_MICROS = 10_000
+
+/** Returns whether an action came a round time after the start of the run, of the exercise or of the action before it. */
+function isRoundTime({ pos }: RecordedInput, actions: readonly RecordedInput[], begins: Pos): boolean {
+  const previous = actions.findLast((one) => one.pos.at < pos.at)?.pos ?? begins
+  return [START_POS, begins, previous].some(({ at }) => (pos.at - at) % ROUND_MICROS === 0)
 }
 
 function differences(one: ClusterConfig, other: ClusterConfig): string[] {

@@ -12,6 +12,8 @@ import {
 } from './moment.ts'
 import type { PatternSlotValues } from './syntax.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
+import { getGivenLogs } from '../../model/raft-logs/config.ts'
+import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 /** A story condition about commands, messages or the whole cluster, rather than about particular members. */
@@ -229,7 +231,28 @@ function isTied(m: RunMoment): boolean {
   return rivals.size > 1 && [...rivals].every((name) => answered(name) >= up)
 }
 
+/** Returns whether every member that had an entry has truncated it at a conflict. Wiping a disk does not overwrite it. */
+function isOverwritten(moment: RunMoment, { index, term }: TermAndIndex): boolean {
+  if (moment.members.some((member) => member.has({ index, term }))) return false
+  const { config } = moment
+  const given = (getGivenLogs(config) ?? []).flatMap(({ terms }, row) =>
+    terms[index - 1] === term ? [config.initialCluster[row]?.name] : [],
+  )
+  const appended = moment
+    .events('appended')
+    .flatMap((one) => (one.term === term && one.first <= index && index <= one.last ? [one.member] : []))
+  const truncations = moment.events('truncated').filter(({ from, last }) => from <= index && index <= last)
+  const holders = [...given, ...appended]
+  return holders.length > 0 && holders.every((name) => truncations.some(({ member }) => member === name))
+}
+
 const REST: readonly StoryClusterCondition[] = [
+  {
+    pattern: 'entry NUMBER of term NUMBER is overwritten',
+    means: 'Every member that had it has truncated it',
+    example: 'entry 5 of term 3 is overwritten',
+    test: ({ moment }, [index, term]) => isOverwritten(moment, { index: Number(index), term: Number(term) }),
+  },
   {
     pattern: 'nothing is on its way',
     means: 'Only heartbeats are in flight',

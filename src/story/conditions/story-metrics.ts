@@ -11,7 +11,7 @@ import {
   termCaptionValue,
   type CaptionValue,
 } from '../caption-value.ts'
-import { wonElections, type MemberAtMoment, type StoryEvalContext } from './moment.ts'
+import { wonElections, type MemberAtMoment, type RunMoment, type StoryEvalContext } from './moment.ts'
 import type { PatternSlotValues } from './syntax.ts'
 import { toObjectRequest } from '../../model/application.ts'
 
@@ -35,6 +35,11 @@ function memberOf({ moment }: StoryEvalContext, name = ''): MemberAtMoment | nul
 
 function logEntry({ moment }: StoryEvalContext, write = ''): TermAndIndex | null {
   return moment.entry(write)
+}
+
+/** Counts the elections that have started, whether won or lost, without pre-votes. */
+function countElections(moment: RunMoment): number {
+  return moment.events('campaign').filter(({ type }) => type !== 'pre').length
 }
 
 function voteSeconds({ moment }: StoryEvalContext): CaptionValue | null {
@@ -95,15 +100,15 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     read: ({ moment }) => countCaptionValue(wonElections(moment).length),
   },
   {
+    pattern: 'elections so far',
+    example: 'elections so far',
+    read: ({ moment }) => countCaptionValue(countElections(moment)),
+  },
+  {
     pattern: 'elections in vain',
     example: 'elections in vain',
     read: ({ moment }) =>
-      countCaptionValue(
-        Math.max(
-          0,
-          moment.events('campaign').filter(({ type }) => type !== 'pre').length - wonElections(moment).length,
-        ),
-      ),
+      countCaptionValue(Math.max(0, countElections(moment) - wonElections(moment).length)),
   },
   { pattern: 'term', example: 'term', read: ({ moment }) => termCaptionValue(moment.leader?.term) },
   {

@@ -1,6 +1,6 @@
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
 import { parseStudentSubmission } from '../model/attempts.ts'
-import { sampleSubmissionLinks, SAMPLE_ASSIGNMENT } from '../tests/sample-assignment.ts'
+import { parseEntry, sampleSubmissionLinks, SAMPLE_ASSIGNMENT } from '../tests/sample-assignment.ts'
 import type { BenchResult } from '../../../../bench/engine.ts'
 
 const STUDENTS = 80
@@ -9,7 +9,7 @@ const STUDENTS = 80
 export function run(): Promise<BenchResult[]> {
   const links = sampleSubmissionLinks(STUDENTS)
   const began = performance.now()
-  for (const { run: submitted } of links.map(parseStudentSubmission))
+  for (const { run: submitted } of links.map(parseEntry).map(parseStudentSubmission))
     if (submitted.ok) gradeExerciseAttempt(SAMPLE_ASSIGNMENT, submitted.value)
   const value = (performance.now() - began) / 1000
   return Promise.resolve([

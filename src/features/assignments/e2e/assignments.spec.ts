@@ -100,14 +100,14 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   release()
   await actAndSkip(student, () => student.keyboard.press('k'), 3)
   await expect(student.getByLabel('Your name')).toBeFocused()
-  await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
+  await expect(student.getByRole('columnheader')).toHaveText(['you'])
   await student.keyboard.type('Ada Müller')
   const submission = await copyLink(locateButton(student, 'Copy submission link'), () =>
     student.keyboard.press('Enter'),
   )
   await student.close()
   const again = await openInNewPage(context, submission)
-  await expect(again.getByRole('columnheader')).toHaveText(['Ada Müller', 'author'])
+  await expect(again.getByRole('columnheader')).toHaveText(['Ada Müller'])
   await again.close()
 
   await createByKeyboard(page, 'Grade submissions')

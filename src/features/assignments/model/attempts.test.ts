@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 
 import { err } from '../../../base/result.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
-import { gradeSubmissionLine, formatGradesCsv, parseStudentSubmission } from './attempts.ts'
+import { parseEntry } from '../tests/sample-assignment.ts'
+import { gradeClassListEntry, formatGradesCsv, parseStudentSubmission } from './attempts.ts'
 
 const LINK = 'https://x.example/#v=1&exercise=n3-leads'
 
@@ -14,12 +15,16 @@ test.each([
   [`Ada\t<${LINK}>`, 'Ada'],
   [`Bo ${LINK}${','.repeat(100_000)}`, 'Bo'],
 ])('parses a name and a link from any pasted format: %#', (line, studentName) => {
-  expect(parseStudentSubmission(line)).toMatchObject({ studentName, link: LINK, task: 'n3-leads' })
+  expect(parseStudentSubmission(parseEntry(line))).toMatchObject({
+    studentName,
+    link: LINK,
+    task: 'n3-leads',
+  })
 })
 
 test('falls back to the name in the link, with control characters removed', () => {
   const link = `${LINK}&by=${encodeURIComponent('李 \u001b[1A')}`
-  expect([link, `Bo ${link}`].map((line) => parseStudentSubmission(line).studentName)).toEqual([
+  expect([link, `Bo ${link}`].map((line) => parseStudentSubmission(parseEntry(line)).studentName)).toEqual([
     '李  [1A',
     'Bo',
   ])
@@ -30,13 +35,13 @@ test("an assignment's ID depends on its text, not on how the link encodes it", (
     compressTextForUrl('# A'),
     `${compressTextForUrl('# A')}AAAAAAAA`,
     compressTextForUrl('# B'),
-  ].map((id) => parseStudentSubmission(`#story=${id}`).task)
+  ].map((id) => parseStudentSubmission(parseEntry(`#story=${id}`)).task)
   expect([padded === one, other === one]).toEqual([true, false])
 })
 
 test('no CSV cell is a formula, whether cells are split on commas or semicolons', () => {
   const graded = [`=1+1 ${LINK}`, `Bo;=1+1 ${LINK}&x=;@A1`, `${LINK}&by=a%0D-1;%22%2B1`].map((line) => ({
-    attempt: parseStudentSubmission(line),
+    attempt: parseStudentSubmission(parseEntry(line)),
     grade: err(''),
   }))
   const cells = formatGradesCsv(graded).split(/[,;\r\n\t]/)
@@ -44,7 +49,7 @@ test('no CSV cell is a formula, whether cells are split on commas or semicolons'
 })
 
 test('an exception while grading becomes an error result for that link', async () => {
-  const { grade } = await gradeSubmissionLine(LINK, () => {
+  const { grade } = await gradeClassListEntry(parseEntry(LINK), () => {
     throw new Error('broken')
   })
   expect(grade).toEqual(err('Error: broken'))

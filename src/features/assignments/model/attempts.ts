@@ -4,6 +4,7 @@ import { formatSeconds } from '../../../base/text.ts'
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
+import { VARIANT_VERSION } from '../../../migrations/student-variant.ts'
 import { parsePos, comparePos, posAtEndOfInstant, MAX_RUN_MICROS } from '../../../model/position.ts'
 import { normalizeStudentName, regenerateStudentVariant } from '../../../model/raft-logs/exercise.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
@@ -18,13 +19,22 @@ import {
   withExerciseVersion,
 } from '../../../story/story-ref.ts'
 import type { ExerciseGrade, SubmissionGrade, SubmittedRun } from '../../../story/exercise.ts'
+import type { ClassListEntry } from './class-list.ts'
 
 /** How long to keep simulating after the last input, since a solution may take time to reach the goal. */
 const AFTER_LAST_INPUT = 10_000_000
+/** Two students can hit the same microsecond once, in slow motion, but not twice. */
+const MIN_FREELY_TIMED_ACTIONS = 2
+/** Byte order mark, without which Excel does not read a CSV file as UTF-8. */
+const UTF8_BOM = '\ufeff'
+const FAULTS = {
+  'no-link': 'has no submission link',
+  'split-link': 'has a link that is split by a space or a line break: join its parts',
+}
 const VERSION = /^[1-9]\d{0,8}$/
 
-/** A student's submission, parsed from a line that the teacher pasted: a link, optionally with a name. */
-export interface StudentSubmission {
+/** A student's submission, parsed from an entry of the class list. */
+export interface StudentSubmission extends Pick<ClassListEntry, 'line' | 'fault'> {
   readonly studentName: string
   readonly link: string
   readonly source: StoryUrlRef | null
@@ -33,6 +43,10 @@ export interface StudentSubmission {
    * different one. All students' tables from one class link share an ID. '' for none.
    */
   readonly task: string
+  /** The version of the built-in exercise, or of a class's tables, that it is graded against. Null for another assignment. */
+  readonly version: number | null
+  /** Whether that version is not today's. */
+  readonly isEarlierVersion: boolean
   /** The submitted run, or null if the link holds only the assignment and no actions. */
   readonly run: Result<SubmittedRun | null>
 }
@@ -51,31 +65,23 @@ export function needsReview({ grade }: GradedSubmission): boolean {
   return grade.ok && grade.value.replayDiffers && !grade.value.solved
 }
 
-/** Returns the version of the built-in exercise that a submission is graded against, or null for an assignment. */
-export function getGradedVersion({ source }: StudentSubmission): number | null {
-  return source && getStoryVersion(source)
+/** Returns whether a link names an assignment, but has no recording. */
+export function holdsNoRun({ attempt: { run }, grade }: GradedSubmission): boolean {
+  return grade.ok && run.ok && run.value === null
 }
 
-/**
- * Parses a submission line. The link may precede or follow the name, including in a spreadsheet row. Without a name,
- * the link's `by` parameter is used.
- */
-export function parseStudentSubmission(line: string): StudentSubmission {
-  const words = line.split(/[\s"<>]+/)
-  const named = words.findIndex((word) => /[#&](?:story|exercise)=/.test(word))
-  const [word = ''] = words.splice(named < 0 ? words.findLastIndex((one) => one.includes('#')) : named, 1)
-  const hash = Math.max(0, word.indexOf('#'))
-  const begins = Math.max(word.lastIndexOf(',', hash), word.lastIndexOf(';', hash)) + 1
-  const link = trimSeparators(word.slice(begins))
+export function parseStudentSubmission({ line, name, link, fault }: ClassListEntry): StudentSubmission {
   const keys = parseHashParams(link)
   const kind = (['exercise', 'story'] as const).find((key) => keys.has(key))
   const version = keys.get('version')
   const run: StudentSubmission['run'] =
-    kind === undefined
-      ? err('the link names no exercise')
-      : version === null || VERSION.test(version)
-        ? runOf(keys)
-        : err('the link’s version is not a number from 1')
+    fault !== null
+      ? err(`line ${line} ${FAULTS[fault]}`)
+      : kind === undefined
+        ? err('the link names no exercise')
+        : version === null || VERSION.test(version)
+          ? runOf(keys)
+          : err('the link’s version is not a number from 1')
   const source =
     kind === undefined
       ? null
@@ -84,12 +90,15 @@ export function parseStudentSubmission(line: string): StudentSubmission {
           run.ok && version !== null ? Number(version) : null,
           run.ok ? (run.value?.recording ?? null) : null,
         )
-  const studentName = trimSeparators([...words, word.slice(0, begins)].join(' ')) || (keys.get('by') ?? '')
   return resolveStudentVariant({
-    studentName: sanitizeText(studentName.slice(0, MAX_STUDENT_NAME_LENGTH)),
+    line,
+    fault,
+    studentName: sanitizeText(name.slice(0, MAX_STUDENT_NAME_LENGTH)),
     link,
     source,
     task: source === null ? '' : assignmentId(source),
+    version: source && getStoryVersion(source),
+    isEarlierVersion: source?.version !== undefined,
     run,
   })
 }
@@ -110,14 +119,9 @@ function resolveStudentVariant(submission: StudentSubmission): StudentSubmission
     studentName: isOwner ? owner : `${studentName} (${owner})`,
     source: { kind: 'story', id: compressTextForUrl(variant.page) },
     task: `logs-${variant.classSeed}`,
+    version: variant.version,
+    isEarlierVersion: variant.version < VARIANT_VERSION,
   }
-}
-
-/** Trims spaces, commas and semicolons from both ends. */
-function trimSeparators(text: string): string {
-  const letters = text.split('')
-  const isText = (letter: string): boolean => !' ,;'.includes(letter)
-  return text.slice(letters.findIndex(isText), letters.findLastIndex(isText) + 1)
 }
 
 /**
@@ -127,15 +131,15 @@ export function sanitizeText(text: string): string {
   return text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069]/gu, ' ')
 }
 
-/** Parses and grades one submission line. If `grade` throws, only this submission gets an error. */
-export async function gradeSubmissionLine(
-  line: string,
+/** Parses and grades one entry of a class list. If `grade` throws, only this submission gets an error. */
+export async function gradeClassListEntry(
+  entry: ClassListEntry,
   grade: (
     source: StoryUrlRef,
     run: SubmittedRun | null,
   ) => Promise<Result<SubmissionGrade>> | Result<SubmissionGrade>,
 ): Promise<GradedSubmission> {
-  const attempt = parseStudentSubmission(line)
+  const attempt = parseStudentSubmission(entry)
   const { source, run } = attempt
   if (!run.ok || source === null) return { attempt, grade: run.ok ? err('no link') : run }
   try {
@@ -195,37 +199,40 @@ export function describeInvalidSubmission(grade: GradedSubmission['grade']): str
 /** Returns what the teacher should know about how a submission was graded, or '' if there is nothing. */
 export function describeGradingNotes(row: GradedSubmission): string {
   if (!row.grade.ok) return ''
-  const version = row.attempt.source?.version
+  const { version, isEarlierVersion } = row.attempt
   const reasons = describeInvalidSubmission(row.grade)
   const notes = [
     needsReview(row) && (reasons === '' ? 'needs review' : `needs review: ${reasons}`),
     row.grade.value.replayDiffers &&
       'the replay differs from what the link recorded, as it can after an update of etcdscope',
-    version !== undefined &&
+    holdsNoRun(row) && 'the link holds no run: it is the assignment itself, or was cut off',
+    isEarlierVersion &&
       `graded against version ${version} of the exercise, which has since changed or been removed`,
   ]
   return notes.filter((note) => note !== false).join('; ')
 }
 
 /**
- * Maps each submission whose actions exactly match an earlier one, to the microsecond, to that one's index. This rarely
- * happens by chance, unless both students acted while paused.
+ * Maps each submission to an earlier one with the same cluster and the same actions, to the microsecond, if that is too
+ * detailed to be a coincidence.
  */
 export function findDuplicateSubmissions(
   all: readonly GradedSubmission[],
-): ReadonlyMap<GradedSubmission, number> {
-  const first = new Map<string, number>()
-  const same = new Map<GradedSubmission, number>()
-  for (const [index, one] of all.entries()) {
+): ReadonlyMap<GradedSubmission, GradedSubmission> {
+  const first = new Map<string, GradedSubmission>()
+  const same = new Map<GradedSubmission, GradedSubmission>()
+  for (const one of all) {
     const {
       attempt: { task, run },
       grade,
     } = one
-    if (!run.ok || !grade.ok || grade.value.actions === 0) continue
-    const { given, actions } = grade.value
-    const key = JSON.stringify([task, run.value?.recording.inputs.slice(given, given + actions)])
+    if (!run.ok || run.value === null || !grade.ok) continue
+    const { given, actions, freelyTimedActions } = grade.value
+    if (freelyTimedActions < MIN_FREELY_TIMED_ACTIONS) continue
+    const { seed, config, inputs } = run.value.recording
+    const key = JSON.stringify([task, seed, config, inputs.slice(given, given + actions)])
     const earlier = first.get(key)
-    if (earlier === undefined) first.set(key, index)
+    if (earlier === undefined) first.set(key, one)
     else same.set(one, earlier)
   }
   return same
@@ -254,10 +261,10 @@ export function formatGradesCsv(all: readonly GradedSubmission[]): string {
       grade?.actions ?? 0,
       ...conditions.map((condition) => met(condition) ?? ''),
       needsReview(row) ? '' : describeInvalidSubmission(result),
-      earlier === undefined ? '' : all[earlier]?.attempt.studentName || `line ${earlier + 1}`,
+      earlier === undefined ? '' : earlier.attempt.studentName || `line ${earlier.attempt.line}`,
       task,
       link,
-      getGradedVersion(row.attempt) ?? '',
+      row.attempt.version ?? '',
       describeGradingNotes(row),
     ]
   })
@@ -275,7 +282,9 @@ export function formatGradesCsv(all: readonly GradedSubmission[]): string {
     'version',
     'note',
   ]
-  return [head, ...rows].map((row) => `${row.map((value) => cell(String(value))).join()}\n`).join('')
+  return (
+    UTF8_BOM + [head, ...rows].map((row) => `${row.map((value) => cell(String(value))).join()}\n`).join('')
+  )
 }
 
 function cell(text: string): string {

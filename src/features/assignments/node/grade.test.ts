@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
@@ -53,6 +54,37 @@ test('a link without an exercise is reported and still gets a CSV row', async ()
   const { out, exit } = await grade('Bo #v=1&seed=4', '--csv')
   expect(exit).toBe(1)
   expect(out).toBe(
-    'name,task,solved,seconds,actions,not counted because,same run as,task id,link,version,note\nBo,,false,,0,the link names no exercise,,,#v=1&seed=4,,\n',
+    '\ufeffname,task,solved,seconds,actions,not counted because,same run as,task id,link,version,note\nBo,,false,,0,the link names no exercise,,,#v=1&seed=4,,\n',
   )
+})
+
+test.each([
+  ['cr.txt', ['Ada', 'Bob']],
+  ['one.txt', ['Ada', 'Bob']],
+  ['space.txt', ['Ada']],
+  ['punctuation.txt', ['Ada', 'Bob', 'Cy', '张三', 'Eve']],
+])('every student in the class list %s is graded', async (file, names) => {
+  const path = fileURLToPath(new URL(`../tests/class-lists/${file}`, import.meta.url))
+  const { out, exit } = await grade('--file', path, '--json')
+  expect(JSON.parse(out)).toMatchObject({
+    solutions: names.map((who) => ({ who, solved: true })),
+    skipped: [],
+  })
+  expect(exit).toBe(0)
+})
+
+test('a header is reported, and a student without a link fails the command', async () => {
+  const { out, exit } = await grade('Name,Link', 'Ada,#exercise=pre-vote', 'Bo,', '--json')
+  expect(JSON.parse(out)).toMatchObject({
+    solutions: [
+      {
+        who: 'Ada',
+        problem: null,
+        note: 'the link holds no run: it is the assignment itself, or was cut off',
+      },
+      { who: 'Bo', problem: 'line 3 has no submission link' },
+    ],
+    skipped: [{ line: 1, text: 'Name,Link' }],
+  })
+  expect(exit).toBe(1)
 })

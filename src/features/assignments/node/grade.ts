@@ -2,16 +2,22 @@ import { ok, type Result } from '../../../base/result.ts'
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
 import { formatPos } from '../../../model/position.ts'
 import {
-  gradeSubmissionLine,
+  gradeClassListEntry,
   formatGradesCsv,
   sanitizeText,
   secondsToSolve,
   describeInvalidSubmission,
   describeGradingNotes,
-  getGradedVersion,
   needsReview,
   type GradedSubmission,
 } from '../model/attempts.ts'
+import {
+  CLASS_LIST_LIMITS,
+  MAX_CLASS_LIST_BYTES,
+  parseClassList,
+  type ClassListEntry,
+  type SkippedLine,
+} from '../model/class-list.ts'
 import { findStoryMarkdown, decodeStoryFromUrl } from '../../../story/guide/guide.ts'
 import { loadArchivedExercise } from '../../../story/guide/exercise-archive.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
@@ -23,11 +29,11 @@ import { readTextFile } from '../../../node/read-text-file.ts'
 interface GradeRow extends Pick<SubmissionGrade, 'solved' | 'actions' | 'differs' | 'replayDiffers'> {
   /** For each condition of the goal, whether the submission had earned it when it came closest to solving it. */
   readonly parts: readonly boolean[]
-  /** The student's name: the text before the link on its line. */
+  /** The student's name: the one that the list gives, or else the one in the link. */
   readonly who: string
   readonly link: string
   readonly exercise: string | null
-  /** The version of the built-in exercise that it was graded against, or null for an assignment. */
+  /** The version of the built-in exercise or the class's tables that it was graded against, or else null. */
   readonly version: number | null
   readonly at: string | null
   /** Simulated seconds from the start of the assignment to `at`, or null if it was not solved. */
@@ -44,16 +50,31 @@ interface GradeRow extends Pick<SubmissionGrade, 'solved' | 'actions' | 'differs
  */
 export async function gradeCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
   const path = getFlag(args, 'file')
-  const file = path === null ? ok('') : readTextFile(path)
+  const file = path === null ? ok('') : readTextFile(path, MAX_CLASS_LIST_BYTES)
   if (!file.ok) return usageError(io, file.error)
-  const lines = [...args.positional, ...file.value.split('\n')].map((line) => line.trim())
-  const graded = await Promise.all(
-    lines.filter((line) => line !== '').map((line) => gradeSubmissionLine(line, gradeRun)),
-  )
+  const entries: ClassListEntry[] = []
+  const skipped: SkippedLine[] = []
+  for (const text of [args.positional.join('\n'), file.value]) {
+    const list = parseClassList(text)
+    if (!list.ok)
+      return usageError(
+        io,
+        `a class list has at most ${CLASS_LIST_LIMITS[list.error]} ${list.error}: grade it in parts`,
+      )
+    for (const entry of list.value.entries) entries.push(entry)
+    for (const line of list.value.skipped) skipped.push(line)
+  }
+  for (const { line, text } of skipped)
+    io.err(`line ${line} has no submission link and was skipped: ${sanitizeText(text)}\n`)
+  if (entries.length === 0) return usageError(io, 'grade needs links, or --file with a list of them')
+  const graded: GradedSubmission[] = []
+  for (const entry of entries) {
+    io.progress?.(`${graded.length} of ${entries.length} graded`)
+    graded.push(await gradeClassListEntry(entry, gradeRun))
+  }
   const solutions = graded.map(toGradeRow)
-  if (solutions.length === 0) return usageError(io, 'grade needs links, or --file with one link per line')
   const { flags } = args
-  if (flags.has('json')) io.out(`${JSON.stringify({ solutions })}\n`)
+  if (flags.has('json')) io.out(`${JSON.stringify({ solutions, skipped })}\n`)
   else if (flags.has('csv')) io.out(formatGradesCsv(graded))
   else io.out(graded.map(formatRow).join(''))
   return solutions.some(({ problem }) => problem !== null) ? 1 : 0
@@ -86,7 +107,7 @@ function toGradeRow(row: GradedSubmission): GradeRow {
     differs,
     parts: result?.closest?.parts ?? [],
     problem: grade.ok ? (needsReview(row) ? note : null) : grade.error,
-    version: getGradedVersion(attempt),
+    version: attempt.version,
     replayDiffers,
     note,
   }
@@ -97,7 +118,7 @@ function formatRow(row: GradedSubmission): string {
     attempt: { studentName, link, task },
     grade,
   } = row
-  const name = studentName === '' ? `${link.slice(0, 36)}…` : studentName
+  const name = studentName || (link === '' ? '' : `${link.slice(0, 36)}…`)
   const outcome =
     grade.ok && grade.value.differs.length === 0
       ? formatOutcome(grade.value)

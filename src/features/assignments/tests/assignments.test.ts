@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
-import { SAMPLE_ASSIGNMENT, sampleSubmissionLinks } from './sample-assignment.ts'
+import { parseEntry, SAMPLE_ASSIGNMENT, sampleSubmissionLinks } from './sample-assignment.ts'
 import { defined } from '../../../base/assert.ts'
 import { err } from '../../../base/result.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
@@ -115,7 +115,7 @@ test.each([
 
 test('submissions are graded with one column per condition, and a different seed does not count', () => {
   const graded = sampleSubmissionLinks(4).map((line) => {
-    const attempt = parseStudentSubmission(line)
+    const attempt = parseStudentSubmission(parseEntry(line))
     return {
       attempt,
       grade: attempt.run.ok ? gradeExerciseAttempt(SAMPLE_ASSIGNMENT, attempt.run.value) : err(''),
@@ -139,7 +139,7 @@ test('submissions are graded with one column per condition, and a different seed
 test('a duplicate submission is marked with its first submitter', () => {
   const [, one = '', other = ''] = sampleSubmissionLinks(3)
   const graded = [one, other, one.replace('student 2', 'Bo')].map((line) => {
-    const attempt = parseStudentSubmission(line)
+    const attempt = parseStudentSubmission(parseEntry(line))
     return {
       attempt,
       grade: attempt.run.ok ? gradeExerciseAttempt(SAMPLE_ASSIGNMENT, attempt.run.value) : err(''),

@@ -6,6 +6,13 @@ import { formatPos, posAtEndOfInstant } from '../../../model/position.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { formatStoryError } from '../../../story/page/page.ts'
+import { parseClassList, type ClassListEntry } from '../model/class-list.ts'
+
+/** Parses a class list that has one entry. */
+export function parseEntry(line: string): ClassListEntry {
+  const list = parseClassList(line)
+  return defined(list.ok ? list.value.entries[0] : null, 'the line has an entry')
+}
 
 /** An assignment in which three of five members have crashed. Restarting them solves it. */
 export const SAMPLE_ASSIGNMENT = `# Three are gone

@@ -165,20 +165,24 @@ export function CopyLinkButton({
   )
 }
 
-/** Links to open a finished story page in a new tab or save it as Markdown. */
+/** Links to open a finished story as its readers get it, to save all of it as Markdown, and to share its solution. */
 export function OpenOrSaveStoryLinks({
   page,
+  studentPage,
   title,
 }: {
   readonly page: string | null
+  /** The page without its solutions. */
+  readonly studentPage: string
   readonly title: string
 }) {
   const t = useT('authoring')
   const isPrivate = useApp(isRunPrivate)
+  const [isCopied, copy] = useCopyLink()
   if (page === null || isPrivate) return null
   return (
     <>
-      <a className={controls.link} href={storyPageUrl(page)} target="_blank" rel="noopener">
+      <a className={controls.link} href={storyPageUrl(studentPage)} target="_blank" rel="noopener">
         {t('playIt')}
       </a>
       <button
@@ -188,6 +192,11 @@ export function OpenOrSaveStoryLinks({
       >
         {t('saveMd')}
       </button>
+      {studentPage !== page && (
+        <button type="button" className={controls.link} onClick={() => void copy(storyPageUrl(page))}>
+          <span aria-live="polite">{t(isCopied ? 'copied' : 'copyWithSolution')}</span>
+        </button>
+      )}
     </>
   )
 }

@@ -9,9 +9,18 @@ import {
   formatGradesCsv,
   findDuplicateSubmissions,
   type GradedSubmission,
-  gradeSubmissionLine,
+  gradeClassListEntry,
+  holdsNoRun,
   needsReview,
+  sanitizeText,
 } from '../model/attempts.ts'
+import {
+  CLASS_LIST_LIMITS,
+  parseClassList,
+  type ClassList,
+  type ClassListLimit,
+  type SkippedLine,
+} from '../model/class-list.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { PrimaryButton, EditorPanelFrame, downloadTextFile, EditorStatusStrip } from './EditorFrame.tsx'
 import results from './Results.module.css'
@@ -26,7 +35,7 @@ import { createDraftStore } from './draft-store.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { CLUSTER_VIEW, LOGS_VIEW } from '../../../model/view.ts'
 
-const NO_GRADES: ClassGrades = { pasted: '', lines: null, graded: [], shown: null }
+const NO_GRADES: ClassGrades = { pasted: '', list: null, graded: [], shown: null }
 
 // The list has students' names, which the next user of a shared computer must not find.
 const { useDraft: useStudentGrades } = createDraftStore({
@@ -40,21 +49,25 @@ const change = useStudentGrades.setState
 const MAX_LISTED_ACTIONS = 8
 /** Number of rows visible without scrolling. Longer tables get a search field. */
 const VISIBLE_ROWS = 12
-/** Byte order mark, without which Excel does not read the CSV file as UTF-8. */
-const UTF8_BOM = '\ufeff'
 
 export function GradingPanel() {
   const t = useT('authoring')
-  const { pasted, lines, graded } = useStudentGrades()
+  const { pasted, list, graded } = useStudentGrades()
   const classes = new Map<string, GradedSubmission[]>()
   for (const one of graded) {
     const key = JSON.stringify([one.attempt.task, archivedVersionOf([one])])
     classes.set(key, [...(classes.get(key) ?? []), one])
   }
   const sorted = [...classes].sort(([, a], [, b]) => b.length - a.length)
+  const headings = new Map(
+    sorted.map(([, rows]) => [rows, JSON.stringify([titleOf(rows), archivedVersionOf(rows)])]),
+  )
+  const sharesTitle = (rows: GradedSubmission[]): boolean =>
+    titleOf(rows) !== undefined &&
+    [...headings.values()].filter((one) => one === headings.get(rows)).length > 1
   return (
     <EditorPanelFrame title={t('gradeHead')}>
-      {lines === null ? (
+      {list === null ? (
         <textarea
           className={`${styles.field} ${styles.paste}`}
           aria-label={t('paste')}
@@ -65,17 +78,30 @@ export function GradingPanel() {
           onChange={({ target }) => change({ pasted: target.value })}
         />
       ) : (
-        sorted.map(([task, rows], index) => {
-          const isCopy = sorted
-            .slice(0, index)
-            .some(
-              ([, others]) =>
-                titleOf(others) === titleOf(rows) && archivedVersionOf(others) === archivedVersionOf(rows),
-            )
-          return <AssignmentResults key={task} isCopy={isCopy && titleOf(rows) !== undefined} rows={rows} />
-        })
+        <>
+          <SkippedLines lines={list.skipped} />
+          {sorted.map(([task, rows]) => (
+            <AssignmentResults key={task} sharesTitle={sharesTitle(rows)} rows={rows} />
+          ))}
+        </>
       )}
     </EditorPanelFrame>
+  )
+}
+
+function SkippedLines({ lines }: { readonly lines: readonly SkippedLine[] }) {
+  const t = useT('authoring')
+  const text = useMemo(
+    () => lines.map((one) => `${t('row', { n: one.line })}\t${sanitizeText(one.text)}`).join('\n'),
+    [lines, t],
+  )
+  return (
+    lines.length > 0 && (
+      <details className={results.skipped}>
+        <summary>{t('skipped', { n: lines.length })}</summary>
+        <p>{text}</p>
+      </details>
+    )
   )
 }
 
@@ -83,20 +109,21 @@ function titleOf(rows: readonly GradedSubmission[]): string | undefined {
   return rows.flatMap(({ grade }) => (grade.ok ? [grade.value.title] : []))[0]
 }
 
-/** Returns the version of the built-in exercise that the rows attempt, or undefined unless it is an earlier one. */
+/** Returns the version of the exercise that the rows attempt, or undefined unless it is an earlier one. */
 function archivedVersionOf(rows: readonly GradedSubmission[]): number | undefined {
-  return rows[0]?.attempt.source?.version
+  const { version = null, isEarlierVersion = false } = rows[0]?.attempt ?? {}
+  return isEarlierVersion && version !== null ? version : undefined
 }
 
 /**
- * Results of one assignment: a summary bar and a row per submission. `isCopy` means that more submissions have a
- * different text under the same title.
+ * Results of one assignment: a summary bar and a row per submission. If another assignment has the same title,
+ * its ID tells them apart.
  */
 function AssignmentResults({
-  isCopy,
+  sharesTitle,
   rows,
 }: {
-  readonly isCopy: boolean
+  readonly sharesTitle: boolean
   readonly rows: readonly GradedSubmission[]
 }) {
   const t = useT('authoring')
@@ -113,7 +140,7 @@ function AssignmentResults({
   return (
     <div>
       <h3>
-        {title} {isCopy && <small>{t('otherText')}</small>}
+        {title} {sharesTitle && <small>{t('taskId', { id: rows[0]?.attempt.task ?? '' })}</small>}
         {version !== undefined && <small>{t('archivedVersion', { version })}</small>}
       </h3>
       <div className={results.outcomes}>
@@ -168,12 +195,7 @@ function AssignmentResults({
           {rows.map(
             (row, index) =>
               isListed(row) && (
-                <SubmissionRow
-                  key={index}
-                  row={row}
-                  sameAs={graded[same.get(row) ?? -1] ?? null}
-                  goals={goals.length}
-                />
+                <SubmissionRow key={index} row={row} sameAs={same.get(row) ?? null} goals={goals.length} />
               ),
           )}
         </tbody>
@@ -190,8 +212,7 @@ function AssignmentResults({
 
 function useName(row: GradedSubmission | null): string {
   const t = useT('authoring')
-  const n = useStudentGrades(({ graded }) => (row === null ? 0 : graded.indexOf(row) + 1))
-  return row === null || row.attempt.studentName === '' ? t('row', { n }) : row.attempt.studentName
+  return row === null ? '' : row.attempt.studentName || t('row', { n: row.attempt.line })
 }
 
 function SubmissionRow({
@@ -242,6 +263,7 @@ function SubmissionRow({
           </button>
         )}
         {sameAs !== null && <small className={results.why}> {t('sameAs', { who: other })}</small>}
+        {holdsNoRun(row) && <small className={results.why}> · {t('noRun')}</small>}
         {grade.ok && grade.value.replayDiffers && (
           <small className={results.why}> · {t('replayDiffers')}</small>
         )}
@@ -252,7 +274,11 @@ function SubmissionRow({
         </td>
       ) : !grade.ok || grade.value.closest === null ? (
         <td colSpan={goals + 2} className={results.why}>
-          {grade.ok ? t('changed', { why: reasons }) : grade.error}
+          {grade.ok
+            ? t('changed', { why: reasons })
+            : attempt.fault === null
+              ? grade.error
+              : t(attempt.fault, { n: attempt.line })}
         </td>
       ) : (
         <>
@@ -292,17 +318,31 @@ function handleArrowKeys(event: KeyboardEvent<HTMLButtonElement>): void {
 export function GradingStrip() {
   const t = useT('authoring')
   const session = useSession()
-  const { pasted, lines, graded, shown } = useStudentGrades()
+  const { pasted, list, graded, shown } = useStudentGrades()
   const who = useName(shown)
-  if (lines === null)
+  const [refused, setRefused] = useState<{ readonly pasted: string; readonly limit: ClassListLimit } | null>(
+    null,
+  )
+  const start = (): void => {
+    const parsed = parseClassList(pasted)
+    if (parsed.ok) void gradeAllSubmissions(session, parsed.value)
+    else setRefused({ pasted, limit: parsed.error })
+  }
+  if (list === null)
     return (
-      <EditorStatusStrip headline={t('noLinks')} note={t('staysHere')}>
-        <PrimaryButton onClick={pasted.trim() === '' ? null : () => void gradeAllSubmissions(session)}>
-          {t('grade')}
-        </PrimaryButton>
+      <EditorStatusStrip
+        headline={
+          refused?.pasted === pasted
+            ? t(`too-many-${refused.limit}`, { n: CLASS_LIST_LIMITS[refused.limit] })
+            : t('noLinks')
+        }
+        note={t('staysHere')}
+      >
+        <PrimaryButton onClick={pasted.trim() === '' ? null : start}>{t('grade')}</PrimaryButton>
       </EditorStatusStrip>
     )
-  const isDone = graded.length === lines.length
+  const total = list.entries.length
+  const isDone = graded.length === total
   const solved = graded.filter((row) => getGradeOutcome(row) === 'solvedIt').length
   const done = shown === null ? [] : actionsOf(shown).map((one) => t('actionAt', one))
   const watch = async ({ attempt: { run }, grade }: GradedSubmission): Promise<void> => {
@@ -316,8 +356,8 @@ export function GradingStrip() {
     t('didNothing')
   return (
     <EditorStatusStrip
-      headline={isDone ? t('graded', { n: solved, of: lines.length }) : ''}
-      detail={!isDone && <span aria-hidden>{t('grading', { n: graded.length, of: lines.length })}</span>}
+      headline={isDone ? t('graded', { n: solved, of: total }) : ''}
+      detail={!isDone && <span aria-hidden>{t('grading', { n: graded.length, of: total })}</span>}
       note={shown === null ? t('clickRow') : t('onStage', { who, actions })}
       links={
         <>
@@ -326,7 +366,7 @@ export function GradingStrip() {
               {t('fromStart')}
             </button>
           )}
-          <button type="button" className={controls.link} onClick={() => change({ lines: null })}>
+          <button type="button" className={controls.link} onClick={() => change({ list: null })}>
             {t('pasteMore')}
           </button>
         </>
@@ -334,7 +374,7 @@ export function GradingStrip() {
     >
       <PrimaryButton
         hint={t('pastedOrder')}
-        onClick={isDone ? () => downloadTextFile('grades.csv', UTF8_BOM + formatGradesCsv(graded)) : null}
+        onClick={isDone ? () => downloadTextFile('grades.csv', formatGradesCsv(graded)) : null}
       >
         <Download size={20} aria-hidden /> {t('saveCsv')}
       </PrimaryButton>
@@ -354,23 +394,20 @@ function actionsOf({ attempt: { run }, grade }: GradedSubmission): readonly { wh
 /** The submission links that a teacher has pasted, and the grades computed so far. */
 interface ClassGrades {
   readonly pasted: string
-  /** The lines being graded, or null while the teacher is still pasting. */
-  readonly lines: readonly string[] | null
+  /** The list being graded, or null while the teacher is still pasting. */
+  readonly list: ClassList | null
   readonly graded: readonly GradedSubmission[]
   /** The submission whose run is on the stage, or null. */
   readonly shown: GradedSubmission | null
 }
 
 /** Grades the pasted links one at a time, so that rows appear as they finish. Stops if the links are changed. */
-async function gradeAllSubmissions(session: Session): Promise<void> {
+async function gradeAllSubmissions(session: Session, list: ClassList): Promise<void> {
   const { getState, setState } = useStudentGrades
-  const lines = getState()
-    .pasted.split('\n')
-    .filter((line) => line.trim() !== '')
-  setState({ lines, graded: [], shown: null })
-  for (const line of lines) {
-    const one = await gradeSubmissionLine(line, (source, run) => gradeOf(session, source, run))
-    if (getState().lines !== lines) return
+  setState({ list, graded: [], shown: null })
+  for (const entry of list.entries) {
+    const one = await gradeClassListEntry(entry, (source, run) => gradeOf(session, source, run))
+    if (getState().list !== list) return
     setState(({ graded }) => ({ graded: [...graded, one] }))
   }
 }

@@ -23,6 +23,7 @@ import { listAuthorNotes } from '../../../story/story.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { RichText } from '../../../web/ui/shared/RichText.tsx'
 import { sideViewToViewState } from '../../../web/session/store/side-view-state.ts'
+import { removeSolutions } from '../model/student-copy.ts'
 import { findPreview } from '../model/draft-preview.ts'
 
 const MAX_SUGGESTIONS = 8
@@ -39,10 +40,11 @@ export async function editRunAsStory(session: Session): Promise<void> {
   session.navigate({ page: 'editor', editor: 'script' })
 }
 
-/** Returns the link that plays the editor's text. */
-export function getDraftLink(lang: Lang): string {
+/** Returns the link that plays the editor's text. Only a figure's has the solution, which its *Show me* plays. */
+export function getDraftLink(lang: Lang, use: 'link' | 'figure'): string {
   const { someScript, scriptEnd } = getLanguagePack(lang).authoring
-  return storyPageUrl(wrapScriptAsStory(useDraft.getState().typed, someScript, scriptEnd).text)
+  const { text } = wrapScriptAsStory(useDraft.getState().typed, someScript, scriptEnd)
+  return storyPageUrl(use === 'figure' ? text : removeSolutions(text))
 }
 
 export function ScriptEditorPanel() {
@@ -199,6 +201,7 @@ export function ScriptEditorStrip() {
     }
   }, [session, preview, isFresh, lineOffset])
   const page = story === null || story.steps.length === 0 ? null : text
+  const studentPage = useMemo(() => (page === null ? '' : removeSolutions(page)), [page])
   const caption = lineOffset === 0 ? preview?.caption : undefined
   const render = (prose: StoryProse | null) => (
     <RichText parts={proseToTextParts(prose ?? [], caption?.values ?? {}, latest?.lang ?? t.lang)} />
@@ -228,9 +231,12 @@ export function ScriptEditorStrip() {
       headline={error !== null ? t('faultAt', error) : story === null ? '' : t('plays')}
       detail={error?.text ?? (story === null ? t('playing') : remarks.join(' '))}
       note={error === null && caption === undefined ? t('playsHow') : ''}
-      links={<OpenOrSaveStoryLinks page={page} title={story?.title ?? ''} />}
+      links={<OpenOrSaveStoryLinks page={page} studentPage={studentPage} title={story?.title ?? ''} />}
     >
-      <CopyLinkButton link={page === null ? null : storyPageUrl(page)} />
+      <CopyLinkButton
+        link={page === null ? null : storyPageUrl(studentPage)}
+        hint={t(page === null || page === studentPage ? 'inTheLink' : 'withoutSolution')}
+      />
     </EditorStatusStrip>
   )
 }

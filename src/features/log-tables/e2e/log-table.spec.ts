@@ -121,7 +121,7 @@ test('on a phone, the homework explains each wrong answer, and its solved strip 
   const alert = page.getByRole('alert').filter({ hasText: 'out of reach' })
   const stageHeight = async () => (await page.getByRole('main').boundingBox())?.height ?? 0
   await page.setViewportSize({ width: 390, height: 844 })
-  await page.goto(`${site}#v=1&page=logs&class=126046`)
+  await page.goto(`${site}#v=1&page=logs&class=126046&variant=2`)
   await page.getByLabel('Your name').fill('Ada')
   await locateButton(page, 'Get my table').click()
   await locateButton(page, 'Begin').click()
@@ -151,4 +151,38 @@ test('on a phone, the homework explains each wrong answer, and its solved strip 
   expect(await stageHeight()).toBeGreaterThanOrEqual(height)
   await page.getByRole('tab', { name: 'Task' }).click()
   await expect(page.getByRole('row', { name: /^without a leader/ })).toBeInViewport()
+})
+
+test('without the Clipboard API, a dialog copies the homework, whose seven logs are legible on a small phone', async ({
+  page,
+  context,
+  site,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.setViewportSize({ width: 390, height: 720 })
+  await page.goto(`${site}#page=teach`)
+  await locateButton(page, 'Assign homework').click()
+  await page.evaluate(async () => {
+    await navigator.clipboard.writeText('earlier')
+    navigator.clipboard.writeText = () => Promise.reject(new Error('not a secure context'))
+  })
+  await locateButton(page, 'Copy link').click()
+  await expect(locateButton(page, 'Copied')).toBeVisible()
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  expect(link).toContain('#story=')
+
+  await page.goto('about:blank')
+  await page.goto(link)
+  const measureRows = async (): Promise<number> => {
+    const tops = await page.evaluate<readonly number[]>(
+      'etcdscope.drawn().marks.filter(({ kind }) => kind === "member").map(({ box }) => box[1])',
+    )
+    return tops.length === 7 ? (Math.max(...tops) - Math.min(...tops)) / 6 : 0
+  }
+  await expect(locateButton(page, 'Begin')).toBeEnabled()
+  await expect.poll(measureRows).toBeGreaterThanOrEqual(26)
+  await locateButton(page, 'Begin').click()
+  for (const name of ['Campaign f', 'Write a key'])
+    await expect(locateButton(page, name)).toBeInViewport({ ratio: 1 })
+  await expect.poll(measureRows).toBeGreaterThanOrEqual(26)
 })

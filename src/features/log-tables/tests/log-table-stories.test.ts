@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { defined } from '../../../base/assert.ts'
+import { VARIANT_VERSION } from '../../../migrations/student-variant.ts'
 import { decideLogTable } from '../model/decide.ts'
 import { predictElections } from '../../../model/raft-logs/elections.ts'
 import {
@@ -44,11 +45,13 @@ test.each(TABLES.map((table) => [formatLogTable(table, '; '), table] as const))(
 )
 
 test('random tables can happen, differ from each other, and have the same goal', () => {
-  const variants = fuzzSeeds(30).map((classSeed) => ({ classSeed, student: 'Ada' }))
+  const variants = fuzzSeeds(30).map((classSeed) => ({ version: VARIANT_VERSION, classSeed, student: 'Ada' }))
   const tables = variants.map(studentLogTable)
   for (const table of tables) expect(decideLogTable(table).possible).toBe(true)
   for (const variant of variants)
-    expect(buildStudentExercise(variant).lines.at(-1)).toBe('goal nobody has entry 5 of term 5 and term = 6')
+    expect(buildStudentExercise(variant).lines.at(-1)).toBe(
+      'goal entry 5 of term 5 is overwritten and elections so far = 1',
+    )
   expect(new Set(tables.map((table) => formatLogTable(table))).size).toBeGreaterThan(0.9 * tables.length)
 })
 
@@ -65,10 +68,19 @@ test('a student’s table never changes, because links that were handed out depe
 })
 
 test('grading recognizes a student’s exercise, and regenerates the same lab lines', () => {
-  const variant = { classSeed: 7, student: 'Ada' }
+  const variant = { version: VARIANT_VERSION, classSeed: 7, student: 'Ada' }
   const exercise = buildStudentExercise(variant)
   const page = exerciseStory(exercise, 'Grace', variant, zh)
   const regenerated = regenerateStudentVariant(page)
   expect(regenerated).toMatchObject(variant)
   for (const text of [page, regenerated?.page]) expect(text).toContain(exercise.lines.join('\n'))
+})
+
+test('a student’s exercise without a version keeps its goal', () => {
+  expect(regenerateStudentVariant('---\nvariant: 7 2 Ada\n---\n# Logs\n')).toMatchObject({
+    version: 1,
+    classSeed: 7,
+    student: '2 Ada',
+    page: expect.stringContaining('\ngoal nobody has entry 5 of term 5 and term = 6\n') as string,
+  })
 })

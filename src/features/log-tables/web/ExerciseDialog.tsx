@@ -1,5 +1,6 @@
 import { useState } from 'react'
 
+import { VARIANT_VERSION } from '../../../migrations/student-variant.ts'
 import { buildLogExercise } from '../../../model/raft-logs/exercise.ts'
 import { formatLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
 import { MAX_AUTHOR_NAME_LENGTH } from '../../../story/story-ref.ts'
@@ -31,7 +32,6 @@ export function ExerciseDialog({
   readonly onClose: () => void
 }) {
   const t = useTexts('logTable')
-  const [isCopied, copy] = useCopyLink()
   const [kind, setKind] = useState<(typeof KINDS)[number]>(isHomework ? 'table' : 'question')
   const [author, setAuthor] = useRetainedState('exercise author', '')
   const exercise = buildLogExercise(table)
@@ -41,8 +41,13 @@ export function ExerciseDialog({
     kind === 'question'
       ? pageUrl({ pageKeys: { logs: textToUrlValue(formatLogTable(table)), answers: '0' } })
       : kind === 'class'
-        ? pageUrl({ pageKeys: { class: String(classSeed) }, author: author.trim() || null })
+        ? pageUrl({
+            pageKeys: { class: String(classSeed), variant: String(VARIANT_VERSION) },
+            author: author.trim() || null,
+          })
         : exercise && storyPageUrl(exerciseStory(exercise, author, null, t))
+  const [copiedLink, setCopiedLink] = useState<string | null>(null)
+  const [isCopied, copy] = useCopyLink(() => setCopiedLink(link))
   return (
     <Dialog label={t.makeExercise} className={styles.dialog} onClose={onClose}>
       <h2>{t.makeExercise}</h2>
@@ -85,7 +90,7 @@ export function ExerciseDialog({
           disabled={link === null}
           onClick={() => void copy(link ?? '')}
         >
-          <span aria-live="polite">{isCopied ? t.copied : t.copyLink}</span>
+          <span aria-live="polite">{isCopied && copiedLink === link ? t.copied : t.copyLink}</span>
         </button>
       </footer>
     </Dialog>

@@ -22,19 +22,31 @@ export function LogTableScreen({ route }: { readonly route: Route<'logs'> }) {
       {route.classSeed === null ? (
         <LogTablePage route={route} />
       ) : (
-        <StudentStart classSeed={route.classSeed} author={route.author ?? ''} />
+        <StudentStart
+          classSeed={route.classSeed}
+          version={route.variantVersion}
+          author={route.author ?? ''}
+        />
       )}
     </ContentPage>
   )
 }
 
 /** The page that a class's link opens. It asks for the student's name, and opens the assignment for that name. */
-function StudentStart({ classSeed, author }: { readonly classSeed: number; readonly author: string }) {
+function StudentStart({
+  classSeed,
+  version,
+  author,
+}: {
+  readonly classSeed: number
+  readonly version: number
+  readonly author: string
+}) {
   const t = useTexts('logTable')
   const session = useSession()
   const [student, setStudent] = useState(() => readBrowserStorage('name') ?? '')
   const start = (): void => {
-    const variant = { classSeed, student }
+    const variant = { version, classSeed, student }
     const exercise = buildStudentExercise(variant)
     writeBrowserStorage('name', student)
     session.openStory({ kind: 'story', id: compressTextForUrl(exerciseStory(exercise, author, variant, t)) })

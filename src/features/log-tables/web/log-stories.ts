@@ -2,7 +2,7 @@ import { predictRepair, type PredictedElection } from '../../../model/raft-logs/
 import {
   formatStudentVariant,
   type LogExercise,
-  type StudentVariant,
+  type VersionedVariant,
 } from '../../../model/raft-logs/exercise.ts'
 import type { LogHistory } from '../model/history.ts'
 import { electionScript, historyScriptParts } from '../model/scripts.ts'
@@ -62,7 +62,7 @@ export function historyStory(table: LogTable, history: LogHistory, t: Catalog<'l
 export function exerciseStory(
   { erases, lines }: LogExercise,
   author: string,
-  variant: StudentVariant | null,
+  variant: VersionedVariant | null,
   t: Catalog<'logTable'>,
 ): string {
   const head = [...formatAuthorName(author), ...(variant === null ? [] : [formatStudentVariant(variant)])]

@@ -47,6 +47,7 @@ const CLUSTER_CONDITIONS: Patterns = {
   'a write that timed out is committed': '有一次超时的写入已提交',
   'a write that timed out is in no log': '有一次超时的写入不在任何日志里',
   'an acknowledged write is lost': '有一次返回成功的写入丢失了',
+  'entry NUMBER of term NUMBER is overwritten': '条目 NUMBER（任期 NUMBER）已被覆盖',
   'nothing is on its way': '网络里没有消息',
   'heartbeats go out': '心跳在路上',
   'the vote is tied': '票数相同，无人当选',

@@ -4,6 +4,7 @@ export const METRIC_NAMES: Readonly<Record<string, string>> = {
   quorum: '法定人数',
   'votes of MEMBER': 'MEMBER 的票数',
   'leaders so far': '至今的领导者数',
+  'elections so far': '至今的选举次数',
   'elections in vain': '没有结果的选举数',
   term: '任期',
   'term of MEMBER': 'MEMBER 的任期',

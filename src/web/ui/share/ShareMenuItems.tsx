@@ -40,7 +40,7 @@ export function ShareMenuItems() {
     if (!checkShareable(session)) return
     if (!hasRun) return copy(location.href, t('shell.pageLinkCopied'))
     if (getDraftLink !== undefined)
-      return void getDraftLink().then((link) => copy(link, t('shell.storyLinkCopied')))
+      return void getDraftLink('link').then((link) => copy(link, t('shell.storyLinkCopied')))
     const recording = session.recording()
     const note = getDisabledSafetyRules(recording.config).length > 0 ? ` ${t('rules.linkNote')}` : ''
     const link = toShareUrl(session.link(), recording)
@@ -48,7 +48,7 @@ export function ShareMenuItems() {
   }
   const copyEmbedCode = async (): Promise<void> => {
     if (!checkShareable(session)) return
-    const link = getDraftLink ? await getDraftLink() : toShareUrl(session.link(), session.recording())
+    const link = getDraftLink ? await getDraftLink('figure') : toShareUrl(session.link(), session.recording())
     if (!checkOpens(link)) return
     const site = findEmbedSite(link)
     const attributes = new Map(toEmbedAttributes(rewindToFirstAction(link, session.recording())))

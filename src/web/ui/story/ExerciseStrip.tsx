@@ -4,6 +4,7 @@ import { useState, type ReactNode } from 'react'
 import { formatLocalizedDuration, getLanguagePack } from '../../../i18n/translator.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { type StoryState, isAttemptingTask, selectDeadEnd } from '../../session/story/story-state.ts'
+import type { AppState } from '../../session/store/app-state.ts'
 import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT } from '../kit/use-t.ts'
 import {
@@ -58,8 +59,9 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
   const isSimple = useDetailLevel().arrangement !== undefined
   const members = useWorldWithoutTimers()?.members ?? []
   const conditions = goals.map(({ text }) => text)
+  const campaigns = useApp((state) => (hasButtons ? countCampaigns(state) : 0))
   const logDeadEnd =
-    hasButtons && now.phase === 'attempting' ? findExerciseDeadEnd(conditions, members) : null
+    hasButtons && now.phase === 'attempting' ? findExerciseDeadEnd(conditions, members, campaigns) : null
   const deadEnd = logDeadEnd === null ? selectDeadEnd(now) : describeLogDeadEnd(logDeadEnd, t)
   const [isFolded, fold] = useCollapsedInstructions(failed || isSolved || isSimple || deadEnd !== null)
   return (
@@ -90,7 +92,11 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
           )}
           {problem !== null && <p className={styles.hint}>{problem}</p>}
           {now.phase === 'attempting' && (setupDiffers || opened > 0 || storyStep?.note != null) && (
-            <p className={styles.hint} aria-live={live}>
+            <p
+              className={styles.hint}
+              aria-live={live}
+              data-note={(opened === 0 && !setupDiffers) || undefined}
+            >
               {opened > 0 && <small>{t('hintOf', { n: opened, of: hints.length })}</small>}
               {setupDiffers ? t('otherwise') : renderProse(opened > 0 ? hints[opened - 1] : storyStep?.note)}
             </p>
@@ -132,13 +138,22 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
   )
 }
 
+/** Counts the elections that the user has started, up to the moment on screen. */
+function countCampaigns({ run, moment }: AppState): number {
+  const inputs = run.recording?.inputs ?? []
+  return inputs.filter(({ input, pos }) => input.kind === 'campaign' && pos.at <= (moment?.pos.at ?? 0))
+    .length
+}
+
 function describeLogDeadEnd(deadEnd: ExerciseDeadEnd, t: CatalogTranslator<'guide'>): string {
   const reason =
     deadEnd.why === 'lost'
       ? t('electionLost', deadEnd)
       : deadEnd.why === 'keeps-entry'
         ? t('leaderKeepsEntry', deadEnd)
-        : t('termOver', deadEnd)
+        : deadEnd.why === 'second-election'
+          ? t('secondElection')
+          : t('termOver', deadEnd)
   return `${reason} ${t('outOfReach')}`
 }
 

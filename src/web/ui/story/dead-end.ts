@@ -1,23 +1,30 @@
 import { termAtIndex, type MemberView } from '../../../model/frames/world.ts'
 
-/** The reason that a log exercise's goal is out of reach. `term` is the term that the goal requires. */
+/** The reason that a log exercise's goal is out of reach. `term` is the only term in which it could be reached. */
 export type ExerciseDeadEnd =
   | { readonly why: 'lost'; readonly member: string; readonly term: number }
   | { readonly why: 'keeps-entry'; readonly member: string; readonly index: number }
   | { readonly why: 'term-over'; readonly term: number }
+  | { readonly why: 'second-election' }
 
 /**
- * Returns why the members that are up can no longer meet the goal of `buildLogExercise`, given as its conditions.
- * Returns null while they still can, and for a goal that names no term, since that allows another election.
+ * Returns why the members that are up can no longer meet a goal that allows one election or names a term, given as its
+ * conditions. Returns null while they still can, and for any other goal.
+ * @param campaigns The number of elections that the user has started.
  */
 export function findExerciseDeadEnd(
   goals: readonly string[],
   members: readonly MemberView[],
+  campaigns: number,
 ): ExerciseDeadEnd | null {
   const matchGoal = (pattern: RegExp): readonly number[] =>
     goals.flatMap((goal) => pattern.exec(goal)?.slice(1).map(Number) ?? [])
-  const [term] = matchGoal(/^term = (\d+)$/)
-  const [index, entryTerm] = matchGoal(/^nobody has entry (\d+) of term (\d+)$/)
+  const allowsOne = goals.includes('elections so far = 1')
+  if (allowsOne && campaigns > 1) return { why: 'second-election' }
+  const term = allowsOne
+    ? members.find(({ name, vote }) => vote === name)?.term
+    : matchGoal(/^term = (\d+)$/)[0]
+  const [index, entryTerm] = matchGoal(/^(?:nobody has )?entry (\d+) of term (\d+)/)
   const up = members.filter(({ status }) => status !== 'down')
   if (term === undefined || up.length === 0) return null
   const inTerm = up.filter((one) => one.term === term)
@@ -27,7 +34,8 @@ export function findExerciseDeadEnd(
     return index !== undefined && termAtIndex(leader, index) === entryTerm
       ? { why: 'keeps-entry', member: leader.name, index }
       : null
-  if (up.some((one) => one.term < term) || inTerm.some((one) => canStillWin(one, up))) return null
+  const canStillCampaign = !allowsOne && up.some((one) => one.term < term)
+  if (canStillCampaign || inTerm.some((one) => canStillWin(one, up))) return null
   const candidate = inTerm.find(({ name, vote }) => vote === name)
   return candidate !== undefined && inTerm.every(({ lead }) => lead === null)
     ? { why: 'lost', member: candidate.name, term }

@@ -3,6 +3,8 @@ import { pluralize } from '../../../../i18n/en/phrases.ts'
 /** Texts for the script editor, grading and received assignments. */
 const authoring = {
   inTheLink: 'the link is all they need',
+  withoutSolution: 'without your solution',
+  copyWithSolution: 'Copy a link with the solution',
   playIt: 'Play it in a new tab',
   saveMd: 'Save as .md',
   playing: 'Running…',
@@ -57,7 +59,7 @@ const authoring = {
   playsHow: 'The stage shows the cluster after the line with the cursor.',
 
   gradeHead: 'Grade submissions',
-  paste: 'Paste the links, one per line. If a link has no name, type one before it',
+  paste: 'Paste the links from a spreadsheet, a chat or mail. If a link has no name, type one before it',
   pasteMore: 'Edit the links',
   grade: 'Grade',
   noLinks: 'Paste your students’ submission links.',
@@ -74,7 +76,15 @@ const authoring = {
   saveCsv: 'Save CSV',
   pastedOrder: 'in the order you pasted',
   unread: 'Links without an assignment',
-  otherText: 'same title but different text: was it edited?',
+  taskId: (p: { id: string }) => `task id ${p.id}`,
+  skipped: (p: { n: number }) => `Skipped ${p.n} ${pluralize(p.n, 'line', 'lines')} without a link`,
+  noRun: 'the link holds no run',
+  'no-link': (p: { n: number }) => `line ${p.n} has no submission link`,
+  'split-link': (p: { n: number }) =>
+    `line ${p.n} has a link that is split by a space or a line break: join its parts`,
+  'too-many-megabytes': (p: { n: number }) => `A class list has at most ${p.n} megabytes. Grade it in parts.`,
+  'too-many-lines': (p: { n: number }) => `A class list has at most ${p.n} lines. Grade it in parts.`,
+  'too-many-rows': (p: { n: number }) => `A class list has at most ${p.n} rows. Grade it in parts.`,
   archivedVersion: (p: { version: number }) =>
     `version ${p.version}, which has since changed or been removed`,
   replayDiffers: 'replay differs',
@@ -95,7 +105,7 @@ const authoring = {
   met: 'met',
   unmet: 'no credit',
   creditNote:
-    '“–” means no credit. A condition that only limits the term, or that was true at the start, earns nothing by itself, even if the student saw a ✓.',
+    '“–” means no credit. A condition that only limits the term or the elections, or that was true at the start, earns nothing by itself, even if the student saw a ✓.',
   row: (p: { n: number }) => `line ${p.n}`,
   close: 'Close',
   copied: 'Copied',

@@ -2,6 +2,8 @@ import type { Catalog } from '../../../../i18n/catalog.ts'
 
 const authoring: Catalog<'authoring'> = {
   inTheLink: '对方有这个链接就够了',
+  withoutSolution: '链接里不含你的解法',
+  copyWithSolution: '复制带解法的链接',
   playIt: '在新标签页里播放',
   saveMd: '保存为 .md',
   playing: '正在运行。',
@@ -53,7 +55,7 @@ const authoring: Catalog<'authoring'> = {
   playsHow: '画面显示的是光标所在行执行之后的集群。',
 
   gradeHead: '谁做出来了？',
-  paste: '粘贴链接，每行一个，没带名字的在前面写上名字',
+  paste: '从表格、聊天记录或邮件里粘贴链接，没带名字的在前面写上名字',
   pasteMore: '修改链接',
   grade: '批改',
   noLinks: '把全班的链接粘贴进来。',
@@ -70,7 +72,14 @@ const authoring: Catalog<'authoring'> = {
   saveCsv: '保存 CSV',
   pastedOrder: '按粘贴的顺序',
   unread: '不是题目的链接',
-  otherText: '标题相同，内容不同：题目是不是被改过？',
+  taskId: (p) => `题目编号 ${p.id}`,
+  skipped: (p) => `已跳过 ${p.n} 行没有链接的内容`,
+  noRun: '链接里没有运行记录',
+  'no-link': (p) => `第 ${p.n} 行没有作业链接`,
+  'split-link': (p) => `第 ${p.n} 行的链接被空格或换行断开了，请把它接起来`,
+  'too-many-megabytes': (p) => `粘贴的内容不能超过 ${p.n} MB，请分批批改。`,
+  'too-many-lines': (p) => `粘贴的内容不能超过 ${p.n} 行，请分批批改。`,
+  'too-many-rows': (p) => `一次最多批改 ${p.n} 份作业，请分批批改。`,
   archivedVersion: (p) => `第 ${p.version} 版，这道练习后来已修改或删除`,
   replayDiffers: '重放不一致',
   replayNote:
@@ -89,7 +98,8 @@ const authoring: Catalog<'authoring'> = {
   'broke-after': '漏掉了题目预设的操作',
   met: '达成',
   unmet: '不得分',
-  creditNote: '“–”表示不得分。只限定任期的条件、一开始就成立的条件，即使学生那边显示 ✓，也不单独得分。',
+  creditNote:
+    '“–”表示不得分。只限定任期或选举次数的条件、一开始就成立的条件，即使学生那边显示 ✓，也不单独得分。',
   row: (p) => `第 ${p.n} 行`,
   close: '关闭',
   copied: '已复制',

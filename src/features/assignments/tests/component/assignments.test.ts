@@ -4,6 +4,7 @@ import { compressTextForUrl, decompressTextFromUrl } from '../../../../model/rec
 import { openPage, type Page } from '../../../../../tests/support/page/open-page.ts'
 import {
   advanceTime,
+  chooseFromMenu,
   clickButton,
   clickTab,
   fill,
@@ -50,7 +51,7 @@ test('an assignment is written in the script editor, solved from its link, submi
   await writeScript(page, ONE_RESTART_ASSIGNMENT)
   expect(page.getByTestId('task-status')).toHaveTextContent('It runs.')
 
-  const student = await openPage(await copyLink(page, 'Copy link'), STILL)
+  const student = await openPage(await copyLink(page, 'Copy a link with the solution'), STILL)
   expect(student.document.querySelector('section h2')).toHaveTextContent('Three are <b>gone</b>')
   await clickButton(student, 'Begin')
   await clickTab(student, 'Task')
@@ -85,6 +86,23 @@ test('an assignment is written in the script editor, solved from its link, submi
   // Ada has solved another assignment, whose table is too short for a search field.
   await fill(page, page.getByLabelText('Find a name'), 'student 12')
   expect(readTexts(page.getAllByRole('rowheader')).toSorted()).toEqual(['Ada', 'Student 12'])
+})
+
+test('no link for students has the solution', async () => {
+  const page = await openEditor()
+  await writeScript(page, ONE_RESTART_ASSIGNMENT)
+  const link = await copyLink(page, 'Copy link')
+  expect(decompressTextFromUrl(link.split('story=')[1] ?? '', 1e6)).not.toContain('restart')
+  expect(page.getByRole('link', { name: 'Play it in a new tab' })).toHaveAttribute('href', link)
+  await chooseFromMenu(page, 'Share', 'Copy link')
+  expect(await page.readClipboard()).toBe(link)
+  await clickButton(page, 'Save as .md')
+  expect(await page.downloads[0]?.text()).toBe(ONE_RESTART_ASSIGNMENT)
+  const student = await openPage(link, STILL)
+  await clickButton(student, 'Begin')
+  await clickTab(student, 'Task')
+  expect(student.getByRole('button', { name: 'Copy a link to hand it in unsolved' })).toBeVisible()
+  expect(student.queryByRole('button', { name: 'Show the solution' })).toBeNull()
 })
 
 test('a story from the script editor opens from its link, saves as Markdown and prints', async () => {

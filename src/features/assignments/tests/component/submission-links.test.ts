@@ -132,3 +132,22 @@ test('the grading screen gives each version its own table, and leaves a differin
   expect(page.getByRole('button', { name: '1 needs review' })).toBeVisible()
   expect(page.queryByRole('button', { name: /not solved|not counted/ })).toBeNull()
 })
+
+test('the grading screen tells two homeworks apart, reports lines without a link, and refuses too long a list', async () => {
+  const page = await openPage('#create=grades', STILL)
+  const tooLong = 'a\n'.repeat(5001)
+  await fill(page, page.getByLabelText(/^Paste the links/), tooLong)
+  await clickButton(page, 'Grade')
+  expect(page.getByTestId('task-status')).toHaveTextContent('A class list has at most 5000 rows.')
+  expect(page.getByLabelText(/^Paste the links/)).toHaveValue(tooLong)
+  const [one, other] = ['a3395b0f', '41987584d'].map((commit) => getSubmissionLink(commit, 'Ada'))
+  await fill(page, page.getByLabelText(/^Paste the links/), `Name\tLink\nAda\t${one}\nAda\t${other}\n张三\t`)
+  await clickButton(page, 'Grade')
+  expect(page.getByTestId('task-status')).toHaveTextContent('2 of 3 solved it')
+  expect(readTexts(page.getAllByRole('heading', { level: 3 })).slice(0, 2)).toEqual([
+    expect.stringContaining('Elect the right leader task id logs-383441'),
+    expect.stringContaining('Elect the right leader task id logs-224186'),
+  ])
+  expect(page.getByText('Skipped 1 line without a link')).toBeVisible()
+  expect(page.getByRole('row', { name: /^张三/ })).toHaveTextContent('line 4 has no submission link')
+})

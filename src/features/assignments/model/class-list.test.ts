@@ -1,0 +1,136 @@
+import { expect, test } from 'vitest'
+
+import { defined } from '../../../base/assert.ts'
+import { err } from '../../../base/result.ts'
+import { encodeRecording } from '../../../model/recording/recording-link.ts'
+import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
+import { CLASS_LIST_LIMITS, MAX_CLASS_LIST_BYTES, parseClassList, type ClassList } from './class-list.ts'
+
+const linkOf = (seed: number, keys = ''): string =>
+  `https://x.example/#v=1&exercise=n3-leads${keys}&t=0.296736s+1&expect=n3,2,15,solved&r=${encodeRecording({ ...DEFAULT_RECORDING, seed })}`
+
+const CLASS = ['José Müller', '张三', 'Seán O’Brien-Li'].map((name, i) => ({ name, link: linkOf(i + 1) }))
+
+function parse(text: string): ClassList {
+  const list = parseClassList(text)
+  return defined(list.ok ? list.value : null, 'a list within the limits')
+}
+
+const wrap = (link: string): string => link.replaceAll(/.{72}(?=.)/g, '$&\n')
+
+/** The lines above the students, and the text for one student. */
+const FORMS: Readonly<
+  Record<string, readonly [top: string, format: (name: string, link: string, i: number) => string]>
+> = {
+  'a plain list': ['', (name, link) => `${name} ${link}`],
+  'names after the links': ['', (name, link) => `${link} ${name}`],
+  'names above the links': ['', (name, link) => `${name}\n${link}`],
+  'a title and empty rows': ['Homework 3\n\n', (name, link) => `  ${name}\u00a0 ${link} \n`],
+  'a title with a date': ['Raft, due 2027-01-05 10:00\n', (name, link) => `${name} ${link}`],
+  'a numbered list': ['', (name, link, i) => `${i + 1}. ${name} - ${link}.`],
+  'Markdown links': ['', (name, link) => `- [${name}](${link})`],
+  'links that are their own label': ['', (name, link) => `${name}: [${link}](${link})`],
+  'a Markdown table': ['| Name | Link |\n|---|---|\n', (name, link) => `| ${name} | ${link} |`],
+  'Chinese punctuation': ['', (name, link) => `${name}：（${link}）。`],
+  'no space around the link': ['', (name, link) => `${name}${link}谢谢`],
+  'commas without quotes': ['', (name, link) => `${name},${link}`],
+  'the link first': ['', (name, link) => `${link},${name}`],
+  'quoted cells': ['"name","link"\n', (name, link) => `"${name}","${link}"`],
+  'semicolons under a title': [
+    'Raft, week 3;;\n;;\nLink;Name;Group\n',
+    (name, link) => `${link};${name};B\n;;`,
+  ],
+  'tabs and Chinese headings': [
+    '学号\t姓名\t作业链接\t备注\n',
+    (name, link, i) => `202700${i}\t${name}\t${link}\t补交`,
+  ],
+  'a form without its header': [
+    '',
+    (name, link, i) => `1/5/2027 10:3${i}:00 AM,s${i}@x.example,${name},"${link}",7`,
+  ],
+  'a cell with several lines': [
+    'Student ID,Student Name,Comment\n',
+    (name, link, i) => `s${i},${name},"Hello,\nsee ""${link}"" please"`,
+  ],
+  'a chat': ['', (name, link) => `[10:32] ${name}: here is mine ${link}, thanks!\n[10:33] Grace: ok`],
+  'an exported chat': ['', (name, link) => `1/5/27, 10:32 PM - ${name}: ${link}`],
+  'a chat with headings': ['', (name, link) => `${name} 2027/1/5 10:32:05\n老师好\n做完了${link}\n`],
+  'links with a label in angle brackets': ['', (name, link) => `${name}: <${link}|my run>`],
+  mail: [
+    '',
+    (name, link) =>
+      `From: ${name} <s@x.example>\nDate: 5 Jan 2027 10:32\nSubject: Raft\n\nHi,\nsee <${link}>.\n\n${name}\nhttps://x.example/me`,
+  ],
+  'wrapped mail': ['', (name, link) => `From: "${name}" <s@x.example>\n\n${wrap(link)}\nThanks`],
+  'mail with redirects': [
+    '',
+    (name, link) => `${name} https://safe.example/?url=${encodeURIComponent(link)}&data=05`,
+  ],
+  'spaces for plus signs': ['', (name, link) => `${name} ${link.replace('+', ' ')}`],
+}
+
+test.each(Object.entries(FORMS))('a class is read from %s', (_, [top, format]) => {
+  const text = top + CLASS.map(({ name, link }, i) => format(name, link, i)).join('\n')
+  expect(parse(text).entries.map(({ name, link, fault }) => ({ name, link, fault }))).toEqual(
+    CLASS.map((student) => ({ ...student, fault: null })),
+  )
+})
+
+test.each([
+  ['Ada A Bo B', ['Ada', 'Bo']],
+  ['A Ada B Bo', ['Ada', 'Bo']],
+  ['Ada,A,Bo,B', ['Ada', 'Bo']],
+  ['Ada A,B', ['Ada', 'Ada']],
+  ['Ada A Bo A', ['Ada', 'Bo']],
+  ['Last name,First name,Link\nLovelace,Ada,A', ['Lovelace Ada']],
+  ['"Lovelace, Ada",A', ['Lovelace, Ada']],
+  ['2027001\tA', ['2027001']],
+  ['"Ada,A\nBo,B', ['Ada', 'Bo']],
+])('every link of %j becomes an entry', (text, names) => {
+  const { entries } = parse(text.replaceAll(/\b[AB]\b/g, (letter) => linkOf(letter === 'A' ? 1 : 2)))
+  expect(entries.map(({ name }) => name)).toEqual(names)
+})
+
+test('a remark does not replace the name in the link', () => {
+  expect(parse(`Here is my solution: ${linkOf(1, '&by=Ada')}`).entries).toMatchObject([{ name: 'Ada' }])
+})
+
+test.each([`${linkOf(1)}%5F`, '#exercise=a&expect=n3,2,15,solved', linkOf(1).replaceAll('&', '&amp;')])(
+  'a link is found whole: %#',
+  (link) => {
+    for (const text of [`Ada (${link}).`, `"${link}","Ada"`, `${link},Ada`])
+      expect(parse(text).entries).toMatchObject([{ name: 'Ada', link }])
+  },
+)
+
+test('a student without a link gets an entry, and a title or a header is reported', () => {
+  expect(parse(`Week 3\nName,Link\nCy,\nAda,${linkOf(1)}\nBo,sick`)).toMatchObject({
+    entries: [
+      { line: 3, name: 'Cy', fault: 'no-link' },
+      { line: 4, name: 'Ada', fault: null },
+      { line: 5, name: 'Bo', fault: 'no-link' },
+    ],
+    skipped: [
+      { line: 1, text: 'Week 3' },
+      { line: 2, text: 'Name,Link' },
+    ],
+  })
+  expect(parse(`Cy\nAda ${linkOf(1)}`).entries).toMatchObject([{ name: 'Cy', fault: 'no-link' }, {}])
+})
+
+test('a link whose recording is split off is not graded as an empty run', () => {
+  expect(parse(`Ada ${linkOf(1, '&by=Ada Lovelace')}`).entries).toMatchObject([{ fault: 'split-link' }])
+})
+
+test('a link of a million characters is found', () => {
+  const link = `https://x.example/#story=${'aB-_'.repeat(250_000)}`
+  expect(parse(`Ada ${link}`).entries[0]?.link).toHaveLength(link.length)
+})
+
+test.each([
+  ['megabytes', 'a'.repeat(MAX_CLASS_LIST_BYTES + 1)],
+  ['lines', '\n'.repeat(CLASS_LIST_LIMITS.lines)],
+  ['rows', '#exercise=a '.repeat(CLASS_LIST_LIMITS.rows + 1)],
+])('a list with too many %s is refused', (limit, text) => {
+  expect(parseClassList(text)).toEqual(err(limit))
+})
