@@ -36,7 +36,7 @@ export async function fetchStoryFile(
     if (text === null) return 'fileNotUtf8'
     if (/^\s*<(!doctype|html)/i.test(text)) return 'fileIsHtml'
     if (text.length > MAX_PAGE_LENGTH) return 'fileTooLong'
-    return { text, title: /^# +(\S.*)/m.exec(text)?.[1] ?? null, encoded: await encodeForUrl(text) }
+    return { text, title: /^#[^\S\n]+(\S.*)/m.exec(text)?.[1] ?? null, encoded: await encodeForUrl(text) }
   } catch {
     return 'fileUnreachable'
   }

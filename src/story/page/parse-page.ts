@@ -21,6 +21,8 @@ import { detectLang } from '../../base/lang.ts'
 
 /** Matches a line that is nested too deeply in lists or quotes. Built-in pages nest two levels deep. */
 const TOO_DEEP = /^[ \t>*+\-\d.)]{80}/
+/** Matches the marker of a heading or of an answer. Markdown needs plain spaces there, and pasted text may have others. */
+const MARKER = /^(?:#{1,6}|[-*+][^\S\n]\[[^\n]\])[^\S\n]/gm
 const FRONT_MATTER_KEYS = ['next', 'recording', 'by', 'variant', 'still', 'order', 'icon', 'version'] as const
 type FrontMatter = Readonly<Partial<Record<(typeof FRONT_MATTER_KEYS)[number], readonly string[]>>>
 
@@ -47,7 +49,10 @@ function pageOf(source: string): ParsedStoryPage {
   if (deep >= 0)
     throw new StoryError(deep + 1, 'this is nested too deeply in lists or quotes: indent it less')
   const body = text.split('\n').slice(lines).join('\n')
-  const [title, ...blocks] = blocksOf(lexMarkdown(body), lines + 1)
+  const [title, ...blocks] = blocksOf(
+    lexMarkdown(body.replaceAll(MARKER, (marker) => marker.replaceAll(/[^\S\t]/g, ' '))),
+    lines + 1,
+  )
   if (title?.kind !== 'heading' || title.depth !== 1 || title.prose.length === 0)
     throw new StoryError(title?.line ?? 1, 'a story begins with its title: # The leader dies')
   return {

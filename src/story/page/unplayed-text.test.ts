@@ -57,6 +57,16 @@ test.each([
   expect(check(`---\nversion: 2\n---\n${text}`)).toBeNull()
 })
 
+test.each(['\u00a0', '\u3000'])('%j after the marker of a heading or an answer is a space', (space) => {
+  const text = `#${space}T\n\n${step('wait 1s')}\n\nWhy?\n\n-${space}[x]${space}Yes\n-${space}[${space}]${space}No\n`
+  expect(parseStory(text)).toMatchObject({
+    value: {
+      page: { title: 'T' },
+      outline: { steps: [{ answers: [{ isCorrect: true }, { isCorrect: false }] }] },
+    },
+  })
+})
+
 test.each(LANGS)('all of the guide in %s plays', (lang) => {
   const faults = [...readGuide(lang).cards.values()].flatMap(({ name, text }) => {
     const parsed = parseStory(text)

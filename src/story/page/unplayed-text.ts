@@ -41,7 +41,7 @@ const NESTED_BLOCK =
 /** The languages with which an author says that a block is only for reading. */
 const PLAIN_TEXT = ['text', 'txt', 'plaintext']
 /** Matches a line that was meant to open a `lab` block, with any marks that resemble backticks. */
-const LAB_FENCE = /^[ \t]*[`~'\u00b4\u00b7\u2018\u2019\uff40\uff5e]{2,9} ?lab\b/im
+const LAB_FENCE = /^[^\S\n]{0,80}[`~'\u00b4\u00b7\u2018\u2019\uff40\uff5e]{2,9} ?lab\b/im
 
 /** Returns why a block that was meant as a `lab` block is not one, or null for any other block. */
 function describeWrongFence(block: StoryMarkdownBlock): string | null {

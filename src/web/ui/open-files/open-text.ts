@@ -48,5 +48,5 @@ export function openStory(session: Session, text: string): void {
 
 /** Returns whether text looks like a story page: it has a title and a `lab` block. */
 export function isStory(text: string): boolean {
-  return /^# \S/m.test(text) && /^(```|~~~)lab\b/m.test(text)
+  return /^#[^\S\n]\S/m.test(text) && /^(```|~~~)lab\b/im.test(text)
 }
