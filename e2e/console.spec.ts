@@ -47,6 +47,14 @@ test('the console takes pasted lines, Tab and Ctrl-C from a real keyboard, and i
   expect(await axeViolations(page)).toEqual([])
 })
 
+test('a tutorial’s session runs when it is pasted, and its JSON wraps', async ({ page, site }) => {
+  await openConsole(page, site)
+  await paste(page, '$ etcdctl put color red\n$ etcdctl get color -w json\n')
+  const output = commandItem(page, 'get color -w json').locator('pre')
+  await expect(output).toContainText('"mod_revision"')
+  expect(await output.evaluate((pre) => pre.scrollWidth - pre.clientWidth)).toBe(0)
+})
+
 test.describe('by touch on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
