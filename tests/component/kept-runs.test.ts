@@ -213,7 +213,9 @@ test('a private run leaves nothing in storage or in a URL, and Back returns to i
   await runLine(page, 'crash solo')
   await clickButton(page, 'Reset')
   await runLine(page, 'crash n1')
-  const stored = [...Object.values(page.localStorage), ...Object.values(page.sessionStorage)].join()
+  const stored = [page.localStorage, page.sessionStorage]
+    .map((storage) => Object.values(storage).join())
+    .join()
   expect(stored).toContain('"crash"')
   expect([stored, ...page.writtenUrls].filter((text) => /solo|dataDirs/.test(text))).toEqual([])
   await page.goBack()
