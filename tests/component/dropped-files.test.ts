@@ -15,23 +15,18 @@ async function drop(page: Page, name: string, bytes: Uint8Array<ArrayBuffer>): P
   await page.call(() => page.window.dispatchEvent(event))
 }
 
-test('a dropped story or recording in UTF-16 opens', async () => {
+test('a dropped story in UTF-16 opens', async () => {
   const page = await openPage('#motion=reduced')
-  const json = readSample('utf16.json')
-  const { seed, config } = JSON.parse(new TextDecoder('utf-16').decode(json)) as Record<string, unknown>
-  await drop(page, 'run.json', json)
-  expect(page.api.recording()).toMatchObject({ seed, config })
   await drop(page, 'STORY.MD', readSample('utf16.md'))
   expect(page.writtenUrls.at(-1)).toContain('story=')
 })
 
-test('a dropped file that is not UTF-8, is too large or is no recording gets a sentence, and the run stays', async () => {
+test('a dropped file that is not UTF-8 or is too large gets a sentence, and the run stays', async () => {
   const page = await openPage('#motion=reduced')
   const before = page.api.traceHash()
   for (const [name, bytes, sentence] of [
     ['story.md', readSample('gbk.txt'), 'story.md is not UTF-8 text: save it as UTF-8.'],
     ['story.md', new Uint8Array(2 ** 20 + 1), 'story.md is larger than 1 MB.'],
-    ['c.json', readSample('cr.lab'), 'This is not a recording: it is not JSON.'],
   ] as const) {
     await drop(page, name, bytes)
     expect(page.getByText(sentence)).toBeVisible()

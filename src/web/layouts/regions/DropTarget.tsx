@@ -7,7 +7,7 @@ import { OpenFilesDialog } from '../../ui/open-files/OpenFilesDialog.tsx'
 import { isStory, openTextFile, openStory } from '../../ui/open-files/open-text.ts'
 import styles from './DropTarget.module.css'
 
-/** Handles drop and paste on the whole page. A story or a recording is played, and other files are opened as a real etcd's. */
+/** Handles drop and paste on the whole page. A story is played, and other files are opened as a real etcd's. */
 export function DropTarget() {
   const t = useT()
   const session = useSession()

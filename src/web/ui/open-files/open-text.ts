@@ -1,15 +1,13 @@
 import { decodeText } from '../../../base/decode-text.ts'
 import { err, ok, type Result } from '../../../base/result.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
-import { RECORDING_LIMITS } from '../../../model/recording/recording.ts'
-import { parseRecordingText } from '../../../model/recording/recording-parse.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { MAX_PAGE_BYTES } from '../../../model/story-limits.ts'
 import type { Session } from '../../session/session.ts'
 import type { DroppedItem } from '../kit/files.ts'
 
 /**
- * Opens a single file that is a story or a recording, or shows why it cannot. Resolves to false for anything else, which may
+ * Opens a single file that is a story, or shows why it cannot. Resolves to false for anything else, which may
  * be a real etcd's.
  */
 export async function openTextFile(
@@ -17,11 +15,9 @@ export async function openTextFile(
   [file, other]: readonly DroppedItem[],
 ): Promise<boolean> {
   if (!(file instanceof File) || other !== undefined) return false
-  const isRecording = /\.json$/i.test(file.name)
-  if (!isRecording && !/\.md$/i.test(file.name)) return false
-  const text = await readText(file, isRecording ? RECORDING_LIMITS.bytes : MAX_PAGE_BYTES)
+  if (!/\.md$/i.test(file.name)) return false
+  const text = await readText(file, MAX_PAGE_BYTES)
   if (!text.ok) session.showError(text.error)
-  else if (isRecording) openRecording(session, text.value)
   // A story becomes part of the URL, so other Markdown, such as incident notes, must not be taken for one.
   else if (isStory(text.value)) openStory(session, text.value)
   else return false
@@ -33,13 +29,6 @@ async function readText(file: File, maxBytes: number): Promise<Result<string, Us
     return err({ why: 'file-too-large', file: file.name, megabytes: maxBytes / 2 ** 20 })
   const text = decodeText(new Uint8Array(await file.arrayBuffer()))
   return text === null ? err({ why: 'file-not-utf8', file: file.name }) : ok(text)
-}
-
-function openRecording(session: Session, text: string): void {
-  if (session.store.getState().run.isLive) return session.showError({ why: 'live-run' })
-  const recording = parseRecordingText(text)
-  if (recording.ok) void session.startRun(recording.value)
-  else session.showError({ why: 'bad-recording', problem: recording.error })
 }
 
 export function openStory(session: Session, text: string): void {
