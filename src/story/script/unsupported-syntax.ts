@@ -29,7 +29,9 @@ export function describeUnsupportedSyntax(line: string, index: number, startsWor
     return `"${c === '`' ? c : '$('}" is not supported, and ${USE_BUILT_IN_VARIABLES}`
   if (ahead.startsWith('${')) return `"\${" is not supported: write $name without braces, ${AS_TEXT}`
   if (FULL_WIDTH_OPERATOR.test(c))
-    return `"${c}" is a full-width character: type "${c.normalize('NFKC')}" instead, ${AS_TEXT}`
+    return '；＜＞'.includes(c)
+      ? `"${c}" is a full-width character: put the text that contains it in straight quotes`
+      : `"${c}" is a full-width character: type "${c.normalize('NFKC')}" instead, ${AS_TEXT}`
   if (startsWord && FLAG_DASH.test(ahead))
     return `"${c}" is a typographic dash: begin a flag with "--" or "-" instead, ${AS_TEXT}`
   if (INVISIBLE.test(c)) {
