@@ -26,7 +26,7 @@ test('falls back to the name in the link, with control characters removed', () =
   const link = `${LINK}&by=${encodeURIComponent('李 \u001b[1A')}`
   expect([link, `Bo ${link}`].map((line) => parseStudentSubmission(parseEntry(line)).studentName)).toEqual([
     '李  [1A',
-    'Bo',
+    'Bo (李  [1A)',
   ])
 })
 

@@ -35,7 +35,10 @@ const VERSION = /^[1-9]\d{0,8}$/
 
 /** A student's submission, parsed from an entry of the class list. */
 export interface StudentSubmission extends Pick<ClassListEntry, 'line' | 'fault'> {
+  /** The name to show, followed by `signedAs` in parentheses if there is one. */
   readonly studentName: string
+  /** The name inside the link if the list gives another, or else null. Null for a student's own table of logs. */
+  readonly signedAs: string | null
   readonly link: string
   readonly source: StoryUrlRef | null
   /**
@@ -90,10 +93,11 @@ export function parseStudentSubmission({ line, name, link, fault }: ClassListEnt
           run.ok && version !== null ? Number(version) : null,
           run.ok ? (run.value?.recording ?? null) : null,
         )
-  return resolveStudentVariant({
+  return resolveOwner({
     line,
     fault,
     studentName: sanitizeText(name.slice(0, MAX_STUDENT_NAME_LENGTH)),
+    signedAs: null,
     link,
     source,
     task: source === null ? '' : assignmentId(source),
@@ -104,19 +108,24 @@ export function parseStudentSubmission({ line, name, link, fault }: ClassListEnt
 }
 
 /**
- * If a submission is for one student's table of logs, replaces its assignment with the regenerated one. If it came
- * under another name, both names are shown.
+ * Adds the name in a submission's link, if it came under another. If it is for one student's table of logs, replaces
+ * its assignment with the regenerated one.
  */
-function resolveStudentVariant(submission: StudentSubmission): StudentSubmission {
-  const { source, studentName } = submission
+function resolveOwner(submission: StudentSubmission): StudentSubmission {
+  const { source, studentName, link } = submission
   const page = source?.kind === 'story' ? decodeStoryFromUrl(source) : null
   const variant = page?.ok === true ? regenerateStudentVariant(page.value.text) : null
-  if (variant === null) return submission
-  const owner = sanitizeText(variant.student)
+  const signed = parseHashParams(link).get('by')?.slice(0, MAX_STUDENT_NAME_LENGTH) ?? ''
+  const owner = sanitizeText(variant?.student ?? signed)
   const isOwner = studentName === '' || normalizeStudentName(studentName) === normalizeStudentName(owner)
+  const both = `${studentName} (${owner})`
+  if (variant === null) {
+    const isNamed = isOwner || owner === '' || studentName.split(': ').includes(owner)
+    return isNamed ? submission : { ...submission, studentName: both, signedAs: owner }
+  }
   return {
     ...submission,
-    studentName: isOwner ? owner : `${studentName} (${owner})`,
+    studentName: isOwner ? owner : both,
     source: { kind: 'story', id: compressTextForUrl(variant.page) },
     task: `logs-${variant.classSeed}`,
     version: variant.version,

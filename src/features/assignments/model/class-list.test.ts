@@ -91,6 +91,37 @@ test.each([
   expect(entries.map(({ name }) => name)).toEqual(names)
 })
 
+test.each([
+  ['Name,Link\nAda,\nZoe,no submission\nBob,LINK', ['Ada: no-link', 'Zoe: no-link', 'Bob']],
+  ['Zoe,no submission\nBob,LINK', ['Zoe: no-link', 'Bob']],
+  ['2021001,Ada,\n2021002,Bob,LINK', ['Ada: no-link', 'Bob']],
+  ['2021001 Ada\n2021002 Bob LINK', ['2021001 Ada: no-link', '2021002 Bob']],
+  [
+    'Ada 2027-01-05 LINK\nCy 2027-01-05\nBob 2027-01-05 LINK\nDi',
+    ['Ada', 'Cy: no-link', 'Bob', 'Di: no-link'],
+  ],
+  ['姓名：张三 链接：LINK\n姓名：李四，链接：LINK', ['张三', '李四']],
+  ['Name: Ada Lovelace, link: LINK', ['Ada Lovelace']],
+  ['Name: Ada\nLink: LINK', ['Ada']],
+  ['Group 1: Ada LINK', ['Group 1: Ada']],
+  ['Name,Link,Comment\nAda,LINK,"oops\nBob,LINK,ok\nCy,LINK,ok', ['Ada', 'Bob', 'Cy']],
+  ['Name,Link,Comment\nAda,LINK,"oops\nBob,,"ok"\nCy,LINK,ok"', ['Ada', 'Bob: no-link', 'Cy']],
+  ['ada@x.edu,LINK', ['ada@x.edu']],
+  ['2021-01-001 LINK', ['2021-01-001']],
+  ['Bob  10:33 AM\nsee you at 11:00\nLINK', ['Bob']],
+  ['Bob  10:33 AM\nLINK\nsorry, fixed LINK', ['Bob', 'Bob']],
+  ['From: TA Tom\nAda: LINK\nBob: LINK', ['Ada', 'Bob']],
+  ['From: TA Tom\nSubject: Hi\nAda: LINK\nCy:\nBob: LINK', ['Ada', 'Cy: no-link', 'Bob']],
+  ['From: TA Tom\nAda: LINK', ['TA Tom: Ada']],
+  ['Homework 3\nAda\nLINK\nBob\nLINK', ['Ada', 'Bob']],
+  ['Ada\nLINK\nCy\nBob\nLINK', ['Ada', 'Cy: no-link', 'Bob']],
+  ['Ada file:///C:/raft/index.html#exercise=a\nBob LINK', ['Ada', 'Bob']],
+  ['Homework exercise=a\nBob LINK', ['Homework exercise=a: no-link', 'Bob']],
+])('no student of %j is dropped or misnamed', (text, names) => {
+  const { entries } = parse(text.replaceAll('LINK', linkOf(1)))
+  expect(entries.map(({ name, fault }) => (fault === null ? name : `${name}: ${fault}`))).toEqual(names)
+})
+
 test('a remark does not replace the name in the link', () => {
   expect(parse(`Here is my solution: ${linkOf(1, '&by=Ada')}`).entries).toMatchObject([{ name: 'Ada' }])
 })

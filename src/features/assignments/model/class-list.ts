@@ -7,11 +7,16 @@ import { shorten } from '../../../base/text.ts'
 import {
   cleanName,
   findNameColumns,
-  hasTimestamp,
+  isChatLine,
+  isLinkHeading,
+  isMailText,
   isNameCell,
   isProse,
+  isTitle,
   looksLikeName,
+  parseChatHeading,
   parseMailSender,
+  tidyLabel,
 } from './student-names.ts'
 import { findLinks, findWrappedPieces, separateLinks } from './submission-links.ts'
 
@@ -68,17 +73,15 @@ export function parseClassList(text: string): Result<ClassList, ClassListLimit> 
   )
   const firstLink = rows.findIndex(({ links }) => links.length > 0)
   const top = firstLink < 0 ? rows : rows.slice(0, firstLink)
-  const header = top.findLastIndex(({ cells }) => findNameColumns(cells) !== null)
+  const header = findHeader(top)
   const columns = findNameColumns(top[header]?.cells ?? []) ?? []
-  const isConversation = delimiter === null && isChatOrMail(rows)
-  const speakers = delimiter === null ? findSpeakers(rows) : new Map<Row, Speaker>()
-  const nameRows = new Set([...speakers.values()].map(({ row }) => row))
+  const { names: above, nameRows, remarks } = readContext(delimiter === null ? rows : [])
   const entries: ClassListEntry[] = []
   const skipped: SkippedLine[] = []
   for (const [i, row] of rows.entries()) {
     const { line, links } = row
     if (links.length > 0) {
-      const names = nameLinks(row, columns, speakers.get(row)?.name ?? '')
+      const names = nameLinks(row, columns, above.get(row) ?? '')
       const isContinued = [row, rows[i + 1]].some((one) => one?.cells.some((cell) => cell.includes('&r=')))
       for (const [k, link] of links.entries()) {
         const isSplit = isContinued && !parseHashParams(link).has('r')
@@ -88,8 +91,8 @@ export function parseClassList(text: string): Result<ClassList, ClassListLimit> 
           entries.push({ line, name: names[k] ?? '', link, fault: isSplit ? 'split-link' : null })
       }
     } else if (!nameRows.has(row)) {
-      const isTitle = header >= 0 ? i <= header : i < top.length && !looksLikeName(row.cells.join(' '))
-      if (isTitle || isConversation)
+      const isHeading = header >= 0 ? i <= header : i < top.length && isTitleRow(row)
+      if ((isHeading || remarks.has(row)) && !hasBrokenLink(row))
         skipped.push({ line, text: shorten(source[line - 1]?.trim() ?? '', MAX_SKIPPED_LENGTH) })
       else entries.push({ line, name: readLabels(row, columns)[0] ?? '', link: '', fault: 'no-link' })
     }
@@ -143,60 +146,147 @@ function findDelimiter(lines: readonly Row[]): string | null {
   return DELIMITERS.find(isInHeader) ?? DELIMITERS.find(isBesideLinks) ?? null
 }
 
-/** Parses lines into a table's rows, in which a quoted cell can span several lines. */
+/** Parses lines into a table's rows. A quote that is not properly closed ends with its line. */
 function parseTable(lines: readonly Row[], delimiter: string): readonly Row[] {
-  let next = 0
-  return dsvFormat(delimiter).parseRows(lines.map(({ cells }) => cells.join('')).join('\n'), (cells) => {
-    const first = next
-    next += cells.join('').split('\n').length
-    return { line: first + 1, cells, links: lines.slice(first, next).flatMap(({ links }) => links) }
-  })
+  const format = dsvFormat(delimiter)
+  const cell = `(?:"[^"]*(?:""[^"]*)*"|[^"\n${delimiter}]*)`
+  const wellFormed = new RegExp(`^${cell}(?:[${delimiter}]${cell})*$`)
+  const isOpen = lines.map((line) => textOf(line).split('"').length % 2 === 0)
+  const rows: Row[] = []
+  for (let first = 0; first < lines.length;) {
+    const quoted = isOpen[first] === true ? lines.slice(first, isOpen.indexOf(true, first + 1) + 1) : []
+    const isOneRow =
+      quoted.filter(({ links }) => links.length > 0).length < 2 &&
+      wellFormed.test(quoted.map(textOf).join('\n'))
+    const own = quoted.length > 0 && isOneRow ? quoted : lines.slice(first, first + 1)
+    const text = own.map(textOf).join('\n')
+    const closed = own.length === 1 && isOpen[first] === true ? text.replace(/"(?=[^"]*$)/, '') : text
+    rows.push({
+      line: first + 1,
+      cells: format.parseRows(closed).flat(),
+      links: own.flatMap(({ links }) => links),
+    })
+    first += own.length
+  }
+  return rows
 }
 
-/** A single timestamp may be a title's. */
-function isChatOrMail(rows: readonly Row[]): boolean {
-  const texts = rows.map(({ cells }) => cells.join(''))
-  return texts.some((text) => parseMailSender(text) !== null) || texts.filter(hasTimestamp).length > 1
+function textOf({ cells }: Row): string {
+  return cells.join('')
 }
 
-/** A name that is on a line of its own, above the link. */
-interface Speaker {
-  readonly name: string
-  readonly row: Row
+/** Returns the index of the first header that names the students' column, or else of any header, or else -1. */
+function findHeader(top: readonly Row[]): number {
+  const headers = top.map(({ cells }) => findNameColumns(cells))
+  const named = headers.findIndex((columns) => columns !== null && columns.length > 0)
+  return named >= 0 ? named : headers.findIndex((columns) => columns !== null)
 }
 
-/** Maps each row with a link to its mail's sender, to the heading of its chat message, or to the name on the line above. */
-function findSpeakers(rows: readonly Row[]): ReadonlyMap<Row, Speaker> {
-  const textOf = (row: Row | undefined): string => row?.cells.join('') ?? ''
-  const alternates =
-    rows.length > 2 &&
-    rows.length % 2 === 0 &&
-    rows.every(
-      (row, i) => row.links.length === i % 2 && (i % 2 === 0 || cleanName(textOf(row)) === PLACEHOLDER),
-    )
-  const speakers = new Map<Row, Speaker>()
-  let current: Speaker | null = null
+function isTitleRow(row: Row): boolean {
+  return row.cells.filter((cell) => cell.trim() !== '').length === 1 && isTitle(textOf(row))
+}
+
+/** Returns whether a row has a link's parameters outside any link that was found. */
+function hasBrokenLink(row: Row): boolean {
+  return /(?:exercise|story)=/.test(textOf(row))
+}
+
+/** A mail or a chat message, which lasts until the next one. */
+interface Message {
+  readonly sender: string
+  readonly heading: Row
+  readonly body: Row[]
+}
+
+function findMessages(rows: readonly Row[]): readonly Message[] {
+  const messages: Message[] = []
+  let current: Message | null = null
   let isInMail = false
   for (const row of rows) {
     const text = textOf(row)
-    const sender = parseMailSender(text)
-    isInMail ||= sender !== null
-    if (row.links.length > 0) {
-      const hasOwnName = !isInMail && readLabels(row, []).some((label) => label !== '' && !isProse(label))
-      if (current !== null && (!hasOwnName || !/[:：]/.test(text))) speakers.set(row, current)
-      current = null
-    } else if (sender !== null) current = { name: sender, row }
-    else if (alternates || (!isInMail && hasTimestamp(text) && !/\D[:：]/.test(text)))
-      current = { name: cleanName(text), row }
+    const mailSender = parseMailSender(text)
+    isInMail ||= mailSender !== null
+    const sender = isInMail ? mailSender : parseChatHeading(text)
+    if (sender !== null && row.links.length === 0 && !hasBrokenLink(row)) {
+      current = { sender, heading: row, body: [] }
+      messages.push(current)
+    } else if (!isInMail && (sender !== null || isChatLine(text))) current = null
+    else current?.body.push(row)
   }
-  // One heading above several links is a title with a date.
-  const isTitled = !isInMail && speakers.size === 1 && rows.filter(({ links }) => links.length > 0).length > 1
-  return isTitled ? new Map() : speakers
+  return messages.filter(({ body }) => body.length > 0)
 }
 
-/** Returns the text that labels each link of a row. For a row without a link, returns the one label. */
-function readLabels({ cells, links }: Row, columns: readonly number[]): readonly string[] {
-  const named = columns.map((column) => cleanName(cells[column]?.replaceAll(PLACEHOLDER, '') ?? '')).join(' ')
+/** The roles that the lines around a link give to each other, in a text that is not a table. */
+interface Context {
+  /** The name for each row with a link that is named by a line above it. */
+  readonly names: Map<Row, string>
+  /** The lines that those names are from. */
+  readonly nameRows: Set<Row>
+  /** The other lines of a conversation. */
+  readonly remarks: Set<Row>
+}
+
+/** Names each link after the sender of its message, or else a bare link after the line above it. */
+function readContext(rows: readonly Row[]): Context {
+  const isChat = rows.filter((row) => isChatLine(textOf(row))).length > 1
+  const context: Context = { names: new Map(), nameRows: new Set(), remarks: new Set(isChat ? rows : []) }
+  const messages = findMessages(rows)
+  for (const message of messages) readMessage(message, messages.length === 1, context)
+  for (const [i, row] of rows.entries()) {
+    const previous = rows[i - 1]
+    if (previous === undefined || previous.links.length > 0 || hasBrokenLink(previous)) continue
+    if (row.links.length === 0 || context.names.has(row)) continue
+    const name = labelOf(previous)
+    const isBare = labelOf(row) === '' || isLinkHeading(labelOf(row))
+    if (!isBare || isProse(name) || isTitleRow(previous)) continue
+    context.names.set(row, name)
+    context.nameRows.add(previous)
+  }
+  return context
+}
+
+/** Attributes a message's links to its sender, unless it is a list of several students' links. */
+function readMessage({ sender, heading, body }: Message, isOnlyMessage: boolean, context: Context): void {
+  const linked = body.filter(({ links }) => links.length > 0)
+  const isLabeled = (row: Row): boolean => labelOf(row) !== '' && !isProse(labelOf(row))
+  const isList = linked.length > 1 && (linked.every(hasOwnName) || (isOnlyMessage && linked.every(isLabeled)))
+  context.remarks.add(heading)
+  if (isList) {
+    const isMail = parseMailSender(textOf(heading)) !== null
+    for (const row of body) if (isMail && isMailText(textOf(row))) context.remarks.add(row)
+    return
+  }
+  if (linked.length > 0) context.nameRows.add(heading)
+  for (const row of body) context.remarks.add(row)
+  for (const row of linked)
+    context.names.set(row, hasOwnName(row) && labelOf(row) !== sender ? `${sender}: ${labelOf(row)}` : sender)
+}
+
+/** Returns whether a link's label is written as a name: capitalized, or before a colon. */
+function hasOwnName(row: Row): boolean {
+  const label = labelOf(row)
+  return looksLikeName(label) && (/^\p{Lu}\S*(?: \p{Lu}\S*)*$/u.test(label) || /[:：]/.test(textOf(row)))
+}
+
+function labelOf(row: Row): string {
+  return readLabels(row, [])[0] ?? ''
+}
+
+/**
+ * Returns the text that labels each link of a row. For a row without a link, returns the one label. An address or a
+ * date is the label if there is nothing else.
+ */
+function readLabels(row: Row, columns: readonly number[]): readonly string[] {
+  const labels = readLabelsWith(cleanName, row, columns)
+  return labels.some((label) => label !== '') ? labels : readLabelsWith(tidyLabel, row, columns)
+}
+
+function readLabelsWith(
+  clean: (text: string) => string,
+  { cells, links }: Row,
+  columns: readonly number[],
+): readonly string[] {
+  const named = columns.map((column) => clean(cells[column]?.replaceAll(PLACEHOLDER, '') ?? '')).join(' ')
   if (named.trim() !== '') return Array<string>(Math.max(1, links.length)).fill(named.trim())
   const candidates = columns.length > 0 ? [] : cells.filter(isNameCell)
   // A list may have nothing but student numbers.
@@ -204,13 +294,13 @@ function readLabels({ cells, links }: Row, columns: readonly number[]): readonly
     columns.length > 0 ||
     candidates.some((cell) => !cell.includes(PLACEHOLDER) || cell.trim() !== PLACEHOLDER)
   const kept = cells.filter((cell) => !hasName || cell.includes(PLACEHOLDER) || candidates.includes(cell))
-  const parts = kept.join(' ').split(PLACEHOLDER).map(cleanName)
+  const parts = kept.join(' ').split(PLACEHOLDER).map(clean)
   if (links.length < 2 && cells.length > 1) return [parts.join(' ').trim()]
-  const labels = parts[0] === '' ? parts.slice(1) : parts
+  const labels = parts[0] === '' && parts.length > 1 ? parts.slice(1) : parts
   return labels.slice(0, Math.max(1, links.length))
 }
 
-/** Returns the name for each link of a row: its label, its speaker, the name in the link, or else any text near it. */
+/** Returns the name for each link of a row: the one above it, its label, the name in the link, or else any text near it. */
 function nameLinks(row: Row, columns: readonly number[], speaker: string): readonly string[] {
   const labels = readLabels(row, columns)
   return row.links.map((link, i) => {

@@ -11,11 +11,16 @@ const SUMMARY = '## Summary\n\nDone.'
 test.each([
   ['with its explanation', `${SOLUTION}Crash n1.\n\n<!-- n1 -->\n`, ''],
   ['with the blocks that continue it', `${SOLUTION}~~~lab\nwait 1s\n~~~\n`, ''],
+  ['but not the hints above it', `## Hints\n\n${HINTS}${SOLUTION}`, `## Hints\n\n${HINTS}`],
   [
-    'but not hints, near misses or the summary',
-    SOLUTION + HINTS + NEAR_MISS + `${SOLUTION}Yes.\n\n${SUMMARY}`,
-    HINTS + NEAR_MISS + SUMMARY,
+    'but not near misses',
+    SOLUTION + NEAR_MISS + `${SOLUTION}Yes.\n\n${NEAR_MISS}${SUMMARY}`,
+    NEAR_MISS + NEAR_MISS,
   ],
+  ['with a list below it', `${SOLUTION}1. Crash n1.\n2. Wait.`, ''],
+  ['with its heading and introduction', `${HINTS}## Solution\n\nCrash n1:\n\n${SOLUTION}`, HINTS],
+  ['with a Chinese heading', `## 参考答案\n\n让 n1 崩溃。\n\n${SOLUTION}`, ''],
+  ['with a final section', `${SOLUTION}Yes.\n\n## Why it works\n\nn1 crashes.`, ''],
   [
     'under a hint',
     '1. A hint.\n   ```lab solution\n   crash n1\n   ```\n2. Another.',

@@ -1,35 +1,47 @@
-import { findSummaryStart } from '../../../story/page/outline.ts'
-import type { StoryMarkdownBlock } from '../../../story/page/page.ts'
+import { proseToText, type StoryMarkdownBlock } from '../../../story/page/page.ts'
 import { parseStoryPage } from '../../../story/page/parse-page.ts'
+import { SOLUTION_HEADING } from './student-names.ts'
 
 /** One-based line numbers. The end is exclusive. */
 type LineRange = readonly [from: number, to: number]
 
 /**
- * Returns an assignment as students get it: without its `lab solution` blocks, and the text that continues or explains
- * them. Hints, near misses and the summary stay. A page that does not parse is cut off at its first solution.
+ * Returns an assignment as students get it: without anything from its first `lab solution` block on, or from a heading
+ * such as "Solution" above that block. Only near misses stay. A page that does not parse is cut off at its first solution.
  */
 export function removeSolutions(text: string): string {
   const lines = text.split('\n')
   const page = parseStoryPage(text)
   const first = lines.findIndex((line) => line.includes('lab solution'))
   if (!page.ok) return first < 0 ? text : lines.slice(0, first).join('\n')
-  const { blocks } = page.value
-  const summary = findSummaryStart(blocks)
-  const ranges = findSolutions(blocks.slice(0, summary), blocks[summary]?.line ?? Infinity)
+  const ranges = findSolutions(page.value.blocks, Infinity)
   return lines.filter((_, i) => !ranges.some(([from, to]) => from <= i + 1 && i + 1 < to)).join('\n')
 }
 
 function findSolutions(blocks: readonly StoryMarkdownBlock[], end: number): readonly LineRange[] {
-  let isInSolution = false
+  const start = findSolutionStart(blocks)
+  let isInNearMiss = false
   return blocks.flatMap((block, i): readonly LineRange[] => {
     const next = blocks[i + 1]?.line ?? end
     if (block.kind === 'lab' && block.modifier !== null && block.modifier !== 'beside')
-      isInSolution = block.modifier === 'solution'
-    const isHints = block.kind === 'list' && block.ordered
-    if (isInSolution && !isHints) return [[block.line, next]]
+      isInNearMiss = block.modifier === 'near-miss'
+    else if (block.kind !== 'lab' && block.kind !== 'paragraph') isInNearMiss = false
+    if (i >= start && !isInNearMiss) return [[block.line, next]]
     if (block.kind === 'quote') return findSolutions(block.blocks, next)
     if (block.kind !== 'list') return []
     return block.items.flatMap((item, k) => findSolutions(item.blocks, block.items[k + 1]?.line ?? next))
   })
+}
+
+/** Returns the index of the first solution's heading, or else of its block, or else the number of blocks. */
+function findSolutionStart(blocks: readonly StoryMarkdownBlock[]): number {
+  const first = blocks.findIndex((block) => block.kind === 'lab' && block.modifier === 'solution')
+  if (first < 0) return blocks.length
+  const setup = blocks
+    .slice(0, first)
+    .findLastIndex((block) => block.kind === 'lab' && block.modifier !== 'near-miss')
+  const heading = blocks.findIndex(
+    (block, i) => i > setup && block.kind === 'heading' && SOLUTION_HEADING.test(proseToText(block.prose)),
+  )
+  return heading < 0 ? first : Math.min(heading, first)
 }

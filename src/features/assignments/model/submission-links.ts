@@ -14,14 +14,16 @@ export interface FoundLink {
 /** The page opens no longer link. */
 const MAX_LINK_LENGTH = 2_000_000
 
-const linkify = new LinkifyIt({ fuzzyLink: true, fuzzyEmail: false, maxLength: MAX_LINK_LENGTH }).add('#', {
-  // A bare hash, such as `#exercise=pre-vote`, is a link too.
-  validate: (text, pos, { re }) => {
-    const path = re.get_path_validator()
-    path.lastIndex = pos - 1
-    return (path.exec(text)?.[0].length ?? 1) - 1
-  },
-})
+const linkify = new LinkifyIt({ fuzzyLink: true, fuzzyEmail: false, maxLength: MAX_LINK_LENGTH })
+// A bare hash, such as `#exercise=pre-vote`, is a link too. Neither it nor a file's URL has a host.
+for (const prefix of ['#', 'file:/'])
+  linkify.add(prefix, {
+    validate: (text, pos, { re }) => {
+      const path = re.get_path_validator()
+      path.lastIndex = pos - 1
+      return (path.exec(text)?.[0].length ?? 1) - 1
+    },
+  })
 
 /** Matches the parameters that can end a link, and the `&` that follows if they do not. */
 const LAST_PARAMETER =
@@ -35,7 +37,7 @@ export function separateLinks(line: string): string {
   return line
     .replaceAll(/([#&;]t=[\d.]+s) (?=\d+&)/g, '$1+')
     .replaceAll(LAST_PARAMETER, (found, next) => (next === '&' ? found : `${found} `))
-    .replaceAll(/(?<!\/)https?:\/\//gi, ' $&')
+    .replaceAll(/(?<!\/)(?:https?|file):\/\//gi, ' $&')
 }
 
 /** Returns the links of a line from `separateLinks` whose hash has parameters. Any other URL is ordinary text. */

@@ -88,3 +88,15 @@ test('a header is reported, and a student without a link fails the command', asy
   })
   expect(exit).toBe(1)
 })
+
+test('a label that disagrees with the name in the link is shown with it', async () => {
+  const lines = ['Bob', 'ada', 'Group 1: Ada'].map((label) => `${label} #exercise=pre-vote&by=Ada`)
+  expect(JSON.parse((await grade(...lines, '--json')).out)).toMatchObject({
+    solutions: [
+      { who: 'Bob', signedAs: 'Ada' },
+      { who: 'ada', signedAs: null },
+      { who: 'Group 1: Ada', signedAs: null },
+    ],
+  })
+  expect((await grade(...lines)).out).toMatch(/^Bob \(Ada\) /)
+})

@@ -31,6 +31,8 @@ interface GradeRow extends Pick<SubmissionGrade, 'solved' | 'actions' | 'differs
   readonly parts: readonly boolean[]
   /** The student's name: the one that the list gives, or else the one in the link. */
   readonly who: string
+  /** The name inside the link if it differs from `who`, or else null. */
+  readonly signedAs: string | null
   readonly link: string
   readonly exercise: string | null
   /** The version of the built-in exercise or the class's tables that it was graded against, or else null. */
@@ -92,12 +94,13 @@ async function gradeRun(source: StoryUrlRef, run: SubmittedRun | null): Promise<
 
 function toGradeRow(row: GradedSubmission): GradeRow {
   const { attempt, grade } = row
-  const { studentName, link, task } = attempt
+  const { studentName, signedAs, link, task } = attempt
   const note = describeGradingNotes(row) || null
   const result = grade.ok ? grade.value : null
   const { solved = false, at = null, actions = 0, differs = [], replayDiffers = false } = result ?? {}
   return {
-    who: studentName,
+    who: signedAs === null ? studentName : studentName.slice(0, -` (${signedAs})`.length),
+    signedAs,
     link,
     exercise: task === '' ? null : task,
     solved,
