@@ -45,9 +45,9 @@ test('no UI or guide text uses a term that the Chinese glossary forbids', () => 
     readdirSync(fileURLToPath(new URL(folder, import.meta.url)), { recursive: true, encoding: 'utf8' })
       .filter((file) => /(?<!\.test|\.spec|README)\.(tsx?|md)$/.test(file))
       .map((file) => folder + file)
-  // Skip vocabulary that users type: metric names in story scripts.
+  // Skip vocabulary that users type: metric names in story scripts, and the words of a class list.
   const texts = [...under('../'), ...under('../../guide/zh/')]
-    .filter((file) => !file.endsWith('/metric-names.ts'))
+    .filter((file) => !/\/(metric|student)-names\.ts$/.test(file))
     .map((file) => [file, read(file)] as const)
   expect(texts.filter(([, text]) => /[\u4e00-\u9fff]/.test(text)).length).toBeGreaterThan(100)
   expect(

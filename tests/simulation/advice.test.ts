@@ -11,6 +11,7 @@ import { getLanguagePack } from '../../src/i18n/translator.ts'
 import { classifyFatalError } from '../../src/model/events/processes.ts'
 import { listVoteOffers } from '../../src/model/frames/vote-offers.ts'
 import type { World } from '../../src/model/frames/world.ts'
+import { MAX_RUN_MICROS, posAtEndOfInstant } from '../../src/model/position.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../src/model/recording/default-members.ts'
 import type { Simulation } from '../../src/sim/cluster/simulation.ts'
 import type { Session } from '../../src/web/session/session.ts'
@@ -18,6 +19,8 @@ import { showLineFailure } from '../../src/web/ui/shared/line-failure.ts'
 import { WriteOutcomeIndex } from '../../src/worker/explain/write-outcomes.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { planGoal } from '../../src/worker/plan/planner.ts'
+import { startActingWorker } from '../support/acting-worker.ts'
+import { createTestRecording } from '../support/runs.ts'
 import { eventsOfKind, playLabScript } from '../support/play.ts'
 import { createStaticSession } from '../support/static-session.tsx'
 
@@ -165,6 +168,17 @@ test(`in a full playground, "${LIMIT_ADVICE}" works`, () => {
   expect(plan.ok && plan.value.requests.at(-1)).toMatchObject({ what: { verb: 'member-add' }, state: 'ok' })
 })
 
+const HOUR_ADVICE = 'Wait for less, or rewind'
+
+test(`at the end of the hour, "${HOUR_ADVICE}" works`, () => {
+  const worker = startActingWorker(createTestRecording([], 1), posAtEndOfInstant(MAX_RUN_MICROS - 2_000_000))
+  const wait = (duration: string) => worker.line(`wait ${duration}`, { watch: false })
+  expect(wait('5s')).toEqual({ why: 'line-too-late' })
+  expect(wait('1s')).toMatchObject({ exit: 0 })
+  worker.skip(-10_000)
+  expect(wait('5s')).toMatchObject({ exit: 0 })
+})
+
 /** Returns the explanation that a button gives if the last line of a script fails. */
 function explainButton(script: string): string | undefined {
   const { sim, out } = play(script)
@@ -214,6 +228,7 @@ test('every remedy in the texts has a test above', () => {
     ...BUTTONS.map(([advice]) => advice),
     REJECTED_VOTE_ADVICE,
     LIMIT_ADVICE,
+    HOUR_ADVICE,
   ]
   const lines = TEXT_FILES.flatMap((path) =>
     readFileSync(new URL(`../../src/${path}`, import.meta.url), 'utf8').split('\n'),

@@ -165,3 +165,20 @@ test.each([
 ])('a list with too many %s is refused', (limit, text) => {
   expect(parseClassList(text)).toEqual(err(limit))
 })
+
+test.each(['quoted-printable', 'base64'])('the source of a mail in %s is refused', (encoding) => {
+  const mail = `From: Ada <a@x.example>\nContent-Transfer-Encoding: ${encoding}\n\n${linkOf(1)}`
+  expect(parseClassList(mail)).toEqual(err('raw-mail'))
+})
+
+test('a reply that quotes the assignment has one row, and the assignment alone is still a row', () => {
+  const assignment = 'https://x.example/#exercise=n3-leads'
+  const { entries, skipped } = parse(
+    `From: Ada <a@x.example>\n\n${linkOf(1)}\n\n> ${assignment}\n\nFrom: Bob <b@x.example>\n\n${assignment}`,
+  )
+  expect(entries.map(({ name, link }) => [name, link])).toEqual([
+    ['Ada', linkOf(1)],
+    ['Bob', assignment],
+  ])
+  expect(skipped).toEqual([{ line: 5, text: assignment }])
+})

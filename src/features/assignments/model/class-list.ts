@@ -23,7 +23,11 @@ import { findLinks, findWrappedPieces, separateLinks } from './submission-links.
 export const CLASS_LIST_LIMITS = { megabytes: 20, lines: 100_000, rows: 5000 } as const
 export const MAX_CLASS_LIST_BYTES = CLASS_LIST_LIMITS.megabytes * 2 ** 20
 
-export type ClassListLimit = keyof typeof CLASS_LIST_LIMITS
+/** The limit that a list exceeds, or `raw-mail` for a mail's source, in which links and names are encoded. */
+export type ClassListRefusal = keyof typeof CLASS_LIST_LIMITS | 'raw-mail'
+
+/** Matches the MIME header of a body that is not stored as plain text (RFC 2045). */
+const ENCODED_BODY = /^Content-Transfer-Encoding: *(?:quoted-printable|base64)/im
 
 /** A future row of the grades: a link, or a student without one. */
 export interface ClassListEntry {
@@ -60,9 +64,10 @@ const PLACEHOLDER = '\uFFFF'
 const MAX_SKIPPED_LENGTH = 100
 const DELIMITERS = ['\t', ';', ',', '|']
 
-/** Parses a plain list, a spreadsheet, a chat or mail. Returns the exceeded limit if it is too large. */
-export function parseClassList(text: string): Result<ClassList, ClassListLimit> {
+/** Parses a plain list, a spreadsheet, a chat or mail. */
+export function parseClassList(text: string): Result<ClassList, ClassListRefusal> {
   if (text.length > MAX_CLASS_LIST_BYTES) return err('megabytes')
+  if (ENCODED_BODY.test(text)) return err('raw-mail')
   const source = text.split('\n', CLASS_LIST_LIMITS.lines + 1)
   if (source.length > CLASS_LIST_LIMITS.lines) return err('lines')
   const lines = maskLinks(source)
@@ -98,7 +103,21 @@ export function parseClassList(text: string): Result<ClassList, ClassListLimit> 
     }
     if (entries.length > CLASS_LIST_LIMITS.rows) return err('rows')
   }
-  return ok({ entries, skipped })
+  const quoted = findQuotedAssignments(entries)
+  for (const { line, link } of quoted) skipped.push({ line, text: shorten(link, MAX_SKIPPED_LENGTH) })
+  return ok({
+    entries: entries.filter((entry) => !quoted.has(entry)),
+    skipped: skipped.sort((a, b) => a.line - b.line),
+  })
+}
+
+/** Returns the links without a run from students who also have one with a run, as when a reply quotes the assignment. */
+function findQuotedAssignments(entries: readonly ClassListEntry[]): ReadonlySet<ClassListEntry> {
+  const hasRun = ({ link }: ClassListEntry): boolean => parseHashParams(link).has('r')
+  const submitted = new Set(entries.filter(hasRun).map(({ name }) => name))
+  const isBare = (entry: ClassListEntry): boolean =>
+    entry.fault === null && !hasRun(entry) && !parseHashParams(entry.link).has('inputs')
+  return new Set(entries.filter((entry) => entry.name !== '' && submitted.has(entry.name) && isBare(entry)))
 }
 
 /** Returns a row for each line, which is empty for the rest of a wrapped link. Null if there are too many links. */

@@ -26,6 +26,9 @@ import { getFlag, type ParsedArgs, usageError, type CommandIo } from '../../../n
 import { readGuide } from '../../../node/read-guide.ts'
 import { readTextFile } from '../../../node/read-text-file.ts'
 
+const RAW_MAIL_ERROR =
+  'this is the source of a mail, whose links are encoded: copy the text from your mail program'
+
 interface GradeRow extends Pick<SubmissionGrade, 'solved' | 'actions' | 'differs' | 'replayDiffers'> {
   /** For each condition of the goal, whether the submission had earned it when it came closest to solving it. */
   readonly parts: readonly boolean[]
@@ -61,7 +64,9 @@ export async function gradeCommand(args: ParsedArgs, io: CommandIo): Promise<num
     if (!list.ok)
       return usageError(
         io,
-        `a class list has at most ${CLASS_LIST_LIMITS[list.error]} ${list.error}: grade it in parts`,
+        list.error === 'raw-mail'
+          ? RAW_MAIL_ERROR
+          : `a class list has at most ${CLASS_LIST_LIMITS[list.error]} ${list.error}: grade it in parts`,
       )
     for (const entry of list.value.entries) entries.push(entry)
     for (const line of list.value.skipped) skipped.push(line)

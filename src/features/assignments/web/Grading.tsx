@@ -18,7 +18,7 @@ import {
   CLASS_LIST_LIMITS,
   parseClassList,
   type ClassList,
-  type ClassListLimit,
+  type ClassListRefusal,
   type SkippedLine,
 } from '../model/class-list.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
@@ -320,21 +320,23 @@ export function GradingStrip() {
   const session = useSession()
   const { pasted, list, graded, shown } = useStudentGrades()
   const who = useName(shown)
-  const [refused, setRefused] = useState<{ readonly pasted: string; readonly limit: ClassListLimit } | null>(
+  const [refused, setRefused] = useState<{ readonly pasted: string; readonly why: ClassListRefusal } | null>(
     null,
   )
   const start = (): void => {
     const parsed = parseClassList(pasted)
     if (parsed.ok) void gradeAllSubmissions(session, parsed.value)
-    else setRefused({ pasted, limit: parsed.error })
+    else setRefused({ pasted, why: parsed.error })
   }
   if (list === null)
     return (
       <EditorStatusStrip
         headline={
-          refused?.pasted === pasted
-            ? t(`too-many-${refused.limit}`, { n: CLASS_LIST_LIMITS[refused.limit] })
-            : t('noLinks')
+          refused?.pasted !== pasted
+            ? t('noLinks')
+            : refused.why === 'raw-mail'
+              ? t('rawMail')
+              : t(`too-many-${refused.why}`, { n: CLASS_LIST_LIMITS[refused.why] })
         }
         note={t('staysHere')}
       >

@@ -83,6 +83,7 @@ const authoring = {
   'split-link': (p: { n: number }) =>
     `line ${p.n} has a link that is split by a space or a line break: join its parts`,
   'too-many-megabytes': (p: { n: number }) => `A class list has at most ${p.n} megabytes. Grade it in parts.`,
+  rawMail: 'This is the source of a mail, whose links are encoded. Copy the text from your mail program.',
   'too-many-lines': (p: { n: number }) => `A class list has at most ${p.n} lines. Grade it in parts.`,
   'too-many-rows': (p: { n: number }) => `A class list has at most ${p.n} rows. Grade it in parts.`,
   archivedVersion: (p: { version: number }) =>

@@ -78,6 +78,7 @@ const authoring: Catalog<'authoring'> = {
   'no-link': (p) => `第 ${p.n} 行没有作业链接`,
   'split-link': (p) => `第 ${p.n} 行的链接被空格或换行断开了，请把它接起来`,
   'too-many-megabytes': (p) => `粘贴的内容不能超过 ${p.n} MB，请分批批改。`,
+  rawMail: '这是邮件的源码，其中的链接经过了编码。请从邮件程序里复制正文。',
   'too-many-lines': (p) => `粘贴的内容不能超过 ${p.n} 行，请分批批改。`,
   'too-many-rows': (p) => `一次最多批改 ${p.n} 份作业，请分批批改。`,
   archivedVersion: (p) => `第 ${p.version} 版，这道练习后来已修改或删除`,
