@@ -476,7 +476,7 @@ class Outliner {
  * Returns the index of the heading that starts a page's summary, or the number of blocks if it has none. Only paragraphs
  * follow that heading. A heading right after a `lab` block names that block's step instead.
  */
-export function findSummaryStart(blocks: readonly StoryMarkdownBlock[]): number {
+function findSummaryStart(blocks: readonly StoryMarkdownBlock[]): number {
   const index = blocks.findLastIndex(({ kind }) => kind !== 'paragraph')
   return blocks[index]?.kind === 'heading' && blocks[index - 1]?.kind !== 'lab' ? index : blocks.length
 }

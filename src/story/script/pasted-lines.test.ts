@@ -67,7 +67,7 @@ test.each([
   ['etcdctl member remove ${n1}', 'without braces'],
   ['partition n1 ｜ n2 n3', '"｜" is a full-width character: type "|" instead'],
   ['etcdctl watch a ＆', 'type "&" instead'],
-  ['etcdctl put a 1；', 'type ";" instead'],
+  ['etcdctl put a 1；', 'in straight quotes'],
   ['etcdctl get a –prefix', '"–" is a typographic dash'],
   ['etcdctl put a\u200b 1', 'invisible character U+200B'],
   ['Etcdctl put a 1', 'Did you mean "etcdctl"?'],
