@@ -96,6 +96,7 @@ test('Teach exports the last election from its crash, with a slider for the imag
   await page.evaluate(`etcdscope.act('crash n3').then(() => etcdscope.seek('8s'))`)
   await page.getByRole('banner').getByText('Teach', { exact: true }).click()
   await page.getByRole('button', { name: 'Export for slides' }).click()
+  await page.getByRole('button', { name: 'Last election' }).click()
   await expect(page.getByRole('button', { name: 'Last election' })).toHaveAttribute('aria-pressed', 'true')
   await expect(page.getByLabel('From (seconds)')).toHaveValue('2.970')
   await expect(page.getByRole('dialog').getByRole('img')).toHaveAccessibleName(/election|vote/i)
