@@ -26,7 +26,10 @@ interface ExportedMember {
   readonly alarms: readonly string[] | null
 }
 
-/** Runs `etcdscope export`: writes the data dirs of simulated members, from which a real etcd can boot. */
+/**
+ * Runs `etcdscope export`: writes the data dirs of simulated members, from which a real etcd can boot. Exits with 1 if a
+ * line of the script could not be carried out.
+ */
 export function exportDataDirsCommand(args: ParsedArgs, io: CommandIo): number {
   const out = getFlag(args, 'out')
   if (out === null) return usageError(io, 'export needs --out DIR')
@@ -41,7 +44,8 @@ export function exportDataDirsCommand(args: ParsedArgs, io: CommandIo): number {
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
   const run = executeCliRunPlan(plan.value, io.progress)
   if (!run.ok) return usageError(io, run.error)
-  const { sim } = run.value
+  const { sim, failures } = run.value
+  for (const failure of failures) io.err(`etcdscope: ${failure}\n`)
   const chosen = selectMembers(sim, getFlag(args, 'member') ?? 'all')
   if (!chosen.ok) return usageError(io, chosen.error)
   const written: ExportedMember[] = []
@@ -57,7 +61,7 @@ export function exportDataDirsCommand(args: ParsedArgs, io: CommandIo): number {
       ? `${JSON.stringify({ members: written })}\n`
       : formatExportSummary(written, out, commands),
   )
-  return 0
+  return failures.length > 0 ? 1 : 0
 }
 
 /** Converts the export arguments to those of `run`, turning `--at` into `--until`. */

@@ -286,3 +286,9 @@ test.each([
   expect(exit).toBe(code)
   expect(err).toEqual(message === '' ? '' : expect.stringContaining(message))
 })
+
+test('export names a line that could not be carried out, and exits with 1', async () => {
+  const script = file('failed.lab', 'crash n9\n')
+  const { err, exit } = await etcdscope('export', '--script', script, '--out', `${script}.out`)
+  expect([exit, err]).toEqual([1, expect.stringContaining('line 1: ')])
+})
