@@ -47,7 +47,7 @@ test('no UI or guide text uses a term that the Chinese glossary forbids', () => 
       .map((file) => folder + file)
   // Skip vocabulary that users type: metric names in story scripts, and the words of a class list.
   const texts = [...under('../'), ...under('../../guide/zh/')]
-    .filter((file) => !/\/(metric|student)-names\.ts$/.test(file))
+    .filter((file) => !/\/(metric-names|teacher-words)\.ts$/.test(file))
     .map((file) => [file, read(file)] as const)
   expect(texts.filter(([, text]) => /[\u4e00-\u9fff]/.test(text)).length).toBeGreaterThan(100)
   expect(

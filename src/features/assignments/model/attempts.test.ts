@@ -14,42 +14,45 @@ test.each([
   [`Ada;${LINK};`, 'Ada'],
   [`Ada\t<${LINK}>`, 'Ada'],
   [`Bo ${LINK}${','.repeat(100_000)}`, 'Bo'],
-])('parses a name and a link from any pasted format: %#', (line, studentName) => {
-  expect(parseStudentSubmission(parseEntry(line))).toMatchObject({
+])('parses a name and a link from any pasted format: %#', async (line, studentName) => {
+  expect(parseStudentSubmission(await parseEntry(line))).toMatchObject({
     studentName,
     link: LINK,
     task: 'n3-leads',
   })
 })
 
-test('falls back to the name in the link, with control characters removed', () => {
+test('falls back to the name in the link, with control characters removed', async () => {
   const link = `${LINK}&by=${encodeURIComponent('李 \u001b[1A')}`
-  expect([link, `Bo ${link}`].map((line) => parseStudentSubmission(parseEntry(line)).studentName)).toEqual([
-    '李  [1A',
-    'Bo (李  [1A)',
-  ])
+  expect(
+    (await Promise.all([link, `Bo ${link}`].map(parseEntry))).map(
+      (entry) => parseStudentSubmission(entry).studentName,
+    ),
+  ).toEqual(['李  [1A', 'Bo (李  [1A)'])
 })
 
-test("an assignment's ID depends on its text, not on how the link encodes it", () => {
-  const [one, padded, other] = [
-    compressTextForUrl('# A'),
-    `${compressTextForUrl('# A')}AAAAAAAA`,
-    compressTextForUrl('# B'),
-  ].map((id) => parseStudentSubmission(parseEntry(`#story=${id}`)).task)
+test("an assignment's ID depends on its text, not on how the link encodes it", async () => {
+  const [one, padded, other] = await Promise.all(
+    [compressTextForUrl('# A'), `${compressTextForUrl('# A')}AAAAAAAA`, compressTextForUrl('# B')].map(
+      async (id) => parseStudentSubmission(await parseEntry(`#story=${id}`)).task,
+    ),
+  )
   expect([padded === one, other === one]).toEqual([true, false])
 })
 
-test('no CSV cell is a formula, whether cells are split on commas or semicolons', () => {
-  const graded = [`=1+1 ${LINK}`, `Bo;=1+1 ${LINK}&x=;@A1`, `${LINK}&by=a%0D-1;%22%2B1`].map((line) => ({
-    attempt: parseStudentSubmission(parseEntry(line)),
-    grade: err(''),
-  }))
+test('no CSV cell is a formula, whether cells are split on commas or semicolons', async () => {
+  const graded = await Promise.all(
+    [`=1+1 ${LINK}`, `Bo;=1+1 ${LINK}&x=;@A1`, `${LINK}&by=a%0D-1;%22%2B1`].map(async (line) => ({
+      attempt: parseStudentSubmission(await parseEntry(line)),
+      grade: err(''),
+    })),
+  )
   const cells = formatGradesCsv(graded).split(/[,;\r\n\t]/)
   expect(cells.filter((cell) => /^["\s]*[=+@-]/.test(cell))).toEqual([])
 })
 
 test('an exception while grading becomes an error result for that link', async () => {
-  const { grade } = await gradeClassListEntry(parseEntry(LINK), () => {
+  const { grade } = await gradeClassListEntry(await parseEntry(LINK), () => {
     throw new Error('broken')
   })
   expect(grade).toEqual(err('Error: broken'))

@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { defined } from '../../../base/assert.ts'
@@ -11,8 +12,8 @@ const linkOf = (seed: number, keys = ''): string =>
 
 const CLASS = ['José Müller', '张三', 'Seán O’Brien-Li'].map((name, i) => ({ name, link: linkOf(i + 1) }))
 
-function parse(text: string): ClassList {
-  const list = parseClassList(text)
+async function parse(text: string): Promise<ClassList> {
+  const list = await parseClassList(text)
   return defined(list.ok ? list.value : null, 'a list within the limits')
 }
 
@@ -52,7 +53,7 @@ const FORMS: Readonly<
     'Student ID,Student Name,Comment\n',
     (name, link, i) => `s${i},${name},"Hello,\nsee ""${link}"" please"`,
   ],
-  'a chat': ['', (name, link) => `[10:32] ${name}: here is mine ${link}, thanks!\n[10:33] Grace: ok`],
+  'a chat': ['', (name, link) => `[10:32] ${name}: here is mine ${link}, thanks!\n[10:33] ${name}: see you`],
   'an exported chat': ['', (name, link) => `1/5/27, 10:32 PM - ${name}: ${link}`],
   'a chat with headings': ['', (name, link) => `${name} 2027/1/5 10:32:05\n老师好\n做完了${link}\n`],
   'links with a label in angle brackets': ['', (name, link) => `${name}: <${link}|my run>`],
@@ -69,9 +70,9 @@ const FORMS: Readonly<
   'spaces for plus signs': ['', (name, link) => `${name} ${link.replace('+', ' ')}`],
 }
 
-test.each(Object.entries(FORMS))('a class is read from %s', (_, [top, format]) => {
+test.each(Object.entries(FORMS))('a class is read from %s', async (_, [top, format]) => {
   const text = top + CLASS.map(({ name, link }, i) => format(name, link, i)).join('\n')
-  expect(parse(text).entries.map(({ name, link, fault }) => ({ name, link, fault }))).toEqual(
+  expect((await parse(text)).entries.map(({ name, link, fault }) => ({ name, link, fault }))).toEqual(
     CLASS.map((student) => ({ ...student, fault: null })),
   )
 })
@@ -86,8 +87,8 @@ test.each([
   ['"Lovelace, Ada",A', ['Lovelace, Ada']],
   ['2027001\tA', ['2027001']],
   ['"Ada,A\nBo,B', ['Ada', 'Bo']],
-])('every link of %j becomes an entry', (text, names) => {
-  const { entries } = parse(text.replaceAll(/\b[AB]\b/g, (letter) => linkOf(letter === 'A' ? 1 : 2)))
+])('every link of %j becomes an entry', async (text, names) => {
+  const { entries } = await parse(text.replaceAll(/\b[AB]\b/g, (letter) => linkOf(letter === 'A' ? 1 : 2)))
   expect(entries.map(({ name }) => name)).toEqual(names)
 })
 
@@ -112,30 +113,57 @@ test.each([
   ['Bob  10:33 AM\nLINK\nsorry, fixed LINK', ['Bob', 'Bob']],
   ['From: TA Tom\nAda: LINK\nBob: LINK', ['Ada', 'Bob']],
   ['From: TA Tom\nSubject: Hi\nAda: LINK\nCy:\nBob: LINK', ['Ada', 'Cy: no-link', 'Bob']],
-  ['From: TA Tom\nAda: LINK', ['TA Tom: Ada']],
+  ['From: Cy\nLINK\nFrom: TA Tom\nAda: LINK\nBob: LINK', ['Cy', 'TA Tom: Ada', 'TA Tom: Bob']],
+  ['From: TA Tom\nAda\nLINK\nBob\nLINK\nBest, Tom', ['Ada', 'Bob']],
+  ['From: Ada\nDone: LINK\nFrom: Bob\nI was sick.', ['Ada', 'Bob: no-link']],
+  ['[10:31] Cy: hi\n[10:32] Ada: hi\n[10:33] Ada: LINK\n[10:34] Cy: sorry', ['Cy: no-link', 'Ada']],
+  ['Ada 10:32 LINK\nCy 10:33\nBob 10:34 LINK', ['Ada', 'Cy: no-link', 'Bob']],
+  ['Ada LINK\nFrom: Bob\nLINK\n[10:32] Cy: LINK', ['Ada', 'Bob', 'Cy']],
   ['Homework 3\nAda\nLINK\nBob\nLINK', ['Ada', 'Bob']],
   ['Ada\nLINK\nCy\nBob\nLINK', ['Ada', 'Cy: no-link', 'Bob']],
   ['Ada file:///C:/raft/index.html#exercise=a\nBob LINK', ['Ada', 'Bob']],
   ['Homework exercise=a\nBob LINK', ['Homework exercise=a: no-link', 'Bob']],
-])('no student of %j is dropped or misnamed', (text, names) => {
-  const { entries } = parse(text.replaceAll('LINK', linkOf(1)))
+])('no student of %j is dropped or misnamed', async (text, names) => {
+  const { entries } = await parse(text.replaceAll('LINK', linkOf(1)))
   expect(entries.map(({ name, fault }) => (fault === null ? name : `${name}: ${fault}`))).toEqual(names)
 })
 
-test('a remark does not replace the name in the link', () => {
-  expect(parse(`Here is my solution: ${linkOf(1, '&by=Ada')}`).entries).toMatchObject([{ name: 'Ada' }])
+const SOURCES = [
+  'Time,Name,Link\n1/5/2027 10:00,Ada,LINK',
+  'Link;Group;Name\nLINK;B;Bob',
+  '[10:32] Cy: done, see LINK',
+  'From: Di <d@x.example>\nDate: 5 Jan 2027 10:32\n\nHi,\nLINK',
+]
+
+test('spreadsheets, a chat and mail can be joined in any order', () =>
+  fc.assert(
+    fc.asyncProperty(fc.shuffledSubarray([...SOURCES.keys()]), async (order) => {
+      const { entries } = await parse(
+        order
+          .map((i) => SOURCES[i])
+          .join('\n')
+          .replaceAll('LINK', linkOf(1)),
+      )
+      expect(entries.map(({ name }) => name)).toEqual(order.map((i) => ['Ada', 'Bob', 'Cy', 'Di'][i]))
+    }),
+  ))
+
+test('a remark does not replace the name in the link', async () => {
+  expect((await parse(`Here is my solution: ${linkOf(1, '&by=Ada')}`)).entries).toMatchObject([
+    { name: 'Ada' },
+  ])
 })
 
 test.each([`${linkOf(1)}%5F`, '#exercise=a&expect=n3,2,15,solved', linkOf(1).replaceAll('&', '&amp;')])(
   'a link is found whole: %#',
-  (link) => {
+  async (link) => {
     for (const text of [`Ada (${link}).`, `"${link}","Ada"`, `${link},Ada`])
-      expect(parse(text).entries).toMatchObject([{ name: 'Ada', link }])
+      expect((await parse(text)).entries).toMatchObject([{ name: 'Ada', link }])
   },
 )
 
-test('a student without a link gets an entry, and a title or a header is reported', () => {
-  expect(parse(`Week 3\nName,Link\nCy,\nAda,${linkOf(1)}\nBo,sick`)).toMatchObject({
+test('a student without a link gets an entry, and a title or a header is reported', async () => {
+  expect(await parse(`Week 3\nName,Link\nCy,\nAda,${linkOf(1)}\nBo,sick`)).toMatchObject({
     entries: [
       { line: 3, name: 'Cy', fault: 'no-link' },
       { line: 4, name: 'Ada', fault: null },
@@ -146,39 +174,63 @@ test('a student without a link gets an entry, and a title or a header is reporte
       { line: 2, text: 'Name,Link' },
     ],
   })
-  expect(parse(`Cy\nAda ${linkOf(1)}`).entries).toMatchObject([{ name: 'Cy', fault: 'no-link' }, {}])
+  expect((await parse(`Cy\nAda ${linkOf(1)}`)).entries).toMatchObject([{ name: 'Cy', fault: 'no-link' }, {}])
 })
 
-test('a link whose recording is split off is not graded as an empty run', () => {
-  expect(parse(`Ada ${linkOf(1, '&by=Ada Lovelace')}`).entries).toMatchObject([{ fault: 'split-link' }])
+test('a link whose recording is split off is not graded as an empty run', async () => {
+  expect((await parse(`Ada ${linkOf(1, '&by=Ada Lovelace')}`)).entries).toMatchObject([
+    { fault: 'split-link' },
+  ])
 })
 
-test('a link of a million characters is found', () => {
+test('a link of a million characters is found', async () => {
   const link = `https://x.example/#story=${'aB-_'.repeat(250_000)}`
-  expect(parse(`Ada ${link}`).entries[0]?.link).toHaveLength(link.length)
+  expect((await parse(`Ada ${link}`)).entries[0]?.link).toHaveLength(link.length)
 })
 
 test.each([
   ['megabytes', 'a'.repeat(MAX_CLASS_LIST_BYTES + 1)],
   ['lines', '\n'.repeat(CLASS_LIST_LIMITS.lines)],
   ['rows', '#exercise=a '.repeat(CLASS_LIST_LIMITS.rows + 1)],
-])('a list with too many %s is refused', (limit, text) => {
-  expect(parseClassList(text)).toEqual(err(limit))
+])('a list with too many %s is refused', async (limit, text) => {
+  expect(await parseClassList(text)).toEqual(err(limit))
 })
 
-test.each(['quoted-printable', 'base64'])('the source of a mail in %s is refused', (encoding) => {
-  const mail = `From: Ada <a@x.example>\nContent-Transfer-Encoding: ${encoding}\n\n${linkOf(1)}`
-  expect(parseClassList(mail)).toEqual(err('raw-mail'))
+const toBase64 = (text: string): string => Buffer.from(text).toString('base64')
+
+test.each([
+  ['text/plain', 'base64', (link: string) => wrap(toBase64(`老师好：${link}`))],
+  [
+    'text/plain',
+    'quoted-printable',
+    (link: string) => link.replaceAll(/.{20}/g, '$&\0').replaceAll('=', '=3D').replaceAll('\0', '=\n'),
+  ],
+  ['text/html', '8bit', (link: string) => `<p>See <a href="${link}">my run</a></p>`],
+])('an mbox file of %s in %s is decoded', async (type, encoding, encode) => {
+  const messages = CLASS.map(
+    ({ name, link }) =>
+      `From s@x.example Tue Jan  5 10:00:00 2027\nFrom: =?utf-8?B?${toBase64(name)}?= <s@x.example>\n` +
+      `Content-Type: ${type}; charset=utf-8\nContent-Transfer-Encoding: ${encoding}\n\n${encode(link)}\n\n`,
+  )
+  const { entries } = await parse(messages.join(''))
+  expect(entries).toMatchObject(CLASS)
+  expect(entries[1]?.line).toBe(messages[0]?.split('\n').length)
 })
 
-test('a reply that quotes the assignment has one row, and the assignment alone is still a row', () => {
+test('the source of a mail among other text is refused', async () => {
+  expect(
+    await parseClassList(`Ada ${linkOf(1)}\n\nFrom: Bob <b@x.example>\nMIME-Version: 1.0\n\nHi`),
+  ).toEqual(err('broken-mail'))
+})
+
+test('a reply that quotes the assignment has one row, and the assignment alone is still a row', async () => {
   const assignment = 'https://x.example/#exercise=n3-leads'
-  const { entries, skipped } = parse(
+  const { entries, skipped } = await parse(
     `From: Ada <a@x.example>\n\n${linkOf(1)}\n\n> ${assignment}\n\nFrom: Bob <b@x.example>\n\n${assignment}`,
   )
   expect(entries.map(({ name, link }) => [name, link])).toEqual([
     ['Ada', linkOf(1)],
     ['Bob', assignment],
   ])
-  expect(skipped).toEqual([{ line: 5, text: assignment }])
+  expect(skipped).toEqual([{ line: 5, text: `> ${assignment}` }])
 })

@@ -19,6 +19,9 @@ test.each([
   ],
   ['with a list below it', `${SOLUTION}1. Crash n1.\n2. Wait.`, ''],
   ['with its heading and introduction', `${HINTS}## Solution\n\nCrash n1:\n\n${SOLUTION}`, HINTS],
+  ['with a paragraph that leads into it', `${HINTS}You only have to crash n1:\n\n${SOLUTION}`, HINTS],
+  ['with a labeled paragraph', `**Solution.** Crash n1.\n\nThat is all.\n\n${SOLUTION}`, ''],
+  ['but not the rest of the task', `Use the console.\n\n${SOLUTION}`, 'Use the console.'],
   ['with a Chinese heading', `## 参考答案\n\n让 n1 崩溃。\n\n${SOLUTION}`, ''],
   ['with a final section', `${SOLUTION}Yes.\n\n## Why it works\n\nn1 crashes.`, ''],
   [

@@ -1,13 +1,13 @@
 import { proseToText, type StoryMarkdownBlock } from '../../../story/page/page.ts'
 import { parseStoryPage } from '../../../story/page/parse-page.ts'
-import { SOLUTION_HEADING } from './student-names.ts'
+import { SOLUTION_HEADING } from './teacher-words.ts'
 
 /** One-based line numbers. The end is exclusive. */
 type LineRange = readonly [from: number, to: number]
 
 /**
- * Returns an assignment as students get it: without anything from its first `lab solution` block on, or from a heading
- * such as "Solution" above that block. Only near misses stay. A page that does not parse is cut off at its first solution.
+ * Returns an assignment as students get it: without anything from its first `lab solution` block on, or from the text
+ * that announces that block. Only near misses stay. A page that does not parse is cut off at its first solution.
  */
 export function removeSolutions(text: string): string {
   const lines = text.split('\n')
@@ -33,15 +33,18 @@ function findSolutions(blocks: readonly StoryMarkdownBlock[], end: number): read
   })
 }
 
-/** Returns the index of the first solution's heading, or else of its block, or else the number of blocks. */
+/** Returns the index of the text that announces the first solution, or else of its block, or else the number of blocks. */
 function findSolutionStart(blocks: readonly StoryMarkdownBlock[]): number {
   const first = blocks.findIndex((block) => block.kind === 'lab' && block.modifier === 'solution')
   if (first < 0) return blocks.length
   const setup = blocks
     .slice(0, first)
     .findLastIndex((block) => block.kind === 'lab' && block.modifier !== 'near-miss')
-  const heading = blocks.findIndex(
-    (block, i) => i > setup && block.kind === 'heading' && SOLUTION_HEADING.test(proseToText(block.prose)),
-  )
-  return heading < 0 ? first : Math.min(heading, first)
+  const task = blocks.findIndex((block, i) => i > setup && block.kind === 'paragraph')
+  const announcement = blocks.slice(0, first).findIndex((block, i) => {
+    if (i <= setup || i === task || (block.kind !== 'heading' && block.kind !== 'paragraph')) return false
+    const text = proseToText(block.prose)
+    return SOLUTION_HEADING.test(text) || (i === first - 1 && /[:：]$/.test(text))
+  })
+  return announcement < 0 ? first : announcement
 }

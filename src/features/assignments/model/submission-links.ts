@@ -4,8 +4,19 @@ import { LinkifyIt } from 'linkify-it'
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { decodeRecording } from '../../../model/recording/recording-link.ts'
 
+/** A spreadsheet's row, or a line as a single cell. Each of its links is replaced with `PLACEHOLDER`. */
+export interface Row {
+  /** The indexes of its lines. */
+  readonly indexes: readonly number[]
+  readonly cells: readonly string[]
+  readonly links: readonly string[]
+}
+
+/** A noncharacter, which keeps a link's commas from being read as delimiters. */
+export const PLACEHOLDER = '\uFFFF'
+
 /** A link, and the range of its line that it takes. */
-export interface FoundLink {
+interface FoundLink {
   readonly link: string
   readonly from: number
   readonly to: number
@@ -29,11 +40,41 @@ for (const prefix of ['#', 'file:/'])
 const LAST_PARAMETER =
   /[#&;](?:(?:r|story|exercise|version|play)=[\w%-]+|expect=[^\s,]{1,80},\d+,\d+(?:,solved)?)(?=(&?))/g
 
+/** Returns a row for each line, which is empty for the rest of a wrapped link. Null if there are too many links. */
+export function maskLinks(source: readonly string[], maxLinks: number): readonly Row[] | null {
+  const rows: Row[] = []
+  let count = 0
+  while (rows.length < source.length) {
+    const text = separateLinks((source[rows.length] ?? '').replaceAll(/[\uFFFF\uFEFF\u200B]/g, ''))
+    const found = findLinks(text)
+    count += found.length
+    if (count > maxLinks) return null
+    const between = [...found, { from: text.length }].map(({ from }, i) =>
+      text.slice(found[i - 1]?.to ?? 0, from),
+    )
+    const last = found.at(-1)
+    // A line break can leave a link's punctuation outside of it.
+    const tail = between.at(-1)?.trim() ?? ''
+    const pieces = last === undefined ? [] : findWrappedPieces(last.link + tail, source, rows.length + 1)
+    const rest = pieces.length === 0 ? '' : tail + pieces.join('')
+    if (rest !== '') between[found.length] = ''
+    const links = found.map((one) => (one === last ? one.link + rest : one.link))
+    // The parser drops the character after a closing quote, so a placeholder must not be there.
+    rows.push({ indexes: [rows.length], cells: [between.join(` ${PLACEHOLDER} `)], links })
+    for (const _ of pieces) rows.push({ indexes: [rows.length], cells: [''], links: [] })
+  }
+  return rows
+}
+
+export function textOf({ cells }: Row): string {
+  return cells.join('')
+}
+
 /**
  * Puts spaces around the links of a line. A URL may contain commas and Chinese, so only its own parameters show where
  * one ends that touches other text. Also restores the `+` of a position that form decoding has turned into a space.
  */
-export function separateLinks(line: string): string {
+function separateLinks(line: string): string {
   return line
     .replaceAll(/([#&;]t=[\d.]+s) (?=\d+&)/g, '$1+')
     .replaceAll(LAST_PARAMETER, (found, next) => (next === '&' ? found : `${found} `))
@@ -41,7 +82,7 @@ export function separateLinks(line: string): string {
 }
 
 /** Returns the links of a line from `separateLinks` whose hash has parameters. Any other URL is ordinary text. */
-export function findLinks(line: string): readonly FoundLink[] {
+function findLinks(line: string): readonly FoundLink[] {
   return (linkify.match(line) ?? []).flatMap(({ raw, index, lastIndex }) => {
     const link = [raw, ...listRedirectTargets(raw)].find((one) => /#\w+(?:=|%3D)/i.test(one))
     return link === undefined ? [] : [{ link, from: index, to: lastIndex }]
@@ -60,7 +101,7 @@ const MIN_WRAPPED_LENGTH = 50
  * Returns the pieces that complete a link which a mail program has wrapped, one for each line from `next` on. There are
  * none unless they turn a link without a valid recording into one that has it.
  */
-export function findWrappedPieces(link: string, lines: readonly string[], next: number): readonly string[] {
+function findWrappedPieces(link: string, lines: readonly string[], next: number): readonly string[] {
   const pieces: string[] = []
   do {
     const [, piece] = /^[> ]*([\w%&=+,.:;-]+)>? *$/.exec(lines[next + pieces.length] ?? '') ?? []

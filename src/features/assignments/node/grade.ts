@@ -8,6 +8,7 @@ import {
   secondsToSolve,
   describeInvalidSubmission,
   describeGradingNotes,
+  holdsNoRun,
   needsReview,
   type GradedSubmission,
 } from '../model/attempts.ts'
@@ -16,8 +17,8 @@ import {
   MAX_CLASS_LIST_BYTES,
   parseClassList,
   type ClassListEntry,
-  type SkippedLine,
 } from '../model/class-list.ts'
+import type { SourceLine } from '../model/mail-source.ts'
 import { findStoryMarkdown, decodeStoryFromUrl } from '../../../story/guide/guide.ts'
 import { loadArchivedExercise } from '../../../story/guide/exercise-archive.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
@@ -26,8 +27,9 @@ import { getFlag, type ParsedArgs, usageError, type CommandIo } from '../../../n
 import { readGuide } from '../../../node/read-guide.ts'
 import { readTextFile } from '../../../node/read-text-file.ts'
 
-const RAW_MAIL_ERROR =
-  'this is the source of a mail, whose links are encoded: copy the text from your mail program'
+const BROKEN_MAIL_ERROR =
+  'this looks like the source of a mail, but cannot be read as one: copy the text from your mail program'
+const MAX_PRINTED_SKIPPED = 10
 
 interface GradeRow extends Pick<SubmissionGrade, 'solved' | 'actions' | 'differs' | 'replayDiffers'> {
   /** For each condition of the goal, whether the submission had earned it when it came closest to solving it. */
@@ -58,21 +60,23 @@ export async function gradeCommand(args: ParsedArgs, io: CommandIo): Promise<num
   const file = path === null ? ok('') : readTextFile(path, MAX_CLASS_LIST_BYTES)
   if (!file.ok) return usageError(io, file.error)
   const entries: ClassListEntry[] = []
-  const skipped: SkippedLine[] = []
+  const skipped: SourceLine[] = []
   for (const text of [args.positional.join('\n'), file.value]) {
-    const list = parseClassList(text)
+    const list = await parseClassList(text)
     if (!list.ok)
       return usageError(
         io,
-        list.error === 'raw-mail'
-          ? RAW_MAIL_ERROR
+        list.error === 'broken-mail'
+          ? BROKEN_MAIL_ERROR
           : `a class list has at most ${CLASS_LIST_LIMITS[list.error]} ${list.error}: grade it in parts`,
       )
     for (const entry of list.value.entries) entries.push(entry)
     for (const line of list.value.skipped) skipped.push(line)
   }
-  for (const { line, text } of skipped)
+  for (const { line, text } of skipped.slice(0, MAX_PRINTED_SKIPPED))
     io.err(`line ${line} has no submission link and was skipped: ${sanitizeText(text)}\n`)
+  if (skipped.length > MAX_PRINTED_SKIPPED)
+    io.err(`${skipped.length} such lines were skipped in all: --json lists them\n`)
   if (entries.length === 0) return usageError(io, 'grade needs links, or --file with a list of them')
   const graded: GradedSubmission[] = []
   for (const entry of entries) {
@@ -83,7 +87,11 @@ export async function gradeCommand(args: ParsedArgs, io: CommandIo): Promise<num
   const { flags } = args
   if (flags.has('json')) io.out(`${JSON.stringify({ solutions, skipped })}\n`)
   else if (flags.has('csv')) io.out(formatGradesCsv(graded))
-  else io.out(graded.map(formatRow).join(''))
+  else {
+    io.out(graded.map(formatRow).join(''))
+    if (graded.length > 1)
+      io.err(`${solutions.filter(({ solved }) => solved).length} of ${graded.length} solved\n`)
+  }
   return solutions.some(({ problem }) => problem !== null) ? 1 : 0
 }
 
@@ -131,7 +139,9 @@ function formatRow(row: GradedSubmission): string {
     grade.ok && grade.value.differs.length === 0
       ? formatOutcome(grade.value)
       : `${grade.ok ? 'does not count: ' : ''}${describeInvalidSubmission(grade)}`
-  const result = [needsReview(row) ? '' : outcome, describeGradingNotes(row)].filter(Boolean).join('; ')
+  const result = [needsReview(row) || holdsNoRun(row) ? '' : outcome, describeGradingNotes(row)]
+    .filter(Boolean)
+    .join('; ')
   return `${sanitizeText(`${name.padEnd(38)} ${task.padEnd(24)} ${result}`)}\n`
 }
 

@@ -113,14 +113,16 @@ test.each([
   expect(playStory(`# A\n\n~~~lab\n${lines}\n~~~\n\nB.`, { seed: 1 })).toMatchObject({ error: { text } })
 })
 
-test('submissions are graded with one column per condition, and a different seed does not count', () => {
-  const graded = sampleSubmissionLinks(4).map((line) => {
-    const attempt = parseStudentSubmission(parseEntry(line))
-    return {
-      attempt,
-      grade: attempt.run.ok ? gradeExerciseAttempt(SAMPLE_ASSIGNMENT, attempt.run.value) : err(''),
-    }
-  })
+async function gradeLine(line: string) {
+  const attempt = parseStudentSubmission(await parseEntry(line))
+  return {
+    attempt,
+    grade: attempt.run.ok ? gradeExerciseAttempt(SAMPLE_ASSIGNMENT, attempt.run.value) : err(''),
+  }
+}
+
+test('submissions are graded with one column per condition, and a different seed does not count', async () => {
+  const graded = await Promise.all(sampleSubmissionLinks(4).map(gradeLine))
   const rows = formatGradesCsv(graded)
     .split('\n')
     .map((row) => row.split(','))
@@ -136,15 +138,9 @@ test('submissions are graded with one column per condition, and a different seed
   })
 })
 
-test('a duplicate submission is marked with its first submitter', () => {
+test('a duplicate submission is marked with its first submitter', async () => {
   const [, one = '', other = ''] = sampleSubmissionLinks(3)
-  const graded = [one, other, one.replace('student 2', 'Bo')].map((line) => {
-    const attempt = parseStudentSubmission(parseEntry(line))
-    return {
-      attempt,
-      grade: attempt.run.ok ? gradeExerciseAttempt(SAMPLE_ASSIGNMENT, attempt.run.value) : err(''),
-    }
-  })
+  const graded = await Promise.all([one, other, one.replace('student 2', 'Bo')].map(gradeLine))
   const rows = formatGradesCsv(graded).trim().split('\n')
   expect(rows.map((row) => row.split(',')[8])).toEqual(['same run as', '', '', 'student 2'])
 })

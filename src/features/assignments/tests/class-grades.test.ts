@@ -9,6 +9,9 @@ test.each([
   [false, { parts: [false, false] }, 'not'],
   [false, null, 'uncounted'],
 ])('a submission with solved=%s and the closest attempt %j counts as "%s"', (solved, closest, outcome) => {
-  const submission = { grade: { ok: true, value: { solved, closest } } }
+  const submission = {
+    attempt: { run: { ok: true, value: {} } },
+    grade: { ok: true, value: { solved, closest } },
+  }
   expect(getGradeOutcome(submission as unknown as GradedSubmission)).toBe(outcome)
 })

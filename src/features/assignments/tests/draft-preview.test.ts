@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
-import { describeUnsupportedSyntax } from '../../../story/script/unsupported-syntax.ts'
 import { findPreview, toStoryFileName } from '../model/draft-preview.ts'
 
 test('every line previews the step that it belongs to', () => {
@@ -21,10 +20,4 @@ test('a saved story is named after its title', () => {
     'replace-cp-2-then-a-cafe.md',
     'story.md',
   ])
-})
-
-test.each(['；', '＜', '＞'])('the error for %s advises quotes, since its ASCII form is refused too', (c) => {
-  expect(describeUnsupportedSyntax(`put a 你好${c}世界`, 8, false)).toBe(
-    `"${c}" is a full-width character: put the text that contains it in straight quotes`,
-  )
 })

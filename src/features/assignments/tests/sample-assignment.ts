@@ -9,8 +9,8 @@ import { formatStoryError } from '../../../story/page/page.ts'
 import { parseClassList, type ClassListEntry } from '../model/class-list.ts'
 
 /** Parses a class list that has one entry. */
-export function parseEntry(line: string): ClassListEntry {
-  const list = parseClassList(line)
+export async function parseEntry(line: string): Promise<ClassListEntry> {
+  const list = await parseClassList(line)
   return defined(list.ok ? list.value.entries[0] : null, 'the line has an entry')
 }
 

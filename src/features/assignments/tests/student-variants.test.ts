@@ -32,8 +32,8 @@ function submit(student: string, owner: string, candidate: string, version = VAR
   return `#story=${compressTextForUrl(page)}&t=4s&r=${encodeRecording(recording)}`
 }
 
-function gradeLine(line: string): Promise<GradedSubmission> {
-  return gradeClassListEntry(parseEntry(line), (source, run) => {
+async function gradeLine(line: string): Promise<GradedSubmission> {
+  return gradeClassListEntry(await parseEntry(line), (source, run) => {
     const page = decodeStoryFromUrl(source)
     return page.ok ? gradeExerciseAttempt(page.value.text, run) : page
   })

@@ -19,8 +19,9 @@ import {
   parseClassList,
   type ClassList,
   type ClassListRefusal,
-  type SkippedLine,
 } from '../model/class-list.ts'
+import type { SourceLine } from '../model/mail-source.ts'
+import { ClassListField } from './ClassListField.tsx'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { PrimaryButton, EditorPanelFrame, downloadTextFile, EditorStatusStrip } from './EditorFrame.tsx'
 import results from './Results.module.css'
@@ -47,6 +48,7 @@ const { useDraft: useStudentGrades } = createDraftStore({
 
 const change = useStudentGrades.setState
 const MAX_LISTED_ACTIONS = 8
+const MAX_OPEN_SKIPPED = 3
 /** Number of rows visible without scrolling. Longer tables get a search field. */
 const VISIBLE_ROWS = 12
 
@@ -68,14 +70,9 @@ export function GradingPanel() {
   return (
     <EditorPanelFrame title={t('gradeHead')}>
       {list === null ? (
-        <textarea
-          className={`${styles.field} ${styles.paste}`}
-          aria-label={t('paste')}
-          placeholder={t('paste')}
-          wrap="off"
-          spellCheck={false}
+        <ClassListField
           value={pasted}
-          onChange={({ target }) => change({ pasted: target.value })}
+          onChange={(update) => change((now) => ({ pasted: update(now.pasted) }))}
         />
       ) : (
         <>
@@ -89,7 +86,7 @@ export function GradingPanel() {
   )
 }
 
-function SkippedLines({ lines }: { readonly lines: readonly SkippedLine[] }) {
+function SkippedLines({ lines }: { readonly lines: readonly SourceLine[] }) {
   const t = useT('authoring')
   const text = useMemo(
     () => lines.map((one) => `${t('row', { n: one.line })}\t${sanitizeText(one.text)}`).join('\n'),
@@ -97,7 +94,7 @@ function SkippedLines({ lines }: { readonly lines: readonly SkippedLine[] }) {
   )
   return (
     lines.length > 0 && (
-      <details className={results.skipped}>
+      <details className={results.skipped} open={lines.length <= MAX_OPEN_SKIPPED}>
         <summary>{t('skipped', { n: lines.length })}</summary>
         <p>{text}</p>
       </details>
@@ -263,7 +260,6 @@ function SubmissionRow({
           </button>
         )}
         {sameAs !== null && <small className={results.why}> {t('sameAs', { who: other })}</small>}
-        {holdsNoRun(row) && <small className={results.why}> · {t('noRun')}</small>}
         {grade.ok && grade.value.replayDiffers && (
           <small className={results.why}> · {t('replayDiffers')}</small>
         )}
@@ -271,6 +267,10 @@ function SubmissionRow({
       {needsReview(row) ? (
         <td colSpan={goals + 2} className={results.why}>
           {reasons === '' ? t('review') : t('reviewBecause', { why: reasons })}
+        </td>
+      ) : holdsNoRun(row) ? (
+        <td colSpan={goals + 2} className={results.why}>
+          {t('noRun')}
         </td>
       ) : !grade.ok || grade.value.closest === null ? (
         <td colSpan={goals + 2} className={results.why}>
@@ -323,9 +323,9 @@ export function GradingStrip() {
   const [refused, setRefused] = useState<{ readonly pasted: string; readonly why: ClassListRefusal } | null>(
     null,
   )
-  const start = (): void => {
-    const parsed = parseClassList(pasted)
-    if (parsed.ok) void gradeAllSubmissions(session, parsed.value)
+  const start = async (): Promise<void> => {
+    const parsed = await parseClassList(pasted)
+    if (parsed.ok) await gradeAllSubmissions(session, parsed.value)
     else setRefused({ pasted, why: parsed.error })
   }
   if (list === null)
@@ -334,13 +334,13 @@ export function GradingStrip() {
         headline={
           refused?.pasted !== pasted
             ? t('noLinks')
-            : refused.why === 'raw-mail'
-              ? t('rawMail')
+            : refused.why === 'broken-mail'
+              ? t('brokenMail')
               : t(`too-many-${refused.why}`, { n: CLASS_LIST_LIMITS[refused.why] })
         }
         note={t('staysHere')}
       >
-        <PrimaryButton onClick={pasted.trim() === '' ? null : start}>{t('grade')}</PrimaryButton>
+        <PrimaryButton onClick={pasted.trim() === '' ? null : () => void start()}>{t('grade')}</PrimaryButton>
       </EditorStatusStrip>
     )
   const total = list.entries.length
@@ -431,6 +431,6 @@ type GradeOutcome = (typeof GRADE_OUTCOMES)[number]
 export function getGradeOutcome(row: GradedSubmission): GradeOutcome {
   const { grade } = row
   if (needsReview(row)) return 'review'
-  if (!grade.ok || grade.value.closest === null) return 'uncounted'
+  if (!grade.ok || grade.value.closest === null || holdsNoRun(row)) return 'uncounted'
   return grade.value.solved ? 'solvedIt' : grade.value.closest.parts.includes(true) ? 'partly' : 'not'
 }

@@ -16,7 +16,7 @@ export async function openTextFile(
 ): Promise<boolean> {
   if (!(file instanceof File) || other !== undefined) return false
   if (!/\.md$/i.test(file.name)) return false
-  const text = await readText(file, MAX_PAGE_BYTES)
+  const text = await readTextFile(file, MAX_PAGE_BYTES)
   if (!text.ok) session.showError(text.error)
   // A story becomes part of the URL, so other Markdown, such as incident notes, must not be taken for one.
   else if (isStory(text.value)) openStory(session, text.value)
@@ -24,7 +24,8 @@ export async function openTextFile(
   return true
 }
 
-async function readText(file: File, maxBytes: number): Promise<Result<string, UserError>> {
+/** Reads a user's file with `decodeText`, unless it is larger than `maxBytes`. */
+export async function readTextFile(file: File, maxBytes: number): Promise<Result<string, UserError>> {
   if (file.size > maxBytes)
     return err({ why: 'file-too-large', file: file.name, megabytes: maxBytes / 2 ** 20 })
   const text = decodeText(new Uint8Array(await file.arrayBuffer()))

@@ -60,6 +60,7 @@ const authoring = {
 
   gradeHead: 'Grade submissions',
   paste: 'Paste the links from a spreadsheet, a chat or mail. If a link has no name, type one before it',
+  addFiles: 'Add files…',
   pasteMore: 'Edit the links',
   grade: 'Grade',
   noLinks: 'Paste your students’ submission links.',
@@ -75,15 +76,16 @@ const authoring = {
   didNothing: 'no actions',
   saveCsv: 'Save CSV',
   pastedOrder: 'in the order you pasted',
-  unread: 'Links without an assignment',
+  unread: 'Nothing to grade',
   taskId: (p: { id: string }) => `task id ${p.id}`,
-  skipped: (p: { n: number }) => `Skipped ${p.n} ${pluralize(p.n, 'line', 'lines')} without a link`,
-  noRun: 'the link holds no run',
+  skipped: (p: { n: number }) => `Skipped ${p.n} ${pluralize(p.n, 'line', 'lines')} without a submission`,
+  noRun: 'the link holds no run: it is the assignment itself, or was cut off',
   'no-link': (p: { n: number }) => `line ${p.n} has no submission link`,
   'split-link': (p: { n: number }) =>
     `line ${p.n} has a link that is split by a space or a line break: join its parts`,
   'too-many-megabytes': (p: { n: number }) => `A class list has at most ${p.n} megabytes. Grade it in parts.`,
-  rawMail: 'This is the source of a mail, whose links are encoded. Copy the text from your mail program.',
+  brokenMail:
+    'This looks like the source of a mail, but cannot be read as one. Copy the text from your mail program.',
   'too-many-lines': (p: { n: number }) => `A class list has at most ${p.n} lines. Grade it in parts.`,
   'too-many-rows': (p: { n: number }) => `A class list has at most ${p.n} rows. Grade it in parts.`,
   archivedVersion: (p: { version: number }) =>

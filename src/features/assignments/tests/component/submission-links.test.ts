@@ -11,6 +11,7 @@ import {
   runLine,
 } from '../../../../../tests/support/page/user-actions.ts'
 import { getSubmissionLink } from '../../../../../tests/support/released.ts'
+import { defined } from '../../../../base/assert.ts'
 import { parseHashParams, withHashParams } from '../../../../base/hash-params.ts'
 import { ETCDSCOPE_VERSION } from '../../../../model/recording/recording.ts'
 import { main } from '../../../../node/cli/main.ts'
@@ -148,6 +149,22 @@ test('the grading screen tells two homeworks apart, reports lines without a link
     expect.stringContaining('Elect the right leader task id logs-383441'),
     expect.stringContaining('Elect the right leader task id logs-224186'),
   ])
-  expect(page.getByText('Skipped 1 line without a link')).toBeVisible()
+  expect(page.getByText('Skipped 1 line without a submission')).toBeVisible()
   expect(page.getByRole('row', { name: /^张三/ })).toHaveTextContent('line 4 has no submission link')
+})
+
+test('files are added to the class list, and the assignment’s own link is not counted', async () => {
+  const page = await openPage('#create=grades', STILL)
+  const link = getSubmissionLink('41987584d', 'Ada')
+  const { File } = page.window
+  const mail = `From: Ada <a@x.example>\r\nContent-Transfer-Encoding: base64\r\n\r\n${btoa(link)}`
+  const chat = '[10:32] Grace: #exercise=pre-vote'
+  await page.user.upload(
+    defined(page.document.querySelector<HTMLElement>('input[type=file]'), 'a file picker'),
+    [new File([mail], 'ada.eml'), new File([chat], 'chat.txt')],
+  )
+  await page.runUntil(() => page.getByLabelText<HTMLTextAreaElement>(/^Paste the links/).value !== '')
+  await clickButton(page, 'Grade')
+  expect(page.getByRole('row', { name: /^Ada/ })).toHaveAttribute('data-outcome', 'solvedIt')
+  expect(page.getByRole('row', { name: /^Grace/ })).toHaveAttribute('data-outcome', 'uncounted')
 })
