@@ -1,11 +1,7 @@
 import { defineConfig } from '@playwright/test'
-import { register } from 'node:module'
 import { availableParallelism } from 'node:os'
 
 import { BROWSER_ARGS } from './tools/find-browser.mjs'
-
-// Playwright's Babel would take a minute to transform the engine. It keeps the tests, because it needs their source maps.
-register('./tools/load-typescript.mjs', import.meta.url, { data: { exclude: /\/e2e\/(smoke\/)?[^/]+$/ } })
 
 const SMOKE_FILES = 'e2e/smoke/*.spec.ts'
 const executablePath = process.env.CHROMIUM_PATH

@@ -42,7 +42,7 @@ const options = {
 beforeAll(() => {
   // The build changes `NODE_ENV`, so it gets its own process.
   const pack = `await (await import('./tools/release/pack.ts')).packRelease(process.argv[1])`
-  const args = ['--import', './tools/load-typescript.mjs', '--input-type=module', '-e', pack, site]
+  const args = ['--import', '@oxc-node/core/register', '--input-type=module', '-e', pack, site]
   execFileSync(process.execPath, args, { cwd: ROOT })
   write('package.json', '{}')
   execFileSync('npm', ['install', '--save-dev', `./${TARBALL}`], options)

@@ -26,7 +26,7 @@ test('raft-transcript reports failures as JSON and rejects unknown flags', async
 test('why-fuzz --jobs merges the reports of its child processes', () => {
   const argv = [
     '--import',
-    './tools/load-typescript.mjs',
+    '@oxc-node/core/register',
     'tools/devtool.mjs',
     'why-fuzz',
     '--seeds',

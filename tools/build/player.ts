@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { build, type Rolldown } from 'vite'
+import type { Rolldown } from 'vite'
 
 import { defined } from '../../src/base/assert.ts'
 import { LANGS, type Lang } from '../../src/base/lang.ts'
@@ -45,6 +45,8 @@ function listFigureFiles(lang: Lang): readonly SiteFile[] {
 async function bundle(): Promise<Files> {
   // Anything else would bundle React's development build.
   process.env.NODE_ENV = 'production'
+  // A static import would move to the top of the command line's bundle, and slow down every command.
+  const { build } = await import('vite')
   const { output } = (await build({
     root: ROOT,
     logLevel: 'warn',

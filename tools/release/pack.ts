@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { defined } from '../../src/base/assert.ts'
 import { LANGS } from '../../src/base/lang.ts'
 import { readColorTokens, readGuidePages, readSessionFiles } from '../../src/node/data-files.ts'
+import { CLI_BUILD_OPTIONS } from '../build/cli-bundle.mjs'
 import { collectLicenses, LICENSES_PATH } from '../build/licenses.ts'
 import { buildPlayer } from '../build/player.ts'
 
@@ -77,21 +78,12 @@ async function bundleCli(): Promise<{ code: string; packageFolders: readonly str
     export const readSessionFiles = () => (${JSON.stringify(readSessionFiles())})
     export const readColorTokens = () => ${JSON.stringify(readColorTokens())}`
   const { outputFiles, metafile } = await build({
+    ...CLI_BUILD_OPTIONS,
     absWorkingDir: ROOT,
     entryPoints: ['tools/release/packaged-cli.ts'],
-    bundle: true,
-    platform: 'node',
-    format: 'esm',
-    target: 'node20',
     minify: true,
-    charset: 'utf8',
-    write: false,
     metafile: true,
     preserveSymlinks: true,
-    // Commander is CommonJS, and requires Node's modules.
-    banner: {
-      js: "#!/usr/bin/env node\nimport { createRequire } from 'node:module'\nconst require = createRequire(import.meta.url);",
-    },
     plugins: [
       {
         name: 'data-files',

@@ -1,0 +1,91 @@
+/** Bundles the command line of a checkout. Node loads one file several times faster than its thousand modules. */
+import { createHash } from 'node:crypto'
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+
+/** The esbuild options that the checkout's command line shares with the release's. */
+export const CLI_BUILD_OPTIONS = /** @type {const} */ ({
+  bundle: true,
+  platform: 'node',
+  format: 'esm',
+  target: 'node20',
+  charset: 'utf8',
+  write: false,
+  // CommonJS packages, such as Commander, require Node's modules.
+  banner: {
+    js: "#!/usr/bin/env node\nconst require = process.getBuiltinModule('node:module').createRequire(import.meta.url);",
+  },
+})
+
+/**
+ * Returns the URL of the bundle of `src/node/cli/start.ts`. Builds it first if a source has changed.
+ * @param {string} root The checkout's absolute path.
+ */
+export async function findCliBundle(root = fileURLToPath(new URL('../..', import.meta.url))) {
+  // A bundle contains absolute paths, and several checkouts may share one `node_modules`.
+  const folder = join(root, 'node_modules/.cache/etcdscope-cli', hash(root))
+  const version = hashSources(root)
+  const bundle = join(folder, `${version}.mjs`)
+  if (!existsSync(bundle)) {
+    const code = await buildCli(root)
+    mkdirSync(folder, { recursive: true })
+    for (const name of readdirSync(folder))
+      if (!name.startsWith(version)) rmSync(join(folder, name), { force: true })
+    // Another process may load the file at any moment, so it must appear whole.
+    writeFileSync(`${bundle}.${process.pid}`, code)
+    renameSync(`${bundle}.${process.pid}`, bundle)
+  }
+  return pathToFileURL(bundle).href
+}
+
+/** Returns a hash that changes when a source file is added, removed or written, or a package is updated. */
+function hashSources(root) {
+  const files = ['src', 'tools'].flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+      .filter((path) => /\.(tsx?|m?js|json)$/.test(path))
+      .map((path) => `${folder}/${path}`),
+  )
+  const paths = [...files, 'package-lock.json', 'node_modules/.package-lock.json']
+  const stamp = (path) => `${path} ${statSync(`${root}/${path}`, { throwIfNoEntry: false })?.ctimeMs}`
+  return hash(paths.map(stamp).join('\n'))
+}
+
+async function buildCli(root) {
+  // Loading esbuild would slow down every start.
+  const { build } = await import('esbuild')
+  const { outputFiles } = await build({
+    ...CLI_BUILD_OPTIONS,
+    absWorkingDir: root,
+    entryPoints: ['src/node/cli/start.ts'],
+    // It finds its own files and its native code by path.
+    external: ['vite'],
+    plugins: [
+      {
+        // Modules find the checkout's files relative to their own source.
+        name: 'source-urls',
+        setup: (bundler) =>
+          bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => ({
+            loader: 'ts',
+            contents: readFileSync(path, 'utf8').replaceAll('import.meta.url', () =>
+              JSON.stringify(pathToFileURL(path)),
+            ),
+          })),
+      },
+    ],
+  })
+  return outputFiles[0].text
+}
+
+function hash(text) {
+  return createHash('sha256').update(text).digest('hex').slice(0, 16)
+}
