@@ -39,7 +39,6 @@ const CONFORMANCE = { setupFiles: ['tests/conformance/setup.ts'], maxConcurrency
 /** One project per kind of test (CONTRIBUTING.md). `npx vitest run --project unit` runs one of them. */
 export default defineConfig({
   test: {
-    outputFile: { junit: process.env.JUNIT_FILE ?? 'test-results/junit.xml' },
     projects: [
       defineKind('unit', 0, {
         include: ['**/*.test.{ts,tsx,js,mjs}'],

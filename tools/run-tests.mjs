@@ -1,11 +1,6 @@
-import { Window } from 'happy-dom'
 import assert from 'node:assert/strict'
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { createInterface } from 'node:readline'
+
+import { runStage } from './run-stage.mjs'
 
 /**
  * Runs the stages of `npm test`, `npm run test:all` or `npm run check`, and adds up their results. Every stage runs even
@@ -19,9 +14,9 @@ const REPORTERS =
   suite === 'all' ? { vitest: 'default', playwright: 'list' } : { vitest: 'minimal', playwright: 'dot' }
 
 const vitest = (...projects) =>
-  `vitest run --allowOnly=false --reporter=${REPORTERS.vitest} --reporter=junit ${projects.map((name) => `--project=${name}`).join(' ')}`
+  `vitest run --allowOnly=false --reporter=${REPORTERS.vitest} --reporter=json ${projects.map((name) => `--project=${name}`).join(' ')}`
 const playwright = (project) =>
-  `playwright test --forbid-only --reporter=${REPORTERS.playwright},junit --project=${project}`
+  `playwright test --forbid-only --reporter=${REPORTERS.playwright},json --project=${project}`
 
 const STAGES = {
   types: 'tsgo --checkers 1',
@@ -82,71 +77,28 @@ for (const phase of SUITES[suite]) results.push(...(await Promise.all(phase.map(
 if (isInterrupted) process.exit(130)
 
 // A CI log may keep only its end, so the failures are repeated there.
-for (const failure of results.flatMap(({ failures }) => failures)) console.log(`\nFAILED ${failure}`)
+const failed = results.filter(({ failures }) => failures.length > 0)
+for (const { stage, tail } of failed) console.log(`\nThe output of ${stage} ended with:\n${tail.join('\n')}`)
+for (const failure of failed.flatMap(({ failures }) => failures)) console.log(`\nFAILED ${failure}`)
 console.log()
 for (const result of results)
   console.log(`${result.stage.padEnd(12)}${String(result.seconds).padStart(5)} s   ${formatCounts([result])}`)
 console.log(`${'total'.padEnd(12)}${process.uptime().toFixed(0).padStart(5)} s   (some stages overlap)\n`)
 if (suite !== 'all') console.log('`npm run test:all` runs the remaining tests and checks.')
 console.log(formatCounts(results))
-process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0
+process.exitCode = failed.length > 0 ? 1 : 0
 
 async function runInOrder(stages) {
   const results = []
-  for (const stage of stages) if (!isInterrupted) results.push(await runStage(stage))
+  for (const stage of stages) {
+    if (isInterrupted) break
+    const started = Date.now()
+    const print = (line) => console.log(`[${stage}] ${line}`)
+    print(STAGES[stage])
+    const result = await runStage(STAGES[stage], { print, failOnSkip: Boolean(process.env.CI) })
+    results.push({ ...result, stage, seconds: Math.round((Date.now() - started) / 1000) })
+  }
   return results
-}
-
-/** A command other than a test runner counts as one test. In CI, a skipped test counts as a failure. */
-async function runStage(stage) {
-  const started = Date.now()
-  const folder = mkdtempSync(join(tmpdir(), 'etcdscope-report-'))
-  const report = join(folder, 'junit.xml')
-  const env = {
-    ...process.env,
-    JUNIT_FILE: report,
-    PLAYWRIGHT_JUNIT_OUTPUT_FILE: report,
-    PLAYWRIGHT_LIST_PRINT_FAILURES_INLINE: '1',
-  }
-  const print = (line) => console.log(`[${stage}] ${line}`)
-  print(STAGES[stage])
-  const child = spawn(STAGES[stage], { env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] })
-  for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', print)
-  const [exitCode] = await once(child, 'close')
-  const isTestRunner = STAGES[stage].includes('junit')
-  const { passed, failures, skipped } = existsSync(report)
-    ? readReport(report)
-    : { passed: exitCode === 0 && !isTestRunner ? 1 : 0, failures: [], skipped: [] }
-  rmSync(folder, { recursive: true })
-  if (process.env.CI) failures.push(...skipped.splice(0).map((name) => `${name} was skipped`))
-  if (failures.length === 0 && (exitCode !== 0 || passed === 0)) failures.push(STAGES[stage])
-  return { stage, passed, failures, skipped, seconds: Math.round((Date.now() - started) / 1000) }
-}
-
-/** Reads a JUnit report. A failure is the test's name, followed by a summary of its error. */
-function readReport(file) {
-  // Happy DOM cannot parse the CDATA sections that Playwright writes.
-  const xml = readFileSync(file, 'utf8').replaceAll(/<!\[CDATA\[([^]*?)\]\]>/g, (_, text) =>
-    text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;'),
-  )
-  const { DOMParser } = new Window()
-  const document = new DOMParser().parseFromString(xml, 'text/xml')
-  const report = { passed: 0, failures: /** @type {string[]} */ ([]), skipped: /** @type {string[]} */ ([]) }
-  for (const test of document.querySelectorAll('testcase')) {
-    const name = `${test.getAttribute('classname')} › ${test.getAttribute('name')}`
-    const error = test.querySelector('failure, error')
-    if (error !== null) report.failures.push([name, ...summarizeError(error.textContent)].join('\n'))
-    else if (test.querySelector('skipped') !== null) report.skipped.push(name)
-    else report.passed++
-  }
-  return report
-}
-
-/** Returns the first lines of an error, and its first stack frames, which say which assertion failed. */
-function summarizeError(text) {
-  const lines = text.trim().split('\n')
-  const frames = lines.splice(15).filter((line) => /^\s*(at|❯) /.test(line))
-  return [...lines, ...frames.slice(0, 3)]
 }
 
 function formatCounts(results) {
