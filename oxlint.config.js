@@ -13,7 +13,7 @@ const CORE_RULES = `
   valid-typeof no-array-constructor no-unused-expressions no-useless-constructor no-var prefer-const
   prefer-rest-params prefer-spread`
 const TYPESCRIPT_RULES = `
-  ban-ts-comment consistent-type-imports no-duplicate-enum-values no-dynamic-delete no-empty-object-type no-explicit-any
+  consistent-type-imports no-duplicate-enum-values no-dynamic-delete no-empty-object-type no-explicit-any
   no-extra-non-null-assertion no-invalid-void-type no-misused-new no-namespace no-non-null-asserted-nullish-coalescing
   no-non-null-asserted-optional-chain no-non-null-assertion no-require-imports no-this-alias
   no-unnecessary-type-constraint no-unsafe-declaration-merging no-unsafe-function-type no-wrapper-object-types
@@ -54,19 +54,52 @@ const NONDETERMINISTIC_MATH = 'log log2 log10 log1p exp expm1 pow sin cos tan at
 const LOCALE_METHODS = 'localeCompare toLocaleString toLocaleUpperCase toLocaleLowerCase'
 const HOST_GLOBALS = 'Date Intl performance setTimeout setInterval console'
 
+/** A comment may not defer work, or hold a directive for another linter. */
+const BANNED_IN_COMMENTS = 'todo fixme xxx eslint-disable'
+
+const SOURCE_FILES = ['src/**', 'tests/support/**']
+/** Text catalogs, and a feature's counterparts of the top-level `bench/`, `e2e/` and `tests/`. */
+const LENGTH_EXEMPT = ['**/i18n/**', 'src/features/*/{bench,e2e,recorder,tests}/**']
 const TEST_FILES = ['src/**/*.test.{ts,tsx}', '**/tests/**', '**/e2e/**']
 
 const words = (text) => text.trim().split(/\s+/)
 const errors = (text, prefix = '') => Object.fromEntries(words(text).map((name) => [prefix + name, 'error']))
 
 export default defineConfig({
-  plugins: ['typescript', 'react', 'import'],
+  plugins: ['typescript', 'react', 'import', 'unicorn'],
   jsPlugins: ['eslint-plugin-regexp'],
   categories: { correctness: 'off' },
-  options: { typeAware: true },
+  options: { typeAware: true, respectEslintDisableDirectives: false },
   ignorePatterns: ['dist', 'screens', 'tests/fixtures', 'test-results', 'playwright-report'],
-  rules: errors(CORE_RULES),
+  rules: {
+    ...errors(CORE_RULES),
+    'no-warning-comments': ['error', { terms: words(BANNED_IN_COMMENTS), location: 'anywhere' }],
+    'typescript/ban-ts-comment': ['error', { 'ts-expect-error': true }],
+    'unicorn/filename-case': ['error', { case: 'kebabCase' }],
+  },
   overrides: [
+    {
+      files: ['**/*.tsx'],
+      rules: { 'unicorn/filename-case': ['error', { cases: { kebabCase: true, pascalCase: true } }] },
+    },
+    { files: SOURCE_FILES, excludeFiles: LENGTH_EXEMPT, rules: { 'max-lines': ['error', 500] } },
+    {
+      files: SOURCE_FILES.map((folder) => `${folder}/*.test.*`),
+      excludeFiles: LENGTH_EXEMPT,
+      rules: { 'max-lines': ['error', 800] },
+    },
+    {
+      files: ['**/*.spec.ts'],
+      rules: {
+        'no-restricted-properties': [
+          'error',
+          {
+            property: 'tap',
+            message: 'Use `tap` of user-actions.ts, which waits for the page, or `tapPoint`.',
+          },
+        ],
+      },
+    },
     {
       files: ['**/*.{ts,tsx}'],
       rules: {

@@ -13,6 +13,7 @@ const FILES = {
   component: '**/tests/component/**/*.test.{ts,tsx}',
   simulation: '**/tests/simulation/**/*.test.{ts,tsx}',
   drawing: '**/tests/drawing/**/*.test.{ts,tsx}',
+  conventions: 'tests/conventions/**/*.test.{ts,tsx}',
   project: 'tests/project/**/*.test.{ts,tsx}',
   webdriver: 'e2e/webdriver/**/*.test.{ts,tsx}',
   conformance: '**/tests/conformance/**/*.test.{ts,tsx}',
@@ -53,6 +54,7 @@ export default defineConfig({
       }),
       defineKind('simulation', 0, { include: [FILES.simulation], ...CPU_BOUND }),
       defineKind('drawing', 0, { include: [FILES.drawing], ...CPU_BOUND }),
+      defineKind('conventions', 0, { include: [FILES.conventions], ...CPU_BOUND, maxWorkers: 1 }),
       defineKind('project', 0, { include: [FILES.project], ...CPU_BOUND }),
       defineKind('webdriver', 1, { include: [FILES.webdriver], maxWorkers: 2 }),
       defineKind('conformance', 2, {

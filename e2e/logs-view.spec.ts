@@ -15,6 +15,7 @@ import {
   tap,
   locateButton,
   swipe,
+  tapPoint,
 } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
@@ -114,7 +115,7 @@ forEachInputDevice(0, ({ name, press }) => {
     if (name === 'by keyboard') {
       await tabTo(page, /^n1, index 18, term 2, pet=dog/)
       for (const key of ['ArrowLeft', 'ArrowDown', 'Enter']) await page.keyboard.press(key)
-    } else if (name === 'by touch') await page.touchscreen.tap(...centerOf(cell))
+    } else if (name === 'by touch') await tapPoint(page, ...centerOf(cell))
     else await page.mouse.click(...centerOf(cell))
     await expect(page).toHaveURL(/t=8\.000s.*select=entry:n2:17/)
     await expect(card(page, 17)).toContainText(/term 2.*size=XL.*Committed/)

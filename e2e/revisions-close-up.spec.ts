@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
-import { advanceTime, readDrawnTexts, swipe } from './user-actions.ts'
+import { advanceTime, readDrawnTexts, swipe, tapPoint } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
 
@@ -84,7 +84,7 @@ for (const isTouch of [false, true])
       await page.keyboard.press('Escape')
       const box = (await page.getByRole('button', { name: /^Revision 6/ }).boundingBox())!
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
-      await (isTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y))
+      await (isTouch ? tapPoint(page, x, y) : page.mouse.click(x, y))
       await expectDrawn(page, 'label').toContain('00 06 _ 00')
       await expectDrawn(page, 'db-row').toContain('6 size=XL')
       expect(await page.getByRole('button', { name: /^Revision 6/ }).boundingBox()).toEqual(box)

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
-import { chooseFromMenu } from './user-actions.ts'
+import { chooseFromMenu, tapPoint } from './user-actions.ts'
 
 /** The default run just after a burst of background writes. */
 const AFTER_WRITE = '#v=1&t=3.4s&play=0'
@@ -87,7 +87,7 @@ test.describe('on a phone', () => {
   test('a tap opens an arrow', async ({ page, site }) => {
     await page.goto(`${site}#v=1&t=3.22s&play=0&view=sequence`)
     const { x, y } = await findRequest(page)
-    await page.touchscreen.tap(x + 8, y)
+    await tapPoint(page, x + 8, y)
     await expect(page.getByTestId('sequence').getByRole('button', { name: 'Close' })).toBeVisible()
   })
 })

@@ -47,6 +47,11 @@ export async function tap(target: Locator, options?: Parameters<Locator['tap']>[
   await watch.evaluate(({ clicked }) => clicked)
 }
 
+/** Taps a point of the viewport, in CSS pixels. Unlike `tap`, it waits for nothing. */
+export async function tapPoint(page: Page, x: number, y: number): Promise<void> {
+  await page.touchscreen.tap(x, y)
+}
+
 /** Chromium takes a finger to have stopped after 80 ms without a move. */
 const FINGER_REST_MS = 200
 

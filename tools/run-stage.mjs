@@ -94,7 +94,8 @@ const PLAYWRIGHT_STATUSES = { expected: 'passed', skipped: 'skipped' }
 
 /** @param {import('@playwright/test/reporter').JSONReport} report */
 function listPlaywrightTests({ suites, errors }) {
-  const listSuite = ({ title, specs, suites = [] }, parents) => [
+  /** @type {(suite: import('@playwright/test/reporter').JSONReportSuite, parents: string[]) => TestOutcome[]} */
+  const listSuite = ({ title, specs, suites }, parents) => [
     ...specs.flatMap((spec) =>
       spec.tests.map(({ status, results }) => ({
         name: [...parents, title, spec.title].join(' › '),
@@ -102,7 +103,7 @@ function listPlaywrightTests({ suites, errors }) {
         errors: results.flatMap(({ errors }) => errors.map(({ message }) => message)),
       })),
     ),
-    ...suites.flatMap((suite) => listSuite(suite, [...parents, title])),
+    ...(suites ?? []).flatMap((suite) => listSuite(suite, [...parents, title])),
   ]
   return [
     ...suites.flatMap((suite) => listSuite(suite, [])),

@@ -29,6 +29,7 @@ const STAGES = {
   format: 'oxfmt --check .',
   layers: 'node tools/layers.mjs',
   unused: 'knip --no-progress',
+  conventions: vitest('conventions'),
   // In one run, the long files of one kind overlap with the short files of another.
   integration: vitest('drawing', 'project', 'simulation'),
   component: vitest('component'),
@@ -46,13 +47,13 @@ const STATIC_CHECKS = ['more-types', 'lint', 'format', 'layers', 'unused']
  */
 const SUITES = {
   test: [[['types'], ['unit'], ['build', 'smoke']]],
-  check: [[['types'], STATIC_CHECKS]],
+  check: [[['conventions', 'types'], STATIC_CHECKS]],
   all: [
     [
       ['unit', 'component'],
       ['release', 'smoke'],
     ],
-    [['integration'], ['types', ...STATIC_CHECKS]],
+    [['integration'], ['conventions', 'types', ...STATIC_CHECKS]],
     // Each kind of browser test keeps two cores busy by itself, and real servers need a quiet machine.
     [['e2e', 'webdriver', 'conformance']],
   ],

@@ -1,164 +1,20 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+/** Runs the example commands of the documentation. Its text is checked in `tests/conventions`. */
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import * as features from '../../src/features/web.ts'
 import { main } from '../../src/node/cli/main.ts'
-import { parseUrlHash, URL_KEY_NAMES } from '../../src/web/session/url/parse-url.ts'
-import { LAB_VERBS } from '../../src/story/script/lab-script.ts'
 import { labWordToLiteral, tokenizeLabLine } from '../../src/story/script/lab-words.ts'
-import { SETTING_BY_FLAG } from '../../src/model/recording/setting-names.ts'
-import { CLUSTER_SETTING_KEYS } from '../../src/model/recording/settings.ts'
 import { runDevtoolCli } from '../support/devtool.ts'
-import { installFeatures } from '../../src/web/session/pages/features.ts'
-import { listPages } from '../../src/web/session/pages/pages.ts'
-
-/** Checks that the links, paths, labels, commands and settings mentioned in the documentation exist and work. */
-
-const root = fileURLToPath(new URL('../..', import.meta.url))
-const read = (file: string): string => readFileSync(join(root, file), 'utf8')
-const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
-  cwd: root,
-  encoding: 'utf8',
-})
-  .split('\n')
-  .filter((file) => existsSync(join(root, file)) && !file.startsWith('tests/fixtures/'))
-/** File names that the docs use as examples, or that a test creates or has as a fixture, and that therefore need not exist. */
-const EXAMPLE_FILES = [
-  'replace-cp-2-then-a-cafe.md',
-  'false-ok.md',
-  'copy-as-story.md',
-  'outage.md',
-  'FILE.md',
-  'story.md',
-  'my-story.md',
-  'static/outage.md',
-  '_static/outage.md',
-  'public/outage.md',
-  'docs/outage.md',
-  'docs/outage.txt',
-  'docs/runbook.md',
-  'docs/etcdscope',
-  'good.md',
-  'utf16.md',
-  'bad.md',
-  '_index.md',
-  'docs/index.md',
-]
-/** The Markdown documents to check. Stories in `guide/` are verified by `etcdscope story` instead. */
-const documents = files.filter((file) => file.endsWith('.md') && !file.startsWith('guide/'))
-
-test('every relative link in the docs points to an existing file and heading', () => {
-  const links = documents.flatMap((file) =>
-    [...read(file).matchAll(/\]\(([^)\s]+)\)/g)].map(([, to = '']) => ({ file, to })),
-  )
-  expect(links.length).toBeGreaterThan(30)
-  expect(links.filter(({ file, to }) => !/^https?:/.test(to) && !linkResolves(file, to))).toEqual([])
-})
-
-test('every path mentioned in the docs exists', () => {
-  const named = documents.flatMap((file) =>
-    [...withoutBlocks(read(file)).matchAll(/`([\w.-]+(?:\/[\w.-]+)*\/?)`/g)]
-      .map(([, path = '']) => ({ file, path }))
-      .filter(({ path }) => /^(src|scripts|tests|e2e|docs|bench)\/|\.(ts|tsx|mjs|md)$/.test(path)),
-  )
-  expect(named.length).toBeGreaterThan(100)
-  expect(named.filter(({ file, path }) => !pathExists(file, path))).toEqual([])
-})
-
-test('every document mentioned in the code exists', () => {
-  const code = files.filter((file) => /\.(ts|tsx|mjs)$/.test(file) && file !== 'tests/project/docs.test.ts')
-  const named = code.flatMap((file) =>
-    [...read(file).matchAll(/\b((?:docs\/(?:[\w-]+\/)*)?[\w-]+\.md)\b/g)].map(([, path = '']) => ({
-      file,
-      path,
-    })),
-  )
-  expect(named.length).toBeGreaterThan(3)
-  expect(named.filter(({ file, path }) => !pathExists(file, path))).toEqual([])
-})
-
-test('every npm script mentioned in the docs exists', () => {
-  const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
-  const named = documents.flatMap((file) =>
-    [...read(file).matchAll(/npm run (?:-s )?([\w:-]+)/g)].map(([, name = '']) => name),
-  )
-  expect(named.length).toBeGreaterThan(5)
-  expect(named.filter((name) => !(name in scripts))).toEqual([])
-})
-
-test('every label in italics in the user docs is a text of the English page', () => {
-  const texts = files
-    .filter((file) => /i18n\/en\/|^guide\/en\/(index|demos\/)/.test(file))
-    .map(read)
-    .join('\n')
-  const labels = documents
-    .filter((file) => /^(docs\/[\w-]+|README|CHANGELOG|ARCHITECTURE)\.md$/.test(file))
-    .flatMap((file) =>
-      [...withoutBlocks(read(file)).matchAll(/(?<![*\w`])\*([A-Z][^*\n]*)\*/g)].map(([, label = '']) => ({
-        file,
-        label,
-      })),
-    )
-  expect(labels.length).toBeGreaterThan(100)
-  expect(labels.filter(({ label }) => !labelToPattern(label).test(texts))).toEqual([])
-})
-
-test('no Vitest command in the docs has a filter after -u, which would update every snapshot', () => {
-  expect(documents.filter((file) => /vitest [^`#\n]*(-u|--update) +\w/.test(read(file)))).toEqual([])
-})
-
-test('every URL hash in the docs parses without errors', () => {
-  const hashes = documents.flatMap((file) =>
-    [...read(file).matchAll(/#((?:v=1|(?:scene|lesson|exercise|playlist|seed|demo)=\w)[^\s`"<]*)/g)].map(
-      ([, hash = '']) => hash,
-    ),
-  )
-  installFeatures(features)
-  onTestFinished(() => installFeatures({}))
-  expect(hashes.length).toBeGreaterThan(8)
-  const wrong = hashes.filter((hash) => parseUrlHash(hash).errors.length > 0)
-  expect(wrong).toEqual([])
-})
-
-test('every lab script verb is documented', () => {
-  const reference = read('docs/lab-script.md')
-  expect(LAB_VERBS.filter((name) => !new RegExp(`\`${name}[\` ]`).test(reference))).toEqual([])
-})
-
-test('every flag that set accepts is documented', () => {
-  const [, section = ''] = read('docs/lab-script.md').split('## Settings')
-  expect(Object.keys(SETTING_BY_FLAG).filter((flag) => !section.includes(`\`${flag}\``))).toEqual([])
-})
-
-test('the documented URL keys match the table', () => {
-  const [tables = ''] = read('docs/url.md').split('## Settings')
-  const listed = [...tables.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, names = '']) =>
-    [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name),
-  )
-  installFeatures(features)
-  onTestFinished(() => installFeatures({}))
-  const pageKeys = listPages().flatMap(({ keys = {} }) => Object.keys(keys))
-  expect(new Set(listed)).toEqual(new Set([...URL_KEY_NAMES, ...pageKeys, 'set.<setting>']))
-})
-
-test('the documented URL settings match the supported ones', () => {
-  const [, table = ''] = read('docs/url.md').split('## Settings')
-  const listed = [...table.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, names = '']) =>
-    [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name),
-  )
-  expect(listed.sort()).toEqual([...CLUSTER_SETTING_KEYS].sort())
-})
+import { DOCUMENTS, read, ROOT } from '../support/repository.ts'
 
 describe('every example command runs successfully:', () => {
   const here = process.cwd()
   const dir = mkdtempSync(join(tmpdir(), 'etcdscope-docs-'))
   beforeAll(() => {
-    for (const folder of ['src', 'tests']) symlinkSync(join(root, folder), join(dir, folder))
-    for (const text of documents.flatMap((file) => blocks(file, 'lab')))
+    for (const folder of ['src', 'tests']) symlinkSync(join(ROOT, folder), join(dir, folder))
+    for (const text of DOCUMENTS.flatMap((file) => blocks(file, 'lab')))
       writeFileSync(join(dir, /^# ([\w-]+\.lab)\n/.exec(text)?.[1] ?? 'unnamed.lab'), text)
     process.chdir(dir)
   })
@@ -167,7 +23,7 @@ describe('every example command runs successfully:', () => {
     rmSync(dir, { recursive: true })
   })
 
-  const commands = documents.flatMap((file) => blocks(file, 'sh').flatMap((text) => text.trim().split('\n')))
+  const commands = DOCUMENTS.flatMap((file) => blocks(file, 'sh').flatMap((text) => text.trim().split('\n')))
   test.each([...new Set(commands)])('%s', async (command) => {
     const [, tool, line = ''] = /^npm run -s (etcdscope|devtool) -- (.+)$/.exec(command) ?? []
     const words = tokenizeLabLine(line)
@@ -191,46 +47,4 @@ function blocks(file: string, language: string): readonly string[] {
   return [...read(file).matchAll(/^```(\w*)\n([^]*?)^```$/gm)].flatMap(([, of, text = '']) =>
     of === language ? [text] : [],
   )
-}
-
-/**
- * Returns a pattern for a whole string literal, heading or list item that says `label`. A member's name or a number may be a
- * template's placeholder, and a period or colon may follow.
- */
-function labelToPattern(label: string): RegExp {
-  const text = label
-    .replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`)
-    .replaceAll(/\b(?:n?\d+|a)\b/g, (word) => String.raw`(?:${word}|\$\{[\w.]+\})`)
-  return new RegExp(`(?:['\`]|^[#-]+ )${text}(?:\\.|: )?(?:['\`]|$)`, 'm')
-}
-
-function withoutBlocks(text: string): string {
-  return text.replace(/^```[^]*?^```$/gm, '')
-}
-
-/**
- * Returns whether `path` exists relative to the repository root or to the file `from`, or as the end of any file's
- * path.
- */
-function pathExists(from: string, path: string): boolean {
-  return (
-    EXAMPLE_FILES.includes(path) ||
-    [path, join(dirname(from), path)].some((dir) => existsSync(join(root, dir))) ||
-    files.some((file) => file.endsWith(`/${path}`))
-  )
-}
-
-function linkResolves(from: string, to: string): boolean {
-  const [path = '', heading] = to.split('#')
-  const file = path === '' ? from : join(dirname(from), path)
-  if (!existsSync(join(root, file))) return false
-  const headings = heading === undefined ? [] : [...read(file).matchAll(/^#+ (.+)$/gm)]
-  return heading === undefined || headings.some(([, text = '']) => headingToAnchor(text) === heading)
-}
-
-function headingToAnchor(heading: string): string {
-  return heading
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N} -]/gu, '')
-    .replaceAll(' ', '-')
 }

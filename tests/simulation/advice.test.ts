@@ -2,7 +2,6 @@
  * Follows the advice in why-cards, notices and errors. `offers.test.ts` takes the links of captions, and
  * `failed-commands.test.ts` follows the story checker.
  */
-import { readFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
 
 import { formatWhyCard } from '../../src/i18n/format-why-card.ts'
@@ -20,6 +19,15 @@ import { WriteOutcomeIndex } from '../../src/worker/explain/write-outcomes.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { planGoal } from '../../src/worker/plan/planner.ts'
 import { startActingWorker } from '../support/acting-worker.ts'
+import {
+  BUTTONS,
+  CASES,
+  HOUR_ADVICE,
+  LIMIT_ADVICE,
+  OBSTACLES,
+  REJECTED_VOTE_ADVICE,
+  REMOVE,
+} from '../support/advice-cases.ts'
 import { createTestRecording } from '../support/runs.ts'
 import { eventsOfKind, playLabScript } from '../support/play.ts'
 import { createStaticSession } from '../support/static-session.tsx'
@@ -52,60 +60,6 @@ function readWorld(sim: Simulation): World {
   return buildWorldFromSim(sim, { violations: [], checkers: null, outcomes })
 }
 
-const REPLACE =
-  'wait 6s; etcdctl member remove $n3; etcdctl member add n4 --peer-urls=http://127.0.0.1:42380; start n4; wait 1s; etcdctl put tea iced --endpoints=n4'
-const REMOVE = 'etcdctl member remove $n2'
-const BIG = 'x'.repeat(20_000)
-const FILL = `set quotaBytes=80000; ${[1, 2, 3, 4].map((n) => `etcdctl put big${n} ${BIG}; wait 200ms`).join('; ')}`
-const FREE =
-  'etcdctl del big --prefix; etcdctl compact $rev; etcdctl defrag --cluster; etcdctl alarm disarm; etcdctl put tea iced'
-const LONE_LEARNER =
-  'wait 6s; etcdctl snapshot save b.db; etcdctl member add n4 --learner --peer-urls=http://127.0.0.1:42380; start n4; wait 1s; crash n1; crash n2; crash n3; crash n4; start n4 --force-new-cluster; wait 1s'
-
-/** The advice, a script that gets it, and the lines that follow it. They must all succeed. */
-const CASES: readonly (readonly [advice: string, situation: string, remedy: string])[] = [
-  ['free up space first: delete', FILL, FREE],
-  ['remove the old one, which takes a majority', 'crash n3; wipe n3; restart n3; wait 1s', REPLACE],
-  [
-    'remove the old one, which takes a majority',
-    'crash n2; crash n3; wipe n3; restart n3; wait 3s',
-    `restart n2; ${REPLACE}`,
-  ],
-  [
-    'remove the member, and add it as a new one',
-    'fsync-lies n3; etcdctl put a b; wait 200ms; crash n3; restart n3; wait 1s',
-    REPLACE,
-  ],
-  [
-    'Free up space, and start the member again',
-    `set walSegmentBytes=4096; disk-full n3; etcdctl put a ${BIG}; wait 1s`,
-    'disk-full n3 off; restart n3; wait 1s; etcdctl put tea iced --endpoints=n3',
-  ],
-  [
-    'Use it on a voter',
-    LONE_LEARNER,
-    'start n1 --force-new-cluster; wait 3s; etcdctl put tea iced --endpoints=n1',
-  ],
-  [
-    'or restore a snapshot',
-    LONE_LEARNER,
-    'restore n1 from b.db; restore n2 from b.db; restore n3 from b.db; start n1; start n2; start n3; wait 3s; etcdctl put tea iced --endpoints=n1',
-  ],
-  ['Try again once more have been connected', REMOVE, `wait 5s; ${REMOVE}`],
-  [
-    'Try again once more have been connected',
-    `wait 6s; crash n3; wait 1s; restart n3; wait 1s; ${REMOVE}`,
-    `wait 5s; ${REMOVE}`,
-  ],
-  [
-    'If a voter is down, remove that one first',
-    `wait 6s; crash n3; wait 1s; ${REMOVE}`,
-    `etcdctl member remove $n3; ${REMOVE}`,
-  ],
-  ['crash or stop it first', 'wipe n3', 'crash n3; wipe n3'],
-  ['crash or stop it first', 'wipe n3', 'stop n3; wipe n3'],
-]
-
 test.each(CASES.map(([advice, situation, remedy]) => ({ advice, situation, remedy })))(
   'following "$advice" works (case %$)',
   ({ advice, situation, remedy }) => {
@@ -121,8 +75,6 @@ test('without a quorum, a refused removal does not advise another removal', () =
   expect(advice).toMatch(/Try again once more have been connected that long\. Nothing/)
 })
 
-const REJECTED_VOTE_ADVICE = 'To see one, crash a follower and write a key'
-
 test.each(
   ['set paper=false', 'set paper=true', 'set release=3.4'].flatMap((set) =>
     [3, 5].map((n) => [set, n] as const),
@@ -136,29 +88,11 @@ test.each(
   )
 })
 
-const OBSTACLES = [
-  [
-    'nobody-ahead',
-    'Restart a member that has more entries',
-    'crash n3; etcdctl put a b; crash n2',
-    'restart n2; wait 1s',
-  ],
-  [
-    'catches-up',
-    'Crash it, write a key, and ask again',
-    'pause n3; etcdctl put a b',
-    'crash n3; etcdctl put c d; wait 100ms',
-  ],
-  ['no-answer', 'Repair the other faults, and ask again', 'crash n3; etcdctl put a b; loss 100%', 'loss 0%'],
-] as const
-
 test.each(OBSTACLES)('if asking for votes ends with %s, "%s" works', (why, _, situation, remedy) => {
   const ask = (script: string) => planGoal(play(script).sim, { kind: 'ask-for-votes', member: 'n3' })
   expect(ask(situation)).toMatchObject({ error: { why } })
   expect(ask(`${situation}; ${remedy}`).ok).toBe(true)
 })
-
-const LIMIT_ADVICE = 'remove one before you add another'
 
 test(`in a full playground, "${LIMIT_ADVICE}" works`, () => {
   const add = (script: string) =>
@@ -167,8 +101,6 @@ test(`in a full playground, "${LIMIT_ADVICE}" works`, () => {
   const plan = add(`wait 5s; ${REMOVE}`)
   expect(plan.ok && plan.value.requests.at(-1)).toMatchObject({ what: { verb: 'member-add' }, state: 'ok' })
 })
-
-const HOUR_ADVICE = 'Wait for less, or rewind'
 
 test(`at the end of the hour, "${HOUR_ADVICE}" works`, () => {
   const worker = startActingWorker(createTestRecording([], 1), posAtEndOfInstant(MAX_RUN_MICROS - 2_000_000))
@@ -187,11 +119,6 @@ function explainButton(script: string): string | undefined {
   return showNotice.mock.calls[0]?.[2]?.explanation
 }
 
-const BUTTONS = [
-  ['Wait for an election', 'crash n1', 'wait 3s', 'crash leader'],
-  ['Restart a member first', 'crash n2; crash n3', 'restart n2', 'crash follower'],
-] as const
-
 test.each(BUTTONS)('if a button’s line fails, "%s" works', (advice, situation, remedy, line) => {
   expect(explainButton(`${situation}; ${line}`)).toContain(advice)
   expect(play(`${situation}; ${remedy}; ${line}`).results.at(-1)?.exit).toBe(0)
@@ -199,43 +126,4 @@ test.each(BUTTONS)('if a button’s line fails, "%s" works', (advice, situation,
 
 test('a button does not advise restarting members that are paused or wiped', () => {
   expect(explainButton('pause n2; crash n3; wipe n3; crash follower')).toBeUndefined()
-})
-
-/** The files with the English texts of captions, why-cards, notices and errors. */
-const TEXT_FILES = [
-  ...[
-    'cluster-captions',
-    'disk-fault-captions',
-    'facts',
-    'raft-captions',
-    'shell',
-    'state-captions',
-    'steps',
-    'storage-captions',
-    'summary-captions',
-    'why-cards',
-  ].map((name) => `i18n/en/${name}.ts`),
-  'model/errors/user-error-text.ts',
-]
-/** Matches a clause that tells the user to repair something. A label has no period, and is no advice. */
-const REMEDY =
-  /(?:[.:,] |so |')(?:add|bring|compact|crash|defragment|delete|disarm|free|heal|promote|remove|repair|replace|restart|restore|resume|start|stop|try|use|wait|wipe) [^.'`]*\./i
-
-test('every remedy in the texts has a test above', () => {
-  const tested = [
-    ...CASES.map(([advice]) => advice),
-    ...OBSTACLES.map(([, advice]) => advice),
-    ...BUTTONS.map(([advice]) => advice),
-    REJECTED_VOTE_ADVICE,
-    LIMIT_ADVICE,
-    HOUR_ADVICE,
-  ]
-  const lines = TEXT_FILES.flatMap((path) =>
-    readFileSync(new URL(`../../src/${path}`, import.meta.url), 'utf8').split('\n'),
-  )
-  const untested = lines.filter(
-    (line) =>
-      !/^\s*(\/\/|\/?\*)/.test(line) && REMEDY.test(line) && !tested.some((advice) => line.includes(advice)),
-  )
-  expect(untested).toEqual([])
 })

@@ -7,14 +7,8 @@ import { listGuidePages } from '../../src/node/list-guide-pages.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { parseStory } from '../../src/sim/story/play-story.ts'
-import { parseStoryCondition } from '../../src/story/conditions/parse-condition.ts'
-import { STORY_MEMBER_PREDICATES } from '../../src/story/conditions/predicates.ts'
-import { STORY_METRICS } from '../../src/story/conditions/story-metrics.ts'
 import { proseToText, type StoryMarkdownBlock, type ParsedStoryPage } from '../../src/story/page/page.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
-import { STORY_CLUSTER_CONDITIONS } from '../../src/story/conditions/cluster-conditions.ts'
-import { SHOW_DIRECTIVE_EXAMPLES } from '../../src/story/page/side-view.ts'
-import { getLanguagePack } from '../../src/i18n/translator.ts'
 import { findSceneForEvent } from '../../src/model/events/event-display.ts'
 import { parseStoryPage } from '../../src/story/page/parse-page.ts'
 import { pageNameToStoryRef, storyRefToPageName } from '../../src/story/story-ref.ts'
@@ -159,19 +153,6 @@ test('correct answers are spread across the answer positions', () => {
     .filter((index) => index >= 0)
   for (const index of [0, 1, 2])
     expect(places.filter((one) => one === index).length).toBeGreaterThan(places.length / 5)
-})
-
-test('docs/story-reference.md documents every condition, placeholder and `show` argument', () => {
-  const actual = readFileSync(`${root}docs/story-reference.md`, 'utf8')
-  const rows = [...STORY_MEMBER_PREDICATES, ...STORY_CLUSTER_CONDITIONS]
-    .filter(({ example }) => !/^MsgVote (?!from n2 to n3)/.test(example))
-    .map(
-      ({ example, means = '' }) =>
-        `| \`${example}\` | ${means} | ${getLanguagePack('zh').formatGoal(parseStoryCondition(example))} |`,
-    )
-  const places = STORY_METRICS.map(({ example }) => `\`{${example}}\``)
-  const shown = SHOW_DIRECTIVE_EXAMPLES.map((words) => `\`${words}\``)
-  expect([...rows, ...places, ...shown].filter((line) => !actual.includes(line))).toEqual([])
 })
 
 test('every story linked from a why-card contains an event that links back to it', () => {

@@ -1,5 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import {
@@ -13,8 +12,7 @@ import {
   type Vec3,
 } from '../../node/prerender/palette.ts'
 
-const src = fileURLToPath(new URL('..', import.meta.url))
-const css = readFileSync(`${src}app/tokens.css`, 'utf8')
+const css = readFileSync(new URL('tokens.css', import.meta.url), 'utf8')
 
 function linearToOklab(linear: Vec3): Vec3 {
   const lms = multiplyMatrix(
@@ -184,19 +182,4 @@ describe.each<Theme>(['dark', 'light'])('%s', (theme) => {
     // With color blindness, a failure is identified by its shape or its label instead.
     expect(distances(['bad'], terms, 'normal', 8)).toEqual([])
   })
-})
-
-test('no color literal appears outside tokens.css', () => {
-  const literal = /#[0-9a-f]{3,8}\b(?![^\n]*\bid=)|\b(rgba?|hsla?|hwb|lab|lch|oklab|oklch|color)\(/i
-  const files = readdirSync(src, { recursive: true, encoding: 'utf8' })
-    .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => /\.(css|tsx)$/.test(file) && file !== 'app/tokens.css')
-  expect(files.length).toBeGreaterThan(30)
-  const found = files.flatMap((file) =>
-    readFileSync(src + file, 'utf8')
-      .split('\n')
-      .filter((line) => literal.test(line))
-      .map((line) => `${file}: ${line.trim()}`),
-  )
-  expect(found).toEqual([])
 })

@@ -1,6 +1,6 @@
 /**
  * The sizes at which a layout may change, in pixels. A CSS query cannot use a variable, so style sheets repeat these
- * numbers, and `tests/project/conventions.test.ts` rejects any other.
+ * numbers, and `tests/conventions/styles.test.ts` rejects any other.
  */
 
 /** Window widths: a phone in portrait is below `narrow`, the desktop layout starts at `desktop`, and all fits at `wide`. */

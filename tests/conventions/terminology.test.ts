@@ -1,12 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
+import { FILES, read } from '../support/repository.ts'
+
 /** The UI catalogs of both languages are searched as raw source text. */
-const folder = fileURLToPath(new URL('..', import.meta.url))
-const texts = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  .filter((file) => /\bi18n\b.*\.ts$/.test(file) && !file.endsWith('.test.ts'))
-  .map((file) => [file, readFileSync(folder + file, 'utf8')] as const)
+const texts = FILES.filter((file) => /^src\/.*\bi18n\b.*(?<!\.test)\.ts$/.test(file)).map(
+  (file) => [file, read(file)] as const,
+)
 
 test.each([
   [

@@ -1,8 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-const read = (path: string): string => readFileSync(fileURLToPath(new URL(path, import.meta.url)), 'utf8')
+import { FILES, read } from '../support/repository.ts'
 
 /** Returns the terms in a glossary table cell, without parenthesized remarks. */
 const termsInCell = (cell: string): readonly string[] =>
@@ -12,7 +10,7 @@ const termsInCell = (cell: string): readonly string[] =>
     .map((word) => word.trim())
     .filter((word) => word !== '')
 
-const rows = read('zh/README.md')
+const rows = read('src/i18n/zh/README.md')
   .split('\n')
   .filter((line) => line.startsWith('| ') && !line.startsWith('| English'))
   .map((line) => line.split('|').slice(1, -1))
@@ -41,12 +39,8 @@ test('the glossary is parsed and its forbidden terms are detected', () => {
 })
 
 test('no UI or guide text uses a term that the Chinese glossary forbids', () => {
-  const under = (folder: string): readonly string[] =>
-    readdirSync(fileURLToPath(new URL(folder, import.meta.url)), { recursive: true, encoding: 'utf8' })
-      .filter((file) => /(?<!\.test|\.spec|README)\.(tsx?|md)$/.test(file))
-      .map((file) => folder + file)
   // Skip vocabulary that users type: metric names in story scripts, and the words of a class list.
-  const texts = [...under('../'), ...under('../../guide/zh/')]
+  const texts = FILES.filter((file) => /^(src|guide\/zh)\/.*(?<!\.test|\.spec|README)\.(tsx?|md)$/.test(file))
     .filter((file) => !/\/(metric-names|teacher-words)\.ts$/.test(file))
     .map((file) => [file, read(file)] as const)
   expect(texts.filter(([, text]) => /[\u4e00-\u9fff]/.test(text)).length).toBeGreaterThan(100)

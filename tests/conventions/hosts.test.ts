@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+
+import { FILES, read } from '../support/repository.ts'
 
 /** Reads a figure's settings from the view or the URL, as `view.embed` and `{ embed } = view` do. */
 const READS_EMBED =
@@ -24,11 +24,7 @@ const ALLOWED = {
 }
 
 test('only the code that builds a figure asks whether it runs in one', () => {
-  const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard', 'src/web', 'src/features'], {
-    encoding: 'utf8',
-  })
-    .split('\n')
-    .filter((file) => /\.tsx?$/.test(file) && !/\.(test|spec)\./.test(file) && existsSync(file))
-  const asking = files.filter((file) => READS_EMBED.test(readFileSync(file, 'utf8')))
+  const files = FILES.filter((file) => /^src\/(web|features)\/.*(?<!\.test|\.spec)\.tsx?$/.test(file))
+  const asking = files.filter((file) => READS_EMBED.test(read(file)))
   expect(asking.map((file) => file.replace('src/web/', '')).toSorted()).toEqual(Object.keys(ALLOWED))
 })
