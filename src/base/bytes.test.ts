@@ -64,8 +64,8 @@ test.each([
   ['a surrogate', [0xed, 0xa0, 0x80]],
   ['a code beyond Unicode', [0xf4, 0x90, 0x80, 0x80]],
   ['a character cut short', [0xe2, 0x82]],
-])('%s decodes to replacement characters', (_what, input) => {
-  expect(decodeUtf8(Uint8Array.from(input))).toMatch(/^\ufffd+$/)
+])('%s decodes to one replacement character per byte', (_what, input) => {
+  expect(decodeUtf8(Uint8Array.from(input))).toBe('\ufffd'.repeat(input.length))
 })
 
 test('compareBytes orders lexicographically, with a prefix first', () => {

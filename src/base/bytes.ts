@@ -1,4 +1,5 @@
-/** Byte array and UTF-8 helpers. They avoid TextEncoder because the engine must not depend on DOM APIs. */
+/** Byte array and UTF-8 helpers. */
+import { utf8toStringLoose } from '@exodus/bytes/utf8.js'
 import { base64urlnopad } from '@scure/base'
 
 export const EMPTY_BYTES: Uint8Array = new Uint8Array(0)
@@ -61,20 +62,17 @@ function encodeNonAscii(text: string): Uint8Array {
   return Uint8Array.from(out)
 }
 
-/** Decodes UTF-8. Each invalid byte becomes U+FFFD. */
+/** Decodes UTF-8. Each invalid byte becomes U+FFFD, as in Go. `TextDecoder` gives a truncated character only one. */
 export function decodeUtf8(bytes: Uint8Array): string {
-  return decode(bytes, () => 0xfffd)
-}
-
-/** Decodes any bytes so that `encodeUtf8` restores them. Each invalid byte becomes a lone surrogate, which JSON preserves. */
-export function decodeUtf8Losslessly(bytes: Uint8Array): string {
-  return decode(bytes, (byte) => ESCAPED_BYTE_BASE + byte)
+  const text = utf8toStringLoose(bytes)
+  return text.includes('\uFFFD') ? decodeUtf8Losslessly(bytes).toWellFormed() : text
 }
 
 /** Code points are converted in chunks, because appending each one to a string takes 32 bytes of garbage. */
 const DECODE_CHUNK_LENGTH = 4096
 
-function decode(bytes: Uint8Array, replaceInvalid: (byte: number) => number): string {
+/** Decodes any bytes so that `encodeUtf8` restores them. Each invalid byte becomes a lone surrogate, which JSON preserves. */
+export function decodeUtf8Losslessly(bytes: Uint8Array): string {
   let out = ''
   const codes: number[] = []
   let i = 0
@@ -99,7 +97,7 @@ function decode(bytes: Uint8Array, replaceInvalid: (byte: number) => number): st
     }
     const minCode = size === 3 ? 0x800 : size === 4 ? 0x10000 : 0
     if (valid && (code < minCode || code > 0x10ffff || (code >= 0xd800 && code < 0xe000))) valid = false
-    codes.push(valid ? code : replaceInvalid(lead))
+    codes.push(valid ? code : ESCAPED_BYTE_BASE + lead)
     if (codes.length === DECODE_CHUNK_LENGTH) out += String.fromCodePoint(...codes.splice(0))
     i += valid ? size : 1
   }

@@ -1,4 +1,4 @@
-import { decodeUtf8, encodeUtf8 } from './bytes.ts'
+import { decodeUtf8Losslessly, encodeUtf8 } from './bytes.ts'
 import { getOwn } from './get-own.ts'
 
 /** Formats microseconds the way Go prints a time.Duration, such as `1m30s`. */
@@ -66,36 +66,16 @@ const ESCAPES: Readonly<Record<number, string>> = {
 
 /** Quotes bytes like Go's `%q`. Bytes that are not valid UTF-8 are escaped as `\xff`. */
 export function goQuoteBytes(bytes: Uint8Array): string {
-  let out = ''
-  let i = 0
-  while (i < bytes.length) {
-    const byte = bytes[i] ?? 0
-    if (byte < 0x80) {
-      out +=
-        ESCAPES[byte] ?? (byte < 0x20 || byte === 0x7f ? `\\x${hexByte(byte)}` : String.fromCharCode(byte))
-      i++
-      continue
-    }
-    const size = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : 2
-    const text = decodeUtf8(bytes.subarray(i, i + size))
-    if (text === '\uFFFD' && size === 3 && byte === 0xef && bytes[i + 1] === 0xbf && bytes[i + 2] === 0xbd) {
-      out += text
-      i += 3
-    } else if (text.includes('\uFFFD')) {
-      out += `\\x${hexByte(byte)}`
-      i++
-    } else {
-      out += escapeNonPrintable(text)
-      i += size
-    }
-  }
-  return `"${out}"`
+  return `"${decodeUtf8Losslessly(bytes).replace(NEEDS_ESCAPE, escapeCharacter)}"`
 }
 
-/** Escapes control characters, format characters and non-ASCII spaces by code point. */
-function escapeNonPrintable(text: string): string {
-  if (!/[\p{C}\p{Z}]/u.test(text)) return text
-  const code = text.codePointAt(0) ?? 0
+/** Matches quotes, backslashes, control and format characters, invalid bytes, and every space but the ASCII one. */
+const NEEDS_ESCAPE = /(?! )["\\\p{C}\p{Z}]/gu
+
+function escapeCharacter(character: string): string {
+  const bytes = encodeUtf8(character)
+  const code = character.codePointAt(0) ?? 0
+  if (bytes.length === 1) return ESCAPES[code] ?? `\\x${hexByte(bytes[0] ?? 0)}`
   return code > 0xffff
     ? `\\U${code.toString(16).padStart(8, '0')}`
     : `\\u${code.toString(16).padStart(4, '0')}`
