@@ -1,3 +1,5 @@
+import { formatPatch, OMIT_HEADERS, structuredPatch } from 'diff'
+
 import { AssertionError } from '../../../src/base/assert.ts'
 import { idToDecimal, idToHex } from '../../../src/base/id64.ts'
 import { err, type Result, ok } from '../../../src/base/result.ts'
@@ -15,7 +17,6 @@ import {
   parseRaftTranscript,
   rewriteExpectedOutputs,
 } from './transcript-file.ts'
-import { unifiedDiff } from './unified-diff.ts'
 
 /** A directive whose output differs from the expected output. */
 interface DirectiveOutputMismatch {
@@ -84,9 +85,14 @@ function catchPanics(run: () => Result<string>): Result<string> {
   }
 }
 
-function diffOf(directive: DataDrivenDirective, actual: string): string {
-  const lines = (text: string): string[] => text.split('\n').slice(0, -1)
-  return unifiedDiff(lines(directive.expected), lines(actual), directive.expectedLine)
+/** Returns a unified diff with the file's line numbers, where `-` marks expected lines and `+` actual ones. */
+function diffOf({ expected, expectedLine }: DataDrivenDirective, actual: string): string {
+  const patch = structuredPatch('', '', expected, actual, '', '', { context: 3 })
+  for (const hunk of patch.hunks) {
+    hunk.oldStart += expectedLine - 1
+    hunk.newStart += expectedLine - 1
+  }
+  return formatPatch(patch, OMIT_HEADERS)
 }
 
 /**
