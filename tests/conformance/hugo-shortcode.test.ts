@@ -37,7 +37,7 @@ function buildSite(page: string): { html: string; errors: string } {
   return { html, errors: stdout + stderr }
 }
 
-test('the snippets of a playground, a clip and a moment become elements, and load the script once', () => {
+test('the snippets of a playground, a clip and a moment become elements, each with the script', () => {
   const figures = [
     playgroundAttributes('wal'),
     Object.entries({ lesson: 'votes', until: '2' }),
@@ -46,12 +46,13 @@ test('the snippets of a playground, a clip and a moment become elements, and loa
   const { html } = buildSite(
     figures.map((attributes) => formatSnippet('hugo', { site: '', attributes })).join('\n\n'),
   )
-  expect(html.match(/<(link|script|etcd-scope) .*/g)).toEqual([
-    ...formatHeadTags('/docs/etcdscope/').split('\n'),
-    `<etcd-scope playground view="wal"></etcd-scope>`,
-    `<etcd-scope lesson="votes" until="2"></etcd-scope>`,
-    '<etcd-scope href="#seed=7&amp;t=2s"></etcd-scope>',
-  ])
+  expect(html.match(/<(link|script|etcd-scope) .*/g)).toEqual(
+    [
+      `<etcd-scope playground view="wal"></etcd-scope>`,
+      `<etcd-scope lesson="votes" until="2"></etcd-scope>`,
+      '<etcd-scope href="#seed=7&amp;t=2s"></etcd-scope>',
+    ].flatMap((element) => [...formatHeadTags('/docs/etcdscope/').split('\n'), element]),
+  )
 })
 
 test.each([
