@@ -1,55 +1,42 @@
-# When a version gets its tag, attaches the site's zip and the npm tarball to its release, and puts both on GitHub Pages.
+# Puts the files of every release on GitHub Pages. The Release workflow starts it, and so can you. It builds nothing.
 name: Pages
-on:
-  push:
-    tags: ['v*']
-  workflow_dispatch:
+on: workflow_dispatch
 permissions:
-  contents: write
+  contents: read
   pages: write
   id-token: write
 concurrency: pages
 jobs:
-  test:
-    uses: ./.github/workflows/test.yml
-    permissions:
-      contents: read
-  publish:
-    needs: test
+  deploy:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     environment:
       name: github-pages
-      url: ${{ steps.published.outputs.page_url }}
+      url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-          cache: npm
-      - uses: actions/configure-pages@v5
-      - run: npm ci
-      - run: npm run release
-      # Pages forget what was there before: each version is kept with its tag.
-      - if: github.ref_type == 'tag'
-        run: |
-          gh release view "$TAG" || gh release create "$TAG" --verify-tag --notes-file CHANGELOG.md release/*.zip release/*.tgz release/SHA256SUMS
-        env:
-          GH_TOKEN: ${{ github.token }}
-          TAG: ${{ github.ref_name }}
-      # The newest version at the address itself, and every one under its own name for links that have to stay as they are.
+      - uses: actions/configure-pages@v6
+      # A deployment replaces the whole site. Each version gets a folder, for links that must not change, and the highest
+      # stable one is also at the root. A release that has no files yet is left out.
       - name: Make the site
+        shell: bash
         run: |
           mkdir site
-          cp -r release/etcdscope-*/. release/*.zip release/*.tgz release/SHA256SUMS site/
           tags=$(gh release list --exclude-drafts --limit 1000 --json tagName --jq '.[].tagName')
           for tag in $tags; do
-            gh release download "$tag" --pattern 'etcdscope-*.zip' --pattern 'etcdscope-*.tgz' --dir site --clobber
+            assets=$(gh release view "$tag" --json assets --jq '.assets[].name')
+            if [[ $assets == *etcdscope-*.zip* ]]; then
+              gh release download "$tag" --pattern 'etcdscope-*.zip' --pattern 'etcdscope-*.tgz' --dir site
+            fi
           done
-          for zip in site/*.zip; do unzip -q "$zip" -d site; done
+          cd site
+          sha256sum etcdscope-* > SHA256SUMS
+          for zip in etcdscope-*.zip; do unzip -q "$zip"; done
+          newest=$(printf '%s\n' etcdscope-* | grep -Ex 'etcdscope-[0-9.]+' | sort -V | tail -n 1)
+          cp -r "$newest/." .
         env:
           GH_TOKEN: ${{ github.token }}
-      - uses: actions/upload-pages-artifact@v3
-        with:
-          path: site
-      - id: published
-        uses: actions/deploy-pages@v4
+          GH_REPO: ${{ github.repository }}
+      - uses: actions/upload-pages-artifact@v5
+        with: { path: site }
+      - id: deployment
+        uses: actions/deploy-pages@v5

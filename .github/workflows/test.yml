@@ -1,4 +1,4 @@
-# Every test and `npm start`, on a clean clone: for every pull request, and before anything is published.
+# Runs every test on Debian, and the README's two commands on each system and Node: for every pull request, and before a release.
 name: Test
 on:
   pull_request:
@@ -20,27 +20,35 @@ jobs:
     env:
       TEST_SCALE: ${{ inputs.scale || 1 }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       # Git refuses to read a clone that belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with: { go-version: '1.26', cache: false }
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: { init-shell: none }
       - run: apt-get update && apt-get install -y --no-install-recommends python3-pip
       - run: bash .ci/run
-  start:
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        # The oldest Node that package.json allows, and the newest.
+        node: ['20.19.0', latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
+      - run: npm test
       - name: The page answers
+        shell: bash
         run: |
           npm start &
-          curl --fail --silent --show-error --retry 60 --retry-delay 1 --retry-connrefused --output page.html http://127.0.0.1:4173/
+          curl --fail --silent --show-error --retry 120 --retry-delay 1 --retry-connrefused --output page.html http://127.0.0.1:4173/
           grep '<title>etcdscope' page.html
