@@ -1,8 +1,21 @@
 #!/usr/bin/env node
-import { findCliBundle } from '../tools/build/cli-bundle.mjs'
+import { existsSync } from 'node:fs'
 
-// npm runs these scripts in the checkout's root, but their paths are relative to where the user is.
-const { npm_lifecycle_event: script = '', INIT_CWD } = process.env
-if (['embed', 'etcdscope'].includes(script) && INIT_CWD !== undefined) process.chdir(INIT_CWD)
+// A package that npm made from a git URL has no sources, but the release's command: see `tools/release/prepare.mjs`.
+const PACKAGED_CLI = new URL('../package/etcdscope.js', import.meta.url)
 
-await import(await findCliBundle())
+if (existsSync(new URL('../tools', import.meta.url))) {
+  // npm runs these scripts in the checkout's root, but their paths are relative to where the user is.
+  const { npm_lifecycle_event: script = '', INIT_CWD } = process.env
+  if (['embed', 'etcdscope'].includes(script) && INIT_CWD !== undefined) process.chdir(INIT_CWD)
+
+  const { findCliBundle } = await import('../tools/build/cli-bundle.mjs')
+  await import(await findCliBundle())
+} else if (existsSync(PACKAGED_CLI)) {
+  await import(PACKAGED_CLI.href)
+} else {
+  console.error(
+    "etcdscope: npm did not build this package. Install it without --ignore-scripts, or from the release's tarball.",
+  )
+  process.exitCode = 1
+}

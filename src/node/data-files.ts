@@ -1,6 +1,6 @@
 /**
  * Reads the files of the checkout that stories and stills are made from. The release's command line has no checkout, so
- * `tools/release/pack.ts` replaces this module with one that contains the results.
+ * `tools/release/write-package.ts` replaces this module with one that contains the results.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,13 +8,13 @@ import { fileURLToPath } from 'node:url'
 
 import type { Lang } from '../base/lang.ts'
 import { listGuidePages } from './list-guide-pages.ts'
-import { readGuideFile } from './read-text-file.ts'
+import { readCheckoutFile } from './read-text-file.ts'
 
 /** Returns the Markdown of each page in `guide/<lang>` by its name, in sorted order. */
 export function readGuidePages(lang: Lang): Readonly<Record<string, string>> {
   const folder = fileURLToPath(new URL(`../../guide/${lang}/`, import.meta.url))
   return Object.fromEntries(
-    [...listGuidePages(folder)].map(([name, path]) => [name, readGuideFile(join(folder, path))]),
+    [...listGuidePages(folder)].map(([name, path]) => [name, readCheckoutFile(join(folder, path))]),
   )
 }
 
@@ -33,5 +33,5 @@ export function readSessionFiles(): Readonly<Record<string, string>> {
 
 /** Returns the style sheet that defines the colors of both themes. */
 export function readColorTokens(): string {
-  return readFileSync(new URL('../web/app/tokens.css', import.meta.url), 'utf8')
+  return readCheckoutFile(fileURLToPath(new URL('../web/app/tokens.css', import.meta.url)))
 }

@@ -22,8 +22,8 @@ export function readTextFile(path: string, maxBytes: number = RECORDING_LIMITS.b
   return text === null ? err(`${path} is not UTF-8 text: save it as UTF-8`) : ok(text)
 }
 
-/** Reads a page of the guide. Throws if `readTextFile` fails. */
-export function readGuideFile(path: string): string {
+/** Reads one of our own files, such as a page of the guide, with `\n` for any line end. Throws if `readTextFile` fails. */
+export function readCheckoutFile(path: string): string {
   const text = readTextFile(path, MAX_PAGE_BYTES)
   if (!text.ok) throw new Error(text.error)
   return text.value

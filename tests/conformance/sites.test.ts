@@ -218,7 +218,7 @@ describe.concurrent('the steps work in a new site, under a base path and a stric
     const { story, blocks, spans } = await followRecipe('Hugo', cwd)
     // The package has the same `hugo` folder as the checkout.
     mkdirSync(join(cwd, 'node_modules'))
-    symlinkSync(root, join(cwd, 'node_modules/etcdscope'))
+    symlinkSync(root, join(cwd, 'node_modules/etcdscope'), 'junction')
     await runAtLowPriority('sh', ['-c', spans[0] ?? ''], { cwd })
     writeFileSync(join(cwd, 'content/_index.md'), `---\ntitle: Docs\n---\n${blocks.join('\n')}`)
     await checkEditing(context, join(cwd, story), join(cwd, 'public'), () =>

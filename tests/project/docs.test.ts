@@ -13,7 +13,7 @@ describe('every example command runs successfully:', () => {
   const here = process.cwd()
   const dir = mkdtempSync(join(tmpdir(), 'etcdscope-docs-'))
   beforeAll(() => {
-    for (const folder of ['src', 'tests']) symlinkSync(join(ROOT, folder), join(dir, folder))
+    for (const folder of ['src', 'tests']) symlinkSync(join(ROOT, folder), join(dir, folder), 'junction')
     for (const text of DOCUMENTS.flatMap((file) => blocks(file, 'lab')))
       writeFileSync(join(dir, /^# ([\w-]+\.lab)\n/.exec(text)?.[1] ?? 'unnamed.lab'), text)
     process.chdir(dir)
@@ -25,7 +25,8 @@ describe('every example command runs successfully:', () => {
 
   const commands = DOCUMENTS.flatMap((file) => blocks(file, 'sh').flatMap((text) => text.trim().split('\n')))
   test.each([...new Set(commands)])('%s', async (command) => {
-    const [, tool, line = ''] = /^npm run -s (etcdscope|devtool) -- (.+)$/.exec(command) ?? []
+    const [, tool, line = ''] =
+      /^(?:node bin\/etcdscope\.js|npm run -s (devtool) --) (.+)$/.exec(command) ?? []
     const words = tokenizeLabLine(line)
     const argv = words.ok
       ? words.value.map((token) =>

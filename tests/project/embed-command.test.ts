@@ -1,5 +1,5 @@
 import { chromium, expect as expectPage } from '@playwright/test'
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync, execSync, spawnSync } from 'node:child_process'
 import {
   cpSync,
   existsSync,
@@ -25,14 +25,19 @@ import { MANIFEST_PATH, readManifest } from '../../src/node/embed/owned-folder.t
 import { serveStaticFiles } from '../../src/node/static-files.ts'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
 import { listFilesRecursively } from '../../tools/release/list-files.mjs'
+import { copyCheckout } from '../support/copy-checkout.ts'
 
-/** Packs the release's tarball, installs it in an author's site without a network, and runs its commands there. */
+/**
+ * Packs the release's tarball, installs it in an author's site without a network, and runs its commands there. The sources
+ * are a copy with CRLF line ends in a path with a space, and must give the same files as this checkout.
+ */
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const TARBALL = `etcdscope-${ETCDSCOPE_VERSION}.tgz`
 const OWN_STORY = '# An outage\n\n```lab\nwait 2s\ncrash leader\n```\n\nOur leader is gone.\n'
 const site = mkdtempSync(join(tmpdir(), 'etcdscope-embed-'))
 const installed = join(site, 'node_modules/etcdscope')
+const checkout = mkdtempSync(join(tmpdir(), 'etcdscope on Windows '))
 const options = {
   cwd: site,
   encoding: 'utf8',
@@ -40,14 +45,21 @@ const options = {
 } as const
 
 beforeAll(() => {
-  // The build changes `NODE_ENV`, so it gets its own process.
-  const pack = `await (await import('./tools/release/pack.ts')).packRelease(process.argv[1])`
-  const args = ['--import', '@oxc-node/core/register', '--input-type=module', '-e', pack, site]
-  execFileSync(process.execPath, args, { cwd: ROOT })
+  // Vite hashes the bytes of a CSS module into its class names, so those keep their line ends.
+  const texts = /\.(md|tsx?|m?js|json|html)$|(?<!\.module)\.css$/
+  for (const file of copyCheckout(checkout).filter((one) => texts.test(one))) {
+    const path = join(checkout, file)
+    writeFileSync(path, readFileSync(path, 'latin1').replaceAll('\n', '\r\n'), 'latin1')
+  }
+  // npm packs a git dependency in the same way, which also writes `package/`.
+  execSync('npm pack --loglevel=error', { ...options, cwd: checkout })
   write('package.json', '{}')
-  execFileSync('npm', ['install', '--save-dev', `./${TARBALL}`], options)
+  execSync(`npm pack --loglevel=error "${join(checkout, 'package')}"`, options)
+  execSync(`npm install --save-dev ./${TARBALL}`, options)
 })
-afterAll(() => rmSync(site, { recursive: true }))
+afterAll(() => {
+  for (const folder of [site, checkout]) rmSync(folder, { recursive: true })
+})
 
 const etcdscope = (...args: readonly string[]) =>
   spawnSync(join(site, 'node_modules/.bin/etcdscope'), args, options)
@@ -80,6 +92,28 @@ test('the package cannot be published, installs nothing else, and has the licens
   expect(Object.keys(manifest).filter((key) => /scripts|dependencies/i.test(key))).toEqual([])
   for (const name of ['commander', 'marked'])
     expect(read('node_modules/etcdscope/licences.txt')).toMatch(new RegExp(`^${name} \\d`, 'm'))
+})
+
+test('a package from a git URL has the same command and shortcode, and says so if it was not built', () => {
+  const folder = join(site, 'from-git')
+  mkdirSync(folder)
+  execFileSync('tar', ['xf', join(checkout, TARBALL), '--strip-components=1'], { cwd: folder })
+  const run = () =>
+    spawnSync(process.execPath, [join(folder, 'bin/etcdscope.js'), 'embed', 'git-site'], options)
+  expect(run().status).toBe(0)
+  embed('tarball-site')
+  const files = listFilesRecursively(join(site, 'tarball-site'))
+  expect(files.filter((file) => read(`git-site/${file}`) !== read(`tarball-site/${file}`))).toEqual([])
+  expect(existsSync(join(folder, 'hugo/layouts/shortcodes/etcdscope.html'))).toBe(true)
+
+  rmSync(join(folder, 'package'), { recursive: true })
+  expect(run()).toMatchObject({ status: 1, stderr: expect.stringContaining('--ignore-scripts') as string })
+})
+
+test('story and embed expand a wildcard, as cmd and PowerShell do not', () => {
+  for (const name of ['a', 'b']) write(`many/${name}.md`, OWN_STORY.replace('gone', `gone (${name})`))
+  expect(etcdscope('story', 'many/*.md').stdout).toMatch(/^ok +many\/a.md[^]*^ok +many\/b.md/m)
+  expect(embed('many/etcdscope', 'many/*.md')).toMatch(/still of many\/a.md[^]*still of many\/b.md/)
 })
 
 test('no link in the package’s docs leaves it, and no command there fetches our name from npm', () => {
@@ -121,7 +155,7 @@ test.each([
   [[], 'missing required argument'],
   [['out', 'two-leadres'], 'did you mean "two-leaders"?'],
   [['out', '--remove', 'two-leaders'], 'no story "two-leaders" to remove'],
-  [['out', '*.md'], '*.md cannot be read'],
+  [['out', '*.none'], '*.none cannot be read'],
   [['out', 'story.md'], 'story.md, line 4'],
   [['out', `${ROOT}tests/fixtures/own-runbook/false-ok.md`], 'line 12: this command fails'],
 ])('embed %j is refused with one sentence', (args, sentence) => {
@@ -243,7 +277,7 @@ describe('the folder', () => {
   })
 
   test('npm run embed in a checkout writes the same files', () => {
-    execFileSync('npm', ['--prefix', ROOT, 'run', '-s', 'embed', '--', 'public/other', ...stories], options)
+    execSync(`npm --prefix "${ROOT}." run -s embed -- public/other ${stories.join(' ')}`, options)
     const files = listFilesRecursively(folder)
     expect(listFilesRecursively(join(site, 'public/other'))).toEqual(files)
     expect(files.filter((file) => read(`public/other/${file}`) !== read(`public/etcdscope/${file}`))).toEqual(

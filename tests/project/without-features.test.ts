@@ -1,7 +1,7 @@
 import { chromium, expect as expectPage } from '@playwright/test'
-import { execFileSync, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
@@ -10,6 +10,7 @@ import { expect, test, type TestContext } from 'vitest'
 
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
 import { scratchDir } from '../conformance/scratch.ts'
+import { copyCheckout } from '../support/copy-checkout.ts'
 
 /**
  * Checks that the core does not depend on any feature, by deleting them all in a copy of the repository. The import
@@ -24,13 +25,7 @@ const REGISTRIES = entries.map(({ name }) => name).filter((name) => name.endsWit
 /** Copies the working tree without the folders and registry lines of the features, and returns the copy's path. */
 function copyWithoutFeatures(context: TestContext): string {
   const copy = scratchDir(context)
-  const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
-    cwd: root,
-    encoding: 'utf8',
-  })
-  for (const file of files.split('\0'))
-    if (file !== '' && existsSync(join(root, file))) cpSync(join(root, file), join(copy, file))
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction')
+  copyCheckout(copy)
   for (const name of FEATURES) rmSync(join(copy, 'src/features', name), { recursive: true })
   for (const registry of REGISTRIES) {
     const path = join(copy, 'src/features', registry)

@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path'
 import type { Plugin } from 'vite'
 
 import { listGuidePages } from '../../src/node/list-guide-pages.ts'
-import { readGuideFile } from '../../src/node/read-text-file.ts'
+import { readCheckoutFile } from '../../src/node/read-text-file.ts'
 import { isStoryPage } from '../../src/story/guide/guide.ts'
 import { listDemos } from '../../src/story/guide/list-demos.ts'
 import { isArticle } from '../../src/story/story-ref.ts'
@@ -30,7 +30,7 @@ export function guideChunksPlugin(): Plugin {
         const folder = dirname(index)
         const pages = [...listGuidePages(folder)].map(([name, path]) => ({
           name,
-          text: readGuideFile(join(folder, path)),
+          text: readCheckoutFile(join(folder, path)),
         }))
         const stories = pages.filter(({ name, text }) => !isArticle(name) && isStoryPage(text))
         const value =

@@ -6,7 +6,7 @@ export const LICENSES_PATH = 'licences.txt'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 /** The dependencies of the command line, which the page never bundles. */
-const NODE_ONLY = ['@grpc/grpc-js', 'commander', 'mrmime', 'protobufjs', 'sirv', 'ws']
+const NODE_ONLY = ['@grpc/grpc-js', 'commander', 'mrmime', 'protobufjs', 'sirv', 'tinyglobby', 'ws']
 const FONT_SCOPE = '@fontsource-variable/'
 const COPYRIGHT_LINE = /^ *Copyright (?:\(c\)|©|\d{4}).*\n/gim
 const TITLE_LINE = /^\s*(?:The )?(?:MIT|ISC) Licen[cs]e.*/i
@@ -57,5 +57,7 @@ function listPackageFolders(): readonly string[] {
 }
 
 function read(...path: readonly string[]): string {
-  return readFileSync(join(ROOT, ...path), 'utf8').trim()
+  return readFileSync(join(ROOT, ...path), 'utf8')
+    .replaceAll('\r\n', '\n')
+    .trim()
 }

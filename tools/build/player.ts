@@ -1,5 +1,4 @@
 /** Builds the player: the files that `etcdscope embed` copies into every site. */
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Rolldown } from 'vite'
@@ -16,6 +15,7 @@ import {
   type SiteFile,
 } from '../../src/node/prerender/figures.ts'
 import { listStoryFigures, prepareRendering } from '../../src/node/prerender/site-files.ts'
+import { readCheckoutFile } from '../../src/node/read-text-file.ts'
 import { isDemo } from '../../src/story/story-ref.ts'
 import { listImportedFiles } from './bundle-files.ts'
 import { collectLicenses, LICENSES_PATH } from './licenses.ts'
@@ -58,13 +58,13 @@ async function bundle(): Promise<Files> {
     return file.type === 'chunk' ? file.code : file.source
   }
   // The folder has no app for a figure to link to.
-  const frame = String(read('embed.html')).replace(' data-app', '')
+  const frame = String(read('embed.html')).replace(' data-app', '').replaceAll('\r', '')
   const entries = Object.keys(site).filter((path) => frame.includes(path) || UNIMPORTED_FILES.test(path))
   return new Map([
     ...listImportedFiles(site, entries, 'static and dynamic')
       .filter((path) => path in site)
       .map((path) => [path, read(path)] as const),
-    ...PUBLIC_FILES.map((path) => [path, readFileSync(join(ROOT, 'public', path))] as const),
+    ...PUBLIC_FILES.map((path) => [path, readCheckoutFile(join(ROOT, 'public', path))] as const),
     ['embed.html', frame],
     [FRAME_COPY, frame],
     [LICENSES_PATH, collectLicenses()],

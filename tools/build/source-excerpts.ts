@@ -1,9 +1,9 @@
 import { range } from 'd3'
-import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 
 import { DECISION_SOURCE_LINES, type DecisionSourceLineId } from '../../src/model/claims/code-decision.ts'
 import { extractCodeExcerpt } from '../../src/model/claims/code-excerpt.ts'
+import { readCheckoutFile } from '../../src/node/read-text-file.ts'
 
 const SITES = Object.keys(DECISION_SOURCE_LINES) as readonly DecisionSourceLineId[]
 
@@ -17,7 +17,7 @@ export function sourceExcerptsPlugin(): Plugin {
       handler(id) {
         const sites = SITES.filter((site) => id.endsWith(`/etcd/${DECISION_SOURCE_LINES[site].file}?raw`))
         if (sites.length === 0) return null
-        const source = readFileSync(id.replace('?raw', ''), 'utf8')
+        const source = readCheckoutFile(id.replace('?raw', ''))
         const kept = sites.flatMap((site) => {
           const { from, to } = extractCodeExcerpt(source, site)?.functionLines ?? { from: 0, to: 0 }
           return range(from, to)

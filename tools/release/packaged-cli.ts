@@ -1,4 +1,4 @@
-/** The entry point of the release's `etcdscope`, which `pack.ts` bundles into the package's root. */
+/** The entry point of the release's `etcdscope`, which `write-package.ts` bundles into the package's root. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'

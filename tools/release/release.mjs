@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { execSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { cpSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 
 import { listFilesRecursively } from './list-files.mjs'
-import { packRelease } from './pack.ts'
+import { writePackage } from './write-package.ts'
 
 const MAX_SITE_BYTES = 20_000_000
 
@@ -25,7 +25,8 @@ const untranslated = listFilesRecursively(texts).filter((file) =>
 )
 if (untranslated.length > 0) console.log(`Partly untranslated: src/${untranslated.join(', src/')}`)
 
-execFileSync('npm', ['run', '-s', 'build'], { cwd: root, stdio: 'inherit' })
+// On Windows, only a shell can start npm.
+execSync('npm run -s build', { cwd: root, stdio: 'inherit' })
 const dist = join(root, 'dist')
 const siteBytes = listFilesRecursively(dist).reduce((sum, file) => sum + statSync(join(dist, file)).size, 0)
 if (siteBytes > MAX_SITE_BYTES) {
@@ -46,7 +47,9 @@ const entries = listFilesRecursively(site)
   .map((file) => [`${name}/${file}`, [readFileSync(join(site, file)), { mtime }]])
 const zip = zipSync(Object.fromEntries(entries))
 writeFileSync(join(out, `${name}.zip`), zip)
-await packRelease(out)
+await writePackage()
+// npm sorts the files, and gives them all a fixed modification time.
+execSync('npm pack ./package --loglevel=error --pack-destination release', { cwd: root })
 const archives = [`${name}.tgz`, `${name}.zip`]
 const hashFile = (file) =>
   createHash('sha256')

@@ -22,7 +22,7 @@ const CONTEXT_LINES = 4
  */
 export function extractCodeExcerpt(source: string, site: DecisionSourceLineId): CodeExcerpt | null {
   const { from, line } = DECISION_SOURCE_LINES[site]
-  const lines = source.split('\n')
+  const lines = source.split(/\r?\n/)
   const begins = lines.findIndex((text) => text.trimStart().startsWith(from))
   if (begins < 0) return null
   const indent = indentOf(lines[begins] ?? '')

@@ -23,6 +23,7 @@ import {
   usageError,
   type CommandIo,
 } from './args.ts'
+import { expandWildcards } from './expand-wildcards.ts'
 import type { CliCommandSpec } from './program.ts'
 import { readTextFile } from '../read-text-file.ts'
 import { readGuidePages } from '../data-files.ts'
@@ -54,7 +55,7 @@ function verifyStoriesCommand(args: ParsedArgs, io: CommandIo): number {
   const { positional, flags } = args
   const lang = getFlag(args, 'lang') ?? 'en'
   if (!isLang(lang)) return usageError(io, `--lang is ${LANGS.join(' or ')}`)
-  const files = positional.length > 0 ? positional : [...readGuide(lang).cards.keys()]
+  const files = positional.length > 0 ? expandWildcards(positional) : [...readGuide(lang).cards.keys()]
   const texts = files.map((file) => readStory(file, lang))
   const unread = texts.find((text) => !text.ok)
   if (unread?.ok === false) return usageError(io, unread.error)

@@ -72,7 +72,7 @@ describe('real files', () => {
     const copy = join(folder, name)
     cpSync(dirs, copy, { recursive: true })
     renameSync(join(copy, 'n1/member/wal'), join(copy, target))
-    symlinkSync(join(copy, target), join(copy, 'n1/member/wal'))
+    symlinkSync(join(copy, target), join(copy, 'n1/member/wal'), 'junction')
     return copy
   }
 
@@ -89,7 +89,7 @@ describe('real files', () => {
     ['inside', 'wal-disk'],
   ])('a link to a WAL %s the folder is followed, and a circular link is not', async (name, target) => {
     const copy = linkWal(name, target)
-    symlinkSync(copy, join(copy, 'n2/all'))
+    symlinkSync(copy, join(copy, 'n2/all'), 'junction')
     expect(await run(copy)).toEqual({ ...(await run(dirs)), exit: 0 })
   })
 
@@ -105,7 +105,10 @@ describe('real files', () => {
     const [first, second] = [join(folder, 'private.json'), file('existing.json', '')]
     await run(join(ARCHIVES, 'ok.tgz'), '--save', first)
     await etcdscope('run', first, '--save', second)
-    expect([first, second].map((path) => statSync(path).mode & 0o777)).toEqual([0o600, 0o600])
+    // Windows reports other bits for the same mode.
+    writeFileSync(join(folder, 'owner-only'), '', { mode: 0o600 })
+    const { mode } = statSync(join(folder, 'owner-only'))
+    expect([first, second].map((path) => statSync(path).mode)).toEqual([mode, mode])
   })
 })
 

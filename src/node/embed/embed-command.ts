@@ -5,6 +5,7 @@ import { resolve } from 'node:path'
 import { defined } from '../../base/assert.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import { usageError, type CommandIo } from '../cli/args.ts'
+import { expandWildcards } from '../cli/expand-wildcards.ts'
 import type { CliCommandSpec } from '../cli/program.ts'
 import {
   ELEMENT_SCRIPT,
@@ -43,7 +44,8 @@ export function createEmbedCommand(loadPlayer: () => Player | Promise<Player>): 
       'or your own Markdown file to check it and draw its still. The stories that are already there stay.',
     options: { '--remove <story>': "remove a story's files from the folder; repeatable" },
     examples: ['embed static/etcdscope', 'embed static/etcdscope two-leaders static/stories/*.md'],
-    run: async ({ positional: [dir = '', ...names], flags }, io) => {
+    run: async ({ positional: [dir = '', ...stories], flags }, io) => {
+      const names = expandWildcards(stories)
       try {
         io.out(`${await embed({ dir, names, removals: flags.get('remove') ?? [] }, loadPlayer, io)}\n`)
         return 0

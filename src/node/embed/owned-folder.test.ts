@@ -50,7 +50,7 @@ test.each(['embed.html', 'stills', MANIFEST_PATH])(
 
 test('an edited manifest or a symbolic link cannot reach a file outside the folder', () => {
   writeFileSync(join(site, 'a.svg'), 'mine')
-  symlinkSync(site, join(folder, 'stills'))
+  symlinkSync(site, join(folder, 'stills'), 'junction')
   const files = ['../a.svg', 'assets/../../a.svg', join(site, 'a.svg'), 'stills/a.svg']
   writeFileSync(join(folder, MANIFEST_PATH), JSON.stringify({ files }))
   expect(() => write({ 'stills/a.svg': '' })).toThrow('already exists')

@@ -160,3 +160,10 @@ test('the source line on a why-card, evaluated with the values shown, gives the 
     Object.keys(DECISION_SOURCE_LINES).filter((place) => !seen.has(place as DecisionSourceLineId)),
   ).toEqual([])
 })
+
+test('a source with CRLF line ends gives the same excerpts', () => {
+  for (const site of Object.keys(DECISION_SOURCE_LINES) as DecisionSourceLineId[]) {
+    const lines = readFileSync(engine + DECISION_SOURCE_LINES[site].file, 'utf8').split(/\r?\n/)
+    expect(extractCodeExcerpt(lines.join('\r\n'), site)).toEqual(extractCodeExcerpt(lines.join('\n'), site))
+  }
+})

@@ -1,14 +1,13 @@
-/** Packs the npm tarball, with which an author embeds figures without a checkout. It has no dependencies and no scripts. */
+/** Writes the files of the npm package, with which an author embeds figures without a checkout. It has no dependencies and no scripts. */
 import { build } from 'esbuild'
-import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 import { defined } from '../../src/base/assert.ts'
 import { LANGS } from '../../src/base/lang.ts'
 import { readColorTokens, readGuidePages, readSessionFiles } from '../../src/node/data-files.ts'
+import { readCheckoutFile } from '../../src/node/read-text-file.ts'
 import { CLI_BUILD_OPTIONS } from '../build/cli-bundle.mjs'
 import { collectLicenses, LICENSES_PATH } from '../build/licenses.ts'
 import { buildPlayer } from '../build/player.ts'
@@ -34,8 +33,8 @@ const COPIED_FILES = new Map([
   ].map((path) => [path, path] as const),
 ])
 
-/** Writes `etcdscope-VERSION.tgz` into the folder `out`. The same sources give the same bytes. */
-export async function packRelease(out: string): Promise<void> {
+/** Replaces the checkout's folder `package`. The same sources give the same bytes. */
+export async function writePackage(): Promise<void> {
   const { code, packageFolders } = await bundleCli()
   const files = [
     ['package.json', formatPackageJson()],
@@ -46,16 +45,11 @@ export async function packRelease(out: string): Promise<void> {
     ),
     ...[...(await buildPlayer()).files].map(([path, content]) => [`player/${path}`, content] as const),
   ] as const
-  const folder = mkdtempSync(join(tmpdir(), 'etcdscope-package-'))
-  try {
-    for (const [path, content] of files) {
-      mkdirSync(dirname(join(folder, path)), { recursive: true })
-      writeFileSync(join(folder, path), content, { mode: path === CLI_PATH ? 0o755 : 0o644 })
-    }
-    // npm sorts the files, and gives them all a fixed modification time.
-    execFileSync('npm', ['pack', '--loglevel=error', '--pack-destination', out], { cwd: folder })
-  } finally {
-    rmSync(folder, { recursive: true })
+  const folder = join(ROOT, 'package')
+  rmSync(folder, { recursive: true, force: true })
+  for (const [path, content] of files) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), content, { mode: path === CLI_PATH ? 0o755 : 0o644 })
   }
 }
 
@@ -115,5 +109,5 @@ function relocateLinks(from: string, to: string): string {
 }
 
 function read(path: string): string {
-  return readFileSync(join(ROOT, path), 'utf8')
+  return readCheckoutFile(join(ROOT, path))
 }

@@ -1,0 +1,54 @@
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { subset } from 'semver'
+import { expect, test } from 'vitest'
+
+import { findCliBundle } from '../../tools/build/cli-bundle.mjs'
+import { listFilesRecursively } from '../../tools/release/list-files.mjs'
+import { scratchDir } from '../conformance/scratch.ts'
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+test('Git for Windows checks out the same bytes as elsewhere', (context) => {
+  const checkOut = (autocrlf: boolean): string => {
+    const folder = scratchDir(context)
+    const args = ['-c', `core.autocrlf=${autocrlf}`, 'checkout-index', '--all', `--prefix=${folder}/`]
+    execFileSync('git', args, { cwd: ROOT })
+    return folder
+  }
+  const [windows, other] = [checkOut(true), checkOut(false)]
+  const files = listFilesRecursively(windows)
+  expect(files).toContain('README.md')
+  expect(
+    files.filter((file) => !readFileSync(join(windows, file)).equals(readFileSync(join(other, file)))),
+  ).toEqual([])
+})
+
+test('every package that is always installed supports each Node that we do', () => {
+  const { packages } = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')) as {
+    packages: Record<string, { optional?: boolean; engines?: { node?: string } }>
+  }
+  const ours = packages['']?.engines?.node ?? '*'
+  const narrower = Object.entries(packages).filter(
+    ([, { optional, engines }]) => optional !== true && !subset(ours, engines?.node ?? '*'),
+  )
+  expect(narrower.map(([folder, { engines }]) => `${folder} ${engines?.node}`)).toEqual([])
+})
+
+test('the command line is bundled again only when a source has changed', async (context) => {
+  const root = scratchDir(context)
+  for (const folder of ['src/node/cli', 'tools']) mkdirSync(join(root, folder), { recursive: true })
+  writeFileSync(join(root, 'src/node/cli/start.ts'), "export * from '../../word.ts'")
+  writeFileSync(join(root, 'src/word.ts'), "export const word: string = 'old'")
+  const first = fileURLToPath(await findCliBundle(root))
+  expect(readFileSync(first, 'utf8')).toContain('"old"')
+
+  writeFileSync(first, 'cached')
+  expect(readFileSync(new URL(await findCliBundle(root)), 'utf8')).toBe('cached')
+
+  writeFileSync(join(root, 'src/word.ts'), "export const word: string = 'new'")
+  expect(readFileSync(new URL(await findCliBundle(root)), 'utf8')).toContain('"new"')
+  expect(readdirSync(dirname(first))).toHaveLength(1)
+})
