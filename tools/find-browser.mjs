@@ -77,7 +77,7 @@ async function canLaunch(path) {
 
 function playwrightPath() {
   try {
-    return createRequire(import.meta.url)('playwright-core').chromium.executablePath()
+    return createRequire(import.meta.url)('@playwright/test').chromium.executablePath()
   } catch {
     return null
   }

@@ -111,9 +111,10 @@ test('a package from a git URL has the same command and shortcode, and says so i
 })
 
 test('story and embed expand a wildcard, as cmd and PowerShell do not', () => {
-  for (const name of ['a', 'b']) write(`many/${name}.md`, OWN_STORY.replace('gone', `gone (${name})`))
-  expect(etcdscope('story', 'many/*.md').stdout).toMatch(/^ok +many\/a.md[^]*^ok +many\/b.md/m)
-  expect(embed('many/etcdscope', 'many/*.md')).toMatch(/still of many\/a.md[^]*still of many\/b.md/)
+  for (const name of ['outage', 'story'])
+    write(`many/${name}.md`, OWN_STORY.replace('gone', `gone (${name})`))
+  expect(etcdscope('story', 'many/*.md').stdout).toMatch(/^ok +many.outage.md[^]*^ok +many.story.md/m)
+  expect(embed('many/etcdscope', 'many/*.md')).toMatch(/still of many.outage.md[^]*still of many.story.md/)
 })
 
 test('no link in the package’s docs leaves it, and no command there fetches our name from npm', () => {

@@ -8,8 +8,8 @@ import { expandWildcards } from './expand-wildcards.ts'
 mkdirSync('test-results', { recursive: true })
 const site = mkdtempSync(join('test-results', 'my site (old) [1] '))
 afterAll(() => rmSync(site, { recursive: true }))
-mkdirSync(join(site, 'folder.md'))
-for (const file of ['b.md', 'a.md', '故障.md', 'c.txt', '.hidden.md', 'folder.md/d.md'])
+mkdirSync(join(site, 'story.md'))
+for (const file of ['good.md', 'bad.md', '故障.md', 'c.txt', '.good.md', 'story.md/outage.md'])
   writeFileSync(join(site, file), '')
 
 test.each([
@@ -20,11 +20,11 @@ test.each([
   const [first, ...files] = expandWildcards(['votes', join(folder, '*.md')])
   expect(first).toBe('votes')
   expect(files.map((file) => resolve(file))).toEqual(
-    ['a.md', 'b.md', '故障.md'].map((file) => resolve(site, file)),
+    ['bad.md', 'good.md', '故障.md'].map((file) => resolve(site, file)),
   )
 })
 
 test('a pattern without a match stays, so that the error can name it', () => {
-  const args = [join(site, '*.lab'), join(site, 'missing', '*.md'), join(site, '[ab].md')]
+  const args = [join(site, '*.lab'), join(site, 'missing', '*.md'), join(site, '[c].txt')]
   expect(expandWildcards(args)).toEqual(args)
 })
