@@ -13,6 +13,9 @@ import { installPictures } from '../../src/renderer/close-up/revisions/applicati
 installCodecs(codecs)
 installPictures(pictures)
 
+// Since Node 25 these exist: one warns when it is used, and the other would carry values from one test to the next.
+for (const name of ['localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name)
+
 fc.configureGlobal({ seed: FIRST_FUZZ_SEED, numRuns: caseCount(100) })
 
 // Vitest's own comparison takes microseconds per byte.
