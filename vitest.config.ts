@@ -54,7 +54,7 @@ export default defineConfig({
       }),
       defineKind('simulation', 0, { include: [FILES.simulation], ...CPU_BOUND }),
       defineKind('drawing', 0, { include: [FILES.drawing], ...CPU_BOUND }),
-      defineKind('conventions', 0, { include: [FILES.conventions], ...CPU_BOUND, maxWorkers: 1 }),
+      defineKind('conventions', 4, { include: [FILES.conventions], ...CPU_BOUND, maxWorkers: 1 }),
       defineKind('project', 0, { include: [FILES.project], ...CPU_BOUND }),
       defineKind('webdriver', 1, { include: [FILES.webdriver], maxWorkers: 2 }),
       defineKind('conformance', 2, {
