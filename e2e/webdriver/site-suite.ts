@@ -224,6 +224,20 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     await expect.poll(drawnKinds).toContain(kind)
   })
 
+  test('Copy as story puts the story on the clipboard', async () => {
+    await page.open(PLAYGROUND)
+    await page.click('button', 'Crash n3')
+    await page.click('button', 'Share')
+    await page.click('[role=menuitem]', 'Copy as story')
+    await page.find('[role=status]', /Story copied/)
+    await page.evaluate(() =>
+      document.body.prepend(Object.assign(document.createElement('textarea'), { id: 'paste' })),
+    )
+    const field = await page.find('#paste')
+    await field.sendKeys(Key.chord(Key.CONTROL, 'v'))
+    await expect.poll(() => field.getAttribute('value')).toContain('crash n3\n')
+  })
+
   test('the stage exports as a PNG of its picture', async () => {
     await page.open(PLAYGROUND)
     await page.click('button', 'More')

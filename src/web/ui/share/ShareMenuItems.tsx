@@ -7,13 +7,19 @@ import { useT } from '../kit/use-t.ts'
 import { selectHasCluster } from '../../session/pages/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { parseUrlHash } from '../../session/url/parse-url.ts'
-import { copyText, checkShareable } from '../shared/links.ts'
+import { checkShareable, copyPendingText } from '../shared/links.ts'
 import { CommandMenuItems } from '../shared/commands.tsx'
 import { TaskPanelContext } from '../shared/task-panel-context.ts'
 import { downloadBlob } from '../kit/files.ts'
 import { draftStory } from './draft-story.ts'
 import { MenuItem } from '../kit/Menu.tsx'
 import { findEmbedSite, rewindToFirstAction, toEmbedAttributes, toShareUrl } from './share-url.ts'
+
+/** A text for the clipboard, and the notice that confirms it. */
+interface Copy {
+  readonly text: string
+  readonly confirmation: string
+}
 
 /**
  * The items of the Share menu. A story's menu has them too, because a lesson may hide the header's tools.
@@ -26,8 +32,12 @@ export function ShareMenuItems() {
   const hasRun = useApp(selectHasCluster)
   // Elsewhere the run already has a story, whose words a draft would lose.
   const isPlayground = useApp(({ route }) => route.page === 'playground' && route.demo === undefined)
-  const copy = (text: string, confirmation: string): void =>
-    void copyText(text).then((isCopied) => session.showNotice('info', isCopied ? confirmation : text))
+  /** Null copies nothing, and means that a notice has said why. */
+  const copy = async (pending: Promise<Copy | null>): Promise<void> => {
+    const isCopied = await copyPendingText(pending.then((one) => one?.text ?? null))
+    const one = await pending
+    if (one !== null) session.showNotice('info', isCopied ? one.confirmation : one.text)
+  }
 
   /** A run can outgrow what a link may hold. */
   const checkOpens = (link: string): boolean => {
@@ -36,40 +46,43 @@ export function ShareMenuItems() {
     return opens
   }
 
-  const copyLink = (): void => {
-    if (!checkShareable(session)) return
-    if (!hasRun) return copy(location.href, t('shell.pageLinkCopied'))
+  const buildLink = async (): Promise<Copy | null> => {
+    if (!checkShareable(session)) return null
+    if (!hasRun) return { text: location.href, confirmation: t('shell.pageLinkCopied') }
     if (getDraftLink !== undefined)
-      return void getDraftLink('link').then((link) => copy(link, t('shell.storyLinkCopied')))
+      return { text: await getDraftLink('link'), confirmation: t('shell.storyLinkCopied') }
     const recording = session.recording()
     const note = getDisabledSafetyRules(recording.config).length > 0 ? ` ${t('rules.linkNote')}` : ''
     const link = toShareUrl(session.link(), recording)
-    if (checkOpens(link)) copy(link, t('shell.linkCopied') + note)
+    return checkOpens(link) ? { text: link, confirmation: t('shell.linkCopied') + note } : null
   }
-  const copyEmbedCode = async (): Promise<void> => {
-    if (!checkShareable(session)) return
+  const buildEmbedCode = async (): Promise<Copy | null> => {
+    if (!checkShareable(session)) return null
     const link = getDraftLink ? await getDraftLink('figure') : toShareUrl(session.link(), session.recording())
-    if (!checkOpens(link)) return
+    if (!checkOpens(link)) return null
     const site = findEmbedSite(link)
     const attributes = new Map(toEmbedAttributes(rewindToFirstAction(link, session.recording())))
     const name = figureName((key) => attributes.get(key) ?? null)
     const command = `${EMBED_COMMAND} DIR/etcdscope ${name ?? ''}`.trim()
     const note = site === INSTALL_PATH ? ` ${t('shell.embedNeedsFiles', { command })}` : ''
-    copy(formatSnippet('html', { site, attributes }), t('shell.embedCodeCopied') + note)
+    return {
+      text: formatSnippet('html', { site, attributes }),
+      confirmation: t('shell.embedCodeCopied') + note,
+    }
   }
   const copyStory = async (): Promise<void> => {
-    const draft = await draftStory(session)
+    const pending = draftStory(session)
+    const isCopied = await copyPendingText(pending.then((one) => one?.text ?? null))
+    const draft = await pending
     if (draft === null) return
-    // Some browsers allow copying only right after a click.
-    const isCopied = await copyText(draft.text)
     if (!isCopied) downloadBlob(new Blob([draft.text], { type: 'text/markdown' }), 'story.md')
     const note = draft.isExact ? ` ${t('shell.exactTimes')}` : ''
     session.showNotice('info', t(isCopied ? 'shell.storyCopied' : 'shell.storySaved') + note)
   }
   return (
     <>
-      <MenuItem onSelect={copyLink}>{t('shell.copyLink')}</MenuItem>
-      {hasRun && <MenuItem onSelect={() => void copyEmbedCode()}>{t('shell.copyEmbedCode')}</MenuItem>}
+      <MenuItem onSelect={() => void copy(buildLink())}>{t('shell.copyLink')}</MenuItem>
+      {hasRun && <MenuItem onSelect={() => void copy(buildEmbedCode())}>{t('shell.copyEmbedCode')}</MenuItem>}
       {isPlayground && <MenuItem onSelect={() => void copyStory()}>{t('shell.copyStory')}</MenuItem>}
       {isPlayground && <CommandMenuItems place="share-menu" />}
     </>

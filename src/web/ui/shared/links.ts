@@ -13,13 +13,33 @@ import { useSession } from '../../session/session-context.tsx'
  * false if both fail. Control characters are escaped, because the text may be pasted into a terminal.
  */
 export async function copyText(source: string): Promise<boolean> {
-  const text = escapeControlCharacters(source.replaceAll('\r\n', '\n'))
+  const text = toClipboardText(source)
   try {
     await navigator.clipboard.writeText(text)
     return true
   } catch {
     return copyByCommand(text)
   }
+}
+
+/**
+ * Copies a text that is not ready yet. Call it in the click's handler, before any `await`: Safari refuses a write that
+ * starts later. If the text turns out to be null, the clipboard stays as it is, and the result is false.
+ */
+export async function copyPendingText(pending: Promise<string | null>): Promise<boolean> {
+  const blob = pending.then((text) => {
+    if (text === null) throw new Error('There is nothing to copy.')
+    return new Blob([toClipboardText(text)], { type: 'text/plain' })
+  })
+  const write = async (): Promise<void> =>
+    navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })])
+  const [written] = await Promise.allSettled([write(), blob])
+  const text = await pending
+  return text !== null && (written.status === 'fulfilled' || copyText(text))
+}
+
+function toClipboardText(text: string): string {
+  return escapeControlCharacters(text.replaceAll('\r\n', '\n'))
 }
 
 /** `execCommand` reports success even if it has copied nothing, so the `copy` event supplies the text and is the proof. */
