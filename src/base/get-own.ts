@@ -3,5 +3,6 @@
  * inherits, such as `constructor` and `__proto__`.
  */
 export function getOwn<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
-  return Object.hasOwn(record, key) ? record[key] : undefined
+  // An unsupported browser gets here to find a figure's still, and may lack `Object.hasOwn`.
+  return Object.prototype.hasOwnProperty.call(record, key) ? record[key] : undefined
 }

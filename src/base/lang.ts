@@ -49,5 +49,5 @@ export function otherLangs(lang: Lang): readonly Lang[] {
 
 /** Picks a language's entry from the result of an `import.meta.glob` over the language folders. */
 export function pickByLang<T>(modules: Readonly<Record<string, T>>, lang: Lang): T {
-  return Object.entries(modules).find(([path]) => path.split('/').at(-2) === lang)?.[1] as T
+  return Object.entries(modules).find(([path]) => path.includes(`/${lang}/`))?.[1] as T
 }

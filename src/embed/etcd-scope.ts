@@ -3,15 +3,17 @@
  * script with no dependencies, next to the `embed.html` that it loads in a frame.
  */
 import type { Call, EtcdScopeAttributes, PrintedLine } from './api.d.ts'
+import { isBrowserSupported } from './browsers.ts'
 import { createStyleSheet } from './cover.ts'
 import { Figure, type PendingCall } from './figure.ts'
 import { FIGURE_ATTRIBUTES } from './frame-url.ts'
+import { describeOldBrowser, showStillOnly } from './old-browser.ts'
 import { buildElementStyleSheet, STYLE_SHEET_MARKER } from './style-sheet.ts'
 
 /** This script's element. User-supplied markup can clobber `document.currentScript` with `<img name="currentScript">`. */
 const SCRIPT = Reflect.get(Document.prototype, 'currentScript', document) as HTMLScriptElement | null
 const SITE_URL = new URL('./', SCRIPT?.src ?? location.href).href
-const FALLBACK_SHEET = createStyleSheet(buildElementStyleSheet())
+let fallbackSheet: CSSStyleSheet | undefined
 
 /**
  * The `window.etcdscope` methods that the element forwards. A record, so that the compiler checks that the list is
@@ -44,9 +46,10 @@ class EtcdScope extends HTMLElement {
   readonly #pendingCalls = new Set<PendingCall>()
 
   connectedCallback(): void {
+    const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' })
+    if (!isBrowserSupported()) return showStillOnly(this, root, SITE_URL)
     addMissingStyleSheet(this)
     this.#figure?.dispose()
-    const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' })
     this.#figure = new Figure(this, root, SITE_URL, this.#pendingCalls)
   }
 
@@ -68,6 +71,7 @@ class EtcdScope extends HTMLElement {
 
   /** Calls a method in the frame, once that is loaded and ready. */
   call(name: PendingCall['name'], args: readonly unknown[]): Promise<unknown> {
+    if (!isBrowserSupported()) return Promise.reject(new Error(describeOldBrowser(this)))
     return new Promise((resolve, reject) => {
       const call = { name, args, resolve, reject }
       if (this.#figure === null) this.#pendingCalls.add(call)
@@ -137,7 +141,8 @@ async function runButton(embed: EtcdScope, { scene, seek, act, play }: DOMString
 function addMissingStyleSheet(element: HTMLElement): void {
   if (!element.isConnected || getComputedStyle(element).getPropertyValue(STYLE_SHEET_MARKER) !== '') return
   const { adoptedStyleSheets } = element.getRootNode() as Document | ShadowRoot
-  if (!adoptedStyleSheets.includes(FALLBACK_SHEET)) adoptedStyleSheets.push(FALLBACK_SHEET)
+  fallbackSheet ??= createStyleSheet(buildElementStyleSheet())
+  if (!adoptedStyleSheets.includes(fallbackSheet)) adoptedStyleSheets.push(fallbackSheet)
 }
 
 if (customElements.get('etcd-scope') === undefined) customElements.define('etcd-scope', EtcdScope)

@@ -1,7 +1,8 @@
-import { langFromTag, pickByLang, type Lang } from '../base/lang.ts'
+import type { Lang } from '../base/lang.ts'
 import type { Catalog } from '../i18n/catalog.ts'
 import type { Call } from './api.d.ts'
 import { Cover } from './cover.ts'
+import { getElementLang, getElementTexts } from './element-texts.ts'
 import { FrameConnection } from './frame-connection.ts'
 import { buildEmbedIframeUrl, figureName, stillPath } from './frame-url.ts'
 import { getLitName, watchLitName } from './lit-word.ts'
@@ -11,11 +12,6 @@ import { LINK_BASE_PREFIX, PAGING_KEYS, type Gesture, type PageStyle } from './p
 import { isSeen, reschedule, schedule, type Position, type ScheduledFigure } from './scheduler.ts'
 import { prepareWorkers } from './shared-workers.ts'
 import { fetchStoryFile, type StoryFile } from './story-file.ts'
-
-const TEXTS = import.meta.glob<Catalog<'element'>>('../i18n/*/standalone.ts', {
-  eager: true,
-  import: 'element',
-})
 
 /** Calls with which the page takes charge of playback, so that the figure no longer starts by itself. */
 const PLAYBACK_CALLS: readonly PendingCall['name'][] = ['play', 'pause', 'step', 'seek']
@@ -135,11 +131,11 @@ export class Figure implements ScheduledFigure {
   }
 
   private get lang(): Lang {
-    return langFromTag(this.element.closest('[lang]')?.getAttribute('lang') ?? navigator.language)
+    return getElementLang(this.element)
   }
 
   private get texts(): Catalog<'element'> {
-    return pickByLang(TEXTS, this.lang)
+    return getElementTexts(this.element)
   }
 
   private get title(): string {

@@ -89,9 +89,8 @@ export function schedule(figure: ScheduledFigure, signal: AbortSignal): void {
   })
 }
 
-/** Safari before 17.4 lacks `checkVisibility`. */
-function isVisible(element: Partial<Element>): boolean {
-  return element.checkVisibility?.({ opacityProperty: true, visibilityProperty: true }) ?? true
+function isVisible(element: Element): boolean {
+  return element.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true })
 }
 
 /** Loads the next figures: at once if a call is waiting for one, and otherwise when the page has stopped scrolling fast. */

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 
+import { OLDEST_BROWSERS } from '../../src/embed/browsers.ts'
 import * as features from '../../src/features/web.ts'
 import { getLanguagePack } from '../../src/i18n/translator.ts'
 import { SETTING_BY_FLAG } from '../../src/model/recording/setting-names.ts'
@@ -48,6 +49,10 @@ test('every relative link in the docs points to an existing file and heading', (
   )
   expect(links.length).toBeGreaterThan(30)
   expect(links.filter(({ file, to }) => !/^https?:/.test(to) && !linkResolves(file, to))).toEqual([])
+})
+
+test('the README names the browsers that the build supports', () => {
+  expect(read('README.md')).toContain(`${OLDEST_BROWSERS.join(', ')} or later`)
 })
 
 test('every path mentioned in the docs exists', () => {

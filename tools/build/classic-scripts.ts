@@ -90,7 +90,8 @@ async function bundleScript(path: string, define: Defines): Promise<string> {
     logLevel: 'warn',
     define,
     build: {
-      target: 'es2022',
+      // These scripts also report an unsupported browser, which must be able to parse them.
+      target: ['chrome80', 'firefox78', 'safari14'],
       write: false,
       rolldownOptions: { input: `${root}src/${path}`, output: { format: 'iife' } },
     },

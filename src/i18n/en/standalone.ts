@@ -9,6 +9,8 @@ export const loading = {
   dismiss: 'Dismiss',
   needsServer:
     'etcdscope needs a web server, and cannot run from a local file or in a frame without allow-same-origin.',
+  oldBrowser: ({ browsers }: BrowserFacts) =>
+    `etcdscope needs a newer browser: ${browsers.join(', ')} or later.`,
 }
 
 /** Texts of `<etcd-scope>`. */
@@ -17,6 +19,7 @@ export const element = {
   play: 'Play',
   loading: 'Loading the figure…',
   failed: 'This figure could not be loaded, because a file is missing or blocked.',
+  oldBrowser: ({ browsers }: BrowserFacts) => `To play this figure, use ${browsers.join(', ')} or later.`,
   storyMissing: 'This figure could not be loaded, because its story was not found.',
   useSrc: ({ file }: StoryFileFacts) =>
     ` If the story is your own, serve its file with your site, and name it with src="${file}".`,
@@ -28,6 +31,11 @@ export const element = {
   fileNotUtf8: ({ file }: StoryFileFacts) => `${file} is not UTF-8 text: save it as UTF-8.`,
   fileBroken: ({ file, problem }: StoryFileFacts & { problem: string }) => `${file}, ${problem}`,
   open: 'Open it in a new tab',
+}
+
+interface BrowserFacts {
+  /** The oldest supported browsers, such as `Chrome 120`. */
+  readonly browsers: readonly string[]
 }
 
 interface StoryFileFacts {

@@ -8,6 +8,7 @@ export const loading: Catalog<'loading'> = {
   retry: '重试',
   dismiss: '关闭提示',
   needsServer: 'etcdscope 需要通过 Web 服务器访问，无法从本地文件或没有 allow-same-origin 的 iframe 中运行。',
+  oldBrowser: ({ browsers }) => `浏览器版本过低，etcdscope 需要 ${browsers.join('、')} 或更高版本。`,
 }
 
 export const element: Catalog<'element'> = {
@@ -15,6 +16,7 @@ export const element: Catalog<'element'> = {
   play: '播放',
   loading: '加载中…',
   failed: '图示无法加载：有文件缺失或被拦截。',
+  oldBrowser: ({ browsers }) => `播放此图示需要 ${browsers.join('、')} 或更高版本。`,
   storyMissing: '图示无法加载：找不到对应的故事。',
   useSrc: ({ file }) => `如果这是你自己写的故事，请把文件放到站点上，并改用 src="${file}"。`,
   fileMissing: ({ file }) => `找不到故事 ${file}。`,

@@ -12,7 +12,7 @@ import { loadDeferredComponents } from '../ui/kit/deferred-component.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
 import { startPage } from './start-page.tsx'
 
-// Elsewhere, the boot script says that the page needs a web server.
+// Elsewhere, the boot script says why the page cannot run.
 if (canRunHere()) {
   installFeatures(features)
   installFeatureTexts(featureTexts)

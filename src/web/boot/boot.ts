@@ -3,8 +3,8 @@ import type { WorkerConnection } from '../session/run/worker-connection.ts'
 import { canRunHere, waitForWorker, type BootHandoff } from './handoff.ts'
 import {
   getReaderLang,
+  showCannotRunNotice,
   showLoadFailureNotice,
-  showNeedsServerNotice,
   showNoticeOnSlowLoad,
   watchLoadFailures,
 } from './loading-notice.ts'
@@ -23,7 +23,7 @@ const MAX_HELD_MESSAGES = 1000
  * @param prepare Called unless the page cannot run here.
  */
 export function boot(startWorker: (url: string) => WorkerConnection, prepare: () => void): void {
-  if (!canRunHere()) return showNeedsServerNotice()
+  if (!canRunHere()) return showCannotRunNotice()
   const handoff: BootHandoff = {
     worker: waitForWorker(startWorker(WORKER_URL)),
     startWorker: () => startWorker(WORKER_URL),

@@ -1,3 +1,4 @@
+import { isBrowserSupported } from '../../embed/browsers.ts'
 import type { PostedMessage } from '../../model/protocol/messages.ts'
 import type { WorkerConnection } from '../session/run/worker-connection.ts'
 
@@ -20,9 +21,9 @@ declare global {
   var etcdscopeBoot: BootHandoff | undefined
 }
 
-/** Returns false for a local file and in a frame without `allow-same-origin`, where browsers refuse to start a worker. */
+/** Returns false in an old browser, and where no worker can start: in a local file or a frame without `allow-same-origin`. */
 export function canRunHere(): boolean {
-  return origin !== 'null' && location.protocol !== 'file:'
+  return isBrowserSupported() && origin !== 'null' && location.protocol !== 'file:'
 }
 
 /** Resolves to a new worker once it reports `ready`, or to null on an error. There is no timeout: a slow worker has not failed. */

@@ -4,6 +4,7 @@
  */
 import { parseHashParams } from '../../base/hash-params.ts'
 import { isLang, LANGUAGES, pickByLang, type Lang } from '../../base/lang.ts'
+import { isBrowserSupported, OLDEST_BROWSERS } from '../../embed/browsers.ts'
 import type { Catalog } from '../../i18n/catalog.ts'
 import { loadViewPreferences } from '../session/preferences.ts'
 
@@ -28,9 +29,14 @@ export function getLoadingTexts(): LoadingTexts {
 }
 
 /** Replaces the page with one sentence that says why it cannot run here. */
-export function showNeedsServerNotice(): void {
-  showAlert(getLoadingTexts().needsServer)
-  addEventListener('DOMContentLoaded', () => document.getElementById('root')?.replaceChildren())
+export function showCannotRunNotice(): void {
+  const texts = getLoadingTexts()
+  const text = isBrowserSupported() ? texts.needsServer : texts.oldBrowser({ browsers: OLDEST_BROWSERS })
+  showAlert(text).style.bottom = '50%'
+  addEventListener('DOMContentLoaded', () => {
+    const root = document.getElementById('root')
+    if (root !== null) root.textContent = ''
+  })
 }
 
 /** Shows a notice while loading takes long. It only informs: nothing is ever canceled for being slow. */

@@ -154,20 +154,11 @@ export const ORIGINS: Codec<readonly string[]> = {
   parse: (text) => {
     const origins = text.split(',')
     const bad = origins.find(
-      (origin) => !/^https?:\/\/[A-Za-z0-9.[\]:-]+$/.test(origin) || !isValidUrl(origin),
+      (origin) => !/^https?:\/\/[A-Za-z0-9.[\]:-]+$/.test(origin) || !URL.canParse(origin),
     )
     return bad === undefined ? ok(origins) : err({ is: 'no-origin', origin: bad.slice(0, 40) })
   },
   format: (origins) => origins.join(','),
-}
-
-/** Like `URL.canParse`, which Safari 16 lacks. */
-function isValidUrl(text: string): boolean {
-  try {
-    return new URL(text).host !== ''
-  } catch {
-    return false
-  }
 }
 
 export const SELECTION: Codec<AppSelection> = { parse: parseSelection, format: formatSelection }
