@@ -246,6 +246,37 @@ etcdctl ${line} --endpoints=127.0.0.1:32379`)
   })
 })
 
+describe('a wiped member that starts behind a partition', () => {
+  const healAfter = (lines: string) =>
+    playLabScript(`set release=3.5.37
+wait until healthy
+transfer n3
+wait 1s
+etcdctl put a red
+wait 1s
+crash n1
+partition n1 | n2 n3
+wipe n1
+restart n1
+wait 4s
+${lines}
+heal
+wait 5s
+etcdctl put a green --endpoints=n1`)
+
+  test('panics at a heartbeat from the leader that knew its old log', () => {
+    expect(eventsOfKind(healAfter('wait 4s').sim, 'stopped').at(-1)).toMatchObject({
+      member: 'n1',
+      text: expect.stringMatching(/^panic: tocommit\(\d+\) is out of range \[lastIndex\(3\)\]/) as string,
+    })
+  })
+
+  // Measured on 3.5.37, on a network that rejects packets. See docs/decisions/etcd.md for one that drops them.
+  test('catches up if that leader has stepped down', () => {
+    expect(healAfter('pause n2\nwait 4s').out.at(-1)).toBe('OK\n')
+  })
+})
+
 test('a paused server times out no request, so a write with a long timeout is applied once', () => {
   const { out, results } = playLabScript(`set release=3.7
 pause n1

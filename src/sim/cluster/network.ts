@@ -77,6 +77,7 @@ function findDropReason(
   { isCut, lost, hasDb }: { readonly isCut: boolean; readonly lost: boolean; readonly hasDb: boolean },
 ): MessageDropReason | null {
   if (links.consumeFilter('dropNext', m.type, from.name, to.name) !== null) return 'user'
+  // DIFF(etcd): if its dials time out, etcd queues up to 64 messages per peer, which can arrive after the cut ends.
   if (isCut) return 'cut'
   if (lost) return 'loss'
   if (to.status === 'down' || (hasDb && !listensOnAdvertisedUrl(from, to))) return 'down'

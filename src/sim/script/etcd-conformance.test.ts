@@ -212,6 +212,16 @@ heal`)
   ])
 })
 
+test('on 3.5.37 a transaction without a quorum is still waiting after a minute', () => {
+  const { results } = playLabScript(String.raw`set release=3.5.37
+wait until healthy
+crash n2
+crash n3
+wait 3s
+printf '\nput a yes\n\n\n' | etcdctl txn`)
+  expect(results.at(-1)?.exit).toBe(124)
+})
+
 describe.each(['3.4', '3.7'])('a linearizable read during a failover on %s', (release) => {
   const play = (lines: string) =>
     playLabScript(`set release=${release}
