@@ -13,7 +13,7 @@ const CORE_RULES = `
   valid-typeof no-array-constructor no-unused-expressions no-useless-constructor no-var prefer-const
   prefer-rest-params prefer-spread`
 const TYPESCRIPT_RULES = `
-  consistent-type-imports no-duplicate-enum-values no-dynamic-delete no-empty-object-type no-explicit-any
+  ban-ts-comment consistent-type-imports no-duplicate-enum-values no-dynamic-delete no-empty-object-type no-explicit-any
   no-extra-non-null-assertion no-invalid-void-type no-misused-new no-namespace no-non-null-asserted-nullish-coalescing
   no-non-null-asserted-optional-chain no-non-null-assertion no-require-imports no-this-alias
   no-unnecessary-type-constraint no-unsafe-declaration-merging no-unsafe-function-type no-wrapper-object-types
@@ -54,8 +54,8 @@ const NONDETERMINISTIC_MATH = 'log log2 log10 log1p exp expm1 pow sin cos tan at
 const LOCALE_METHODS = 'localeCompare toLocaleString toLocaleUpperCase toLocaleLowerCase'
 const HOST_GLOBALS = 'Date Intl performance setTimeout setInterval console'
 
-/** A comment may not defer work, or hold a directive for another linter. */
-const BANNED_IN_COMMENTS = 'todo fixme xxx eslint-disable'
+/** A comment may not defer work, suppress a type error or hold a directive for another linter. */
+const BANNED_IN_COMMENTS = 'todo fixme xxx eslint-disable ts-ignore ts-expect-error'
 
 const SOURCE_FILES = ['src/**', 'tests/support/**']
 /** Text catalogs, and a feature's counterparts of the top-level `bench/`, `e2e/` and `tests/`. */
@@ -74,7 +74,6 @@ export default defineConfig({
   rules: {
     ...errors(CORE_RULES),
     'no-warning-comments': ['error', { terms: words(BANNED_IN_COMMENTS), location: 'anywhere' }],
-    'typescript/ban-ts-comment': ['error', { 'ts-expect-error': true }],
     'unicorn/filename-case': ['error', { case: 'kebabCase' }],
   },
   overrides: [
