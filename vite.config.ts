@@ -29,6 +29,8 @@ export default defineConfig({
     // A strict Content Security Policy blocks fonts in `data:` URLs.
     assetsInlineLimit: 0,
     rolldownOptions: {
+      // On a slow machine, this would print a warning that the user can do nothing about.
+      checks: { bundlerTimings: false },
       input: { page: 'index.html', embed: 'embed.html' },
       output: { codeSplitting: { groups: PAGE_CHUNKS } },
     },
