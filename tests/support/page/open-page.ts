@@ -73,6 +73,8 @@ class Tab {
   readonly downloads: Blob[] = []
   /** The URLs of other documents and new tabs that the page has opened. They are not loaded. */
   readonly openedUrls: string[] = []
+  /** Called after each frame, with the milliseconds that it took. */
+  onFrame: ((ms: number) => void) | null = null
 
   private readonly workers: InProcessWorker[] = []
   private readonly clock = createClock(Date.UTC(2025, 0, ++openedTabs))
@@ -150,6 +152,7 @@ class Tab {
     for (let left = ms; left > 0; left -= FRAME_MS) {
       this.clock.tick(Math.min(left, FRAME_MS))
       await this.settle()
+      this.onFrame?.(Math.min(left, FRAME_MS))
     }
   }
 
