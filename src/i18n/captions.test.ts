@@ -330,7 +330,7 @@ const EVENTS: readonly TraceEventData[] = [
   { ...done, status: 'lost' },
   { ...done, status: 'unavailable' },
   { ...done, status: 'error' },
-  { ...done, status: 'error', text: 'Error: interrupted' },
+  { ...done, status: 'error', text: 'Error: interrupted', failure: 'interrupted' },
   {
     ...done,
     status: 'ok',

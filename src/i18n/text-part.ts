@@ -160,17 +160,6 @@ function pieceToParts(piece: Piece | undefined): readonly RichTextPart[] {
 
 // Helpers and types for the templates in the language folders.
 
-/** Returns whether a request ended with a member's timeout error, before its client's own deadline. */
-export function isServerTimeout({
-  status,
-  text,
-}: {
-  readonly status: string
-  readonly text: string
-}): boolean {
-  return status === 'timeout' && /^Error: (etcdserver|rpc error): /.test(text)
-}
-
 /** Formats a client request in etcdctl syntax, such as `put a 1`, but without a member's ID or peer URLs. */
 export function formatClientCommand(what: ClientRequest): string {
   const command = formatRequestForDisplay(what).replace(/ --peer-urls=\S*/, '')

@@ -6,7 +6,6 @@ import {
   readsOneValue,
 } from '../../model/input/client-request.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
-import { readReplyFinding } from '../../model/input/reply-finding.ts'
 import {
   b,
   codeTextPart,
@@ -18,7 +17,6 @@ import {
   entryTextPart,
   type BrandedCaptionData,
   type EventCaptionTemplate,
-  isServerTimeout,
   formatClientCommand,
   unpaddedFileName,
 } from '../text-part.ts'
@@ -37,7 +35,7 @@ import {
 import { rules } from './shell.ts'
 import type { ViolationCause } from '../../model/events/run-events.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
-import { isInterrupted, type LostWrites, type WriteGroup } from '../../model/events/clients.ts'
+import type { LostWrites, WriteGroup } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -47,12 +45,12 @@ export const clientCaptions = {
     const request = codeTextPart(formatClientCommand(e.what))
     const client = clientPart(e.client)
     const unknown = isReadOnlyRequest(e.what) ? '' : ', so the outcome is unknown'
-    const finding = readReplyFinding(e.what, e.text)
+    const { finding } = e
     switch (e.status) {
       case 'ok':
         if (finding?.kind === 'condition-failed')
-          return p`${b`${request}: the comparison failed.`} The else branch ${finding.hasElse ? 'ran' : 'is empty'}.${e.isKeyMissing === true ? ' A missing key fails every value comparison.' : ''}`
-        if (finding !== null)
+          return p`${b`${request}: the comparison failed.`} The else branch ${finding.hasElse ? 'ran' : 'is empty'}.${finding.isKeyMissing ? ' A missing key fails every value comparison.' : ''}`
+        if (finding !== undefined)
           return p`${b`${request} returned.`} The result is “${formatReplyFinding(finding)}”.`
         if (isStreamingRequest(e.what)) return p`${b`${request} ended for ${client}.`} ${e.text}`
         if (!isKeyRequest(e.what)) return p`${b`${request} succeeded.`} The response has reached ${client}.`
@@ -62,7 +60,7 @@ export const clientCaptions = {
           ? p`${b`${request} returned ${readValueParts(e.value)}.`} ${clientPart(e.client, true)} read revision ${e.what.revision || e.revision}.`
           : p`${b`${request} succeeded.`} The response tells ${client} that the store is at revision ${e.revision}.`
       case 'timeout':
-        if (isServerTimeout(e))
+        if (e.failure === 'server-timeout')
           return p`${b`${request} timed out.`} The member stopped waiting for it${unknown}.`
         return p`${b`${request} timed out.`} No response reached ${client} in time${unknown}.`
       case 'lost':
@@ -70,7 +68,7 @@ export const clientCaptions = {
       case 'unavailable':
         return p`${b`${request} failed.`} No member that it was addressed to could be reached.`
       case 'error':
-        if (isInterrupted(e.text)) {
+        if (e.failure === 'interrupted') {
           const stops = clientWithVerb(e.client, 'stops', 'stop')
           if (e.what.verb === 'lease-keep-alive')
             return b`${stops} renewing lease ${codeTextPart(e.what.id)}.`

@@ -9,7 +9,6 @@ import {
   type RichTextPart,
   truncatedEntryTerms,
   formatClientCommand,
-  isServerTimeout,
   type WhyCardTemplatesByKind,
 } from '../text-part.ts'
 import { pluralize, logPointParts, termPart, termListParts, clientPart, memberListParts } from './phrases.ts'
@@ -273,11 +272,11 @@ export const memberAndClientExplanations = {
     question: (e) => {
       const request = codeTextPart(formatClientCommand(e.what))
       if (e.status === 'unavailable' || e.status === 'error') return p`Why does ${request} fail?`
-      if (isServerTimeout(e)) return p`Why does ${request} time out?`
+      if (e.failure === 'server-timeout') return p`Why does ${request} time out?`
       return p`Why is there no response to ${request}?`
     },
     answer: (e) => {
-      if (isServerTimeout(e))
+      if (e.failure === 'server-timeout')
         return p`The member could not complete it within etcd’s request timeout, which is 5 s plus two election timeouts.`
       switch (e.status) {
         case 'unavailable':

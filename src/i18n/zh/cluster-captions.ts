@@ -5,7 +5,6 @@ import {
   isStreamingRequest,
   readsOneValue,
 } from '../../model/input/client-request.ts'
-import { readReplyFinding } from '../../model/input/reply-finding.ts'
 import {
   b,
   codeTextPart,
@@ -17,7 +16,6 @@ import {
   type RichTextPart,
   type BrandedCaptionString,
   type EventCaptionTemplate,
-  isServerTimeout,
   formatClientCommand,
   unpaddedFileName,
 } from '../text-part.ts'
@@ -34,7 +32,7 @@ import {
 import { rules } from './shell.ts'
 import type { ViolationCause } from '../../model/events/run-events.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
-import { isInterrupted, type LostWrites, type WriteGroup } from '../../model/events/clients.ts'
+import type { LostWrites, WriteGroup } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
 export const clientCaptions = {
@@ -44,12 +42,12 @@ export const clientCaptions = {
     const request = quote(formatClientCommand(e.what))
     const client = clientPart(e.client)
     const unknown = isReadOnlyRequest(e.what) ? '' : '，结果未知'
-    const finding = readReplyFinding(e.what, e.text)
+    const { finding } = e
     switch (e.status) {
       case 'ok':
         if (finding?.kind === 'condition-failed')
-          return p`${b`${request}的比较不成立。`}${finding.hasElse ? '执行的是 else 分支' : 'else 分支是空的'}。${e.isKeyMissing === true ? '键不存在时，对值的比较一律不成立。' : ''}`
-        if (finding !== null) return p`${b`${request}返回了。`}结果是“${formatReplyFinding(finding)}”。`
+          return p`${b`${request}的比较不成立。`}${finding.hasElse ? '执行的是 else 分支' : 'else 分支是空的'}。${finding.isKeyMissing ? '键不存在时，对值的比较一律不成立。' : ''}`
+        if (finding !== undefined) return p`${b`${request}返回了。`}结果是“${formatReplyFinding(finding)}”。`
         if (isStreamingRequest(e.what)) return p`${b`${client}的${request}结束了。`}${e.text}`
         if (!isKeyRequest(e.what)) return p`${b`${request}执行成功。`}${client}收到了响应。`
         if (e.what.verb === 'put') return p`${b`${request}执行成功。`}它已提交，保存为修订号 ${e.revision}。`
@@ -57,14 +55,14 @@ export const clientCaptions = {
           ? p`${b`${request}${e.value === null ? '没有找到这个键' : e.value === '' ? '返回空值' : p`返回${quote(e.value)}`}。`}${client}读到的是修订号 ${e.what.revision || e.revision}。`
           : p`${b`${request}执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
       case 'timeout':
-        if (isServerTimeout(e)) return p`${b`${request}超时。`}成员已放弃等待${unknown}。`
+        if (e.failure === 'server-timeout') return p`${b`${request}超时。`}成员已放弃等待${unknown}。`
         return p`${b`${request}超时。`}${client}没有按时收到响应${unknown}。`
       case 'lost':
         return p`${b`${client}的连接断开了。`}${request}还没有收到响应${unknown}。`
       case 'unavailable':
         return p`${b`${request}失败。`}${client}连不上指定的成员。`
       case 'error':
-        if (isInterrupted(e.text)) {
+        if (e.failure === 'interrupted') {
           if (e.what.verb === 'lease-keep-alive')
             return b`${client}不再为租约 ${codeTextPart(e.what.id)} 续约。`
           return p`${b`${client}不再等待${request}。`}${isReadOnlyRequest(e.what) ? '' : '它仍可能生效。'}`

@@ -1,4 +1,4 @@
-import type { ReplyFinding } from '../../model/input/reply-finding.ts'
+import type { ReplyFinding } from '../../model/events/reply.ts'
 import { createPhraseFormatters, type LocaleConventions } from '../phrases.ts'
 import { codeTextPart, p, type RichTextPart } from '../text-part.ts'
 

@@ -9,7 +9,6 @@ import {
   type RichTextPart,
   truncatedEntryTerms,
   formatClientCommand,
-  isServerTimeout,
   type WhyCardTemplatesByKind,
 } from '../text-part.ts'
 import { logPointParts, termPart, termListParts, clientPart, memberListParts, quote } from './phrases.ts'
@@ -261,13 +260,14 @@ export const memberAndClientExplanations = {
   'client-done': {
     question: (e) => {
       const request = quote(formatClientCommand(e.what))
-      if (isServerTimeout(e)) return p`${request}为什么超时？`
+      if (e.failure === 'server-timeout') return p`${request}为什么超时？`
       return e.status === 'unavailable' || e.status === 'error'
         ? p`${request}为什么失败？`
         : p`${request}为什么没有回复？`
     },
     answer: (e) => {
-      if (isServerTimeout(e)) return p`成员没能在 etcd 的请求时限内完成它。这个时限是 5 秒加两个选举超时。`
+      if (e.failure === 'server-timeout')
+        return p`成员没能在 etcd 的请求时限内完成它。这个时限是 5 秒加两个选举超时。`
       switch (e.status) {
         case 'unavailable':
           return p`${clientPart(e.client)}知道的成员，一个也没有响应。`

@@ -3,20 +3,13 @@ import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
+import type { ReplyFacts } from './reply.ts'
 
 /**
  * The outcome of a client request. `lost` means that the connection broke first; after `lost` or `timeout`, the client
  * cannot know whether the request took effect.
  */
 export type ReplyStatus = 'ok' | 'error' | 'timeout' | 'lost' | 'unavailable'
-
-/** The error of a request that was canceled, as with Ctrl-C. */
-export const INTERRUPTED_ERROR = 'interrupted'
-
-/** Returns whether a request's output says that it was canceled. */
-export function isInterrupted(text: string): boolean {
-  return text.trim() === `Error: ${INTERRUPTED_ERROR}`
-}
 
 /** The member that dropped a client's proposal, and the reason. */
 export interface DroppedProposal {
@@ -83,7 +76,7 @@ export type ClientEvent =
       readonly isForeground: boolean
       readonly deadline: SimMicros
     }
-  | {
+  | ({
       readonly kind: 'client-done'
       readonly client: Name
       readonly request: number
@@ -92,9 +85,7 @@ export type ClientEvent =
       readonly text: string
       readonly revision: number
       readonly value: string | null
-      /** Set if a transaction compared the value of a key that did not exist when it was applied. */
-      readonly isKeyMissing?: true
-    }
+    } & ReplyFacts)
   /**
    * The client retries on `to`, which may be the same member as `from`. If `to` is null, no member is reachable and it
    * keeps trying.
@@ -171,10 +162,10 @@ export const CLIENT_EVENT_SPECS = {
     priority: 'other',
     why: {
       // A request that the user interrupted needs no explanation.
-      when: ({ status, text }) => status !== 'ok' && !isInterrupted(text),
-      scene: ({ status, text }) => {
-        if (text.includes('database space exceeded')) return 'space-quota'
-        if (text.includes('has been compacted')) return 'lesson-compaction'
+      when: ({ status, failure }) => status !== 'ok' && failure !== 'interrupted',
+      scene: ({ status, failure }) => {
+        if (failure === 'no-space') return 'space-quota'
+        if (failure === 'compacted') return 'lesson-compaction'
         return SCENE_BY_REPLY_STATUS[status]
       },
     },

@@ -5,6 +5,7 @@ import type { Name } from '../name.ts'
 import type { MessageDropReason, FlightMessageType } from '../events/network.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { ReplyStatus } from '../events/clients.ts'
+import type { ReplyFacts } from '../events/reply.ts'
 import type { EntrySummary } from '../events/entry-summary.ts'
 import { partitionPoint } from '../../base/partition-point.ts'
 
@@ -187,7 +188,7 @@ export interface ClientView {
   readonly stalled?: true
 }
 
-export interface ClientRequestView {
+export interface ClientRequestView extends ReplyFacts {
   readonly request: number
   readonly what: ClientRequest
   readonly to: Name

@@ -1,5 +1,4 @@
 import { readsOneValue } from '../../model/input/client-request.ts'
-import { readReplyFinding } from '../../model/input/reply-finding.ts'
 import type { NameShortener } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
@@ -64,9 +63,8 @@ export function createMessageNamer(
   const requests = new Map(events.flatMap((one) => (one.kind === 'client-sent' ? [[one.request, one]] : [])))
   const results = new Map(events.flatMap((one) => (one.kind === 'client-done' ? [[one.request, one]] : [])))
   const nameSuccess = (request: number): string => {
-    const { what, text, value } = results.get(request) ?? {}
-    const finding = what === undefined ? null : readReplyFinding(what, text ?? '')
-    if (finding !== null) return t.replyFinding(finding)
+    const { what, finding, value } = results.get(request) ?? {}
+    if (finding !== undefined) return t.replyFinding(finding)
     if (what?.verb !== 'get' || !readsOneValue(what)) return t.ok
     return value == null ? t.noSuchKey : truncateText(`${what.key}=${value}`, MAX_LABEL_WIDTH, 14)
   }

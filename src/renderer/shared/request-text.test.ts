@@ -24,7 +24,7 @@ const WATCH = {
   filters: [],
   progressNotify: false,
 } as const
-const NO_SPACE = 'memberID:1 alarm:NOSPACE\n'
+const FAILED = { kind: 'condition-failed', hasElse: true, isKeyMissing: false } as const
 const SENT = {
   what: PUT,
   to: 'n2',
@@ -46,25 +46,33 @@ test.each<[Partial<ClientRequestView>, string, string]>([
   [{ what: GET, value: null }, 'n2: no such key', 'no such key'],
   [{ what: { ...GET, span: { kind: 'prefix' } }, text: 'a\n1' }, 'ok · revision 7', 'ok'],
   [{ what: OLDEST, text: 'a\n1' }, 'ok · revision 7', 'ok'],
-  [{ what: OLDEST }, 'no keys', 'no keys'],
-  [{ what: { ...OLDEST, inLine: true }, text: 'a\n1' }, 'not first in line', 'not first in line'],
+  [{ what: OLDEST, finding: { kind: 'no-keys' } }, 'no keys', 'no keys'],
+  [
+    { what: { ...OLDEST, inLine: true }, finding: { kind: 'queued' } },
+    'not first in line',
+    'not first in line',
+  ],
   [{ what: WATCH, state: 'waiting', responseCount: 1 }, 'listening', 'listening'],
   [{ what: { ...WATCH, inLine: true }, state: 'waiting' }, 'waiting for its release', 'waiting'],
   [{ what: { verb: 'member-list' } }, 'ok', 'ok'],
-  [{ what: TXN, text: 'FAILURE\n' }, 'condition not met', 'condition not met'],
-  [{ what: { verb: 'alarm-list' } }, 'no alarms', 'no alarms'],
-  [{ what: { verb: 'alarm-list' }, text: NO_SPACE.repeat(2) }, 'alarm: NOSPACE', 'alarm: NOSPACE'],
-  [{ what: { verb: 'status' }, text: `3.7.4, ${NO_SPACE}` }, 'alarm: NOSPACE', 'alarm: NOSPACE'],
-  [{ what: { verb: 'status' }, text: '3.7.4, 20 kB, true, false' }, 'is the leader', 'is the leader'],
-  [{ what: { verb: 'lease-list' }, text: 'found 0 leases' }, '0 leases', '0 leases'],
-  [{ what: TTL, text: 'lease 1a already expired' }, 'lease expired', 'lease expired'],
-  [{ what: TTL, text: 'lease 1a granted with TTL(5s), remaining(3s)' }, '3 s left', '3 s left'],
-  [{ what: { verb: 'del', key: 'a' }, text: '0' }, 'nothing deleted', 'nothing deleted'],
+  [{ what: TXN, finding: FAILED }, 'condition not met', 'condition not met'],
+  [{ finding: { kind: 'alarms', alarms: [] } }, 'no alarms', 'no alarms'],
+  [{ finding: { kind: 'alarms', alarms: ['NOSPACE'] } }, 'alarm: NOSPACE', 'alarm: NOSPACE'],
+  [{ what: { verb: 'status' }, finding: { kind: 'leader' } }, 'is the leader', 'is the leader'],
+  [{ what: { verb: 'lease-list' }, finding: { kind: 'leases', count: 0 } }, '0 leases', '0 leases'],
+  [{ what: TTL, finding: { kind: 'lease-expired' } }, 'lease expired', 'lease expired'],
+  [{ what: TTL, finding: { kind: 'lease-left', seconds: 3 } }, '3 s left', '3 s left'],
+  [
+    { what: { verb: 'del', key: 'a' }, finding: { kind: 'nothing-deleted' } },
+    'nothing deleted',
+    'nothing deleted',
+  ],
   [{ state: 'lost' }, 'outcome unknown', 'no reply'],
   [{ state: 'timeout', what: GET }, 'timed out', 'no reply'],
   [{ state: 'unavailable' }, 'no connection', 'no reply'],
-  [{ state: 'error', text: 'Error: interrupted' }, 'interrupted', 'interrupted'],
-  [{ state: 'error', text: 'required revision has been compacted' }, 'error: compacted', 'error: compacted'],
+  [{ state: 'error', failure: 'interrupted' }, 'interrupted', 'interrupted'],
+  [{ state: 'error', failure: 'compacted' }, 'error: compacted', 'error: compacted'],
+  [{ what: OLDEST, text: 'log\netcdserver: mvcc: database space exceeded' }, 'ok · revision 7', 'ok'],
 ])('a request with %j reads "%s", or briefly "%s"', (changes, full, brief) => {
   const request = { ...SENT, responseCount: 0, ...changes } as ClientRequestView
   const t = createCatalogTranslator('picture', 'en')
@@ -98,7 +106,7 @@ test.each<[Parameters<typeof listCommandForms>[0], string[]]>([
   [{ what: { ...PUT, key: '/app/release' } }, ['put /app/release 1', 'put …release 1', 'put …ease 1']],
   [{ what: TXN }, ['txn put a 1', 'txn: put a 1', 'txn']],
   [
-    { what: { ...TXN, failure: [{ ...PUT, key: 'b' }] }, text: 'FAILURE\n\nOK' },
+    { what: { ...TXN, failure: [{ ...PUT, key: 'b' }] }, finding: FAILED },
     ['txn put a 1; else put b 1', 'txn else: put b 1', 'txn'],
   ],
 ])('a command is shortened step by step, but never loses its key: %j', (request, forms) => {

@@ -1,8 +1,6 @@
 import { formatSeconds, toPrintableText } from '../../base/text.ts'
-import { isInterrupted } from '../../model/events/clients.ts'
 import { awaitsRelease, isReadOnlyRequest, readsOneValue } from '../../model/input/client-request.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
-import { readReplyFinding } from '../../model/input/reply-finding.ts'
 import { STUCK_REQUEST_MICROS } from '../../model/frames/episode.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
 import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
@@ -12,12 +10,14 @@ import type { PictureTexts } from './input.ts'
 /** A request whose deadline is further away than this many seconds is a stream or a remote client's, and has none. */
 const MAX_DEADLINE_SECONDS = 3600
 
-/** The errors that a row names, by a part of etcd's message. */
-const KNOWN_ERRORS = [
-  ['required revision has been compacted', 'errorCompacted'],
-  ['required revision is a future revision', 'errorFuture'],
-  ['database space exceeded', 'errorNoSpace'],
-] as const
+/** The failures that a row names, whatever the request's state. */
+const ERROR_TEXTS = {
+  compacted: 'errorCompacted',
+  'future-revision': 'errorFuture',
+  'no-space': 'errorNoSpace',
+  interrupted: null,
+  'server-timeout': null,
+} as const
 
 /** Formats a request as an etcdctl command, with a member's name in place of its ID and without its peer URLs. */
 export function formatCommand({ what, about }: Pick<ClientRequestView, 'what' | 'about'>): string {
@@ -31,7 +31,7 @@ function isSerializableRead({ what }: Pick<ClientRequestView, 'what'>): boolean 
 
 /** Returns ever shorter forms of a request's command, for a row that has no room for the whole. */
 export function listCommandForms(
-  request: Pick<ClientRequestView, 'what' | 'about'> & { readonly text?: string },
+  request: Pick<ClientRequestView, 'what' | 'about' | 'finding'>,
 ): readonly string[] {
   const full = formatCommand(request)
   const withoutIds = full.replace(/ (--lease=)?[\da-f]{15,16}\b/g, '')
@@ -54,7 +54,7 @@ export function listCommandForms(
   }
   // A write to a stored object loses its name, and then its kind.
   if (!full.startsWith('txn')) return [3, 2, 1].map((count) => full.split(' ', count).join(' '))
-  const finding = readReplyFinding(request.what, request.text ?? '')
+  const { finding } = request
   // A row must not name a write that did not happen in place of one that did.
   if (finding?.kind === 'condition-failed' && finding.hasElse)
     return [full, withoutIds, withoutIds.replace(/^txn .*?; else /s, 'txn else: '), 'txn']
@@ -63,8 +63,8 @@ export function listCommandForms(
 }
 
 /** Returns whether a request has ended in an error or without a reply, unless it is known to have been committed anyway. */
-export function hasFailed({ state, what, outcome, text }: ClientRequestView): boolean {
-  const isStreamEnd = what.verb === 'watch' || isInterrupted(text)
+export function hasFailed({ state, what, outcome, failure }: ClientRequestView): boolean {
+  const isStreamEnd = what.verb === 'watch' || failure === 'interrupted'
   return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
 }
 
@@ -112,7 +112,7 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
       isAlert: true,
     }
   }
-  if (state === 'timeout' || state === 'lost' || isInterrupted(request.text)) {
+  if (state === 'timeout' || state === 'lost' || request.failure === 'interrupted') {
     const result = capitalize(state === 'timeout' ? t('timedOut') : brief)
     if (outcome?.outcome === 'committed')
       return {
@@ -176,10 +176,10 @@ export function formatRequestState(
   t: PictureTexts,
   form: 'full' | 'brief' = 'full',
 ): string {
-  const { what, state, revision, outcome, value } = request
+  const { what, state, revision, outcome, value, finding, failure } = request
   const isBrief = form === 'brief'
-  const error = KNOWN_ERRORS.find(([text]) => state !== 'waiting' && request.text.includes(text))
-  if (error !== undefined) return t(error[1])
+  const error = failure && ERROR_TEXTS[failure]
+  if (error != null) return t(error)
   switch (state) {
     case 'waiting': {
       if (awaitsRelease(what)) return t(isBrief ? 'waiting' : 'awaitsRelease')
@@ -192,8 +192,7 @@ export function formatRequestState(
       return t('waitingFor', { spent, limit: limit > MAX_DEADLINE_SECONDS ? '' : String(limit) })
     }
     case 'ok': {
-      const finding = readReplyFinding(what, request.text)
-      if (finding !== null) return t('replyFinding', finding)
+      if (finding !== undefined) return t('replyFinding', finding)
       if (what.verb === 'watch') return t('canceledByServer')
       if (readsOneValue(what))
         return `${isBrief ? '' : `${request.to}: `}${toPrintableText(value === '' ? t('emptyValue') : (value ?? t('noSuchKey')), MAX_DISPLAYED_LENGTH)}`
@@ -211,7 +210,7 @@ export function formatRequestState(
     case 'unavailable':
       return t(isBrief ? 'noReply' : 'noConnection')
     case 'error':
-      if (!isInterrupted(request.text)) return t(what.verb === 'watch' ? 'canceledByServer' : 'refused')
+      if (failure !== 'interrupted') return t(what.verb === 'watch' ? 'canceledByServer' : 'refused')
       if (what.verb === 'watch' && request.responseCount > 0) return t('ended')
       if (what.verb === 'lease-keep-alive') return t('renewalsStopped')
       // Ctrl-C does not take back a write that was sent.

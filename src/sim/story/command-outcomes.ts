@@ -1,5 +1,4 @@
 import { partitionPoint } from '../../base/partition-point.ts'
-import { isInterrupted } from '../../model/events/clients.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { StoryOutline } from '../../story/page/outline.ts'
 import type { StoryErrorInfo } from '../../story/page/page.ts'
@@ -156,7 +155,7 @@ export class CommandOutcomes {
       const sent = this.observer.findRequest(request)
       if (sent === null || (sent.doneAt ?? Infinity) > end.at) return 'open'
       if (sent.status === 'ok') return 'ok'
-      return isInterrupted(sent.text) ? 'open' : { error: sent.text }
+      return sent.failure === 'interrupted' ? 'open' : { error: sent.text }
     }
     const ofLines = lines.flatMap((one) =>
       one.line.action.kind === 'write'

@@ -127,9 +127,17 @@ export class TraceIndex {
           this.requests.set(request, { ...existing, watchOutput: [...existing.watchOutput, event.text] })
         return
       case 'client-done': {
-        const { status, text, value, revision, at } = event
+        const { status, failure, text, value, revision, at } = event
         if (existing !== undefined)
-          this.requests.set(request, { ...existing, status, text, value, revision, doneAt: at })
+          this.requests.set(request, {
+            ...existing,
+            status,
+            text,
+            value,
+            revision,
+            doneAt: at,
+            ...(failure && { failure }),
+          })
         return
       }
       default:

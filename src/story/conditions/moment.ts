@@ -3,6 +3,7 @@ import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Name } from '../../model/name.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { ReplyStatus } from '../../model/events/clients.ts'
+import type { ReplyFacts } from '../../model/events/reply.ts'
 import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 
 /**
@@ -94,7 +95,7 @@ export interface KeyAtMoment {
 }
 
 /** A client request and its outcome so far. */
-export interface RequestAtMoment {
+export interface RequestAtMoment extends Pick<ReplyFacts, 'failure'> {
   readonly command: string
   readonly client: Name
   /** The member that received the request. */

@@ -1,7 +1,6 @@
 import { quote } from 'shlex'
 
 import { parseId64 } from '../../base/id64.ts'
-import { isInterrupted } from '../../model/events/clients.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import { formatRequestForShell } from '../../model/input/command-text.ts'
@@ -63,8 +62,8 @@ export function markFailure(line: string, inputs: readonly ObservedInput[]): str
 function hasFailed({ input, request, after }: ObservedInput): boolean {
   if (input.kind === 'start' || input.kind === 'restart' || input.kind === 'launch')
     return after.member(input.member).status === 'down'
-  const { status = 'ok', text = '' } = request?.reply ?? {}
-  return status !== 'ok' && !isInterrupted(text)
+  const { status = 'ok', failure } = request?.reply ?? {}
+  return status !== 'ok' && failure !== 'interrupted'
 }
 
 /**

@@ -2,7 +2,6 @@ import { idToHex } from '../../base/id64.ts'
 import { configuredQuorum } from '../../model/recording/config.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { isInterrupted } from '../../model/events/clients.ts'
 import type {
   ClientView,
   ClusterView,
@@ -121,6 +120,8 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
       state,
       doneAt,
       text,
+      ...(one.finding && { finding: one.finding }),
+      ...(one.failure && { failure: one.failure }),
       value,
       revision,
       responseCount,
@@ -147,7 +148,7 @@ function withOutcomes(client: ClientView, sim: Simulation, { outcomes, verdicts 
     const lostAt = isForeground ? sim.writeLostAt(request) : null
     const one = lostAt === null ? sent : { ...sent, lostAt }
     if (state !== 'waiting') {
-      const isUnanswered = state === 'timeout' || state === 'lost' || isInterrupted(sent.text)
+      const isUnanswered = state === 'timeout' || state === 'lost' || sent.failure === 'interrupted'
       const outcome = isUnanswered ? outcomes.outcomeOf(request, until) : null
       const verdict = verdicts?.get(request)
       return outcome === null && verdict === undefined

@@ -4,7 +4,6 @@
  */
 import { codeTextPart, formatClientCommand } from '../../../src/i18n/text-part.ts'
 import { abridge } from '../../../src/model/events/abridge.ts'
-import { isInterrupted } from '../../../src/model/events/clients.ts'
 import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { MemberView } from '../../../src/model/frames/world.ts'
 import type { TermAndIndex } from '../../../src/model/raft-state.ts'
@@ -34,7 +33,8 @@ const isNamed: Predicate = ({ sent }, { text }) =>
 const isWaiting: Predicate = ({ sent, done }) => done === undefined && sent.what.verb !== 'get'
 const isAcknowledged: Predicate = ({ done }) => done?.status === 'ok'
 const isUnanswered: Predicate = ({ done }) =>
-  done !== undefined && (done.status === 'timeout' || done.status === 'lost' || isInterrupted(done.text))
+  done !== undefined &&
+  (done.status === 'timeout' || done.status === 'lost' || done.text === 'Error: interrupted')
 const isInNoLog: Predicate = ({ entries }) => entries.length === 0
 
 const isCommitted: Predicate = ({ entries }, { members, history }) =>

@@ -2,7 +2,7 @@ import { encodeUtf8 } from '../../../src/base/bytes.ts'
 import { ID_NONE } from '../../../src/base/id64.ts'
 import type { OpResponse } from '../../../src/etcd/pb/rpcpb.ts'
 import { findDisabledPrerequisiteRules } from '../../../src/model/claims/why-card.ts'
-import { isInterrupted, type LostWrites, type ReplyStatus } from '../../../src/model/events/clients.ts'
+import type { LostWrites, ReplyStatus } from '../../../src/model/events/clients.ts'
 import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../../src/model/input/client-name.ts'
 import { type ClientRequest, rangeEndForKeyOption } from '../../../src/model/input/client-request.ts'
@@ -79,13 +79,14 @@ export const clientClaimCheckers = {
     const asked = findRequest(sim, client, request)
     return asked?.to === to && isSame(asked.what, what)
   },
-  'client-done': ({ client, request, status, what, text, revision, value, isKeyMissing }, seen) => {
+  'client-done': ({ client, request, status, what, text, revision, value, finding }, seen) => {
     const sent = seen.requestSent(request)
     const asked = findRequest(seen.sim, client, request)
     if (sent?.client !== client || !isSame(sent.what, what)) return false
     // A busy client keeps only its most recent requests.
     if (asked === undefined) return true
-    if (!isMissingKeyTrue(isKeyMissing === true, asked, seen.sim)) return false
+    if (!isMissingKeyTrue(finding?.kind === 'condition-failed' && finding.isKeyMissing, asked, seen.sim))
+      return false
     const { state } = asked
     return state === status && asked.text === text && asked.revision === revision && asked.value === value
   },
@@ -165,7 +166,7 @@ function findReplyStatus(request: number, { sim }: ClaimCheckEvidence): ReplySta
 function isUnanswered(request: number, seen: ClaimCheckEvidence): boolean {
   const status = findReplyStatus(request, seen)
   const isCanceled = (event: TraceEvent): boolean =>
-    event.kind === 'client-done' && event.request === request && isInterrupted(event.text)
+    event.kind === 'client-done' && event.request === request && event.text === 'Error: interrupted'
   return status === 'timeout' || status === 'lost' || seen.sim.trace.since(0).some(isCanceled)
 }
 

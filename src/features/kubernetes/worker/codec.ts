@@ -1,4 +1,3 @@
-import { isInterrupted } from '../../../model/events/clients.ts'
 import type { ApplicationCodec, ObjectRequest, KeyWrite, ObjectChange } from '../../../model/application.ts'
 import { isObjectKey, OBJECT_KEY_PREFIX, isSecretKey } from '../../../model/stored-objects.ts'
 import { APPLICATION_NAME } from '../model/constants.ts'
@@ -88,9 +87,9 @@ function findSubject(what: ClientRequest): Pick<ObjectRequest, 'verb' | 'key' | 
   return { verb: 'txn', key: compare.key, revision: Number(compare.value) }
 }
 
-function findOutcome({ status, what, text }: TraceEventOf<'client-done'>): ObjectRequest['state'] {
-  if (status === 'ok') return what.verb === 'txn' && text.startsWith('FAILURE') ? 'conflict' : 'ok'
-  return isInterrupted(text) ? 'abandoned' : 'error'
+function findOutcome({ status, finding, failure }: TraceEventOf<'client-done'>): ObjectRequest['state'] {
+  if (status === 'ok') return finding?.kind === 'condition-failed' ? 'conflict' : 'ok'
+  return failure === 'interrupted' ? 'abandoned' : 'error'
 }
 
 export const kubernetes: ApplicationCodec = {

@@ -1,7 +1,6 @@
 import { defined } from '../../../base/assert.ts'
 import { toPrintableText } from '../../../base/text.ts'
 import { err, ok } from '../../../base/result.ts'
-import { isInterrupted } from '../../../model/events/clients.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../../model/input/command-text.ts'
@@ -107,9 +106,9 @@ class RemoteRequestCollector {
       if (this.requests.size > MAX_LISTED_REQUESTS) this.requests.delete(oldest)
     } else if (event.kind === 'stream-response') this.update(event.request, { state: 'listening' })
     else if (event.kind === 'client-done') {
-      const { request, at: doneAt, status, text } = event
+      const { request, at: doneAt, status, failure, text } = event
       const ending = this.requests.get(request)?.state === 'listening' ? 'canceled' : 'abandoned'
-      const state = status === 'error' && isInterrupted(text) ? ending : status
+      const state = failure === 'interrupted' ? ending : status
       const error =
         state === 'error'
           ? toPrintableText(maskObjectOutput(text), MAX_DISPLAYED_LENGTH).replace(

@@ -3,12 +3,13 @@ import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { ReplyStatus } from '../../../model/events/clients.ts'
+import type { ReplyFacts } from '../../../model/events/reply.ts'
 import type { TermAndIndex } from '../../../model/raft-state.ts'
 import type { SimTask } from '../task.ts'
 import { partitionPoint } from '../../../base/partition-point.ts'
 
 /** A request and its outcome, as seen by the client. Immutable. */
-export interface SimRequest {
+export interface SimRequest extends ReplyFacts {
   /** Request number, counted from 1 across all clients of the run. */
   readonly request: number
   readonly what: ClientRequest

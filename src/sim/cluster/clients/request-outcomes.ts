@@ -2,6 +2,7 @@ import type { ApiResponse } from '../../../etcd/pb/rpcpb.ts'
 import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import type { Name } from '../../../model/name.ts'
 import type { ReplyStatus } from '../../../model/events/clients.ts'
+import type { ReplyFacts } from '../../../model/events/reply.ts'
 import {
   appendStreamResponse,
   createSimClient,
@@ -28,7 +29,7 @@ export function findWaitingClient(cluster: SimClusterState, request: number): Na
 }
 
 /** The outcome of a client request. */
-export interface RequestOutcome {
+export interface RequestOutcome extends ReplyFacts {
   readonly status: ReplyStatus
   readonly response: ApiResponse | null
   readonly error: string | null
@@ -43,13 +44,12 @@ export function endClientRequest(
   outcome: RequestOutcome,
 ): void {
   const { request, what } = opened
-  const { status, response, error, revision } = outcome
+  const { status, response, error, revision, ...facts } = outcome
   const traced = response && tracedResponse(client, response)
   const text = traced === null ? `Error: ${error ?? ''}` : formatReplyAsEtcdctl(what, traced)
   const value = traced === null ? null : extractReplyValue(traced)
-  const missing = response?.kind === 'txn' && response.isKeyMissing && { isKeyMissing: response.isKeyMissing }
-  cluster.emit({ kind: 'client-done', client, request, status, what, text, revision, value, ...missing })
-  const ended = { state: status, doneAt: cluster.at, text, revision, value, response, error }
+  cluster.emit({ kind: 'client-done', client, request, status, what, text, revision, value, ...facts })
+  const ended = { state: status, doneAt: cluster.at, text, revision, value, response, error, ...facts }
   upsertClientRequest(cluster, client, { ...opened, ...ended })
   const { workload, members } = cluster
   // On failure the workload moves to the next member, once, no matter how many of its requests are pending on this one.

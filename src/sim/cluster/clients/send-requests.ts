@@ -1,5 +1,4 @@
 import { defined } from '../../../base/assert.ts'
-import { INTERRUPTED_ERROR } from '../../../model/events/clients.ts'
 import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import { isStreamingRequest, type ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
@@ -15,6 +14,7 @@ import type { SimFlight } from '../flight.ts'
 import { withMemberServer } from '../member-host.ts'
 import { sendClientMessage } from '../network.ts'
 import { scheduleReconnect, nextWatchResumeRevision, pickEndpoint } from './reconnect.ts'
+import { classifyError, classifyResponse } from './reply-facts.ts'
 import {
   endClientRequest,
   findClientRequest,
@@ -109,16 +109,23 @@ export function receiveClientReply(cluster: SimClusterState, flight: SimFlight):
   cancelRequestTasks(cluster, flight.request)
   if (answer.status === 'error') {
     const isUnproposed = answer.error === unproposedTimeoutError(etcd)
-    const status = isUnproposed || answer.error.startsWith(RPC_ERRORS.timeout) ? 'timeout' : 'error'
+    const isTimeout = isUnproposed || answer.error.startsWith(RPC_ERRORS.timeout)
     return endClientRequest(cluster, client, opened, {
-      status,
+      status: isTimeout ? 'timeout' : 'error',
       error: answer.error,
       response: null,
       revision: 0,
+      ...(isTimeout ? { failure: 'server-timeout' } : classifyError(answer.error)),
     })
   }
   const { response, revision } = answer
-  endClientRequest(cluster, client, opened, { status: 'ok', response, error: null, revision })
+  endClientRequest(cluster, client, opened, {
+    status: 'ok',
+    response,
+    error: null,
+    revision,
+    ...classifyResponse(opened.what, response),
+  })
   if (response.kind === 'lease-grant') cluster.lastLease = response.id
   if (response.kind === 'snapshot' && opened.what.verb === 'snapshot' && !isRemote) {
     saveClientFile(cluster, client, opened.what.path, response.blob)
@@ -145,6 +152,7 @@ export function timeOutRequest(cluster: SimClusterState, request: number): void 
       ? unproposedTimeoutError(getReleaseBehavior(cluster.config.release))
       : DEADLINE_TEXT,
     revision: 0,
+    ...(accepted && attemptsExhausted && { failure: 'server-timeout' }),
   })
   withMemberServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
 }
@@ -205,7 +213,13 @@ export function interruptRequest(cluster: SimClusterState, request: number): voi
   const open = findClientRequest(cluster, request)
   if (open?.opened.state !== 'waiting') return
   cancelRequestTasks(cluster, request)
-  const ending = { status: 'error', response: null, error: INTERRUPTED_ERROR, revision: 0 } as const
+  const ending = {
+    status: 'error',
+    response: null,
+    error: 'interrupted',
+    revision: 0,
+    failure: 'interrupted',
+  } as const
   endClientRequest(cluster, open.client, open.opened, ending)
   withMemberServer(cluster, cluster.member(open.opened.to), (server) => cancelRequest(server, request))
 }

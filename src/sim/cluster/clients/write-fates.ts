@@ -4,7 +4,7 @@
  */
 import { decodeUtf8 } from '../../../base/bytes.ts'
 import type { ServerState } from '../../../etcd/server/server-state.ts'
-import { isInterrupted, type WriteGroup, type WriteLossReason } from '../../../model/events/clients.ts'
+import type { WriteGroup, WriteLossReason } from '../../../model/events/clients.ts'
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import type { TraceEvent, TraceEventKind } from '../../../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
@@ -106,9 +106,9 @@ function observe(cluster: SimClusterState, event: TraceEvent): void {
       return
     }
     case 'client-done': {
-      const { request, status, text } = event
+      const { request, status, failure } = event
       if (!cluster.userWrites.some((one) => one.request === request)) return
-      const isUnknown = status === 'timeout' || status === 'lost' || isInterrupted(text)
+      const isUnknown = status === 'timeout' || status === 'lost' || failure === 'interrupted'
       // A refused write, or a transaction that only reads, has nothing to lose.
       cluster.userWrites = cluster.userWrites.filter(
         (one) => one.request !== request || isUnknown || (status === 'ok' && one.row !== null),
