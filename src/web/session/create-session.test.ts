@@ -410,3 +410,13 @@ test('a seek right after an action waits for it, and is not undone by it', async
   expect(session.playhead()).toBe(3_500_000)
   expect(session.recording().inputs.find(({ input }) => input.kind === 'crash')?.pos.at).toBe(3_000_000)
 })
+
+test.each(['auto', 1] as const)(
+  'at speed %s, an action within an instant lands on the next, even if no hold is known there',
+  async (speed) => {
+    const session = await started({ speed })
+    void session.seek(posAtEndOfInstant(9_000_000.5))
+    await session.act({ kind: 'crash', member: 'n1' })
+    expect(session.recording().inputs.at(-1)?.pos.at).toBe(9_000_001)
+  },
+)

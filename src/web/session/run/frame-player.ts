@@ -204,10 +204,14 @@ export class FramePlayer {
     return (this.isBetweenBatches && this.direction === null) || moment.pos.at === pos.at ? moment.pos : pos
   }
 
-  /** Returns the position for a user action. During a hold, that is the next microsecond, so that the hold does not start over. */
+  /**
+   * Returns the position for a user action. Within an instant, that is the next microsecond, so that a hold does not start over.
+   * It must not depend on the pacing, which may not have arrived yet.
+   */
   actionPos(): Pos {
-    const isHolding = isMidInstant(this.head.exact()) && this.runningPace().reason === 'event-hold'
-    return isHolding ? { at: afterHold(this.head.micros()), seq: END_OF_INSTANT_SEQ } : this.currentPos()
+    const pos = this.currentPos()
+    const isWithin = isMidInstant(this.head.exact()) && pos.at === this.head.micros()
+    return isWithin ? { at: afterHold(pos.at), seq: END_OF_INSTANT_SEQ } : pos
   }
 
   /** Moves to a position within the loaded frames. Returns false if it is outside them. */
