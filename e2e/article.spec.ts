@@ -4,7 +4,7 @@ import type { Locator } from '@playwright/test'
 import type { EtcdScopeElement } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { watchForText } from './brief-state.ts'
-import { expectLive, locateFrame } from './host-page.ts'
+import { expectLive, locateFrame, readFigureState } from './host-page.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 import { waitForStep } from './story-steps.ts'
@@ -124,4 +124,19 @@ test("the README's snippet shows a demo, a playground and the tutorial's story",
     expect((await drawnIn(figure)).demo?.id).toBe(demo)
   }
   await host.close()
+})
+
+test('each button in the text starts from the cluster that its sentence describes', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + ARTICLE)
+  const figure = page.locator('#election')
+  const listDown = async () =>
+    (await readFigureState(figure)).members.filter(({ status }) => status === 'down').map(({ name }) => name)
+  await page.getByRole('button', { name: 'crash the leader' }).first().click()
+  await expect.poll(listDown).toHaveLength(1)
+  const [leader] = await listDown()
+  await page.getByRole('button', { name: 'crash a follower' }).click()
+  await expect.poll(listDown).toEqual([expect.not.stringMatching(leader!)])
 })

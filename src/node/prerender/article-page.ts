@@ -51,7 +51,7 @@ export function buildArticlePage(
   const source = text.split('\n').slice(parseFrontMatter(text).lines).join('\n')
   const [, subtitle = '', ...blocks] = source.split('\n\n')
   const chapters: { heading: Heading; sections: Heading[] }[] = []
-  const figureIds = listArticleFigures(text).map(({ id }) => id)
+  const figures = listArticleFigures(text)
   const nextSectionId = createSectionCounter()
   const markdown = new Marked({
     walkTokens(token) {
@@ -64,8 +64,9 @@ export function buildArticlePage(
         const label = { html: this.parser.parseInline(tokens) }
         if (href.startsWith(LIGHT_SCHEME)) return renderLitWord(href.slice(LIGHT_SCHEME.length), label).html
         if (!href.startsWith('#') || line == null) return false
-        if (!figureIds.includes(href.slice(1))) throw new Error(`${name}.md has no figure ${href}`)
-        return renderPhraseButton(href, line, label).html
+        const figure = figures.find(({ id }) => id === href.slice(1))
+        if (figure === undefined) throw new Error(`${name}.md has no figure ${href}`)
+        return renderPhraseButton(href, figure.scene, line, label).html
       },
       heading({ depth, text: label }) {
         const sections = depth === 2 ? undefined : chapters.at(-1)?.sections
@@ -111,9 +112,18 @@ function renderLitWord(name: string, label: SafeHtml): SafeHtml {
   return html`<span data-etcdscope-light="${name}" data-color="${color}" tabindex="0">${label}</span>`
 }
 
-/** Renders a button within the text, which acts on the end of its figure's story. Without JavaScript, it is a link. */
-function renderPhraseButton(figure: string, line: string, label: SafeHtml): SafeHtml {
-  const action = html`data-etcdscope="${figure}" data-seek="end" data-act="${line}" data-play`
+/**
+ * Renders a button within the text. It loads its figure's story again and acts on the end of that, so that an earlier button
+ * cannot make its sentence false. Without JavaScript, it is a link.
+ */
+function renderPhraseButton(
+  figure: string,
+  scene: string | undefined,
+  line: string,
+  label: SafeHtml,
+): SafeHtml {
+  const load = scene === undefined ? '' : html` data-scene="${scene}"`
+  const action = html`data-etcdscope="${figure}"${load} data-seek="end" data-act="${line}" data-play`
   return html`<a href="${figure}" role="button" ${action}>${label}</a>`
 }
 
