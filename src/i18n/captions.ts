@@ -13,6 +13,7 @@ import type { Input } from '../model/input/input.ts'
 import type { StorageEvent } from '../model/events/storage-topics.ts'
 import { readsOneValue } from '../model/input/client-request.ts'
 import { findWriteDisk } from '../model/frames/disk-faults.ts'
+import type { KeyEvent } from '../model/frames/episode.ts'
 import type { World } from '../model/frames/world.ts'
 import type { StepCaption, StepCaptionFacts } from '../model/steps/captions.ts'
 import type { SafetyRule } from '../model/recording/config.ts'
@@ -37,14 +38,15 @@ export function formatConsequence(consequence: Consequence, lang: Lang): readonl
  * A refused `member add` says which members are down in `world`, and a read or a lost write gives its verdict.
  */
 export function formatEventSeries(
-  event: TraceEvent,
-  count: number,
+  { event, count = 1, laterTerms }: Pick<KeyEvent, 'event' | 'count' | 'laterTerms'>,
   lang: Lang,
   world: World,
 ): readonly RichTextPart[] | null {
   const { summaries } = getLanguagePack(lang)
-  if (event.kind === 'vote' && event.reason === 'stale-log')
-    return summaries.rejections(asCaptionData({ ...event, count }))
+  if (event.kind === 'vote' && event.reason === 'stale-log') {
+    const later = laterTerms ?? Number(event.own.term > event.theirs.term)
+    return summaries.rejections(asCaptionData({ ...event, count, laterTerms: later, longer: count - later }))
+  }
   if (
     event.kind === 'member-change-rejected' &&
     event.reason === 'unhealthy' &&

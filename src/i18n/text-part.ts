@@ -259,7 +259,9 @@ export interface StateTexts {
 /** The captions that stand for a whole action, or for `count` events of which the given one is the latest. */
 export interface SummaryTexts {
   readonly consequence: StateClaimTemplate<Consequence>
-  readonly rejections: StateClaimTemplate<TraceEventOf<'vote'> & { readonly count: number }>
+  readonly rejections: StateClaimTemplate<
+    TraceEventOf<'vote'> & Readonly<Record<'count' | 'laterTerms' | 'longer', number>>
+  >
   /** A `member add` that is refused only because of members that are down. */
   readonly addRefused: StateClaimTemplate<TraceEventOf<'member-change-rejected'>>
   /** The result of a read that the member `to` served, with what only an observer knows. Null if that adds nothing. */

@@ -81,7 +81,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     steps: [press('Crash n2'), 3, press('Add member'), 9],
   },
   'remove-member': { steps: [ask('n1', 'Remove'), 9] },
-  'replace-member': { steps: [press('Crash n1'), 2, ask('n1', 'Replace'), 20] },
+  'replace-member': { steps: [press('Crash n3'), 2, ask('n3', 'Replace'), 24] },
   'transfer-leadership': { steps: [ask('n1', 'Make leader'), 9] },
   'rejected-vote': { steps: [press('Crash n2'), WRITE, 6, press('Crash n3: can n2 be elected?'), 16] },
   'pause-leader': { steps: [ask('n3', 'Pause'), 9, ask('n3', 'Resume'), 6] },

@@ -31,7 +31,7 @@ test.each([
   [
     ['etcdctl put a b', 'wait 200ms', 'crash n1', 'wait 200ms'],
     'n1',
-    /^n1 restarts, unaware that entry \d+ is committed\. Its commit index was not fsynced/,
+    /^n1 restarts\. It replays its WAL, and recovers term 2 and its log up to entry \d+/,
   ],
   [
     ['etcdctl member add n6 --peer-urls=http://10.0.0.6:2380', 'start n6', 'crash n6', 'wait 200ms'],

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 
 import { BURST_MICROS } from '../../src/model/input/burst.ts'
 import type { Input } from '../../src/model/input/input.ts'
+import { configWithLogs } from '../../src/model/raft-logs/config.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { readingMs } from '../../src/i18n/captions.ts'
@@ -91,6 +92,34 @@ test.each<[string, Input[]]>([
   ['Your write cannot commit. n3 cannot reach a majority.', [split('n1 n2', 'n3 n4', 'n5'), PUT]],
 ])('on the click: %s', (expected, inputs) => {
   expect(captionsAfter(inputs, 0, 1)).toEqual([expected])
+})
+
+test.each([
+  ['1 1; 1 1 1; 1 1 1 1', 'Two members say no: n1’s log is shorter.'],
+  ['1 1; 1 2; 1 2 2', 'Two members say no: n1’s log is older.'],
+  [
+    '1 1; 1 1 1; 1 2',
+    'Two members say no: n1’s log is behind. 1 of their logs ends in a later term, and 1 is longer.',
+  ],
+])('with the logs %s, the reason for the rejections is true of every voter', (logs, expected) => {
+  const table = logs.split('; ').map((log, i) => `n${i + 1}: ${log}`)
+  const config = configWithLogs(DEFAULT_RECORDING.config, table.join('\n'))
+  if (!config.ok) expect.unreachable(config.error)
+  const inputs = [{ pos: { at: 100_000, seq: 0 }, input: { kind: 'campaign', member: 'n1' } } as const]
+  const samples = samplePlayback(
+    { ...DEFAULT_RECORDING, config: config.value, inputs },
+    { from: 100_000, to: 300_000, stepMs: STEP_MS },
+  )
+  expect(Array.from(samples, (sample) => sample.captionIfPaused().text)).toContainEqual(
+    expect.stringContaining(expected),
+  )
+})
+
+test('a restarted member replays its WAL, and then catches up', () => {
+  expect(captionsAfter([crash('n1'), PUT, { kind: 'restart', member: 'n1' }], 500_000, 400_000)).toEqual([
+    expect.stringMatching(/^n1 restarts\. It replays its WAL/),
+    expect.stringMatching(/^n1’s log now matches the leader’s/),
+  ])
 })
 
 test('quick writes share their captions', () => {

@@ -243,7 +243,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
       'In the thesis a leader that is removed steps down when that is committed; etcd’s keeps leading, without a vote of its own, until it shuts down.',
   },
   'strict-check': {
-    rule: 'Strict reconfiguration check: after the change the voters that have started must be a majority, and so must those connected for 5 s. Older releases wait for every voter before they add a member.',
+    rule: 'Strict reconfiguration check: after the change the voters that have started must be a majority, and so must those connected for 5 s.',
   },
   'ready-learner': {
     rule: 'A learner can be promoted once it has 90% of the leader’s log: a voter that lags would raise the quorum and could not yet help to reach it.',

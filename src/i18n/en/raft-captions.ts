@@ -241,7 +241,7 @@ function formatChangeReason(
     case 'unhealthy':
       return e.what.verb === 'member-remove'
         ? p`Only ${e.connected.length} of ${e.voters} voters are connected, and one fewer would miss the quorum of ${e.quorum}`
-        : p`${memberListParts(e.missing)} ${pluralize(e.missing.length, 'has', 'have')} not been connected to it for 5 s, and ${e.needs === e.voters ? 'every voter' : p`${e.needs} of ${e.voters} voters`} must be`
+        : p`${memberListParts(e.missing)} ${pluralize(e.missing.length, 'has', 'have')} not been connected to it for 5 s, and ${e.needsAll === true ? 'every voter' : p`${e.needs} of ${e.voters} voters`} must be`
     case 'learner-not-ready':
       return p`The learner has acknowledged ${e.match} of ${e.last} entries (${e.percent}%), and needs 90%`
     case 'not-a-learner':

@@ -27,11 +27,13 @@ type Facts = BrandedCaptionData<Consequence>
 
 export const summaryTexts: SummaryTexts = {
   consequence: (c) => p`${b`${formatHeadline(c)}`} ${formatDetail(c)}`,
-  addRefused: ({ member, subject, missing, needs, voters }) =>
-    p`${b`${name(member)} refuses to add ${name(subject)}.`} ${memberListParts(missing)} ${missing.length === 1 ? 'is' : 'are'} down, and ${needs === voters ? 'every voter' : p`${needs} of ${voters} voters`} must be up.`,
-  rejections: ({ count, member, candidate, own, theirs }) => {
+  addRefused: ({ member, subject, missing, needs, needsAll }) =>
+    p`${b`${name(member)} refuses to add ${name(subject)}.`} ${memberListParts(missing)} ${missing.length === 1 ? 'is' : 'are'} down, and ${needsAll === true ? 'this release needs every voter up' : p`a cluster with one more needs ${needs} up`}.`,
+  rejections: ({ count, laterTerms, longer, member, candidate, own, theirs }) => {
     const who = count === 1 ? p`${name(member)} says` : p`${COUNTS[count] ?? count} members say`
-    return own.term === theirs.term
+    if (laterTerms > 0 && longer > 0)
+      return p`${b`${who} no: ${name(candidate)}’s log is behind.`} ${laterTerms} of their logs ${pluralize(laterTerms, 'ends', 'end')} in a later term, and ${longer} ${pluralize(longer, 'is', 'are')} longer.`
+    return laterTerms === 0
       ? p`${b`${who} no: ${name(candidate)}’s log is shorter.`} It ends at ${theirs.index}, and a leader needs every committed entry.`
       : p`${b`${who} no: ${name(candidate)}’s log is older.`} It ends in ${termPart(theirs.term)}, and ${name(member)}’s in ${termPart(own.term)}.`
   },
@@ -98,10 +100,6 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
       return p`${memberListParts(c.cutOff)} ${pluralize(c.cutOff.length, 'is', 'are')} cut off. ${verdict}`
     case 'return':
       return p`${name(c.member)} is back. ${recovery}`
-    case 'forgotten-commit':
-      return c.state === 'led'
-        ? p`${name(c.member)} restarts, unaware that ${describeEntries(c)} committed.`
-        : p`${name(c.member)} is back. ${recovery}`
     case 'reconnect':
       return p`Messages get through again. ${recovery}`
     case 'campaign':
@@ -113,8 +111,6 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
   if (c.cause === 'second-leader') return p`${name(c.rival)} was not told, but it can commit nothing.`
-  if (c.cause === 'forgotten-commit')
-    return p`Its commit index was not fsynced, so ${describeEntries(c)} hollow until a leader confirms the commit.`
   if (c.cause === 'return' && c.replayedTo !== null && c.state !== 'leader-cut-off')
     return p`It replayed its WAL up to entry ${c.replayedTo}.`
   switch (c.state) {
@@ -145,11 +141,4 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
 function describeTolerance(count: number): string {
   if (count <= 0) return 'One more crash could stop all writes'
   return count === 1 ? 'One more crash is survivable' : `${count} more crashes are survivable`
-}
-
-function describeEntries({
-  from,
-  to,
-}: Extract<Facts, { cause: 'forgotten-commit' }>): readonly RichTextPart[] {
-  return from === to ? p`entry ${to} is` : p`entries ${from} to ${to} are`
 }

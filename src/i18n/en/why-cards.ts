@@ -341,7 +341,7 @@ function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
     case 'unhealthy':
       return e.what.verb === 'member-remove'
         ? p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${memberTextPart(e.member)} included. With one fewer, that is below the quorum of ${e.quorum} that ${e.after} voters need. Try again once more have been connected that long.${e.connected.length * 2 > e.voters ? ' If a voter is down, remove that one first.' : ''}`
-        : p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${memberTextPart(e.member)} included, and ${e.needs === e.voters ? 'all' : e.needs} must be: ${memberListParts(e.missing)} ${pluralize(e.missing.length, 'is', 'are')} missing.${learner ? '' : p` ${subject} would count immediately: ${e.after} voters, quorum ${e.quorum}.`}`
+        : p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${memberTextPart(e.member)} included, and ${e.needsAll === true ? 'in this release all' : e.needs} must be: ${memberListParts(e.missing)} ${pluralize(e.missing.length, 'is', 'are')} missing.${learner ? '' : p` ${subject} would count immediately: ${e.after} voters, quorum ${e.quorum}.`}`
     case 'learner-not-ready':
       return p`Its matchIndex is ${e.match}, and the leader’s log ends at ${e.last}: ${b`${e.percent}% < 90%`}.`
     case 'not-a-learner':

@@ -217,7 +217,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
       '博士论文里，移除领导者的条目一提交，它就不再领导；etcd 的会接着领导，只是没有自己的一票，直到自己停下。',
   },
   'strict-check': {
-    rule: '成员变更检查：变更之后，启动过的投票成员要够法定人数，连满 5 秒的也要够。较早的版本在添加之前，还要等每个投票成员都连满。',
+    rule: '成员变更检查：变更之后，启动过的投票成员要够法定人数，连满 5 秒的也要够。',
   },
   'ready-learner': {
     rule: '学习者有了领导者日志的 90% 才能提升：落后的投票成员会让法定人数变大，自己却还帮不上忙。',

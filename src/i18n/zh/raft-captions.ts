@@ -222,7 +222,7 @@ function formatChangeReason(
     case 'unhealthy':
       return e.what.verb === 'member-remove'
         ? p`${e.voters} 个投票成员里只有 ${e.connected.length} 个连得上，再少一个就不到法定人数 ${e.quorum}`
-        : p`${memberListParts(e.missing)} 没有和它连满 5 秒，而${e.needs === e.voters ? '每个投票成员都要连满 5 秒' : p`${e.voters} 个投票成员里要有 ${e.needs} 个连满 5 秒`}`
+        : p`${memberListParts(e.missing)} 没有和它连满 5 秒，而${e.needsAll === true ? '每个投票成员都要连满 5 秒' : p`${e.voters} 个投票成员里要有 ${e.needs} 个连满 5 秒`}`
     case 'learner-not-ready':
       return p`学习者确认到条目 ${e.match}，领导者的到 ${e.last}，进度只有 ${e.percent}%，至少要 90%`
     case 'not-a-learner':

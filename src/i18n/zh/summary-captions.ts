@@ -15,11 +15,13 @@ type Facts = BrandedCaptionData<Consequence>
 
 export const summaryTexts: SummaryTexts = {
   consequence: (c) => p`${b`${formatHeadline(c)}`}${formatDetail(c)}`,
-  addRefused: ({ member, subject, missing, needs, voters }) =>
-    p`${b`${name(member)} 拒绝添加 ${name(subject)}。`}${memberListParts(missing)} 已宕机，而${needs === voters ? '每个投票成员都要在线' : p` ${voters} 个投票成员里要有 ${needs} 个在线`}。`,
-  rejections: ({ count, member, candidate, own, theirs }) => {
+  addRefused: ({ member, subject, missing, needs, needsAll }) =>
+    p`${b`${name(member)} 拒绝添加 ${name(subject)}。`}${memberListParts(missing)} 已宕机，而${needsAll === true ? '这个版本要求每个投票成员都在线' : p`多一个成员的集群要有 ${needs} 个在线`}。`,
+  rejections: ({ count, laterTerms, longer, member, candidate, own, theirs }) => {
     const who = count === 1 ? p`${name(member)} ` : p`${count} 个成员`
-    return own.term === theirs.term
+    if (laterTerms > 0 && longer > 0)
+      return p`${b`${who}拒绝投票：${name(candidate)} 的日志落后。`}其中 ${laterTerms} 个的最后任期更大，${longer} 个的日志更长。`
+    return laterTerms === 0
       ? p`${b`${who}拒绝投票：${name(candidate)} 的日志更短。`}它只到条目 ${theirs.index}，而领导者必须有全部已提交的条目。`
       : p`${b`${who}拒绝投票：${name(candidate)} 的日志更旧。`}它停在${termPart(theirs.term)}，${name(member)} 的已经到了${termPart(own.term)}。`
   },
@@ -85,10 +87,6 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
       return p`${memberListParts(c.cutOff)} 被隔离，${verdict}`
     case 'return':
       return p`${name(c.member)} 回来了，${recovery}`
-    case 'forgotten-commit':
-      return c.state === 'led'
-        ? p`${name(c.member)} 重启了，但不知道${describeEntries(c)} 已提交。`
-        : p`${name(c.member)} 回来了，${recovery}`
     case 'reconnect':
       return p`消息又能送达了，${recovery}`
     case 'campaign':
@@ -100,8 +98,6 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
   if (c.cause === 'second-leader') return p`旧领导者 ${name(c.rival)} 还不知道，但它无法提交任何写入。`
-  if (c.cause === 'forgotten-commit')
-    return p`提交索引没有 fsync，所以在领导者确认之前，${describeEntries(c)} 是空心的。`
   if (c.cause === 'return' && c.replayedTo !== null && c.state !== 'leader-cut-off')
     return p`它把 WAL 重放到了条目 ${c.replayedTo}。`
   switch (c.state) {
@@ -122,11 +118,4 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
       if (c.tolerance === null) return p`跟随 ${name(c.leader)} 的成员仍然过半。`
       return p`${c.tolerance.isLimitedByCuts ? '由于有链路断开，' : ''}${c.tolerance.count <= 0 ? '再宕机一台，写入就可能全部停止' : `还能再宕机 ${c.tolerance.count} 台`}。`
   }
-}
-
-function describeEntries({
-  from,
-  to,
-}: Extract<Facts, { cause: 'forgotten-commit' }>): readonly RichTextPart[] {
-  return from === to ? p`条目 ${to}` : p`条目 ${from} 至 ${to}`
 }

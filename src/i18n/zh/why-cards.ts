@@ -329,7 +329,7 @@ function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
     case 'unhealthy':
       return e.what.verb === 'member-remove'
         ? p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒。再少一个，就不到 ${e.after} 个投票成员的法定人数 ${e.quorum}。等更多成员连满 5 秒再试。${e.connected.length * 2 > e.voters ? '如果有投票成员宕机，先移除它。' : ''}`
-        : p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒，而${e.needs === e.voters ? '要求是全部' : p`至少要 ${e.needs} 个`}：没连满的是 ${memberListParts(e.missing)}。${learner ? '' : p`${subject} 一加进来就算数：${e.after} 个投票成员，法定人数 ${e.quorum}。`}`
+        : p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒，而${e.needsAll === true ? '这个版本要求全部连满' : p`至少要 ${e.needs} 个`}：没连满的是 ${memberListParts(e.missing)}。${learner ? '' : p`${subject} 一加进来就算数：${e.after} 个投票成员，法定人数 ${e.quorum}。`}`
     case 'learner-not-ready':
       return p`已知它的日志到 ${e.match}，领导者的到 ${e.last}：${b`${e.percent}% < 90%`}。`
     case 'not-a-learner':

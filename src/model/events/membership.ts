@@ -57,6 +57,8 @@ export type MembershipEvent =
        */
       readonly connected: readonly Name[]
       readonly needs: number
+      /** Set if the release requires every voter, rather than a majority of one more than `voters`. */
+      readonly needsAll?: true
       readonly missing: readonly Name[]
       /** For a promotion, the learner's match index; `last` is the leader's last index. */
       readonly match: number

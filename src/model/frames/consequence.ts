@@ -3,7 +3,6 @@ import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import { findClusterCondition } from './cluster-condition.ts'
 import { summarizeCluster } from './cluster-status.ts'
-import { trueCommitIndex } from './entry-status.ts'
 import { isLeaderCutOff, isNetworkLinkUp } from './reachability.ts'
 import { findTolerance, type Tolerance } from './tolerance.ts'
 import type { MemberView, World } from './world.ts'
@@ -28,8 +27,6 @@ type Cause =
   | { readonly cause: 'pause' | 'campaign'; readonly member: Name }
   /** `replayedTo` is the last index that a restart has read from the WAL. It is null after a pause, or if there was none. */
   | { readonly cause: 'return'; readonly member: Name; readonly replayedTo: number | null }
-  /** A member has restarted with the committed entries `from` to `to`, but with a commit index before them. */
-  | { readonly cause: 'forgotten-commit'; readonly member: Name; readonly from: number; readonly to: number }
   | { readonly cause: 'cut'; readonly from: Name; readonly to: Name; readonly isBoth: boolean }
   /** `cutOff` are the running voters outside the majority. */
   | { readonly cause: 'partition'; readonly cutOff: readonly Name[] }
@@ -103,13 +100,7 @@ function findCause(event: TraceEvent, world: World): Cause | null {
     }
     case 'started': {
       const { member, restart, repairs, resurrected, last } = event
-      const started = world.members.find(({ name }) => name === member)
-      if (!restart || repairs.length > 0 || resurrected !== undefined || started === undefined) return null
-      const committed = trueCommitIndex(started, world)
-      // A leader that is cut off is the bigger news.
-      if (committed > started.commit && state() !== 'leader-cut-off')
-        return { cause: 'forgotten-commit', member, from: started.commit + 1, to: committed }
-      return state() === 'led'
+      return !restart || repairs.length > 0 || resurrected !== undefined || state() === 'led'
         ? null
         : { cause: 'return', member, replayedTo: last.index === 0 ? null : last.index }
     }

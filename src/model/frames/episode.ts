@@ -103,6 +103,8 @@ export interface KeyEvent {
   readonly readMs: number
   /** Set if the event is the latest of several that share one caption: quick writes, or the rejections of one campaign. */
   readonly count?: number
+  /** Of `count` rejections, those from voters whose log ends in a later term than the candidate's. The others' is only longer. */
+  readonly laterTerms?: number
   /** As in an episode. */
   readonly owner?: Pos
   /**

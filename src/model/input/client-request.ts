@@ -1,5 +1,7 @@
 import { assertNever } from '../../base/assert.ts'
 import { EMPTY_BYTES, encodeUtf8 } from '../../base/bytes.ts'
+import { parseId64 } from '../../base/id64.ts'
+import type { Name } from '../name.ts'
 
 /** A client request, as stored in a recording. Keys and values are strings (see `decodeUtf8Losslessly` for other bytes), and 64-bit IDs are hex (`%x`). */
 export type ClientRequest =
@@ -283,3 +285,12 @@ export function prefixRangeEnd(prefix: Uint8Array): Uint8Array {
 
 /** The file that the UI's buttons save a backup to and restore it from. */
 export const BACKUP_FILE = 'backup.db'
+
+/** Returns the name of the member whose ID a request has, with or without leading zeros. */
+export function findSubjectName(
+  request: ClientRequest,
+  members: readonly { readonly id: string; readonly name: Name }[],
+): Name | undefined {
+  const id = 'id' in request ? parseId64(request.id) : undefined
+  return id && members.find((member) => parseId64(member.id) === id)?.name
+}

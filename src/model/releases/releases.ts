@@ -79,17 +79,17 @@ export function minorNumberOf(version: string): number {
   return Number(version.split('.')[1])
 }
 
+/** Returns whether a release adds a member only while every voter is connected. Later ones need a majority of the new size. */
+export function needsAllVotersToAddMember({ release }: Pick<ReleaseBehavior, 'release'>): boolean {
+  return isReleaseInRanges(release, ETCD_BUGS['add-needs-all-voters'].releases)
+}
+
 /**
  * Returns how many voters a member must be connected to, including itself, to add a member to a cluster with `voters`
  * voters.
  */
-export function connectionsNeededToAddMember(
-  { release }: Pick<ReleaseBehavior, 'release'>,
-  voters: number,
-): number {
-  return isReleaseInRanges(release, ETCD_BUGS['add-needs-all-voters'].releases) || voters === 1
-    ? voters
-    : Math.floor((voters + 1) / 2) + 1
+export function connectionsNeededToAddMember(etcd: Pick<ReleaseBehavior, 'release'>, voters: number): number {
+  return needsAllVotersToAddMember(etcd) || voters === 1 ? voters : Math.floor((voters + 1) / 2) + 1
 }
 
 /** A table of values that vary by minor version, keyed by the first version that has each value. */

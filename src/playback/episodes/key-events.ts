@@ -71,8 +71,8 @@ export class KeyEventTracker {
   private plannedUntil: SimMicros = 0
   /** The uncommitted entries that hold a user's write or a membership change: the request for each index, or 0 for a change. */
   private watchedEntries = new Map<number, number>()
-  /** The number of voters that have rejected each candidate's stale log in its latest campaign. */
-  private rejections = new Map<Name, number>()
+  /** The rejections of each candidate's stale log in its latest campaign. */
+  private rejections = new Map<Name, readonly TraceEventOf<'vote'>[]>()
   /** The campaigns that were rejected for a stale log since the user's last request or campaign. Only the first is explained at length. */
   private staleCampaigns = 0
   /** When any member last had each kind of event that comes in rounds, by `roundOf`. */
@@ -81,7 +81,7 @@ export class KeyEventTracker {
   /** Whether the leader's latest entries are a client's writes, and not housekeeping. */
   private isWriting = false
   private campaigns = new Map<Name, { readonly term: number; readonly pre: boolean }>()
-  /** The members that have rejected an append because their log is empty, until they catch up. */
+  /** The members that have joined, or restarted under the present leader, until they catch up. */
   private newcomers = new Set<Name>()
   private storage = new StorageKeyEventTracker()
   private storageRepeats = new RepeatLimit()
@@ -178,8 +178,8 @@ export class KeyEventTracker {
       return true
     }
     if (event.kind !== 'vote' || event.reason !== 'stale-log') return false
-    const count = (this.rejections.get(event.candidate) ?? 0) + 1
-    if (count === 1) return false
+    const votes = [...(this.rejections.get(event.candidate) ?? []), event]
+    if (votes.length === 1) return false
     const previous = this.found.findLast(
       ({ event: one, inside }) => one.kind === 'vote' && inside === undefined,
     )
@@ -190,7 +190,8 @@ export class KeyEventTracker {
       add({
         holdMs: 0,
         readMs: this.staleCampaigns === 1 ? READ_REJECTIONS_MS : READ_MS,
-        count,
+        count: votes.length,
+        laterTerms: votes.filter(({ own, theirs }) => own.term > theirs.term).length,
       })
     return true
   }
@@ -346,10 +347,13 @@ export class KeyEventTracker {
       case 'vote':
         if (event.reason !== 'stale-log') return
         if (!this.rejections.has(event.candidate)) this.staleCampaigns++
-        this.rejections.set(event.candidate, (this.rejections.get(event.candidate) ?? 0) + 1)
+        this.rejections.set(event.candidate, [...(this.rejections.get(event.candidate) ?? []), event])
         return
       case 'append-rejected':
         if (event.hint.index === 0) this.newcomers.add(event.member)
+        return
+      case 'started':
+        if (event.restart && this.leader !== null) this.newcomers.add(event.member)
         return
       case 'progress':
         if (event.state === 'StateReplicate') this.newcomers.delete(event.peer)

@@ -217,8 +217,7 @@ export function membershipCallout(
     if (!isAdd) blocks.push(row(t('without', { name }), after, up - Number(connected.includes(name))))
     else if (up < quorumSize(after)) blocks.push(row(t('withNew', { name }), after, up, { hasGhost: true }))
     else blocks.push(fact(t('connectedNeeded'), comparison(up, event.needs)))
-    // Older releases add a member only while all voters are connected.
-    const neededAfterRemoval = event.needs === voters ? voters - 1 : quorumSize(voters)
+    const neededAfterRemoval = event.needsAll === true ? voters - 1 : quorumSize(voters)
     if (isAdd && dead !== undefined && up >= neededAfterRemoval)
       blocks.push(row(t('removeFirst', dead), after - 1, up, { hasGhost: true }))
   }

@@ -1,4 +1,4 @@
-import { idToHex } from '../../base/id64.ts'
+import { findSubjectName } from '../../model/input/client-request.ts'
 import { configuredQuorum } from '../../model/recording/config.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
@@ -108,7 +108,7 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
     const { request, what, to, isForeground, sentAt, deadline, state, doneAt, text, value, revision } = one
     const { count: responseCount, last } = one.received
     const eventCount = last.flatMap((response) => (response.kind === 'watch' ? response.events : [])).length
-    const about = 'id' in what ? members.find(({ id }) => idToHex(id) === what.id)?.name : undefined
+    const about = findSubjectName(what, members)
     const view = {
       request,
       what,

@@ -181,7 +181,7 @@ export const CLAIMS: readonly Claim[] = [
   [/The rest carry on|Writes still commit/, (reading) => !hasNoMajorityLeader(reading)],
   [/Writes must wait\.|There is a majority/, hasMajority],
   [
-    /says? no: \S+ log is (?:shorter|older)/,
+    /says? no: \S+ log is (?:shorter|older|behind)/,
     ({ caption: { event }, world, isHeld }) =>
       event?.kind === 'vote' &&
       (isHeld ||

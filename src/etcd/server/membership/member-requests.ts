@@ -9,7 +9,7 @@ import {
 import type { ConfChange, ConfChangeType } from '../../pb/raftpb.ts'
 import type { MembershipRequest } from '../../../model/input/client-request.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES, type MemberChangeError } from '../../../model/events/membership.ts'
-import { connectionsNeededToAddMember } from '../../../model/releases/releases.ts'
+import { connectionsNeededToAddMember, needsAllVotersToAddMember } from '../../../model/releases/releases.ts'
 import { submitProposal } from '../propose.ts'
 import {
   countConnectedVoters,
@@ -90,6 +90,7 @@ export function rejectMemberChange(
     index,
     ...counts,
     needs: connectionsNeededToAddMember(server.options.etcd, counts.voters),
+    ...(needsAllVotersToAddMember(server.options.etcd) && { needsAll: true }),
     after,
     quorum: quorumSize(after),
     started: countStartedVotersAfterChange(server.membership, {

@@ -4,7 +4,7 @@ import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { codeTextPart, type RichTextPart } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import type { World } from '../../../model/frames/world.ts'
-import type { ClientRequest } from '../../../model/input/client-request.ts'
+import { type ClientRequest, findSubjectName } from '../../../model/input/client-request.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { comparePos, type Pos } from '../../../model/position.ts'
@@ -48,6 +48,6 @@ function findNamingInput(
 }
 
 function nameRequest(what: ClientRequest, { members }: World): RichTextPart {
-  const about = members.find(({ id }) => 'id' in what && id === what.id)?.name
+  const about = findSubjectName(what, members)
   return codeTextPart(formatCommand({ what, ...(about !== undefined && { about }) }))
 }

@@ -394,7 +394,7 @@ function summarize(
   const consequence = getConsequence(event, frame)
   const parts =
     consequence === null
-      ? formatEventSeries(event, count, lang, frame.moment.world)
+      ? formatEventSeries({ ...own[0], event }, lang, frame.moment.world)
       : formatConsequence(frame.hidesHints === true ? { ...consequence, tolerance: null } : consequence, lang)
   return {
     ...caption,
