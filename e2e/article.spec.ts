@@ -133,7 +133,7 @@ test('each button in the text starts from the cluster that its sentence describe
   await page.goto(site + ARTICLE)
   const figure = page.locator('#election')
   const listDown = async () =>
-    (await readFigureState(figure)).members.filter(({ status }) => status === 'down').map(({ name }) => name)
+    (await readFigureState(figure)).members.filter(({ alive }) => !alive).map(({ name }) => name)
   await page.getByRole('button', { name: 'crash the leader' }).first().click()
   await expect.poll(listDown).toHaveLength(1)
   const [leader] = await listDown()
