@@ -23,7 +23,7 @@ export const CLI_BUILD_OPTIONS = /** @type {const} */ ({
   write: false,
   // CommonJS packages, such as Commander, require Node's modules.
   banner: {
-    js: "#!/usr/bin/env node\nconst require = process.getBuiltinModule('node:module').createRequire(import.meta.url);",
+    js: "#!/usr/bin/env node\nimport { createRequire as createBundleRequire } from 'node:module';\nconst require = createBundleRequire(import.meta.url);",
   },
 })
 

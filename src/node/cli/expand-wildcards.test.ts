@@ -5,8 +5,8 @@ import { afterAll, expect, test } from 'vitest'
 import { expandWildcards } from './expand-wildcards.ts'
 
 // A relative path cannot reach the temporary folder if that is on another drive.
-mkdirSync('test-results', { recursive: true })
-const site = mkdtempSync(join('test-results', 'my site (old) [1] '))
+mkdirSync('node_modules/.cache', { recursive: true })
+const site = mkdtempSync(join('node_modules/.cache', 'my site (old) [1] '))
 afterAll(() => rmSync(site, { recursive: true }))
 mkdirSync(join(site, 'story.md'))
 for (const file of ['good.md', 'bad.md', '故障.md', 'c.txt', '.good.md', 'story.md/outage.md'])

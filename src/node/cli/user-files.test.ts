@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import {
   cpSync,
   mkdtempSync,
@@ -97,8 +96,7 @@ describe('real files', () => {
     const copy = linkWal('broken', '../lost')
     rmSync(join(folder, 'lost'), { recursive: true })
     expect(await run(copy)).toEqual(refusal('wal is a link to something that is missing'))
-    execFileSync('tar', ['cf', 'broken.tar', 'broken'], { cwd: folder })
-    expect(await run(`${copy}.tar`)).toEqual(refusal('was packed as a symbolic link'))
+    expect(await run(join(ARCHIVES, 'linked-wal.tgz'))).toEqual(refusal('was packed as a symbolic link'))
   })
 
   test('their recording is for its owner alone, also over an existing file and when it is saved again', async () => {
