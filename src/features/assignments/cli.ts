@@ -7,7 +7,7 @@ export const assignments: readonly CliCommandSpec[] = [
     usage: 'grade [links...]',
     description: 'Grade submission links for exercises and assignments.',
     options: {
-      '--file <file>': 'read a class list: a spreadsheet, a chat, mail or one link per line',
+      '--file <file>': 'read a class list: a spreadsheet, a chat, mail or one link per line; repeatable',
       '--csv': 'print the result as CSV',
       ...JSON_FLAG,
     },

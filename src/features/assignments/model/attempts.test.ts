@@ -31,6 +31,16 @@ test('falls back to the name in the link, with control characters removed', asyn
   ).toEqual(['李  [1A', 'Bo (李  [1A)'])
 })
 
+test.each([
+  ['Núñez José', 'José Núñez', null],
+  ['"Núñez, José"', 'José Núñez', null],
+  ['王 小明', '王小明', null],
+  ['Tom Li', 'Tom Lee', 'Tom Lee'],
+])('listed as %s and signed as %s, the second name shown is %s', async (listed, signed, signedAs) => {
+  const entry = await parseEntry(`${listed} ${LINK}&by=${encodeURIComponent(signed)}`)
+  expect(parseStudentSubmission(entry)).toMatchObject({ signedAs })
+})
+
 test("an assignment's ID depends on its text, not on how the link encodes it", async () => {
   const [one, padded, other] = await Promise.all(
     [compressTextForUrl('# A'), `${compressTextForUrl('# A')}AAAAAAAA`, compressTextForUrl('# B')].map(

@@ -6,7 +6,7 @@ import { encodeUtf8 } from '../../../base/bytes.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
 import { VARIANT_VERSION } from '../../../migrations/student-variant.ts'
 import { parsePos, comparePos, posAtEndOfInstant, MAX_RUN_MICROS } from '../../../model/position.ts'
-import { normalizeStudentName, regenerateStudentVariant } from '../../../model/raft-logs/exercise.ts'
+import { regenerateStudentVariant } from '../../../model/raft-logs/exercise.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { formatUrlError } from '../../../model/errors/user-error-text.ts'
 import { decodeRecording } from '../../../model/recording/recording-link.ts'
@@ -20,6 +20,7 @@ import {
 } from '../../../story/story-ref.ts'
 import type { ExerciseGrade, SubmissionGrade, SubmittedRun } from '../../../story/exercise.ts'
 import type { ClassListEntry } from './class-list.ts'
+import { isSameName } from './student-names.ts'
 
 /** How long to keep simulating after the last input, since a solution may take time to reach the goal. */
 const AFTER_LAST_INPUT = 10_000_000
@@ -117,7 +118,7 @@ function resolveOwner(submission: StudentSubmission): StudentSubmission {
   const variant = page?.ok === true ? regenerateStudentVariant(page.value.text) : null
   const signed = parseHashParams(link).get('by')?.slice(0, MAX_STUDENT_NAME_LENGTH) ?? ''
   const owner = sanitizeText(variant?.student ?? signed)
-  const isOwner = studentName === '' || normalizeStudentName(studentName) === normalizeStudentName(owner)
+  const isOwner = studentName === '' || isSameName(studentName, owner)
   const both = `${studentName} (${owner})`
   if (variant === null) {
     const isNamed = isOwner || owner === '' || studentName.split(': ').includes(owner)
@@ -126,6 +127,7 @@ function resolveOwner(submission: StudentSubmission): StudentSubmission {
   return {
     ...submission,
     studentName: isOwner ? owner : both,
+    signedAs: isOwner ? null : owner,
     source: { kind: 'story', id: compressTextForUrl(variant.page) },
     task: `logs-${variant.classSeed}`,
     version: variant.version,
@@ -208,12 +210,13 @@ export function describeInvalidSubmission(grade: GradedSubmission['grade']): str
 /** Returns what the teacher should know about how a submission was graded, or '' if there is nothing. */
 export function describeGradingNotes(row: GradedSubmission): string {
   if (!row.grade.ok) return ''
-  const { version, isEarlierVersion } = row.attempt
+  const { version, isEarlierVersion, signedAs } = row.attempt
   const reasons = describeInvalidSubmission(row.grade)
   const notes = [
     needsReview(row) && (reasons === '' ? 'needs review' : `needs review: ${reasons}`),
     row.grade.value.replayDiffers &&
       'the replay differs from what the link recorded, as it can after an update of etcdscope',
+    signedAs !== null && `the name inside the link is ${signedAs}`,
     holdsNoRun(row) && 'the link holds no run: it is the assignment itself, or was cut off',
     isEarlierVersion &&
       `graded against version ${version} of the exercise, which has since changed or been removed`,

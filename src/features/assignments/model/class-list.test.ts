@@ -56,6 +56,18 @@ const FORMS: Readonly<
   'a chat': ['', (name, link) => `[10:32] ${name}: here is mine ${link}, thanks!\n[10:33] ${name}: see you`],
   'an exported chat': ['', (name, link) => `1/5/27, 10:32 PM - ${name}: ${link}`],
   'a chat with headings': ['', (name, link) => `${name} 2027/1/5 10:32:05\n老师好\n做完了${link}\n`],
+  'a chat with times below the names': ['', (name, link) => `${name}\n  2:00 PM\nHi\n2:01\nSorry! ${link}`],
+  'a chat with dates below the names': ['', (name, link) => `${name}\n2027年01月05日 14:00\n做完了${link}\n`],
+  'a chat without times': ['', (name, link) => `${name}:\nHi professor\nSorry! ${link}\n`],
+  'mail with dates below the names': [
+    '',
+    (name, link) =>
+      `${name} <s@x.example>\nJan 5, 2027, 2:00 PM (1 day ago)\nto me\n\n${link}\n\nOn Mon, Jan 4, 2027 at 9:00 AM Jo wrote:`,
+  ],
+  'a table whose title has a time': [
+    'Exported 2027-01-05 10:32\nName,Link\n',
+    (name, link) => `${name},${link}`,
+  ],
   'links with a label in angle brackets': ['', (name, link) => `${name}: <${link}|my run>`],
   mail: [
     '',
@@ -111,10 +123,21 @@ test.each([
   ['2021-01-001 LINK', ['2021-01-001']],
   ['Bob  10:33 AM\nsee you at 11:00\nLINK', ['Bob']],
   ['Bob  10:33 AM\nLINK\nsorry, fixed LINK', ['Bob', 'Bob']],
-  ['From: TA Tom\nAda: LINK\nBob: LINK', ['Ada', 'Bob']],
-  ['From: TA Tom\nSubject: Hi\nAda: LINK\nCy:\nBob: LINK', ['Ada', 'Cy: no-link', 'Bob']],
+  ['From: TA Tom\nAda: LINK\nBob: LINK\nAda: LINK', ['TA Tom: Ada', 'TA Tom: Bob', 'TA Tom: Ada']],
+  ['From: TA Tom\nAda: BY-Ada\nBob: BY-Bob', ['Ada', 'Bob']],
+  ['From: Ada\nFirst try: BY-Ada\nSecond try: BY-Ada', ['Ada', 'Ada']],
+  ['From: Ada\n10:30 works for me\nLINK', ['Ada']],
+  ['From: Wei <a@x.example>\nLINK\nFrom: Wei <b@x.example>\nI was sick.', ['Wei', 'Wei: no-link']],
+  ['[10:32] Cy: LINK\nAda BY-Ada\nBob LINK', ['Cy', 'Ada', 'Cy: Bob']],
+  ['Exported 10:32\nName,Link\nAl,\nAda,LINK\nCy,', ['Al: no-link', 'Ada', 'Cy: no-link']],
+  ['Name,Link,Note\nAda,LINK,"Hi,\nsent 10:32 again"\nCy,,', ['Ada', 'Cy: no-link']],
+  ['Late:\nAda LINK\nBob LINK\nCy', ['Late: no-link', 'Ada', 'Bob', 'Cy: no-link']],
+  [
+    'From: TA Tom\nSubject: Hi\nAda: BY-Ada\nCy:\nBob: BY-Bob\nDi:',
+    ['Ada', 'TA Tom: Cy: no-link', 'Bob', 'TA Tom: Di: no-link'],
+  ],
   ['From: Cy\nLINK\nFrom: TA Tom\nAda: LINK\nBob: LINK', ['Cy', 'TA Tom: Ada', 'TA Tom: Bob']],
-  ['From: TA Tom\nAda\nLINK\nBob\nLINK\nBest, Tom', ['Ada', 'Bob']],
+  ['From: TA Tom\nAda\nBY-Ada\nBob\nBY-Bob\nBest, Tom', ['Ada', 'Bob']],
   ['From: Ada\nDone: LINK\nFrom: Bob\nI was sick.', ['Ada', 'Bob: no-link']],
   ['[10:31] Cy: hi\n[10:32] Ada: hi\n[10:33] Ada: LINK\n[10:34] Cy: sorry', ['Cy: no-link', 'Ada']],
   ['Ada 10:32 LINK\nCy 10:33\nBob 10:34 LINK', ['Ada', 'Cy: no-link', 'Bob']],
@@ -124,7 +147,9 @@ test.each([
   ['Ada file:///C:/raft/index.html#exercise=a\nBob LINK', ['Ada', 'Bob']],
   ['Homework exercise=a\nBob LINK', ['Homework exercise=a: no-link', 'Bob']],
 ])('no student of %j is dropped or misnamed', async (text, names) => {
-  const { entries } = await parse(text.replaceAll('LINK', linkOf(1)))
+  const { entries } = await parse(
+    text.replaceAll('LINK', linkOf(1)).replaceAll(/BY-(\w+)/g, (_, name) => linkOf(1, `&by=${name}`)),
+  )
   expect(entries.map(({ name, fault }) => (fault === null ? name : `${name}: ${fault}`))).toEqual(names)
 })
 
@@ -221,6 +246,16 @@ test('the source of a mail among other text is refused', async () => {
   expect(
     await parseClassList(`Ada ${linkOf(1)}\n\nFrom: Bob <b@x.example>\nMIME-Version: 1.0\n\nHi`),
   ).toEqual(err('broken-mail'))
+})
+
+test('the joined sources of several mails are refused', async () => {
+  const source = `From: Bob <b@x.example>\nMIME-Version: 1.0\n\n${linkOf(1)}\n`
+  expect(await parseClassList(source + source)).toEqual(err('broken-mail'))
+})
+
+test('a wrapped link is joined, whichever characters its name has', async () => {
+  const link = linkOf(1, `&by=${'a'.repeat(60)}%20O'Brien!`)
+  expect((await parse(`From: Sean\n${wrap(link)}`)).entries).toMatchObject([{ link }])
 })
 
 test('a reply that quotes the assignment has one row, and the assignment alone is still a row', async () => {

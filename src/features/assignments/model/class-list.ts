@@ -5,7 +5,7 @@ import { shorten } from '../../../base/text.ts'
 import { findMessages, type Message } from './class-messages.ts'
 import { findDelimiter, findHeader, findNameColumns, parseTable, splitAtHeaders } from './class-table.ts'
 import { decodeMailSource, isMailSource, type SourceLine } from './mail-source.ts'
-import { isAboutHomework, nameLinks, readLabels } from './student-names.ts'
+import { isAboutHomework, isSameName, nameLinks, readLabels } from './student-names.ts'
 import { maskLinks, textOf, type Row } from './submission-links.ts'
 import { LINK_HEADING } from './teacher-words.ts'
 
@@ -54,7 +54,7 @@ export async function parseClassList(text: string): Promise<Result<ClassList, Cl
   )
   if (lines === null) return err('rows')
   const found = splitAtHeaders(lines).flatMap((section) => {
-    const messages = findMessages(section)
+    const messages = findMessages(section, mayBeginMessage(section))
     const listed = section.slice(0, section.length - messages.flatMap(({ rows }) => rows).length)
     return [...readList(listed), ...readMessages(messages)]
   })
@@ -74,6 +74,16 @@ export async function parseClassList(text: string): Promise<Result<ClassList, Cl
 
 function hasText(row: Row): boolean {
   return row.links.length > 0 || /[\p{L}\p{N}]/u.test(textOf(row))
+}
+
+/** Returns a test that rejects the lines that belong to a table with a header: those down to it, and a cell's further lines. */
+function mayBeginMessage(lines: readonly Row[]): (line: Row) => boolean {
+  const delimiter = findDelimiter(lines)
+  const rows = delimiter === null ? [] : parseTable(lines, delimiter)
+  const firstLink = rows.findIndex(({ links }) => links.length > 0)
+  const header = findHeader(rows.slice(0, Math.max(0, firstLink)))
+  const starts = new Set(rows.slice(header + 1).map(({ indexes }) => indexes[0]))
+  return ({ indexes }) => header < 0 || starts.has(indexes[0])
 }
 
 /** Returns an entry for each link, and for each other row that is not a title, a header or the name above a link. */
@@ -131,30 +141,44 @@ function labelOf(row: Row): string {
 
 /** Returns an entry for each submission, and one for each sender who has sent none. */
 function readMessages(messages: readonly Message[]): readonly FoundEntry[] {
-  const read = messages.map((message) => readMessage(message, messages.length === 1))
-  const listed = new Set(messages.filter((_, i) => read[i]?.some(isSubmission)).map(({ sender }) => sender))
-  return messages.flatMap(({ sender, rows }, i): readonly FoundEntry[] => {
+  const read = messages.map(readMessage)
+  const identify = ({ sender, address }: Message): string => `${sender} ${address}`
+  const listed = new Set(messages.filter((_, i) => read[i]?.some(isSubmission)).map(identify))
+  return messages.flatMap((message, i): readonly FoundEntry[] => {
+    const { sender, rows } = message
     const entries = read[i] ?? []
     const handedIn = entries.filter((entry) => isSubmission(entry) || entry.fault === 'no-link')
-    if (listed.has(sender)) return handedIn
-    listed.add(sender)
+    if (listed.has(identify(message))) return handedIn
+    listed.add(identify(message))
     return [entries[0] ?? { name: sender, link: '', fault: 'no-link', rows: rows.slice(0, 1) }]
   })
 }
 
-/** Attributes a message's links to its sender, unless it is a list with a different name for each. */
-function readMessage({ sender, rows }: Message, isOnlyMessage: boolean): readonly FoundEntry[] {
-  const heading = rows.slice(0, 1)
-  const links = rows.flatMap((row, i) => readLinks(row, rows[i + 1], []))
-  const listed = links.filter(isSubmission).length > 1 ? readList(rows.slice(1)) : []
-  const names = listed.filter(isSubmission).map(({ name }) => name)
-  const isList =
-    names.length === links.filter(isSubmission).length &&
-    new Set(names.filter((name) => name !== '' && !isAboutHomework(name))).size === Math.max(2, names.length)
-  if (!isList) return links.map((entry) => ({ ...entry, name: sender, rows: [...heading, ...entry.rows] }))
-  return listed
-    .slice(listed.findIndex(isSubmission), listed.findLastIndex(isSubmission) + 1)
-    .map((entry) => (isOnlyMessage ? entry : { ...entry, name: `${sender}: ${entry.name}` }))
+/**
+ * Attributes a message's links to its sender. Where they have different labels, the message may be a list of others' work, so
+ * each label stays, after the sender's name. The name inside a link decides between the two.
+ */
+function readMessage({ sender, rows }: Message): readonly FoundEntry[] {
+  const [heading, body] = [rows.slice(0, 1), rows.slice(1)]
+  const own = (lines: readonly Row[]): readonly FoundEntry[] =>
+    lines
+      .flatMap((row, i) => readLinks(row, lines[i + 1] ?? body[0], []))
+      .map((entry) => ({ ...entry, name: sender, rows: [...heading, ...entry.rows] }))
+  const all = own(rows)
+  const listed = all.filter(isSubmission).length > 1 ? readList(body) : []
+  const isName = (label: string): boolean => label !== '' && !isAboutHomework(label)
+  const labels = [...own(heading), ...listed].filter(isSubmission).map(({ name }) => name)
+  if (new Set(labels.filter(isName)).size < 2) return all
+  const [first, last] = [listed.findIndex(isSubmission), listed.findLastIndex(isSubmission)]
+  // Around the list are a greeting and a signature, but `Cy:` is a student without a link.
+  const isListed = ({ name, link, rows: [row] }: FoundEntry, i: number): boolean =>
+    (i >= first && i <= last) || link !== '' || (isName(name) && /[:：]\s*$/.test(textOf(row as Row)))
+  const attribute = ({ name, link }: FoundEntry): string => {
+    const signed = parseHashParams(link).get('by') ?? ''
+    if (!isName(name) || isSameName(sender, signed)) return sender
+    return isSameName(name, signed) ? name : `${sender}: ${name}`
+  }
+  return [...own(heading), ...listed.filter(isListed).map((entry) => ({ ...entry, name: attribute(entry) }))]
 }
 
 /** Returns whether an entry has a run or the remains of one, unlike a link to the assignment itself. */

@@ -8,8 +8,8 @@ export interface SourceLine {
 /** Matches the headers that only a mail's source has (RFC 2045). */
 const MIME_HEADER = /^(?:MIME-Version|Content-Transfer-Encoding):/im
 
-/** Matches the position before each message of an mbox file (RFC 4155). */
-const MBOX_SEPARATOR = /^(?=From \S+ +(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) )/m
+/** Matches the position before each message of an mbox file (RFC 4155). The sender and the date may be missing. */
+const MBOX_SEPARATOR = /^(?=From (?:$|\S+ +(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) ))/m
 
 /** Returns whether a text is an `.eml` or `.mbox` file, in which names and links are encoded. */
 export function isMailSource(text: string): boolean {
@@ -28,13 +28,19 @@ export async function decodeMailSource(source: string): Promise<readonly SourceL
     const line = next
     next += message.split('\n').length - 1
     const mail = await parser.parse(message.trimStart()).catch(() => null)
-    if (mail?.from === undefined) return null
+    if (mail?.from === undefined || hasFurtherSource(message)) return null
     const { from, text, html, attachments } = mail
-    const sender = `From: ${from.name || from.address}`
-    const shown = [sender, text ?? html ?? '', ...attachments.map(({ filename }) => filename ?? '')].join(
-      '\n',
-    )
+    const sender = `From: ${from.name} ${from.address ?? ''}`
+    // A link whose label is not its address may be missing from the plain text.
+    const body = text === undefined || (!text.includes('#') && html?.includes('#v=') === true) ? html : text
+    const shown = [sender, body ?? '', ...attachments.map(({ filename }) => filename ?? '')].join('\n')
     messages.push(shown.split(/\r?\n/).map((one) => ({ line, text: one })))
   }
   return messages.flat()
+}
+
+/** Returns whether `.eml` files were joined into one. A parser would take the later ones for the end of the first. */
+function hasFurtherSource(message: string): boolean {
+  const headers = message.split(/\n\r?\n/).filter((block) => /^From:/m.test(block) && MIME_HEADER.test(block))
+  return headers.length > 1 + (message.match(/^Content-Type: *message\/rfc822/gim)?.length ?? 0)
 }

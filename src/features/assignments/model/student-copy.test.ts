@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 
+import { parseStoryPage } from '../../../story/page/parse-page.ts'
 import { removeSolutions } from './student-copy.ts'
 
 const TASK = '# Task\n\n```lab\ngoal n1 is down\n```\n\nDo it.\n\n'
@@ -22,6 +23,11 @@ test.each([
   ['with a paragraph that leads into it', `${HINTS}You only have to crash n1:\n\n${SOLUTION}`, HINTS],
   ['with a labeled paragraph', `**Solution.** Crash n1.\n\nThat is all.\n\n${SOLUTION}`, ''],
   ['but not the rest of the task', `Use the console.\n\n${SOLUTION}`, 'Use the console.'],
+  ...['Solutions that crash n2 do not count.', 'Answer by Friday.', '答案请在周五前提交。'].map((rule) => [
+    `but not “${rule}”`,
+    `${rule}\n\n${SOLUTION}`,
+    rule,
+  ]),
   ['with a Chinese heading', `## 参考答案\n\n让 n1 崩溃。\n\n${SOLUTION}`, ''],
   ['with a final section', `${SOLUTION}Yes.\n\n## Why it works\n\nn1 crashes.`, ''],
   [
@@ -32,6 +38,13 @@ test.each([
   ['from a page that does not parse', '```lab solution\ncrash n1', ''],
 ])('a solution is removed %s', (_, rest, kept) => {
   expect(removeSolutions(TASK + rest).trimEnd()).toBe((TASK + kept).trimEnd())
+})
+
+test('a labeled solution is removed if the task is above the setup', () => {
+  const task = '# Task\n\nDo it.\n\n```lab\ngoal n1 is down\n```\n'
+  const copy = removeSolutions(`${task}\nSolution: crash n1.\n\n${SOLUTION}`)
+  expect(copy).toBe(task)
+  expect(parseStoryPage(copy).ok).toBe(true)
 })
 
 test('a page without a solution is unchanged', () => {

@@ -42,9 +42,11 @@ function findSolutionStart(blocks: readonly StoryMarkdownBlock[]): number {
     .findLastIndex((block) => block.kind === 'lab' && block.modifier !== 'near-miss')
   const task = blocks.findIndex((block, i) => i > setup && block.kind === 'paragraph')
   const announcement = blocks.slice(0, first).findIndex((block, i) => {
-    if (i <= setup || i === task || (block.kind !== 'heading' && block.kind !== 'paragraph')) return false
+    if (i <= setup || (block.kind !== 'heading' && block.kind !== 'paragraph')) return false
     const text = proseToText(block.prose)
-    return SOLUTION_HEADING.test(text) || (i === first - 1 && /[:：]$/.test(text))
+    const rest = text.replace(SOLUTION_HEADING, '')
+    const isLabeled = rest !== text && (block.kind === 'heading' || /^ ?(?:[:.：。]|$)/.test(rest))
+    return isLabeled || (i === first - 1 && i !== task && /[:：]$/.test(text))
   })
   return announcement < 0 ? first : announcement
 }

@@ -1,5 +1,6 @@
 /** Finds students' names in the text around their links. */
 import { parseHashParams } from '../../../base/hash-params.ts'
+import { normalizeStudentName } from '../../../model/raft-logs/exercise.ts'
 import { PLACEHOLDER, type Row } from './submission-links.ts'
 import { HOMEWORK_WORD, NAME_FIELD, TIMESTAMP } from './teacher-words.ts'
 
@@ -80,6 +81,15 @@ function trim(text: string): string {
   const from = letters.findIndex((letter) => !`${SEPARATORS})）】」.!?！？\``.includes(letter))
   const to = letters.findLastIndex((letter) => !`${SEPARATORS}(（【「<\``.includes(letter))
   return from < 0 ? '' : text.slice(from, to + 1)
+}
+
+/** Returns whether a name in a list is the one that a student has signed, with the family name first or last. */
+export function isSameName(listed: string, signed: string): boolean {
+  const words = listed.slice(0, MAX_LABEL_LENGTH).split(/[\s,]+/)
+  const wanted = normalizeStudentName(signed.replaceAll(',', ''))
+  return words.some(
+    (_, i) => normalizeStudentName([...words.slice(i), ...words.slice(0, i)].join('')) === wanted,
+  )
 }
 
 /** Returns whether a text is a title or a remark, such as "here is my solution", rather than a name. */

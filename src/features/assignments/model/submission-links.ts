@@ -104,7 +104,7 @@ const MIN_WRAPPED_LENGTH = 50
 function findWrappedPieces(link: string, lines: readonly string[], next: number): readonly string[] {
   const pieces: string[] = []
   do {
-    const [, piece] = /^[> ]*([\w%&=+,.:;-]+)>? *$/.exec(lines[next + pieces.length] ?? '') ?? []
+    const [, piece] = /^[> ]*([\w%&=!'+,./:;@~-]+)>? *$/.exec(lines[next + pieces.length] ?? '') ?? []
     if (piece === undefined) break
     pieces.push(piece)
   } while ((pieces.at(-1)?.length ?? 0) >= MIN_WRAPPED_LENGTH)

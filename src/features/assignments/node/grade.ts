@@ -1,4 +1,4 @@
-import { ok, type Result } from '../../../base/result.ts'
+import type { Result } from '../../../base/result.ts'
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
 import { formatPos } from '../../../model/position.ts'
 import {
@@ -23,12 +23,12 @@ import { findStoryMarkdown, decodeStoryFromUrl } from '../../../story/guide/guid
 import { loadArchivedExercise } from '../../../story/guide/exercise-archive.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type { ExerciseGrade, SubmissionGrade, SubmittedRun } from '../../../story/exercise.ts'
-import { getFlag, type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
+import { type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
 import { readGuide } from '../../../node/read-guide.ts'
 import { readTextFile } from '../../../node/read-text-file.ts'
 
 const BROKEN_MAIL_ERROR =
-  'this looks like the source of a mail, but cannot be read as one: copy the text from your mail program'
+  'this looks like the source of a mail, but cannot be read as one: give each mail its own --file, or copy the text from your mail program'
 const MAX_PRINTED_SKIPPED = 10
 
 interface GradeRow extends Pick<SubmissionGrade, 'solved' | 'actions' | 'differs' | 'replayDiffers'> {
@@ -56,12 +56,15 @@ interface GradeRow extends Pick<SubmissionGrade, 'solved' | 'actions' | 'differs
  * graded or needs review.
  */
 export async function gradeCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
-  const path = getFlag(args, 'file')
-  const file = path === null ? ok('') : readTextFile(path, MAX_CLASS_LIST_BYTES)
-  if (!file.ok) return usageError(io, file.error)
+  const texts = [args.positional.join('\n')]
+  for (const path of args.flags.get('file') ?? []) {
+    const file = readTextFile(path, MAX_CLASS_LIST_BYTES)
+    if (!file.ok) return usageError(io, file.error)
+    texts.push(file.value)
+  }
   const entries: ClassListEntry[] = []
   const skipped: SourceLine[] = []
-  for (const text of [args.positional.join('\n'), file.value]) {
+  for (const text of texts) {
     const list = await parseClassList(text)
     if (!list.ok)
       return usageError(

@@ -197,6 +197,9 @@ function AssignmentResults({
           )}
         </tbody>
       </table>
+      {rows.some(({ attempt }) => attempt.signedAs !== null) && (
+        <p className={results.creditNote}>{t('signedNote')}</p>
+      )}
       {rows.some(({ grade }) => grade.ok && grade.value.replayDiffers) && (
         <p className={results.creditNote}>{t('replayNote')}</p>
       )}

@@ -73,6 +73,7 @@ const authoring = {
   fromStart: 'Watch it from the start',
   findName: 'Find a name',
   sameAs: (p: { who: string }) => `same run as ${p.who}`,
+  signedNote: 'A name in parentheses is the one inside the link, which may be another student’s work.',
   didNothing: 'no actions',
   saveCsv: 'Save CSV',
   pastedOrder: 'in the order you pasted',

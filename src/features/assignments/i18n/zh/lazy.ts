@@ -69,6 +69,7 @@ const authoring: Catalog<'authoring'> = {
   fromStart: '从头看一遍',
   findName: '查找姓名',
   sameAs: (p) => `与 ${p.who} 的操作完全相同`,
+  signedNote: '括号里是链接中的署名，这份作业可能是别的学生做的。',
   didNothing: '没有任何操作',
   saveCsv: '保存 CSV',
   pastedOrder: '按粘贴的顺序',
