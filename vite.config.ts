@@ -1,7 +1,7 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 
-import { BUILD_TARGET } from './src/embed/browsers.ts'
+import { getBuildTarget } from './src/embed/browsers.ts'
 import { PAGE_CHUNKS, WORKER_CHUNKS } from './tools/build/chunks.ts'
 import { classicScriptsPlugin } from './tools/build/classic-scripts.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
@@ -23,7 +23,7 @@ export default defineConfig({
     devSitePlugin('../src/web/ui/fonts/inter-latin-wght-normal.woff2'),
   ],
   build: {
-    target: BUILD_TARGET,
+    target: getBuildTarget(),
     // WebKit remembers a failed `modulepreload` across reloads, so `classicScriptsPlugin` writes `preload` links instead.
     modulePreload: false,
     // A strict Content Security Policy blocks fonts in `data:` URLs.

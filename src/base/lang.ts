@@ -1,11 +1,14 @@
 /**
- * The list of UI languages. Each has a folder `src/i18n/<lang>/` and a folder `guide/<lang>/`. This list holds only
+ * The list of UI languages. Each has a folder `src/i18n/<lang>/` and a folder `guide/<lang>/`. This file holds only
  * what is needed to choose a language before its folder has loaded.
  */
+export const LANGS = ['en', 'zh'] as const
+
+/** How each language is named and recognized. `LANGS` is not derived from it, so that `etcd-scope.js` can leave it out. */
 export const LANGUAGES = {
   en: { tag: 'en', name: 'English', shortName: 'EN', switchLabel: 'Switch to English', script: null },
   zh: { tag: 'zh-CN', name: '中文', shortName: '中', switchLabel: '切换到中文', script: /\p{Script=Han}/u },
-} as const satisfies Readonly<Record<string, LanguageEntry>>
+} as const satisfies Readonly<Record<Lang, LanguageEntry>>
 
 interface LanguageEntry {
   /** Value of the HTML `lang` attribute. */
@@ -19,9 +22,7 @@ interface LanguageEntry {
 }
 
 /** Code of a UI language, as used in URLs and folder names. */
-export type Lang = keyof typeof LANGUAGES
-
-export const LANGS = Object.keys(LANGUAGES) as readonly Lang[]
+export type Lang = (typeof LANGS)[number]
 
 /** The language that stands in for one that is unknown, untranslated or fails to load. */
 export const DEFAULT_LANG: Lang = 'en'

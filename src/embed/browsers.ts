@@ -2,10 +2,11 @@
 
 const OLDEST_VERSIONS = { Chrome: '120', Edge: '120', Firefox: '125', Safari: '17.4' }
 
-/** The browsers as Vite's `build.target`. Safari on iOS needs some prefixes that it does not need on macOS. */
-export const BUILD_TARGET = Object.entries({ ...OLDEST_VERSIONS, iOS: OLDEST_VERSIONS.Safari }).map(
-  ([name, version]) => name.toLowerCase() + version,
-)
+/** Returns the browsers as Vite's `build.target`. Safari on iOS needs some prefixes that it does not need on macOS. */
+export function getBuildTarget(): string[] {
+  const versions = { ...OLDEST_VERSIONS, iOS: OLDEST_VERSIONS.Safari }
+  return Object.entries(versions).map(([name, version]) => name.toLowerCase() + version)
+}
 
 /** The browsers as a reader knows them, such as `Chrome 120`. */
 export const OLDEST_BROWSERS = Object.entries(OLDEST_VERSIONS).map((browser) => browser.join(' '))

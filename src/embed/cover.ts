@@ -70,138 +70,139 @@ export interface CoverStill {
 export class Cover {
   /** For `readPageStyle`. */
   readonly probe = create('div', { id: 'probe' })
-  private readonly box = create('div', { id: 'cover', tabIndex: -1 })
-  private readonly opening = create('div', { id: 'first' })
-  private readonly still = create('div', { id: 'still' })
-  private readonly button = create('button', { type: 'button' })
-  private readonly status = create('p', { role: 'status' })
-  private readonly widthSheet = new CSSStyleSheet()
-  private readonly title = create('a', { id: 'title' })
+  readonly #root: ShadowRoot
+  readonly #options: CoverOptions
+  readonly #box = create('div', { id: 'cover', tabIndex: -1 })
+  readonly #opening = create('div', { id: 'first' })
+  readonly #still = create('div', { id: 'still' })
+  readonly #button = create('button', { type: 'button' })
+  readonly #status = create('p', { role: 'status' })
+  readonly #widthSheet = new CSSStyleSheet()
+  readonly #title = create('a', { id: 'title' })
   /** Where the pointer went down, until it is released. */
-  private pressedAt: Gesture['from'] | null = null
-  private lastPress: Gesture['from'] | null = null
+  #pressedAt: Gesture['from'] | null = null
+  #lastPress: Gesture['from'] | null = null
 
-  constructor(
-    private readonly root: ShadowRoot,
-    private readonly options: CoverOptions,
-  ) {
+  constructor(root: ShadowRoot, options: CoverOptions) {
+    this.#root = root
+    this.#options = options
     const bar = create('div', { id: 'bar' })
-    this.button.ariaLabel = options.texts.play
-    this.button.onclick = options.onPlay
-    this.box.onpointerdown = (event) => this.handlePointerDown(event)
-    this.box.onpointerup = (event) => this.handlePointerUp(event)
-    this.box.onlostpointercapture = () => (this.pressedAt = null)
+    this.#button.ariaLabel = options.texts.play
+    this.#button.onclick = options.onPlay
+    this.#box.onpointerdown = (event) => this.#handlePointerDown(event)
+    this.#box.onpointerup = (event) => this.#handlePointerUp(event)
+    this.#box.onlostpointercapture = () => (this.#pressedAt = null)
     // The browser would drag the still away.
-    this.box.ondragstart = (event) => event.preventDefault()
-    bar.append(this.button, this.status)
-    this.still.append(create('slot'))
-    this.box.append(this.opening, this.still, this.title, bar)
-    root.adoptedStyleSheets = [createStyleSheet(SHADOW_CSS), this.widthSheet]
-    root.replaceChildren(this.probe, this.box)
+    this.#box.ondragstart = (event) => event.preventDefault()
+    bar.append(this.#button, this.#status)
+    this.#still.append(create('slot'))
+    this.#box.append(this.#opening, this.#still, this.#title, bar)
+    root.adoptedStyleSheets = [createStyleSheet(SHADOW_CSS), this.#widthSheet]
+    root.replaceChildren(this.probe, this.#box)
     this.setState('idle')
   }
 
   get hasFocus(): boolean {
-    return this.root.activeElement === this.button
+    return this.#root.activeElement === this.#button
   }
 
   /** Takes the focus from the frame, and keeps the reader's place in the tab order. */
   holdFocus(): void {
-    this.box.focus({ preventScroll: true })
+    this.#box.focus({ preventScroll: true })
   }
 
   /** Sets the still. Only the last call may have its `url`. */
   showStill(still: CoverStill): void {
-    Object.assign(this.title, { textContent: still.title, href: still.link })
+    Object.assign(this.#title, { textContent: still.title, href: still.link })
     // While the document is being parsed, the element's children may not exist yet.
-    if (document.readyState === 'loading') addEventListener('DOMContentLoaded', () => this.addStill(still))
-    else this.addStill(still)
+    if (document.readyState === 'loading') addEventListener('DOMContentLoaded', () => this.#addStill(still))
+    else this.#addStill(still)
   }
 
   setState(state: CoverState): void {
-    this.box.dataset.state = state
-    this.status.textContent = state === 'loading' ? this.options.texts.loading : ''
+    this.#box.dataset.state = state
+    this.#status.textContent = state === 'loading' ? this.#options.texts.loading : ''
   }
 
   /** Notes that the reader has seen the figure run. */
   markSeen(): void {
-    this.box.toggleAttribute('data-was-seen', true)
+    this.#box.toggleAttribute('data-was-seen', true)
   }
 
   /** Shows the still with one sentence, and a link that opens `url` in a new tab, if any. */
   showFailure(sentence: string, url?: string): void {
     this.setState('failed')
-    this.status.append(sentence)
+    this.#status.append(sentence)
     if (url === undefined) return
     const link = create('a', { href: url, target: '_blank', rel: 'noopener' })
-    link.append(this.options.texts.open)
-    this.status.append(' ', link)
+    link.append(this.#options.texts.open)
+    this.#status.append(' ', link)
   }
 
   /** An SVG still follows the color scheme of the element that shows it. */
   setTheme(theme: PageStyle['theme']): void {
-    this.box.style.colorScheme = theme
+    this.#box.style.colorScheme = theme
   }
 
   /** Matches the maximum width of the surrounding paragraphs, which some sites keep narrower than the column. */
   matchTextWidth(): void {
-    const text = this.root.host.parentElement?.querySelector(':scope>p')
-    if (text != null) this.widthSheet.replaceSync(`:host{max-width:${getComputedStyle(text).maxWidth}}`)
+    const text = this.#root.host.parentElement?.querySelector(':scope>p')
+    if (text != null) this.#widthSheet.replaceSync(`:host{max-width:${getComputedStyle(text).maxWidth}}`)
   }
 
-  private handlePointerDown(event: PointerEvent): void {
+  #handlePointerDown(event: PointerEvent): void {
     const isForControl = (event.target as Element).closest('button,a') !== null
-    if (event.button !== 0 || isForControl || this.box.dataset.state === 'failed') return
-    this.pressedAt = this.locate(event)
+    if (event.button !== 0 || isForControl || this.#box.dataset.state === 'failed') return
+    this.#pressedAt = this.#locate(event)
     // The frame may appear over the cover in the middle of a drag.
-    this.box.setPointerCapture(event.pointerId)
+    this.#box.setPointerCapture(event.pointerId)
   }
 
-  private handlePointerUp(event: PointerEvent): void {
-    const [from, to] = [this.pressedAt, this.locate(event)]
+  #handlePointerUp(event: PointerEvent): void {
+    const [from, to] = [this.#pressedAt, this.#locate(event)]
     if (from === null) return
     const isNear = (point: Gesture['from'] | null): boolean =>
       point !== null && Math.hypot(point.x - from.x, point.y - from.y) < SLOP_PX
-    if (!isNear(to)) return this.options.onGesture({ from, to })
-    const showsStart = this.opening.hasChildNodes() || this.root.host.matches(STARTS_AT_STILL)
-    if (!showsStart) return this.options.onPlay()
+    if (!isNear(to)) return this.#options.onGesture({ from, to })
+    const showsStart = this.#opening.hasChildNodes() || this.#root.host.matches(STARTS_AT_STILL)
+    if (!showsStart) return this.#options.onPlay()
     // An impatient second press would switch a member back on.
-    if (!isNear(this.lastPress)) this.options.onGesture({ from, to: null })
-    this.lastPress = from
+    if (!isNear(this.#lastPress)) this.#options.onGesture({ from, to: null })
+    this.#lastPress = from
   }
 
   /** Returns a pointer's position in CSS pixels from the figure's corner. */
-  private locate({ clientX, clientY }: PointerEvent): Gesture['from'] {
-    const { left, top, width } = this.box.getBoundingClientRect()
+  #locate({ clientX, clientY }: PointerEvent): Gesture['from'] {
+    const { left, top, width } = this.#box.getBoundingClientRect()
     // A slide deck scales its slides.
-    const scale = width / this.box.offsetWidth
+    const scale = width / this.#box.offsetWidth
     return { x: (clientX - left) / scale, y: (clientY - top) / scale }
   }
 
-  private addStill({ url, title }: CoverStill): void {
-    const own = this.root.host.querySelector('img,svg')
+  #addStill({ url, title }: CoverStill): void {
+    const own = this.#root.host.querySelector('img,svg')
     const hasOwn = own !== null
     // An author's own story may have outgrown its `<img>`.
-    const mayBeStale = hasOwn && this.root.host.hasAttribute('src')
-    if (hasOwn || url !== null) this.box.dataset.hasStill = mayBeStale ? 'pasted' : 'current'
-    this.opening.replaceChildren()
-    if (own instanceof HTMLImageElement) this.addOpening(own.src, own.alt)
-    else if (!hasOwn && url !== null) this.addOpening(url, title)
+    const mayBeStale = hasOwn && this.#root.host.hasAttribute('src')
+    if (hasOwn || url !== null) this.#box.dataset.hasStill = mayBeStale ? 'pasted' : 'current'
+    this.#opening.replaceChildren()
+    if (own instanceof HTMLImageElement) this.#addOpening(own.src, own.alt)
+    else if (!hasOwn && url !== null) this.#addOpening(url, title)
     if (hasOwn || url === null) return
     const image = create('img', { loading: 'lazy', alt: title, src: url })
     image.onerror = () => {
       image.remove()
-      this.box.removeAttribute('data-has-still')
+      this.#box.removeAttribute('data-has-still')
     }
-    this.still.append(image)
+    this.#still.append(image)
   }
 
   /** Adds a story's first picture, which its still also holds, so that a figure does not show its ending and then rewind. */
-  private addOpening(stillUrl: string, alt: string): void {
-    if (this.root.host.matches(`${STARTS_AT_STILL},[step]`) || !/\.svg(\?|$)/.test(stillUrl)) return
+  #addOpening(stillUrl: string, alt: string): void {
+    if (this.#root.host.matches(`${STARTS_AT_STILL},[step]`) || !/\.svg(\?|$)/.test(stillUrl)) return
     const image = create('img', { loading: 'lazy', alt, src: `${stillUrl}#opening` })
     image.onerror = () => image.remove()
-    this.opening.append(image)
+    this.#opening.append(image)
   }
 }
 

@@ -34,20 +34,23 @@ export interface PendingCall {
 export class Figure implements ScheduledFigure {
   position: Position = 'away'
   phase: ScheduledFigure['phase'] = 'idle'
-  private readonly cover: Cover
-  private readonly lifetime = new AbortController()
-  private frame: FrameConnection | null = null
+  readonly #root: ShadowRoot
+  readonly #site: string
+  readonly #pendingCalls: Set<PendingCall>
+  readonly #cover: Cover
+  readonly #lifetime = new AbortController()
+  #frame: FrameConnection | null = null
   /** The request for the file that `src` names. It resolves to null if there is none, or if it has failed. */
-  private storyRequest: Promise<StoryFile | null> | null = null
-  private story: StoryFile | null = null
+  #storyRequest: Promise<StoryFile | null> | null = null
+  #story: StoryFile | null = null
   /** Whether the story has a mistake. Playing it again would find the same one, and could take seconds. */
-  private isStoryBroken = false
-  private shouldAutoplay = true
-  private failure: Error | null = null
+  #isStoryBroken = false
+  #shouldAutoplay = true
+  #failure: Error | null = null
   /** The page's style and language when they were last read, as JSON. */
-  private knownStyle = ''
+  #knownStyle = ''
   /** The name of what the frame lights up. */
-  private litName: string | null = null
+  #litName: string | null = null
 
   /**
    * @param site The URL of the folder that contains `etcd-scope.js`.
@@ -55,142 +58,145 @@ export class Figure implements ScheduledFigure {
    */
   constructor(
     readonly element: HTMLElement,
-    private readonly root: ShadowRoot,
-    private readonly site: string,
-    private readonly pendingCalls: Set<PendingCall>,
+    root: ShadowRoot,
+    site: string,
+    pendingCalls: Set<PendingCall>,
   ) {
-    this.cover = new Cover(root, {
-      texts: this.texts,
-      onPlay: () => this.play(),
-      onGesture: (gesture) => this.replay(gesture),
+    this.#root = root
+    this.#site = site
+    this.#pendingCalls = pendingCalls
+    this.#cover = new Cover(root, {
+      texts: this.#texts,
+      onPlay: () => this.#play(),
+      onGesture: (gesture) => this.#replay(gesture),
     })
-    this.cover.matchTextWidth()
-    this.showStill()
+    this.#cover.matchTextWidth()
+    this.#showStill()
     // Even a figure that is never scrolled to needs its title and its still, for print.
-    if (this.src !== null) void this.requestStory(this.src)
-    watchPageStyle(element, () => this.followPage(), this.lifetime.signal)
-    watchLitName(() => this.sendLight(), this.lifetime.signal)
-    schedule(this, this.lifetime.signal)
+    if (this.#src !== null) void this.#requestStory(this.#src)
+    watchPageStyle(element, () => this.#followPage(), this.#lifetime.signal)
+    watchLitName(() => this.#sendLight(), this.#lifetime.signal)
+    schedule(this, this.#lifetime.signal)
     for (const call of pendingCalls) this.call(call)
   }
 
   get isCalled(): boolean {
-    return this.pendingCalls.size > 0
+    return this.#pendingCalls.size > 0
   }
 
   /** Sends a call to the frame, after loading the figure if necessary. */
   call(call: PendingCall): void {
-    if (this.failure !== null) return call.reject(this.failure)
-    if (PLAYBACK_CALLS.includes(call.name)) this.shouldAutoplay = false
-    this.pendingCalls.add(call)
-    if (this.frame !== null && this.phase === 'live') this.send(this.frame, call)
+    if (this.#failure !== null) return call.reject(this.#failure)
+    if (PLAYBACK_CALLS.includes(call.name)) this.#shouldAutoplay = false
+    this.#pendingCalls.add(call)
+    if (this.#frame !== null && this.phase === 'live') this.#send(this.#frame, call)
     else reschedule()
   }
 
   moveTo(position: Position): void {
     const hasReturned = this.position === 'away' && position !== 'away'
     // Out of sight, the frame would still get the reader's keys.
-    if (isSeen(this.position) && !isSeen(position) && this.hasFocus) {
-      this.frame?.iframe.blur()
-      this.cover.holdFocus()
+    if (isSeen(this.position) && !isSeen(position) && this.#hasFocus) {
+      this.#frame?.iframe.blur()
+      this.#cover.holdFocus()
     }
     this.position = position
     // The failure may have been the network's, so each visit tries again.
-    if (hasReturned && this.phase === 'failed' && !this.isStoryBroken) {
+    if (hasReturned && this.phase === 'failed' && !this.#isStoryBroken) {
       this.phase = 'idle'
-      this.failure = null
+      this.#failure = null
     }
-    if (hasReturned) this.followPage()
-    this.sendVisibility()
-    this.autoplay()
-    this.sendLight()
+    if (hasReturned) this.#followPage()
+    this.#sendVisibility()
+    this.#autoplay()
+    this.#sendLight()
   }
 
   load(): void {
-    prepareWorkers(this.site)
+    prepareWorkers(this.#site)
     this.phase = 'loading'
-    this.cover.setState('loading')
+    this.#cover.setState('loading')
     setTimeout(() => {
       if (this.phase !== 'loading') return
       this.phase = 'stalled'
       reschedule()
     }, STALLED_MS)
-    if (this.src === null) return this.addFrame()
-    void this.requestStory(this.src).then((story) => story !== null && this.addFrame())
+    if (this.#src === null) return this.#addFrame()
+    void this.#requestStory(this.#src).then((story) => story !== null && this.#addFrame())
   }
 
   /** Ends the figure, and leaves its pending calls to the element. */
   dispose(): void {
-    this.lifetime.abort()
-    this.frame?.close()
-    this.frame = null
+    this.#lifetime.abort()
+    this.#frame?.close()
+    this.#frame = null
   }
 
-  private get src(): string | null {
+  get #src(): string | null {
     return this.element.getAttribute('src')
   }
 
-  private get lang(): Lang {
+  get #lang(): Lang {
     return getElementLang(this.element)
   }
 
-  private get texts(): Catalog<'element'> {
+  get #texts(): Catalog<'element'> {
     return getElementTexts(this.element)
   }
 
-  private get title(): string {
+  get #title(): string {
     const number = [...document.querySelectorAll(this.element.localName)].indexOf(this.element) + 1
-    const fallback = number > 1 ? `${this.texts.title} (${number})` : this.texts.title
-    return this.element.title || (this.story?.title ?? fallback)
+    const fallback = number > 1 ? `${this.#texts.title} (${number})` : this.#texts.title
+    return this.element.title || (this.#story?.title ?? fallback)
   }
 
-  private get hasFocus(): boolean {
-    return this.frame !== null && this.root.activeElement === this.frame.iframe
+  get #hasFocus(): boolean {
+    return this.#frame !== null && this.#root.activeElement === this.#frame.iframe
   }
 
-  private readStyle(): PageStyle {
-    return readPageStyle(this.element, this.cover.probe)
+  #readStyle(): PageStyle {
+    return readPageStyle(this.element, this.#cover.probe)
   }
 
   /** @param isFramed False for a link that opens the figure by itself. */
-  private buildUrl(isFramed: boolean): string {
-    return buildEmbedIframeUrl(`${this.site}embed.html`, {
+  #buildUrl(isFramed: boolean): string {
+    return buildEmbedIframeUrl(`${this.#site}embed.html`, {
       attribute: (name) => this.element.getAttribute(name),
-      theme: isFramed ? this.readStyle().theme : null,
-      lang: this.lang,
+      theme: isFramed ? this.#readStyle().theme : null,
+      lang: this.#lang,
       allow: isFramed ? location.origin : '',
-      story: this.story?.encoded,
+      story: this.#story?.encoded,
     })
   }
 
-  private showStill(): void {
+  #showStill(): void {
     const name = figureName((attribute) => this.element.getAttribute(attribute))
     const path =
-      this.src === null ? name && stillPath(this.lang, name) : this.story && findOwnStill(this.story.text)
-    this.cover.showStill({ url: path && this.site + path, title: this.title, link: this.buildUrl(false) })
+      this.#src === null ? name && stillPath(this.#lang, name) : this.#story && findOwnStill(this.#story.text)
+    this.#cover.showStill({ url: path && this.#site + path, title: this.#title, link: this.#buildUrl(false) })
   }
 
   /** Fetches the story, unless that has been done and has not failed. */
-  private requestStory(src: string): Promise<StoryFile | null> {
-    const { signal } = this.lifetime
-    return (this.storyRequest ??= fetchStoryFile(src, signal).then((result) => {
+  #requestStory(src: string): Promise<StoryFile | null> {
+    const { signal } = this.#lifetime
+    return (this.#storyRequest ??= fetchStoryFile(src, signal).then((result) => {
       if (signal.aborted) return null
       if (typeof result === 'string') {
-        const sentence = this.texts[result]({ file: src })
-        this.storyRequest = null
-        this.fail(new Error(sentence), sentence)
+        const sentence = this.#texts[result]({ file: src })
+        this.#storyRequest = null
+        this.#fail(new Error(sentence), sentence)
         return null
       }
-      this.story = result
-      this.showStill()
+      this.#story = result
+      this.#showStill()
       return result
     }))
   }
 
-  private addFrame(): void {
-    if (this.lifetime.signal.aborted) return
-    const frame: FrameConnection = new FrameConnection(this.buildUrl(true), {
-      onStart: () => void this.open(frame),
+  #addFrame(): void {
+    if (this.#lifetime.signal.aborted) return
+    const frame: FrameConnection = new FrameConnection(this.#buildUrl(true), {
+      onStart: () => void this.#open(frame),
       onEvent: (name, detail) =>
         this.element.dispatchEvent(new CustomEvent(`etcdscope:${name}`, { bubbles: true, detail })),
       onPagingKey: (key) => {
@@ -199,124 +205,124 @@ export class Figure implements ScheduledFigure {
       },
       // A frame that is on show reports a missing file itself, and keeps the reader's work.
       onFailure: (error) =>
-        this.phase !== 'live' && this.fail(error, this.texts.failed, this.buildUrl(false)),
+        this.phase !== 'live' && this.#fail(error, this.#texts.failed, this.#buildUrl(false)),
     })
-    Object.assign(frame.iframe, { inert: true, title: this.title })
-    if (this.story !== null) frame.iframe.name = LINK_BASE_PREFIX + document.baseURI
-    this.frame = frame
-    this.root.append(frame.iframe)
+    Object.assign(frame.iframe, { inert: true, title: this.#title })
+    if (this.#story !== null) frame.iframe.name = LINK_BASE_PREFIX + document.baseURI
+    this.#frame = frame
+    this.#root.append(frame.iframe)
   }
 
   /** Reveals a frame that has started, once it has its story and the page's style. */
-  private async open(frame: FrameConnection): Promise<void> {
+  async #open(frame: FrameConnection): Promise<void> {
     if (this.phase !== 'stalled') this.phase = 'loading'
     try {
-      await Promise.all([frame.call('ready'), this.sendStyle(frame, this.readStyle())])
+      await Promise.all([frame.call('ready'), this.#sendStyle(frame, this.#readStyle())])
     } catch (thrown) {
       const error = thrown as Error
-      if (this.src === null) return this.fail(error, this.describeMissingStory(), this.buildUrl(false))
+      if (this.#src === null) return this.#fail(error, this.#describeMissingStory(), this.#buildUrl(false))
       // Any other error, such as a worker's that has stopped, is not the file's fault.
-      this.isStoryBroken = /^line \d/.test(error.message)
-      if (!this.isStoryBroken) return this.fail(error, this.texts.failed, this.buildUrl(false))
-      return this.fail(error, this.texts.fileBroken({ file: this.src, problem: error.message }))
+      this.#isStoryBroken = /^line \d/.test(error.message)
+      if (!this.#isStoryBroken) return this.#fail(error, this.#texts.failed, this.#buildUrl(false))
+      return this.#fail(error, this.#texts.fileBroken({ file: this.#src, problem: error.message }))
     }
     this.phase = 'live'
     frame.iframe.inert = false
     // The play button is about to disappear. The frame takes the focus in no other case.
-    const passesFocus = this.cover.hasFocus
-    this.sendVisibility()
-    this.autoplay()
+    const passesFocus = this.#cover.hasFocus
+    this.#sendVisibility()
+    this.#autoplay()
     if (passesFocus) frame.iframe.focus({ preventScroll: true })
-    this.cover.setState('live')
-    this.litName = null
-    this.sendLight()
-    for (const call of this.pendingCalls) this.send(frame, call)
+    this.#cover.setState('live')
+    this.#litName = null
+    this.#sendLight()
+    for (const call of this.#pendingCalls) this.#send(frame, call)
     reschedule()
     const frameTitle = await frame.call('frameTitle').catch(ignore)
     if (this.element.title === '' && typeof frameTitle === 'string')
       frame.iframe.title = `etcd: ${frameTitle}`
   }
 
-  private describeMissingStory(): string {
+  #describeMissingStory(): string {
     const name = figureName((attribute) => this.element.getAttribute(attribute))
     const isStory = name !== null && !this.element.hasAttribute('playground')
-    return this.texts.storyMissing + (isStory ? this.texts.useSrc({ file: `${name}.md` }) : '')
+    return this.#texts.storyMissing + (isStory ? this.#texts.useSrc({ file: `${name}.md` }) : '')
   }
 
-  private play(): void {
+  #play(): void {
     this.call({ name: 'play', args: [], resolve: ignore, reject: ignore })
   }
 
   /** Has the frame carry out a press or a drag on the cover. One that meets no control plays the figure. */
-  private replay(gesture: Gesture): void {
-    const resolve = (isUsed: unknown): unknown => isUsed === true || this.play()
+  #replay(gesture: Gesture): void {
+    const resolve = (isUsed: unknown): unknown => isUsed === true || this.#play()
     this.call({ name: 'replayGesture', args: [gesture], resolve, reject: ignore })
   }
 
-  private sendVisibility(): void {
+  #sendVisibility(): void {
     if (this.phase !== 'live') return
-    if (isSeen(this.position)) this.cover.markSeen()
-    this.frame?.call('setHidden', !isSeen(this.position)).catch(ignore)
+    if (isSeen(this.position)) this.#cover.markSeen()
+    this.#frame?.call('setHidden', !isSeen(this.position)).catch(ignore)
   }
 
-  private send(frame: FrameConnection, call: PendingCall): void {
+  #send(frame: FrameConnection, call: PendingCall): void {
     void frame
       .call(call.name, ...call.args)
       .then(call.resolve, call.reject)
-      .then(() => this.pendingCalls.delete(call))
+      .then(() => this.#pendingCalls.delete(call))
   }
 
   /** Plays the figure the first time that it is in view. After that, the frame sleeps whenever it cannot be seen. */
-  private autoplay(): void {
-    if (!this.shouldAutoplay || this.phase !== 'live' || this.position !== 'inView') return
-    this.shouldAutoplay = false
+  #autoplay(): void {
+    if (!this.#shouldAutoplay || this.phase !== 'live' || this.position !== 'inView') return
+    this.#shouldAutoplay = false
     // A reader who has already used the figure may have paused it.
-    if (!this.hasFocus && !matchMedia('(prefers-reduced-motion: reduce)').matches)
-      this.frame?.call('play').catch(ignore)
+    if (!this.#hasFocus && !matchMedia('(prefers-reduced-motion: reduce)').matches)
+      this.#frame?.call('play').catch(ignore)
   }
 
   /** Passes the lit word on to a running figure in view. Unlike a call, this loads nothing. */
-  private sendLight(): void {
+  #sendLight(): void {
     const name = isSeen(this.position) ? getLitName() : null
-    if (this.phase !== 'live' || name === this.litName) return
-    this.litName = name
-    this.frame?.call('light', name).catch(console.warn)
+    if (this.phase !== 'live' || name === this.#litName) return
+    this.#litName = name
+    this.#frame?.call('light', name).catch(console.warn)
   }
 
   /** Tells the reader `sentence`, with a link to `url` if any, and gives the details in `error` to the page's author. */
-  private fail(error: Error, sentence: string, url?: string): void {
+  #fail(error: Error, sentence: string, url?: string): void {
     console.warn(error, this.element)
-    this.frame?.close()
-    this.frame = null
+    this.#frame?.close()
+    this.#frame = null
     this.phase = 'failed'
-    this.failure = error
-    this.cover.showFailure(sentence, url)
-    for (const { reject } of this.pendingCalls) reject(error)
-    this.pendingCalls.clear()
+    this.#failure = error
+    this.#cover.showFailure(sentence, url)
+    for (const { reject } of this.#pendingCalls) reject(error)
+    this.#pendingCalls.clear()
     reschedule()
   }
 
   /** Applies the page's style and language if they have changed. A figure that is far away and has no frame catches up later. */
-  private followPage(): void {
-    if (this.position === 'away' && this.frame === null) return
-    this.cover.matchTextWidth()
-    const style = this.readStyle()
-    if (this.noteStyle(style) && this.frame !== null) void this.sendStyle(this.frame, style)
+  #followPage(): void {
+    if (this.position === 'away' && this.#frame === null) return
+    this.#cover.matchTextWidth()
+    const style = this.#readStyle()
+    if (this.#noteStyle(style) && this.#frame !== null) void this.#sendStyle(this.#frame, style)
   }
 
   /** Remembers the page's style, and returns whether it has changed. */
-  private noteStyle(style: PageStyle): boolean {
-    const before = this.knownStyle
-    this.knownStyle = JSON.stringify([style, this.lang])
-    this.cover.setTheme(style.theme)
-    return this.knownStyle !== before
+  #noteStyle(style: PageStyle): boolean {
+    const before = this.#knownStyle
+    this.#knownStyle = JSON.stringify([style, this.#lang])
+    this.#cover.setTheme(style.theme)
+    return this.#knownStyle !== before
   }
 
   /** A frame does not trust a host page that is a local file, and then keeps its own style. */
-  private async sendStyle(frame: FrameConnection, style: PageStyle): Promise<void> {
-    this.noteStyle(style)
+  async #sendStyle(frame: FrameConnection, style: PageStyle): Promise<void> {
+    this.#noteStyle(style)
     const { theme } = style
-    await Promise.allSettled([frame.call('show', { theme, lang: this.lang }), frame.call('adopt', style)])
+    await Promise.allSettled([frame.call('show', { theme, lang: this.#lang }), frame.call('adopt', style)])
   }
 }
 

@@ -46,23 +46,22 @@ export function createFrame(url: string): HTMLIFrameElement {
 /** An iframe with the app in it, and the calls to it over `postMessage`. */
 export class FrameConnection {
   readonly iframe: HTMLIFrameElement
-  private readonly replyHandlers = new Map<number, (reply: FrameMessage) => void>()
-  private readonly listening = new AbortController()
-  private lastId = 0
-  private hasStarted = false
+  readonly #listener: FrameListener
+  readonly #replyHandlers = new Map<number, (reply: FrameMessage) => void>()
+  readonly #listening = new AbortController()
+  #lastId = 0
+  #hasStarted = false
 
   /** The frame starts to load when `iframe` is added to the page. */
-  constructor(
-    url: string,
-    private readonly listener: FrameListener,
-  ) {
-    const { signal } = this.listening
+  constructor(url: string, listener: FrameListener) {
+    this.#listener = listener
+    const { signal } = this.#listening
     const copy = new URL(FRAME_COPY + new URL(url).hash, url).href
     const iframe = (this.iframe = createFrame(isRedirected ? copy : url))
-    addEventListener('message', (event) => this.handleMessage(event), { signal })
+    addEventListener('message', (event) => this.#handleMessage(event), { signal })
     // Browsers also fire `load` for an error page, and for a response that forbids framing.
     const onLoad = (): void => {
-      if (this.hasStarted || iframe.src === copy || !this.hasLeftFolder()) return this.expectStart()
+      if (this.#hasStarted || iframe.src === copy || !this.#hasLeftFolder()) return this.#expectStart()
       isRedirected = true
       iframe.src = copy
     }
@@ -70,7 +69,7 @@ export class FrameConnection {
     // Not all of them do for a frame that the page's own policy blocks.
     const onViolation = ({ disposition, effectiveDirective, blockedURI }: SecurityPolicyViolationEvent) => {
       if (disposition === 'enforce' && effectiveDirective === 'frame-src' && url.startsWith(blockedURI))
-        this.expectStart()
+        this.#expectStart()
     }
     addEventListener('securitypolicyviolation', onViolation, { signal })
   }
@@ -78,9 +77,9 @@ export class FrameConnection {
   /** Calls a method in the frame, and rejects with its error. The promise never settles if the frame is closed first. */
   call(call: string, ...args: readonly unknown[]): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      const id = ++this.lastId
+      const id = ++this.#lastId
       this.iframe.contentWindow?.postMessage({ etcdscope: 1, id, call, args }, '*')
-      this.replyHandlers.set(id, ({ result, error }) =>
+      this.#replyHandlers.set(id, ({ result, error }) =>
         error === undefined ? resolve(result) : reject(new Error(error)),
       )
     })
@@ -88,38 +87,38 @@ export class FrameConnection {
 
   /** Removes the frame, which ends its run. */
   close(): void {
-    this.listening.abort()
+    this.#listening.abort()
     this.iframe.remove()
   }
 
   /** Returns false for a frame on a separate host, whose URL cannot be read. */
-  private hasLeftFolder(): boolean {
+  #hasLeftFolder(): boolean {
     const { contentDocument, src } = this.iframe
     const shown = contentDocument?.URL ?? ''
     return shown.startsWith('http') && new URL('./', shown).href !== new URL('./', src).href
   }
 
-  private expectStart(): void {
+  #expectStart(): void {
     setTimeout(() => {
-      if (this.hasStarted || this.listening.signal.aborted) return
-      this.listener.onFailure(new Error(`${this.iframe.src.split('#')[0]} is missing or blocked.`))
+      if (this.#hasStarted || this.#listening.signal.aborted) return
+      this.#listener.onFailure(new Error(`${this.iframe.src.split('#')[0]} is missing or blocked.`))
     }, SILENCE_MS)
   }
 
-  private handleMessage({ source, data }: MessageEvent<unknown>): void {
+  #handleMessage({ source, data }: MessageEvent<unknown>): void {
     if (source !== this.iframe.contentWindow) return
     if (data === FRAME_STARTED) {
-      this.hasStarted = true
-      return this.listener.onStart()
+      this.#hasStarted = true
+      return this.#listener.onStart()
     }
     const message = (data ?? {}) as FrameMessage
     if (message.etcdscope !== 1) return
-    if (message.event !== undefined) this.listener.onEvent(message.event, message.data)
-    else if (message.key !== undefined && isPagingKey(message.key)) this.listener.onPagingKey(message.key)
-    else if (message.id == null) this.listener.onFailure(new Error(message.error))
+    if (message.event !== undefined) this.#listener.onEvent(message.event, message.data)
+    else if (message.key !== undefined && isPagingKey(message.key)) this.#listener.onPagingKey(message.key)
+    else if (message.id == null) this.#listener.onFailure(new Error(message.error))
     else {
-      this.replyHandlers.get(message.id)?.(message)
-      this.replyHandlers.delete(message.id)
+      this.#replyHandlers.get(message.id)?.(message)
+      this.#replyHandlers.delete(message.id)
     }
   }
 }

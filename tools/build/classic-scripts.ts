@@ -13,6 +13,15 @@ import { findFile, listImportedFiles } from './bundle-files.ts'
 /** Global names, with the expressions that replace them. */
 type Defines = Record<string, string>
 
+/** A boot script also reports an unsupported browser, which must be able to parse it. */
+const BOOT_TARGET = ['chrome80', 'firefox78', 'safari14']
+
+/**
+ * `etcd-scope.js` keeps its class fields and `#private` members, which Safari 15 and Firefox 90 can parse. Compiling them
+ * away would add 0.9 kB of gzip to every page with a figure.
+ */
+const ELEMENT_TARGET = ['es2022']
+
 /** Each page's boot script, relative to `src/`, its entry in `vite.config.ts`, and its controls' chunk in `chunks.ts`. */
 const PAGES = {
   'index.html': { boot: 'web/boot/main.ts', entry: 'page', controls: 'app-controls' },
@@ -36,7 +45,7 @@ export function classicScriptsPlugin(): Plugin {
             .map((url) => `<link rel="preload" as="script" crossorigin href="${url}">`)
             .join('')
           const urls = defineBootUrls(bundle, String(page.source) + links, controls)
-          const source = await bundleScript(boot, urls)
+          const source = await bundleScript(boot, urls, BOOT_TARGET)
           const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
           // The links come second, because a browser requests only six files at a time over HTTP/1.1.
           page.source = String(page.source).replace('<body>', `$&<script src="./${script}"></script>${links}`)
@@ -71,7 +80,7 @@ function defineBootUrls(bundle: Rolldown.OutputBundle, html: string, controls: s
 
 /** Returns the code of `etcd-scope.js`. It is ASCII, because a classic script is decoded like its host page. */
 export async function bundleElementScript(define: Defines = {}): Promise<string> {
-  const code = await bundleScript('embed/etcd-scope.ts', define)
+  const code = await bundleScript('embed/etcd-scope.ts', define, ELEMENT_TARGET)
   return code.replaceAll(
     /[\u0080-\uffff]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -82,7 +91,7 @@ export async function bundleElementScript(define: Defines = {}): Promise<string>
  * Bundles a file and its imports into one minified classic script.
  * @param path Relative to `src/`.
  */
-async function bundleScript(path: string, define: Defines): Promise<string> {
+async function bundleScript(path: string, define: Defines, target: string[]): Promise<string> {
   const root = fileURLToPath(new URL('../..', import.meta.url))
   const { output } = (await build({
     root,
@@ -90,8 +99,7 @@ async function bundleScript(path: string, define: Defines): Promise<string> {
     logLevel: 'warn',
     define,
     build: {
-      // These scripts also report an unsupported browser, which must be able to parse them.
-      target: ['chrome80', 'firefox78', 'safari14'],
+      target,
       write: false,
       rolldownOptions: { input: `${root}src/${path}`, output: { format: 'iife' } },
     },

@@ -1,3 +1,4 @@
+import { transformSync } from 'esbuild'
 import { gzipSync } from 'node:zlib'
 import { beforeAll, expect, test } from 'vitest'
 
@@ -29,6 +30,12 @@ test.each(['stills/en/lesson-rotation-and-snapshots-99.svg', 'guide/fr/faq.html'
 
 test('the element script is ASCII, so it works in a page of any encoding', async () => {
   expect(await bundleElementScript()).not.toMatch(/\P{ASCII}/u)
+})
+
+test('the browsers of 2021 can parse the element script, and so show its stills', async () => {
+  const script = await bundleElementScript()
+  const compile = (...target: string[]): string => transformSync(script, { target }).code
+  expect(compile('chrome91', 'firefox90', 'safari15')).toBe(compile('esnext'))
 })
 
 test('a page with a WAL figure, a revisions figure and a playground loads at most 20 kB before one of them runs', async () => {
