@@ -1,7 +1,9 @@
+import { hashStory } from '../src/embed/own-stills.ts'
+import { supplyOwnStills } from '../src/node/embed/folder-stories.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 
-/** Chromium stands in for Safari 14, without some of the APIs that it lacks. */
+/** Chromium stands in for Safari 15, without some of the APIs that it lacks. */
 test.beforeEach(({ context }) =>
   context.addInitScript(() => {
     Reflect.deleteProperty(HTMLElement.prototype, 'showPopover')
@@ -39,5 +41,27 @@ test('in an old browser, a tag without an image gets its still, and calls reject
   await expect(page.evaluate('document.querySelector("etcd-scope").ready()')).rejects.toThrow(
     'To play this figure, use Chrome',
   )
+  await docs.close()
+})
+
+test('in an old browser, an author’s own story gets its still, on a background of the still’s theme', async ({
+  page,
+  site,
+}) => {
+  const story = '# An outage'
+  const stills = { [hashStory(story)]: 'stills/en/demo-election.svg' }
+  await page.route(/outage\.md$/, (route) => route.fulfill({ body: story }))
+  await page.route(/etcd-scope\.js$/, async (route) => {
+    const response = await route.fetch()
+    await route.fulfill({ response, body: supplyOwnStills(await response.text(), stills) })
+  })
+  const docs = await serveEmbedHostPage(
+    `<!doctype html><html lang="en"><title>Docs</title><script src="${site}etcd-scope.js"></script><etcd-scope src="outage.md"></etcd-scope>`,
+  )
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await page.goto(docs.url)
+  await expect(page.getByRole('img')).toHaveAttribute('src', `${site}stills/en/demo-election.svg`)
+  await expect(page.getByRole('img')).toHaveCSS('background-color', 'rgb(18, 18, 18)')
+  await expect(page.getByText('To play this figure')).toBeVisible()
   await docs.close()
 })

@@ -213,7 +213,7 @@ export function createStyleSheet(css: string): CSSStyleSheet {
   return sheet
 }
 
-function create<K extends keyof HTMLElementTagNameMap>(
+export function create<K extends keyof HTMLElementTagNameMap>(
   tag: K,
   properties: Partial<HTMLElementTagNameMap[K]> = {},
 ): HTMLElementTagNameMap[K] {

@@ -1,7 +1,9 @@
-/** `<etcd-scope>` in a browser that is too old to run it. Use only APIs that browsers had in 2020. */
+/** `<etcd-scope>` in a browser that is too old to run it. Use only APIs that browsers had in 2021. */
 import { OLDEST_BROWSERS } from './browsers.ts'
+import { create } from './cover.ts'
 import { getElementLang, getElementTexts } from './element-texts.ts'
 import { figureName, stillPath } from './frame-url.ts'
+import { findOwnStill } from './own-stills.ts'
 
 /** Returns the sentence that says which browsers can play a figure. */
 export function describeOldBrowser(element: Element): string {
@@ -13,27 +15,31 @@ export function describeOldBrowser(element: Element): string {
  * @param site The URL of the folder that contains `etcd-scope.js`.
  */
 export function showStillOnly(element: HTMLElement, root: ShadowRoot, site: string): void {
-  const box = create('div', 'display:flex;flex-direction:column;justify-content:center;height:100%')
-  const sentence = create(
-    'p',
-    'display:flex;align-items:center;min-height:44px;margin:0;font-size:14px;line-height:18px',
-  )
-  sentence.textContent = describeOldBrowser(element)
-  const name = figureName((attribute) => element.getAttribute(attribute))
-  if (element.querySelector('img,svg') !== null) box.append(create('slot', 'display:block;flex:1'))
-  else if (name !== null) {
-    const image = create('img', 'flex:1;width:100%;min-height:0')
+  const box = create('div')
+  const sentence = create('p', { textContent: describeOldBrowser(element) })
+  box.style.cssText = 'display:flex;flex-direction:column;justify-content:center;height:100%'
+  sentence.style.cssText = 'margin:4px;text-align:center;font-size:14px;line-height:18px'
+  const addImage = (path: string | null): void => {
+    if (path === null) return
     const alt = element.title || getElementTexts(element).title
-    const src = site + stillPath(getElementLang(element), name)
-    box.append(Object.assign(image, { loading: 'lazy', alt, src, onerror: () => image.remove() }))
+    const image = create('img', { loading: 'lazy', alt, src: site + path })
+    // The still follows the system's theme, which may not be the page's.
+    image.style.cssText = 'flex:1;width:100%;min-height:0;color-scheme:light dark;background:Canvas'
+    image.onerror = () => image.remove()
+    box.prepend(image)
   }
   box.append(sentence)
-  root.firstChild?.remove()
-  root.append(box)
-}
-
-function create(tag: string, style: string): HTMLElement {
-  const element = document.createElement(tag)
-  element.style.cssText = style
-  return element
+  root.replaceChildren(box)
+  if (element.querySelector('img,svg') !== null) {
+    const slot = create('slot')
+    slot.style.cssText = 'display:block;flex:1'
+    return box.prepend(slot)
+  }
+  const src = element.getAttribute('src')
+  const name = figureName((attribute) => element.getAttribute(attribute))
+  if (src === null) addImage(name && stillPath(getElementLang(element), name))
+  else
+    fetch(src)
+      .then(async (response) => addImage(findOwnStill(await response.text())))
+      .catch(console.warn)
 }
