@@ -128,11 +128,3 @@ export function findCommittedEntryRange(
 ): CommittedEntryRange | null {
   return index > last ? null : (runs.findLast((run) => run.index <= index) ?? null)
 }
-
-/** Returns how much of a member's disk is committed, whether or not the member knows. */
-export function trueCommitIndex(member: MemberView, { cluster: { committed } }: World): number {
-  const log = { runs: committed.runs, firstIndex: 1, last: { index: committed.last, term: 0 } }
-  let commit = Math.min(committed.last, member.durable)
-  while (commit > member.commit && termAtIndex(member, commit) !== termAtIndex(log, commit)) commit--
-  return Math.max(commit, member.commit)
-}

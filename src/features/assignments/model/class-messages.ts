@@ -5,7 +5,7 @@ import { MAIL_SENDER, TIME_IN_SENTENCE, TIMESTAMP } from './teacher-words.ts'
 
 /** Matches the end of a cell, as in a form's rows, which have times too. */
 const CELL_BOUNDARY = /[\t;|]|,(?! )/
-const MAIL_ADDRESS = /[\w.+-]+@[\w.-]+/
+const MAIL_ADDRESS = /(?<![\w.+-])[\w.+-]+@[\w.-]+/
 /** A longer line is a sentence. */
 const MAX_NAME_LENGTH = 60
 

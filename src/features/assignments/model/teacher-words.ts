@@ -19,7 +19,7 @@ export const MAIL_SENDER = /^[> ]*(?:From|发件人)[:：](.*)/
 
 /** Matches each date or time of day, as chat programs and forms write them. */
 export const TIMESTAMP =
-  /(?<!\d)(?:\d{4}[./年-]\d\d?[./月-]\d\d?日?|\d\d?[./-]\d\d?[./-](?:\d\d){1,2})(?!\d)|\b(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]{0,6},? )?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6} \d\d?,(?: \d{4},?)?|\(\d+ ?(?:\w+ ago|\S{1,2}前)\)|\(周.\)|(?:(?:today|yesterday) at |[上下]午)?\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m\b)?(?: (?:GMT|UTC)\S{0,6})?/gi
+  /(?<!\d)(?:\d{4}[./年-]\d\d?[./月-]\d\d?日?|\d\d?[./-]\d\d?[./-](?:\d\d){1,2})(?!\d)|\b(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]{0,6},? )?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6} \d\d?,(?: \d{4},?)?|\(\d+ ?(?:[a-z]+ ago|(?:分钟|小时|天)前)\)|\(周.\)|(?:(?:today|yesterday) at |[上下]午)?\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m\b)?(?: (?:GMT|UTC)\S{0,6})?/gi
 
 /** Matches a time that is part of a sentence. */
 export const TIME_IN_SENTENCE = /(?<!(?:today|yesterday|\d,?) )\b(?:at|by|until|before|after|around|due) \d/i
