@@ -27,8 +27,8 @@ type Facts = BrandedCaptionData<Consequence>
 
 export const summaryTexts: SummaryTexts = {
   consequence: (c) => p`${b`${formatHeadline(c)}`} ${formatDetail(c)}`,
-  addRefused: ({ member, subject, missing, needs, needsAll }) =>
-    p`${b`${name(member)} refuses to add ${name(subject)}.`} ${memberListParts(missing)} ${missing.length === 1 ? 'is' : 'are'} down, and ${needsAll === true ? 'this release needs every voter up' : p`a cluster with one more needs ${needs} up`}.`,
+  addRefused: ({ member, subject, missing, needs, needsAll, after }) =>
+    p`${b`${name(member)} refuses to add ${name(subject)}.`} ${memberListParts(missing)} ${missing.length === 1 ? 'is' : 'are'} down, and ${needsAll === true ? 'this release needs every voter up' : p`with ${after} voters, ${needs} must be up`}.`,
   rejections: ({ count, laterTerms, longer, member, candidate, own, theirs }) => {
     const who = count === 1 ? p`${name(member)} says` : p`${COUNTS[count] ?? count} members say`
     if (laterTerms > 0 && longer > 0)

@@ -15,8 +15,8 @@ type Facts = BrandedCaptionData<Consequence>
 
 export const summaryTexts: SummaryTexts = {
   consequence: (c) => p`${b`${formatHeadline(c)}`}${formatDetail(c)}`,
-  addRefused: ({ member, subject, missing, needs, needsAll }) =>
-    p`${b`${name(member)} 拒绝添加 ${name(subject)}。`}${memberListParts(missing)} 已宕机，而${needsAll === true ? '这个版本要求每个投票成员都在线' : p`多一个成员的集群要有 ${needs} 个在线`}。`,
+  addRefused: ({ member, subject, missing, needs, needsAll, after }) =>
+    p`${b`${name(member)} 拒绝添加 ${name(subject)}。`}${memberListParts(missing)} 已宕机，而${needsAll === true ? '这个版本要求每个投票成员都在线' : p` ${after} 个投票成员里要有 ${needs} 个在线`}。`,
   rejections: ({ count, laterTerms, longer, member, candidate, own, theirs }) => {
     const who = count === 1 ? p`${name(member)} ` : p`${count} 个成员`
     if (laterTerms > 0 && longer > 0)
