@@ -31,6 +31,7 @@ const UTF8_BOM = '\ufeff'
 const FAULTS = {
   'no-link': 'has no submission link',
   'split-link': 'has a link that is split by a space or a line break: join its parts',
+  'unknown-owner': 'has a further link in one message, and no name: write its student’s name before it',
 }
 const VERSION = /^[1-9]\d{0,8}$/
 
@@ -38,7 +39,7 @@ const VERSION = /^[1-9]\d{0,8}$/
 export interface StudentSubmission extends Pick<ClassListEntry, 'line' | 'fault'> {
   /** The name to show, followed by `signedAs` in parentheses if there is one. */
   readonly studentName: string
-  /** The name inside the link if the list gives another, or else null. Null for a student's own table of logs. */
+  /** The name inside the link if the list gives another, or else null. */
   readonly signedAs: string | null
   readonly link: string
   readonly source: StoryUrlRef | null

@@ -5,7 +5,7 @@ import { shorten } from '../../../base/text.ts'
 import { findMessages, type Message } from './class-messages.ts'
 import { findDelimiter, findHeader, findNameColumns, parseTable, splitAtHeaders } from './class-table.ts'
 import { decodeMailSource, isMailSource, type SourceLine } from './mail-source.ts'
-import { isAboutHomework, isSameName, nameLinks, readLabels } from './student-names.ts'
+import { cleanName, isAboutHomework, isSameName, nameLinks, readLabels } from './student-names.ts'
 import { maskLinks, textOf, type Row } from './submission-links.ts'
 import { LINK_HEADING } from './teacher-words.ts'
 
@@ -22,8 +22,8 @@ export interface ClassListEntry {
   /** The name that the list gives, or else the one in the link. May be empty. */
   readonly name: string
   readonly link: string
-  /** Why there is nothing to grade: the line has no link, or the link's recording was split off from it. */
-  readonly fault: 'no-link' | 'split-link' | null
+  /** Why it is not graded: the line has no link, the link's recording was split off from it, or nothing says whose link it is. */
+  readonly fault: 'no-link' | 'split-link' | 'unknown-owner' | null
 }
 
 /** Every line with text is part of an entry, or else skipped. */
@@ -54,7 +54,8 @@ export async function parseClassList(text: string): Promise<Result<ClassList, Cl
   )
   if (lines === null) return err('rows')
   const found = splitAtHeaders(lines).flatMap((section) => {
-    const messages = findMessages(section, mayBeginMessage(section))
+    const inner = findInnerLines(section)
+    const messages = findMessages(section, ({ indexes }) => indexes.some((index) => inner.has(index)))
     const listed = section.slice(0, section.length - messages.flatMap(({ rows }) => rows).length)
     return [...readList(listed), ...readMessages(messages)]
   })
@@ -76,14 +77,13 @@ function hasText(row: Row): boolean {
   return row.links.length > 0 || /[\p{L}\p{N}]/u.test(textOf(row))
 }
 
-/** Returns a test that rejects the lines that belong to a table with a header: those down to it, and a cell's further lines. */
-function mayBeginMessage(lines: readonly Row[]): (line: Row) => boolean {
+/** Returns the indexes of a table's lines that begin no row below its header. Empty if there is no header. */
+function findInnerLines(lines: readonly Row[]): ReadonlySet<number> {
   const delimiter = findDelimiter(lines)
   const rows = delimiter === null ? [] : parseTable(lines, delimiter)
   const firstLink = rows.findIndex(({ links }) => links.length > 0)
   const header = findHeader(rows.slice(0, Math.max(0, firstLink)))
-  const starts = new Set(rows.slice(header + 1).map(({ indexes }) => indexes[0]))
-  return ({ indexes }) => header < 0 || starts.has(indexes[0])
+  return new Set(header < 0 ? [] : rows.flatMap(({ indexes }, i) => indexes.slice(i <= header ? 0 : 1)))
 }
 
 /** Returns an entry for each link, and for each other row that is not a title, a header or the name above a link. */
@@ -142,43 +142,66 @@ function labelOf(row: Row): string {
 /** Returns an entry for each submission, and one for each sender who has sent none. */
 function readMessages(messages: readonly Message[]): readonly FoundEntry[] {
   const read = messages.map(readMessage)
-  const identify = ({ sender, address }: Message): string => `${sender} ${address}`
-  const listed = new Set(messages.filter((_, i) => read[i]?.some(isSubmission)).map(identify))
+  /** The addresses of the senders that have an entry, by name. */
+  const listed = new Map<string, Set<string>>()
+  const list = ({ sender, address }: Message): void =>
+    void listed.set(sender, (listed.get(sender) ?? new Set<string>()).add(address))
+  const isListed = ({ sender, address }: Message): boolean => {
+    const known = listed.get(sender)
+    return known !== undefined && (address === '' || known.has('') || known.has(address))
+  }
+  for (const [i, message] of messages.entries()) if (read[i]?.some(isSubmission)) list(message)
   return messages.flatMap((message, i): readonly FoundEntry[] => {
-    const { sender, rows } = message
     const entries = read[i] ?? []
-    const handedIn = entries.filter((entry) => isSubmission(entry) || entry.fault === 'no-link')
-    if (listed.has(identify(message))) return handedIn
-    listed.add(identify(message))
-    return [entries[0] ?? { name: sender, link: '', fault: 'no-link', rows: rows.slice(0, 1) }]
+    if (isListed(message)) return entries.filter((entry) => isSubmission(entry) || entry.fault === 'no-link')
+    list(message)
+    return [
+      entries[0] ?? { name: message.sender, link: '', fault: 'no-link', rows: message.rows.slice(0, 1) },
+    ]
   })
 }
 
 /**
- * Attributes a message's links to its sender. Where they have different labels, the message may be a list of others' work, so
- * each label stays, after the sender's name. The name inside a link decides between the two.
+ * Attributes a message's only submission to its sender. Further ones may be a list of others' work, or follow a heading that
+ * was not recognized. So each keeps its label, and one with neither a label nor a name inside is not graded.
  */
 function readMessage({ sender, rows }: Message): readonly FoundEntry[] {
   const [heading, body] = [rows.slice(0, 1), rows.slice(1)]
-  const own = (lines: readonly Row[]): readonly FoundEntry[] =>
+  const readOwn = (lines: readonly Row[]): readonly FoundEntry[] =>
     lines
-      .flatMap((row, i) => readLinks(row, lines[i + 1] ?? body[0], []))
+      .flatMap((row, i) => readLinks(row, rows[i + 1], []))
       .map((entry) => ({ ...entry, name: sender, rows: [...heading, ...entry.rows] }))
-  const all = own(rows)
-  const listed = all.filter(isSubmission).length > 1 ? readList(body) : []
-  const isName = (label: string): boolean => label !== '' && !isAboutHomework(label)
-  const labels = [...own(heading), ...listed].filter(isSubmission).map(({ name }) => name)
-  if (new Set(labels.filter(isName)).size < 2) return all
-  const [first, last] = [listed.findIndex(isSubmission), listed.findLastIndex(isSubmission)]
-  // Around the list are a greeting and a signature, but `Cy:` is a student without a link.
-  const isListed = ({ name, link, rows: [row] }: FoundEntry, i: number): boolean =>
-    (i >= first && i <= last) || link !== '' || (isName(name) && /[:：]\s*$/.test(textOf(row as Row)))
-  const attribute = ({ name, link }: FoundEntry): string => {
-    const signed = parseHashParams(link).get('by') ?? ''
-    if (!isName(name) || isSameName(sender, signed)) return sender
-    return isSameName(name, signed) ? name : `${sender}: ${name}`
+  const signatureOf = ({ link }: FoundEntry): string => parseHashParams(link).get('by') ?? ''
+  const all = readOwn(rows)
+  const submissions = all.filter(isSubmission)
+  if (submissions.length < 2 || submissions.every((one) => isSameName(sender, signatureOf(one)))) return all
+
+  const isName = (label: string): boolean => cleanName(label) !== '' && !isAboutHomework(label)
+  const [inHeading, inBody] = [readOwn(heading), readList(body)]
+  const [first, last] = [inBody.findIndex(isSubmission), inBody.findLastIndex(isSubmission)]
+  const isList =
+    new Set(
+      inBody
+        .filter(isSubmission)
+        .map(({ name }) => name)
+        .filter(isName),
+    ).size > 1
+  // Around a list are a greeting and a signature, but `Cy:` or a table's `Cy,,` is a student without a link.
+  const isStudent = ({ name, rows: [row] }: FoundEntry, i: number): boolean =>
+    isList &&
+    isName(name) &&
+    ((i > first && i < last) || row?.cells.length !== 1 || /[:：]$/.test(textOf(row).trimEnd()))
+  const attribute = (entry: FoundEntry, i: number): FoundEntry | readonly [] => {
+    const { name, link, fault } = entry
+    if (link === '' && !isStudent(entry, i)) return []
+    if (isSameName(name, sender)) return { ...entry, name: sender }
+    if (isName(name))
+      return isSameName(name, signatureOf(entry)) ? entry : { ...entry, name: `${sender}: ${name}` }
+    const isKnown =
+      (i === first && !inHeading.some(isSubmission)) || signatureOf(entry) !== '' || !isSubmission(entry)
+    return { ...entry, name: sender, fault: fault ?? (isKnown ? null : 'unknown-owner') }
   }
-  return [...own(heading), ...listed.filter(isListed).map((entry) => ({ ...entry, name: attribute(entry) }))]
+  return [...inHeading, ...inBody.flatMap(attribute)]
 }
 
 /** Returns whether an entry has a run or the remains of one, unlike a link to the assignment itself. */

@@ -6,80 +6,71 @@ import { MAIL_SENDER, TIME_IN_SENTENCE, TIMESTAMP } from './teacher-words.ts'
 /** Matches the end of a cell, as in a form's rows, which have times too. */
 const CELL_BOUNDARY = /[\t;|]|,(?! )/
 const MAIL_ADDRESS = /(?<![\w.+-])[\w.+-]+@[\w.-]+/
-/** A longer line is a sentence. */
-const MAX_NAME_LENGTH = 60
+/** Matches a line that is only `Name <address>`, as above a mail in a browser. */
+const MAILBOX = /^[^\d:：<>]+<[^\s<>@]+@[^\s<>]+>\s*$/
 
 export interface Message {
   readonly sender: string
-  /** The sender's mail address, or ''. Two students may have the same name. */
+  /** The sender's address in lower case, or '' unless it is a mail that has one. Two students may have the same name. */
   readonly address: string
   /** Its lines up to the next message. The first one names the sender. */
   readonly rows: Row[]
 }
 
 /**
- * Returns the messages, which extend to the last row. Each begins with a mail's `From:`, or with a name that has a time beside
+ * Returns the messages, which extend to the last row. Each begins with a mail's sender, or with a name that has a time beside
  * or below it. A chat without times has `Name:` above each message.
- * @param mayBegin Returns false for a row that is known to be part of a table.
+ * @param isInTable Returns true for a row that can only begin a mail.
  */
-export function findMessages(rows: readonly Row[], mayBegin: (row: Row) => boolean): readonly Message[] {
-  const timed = splitAtSenders(rows, (head, i, isInMail) => {
-    if (!mayBegin(rows[i] as Row)) return ''
-    const [, from] = MAIL_SENDER.exec(head) ?? []
-    if (from !== undefined) return cleanName(from) || from.trim()
-    // The line below a time is a message's text, even if the sender's next message follows it.
-    if (isTimeLine(rows[i + 1]) && !isTimeLine(rows[i - 1])) return parseNameLine(rows[i] as Row)
-    // A mail's text has names beside times too, as above a quotation.
-    return isInMail && !/^\W*\d.*\D[:：]/.test(head) ? '' : parseSpeaker(head)
-  })
-  if (timed.length > 0) return timed
-  const untimed = splitAtSenders(rows, (head, i) =>
-    /[:：]\s*$/.test(head) && mayBegin(rows[i] as Row) ? parseNameLine(rows[i] as Row) : '',
-  )
-  // Fewer such lines are the headings of a list's groups.
-  const linked = untimed.filter((message) => message.rows.some(({ links }) => links.length > 0))
-  return 2 * linked.length > rows.filter(({ links }) => links.length > 0).length ? untimed : []
-}
-
-/** @param findSender Returns the sender that a row names, or ''. `head` is its text before any link. */
-function splitAtSenders(
-  rows: readonly Row[],
-  findSender: (head: string, index: number, isInMail: boolean) => string,
-): readonly Message[] {
+export function findMessages(rows: readonly Row[], isInTable: (row: Row) => boolean): readonly Message[] {
+  const named = findNameLines(rows)
   const messages: Message[] = []
   let isInMail = false
-  for (const [i, row] of rows.entries()) {
+  for (const row of rows) {
     const [head = ''] = textOf(row).slice(0, MAX_LABEL_LENGTH).split(PLACEHOLDER)
-    const sender = findSender(head, i, isInMail)
+    const from = MAIL_SENDER.exec(head)?.[1] ?? (row.links.length === 0 ? MAILBOX.exec(head)?.[0] : undefined)
+    isInMail ||= from !== undefined
+    const speaker = (): string =>
+      named.has(row) && !isInMail ? cleanName(head) : parseSpeaker(head, isInMail)
+    const sender = from !== undefined ? cleanName(from) || from.trim() : isInTable(row) ? '' : speaker()
+    const [address = ''] = MAIL_ADDRESS.exec(from?.toLowerCase() ?? '') ?? []
     if (sender === '') messages.at(-1)?.rows.push(row)
-    else {
-      const [address = ''] = MAIL_ADDRESS.exec(head) ?? []
-      isInMail ||= address !== '' || MAIL_SENDER.test(head)
-      messages.push({ sender, address, rows: [row] })
-    }
+    else messages.push({ sender, address, rows: [row] })
   }
   return messages
 }
 
-/** Returns whether a row has a time of day, and no other text. */
-function isTimeLine(row: Row | undefined): boolean {
-  const text = row?.links.length === 0 ? textOf(row).slice(0, MAX_LABEL_LENGTH) : ''
-  return text.includes(':') && /\d/.test(text) && !/[\p{L}\p{N}]/u.test(text.replaceAll(TIMESTAMP, ''))
+/** Returns the lines that have only a sender's name. One such line proves nothing, so they must be the pattern of the text. */
+function findNameLines(rows: readonly Row[]): ReadonlySet<Row> {
+  const links = rows.filter((row) => row.links.length > 0).length
+  // The line below a time is a message's text, even if the sender's next message follows it.
+  const aboveTimes = rows.filter(
+    (row, i) => row.links.length === 0 && isTimeLine(rows[i + 1]) && !isTimeLine(rows[i - 1]),
+  )
+  if (aboveTimes.length > 1 || (aboveTimes[0] === rows[0] && aboveTimes.length > 0))
+    return new Set(aboveTimes)
+  const beginsParagraph = (i: number): boolean => i === 0 || textOf(rows[i - 1] as Row).trim() === ''
+  const withColons = rows.filter(
+    (row, i) => beginsParagraph(i) && /[:：]$/.test(textOf(row).trimEnd()) && !isAboutHomework(textOf(row)),
+  )
+  return new Set(links > 1 && withColons.length >= links ? withColons : [])
 }
 
-/** Returns the name on a line of its own, or '' if the line is a sentence or a remark. */
-function parseNameLine(row: Row): string {
-  const name = row.links.length > 0 ? '' : cleanName(textOf(row))
-  const isName = /\p{L}/u.test(name) && name.length <= MAX_NAME_LENGTH && !/[?!？！]/.test(name)
-  return isName && !isAboutHomework(name) ? name : ''
+/** Returns whether a row has a time of day, and no other text. A bare `2:01` marks the same sender's next message instead. */
+function isTimeLine(row: Row | undefined): boolean {
+  const text = row?.links.length === 0 ? textOf(row).slice(0, MAX_LABEL_LENGTH).trimEnd() : ''
+  return /\d:\d/.test(text) && !/^[\d:]+$/.test(text) && !/[\p{L}\p{N}]/u.test(text.replaceAll(TIMESTAMP, ''))
 }
 
 /** Returns the name beside a message's time, as in `[10:32] Ada: hi` or `Ada 10:32`, or '' for any other line. */
-function parseSpeaker(text: string): string {
+function parseSpeaker(text: string, isInMail: boolean): string {
+  // A mail's text has names beside times too, as above a quotation. Only a chat's line begins with a date or `[10:32]`.
+  if (isInMail && !/^(?:\[\d|\d+[./年-]\d)/.test(text)) return ''
   const [heading = ''] = text
     .replaceAll(TIMESTAMP, (time) => (time.includes(':') ? '\n' : ' '))
     .split(/[:：]/)
   const sentence = text.split(/\D[:：]/, 1).join('')
-  const isHeading = heading.includes('\n') && !TIME_IN_SENTENCE.test(sentence) && !CELL_BOUNDARY.test(heading)
-  return isHeading ? cleanName(heading) : ''
+  return heading.includes('\n') && !TIME_IN_SENTENCE.test(sentence) && !CELL_BOUNDARY.test(heading)
+    ? cleanName(heading)
+    : ''
 }

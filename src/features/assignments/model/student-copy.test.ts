@@ -28,6 +28,9 @@ test.each([
     `${rule}\n\n${SOLUTION}`,
     rule,
   ]),
+  ...['**Solution** Crash n1.', 'Answer key: crash n1.', 'The answer is n1.', '答案是让 n1 宕机。'].map(
+    (answer) => [`with “${answer}”`, `${answer}\n\n${SOLUTION}`, ''],
+  ),
   ['with a Chinese heading', `## 参考答案\n\n让 n1 崩溃。\n\n${SOLUTION}`, ''],
   ['with a final section', `${SOLUTION}Yes.\n\n## Why it works\n\nn1 crashes.`, ''],
   [

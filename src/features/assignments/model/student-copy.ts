@@ -1,6 +1,6 @@
 import { proseToText, type StoryMarkdownBlock } from '../../../story/page/page.ts'
 import { parseStoryPage } from '../../../story/page/parse-page.ts'
-import { SOLUTION_HEADING } from './teacher-words.ts'
+import { RULE_FOR_SOLUTIONS, SOLUTION_HEADING } from './teacher-words.ts'
 
 /** One-based line numbers. The end is exclusive. */
 type LineRange = readonly [from: number, to: number]
@@ -45,7 +45,8 @@ function findSolutionStart(blocks: readonly StoryMarkdownBlock[]): number {
     if (i <= setup || (block.kind !== 'heading' && block.kind !== 'paragraph')) return false
     const text = proseToText(block.prose)
     const rest = text.replace(SOLUTION_HEADING, '')
-    const isLabeled = rest !== text && (block.kind === 'heading' || /^ ?(?:[:.：。]|$)/.test(rest))
+    const isLabeled =
+      rest !== text && !RULE_FOR_SOLUTIONS.test(rest) && (i !== task || /^[:.：。]/.test(rest))
     return isLabeled || (i === first - 1 && i !== task && /[:：]$/.test(text))
   })
   return announcement < 0 ? first : announcement

@@ -19,7 +19,7 @@ export const MAIL_SENDER = /^[> ]*(?:From|发件人)[:：](.*)/
 
 /** Matches each date or time of day, as chat programs and forms write them. */
 export const TIMESTAMP =
-  /(?<!\d)(?:\d{4}[./年-]\d\d?[./月-]\d\d?日?|\d\d?[./-]\d\d?[./-](?:\d\d){1,2})(?!\d)|\b(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]{0,6},? )?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6} \d\d?,(?: \d{4},?)?|\(\d+ ?(?:[a-z]+ ago|(?:分钟|小时|天)前)\)|\(周.\)|(?:(?:today|yesterday) at |[上下]午)?\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m\b)?(?: (?:GMT|UTC)\S{0,6})?/gi
+  /(?<!\d)(?:\d{4}[./年-]\d\d?[./月-]\d\d?日?|\d\d?[./-]\d\d?[./-](?:\d\d){1,2})(?!\d)|\b(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]{0,6},? )?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6} \d\d?,(?: \d{4},?)?|\(\d+ ?(?:[a-z]+ ago|(?:分钟|小时|天)前)\)|\d\d?月\d\d?日|\(?周[一二三四五六日]\)?(?= \d)|(?:(?:today|yesterday) at |(?:[今昨]天 ?)?(?:[上中下]午|[早晚]上)|[今昨]天 ?)?\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m\b)?(?: (?:GMT|UTC)\S{0,6})?/gi
 
 /** Matches a time that is part of a sentence. */
 export const TIME_IN_SENTENCE = /(?<!(?:today|yesterday|\d,?) )\b(?:at|by|until|before|after|around|due) \d/i
@@ -27,3 +27,7 @@ export const TIME_IN_SENTENCE = /(?<!(?:today|yesterday|\d,?) )\b(?:at|by|until|
 /** Matches the words with which a heading or a paragraph's label announces an assignment's solution. */
 export const SOLUTION_HEADING =
   /^(?:(?:the|a|my|model|sample|reference) )*(?:solution|answer)s?\b|^(?:参考|标准)?(?:解答|答案|解法|题解)/i
+
+/** Matches what follows those words in a rule, as in "Solutions that crash n2 do not count" or "Answer by Friday". */
+export const RULE_FOR_SOLUTIONS =
+  /^(?: (?:that|which|with|without|must|should|may|can|cannot|needs?|has to|have to|are due|by|before|the|all|in)\b|[请须应需要不])/i

@@ -82,6 +82,8 @@ const authoring = {
   skipped: (p: { n: number }) => `Skipped ${p.n} ${pluralize(p.n, 'line', 'lines')} without a submission`,
   noRun: 'the link holds no run: it is the assignment itself, or was cut off',
   'no-link': (p: { n: number }) => `line ${p.n} has no submission link`,
+  'unknown-owner': (p: { n: number }) =>
+    `line ${p.n} has a further link in one message, and no name: write its student’s name before it`,
   'split-link': (p: { n: number }) =>
     `line ${p.n} has a link that is split by a space or a line break: join its parts`,
   'too-many-megabytes': (p: { n: number }) => `A class list has at most ${p.n} megabytes. Grade it in parts.`,

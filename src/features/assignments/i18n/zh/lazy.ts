@@ -78,6 +78,7 @@ const authoring: Catalog<'authoring'> = {
   skipped: (p) => `已跳过 ${p.n} 行不含作业的内容`,
   noRun: '链接里没有运行记录：它是题目本身，或者不完整',
   'no-link': (p) => `第 ${p.n} 行没有作业链接`,
+  'unknown-owner': (p) => `第 ${p.n} 行是同一条消息里的又一个链接，没有姓名：请在它前面写上学生的姓名`,
   'split-link': (p) => `第 ${p.n} 行的链接被空格或换行断开了，请把它接起来`,
   'too-many-megabytes': (p) => `粘贴的内容不能超过 ${p.n} MB，请分批批改。`,
   brokenMail: '这像是邮件的源码，但无法解析。请从邮件程序里复制正文。',
