@@ -165,7 +165,7 @@ export interface PlayheadClock {
   readonly holds: HoldKinds
   /**
    * The instant at which the playhead last stood paused with zero phase, or null. It stays set until the next jump.
-   * That instant is drawn in its settled state, and resuming from it skips its hold.
+   * All transitions up to that instant are drawn as finished, and resuming from it skips its hold.
    */
   readonly restedAt: SimMicros | null
 }

@@ -90,7 +90,7 @@ export function buildStageDrawing(
     style,
     has: (layer) => style.layers.has(layer),
     colorTerm: (term) => (style.colorsTerms ? term : FIRST_ELECTED_TERM),
-    age: (since) => (style.skipsTransitions || since === restedAt ? Infinity : nowMs - viewMs(since)),
+    age: (since) => (style.skipsTransitions || since <= (restedAt ?? -1) ? Infinity : nowMs - viewMs(since)),
   }
   const motion = computeMotion(drawInputs)
   const { layout, glide } = arrange(options, world, motion, tween)

@@ -112,7 +112,7 @@ export interface StageMoment {
   readonly at: PlayheadTime
   /** Converts simulated time to playback milliseconds, in which all transitions are timed. */
   readonly viewMs: (at: PlayheadTime) => number
-  /** An instant that the user stepped or jumped to. Its events are drawn with their transitions finished. */
+  /** An instant that the user stepped or jumped to. The events up to it are drawn with their transitions finished. */
   readonly restedAt: SimMicros | null
   /** For the inside view: the member's recent storage steps up to the playhead. */
   readonly storage?: readonly StorageStep[]
