@@ -153,6 +153,20 @@ test.each([[[]], [['crash n2', 'etcdctl put a b']]])(
   },
 )
 
+test('a story of a rejected campaign has the rejection', async () => {
+  const session = await open()
+  await session.act({ kind: 'crash', member: 'n2' })
+  await session.writeSample()
+  await wait(session, 200)
+  await session.askForVotes('n2')
+  const { text, runs, steps } = await copyAndVerify(session)
+  const player = RecordingPlayer.start(runs[0]!.recording)
+  player.runTo(steps.at(-1)!.pos)
+  expect(player.sim.trace.since(0), text).toContainEqual(
+    expect.objectContaining({ kind: 'vote', candidate: 'n2', reason: 'stale-log' }),
+  )
+})
+
 test('a grown db has the size that its author saw', async () => {
   const session = await open()
   session.switchView('db', 'n3')

@@ -102,13 +102,14 @@ function listRequests({ trace }: Simulation): ReadonlyMap<number, ObservedReques
   return requests
 }
 
-/** Returns a text that is equal for two runs if they had the same leaders and request outcomes, and end with the same members and keys. */
+/** Returns a text that is equal for two runs if they had the same leaders, rejected campaigns and request outcomes, and end with the same members and keys. */
 export function describeOutcome(sim: Simulation): string {
   const [newest] = sim.members.toSorted((a, b) => (b.server?.applied ?? 0) - (a.server?.applied ?? 0))
   const keys = newest?.server?.kv.range(Uint8Array.of(0), Uint8Array.of(0)).kvs ?? []
   return JSON.stringify({
     members: sim.members.map(({ name, status, membershipStatus }) => [name, status, membershipStatus]),
     winners: listElectionWinners(sim),
+    rejected: listRejectedCandidates(sim),
     leader: sim.leader()?.name,
     keys: keys.map(({ key, value }) => [toBinaryString(key), toBinaryString(value)]),
     requests: [...listRequests(sim).values()]
@@ -121,6 +122,17 @@ export function describeOutcome(sim: Simulation): string {
         what.verb === 'get' && reply?.value,
       ]),
   })
+}
+
+/** Returns the members that an input has made campaign, and that a voter has then rejected for a stale log. */
+function listRejectedCandidates({ trace }: Simulation): readonly Name[] {
+  const [asked, rejected] = [new Set<Name>(), new Set<Name>()]
+  for (const event of trace.since(0)) {
+    if (event.kind === 'input' && event.input.kind === 'campaign') asked.add(event.input.member)
+    if (event.kind === 'vote' && event.reason === 'stale-log' && asked.has(event.candidate))
+      rejected.add(event.candidate)
+  }
+  return [...rejected]
 }
 
 export function listElectionWinners({ trace }: Simulation): readonly Name[] {

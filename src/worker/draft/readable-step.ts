@@ -84,6 +84,9 @@ export function formatReadableStep(
     const since = [...earlier, ...inputs.slice(0, i)].findLast(checksHealth)?.pos.at
     if (hasAwaitedHealth(next, since ?? (isOnPlayground ? PLAYGROUND_START_POS.at : 0)))
       lines.push('wait 5s  # etcd counts only connections that are this old')
+    const waitedMs = Math.round((next.pos.at - (inputs[i - 1] ?? next).pos.at) / 1000)
+    if (next.input.kind === 'campaign' && waitedMs > 0)
+      lines.push(`wait ${waitedMs}ms  # until the voters stop expecting their leader`)
     lines.push(...formatWithWait(line, inputs.slice(i, i + count)))
     i += count
   }
