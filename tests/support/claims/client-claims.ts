@@ -2,6 +2,7 @@ import { encodeUtf8 } from '../../../src/base/bytes.ts'
 import { ID_NONE } from '../../../src/base/id64.ts'
 import type { OpResponse } from '../../../src/etcd/pb/rpcpb.ts'
 import { findDisabledPrerequisiteRules } from '../../../src/model/claims/why-card.ts'
+import type { ReplyFailure } from '../../../src/model/events/reply.ts'
 import type { LostWrites, ReplyStatus } from '../../../src/model/events/clients.ts'
 import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../../src/model/input/client-name.ts'
@@ -79,7 +80,12 @@ export const clientClaimCheckers = {
     const asked = findRequest(sim, client, request)
     return asked?.to === to && isSame(asked.what, what)
   },
-  'client-done': ({ client, request, status, what, text, revision, value, finding }, seen) => {
+  'client-done': ({ client, request, status, what, text, revision, value, finding, failure }, seen) => {
+    const printed =
+      status === 'ok' && what.verb !== 'watch'
+        ? undefined
+        : FAILURE_TEXTS.find(([, pattern]) => pattern.test(text))?.[0]
+    if (failure !== printed) return false
     const sent = seen.requestSent(request)
     const asked = findRequest(seen.sim, client, request)
     if (sent?.client !== client || !isSame(sent.what, what)) return false
@@ -117,6 +123,15 @@ export const clientClaimCheckers = {
     )
   },
 } satisfies Partial<ClaimCheckers>
+
+/** What etcdctl prints for each failure. */
+const FAILURE_TEXTS: readonly (readonly [ReplyFailure, RegExp])[] = [
+  ['interrupted', /^Error: interrupted$/],
+  ['server-timeout', /^Error: (?:etcdserver: request timed out|rpc error: .*context deadline exceeded)/],
+  ['compacted', /has been compacted/],
+  ['future-revision', /is a future revision/],
+  ['no-space', /database space exceeded/],
+]
 
 /** Looks up the keys whose values a transaction compared, at the revision before it, if its member still has that. */
 function isMissingKeyTrue(

@@ -60,6 +60,7 @@ export const membershipClaimCheckers = {
       missing,
       index,
       needs,
+      needsAll = false,
       match,
       last,
       after,
@@ -80,6 +81,7 @@ export const membershipClaimCheckers = {
       connected.every((name) => !isNotConnectedLongEnough(sim, member, name)) &&
       missing.every((name) => isNotConnectedLongEnough(sim, member, name)) &&
       needs === connectionsNeededToAddMember(server.options.etcd, voters) &&
+      needsAll === (connectionsNeededToAddMember(server.options.etcd, 5) === 5) &&
       started <= voters + 1 &&
       (learner ?? 0) === match &&
       percent === Math.floor((match * 100) / Math.max(1, last)) &&
