@@ -179,3 +179,17 @@ test('the why-card of a commit counts a majority of acknowledgments', () => {
   const acks = JSON.stringify(whyCardFor(seekable, commit!)).match(/"acked"/g) ?? []
   expect(acks.length).toBeGreaterThanOrEqual(3)
 })
+
+test.each([
+  ['crash n1\nwait until leader', ['timed-out']],
+  ['crash n1\nwait until leader\nwait 1s\ntransfer follower\nwait 1s', []],
+])(
+  'after %j, the card of the win gives the timer only if it ran out, and marks the dead voter',
+  (script, facts) => {
+    const run = runScript(script)
+    const card = whyCardFor(run, lastEvent(run, 'election'))
+    expect(card.relatedFacts.map(({ kind }) => kind)).toEqual(facts)
+    const silent = card.counts.flatMap(({ pips }) => pips).filter(({ state }) => state !== 'acked')
+    expect(silent).toEqual([{ name: 'n1', state: 'down' }, expect.objectContaining({ state: 'missing' })])
+  },
+)

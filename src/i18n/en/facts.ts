@@ -23,6 +23,9 @@ import type { WhyCardRuleId } from '../../model/claims/why-card.ts'
 export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
   p`${memberTextPart(f.leader)}’s matchIndex values are ${f.logs.join(', ')}: the ${ordinal(f.position)} highest is ${f.to}.`
 
+export const timedOutFact: StateClaimTemplate<ClaimOfKind<'timed-out'>> = (f) =>
+  p`${memberTextPart(f.member)} asked for votes because its election timer ran out. Each timer is random, so one member usually starts before the others.`
+
 export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
   p`${memberTextPart(f.member)} restarts its election timer anyway, because the request carried a higher term.`
 

@@ -28,6 +28,7 @@ import { summaryTexts } from './summary-captions.ts'
 import {
   entryStatusCaption,
   matchIndexFact,
+  timedOutFact,
   timerRestartedFact,
   uncommittedEntriesFact,
   clientWaitFact,
@@ -92,6 +93,7 @@ export const texts: StartupTexts = {
     /** A tally is drawn as a graphic and has no text. */
     count: () => [],
     reached: matchIndexFact,
+    'timed-out': timedOutFact,
     'timer-restarted': timerRestartedFact,
     'uncommitted-entries': uncommittedEntriesFact,
     waited: clientWaitFact,

@@ -15,6 +15,9 @@ import type { WhyCardRuleId } from '../../model/claims/why-card.ts'
 export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
   p`据 ${memberTextPart(f.leader)} 所知，各成员的日志分别到 ${f.logs.join('、')}，从高到低第 ${f.position} 个是 ${f.to}。`
 
+export const timedOutFact: StateClaimTemplate<ClaimOfKind<'timed-out'>> = (f) =>
+  p`${memberTextPart(f.member)} 的选举计时器到期了，所以它请求投票。每个计时器的时长都是随机的，通常总有一个成员抢先。`
+
 export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
   p`不过请求带来了更高的任期，所以 ${memberTextPart(f.member)} 还是重置了选举计时器。`
 

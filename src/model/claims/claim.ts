@@ -43,6 +43,8 @@ export type ClusterStateClaim =
       readonly position: number
       readonly to: number
     }
+  /** The member's present campaign began when its election timer ran out, and not on request. */
+  | { readonly kind: 'timed-out'; readonly member: Name }
   /** A rejected vote request carried a higher term, which reset the member's election timer. */
   | { readonly kind: 'timer-restarted'; readonly member: Name }
   /** The range of entries that a leader had appended but not committed when it stepped down. */

@@ -6,6 +6,8 @@ import type {
   EntryReplicationStatus,
   ClusterStateClaim,
 } from '../../../src/model/claims/claim.ts'
+import type { TraceEvent } from '../../../src/model/events/trace.ts'
+import { comparePos } from '../../../src/model/position.ts'
 import type { Name } from '../../../src/model/name.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
 import type { SimMember } from '../../../src/sim/cluster/member.ts'
@@ -51,6 +53,14 @@ export const stateClaimCheckers: StateCheckers = {
       )
       .sort((a, b) => b - a)
     return known.join() === logs.join() && known[position - 1] === to && position === raft.quorum
+  },
+  'timed-out': ({ member }, { sim }) => {
+    const own = sim.trace.since(0).filter((event) => 'member' in event && event.member === member)
+    const isInStepOf = (campaign: TraceEvent, kind: TraceEvent['kind']): boolean =>
+      own.some((event) => event.kind === kind && comparePos(event, campaign) === 0 && event.id < campaign.id)
+    // A won pre-vote starts the second half of the same campaign.
+    const first = own.findLast((event) => event.kind === 'campaign' && !isInStepOf(event, 'election'))
+    return first !== undefined && isInStepOf(first, 'timer-fired')
   },
   'timer-restarted': ({ member }, { sim, before }) => {
     const [was, is] = [before(member).raft, raftStatusOf(sim, member)]
