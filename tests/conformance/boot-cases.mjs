@@ -127,9 +127,7 @@ wait 3s
 /** Returns a script with partitions, leader crashes and overwritten uncommitted entries, in which n4 replaces n2. */
 function churnScript(urls) {
   return `wait until healthy
-${puts(12)}partition leader | follower
-heal
-partition n1 | n2 n3
+${puts(12)}partition n1 | n2 n3
 etcdctl --endpoints=http://127.0.0.1:1 put lost 1 &
 wait 6s
 heal

@@ -80,8 +80,13 @@ const EXPORTS = [
   [
     'a cluster through an election, a truncation, a snapshot that was received, and changes of its members',
     `wait until leader
-${puts(20)}partition leader | follower
+${puts(20)}transfer n1
+wait 1s
+partition n1 | n2 n3
+etcdctl --endpoints=n1 put lost 1 &
+wait 6s
 heal
+wait until healthy
 crash n2
 ${puts(40)}restart n2
 wait until healthy
