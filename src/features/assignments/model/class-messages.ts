@@ -1,7 +1,7 @@
 /** Splits a class list that comes from a chat or from mail into its messages. */
 import { cleanName, isAboutHomework, MAX_LABEL_LENGTH } from './student-names.ts'
 import { PLACEHOLDER, textOf, type Row } from './submission-links.ts'
-import { MAIL_SENDER, TIME_IN_SENTENCE, TIMESTAMP } from './teacher-words.ts'
+import { CHAT_LINE_START, MAIL_SENDER, TIME_IN_SENTENCE, TIMESTAMP } from './teacher-words.ts'
 
 /** Matches the end of a cell, as in a form's rows, which have times too. */
 const CELL_BOUNDARY = /[\t;|]|,(?! )/
@@ -64,8 +64,8 @@ function isTimeLine(row: Row | undefined): boolean {
 
 /** Returns the name beside a message's time, as in `[10:32] Ada: hi` or `Ada 10:32`, or '' for any other line. */
 function parseSpeaker(text: string, isInMail: boolean): string {
-  // A mail's text has names beside times too, as above a quotation. Only a chat's line begins with a date or `[10:32]`.
-  if (isInMail && !/^(?:\[\d|\d+[./年-]\d)/.test(text)) return ''
+  // A mail's text has names beside times too, as above a quotation.
+  if (isInMail && !CHAT_LINE_START.test(text)) return ''
   const [heading = ''] = text
     .replaceAll(TIMESTAMP, (time) => (time.includes(':') ? '\n' : ' '))
     .split(/[:：]/)

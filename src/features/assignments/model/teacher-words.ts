@@ -21,6 +21,9 @@ export const MAIL_SENDER = /^[> ]*(?:From|发件人)[:：](.*)/
 export const TIMESTAMP =
   /(?<!\d)(?:\d{4}[./年-]\d\d?[./月-]\d\d?日?|\d\d?[./-]\d\d?[./-](?:\d\d){1,2})(?!\d)|\b(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]{0,6},? )?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6} \d\d?,(?: \d{4},?)?|\(\d+ ?(?:[a-z]+ ago|(?:分钟|小时|天)前)\)|\d\d?月\d\d?日|\(?周[一二三四五六日]\)?(?= \d)|(?:(?:today|yesterday) at |(?:[今昨]天 ?)?(?:[上中下]午|[早晚]上)|[今昨]天 ?)?\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m\b)?(?: (?:GMT|UTC)\S{0,6})?/gi
 
+/** Matches a line that begins with a date or `[10:32]`, as a chat's lines do and a mail's do not. */
+export const CHAT_LINE_START = /^(?:\[\d|\d+[./年-]\d)/
+
 /** Matches a time that is part of a sentence. */
 export const TIME_IN_SENTENCE = /(?<!(?:today|yesterday|\d,?) )\b(?:at|by|until|before|after|around|due) \d/i
 
