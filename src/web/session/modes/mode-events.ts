@@ -6,6 +6,8 @@ export type UiModeEvent =
   | { readonly type: 'PLAY'; readonly onlyFor?: 'console' | 'script' }
   /** `isByUser` marks the user's own pause, which an action does not end. */
   | { readonly type: 'PAUSE'; readonly isByUser?: boolean }
+  /** A story is opened. The user's pause was meant for the run before it, and becomes the page's own. */
+  | { readonly type: 'FORGET_PAUSE' }
   /** The user starts or stops dragging the playhead. */
   | { readonly type: 'SCRUB_START' | 'SCRUB_END' }
   /** The tab was hidden or became visible again. */
@@ -26,7 +28,7 @@ interface UiModesMachineContext {
   readonly holds: number
   /** The `onlyFor` of the last `PLAY`. */
   readonly playsOnlyFor: 'console' | 'script' | null
-  /** Whether the user has paused since the last `PLAY` that was not `onlyFor` some lines. */
+  /** Whether the user has paused since the last `PLAY` that was not `onlyFor` some lines, and since the last `FORGET_PAUSE`. */
   readonly isPausedByUser: boolean
 }
 
@@ -50,6 +52,7 @@ export const uiModesMachineSetup = setup({
       isPausedByUser: ({ context, event }) =>
         context.isPausedByUser && event.type === 'PLAY' && event.onlyFor !== undefined,
     }),
+    forgetPause: assign({ isPausedByUser: false }),
     recordPause: assign({
       isPausedByUser: ({ context, event }) =>
         context.isPausedByUser || (event.type === 'PAUSE' && event.isByUser === true),

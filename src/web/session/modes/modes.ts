@@ -41,7 +41,12 @@ export const PAUSE_WHEN_IDLE_MS = 180_000
  */
 const playbackStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'paused',
-  on: { HALT: '.halted', PLAY: { actions: 'recordPlay' }, PAUSE: { actions: 'recordPause' } },
+  on: {
+    HALT: '.halted',
+    PLAY: { actions: 'recordPlay' },
+    PAUSE: { actions: 'recordPause' },
+    FORGET_PAUSE: { actions: 'forgetPause' },
+  },
   states: {
     paused: {
       on: { PLAY, SCRUB_START: 'scrubbing' },

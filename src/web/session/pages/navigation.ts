@@ -90,6 +90,7 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
     if (route.page === 'playground' && route.demo !== undefined)
       return story.send({ type: 'OPEN', ...route.demo })
     if (route.page !== 'story') return story.send({ type: 'LEAVE' })
+    modes.send({ type: 'FORGET_PAUSE' })
     story.send({ type: 'OPEN', source: route.source, step: route.step, resumes: route.resumes })
   }
 
