@@ -2,7 +2,7 @@
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { err, ok, type Result } from '../../../base/result.ts'
 import { shorten } from '../../../base/text.ts'
-import { findMessages, type Message } from './class-messages.ts'
+import { findMessages, type Message, type TablePart } from './class-messages.ts'
 import { findDelimiter, findHeader, findNameColumns, parseTable, splitAtHeaders } from './class-table.ts'
 import { decodeMailSource, isMailSource, type SourceLine } from './mail-source.ts'
 import { cleanName, isAboutHomework, isSameName, nameLinks, readLabels } from './student-names.ts'
@@ -54,8 +54,7 @@ export async function parseClassList(text: string): Promise<Result<ClassList, Cl
   )
   if (lines === null) return err('rows')
   const found = splitAtHeaders(lines).flatMap((section) => {
-    const inner = findInnerLines(section)
-    const messages = findMessages(section, ({ indexes }) => indexes.some((index) => inner.has(index)))
+    const messages = findMessages(section, findTableParts(section))
     const listed = section.slice(0, section.length - messages.flatMap(({ rows }) => rows).length)
     return [...readList(listed), ...readMessages(messages)]
   })
@@ -77,13 +76,18 @@ function hasText(row: Row): boolean {
   return row.links.length > 0 || /[\p{L}\p{N}]/u.test(textOf(row))
 }
 
-/** Returns the indexes of a table's lines that begin no row below its header. Empty if there is no header. */
-function findInnerLines(lines: readonly Row[]): ReadonlySet<number> {
+/** Returns the lines of a table that begin no row below its header, by index. Empty if there is no header. */
+function findTableParts(lines: readonly Row[]): ReadonlyMap<number, TablePart> {
   const delimiter = findDelimiter(lines)
   const rows = delimiter === null ? [] : parseTable(lines, delimiter)
   const firstLink = rows.findIndex(({ links }) => links.length > 0)
   const header = findHeader(rows.slice(0, Math.max(0, firstLink)))
-  return new Set(header < 0 ? [] : rows.flatMap(({ indexes }, i) => indexes.slice(i <= header ? 0 : 1)))
+  const parts = rows.flatMap(({ indexes }, i): readonly (readonly [number, TablePart])[] =>
+    i <= header
+      ? indexes.map((index) => [index, 'header'])
+      : indexes.slice(1).map((index) => [index, 'cell']),
+  )
+  return new Map(header < 0 ? [] : parts)
 }
 
 /** Returns an entry for each link, and for each other row that is not a title, a header or the name above a link. */
@@ -167,21 +171,20 @@ function readMessages(messages: readonly Message[]): readonly FoundEntry[] {
  */
 function readMessage({ sender, rows }: Message): readonly FoundEntry[] {
   const [heading, body] = [rows.slice(0, 1), rows.slice(1)]
-  const readOwn = (lines: readonly Row[]): readonly FoundEntry[] =>
-    lines
-      .flatMap((row, i) => readLinks(row, rows[i + 1], []))
-      .map((entry) => ({ ...entry, name: sender, rows: [...heading, ...entry.rows] }))
   const signatureOf = ({ link }: FoundEntry): string => parseHashParams(link).get('by') ?? ''
-  const all = readOwn(rows)
+  const all = rows
+    .flatMap((row, i) => readLinks(row, rows[i + 1], []))
+    .map((entry) => ({ ...entry, name: sender, rows: [...heading, ...entry.rows] }))
   const submissions = all.filter(isSubmission)
   if (submissions.length < 2 || submissions.every((one) => isSameName(sender, signatureOf(one)))) return all
 
   const isName = (label: string): boolean => cleanName(label) !== '' && !isAboutHomework(label)
-  const [inHeading, inBody] = [readOwn(heading), readList(body)]
-  const [first, last] = [inBody.findIndex(isSubmission), inBody.findLastIndex(isSubmission)]
+  const inHeading = heading.flatMap((row) => readLinks(row, body[0], []))
+  const listed = [...inHeading, ...readList(body)]
+  const [first, last] = [listed.findIndex(isSubmission), listed.findLastIndex(isSubmission)]
   const isList =
     new Set(
-      inBody
+      listed
         .filter(isSubmission)
         .map(({ name }) => name)
         .filter(isName),
@@ -195,13 +198,13 @@ function readMessage({ sender, rows }: Message): readonly FoundEntry[] {
     const { name, link, fault } = entry
     if (link === '' && !isStudent(entry, i)) return []
     if (isSameName(name, sender)) return { ...entry, name: sender }
+    if (name.startsWith(`${sender}: `)) return entry
     if (isName(name))
       return isSameName(name, signatureOf(entry)) ? entry : { ...entry, name: `${sender}: ${name}` }
-    const isKnown =
-      (i === first && !inHeading.some(isSubmission)) || signatureOf(entry) !== '' || !isSubmission(entry)
+    const isKnown = i === first || signatureOf(entry) !== '' || !isSubmission(entry)
     return { ...entry, name: sender, fault: fault ?? (isKnown ? null : 'unknown-owner') }
   }
-  return [...inHeading, ...inBody.flatMap(attribute)]
+  return listed.flatMap(attribute)
 }
 
 /** Returns whether an entry has a run or the remains of one, unlike a link to the assignment itself. */

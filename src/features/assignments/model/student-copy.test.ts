@@ -23,14 +23,21 @@ test.each([
   ['with a paragraph that leads into it', `${HINTS}You only have to crash n1:\n\n${SOLUTION}`, HINTS],
   ['with a labeled paragraph', `**Solution.** Crash n1.\n\nThat is all.\n\n${SOLUTION}`, ''],
   ['but not the rest of the task', `Use the console.\n\n${SOLUTION}`, 'Use the console.'],
-  ...['Solutions that crash n2 do not count.', 'Answer by Friday.', '答案请在周五前提交。'].map((rule) => [
-    `but not “${rule}”`,
-    `${rule}\n\n${SOLUTION}`,
-    rule,
-  ]),
-  ...['**Solution** Crash n1.', 'Answer key: crash n1.', 'The answer is n1.', '答案是让 n1 宕机。'].map(
-    (answer) => [`with “${answer}”`, `${answer}\n\n${SOLUTION}`, ''],
-  ),
+  ...[
+    'Solutions that crash n2 do not count.',
+    'Answer by Friday.',
+    'The solution is due on Friday.',
+    'Solutions are graded.',
+    '答案请在周五前提交。',
+  ].map((rule) => [`but not “${rule}”`, `${rule}\n\n${SOLUTION}`, rule]),
+  ...[
+    '**Solution** Crash n1.',
+    'Answer key: crash n1.',
+    'The answer is n1.',
+    '答案是让 n1 宕机。',
+    '## Solution in three steps',
+    '**Solution**\n\nCrash n1.',
+  ].map((answer) => [`with “${answer}”`, `${answer}\n\n${SOLUTION}`, '']),
   ['with a Chinese heading', `## 参考答案\n\n让 n1 崩溃。\n\n${SOLUTION}`, ''],
   ['with a final section', `${SOLUTION}Yes.\n\n## Why it works\n\nn1 crashes.`, ''],
   [

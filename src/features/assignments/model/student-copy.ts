@@ -1,6 +1,6 @@
 import { proseToText, type StoryMarkdownBlock } from '../../../story/page/page.ts'
 import { parseStoryPage } from '../../../story/page/parse-page.ts'
-import { RULE_FOR_SOLUTIONS, SOLUTION_HEADING } from './teacher-words.ts'
+import { AFTER_SOLUTION_LABEL, SOLUTION_HEADING } from './teacher-words.ts'
 
 /** One-based line numbers. The end is exclusive. */
 type LineRange = readonly [from: number, to: number]
@@ -41,12 +41,14 @@ function findSolutionStart(blocks: readonly StoryMarkdownBlock[]): number {
     .slice(0, first)
     .findLastIndex((block) => block.kind === 'lab' && block.modifier !== 'near-miss')
   const task = blocks.findIndex((block, i) => i > setup && block.kind === 'paragraph')
+  // A page needs a task, whatever its first words are.
+  const firstText = blocks.findIndex((block) => block.kind === 'paragraph')
   const announcement = blocks.slice(0, first).findIndex((block, i) => {
-    if (i <= setup || (block.kind !== 'heading' && block.kind !== 'paragraph')) return false
+    if (i <= setup || i === firstText || (block.kind !== 'heading' && block.kind !== 'paragraph'))
+      return false
     const text = proseToText(block.prose)
     const rest = text.replace(SOLUTION_HEADING, '')
-    const isLabeled =
-      rest !== text && !RULE_FOR_SOLUTIONS.test(rest) && (i !== task || /^[:.：。]/.test(rest))
+    const isLabeled = rest !== text && (block.kind === 'heading' || AFTER_SOLUTION_LABEL.test(rest))
     return isLabeled || (i === first - 1 && i !== task && /[:：]$/.test(text))
   })
   return announcement < 0 ? first : announcement

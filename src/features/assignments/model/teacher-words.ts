@@ -31,6 +31,6 @@ export const TIME_IN_SENTENCE = /(?<!(?:today|yesterday|\d,?) )\b(?:at|by|until|
 export const SOLUTION_HEADING =
   /^(?:(?:the|a|my|model|sample|reference) )*(?:solution|answer)s?\b|^(?:参考|标准)?(?:解答|答案|解法|题解)/i
 
-/** Matches what follows those words in a rule, as in "Solutions that crash n2 do not count" or "Answer by Friday". */
-export const RULE_FOR_SOLUTIONS =
-  /^(?: (?:that|which|with|without|must|should|may|can|cannot|needs?|has to|have to|are due|by|before|the|all|in)\b|[请须应需要不])/i
+/** Matches what follows those words in a label, unlike in a rule such as "Solutions are due on Friday". */
+export const AFTER_SOLUTION_LABEL =
+  /^(?: key| \d+| \([^()]*\))? ?(?:[:.：。–—]|- |$)|^ (?:[A-Z]|is (?!due))|^(?:[是为]|如下)/
