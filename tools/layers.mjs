@@ -11,7 +11,7 @@ const MAY_IMPORT = {
   story: 'base migrations model @noble/hashes marked shlex',
   playback: 'base model',
   etcd: 'base model @noble/hashes @scure/base fflate',
-  sim: 'base migrations model story etcd @noble/hashes shlex',
+  sim: 'base migrations model story playback etcd @noble/hashes shlex',
   worker: 'base migrations model story playback etcd sim @noble/hashes fflate shlex',
   i18n: 'base model story',
   renderer: 'base model story playback i18n d3 svg-path-bbox',

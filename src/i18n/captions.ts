@@ -11,14 +11,10 @@ import {
 import { getLanguagePack, type Translator, getTranslator } from './translator.ts'
 import type { Input } from '../model/input/input.ts'
 import type { StorageEvent } from '../model/events/storage-topics.ts'
-import { readsOneValue } from '../model/input/client-request.ts'
-import { findWriteDisk } from '../model/frames/disk-faults.ts'
-import type { KeyEvent } from '../model/frames/episode.ts'
-import type { World } from '../model/frames/world.ts'
+import type { MilestoneSummary } from '../model/activities/summary.ts'
 import type { StepCaption, StepCaptionFacts } from '../model/steps/captions.ts'
 import type { SafetyRule } from '../model/recording/config.ts'
 import type { PlayedStory } from '../story/story.ts'
-import type { Consequence } from '../model/frames/consequence.ts'
 
 /** Returns the caption of a trace event in the given language, or null if the event has none. */
 export function formatEventCaption(event: TraceEvent, lang: Lang): readonly RichTextPart[] | null {
@@ -29,47 +25,16 @@ export function formatEventCaption(event: TraceEvent, lang: Lang): readonly Rich
   return template?.(asCaptionData(event)) ?? null
 }
 
-export function formatConsequence(consequence: Consequence, lang: Lang): readonly RichTextPart[] {
-  return getLanguagePack(lang).summaries.consequence(asCaptionData(consequence))
-}
-
-/**
- * Returns the caption of `count` events of which `event` is the latest, or null if the event's own caption will do.
- * A refused `member add` says which members are down in `world`, and a read or a lost write gives its verdict.
- */
-export function formatEventSeries(
-  { event, count = 1, laterTerms }: Pick<KeyEvent, 'event' | 'count' | 'laterTerms'>,
+/** Returns the caption of a milestone's summary, or null if its event's own caption will do. */
+export function formatSummary(
+  event: TraceEvent,
+  summary: MilestoneSummary,
   lang: Lang,
-  world: World,
 ): readonly RichTextPart[] | null {
-  const { summaries } = getLanguagePack(lang)
-  if (event.kind === 'vote' && event.reason === 'stale-log') {
-    const later = laterTerms ?? Number(event.own.term > event.theirs.term)
-    return summaries.rejections(asCaptionData({ ...event, count, laterTerms: later, longer: count - later }))
-  }
-  if (
-    event.kind === 'member-change-rejected' &&
-    event.reason === 'unhealthy' &&
-    event.what.verb === 'member-add'
-  ) {
-    const down = world.members.filter(({ name, status }) => status === 'down' && event.missing.includes(name))
-    if (down.length === event.missing.length)
-      return summaries.addRefused(asCaptionData({ ...event, missing: down.map(({ name }) => name) }))
-  }
-  if (event.kind === 'client-done') {
-    const done = world.clients
-      .flatMap(({ requests }) => requests)
-      .find(({ request }) => request === event.request)
-    if (done?.verdict !== undefined && readsOneValue(event.what))
-      return summaries.readDone(asCaptionData({ ...event, to: done.to, verdict: done.verdict }))
-    if (event.status !== 'ok' && (done?.lostAt ?? Infinity) <= event.at)
-      return summaries.lostWriteDone(asCaptionData(event))
-    const disk = count === 1 ? findWriteDisk(event, world) : null
-    if (disk !== null) return summaries.writeDone(asCaptionData({ ...event, ...disk }))
-  }
-  if (count === 1) return null
-  if (event.kind === 'client-sent') return summaries.writesSent(asCaptionData({ count }))
-  return event.kind === 'client-done' ? summaries.writesDone(asCaptionData({ ...event, count })) : null
+  const template = getLanguagePack(lang).summaries[summary.kind] as (
+    facts: object,
+  ) => readonly RichTextPart[] | null
+  return template({ ...event, ...summary })
 }
 
 /** Describes a completed user action for the undo line, such as `n2 crashed`. */

@@ -25,6 +25,7 @@ import type {
   StateClaimTemplate,
   StepCaptionTable,
   UserActionTextsByKind,
+  StageTexts,
   SummaryTexts,
 } from './text-part.ts'
 import type { LocaleConventions, PhraseFormatters } from './phrases.ts'
@@ -73,6 +74,7 @@ export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
   readonly inputs: UserActionTextsByKind
   readonly storage: StorageTexts
   readonly summaries: SummaryTexts
+  readonly stages: StageTexts
   readonly states: StateTexts
   readonly glossary: Readonly<Record<GlossaryTermId, GlossaryEntry>>
   readonly explanations: { readonly [K in ExplainedClaimKind]: WhyCardTemplate<K> }

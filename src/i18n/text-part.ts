@@ -238,7 +238,7 @@ export interface StateTexts {
   /** For a `lock` or an `elect` that waits for another session's key to go. */
   readonly awaitsRelease: StateClaimTemplate<{ readonly key: string }>
   readonly condition: StateClaimTemplate<Exclude<ClusterCondition, { readonly state: 'healthy' }>>
-  readonly lastAction: (action: readonly RichTextPart[], isQueued: boolean) => readonly RichTextPart[]
+  readonly queued: (command: readonly RichTextPart[]) => readonly RichTextPart[]
   readonly underWay: StateClaimTemplate<'read' | 'write' | 'request'>
   /** For a leader that has no entry of its own term, and so cannot commit `last`. Only one that appends no no-op gets there. */
   readonly olderTerm: StateClaimTemplate<{
@@ -256,7 +256,15 @@ export interface StateTexts {
   >
 }
 
-/** The captions that stand for a whole action, or for `count` events of which the given one is the latest. */
+/** The title of an election, and the second lines under an activity's title. Each must be readable within its cue. */
+export interface StageTexts {
+  readonly election: StateClaimTemplate<{ readonly term: number }>
+  readonly campaign: StateClaimTemplate<TraceEventOf<'campaign'> & { readonly hasTimedOut: boolean }>
+  readonly appended: StateClaimTemplate<TraceEventOf<'appended'>>
+  readonly committed: StateClaimTemplate<TraceEventOf<'committed'>>
+}
+
+/** The caption of each kind of `MilestoneSummary`, which gets the summary's facts and those of its event. */
 export interface SummaryTexts {
   readonly consequence: StateClaimTemplate<Consequence>
   readonly rejections: StateClaimTemplate<
@@ -274,6 +282,8 @@ export interface SummaryTexts {
   readonly lostWriteDone: StateClaimTemplate<TraceEventOf<'client-done'>>
   /** A put has succeeded after waiting for a slow disk, or in spite of a torn or a full one. */
   readonly writeDone: StateClaimTemplate<TraceEventOf<'client-done'> & WriteDisk>
+  readonly changeSent: StateClaimTemplate<TraceEventOf<'client-sent'> & { readonly about: Name }>
+  readonly learned: StateClaimTemplate<{ readonly member: Name } & TermAndIndex>
   readonly writesSent: StateClaimTemplate<{ readonly count: number }>
   readonly writesDone: StateClaimTemplate<TraceEventOf<'client-done'> & { readonly count: number }>
 }

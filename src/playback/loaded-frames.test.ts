@@ -22,7 +22,6 @@ test.each([
 
 test.each([
   [0.1, 1_500_000, 0],
-  [0.5, 5_250_000, 0],
   [2, 1_500_000, 0],
   [10, 4_500_000, 80_000],
 ])('at %f×, the worker is asked once to simulate %i µs ahead, in batches of %i', (speed, until, grain) => {

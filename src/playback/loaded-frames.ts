@@ -2,18 +2,15 @@
 import type { TraceEvent } from '../model/events/trace.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
 import { partitionPoint } from '../base/partition-point.ts'
-import { PACING_HORIZON_MICROS } from '../model/frames/episode.ts'
-import { MAX_AUTO_SPEED } from './speed/target-speed.ts'
+import { PACING_HORIZON_MICROS } from '../model/activities/activity.ts'
 
 const SECOND = 1_000_000
 /** Maximum speed, in simulated seconds per real second, at which the worker sends every step. */
 const MAX_UNBATCHED_SPEED = 2
-/** A long caption is shown only if it is known to stay true for about this many real seconds. */
-const READING_SECONDS = 7
 
 /**
  * Keeps the worker simulating ahead of the playhead by at least max(the pacing horizon, 0.3 s × speed). Each request
- * asks for 1.5 times that. At the speeds of automatic pacing, it also covers the time to read a caption.
+ * asks for 1.5 times that.
  */
 export class SimulationLookAhead {
   private requestedTo: SimMicros = 0
@@ -33,10 +30,7 @@ export class SimulationLookAhead {
   }
 
   ensureAhead(playhead: Pos, speed: number): void {
-    const ahead = Math.max(
-      PACING_HORIZON_MICROS,
-      (speed <= MAX_AUTO_SPEED ? READING_SECONDS : 0.3) * SECOND * speed,
-    )
+    const ahead = Math.max(PACING_HORIZON_MICROS, 0.3 * SECOND * speed)
     if (this.requestedTo >= playhead.at + ahead) return
     const grain = Math.max(this.minGrain, frameBatchMicros(speed))
     if (grain > 0) this.coarse = true

@@ -93,6 +93,7 @@ type MotionName = TraceEventKind | 'overwritten' | 'object-written' | 'object-re
 const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?: Motion<View> } } = {
   wal: {
     written: { phases: ['write'], minHoldMs: 2200 },
+    overwritten: { phases: ['write'], minHoldMs: 3500 },
     synced: { phases: [], minHoldMs: 1400 },
     'wal-cut': { phases: ['write', 'full', 'close', 'rotate'] },
     'snapshot-saved': { phases: ['db', 'sweep', 'flag', 'release'] },
@@ -126,13 +127,11 @@ const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?
   },
 }
 
-/** The overview's holds, in playback ms, for the events that neither of its views has. Every event needs one. */
+/** The overview's holds, in playback ms, for the events that neither of its views has. */
 const OVERVIEW_HOLD_MS: { readonly [Name in MotionName]?: number } = {
-  overwritten: 3500,
   'db-committed': 1800,
   'snapshot-sent': 3000,
   defragmented: 3000,
-  'leaf-split': 3000,
 }
 
 /** Returns the view whose motion the overview has to wait for. */
@@ -140,7 +139,7 @@ function findSlowerView(name: MotionName): InsideView {
   return holdMsOf('wal', name) >= holdMsOf('revisions', name) ? 'wal' : 'revisions'
 }
 
-/** Returns the playback ms for which a view holds at the first occurrence of an event, or 0 if it does not show it. */
+/** Returns the playback ms for which a view holds at an event, or 0 if it does not show it. */
 export function holdMsOf(view: CloseUp, name: MotionName): number {
   if (view === 'inside') return holdMsOf(findSlowerView(name), name) || (OVERVIEW_HOLD_MS[name] ?? 0)
   const motion = MOTIONS[view][name]

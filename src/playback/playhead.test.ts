@@ -1,18 +1,17 @@
 import { expect, test } from 'vitest'
 
-import type { PacingSegment } from '../model/frames/episode.ts'
+import { logOf, milestoneAt } from '../../tests/support/milestones.ts'
 import { atPhase, instantOf, phaseOf } from '../model/playhead-time.ts'
-import { posAtEndOfInstant, START_POS } from '../model/position.ts'
+import { posAtEndOfInstant } from '../model/position.ts'
 import { Playhead } from './playhead.ts'
+import { FREE_PLAY_PACING } from './speed/pacing.ts'
 
 const AT = 1_000_000
 
 /** Returns a playhead at the start of a hold of two seconds. */
 function playheadAtHold(): Playhead {
-  const keyEvents = [{ event: { kind: 'truncated', at: AT }, holdMs: 2000, readMs: 0 }]
-  const segment = { from: START_POS, to: null, episodes: [], leaderIntervals: [], keyEvents }
   const head = new Playhead()
-  head.updatePacing([segment as unknown as PacingSegment], 'all')
+  head.updatePacing(logOf([milestoneAt(AT, 'outage-ended')]), FREE_PLAY_PACING)
   head.jump(posAtEndOfInstant(AT))
   return head
 }

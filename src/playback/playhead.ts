@@ -1,7 +1,6 @@
-import type { PacingSegment } from '../model/frames/episode.ts'
-import type { PacedSegment } from './speed/floor.ts'
-import { ActionList } from './speed/action-list.ts'
-import { buildPlaybackPacing, type PlaybackPacing } from './speed/pacing.ts'
+import { type ActivityLog, EMPTY_ACTIVITY_LOG } from '../model/activities/activity.ts'
+import type { Cue } from './schedule.ts'
+import { buildPlaybackPacing, FREE_PLAY_PACING, type PacingOptions } from './speed/pacing.ts'
 import { instantOf, afterHold, type PlayheadTime, atLastPhase, isMidInstant } from '../model/playhead-time.ts'
 import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../model/position.ts'
 import type { PacingReason } from './speed/target-speed.ts'
@@ -15,7 +14,7 @@ export interface PlaybackPace {
   readonly reason: PlaybackPaceReason
 }
 
-/** The reason for the speed. `event-hold` is a hold at a key event, and `user-hold` a pause while the user reads or points. */
+/** The reason for the speed. `event-hold` is a hold at a milestone, and `user-hold` a pause while the user reads or points. */
 type PlaybackPaceReason = PacingReason | 'user-hold' | 'fixed' | 'paused'
 
 /** The range of the factor that the − and + playback controls apply to automatic pacing. */
@@ -24,23 +23,15 @@ const [MIN_TEMPO, MAX_TEMPO] = [0.25, 4]
 /** The minimum progress in simulated microseconds per ms of playback, which is far slower than the longest hold. */
 const MIN_PROGRESS = 1e-5
 
-/** The automatic speed until the first pacing segments arrive, in simulated seconds per real second. */
-const FALLBACK_SPEED = 0.1
-const FALLBACK_MICROS_PER_MS = FALLBACK_SPEED * 1000
-
-/** The holds that the pacing includes (docs/pacing.md). `motion` leaves out the time to read live captions. */
-export type HoldKinds = 'none' | 'motion' | 'all'
-
 /**
  * The playback position in simulated time. It keeps the phase within a microsecond, so that slow motion accumulates.
  */
 export class Playhead {
   private at: PlayheadTime = 0
   private seq = 0
-  private pacing: PlaybackPacing | null = null
-  private pacedBy: readonly PacingSegment[] | null = null
-  private actions = new ActionList([])
-  private holds: HoldKinds = 'none'
+  private pacing = buildPlaybackPacing(EMPTY_ACTIVITY_LOG)
+  private pacedBy: ActivityLog | null = null
+  private options = FREE_PLAY_PACING
   private rested: SimMicros | null = null
   private userTempo = 1
   /** A temporary factor on the automatic pace, to reach an awaited position sooner. */
@@ -101,12 +92,9 @@ export class Playhead {
 
   /** Advances by `ms` of real time, but not beyond `limit`. Skips the hold of an instant at which it has rested. */
   advance(ms: number, speed: PlaybackSpeed, limit: PlayheadTime): void {
-    if (this.at === this.rested && this.at < limit && this.holds !== 'none')
+    if (this.at === this.rested && this.at < limit && this.options.hasHolds)
       this.setTime(Math.min(atLastPhase(this.at), limit))
-    const paced = this.pacing !== null && speed === 'auto'
-    const next = paced
-      ? this.pacedTimeAfter(ms * this.tempo)
-      : this.at + ms * 1000 * (speed === 'auto' ? FALLBACK_SPEED * this.tempo : speed)
+    const next = speed === 'auto' ? this.pacedTimeAfter(ms * this.tempo) : this.at + ms * 1000 * speed
     const to = Math.min(next, limit)
     if (to > this.at) this.setTime(to)
   }
@@ -114,43 +102,38 @@ export class Playhead {
   /** Returns the current pace. During a hold, its speed is the one at which playback will continue. */
   pace(speed: PlaybackSpeed): PlaybackPace {
     if (speed !== 'auto') return { speed, reason: 'fixed' }
-    if (this.pacing === null) return { speed: FALLBACK_SPEED * this.tempo, reason: 'idle' }
     const now = this.pacing.speedAt(this.micros())
     const moving = now.reason === 'event-hold' ? this.pacing.speedAt(afterHold(this.micros())) : now
     return { speed: moving.speed * this.tempo, reason: now.reason }
   }
 
-  /** Updates the automatic pacing from new segments. Cheap if nothing has changed. */
-  updatePacing(segments: readonly PacingSegment[], holds: HoldKinds, actions = this.actions): void {
-    if (segments === this.pacedBy && holds === this.holds && actions === this.actions) return
-    this.actions = actions
-    this.holds = holds
-    this.pacedBy = segments
-    const paced = holds === 'motion' ? segments.map(withoutReadingTime) : segments
-    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, holds !== 'none', actions)
+  /** Updates the automatic pacing. Cheap if nothing has changed. */
+  updatePacing(log: ActivityLog, options: PacingOptions): void {
+    const { opened, actions, hasHolds, scale } = this.options
+    const isSameView = options.opened?.kind === opened?.kind && options.opened?.member === opened?.member
+    const isSame = options.actions === actions && options.hasHolds === hasHolds && options.scale === scale
+    if (log === this.pacedBy && isSameView && isSame) return
+    this.pacedBy = log
+    this.options = options
+    this.pacing = buildPlaybackPacing(log, options)
   }
 
-  /** Returns the segments with only the key events that get time. */
-  pacedSegments(): readonly PacedSegment[] {
-    return this.pacing?.segments ?? []
+  cues(): readonly Cue[] {
+    return this.pacing.cues
   }
 
   viewMs(at: PlayheadTime): number {
-    return this.pacing === null ? at / FALLBACK_MICROS_PER_MS : this.pacing.viewMs(at)
+    return this.pacing.viewMs(at)
   }
 
   atViewMs(ms: number): PlayheadTime {
-    return this.pacing === null ? ms * FALLBACK_MICROS_PER_MS : this.pacing.atViewMs(ms)
+    return this.pacing.atViewMs(ms)
   }
 
   /** Returns the time after `ms` of automatic pacing, always making some progress despite rounding. */
   private pacedTimeAfter(ms: number): PlayheadTime {
     return Math.max(this.atViewMs(this.viewMs(this.at) + ms), this.at + ms * MIN_PROGRESS)
   }
-}
-
-function withoutReadingTime(segment: PacingSegment): PacingSegment {
-  return { ...segment, keyEvents: segment.keyEvents.map((keyEvent) => ({ ...keyEvent, readMs: 0 })) }
 }
 
 /** The playhead's position and motion in one animation frame. */
@@ -162,7 +145,7 @@ export interface PlayheadClock {
   readonly tempo: number
   /** End of the simulated time or of the step that is playing, which the playhead does not pass. */
   readonly limit: PlayheadTime
-  readonly holds: HoldKinds
+  readonly hasHolds: boolean
   /**
    * The instant at which the playhead last stood paused with zero phase, or null. It stays set until the next jump.
    * All transitions up to that instant are drawn as finished, and resuming from it skips its hold.

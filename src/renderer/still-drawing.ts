@@ -65,7 +65,7 @@ export function buildStillFrameDrawing(
       events,
       entryAt: entryAt ?? lookUp,
       at,
-      restedAt: at,
+      restedAt: options.isStill === false ? null : at,
       viewMs: (time) => time * PLAYBACK_MS_PER_MICRO,
     },
     createCatalogTranslator('picture', lang),

@@ -1,4 +1,4 @@
-import type { KeyEvent } from '../model/frames/episode.ts'
+import type { Milestone } from '../model/activities/activity.ts'
 import type { World } from '../model/frames/world.ts'
 import type { SimMicros } from '../model/position.ts'
 import type { UndoPoint } from '../model/protocol/messages.ts'
@@ -35,8 +35,8 @@ export interface StoryDraft {
   }[]
 }
 
-/** The key events of one instant, and the world after them. */
+/** A milestone, if the moment has one, and the world after its instant. */
 export interface StoryDraftMoment {
-  readonly keys: readonly KeyEvent[]
+  readonly milestone: Milestone | undefined
   readonly world: World
 }

@@ -2,6 +2,7 @@ import type { Lang } from '../base/lang.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { Emphasis } from '../model/frames/emphasis.ts'
 import type { Pos } from '../model/position.ts'
+import type { Beat } from '../model/steps/step.ts'
 import type { TimeStretch } from '../model/panels/sequence.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { CaptionValues } from './caption-value.ts'
@@ -89,8 +90,8 @@ export interface PlayedStoryCaption extends CaptionLayers {
   readonly why?: TraceEvent
   /** The stretches of the way here that are fast-forwarded, in order. */
   readonly idle?: readonly TimeStretch[]
-  /** The stretches that get their own time, however much else happens in the step. */
-  readonly slow?: readonly TimeStretch[]
+  /** The real time for each part of a plain story's step. */
+  readonly beats?: readonly Beat[]
   /** The comparison run, present from a `lab beside` block to the end of this run. Otherwise null. */
   readonly beside: SideBySideRun | null
   /** The conditions that were checked on the way to this caption. All of them held. */

@@ -339,24 +339,13 @@ test('an internal error produces one crash report with the recording, and no fur
   ])
 })
 
-test('pacing has a segment boundary at every input, with no gaps', () => {
-  const worker = loaded(YOUNG_RECORDING)
-  worker.watch(4_000_000)
-  const { segments } = worker.at(seconds(4))
-  expect(segments.map(({ to }) => to?.at ?? null)).toEqual([
-    ...YOUNG_RECORDING.inputs.map(({ pos }) => pos.at),
-    null,
-  ])
-  for (const [i, segment] of segments.slice(1).entries()) expect(segment.from).toEqual(segments[i]?.to)
-})
-
-test('pacing depends only on the recording, not on what was played', () => {
+test('the activities depend only on the recording, not on what was played', () => {
   const acted = loaded(TRAFFIC_RECORDING)
   acted.watch(6_000_000)
   acted.send({ kind: 'act', at: seconds(3), inputs: [{ kind: 'crash', member: 'n3' }] })
   const one = acted.at(seconds(6))
   const other = loaded(one.recording, seconds(6)).reset
-  expect(other.segments).toEqual(one.segments)
+  expect(other.activities).toEqual(one.activities)
   expect(other.markers).toEqual(one.markers)
 })
 

@@ -242,7 +242,7 @@ export class WorkerHost {
 
   private seek(run: SeekableRun, target: SeekTarget): WorkerResult<'seek'> {
     const here = run.sim.pos
-    const resolved = resolveSeekTarget(run, target, this.opened?.member ?? null)
+    const resolved = resolveSeekTarget(run, target, this.opened)
     if (!resolved.ok) {
       // The search moved the run. Without a reset, the frames continue from where they were.
       run.moveTo(here)

@@ -17,9 +17,8 @@ function timesOf(kind: 'snapshot-saved' | 'wal-cut'): readonly number[] {
   const run = new SeekableRun(TRAFFIC_RECORDING, [])
   run.advance(posAtEndOfInstant(90_000_000), () => undefined)
   return run
-    .segmentsFor({ member: MEMBER, kind: 'inside' })
-    .flatMap(({ keyEvents }) => keyEvents)
-    .flatMap(({ event }) => (event.kind === kind ? event.at : []))
+    .listActivities()
+    .milestones.flatMap(({ event }) => (event.kind === kind && event.member === MEMBER ? event.at : []))
 }
 
 function playHold(recording: Recording, at: number, focus: 'wal' | 'inside'): readonly PlaybackSample[] {

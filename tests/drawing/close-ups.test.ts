@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
-import { PACING_HORIZON_MICROS } from '../../src/model/frames/episode.ts'
+import { PACING_HORIZON_MICROS } from '../../src/model/activities/activity.ts'
 import { type Box, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
 import { listDrawnItems, type MarkItem } from '../../src/renderer/graphics/mark.ts'

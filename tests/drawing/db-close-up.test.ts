@@ -81,7 +81,7 @@ function drawAtRest(
 }
 
 function runTo(recording: Recording, at: number): SeekableRun {
-  const run = new SeekableRun(recording, [], { isPaced: false })
+  const run = new SeekableRun(recording, [])
   run.moveTo(posAtEndOfInstant(at))
   return run
 }

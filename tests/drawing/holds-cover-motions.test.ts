@@ -3,7 +3,9 @@ import { expect, test } from 'vitest'
 
 import type { StorageStep } from '../../src/model/frames/storage.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
-import { groupByInstant } from '../../src/playback/episodes/key-events.ts'
+import type { Milestone } from '../../src/model/activities/activity.ts'
+import { timeMilestone } from '../../src/playback/milestone-timing.ts'
+import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { REST_MS, SETTLE_MS, type InsideView } from '../../src/playback/motions.ts'
 import { choreographyOf } from '../../src/renderer/close-up/db/picture.ts'
 import { REVISIONS_CHOREOGRAPHY } from '../../src/renderer/close-up/revisions/phases.ts'
@@ -51,24 +53,28 @@ test.each(['n1', 'n3'])('inside %s, no hold is shorter than the motion of its ev
     traced = sim.trace.length
   })
   const [checked, tooShort] = [new Set<string>(), new Set<string>()]
+  const log = run.listActivities()
   for (const focus of CLOSE_UPS)
-    for (const { keyEvents, to } of run.segmentsFor({ member, kind: focus }))
-      for (const [{ event, holdMs }, ...others] of groupByInstant(
-        keyEvents.filter(({ event, inside }) => inside !== undefined && event.at < (to?.at ?? end)),
-      )) {
-        const change = changeAt(steps, event.at)
-        if (change === null || others.some((other) => other.event.kind !== event.kind)) continue
-        for (const view of focus === 'inside' ? (['wal', 'revisions'] as const) : [focus]) {
-          const name = `${view} ${event.kind}`
-          const phases = Object.entries(LIST_PHASES[view](change))
-          const motionMs = sum(phases, ([phase, ms]) =>
-            COINCIDENCES.has(`${focus} ${event.kind} ${phase}`) ? 0 : Number(ms),
-          )
-          if (motionMs > 0) checked.add(`${name} in ${focus}`)
-          if (holdMs < motionMs + SETTLE_MS + REST_MS)
-            tooShort.add(`${name} in ${focus}: ${holdMs} ms for ${motionMs} ms`)
-        }
+    for (const { milestone, rank, holdMs } of buildPlaybackPacing(log, { opened: { member, kind: focus } })
+      .cues) {
+      const { event } = milestone
+      const isRival = (other: Milestone): boolean =>
+        other.event.at === event.at &&
+        other.event.kind !== event.kind &&
+        timeMilestone(other, { member, kind: focus })?.rank === 'motion'
+      const change = changeAt(steps, event.at)
+      if (change === null || rank !== 'motion' || log.milestones.some(isRival)) continue
+      for (const view of focus === 'inside' ? (['wal', 'revisions'] as const) : [focus]) {
+        const name = `${view} ${event.kind}`
+        const phases = Object.entries(LIST_PHASES[view](change))
+        const motionMs = sum(phases, ([phase, ms]) =>
+          COINCIDENCES.has(`${focus} ${event.kind} ${phase}`) ? 0 : Number(ms),
+        )
+        if (motionMs > 0) checked.add(`${name} in ${focus}`)
+        if (holdMs < motionMs + SETTLE_MS + REST_MS)
+          tooShort.add(`${name} in ${focus}: ${holdMs} ms for ${motionMs} ms`)
       }
+    }
   expect([...tooShort]).toEqual([])
   expect(checked.size).toBeGreaterThan(15)
 })

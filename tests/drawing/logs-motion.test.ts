@@ -74,7 +74,7 @@ const markOf = ({ marks }: Picture, id: string): Mark | undefined => marks.find(
 
 test('a write travels along its column, and the bracket closes before the followers’ commit bars advance', () => {
   const at = play([put('bread')], ({ kind }) => kind === 'committed')
-  const copies = [-1800, -1650, -1500, -1350].flatMap((ms) => at(ms).find(/^token bread=1/) ?? [])
+  const copies = [-1450, -1300, -1150, -1000].flatMap((ms) => at(ms).find(/^token bread=1/) ?? [])
   const [before, after] = [at(-400), at(700)]
   const cell = after.find(/^entry \d+ bread=1/, 'n2')!
   expect(
@@ -248,7 +248,7 @@ test('a member that catches up by entries is slow enough to watch', () => {
     ['crash n5', put('a'), put('b'), put('c'), 'restart n5'],
     (event) => event.kind === 'appended' && event.member === 'n5',
   )
-  const ys = [-2000, -1000].map((ms) => at(ms).find(/^token 3 entries/)?.box.y)
+  const ys = [-1500, -500].map((ms) => at(ms).find(/^token 3 entries/)?.box.y)
   expect(ys[1]).toBeGreaterThan(ys[0]!)
 })
 

@@ -123,7 +123,7 @@ test('over random runs, the Logs view shows each member’s real log in aligned 
   const kinds = new Set<string>()
   for (const seed of coveringSeeds(14)) {
     const recording = randomRecording(seed, 3_000_000, [], null, 700_000)
-    const engine = new SeekableRun(recording, [], { isPaced: false })
+    const engine = new SeekableRun(recording, [])
     const stage = STAGES[seed % STAGES.length]!
     let count = 0
     for (const { world, flights, events, entries, at, viewMs } of samplePlayback(recording, {

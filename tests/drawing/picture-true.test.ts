@@ -58,7 +58,7 @@ function findMissing(
   const [first] = named
   const role = /elected leader|leads term/.test(text)
     ? 'leader'
-    : /starts an? (election|pre-vote)/.test(text)
+    : /\d (starts an? (election|pre-vote)|times out, and|asks for votes\.)/.test(text)
       ? 'candidate'
       : ''
   if (isSettled && role !== '' && !['paused', 'removed', role].some((word) => isDrawn('member', first, word)))

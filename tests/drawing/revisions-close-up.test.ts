@@ -57,7 +57,7 @@ function stepAt(run: SeekableRun, cursor: RevisionsCursor = {}, member = MEMBER)
 /** Runs lines, and returns a function that lists the texts of the drawn items whose ID starts with a prefix. */
 function show(lines: readonly string[], options: RevisionsOptions = {}, workload = 0) {
   const { recording, end } = record([...lines, 'wait 150ms'], workload)
-  const run = new SeekableRun(recording, [], { isPaced: false })
+  const run = new SeekableRun(recording, [])
   // The end of a script interrupts its watches.
   run.moveTo(posAtEndOfInstant(end - 1))
   const step = stepAt(run, { key: options.key ?? undefined, revision: options.line?.revision })
@@ -75,7 +75,7 @@ describe('what the revisions close-up shows', () => {
   test('random runs match the exported db, now and at any revision that can be read', () => {
     for (const seed of fuzzSeeds(5)) {
       const rng = Rng.fromSeed(seed).fork('moments')
-      const run = new SeekableRun(randomRecording(seed, 5 * SECOND, [], null, 60_000), [], { isPaced: false })
+      const run = new SeekableRun(randomRecording(seed, 5 * SECOND, [], null, 60_000), [])
       for (let moment = 2; moment <= 5; moment++) {
         run.moveTo(posAtEndOfInstant(moment * SECOND + rng.below(SECOND)))
         const { name, server } = rng.pick(run.sim.members)
@@ -103,7 +103,7 @@ describe('what the revisions close-up shows', () => {
     let rowCount = 0
     const seeds = coveringSeeds(20)
     for (const seed of seeds) {
-      const run = new SeekableRun(randomRecording(seed, 2 * SECOND, [], null, 60_000), [], { isPaced: false })
+      const run = new SeekableRun(randomRecording(seed, 2 * SECOND, [], null, 60_000), [])
       run.moveTo(posAtEndOfInstant(2.5 * SECOND))
       const { name } = Rng.fromSeed(seed).pick(run.sim.members)
       const revision = stepAt(run, {}, name).view.revisions?.revision ?? 1

@@ -22,7 +22,7 @@ const PLAIN = { messages: [], stretch: null }
 const DESKTOP = { width: 1250, height: 620 }
 
 function play(recording: Recording, hasHeartbeats = false) {
-  const run = new SeekableRun(recording, [], { isPaced: false })
+  const run = new SeekableRun(recording, [])
   const query = (since: number, to: number) =>
     buildSequenceData(run.peek(posAtEndOfInstant(to)), { about: 'sequence', since, hasHeartbeats }, to)
   run.moveTo(posAtEndOfInstant(END))

@@ -90,7 +90,7 @@ test.each([
 ] as const)('in the %s demo, no revision moves or leaves when a new one arrives', async (id, writes) => {
   for (const frames of await film(id)) {
     const places = frames
-      .filter((marks) => !marks.some(({ id }) => id === 'line:compact:shade'))
+      .filter((marks) => !marks.some(({ id }) => id.startsWith('line:compact')))
       .map((marks) =>
         listDrawnItems(marks).flatMap(({ kind, text, box }) =>
           kind === 'revision' ? `${text} at ${Math.round(box.x)}` : [],

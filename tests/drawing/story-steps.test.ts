@@ -38,7 +38,7 @@ test.each(RECREATING_STORIES)(
         .map(({ pos }) => pos)
         .sort((a, b) => a.at - b.at || a.seq - b.seq)
       if (moments.length === 0) continue
-      const run = new SeekableRun(recording, [], { isPaced: false })
+      const run = new SeekableRun(recording, [])
       run.moveTo(moments.at(-1)!)
       // Add the entries twice, as happens after a seek.
       const all = LogEntryStore.EMPTY.with(run.history.entries.listFor(run.sim)).with(

@@ -129,7 +129,7 @@ test('in random runs, the cells equal the exported files, and the bracket what a
       })),
     )
     const inputs = [...random.inputs.filter(({ pos }) => pos.at <= at), ...outage]
-    const run = new SeekableRun({ ...random, config, inputs }, [], { isPaced: false })
+    const run = new SeekableRun({ ...random, config, inputs }, [])
     const pictures = new Map<string, readonly Mark[]>()
     for (const moment of [at, at + 50]) {
       run.moveTo(posAtEndOfInstant(moment))
@@ -160,7 +160,7 @@ test('in random runs, the cells equal the exported files, and the bracket what a
 })
 
 test('the default playground opens on its clients’ writes, in cells of one width', () => {
-  const run = new SeekableRun(DEFAULT_RECORDING, [], { isPaced: false })
+  const run = new SeekableRun(DEFAULT_RECORDING, [])
   run.moveTo(PLAYGROUND_START_POS)
   for (const size of SIZES) {
     const marks = drawWal(run, run.sim.members[2]!, size)
@@ -181,7 +181,7 @@ function drawWalAfter(...lines: readonly string[]): readonly Mark[] {
 
 function drawWalOf(block: string, lines: readonly string[]): readonly Mark[] {
   const story = playStoryOrThrow(['# Test', '', '```' + block, ...lines, '```', '', 'Done.'].join('\n'))
-  const run = new SeekableRun(story.runs[0]!.recording, [], { isPaced: false })
+  const run = new SeekableRun(story.runs[0]!.recording, [])
   run.moveTo(story.steps[0]!.pos)
   return drawWal(run, run.sim.member('n3'), STAGES.desktop)
 }

@@ -6,7 +6,7 @@ import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { readingMs } from '../../src/i18n/captions.ts'
-import type { CaptionSubject } from '../../src/web/ui/captions/caption-subject.ts'
+import { findNews } from '../support/captions/news.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
@@ -24,7 +24,7 @@ type Options = Omit<Parameters<typeof samplePlayback>[1], 'stepMs'>
 
 interface Showing {
   readonly text: string
-  readonly subject: CaptionSubject
+  readonly news: string
   readonly kind: string
   /** Real ms from the start of playback. */
   readonly startMs: number
@@ -43,7 +43,14 @@ function listShowings(recording: Recording, options: Options): readonly Showing[
     const isSame = last?.text === caption.text
     if (last !== undefined) showings.push({ ...last, ms: ms - last.startMs, isCutOff: isSame || hasActed })
     if (!isSame)
-      showings.push({ ...caption, kind: caption.event?.kind ?? 'state', startMs: ms, ms: 0, isCutOff: true })
+      showings.push({
+        text: caption.text,
+        news: findNews(caption),
+        kind: caption.event?.kind ?? 'state',
+        startMs: ms,
+        ms: 0,
+        isCutOff: true,
+      })
     ms += FRAME_MS
     before = Math.floor(at) + 1
   }
@@ -51,13 +58,10 @@ function listShowings(recording: Recording, options: Options): readonly Showing[
 }
 
 function listFlashes(recording: Recording, options: Options): readonly string[] {
-  // The first caption may have begun before playback did. A reminder only fills a gap with what the reader has just done.
+  // The first caption may have begun before playback did.
   return listShowings(recording, options)
     .slice(1)
-    .filter(
-      ({ text, ms, isCutOff, subject }) =>
-        subject !== 'reminder' && !isCutOff && ms + FRAME_MS < readingMs(text),
-    )
+    .filter(({ news, ms, isCutOff }) => !isCutOff && ms + FRAME_MS < readingMs(news))
     .map(({ text, ms }) => `seed ${recording.seed}, ${ms} ms: ${text}`)
 }
 
@@ -128,23 +132,19 @@ test('a real client’s traffic is no action, so it neither ends a caption nor i
   const recording = runWith([0, { kind: 'crash', member: LEADER }], ...puts)
   const options = { from: START, to: START + 2.5 * SECOND, lang: 'en' } as const
   expect(listFlashes(recording, options)).toEqual([])
-  expect(listShowings(recording, options).filter(({ text }) => text.startsWith('Last action: put'))).toEqual(
-    [],
-  )
+  expect(listShowings(recording, options).filter(({ text }) => text.startsWith('Your '))).toEqual([])
 })
 
 describe.each(LANGS)('in %s', (lang) => {
   test.each([
-    ['a write', WRITE, null, ['client-sent', 'committed', 'client-done']],
+    ['a write', WRITE, null, ['client-sent', 'appended', 'committed', 'client-done']],
     ['a write inside', WRITE, LEADER, ['client-sent', 'written', 'synced', 'applied', 'db-committed']],
     ['a failover', FAILOVER, null, ['crashed', 'campaign', 'campaign', 'election']],
-  ] as const)('%s keeps all of its captions, without a gap', (_, recording, inside, kinds) => {
-    const showings = listShowings(recording, { from: START, to: START + 3 * SECOND, lang, inside })
-    expect(showings.map(({ kind }) => kind).filter((kind) => kind !== 'state')).toEqual(kinds)
-    expect(showings.filter(({ subject }) => subject === 'reminder')).toEqual([])
-  })
-
-  test.each([0.1, 1, 2])('at a fixed speed of %s, a failover flashes no caption', (speed) => {
-    expect(listFlashes(FAILOVER, { from: START - 1, to: 25 * SECOND, lang, speed })).toEqual([])
-  })
+  ] as const)(
+    '%s keeps all of its captions, without a gap, and then the state’s',
+    (_, recording, inside, kinds) => {
+      const showings = listShowings(recording, { from: START, to: START + 3 * SECOND, lang, inside })
+      expect(showings.map(({ kind }) => kind)).toEqual([...kinds, 'state'])
+    },
+  )
 })

@@ -69,11 +69,15 @@ const SEEDS_WITH_RARE_CAPTIONS = [2, 9, 10, 11, 17, 23, 24, 29, 31, 41, 50, 84]
 test('over random runs, the caption is true of every sampled frame', () => {
   const falseCaptions = new Set<string>()
   const seen = new Set<RegExp | null>()
-  // Sparse inputs leave time for elections, and each input costs a simulated second of look-ahead.
+  // Sparse inputs leave time for elections.
   const seeds = new Set([...SEEDS_WITH_RARE_CAPTIONS, ...fuzzSeeds(12)])
   const recordings = [...seeds].map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
   for (const recording of [...recordings, ISOLATED, LATE_APPEND, MINORITY, UNHEARD, DISRUPTIVE]) {
-    for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
+    // At a fixed speed, every caption is the state's.
+    const speeds = [MINORITY, UNHEARD].includes(recording) ? (['auto', 0.1] as const) : (['auto'] as const)
+    for (const sample of speeds.flatMap((speed) => [
+      ...samplePlayback(recording, { to: 4_000_000, stepMs: 300, speed }),
+    ])) {
       for (const caption of [sample.caption, sample.captionIfPaused()]) {
         const { pattern, isTrue } = checkClaim({ ...sample, caption })
         seen.add(pattern)

@@ -21,6 +21,8 @@ const UNCOPIED_FIELDS: readonly string[] = [
   // Used only within a step, and empty afterward.
   'SimClusterState.unreachable',
   'SimClusterState.pendingExits',
+  // Copied whole by `structuredClone`, in which a marker loses its identity.
+  'ActivityRecognizer.state',
   // Rebuilt from the cloned members.
   'SimClusterState.hosts',
   'SimClusterState.byName',
@@ -93,6 +95,6 @@ class ObservedRun {
   }
 
   state(): unknown {
-    return deepSnapshotObject([this.player.sim, this.watch.episodes, this.outcomes])
+    return deepSnapshotObject([this.player.sim, this.watch.recognizer, this.outcomes])
   }
 }

@@ -112,7 +112,7 @@ describe('running a real data dir in the simulator', () => {
   })
 
   test('the inside view shows the imported files, before and after the start', () => {
-    const run = new SeekableRun(recordingOf(configFromFiles(filesOf('b-three'))), [], { isPaced: false })
+    const run = new SeekableRun(recordingOf(configFromFiles(filesOf('b-three'))), [])
     for (const pos of [START_POS, posAtEndOfInstant(3_000_000)]) {
       run.moveTo(pos)
       const step = new StorageRecorder(run, { member: run.sim.members[0]!.name, kind: 'inside' }).recent.at(

@@ -31,11 +31,7 @@ function runScript(script: string, config = FIVE): SeekableRun {
   if (!lines.ok) throw new Error(lines.error)
   const runner = new LabScriptRunner(Simulation.create(1, config))
   runner.runScript(lines.value)
-  const seekable = new SeekableRun(
-    { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs },
-    [],
-    { isPaced: false },
-  )
+  const seekable = new SeekableRun({ version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs }, [])
   seekable.moveTo(posAtEndOfInstant(runner.pos.at))
   return seekable
 }

@@ -35,7 +35,6 @@ test('after impatient play, the last action shows its outcome about as soon as o
       ),
       `caption ${toPercent(measureCaptionShare(some))}`,
       `blank ${toPercent(mean(some, ({ blankShare }) => blankShare) ?? 0)}`,
-      `reminder ${toPercent(mean(some, ({ reminderShare }) => reminderShare) ?? 0)}`,
     ].join(', ')
   const late = runs
     .filter(isLate)
@@ -43,17 +42,27 @@ test('after impatient play, the last action shows its outcome about as soon as o
       ({ seed, earlier, action, seconds }) =>
         `seed ${seed}: ${[...earlier, action].join(', ')}: ${seconds} s`,
     )
+  const cut = runs.flatMap(({ seed, cutShort }) =>
+    cutShort.map((text) => `seed ${seed}, cut short after ${text}`),
+  )
   const rows = ACTIONS.map(
     (action) =>
       `${action} (${fresh.get(action)?.seconds} s): ${summarize(runs.filter((run) => run.action === action))}`,
   )
-  console.log([...rows, `all: ${summarize(runs)}`, ...late].join('\n'))
+  console.log(
+    [
+      ...rows,
+      `all: ${summarize(runs)}, ${cut.length} of ${sum(runs, ({ captions }) => captions)} captions cut short`,
+      ...late,
+      ...cut,
+    ].join('\n'),
+  )
 
   // A few actions have more to show than on a fresh page, such as a snapshot. Two more allow for a small sample.
   expect(late.length).toBeLessThanOrEqual(0.05 * runs.length + 2)
   expect(measureCaptionShare(runs)).toBeGreaterThan(0.8)
+  expect(runs.flatMap(({ falseTexts }) => falseTexts)).toEqual([])
   expect(runs.filter(({ blankShare }) => blankShare > 0)).toEqual([])
-  expect(mean(runs, ({ reminderShare }) => reminderShare)).toBeLessThan(0.15)
 })
 
 /** Returns the share of all the waiting in which the caption is about the last action. */

@@ -5,42 +5,16 @@ import type { Input } from '../../src/model/input/input.ts'
 import { configWithLogs } from '../../src/model/raft-logs/config.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
-import { readingMs } from '../../src/i18n/captions.ts'
 
 const START = 2_000_000
 const STEP_MS = 200
+/** n3 leads the default run. */
 const PUT: Input = {
   kind: 'client',
   client: 'you',
   request: { verb: 'put', key: 'a', value: '1' },
   to: ['n3'],
 }
-
-// n3 leads the default run.
-test.each<[string, Input, string | null, string[]]>([
-  ['a write', PUT, null, ['client-sent', 'committed', 'client-done']],
-  ['a write inside', PUT, 'n3', ['client-sent', 'written', 'synced', 'applied', 'db-committed']],
-  ['a failover', { kind: 'crash', member: 'n3' }, null, ['crashed', 'campaign', 'campaign', 'election']],
-])('%s is captioned in order, long enough to be read, and then the state is', (_, input, inside, kinds) => {
-  const recording = { ...DEFAULT_RECORDING, inputs: [{ pos: { at: START, seq: 0 }, input }] }
-  const shown: { text: string; kind: string | undefined; ms: number }[] = []
-  for (const { caption, at } of samplePlayback(recording, {
-    from: START,
-    to: 5_000_000,
-    stepMs: STEP_MS,
-    inside,
-  })) {
-    expect(caption.event?.at ?? 0).toBeLessThanOrEqual(at)
-    if (shown.at(-1)?.text !== caption.text)
-      shown.push({ text: caption.text, kind: caption.event?.kind, ms: 0 })
-    shown.at(-1)!.ms += STEP_MS
-  }
-  expect(shown.flatMap(({ kind }) => kind ?? [])).toEqual(kinds)
-  expect(shown.slice(0, -1).filter(({ text, ms }) => text === '' || ms + STEP_MS < readingMs(text))).toEqual(
-    [],
-  )
-  expect(shown.at(-1)).toMatchObject({ kind: undefined, text: expect.stringMatching(/n\d/) as unknown })
-})
 
 test('a setting is announced if the user has changed it', () => {
   const pos = { at: START, seq: 0 }
@@ -129,10 +103,11 @@ test('quick writes share their captions', () => {
   ])
 })
 
-test('quick writes report their success after a rotation that they cause', () => {
-  const captions = captionsAfter(Array<Input>(16).fill(PUT), 1000, 200_000)
-  expect(captions).toContainEqual(expect.stringContaining('filled a WAL file'))
-  expect(captions).toContainEqual(expect.stringContaining('Your 16 writes succeeded'))
+test('a rotation that quick writes cause does not interrupt them', () => {
+  expect(captionsAfter(Array<Input>(16).fill(PUT), 1000, 200_000)).toEqual([
+    'You have sent 16 writes.',
+    expect.stringContaining('Your 16 writes succeeded'),
+  ])
 })
 
 test('a planned burst is counted in full, whatever the user does meanwhile', () => {
@@ -158,9 +133,10 @@ test('between the writes of a planned burst, the caption keeps their total', () 
   )
 })
 
-test('a request that cannot finish outranks the election on the other side', () => {
-  expect(captionsAfter([split('n1 n4 n5', 'n2 n3'), PUT], 1000, 2_500_000).slice(0, 2)).toEqual([
+test('a request that cannot finish yields only to the new leader on the other side', () => {
+  expect(captionsAfter([split('n1 n4 n5', 'n2 n3'), PUT], 1000, 2_500_000).slice(0, 3)).toEqual([
     'Your write cannot commit. n3 cannot reach a majority.',
+    expect.stringContaining('n4 is elected leader'),
     expect.stringContaining('put a 1 is lost.'),
   ])
 })
@@ -194,16 +170,9 @@ test('a stuck request is not mistaken for a later one that succeeds', () => {
   expect(captions.join()).not.toContain('Your write cannot')
 })
 
-test('the timeout of a lost write says so, unless the user has moved on', () => {
+test('the timeout of a lost write says so', () => {
   const lose = [split('n1 n4 n5', 'n2 n3'), PUT]
   expect(captionsAfter(lose, 1000, 5_200_000).join()).toContain('put a 1 got no response, and is lost.')
-  const inputs = [...lose, crash('n2')].map((input, i) => ({
-    pos: { at: START + (i < 2 ? i : 3_000_000), seq: 0 },
-    input,
-  }))
-  const span = { from: START + 3_000_001, to: START + 5_200_000, stepMs: STEP_MS }
-  const samples = samplePlayback({ ...DEFAULT_RECORDING, inputs }, span)
-  expect(Array.from(samples, ({ caption }) => caption.text).join()).not.toMatch(/Your|put a 1/)
 })
 
 test.each([{ countOnly: true }, { keysOnly: true }] as const)('a read with %o claims no value', (option) => {
@@ -227,5 +196,6 @@ test('a second leader is captioned with the first', () => {
 
 test('the success of an earlier write is not captioned once the quorum is lost', () => {
   const captions = captionsAfter([PUT, split('n1 n2', 'n3 n4', 'n5')], 65_000, 200_000)
-  expect(captions).toEqual(['No side has a majority. No write can commit. n3 does not know yet.'])
+  expect(captions[0]).toBe('No side has a majority. No write can commit. n3 does not know yet.')
+  expect(captions.join()).not.toContain('succeeded')
 })

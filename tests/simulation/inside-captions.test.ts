@@ -61,11 +61,12 @@ test('over random runs, the inside caption is true of every sampled frame', () =
   expect(recordings.flatMap((recording) => check(recording, 4_000_000).wrong)).toEqual([])
 })
 
-/** Sends puts to the default cluster's leader, as far apart as a plan's. Returns the key events inside `member`, and the playback seconds. */
+/** Sends puts to the default cluster's leader, as far apart as a plan's. Returns the cued events inside `member`, and the playback seconds. */
 function playWrites(
   count: number,
   member: string,
   firstGap = BURST_MICROS,
+  client = 'you',
 ): { readonly kinds: readonly string[]; readonly seconds: number } {
   const START = 3_000_000
   const inputs = Array.from({ length: count }, (_, i) => ({
@@ -75,7 +76,7 @@ function playWrites(
     },
     input: {
       kind: 'client',
-      client: 'you',
+      client,
       request: { verb: 'put', key: `k${i}`, value: '1' },
       to: ['n3'],
     } as const,
@@ -87,11 +88,10 @@ function playWrites(
   }
   const run = new SeekableRun(recording, [])
   run.advance(posAtEndOfInstant(START + 3_000_000), () => undefined)
-  const segments = run.segmentsFor({ member, kind: 'inside' })
-  const pacing = buildPlaybackPacing(segments, true)
-  const events = segments
-    .slice(1)
-    .flatMap(({ keyEvents, to }) => keyEvents.filter(({ event }) => event.at < (to?.at ?? Infinity)))
+  const pacing = buildPlaybackPacing(run.listActivities(), { opened: { member, kind: 'inside' } })
+  const events = pacing.cues
+    .filter(({ from, rank }) => from >= START && rank !== 'background')
+    .map(({ milestone }) => milestone)
   const end = Math.max(START + count * BURST_MICROS, events.at(-1)!.event.at + 1)
   return {
     kinds: events.map(({ event }) => event.kind),
@@ -101,7 +101,7 @@ function playWrites(
 
 test.each(['n3', 'n1'])('inside %s, a write has four holds and takes about twelve seconds', (member) => {
   const { kinds, seconds } = playWrites(1, member)
-  expect(kinds).toEqual(['input', 'client-sent', 'written', 'synced', 'applied', 'db-committed'])
+  expect(kinds).toEqual(['client-sent', 'written', 'synced', 'applied', 'db-committed'])
   expect(seconds).toBeGreaterThan(9)
   expect(seconds).toBeLessThan(12.5)
 })
@@ -115,8 +115,8 @@ test('the writes of such a burst take half a second each', () => {
   expect((twenty!.seconds - ten!.seconds) / 10).toBeCloseTo(0.5, 1)
 })
 
-test('of quick writes, only the first is followed through the member, and the others take under two seconds each', () => {
-  const [one, ten, twenty] = [1, 10, 20].map((count) => playWrites(count, 'n3'))
+test('of a script’s quick writes, only the first is followed through the member, and the others take under two seconds each', () => {
+  const [one, ten, twenty] = [1, 10, 20].map((count) => playWrites(count, 'n3', BURST_MICROS, 'c1'))
   const listStages = (kinds: readonly string[]) => kinds.filter((kind) => !kind.startsWith('client-'))
   expect(listStages(ten!.kinds)).toEqual(listStages(one!.kinds))
   expect((twenty!.seconds - ten!.seconds) / 10).toBeLessThan(2)

@@ -38,7 +38,7 @@ describe('the inside view of random runs with faults', () => {
       const recording = randomRecording(seed, 5 * SECOND, [], defaultPatchRelease(minor), 150_000)
       // Small segments, so that a short run rotates.
       const config = { ...recording.config, walSegmentBytes: rng.between(600, 3000) }
-      const run = new SeekableRun({ ...recording, config }, [], { isPaced: false })
+      const run = new SeekableRun({ ...recording, config }, [])
       for (let moment = 1; moment <= 5; moment++) {
         const member = rng.pick(run.sim.members).name
         const from = (1 + 0.7 * moment) * SECOND
@@ -71,7 +71,7 @@ describe('the inside view of one member', () => {
   /** Plays one input every `gap` µs on a single member, and returns its steps from the first input on. */
   function play(inputs: readonly Input[], changes: Partial<ClusterConfig> = {}, gap = 200_000) {
     const recorded = inputs.map((input, i) => ({ pos: posAtEndOfInstant(3 * SECOND + i * gap), input }))
-    const run = new SeekableRun(createTestRecording(recorded, 1, 1, changes), [], { isPaced: false })
+    const run = new SeekableRun(createTestRecording(recorded, 1, 1, changes), [])
     const steps = playOpened(run, 'n1', 3.2 * SECOND + inputs.length * gap)
     return { run, steps, last: steps.at(-1)!, ...steps.at(-1)!.view }
   }

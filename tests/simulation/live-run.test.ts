@@ -32,9 +32,9 @@ test('a live run follows its extensions, with the frames of the saved recording'
   saved.move({ kind: 'load', recording: SESSION, at: null })
   const expected = saved.play({ ...WATCH_ALL, until: 10 * SECOND })
   expect(batches.flatMap(({ frames }) => frames)).toEqual(expected.flatMap(({ frames }) => frames))
-  for (const { markers, segments } of [live.seek(at(10)), saved.seek(at(10))]) {
+  for (const { markers, activities } of [live.seek(at(10)), saved.seek(at(10))]) {
     expect(markers.filter(({ kind }) => kind === 'action')).toMatchObject([{ input: CRASH.input }])
-    expect(segments).toHaveLength(2)
+    expect(activities.milestones.filter(({ name }) => name === 'crashed')).toHaveLength(1)
   }
   expect(live.seek(at(10))).toMatchObject({ recording: { inputs: [CRASH] }, done: 1 })
   expect(live.seek(at(5)).done).toBe(0)

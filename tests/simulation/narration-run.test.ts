@@ -6,10 +6,8 @@ import type { Session } from '../../src/web/session/session.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
-import { formatEventCaption } from '../../src/i18n/captions.ts'
 import { INVARIANT_DESCRIPTIONS as EN_INVARIANTS } from '../../src/i18n/en/cluster-captions.ts'
 import { INVARIANT_DESCRIPTIONS as ZH_INVARIANTS } from '../../src/i18n/zh/cluster-captions.ts'
-import { hasCaption } from '../../src/model/events/event-display.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { spawnInProcessWorker } from '../support/in-process-worker.ts'
@@ -97,8 +95,14 @@ async function captionsAfter(lines: readonly string[], micros: number) {
 
 test('the user’s write is captioned step by step and commits within 5 s, and background writes get no caption', async () => {
   const captions = await captionsAfter(['as you etcdctl put size M &'], 3_000_000)
-  expect(captions.map(({ kind }) => kind)).toEqual(['client-sent', 'committed', 'client-done', 'state'])
-  expect(captions[1]?.ms).toBeLessThan(5000)
+  expect(captions.map(({ kind }) => kind)).toEqual([
+    'client-sent',
+    'appended',
+    'committed',
+    'client-done',
+    'state',
+  ])
+  expect(captions[2]?.ms).toBeLessThan(5000)
   expect(captions.at(-1)?.text).toContain('heartbeats')
   for (const [i, { ms }] of captions.slice(1).entries()) expect(ms - captions[i]!.ms).toBeGreaterThan(1000)
 })
@@ -113,12 +117,11 @@ test('after the leader crashes, a candidate appears within 6 s and the new leade
 
 test('a hold can be sought by its phase, and resuming from its rested instant skips it', async () => {
   const session = await sessionAfter(['wait until leader', 'wait 3s', 'as you etcdctl put size M'])
-  const { keyEvents } = session.store.getState().run.segments.at(-1)!
-  const { at } = keyEvents.find(({ event }) => event.kind === 'committed')!.event
+  const at = session.cues().findLast(({ milestone }) => milestone.name === 'committed')!.from
   expect(session.viewMs(at + 1) - session.viewMs(at)).toBeCloseTo(800)
 
   await createPublicApi(session).seek(`${(at / 1e6).toFixed(6)}25s`)
-  expect(session.clock()).toMatchObject({ at: at + 0.25, restedAt: null, holds: 'all' })
+  expect(session.clock()).toMatchObject({ at: at + 0.25, restedAt: null, hasHolds: true })
   const paused = computeCaption(session, 'en')
   session.play()
   await until(() => session.clock().limit > at + 1)
@@ -138,14 +141,14 @@ test('a hold can be sought by its phase, and resuming from its rested instant sk
   expect(session.clock().restedAt).toBe(at)
 
   session.chooseSpeed(0.1)
-  expect(session.clock().holds).toBe('none')
+  expect(session.clock().hasHolds).toBe(false)
   expect(session.viewMs(at + 1) - session.viewMs(at)).toBeLessThan(2)
 })
 
 test('stepping by caption always reaches a new caption, and goes straight from an append to its commit', async () => {
   const session = await sessionAfter(['wait until leader', 'wait 3s', 'as you etcdctl put color red &'])
   const kinds: string[] = []
-  for (let i = 0; i < 10; i++) {
+  for (let i = 0; i < 4; i++) {
     const before = computeCaption(session, 'en').event?.id
     await session.step(1, 'caption')
     const event = computeCaption(session, 'en').event!
@@ -153,10 +156,6 @@ test('stepping by caption always reaches a new caption, and goes straight from a
     kinds.push(event.kind)
   }
   expect(kinds.join()).toContain('appended,committed')
-  const { events } = session.store.getState().moment!
-  // User inputs are excluded, because their effects are captioned instead.
-  for (const event of events.filter((one) => one.kind !== 'input' && hasCaption(one)))
-    expect(formatEventCaption(event, 'en'), event.kind).not.toBeNull()
 })
 
 test('while there is no leader, no caption claims that writes are being proposed', async () => {

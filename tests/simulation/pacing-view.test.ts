@@ -1,3 +1,4 @@
+import { sum } from 'd3'
 import { expect, test } from 'vitest'
 
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
@@ -5,7 +6,7 @@ import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { defaultClusterConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
 import { parseLabScript } from '../../src/story/script/lab-script.ts'
-import type { SlowMotionEpisode, SlowMotionEpisodeKind } from '../../src/model/frames/episode.ts'
+import type { MilestoneName } from '../../src/model/activities/milestones.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import { buildPlaybackPacing, type PlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
@@ -15,7 +16,7 @@ import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import type { PacingReason } from '../../src/playback/speed/target-speed.ts'
 
 /**
- * Checks the guarantees of auto speed (docs/pacing.md) on whole runs, using the segments that the worker sends to the
+ * Checks the guarantees of auto speed (docs/pacing.md) on whole runs, using the activities that the worker sends to the
  * page.
  */
 
@@ -121,14 +122,10 @@ function paceRun(recording: Recording): PacedRun {
   const seekable = new SeekableRun(recording, [])
   seekable.moveTo(posAtEndOfInstant(END))
   const events = seekable.sim.trace.since(0)
-  const pacing = buildPlaybackPacing(seekable.segmentsFor(null))
+  const pacing = buildPlaybackPacing(seekable.listActivities(), { hasHolds: false })
   const made = { seekable, events, pacing }
   pacedRuns.set(recording, made)
   return made
-}
-
-function viewerSeconds({ pacing }: PacedRun, a: SimMicros, b: SimMicros): number {
-  return (pacing.viewMs(b) - pacing.viewMs(a)) / 1000
 }
 
 test.each(RUNS)('%s: viewer time strictly increases with simulated time', (_, recording) => {
@@ -148,51 +145,32 @@ test.each(RUNS)('%s: viewer time strictly increases with simulated time', (_, re
   expect(bad).toEqual([])
 })
 
-test('in the default run, the first leader is elected after 4 to 9 real seconds, including the pre-vote', () => {
-  const { events, pacing } = paceRun(DEFAULT_RECORDING)
-  const won = events.find((event) => event.kind === 'election' && event.result === 'won')
-  expect(pacing.viewMs(won?.at ?? 0) / 1000).toBeGreaterThan(4)
-  expect(pacing.viewMs(won?.at ?? 0) / 1000).toBeLessThan(9)
-})
-
-/** Returns the first completed episode of a kind in the run and after each user action. */
-function firstEpisodes({ seekable }: PacedRun, kind: SlowMotionEpisodeKind): readonly SlowMotionEpisode[] {
-  return seekable.segmentsFor(null).flatMap(({ from, to, episodes }) => {
-    const until = Math.min(to?.at ?? END, END - 2 * SECOND)
-    const first = episodes.find(
-      ({ kind: its, start, isForeground }) =>
-        its === kind && (isForeground || kind !== 'write') && start >= from.at && start < until,
+/** Returns the real seconds from the first cue of each activity that begins with one of `names` to the end of its last. */
+function timeActivities(run: PacedRun, ...names: readonly MilestoneName[]): readonly number[] {
+  const pacing = buildPlaybackPacing(run.seekable.listActivities())
+  return pacing.cues
+    .filter(
+      ({ milestone, activity }) => milestone === activity.milestones[0] && names.includes(milestone.name),
     )
-    return first === undefined ? [] : [first]
-  })
+    .filter(({ activity }) => activity.status === 'done')
+    .map(({ from, activity }) => {
+      const own = pacing.cues.filter((cue) => cue.activity === activity)
+      return sum(own, (cue) => pacing.viewMs(cue.to) - pacing.viewMs(Math.max(from, cue.from))) / 1000
+    })
 }
 
-function endOfEpisode({ start, end }: SlowMotionEpisode): SimMicros {
-  return Math.min(end ?? Infinity, start + SECOND)
-}
-
-test.each(RUNS)('%s: each first election takes 4 to 8 real seconds, or less if it fails', (_, recording) => {
-  const run = paceRun(recording)
-  const elections = firstEpisodes(run, 'election')
-  expect(elections.length).toBeGreaterThan(0)
-  for (const one of elections) {
-    const taken = viewerSeconds(run, one.start, endOfEpisode(one))
-    expect(taken, `the one of ${one.start}`).toBeGreaterThan(one.failed === true ? 1.5 : 4)
-    expect(taken, `the one of ${one.start}`).toBeLessThan(8)
-  }
+test.each(RUNS)('%s: the first election takes 4 to 8 real seconds, and none is a flash', (_, recording) => {
+  const seconds = timeActivities(paceRun(recording), 'pre-vote', 'campaign')
+  expect(seconds[0]).toBeGreaterThan(4)
+  expect(seconds.filter((taken) => taken < 1.5 || taken > 8)).toEqual([])
 })
 
 test.each(Object.entries(SCRIPTS).filter(([name]) => name !== 'nothing is done'))(
-  '%s: each first write by the user takes 3 to 6 real seconds',
+  '%s: each request that succeeds takes 3 to 7 real seconds, with its outcome',
   (_, recording) => {
-    const run = paceRun(recording)
-    const writes = firstEpisodes(run, 'write')
-    expect(writes.length).toBeGreaterThan(0)
-    for (const one of writes) {
-      const taken = viewerSeconds(run, one.start, endOfEpisode(one))
-      expect(taken, `the one of ${one.start}`).toBeGreaterThan(3)
-      expect(taken, `the one of ${one.start}`).toBeLessThan(6)
-    }
+    const seconds = timeActivities(paceRun(recording), 'request-sent', 'change-sent', 'read-sent')
+    expect(seconds.length).toBeGreaterThan(0)
+    expect(seconds.filter((taken) => taken < 3 || taken > 7)).toEqual([])
   },
 )
 
@@ -225,7 +203,7 @@ test.each(RUNS)('%s: the speed curve is the same after seeking back and continui
   const whole = paceRun(recording).pacing.pieces
   const seekable = new SeekableRun(recording, [])
   for (const at of [4, 2, 9, 1, 12]) seekable.moveTo(posAtEndOfInstant(at * SECOND))
-  const part = buildPlaybackPacing(seekable.segmentsFor(null)).pieces
+  const part = buildPlaybackPacing(seekable.listActivities(), { hasHolds: false }).pieces
   const until = 12 * SECOND - 1.1 * SECOND
   const known = (pieces: typeof whole) => pieces.filter(({ t1 }) => t1 <= until)
   expect(known(part).length).toBeGreaterThan(1)

@@ -15,6 +15,7 @@ import { RECORDING_LIMITS, type RecordedInput } from '../../src/model/recording/
 import { parseRecording } from '../../src/model/recording/recording-parse.ts'
 import { createInitialAppState } from '../../src/web/session/store/initial-state.ts'
 import { appendSimFrames, applyRunReset } from '../../src/web/session/store/reducers.ts'
+import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { MAX_FRAME_TEXT } from '../../src/model/events/abridge.ts'
 
 const SECOND = 1_000_000
@@ -36,7 +37,7 @@ test('a Kubernetes session has small frames, from which the page rebuilds the ru
   const { batches, run, reset } = play(kubernetesTraffic(40), 40)
   expect(JSON.stringify(batches).length).toBeLessThan(12_000_000)
   expect(run.frames.at(-1)?.world).toEqual(reset.world)
-  expect(run.segments).toEqual(reset.segments)
+  expect(run.activities).toEqual(reset.activities)
   expect(reset.world.violations).toEqual([])
 })
 
@@ -68,13 +69,12 @@ test('an isolated request is paced like the user’s, while steady traffic and k
     ],
     12,
   )
-  expect(run.segments).toEqual(reset.segments)
-  expect(reset.segments).toHaveLength(1)
-  const { episodes = [], keyEvents = [] } = reset.segments[0] ?? {}
-  const paced = episodes.filter(({ kind }) => kind === 'write')
-  expect(paced.map(({ start }) => Math.round(start / SECOND))).toEqual([3, 5, 8])
-  const stages = keyEvents.filter(({ event }) => event.at > 8 * SECOND).map(({ event }) => event.kind)
-  expect(stages).toEqual(['client-sent', 'committed', 'client-done'])
+  expect(run.activities).toEqual(reset.activities)
+  const { cues } = buildPlaybackPacing(reset.activities)
+  const paced = cues.filter(({ milestone }) => milestone.name === 'request-sent')
+  expect(paced.map(({ from }) => Math.round(from / SECOND))).toEqual([3, 5, 8])
+  const stages = cues.filter(({ from }) => from > 8 * SECOND).map(({ milestone }) => milestone.name)
+  expect(stages).toEqual(['request-sent', 'appended', 'committed', 'saved'])
   expect(
     batches
       .flatMap(({ frames }) => frames.flatMap(({ events }) => events))
@@ -99,30 +99,22 @@ function pick(request: ClientRequest, others: readonly RecordedInput[], opened: 
   const { run } = worker
     .play({ kind: 'simulate-ahead', playhead: reset.pos, until: 5.2 * SECOND, grain: 0 })
     .reduce(appendSimFrames, applyRunReset(createInitialAppState(), reset))
-  const stages = run.segments
-    .flatMap(({ keyEvents }) => keyEvents)
-    .filter(({ event }) => event.at >= sentAt)
-    .map(({ event, holdMs, readMs }) => [event.kind, holdMs, readMs])
+  const stages = buildPlaybackPacing(run.activities, { opened })
+    .cues.filter(({ from, activity }) => from >= sentAt && activity.kind === 'request')
+    .map(({ milestone, holdMs, motionMs }) => [milestone.event.kind, holdMs, motionMs])
   return { worker, number, sentAt, run, stages }
 }
 
 test.each([null, { member: 'n1', kind: 'inside' } as const])(
   'a picked write plays as an isolated one in the view %o',
   (opened) => {
-    const { worker, number, sentAt, run, stages } = pick(put('red'), steadyPuts(3, 50), opened)
-    const alone = play([remoteRequest(2.9 * SECOND, put('blue')), remoteRequest(sentAt, put('red'))], 6)
-    const isolated = alone.reset.segments[0]?.episodes.find(({ start }) => start === sentAt)
+    const { worker, number, run, stages } = pick(put('red'), steadyPuts(3, 50), opened)
     expect(stages).toEqual(pick(put('red'), [], opened).stages)
     expect(stages.map(([kind]) => kind)).toEqual(
       expect.arrayContaining(
         opened === null ? ['client-sent', 'committed', 'client-done'] : ['written', 'synced', 'applied'],
       ),
     )
-    const episode = run.segments[0]?.episodes.find(({ start }) => start === sentAt)
-    expect(episode).toMatchObject({
-      kind: 'write',
-      budget: opened === null ? isolated?.budget : 1.5 * SECOND,
-    })
 
     const { clients, cluster } = run.frames.at(-1)?.world ?? {}
     expect(clients?.at(-1)?.requests).toMatchObject([{ request: number, state: 'ok' }])

@@ -1,4 +1,4 @@
-import { median as medianOf } from 'd3'
+import { median as medianOf, sum } from 'd3'
 import { expect, test } from 'vitest'
 
 import type { TraceEvent } from '../../src/model/events/trace.ts'
@@ -7,7 +7,7 @@ import type { RecordedInput } from '../../src/model/recording/recording.ts'
 import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
-import { ActionList } from '../../src/playback/speed/action-list.ts'
+import { ActionList } from '../../src/playback/action-list.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { planAddMember } from '../../src/worker/plan/membership.ts'
 import { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
@@ -149,7 +149,7 @@ function measure({ prepare, act, isDone }: Row, seed: number, from: Rehearsal): 
     [],
   )
   run.moveTo(posAtEndOfInstant(done.at + SECOND))
-  const pacing = buildPlaybackPacing(run.segmentsFor(null), true, listActions(acted))
+  const pacing = buildPlaybackPacing(run.listActivities(), { actions: listActions(acted) })
   return (pacing.viewMs(done.at) - pacing.viewMs(clickedAt)) / 1000
 }
 
@@ -254,16 +254,22 @@ test.each(STUCK_ROWS)(
         explainedAt += 5000
       expect(lookAt(deadline + SECOND)[0]).toMatchObject({ doneAt: deadline, verdict: { kind: 'blocked' } })
       return [null, ...CLOSE_UPS.map((focus) => ({ member: leader, kind: focus }))].map((opened) => {
-        const pacing = buildPlaybackPacing(run.segmentsFor(opened), true, listActions(cluster))
+        const pacing = buildPlaybackPacing(run.listActivities(), { opened, actions: listActions(cluster) })
 
         const between = (start: number, end: number): number =>
           (pacing.viewMs(end) - pacing.viewMs(start)) / 1000
-        // A newer action has the floor until its last key event.
-        const newer = pacing.segments
-          .at(-1)!
-          .keyEvents.findLast(({ readMs, holdMs, event }) => readMs + holdMs > 0 && event.at < deadline)
-        const freeAt = row.meanwhile === undefined ? sentAt : afterHold(newer?.event.at ?? cluster.now)
-        return { why: between(sentAt, explainedAt), timeout: between(freeAt, deadline) }
+        // A newer action comes first, until its last cue.
+        const newer = pacing.cues.findLast(
+          ({ milestone, from }) => from < deadline && milestone.cause !== null && milestone.cause.at > sentAt,
+        )
+        const freeAt = row.meanwhile === undefined ? sentAt : (newer?.to ?? cluster.now)
+        // A new leader and a lost write are told meanwhile, which is no waiting.
+        const told = pacing.cues.filter(
+          ({ milestone, from }) =>
+            from >= freeAt && from < deadline && ['won', 'write-lost'].includes(milestone.name),
+        )
+        const timeout = between(freeAt, deadline) - sum(told, ({ from, to }) => between(from, to))
+        return { why: between(sentAt, explainedAt), timeout }
       })
     })
     const why = Math.max(...samples.map((one) => one.why))
@@ -290,10 +296,9 @@ test('a write has been shown within 6.5 s in a close-up, and within 13 s in the 
   })
   for (const focus of CLOSE_UPS) {
     const seconds = writes.map(({ run, member, clickedAt, actions }) => {
-      const segments = run.segmentsFor({ member, kind: focus })
-      const last = segments.at(-1)!.keyEvents.findLast(({ inside }) => inside !== undefined)!
-      const pacing = buildPlaybackPacing(segments, true, actions)
-      return (pacing.viewMs(afterHold(last.event.at)) - pacing.viewMs(clickedAt)) / 1000
+      const pacing = buildPlaybackPacing(run.listActivities(), { opened: { member, kind: focus }, actions })
+      const last = pacing.cues.findLast(({ rank }) => rank === 'motion')!
+      return (pacing.viewMs(afterHold(last.from)) - pacing.viewMs(clickedAt)) / 1000
     })
     console.log(
       `write in ${focus}: median ${medianOf(seconds)!.toFixed(1)} s, worst ${Math.max(...seconds).toFixed(1)} s`,
@@ -306,7 +311,7 @@ test('a write has been shown within 6.5 s in a close-up, and within 13 s in the 
 test('an idle leader’s heartbeats come about once a second, and take half a second to arrive', () => {
   const run = new SeekableRun(DEFAULT_RECORDING, [])
   run.moveTo(posAtEndOfInstant(8 * SECOND))
-  const pacing = buildPlaybackPacing(run.segmentsFor(null), true)
+  const pacing = buildPlaybackPacing(run.listActivities())
   const flights = run.sim.trace
     .since(0)
     .flatMap((event) =>

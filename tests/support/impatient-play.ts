@@ -9,7 +9,10 @@ import { canPartition, createPowerInput } from '../../src/web/session/fault-inpu
 import type { Session } from '../../src/web/session/session.ts'
 import type { FrameCaption } from '../../src/web/ui/captions/frame-caption.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
-import { driveSession, type SessionDriver } from './session-driver.ts'
+import { readingMs } from '../../src/i18n/captions.ts'
+import { checkClaim } from './captions/claims.ts'
+import { findNews } from './captions/news.ts'
+import { driveSession, FRAME_MS, type SessionDriver } from './session-driver.ts'
 
 export const ACTIONS = [
   'write',
@@ -37,9 +40,13 @@ export interface ActionTiming {
 
 export interface ImpatientRun extends ActionTiming {
   readonly earlier: readonly ActionName[]
-  /** The shares of all frames that have no caption, and one that only names the last action, from 0 to 1. */
+  /** The share of all frames that have no caption, from 0 to 1. */
   readonly blankShare: number
-  readonly reminderShare: number
+  /** The captions that were false of their frame, and those that something other than a press has replaced before they could be read. */
+  readonly falseTexts: readonly string[]
+  readonly cutShort: readonly string[]
+  /** The number of captions in all. */
+  readonly captions: number
 }
 
 /** An action that has been pressed. */
@@ -67,12 +74,18 @@ export async function playImpatiently(seed: number): Promise<ImpatientRun> {
   const { session, playUntil } = driver
   const earlier: ActionName[] = []
   const choose = (): ActionName => rng.pick(ACTIONS.filter((action) => isOffered(action, getWorld(session))))
-  let [frames, blanks, reminders] = [0, 0, 0]
+  let [frames, blanks] = [0, 0]
+  const falseTexts = new Set<string>()
+  const shown: { readonly news: string; ms: number; readonly presses: number }[] = []
   const countCaption = (): void => {
     frames++
-    const { text, subject } = computeCaption(session, 'en')
-    if (text === '') blanks++
-    if (subject === 'reminder') reminders++
+    const caption = computeCaption(session, 'en')
+    const { world, events } = session.store.getState().moment!
+    if (caption.text === '') blanks++
+    if (!checkClaim({ world, events, at: session.clock().at, caption }).isTrue) falseTexts.add(caption.text)
+    const [news, last] = [findNews(caption), shown.at(-1)]
+    if (last?.news === news) last.ms += FRAME_MS
+    else shown.push({ news, ms: FRAME_MS, presses: session.store.getState().run.userActions.length })
   }
   try {
     for (let left = rng.pick([2, 3, 4, 5, 6, 7]); left > 0; left--) {
@@ -86,7 +99,20 @@ export async function playImpatiently(seed: number): Promise<ImpatientRun> {
       await playUntil(() => (countCaption(), framesLeft-- === 0))
     }
     const timing = await timeAction(choose(), driver, rng, countCaption)
-    return { ...timing, earlier, blankShare: blanks / frames, reminderShare: reminders / frames }
+    // A burst's total changes only in its number.
+    const cutShort = shown
+      .filter(
+        ({ news, ms, presses }, i) => shown[i + 1]?.presses === presses && ms + FRAME_MS < readingMs(news),
+      )
+      .flatMap(({ news, ms }) => (news.startsWith('You have sent') ? [] : `${ms} ms: ${news}`))
+    return {
+      ...timing,
+      earlier,
+      blankShare: blanks / frames,
+      falseTexts: [...falseTexts],
+      cutShort,
+      captions: shown.length,
+    }
   } finally {
     session.dispose()
   }
@@ -254,11 +280,11 @@ function isAbout({ event, subject, text }: FrameCaption, { member }: Pressed, se
   const isLeaderless = getAvailability(getWorld(session)).state !== 'led'
   // A planned action says what it waits for in a notice, which covers the caption.
   if (session.store.getState().notice !== null) return true
-  if (subject === 'reminder' || /^Your \w+ has no answer yet\.$/.test(text)) return true
+  if (/^Your \w+ has no answer yet\.$| is queued\./.test(text)) return true
   if (event === null) return text !== '' && (subject === 'request' ? requests.length > 0 : isLeaderless)
   if (listOwnInstants(session).includes(event.at)) return true
   if ('request' in event) return requests.some(({ request }) => request === event.request)
-  if (event.kind === 'committed') return requests.length > 0
+  if (event.kind === 'appended' || event.kind === 'committed') return requests.length > 0
   if (ELECTION_KINDS.has(event.kind) && (isLeaderless || event.kind === 'election')) return true
   return member !== undefined && Object.values(event).includes(member)
 }

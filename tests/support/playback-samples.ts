@@ -1,11 +1,12 @@
 import type { Lang } from '../../src/base/lang.ts'
+import { PACING_HORIZON_MICROS } from '../../src/model/activities/activity.ts'
 import type { TraceEvent } from '../../src/model/events/trace.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
 import type { Flight, World } from '../../src/model/frames/world.ts'
 import type { UndoPoint } from '../../src/model/protocol/messages.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { Playhead, type PlaybackSpeed } from '../../src/playback/playhead.ts'
-import { ActionList } from '../../src/playback/speed/action-list.ts'
+import { ActionList } from '../../src/playback/action-list.ts'
 import type { LogEntryStore } from '../../src/web/session/store/entry-store.ts'
 import { createInitialAppState } from '../../src/web/session/store/initial-state.ts'
 import { appendSimFrames, applyPlayheadPos, applyRunReset } from '../../src/web/session/store/reducers.ts'
@@ -32,7 +33,7 @@ export interface PlaybackSample extends Required<Pick<StageMoment, 'storage'>> {
   readonly viewMs: (at: number) => number
   /** Computed on first use, because it costs more than the rest of a sample. Spreading a sample counts as a use. */
   readonly caption: FrameCaption
-  /** Returns the caption that a pause in this frame would show, from which nothing is left out. */
+  /** Returns the caption that a pause in this frame would show. */
   readonly captionIfPaused: () => FrameCaption
 }
 
@@ -71,11 +72,15 @@ export function* samplePlayback(
   const reset = buildRunResetMessage(0, 'load', run, new UndoHistory(), recorder)
   const writer = new SimFrameBuilder(0, run, reset.world, recorder)
   run.advance(posAtEndOfInstant(to), (sim) => writer.writeChanges(sim, 0))
-  let state = appendSimFrames(applyRunReset(createInitialAppState(), reset), writer.flush(to))
+  let state = appendSimFrames(
+    applyRunReset(createInitialAppState(), { ...reset, undoPoints: userActions }),
+    writer.flush(to),
+  )
+  run.advance(posAtEndOfInstant(to + PACING_HORIZON_MICROS))
   const head = new Playhead()
   head.jump(reset.pos)
-  const segments = run.segmentsFor(opened)
-  head.updatePacing(segments, speed === 'auto' ? 'all' : 'none', new ActionList(userActions))
+  const actions = new ActionList(userActions)
+  head.updatePacing(run.listActivities(), { opened, actions, hasHolds: speed === 'auto', scale: 1 })
   const viewMs = (at: number): number => head.viewMs(at)
   for (; head.exact() < to; head.advance(stepMs, speed, to)) {
     state = applyPlayheadPos(state, head.pos())
@@ -91,7 +96,6 @@ export function* samplePlayback(
           stage: opened ?? CLUSTER_VIEW,
           pacing: head,
           speed,
-          tempo: 1,
           isPaused,
           hidesHints,
         },

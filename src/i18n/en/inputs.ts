@@ -64,7 +64,7 @@ export const raftInputTexts = {
   transfer: {
     done: (i) => p`transfer to ${memberTextPart(i.member)}`,
     caption: (i) =>
-      p`${b`The leader is asked to hand over to ${memberTextPart(i.member)}`}, which needs its entire log first.`,
+      p`${b`The leader is asked to hand over to ${memberTextPart(i.member)}.`} That member needs the entire log first.`,
   },
   reconfigure: {
     done: (i) => p`new voters ${i.voters.join(' ')}`,

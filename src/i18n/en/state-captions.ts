@@ -96,10 +96,7 @@ const condition: StateTexts['condition'] = (c) => {
 export const stateTexts: StateTexts = {
   request,
   condition,
-  lastAction: (action, isQueued) =>
-    isQueued
-      ? p`${b`${action} is queued.`} It is sent as soon as etcd can take it.`
-      : b`Last action: ${action}`,
+  queued: (command) => p`${b`${command} is queued.`} It is sent as soon as etcd can take it.`,
   underWay: (action) => b`Your ${action} has no answer yet.`,
   awaitsRelease: ({ key }) =>
     p`${b`Your command waits for another session.`} That one keeps ${codeTextPart(key)} until it exits or its lease expires.`,

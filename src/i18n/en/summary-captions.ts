@@ -4,6 +4,7 @@ import { isLeaderMissing } from '../../model/frames/request-obstacle.ts'
 import {
   b,
   codeTextPart,
+  entryTextPart,
   formatClientCommand,
   memberTextPart as name,
   p,
@@ -65,6 +66,10 @@ export const summaryTexts: SummaryTexts = {
     }
     return p`${b`${codeTextPart(formatClientCommand(what))} succeeded.`} ${details[fault]}`
   },
+  changeSent: ({ what, about, to }) =>
+    b`You send ${codeTextPart(`${formatClientCommand(what)} ${about}`)} to ${name(to)}.`,
+  learned: ({ member, index, term }) =>
+    p`${b`${name(member)} learns that entry ${entryTextPart(index, term)} is committed.`} The leader’s messages carry its commitIndex, so each follower applies the entry too.`,
   writesSent: ({ count }) => b`You have sent ${count} writes.`,
   writesDone: ({ count, revision }) =>
     p`${b`Your ${count} writes succeeded.`} Each has its own revision, up to ${revision}.`,

@@ -179,7 +179,7 @@ export const keySpaceCaptions = {
   },
   defragmented: (e) =>
     e.stage === 'begun'
-      ? p`${b`${memberTextPart(e.member)} 正在重写 db 文件`}，去掉空闲页：写完之前，发给它的读请求只能等待。`
+      ? p`${b`${memberTextPart(e.member)} 正在重写 db 文件。`}这会去掉空闲页。写完之前，发给它的读请求只能等待。`
       : p`${b`${memberTextPart(e.member)} 整理完了 db 文件`}：原来 ${humanBytes(e.before)}，现在 ${humanBytes(e.after)}。${e.after < e.before ? '' : '空闲页太少，所以没有变小。'}`,
 } satisfies EventCaptionTable
 

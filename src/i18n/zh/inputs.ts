@@ -61,7 +61,7 @@ export const raftInputTexts = {
   transfer: {
     done: (i) => p`移交给 ${memberTextPart(i.member)}`,
     caption: (i) =>
-      p`${b`请领导者把领导权移交给 ${memberTextPart(i.member)}`}，前提是 ${memberTextPart(i.member)} 的日志先补齐。`,
+      p`${b`请领导者把领导权移交给 ${memberTextPart(i.member)}。`}前提是 ${memberTextPart(i.member)} 的日志先补齐。`,
   },
   reconfigure: {
     done: (i) => p`投票成员换成 ${i.voters.join(' ')}`,

@@ -24,6 +24,7 @@ import * as picture from './picture.ts'
 import * as shell from './shell.ts'
 import * as stage from './stage.ts'
 import * as standalone from './standalone.ts'
+import { stageTexts } from './stage-captions.ts'
 import { summaryTexts } from './summary-captions.ts'
 import {
   entryStatusCaption,
@@ -84,6 +85,7 @@ export const texts: StartupTexts = {
   },
   storage: storageTexts,
   summaries: summaryTexts,
+  stages: stageTexts,
   states: stateTexts,
   glossary: glossaryEntries,
   explanations: { ...electionExplanations, ...logExplanations, ...memberAndClientExplanations },

@@ -88,8 +88,7 @@ const condition: StateTexts['condition'] = (c) => {
 export const stateTexts: StateTexts = {
   request,
   condition,
-  lastAction: (action, isQueued) =>
-    isQueued ? p`${b`${action} 正在排队。`}etcd 一旦可以受理，就会发出。` : b`上一个操作：${action}`,
+  queued: (command) => p`${b`${command} 正在排队。`}etcd 一旦可以受理，就会发出。`,
   underWay: (action) => b`你的${ACTIONS[action]}还没有得到响应。`,
   awaitsRelease: ({ key }) =>
     p`${b`你的命令在等另一个会话。`}对方退出或租约到期，才会释放 ${codeTextPart(key)}。`,

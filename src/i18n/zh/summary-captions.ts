@@ -2,6 +2,7 @@ import type { Consequence } from '../../model/frames/consequence.ts'
 import { isLeaderMissing } from '../../model/frames/request-obstacle.ts'
 import {
   b,
+  entryTextPart,
   formatClientCommand,
   memberTextPart as name,
   p,
@@ -53,6 +54,10 @@ export const summaryTexts: SummaryTexts = {
     }
     return p`${b`${quote(formatClientCommand(what))}成功了。`}${details[fault]}`
   },
+  changeSent: ({ what, about, to }) =>
+    b`你向 ${name(to)} 发送${quote(`${formatClientCommand(what)} ${about}`)}。`,
+  learned: ({ member, index, term }) =>
+    p`${b`${name(member)} 得知条目 ${entryTextPart(index, term)} 已提交。`}领导者的消息带有它的 commitIndex，所以每个跟随者也会应用这个条目。`,
   writesSent: ({ count }) => b`你已发出 ${count} 次写入。`,
   writesDone: ({ count, revision }) =>
     p`${b`你的 ${count} 次写入都成功了。`}每次写入各有一个修订号，最新的是 ${revision}。`,

@@ -141,25 +141,21 @@ export const CLIENT_EVENT_SPECS = {
   proposed: {
     hashed: null,
     display: 'captioned',
-    priority: ({ outcome }) => (outcome === 'appended' ? null : 'other'),
     why: { when: ({ outcome }) => outcome === 'waiting', scene: 'lesson-partitions' },
   },
-  'proposal-dropped': { hashed: null, display: 'captioned', priority: 'rejection' },
+  'proposal-dropped': { hashed: null, display: 'captioned' },
   'read-index': {
     hashed: null,
     display: 'captioned',
-    priority: ({ stage }) => (stage === 'confirmed' ? 'other' : null),
     why: { when: ({ stage }) => stage === 'confirmed', scene: 'lesson-client-guarantees' },
   },
   'client-sent': {
     hashed: ['client', 'request', 'to', 'deadline'],
     display: 'captioned',
-    priority: ({ isForeground }) => (isForeground ? 'action' : 'other'),
   },
   'client-done': {
     hashed: ['client', 'request', 'status', 'text', 'revision', 'value'],
     display: 'captioned',
-    priority: 'other',
     why: {
       // A request that the user interrupted needs no explanation.
       when: ({ status, failure }) => status !== 'ok' && failure !== 'interrupted',
@@ -170,13 +166,12 @@ export const CLIENT_EVENT_SPECS = {
       },
     },
   },
-  'write-lost': { hashed: null, display: 'captioned', priority: 'action' },
-  'write-committed': { hashed: null, display: 'captioned', priority: 'action' },
-  'outage-ended': { hashed: null, display: 'captioned', priority: 'action' },
-  'client-retry': { hashed: null, display: 'captioned', priority: 'other' },
+  'write-lost': { hashed: null, display: 'captioned' },
+  'write-committed': { hashed: null, display: 'captioned' },
+  'outage-ended': { hashed: null, display: 'captioned' },
+  'client-retry': { hashed: null, display: 'captioned' },
   'stream-response': {
     hashed: ['client', 'request', 'text', 'revision'],
     display: 'captioned',
-    priority: 'other',
   },
 } satisfies TraceEventSpecTable<ClientEvent>

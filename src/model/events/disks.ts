@@ -107,27 +107,24 @@ export type DiskEvent =
 export const DISK_EVENT_SPECS = {
   written: { hashed: ['member', 'first', 'last', 'bytes', 'crc', 'mustSync'], display: 'drawn' },
   synced: { hashed: ['member', 'durable'], display: 'drawn' },
-  'snapshot-taken': { hashed: null, display: 'captioned', priority: 'other' },
+  'snapshot-taken': { hashed: null, display: 'captioned' },
   'snapshot-saved': {
     hashed: ['member', 'index', 'term', 'compacted'],
     display: 'captioned',
-    priority: 'other',
   },
-  'snapshot-sent': { hashed: null, display: 'captioned', priority: 'change' },
-  'snapshot-received': { hashed: ['member', 'index', 'term'], display: 'captioned', priority: 'other' },
+  'snapshot-sent': { hashed: null, display: 'captioned' },
+  'snapshot-received': { hashed: ['member', 'index', 'term'], display: 'captioned' },
   'snapshot-restored': {
     hashed: ['member', 'index', 'term', 'revision'],
     display: 'captioned',
-    priority: 'change',
     why: { scene: 'snapshot-transfer' },
   },
   'db-committed': { hashed: ['member', 'index'], display: 'drawn' },
-  'wal-cut': { hashed: ['member', 'path'], display: 'captioned', priority: 'other' },
-  purged: { hashed: ['member', 'path'], display: 'captioned', priority: 'other' },
+  'wal-cut': { hashed: ['member', 'path'], display: 'captioned' },
+  purged: { hashed: ['member', 'path'], display: 'captioned' },
   defragmented: {
     hashed: null,
     display: 'captioned',
-    priority: 'change',
     why: { scene: 'lesson-compaction' },
   },
 } satisfies TraceEventSpecTable<DiskEvent>

@@ -101,11 +101,10 @@ const stepsDown = ({ from, to }: { readonly from: RaftRole; readonly to: RaftRol
 
 /** Specs of election events: terms, votes and leadership changes. */
 export const ELECTION_EVENT_SPECS = {
-  'timer-fired': { hashed: null, display: 'captioned', priority: 'other' },
+  'timer-fired': { hashed: null, display: 'captioned' },
   role: {
     hashed: ['member', 'to', 'term'],
     display: 'captioned',
-    priority: (event) => (stepsDown(event) ? 'election' : null),
     why: { when: stepsDown, scene: 'lesson-partitions' },
   },
   term: { hashed: ['member', 'to'], display: 'drawn' },
@@ -113,24 +112,21 @@ export const ELECTION_EVENT_SPECS = {
   campaign: {
     hashed: null,
     display: 'captioned',
-    priority: 'candidacy',
     why: { when: ({ type }) => type === 'transfer', scene: 'leadership-transfer' },
   },
   vote: {
     hashed: ['member', 'candidate', 'term', 'pre', 'granted'],
     display: 'captioned',
-    priority: ({ granted }) => (granted ? 'other' : 'rejection'),
     why: { scene: ({ reason }) => (reason === null ? 'majority-overlap' : SCENE_BY_VOTE_REJECTION[reason]) },
   },
   tally: { hashed: null, display: 'drawn' },
   election: {
     hashed: null,
     display: 'captioned',
-    priority: 'election',
     why: { scene: ({ result }) => (result === 'won' ? 'leader-election' : null) },
   },
-  'quorum-lost': { hashed: null, display: 'captioned', priority: 'election', why: { scene: null } },
-  transfer: { hashed: null, display: 'captioned', priority: 'election' },
+  'quorum-lost': { hashed: null, display: 'captioned', why: { scene: null } },
+  transfer: { hashed: null, display: 'captioned' },
 } satisfies TraceEventSpecTable<ElectionEvent>
 
 /**

@@ -1,20 +1,4 @@
 /**
- * Caption priorities, highest first. Of several events at the same instant, the highest is captioned
- * (docs/pacing.md).
- */
-export const CAPTION_PRIORITIES = [
-  'violation',
-  'action',
-  'rejection',
-  'election',
-  'change',
-  'commit',
-  'candidacy',
-  'other',
-] as const
-export type CaptionPriority = (typeof CAPTION_PRIORITIES)[number]
-
-/**
  * How one kind of trace event is hashed and presented. Its text lives in `i18n/<lang>/*-captions.ts`, and its checker in
  * `tests/support/claims`.
  */
@@ -32,11 +16,6 @@ interface DrawnEventSpec<E> extends BaseEventSpec<E> {
 /** Spec of an event that has a caption. */
 interface CaptionedEventSpec<E> extends BaseEventSpec<E> {
   readonly display: 'captioned'
-  /**
-   * The caption's priority. Null means that stepping skips the event, though the event log may have one. A user action is
-   * captioned by its effect in the same step.
-   */
-  readonly priority: CaptionPriority | null | ((event: E) => CaptionPriority | null)
   readonly why?: WhyCardSpec<E>
 }
 

@@ -12,7 +12,7 @@ import { STORAGE_DETAIL_EVENT_SPECS } from './storage.ts'
 import type { TraceEvent, TraceEventData, TraceEventKind } from './trace.ts'
 
 /**
- * The spec of every kind of trace event: its hashed fields, presentation, caption priority and scene. Each kind is
+ * The spec of every kind of trace event: its hashed fields, presentation and scene. Each kind is
  * defined next to its type, in its topic's file. The compiler then requires its text and its checker.
  */
 export const TRACE_EVENT_SPECS = {

@@ -43,25 +43,21 @@ export const KEY_SPACE_EVENT_SPECS = {
   'lease-expired': {
     hashed: null,
     display: 'captioned',
-    priority: 'change',
     why: { scene: 'lease-keepalive' },
   },
   'leases-restarted': {
     hashed: null,
     display: 'captioned',
-    priority: 'change',
     why: { scene: 'lease-keepalive' },
   },
   compacted: {
     hashed: null,
     display: 'captioned',
-    priority: 'change',
     why: { scene: 'lesson-compaction' },
   },
   alarm: {
     hashed: null,
     display: 'captioned',
-    priority: 'rejection',
     why: { when: ({ raised, alarm }) => raised && alarm === 'NOSPACE', scene: 'space-quota' },
   },
 } satisfies TraceEventSpecTable<KeySpaceEvent>

@@ -92,14 +92,12 @@ export const MEMBERSHIP_EVENT_SPECS = {
   configured: {
     hashed: null,
     display: 'captioned',
-    priority: 'action',
     why: { scene: ({ change }) => SCENE_BY_CHANGE[change] },
   },
-  joint: { hashed: null, display: 'captioned', priority: 'action', why: { scene: null } },
+  joint: { hashed: null, display: 'captioned', why: { scene: null } },
   'member-change-rejected': {
     hashed: null,
     display: 'captioned',
-    priority: 'rejection',
     why: { scene: ({ reason }) => SCENE_BY_ERROR[reason] },
   },
 } satisfies TraceEventSpecTable<MembershipEvent>

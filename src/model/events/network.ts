@@ -45,10 +45,10 @@ const isNotHeartbeat = ({ type }: { readonly type: FlightMessageType }): boolean
  * event.
  */
 export const NETWORK_EVENT_SPECS = {
-  partitioned: { hashed: null, display: 'captioned', priority: 'action' },
-  healed: { hashed: null, display: 'captioned', priority: 'action' },
-  'link-cut': { hashed: null, display: 'captioned', priority: 'action' },
-  'link-restored': { hashed: null, display: 'captioned', priority: 'action' },
+  partitioned: { hashed: null, display: 'captioned' },
+  healed: { hashed: null, display: 'captioned' },
+  'link-cut': { hashed: null, display: 'captioned' },
+  'link-restored': { hashed: null, display: 'captioned' },
   sent: {
     // The message number is not hashed, because it follows from the send order.
     hashed: [
@@ -72,8 +72,6 @@ export const NETWORK_EVENT_SPECS = {
   dropped: {
     hashed: ['msg'],
     display: 'captioned',
-    priority: ({ why }) =>
-      why === 'user' || why === 'cluster-mismatch' || why === 'address' ? 'action' : null,
     isListed: isNotHeartbeat,
   },
 } satisfies TraceEventSpecTable<NetworkEvent>

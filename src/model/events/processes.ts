@@ -60,28 +60,23 @@ export const PROCESS_EVENT_SPECS = {
   started: {
     hashed: ['member', 'term', 'last', 'commit'],
     display: 'captioned',
-    priority: ({ restart }) => (restart ? 'action' : null),
   },
   crashed: {
     hashed: ['member', 'shrankBy'],
     display: 'captioned',
-    priority: 'action',
     why: { when: ({ lostEntries }) => lostEntries > 0, scene: 'lesson-crash-recovery' },
   },
   stopped: {
     hashed: ['member'],
     display: 'captioned',
-    // A fatal exit caused by the data dir comes right after the start, so it must outrank the caption for that start.
-    priority: ({ why }) => (why === 'fatal' ? 'violation' : 'action'),
     why: {
       when: ({ why, text }) => why === 'removed' || classifyFatalError(text) !== null,
       scene: ({ text }) => (classifyFatalError(text) === 'acked-entries-kept' ? 'stale-data-dir' : null),
     },
   },
-  closing: { hashed: null, display: 'captioned', priority: 'action' },
-  paused: { hashed: ['member'], display: 'captioned', priority: 'action' },
-  // The member handles its backlog in the same instant, which may be bigger news.
-  resumed: { hashed: ['member'], display: 'captioned', priority: 'change' },
+  closing: { hashed: null, display: 'captioned' },
+  paused: { hashed: ['member'], display: 'captioned' },
+  resumed: { hashed: ['member'], display: 'captioned' },
 } satisfies TraceEventSpecTable<ProcessLifecycleEvent>
 
 /** Classifies the last log line of a crashed etcd process. Returns the ID of the rule that explains it, or null. */

@@ -106,32 +106,26 @@ export const REPLICATION_EVENT_SPECS = {
   appended: {
     hashed: ['member', 'first', 'last', 'term'],
     display: 'captioned',
-    priority: ({ own, entries }) => (own && entries.length > 0 ? 'other' : null),
   },
   truncated: {
     hashed: ['member', 'from'],
     display: 'captioned',
-    priority: 'change',
     why: { scene: 'figure-7' },
   },
   'append-rejected': {
     hashed: null,
     display: 'captioned',
-    // A rejected append is only part of the search for the conflict point, so the resulting truncation ranks higher.
-    priority: 'candidacy',
     why: { scene: 'learner' },
   },
   'append-ignored': {
     hashed: null,
     display: 'captioned',
-    priority: 'change',
     why: { scene: 'figure-7' },
   },
-  'snapshot-ignored': { hashed: null, display: 'captioned', priority: 'change' },
+  'snapshot-ignored': { hashed: null, display: 'captioned' },
   progress: {
     hashed: null,
     display: 'captioned',
-    priority: null,
     isListed: changesState,
     why: {
       when: changesState,
@@ -141,7 +135,6 @@ export const REPLICATION_EVENT_SPECS = {
   committed: {
     hashed: ['member', 'to'],
     display: 'captioned',
-    priority: ({ leads }) => (leads ? 'commit' : null),
     why: { when: ({ leads }) => leads, scene: 'lesson-log-replication' },
   },
   applied: { hashed: ['member', 'index', 'term', 'revision'], display: 'drawn' },

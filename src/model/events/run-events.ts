@@ -35,13 +35,11 @@ export const RUN_EVENT_SPECS = {
   input: {
     hashed: null,
     display: 'captioned',
-    // The `client-sent` or `client-done` event of the same step describes a remote client's input.
-    priority: ({ input }) => (isRemoteTraffic(input) ? null : 'action'),
     isListed: ({ input }) => !isRemoteTraffic(input),
     why: { when: ({ input }) => input.kind === 'transfer', scene: 'leadership-transfer' },
   },
   'log-line': { hashed: null, display: 'drawn', isListed: () => false },
-  violation: { hashed: null, display: 'captioned', priority: 'violation' },
+  violation: { hashed: null, display: 'captioned' },
 } satisfies TraceEventSpecTable<RunLevelEvent>
 
 /** The structured fields that follow the message in a log line of newer etcd releases, in order. */

@@ -4,7 +4,7 @@ import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { RevisionsCursor, RevisionsView } from './revisions.ts'
-import type { CloseUpView } from '../view.ts'
+import type { CloseUpView, View } from '../view.ts'
 
 /** The four structures of a member. `log` and `index` are in memory, and `wal` and `db` on disk. */
 export type StoragePart = 'log' | 'wal' | 'index' | 'db'
@@ -12,6 +12,11 @@ export type StoragePart = 'log' | 'wal' | 'index' | 'db'
 /** A member that the stage shows from the inside, and its close-up. */
 export interface OpenedMember extends Pick<CloseUpView, 'kind' | 'member'> {
   readonly cursor?: RevisionsCursor
+}
+
+/** Returns the member that a view opens, or null for a view of the cluster. */
+export function getOpenedMemberOfView(view: View): OpenedMember | null {
+  return view.member === null ? null : view
 }
 
 /** The most items of each kind that a `StorageView` lists. Each list holds the newest, and the rest are only counted. */

@@ -1,4 +1,4 @@
-import type { PacingSegment } from '../frames/episode.ts'
+import type { ActivityLog } from '../activities/activity.ts'
 import type { Input } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { RecordedInput, Recording, TypedTerminalLine } from '../recording/recording.ts'
@@ -315,7 +315,8 @@ export interface RunResetMessage {
   readonly markers: readonly TimelineMarker[]
   /** The most recent server log lines up to `pos`. */
   readonly eventLog: readonly EventLogEntry[]
-  readonly segments: readonly PacingSegment[]
+  /** The milestones and pulses of the run, as far as it has ever been simulated. */
+  readonly activities: ActivityLog
   /** The opened member's recent storage steps up to `pos`, oldest first. Empty if no member is open. */
   readonly storage: readonly StorageStep[]
 }
@@ -330,10 +331,8 @@ export interface SimFrameBatch {
   readonly entries: readonly EntryView[]
   readonly markers: readonly TimelineMarker[]
   readonly eventLog: readonly EventLogEntry[]
-  /** Updated pacing segments, which replace the trailing ones with the same `from`. Earlier segments are unchanged. */
-  readonly segments: readonly PacingSegment[]
-  /** The numbers of leading episodes and key events that the first of `segments` omits, because the page has them. */
-  readonly unchanged: { readonly episodes: number; readonly keyEvents: number }
+  /** The milestones and pulses that follow those that the page has. */
+  readonly activities: ActivityLog
   readonly storage: readonly StorageStep[]
   readonly simulatedTo: SimMicros
   /** As in a reset. The page may drop the markers before it. */

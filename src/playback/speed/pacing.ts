@@ -1,19 +1,16 @@
-import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
-import { BURST_MICROS } from '../../model/input/burst.ts'
-import { insertHolds, planHolds } from './holds.ts'
-import { ActionList } from './action-list.ts'
-import { giveFloor, type PacedSegment } from './floor.ts'
-import { joinLateInputs } from './late-inputs.ts'
-import { Practice } from './practice.ts'
+import type { ActivityLog } from '../../model/activities/activity.ts'
+import type { OpenedMember } from '../../model/frames/storage.ts'
+import { ActionList } from '../action-list.ts'
+import { buildSchedule, type Cue } from '../schedule.ts'
+import { insertHolds } from './holds.ts'
 import {
-  truncateSpeedCurve,
   smoothPlaybackSpeeds,
   playbackMsIn,
   simTimeIn,
   speedIn,
   type SpeedCurvePiece,
 } from './speed-curve.ts'
-import { targetPlaybackSpeeds, type PacingReason, type EpisodeOrdinalsByTraceId } from './target-speed.ts'
+import { listTargetSpeeds, measureCueHold, type PacingReason } from './target-speed.ts'
 import type { PlayheadTime } from '../../model/playhead-time.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { partitionPoint } from '../../base/partition-point.ts'
@@ -34,30 +31,52 @@ export interface PlaybackPacing {
   speedAt(at: SimMicros): { readonly speed: number; readonly reason: PacingReason }
   /** The linear pieces of the speed curve, in order and without gaps. The last is infinite. */
   readonly pieces: readonly SpeedCurvePiece[]
-  /** The segments with only what gets time, from which the captions come. */
-  readonly segments: readonly PacedSegment[]
+  readonly cues: readonly Cue[]
 }
 
-/**
- * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
- * changes anything more than 1 s before the simulated time.
- * With `hasHolds`, playback also holds at key events, plays bursts of writes briskly, skips the waits of the
- * user's actions, and slows down for each heartbeat.
- */
-export function buildPlaybackPacing(
-  all: readonly PacingSegment[],
-  hasHolds = false,
-  actions = new ActionList([]),
-): PlaybackPacing {
-  const practice = new Practice()
-  const segments = joinLateInputs(all, actions).map((segment) => {
-    const paced = giveFloor(hasHolds ? speedUpBursts(segment) : withoutHeartbeats(segment), actions, hasHolds)
-    return practice.shorten(paced, actions.ownerOf(segment.from))
-  })
-  return { ...integrate(allPieces(segments, hasHolds)), segments }
+/** All that the pacing depends on, besides the run. */
+export interface PacingOptions {
+  /** The opened member, or null for the cluster. */
+  readonly opened: OpenedMember | null
+  readonly actions: ActionList
+  /** Whether playback holds at decisions, and slows down for each heartbeat. */
+  readonly hasHolds: boolean
+  /** The factor on the length of every cue, except a motion inside a member. */
+  readonly scale: number
 }
 
-function integrate(pieces: readonly SpeedCurvePiece[]): Omit<PlaybackPacing, 'segments'> {
+export const FREE_PLAY_PACING: PacingOptions = {
+  opened: null,
+  actions: new ActionList([]),
+  hasHolds: true,
+  scale: 1,
+}
+
+/** A shorter hold would look like a dropped frame, so it is left out. */
+const MIN_HOLD_MS = 150
+
+/** Builds the pacing of a run. A longer run has the same pacing, except within the pacing horizon of this one's end. */
+export function buildPlaybackPacing(log: ActivityLog, options: Partial<PacingOptions> = {}): PlaybackPacing {
+  const { opened, actions, hasHolds, scale } = { ...FREE_PLAY_PACING, ...options }
+  const { cues: full, waits } = buildSchedule(log, actions, opened)
+  const cues = full.map((cue) =>
+    cue.rank === 'motion' ? cue : { ...cue, holdMs: scale * cue.holdMs, motionMs: scale * cue.motionMs },
+  )
+  const pulses = log.pulses.filter(({ kind }) => hasHolds || kind !== 'heartbeat')
+  const curve = smoothPlaybackSpeeds(listTargetSpeeds(cues, waits, pulses))
+  const holds = cues.map((cue) => ({ at: cue.from, ms: Math.round(measureCueHold(cue)) }))
+  return {
+    ...integrate(
+      insertHolds(
+        curve,
+        holds.filter(({ ms }) => hasHolds && ms >= MIN_HOLD_MS),
+      ),
+    ),
+    cues,
+  }
+}
+
+function integrate(pieces: readonly SpeedCurvePiece[]): Omit<PlaybackPacing, 'cues'> {
   const starts = cumulate(pieces)
   const indexAt = (at: PlayheadTime): number => Math.max(0, partitionPoint(pieces, ({ t0 }) => t0 <= at) - 1)
   return {
@@ -76,38 +95,6 @@ function integrate(pieces: readonly SpeedCurvePiece[]): Omit<PlaybackPacing, 'se
       return { speed: speedIn(piece, Math.max(0, at)), reason: piece.reason }
     },
   }
-}
-
-function allPieces(segments: readonly PacedSegment[], hasHolds: boolean): readonly SpeedCurvePiece[] {
-  const pieces: SpeedCurvePiece[] = []
-  const ordinals: EpisodeOrdinalsByTraceId = new Map()
-  let anchor: number | null = null
-  for (const [i, segment] of segments.entries()) {
-    const to = i === segments.length - 1 ? Infinity : (segment.to?.at ?? Infinity)
-    if (to <= segment.from.at) continue
-    const plateaus = targetPlaybackSpeeds(segment, to + PACING_HORIZON_MICROS, to, ordinals)
-    const curve = smoothPlaybackSpeeds(plateaus, anchor)
-    const unheld = integrate(curve)
-    const holds = hasHolds ? planHolds(segment.keyEvents, (at) => unheld.viewMs(at)) : []
-    const used = truncateSpeedCurve(curve, to)
-    anchor = used.at(-1)?.s1 ?? null
-    pieces.push(...insertHolds(used, holds))
-  }
-  return pieces.length > 0 ? pieces : [{ t0: 0, t1: Infinity, s0: 0.5, s1: 0.5, reason: 'leaderless' }]
-}
-
-function withoutHeartbeats(segment: PacingSegment): PacingSegment {
-  return { ...segment, episodes: segment.episodes.filter(({ kind }) => kind !== 'heartbeat') }
-}
-
-/** Gives each write that continues a planned burst 0.35 s of playback until the next one is due. Smoothing adds about 0.15 s. */
-function speedUpBursts(segment: PacingSegment): PacingSegment {
-  const episodes = segment.episodes.map((episode) =>
-    episode.continuesBurst !== true
-      ? episode
-      : { ...episode, end: episode.start + BURST_MICROS, budget: 350_000 },
-  )
-  return { ...segment, episodes }
 }
 
 /** Returns the playback time in ms at the start of each piece. */

@@ -28,26 +28,9 @@ export interface SpeedCurvePiece {
   readonly reason: PacingReason
 }
 
-/**
- * Smooths target speeds into a slew-rate-limited curve. `anchor` is the preceding speed, from which the curve may drop
- * at once but must ramp up. If it is null, the curve starts at the target.
- */
-export function smoothPlaybackSpeeds(
-  plateaus: readonly SpeedPlateau[],
-  anchor: number | null,
-): readonly SpeedCurvePiece[] {
-  return limitFalls(limitRises(plateaus, anchor))
-}
-
-/** Truncates a speed curve at time `until`. */
-export function truncateSpeedCurve(
-  pieces: readonly SpeedCurvePiece[],
-  until: SimMicros,
-): readonly SpeedCurvePiece[] {
-  const before = pieces.filter(({ t0 }) => t0 < until)
-  const last = before.at(-1)
-  if (last === undefined || last.t1 <= until) return before
-  return [...before.slice(0, -1), { ...last, t1: until, s1: speedIn(last, until) }]
+/** Smooths target speeds into a slew-rate-limited curve. */
+export function smoothPlaybackSpeeds(plateaus: readonly SpeedPlateau[]): readonly SpeedCurvePiece[] {
+  return limitFalls(limitRises(plateaus))
 }
 
 /** Returns the speed at time `at` within a piece. */
@@ -74,9 +57,9 @@ export function simTimeIn(piece: SpeedCurvePiece, ms: number): PlayheadTime {
   return Math.min(piece.t1, piece.t0 + (piece.s0 * exp(ms * 1000 * m) - piece.s0) / m)
 }
 
-function limitRises(plateaus: readonly SpeedPlateau[], anchor: number | null): SpeedCurvePiece[] {
+function limitRises(plateaus: readonly SpeedPlateau[]): SpeedCurvePiece[] {
   const pieces: SpeedCurvePiece[] = []
-  let speed = anchor ?? plateaus[0]?.speed ?? 1
+  let speed = plateaus[0]?.speed ?? 1
   for (const { from, to, speed: target, reason } of plateaus) {
     let at = from
     if (speed < target - 1e-12) {

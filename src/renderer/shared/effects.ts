@@ -14,8 +14,6 @@ import {
 import type { DrawInputs, MemberMotion, Motion, QuorumChange, StorageEvent } from './draw-context.ts'
 import { clamp } from '../graphics/geometry.ts'
 import { isClientWrite } from '../../model/events/entry-summary.ts'
-import { getCaptionPriority } from '../../model/events/event-display.ts'
-import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 import { instantOf, phaseOf, afterHold, measureHold } from '../../model/playhead-time.ts'
 import { seatMembers, type Seating } from './seating.ts'
 
@@ -292,8 +290,8 @@ export function computeMotion(context: DrawInputs): Motion {
     const age = context.age(event.at)
     if (age < ms) animate?.(event, age / ms, motion, context)
     const presence = message === undefined || !context.draws(message) ? 0 : calloutPresence(event, context)
-    // Like the caption, show the last step that the user stepped to, or else the first decision of the highest priority.
-    const rank = event.at === context.restedAt ? -event.seq : rankOf(event)
+    // Like the caption, show the last step that the user stepped to, or else the most notable decision.
+    const rank = event.at === context.restedAt ? -event.seq : CALLOUT_ORDER.indexOf(event.kind)
     const content = presence > 0 && rank < bestRank ? callout?.(event, context) : undefined
     // The leader's band and the request's row show a commit already.
     if (
@@ -307,9 +305,15 @@ export function computeMotion(context: DrawInputs): Motion {
   return motion
 }
 
-function rankOf(event: TraceEvent): number {
-  return CAPTION_PRIORITIES.indexOf(getCaptionPriority(event) ?? 'other')
-}
+/** The decisions that have callouts, the most notable first. */
+const CALLOUT_ORDER: readonly TraceEvent['kind'][] = [
+  'vote',
+  'member-change-rejected',
+  'truncated',
+  'snapshot-sent',
+  'committed',
+  'append-rejected',
+]
 
 /** Returns how far an event's callout is open, from 0 to 1. */
 function calloutPresence(event: TraceEvent, { at, restedAt, viewMs, age, has, style }: DrawInputs): number {

@@ -1,7 +1,7 @@
 import { formatSeconds, toPrintableText } from '../../base/text.ts'
 import { awaitsRelease, isReadOnlyRequest, readsOneValue } from '../../model/input/client-request.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
-import { STUCK_REQUEST_MICROS } from '../../model/frames/episode.ts'
+import { STUCK_REQUEST_MICROS } from '../../model/activities/activity.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
 import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
 import type { DrawInputs } from './draw-context.ts'

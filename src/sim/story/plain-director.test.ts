@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 
+import { RecordingPlayer } from '../cluster/player.ts'
 import { branch, lab, page, plainSteps, playground } from '../../../tests/support/story-text.ts'
 import type { PlayedStory } from '../../story/story.ts'
 import { checkStory } from './check-story.ts'
@@ -109,7 +110,7 @@ test('exact times stay, and the wait between them is hurried', () => {
   const { steps, runs } = playSteps('at 9s crash n1', 'at 15s restart n1')
   expect(runs[0]!.recording.inputs.slice(-2).map(({ pos }) => pos.at)).toEqual([9e6, 15e6])
   expect(steps[0]!.begins!.at).toBeCloseTo(9e6, -3)
-  expect(steps[1]!.idle![0]).toEqual({ from: steps[0]!.pos.at, to: 14_999_000 })
+  expect(steps[1]!.beats![0]).toMatchObject({ until: 15e6, maxMs: expect.closeTo(600) as number })
 })
 
 test.each([
@@ -130,11 +131,13 @@ test.each([
 })
 
 test.each([
-  ['crash n3; wait until somebody leads; etcdctl put tea hot', 1],
-  ['show db n1; etcdctl compaction 8; etcdctl defrag --cluster', 2],
-  ['show db n1; etcdctl put tea hot', 0],
-])('"%s" has %i slow stretches', (step, count) => {
-  expect(playSteps(step).steps[0]!.slow).toHaveLength(count)
+  ['crash n3; wait until somebody leads; etcdctl put tea hot', 5.2],
+  ['show cluster; write 30; wait 20s', 5.2],
+  ['show db n1; etcdctl compaction 8; etcdctl defrag --cluster', 6.7],
+])('"%s" takes at most %f s', (step, seconds) => {
+  const total = playSteps(step).steps[0]!.beats!.reduce((ms, { maxMs }) => ms + maxMs, 0)
+  expect(total).toBeGreaterThan(4000)
+  expect(Math.round(total)).toBeLessThanOrEqual(1000 * seconds)
 })
 
 test('only a story that opens a member has WAL gauges', () => {
@@ -150,7 +153,10 @@ test.each(['', '; check "put tea" waits'])(
   'a blocked write leaves the election to the step that awaits it%s',
   (check) => {
     const steps = [SPLIT, BLOCKED + check, `show cluster; ${ELECT}`, 'heal; wait until n3 is up to date']
-    expect(playSteps(...steps).steps.map(({ slow }) => slow!.length)).toEqual([0, 0, 1, 0])
+    const played = playSteps(...steps)
+    const player = RecordingPlayer.start(played.runs[0]!.recording)
+    const leaders = played.steps.map(({ pos }) => (player.runTo(pos), player.sim.leader()?.name))
+    expect(leaders.map((name) => name === 'n3')).toEqual([true, true, false, false])
     expect(checkSteps(...steps)).toMatchObject({ fault: null, notes: { warnings: [] } })
   },
 )

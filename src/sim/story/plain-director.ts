@@ -1,3 +1,8 @@
+import type { Milestone, Pulse } from '../../model/activities/activity.ts'
+import { ActivityRecognizer } from '../../model/activities/recognizer.ts'
+import { ActionList } from '../../playback/action-list.ts'
+import { fitCues } from '../../playback/budget.ts'
+import { buildSchedule } from '../../playback/schedule.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { LabScriptLine } from '../../story/script/lab-script.ts'
 import { type SimMicros, posAtEndOfInstant } from '../../model/position.ts'
@@ -8,15 +13,7 @@ import { MAX_LAB_WAIT_MICROS, type StartedLabLine } from '../script/lab-line-exe
 import type { LabScriptRunner } from '../script/lab-runner.ts'
 import type { WorkBudget } from './budget.ts'
 import { chooseEmphasis, chooseViews, type PlainStep } from './plain-emphasis.ts'
-import {
-  findOpening,
-  findSettledTime,
-  findTimeBefore,
-  isLeftPending,
-  listIdleStretches,
-  listSlowStretches,
-  needsReplies,
-} from './plain-timing.ts'
+import { findOpening, findSettledTime, findTimeBefore, isLeftPending, needsReplies } from './plain-timing.ts'
 import { reserveRevisions } from './playground-run.ts'
 import type { CaptionRecorder, EvaluatedStoryCaption } from './step-captions.ts'
 
@@ -31,6 +28,9 @@ export function withReadersClient(line: LabScriptLine): LabScriptLine {
 export class PlainDirector {
   private readonly opening: number
   private startRevision = 1
+  private readonly recognizer: ActivityRecognizer
+  /** The run's activities, and the length of its trace up to which they are recognized. */
+  private readonly log = { milestones: [] as Milestone[], pulses: [] as Pulse[], traced: 0 }
   /** The command that was last left waiting (`isLeftPending`). */
   private pending: StartedLabLine | undefined
   /** The events and leader of each step, by caption index in the outline. */
@@ -44,6 +44,7 @@ export class PlainDirector {
     private readonly budget: WorkBudget,
   ) {
     this.opening = findOpening(this.getScript(0), outline.setupEnd)
+    this.recognizer = ActivityRecognizer.start(runner.sim.config)
   }
 
   /**
@@ -82,6 +83,7 @@ export class PlainDirector {
     if (index === this.playthrough.from && index > this.opening) recorder.begin()
     if (item?.kind !== 'caption') return
     settle()
+    this.recognize()
     const events = recorder.listStepEvents().filter(({ kind }) => kind !== 'sent' && kind !== 'log-line')
     this.steps.set(item.caption, {
       events,
@@ -91,7 +93,15 @@ export class PlainDirector {
     })
   }
 
-  /** Adds the view, the emphasis and the idle stretches to the captions of the finished run. */
+  private recognize(): void {
+    const [{ log }, { trace }] = [this, this.runner.sim]
+    const found = this.recognizer.observe(trace.since(Math.max(log.traced, trace.firstRetainedId)))
+    log.milestones = log.milestones.concat(found.milestones)
+    log.pulses = log.pulses.concat(found.pulses)
+    log.traced = trace.length
+  }
+
+  /** Adds the view, the emphasis and the beats to the captions of the finished run. */
   direct(captions: Map<number, EvaluatedStoryCaption>, now: StoryEvalContext): void {
     const written = [...this.steps].map(([index, step]) => {
       const caption = captions.get(index)
@@ -100,12 +110,13 @@ export class PlainDirector {
     })
     const steps = this.outline.captions.some(({ shown }) => shown.line > 0) ? written : chooseViews(written)
     for (const step of steps) {
-      const { index, caption, sideView, events, from } = step
+      const { index, caption, sideView, from } = step
       // The steps that lead up to an answer belong to the main story.
       if (caption === undefined) continue
-      const idle = listIdleStretches(events, { from, to: caption.pos.at })
-      const slow = listSlowStretches(events, getStoryInsideView(sideView))
-      captions.set(index, { ...caption, sideView, idle, slow, emphasis: chooseEmphasis(step, steps) })
+      const opened = getStoryInsideView(sideView)
+      const { cues } = buildSchedule(this.log, new ActionList([]), opened)
+      const beats = fitCues(cues, { from, to: caption.pos.at }, opened !== null)
+      captions.set(index, { ...caption, sideView, beats, emphasis: chooseEmphasis(step, steps) })
     }
     reserveRevisions(captions, this.startRevision + 1, now.moment.leader?.revision ?? 0)
   }

@@ -1,8 +1,5 @@
-/** Decides where a plain story opens, how far each step plays on after its last line, and what is hurried. */
+/** Decides where a plain story opens, and how far each step plays on after its last line. */
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { OpenedMember } from '../../model/frames/storage.ts'
-import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
-import type { TimeStretch } from '../../model/panels/sequence.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
 import type { StoryCondition } from '../../story/conditions/parse-condition.ts'
@@ -23,32 +20,6 @@ const SETTLE = {
   /** The most that a step plays on if it is about a passing state. */
   brief: 10_000,
 } satisfies Record<string, SimMicros>
-/** A stretch is idle if it lasts at least `min`, without the margins that belong to the events on either side. */
-const IDLE = { min: 200_000, minAtEnd: 20_000, before: 1000, after: 80_000 } satisfies Record<
-  string,
-  SimMicros
->
-/** A campaign that wins does so within this time. */
-const ELECTION_MICROS: SimMicros = 300_000
-/** The events that are worth watching, besides campaigns and requests. */
-const NEWS: ReadonlySet<TraceEvent['kind']> = new Set([
-  'input',
-  'started',
-  'stopped',
-  'quorum-lost',
-  'configured',
-  'truncated',
-  'append-rejected',
-  'snapshot-sent',
-  'snapshot-restored',
-  'wal-cut',
-  'snapshot-saved',
-  'purged',
-  'rows-compacted',
-  'defragmented',
-  'lease-expired',
-  'write-lost',
-] as const)
 /** Matches a condition that needs a request to have ended. */
 const TESTS_RESULT = /" (fails|got no|says)|not "[^"]*" waits|writes are answered/
 
@@ -159,47 +130,6 @@ export function needsReplies(line: ParsedStoryLine): boolean {
 /** Returns the time just before an `at` line, or null for any other line. */
 export function findTimeBefore(line: ParsedStoryLine | undefined): SimMicros | null {
   return line?.action.kind === 'at' ? line.action.pos.at - STEP_GAP_MICROS : null
-}
-
-/** Returns the parts of a step in which the cluster only waits, or repeats an election that it cannot win. */
-export function listIdleStretches(
-  events: readonly TraceEvent[],
-  { from, to }: TimeStretch,
-): readonly TimeStretch[] {
-  const wins = events.filter((event) => event.kind === 'election' && event.result === 'won')
-  const hasTraffic = events.some((event) => 'client' in event && event.client === WORKLOAD_CLIENT_NAME)
-  const isNews = (event: TraceEvent): boolean => {
-    if (event.kind === 'campaign') return wins.some(({ at }) => Math.abs(at - event.at) < ELECTION_MICROS)
-    if (event.kind === 'appended') return !hasTraffic
-    if (event.kind === 'client-done') return event.client !== WORKLOAD_CLIENT_NAME
-    return NEWS.has(event.kind)
-  }
-  const times = events.filter(isNews).map(({ at }) => at)
-  return [...times, to]
-    .map((at, i) => ({ from: (times[i - 1] ?? from - IDLE.after) + IDLE.after, to: at - IDLE.before }))
-    .filter(
-      (stretch, i) => stretch.to - stretch.from >= (i > 0 && i === times.length ? IDLE.minAtEnd : IDLE.min),
-    )
-}
-
-/** Returns the parts of a step that must not be rushed: elections in the cluster, and what frees space in a db file. */
-export function listSlowStretches(
-  events: readonly TraceEvent[],
-  opened: OpenedMember | null,
-): readonly TimeStretch[] {
-  if (opened !== null) {
-    if (opened.kind !== 'db') return []
-    const own = events.filter((event) => 'member' in event && event.member === opened.member)
-    const compaction = own.find(({ kind }) => kind === 'rows-compacted')
-    const defrag = own.find((event) => event.kind === 'defragmented' && event.stage === 'done')
-    return [compaction, defrag].flatMap((event) => (event ? { from: event.at - 1, to: event.at + 1 } : []))
-  }
-  const win = events.findLast((event) => event.kind === 'election' && event.result === 'won')
-  if (win === undefined) return []
-  const start = events.find(
-    ({ kind, at }) => kind === 'campaign' && at > win.at - ELECTION_MICROS && at < win.at,
-  )
-  return start === undefined ? [] : [{ from: start.at - 1, to: win.at + 1 }]
 }
 
 function isActivity(event: TraceEvent): boolean {

@@ -30,7 +30,7 @@ import type { RunBeforeAction } from './undo-branches.ts'
 import type { WorkerChunks } from '../chunks.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import { type UndoHistory, listBegunActions, listUnfinishedTasks } from './undo-history.ts'
-import { PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
+import { PACING_HORIZON_MICROS } from '../../model/activities/activity.ts'
 
 /** The most inputs whose pacing is computed before an action's response. Each takes a forecast of the run. */
 const MAX_PACED_INPUTS = 10

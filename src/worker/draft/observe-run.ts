@@ -1,4 +1,6 @@
 import { toBinaryString } from '../../base/bytes.ts'
+import { isAtInput, type Milestone } from '../../model/activities/activity.ts'
+import { ActivityRecognizer } from '../../model/activities/recognizer.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { type ClientRequest, isStreamingRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
@@ -124,19 +126,25 @@ export function describeOutcome(sim: Simulation): string {
   })
 }
 
-/** Returns the members that an input has made campaign, and that a voter has then rejected for a stale log. */
-function listRejectedCandidates({ trace }: Simulation): readonly Name[] {
-  const [asked, rejected] = [new Set<Name>(), new Set<Name>()]
-  for (const event of trace.since(0)) {
-    if (event.kind === 'input' && event.input.kind === 'campaign') asked.add(event.input.member)
-    if (event.kind === 'vote' && event.reason === 'stale-log' && asked.has(event.candidate))
-      rejected.add(event.candidate)
-  }
-  return [...rejected]
+function listMilestones({ config, trace }: Simulation): readonly Milestone[] {
+  return ActivityRecognizer.start(config).observe(trace.since(0)).milestones
 }
 
-export function listElectionWinners({ trace }: Simulation): readonly Name[] {
-  return trace
-    .since(0)
-    .flatMap((event) => (event.kind === 'role' && event.to === 'leader' ? event.member : []))
+/** Returns the members that an input has made campaign, and that a voter has then rejected for a stale log. */
+function listRejectedCandidates(sim: Simulation): readonly Name[] {
+  const milestones = listMilestones(sim)
+  const asked = new Set(milestones.filter(isAtInput).map(({ activity }) => activity))
+  return [
+    ...new Set(
+      milestones.flatMap(({ event, name, activity }) =>
+        name === 'stale-log' && event.kind === 'vote' && asked.has(activity) ? event.candidate : [],
+      ),
+    ),
+  ]
+}
+
+export function listElectionWinners(sim: Simulation): readonly Name[] {
+  return listMilestones(sim).flatMap(({ name, event }) =>
+    name === 'won' && 'member' in event ? event.member : [],
+  )
 }

@@ -1,57 +1,46 @@
-import type { TraceEvent } from '../../model/events/trace.ts'
-import type { KeyEvent } from '../../model/frames/episode.ts'
-import { comparePos, type Pos, posAtEndOfInstant } from '../../model/position.ts'
-import type { StoryDraftMoment } from '../../story/draft.ts'
+import type { Milestone } from '../../model/activities/activity.ts'
+import { MILESTONES } from '../../model/activities/milestones.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
+import { comparePos, type Pos, posAtEndOfInstant } from '../../model/position.ts'
+import { findTopMilestone, timeMilestone } from '../../playback/milestone-timing.ts'
+import type { StoryDraftMoment } from '../../story/draft.ts'
 import { buildWorldFromSim } from '../frames/world.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
-import type { CloseUp } from '../../model/view.ts'
 
-/** The kinds of key events that can be the outcome of a step, the most notable first. */
-const OUTCOMES: readonly TraceEvent['kind'][] = [
-  'write-lost',
-  'outage-ended',
-  'member-change-rejected',
-  'snapshot-restored',
-  'configured',
-  'stopped',
-  'crashed',
-  'alarm',
-  'lease-expired',
-  'vote',
-  'election',
-  'client-done',
-  'truncated',
-  'quorum-lost',
-  'progress',
-]
-/** Inside a member, those that its close-up shows come first. */
-const STORAGE_OUTCOMES: Readonly<Record<CloseUp, readonly TraceEvent['kind'][]>> = {
-  inside: ['snapshot-saved', 'wal-cut', 'rows-compacted'],
-  wal: ['purged', 'snapshot-saved', 'wal-cut'],
-  revisions: ['rows-compacted'],
-  db: ['defragmented', 'rows-compacted', 'leaf-split'],
+const NAMES = Object.keys(MILESTONES)
+
+/** Returns the milestone that says best what the action at `actedAt` was. */
+function findAction(
+  milestones: readonly Milestone[],
+  actedAt: number,
+  opened: OpenedMember | null,
+): Milestone | undefined {
+  const first = findTopMilestone(
+    milestones.filter(({ event }) => event.at === actedAt),
+    opened,
+  )
+  const own = milestones.filter(({ activity }) => activity === first?.activity)
+  // A membership change says more than its request, and only a burst's last has its total.
+  const better =
+    first?.name === 'change-sent'
+      ? own.find(({ name }) => name === 'configured' || name === 'member-change-rejected')
+      : own.findLast(({ summary }) => summary?.kind === 'writesSent')
+  return better ?? first
 }
 
-/** Returns the key events that say best what the action at `actedAt` was. */
-function findAction(keys: readonly KeyEvent[], actedAt: number): readonly KeyEvent[] {
-  const first = keys.filter(({ event }) => event.at === actedAt)
-  const sent = first.map(({ event }) => event).find((event) => event.kind === 'client-sent')
-  if (sent === undefined) return first
-  // The caption of a membership request lacks its member, and only a burst's last has its total.
-  const better = sent.what.verb.startsWith('member-')
-    ? keys.find(({ event }) => event.kind === 'configured' || event.kind === 'member-change-rejected')
-    : keys.findLast(({ event, count }) => event.kind === 'client-sent' && count !== undefined)
-  return better === undefined ? first : [better]
-}
-
-function isRoutine(event: TraceEvent): boolean {
-  // The action's caption has already announced the new membership.
-  if (event.kind === 'client-done')
-    return event.status === 'ok' && /^member-(add|remove|promote)$/.test(event.what.verb)
-  return event.kind === 'vote'
-    ? event.reason !== 'stale-log'
-    : event.kind === 'election' && event.result !== 'won'
+/** Returns the last of the milestones that come first in the table. Inside a member, its storage comes before all. */
+function findOutcome(milestones: readonly Milestone[], opened: OpenedMember | null): Milestone | undefined {
+  const requests = new Set(
+    milestones.flatMap(({ activity, status }) => (status === undefined ? [] : activity)),
+  )
+  const isStorage = (one: Milestone): boolean =>
+    !requests.has(one.activity) && timeMilestone(one, opened)?.rank === 'motion'
+  const isNews = (one: Milestone): boolean =>
+    ['news', 'urgent'].includes(timeMilestone(one, null)?.rank ?? '')
+  const [storage, news] = [milestones.filter(isStorage), milestones.filter(isNews)]
+  return (storage.length > 0 ? storage : news)
+    .toReversed()
+    .toSorted((a, b) => NAMES.indexOf(a.name) - NAMES.indexOf(b.name))[0]
 }
 
 /**
@@ -64,30 +53,16 @@ export function findStepMoments(
   to: Pos,
   opened: OpenedMember | null,
 ): readonly StoryDraftMoment[] {
-  const isWithin = ({ event }: KeyEvent, start: Pos, end: Pos | null): boolean =>
-    comparePos(event, start) > 0 && comparePos(event, end ?? to) <= 0
-  // A segment also has the events that would have followed without the next input.
-  const keys = [...new Set([opened, null])]
-    .flatMap((view) => run.segmentsFor(view))
-    .flatMap((segment) => segment.keyEvents.filter((key) => isWithin(key, segment.from, segment.to)))
-    .filter((key) => isWithin(key, from, to))
+  const milestones = run.listActivities(from).milestones.filter(({ event }) => comparePos(event, to) <= 0)
   const actedAt = run.recording.inputs.find(({ pos }) => comparePos(pos, from) >= 0)?.pos.at ?? from.at
-  const action = findAction(keys, actedAt)
-  const outcome = [...(opened === null ? [] : STORAGE_OUTCOMES[opened.kind]), ...OUTCOMES]
-    .flatMap(
-      (kind) =>
-        keys.findLast(
-          ({ event }) =>
-            event.kind === kind &&
-            event.at > actedAt &&
-            event.id !== action[0]?.event.id &&
-            !isRoutine(event),
-        ) ?? [],
-    )
-    .slice(0, 1)
-  return [action, ...outcome.map((key) => [key])].map((found) => {
-    const end = posAtEndOfInstant(found[0]?.event.at ?? actedAt)
+  const action = findAction(milestones, actedAt, opened)
+  const outcome = findOutcome(
+    milestones.filter((one) => one.event.at > actedAt && one !== action),
+    opened,
+  )
+  return [action, ...(outcome ? [outcome] : [])].map((milestone) => {
+    const end = posAtEndOfInstant(milestone?.event.at ?? actedAt)
     const pos = comparePos(end, to) < 0 ? end : to
-    return { keys: found, world: buildWorldFromSim(run.simAt(pos), run.analysisAt(pos)) }
+    return { milestone, world: buildWorldFromSim(run.simAt(pos), run.analysisAt(pos)) }
   })
 }

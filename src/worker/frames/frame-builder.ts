@@ -1,13 +1,12 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { SimFrame, SimFrameBatch, ClientPatch, WorldPatch } from '../../model/protocol/messages.ts'
 import { belongsInEventLog, type EventLogEntry } from '../../model/frames/event-log.ts'
-import type { PacingSegment } from '../../model/frames/episode.ts'
 import type { EntryView, Flight, World, ClientView } from '../../model/frames/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../../model/position.ts'
 import type { Name } from '../../model/name.ts'
 import { isInEventLog, isUserAction } from '../../model/events/event-display.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { FoundViolation } from '../run/run-analyzer.ts'
+import { violationsToTraceEvents } from '../run/run-analyzer.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import { buildEndedFlightView, buildActiveFlightView } from './flight.ts'
 import { abridgeEvent } from '../../model/events/abridge.ts'
@@ -29,9 +28,8 @@ export class SimFrameBuilder {
   private traced: number
   private markers: number
   private entries: number
-  private segments: number
-  /** The open pacing segment, as last sent to the page. */
-  private openSegment: PacingSegment | undefined
+  /** The position up to which the page has the run's activities. */
+  private recognizedTo: Pos
   private frames: SimFrame[] = []
   private replayedEntries: EntryView[] = []
   private eventLog: EventLogEntry[] = []
@@ -57,7 +55,7 @@ export class SimFrameBuilder {
     this.traced = run.sim.trace.length
     this.markers = run.history.markerCount
     this.entries = run.history.entries.count
-    this.segments = run.closedSegments
+    this.recognizedTo = run.reach
     for (const flight of run.sim.flights.values()) this.live.set(flight.id, buildActiveFlightView(flight))
   }
 
@@ -104,18 +102,6 @@ export class SimFrameBuilder {
   /** Returns everything not yet sent to the page, and clears the buffers. */
   flush(simulatedTo: SimMicros): SimFrameBatch {
     const { history } = this.run
-    const segments = this.run.segmentsFor(this.storage?.opened ?? null, this.segments)
-    const open = reuseIfEqual(this.openSegment, segments.at(-1))
-    const [first, ...later] = segments.length === 1 && open === this.openSegment ? [] : segments
-    const unchanged = {
-      episodes: countCommonPrefix(this.openSegment?.episodes, first?.episodes),
-      keyEvents: countCommonPrefix(this.openSegment?.keyEvents, first?.keyEvents),
-    }
-    const changed = first && {
-      ...first,
-      episodes: first.episodes.slice(unchanged.episodes),
-      keyEvents: first.keyEvents.slice(unchanged.keyEvents),
-    }
     const report: SimFrameBatch = {
       kind: 'frames',
       epoch: this.epoch,
@@ -124,8 +110,7 @@ export class SimFrameBuilder {
       entries: [...this.replayedEntries, ...history.entries.since(this.entries)],
       markers: history.markersSince(this.markers),
       eventLog: this.eventLog,
-      segments: changed === undefined ? [] : [changed, ...later],
-      unchanged,
+      activities: this.run.listActivities(this.recognizedTo),
       storage: this.storageSteps,
       simulatedTo,
       earliestAt: this.run.earliestAt,
@@ -134,12 +119,11 @@ export class SimFrameBuilder {
     this.storageSteps = []
     this.frames = []
     this.replayedEntries = []
-    this.openSegment = open
     this.eventLog = []
     this.flights.clear()
     this.markers = Math.max(this.markers, history.markerCount)
     this.entries = Math.max(this.entries, history.entries.count)
-    this.segments += segments.length - 1
+    this.recognizedTo = this.run.reach
     return report
   }
 
@@ -199,13 +183,6 @@ export class SimFrameBuilder {
   }
 }
 
-function countCommonPrefix<T>(before: readonly T[] = [], after: readonly T[] = []): number {
-  const index = after.findIndex(
-    (item, i) => i >= before.length || reuseIfEqual(before[i], item) !== before[i],
-  )
-  return index < 0 ? after.length : index
-}
-
 /** Returns the patch that turns one world into the next. Unchanged parts of `after` must be those of `before`. */
 function diffWorlds(before: World, after: World): WorldPatch {
   if (before === after) return {}
@@ -242,16 +219,4 @@ function diffClients(before: ClientView | undefined, after: ClientView): ClientP
     return old === undefined ? one : { ...changedFields(old, one), request: one.request }
   })
   return { ...after, requests }
-}
-
-/**
- * Converts invariant violations to events for the feed and captions. The trace has none, because checking must not
- * affect a run. Their IDs are fractions between those of the trace.
- */
-export function violationsToTraceEvents(found: readonly FoundViolation[]): readonly TraceEvent[] {
-  return found.map(({ pos, violation }, i) => {
-    const { event, invariant, members, index, term, detail, allowedBy } = violation
-    const facts = { kind: 'violation', invariant, members, index, term, detail, allowedBy } as const
-    return { id: event + (i + 1) / 1024, at: pos.at, seq: pos.seq, cause: event, ...facts }
-  })
 }

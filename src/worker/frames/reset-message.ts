@@ -4,7 +4,7 @@ import { isInEventLog } from '../../model/events/event-display.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { UndoHistory } from '../actions/undo-history.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
-import { violationsToTraceEvents } from './frame-builder.ts'
+import { violationsToTraceEvents } from '../run/run-analyzer.ts'
 import { belongsInEventLog, trimEventLog } from '../../model/frames/event-log.ts'
 import { abridgeEvent } from '../../model/events/abridge.ts'
 import { buildRecentFlightViews } from './flight.ts'
@@ -44,7 +44,7 @@ export function buildRunResetMessage(
     recent: recentOf(run).map(abridgeEvent),
     markers: [...history.markers],
     eventLog: trimEventLog(sim.trace.filter(belongsInEventLog)),
-    segments: run.segmentsFor(storage?.opened ?? null),
+    activities: run.listActivities(),
     storage: storage?.recent ?? [],
   }
 }

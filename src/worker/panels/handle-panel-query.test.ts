@@ -18,9 +18,7 @@ const [N1, N2] = ['--endpoints=127.0.0.1:2379', '--endpoints=127.0.0.1:22379']
 /** Types one text per second from 1 s on, in a cluster that n1 leads, and plays on for a second. */
 function typeLines(texts: readonly string[], members: number): SeekableRun {
   const inputs = [{ pos: at(0.05), input: { kind: 'campaign', member: 'n1' } as const }]
-  const run = new SeekableRun(createTestRecording(inputs, members, 1, { jitterMs: 0 }), [], {
-    isPaced: false,
-  })
+  const run = new SeekableRun(createTestRecording(inputs, members, 1, { jitterMs: 0 }), [])
   for (const [i, text] of texts.entries()) {
     const { prefix, pos } = truncateRunAt(run, at(i + 1))
     const outcome = runConsoleLine(run, prefix, pos, createBacklog([], pos, {}), text, {

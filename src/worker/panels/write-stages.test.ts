@@ -20,7 +20,7 @@ const isolate = (name: string): Input => ({
 /** Follows the first request in the default cluster, which n3 leads. Each input has its delay in ms. */
 function follow(...timed: readonly (readonly [number, Input])[]): string {
   const inputs = timed.map(([ms, input]) => ({ pos: { at: START + ms * 1000, seq: 0 }, input }))
-  const run = new SeekableRun({ ...DEFAULT_RECORDING, inputs }, [], { isPaced: false })
+  const run = new SeekableRun({ ...DEFAULT_RECORDING, inputs }, [])
   return buildWriteStages({ run, at: { at: START, seq: 0 } }, 1)
     .map(({ stage }) => stage)
     .join(' ')

@@ -1,7 +1,8 @@
 import { assertNever } from '../../base/assert.ts'
 import { err, ok, type Result } from '../../base/result.ts'
-import { getStepPredicate, isUserAction } from '../../model/events/event-display.ts'
-import type { Name } from '../../model/name.ts'
+import { isUserAction, STEP_EVENTS } from '../../model/events/event-display.ts'
+import type { OpenedMember } from '../../model/frames/storage.ts'
+import { isStop } from '../../playback/milestone-timing.ts'
 import type { UserError } from '../../model/errors/user-error.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { JumpToEventKind, SeekTarget } from '../../model/protocol/messages.ts'
@@ -18,10 +19,10 @@ type EventPredicate = (event: TraceEvent) => boolean
 /**
  * Returns a predicate for the events of a landmark kind. Violations are excluded, because they are not in the trace.
  */
-function jumpToEventPredicate(what: Exclude<JumpToEventKind, 'violation'>): EventPredicate {
+function jumpToEventPredicate(what: Exclude<JumpToEventKind, 'violation'>, run: SeekableRun): EventPredicate {
   switch (what) {
     case 'election':
-      return (event) => event.kind === 'election' && event.result === 'won' && !event.pre
+      return (event) => run.listMilestonesAt(event).some(({ name }) => name === 'won')
     case 'refusal':
       return (event) => event.kind === 'vote' && !event.granted
     case 'commit':
@@ -87,17 +88,20 @@ function findViolationPosition(run: SeekableRun, from: Pos, direction: 'next' | 
   return run.violations.findLast(({ pos }) => comparePos(pos, from) < 0)?.pos ?? null
 }
 
-/** Returns the position that a seek asks for. `inside` is the opened member, whose storage events count as captions. */
+/** Returns the position that a seek asks for. A step by caption goes to a milestone of the view. */
 export function resolveSeekTarget(
   run: SeekableRun,
   target: SeekTarget,
-  inside: Name | null,
+  opened: OpenedMember | null,
 ): Result<Pos, UserError> {
   switch (target.kind) {
     case 'pos':
       return run.isTooLate(target.pos) ? err({ why: 'too-late' }) : ok(target.pos)
     case 'step': {
-      const resolved = findEventPosition(run, target.from, target.n, getStepPredicate(target.unit, inside))
+      const isAtStop: EventPredicate = (event) =>
+        run.listMilestonesAt(event).some((one) => isStop(one, opened))
+      const matches = target.unit === 'caption' ? isAtStop : STEP_EVENTS[target.unit]
+      const resolved = findEventPosition(run, target.from, target.n, matches)
       if (resolved !== null) return ok(resolved)
       if (target.n < 0 && comparePos(target.from, START_POS) > 0) return ok(START_POS)
       return err({ why: target.n < 0 ? 'at-start' : 'nothing-more' })
@@ -107,7 +111,7 @@ export function resolveSeekTarget(
       const found =
         what === 'violation'
           ? findViolationPosition(run, from, direction)
-          : findEventPosition(run, from, direction === 'next' ? 1 : -1, jumpToEventPredicate(what))
+          : findEventPosition(run, from, direction === 'next' ? 1 : -1, jumpToEventPredicate(what, run))
       if (found !== null) return ok(found)
       return err({ why: direction === 'next' ? 'none-ahead' : 'none-behind', what })
     }

@@ -2,7 +2,7 @@ import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import type { Pos } from '../../model/position.ts'
 import { WorkBudget, WorkBudgetExceededError, STORY_WORK_LIMITS } from '../../sim/story/budget.ts'
 import type { SeekableRun } from './seekable-run.ts'
-import { PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
+import { PACING_HORIZON_MICROS } from '../../model/activities/activity.ts'
 
 /** Step budget for a link, a script, or the lines that one action runs. Enough for an hour of nine members with a workload. */
 const MAX_STEPS = 4_000_000

@@ -1,12 +1,12 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { PacingSegment, SlowMotionEpisode } from '../../model/frames/episode.ts'
-import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import type { ActivityLog, Milestone } from '../../model/activities/activity.ts'
+import { ActivityRecognizer } from '../../model/activities/recognizer.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { RequestSpan } from '../../model/protocol/messages.ts'
 import type { PickedRequestView } from '../../model/frames/world.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { SimClient, SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { SlowMotionEpisodeBuilder } from '../../playback/episodes/episodes.ts'
 import { RequestLife } from './request-life.ts'
 
 /** A pick lasts this much longer than its request, for the followers and the backend's commit. */
@@ -25,7 +25,7 @@ export class PickedRequest {
   readonly from: SimMicros
   readonly to: SimMicros
   readonly view: PickedRequestView
-  private readonly episodes: SlowMotionEpisodeBuilder
+  private readonly milestones: readonly Milestone[]
   /** The request once it is done, which a busy client forgets at once. */
   private readonly ended: { readonly client: string; readonly record: SimRequest } | null = null
 
@@ -36,8 +36,7 @@ export class PickedRequest {
     run.forEachEvent(posAtEndOfInstant(this.from), posAtEndOfInstant(until), (event) => events.push(event))
     // A live run may not be known that far yet.
     this.to = events.at(-1)?.at ?? this.from
-    this.episodes = new SlowMotionEpisodeBuilder(run.recording.config, request)
-    for (const event of events) this.episodes.observe(event)
+    this.milestones = ActivityRecognizer.start(run.recording.config, request).observe(events).milestones
     this.view = buildPickedView(request, events)
     const sent = run.peek(posAtEndOfInstant(sentAt)).findRequest(request)
     const done = events.find((event) => event.kind === 'client-done' && event.request === request)
@@ -60,23 +59,19 @@ export class PickedRequest {
     return at >= this.from && at <= this.to
   }
 
-  /** Replaces the key events and the write episodes that a segment has during the pick. */
-  applyTo(segment: PacingSegment): PacingSegment {
-    const { from, to } = this
-    if (segment.from.at > to || (segment.to?.at ?? Infinity) < from) return segment
-    const isReplaced = ({ kind, start, end }: SlowMotionEpisode): boolean =>
-      kind === 'write' && start <= to && (end ?? Infinity) > from
+  listAt(pos: Pos): readonly Milestone[] {
+    return this.milestones.filter(({ event }) => comparePos(event, pos) === 0)
+  }
+
+  /** Replaces the milestones during the pick. */
+  applyTo({ milestones, pulses }: ActivityLog): ActivityLog {
     return {
-      ...segment,
-      episodes: [
-        ...segment.episodes.filter((episode) => !isReplaced(episode)),
-        ...this.episodes.episodes().filter(isReplaced),
-      ].sort((a, b) => a.id - b.id),
-      keyEvents: [
-        ...segment.keyEvents.filter(({ event }) => event.at <= from),
-        ...this.episodes.keyEvents().filter(({ event }) => event.at >= segment.from.at),
-        ...segment.keyEvents.filter(({ event }) => event.at > to),
+      milestones: [
+        ...milestones.filter(({ event }) => event.at <= this.from),
+        ...this.milestones,
+        ...milestones.filter(({ event }) => event.at > this.to),
       ],
+      pulses,
     }
   }
 }

@@ -1,8 +1,10 @@
 import { thinOut } from '../../base/thin-out.ts'
 import type { InvariantViolationView } from '../../model/frames/world.ts'
 import { comparePos, START_POS, type Pos, type SimMicros } from '../../model/position.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { SlowMotionEpisodeBuilder } from '../../playback/episodes/episodes.ts'
+import type { ActivityLog } from '../../model/activities/activity.ts'
+import { ActivityRecognizer } from '../../model/activities/recognizer.ts'
 import { InvariantCheckerSet, type ExplainedViolation } from '../../sim/cluster/checkers/checker-set.ts'
 import type { InvariantDefinition } from '../../sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
@@ -24,36 +26,32 @@ export interface FoundViolation {
   readonly view: InvariantViolationView
 }
 
-/** The episode builder and the checkers, after they have seen every step up to `pos`. A checkpoint is a clone of this. */
+/** The activity recognizer and the checkers, after they have seen every step up to `pos`. A checkpoint is a clone of this. */
 export class RunObservers {
   pos: Pos = START_POS
   /** Number of trace events processed. */
   traced = 0
 
   private constructor(
-    readonly episodes: SlowMotionEpisodeBuilder,
+    readonly recognizer: ActivityRecognizer,
     readonly checkers: InvariantCheckerSet,
   ) {}
 
   static start(recording: Recording, invariants: readonly InvariantDefinition[]): RunObservers {
-    return new RunObservers(
-      new SlowMotionEpisodeBuilder(recording.config),
-      InvariantCheckerSet.of(invariants),
-    )
+    return new RunObservers(ActivityRecognizer.start(recording.config), InvariantCheckerSet.of(invariants))
   }
 
   clone(): RunObservers {
-    const copy = new RunObservers(this.episodes.clone(), this.checkers.clone())
+    const copy = new RunObservers(this.recognizer.clone(), this.checkers.clone())
     copy.pos = this.pos
     copy.traced = this.traced
     return copy
   }
 
-  /** Processes the step that `sim` just executed, and returns the violations found. */
-  observe(sim: Simulation): readonly ExplainedViolation[] {
+  /** Processes the step that `sim` just executed, and returns what it has found. */
+  observe(sim: Simulation): ActivityLog & { readonly violations: readonly ExplainedViolation[] } {
     const events = sim.trace.since(this.traced)
-    for (const event of events) this.episodes.observe(event)
-    const found = this.checkers.observe(events, sim)
+    const found = { ...this.recognizer.observe(events), violations: this.checkers.observe(events, sim) }
     this.pos = sim.pos
     this.traced = sim.trace.length
     return found
@@ -61,7 +59,7 @@ export class RunObservers {
 }
 
 /**
- * Feeds every step of a run exactly once, in order, to the invariant checkers and the episode builder, and collects the
+ * Feeds every step of a run exactly once, in order, to the invariant checkers and the activity recognizer, and collects the
  * violations. Neither can run backward, so it keeps checkpoints to rewind to.
  */
 export class RunAnalyzer {
@@ -87,10 +85,6 @@ export class RunAnalyzer {
     return this.observers.traced
   }
 
-  get episodes(): SlowMotionEpisodeBuilder {
-    return this.observers.episodes
-  }
-
   get checkerCount(): number {
     return this.observers.checkers.size
   }
@@ -108,15 +102,21 @@ export class RunAnalyzer {
     return this.shown
   }
 
-  /** Processes the step that `sim` just executed. */
-  observe(sim: Simulation): void {
-    for (const violation of this.observers.observe(sim)) {
+  /** Processes the step that `sim` just executed, and returns its milestones and pulses. */
+  observe(sim: Simulation): ActivityLog {
+    const { milestones, pulses, violations } = this.observers.observe(sim)
+    for (const violation of violations) {
       const { invariant, members, detail } = violation
       const view: InvariantViolationView = { invariant, at: sim.pos.at, members, detail }
       this.found.push({ pos: sim.pos, traced: sim.trace.length, violation, view })
     }
     const interval = sim.pos.at < EARLY_MICROS ? EARLY_CHECKPOINT_EVERY : CHECKPOINT_EVERY
     if (sim.pos.at - this.lastCheckpoint.pos.at >= interval) this.saveCheckpoint()
+    if (violations.length === 0) return { milestones, pulses }
+    const violated = violationsToTraceEvents(this.found.slice(-violations.length)).map(
+      (event) => ({ name: 'violation', event, activity: event.id, cause: null }) as const,
+    )
+    return { milestones: [...milestones, ...violated], pulses }
   }
 
   /** Returns to the last checkpoint at or before `pos`. The steps after that must be observed again. */
@@ -136,4 +136,16 @@ export class RunAnalyzer {
     const isOld = (_: RunObservers, i: number): boolean => i < count - RECENT_CHECKPOINTS
     this.checkpoints = thinOut(this.checkpoints, count - MAX_CHECKPOINTS, ({ traced }) => traced, isOld)
   }
+}
+
+/**
+ * Converts invariant violations to events for the feed and captions. The trace has none, because checking must not
+ * affect a run. Their IDs are fractions between those of the trace.
+ */
+export function violationsToTraceEvents(found: readonly FoundViolation[]): readonly TraceEvent[] {
+  return found.map(({ pos, violation }, i) => {
+    const { event, invariant, members, index, term, detail, allowedBy } = violation
+    const facts = { kind: 'violation', invariant, members, index, term, detail, allowedBy } as const
+    return { id: event + (i + 1) / 1024, at: pos.at, seq: pos.seq, cause: event, ...facts }
+  })
 }

@@ -1,7 +1,7 @@
 import type { InvariantDefinition } from '../../sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
-import type { PacingSegment } from '../../model/frames/episode.ts'
+import type { ActivityLog, Milestone } from '../../model/activities/activity.ts'
 import {
   MAX_RUN_MICROS,
   comparePos,
@@ -12,16 +12,14 @@ import {
 } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import type { LiveFeed } from './live-feed.ts'
 import { RunHistory } from '../frames/history.ts'
-import type { RunAnalysis } from '../frames/world.ts'
+import { buildWorldFromSim, type RunAnalysis } from '../frames/world.ts'
 import type { RequestSpan } from '../../model/protocol/messages.ts'
 import { PickedRequest } from './picked-request.ts'
 import { RunAnalyzer, type FoundViolation } from './run-analyzer.ts'
-import type { OpenedMember } from '../../model/frames/storage.ts'
 import { type RunLimits, RUN_LIMITS, findLiveCutoff, isMemoryFull } from './run-limits.ts'
-import { adaptSegmentToView, followsFlood, forecastEpisodes, PacingSegments } from './pacing-segments.ts'
+import { ActivityStore } from './activity-store.ts'
 
 const SECOND = 1_000_000
 /** If a panel query jumps further ahead than this, its player is recreated. */
@@ -29,8 +27,6 @@ const MAX_QUERY_JUMP: SimMicros = 2 * SECOND
 /** Trace events between two updates of the memory estimate. */
 const MEMORY_CHECK_EVENTS = 4096
 interface SeekableRunOptions {
-  /** False for a run that is only queried and never played, to skip the pacing look-ahead at every action. */
-  readonly isPaced?: boolean
   readonly limits?: RunLimits | undefined
   /** The feed of a live run. The run must be created with the feed's `recording`. */
   readonly live?: LiveFeed | null
@@ -52,10 +48,9 @@ export class SeekableRun {
   /** Whether the run comes from a narrated story, whose staging ends with the reader's first action. */
   isStory = false
   readonly live: LiveFeed | null
-  private readonly isPaced: boolean
   readonly limits: RunLimits
   private readonly analyzer: RunAnalyzer
-  private readonly pacing = new PacingSegments()
+  private readonly activities = new ActivityStore()
   private picked: PickedRequest | null = null
   /** Separate player for panel queries. It trails the playhead, so the next query is usually close by. */
   private queryPlayer: RecordingPlayer | null = null
@@ -63,9 +58,8 @@ export class SeekableRun {
   constructor(
     recording: Recording,
     invariants: readonly InvariantDefinition[],
-    { isPaced = true, limits = RUN_LIMITS, live = null }: SeekableRunOptions = {},
+    { limits = RUN_LIMITS, live = null }: SeekableRunOptions = {},
   ) {
-    this.isPaced = isPaced
     this.limits = limits
     this.live = live
     this.player = RecordingPlayer.start(recording, limits)
@@ -112,14 +106,15 @@ export class SeekableRun {
     return pos.at > last ? posAtEndOfInstant(last) : pos
   }
 
-  /**
-   * Returns the pacing segments after the first `skip`, for the inside of a member or with null for the cluster. The
-   * last is open-ended.
-   */
-  segmentsFor(opened: OpenedMember | null, skip = 0): readonly PacingSegment[] {
-    return this.pacing
-      .list(this.analyzer.episodes, skip)
-      .map((segment) => adaptSegmentToView(this.picked?.applyTo(segment) ?? segment, opened))
+  /** Returns the milestones and pulses after a position, or else all, up to `reach`. */
+  listActivities(after?: Pos): ActivityLog {
+    const log = this.activities.list(after)
+    return (after === undefined ? this.picked?.applyTo(log) : undefined) ?? log
+  }
+
+  /** Returns the milestones of the step at a position. */
+  listMilestonesAt(pos: Pos): readonly Milestone[] {
+    return this.pickedAt(pos)?.listAt(pos) ?? this.activities.listAt(pos)
   }
 
   /** Moves to just before a remote client's request, and follows that one until the next pick or fork. */
@@ -128,14 +123,14 @@ export class SeekableRun {
     // A full memory stops the run short of the request.
     if (this.sim.pos.at < span.sentAt - 1 && this.memoryFullAt !== null) return
     this.picked = new PickedRequest(span, this)
+    // The page gets the pick's milestones at once, so it must have all earlier ones.
+    const { pos } = this.sim
+    this.moveTo(posAtEndOfInstant(this.picked.to))
+    this.moveTo(pos)
   }
 
   pickedAt({ at }: Pos): PickedRequest | undefined {
     return this.picked?.covers(at) === true ? this.picked : undefined
-  }
-
-  get closedSegments(): number {
-    return this.pacing.closedCount
   }
 
   get violations(): readonly FoundViolation[] {
@@ -168,7 +163,6 @@ export class SeekableRun {
       next = player.nextPos()
     ) {
       this.live?.verify(this.sim, next.at)
-      if (this.isPaced && comparePos(this.reach, next) < 0) this.closeSegmentIfActionIsNext()
       player.runTo(next, step)
     }
     player.runTo(target)
@@ -239,14 +233,6 @@ export class SeekableRun {
     })
   }
 
-  /** Returns true if the input at `pos` comes before the next scheduled step. */
-  private comesNext(pos: Pos): boolean {
-    const due = this.sim.nextAt()
-    if (due === null) return true
-    const here = this.sim.pos
-    return comparePos({ at: due, seq: due === here.at ? here.seq + 1 : 1 }, pos) > 0
-  }
-
   private observeStep(sim: Simulation): void {
     if (comparePos(sim.pos, this.analyzer.pos) <= 0) return
     const { traced } = this.analyzer
@@ -254,7 +240,7 @@ export class SeekableRun {
       this.history.observe(event, sim)
       if (event.kind === 'input') this.live?.countReplayed(event.input)
     }
-    this.analyzer.observe(sim)
+    this.activities.add(this.analyzer.observe(sim), () => buildWorldFromSim(sim, this.analysisAt(sim.pos)))
     const hasCrossed = (interval: number): boolean =>
       Math.floor(sim.trace.length / interval) > Math.floor(traced / interval)
     if (hasCrossed(this.limits.events / 2)) {
@@ -267,21 +253,6 @@ export class SeekableRun {
     }
   }
 
-  /**
-   * Closes the pacing segment if the next step is a user action. Pacing before an action may only use the run as it would
-   * continue without it. A live run has already been shown up to there, so it keeps the pacing that it had.
-   */
-  private closeSegmentIfActionIsNext(): void {
-    const next = this.recording.inputs[this.player.inputsDone]
-    if (next === undefined || !this.comesNext(next.pos) || isRemoteTraffic(next.input)) return
-    const { sim } = this
-    const { episodes } = this.analyzer
-    const to = sim.pos.at < next.pos.at ? { at: next.pos.at, seq: 0 } : sim.pos
-    if (this.pacing.isClosedAt(to)) return
-    const isForecast = this.live === null && !followsFlood(this.recording.inputs, this.player.inputsDone)
-    this.pacing.close(isForecast ? forecastEpisodes(episodes, sim, to.at) : episodes.clone(), to)
-  }
-
   /** Drops the oldest inputs, keyframes and history of a live run that is over its limits, but never the current position. */
   private forgetDistantPast(live: LiveFeed): void {
     const extent = { from: this.earliestAt, to: this.reach.at, inputBytes: live.replayedBytes }
@@ -290,6 +261,7 @@ export class SeekableRun {
     const start = this.player.forgetBefore({ at: cutoff - this.limits.history, seq: 0 })
     live.forget(start.inputsDone)
     this.history.forgetBefore(start.sim)
+    this.activities.forgetBefore(cutoff)
     this.earliestAt = cutoff
     this.queryPlayer = null
   }
@@ -298,7 +270,7 @@ export class SeekableRun {
   private forgetAfter(pos: Pos): void {
     this.analyzer.rewind(pos)
     this.history.truncateFrom(this.reachTraced)
-    this.pacing.truncateFrom(pos)
+    this.activities.truncateAfter(this.reach)
     if (this.reach.at < (this.memoryFullAt ?? 0)) this.memoryFullAt = null
   }
 }

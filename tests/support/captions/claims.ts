@@ -96,15 +96,15 @@ function areLinked(a: MemberView, b: MemberView, { world: { links } }: Reading):
   return isNetworkLinkUp(links, a.name, b.name) && isNetworkLinkUp(links, b.name, a.name)
 }
 
+/** Returns the member that replicates or commits, which under a request's title is not the first one named. */
+function findActor({ caption, world }: Reading): MemberView {
+  return world.members.find(({ name }) => new RegExp(`${name} (?:replicates|commits)`).test(caption.text))!
+}
+
 type Claim = readonly [RegExp, (reading: Reading) => boolean]
 
 /** The claims of rare states and of the close-ups. These cannot go stale unnoticed, because a state without a pattern fails. */
 const STATE_CLAIMS: readonly Claim[] = [
-  [
-    /^Last action: /,
-    // Only a crash names a state, and no later action can have ended that.
-    ({ caption, named: [a] }) => !caption.text.endsWith(' crashed') || !isUp(a),
-  ],
   [
     /^Your command waits for another session/,
     ({ world }) =>
@@ -190,6 +190,14 @@ export const CLAIMS: readonly Claim[] = [
         )),
   ],
   [/starts a pre-vote for term (\d+)/, ({ named: [a], numbers: [term] }) => is(a, 'pre-candidate', term - 1)],
+  [
+    /^An election for term (\d+)\. .* starts a pre-vote\./,
+    ({ named: [a], numbers: [term] }) => is(a, 'pre-candidate', term - 1),
+  ],
+  [
+    /^An election for term (\d+)\. .* asks for votes\./,
+    ({ named: [a], numbers: [term] }) => is(a, 'candidate', term),
+  ],
   [/keeps its log up to (\d+)/, ({ named: [a], numbers: [last] }) => isUp(a) && a.last.index === last],
   [/starts an election for term (\d+)/, ({ named: [a], numbers: [term] }) => is(a, 'candidate', term)],
   [
@@ -206,10 +214,13 @@ export const CLAIMS: readonly Claim[] = [
   ],
   [/is transferring leadership/, ({ named: [a, b] }) => is(a, 'leader') && a.transferee === b.name],
   [
-    /replicates .* as entr(?:y|ies \d+ to) (\d+)/,
-    ({ named: [a], numbers: [index] }) => is(a, 'leader') && termAt(a, index) === a.term && a.commit < index,
+    /replicates .*entr(?:y|ies \d+ to) (\d+)/,
+    (reading) => {
+      const [a, [index]] = [findActor(reading), reading.numbers]
+      return is(a, 'leader') && termAt(a, index) === a.term && a.commit < index
+    },
   ],
-  [/commits entr(?:y|ies \d+ to) (\d+)/, ({ named: [a], numbers: [index] }) => a.commit >= index],
+  [/commits entr(?:y|ies \d+ to) (\d+)/, (reading) => findActor(reading).commit >= reading.numbers[0]],
   [
     /earlier entries\. Its log ended before entry (\d+)/,
     ({ named: [a, b], numbers: [index], isHeld }) => isHeld || matchOf(a, b) < index,
@@ -222,10 +233,10 @@ export const CLAIMS: readonly Claim[] = [
   [/is removed from/, ({ named: [a] }) => !a.isVoter && !a.isLearner],
   [/network is healed/, ({ world: { links } }) => links.groups === null && links.cuts.length === 0],
   [
+    // A title stays until its cue ends.
     /^\S+ sends? .* to \S+\.$/,
-    ({ events, caption: { event } }) =>
-      event?.kind === 'client-sent' &&
-      !events.some((later) => later.kind === 'client-done' && later.request === event.request),
+    ({ world, caption: { text } }) =>
+      world.clients.some(({ requests }) => requests.some(({ to }) => text.endsWith(` to ${to}.`))),
   ],
   [
     /requesting votes/,

@@ -1,7 +1,6 @@
 /** Checks the effects that a caption announces or rules out, from its English text, against what the run does next. */
 import { formatEventCaption } from '../../../src/i18n/captions.ts'
 import { partsToPlainText } from '../../../src/i18n/text-part.ts'
-import { hasCaption } from '../../../src/model/events/event-display.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../../src/model/events/trace.ts'
 import { isNetworkLinkUp } from '../../../src/model/frames/reachability.ts'
 import type { World } from '../../../src/model/frames/world.ts'
@@ -243,12 +242,10 @@ export function listFalseEffects({ samples, history }: ConsoleRun): readonly (re
       return isTrue ? [] : [[`the run belies ${pattern.source}`, `“${text}” at ${now.at}`] as const]
     })
   return [
-    // Stepping shows the caption of any event.
-    ...history
-      .filter(hasCaption)
-      .flatMap((event) =>
-        check(EVENT_CLAIMS, partsToPlainText(formatEventCaption(event, 'en') ?? []), event, {}),
-      ),
+    // The event list shows the caption of any event.
+    ...history.flatMap((event) =>
+      check(EVENT_CLAIMS, partsToPlainText(formatEventCaption(event, 'en') ?? []), event, {}),
+    ),
     ...samples.flatMap(({ caption, pos, world }) => check(STATE_CLAIMS, caption.text, pos, { world })),
   ]
 }

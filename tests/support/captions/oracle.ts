@@ -78,8 +78,6 @@ const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
   'its links': ({ caption, links }) =>
     LINKS.every(([link, needs]) => !links.some((one) => link.test(one)) || needs.test(caption.text)),
   'a stuck request': (sample) =>
-    // Playback may have no time for the reason, but a pause always shows it.
-    (!sample.isPaused && sample.caption.text.startsWith('Last action: ')) ||
     sample.caption.text.includes(' is queued.') ||
     !hasStuckRequest(sample) ||
     sample.caption.event !== null ||

@@ -89,7 +89,7 @@ class ExplanationVerifier {
     private readonly listener: ExplanationListener,
   ) {
     this.rng = Rng.fromSeed(recording.seed).fork('notices')
-    this.run = new SeekableRun(recording, [], { isPaced: false })
+    this.run = new SeekableRun(recording, [])
     const ending = new ClaimEvidenceRecorder(this.run.sim)
     const settled = Math.max(end, recording.inputs.at(-1)?.pos.at ?? 0) + CLUSTER_SETTLE_MICROS
     this.run.advance(posAtEndOfInstant(settled), (sim) => ending.observe(sim))
@@ -111,7 +111,7 @@ class ExplanationVerifier {
     })
     for (const at of later) {
       // At the end, reuse the run that has already been played in full.
-      const run = at === this.end ? this.run : new SeekableRun(this.recording, [], { isPaced: false })
+      const run = at === this.end ? this.run : new SeekableRun(this.recording, [])
       run.moveTo(posAtEndOfInstant(at))
       this.verifyCardsUnchanged(run)
     }

@@ -19,7 +19,7 @@ const SKIP_MICROS = 0.8 * SECOND
 const MAX_PAUSED_LAG_MICROS = 2 * 3600 * SECOND
 /** Slow motion is given up once it has fallen this far behind. */
 const MAX_LAG_MICROS = 25 * SECOND
-/** Slow motion begins this long before an episode. */
+/** Slow motion begins this long before a cue. */
 const LEAD_IN_MICROS = 2000
 /** It also lasts this much real time longer, so that the result can be read. */
 const LINGER_MILLIS = 2000
@@ -35,7 +35,7 @@ const PROGRESS_DELAY_MILLIS = 700
 const JUMP_MILLIS = 3000
 
 /**
- * Keeps the playhead at the present of a live run, at 1×. It leaves the episodes that `RecentTraffic` picks to automatic
+ * Keeps the playhead at the present of a live run, at 1×. It leaves the cues that `RecentTraffic` picks to automatic
  * pacing, and then skips ahead to catch up. It stops following when the user pauses, rewinds or chooses a speed.
  */
 export class LiveFollower {
@@ -46,7 +46,7 @@ export class LiveFollower {
   private isFollowing = false
   private speed: PlaybackSpeed = 'auto'
   private lastAt: SimMicros = 0
-  /** Earlier episodes were skipped on purpose. */
+  /** Earlier cues were skipped on purpose. */
   private since: SimMicros = 0
   private lingersUntilMs = 0
   private activeAtMs = 0
@@ -57,8 +57,8 @@ export class LiveFollower {
 
   constructor(private readonly session: Session) {
     setInterval(() => this.update(), UPDATE_MILLIS)
-    // New frames may hold an episode, at which the playhead must stop before it moves again.
-    session.store.subscribe(({ run }, before) => run.segments !== before.run.segments && this.update())
+    // New frames may hold a milestone, at which the playhead must stop before it moves again.
+    session.store.subscribe(({ run }, before) => run.activities !== before.run.activities && this.update())
     session.modes.subscribe(() => this.update())
   }
 
@@ -181,10 +181,7 @@ export class LiveFollower {
       modes.send({ type: 'ACTIVITY' })
     }
     if (!isPlayheadAdvancing(modes.getSnapshot())) return
-    const {
-      run: { segments, simulatedTo },
-      playback,
-    } = session.store.getState()
+    const { simulatedTo } = session.store.getState().run
     const lag = this.until - at
     const isHeavy = traffic.isHeavy(at)
     const mayJump = isHeavy && nowMs - this.jumpedAtMs > JUMP_MILLIS
@@ -192,13 +189,12 @@ export class LiveFollower {
     live.setMinGrain(isHeavy ? HEAVY_GRAIN_MICROS : 0)
     if (!isHeavy && live.isCoarse()) return this.request('refresh')
 
-    const span = traffic.findSlowSpan(segments, at, this.since)
-    const slowFrom = (span?.from ?? Infinity) - LEAD_IN_MICROS
-    // A key event may hold playback after its episode has ended.
-    if (at >= slowFrom || playback.pace.reason === 'event-hold') this.lingersUntilMs = nowMs + LINGER_MILLIS
+    const cue = traffic.findSlowCue(session.cues(), at, this.since)
+    const slowFrom = (cue?.from ?? Infinity) - LEAD_IN_MICROS
+    if (at >= slowFrom) this.lingersUntilMs = nowMs + LINGER_MILLIS
     const isSlow = nowMs < this.lingersUntilMs && !isHeavy
     this.setSpeed(isSlow ? 'auto' : 1)
-    live.stopAt(isSlow || span === null ? null : slowFrom)
+    live.stopAt(isSlow || cue === undefined ? null : slowFrom)
     const skipTo = Math.min(slowFrom, simulatedTo, this.until - BUFFER_MICROS)
     if (!isSlow && !isHeavy && lag > SKIP_MICROS && skipTo > at + BUFFER_MICROS)
       void session.seek(posAtEndOfInstant(skipTo))

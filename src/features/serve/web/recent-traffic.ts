@@ -1,5 +1,5 @@
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
-import type { PacingSegment, SlowMotionEpisode } from '../../../model/frames/episode.ts'
+import type { Cue } from '../../../playback/schedule.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { RecordedInput } from '../../../model/recording/recording.ts'
 
@@ -12,13 +12,7 @@ const KEPT_MICROS = 60 * SECOND
 /** The requests that a client library sends by itself. */
 const ROUTINE_VERBS: ReadonlySet<string> = new Set(['lease-keep-alive', 'watch-progress'])
 
-/** A part of the run to play in slow motion. */
-export interface SlowSpan {
-  readonly from: SimMicros
-  readonly to: SimMicros
-}
-
-/** The latest requests of remote clients, which decide whether there is time to slow down for an episode. */
+/** The latest requests of remote clients, which decide whether there is time to slow down for a cue. */
 export class RecentTraffic {
   private requests: { readonly at: SimMicros; readonly isRoutine: boolean }[] = []
 
@@ -34,30 +28,19 @@ export class RecentTraffic {
     return this.near(at, HEAVY.micros).length > HEAVY.requests
   }
 
-  /** Returns the first episode worth slow motion that starts at `since` or later, and has not ended before `at`. */
-  findSlowSpan(segments: readonly PacingSegment[], at: SimMicros, since: SimMicros): SlowSpan | null {
-    if (this.isHeavy(at)) return null
-    let first: SlowSpan | null = null
-    for (const { to: segmentEnd, episodes } of segments) {
-      if (segmentEnd !== null && segmentEnd.at < at) continue
-      for (const episode of episodes) {
-        const span = { from: episode.start, to: episode.end ?? episode.start + SECOND }
-        const isEarlier = span.from >= since && span.to >= at && span.from < (first?.from ?? Infinity)
-        if (isEarlier && this.isWorthSlowMotion(episode)) first = span
-      }
-    }
-    return first
+  /** Returns the first cue worth slow motion that starts at `since` or later, and has not ended before `at`. */
+  findSlowCue(cues: readonly Cue[], at: SimMicros, since: SimMicros): Cue | undefined {
+    return this.isHeavy(at)
+      ? undefined
+      : cues.find((cue) => cue.from >= since && cue.to >= at && this.isWorthSlowMotion(cue))
   }
 
-  private isWorthSlowMotion({ kind, start, isForeground }: SlowMotionEpisode): boolean {
-    // Heartbeats never end, so slowing down for them would leave the playhead ever further behind.
-    if (kind === 'heartbeat') return false
+  private isWorthSlowMotion({ activity, rank }: Cue): boolean {
+    if (rank === 'background') return false
     // Failures and elections are rare, so they are worth falling behind steady traffic for.
-    if (kind !== 'write') return true
-    const near = this.near(start, SPARSE.micros)
-    if (near.filter(({ isRoutine }) => !isRoutine).length > SPARSE.requests) return false
-    const request = near.find(({ at }) => at === start)
-    return request === undefined ? isForeground : !request.isRoutine
+    if (activity.kind !== 'request' && activity.kind !== 'storage') return true
+    const near = this.near(activity.milestones[0].event.at, SPARSE.micros)
+    return near.filter(({ isRoutine }) => !isRoutine).length <= SPARSE.requests
   }
 
   private near(time: SimMicros, micros: SimMicros) {

@@ -1,4 +1,4 @@
-import type { PacedSegment } from '../../../playback/speed/floor.ts'
+import type { Cue } from '../../../playback/schedule.ts'
 import type { PlayheadTime } from '../../../model/playhead-time.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { PlayheadClock } from '../../../playback/playhead.ts'
@@ -17,8 +17,8 @@ export interface PlayheadMethods {
   viewMs(at: PlayheadTime): number
   /** Converts playback milliseconds to simulated time. The inverse of `viewMs`. */
   atViewMs(ms: number): PlayheadTime
-  /** Returns the run's pacing segments, with only the key events that have the floor. */
-  pacedSegments(): readonly PacedSegment[]
+  /** Returns the run's cues in the current view. */
+  cues(): readonly Cue[]
 
   /** Sets the user's factor on the automatic pace, clamped to between 0.25 and 4. */
   setTempo(factor: number): void
@@ -36,7 +36,7 @@ export function createPlayheadMethods({ frames, modes, player }: SessionParts): 
     clock: () => frames.clock(),
     viewMs: (at) => frames.viewMs(at),
     atViewMs: (ms) => frames.atViewMs(ms),
-    pacedSegments: () => frames.pacedSegments(),
+    cues: () => frames.cues(),
 
     setTempo: (factor) => frames.setTempo(factor),
     hurry: (factor) => player.send({ type: 'HURRY', factor }),

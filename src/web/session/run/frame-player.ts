@@ -5,19 +5,20 @@ import type { WorkerClient } from './worker-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import { isMidInstant, afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
-import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
+import { STEP_EVENTS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { AppState, PlaybackFrame, RunState } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
 import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
 import {
   Playhead,
-  type HoldKinds,
   type PlaybackSpeed,
   type PlayheadClock,
   type PlaybackPace,
 } from '../../../playback/playhead.ts'
-import { ActionList } from '../../../playback/speed/action-list.ts'
-import type { PacedSegment } from '../../../playback/speed/floor.ts'
+import { ActionList } from '../../../playback/action-list.ts'
+import { isStop } from '../../../playback/milestone-timing.ts'
+import type { Cue } from '../../../playback/schedule.ts'
+import { getOpenedMemberOfView } from '../../../model/frames/storage.ts'
 import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-frames.ts'
 import type { CommandQueue } from '../commands/command-queue.ts'
 import type { Capabilities } from '../capabilities.ts'
@@ -28,23 +29,14 @@ import type { Capabilities } from '../capabilities.ts'
 const MAX_FRAME_MS = 500
 const PACE_EVERY_MS = 200
 
-/**
- * The factors on the automatic pace in a figure's task, whose reader is waiting for the outcome. Heartbeats and timers
- * keep their pace, and the stops that a live caption would explain pass fastest.
- */
-const TASK_TEMPOS: Partial<Record<PlaybackPace['reason'], number>> = {
-  idle: 1,
-  leaderless: 1,
-  rejection: 4,
-  'event-hold': 4,
-}
-const DEFAULT_TASK_TEMPO = 2
+/** The factor on the cues of a figure's task, whose reader is waiting for the outcome. */
+const TASK_SCALE = 0.4
 
 /** The limits within which the step player lets the playhead move. */
 export interface PlaybackDirection {
   /** The time at which the playhead stops. */
   readonly until: PlayheadTime
-  readonly holds: HoldKinds
+  readonly hasHolds: boolean
   /** Whether the picture rests as if playback were paused. */
   readonly isResting: boolean
 }
@@ -97,7 +89,7 @@ export class FramePlayer {
       speed: this.store.getState().playback.speed,
       tempo: this.head.tempo,
       limit: this.limit(),
-      holds: this.holds(),
+      hasHolds: this.hasHolds(),
       restedAt: this.head.restedAt,
     }
   }
@@ -110,9 +102,9 @@ export class FramePlayer {
     return this.head.atViewMs(ms)
   }
 
-  pacedSegments(): readonly PacedSegment[] {
+  cues(): readonly Cue[] {
     this.updatePacing()
-    return this.head.pacedSegments()
+    return this.head.cues()
   }
 
   /** Handles an animation frame, advancing the playhead by the elapsed real time if playing. */
@@ -144,9 +136,8 @@ export class FramePlayer {
     this.publishPace()
   }
 
-  /** Sets how free play is paced. A task plays faster, and has no live captions to wait for. */
+  /** Sets how free play is paced. A task has no live captions to wait for, so its cues are shorter. */
   setPace(pace: Capabilities['pace']): void {
-    if ((pace === 'task') !== (this.kindOfPace === 'task')) this.head.setTempo(1)
     this.kindOfPace = pace
   }
 
@@ -229,7 +220,11 @@ export class FramePlayer {
   /** Moves `n` steps forward or back within the loaded frames. Returns false if the target is outside them. */
   step(n: number, unit: PlaybackStepUnit): boolean {
     const { run, view } = this.store.getState()
-    const counts = getStepPredicate(unit, view.stage.member)
+    const opened = getOpenedMemberOfView(view.stage)
+    const stops = new Set(
+      run.activities.milestones.flatMap((one) => (isStop(one, opened) ? one.event.id : [])),
+    )
+    const counts = unit === 'caption' ? ({ id }: { readonly id: number }) => stops.has(id) : STEP_EVENTS[unit]
     const near = this.ahead.coarse ? null : findStepInFrames(run.frames, this.currentPos(), n, counts)
     if (near !== null) this.moveTo(near)
     return near !== null
@@ -242,10 +237,10 @@ export class FramePlayer {
     if (reset.epoch < this.store.getState().run.epoch && reset.reason !== 'load') return
     this.publishPosition()
     this.jumpHead(reset.pos)
-    this.head.updatePacing(reset.segments, this.holds(), this.listActions(reset.undoPoints, reset.recording))
     this.ahead.restart(reset.pos, false)
     this.memoryFullAt = null
     this.store.setState((state) => applyRunReset(state, reset))
+    this.updatePacing()
     this.keepAhead()
     this.publishPace()
   }
@@ -278,10 +273,12 @@ export class FramePlayer {
 
   private updatePacing(): void {
     const { run, view } = this.store.getState()
-    this.head.updatePacing(run.segments, this.holds(), this.listActions(run.userActions, run.recording))
-    // Inside a member, the holds are the motions to watch.
-    if (this.kindOfPace === 'task' && view.stage.member === null)
-      this.head.setTempo(TASK_TEMPOS[this.runningPace().reason] ?? DEFAULT_TASK_TEMPO)
+    this.head.updatePacing(run.activities, {
+      opened: getOpenedMemberOfView(view.stage),
+      actions: this.listActions(run.userActions, run.recording),
+      hasHolds: this.hasHolds(),
+      scale: this.kindOfPace === 'task' ? TASK_SCALE : 1,
+    })
   }
 
   /** Returns the user's actions. The reader of a recording waits for its author's inputs in the same way. */
@@ -291,18 +288,14 @@ export class FramePlayer {
     const sources = [userActions, recorded]
     if (this.actions === null || !shallow(sources, this.actions.sources))
       this.actions = {
-        list: new ActionList(
-          userActions,
-          recorded?.map(({ pos }) => pos.at),
-        ),
+        list: new ActionList(userActions, recorded?.at(-1)?.pos.at),
         sources,
       }
     return this.actions.list
   }
 
-  private holds(): HoldKinds {
-    if (this.store.getState().playback.speed !== 'auto') return 'none'
-    return this.direction?.holds ?? (this.kindOfPace === 'task' ? 'motion' : 'all')
+  private hasHolds(): boolean {
+    return this.store.getState().playback.speed === 'auto' && this.direction?.hasHolds !== false
   }
 
   /** Returns the time that the playhead must not pass. */

@@ -43,7 +43,7 @@ export function createLiveRunControls({ frames, run, client, modes, player }: Se
       modes.send({ type: 'PLAY' })
       player.send({ type: 'RESUME' })
     },
-    stopAt: (until) => frames.direct(until === null ? null : { until, holds: 'motion', isResting: false }),
+    stopAt: (until) => frames.direct(until === null ? null : { until, hasHolds: true, isResting: false }),
     setMinGrain: (grain) => frames.setMinGrain(grain),
     isCoarse: () => frames.isCoarse(),
   }

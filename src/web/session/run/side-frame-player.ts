@@ -34,7 +34,7 @@ export class SideFramePlayer extends FramePlayer {
       speed: this.speed(),
       tempo: 1,
       limit: this.store.getState().run.simulatedTo,
-      holds: 'none',
+      hasHolds: false,
       restedAt,
     }
   }

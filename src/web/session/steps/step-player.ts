@@ -14,13 +14,11 @@ import {
   getStep,
   type StepPlayer,
 } from './step-machine.ts'
-import { locateShare, timeBeats, type StepOffset, timeRest, measureShare } from './step-timing.ts'
+import { locateShare, measureBeatFactor, type StepOffset, timeRest, measureShare } from './step-timing.ts'
 import type { SessionParts } from '../session-parts.ts'
 import type { Step } from './step.ts'
 import { withMember } from '../../../model/view.ts'
 
-/** The least real time in ms for the rest of a beat that has overrun, because its pacing was not known in advance. */
-const MIN_REMAINING_MS = 900
 /** A smaller relative change of speed is ignored, because each change updates the store. */
 const SPEED_TOLERANCE = 0.05
 
@@ -52,7 +50,7 @@ export function createStepPlayer({
 
   /** Stops the playhead and switches to a step's view. Resolves once its member is open, which would move the playhead. */
   const prepare = async (step: Step, isResting: boolean): Promise<void> => {
-    frames.direct({ until: frames.clock().at, holds: step.holds, isResting })
+    frames.direct({ until: frames.clock().at, hasHolds: step.hasHolds, isResting })
     if (step !== viewed)
       store.setState(({ view }) => ({
         view: {
@@ -134,12 +132,12 @@ export function createStepPlayer({
       sendBack({ type: 'SHOWN' })
       if (!sequence.isAutoplay && offset === null) modes.send({ type: 'PLAY' })
       if (sequence.kind === 'action') dismissNotice = announce(step)
-      playFrom(offset?.beat ?? 0, offset?.elapsedMs ?? 0)
+      playFrom(offset?.beat ?? 0)
     })
-    const playFrom = (index: number, startMs: number): void => {
+    const playFrom = (index: number): void => {
       const until = step.beats[index]?.until
       if (until === undefined) return sendBack({ type: 'DONE' })
-      const adjustSpeed = createBeatPacer(step, index, startMs)
+      const adjustSpeed = createBeatPacer(step, index)
       const update = (): void => {
         // A hold that the worker has only just reached makes the motion longer, which must not move a slider back.
         // While paused, the slider stays exactly where the reader has put it.
@@ -147,13 +145,13 @@ export function createStepPlayer({
           passedShare = Math.max(passedShare, measureShare(step, frames.clock().at, frames))
         if (frames.clock().at < until) return adjustSpeed()
         cancel()
-        if (!frames.isCoarse()) return playFrom(index + 1, 0)
+        if (!frames.isCoarse()) return playFrom(index + 1)
         // Fast playback batches steps, so reload them at full resolution.
         cancel = commands.followUp(async () => {
           // At the beat's speed, the frames that follow would be batched again.
           frames.setSpeedBoost(1)
           await moveTo(posAtEndOfInstant(frames.clock().at))
-          playFrom(index + 1, 0)
+          playFrom(index + 1)
         })
       }
       cancel = frames.onAdvance(update)
@@ -166,22 +164,12 @@ export function createStepPlayer({
     }
   })
 
-  /** Returns a function to call in each frame, which fits a beat into what is left of its allotted time after `startMs`. */
-  const createBeatPacer = (step: Step, index: number, startMs: number): (() => void) => {
-    const until = step.beats[index]?.until ?? step.to.at
-    const viewMs = (time: number): number => frames.viewMs(time)
-    let [last, elapsedMs, boost] = [frames.clock().at, startMs, 0]
+  /** Returns a function to call in each frame, which sets the factor by which a beat takes its time. */
+  const createBeatPacer = (step: Step, index: number): (() => void) => {
+    let boost = 0
     return () => {
-      const { at } = frames.clock()
-      if (boost > 0) elapsedMs += Math.max(0, viewMs(at) - viewMs(last)) / boost
-      last = at
-      const beatMs = timeBeats(step, viewMs)[index] ?? 0
-      const isOverrun = elapsedMs > beatMs - MIN_REMAINING_MS
-      const leftMs = Math.max(beatMs - elapsedMs, Math.min(beatMs, MIN_REMAINING_MS))
-      const wanted = (viewMs(until) - viewMs(at)) / Math.max(1, leftMs)
-      if (isOverrun ? wanted < boost : Math.abs(wanted - boost) <= SPEED_TOLERANCE * boost) return
-      boost = wanted
-      frames.setSpeedBoost(boost)
+      const wanted = measureBeatFactor(step, index, (time) => frames.viewMs(time))
+      if (Math.abs(wanted - boost) > SPEED_TOLERANCE * boost) frames.setSpeedBoost((boost = wanted))
     }
   }
 

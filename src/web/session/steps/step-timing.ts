@@ -19,11 +19,10 @@ interface Pacing {
   atViewMs(ms: number): PlayheadTime
 }
 
-/** A place within a step. `elapsedMs` is the real time that its beat takes to get there. */
+/** A place within a step. */
 export interface StepOffset {
   readonly pos: Pos
   readonly beat: number
-  readonly elapsedMs: number
 }
 
 /**
@@ -41,6 +40,12 @@ export function timeBeats(step: Step, viewMs: Pacing['viewMs']): readonly number
   const stretch =
     step.isContinuous && totalMs > 0 ? Math.max(1, (timeReading(step.caption) - restMs) / totalMs) : 1
   return durations.map((ms) => ms * stretch)
+}
+
+/** Returns the factor on the automatic pace at which a beat takes its real time. */
+export function measureBeatFactor(step: Step, index: number, viewMs: Pacing['viewMs']): number {
+  const pacedMs = viewMs(step.beats[index]?.until ?? step.to.at) - viewMs(startOfBeat(step, index))
+  return pacedMs / (timeBeats(step, viewMs)[index] ?? 0) || 1
 }
 
 /** Returns the real milliseconds for which a step that plays by itself rests, so that its captions can be read. */
@@ -80,11 +85,11 @@ export function locateShare(step: Step, share: number, pacing: Pacing): StepOffs
       const from = startOfBeat(step, beat)
       const [fromMs, untilMs] = [pacing.viewMs(from), pacing.viewMs(until)]
       const at = pacing.atViewMs(fromMs + ((untilMs - fromMs) * elapsedMs) / beatMs)
-      return { pos: toPosWithin(step, Math.min(until, Math.max(from, at))), beat, elapsedMs }
+      return { pos: toPosWithin(step, Math.min(until, Math.max(from, at))), beat }
     }
     elapsedMs -= beatMs
   }
-  return { pos: step.to, beat: step.beats.length, elapsedMs: 0 }
+  return { pos: step.to, beat: step.beats.length }
 }
 
 /** A step may end before an input of its last instant, which must not happen yet. */

@@ -5,7 +5,6 @@ import { formatStepCaption } from '../../../i18n/captions.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
 import type { WriteStage } from '../../../model/panels/write-stages.ts'
 import type { StepSpan, PlannedStep } from '../../../model/steps/step.ts'
-import type { HoldKinds } from '../../../playback/playhead.ts'
 import type { PlayedStory } from '../../../story/story.ts'
 import type { UiViewState } from '../store/app-state.ts'
 import type { StoryPosition } from '../story/story-position.ts'
@@ -23,7 +22,8 @@ export interface Step extends StepSpan {
   readonly caption: readonly RichTextPart[]
   /** Shown during the rest. */
   readonly subcaption: readonly RichTextPart[]
-  readonly holds: HoldKinds
+  /** Whether playback holds at decisions and for motions inside a member. */
+  readonly hasHolds: boolean
   /** Whether the motion lasts until its caption has been read, so that the next step can follow without a rest. */
   readonly isContinuous: boolean
   /** Whether it rests even with nothing left to read, because the next step does not show its result. */
@@ -76,7 +76,7 @@ export function chainSteps(steps: readonly (StepSpan & Partial<Step>)[]): readon
     view: {},
     caption: [],
     subcaption: [],
-    holds: 'all',
+    hasHolds: true,
     isContinuous: false,
     next: i + 1 < steps.length ? i + 1 : null,
     previous: i > 0 ? i - 1 : null,
@@ -92,7 +92,6 @@ export function compileAction(planned: readonly PlannedStep[], lang: Lang): Step
       ...span,
       view: view === null ? {} : { ...NOTHING_SELECTED, stage: view },
       caption: caption === null ? [] : formatStepCaption(caption, lang),
-      holds: 'motion',
       isContinuous: true,
     })),
   )

@@ -3,7 +3,7 @@ import type { LogEntryStore } from './entry-store.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { Input } from '../../../model/input/input.ts'
-import type { PacingSegment } from '../../../model/frames/episode.ts'
+import type { ActivityLog } from '../../../model/activities/activity.ts'
 import { type Pos, type SimMicros, comparePos } from '../../../model/position.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
@@ -84,7 +84,7 @@ export interface RunState {
   readonly markers: readonly TimelineMarker[]
   /** The event log, oldest first. May include events after the displayed moment. */
   readonly eventLog: readonly EventLogEntry[]
-  readonly segments: readonly PacingSegment[]
+  readonly activities: ActivityLog
   /** The storage steps of the member that was opened last, oldest first. May include steps after the displayed moment. */
   readonly storage: readonly StorageStep[]
   /** The member whose storage the worker is reporting, or null. After a member is opened, this follows with the next reset. */
@@ -130,7 +130,7 @@ interface PlaybackState {
   readonly speed: PlaybackSpeed
   /**
    * Current speed and the reason for it, updated about five times per second. `user-hold` means playback is waiting for the
-   * user, and `event-hold` that it has stopped briefly at a key event.
+   * user, and `event-hold` that it has stopped briefly at a milestone.
    */
   readonly pace: PlaybackPace
 }

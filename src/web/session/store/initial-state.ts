@@ -1,3 +1,4 @@
+import { EMPTY_ACTIVITY_LOG } from '../../../model/activities/activity.ts'
 import { MAX_RUN_MICROS } from '../../../model/position.ts'
 import { NO_BRANCHES } from '../../../model/protocol/messages.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
@@ -50,7 +51,7 @@ const EMPTY_RUN_STATE: Omit<RunState, 'isLive'> = {
   entries: LogEntryStore.EMPTY,
   markers: [],
   eventLog: [],
-  segments: [],
+  activities: EMPTY_ACTIVITY_LOG,
   storage: [],
   reportedMember: null,
   simulatedTo: 0,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 
+import { EMPTY_ACTIVITY_LOG } from '../../../model/activities/activity.ts'
 import type { EventLogEntry } from '../../../model/frames/event-log.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import type { MemberView, World } from '../../../model/frames/world.ts'
@@ -105,7 +106,7 @@ function resetAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMessa
     recent: [paused(0, pos)],
     markers: [],
     eventLog: [],
-    segments: [],
+    activities: EMPTY_ACTIVITY_LOG,
     storage: [],
     ...change,
   }
@@ -115,7 +116,6 @@ function framesOf(change: Partial<SimFrameBatch> = {}): SimFrameBatch {
   const pos = { at: 20, seq: 1 }
   return {
     kind: 'frames',
-    unchanged: { episodes: 0, keyEvents: 0 },
     earliestAt: 0,
     memoryFullAt: null,
     epoch: 1,
@@ -126,7 +126,7 @@ function framesOf(change: Partial<SimFrameBatch> = {}): SimFrameBatch {
     entries: [],
     markers: [],
     eventLog: [],
-    segments: [],
+    activities: EMPTY_ACTIVITY_LOG,
     storage: [],
     simulatedTo: 40,
     ...change,

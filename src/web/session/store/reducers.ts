@@ -1,3 +1,4 @@
+import { forgetActivitiesBefore } from '../../../model/activities/activity.ts'
 import { formatShownView } from './side-view-state.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import { crc32c } from '../../../base/crc32c.ts'
@@ -68,7 +69,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     entries: LogEntryStore.EMPTY.with(reset.entries).at(reset.eventCount),
     markers: reset.markers,
     eventLog: reset.eventLog,
-    segments: reset.segments,
+    activities: reset.activities,
     // The close-up keeps its contents while it closes.
     storage: reset.storage.length === 0 && state.view.stage.member === null ? before.storage : reset.storage,
     reportedMember: reset.storage.at(-1)?.view.member ?? null,
@@ -117,7 +118,7 @@ export function appendSimFrames(state: AppState, report: SimFrameBatch): AppStat
       .at(state.moment?.eventCount ?? Infinity),
     markers: report.markers.length === 0 ? state.run.markers : [...state.run.markers, ...report.markers],
     eventLog: withEventLog(state.run.eventLog, report.eventLog),
-    segments: withSegments(state.run.segments, report),
+    activities: withActivities(state.run, report),
     storage: withStorage(state.run, report.storage),
     simulatedTo: Math.max(state.run.simulatedTo, report.simulatedTo),
     earliestAt: report.earliestAt,
@@ -234,16 +235,14 @@ function withEventLog(eventLog: RunState['eventLog'], more: SimFrameBatch['event
   return all.length > EVENT_LOG_TRIM_LENGTH ? trimEventLog(all) : all
 }
 
-function withSegments(segments: RunState['segments'], report: SimFrameBatch): RunState['segments'] {
-  const [first, ...later] = report.segments
-  if (first === undefined) return segments
-  const { episodes = [], keyEvents = [] } = segments.at(-1) ?? {}
-  const updated = {
-    ...first,
-    episodes: [...episodes.slice(0, report.unchanged.episodes), ...first.episodes],
-    keyEvents: [...keyEvents.slice(0, report.unchanged.keyEvents), ...first.keyEvents],
-  }
-  return [...segments.filter((segment) => comparePos(segment.from, first.from) < 0), updated, ...later]
+function withActivities(
+  run: RunState,
+  { activities: more, earliestAt }: SimFrameBatch,
+): RunState['activities'] {
+  const kept =
+    earliestAt > run.earliestAt ? forgetActivitiesBefore(run.activities, earliestAt) : run.activities
+  if (more.milestones.length + more.pulses.length === 0) return kept
+  return { milestones: [...kept.milestones, ...more.milestones], pulses: [...kept.pulses, ...more.pulses] }
 }
 
 /** Returns the user's latest action, as long as it is still part of the run. */

@@ -17,7 +17,6 @@ import {
 import { type StepSequence, type CompiledStoryStep, type Step, NOTHING_SELECTED } from '../steps/step.ts'
 import type { EmbedSettings } from '../store/app-state.ts'
 import { sideViewToViewState } from '../store/side-view-state.ts'
-import { listPlainBeats } from './plain-beats.ts'
 import {
   type StoryPosition,
   getStoryCaptionAt,
@@ -39,6 +38,8 @@ const MAX_MOTION_MS = {
 }
 /** The same for a stretch that is fast-forwarded. A shorter one plays in real time. */
 const MAX_IDLE_MS = 3000
+/** A plain story's opening picture. Its simulated time is less than the gap before the first action. */
+const OPENING = { micros: 100, ms: 800 }
 
 /** Compiles a story. Its own steps keep their indexes, and the captions of its answers follow them. */
 export function compileStory(
@@ -68,7 +69,7 @@ export function compileStory(
       ...describeCaption(story, caption),
       from,
       to,
-      beats: listBeats(caption, from, to, embed !== null, story.isPlain === true),
+      beats: listBeats(caption, from, to, embed !== null),
       next: clip !== undefined && step >= last ? null : indexOf(positionAfter(story, position)),
       previous: indexOf(positionBefore(position)),
       choices: [...answers, ...followUps].map((_, i) => indexOf(positionOfAnswer(story, step, i)) ?? index),
@@ -117,7 +118,7 @@ function describeCaption({ runs, lang, isPlain }: PlayedStory, caption: PlayedSt
     view: viewOfCaption(caption),
     caption: proseToTextParts(headline, values, lang),
     subcaption: proseToTextParts(note ?? [], values, lang),
-    holds: hasHolds ? 'motion' : 'none',
+    hasHolds,
     isContinuous: emphasis?.mode === 'spotlight',
     restsOnResult: isPlain === true,
   } satisfies Partial<Step>
@@ -158,19 +159,21 @@ function matchingPos(one: PlayedStoryRun, pos: Pos, other: PlayedStoryRun): Pos 
   return isSame ? (same.at(-1)?.to ?? null) : null
 }
 
-function listBeats(
-  caption: PlayedStoryCaption,
-  from: Pos,
-  to: Pos,
-  isFigure: boolean,
-  isPlain: boolean,
-): readonly Beat[] {
+function listBeats(caption: PlayedStoryCaption, from: Pos, to: Pos, isFigure: boolean): readonly Beat[] {
   // Playing into the last instant would show all of it, including the inputs of the next step.
   const end = to.seq === END_OF_INSTANT_SEQ ? to.at : atLastPhase(to.at - 1)
-  return (isPlain ? listPlainBeats(caption, from.at, end) : listDirectedBeats(caption, end, isFigure))
+  return (listPlainBeats(caption, from.at) ?? listDirectedBeats(caption, end, isFigure))
     .map((beat) => ({ ...beat, until: Math.min(beat.until, end) }))
     .filter(({ until }) => until > from.at)
     .toSorted((a, b) => a.until - b.until)
+}
+
+function listPlainBeats(
+  { beats, begins }: PlayedStoryCaption,
+  start: PlayheadTime,
+): readonly Beat[] | undefined {
+  const opening = { until: start + OPENING.micros, minMs: OPENING.ms, maxMs: OPENING.ms }
+  return beats && begins !== undefined ? [opening, ...beats] : beats
 }
 
 function listDirectedBeats(

@@ -9,7 +9,7 @@ import { useThrottledSelector } from '../shared/session-hooks.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
 import styles from './EventFeed.module.css'
-import { captionForEvent, type EventCaption } from './frame-caption.ts'
+import { captionForEvent, type EventCaption } from './event-caption.ts'
 
 const MAX_ROWS = 200
 

@@ -33,7 +33,7 @@ test.each<[string, object, Changes, Changes[]]>([
 ])('the caption of %s %j ends with the state that it describes', (kind, fields, state, endings) => {
   const event = { kind, member: 'n2', term: 4, ...fields } as TraceEvent
   const isTrue = (changes: Changes) =>
-    isStillTrue(event, createTestWorld([createTestMemberView('n2', { ...state, ...changes })]))
+    isStillTrue({ event }, createTestWorld([createTestMemberView('n2', { ...state, ...changes })]))
   expect(isTrue({})).toBe(true)
   expect(endings.filter(isTrue)).toEqual([])
 })
@@ -50,7 +50,7 @@ test('the caption of a rejected append lasts until the leader knows that the fol
       progress: [{ peer: 'n2', match }] as unknown as MemberView['progress'],
     })
     return isStillTrue(
-      event,
+      { event },
       createTestWorld([leader, createTestMemberView('n2', { lead: 'n1', ...changes })]),
     )
   }
@@ -71,5 +71,5 @@ test.each([
 ])('with n1 as the only voter, %j is still true: %s', (event, expected) => {
   const world = createTestWorld([createTestMemberView('n1')])
   Object.assign(world.cluster, { memberships: [{ name: 'n1', membership: 'voter' }] })
-  expect(isStillTrue(event as TraceEvent, world)).toBe(expected)
+  expect(isStillTrue({ event: event as TraceEvent }, world)).toBe(expected)
 })

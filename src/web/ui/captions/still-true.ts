@@ -1,5 +1,5 @@
-/** Decides for how long the caption of an event describes the displayed cluster. */
-import type { TraceEvent } from '../../../model/events/trace.ts'
+/** Decides for how long the caption of a milestone describes the displayed cluster. */
+import type { Milestone } from '../../../model/activities/activity.ts'
 import type { MemberView, World } from '../../../model/frames/world.ts'
 import type { Name } from '../../../model/name.ts'
 import { getAvailability } from '../../../model/frames/consequence.ts'
@@ -12,10 +12,17 @@ const MEMBERSHIP_AFTER = {
 } as const
 
 /**
- * Returns whether a key event's caption still describes `world`. Kinds that are not listed report a completed fact, or
+ * Returns whether a milestone's caption still describes `world`. Kinds that are not listed report a completed fact, or
  * a state that only another user action can end.
  */
-export function isStillTrue(event: TraceEvent, world: World): boolean {
+export function isStillTrue({ event, summary }: Pick<Milestone, 'event' | 'summary'>, world: World): boolean {
+  // The running total of a burst does not end with the reply to its latest write.
+  if (summary?.kind === 'writesSent') return true
+  if (summary?.kind === 'consequence') {
+    const { state, leader } = getAvailability(world)
+    if (state !== summary.state || leader !== summary.leader || world.cluster.running < summary.running)
+      return false
+  }
   const find = (name: Name): MemberView | undefined => world.members.find((one) => one.name === name)
   const member = 'member' in event ? find(event.member) : undefined
   const isUp = member !== undefined && member.status !== 'down'
@@ -83,7 +90,7 @@ export function isStillTrue(event: TraceEvent, world: World): boolean {
     case 'synced':
       return isUp && member.durable >= event.durable
     case 'replayed':
-      return isUp && (event.next > event.last || member.applied < event.last)
+      return isUp && (event.isRepaired || event.next > event.last || member.applied < event.last)
     case 'memory-lost':
     case 'crashed':
     case 'stopped':

@@ -47,7 +47,7 @@ export function computeCaption(
 ): FrameCaption {
   const { moment, run, view, playback } = session.store.getState()
   if (moment === null) return NO_CAPTION
-  const { at, tempo } = session.clock()
+  const { at } = session.clock()
   return describeFrame(
     {
       moment,
@@ -57,7 +57,6 @@ export function computeCaption(
       stage: view.stage,
       pacing: session,
       speed: playback.speed,
-      tempo,
       hidesHints,
     },
     lang,

@@ -7,8 +7,8 @@ import { formatStoryMarkdown, type GeneratedSpan } from '../../../story/format-s
 import { MAX_PAGE_LENGTH } from '../../../model/story-limits.ts'
 import type { Session } from '../../session/session.ts'
 import { formatShownView, sideViewToViewState } from '../../session/store/side-view-state.ts'
-import { describeState } from '../captions/caption-subject.ts'
-import { describeInstant } from '../captions/frame-caption.ts'
+import { describeState } from '../captions/state-caption.ts'
+import { explainMilestone } from '../captions/milestone-caption.ts'
 import { toHeadline } from '../captions/split-caption.ts'
 import { checkShareable } from '../shared/links.ts'
 
@@ -51,8 +51,8 @@ function formatDraft({ steps, isOnPlayground, isExact }: StoryDraft, lang: Lang)
   const written = steps.map(({ lines, sideView, moments }, i) => {
     const view = sideViewToViewState(sideView)
     const [action = [], outcome] = moments.map(
-      ({ keys, world }) =>
-        describeInstant(keys, world, view.stage, lang) ?? describeState(world, view, lang).parts,
+      ({ milestone, world }) =>
+        (milestone && explainMilestone(milestone, view, lang)) ?? describeState(world, view, lang).parts,
     )
     const texts =
       outcome === undefined

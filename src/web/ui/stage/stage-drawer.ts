@@ -43,7 +43,7 @@ export class StageDrawer {
   marks(): readonly Mark[] {
     const { moment, run } = this.session.store.getState()
     const { at, restedAt, speed } = this.session.clock()
-    const inputs = [at, restedAt, speed, moment, run.flights, run.entries, run.segments, run.storage]
+    const inputs = [at, restedAt, speed, moment, run.flights, run.entries, run.activities, run.storage]
     if (this.drawn?.inputs.every((input, i) => input === inputs[i]) !== true) {
       const now = currentStageMoment(this.session)
       const drawing = now && buildStageDrawing(this.options, now, this.t, getInsideView(), this.tween)

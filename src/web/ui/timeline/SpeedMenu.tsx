@@ -65,7 +65,7 @@ const TEMPOS: readonly { readonly factor: number; readonly label: string }[] = [
   { factor: 4, label: '4' },
 ]
 
-/** Any other reason for the pace is an episode, which slows time down. */
+/** Any other reason for the pace is a cue, which slows time down. */
 const PACE_WORDS: Partial<
   Record<PlaybackPace['reason'], 'paused' | 'waiting' | 'held' | 'skipped' | 'idle'>
 > = {

@@ -28,7 +28,7 @@ import { createSession } from '../../../../web/session/create-session.ts'
 import { currentStageMoment } from '../../../../web/ui/stage/stage-moment.ts'
 import { createEmphasis } from '../../../../model/frames/emphasis.ts'
 import { INSIDE_VIEW } from '../../../../renderer/inside-view.ts'
-import { PACING_HORIZON_MICROS } from '../../../../model/frames/episode.ts'
+import { PACING_HORIZON_MICROS } from '../../../../model/activities/activity.ts'
 import { readCapabilities } from '../../../../web/session/capabilities.ts'
 
 /** A picture with its caption below it. */

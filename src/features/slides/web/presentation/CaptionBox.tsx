@@ -9,7 +9,8 @@ import type { FrameCaption } from '../../../../web/ui/captions/frame-caption.ts'
 import { CaptionLine } from '../../../../web/ui/story/CaptionLine.tsx'
 import type { Lang } from '../../../../base/lang.ts'
 import { comparePos, type Pos } from '../../../../model/position.ts'
-import { hasCaption } from '../../../../model/events/event-display.ts'
+import { getOpenedMemberOfView } from '../../../../model/frames/storage.ts'
+import { isStop } from '../../../../playback/milestone-timing.ts'
 import { useCaption } from '../../../../web/ui/captions/use-caption.ts'
 
 /** The font sizes in pixels at which a caption is tried until it fits. */
@@ -117,11 +118,12 @@ export function useCaptionStepper(lang: Lang): CaptionStepper {
   useEffect(() => {
     if (!isAdvancing) return
     const from = session.store.getState().moment?.pos ?? null
-    const unsubscribe = session.store.subscribe(({ moment }) => {
-      const nextEvent = moment?.events.find(
-        (event) => hasCaption(event) && from !== null && comparePos(event, from) > 0,
-      )
-      if (nextEvent === undefined) return
+    const unsubscribe = session.store.subscribe(({ moment, run, view }) => {
+      if (moment === null || from === null) return
+      const nextEvent = run.activities.milestones.find(
+        (one) => comparePos(one.event, from) > 0 && isStop(one, getOpenedMemberOfView(view.stage)),
+      )?.event
+      if (nextEvent === undefined || comparePos(nextEvent, moment.pos) > 0) return
       unsubscribe()
       session.pause()
       // Playback may already have passed the event. Keep the old caption until it is back, or a later one would flash.

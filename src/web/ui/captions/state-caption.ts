@@ -1,11 +1,9 @@
-/** The one rule that chooses what the caption is about (docs/pacing.md). `frame-caption.ts` then fits it to the time that there is. */
+/** The caption of a world's state, which shows while no milestone has more to say. */
 import type { Lang } from '../../../base/lang.ts'
 import { asCaptionData, type RichTextPart } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { getCaptionPriority } from '../../../model/events/event-display.ts'
 import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
 import { findDiskCondition } from '../../../model/frames/disk-faults.ts'
-import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
 import { reachesMajority } from '../../../model/frames/reachability.ts'
 import { matchIndexOf, memberVoterSets } from '../../../model/frames/voter-sets.ts'
@@ -20,52 +18,20 @@ import { awaitsRelease, isStreamingRequest } from '../../../model/input/client-r
 import type { UiViewState } from '../../session/store/app-state.ts'
 import { splitCaption } from './split-caption.ts'
 
-/** The subjects of a caption. The first that has something true to say wins. */
-const PRECEDENCE = [
-  // The reader's action, its result, or a decision at which playback holds.
-  'action',
-  // The request of the reader's newest action, if it cannot finish.
-  'request',
-  // Why an earlier request or every write is stuck, or a change of leader or members.
-  'outage',
-  // Any other key event.
-  'event',
-  // A fault that the majority survives. It lasts until it is repaired, so it must not hide what happens meanwhile.
-  'fault',
+export type CaptionSubject =
+  | 'milestone'
+  // The request of the reader's newest action, if it is queued or cannot finish.
+  | 'request'
+  // Why an earlier request or every write is stuck.
+  | 'outage'
+  // A fault that the majority survives.
+  | 'fault'
   // A description of the current view.
-  'hint',
-  // The newest action, while none of the above would stay long enough to be read.
-  'reminder',
-] as const
-export type CaptionSubject = (typeof PRECEDENCE)[number]
+  | 'hint'
 
 export interface CaptionView extends Pick<UiViewState, 'stage'> {
   /** Set to leave out the quorum, how many more crashes the cluster survives and why a request waits, which may be the answer to an exercise. */
   readonly hidesHints?: boolean
-}
-
-export function outranks(subject: CaptionSubject, other: CaptionSubject): boolean {
-  return PRECEDENCE.indexOf(subject) < PRECEDENCE.indexOf(other)
-}
-
-/** Returns the subject of the key events of one instant. */
-export function findEventSubject(keys: readonly KeyEvent[]): CaptionSubject {
-  // The reason why a request waits says more than that it was sent.
-  if (keys.some(({ event }) => event.kind === 'client-sent')) return 'outage'
-  if (keys.some(isReadersConcern)) return 'action'
-  const isRoutine = ({ event }: KeyEvent): boolean =>
-    event.kind === 'wal-cut' || event.kind === 'snapshot-saved'
-  return keys.every(isRoutine) ? 'event' : 'outage'
-}
-
-function isReadersConcern({ event, holdMs }: KeyEvent): boolean {
-  const priority = getCaptionPriority(event)
-  return (
-    holdMs > 0 ||
-    priority === 'violation' ||
-    priority === 'action' ||
-    ['input', 'client-done', 'proposal-dropped', 'truncated'].includes(event.kind)
-  )
 }
 
 function nameRequest(

@@ -1,0 +1,48 @@
+import { partitionPoint } from '../base/partition-point.ts'
+import type { TimeStretch } from '../model/panels/sequence.ts'
+import { comparePos, formatPos, type Pos, type SimMicros } from '../model/position.ts'
+
+/** One of the user's actions, as in an `UndoPoint`. `tasks` are its inputs, which may come later. */
+interface PacedAction {
+  readonly pos: Pos
+  readonly tasks?: readonly { readonly pos: Pos }[]
+}
+
+/** A time in which an action waits for a reply or for its next input. */
+export interface ActionWait extends TimeStretch {
+  readonly action: number
+}
+
+/** The number of the "action" that all the inputs of a story or a link belong to. It is older than any of the user's. */
+export const NO_ACTION = -1
+
+/** The user's actions, numbered from the oldest. */
+export class ActionList {
+  /** For each action, the time until its last input. */
+  readonly waits: readonly ActionWait[]
+  private readonly taskOwners = new Map<string, number>()
+
+  /** @param awaitedUntil The last of the recorded inputs that are nobody's action, if the user waits for them. */
+  constructor(
+    private readonly actions: readonly PacedAction[],
+    awaitedUntil: SimMicros = 0,
+  ) {
+    this.waits = [
+      { action: NO_ACTION, from: 0, to: awaitedUntil },
+      ...actions.map(({ pos, tasks = [] }, action) => {
+        for (const task of tasks) this.taskOwners.set(formatPos(task.pos), action)
+        return { action, from: pos.at, to: tasks.reduce((to, task) => Math.max(to, task.pos.at), pos.at) }
+      }),
+    ]
+  }
+
+  /** Returns the action that the input at a position belongs to. */
+  ownerOf(pos: Pos | null): number {
+    return pos === null ? NO_ACTION : (this.taskOwners.get(formatPos(pos)) ?? this.newestAt(pos))
+  }
+
+  /** Returns the newest action up to and including a position. */
+  newestAt(pos: Pos): number {
+    return partitionPoint(this.actions, (action) => comparePos(action.pos, pos) <= 0) - 1
+  }
+}

@@ -1,0 +1,175 @@
+/** Turns a run's milestones into cues (docs/pacing.md). The speed curve and the caption both follow from them. */
+import { partitionPoint } from '../base/partition-point.ts'
+import {
+  type Activity,
+  type ActivityLog,
+  listActivities,
+  type Milestone,
+  PACING_HORIZON_MICROS,
+  isAtInput,
+  STUCK_REQUEST_MICROS,
+} from '../model/activities/activity.ts'
+import { getMilestoneRow, MAX_CUES, type Rank } from '../model/activities/milestones.ts'
+import type { OpenedMember } from '../model/frames/storage.ts'
+import type { TimeStretch } from '../model/panels/sequence.ts'
+import { type SimMicros } from '../model/position.ts'
+import { type ActionList, type ActionWait, NO_ACTION } from './action-list.ts'
+import { findTopMilestone, type MilestoneTiming, timeMilestone } from './milestone-timing.ts'
+
+/** A stretch of a run that plays one milestone: a hold at its instant, `from`, and then a motion up to `to`. */
+export interface Cue extends TimeStretch {
+  readonly milestone: Milestone
+  readonly activity: Activity
+  readonly rank: Rank
+  readonly holdMs: number
+  readonly motionMs: number
+}
+
+export interface Schedule {
+  /** In order. They do not overlap. */
+  readonly cues: readonly Cue[]
+  /** The times in which an action only waits, which playback skips outside its cues. They may overlap. */
+  readonly waits: readonly TimeStretch[]
+}
+
+/** A milestone that has a cue in the view, unless something else matters more. */
+interface Candidate extends MilestoneTiming {
+  readonly milestone: Milestone
+  readonly activity: Activity
+  readonly action: number
+}
+
+/** The simulated time that a motion covers by default, while a leader has a quorum. Without one, it is the whole horizon. */
+const CALM_SPAN_MICROS: SimMicros = 100_000
+/** Once this many of the user's actions have shown a kind of activity, its stages get no cues. */
+const PRACTICE_ACTIONS = 2
+
+/** Returns the schedule inside a member, or with null for the cluster. A cue never depends on milestones beyond the pacing horizon. */
+export function buildSchedule(log: ActivityLog, actions: ActionList, opened: OpenedMember | null): Schedule {
+  const activities = listActivities(log.milestones)
+  const requests = [...activities.values()].flatMap((activity) => listOpenStretches(activity, actions))
+  const candidates = listCandidates(log.milestones, activities, actions, opened)
+  const findUnfinished = trackUnfinishedActions(candidates, [...requests, ...actions.waits])
+  const states = log.pulses.filter(({ kind }) => kind !== 'heartbeat')
+  const shownBy = new Map<string, Set<number>>()
+  const cues: (Cue & Candidate)[] = []
+
+  const isAdmitted = ({ milestone: { name, event }, activity, action, rank }: Candidate): boolean => {
+    if (rank === 'urgent') return true
+    const last = cues.at(-1)
+    const playing = last !== undefined && event.at < last.to ? last : undefined
+    // The newest action that is unfinished comes first.
+    if (action < Math.max(playing?.action ?? NO_ACTION, findUnfinished(event.at, actions.newestAt(event))))
+      return false
+    if (rank === 'news' || (rank === 'opening' && name !== 'burst-sent')) return true
+    if (action !== NO_ACTION && isStuck(activity, event.at)) return false
+    if (rank === 'motion' || rank === 'opening') return true
+    const isOwn = playing === undefined || playing.activity === activity
+    if (rank === 'background') return isOwn && playing?.milestone.name !== name
+    const earlier = [...(shownBy.get(activity.milestones[0].name) ?? [])].filter((one) => one < action)
+    return earlier.length < PRACTICE_ACTIONS && (isOwn || playing.rank === 'background')
+  }
+
+  for (const instant of groupByInstant(candidates)) {
+    const admitted = instant.filter(isAdmitted)
+    const top = findTopMilestone(
+      admitted.map(({ milestone }) => milestone),
+      opened,
+    )
+    const chosen = admitted.find(({ milestone }) => milestone === top)
+    if (chosen === undefined) continue
+    const from = chosen.milestone.event.at
+    const isLed = states[partitionPoint(states, ({ at }) => at <= from) - 1]?.kind === 'led'
+    const to = from + (chosen.spanMicros ?? (isLed ? CALM_SPAN_MICROS : PACING_HORIZON_MICROS))
+    const last = cues.pop()
+    if (last !== undefined) cues.push({ ...last, to: Math.min(last.to, from) })
+    // All that happens at the instant is drawn.
+    cues.push({ ...chosen, from, to, holdMs: Math.max(...admitted.map(({ holdMs }) => holdMs)) })
+    const kind = chosen.activity.milestones[0].name
+    const shown = shownBy.get(kind) ?? new Set()
+    if (chosen.action !== NO_ACTION && shown.size < PRACTICE_ACTIONS)
+      shownBy.set(kind, shown.add(chosen.action))
+  }
+  const stuck = requests.map(({ from, to }) => ({ from: from + STUCK_REQUEST_MICROS, to }))
+  return { cues, waits: [...stuck, ...actions.waits].filter(({ from, to }) => from < to) }
+}
+
+/** Returns the milestones that have a cue in a view, without the repeats that would stutter. */
+function listCandidates(
+  milestones: readonly Milestone[],
+  activities: ReadonlyMap<number, Activity>,
+  actions: ActionList,
+  opened: OpenedMember | null,
+): readonly Candidate[] {
+  const instants = new Map<string, Set<SimMicros>>()
+  return milestones.flatMap((milestone, i) => {
+    const { name, event, cause } = milestone
+    if (isAtInput(milestone)) instants.clear()
+    const [timing, activity] = [timeMilestone(milestone, opened), activities.get(milestone.activity)]
+    if (timing === null || timing.motionMs === 0 || activity === undefined) return []
+    const { maxCues = MAX_CUES, round } = getMilestoneRow(milestone)
+    const roundEnd = round && partitionPoint(milestones, (other) => other.event.at <= event.at + 1000 * round)
+    if (milestones.slice(i + 1, roundEnd ?? 0).some((other) => other.name === name)) return []
+    instants.set(name, (instants.get(name) ?? new Set<SimMicros>()).add(event.at))
+    if ((instants.get(name)?.size ?? 0) > maxCues) return []
+    return { ...timing, milestone, activity, action: actions.ownerOf(cause) }
+  })
+}
+
+/** Returns whether a request gets no reply within the horizon after a time. Its reason then says more than its stages do. */
+function isStuck({ milestones }: Activity, at: SimMicros): boolean {
+  const known = milestones.filter(
+    ({ status, event }) => status !== undefined && event.at <= at + PACING_HORIZON_MICROS,
+  )
+  return (
+    known.at(-1)?.status === 'open' &&
+    !known.some(({ event }) => event.kind === 'client-done' && event.at >= at)
+  )
+}
+
+/** Returns the times in which an activity has an open request, each with the action that has sent it. */
+function listOpenStretches({ milestones }: Activity, actions: ActionList): readonly ActionWait[] {
+  return milestones.flatMap(({ event, status, cause }, i) => {
+    if (event.kind !== 'client-sent' || status !== 'open') return []
+    const end = milestones.find((one, k) => k > i && (one.status ?? 'open') !== 'open')
+    return {
+      action: actions.ownerOf(cause),
+      from: event.at,
+      to: Math.min(event.deadline, end?.event.at ?? Infinity),
+    }
+  })
+}
+
+/**
+ * Returns a function that finds the newest action up to `newest` that waits at a time, or has a milestone within the
+ * horizon. Its times must not decrease.
+ */
+function trackUnfinishedActions(
+  candidates: readonly Candidate[],
+  waits: readonly ActionWait[],
+): (at: SimMicros, newest: number) => number {
+  const effects = candidates.map(({ action, milestone: { event } }) => ({
+    action,
+    from: event.at - PACING_HORIZON_MICROS,
+    to: event.at + 1,
+  }))
+  const later = [...waits, ...effects]
+    .filter(({ action }) => action !== NO_ACTION)
+    .sort((a, b) => b.from - a.from)
+  let open: ActionWait[] = []
+  return (at, newest) => {
+    while ((later.at(-1)?.from ?? Infinity) <= at) open.push(later.pop() as ActionWait)
+    open = open.filter(({ to }) => at < to)
+    return open.reduce((found, { action }) => (action <= newest ? Math.max(found, action) : found), NO_ACTION)
+  }
+}
+
+function groupByInstant(candidates: readonly Candidate[]): readonly (readonly Candidate[])[] {
+  const groups: Candidate[][] = []
+  for (const candidate of candidates) {
+    const last = groups.at(-1)
+    if (last?.[0]?.milestone.event.at === candidate.milestone.event.at) last.push(candidate)
+    else groups.push([candidate])
+  }
+  return groups
+}
