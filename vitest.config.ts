@@ -25,13 +25,8 @@ const REAL_TIME = '**/tests/conformance/**/*.realtime.test.ts'
 /** Timeouts only end a test that hangs. With an empty cache, a test also waits for its programs to be built. */
 const TIMEOUT_MS = 30 * 60_000
 
-const V8_FLAGS = [
-  // A simulation allocates many short-lived objects, so a larger young generation makes the tests 10% faster.
-  '--max-semi-space-size=64',
-  // Optimizes only functions that are ten times hotter than usual. Otherwise, compiling on background threads takes a third
-  // of the CPU time. Later versions of Node reject this flag.
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : []),
-]
+/** A simulation allocates many short-lived objects, so a larger young generation makes the tests 10% faster. */
+const V8_FLAGS = ['--max-semi-space-size=64']
 
 /** Shares imported modules between test files, because reloading them for each file takes as long as the tests. */
 const CPU_BOUND = { isolate: false, maxWorkers: Math.min(8, availableParallelism()) }

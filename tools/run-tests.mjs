@@ -19,12 +19,12 @@ const playwright = (project) =>
   `playwright test --forbid-only --reporter=${REPORTERS.playwright},json --project=${project}`
 
 const STAGES = {
-  types: 'tsgo --checkers 1',
+  types: 'tsc --checkers 1',
   unit: vitest('unit'),
   build: 'vite build --logLevel warn',
   smoke: playwright('smoke'),
   // The rest of `npm run types`: the engine without the types of the DOM and Node, and the JavaScript files.
-  'more-types': 'tsgo --checkers 1 -p tsconfig.engine.json && tsgo --checkers 1 -p tsconfig.scripts.json',
+  'more-types': 'tsc --checkers 1 -p tsconfig.engine.json && tsc --checkers 1 -p tsconfig.scripts.json',
   lint: 'oxlint -c oxlint.config.js --deny-warnings .',
   format: 'oxfmt --check .',
   layers: 'node tools/layers.mjs',

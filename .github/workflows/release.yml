@@ -18,7 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: lts/* }
+        with: { node-version: 26 }
       - run: npm ci
       - run: npm run release
       # The release exists already if it was made on GitHub, or if this job runs again.

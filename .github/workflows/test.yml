@@ -14,7 +14,7 @@ jobs:
     runs-on: ubuntu-latest
     # The tests get Chromium, etcd 3.4 and other programs from Debian 12's packages, and slow disks down with strace.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --cap-add SYS_PTRACE
     timeout-minutes: ${{ inputs.scale > 1 && 360 || 90 }}
     env:
@@ -24,7 +24,7 @@ jobs:
       # Git refuses to read a clone that belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v7
-        with: { go-version: '1.26', cache: false }
+        with: { go-version: '1.27', cache: false }
       - uses: mamba-org/setup-micromamba@v3
         with: { init-shell: none }
       - run: apt-get update && apt-get install -y --no-install-recommends python3-pip
@@ -35,7 +35,7 @@ jobs:
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
         # The oldest Node that package.json allows, and the newest.
-        node: ['20.19.0', latest]
+        node: ['26.0.0', latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:

@@ -1,9 +1,9 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { AppendList } from './append-list.ts'
 
-test('a list never changes when lists derived from it are pushed to', () => {
-  fc.assert(
+test('a list never changes when lists derived from it are pushed to', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(1000), fc.nat(9)), { maxLength: 40 }), (pushes) => {
       const lists = [AppendList.of<number>()]
       const expectedLists: number[][] = [[]]

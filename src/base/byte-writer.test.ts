@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ByteWriter } from './byte-writer.ts'
 
@@ -10,7 +10,7 @@ test('a varint stores seven bits per byte, least significant first', () => {
   ).toEqual(['00', '7f', '8001', 'ac02', '8080808010', 'ffffffffffffff0f'])
 })
 
-test('two sequences of strings encode to the same bytes only if they are equal', () => {
+test('two sequences of strings encode to the same bytes only if they are equal', async () => {
   const texts = fc.array(fc.string({ unit: fc.constantFrom('a', '\0', '\u0080', '\u8001'), maxLength: 3 }), {
     maxLength: 3,
   })
@@ -19,7 +19,7 @@ test('two sequences of strings encode to the same bytes only if they are equal',
     for (const item of items) out.string(item)
     return hex(out)
   }
-  fc.assert(
+  await fc.assert(
     fc.property(texts, texts, (a, b) => {
       expect(written(a) === written(b)).toBe(a.length === b.length && a.every((text, i) => text === b[i]))
     }),

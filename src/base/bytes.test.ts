@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { execFileSync } from 'node:child_process'
 
@@ -21,8 +21,8 @@ const codes = fc.oneof(
 )
 const texts = fc.array(codes, { maxLength: 10 }).map((list) => String.fromCodePoint(...list))
 
-test('UTF-8 encoding and decoding agree with TextEncoder', () => {
-  fc.assert(
+test('UTF-8 encoding and decoding agree with TextEncoder', async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       expect(encodeUtf8(text)).toEqual(new Uint8Array(new TextEncoder().encode(text)))
       expect(decodeUtf8(encodeUtf8(text))).toBe(text)
@@ -30,9 +30,9 @@ test('UTF-8 encoding and decoding agree with TextEncoder', () => {
   )
 })
 
-test('decodeUtf8 accepts exactly the input that a strict TextDecoder accepts', () => {
+test('decodeUtf8 accepts exactly the input that a strict TextDecoder accepts', async () => {
   const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, (input) => {
       let expected: string | null
       try {
@@ -47,8 +47,8 @@ test('decodeUtf8 accepts exactly the input that a strict TextDecoder accepts', (
   )
 })
 
-test('any bytes survive decodeUtf8Losslessly, JSON and encodeUtf8', () => {
-  fc.assert(
+test('any bytes survive decodeUtf8Losslessly, JSON and encodeUtf8', async () => {
+  await fc.assert(
     fc.property(bytes, (input) => {
       const json = new TextDecoder().decode(
         new TextEncoder().encode(JSON.stringify(decodeUtf8Losslessly(input))),
@@ -68,8 +68,8 @@ test.each([
   expect(decodeUtf8(Uint8Array.from(input))).toBe('\ufffd'.repeat(input.length))
 })
 
-test('compareBytes orders lexicographically, with a prefix first', () => {
-  fc.assert(
+test('compareBytes orders lexicographically, with a prefix first', async () => {
+  await fc.assert(
     fc.property(bytes, bytes, (a, b) => {
       expect(Math.sign(compareBytes(a, b))).toBe(Buffer.compare(a, b))
       expect(equalBytes(a, b)).toBe(Buffer.compare(a, b) === 0)
@@ -77,8 +77,8 @@ test('compareBytes orders lexicographically, with a prefix first', () => {
   )
 })
 
-test('concatBytes joins its parts in order', () => {
-  fc.assert(
+test('concatBytes joins its parts in order', async () => {
+  await fc.assert(
     fc.property(fc.array(bytes), (parts) => {
       expect([...concatBytes(parts)]).toEqual(parts.flatMap((part) => [...part]))
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { encodeUtf8 } from './bytes.ts'
 import { crc32c } from './crc32c.ts'
@@ -9,8 +9,8 @@ test('matches the standard CRC-32C check values', () => {
   expect(crc32c(new Uint8Array(0))).toBe(0)
 })
 
-test('agrees with a bitwise reference implementation at every length', () => {
-  fc.assert(
+test('agrees with a bitwise reference implementation at every length', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
       let crc = 0xffffffff
       for (const byte of bytes) {
@@ -22,8 +22,8 @@ test('agrees with a bitwise reference implementation at every length', () => {
   )
 })
 
-test('continues from a previous CRC', () => {
-  fc.assert(
+test('continues from a previous CRC', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), fc.uint8Array({ maxLength: 60 }), (a, b) => {
       expect(crc32c(b, crc32c(a))).toBe(crc32c(Uint8Array.from([...a, ...b])))
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { formatHashParams, parseHashParams, withHashParams } from './hash-params.ts'
@@ -7,8 +7,8 @@ const TEXT = fc
   .array(fc.constantFrom('&', '=', '#', '?', '%', '+', ' ', '%26', '%2B', '\n', 'a', ':', '李'))
   .map((parts) => parts.join(''))
 
-test('any key and value round-trip as one parameter', () => {
-  fc.assert(
+test('any key and value round-trip as one parameter', async () => {
+  await fc.assert(
     fc.property(TEXT, TEXT, (key, value) => {
       expect([...parseHashParams(`#${formatHashParams({ [key]: value })}`)]).toEqual([[key, value]])
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Heap } from './heap.ts'
 
@@ -17,16 +17,16 @@ function drain(heap: Heap<number>): number[] {
   return out
 }
 
-test('pops items in sorted order regardless of insertion order', () => {
-  fc.assert(
+test('pops items in sorted order regardless of insertion order', async () => {
+  await fc.assert(
     fc.property(numbers, (items) => {
       expect(drain(buildHeap(items))).toEqual(items.toSorted((a, b) => a - b))
     }),
   )
 })
 
-test('keeps the minimum on top across interleaved pushes and pops', () => {
-  fc.assert(
+test('keeps the minimum on top across interleaved pushes and pops', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.option(fc.integer({ min: 0, max: 50 }))), (steps) => {
       const heap = new Heap(ascending)
       const model: number[] = []
@@ -61,8 +61,8 @@ test('retain preserves the order of the remaining items', () => {
   expect(drain(heap)).toEqual([1, 3, 5])
 })
 
-test('retain removes exactly the rejected items, at any position in the heap', () => {
-  fc.assert(
+test('retain removes exactly the rejected items, at any position in the heap', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(999)), fc.nat(7), (items, divisor) => {
       const heap = buildHeap(items)
       const keep = (item: number): boolean => item % (divisor + 2) !== 0

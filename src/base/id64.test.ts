@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { idToBigint, idToDecimal, idToHex, id64, ID_NONE, parseId64 } from './id64.ts'
 
 const values = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n })
 
-test('an ID round-trips through bigint, hex and decimal', () => {
-  fc.assert(
+test('an ID round-trips through bigint, hex and decimal', async () => {
+  await fc.assert(
     fc.property(values, (value) => {
       const id = id64(value)
       expect(id).toMatch(/^[0-9a-f]{16}$/)
@@ -17,8 +17,8 @@ test('an ID round-trips through bigint, hex and decimal', () => {
   )
 })
 
-test('IDs sort in numeric order', () => {
-  fc.assert(
+test('IDs sort in numeric order', async () => {
+  await fc.assert(
     fc.property(values, values, (a, b) => {
       expect(id64(a) < id64(b)).toBe(a < b)
     }),

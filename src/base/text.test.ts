@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { decodeUtf8Losslessly } from './bytes.ts'
@@ -10,8 +10,8 @@ test('ordinary text is unchanged, and long text is cut between characters', () =
   expect(toPrintableText('a😀b', 3)).toBe('a…')
 })
 
-test('any bytes become text that a URL can hold', () => {
-  fc.assert(
+test('any bytes become text that a URL can hold', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.nat(8), (bytes, maxLength) => {
       const text = toPrintableText(decodeUtf8Losslessly(bytes), maxLength)
       expect(encodeURIComponent(text)).not.toMatch(/%(0[0-8B-F]|1.)/)

@@ -1,6 +1,6 @@
 /** The reader's run survives reloads, closed tabs, and everything that plays beside it. */
 import { within } from '@testing-library/dom'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Storage } from 'happy-dom'
 import { expect, test } from 'vitest'
 
@@ -333,7 +333,10 @@ const EVERY_DETOUR = Object.keys(DETOURS).map((detour) => ({
 }))
 
 test.each([
-  ...[EVERY_DETOUR, ...fc.sample(fc.array(round, { minLength: 3, maxLength: 3 }), caseCount(4))].entries(),
+  ...[
+    EVERY_DETOUR,
+    ...(await fc.sample(fc.array(round, { minLength: 3, maxLength: 3 }), { numRuns: caseCount(4) })),
+  ].entries(),
 ])(
   'after any detour the reader returns to the same hash, timeline, undo and redo: sequence %i',
   async (_, rounds) => {

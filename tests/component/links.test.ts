@@ -1,6 +1,6 @@
 /** Every link that the page writes opens what was on screen. `url.test.ts` checks the address bar's pages and history. */
 import { fireEvent, within } from '@testing-library/dom'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { VIEW_NAMES } from '../../src/model/view.ts'
@@ -93,7 +93,10 @@ const EVERY_VIEW = [
 ]
 
 test.each([
-  ...[EVERY_VIEW, ...fc.sample(fc.array(gesture, { minLength: 8, maxLength: 8 }), caseCount(2))].entries(),
+  ...[
+    EVERY_VIEW,
+    ...(await fc.sample(fc.array(gesture, { minLength: 8, maxLength: 8 }), { numRuns: caseCount(2) })),
+  ].entries(),
 ])('whatever the page selects or shows survives its own link: sequence %i', async (_, gestures) => {
   const page = await openPage('#page=playground', STILL)
   for (const line of ['etcdctl put a 1', 'crash n2', 'wait 4s']) await runLine(page, line)

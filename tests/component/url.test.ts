@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 
@@ -107,7 +107,7 @@ const EVERY_ACTION = [
 ]
 
 /** Each comparison costs a page load, so random sequences are left to the nightly job. */
-const RANDOM_SEQUENCES = fc.sample(
+const RANDOM_SEQUENCES = await fc.sample(
   fc.array(fc.tuple(fc.constantFrom(...Object.keys(ACTIONS))), { minLength: 16, maxLength: 16 }),
   { numRuns: IS_NIGHTLY_SCALE ? caseCount(6) : 0 },
 )

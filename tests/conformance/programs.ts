@@ -15,8 +15,8 @@ import { attachStrace } from './real-disk.mjs'
 
 /** The external programs that the conformance tests use, with their pinned versions and sources. */
 
-const NEEDS_GO = 'install Go 1.26 or later'
-const NEEDS_DEBIAN = 'run the tests on Debian 12, for example in a node:20-bookworm container'
+const NEEDS_GO = 'install Go 1.27 or later'
+const NEEDS_DEBIAN = 'run the tests on Debian 12, for example in a node:26-bookworm container'
 /** Go flags that shorten builds by disabling debug information, and inlining outside the standard library. */
 const GO_FLAGS = ['-gcflags=all=-l -dwarf=false', '-gcflags=std=-dwarf=false', '-ldflags=-s -w']
 const GO_ENV = { CGO_ENABLED: '0', GOGC: '400' }

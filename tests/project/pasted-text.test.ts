@@ -2,7 +2,7 @@
  * Text from a stranger's link, story or file stays data in everything that a user may paste or run. SECURITY.md lists those
  * places.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Window } from 'happy-dom'
 import { lexer } from 'marked'
 import { execFileSync, spawnSync } from 'node:child_process'
@@ -67,10 +67,10 @@ function sendRequest(request: ClientRequest): Input {
   return { kind: 'client', client: 'you', to: ['n1'], request }
 }
 
-test('bash splits the commands that start etcd into exactly their arguments', () => {
+test('bash splits the commands that start etcd into exactly their arguments', async () => {
   // Validation would reject most of these, but the quoting must hold without it. `--initial-cluster` has its own separators.
   const listed = hostileText.filter((text) => !/[,=]/.test(text))
-  fc.assert(
+  await fc.assert(
     fc.property(listed, listed, hostileText, hostileText, (name, peer, client, token) => {
       const initialCluster = [{ name, peerURLs: [peer], clientURLs: [client] }]
       const sim = Simulation.create(1, {
@@ -94,7 +94,7 @@ test('bash splits the commands that start etcd into exactly their arguments', ()
   )
 })
 
-test('bash splits the command of an input into exactly its arguments', () => {
+test('bash splits the command of an input into exactly its arguments', async () => {
   const listCases = (a: string, b: string): readonly (readonly [Input, readonly string[]])[] => [
     [sendRequest({ verb: 'put', key: a, value: b }), ['etcdctl', 'put', a, b]],
     [sendRequest({ verb: 'del', key: a, span: { kind: 'to', end: b } }), ['etcdctl', 'del', a, b]],
@@ -110,7 +110,7 @@ test('bash splits the command of an input into exactly its arguments', () => {
     [{ kind: 'launch', member: 'n1', name: a, cluster: b, token: b }, ['etcd', '--name', a]],
     [{ kind: 'crash', member: a }, ['crash', a]],
   ]
-  fc.assert(
+  await fc.assert(
     fc.property(hostileText, hostileText, (a, b) => {
       for (const [input, words] of listCases(a, b))
         expect(splitWithBash(formatInputAsCommand(input))).toEqual(words)
@@ -202,9 +202,9 @@ test('an error that quotes a file prints no control character', () => {
   expect(stderr).toContain(String.raw`is "\u001b[2J", which is not a member`)
 })
 
-test('a snippet is one line without template code, and a browser reads its attributes back', () => {
+test('a snippet is one line without template code, and a browser reads its attributes back', async () => {
   const { body } = new Window().document
-  fc.assert(
+  await fc.assert(
     fc.property(hostileText, hostileText, (href, title) => {
       const snippet = formatElement(Object.entries({ href, title }))
       expect(snippet).not.toMatch(/[{}`\n]/)
@@ -218,8 +218,8 @@ test('a snippet is one line without template code, and a browser reads its attri
   )
 })
 
-test('no line of a copied story leaves its code block', () => {
-  fc.assert(
+test('no line of a copied story leaves its code block', async () => {
+  await fc.assert(
     fc.property(hostileText, (line) => {
       const blocks = lexer(formatStoryMarkdown('Title', [{ lines: [`echo ${line}`], texts: ['Caption'] }]))
       const types = blocks.map(({ type }) => type).filter((type) => type !== 'space')

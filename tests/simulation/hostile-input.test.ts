@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 
 import { spawnInProcessWorker } from '../support/in-process-worker.ts'
@@ -55,9 +55,9 @@ test('no value of any URL key prevents the run from opening', () => {
   for (const key of KEYS) for (const value of VALUES) expectUsable([[key, value]])
 })
 
-test('no combination of values prevents the run from opening', () => {
+test('no combination of values prevents the run from opening', async () => {
   const param = fc.tuple(fc.constantFrom(...KEYS), fc.constantFrom(...VALUES))
-  fc.assert(fc.property(fc.array(param, { minLength: 2, maxLength: 30, size: 'max' }), expectUsable))
+  await fc.assert(fc.property(fc.array(param, { minLength: 2, maxLength: 30, size: 'max' }), expectUsable))
 })
 
 test.each(['page=teach', 'page=learn', 'create=script'])('a story takes precedence over %s', (key) => {

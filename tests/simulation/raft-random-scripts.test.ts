@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { idToDecimal, ID_NONE } from '../../src/base/id64.ts'
 import type { RaftStatus } from '../../src/etcd/raft/raw-node.ts'
@@ -119,8 +119,8 @@ function converges(env: InteractionEnv): boolean {
 }
 
 describe('a random script', () => {
-  it.each(['', 'async'])('violates no invariant, and the members converge %s', (mode) => {
-    fc.assert(
+  it.each(['', 'async'])('violates no invariant, and the members converge %s', async (mode) => {
+    await fc.assert(
       fc.property(options, fc.array(line, { minLength: 20, maxLength: 150, size: 'max' }), (set, lines) => {
         const env = new InteractionEnv()
         const checker = new SafetyChecker()

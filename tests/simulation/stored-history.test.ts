@@ -1,5 +1,5 @@
 /** The undo and redo history, as the page stores it. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { ADD_MEMBER, startActingWorker, storageGoal } from '../support/acting-worker.ts'
@@ -25,8 +25,8 @@ function readHistory(worker: Worker) {
   return { recording, undoPoints, redoable, hasLeftBranch, undone, hash }
 }
 
-test('a run that is reloaded after every gesture behaves as one that never is', () => {
-  fc.assert(
+test('a run that is reloaded after every gesture behaves as one that never is', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(GESTURES.length - 1), { minLength: 20, maxLength: 20 }), (gestures) => {
       const [reloaded, kept] = [startActingWorker(), startActingWorker()]
       for (const gesture of gestures) {

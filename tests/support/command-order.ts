@@ -2,7 +2,7 @@
  * Properties of the order of commands. They run the real session and the real worker host, with fast-check's scheduler choosing
  * when each message and chunk arrives.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 
 import { USER_CLIENT_NAME } from '../../src/model/input/client-name.ts'
@@ -221,7 +221,7 @@ async function pressQuickly(presses: readonly Press[], scheduler: fc.Scheduler, 
 }
 
 /** With the clock standing still, commands have the same result whether or not each is awaited. */
-export const SAME_AS_AWAITED = fc.asyncProperty(
+export const SAME_AS_AWAITED = fc.property(
   arbitraryPresses(GESTURES),
   fc.scheduler(),
   async (presses, scheduler) => {
@@ -233,7 +233,7 @@ export const SAME_AS_AWAITED = fc.asyncProperty(
  * With the clock running, the session becomes idle and the writes stay in order. All are there, except those that a later
  * gesture may take back.
  */
-export const NOTHING_LOST = fc.asyncProperty(
+export const NOTHING_LOST = fc.property(
   fc.oneof(arbitraryPresses(GESTURES), arbitraryPresses(ADDITIVE)),
   fc.scheduler(),
   async (presses, scheduler) => {

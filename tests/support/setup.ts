@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 
 import * as pictures from '../../src/features/pictures.ts'
@@ -13,7 +13,7 @@ import { installPictures } from '../../src/renderer/close-up/revisions/applicati
 installCodecs(codecs)
 installPictures(pictures)
 
-// Since Node 25 these exist: one warns when it is used, and the other would carry values from one test to the next.
+// Node has these too: one warns when it is used, and the other would carry values from one test to the next.
 for (const name of ['localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name)
 
 fc.configureGlobal({ seed: FIRST_FUZZ_SEED, numRuns: caseCount(100) })

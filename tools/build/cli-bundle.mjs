@@ -18,7 +18,7 @@ export const CLI_BUILD_OPTIONS = /** @type {const} */ ({
   bundle: true,
   platform: 'node',
   format: 'esm',
-  target: 'node20',
+  target: 'node26',
   charset: 'utf8',
   write: false,
   // CommonJS packages, such as Commander, require Node's modules.

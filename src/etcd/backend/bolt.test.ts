@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { Rng } from '../../base/rng.ts'
@@ -112,8 +112,8 @@ function commitOps(db: BoltDb, model: Map<string, number>, ops: readonly Op[]): 
 }
 
 describe('commits', () => {
-  it('match a plain Map, with no page used twice and no page leaked', () => {
-    fc.assert(
+  it('match a plain Map, with no page used twice and no page leaked', async () => {
+    await fc.assert(
       fc.property(transactions, (plan) => {
         let db = BoltDb.create()
         const model = new Map<string, number>()
@@ -136,8 +136,8 @@ describe('commits', () => {
     )
   })
 
-  it('produce identical bytes whether or not the file is reopened between them', () => {
-    fc.assert(
+  it('produce identical bytes whether or not the file is reopened between them', async () => {
+    await fc.assert(
       fc.property(transactions, (plan) => {
         let [kept, again] = [BoltDb.create(), BoltDb.create()]
         for (const ops of plan) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import type { LazyDbFileContent } from './content-file.ts'
@@ -164,8 +164,8 @@ const steps: fc.Arbitrary<Step>[] = [
   fc.record({ kind: fc.constantFrom('fsync', 'crash', 'clone') }),
 ]
 
-test('any number of clones match a plain byte-array model', () => {
-  fc.assert(
+test('any number of clones match a plain byte-array model', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(9), fc.oneof(...steps)), { maxLength: 25 }), (plan) => {
       const disk = withFile('')
       disk.fsync('a')

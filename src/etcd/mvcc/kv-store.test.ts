@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { encodeKvStore } from '../../../tests/support/encode-kv-store.ts'
 import { ByteWriter } from '../../base/byte-writer.ts'
@@ -145,9 +145,9 @@ function inRange(key: string, start: string, end: string | null): boolean {
   return compareBytes(k(key), k(start)) >= 0 && (end === '\0' || compareBytes(k(key), k(end)) < 0)
 }
 
-test('every revision matches the reference model, including in clones that diverged', () => {
+test('every revision matches the reference model, including in clones that diverged', async () => {
   const plan = fc.array(fc.tuple(fc.nat(5), fc.array(op, { minLength: 1, maxLength: 4 })), { maxLength: 20 })
-  fc.assert(
+  await fc.assert(
     fc.property(plan, fc.nat(19), (txns, cloneAt) => {
       const pairs: { store: KvStore; model: ReferenceStore; history: (readonly Op[])[] }[] = [
         { store: new KvStore(), model: new ReferenceStore(), history: [] },
@@ -186,9 +186,9 @@ function cloned({ store, history }: { store: KvStore; history: (readonly Op[])[]
   return { store: store.clone(), model, history: history.slice() }
 }
 
-test('compaction preserves reads at or above its revision and rejects earlier ones', () => {
+test('compaction preserves reads at or above its revision and rejects earlier ones', async () => {
   const txns = fc.array(fc.array(op, { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 20 })
-  fc.assert(
+  await fc.assert(
     fc.property(txns, fc.array(fc.nat(30), { minLength: 1, maxLength: 3 }), (plan, picks) => {
       const store = new KvStore()
       const model = new ReferenceStore()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { OrderedMap } from './ordered-map.ts'
@@ -9,8 +9,8 @@ const act = fc.record({
   kind: fc.constantFrom('set', 'set', 'delete', 'clone'),
 })
 
-it('behaves like a Map with sorted keys, and a clone is unaffected by later changes', () => {
-  fc.assert(
+it('behaves like a Map with sorted keys, and a clone is unaffected by later changes', async () => {
+  await fc.assert(
     fc.property(fc.array(act, { maxLength: 200, size: 'max' }), fc.nat(61), (acts, from) => {
       const map = new OrderedMap<number, number>((a, b) => a - b)
       const model = new Map<number, number>()

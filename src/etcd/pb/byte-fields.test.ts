@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { encodeUtf8 } from '../../base/bytes.ts'
@@ -53,8 +53,8 @@ test('dissects an entry down to its key and value, using the field names of the 
   ])
 })
 
-test('the fields cover every byte exactly once and in order, for arbitrary input', () => {
-  fc.assert(
+test('the fields cover every byte exactly once and in order, for arbitrary input', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       let end = 7
       for (const { from, to } of dissectProtoMessage(bytes, PUT_RECORD, 7)) {

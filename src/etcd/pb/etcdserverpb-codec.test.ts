@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EMPTY_BYTES, encodeUtf8 } from '../../base/bytes.ts'
 import { id64, parseId64 } from '../../base/id64.ts'
@@ -70,8 +70,8 @@ test('null or empty data decodes as a leader’s no-op entry', () => {
   expect(decodeEntryPayload(encodeUtf8('\u0007')).ok).toBe(false)
 })
 
-test('every request round-trips through encode and decode', () => {
-  fc.assert(
+test('every request round-trips through encode and decode', async () => {
+  await fc.assert(
     fc.property(fc.oneof(...simple, ops(2).map(txnOf)), id, (request, requestId) => {
       const written = createInternalRaftRequest(requestId, request)
       const bytes = encodeInternalRaftRequest(written)

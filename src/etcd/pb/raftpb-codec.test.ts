@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { id64, parseId64 } from '../../base/id64.ts'
@@ -73,8 +73,8 @@ test('encodes empty data but omits null data', () => {
   })
 })
 
-test('entries round-trip, and entrySize predicts their encoded size', () => {
-  fc.assert(
+test('entries round-trip, and entrySize predicts their encoded size', async () => {
+  await fc.assert(
     fc.property(entries, (entry) => {
       const bytes = encodeEntry(entry)
       expect(decodeEntry(bytes)).toEqual({ ok: true, value: entry })
@@ -83,12 +83,12 @@ test('entries round-trip, and entrySize predicts their encoded size', () => {
   )
 })
 
-test('hard states, snapshots and conf changes round-trip', () => {
+test('hard states, snapshots and conf changes round-trip', async () => {
   const states = fc.record({ term: index, vote: id, commit: index })
-  expectRoundTrip(states, (state) => decodeHardState(encodeHardState(state)))
-  expectRoundTrip(snapshots, (snapshot) => decodeSnapshot(encodeSnapshot(snapshot)))
+  await expectRoundTrip(states, (state) => decodeHardState(encodeHardState(state)))
+  await expectRoundTrip(snapshots, (snapshot) => decodeSnapshot(encodeSnapshot(snapshot)))
   const changes = fc.record({ id, type: confChangeType, nodeId: id, context: data })
-  expectRoundTrip(changes, (change) => decodeConfChange(encodeConfChange(change)))
+  await expectRoundTrip(changes, (change) => decodeConfChange(encodeConfChange(change)))
   const changesV2 = fc.record({
     transition: fc.constantFrom(
       'ConfChangeTransitionAuto',
@@ -98,18 +98,21 @@ test('hard states, snapshots and conf changes round-trip', () => {
     changes: fc.array(fc.record({ type: confChangeType, nodeId: id }), { maxLength: 4 }),
     context: data,
   })
-  expectRoundTrip(changesV2, (change) => decodeConfChangeV2(encodeConfChangeV2(change)))
+  await expectRoundTrip(changesV2, (change) => decodeConfChangeV2(encodeConfChangeV2(change)))
 })
 
-function expectRoundTrip<T>(records: fc.Arbitrary<T>, roundTrip: (record: T) => unknown): void {
-  fc.assert(
+async function expectRoundTrip<T>(
+  records: fc.Arbitrary<T>,
+  roundTrip: (record: T) => unknown,
+): Promise<void> {
+  await fc.assert(
     fc.property(records, (record) => {
       expect(roundTrip(record)).toEqual({ ok: true, value: record })
     }),
   )
 }
 
-test('messages round-trip, and messageSize predicts their encoded size', () => {
+test('messages round-trip, and messageSize predicts their encoded size', async () => {
   const messages = fc
     .record({
       type: fc.constantFrom(...MESSAGE_TYPES),
@@ -128,7 +131,7 @@ test('messages round-trip, and messageSize predicts their encoded size', () => {
       }),
     })
     .map(({ type, fields }) => createRaftMessage(type, fields))
-  fc.assert(
+  await fc.assert(
     fc.property(messages, (m) => {
       const bytes = encodeMessage(m)
       expect(decodeMessage(bytes)).toEqual({ ok: true, value: m })
@@ -137,8 +140,8 @@ test('messages round-trip, and messageSize predicts their encoded size', () => {
   )
 })
 
-test('malformed bytes yield an error result instead of throwing', () => {
-  fc.assert(
+test('malformed bytes yield an error result instead of throwing', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       for (const decoded of [decodeEntry(bytes), decodeMessage(bytes), decodeConfChangeV2(bytes)]) {
         if (!decoded.ok) expect(decoded.error).toMatch(/^proto: /)

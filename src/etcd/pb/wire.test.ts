@@ -1,5 +1,5 @@
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { idToBigint, id64, type Id64 } from '../../base/id64.ts'
@@ -66,8 +66,8 @@ function readAs(fields: readonly Field[]): (input: ProtoWireReader) => Field[] {
   }
 }
 
-test('writes the same bytes as the protobuf library, and reads them back', () => {
-  fc.assert(
+test('writes the same bytes as the protobuf library, and reads them back', async () => {
+  await fc.assert(
     fc.property(fc.array(field), (fields) => {
       const out = new ProtoFieldWriter()
       write(out, fields)
@@ -81,7 +81,7 @@ test('writes the same bytes as the protobuf library, and reads them back', () =>
   )
 })
 
-test('accepts and rejects the same random bytes as the protobuf library', () => {
+test('accepts and rejects the same random bytes as the protobuf library', async () => {
   let readable = 0
   const bytes = fc.oneof(
     fc.uint8Array({ maxLength: 24 }),
@@ -89,7 +89,7 @@ test('accepts and rejects the same random bytes as the protobuf library', () => 
       .array(fc.constantFrom(0x08, 0x0a, 0x0b, 0x0c, 0x0d, 0x09, 0x10, 0x80, 0x01, 0x02), { maxLength: 24 })
       .map((list) => Uint8Array.from(list)),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, (input) => {
       const ours = decodeProto((fields) => {
         const found: number[] = []

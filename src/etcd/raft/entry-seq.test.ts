@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Entry } from '../pb/raftpb.ts'
 import { ContiguousEntries } from './entry-seq.ts'
@@ -15,13 +15,13 @@ interface SeqWithModel {
 
 const contents = ({ seq }: SeqWithModel): Entry[] => seq.slice(seq.first, seq.end)
 
-it('behaves like an array, and clones are independent', () => {
+it('behaves like an array, and clones are independent', async () => {
   const action = fc.record({
     what: fc.constantFrom('push', 'push', 'push', 'truncate', 'drop', 'clone'),
     which: fc.nat(),
     amount: fc.nat(700),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
       const pairs: SeqWithModel[] = [{ seq: ContiguousEntries.startingAt(1), model: [], first: 1 }]
       actions.forEach(({ what, which, amount }, round) => {

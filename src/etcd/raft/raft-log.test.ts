@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Entry } from '../pb/raftpb.ts'
 import { entrySize } from '../pb/raftpb-codec.ts'
@@ -39,14 +39,14 @@ function save(log: RaftLog): void {
 }
 
 describe('a raft log', () => {
-  it('matches an array model under any mix of appends, overwrites and storage writes', () => {
+  it('matches an array model under any mix of appends, overwrites and storage writes', async () => {
     const step = fc.record({
       back: fc.nat(3),
       count: fc.nat(5),
       startWrite: fc.boolean(),
       finish: fc.boolean(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
         const log = emptyLog()
         const writer = new Writer()
@@ -66,7 +66,7 @@ describe('a raft log', () => {
     )
   })
 
-  it('returns size-limited slices correctly across stable, unstable and compacted entries', () => {
+  it('returns size-limited slices correctly across stable, unstable and compacted entries', async () => {
     const scene = fc.record({
       stable: fc.array(fc.nat(40), { maxLength: 12 }),
       unstable: fc.array(fc.nat(40), { maxLength: 12 }),
@@ -75,7 +75,7 @@ describe('a raft log', () => {
       high: fc.nat(24),
       maxSize: fc.oneof(fc.nat(200), fc.constant(Infinity)),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(scene, ({ stable, unstable, dropped, low, high, maxSize }) => {
         const log = emptyLog()
         const sized = (size: number, i: number): Entry => ({ ...entry(i + 1, 1), data: new Uint8Array(size) })
@@ -100,12 +100,12 @@ describe('a raft log', () => {
     )
   })
 
-  it('returns each committed entry once, in order, in batches within the apply size limit', () => {
+  it('returns each committed entry once, in order, in batches within the apply size limit', async () => {
     const act = fc.record({
       what: fc.constantFrom('append', 'save', 'commit', 'take', 'applied'),
       by: fc.integer({ min: 1, max: 4 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(act, { maxLength: 60, size: 'max' }),
         fc.nat(120),

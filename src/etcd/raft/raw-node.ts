@@ -33,7 +33,7 @@ import { step, tick } from './step.ts'
 import type { MemoryStorage } from './storage.ts'
 
 export type { RaftConfig } from './config.ts'
-export type { Ready, SoftState } from './ready.ts'
+export type { Ready } from './ready.ts'
 export type { RaftStatus } from './status.ts'
 
 /**

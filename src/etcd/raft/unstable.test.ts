@@ -1,5 +1,5 @@
 import type { TermAndIndex } from '../../model/raft-state.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Entry, Snapshot } from '../pb/raftpb.ts'
 import { RaftEventBuffer } from './journal.ts'
@@ -59,8 +59,8 @@ function stable(model: Model, at: TermAndIndex): void {
   model.offsetInProgress = Math.max(model.offsetInProgress, model.offset)
 }
 
-it('the unstable log matches an array model under any mix of appends, writes and snapshots', () => {
-  fc.assert(
+it('the unstable log matches an array model under any mix of appends, writes and snapshots', async () => {
+  await fc.assert(
     fc.property(actions, (list) => {
       let unstable = UnstableLog.startingAt(new RaftEventBuffer(false, false), 5)
       const model: Model = {

@@ -16,12 +16,7 @@ import {
   type ReleaseName,
 } from './release-name.ts'
 
-export type {
-  ReleaseAuthBehavior,
-  BugName,
-  MinorVersionBehavior,
-  ReleaseBehavior,
-} from './release-behavior.ts'
+export type { ReleaseAuthBehavior, BugName, ReleaseBehavior } from './release-behavior.ts'
 export {
   allReleases,
   compareReleases,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { chooseColumns, edgeOf, type ColumnsRequest, type LogShape } from './columns.ts'
@@ -58,9 +58,9 @@ test('pinned indexes keep their columns while scrolled back', () => {
   expect(describeColumns([log(100)], { end: 50, pins: [100, 99] })).toBe('(1-46) 47 48 49 50 (51-98) 99 100')
 })
 
-test('any logs are covered exactly once, from left to right, within the width', () => {
+test('any logs are covered exactly once, from left to right, within the width', async () => {
   const lengths = fc.array(fc.nat(300), { minLength: 1, maxLength: 9 })
-  fc.assert(
+  await fc.assert(
     fc.property(lengths, fc.integer({ min: 120, max: 1500 }), fc.option(fc.nat(300)), (lasts, width, end) => {
       const spans = chooseColumns({ ...REQUEST, logs: lasts.map((last) => log(last)), width, end })
       expect(spans.map(({ first }) => first)).toEqual(spans.map((_, i) => (spans[i - 1]?.last ?? 0) + 1))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import { createSession } from '../session/create-session.ts'
@@ -169,7 +169,7 @@ const hostile: fc.Arbitrary<HostileMessage> = fc.oneof(
 test(`${MESSAGES} hostile messages each get a short error reply and change nothing`, async () => {
   const before = api.state()
   await fc.assert(
-    fc.asyncProperty(hostile, async ({ origin, data }) => {
+    fc.property(hostile, async ({ origin, data }) => {
       const reply = await send(origin, data)
       expect(reply).toHaveProperty('error')
       expect(JSON.stringify(reply).length).toBeLessThan(500)

@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { minimizeFailingList } from './minimize-failing.ts'
 
-test('returns exactly the items needed to fail, in their original order', () => {
-  fc.assert(
+test('returns exactly the items needed to fail, in their original order', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(99), { minLength: 1 }), fc.nat(), (items, pick) => {
       const needed = items.filter((item) => (item + pick) % 7 === 0)
       expect(minimizeFailingList(items, (some) => needed.every((item) => some.includes(item)))).toEqual(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { Rng } from '../../../src/base/rng.ts'
@@ -73,8 +73,8 @@ const HISTORY = fc.array(OPERATION, { minLength: 1, maxLength: 6 })
 const numRuns = caseCount(1500)
 
 describe('compared with a brute-force search,', () => {
-  test('the verdict matches, the returned order is valid, and the counterexample has no valid order', () => {
-    fc.assert(
+  test('the verdict matches, the returned order is valid, and the counterexample has no valid order', async () => {
+    await fc.assert(
       fc.property(HISTORY, (history) => {
         const result = checkLinearizability(history)
         expect(result.verdict).toBe(hasOrder(history) ? 'linearizable' : 'illegal')
@@ -96,9 +96,9 @@ describe('compared with a brute-force search,', () => {
     )
   })
 
-  test('a subset of a linearizable history is linearizable if it keeps each operation’s sources', () => {
+  test('a subset of a linearizable history is linearizable if it keeps each operation’s sources', async () => {
     const some = fc.tuple(HISTORY, fc.array(fc.boolean(), { minLength: 6, maxLength: 6 }))
-    fc.assert(
+    await fc.assert(
       fc.property(some, ([history, chosen]) => {
         fc.pre(hasOrder(history))
         const operations = history.toSorted((a, b) => a.call - b.call)

@@ -1,5 +1,5 @@
 import { quorumSize } from '../../../base/quorum.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ID_NONE, id64, type Id64 } from '../../../base/id64.ts'
 import type { ConfChangeSingle } from '../../pb/raftpb.ts'
@@ -62,8 +62,8 @@ function walk(list: readonly Step[], visit: (tracker: ProgressTracker) => void):
 const sorted = (ids: Iterable<Id64>): Id64[] => [...new Set(ids)].sort()
 
 describe('a random sequence of configuration changes', () => {
-  it('preserves the configuration invariants', () => {
-    fc.assert(
+  it('preserves the configuration invariants', async () => {
+    await fc.assert(
       fc.property(steps, (list) => {
         walk(list, ({ config, progress }) => {
           const [incoming, outgoing] = config.voters
@@ -83,8 +83,8 @@ describe('a random sequence of configuration changes', () => {
     )
   })
 
-  it('keeps the progress of existing members and gives new members fresh progress', () => {
-    fc.assert(
+  it('keeps the progress of existing members and gives new members fresh progress', async () => {
+    await fc.assert(
       fc.property(steps, (list) => {
         const tracker = fresh()
         const matches = new Map<Id64, number>()
@@ -111,8 +111,8 @@ describe('a random sequence of configuration changes', () => {
     )
   })
 
-  it('produces a ConfState that restores to the same configuration', () => {
-    fc.assert(
+  it('produces a ConfState that restores to the same configuration', async () => {
+    await fc.assert(
       fc.property(steps, (list) => {
         walk(list, (tracker) => {
           const restored = restoreConfig(fresh(), 5, toConfState(tracker.config))
@@ -123,8 +123,8 @@ describe('a random sequence of configuration changes', () => {
     )
   })
 
-  it('allows a simple change only if every old majority overlaps every new one', () => {
-    fc.assert(
+  it('allows a simple change only if every old majority overlaps every new one', async () => {
+    await fc.assert(
       fc.property(steps, (list) => {
         const tracker = fresh()
         list.forEach((step, i) => {
@@ -142,8 +142,8 @@ describe('a random sequence of configuration changes', () => {
     )
   })
 
-  it('gives the same result by entering and leaving a joint configuration as by a simple change', () => {
-    fc.assert(
+  it('gives the same result by entering and leaving a joint configuration as by a simple change', async () => {
+    await fc.assert(
       fc.property(steps, changes, (list, last) => {
         const tracker = fresh()
         for (const step of list) {

@@ -1,5 +1,5 @@
 import { quorumSize } from '../../../base/quorum.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { id64, type Id64 } from '../../../base/id64.ts'
 import { jointCommittedIndex, type JointConfig, jointVoteResult } from './joint.ts'
@@ -16,8 +16,8 @@ const hasMajority = (group: readonly Id64[], predicate: (id: Id64) => boolean): 
   group.length === 0 || group.filter(predicate).length * 2 > group.length
 
 describe('a joint quorum', () => {
-  it('commits the highest index that a majority of each voter set has', () => {
-    fc.assert(
+  it('commits the highest index that a majority of each voter set has', async () => {
+    await fc.assert(
       fc.property(ids, ids, acks, (incoming, outgoing, acked) => {
         const has = (index: number) => (id: Id64) => (acked[id] ?? 0) >= index
         const bruteForce = [9, 8, 7, 6, 5, 4, 3, 2, 1, 0].find(
@@ -30,8 +30,8 @@ describe('a joint quorum', () => {
     )
   })
 
-  it('wins with a majority of both sets, and loses once either can no longer reach one', () => {
-    fc.assert(
+  it('wins with a majority of both sets, and loses once either can no longer reach one', async () => {
+    await fc.assert(
       fc.property(ids, ids, ballots, (incoming, outgoing, votes) => {
         const wins = (group: readonly Id64[]): boolean => hasMajority(group, (id) => votes[id] === true)
         const mayWin = (group: readonly Id64[]): boolean => hasMajority(group, (id) => votes[id] !== false)
@@ -47,8 +47,8 @@ describe('a joint quorum', () => {
     )
   })
 
-  it('keeps its result once decided, regardless of later votes', () => {
-    fc.assert(
+  it('keeps its result once decided, regardless of later votes', async () => {
+    await fc.assert(
       fc.property(ids, ids, ballots, ballots, (incoming, outgoing, first, later) => {
         const early = new Map(Object.entries(first) as [Id64, boolean][])
         const all = new Map([...(Object.entries(later) as [Id64, boolean][]), ...early])
@@ -59,8 +59,8 @@ describe('a joint quorum', () => {
     )
   })
 
-  it('equals a simple majority if both sets are the same or one is empty', () => {
-    fc.assert(
+  it('equals a simple majority if both sets are the same or one is empty', async () => {
+    await fc.assert(
       fc.property(ids, acks, ballots, (half, acked, votes) => {
         const of = (id: Id64): number | undefined => acked[id]
         const given = new Map(Object.entries(votes) as [Id64, boolean][])
@@ -76,8 +76,8 @@ describe('a joint quorum', () => {
     )
   })
 
-  it('never lowers the commit index when more acknowledgments arrive', () => {
-    fc.assert(
+  it('never lowers the commit index when more acknowledgments arrive', async () => {
+    await fc.assert(
       fc.property(ids, ids, acks, acks, (incoming, outgoing, acked, more) => {
         const joint: JointConfig = [incoming, outgoing]
         const later = (id: Id64): number => Math.max(acked[id] ?? 0, more[id] ?? 0)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Inflights } from './inflights.ts'
 
@@ -7,8 +7,8 @@ const actions = fc.array(
   { maxLength: 200, size: 'max' },
 )
 
-it('Inflights behaves like a list limited by message count and total bytes', () => {
-  fc.assert(
+it('Inflights behaves like a list limited by message count and total bytes', async () => {
+  await fc.assert(
     fc.property(actions, fc.integer({ min: 1, max: 90 }), fc.nat(3000), (list, size, maxBytes) => {
       let inflights = new Inflights(size, maxBytes)
       let model: { index: number; bytes: number }[] = []

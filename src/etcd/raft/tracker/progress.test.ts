@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Inflights } from './inflights.ts'
 import { Progress } from './progress.ts'
@@ -31,13 +31,13 @@ describe("a follower's Progress", () => {
     expect(failed.next).toBe(4)
   })
 
-  it('keeps match < next and never decreases match, under any sequence of responses', () => {
+  it('keeps match < next and never decreases match, under any sequence of responses', async () => {
     const action = fc.record({
       what: fc.constantFrom('sent', 'update', 'reject', 'probe', 'replicate', 'snapshot'),
       index: fc.nat(30),
       hint: fc.nat(30),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 40, size: 'max' }), (actions) => {
         const pr = fresh(5)
         for (const { what, index, hint } of actions) {

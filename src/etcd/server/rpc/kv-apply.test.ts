@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compareBytes, decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { id64, ID_NONE } from '../../../base/id64.ts'
@@ -185,8 +185,8 @@ function writesTwice(branchOps: readonly TxnOp[], putsOnly: boolean): boolean {
 }
 
 describe('a transaction', () => {
-  test('matches the reference model and uses at most one revision', () => {
-    fc.assert(
+  test('matches the reference model and uses at most one revision', async () => {
+    await fc.assert(
       fc.property(fc.array(txns(2), { maxLength: 12 }), (plan) => {
         const applied = { kv: new KvStore(), lessor: new Lessor(2), etcd: ETCD }
         const model = new ReferenceModel()
@@ -202,8 +202,8 @@ describe('a transaction', () => {
     )
   })
 
-  test('is rejected exactly when it may write a key twice', () => {
-    fc.assert(
+  test('is rejected exactly when it may write a key twice', async () => {
+    await fc.assert(
       fc.property(txns(1), (txn) => {
         const rejected = checkTxnRequest(toTxnRequest(txn), 128) !== null
         const nested = [...txn.success, ...txn.failure].some(({ verb }) => verb === 'txn')

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { revisionOnlyResponseHeader, type WatchEvent } from '../../pb/rpcpb.ts'
@@ -41,14 +41,14 @@ function expected(history: readonly (readonly Op[])[], first: number): string[] 
   return out
 }
 
-test('a watch receives every change from its start revision exactly once and in order, whenever it is created', () => {
+test('a watch receives every change from its start revision exactly once and in order, whenever it is created', async () => {
   const histories = fc.array(
     fc.uniqueArray(ops, { selector: ([, key]) => key, minLength: 1, maxLength: 3 }),
     {
       maxLength: 14,
     },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(histories, fc.nat(13), fc.nat(16), fc.nat(3), (history, joinsAt, start, turns) => {
       const kv = new KvStore()
       const hub = new WatchHub()

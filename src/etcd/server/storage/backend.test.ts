@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodeKvStore } from '../../../../tests/support/encode-kv-store.ts'
 
@@ -117,8 +117,8 @@ function applyChange(kv: KvStore, change: Change): void {
 }
 
 describe('a db file', () => {
-  it('round-trips the key space: its rows, reads at every revision, hash and later changes', () => {
-    fc.assert(
+  it('round-trips the key space: its rows, reads at every revision, hash and later changes', async () => {
+    await fc.assert(
       fc.property(
         fc.array(changes, { maxLength: 60 }),
         fc.array(changes, { maxLength: 10 }),

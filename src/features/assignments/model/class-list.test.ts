@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { defined } from '../../../base/assert.ts'
@@ -180,7 +180,7 @@ const SOURCES = [
 
 test('spreadsheets, a chat and mail can be joined in any order', () =>
   fc.assert(
-    fc.asyncProperty(fc.shuffledSubarray([...SOURCES.keys()]), async (order) => {
+    fc.property(fc.shuffledSubarray([...SOURCES.keys()]), async (order) => {
       const { entries } = await parse(
         order
           .map((i) => SOURCES[i])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
@@ -53,7 +53,7 @@ wait 15s
   expect(countLost('n1')).toBe(0)
 })
 
-test('any title or caption of a generated story round-trips unchanged', () => {
+test('any title or caption of a generated story round-trips unchanged', async () => {
   const pieces = [
     '`',
     '```',
@@ -84,7 +84,7 @@ test('any title or caption of a generated story round-trips unchanged', () => {
   const words = fc
     .array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 6 })
     .map((some) => some.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(
       words.filter((text) => text.trim() !== ''),
       (text) => {

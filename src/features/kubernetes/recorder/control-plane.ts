@@ -146,7 +146,7 @@ export class ControlPlane {
     cpSync(new URL('files', import.meta.url), this.folder, { recursive: true })
     const token = randomBytes(16).toString('hex')
     const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
-    write('service-account.key', String(privateKey.export({ type: 'pkcs1', format: 'pem' })))
+    write('service-account.key', privateKey.export({ type: 'pkcs1', format: 'pem' }))
     write('tokens.csv', `${token},admin,admin,system:masters\n`)
     const cluster = { server: this.url, 'certificate-authority': 'certs/apiserver.crt' }
     write('kubeconfig', {

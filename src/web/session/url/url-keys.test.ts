@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Lexer } from 'marked'
 import { expect, test } from 'vitest'
 
@@ -109,16 +109,16 @@ function expectRoundTrip(fields: Partial<UrlHashParams>): void {
   expect(parseUrlHash(hash)).toEqual({ state, errors: [] })
 }
 
-test.each(URL_ROWS.map(([field]) => field))('any value of %s survives the URL', (field) => {
-  fc.assert(
+test.each(URL_ROWS.map(([field]) => field))('any value of %s survives the URL', async (field) => {
+  await fc.assert(
     fc.property<[unknown]>(VALUES[field], (value) => expectRoundTrip({ [field]: value })),
     { seed: 1, numRuns: 50 },
   )
 })
 
-test('so does any combination of keys and settings', () => {
+test('so does any combination of keys and settings', async () => {
   const settings = fc.array(fc.tuple(name, text))
-  fc.assert(fc.property(fc.record({ ...VALUES, settings }, { requiredKeys: [] }), expectRoundTrip), {
+  await fc.assert(fc.property(fc.record({ ...VALUES, settings }, { requiredKeys: [] }), expectRoundTrip), {
     seed: 1,
   })
 })
@@ -127,11 +127,11 @@ const anyHash = fc
   .record({ ...VALUES, author: fc.string({ unit: 'grapheme', minLength: 1 }) }, { requiredKeys: [] })
   .map((fields) => formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...fields }))
 
-test('Markdown takes the whole of every link, which ends in a letter or a digit', () => {
+test('Markdown takes the whole of every link, which ends in a letter or a digit', async () => {
   const endsInPunctuation = fc
     .constantFrom('_', '-', '.', '!', '~', '*')
     .map((last) => formatHashParams({ by: last }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(anyHash, endsInPunctuation), (hash) => {
       const link = `https://example.org/#${hash}`
       expect(link).toMatch(/[a-z\d]$/i)
@@ -153,8 +153,8 @@ test.each<[string, (hash: string) => string]>([
     `followed by "${end}"`,
     (hash) => hash + encodeURI(end),
   ]),
-])('a link that is %s opens as before', (_, mangle) => {
-  fc.assert(
+])('a link that is %s opens as before', async (_, mangle) => {
+  await fc.assert(
     fc.property(shared, (hash) => {
       expect(parseUrlHash(mangle(hash))).toEqual(parseUrlHash(hash))
     }),
@@ -162,8 +162,8 @@ test.each<[string, (hash: string) => string]>([
   )
 })
 
-test('a link that is cut anywhere after its first key has its run, or an error', () => {
-  const [hash = ''] = fc.sample(shared, { seed: 1, numRuns: 1 })
+test('a link that is cut anywhere after its first key has its run, or an error', async () => {
+  const [hash = ''] = await fc.sample(shared, { seed: 1, numRuns: 1 })
   const whole = parseUrlHash(hash).state.recording
   for (let length = 'v=1&i'.length; length < hash.length; length++) {
     const { state, errors } = parseUrlHash(hash.slice(0, length))
