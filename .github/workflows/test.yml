@@ -35,7 +35,7 @@ jobs:
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
         # The oldest Node that package.json allows, and the newest.
-        node: ['26.0.0', latest]
+        node: ['26.12.1', latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:

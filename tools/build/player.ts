@@ -50,7 +50,8 @@ async function bundle(): Promise<Files> {
   const { output } = (await build({
     root: ROOT,
     logLevel: 'warn',
-    build: { write: false },
+    // The hashes in the files' names would otherwise depend on where the command runs.
+    build: { write: false, rolldownOptions: { cwd: ROOT } },
   })) as Rolldown.RolldownOutput
   const site = Object.fromEntries(output.map((file) => [file.fileName, file]))
   const read = (path: string): string | Uint8Array => {
