@@ -211,7 +211,8 @@ export function canceledWatchMarks(
   ]
   const { y, height } = lane.pose
   // Like a cursor, it sits on the bar's upper edge, clear of the text.
-  const place = { x: pose.x - 8, y: y - Math.max(height / 2, 11), scale: clamp(height / 26, 0.75, 1.3) }
+  const lift = Math.max(height / 2, picture.regions.font.small)
+  const place = { x: pose.x - 8, y: y - lift, scale: clamp(height / 26, 0.75, 1.3) }
   return transformMarks(marks, { ...place, opacity: presenceOf(request) })
 }
 
