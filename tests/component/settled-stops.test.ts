@@ -5,8 +5,10 @@ import { clickButton } from '../support/page/user-actions.ts'
 
 test('each step back draws the logs as they are at that stop', async () => {
   const page = await openPage('#view=cluster')
-  await clickButton(page, 'Write a key')
-  await page.runUntil(() => page.api.drawn().caption.includes('succeeded'))
+  for (const key of ['tea', 'pet']) {
+    await clickButton(page, 'Write a key')
+    await page.runUntil(() => new RegExp(`${key} \\w+ succeeded`).test(page.api.drawn().caption))
+  }
   await clickButton(page, 'Pause')
   for (let i = 0; i < 14; i++) {
     await page.user.keyboard('{ArrowLeft}')
@@ -16,4 +18,14 @@ test('each step back draws the logs as they are at that stop', async () => {
     )
     expect(drawn, caption).toEqual(members.map(({ lastIndex }) => lastIndex))
   }
+})
+
+test('Why? during a snapshot’s motion shows the snapshot’s result', async () => {
+  const page = await openPage('#view=wal')
+  await clickButton(page, 'Write 10')
+  await page.runUntil(() => page.api.drawn().caption.includes('takes a snapshot'))
+  await page.user.keyboard('w')
+  await page.runFor(100)
+  const texts = page.api.drawn().marks.map(({ text }) => text)
+  expect(texts).toContain('0 to replay')
 })

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 
 import { formatCompletedUserAction } from '../../../i18n/captions.ts'
+import { atLastPhase, isMidInstant } from '../../../model/playhead-time.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import { useIsWhyCardInline } from '../explain/use-inline-why-card.ts'
 import { useLiveMode } from '../kit/use-live-mode.ts'
@@ -68,8 +69,15 @@ export function CaptionBar() {
   if (explainable !== null && explainable !== last) setLast(explainable)
   const explainedId = why.target?.kind === 'event' ? why.target.event.id : null
   const isOpen = why.target !== null && (explainable === null || explainedId === explainable.id)
-  const toggle = (event: typeof explainable): void =>
-    isOpen ? why.close() : event !== null ? why.open({ kind: 'event', event }) : undefined
+  const session = useSession()
+  const toggle = (event: typeof explainable): void => {
+    if (isOpen) return why.close()
+    if (event === null) return
+    // The card describes the result, so the picture must not stop halfway through the event's motion.
+    if (session.playhead() === event.at && isMidInstant(session.clock().at))
+      void session.seek(posAtEndOfInstant(atLastPhase(event.at)))
+    why.open({ kind: 'event', event })
+  }
   useShortcuts(KEYMAP, () => ({ toggleWhyCard: () => toggle(explainable ?? last) }))
   const isFollowing = useStepSelector(({ context }) => context.sequence?.kind === 'write')
   return (
