@@ -25,16 +25,15 @@ export function formatEventCaption(event: TraceEvent, lang: Lang): readonly Rich
   return template?.(asCaptionData(event)) ?? null
 }
 
-/** Returns the caption of a milestone's summary, or null if its event's own caption will do. */
+/** Returns the caption of a milestone that has a summary. */
 export function formatSummary(
   event: TraceEvent,
   summary: MilestoneSummary,
   lang: Lang,
-): readonly RichTextPart[] | null {
-  const template = getLanguagePack(lang).summaries[summary.kind] as (
-    facts: object,
-  ) => readonly RichTextPart[] | null
-  return template({ ...event, ...summary })
+): readonly RichTextPart[] {
+  const template = getLanguagePack(lang).summaries[summary.kind] as (facts: object) => readonly RichTextPart[]
+  const own = summary.kind === 'blocked' ? formatEventCaption(event, lang) : null
+  return [...(own ?? []), ...template({ ...event, ...summary })]
 }
 
 /** Describes a completed user action for the undo line, such as `n2 crashed`. */

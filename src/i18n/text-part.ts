@@ -26,7 +26,8 @@ export type RichTextPart = (
   | { readonly kind: 'entry'; readonly index: number; readonly term: number }
   /** A write, styled like its entry in the log. */
   | { readonly kind: 'write'; readonly index: number; readonly term: number }
-  | { readonly kind: 'key' }
+  /** `whole` is set if `text` leaves out its middle. */
+  | { readonly kind: 'key'; readonly whole?: string }
   | { readonly kind: 'number' }
 ) & {
   readonly text: string
@@ -130,7 +131,12 @@ export function codeTextPart(text: string): RichTextPart {
     text.length <= 28 || /^[\da-f-]{33}\.(wal|snap)$/.test(text)
       ? text
       : `${text.slice(0, 16)}…${text.slice(-8)}`
-  return { kind: 'key', text: toPrintableText(shown), strong: false }
+  return {
+    kind: 'key',
+    text: toPrintableText(shown),
+    strong: false,
+    ...(shown !== text && { whole: toPrintableText(text) }),
+  }
 }
 
 export function numberTextPart(text: BrandedCaptionString | BrandedCaptionNumber): RichTextPart {
@@ -272,12 +278,11 @@ export interface SummaryTexts {
   >
   /** A `member add` that is refused only because of members that are down. */
   readonly addRefused: StateClaimTemplate<TraceEventOf<'member-change-rejected'>>
-  /** The result of a read that the member `to` served, with what only an observer knows. Null if that adds nothing. */
-  readonly readDone: (
-    read: BrandedCaptionData<
-      TraceEventOf<'client-done'> & { readonly to: string; readonly verdict: RequestVerdict }
-    >,
-  ) => readonly RichTextPart[] | null
+  /** The result of a read that the member `to` served, with what only an observer knows. It is blocked only for lack of a leader. */
+  readonly readDone: StateClaimTemplate<
+    TraceEventOf<'client-done'> & { readonly to: string; readonly verdict: RequestVerdict }
+  >
+  readonly blocked: StateClaimTemplate<{ readonly obstacle: RequestObstacle }>
   /** The client gives up on a write that an observer knows to be lost. */
   readonly lostWriteDone: StateClaimTemplate<TraceEventOf<'client-done'>>
   /** A put has succeeded after waiting for a slow disk, or in spite of a torn or a full one. */

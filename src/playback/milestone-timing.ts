@@ -63,5 +63,6 @@ export function findTopMilestone(
 
 /** Returns whether a step by caption ends at a milestone: the view shows it, and it has words. */
 export function isStop(milestone: Milestone, opened: OpenedMember | null): boolean {
-  return (timeMilestone(milestone, opened)?.rank ?? 'background') !== 'background'
+  const rank = timeMilestone(milestone, opened)?.rank
+  return rank !== undefined && (rank !== 'background' || milestone.event.kind === 'client-sent')
 }

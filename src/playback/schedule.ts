@@ -44,7 +44,7 @@ const CALM_SPAN_MICROS: SimMicros = 100_000
 /** Once this many of the user's actions have shown a kind of activity, its stages get no cues. */
 const PRACTICE_ACTIONS = 2
 
-/** Returns the schedule inside a member, or with null for the cluster. A cue never depends on milestones beyond the pacing horizon. */
+/** Returns the schedule inside a member, or with null for the cluster. A cue looks about as far ahead as the pacing horizon. */
 export function buildSchedule(log: ActivityLog, actions: ActionList, opened: OpenedMember | null): Schedule {
   const activities = listActivities(log.milestones)
   const requests = [...activities.values()].flatMap((activity) => listOpenStretches(activity, actions))
@@ -118,25 +118,23 @@ function listCandidates(
 
 /** Returns whether a request gets no reply within the horizon after a time. Its reason then says more than its stages do. */
 function isStuck({ milestones }: Activity, at: SimMicros): boolean {
-  const known = milestones.filter(
-    ({ status, event }) => status !== undefined && event.at <= at + PACING_HORIZON_MICROS,
-  )
-  return (
-    known.at(-1)?.status === 'open' &&
-    !known.some(({ event }) => event.kind === 'client-done' && event.at >= at)
-  )
+  let status: Milestone['status']
+  for (let i = partitionPoint(milestones, ({ event }) => event.at <= at + PACING_HORIZON_MICROS); i-- > 0;) {
+    const { event, status: changed } = milestones[i] as Milestone
+    if (event.at < at && status !== undefined) break
+    if (event.at >= at && event.kind === 'client-done') return false
+    status ??= changed
+  }
+  return status === 'open'
 }
 
-/** Returns the times in which an activity has an open request, each with the action that has sent it. */
+/** Returns the times in which the user or a script waits for an activity's requests, each with the action that has sent it. */
 function listOpenStretches({ milestones }: Activity, actions: ActionList): readonly ActionWait[] {
-  return milestones.flatMap(({ event, status, cause }, i) => {
-    if (event.kind !== 'client-sent' || status !== 'open') return []
-    const end = milestones.find((one, k) => k > i && (one.status ?? 'open') !== 'open')
-    return {
-      action: actions.ownerOf(cause),
-      from: event.at,
-      to: Math.min(event.deadline, end?.event.at ?? Infinity),
-    }
+  let end = Infinity
+  return milestones.toReversed().flatMap(({ event, status = 'open', cause }) => {
+    if (status !== 'open') end = event.at
+    if (event.kind !== 'client-sent' || !event.isForeground || status !== 'open') return []
+    return { action: actions.ownerOf(cause), from: event.at, to: Math.min(event.deadline, end) }
   })
 }
 

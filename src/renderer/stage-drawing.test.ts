@@ -17,6 +17,9 @@ import { listDrawnItems, type DrawnItem } from './graphics/mark.ts'
 import { hitTestStage } from './shared/selection.ts'
 import { createEmphasis } from '../model/frames/emphasis.ts'
 
+const lostAt = (reportedAt: number) =>
+  ({ kind: 'lost', reportedAt, supersededIn: null, obstacle: null }) as const
+
 type Overrides = Parameters<typeof drawTestStage>[1]
 
 const entryAt: EntryLookup = (index, term) => ({
@@ -128,7 +131,6 @@ describe('a member', () => {
             to: 'n1',
             sentAt: 0,
             doneAt: 0,
-            outcome: null,
             ...fate,
           }) as ClientRequestView,
       )
@@ -142,7 +144,7 @@ describe('a member', () => {
       return marks.map(({ id }) => id).filter((id) => /^(star|lost):entry:n1:\d+$/.test(id))
     }
     expect(listBadges({})).toEqual(['star:entry:n1:19'])
-    expect(listBadges({ lostAt: 0 })).toEqual(['lost:entry:n1:18', 'lost:entry:n1:19'])
+    expect(listBadges({ status: lostAt(0) })).toEqual(['lost:entry:n1:18', 'lost:entry:n1:19'])
   })
 
   test('keeps its log in view while it is down, and shows a snapshot in place of compacted entries', () => {
@@ -394,7 +396,12 @@ describe('a write', () => {
 
   test('has one of three rows, newest first, which names its member and says if it is lost', () => {
     const done = { state: 'ok', doneAt: FIXTURE_TIME, revision: 7 } as const
-    const requests = createRequests({ to: 'n1' }, done, { to: 'n4', lostAt: FIXTURE_TIME }, { to: 'n5' })
+    const requests = createRequests(
+      { to: 'n1' },
+      done,
+      { to: 'n4', status: lostAt(FIXTURE_TIME) },
+      { to: 'n5' },
+    )
     const rows = [
       'put k v | → n5 | Sending',
       'put k v | → n4 | Waiting | Write lost via n4',

@@ -10,7 +10,7 @@ const readCaption = (page: Page) => page.document.querySelector('[data-narration
 
 /** Sends a write to the paused default cluster. */
 async function openWithWrite(): Promise<Page> {
-  const page = await openPage('#motion=reduced')
+  const page = await openPage('#motion=reduced', { readsAheadWhilePaused: true })
   await clickButton(page, 'Write a key')
   return page
 }

@@ -43,14 +43,18 @@ test('the caption of a lost quorum offers to bring a member back', async () => {
   expect(readInputs(page).at(-1)).toMatchObject({ kind: 'restart', member: 'n4' })
 })
 
-test('after its caption has gone, a rotation can be replayed from the WAL view only', async () => {
-  const page = await openPage(DEFAULT_RUN)
-  await writeKeys(page, [0.3, 0.3, 1.5])
-  expect(page.queryByRole('button', { name: 'Replay the WAL rotation' })).toBeNull()
-  await clickTab(page, 'WAL')
-  await clickButton(page, 'Replay the WAL rotation')
-  expect(page.api.drawn().caption).toContain('The WAL segment is full')
-})
+test.each(['Cluster', 'WAL'])(
+  'a rotation can be replayed from the %s view, after the write that caused it',
+  async (tab) => {
+    const page = await openPage(DEFAULT_RUN)
+    await writeKeys(page, [0.3])
+    expect(page.queryByRole('button', { name: 'Replay the WAL rotation' })).toBeNull()
+    await writeKeys(page, [0.3, 1.5])
+    await clickTab(page, tab)
+    await clickButton(page, 'Replay the WAL rotation')
+    expect(page.api.drawn().caption).toContain('The WAL segment is full')
+  },
+)
 
 test('Watch it in the WAL shows a rotation there, and leaves the run as it is', async () => {
   const page = await openPage(DEFAULT_RUN)

@@ -107,6 +107,14 @@ test.each([20, 100, 200])('a promotion %i ms after the learner starts needs no e
   expect(isExact, text).toBe(false)
 })
 
+test('a caption has the whole of a long command', async () => {
+  const session = await open()
+  const line = 'put /registry/services/endpoints/default/kubernetes ready'
+  await session.runLine(`etcdctl ${line}`, false, true)
+  const { text } = await copyAndVerify(session)
+  expect(text).toContain(`\`${line}\``)
+})
+
 /** Returns the actions of the bar, of n2's close-ups and card, and of the captions' links. */
 function listPageActions(session: Session): readonly MemberAction[] {
   const { world } = session.store.getState().moment!

@@ -42,9 +42,7 @@ test('after impatient play, the last action shows its outcome about as soon as o
       ({ seed, earlier, action, seconds }) =>
         `seed ${seed}: ${[...earlier, action].join(', ')}: ${seconds} s`,
     )
-  const cut = runs.flatMap(({ seed, cutShort }) =>
-    cutShort.map((text) => `seed ${seed}, cut short after ${text}`),
-  )
+  const cut = runs.flatMap(({ seed, cutShort }) => cutShort.map((text) => `seed ${seed}, cut short: ${text}`))
   const rows = ACTIONS.map(
     (action) =>
       `${action} (${fresh.get(action)?.seconds} s): ${summarize(runs.filter((run) => run.action === action))}`,
@@ -62,6 +60,9 @@ test('after impatient play, the last action shows its outcome about as soon as o
   expect(late.length).toBeLessThanOrEqual(0.05 * runs.length + 2)
   expect(measureCaptionShare(runs)).toBeGreaterThan(0.8)
   expect(runs.flatMap(({ falseTexts }) => falseTexts)).toEqual([])
+  // A state ends when the cluster's does, which no cue can delay.
+  expect(cut.filter((line) => !line.includes('cut short: state'))).toEqual([])
+  expect(cut.length).toBeLessThan(0.1 * sum(runs, ({ captions }) => captions))
   expect(runs.filter(({ blankShare }) => blankShare > 0)).toEqual([])
 })
 

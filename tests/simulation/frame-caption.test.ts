@@ -199,3 +199,10 @@ test('the success of an earlier write is not captioned once the quorum is lost',
   expect(captions[0]).toBe('No side has a majority. No write can commit. n3 does not know yet.')
   expect(captions.join()).not.toContain('succeeded')
 })
+
+test.each<[string, Input[]]>([
+  ['put a 1 timed out. .* Reason: n3 could not reach a majority.$', [...['n1', 'n2', 'n4'].map(crash), PUT]],
+  ['put a 1 is lost. .* Reason: n3 was paused.$', [{ kind: 'pause', member: 'n3' }, PUT]],
+])('a request that fails has its cause: %s', (expected, inputs) => {
+  expect(captionsAfter(inputs, 1000, 5_500_000)).toContainEqual(expect.stringMatching(expected))
+})

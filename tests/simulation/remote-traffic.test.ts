@@ -193,3 +193,21 @@ test('a file may hold more remote requests than user actions', () => {
   expect(parseRecording(repeat(remoteRequest(SECOND, put('red')))).ok).toBe(true)
   expect(parseRecording(repeat(inputAt(SECOND, { kind: 'heal' }))).ok).toBe(false)
 })
+
+test('a pick keeps what else happens meanwhile, and no remote request is waited for', () => {
+  const others = [
+    remoteRequest(5.008 * SECOND, put('green'), '@other'),
+    inputAt(5.02 * SECOND, { kind: 'crash', member: 'n2' }),
+  ]
+  const { run } = pick(put('red'), others, null)
+  expect(run.activities.milestones.find(({ name }) => name === 'crashed')?.summary?.kind).toBe('consequence')
+  expect(buildPlaybackPacing(run.activities).speedAt(100 * SECOND).reason).not.toBe('waiting')
+})
+
+test('isolated requests are followed however many there have been', () => {
+  const inputs = Array.from({ length: 620 }, (_, i) =>
+    remoteRequest((3 + i / 10) * SECOND, put('red'), `@c${i % 31}`),
+  )
+  const reset = startSyncWorker().move({ kind: 'load', recording: remoteSession(inputs), at: at(66) })
+  expect(reset.activities.milestones.filter(({ name }) => name === 'saved')).toHaveLength(620)
+})

@@ -101,7 +101,7 @@ test('a console read is stale after a range was deleted, but not once that is un
   const read = async () => {
     await session.runLine('etcdctl --endpoints=127.0.0.1:22379 get pet --consistency=s', false)
     await playFor(0)
-    return session.store.getState().moment?.world.clients.at(-1)?.requests.at(-1)?.verdict
+    return session.store.getState().moment?.world.clients.at(-1)?.requests.at(-1)?.status
   }
   await session.isolate('n2')
   await session.runLine('etcdctl --endpoints=127.0.0.1:32379 del p --prefix', false)

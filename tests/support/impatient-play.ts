@@ -42,7 +42,7 @@ export interface ImpatientRun extends ActionTiming {
   readonly earlier: readonly ActionName[]
   /** The share of all frames that have no caption, from 0 to 1. */
   readonly blankShare: number
-  /** The captions that were false of their frame, and those that something other than a press has replaced before they could be read. */
+  /** The captions that were false of their frame, and those that something other than a press has replaced before they could be read. A state's begins with `state`. */
   readonly falseTexts: readonly string[]
   readonly cutShort: readonly string[]
   /** The number of captions in all. */
@@ -76,7 +76,8 @@ export async function playImpatiently(seed: number): Promise<ImpatientRun> {
   const choose = (): ActionName => rng.pick(ACTIONS.filter((action) => isOffered(action, getWorld(session))))
   let [frames, blanks] = [0, 0]
   const falseTexts = new Set<string>()
-  const shown: { readonly news: string; ms: number; readonly presses: number }[] = []
+  const shown: { readonly news: string; readonly subject: string; ms: number; readonly presses: number }[] =
+    []
   const countCaption = (): void => {
     frames++
     const caption = computeCaption(session, 'en')
@@ -85,7 +86,13 @@ export async function playImpatiently(seed: number): Promise<ImpatientRun> {
     if (!checkClaim({ world, events, at: session.clock().at, caption }).isTrue) falseTexts.add(caption.text)
     const [news, last] = [findNews(caption), shown.at(-1)]
     if (last?.news === news) last.ms += FRAME_MS
-    else shown.push({ news, ms: FRAME_MS, presses: session.store.getState().run.userActions.length })
+    else
+      shown.push({
+        news,
+        subject: caption.event === null ? 'state' : 'milestone',
+        ms: FRAME_MS,
+        presses: session.store.getState().run.userActions.length,
+      })
   }
   try {
     for (let left = rng.pick([2, 3, 4, 5, 6, 7]); left > 0; left--) {
@@ -104,7 +111,9 @@ export async function playImpatiently(seed: number): Promise<ImpatientRun> {
       .filter(
         ({ news, ms, presses }, i) => shown[i + 1]?.presses === presses && ms + FRAME_MS < readingMs(news),
       )
-      .flatMap(({ news, ms }) => (news.startsWith('You have sent') ? [] : `${ms} ms: ${news}`))
+      .flatMap(({ news, ms, subject }) =>
+        news.startsWith('You have sent') ? [] : `${subject}, ${ms} ms: ${news}`,
+      )
     return {
       ...timing,
       earlier,

@@ -7,7 +7,16 @@ import type { SimMicros } from '../../src/model/position.ts'
 /** Returns a milestone of n1 whose event has the same name, and the ID `at`. By default, it begins an activity. */
 export function milestoneAt(at: SimMicros, name: MilestoneName, more: Partial<Milestone> = {}): Milestone {
   const kind = more.status === 'open' ? 'client-sent' : name
-  const event = { id: at, at, seq: 1, cause: -1, kind, member: 'n1', deadline: at + 5_000_000 } as TraceEvent
+  const event = {
+    id: at,
+    at,
+    seq: 1,
+    cause: -1,
+    kind,
+    member: 'n1',
+    isForeground: true,
+    deadline: at + 5_000_000,
+  } as TraceEvent
   return { name, event, activity: at, cause: null, ...more }
 }
 

@@ -127,7 +127,6 @@ export function createTestRequest(overrides: Partial<ClientRequestView> = {}): C
     value: null,
     revision: 0,
     responseCount: 0,
-    outcome: null,
     ...overrides,
   }
 }

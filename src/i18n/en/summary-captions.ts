@@ -1,6 +1,5 @@
 /** The captions of free play that describe a whole action, beginning with its worst consequence. */
 import type { Consequence } from '../../model/frames/consequence.ts'
-import { isLeaderMissing } from '../../model/frames/request-obstacle.ts'
 import {
   b,
   codeTextPart,
@@ -13,6 +12,7 @@ import {
   type SummaryTexts,
 } from '../text-part.ts'
 import { memberListParts, pluralize, readValueParts, termPart } from './phrases.ts'
+import { picture } from './picture.ts'
 
 const COUNTS: Readonly<Record<number, string>> = {
   2: 'Two',
@@ -51,11 +51,10 @@ export const summaryTexts: SummaryTexts = {
           ? p`${b`${name(to)} answered from its own copy, which was stale.`} A serializable read asks nobody else.`
           : p`${b`The result of ${request} is stale.`} ${name(to)} lacks a write that was acknowledged.`
       case 'blocked':
-        return isLeaderMissing(verdict.obstacle)
-          ? p`${b`${request} got no answer.`} ${name(to)} could not confirm that its copy was up to date.`
-          : null
+        return p`${b`${request} got no answer.`} ${name(to)} could not confirm that its copy was up to date.`
     }
   },
+  blocked: ({ obstacle }) => p` Reason: ${picture.obstacle({ ...obstacle, isPast: true })}.`,
   lostWriteDone: ({ what }) =>
     p`${b`${codeTextPart(formatClientCommand(what))} got no response, and is lost.`} It can never commit, but its client cannot know that.`,
   writeDone: ({ what, member, fault }) => {

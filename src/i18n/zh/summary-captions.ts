@@ -1,5 +1,4 @@
 import type { Consequence } from '../../model/frames/consequence.ts'
-import { isLeaderMissing } from '../../model/frames/request-obstacle.ts'
 import {
   b,
   entryTextPart,
@@ -11,6 +10,7 @@ import {
   type SummaryTexts,
 } from '../text-part.ts'
 import { memberListParts, quote, termPart } from './phrases.ts'
+import { picture } from './picture.ts'
 
 type Facts = BrandedCaptionData<Consequence>
 
@@ -39,11 +39,10 @@ export const summaryTexts: SummaryTexts = {
           ? p`${b`${name(to)} 用自己的副本作答，结果已过时。`}串行读不询问其他成员。`
           : p`${b`${request}的结果已过时。`}${name(to)} 缺少一次已确认的写入。`
       case 'blocked':
-        return isLeaderMissing(verdict.obstacle)
-          ? p`${b`${request}没有得到结果。`}${name(to)} 当时无法确认自己的副本是最新的。`
-          : null
+        return p`${b`${request}没有得到结果。`}${name(to)} 当时无法确认自己的副本是最新的。`
     }
   },
+  blocked: ({ obstacle }) => p`原因：${picture.obstacle({ ...obstacle, isPast: true })}。`,
   lostWriteDone: ({ what }) =>
     p`${b`${quote(formatClientCommand(what))}没有收到响应，已经丢失。`}它永远不会提交，但客户端无从得知。`,
   writeDone: ({ what, member, fault }) => {

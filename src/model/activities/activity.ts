@@ -17,6 +17,8 @@ export interface Milestone {
   readonly cause: Pos | null
   /** The status of a request's activity, if this milestone changes it. */
   readonly status?: ActivityStatus
+  /** Set for a campaign that its member's election timer has started. */
+  readonly hasTimedOut?: true
   /** The facts for its caption, if that says more than the event's own. */
   readonly summary?: MilestoneSummary
 }

@@ -1,7 +1,8 @@
 /** Recognizes the milestones of elections. */
+import { isUserAction } from '../events/event-display.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import type { Name } from '../name.ts'
-import type { Pos } from '../position.ts'
+import { comparePos, type Pos } from '../position.ts'
 import { ROUND_MICROS } from './activity.ts'
 import type { Finding } from './finding.ts'
 import { MAX_CUES, type MilestoneName } from './milestones.ts'
@@ -21,7 +22,9 @@ export function createElections() {
     leader: null as Name | null,
     campaigns: new Map<Name, Campaign>(),
     /** The latest election, until it is won or an input changes things. */
-    open: null as { readonly activity: number; readonly isHandover: boolean } | null,
+    open: null as number | null,
+    /** The position of the step in which an election timer last ran out. */
+    timeout: null as Pos | null,
     campaignAt: -Infinity,
     /** The elections since the latest win or input. */
     rounds: 0,
@@ -31,20 +34,26 @@ type Elections = ReturnType<typeof createElections>
 
 /** @param cause The position of the latest fault or repair. */
 export function recognizeElection(state: Elections, event: TraceEvent, cause: Pos | null): Finding | null {
-  const join = (name: MilestoneName, activity = state.open?.activity ?? event.id): Finding => ({
+  const join = (name: MilestoneName, activity = state.open ?? event.id): Finding => ({
     name,
     activity,
     cause,
   })
   switch (event.kind) {
     case 'input':
-      if (event.input.kind !== 'client') Object.assign(state, { open: null, rounds: 0 })
+      if (isUserAction(event) && event.input.kind !== 'client')
+        Object.assign(state, { open: null, rounds: 0 })
       return null
     case 'transfer':
-      state.open = event.stage === 'begun' ? { activity: event.id, isHandover: true } : state.open
+      if (event.stage === 'begun') state.open = event.id
       return join('transfer')
-    case 'campaign':
-      return join(beginCampaign(state, event))
+    case 'timer-fired':
+      state.timeout = { at: event.at, seq: event.seq }
+      return null
+    case 'campaign': {
+      const hasTimedOut = state.timeout !== null && comparePos(state.timeout, event) === 0
+      return { ...join(beginCampaign(state, event)), ...(hasTimedOut && { hasTimedOut }) }
+    }
     case 'vote': {
       const campaign = state.campaigns.get(event.candidate)
       if (event.granted || campaign?.term !== event.term || campaign.pre !== event.pre) return null
@@ -91,17 +100,15 @@ function beginCampaign(
   state: Elections,
   { id, at, member, type, term }: TraceEventOf<'campaign'>,
 ): MilestoneName {
-  const continues =
-    state.campaigns.get(member)?.hasWonPreVote === true ||
-    (type === 'transfer' && state.open?.isHandover === true)
+  const continues = state.campaigns.get(member)?.hasWonPreVote === true || type === 'transfer'
   const isRival = state.open !== null && at - state.campaignAt <= ROUND_MICROS
   const begins = !continues && !isRival && (state.open === null || state.rounds < MAX_CUES)
-  if (begins) Object.assign(state, { open: { activity: id, isHandover: false }, rounds: state.rounds + 1 })
+  if (begins) Object.assign(state, { open: id, rounds: state.rounds + 1 })
   const isFirstToAsk =
     continues && ![...state.campaigns.values()].some((one) => one.term === term && !one.pre)
   state.campaignAt = at
-  state.open ??= { activity: id, isHandover: false }
-  const { activity } = state.open
+  state.open ??= id
+  const activity = state.open
   state.campaigns.set(member, {
     activity,
     term,

@@ -13,7 +13,7 @@ export type ActivityKind =
 
 /** The ranks, lowest first. Of the milestones of one instant, the highest gets the cue, or else the first in the table. */
 export const RANKS = [
-  // Only slows playback down, and has no words.
+  // Only slows playback down: its cue has no words.
   'background',
   // A stage on the way to an outcome. It is the first to lose its cue.
   'stage',
@@ -66,7 +66,7 @@ const INSIDE = {
 /** A row that has the name of an event's kind needs no code in the recognizer, unless only some of those events count. */
 export const MILESTONES = {
   violation: { kind: 'violation', rank: 'urgent', motion: 4 },
-  'fatal-exit': { kind: 'fault', rank: 'urgent', hold: 3, motion: 1, inside: CLOSE_UPS },
+  'fatal-exit': { kind: 'fault', rank: 'urgent', hold: 3, motion: 1, inside: CLOSE_UPS, maxCues: ENDLESS },
 
   'write-lost': { kind: 'request', rank: 'news', motion: 2, round: 150 },
   'write-committed': { kind: 'request', rank: 'news', motion: 2.5 },
@@ -112,7 +112,7 @@ export const MILESTONES = {
   'append-rejected': { kind: 'restart', rank: 'news', hold: 2.5, motion: 0.6, span: 20, round: 10 },
   // A new member's first rejection, which is no surprise.
   'log-empty': { kind: 'restart', rank: 'news', hold: 0.7, motion: 1, span: 20 },
-  'entries-sent': { kind: 'restart', rank: 'background', motion: 2.4, span: 20 },
+  'entries-sent': { kind: 'restart', rank: 'background', motion: 2.2, span: 20 },
 
   alarm: { kind: 'storage', rank: 'news', motion: 2.3 },
   defragmenting: { kind: 'storage', rank: 'news', motion: 1.7, views: CLUSTER },
@@ -142,12 +142,6 @@ export const MILESTONES = {
     views: CLUSTER,
     maxCues: ENDLESS,
   },
-  forwarded: { kind: 'request', rank: 'stage', views: CLUSTER },
-  confirmed: { kind: 'request', rank: 'stage', views: CLUSTER },
-  appended: { kind: 'request', rank: 'stage', motion: 1.6, span: 120, views: CLUSTER },
-  committed: { kind: 'request', rank: 'stage', hold: 0.8, motion: 0.7, span: 20, views: CLUSTER },
-  // The first follower learns of the commit.
-  learned: { kind: 'request', rank: 'stage', views: CLUSTER },
   traffic: { kind: 'request', rank: 'background', motion: 1.2, span: 70, maxCues: ENDLESS },
 
   defragmented: { kind: 'storage', rank: 'news', motion: 2, inside: CLOSE_UPS },
@@ -180,6 +174,14 @@ export const MILESTONES = {
   synced: { ...INSIDE, motion: 1 },
   'db-committed': INSIDE,
   'pages-freed': { ...INSIDE, inside: ['db'] },
+
+  // Every request has these, so a rotation or a snapshot of the same instant says more.
+  forwarded: { kind: 'request', rank: 'stage', views: CLUSTER },
+  confirmed: { kind: 'request', rank: 'stage', views: CLUSTER },
+  appended: { kind: 'request', rank: 'stage', motion: 1.6, span: 120, views: CLUSTER },
+  committed: { kind: 'request', rank: 'stage', hold: 0.8, motion: 0.7, span: 20, views: CLUSTER },
+  // The first follower learns of the commit.
+  learned: { kind: 'request', rank: 'stage', views: CLUSTER },
 
   // An input that has no other milestone as its effect.
   input: { kind: 'fault', rank: 'news', motion: 2.8 },

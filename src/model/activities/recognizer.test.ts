@@ -116,3 +116,22 @@ test('a clone continues independently of the original', () => {
     ActivityRecognizer.start(DEFAULT_RECORDING.config).observe(events).milestones,
   )
 })
+
+test('a write whose index a new leader commits with another entry is not committed', () => {
+  const isolate: Timed = [0, { kind: 'partition', groups: [['n3'], ['n1', 'n2', 'n4', 'n5']] }]
+  const wonAt = trace([isolate], 3).findLast((event) => event.kind === 'role' && event.to === 'leader')!.at
+  const lines = describe([isolate, [Math.ceil((wonAt - START) / 1000) + 2, put()]], 9)
+  expect(lines).toContain('request failed: request-sent appended write-lost failed')
+})
+
+test('only a campaign that a timer has started has timed out', () => {
+  const timeouts = (...inputs: Timed[]) =>
+    ActivityRecognizer.start(DEFAULT_RECORDING.config)
+      .observe(trace(inputs, 3))
+      .milestones.flatMap(({ event, hasTimedOut }) =>
+        event.kind === 'campaign' && event.at >= START ? hasTimedOut === true : [],
+      )
+  expect(timeouts([0, { kind: 'transfer', member: 'n1' }], [8, crash('n5')])).toEqual([false])
+  expect(timeouts([0, { kind: 'campaign', member: 'n1' }])).toEqual([false])
+  expect(timeouts([0, crash('n3')])).toContain(true)
+})

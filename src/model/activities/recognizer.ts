@@ -35,7 +35,9 @@ export class ActivityRecognizer {
     for (const event of events) {
       if (isUserAction(event)) this.noteInput(event)
       for (const found of this.recognize(event)) {
-        if (!this.admit(found.name)) continue
+        // A remote client's request that is followed counts as an input.
+        if (event.kind === 'client-sent' && found.status !== undefined) this.state.repeats.clear()
+        if (getMilestoneRow(found).rank !== 'urgent' && !this.admit(found.name)) continue
         // An input's effect says more than the input does.
         const last = milestones.at(-1)
         const isEffect = last?.event.at === event.at && last.event.seq === event.seq

@@ -27,11 +27,13 @@ interface Group {
   cause: Pos
   /** Whether two of its puts went together, as those of a plan do and clicks do not. */
   isPlanned: boolean
-  /** Whether a milestone has given the reason for an error that is to come. */
-  isRefused?: true
   sent: number
   succeeded: number
   readonly open: Set<number>
+  /** The requests for whose error a milestone has already given the reason. */
+  readonly refused: Set<number>
+  /** The highest revision in a reply. */
+  revision: number
 }
 
 /** The log entry of a request that is followed. */
@@ -76,7 +78,7 @@ export function recognizeRequest(state: Requests, event: TraceEvent, fault: Pos 
       return join(event.kind)
     case 'proposal-dropped':
     case 'member-change-rejected':
-      if (group) group.isRefused = true
+      group?.refused.add(event.request)
       return join(event.kind)
     case 'write-lost':
     case 'write-committed':
@@ -86,7 +88,7 @@ export function recognizeRequest(state: Requests, event: TraceEvent, fault: Pos 
     case 'committed':
       return recognizeCommit(state, event)
     case 'configured': {
-      const entry = state.entries.find(({ index }) => index === event.index)
+      const entry = state.entries.find(({ index, isWrite }) => index === event.index && !isWrite)
       return { name: event.kind, ...entry?.of }
     }
     default:
@@ -115,7 +117,18 @@ function recognizeSent(state: Requests, event: TraceEventOf<'client-sent'>): Fin
     (latest.isPlanned || latest.open.size > 0 || !isUser)
   const group: Group = continues
     ? Object.assign(latest, { cause, isPlanned: latest.isPlanned || gap === 0 })
-    : { activity: id, client, isPut, cause, isPlanned: false, sent: 0, succeeded: 0, open: new Set() }
+    : {
+        activity: id,
+        client,
+        isPut,
+        cause,
+        isPlanned: false,
+        sent: 0,
+        succeeded: 0,
+        open: new Set(),
+        refused: new Set(),
+        revision: 0,
+      }
   group.sent++
   group.open.add(request)
   // A planned burst goes on, whatever else is sent meanwhile.
@@ -154,6 +167,7 @@ function isFollowed(state: Requests, { what, client, at, request }: TraceEventOf
 function recognizeReply(group: Group, event: TraceEventOf<'client-done'>): Finding {
   const { request, status, what, finding } = event
   group.open.delete(request)
+  group.revision = Math.max(group.revision, event.revision)
   if (status === 'ok') group.succeeded++
   const { open, sent, succeeded } = group
   const isOver = open.size === 0
@@ -162,11 +176,15 @@ function recognizeReply(group: Group, event: TraceEventOf<'client-done'>): Findi
     status: !isOver ? 'open' : succeeded === sent ? 'done' : 'failed',
   } as const
   if (status !== 'ok')
-    return { name: status === 'error' && group.isRefused ? 'acknowledged' : 'failed', ...of }
+    return { name: status === 'error' && group.refused.has(request) ? 'acknowledged' : 'failed', ...of }
   if (!isOver || isMemberChange(what)) return { name: 'acknowledged', ...of }
   const isCounted = succeeded === sent && group.client === USER_CLIENT_NAME
   if (sent > 1)
-    return { name: 'burst-done', ...of, ...(isCounted && { summary: { kind: 'writesDone', count: sent } }) }
+    return {
+      name: 'burst-done',
+      ...of,
+      ...(isCounted && { summary: { kind: 'writesDone', count: sent, revision: group.revision } }),
+    }
   return { name: finding === undefined && isDrawnInside(what) ? 'saved' : 'answered', ...of }
 }
 
@@ -193,9 +211,13 @@ function recognizeAppend(state: Requests, { first, entries }: TraceEventOf<'appe
   return added[0]?.group.sent === 1 ? { name: 'appended', ...added[0].of } : null
 }
 
-function recognizeCommit({ entries }: Requests, { to, leads }: TraceEventOf<'committed'>): Finding | null {
+function recognizeCommit(state: Requests, { to, leads, runs }: TraceEventOf<'committed'>): Finding | null {
+  // A new leader may commit another entry at the same index.
+  const isReplaced = ({ index, term, stage }: FollowedEntry): boolean =>
+    leads && stage === 'appended' && index <= to && runs.findLast((run) => run.index <= index)?.term !== term
+  state.entries = state.entries.filter((entry) => !isReplaced(entry))
   const [before, stage] = leads ? (['appended', 'committed'] as const) : (['committed', 'learned'] as const)
-  const reached = entries.filter((entry) => entry.index <= to && entry.stage === before)
+  const reached = state.entries.filter((entry) => entry.index <= to && entry.stage === before)
   for (const entry of reached) entry.stage = stage
   const last = reached.at(-1)
   if (last?.group.sent !== 1) return null

@@ -69,7 +69,10 @@ function recognizeChange(
     first: number,
     last: number,
   ): Finding | null => {
-    const entry = followed.findLast(({ index, isWrite }) => isWrite && index >= first && index <= last)
+    const entry = followed.findLast(
+      ({ index, term, isWrite }) =>
+        isWrite && index >= first && index <= last && (event.kind !== 'applied' || term === event.term),
+    )
     if (entry !== undefined) expect(next, entry)
     return entry ? { name, ...entry.of } : null
   }

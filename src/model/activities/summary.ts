@@ -2,7 +2,14 @@
 import type { TraceEvent } from '../events/trace.ts'
 import { type Consequence, findConsequence } from '../frames/consequence.ts'
 import { findWriteDisk, type WriteDisk } from '../frames/disk-faults.ts'
-import type { RequestVerdict, World } from '../frames/world.ts'
+import { isLeaderMissing } from '../frames/request-obstacle.ts'
+import {
+  findLossTime,
+  type RequestObstacle,
+  type RequestStatus,
+  type RequestVerdict,
+  type World,
+} from '../frames/world.ts'
 import { USER_CLIENT_NAME } from '../input/client-name.ts'
 import { findSubjectName, readsOneValue } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
@@ -13,10 +20,13 @@ export type MilestoneSummary =
   | ({ readonly kind: 'consequence'; readonly running: number } & Consequence)
   /** `count` voters have rejected a stale log: `laterTerms` because theirs ends in a later term, and the others because it is `longer`. */
   | ({ readonly kind: 'rejections' } & Readonly<Record<'count' | 'laterTerms' | 'longer', number>>)
-  | { readonly kind: 'writesSent' | 'writesDone'; readonly count: number }
+  | { readonly kind: 'writesSent'; readonly count: number }
+  | { readonly kind: 'writesDone'; readonly count: number; readonly revision: number }
   /** The user's request names the member `about` by its ID. */
   | { readonly kind: 'changeSent'; readonly about: Name }
   | { readonly kind: 'readDone'; readonly to: Name; readonly verdict: RequestVerdict }
+  /** No reply came, because of this. Its text follows the event's own caption. */
+  | { readonly kind: 'blocked'; readonly obstacle: RequestObstacle }
   | ({ readonly kind: 'writeDone' } & WriteDisk)
   /** The first follower learns that the request's entry is committed. */
   | { readonly kind: 'learned'; readonly index: number; readonly term: number }
@@ -36,11 +46,22 @@ export function findSummary(event: TraceEvent, world: World): MilestoneSummary |
     const about = findSubjectName(event.what, world.members)
     return about === undefined ? undefined : { kind: 'changeSent', about }
   }
-  if (event.kind !== 'client-done') return undefined
+  if (event.kind !== 'client-done' && event.kind !== 'write-lost') return undefined
   const done = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === event.request)
-  if (done?.verdict !== undefined && readsOneValue(event.what))
-    return { kind: 'readDone', to: done.to, verdict: done.verdict }
-  if (event.status !== 'ok' && done?.lostAt !== undefined) return { kind: 'lostWriteDone' }
+  const status = done?.status
+  const obstacle = status?.kind === 'blocked' || status?.kind === 'lost' ? status.obstacle : null
+  const blocked = obstacle === null ? undefined : ({ kind: 'blocked', obstacle } as const)
+  if (event.kind === 'write-lost') return event.why === 'never-appended' ? blocked : undefined
+  if (done === undefined) return undefined
+  if (event.status !== 'ok' && findLossTime(done) !== null) return { kind: 'lostWriteDone' }
+  if (status !== undefined && isVerdict(status) && readsOneValue(event.what))
+    if (status.kind !== 'blocked' || isLeaderMissing(status.obstacle))
+      return { kind: 'readDone', to: done.to, verdict: status }
+  if (blocked !== undefined) return blocked
   const disk = findWriteDisk(event, world)
   return disk === null ? undefined : { kind: 'writeDone', ...disk }
+}
+
+function isVerdict(status: RequestStatus): status is RequestVerdict {
+  return ['confirmed', 'own-copy', 'stale', 'blocked'].includes(status.kind)
 }

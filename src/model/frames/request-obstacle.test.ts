@@ -23,7 +23,7 @@ test('a write that a leader has appended did not lack one', () => {
     to: 'n1',
     state: 'waiting',
     what: { verb: 'put' },
-    transit: 'appended',
+    status: { kind: 'appended', entry: { index: 99, term: 4 }, isCommitted: false },
   } as ClientRequestView
   const links = { ...healthy.links, groups: [['n1', 'n3'], ['n2']] }
   expect(findRequestObstacle(write, { ...healthy, links })?.kind).toBe('leader-changed')

@@ -15,11 +15,14 @@ const HEAVY_LOSS_PERMILLE = 500
 
 /** Returns why a request cannot finish now, or null if it is done or nothing is in its way. */
 export function findRequestObstacle(request: ClientRequestView, world: World): RequestObstacle | null {
-  const { state, what, to, outcome, transit, entry, lostAt } = request
+  const { state, what, to, status } = request
+  const [entry, isDropped] = [
+    status?.kind === 'appended' ? status.entry : undefined,
+    status?.kind === 'dropped',
+  ]
   const member = world.members.find(({ name }) => name === to)
-  if (state !== 'waiting' || transit === 'answered' || member === undefined) return null
-  // Only the user's own and inherited writes of keys have `lostAt`. Other proposals are decided once their index is committed.
-  if (lostAt !== undefined || outcome?.outcome === 'superseded') return { kind: 'overwritten', member: to }
+  if (state !== 'waiting' || status?.kind === 'replying' || member === undefined) return null
+  if (status?.kind === 'lost') return { kind: 'overwritten', member: to }
   if (member.status !== 'running') return { kind: member.status, member: to }
   // A learner refuses at once.
   if (!needsQuorum(what) || member.isLearner) return null
@@ -37,7 +40,7 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
     return { kind: isDeaf(member, world) ? 'deaf' : 'no-majority', member: to }
   if (!isLinked && isLed) return { kind: 'leader-unreachable', member: to }
   const isRead = isReadOnlyRequest(what)
-  if (transit === 'lost' && !isRead) return { kind: 'proposal-lost', member: to }
+  if (isDropped && !isRead) return { kind: 'proposal-lost', member: to }
   if (world.links.lossPermille >= HEAVY_LOSS_PERMILLE && world.cluster.voters > 1)
     return { kind: 'message-loss', member: to }
 
@@ -47,13 +50,13 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   if (isStalled(member)) return { kind: 'slow-disk', member: to }
   const followed = isLed ? undefined : findHeardLeader(member, world)
   if (followed !== undefined) return { kind: 'stuck-leader', member: followed.name }
-  if (!isLed) return { kind: transit === 'appended' ? 'leader-changed' : 'no-leader', member: to }
+  if (!isLed) return { kind: entry !== undefined ? 'leader-changed' : 'no-leader', member: to }
   const stalled = world.members.filter((one) => one.status === 'running' && isStalled(one))
   if (stalled.includes(leader)) return { kind: 'slow-disk', member: leader.name }
   if (stalled[0] !== undefined && !reachesMajority(leader, world, stalled))
     return { kind: 'slow-disk', member: stalled[0].name }
-  if (member.lead !== leader.name && transit !== 'appended') return { kind: 'no-leader', member: to }
-  return transit === 'lost' ? { kind: 'read-index-lost', member: to } : null
+  if (member.lead !== leader.name && entry === undefined) return { kind: 'no-leader', member: to }
+  return isDropped ? { kind: 'read-index-lost', member: to } : null
 }
 
 /** Returns whether a member that is no leader exchanges messages with a voter that may become one. */

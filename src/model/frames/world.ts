@@ -1,5 +1,4 @@
 import type { TermAndIndex, ProgressState, RaftRole } from '../raft-state.ts'
-import type { WriteOutcome } from '../claims/claim.ts'
 import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { MessageDropReason, FlightMessageType } from '../events/network.ts'
@@ -212,18 +211,40 @@ export interface ClientRequestView extends ReplyFacts {
   readonly responseCount: number
   /** For a watch, the number of events so far. Unset if there are none, or too many responses to count them. */
   readonly eventCount?: number
-  /** The outcome of a write whose client stopped waiting, or for which the user still waits. Null while undecided. */
-  readonly outcome: WriteOutcome | null
+  /** What an observer knows beyond the client's `state`. Unset if that is nothing. */
+  readonly status?: RequestStatus | undefined
+}
+
+/** Where a request is, or what has become of it. */
+export type RequestStatus =
+  /** While the user waits: a leader has its entry, which may be committed already. */
+  | { readonly kind: 'appended'; readonly entry: TermAndIndex; readonly isCommitted: boolean }
+  /** While the user waits: the reply is on its way, or the proposal or the latest ReadIndex request was dropped. */
+  | { readonly kind: 'replying' | 'dropped' }
+  /** The write has taken effect, although its client has stopped waiting. `revision` is 0 if it changed no key. */
+  | { readonly kind: 'committed'; readonly revision: number }
   /**
-   * Set while the user waits: a leader has appended the request to its log, the reply is on its way, or the proposal or the
-   * latest ReadIndex request was lost.
+   * The write can never commit, or is gone although it did. The entry at its index is from `supersededIn`, if that is
+   * decided. `reportedAt` is set if the user has sent or inherited it, and `obstacle` if it was in the way at the end.
    */
-  readonly transit?: 'appended' | 'answered' | 'lost'
-  /** Set while `transit` is `appended`: the request's entry. */
-  readonly entry?: TermAndIndex
-  readonly verdict?: RequestVerdict
-  /** When a write that the user has sent or inherited was reported as lost. */
-  readonly lostAt?: SimMicros
+  | {
+      readonly kind: 'lost'
+      readonly reportedAt: SimMicros | null
+      readonly supersededIn: number | null
+      readonly obstacle: RequestObstacle | null
+    }
+  | RequestVerdict
+
+/** Returns whether a request has got past its commit, so that only its reply is in doubt. */
+export function needsOnlyReply({ status }: Pick<ClientRequestView, 'status'>): boolean {
+  return status?.kind === 'appended'
+    ? status.isCommitted
+    : status?.kind === 'committed' || status?.kind === 'replying'
+}
+
+/** Returns when a write that the user has sent or inherited was reported as lost, or else null. */
+export function findLossTime({ status }: Pick<ClientRequestView, 'status'>): SimMicros | null {
+  return status?.kind === 'lost' ? status.reportedAt : null
 }
 
 /** An observer's assessment of a finished user request. */

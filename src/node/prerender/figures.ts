@@ -160,7 +160,7 @@ function findTrouble(story: PlayedStory): number | undefined {
       .some(
         (one) =>
           story.steps[i]?.emphasis?.requests?.includes(one.request) === true &&
-          (hasFailed(one) || one.verdict?.kind === 'stale'),
+          (hasFailed(one) || one.status?.kind === 'stale'),
       ),
   )
   const fault = frames.findLastIndex(

@@ -2,7 +2,12 @@
 import { greatest, sort } from 'd3'
 
 import { clientDisplayName } from '../../i18n/translator.ts'
-import type { ClientRequestView, ClientView, Flight } from '../../model/frames/world.ts'
+import {
+  type ClientRequestView,
+  type ClientView,
+  type Flight,
+  findLossTime,
+} from '../../model/frames/world.ts'
 import { isRemoteClientName, USER_CLIENT_NAME, WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { boxAround, boxCenter, boxPath, clamp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import {
@@ -159,7 +164,7 @@ function describeRow(
   context: DrawContext,
 ): RowTexts {
   const { t, at, shorten, style } = context
-  const { to, state, lostAt } = request
+  const { to, state } = request
   const states = [
     ...(style.requests.isBrief ? [] : [formatRequestState(request, at, t)]),
     formatRequestState(request, at, t, 'brief'),
@@ -182,7 +187,8 @@ function describeRow(
       ? arrows
       : [...arrows.map((arrow) => `${sender} ${arrow}`), `${name} ${arrows[1]}`, ...arrows],
     hasStar: request === findStarredRequest(context),
-    prefersReason: report.isAlert && (state === 'waiting' || (state !== 'ok' && lostAt !== undefined)),
+    prefersReason:
+      report.isAlert && (state === 'waiting' || (state !== 'ok' && findLossTime(request) !== null)),
   }
 }
 

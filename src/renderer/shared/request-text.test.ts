@@ -33,7 +33,6 @@ const SENT = {
   deadline: 6e6,
   text: '',
   revision: 7,
-  outcome: null,
 }
 
 test.each<[Partial<ClientRequestView>, string, string]>([
@@ -83,9 +82,9 @@ test.each<[Partial<ClientRequestView>, string, string]>([
 test.each<[Partial<ClientRequestView>, string]>([
   [{}, 'sending'],
   [{ what: GET }, 'reading'],
-  [{ transit: 'appended' }, 'replicating'],
-  [{ transit: 'answered' }, 'replying'],
-  [{ transit: 'lost' }, 'waiting'],
+  [{ status: { kind: 'appended', entry: { index: 9, term: 2 }, isCommitted: false } }, 'replicating'],
+  [{ status: { kind: 'replying' } }, 'replying'],
+  [{ status: { kind: 'dropped' } }, 'waiting'],
   [{ isForeground: false }, 'waiting'],
 ])('until it is stuck, a request with %j names its phase, "%s", and has no clock', (changes, phase) => {
   const request = {
@@ -133,9 +132,13 @@ test.each([
 ])(
   'a lost write whose state is %s has the result that its client knows, and names its member',
   (state, result) => {
-    const verdict = { kind: 'blocked', obstacle: { kind: 'overwritten', member: 'n2' } }
-    const outcome = { outcome: 'superseded' }
-    const request = { ...SENT, responseCount: 0, state, outcome, lostAt: 2e6, verdict } as ClientRequestView
+    const status = {
+      kind: 'lost',
+      reportedAt: 2e6,
+      supersededIn: 3,
+      obstacle: { kind: 'overwritten', member: 'n2' },
+    }
+    const request = { ...SENT, responseCount: 0, state, status } as ClientRequestView
     const context = { at: 3e6, t: createCatalogTranslator('picture', 'en') } as DrawInputs
     const { results, reasons } = describeUserRequest(request, context)
     expect(results.at(-1)).toBe(result)

@@ -63,9 +63,9 @@ export function listCommandForms(
 }
 
 /** Returns whether a request has ended in an error or without a reply, unless it is known to have been committed anyway. */
-export function hasFailed({ state, what, outcome, failure }: ClientRequestView): boolean {
+export function hasFailed({ state, what, status, failure }: ClientRequestView): boolean {
   const isStreamEnd = what.verb === 'watch' || failure === 'interrupted'
-  return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
+  return state !== 'waiting' && state !== 'ok' && status?.kind !== 'committed' && !isStreamEnd
 }
 
 /** The result of a request and the reason for it, each in ever shorter forms. */
@@ -77,10 +77,11 @@ export interface RequestReport {
 
 /** Describes one of the user's requests in free play, including what only an observer can know. */
 export function describeUserRequest(request: ClientRequestView, context: DrawInputs): RequestReport {
-  const { state, what, to, verdict, outcome, lostAt } = request
+  const { state, what, to, status } = request
   const { world, hidesHints, at, t } = context
   const [full, brief] = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
-  const obstacle = verdict?.kind === 'blocked' ? verdict.obstacle : findRequestObstacle(request, world)
+  const atEnd = status?.kind === 'blocked' || status?.kind === 'lost' ? status.obstacle : null
+  const obstacle = atEnd ?? findRequestObstacle(request, world)
   const isBlocked = obstacle !== null && hidesHints !== true
   const reasons = isBlocked
     ? (['obstacle', 'obstacleBrief'] as const).map((key) =>
@@ -88,7 +89,7 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
       )
     : []
   const plain = { results: [full, brief].map(capitalize), reasons, isAlert: isBlocked || hasFailed(request) }
-  if (lostAt !== undefined && hidesHints !== true) {
+  if (status?.kind === 'lost' && status.reportedAt !== null && hidesHints !== true) {
     if (state === 'ok')
       return {
         results: [t('writeLost'), t('writeLostBrief')],
@@ -96,7 +97,7 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
         isAlert: true,
       }
     const causes =
-      outcome?.outcome === 'superseded'
+      status.supersededIn !== null
         ? [t('neverCommits', { to })]
         : obstacle?.kind === 'proposal-lost'
           ? [t('lostInTransit', { to })]
@@ -114,10 +115,10 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
   }
   if (state === 'timeout' || state === 'lost' || request.failure === 'interrupted') {
     const result = capitalize(state === 'timeout' ? t('timedOut') : brief)
-    if (outcome?.outcome === 'committed')
+    if (status?.kind === 'committed')
       return {
         results: [result],
-        reasons: [t(outcome.revision > 0 ? 'savedAnyway' : 'appliedAnyway')],
+        reasons: [t(status.revision > 0 ? 'savedAnyway' : 'appliedAnyway')],
         isAlert: false,
       }
     // Only a write can still take effect.
@@ -127,31 +128,31 @@ export function describeUserRequest(request: ClientRequestView, context: DrawInp
   if (what.verb === 'put')
     return { ...plain, results: [t('savedAs', request), t('savedBrief', request), t('saved')] }
   if (what.verb !== 'get') return plain
-  if (verdict?.kind === 'stale') {
+  if (status?.kind === 'stale') {
     const value =
-      verdict.value === null
+      status.value === null
         ? []
         : [
             t(isSerializableRead(request) ? 'ownCopyLacks' : 'missedValue', {
               to,
-              value: toPrintableText(verdict.value, MAX_DISPLAYED_LENGTH),
+              value: toPrintableText(status.value, MAX_DISPLAYED_LENGTH),
             }),
           ]
     return {
       results: [t('staleValue', { value: brief }), t('stale')],
       reasons: [
         ...value,
-        t(verdict.missed === 'del' ? 'missedDelete' : 'missedWrite', { to }),
+        t(status.missed === 'del' ? 'missedDelete' : 'missedWrite', { to }),
         t('ownCopyBrief', { to }),
       ],
       isAlert: true,
     }
   }
   const sources =
-    verdict?.kind === 'confirmed'
+    status?.kind === 'confirmed'
       ? [t('readConfirmed'), t('readConfirmedBrief', { to })]
       : [t('ownCopy', { to }), t('ownCopyBrief', { to })]
-  return { results: [brief], reasons: verdict === undefined ? reasons : sources, isAlert: false }
+  return { results: [brief], reasons: status === undefined ? reasons : sources, isAlert: false }
 }
 
 function capitalize(text: string): string {
@@ -159,10 +160,10 @@ function capitalize(text: string): string {
 }
 
 /** Returns how far a waiting request has got. That is known only for a foreground request. */
-function findPhase({ what, transit, isForeground, lostAt }: ClientRequestView) {
-  if (!isForeground || transit === 'lost' || lostAt !== undefined) return 'waiting'
-  if (transit === 'answered') return 'replying'
-  if (transit === 'appended') return 'replicating'
+function findPhase({ what, status, isForeground }: ClientRequestView) {
+  if (!isForeground || status?.kind === 'dropped' || status?.kind === 'lost') return 'waiting'
+  if (status?.kind === 'replying') return 'replying'
+  if (status?.kind === 'appended') return 'replicating'
   return what.verb === 'get' ? 'reading' : 'sending'
 }
 
@@ -176,7 +177,7 @@ export function formatRequestState(
   t: PictureTexts,
   form: 'full' | 'brief' = 'full',
 ): string {
-  const { what, state, revision, outcome, value, finding, failure } = request
+  const { what, state, revision, status, value, finding, failure } = request
   const isBrief = form === 'brief'
   const error = failure && ERROR_TEXTS[failure]
   if (error != null) return t(error)
@@ -203,10 +204,10 @@ export function formatRequestState(
     case 'timeout':
     case 'lost':
       if (isBrief) return t('noReply')
-      if (outcome === null) return t(isReadOnlyRequest(what) ? 'timedOut' : 'outcomeUnknown')
-      return outcome.outcome === 'committed'
-        ? t('committedAnyway', outcome)
-        : t('overwritten', { term: outcome.leaderTerm })
+      if (status?.kind === 'committed') return t('committedAnyway', status)
+      if (status?.kind === 'lost' && status.supersededIn !== null)
+        return t('overwritten', { term: status.supersededIn })
+      return t(isReadOnlyRequest(what) ? 'timedOut' : 'outcomeUnknown')
     case 'unavailable':
       return t(isBrief ? 'noReply' : 'noConnection')
     case 'error':

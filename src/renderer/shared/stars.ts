@@ -1,5 +1,5 @@
 /** The star that follows the user's latest write from the client to the logs, the WALs and its revision. */
-import type { ClientRequestView, EntryView } from '../../model/frames/world.ts'
+import { type ClientRequestView, type EntryView, findLossTime } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { clamp, overlapArea, type Point } from '../graphics/geometry.ts'
 import { listDrawnItems, shapeMark, type Mark, type MarkItem } from '../graphics/mark.ts'
@@ -46,10 +46,10 @@ export function entryStarMarks(marks: readonly Mark[], context: DrawInputs): rea
   if (starred === undefined) return []
   return context.world.clients
     .flatMap(({ requests }) => requests)
-    .filter((write) => write === starred || write.lostAt !== undefined)
-    .flatMap(({ request, lostAt }) => {
-      const lost =
-        lostAt === undefined || context.hidesHints === true ? 0 : clamp(context.age(lostAt) / LOSS_MS)
+    .filter((write) => write === starred || findLossTime(write) !== null)
+    .flatMap((write) => {
+      const [{ request }, lostAt] = [write, findLossTime(write)]
+      const lost = lostAt === null || context.hidesHints === true ? 0 : clamp(context.age(lostAt) / LOSS_MS)
       const hasStar = request === starred.request && lost < 1
       return findSpots(marks, request, context).flatMap(({ id, center, radius, opacity }) => [
         ...(hasStar ? [starMark(`star:${id}`, center, radius, opacity * (1 - lost))] : []),

@@ -86,6 +86,7 @@ export class PlainDirector {
     this.recognize()
     const events = recorder.listStepEvents().filter(({ kind }) => kind !== 'sent' && kind !== 'log-line')
     this.steps.set(item.caption, {
+      milestones: this.log.milestones.filter(({ event }) => event.id >= (events[0]?.id ?? Infinity)),
       events,
       isQuestion,
       leader: sim.leader()?.name,

@@ -1,55 +1,61 @@
-/** Chooses the view and the emphasis of a plain story's steps from the events in them. */
+/** Chooses the view and the emphasis of a plain story's steps from their milestones. */
+import type { Milestone } from '../../model/activities/activity.ts'
+import { getMilestoneRow, type MilestoneName } from '../../model/activities/milestones.ts'
 import type { FlightMessageType } from '../../model/events/network.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
 import { STAGE_LAYERS } from '../../model/frames/layers.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
+import { isReadOnlyRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import { getStoryInsideView, getStoryLogsView, type StorySideViewSpec } from '../../story/page/side-view.ts'
 
 /** Something that a step can be about. */
 interface Topic {
-  readonly test: (event: TraceEvent) => boolean
+  readonly test: (milestone: Milestone) => boolean
   /** The parts that need room. All steps have them, so that the layout stays. */
   readonly room?: readonly FeaturedPart[]
   readonly messages?: readonly FlightMessageType[]
 }
 
 const is =
-  (...kinds: readonly TraceEvent['kind'][]): Topic['test'] =>
-  ({ kind }) =>
-    kinds.includes(kind)
+  (...names: readonly MilestoneName[]): Topic['test'] =>
+  ({ name }) =>
+    names.includes(name)
 
 const APPENDS = ['MsgProp', 'MsgApp', 'MsgAppResp'] as const
 const VOTES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVoteResp', 'MsgTimeoutNow'] as const
 
 const CLUSTER_TOPICS = {
-  election: { test: (event) => event.kind === 'election' && event.result === 'won', messages: VOTES },
-  failure: { test: is('crashed', 'paused', 'stopped', 'quorum-lost'), room: ['quorum'] },
+  election: { test: is('won', 'votes-requested'), messages: VOTES },
+  failure: { test: is('crashed', 'paused', 'stopped', 'fatal-exit', 'quorum-lost'), room: ['quorum'] },
   partition: { test: is('partitioned') },
   cut: { test: is('link-cut'), room: ['cuts'] },
-  membership: { test: isMemberChange, room: ['quorum'], messages: APPENDS },
+  membership: { test: is('change-sent'), room: ['quorum'], messages: APPENDS },
   catchUp: {
-    test: is('started', 'append-rejected', 'truncated', 'snapshot-sent', 'snapshot-restored'),
+    test: is('started', 'log-empty', 'append-rejected', 'truncated', 'snapshot-sent', 'snapshot-restored'),
     messages: ['MsgApp', 'MsgSnap'],
   },
-  write: { test: is('proposed'), messages: APPENDS },
+  write: {
+    test: ({ event }) => event.kind === 'client-sent' && !isReadOnlyRequest(event.what),
+    messages: APPENDS,
+  },
   read: {
     test: is('read-index'),
     messages: ['MsgReadIndex', 'MsgReadIndexResp', 'MsgHeartbeat', 'MsgHeartbeatResp'],
   },
 } satisfies Record<string, Topic>
 
-const isQuotaAlarm: Topic['test'] = (event) => event.kind === 'alarm' && event.alarm === 'NOSPACE'
+const isQuotaAlarm: Topic['test'] = ({ event }) => event.kind === 'alarm' && event.alarm === 'NOSPACE'
 
 /** The topics inside a member, with the close-up that shows each. The first one in a step chooses its view. */
 const STORAGE_TOPICS: readonly (Topic & { readonly view: string })[] = [
-  { view: 'db', test: is('defragmented') },
+  { view: 'db', test: is('defragmenting', 'defragmented') },
   { view: 'db', test: isQuotaAlarm },
   { view: 'revisions', test: is('rows-compacted') },
-  { view: 'wal', test: (event) => event.kind === 'purged' && event.path.endsWith('.wal') },
-  { view: 'wal', test: is('snapshot-saved') },
-  { view: 'wal', test: is('wal-cut') },
+  { view: 'wal', test: is('purged') },
+  { view: 'wal', test: is('snapshot-saved', 'snapshot-saved-again') },
+  { view: 'wal', test: is('wal-cut', 'wal-cut-again') },
 ]
 
 /** In a story about the cluster, a step with fewer requests fills a WAL only by chance. */
@@ -58,6 +64,8 @@ const MIN_BURST = 5
 const MAX_HEARTBEATS = 8
 
 export interface PlainStep {
+  readonly milestones: readonly Milestone[]
+  /** Has the heartbeats and the responses on streams, which are no milestones. */
   readonly events: readonly TraceEvent[]
   readonly sideView: StorySideViewSpec
   readonly isQuestion: boolean
@@ -67,28 +75,28 @@ export interface PlainStep {
 
 /** Gives each step of a story without `show` lines a view in which its events can be seen. */
 export function chooseViews<Step extends PlainStep>(steps: readonly Step[]): readonly Step[] {
-  const all = steps.flatMap(({ events }) => events)
+  const all = steps.flatMap(({ milestones }) => milestones)
   const { election, partition, membership } = CLUSTER_TOPICS
   const needsRing = all.some(partition.test) || all.some(membership.test)
   const isAboutLogs = !needsRing && all.some(is('snapshot-sent'))
 
-  const restarted = all.find((event) => event.kind === 'replayed')?.member
+  const restarted = findMember(all.find(is('replayed')))
   const isAboutCluster =
     needsRing ||
     isAboutLogs ||
-    all.some((event) => election.test(event) || (event.kind === 'crashed' && event.member !== restarted))
+    all.some((one) => election.test(one) || (one.name === 'crashed' && findMember(one) !== restarted))
   // The writes that fill a db also rotate the WAL, which is then beside the point.
   const topics = STORAGE_TOPICS.filter(({ view }) => view !== 'wal' || !all.some(isQuotaAlarm))
   const preferred = restarted ?? steps[0]?.leader
-  const views = steps.map(({ events }): StorySideViewSpec | undefined => {
+  const views = steps.map(({ events, milestones }): StorySideViewSpec | undefined => {
     // A member that catches up only repeats what the others have done.
-    if (events.some(CLUSTER_TOPICS.catchUp.test) && listRequests(events).length === 0) return undefined
-    const topic = topics.find(({ test }) => events.some(test))
+    if (milestones.some(CLUSTER_TOPICS.catchUp.test) && listRequests(events).length === 0) return undefined
+    const topic = topics.find(({ test }) => milestones.some(test))
     if (topic === undefined) return undefined
     const isBurst = listRequests(events).length >= MIN_BURST
-    if (isAboutCluster && topic.view === 'wal' && (!isBurst || isAboutLogs || events.some(election.test)))
+    if (isAboutCluster && topic.view === 'wal' && (!isBurst || isAboutLogs || milestones.some(election.test)))
       return undefined
-    const members = events.flatMap((event) => (topic.test(event) && 'member' in event ? event.member : []))
+    const members = milestones.filter(topic.test).map(findMember)
     return { view: topic.view, args: [members.find((name) => name === preferred) ?? members[0] ?? ''] }
   })
   return steps.map((step, i) => {
@@ -105,17 +113,18 @@ export function chooseEmphasis(step: PlainStep, steps: readonly PlainStep[]): Pa
   const { sideView } = step
   const index = steps.indexOf(step)
   // A step in which nothing happens comments on the picture before it.
-  const { events } = steps.slice(0, index + 1).findLast((one) => one.events.length > 0) ?? step
-  const all = steps.flatMap((one) => (one.sideView.view === sideView.view ? one.events : []))
+  const shown = steps.slice(0, index + 1).findLast((one) => one.events.length > 0) ?? step
+  const { events, milestones } = shown
+  const all = steps.flatMap((one) => (one.sideView.view === sideView.view ? one.milestones : []))
   const opened = getStoryInsideView(sideView)
   const isElectionNext =
-    !step.isQuestion && step.leader === undefined && isAboutTimers(steps[index + 1]?.events ?? [])
+    !step.isQuestion && step.leader === undefined && steps.slice(index + 1, index + 2).some(isAboutTimers)
   const chosen =
-    opened === null ? emphasizeCluster(sideView, events, all, isElectionNext) : emphasizeMember(events)
+    opened === null ? emphasizeCluster(sideView, shown, all, isElectionNext) : emphasizeMember(events)
   const isAboutStorage = steps.some((one) => getStoryInsideView(one.sideView) !== null)
   // Campaigns that cannot win would distract from a request.
   const hidesVotes =
-    opened === null && listRequests(events).length > 0 && !events.some(CLUSTER_TOPICS.election.test)
+    opened === null && listRequests(events).length > 0 && !milestones.some(CLUSTER_TOPICS.election.test)
   const hidden = [!isAboutStorage && 'wal', hidesVotes && 'votes'].filter(Boolean)
   return {
     mode: 'spotlight',
@@ -134,13 +143,14 @@ function emphasizeMember(events: readonly TraceEvent[]): Partial<Emphasis> {
   return { messages: hasAnswer ? ['ClientRequest'] : [] }
 }
 
-/** `events` are those of the step, and `all` those of every step in this view. */
+/** `all` are the milestones of every step in this view. */
 function emphasizeCluster(
   sideView: StorySideViewSpec,
-  events: readonly TraceEvent[],
-  all: readonly TraceEvent[],
+  step: PlainStep,
+  all: readonly Milestone[],
   isElectionNext: boolean,
 ): Partial<Emphasis> {
+  const { events, milestones } = step
   const { election, partition, cut, membership } = CLUSTER_TOPICS
   const topics = Object.values<Topic>(CLUSTER_TOPICS)
   const heartbeats = events.flatMap((event) =>
@@ -153,15 +163,15 @@ function emphasizeCluster(
   const room = listRoom(topics, all).filter((part) => hasSeats || part !== 'quorum')
   // The old leader would show the votes of its own election: beside a rival, or against voters that have since changed.
   const votes = [partition, cut, membership].some(({ test }) => all.some(test)) ? [] : (['votes'] as const)
-  if (!isAboutEntries(events))
+  if (!isAboutEntries(step))
     return {
-      parts: isElectionNext || isAboutTimers(events) ? [...room, 'timers', ...votes] : room,
+      parts: isElectionNext || isAboutTimers(step) ? [...room, 'timers', ...votes] : room,
       messages: ['ClientRequest', ...VOTES, ...(hidesHeartbeats ? [] : (['MsgHeartbeat'] as const))],
     }
   const count = listRequests(events).length
-  const messages = topics.flatMap((topic) => (events.some(topic.test) ? (topic.messages ?? []) : []))
-  const behind = new Set(events.flatMap(findMemberBehind))
-  const [subject] = behind.size === 1 && count === 0 && !events.some(election.test) ? behind : []
+  const messages = topics.flatMap((topic) => (milestones.some(topic.test) ? (topic.messages ?? []) : []))
+  const behind = new Set(milestones.flatMap(findMemberBehind))
+  const [subject] = behind.size === 1 && count === 0 && !milestones.some(election.test) ? behind : []
   return {
     parts: room,
     // The responses to a burst would only flicker.
@@ -172,37 +182,47 @@ function emphasizeCluster(
   }
 }
 
-function isAboutEntries(events: readonly TraceEvent[]): boolean {
+function isAboutEntries({ events, milestones }: PlainStep): boolean {
   const { catchUp, membership, write } = CLUSTER_TOPICS
-  return listRequests(events).length > 0 || [catchUp, membership, write].some(({ test }) => events.some(test))
+  return (
+    listRequests(events).length > 0 || [catchUp, membership, write].some(({ test }) => milestones.some(test))
+  )
 }
 
-function isAboutTimers(events: readonly TraceEvent[]): boolean {
-  const isTransfer = events.some((event) => event.kind === 'received' && event.type === 'MsgTimeoutNow')
-  return events.some(is('campaign', 'election')) && !isTransfer && !isAboutEntries(events)
+function isAboutTimers(step: PlainStep): boolean {
+  const elections = step.milestones
+    .filter((one) => getMilestoneRow(one).kind === 'election')
+    .map(({ event }) => event)
+  const isTransfer = elections.some((event) => event.kind === 'campaign' && event.type === 'transfer')
+  return (
+    elections.some(({ kind }) => kind === 'campaign' || kind === 'election') &&
+    !isTransfer &&
+    !isAboutEntries(step)
+  )
 }
 
-function listRoom(topics: readonly Topic[], events: readonly TraceEvent[]): readonly FeaturedPart[] {
-  return [...new Set(topics.flatMap(({ test, room = [] }) => (events.some(test) ? room : [])))]
+function listRoom(topics: readonly Topic[], milestones: readonly Milestone[]): readonly FeaturedPart[] {
+  return [...new Set(topics.flatMap(({ test, room = [] }) => (milestones.some(test) ? room : [])))]
 }
 
 /** Returns the requests that these events send or decide, without the background traffic. */
 function listRequests(events: readonly TraceEvent[]): readonly number[] {
-  const concerns = is('client-sent', 'client-done', 'stream-response', 'write-lost', 'write-committed')
+  const kinds = ['client-sent', 'client-done', 'stream-response', 'write-lost', 'write-committed']
   const requests = events.flatMap((event) =>
-    concerns(event) && 'request' in event && !('client' in event && event.client === WORKLOAD_CLIENT_NAME)
+    kinds.includes(event.kind) &&
+    'request' in event &&
+    !('client' in event && event.client === WORKLOAD_CLIENT_NAME)
       ? event.request
       : [],
   )
   return [...new Set(requests)]
 }
 
-/** A `configured` event would not do, since a member that starts applies the old changes again. */
-function isMemberChange(event: TraceEvent): boolean {
-  return event.kind === 'client-sent' && event.what.verb.startsWith('member-')
+function findMember(milestone: Milestone | undefined): Name | undefined {
+  return milestone !== undefined && 'member' in milestone.event ? milestone.event.member : undefined
 }
 
-function findMemberBehind(event: TraceEvent): readonly Name[] {
-  if (event.kind === 'snapshot-sent') return [event.to]
-  return CLUSTER_TOPICS.catchUp.test(event) && 'member' in event ? [event.member] : []
+function findMemberBehind(milestone: Milestone): Name | readonly Name[] {
+  if (milestone.event.kind === 'snapshot-sent') return milestone.event.to
+  return CLUSTER_TOPICS.catchUp.test(milestone) ? (findMember(milestone) ?? []) : []
 }

@@ -5,7 +5,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
-import { isRemovedMember } from '../../model/frames/world.ts'
+import { isRemovedMember, needsOnlyReply } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { Name } from '../../model/name.ts'
@@ -103,7 +103,7 @@ export function selectTourStep({ run: { recording, userActions }, moment }: AppS
   // Old requests leave the client's list, so a put counts unless it is known to have failed.
   const puts = inputs.filter(({ input }) => input.kind === 'client' && input.request.verb === 'put')
   const failed = requests.filter(
-    ({ what, state, outcome }) => what.verb === 'put' && state !== 'ok' && outcome?.outcome !== 'committed',
+    (one) => one.what.verb === 'put' && one.state !== 'ok' && !needsOnlyReply(one),
   )
   if (puts.length <= failed.length) return step('write')
   if (!has('crash')) return step('crash')

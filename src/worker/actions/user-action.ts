@@ -32,7 +32,7 @@ import type { SeekableRun } from '../run/seekable-run.ts'
 import { type UndoHistory, listBegunActions, listUnfinishedTasks } from './undo-history.ts'
 import { PACING_HORIZON_MICROS } from '../../model/activities/activity.ts'
 
-/** The most inputs whose pacing is computed before an action's response. Each takes a forecast of the run. */
+/** The most inputs of a plan whose activities are recognized before the response, so that a long plan does not delay it. */
 const MAX_PACED_INPUTS = 10
 
 /** The requests that change the run as one undo step. */

@@ -13,6 +13,7 @@ import { buildWorldFromSim } from './world.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
 import type { RequestObstacle } from '../../model/frames/world.ts'
+import { findProgress } from './request-status.ts'
 import { RequestVerdictIndex } from './request-verdicts.ts'
 
 type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
@@ -142,11 +143,10 @@ export class RunHistory {
     const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes: this.outcomes })
     const ended = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
     if (ended === undefined) return null
-    const transit = this.outcomes.transitOf(request, sim.trace.length)
+    const progress = findProgress(request, sim, this.outcomes)
     // A write that reached no log is lost only because its client has given up.
-    const { lostAt: _, ...undecided } = ended
-    const sent = transit === 'appended' ? ended : undecided
-    return findRequestObstacle({ ...sent, state: 'waiting', ...(transit !== null && { transit }) }, world)
+    const status = progress?.kind === 'appended' && ended.status?.kind === 'lost' ? ended.status : progress
+    return findRequestObstacle({ ...ended, state: 'waiting', status }, world)
   }
 
   /** Adds a marker if the cluster has just lost or regained its quorum, as the status pill counts it. */

@@ -19,6 +19,7 @@ import type { PickedRequest } from '../run/picked-request.ts'
 import { abridge } from '../../model/events/abridge.ts'
 import { buildMemberView, namesInMemberOrder } from './member.ts'
 import type { RequestVerdictIndex } from './request-verdicts.ts'
+import { findRequestStatus } from './request-status.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
 
 /** Data derived from a run that is not part of its simulation state: violations, checker count and write outcomes. */
@@ -62,7 +63,7 @@ export function buildWorldFromSim(
   const clients = clientsOf(sim).map((client, i) =>
     reuseIfEqual(
       before?.clients[i],
-      withOutcomes(projectClient(picked?.narrow(client) ?? client, sim), sim, known),
+      withStatuses(projectClient(picked?.narrow(client) ?? client, sim), sim, known),
     ),
   )
   const world: World = {
@@ -126,7 +127,6 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
       revision,
       responseCount,
       ...(eventCount > 0 && last.length === responseCount && { eventCount }),
-      outcome: null,
     }
     // The request form shows the whole reply to the user's own request.
     return isForeground ? view : abridge(view)
@@ -140,33 +140,11 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
   return view
 }
 
-/** Adds what the client cannot know: where a request is, its verdict, and whether a write was committed or lost. */
-function withOutcomes(client: ClientView, sim: Simulation, { outcomes, verdicts }: RunAnalysis): ClientView {
-  const until = sim.trace.length
-  const requests = client.requests.map((sent): ClientRequestView => {
-    const { request, state, isForeground } = sent
-    const lostAt = isForeground ? sim.writeLostAt(request) : null
-    const one = lostAt === null ? sent : { ...sent, lostAt }
-    if (state !== 'waiting') {
-      const isUnanswered = state === 'timeout' || state === 'lost' || sent.failure === 'interrupted'
-      const outcome = isUnanswered ? outcomes.outcomeOf(request, until) : null
-      const verdict = verdicts?.get(request)
-      return outcome === null && verdict === undefined
-        ? one
-        : { ...one, outcome, ...(verdict && { verdict }) }
-    }
-    if (!isForeground) return one
-    const isAnswered = [...sim.flights.values()].some(
-      (flight) => flight.type === 'ClientReply' && flight.request === request,
-    )
-    const transit = isAnswered ? 'answered' : outcomes.transitOf(request, until)
-    const entry = transit === 'appended' ? outcomes.entryOf(request, until) : null
-    return {
-      ...one,
-      outcome: outcomes.outcomeOf(request, until),
-      ...(transit !== null && { transit }),
-      ...(entry !== null && { entry: { index: entry.index, term: entry.term } }),
-    }
+/** Adds what the client cannot know. */
+function withStatuses(client: ClientView, sim: Simulation, analysis: RunAnalysis): ClientView {
+  const requests = client.requests.map((one): ClientRequestView => {
+    const status = findRequestStatus(one, sim, analysis)
+    return status === undefined ? one : { ...one, status }
   })
   return requests.every((one, i) => one === client.requests[i]) ? client : { ...client, requests }
 }

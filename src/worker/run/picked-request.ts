@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { ActivityLog, Milestone } from '../../model/activities/activity.ts'
+import type { Milestone } from '../../model/activities/activity.ts'
 import { ActivityRecognizer } from '../../model/activities/recognizer.ts'
-import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { RequestSpan } from '../../model/protocol/messages.ts'
 import type { PickedRequestView } from '../../model/frames/world.ts'
 import type { Recording } from '../../model/recording/recording.ts'
@@ -36,7 +36,9 @@ export class PickedRequest {
     run.forEachEvent(posAtEndOfInstant(this.from), posAtEndOfInstant(until), (event) => events.push(event))
     // A live run may not be known that far yet.
     this.to = events.at(-1)?.at ?? this.from
-    this.milestones = ActivityRecognizer.start(run.recording.config, request).observe(events).milestones
+    const { milestones } = ActivityRecognizer.start(run.recording.config, request).observe(events)
+    const first = milestones.find(({ event }) => event.kind === 'client-sent' && event.request === request)
+    this.milestones = milestones.filter(({ activity }) => activity === first?.activity)
     this.view = buildPickedView(request, events)
     const sent = run.peek(posAtEndOfInstant(sentAt)).findRequest(request)
     const done = events.find((event) => event.kind === 'client-done' && event.request === request)
@@ -59,20 +61,11 @@ export class PickedRequest {
     return at >= this.from && at <= this.to
   }
 
-  listAt(pos: Pos): readonly Milestone[] {
-    return this.milestones.filter(({ event }) => comparePos(event, pos) === 0)
-  }
-
-  /** Replaces the milestones during the pick. */
-  applyTo({ milestones, pulses }: ActivityLog): ActivityLog {
-    return {
-      milestones: [
-        ...milestones.filter(({ event }) => event.at <= this.from),
-        ...this.milestones,
-        ...milestones.filter(({ event }) => event.at > this.to),
-      ],
-      pulses,
-    }
+  /** Returns a run's milestones with those of the request, unless they have them already. */
+  addTo(milestones: readonly Milestone[]): readonly Milestone[] {
+    const own = this.milestones[0]?.activity
+    if (milestones.some(({ activity }) => activity === own)) return milestones
+    return [...milestones, ...this.milestones].sort((a, b) => a.event.id - b.event.id)
   }
 }
 

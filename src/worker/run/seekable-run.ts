@@ -109,12 +109,19 @@ export class SeekableRun {
   /** Returns the milestones and pulses after a position, or else all, up to `reach`. */
   listActivities(after?: Pos): ActivityLog {
     const log = this.activities.list(after)
-    return (after === undefined ? this.picked?.applyTo(log) : undefined) ?? log
+    return after === undefined && this.picked !== null
+      ? { ...log, milestones: this.picked.addTo(log.milestones) }
+      : log
   }
 
   /** Returns the milestones of the step at a position. */
   listMilestonesAt(pos: Pos): readonly Milestone[] {
-    return this.pickedAt(pos)?.listAt(pos) ?? this.activities.listAt(pos)
+    const own = this.activities.listAt(pos)
+    return (
+      this.pickedAt(pos)
+        ?.addTo(own)
+        .filter(({ event }) => comparePos(event, pos) === 0) ?? own
+    )
   }
 
   /** Moves to just before a remote client's request, and follows that one until the next pick or fork. */

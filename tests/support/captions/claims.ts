@@ -233,10 +233,13 @@ export const CLAIMS: readonly Claim[] = [
   [/is removed from/, ({ named: [a] }) => !a.isVoter && !a.isLearner],
   [/network is healed/, ({ world: { links } }) => links.groups === null && links.cuts.length === 0],
   [
-    // A title stays until its cue ends.
+    // A title may outlast its request, but only briefly.
     /^\S+ sends? .* to \S+\.$/,
-    ({ world, caption: { text } }) =>
-      world.clients.some(({ requests }) => requests.some(({ to }) => text.endsWith(` to ${to}.`))),
+    ({ events, at, caption: { event } }) =>
+      event?.kind !== 'client-sent' ||
+      !events.some(
+        (later) => later.kind === 'client-done' && later.request === event.request && later.at < at - 500_000,
+      ),
   ],
   [
     /requesting votes/,

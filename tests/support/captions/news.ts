@@ -6,7 +6,7 @@ import { splitCaption } from '../../../src/web/ui/captions/split-caption.ts'
 export function findNews({ parts, event }: Pick<FrameCaption, 'parts' | 'event'>): string {
   const { headline, detail } = splitCaption(parts)
   const isStage = event !== null && ['campaign', 'appended', 'committed'].includes(event.kind)
-  // A cue cannot know how long the reader's own command is, which takes one glance.
+  // A row cannot know the length of a command, a key or an ID, each of which takes one glance.
   const line = (isStage ? detail : headline).map((part) =>
     part.kind === 'key' ? { ...part, text: 'put' } : part,
   )

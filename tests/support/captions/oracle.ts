@@ -1,6 +1,6 @@
 /** Finds what a caption contradicts, from its English text alone. It imports nothing from the code that chose it. */
 import { isNetworkLinkUp } from '../../../src/model/frames/reachability.ts'
-import { isRemovedMember } from '../../../src/model/frames/world.ts'
+import { isRemovedMember, findLossTime } from '../../../src/model/frames/world.ts'
 import { checkClaim } from './claims.ts'
 import { listCommandContradictions } from './command-claims.ts'
 import type { ConsoleRun } from './console-play.ts'
@@ -126,9 +126,9 @@ function hasStuckRequest({ world: { clients, members, links }, at }: PageSample)
         : status !== 'running' || !isNetworkLinkUp(links, name, to),
     )
   return clients[0]!.requests.some(
-    ({ isForeground, state, what, to, sentAt, lostAt }) =>
+    ({ isForeground, state, what, to, sentAt, status }) =>
       isForeground &&
-      lostAt === undefined &&
+      findLossTime({ status }) === null &&
       state === 'waiting' &&
       at - sentAt > 1_000_000 &&
       (what.verb === 'put' || (what.verb === 'get' && !what.serializable)) &&

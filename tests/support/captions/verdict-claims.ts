@@ -1,6 +1,6 @@
 /**
  * Checks what a caption says became of a request, against the displayed logs and the run's requests, replies and appends.
- * It reads none of the page's own verdicts: not `lostAt`, `outcome`, `transit` or `verdict`, nor the events of `write-fates.ts`.
+ * It reads none of the page's own verdicts: not a request's `status`, nor the events of `write-fates.ts`.
  */
 import { codeTextPart, formatClientCommand } from '../../../src/i18n/text-part.ts'
 import { abridge } from '../../../src/model/events/abridge.ts'

@@ -162,8 +162,12 @@ class ExplanationVerifier {
       }
     // The stage shows a write's outcome so far, while a why-card shows its final outcome.
     for (const { requests } of world.clients)
-      for (const { outcome } of requests)
+      for (const { request, status } of requests) {
+        const isDecided =
+          status?.kind === 'committed' || status?.kind === 'lost' || status?.kind === 'appended'
+        const outcome = isDecided ? this.run.history.outcomes.outcomeOf(request, sim.trace.length) : null
         if (outcome !== null) this.verify(outcome, sim.pos, verifyWriteOutcome(outcome, this.observer))
+      }
     this.verifyActionErrors(sim)
   }
 

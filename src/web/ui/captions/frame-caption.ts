@@ -12,7 +12,7 @@ import { findTopMilestone } from '../../../playback/milestone-timing.ts'
 import type { PlaybackSpeed, Playhead } from '../../../playback/playhead.ts'
 import type { Cue } from '../../../playback/schedule.ts'
 import type { DisplayedMoment, RunState } from '../../session/store/app-state.ts'
-import { explainMilestone, isOpenedStorage, outlineMilestone } from './milestone-caption.ts'
+import { type Captioned, explainMilestone, isOpenedStorage, outlineMilestone } from './milestone-caption.ts'
 import { describeQueuedAction } from './queued-action.ts'
 import { type CaptionSubject, type CaptionView, describeState } from './state-caption.ts'
 import { toHeadline } from './split-caption.ts'
@@ -20,7 +20,7 @@ import { isStillTrue } from './still-true.ts'
 
 /** Everything that the caption depends on. */
 export interface CaptionFrame extends CaptionView {
-  readonly moment: Pick<DisplayedMoment, 'pos' | 'world'>
+  readonly moment: Pick<DisplayedMoment, 'pos' | 'world' | 'events'>
   readonly run: Pick<RunState, 'activities' | 'userActions'>
   readonly at: PlayheadTime
   readonly isPaused: boolean
@@ -90,10 +90,12 @@ function listRecentMilestones(
   return action === undefined ? past.slice(Math.max(0, past.findLastIndex(isAtInput))) : past
 }
 
-/** Returns the milestone of the step that the playhead is on. */
-function findStop(milestones: readonly Milestone[], { moment, stage }: CaptionFrame): Milestone | undefined {
-  const here = milestones.filter(({ event }) => comparePos(event, moment.pos) === 0)
-  return findTopMilestone(here, getOpenedMemberOfView(stage))
+/** Returns the milestone of the step that the playhead is on, or else a decision that a seek has stopped at. */
+function findStop(milestones: readonly Milestone[], { moment, stage }: CaptionFrame): Captioned | undefined {
+  const isHere = (event: TraceEvent): boolean => comparePos(event, moment.pos) === 0
+  const here = milestones.filter(({ event }) => isHere(event))
+  const event = moment.events.find((one) => isHere(one) && hasWhyCard(one))
+  return findTopMilestone(here, getOpenedMemberOfView(stage)) ?? (event && { event })
 }
 
 /** Returns the latest cue with words that has begun after a position. */
@@ -147,7 +149,7 @@ function describeCue(
 }
 
 function toCaption(
-  { event }: Milestone,
+  { event }: Captioned,
   parts: readonly RichTextPart[] | null,
   view: CaptionView,
 ): FrameCaption | null {

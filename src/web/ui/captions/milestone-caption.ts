@@ -3,11 +3,13 @@ import type { Lang } from '../../../base/lang.ts'
 import { formatEventCaption, formatStorageText, formatSummary } from '../../../i18n/captions.ts'
 import { asCaptionData, b, p, type RichTextPart } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { type Milestone, isAtInput } from '../../../model/activities/activity.ts'
+import type { Milestone } from '../../../model/activities/activity.ts'
 import { isStorageEvent } from '../../../model/events/storage-topics.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { splitCaption, toHeadline } from './split-caption.ts'
 import type { CaptionView } from './state-caption.ts'
+
+export type Captioned = Pick<Milestone, 'event' | 'summary'>
 
 /** Returns whether an event has the caption of the opened member's storage. */
 export function isOpenedStorage(event: TraceEvent, { stage }: CaptionView): boolean {
@@ -16,15 +18,16 @@ export function isOpenedStorage(event: TraceEvent, { stage }: CaptionView): bool
 
 /** Returns a milestone's headline with its full explanation, or null if it has no words. */
 export function explainMilestone(
-  { event, summary }: Milestone,
+  { event, summary }: Captioned,
   view: CaptionView,
   lang: Lang,
 ): readonly RichTextPart[] | null {
   if (isStorageEvent(event) && isOpenedStorage(event, view)) return formatStorageText(event, 'caption', lang)
   const facts =
     summary?.kind === 'consequence' && view.hidesHints === true ? { ...summary, tolerance: null } : summary
-  const summarized = facts === undefined ? null : formatSummary(event, facts, lang)
-  if (summarized !== null) return summarized
+  // Why a request has failed may be the answer to an exercise.
+  if (facts !== undefined && !(facts.kind === 'blocked' && view.hidesHints === true))
+    return formatSummary(event, facts, lang)
   const parts = formatEventCaption(event, lang)
   return parts !== null && view.hidesHints === true && statesQuorum(event)
     ? splitCaption(parts).headline
@@ -41,11 +44,10 @@ export function outlineMilestone(
   view: CaptionView,
   lang: Lang,
 ): { readonly title: readonly RichTextPart[]; readonly line: readonly RichTextPart[] } | null {
-  const { event, summary } = milestone
+  const { event, summary, hasTimedOut = false } = milestone
   const { stages } = getLanguagePack(lang)
   if (summary !== undefined) return null
   if (event.kind === 'campaign') {
-    const hasTimedOut = milestone === first && !isAtInput(milestone)
     const line = stages.campaign(asCaptionData({ ...event, hasTimedOut }))
     return { title: b`${stages.election(asCaptionData(event))}`, line }
   }

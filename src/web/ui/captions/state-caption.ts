@@ -12,6 +12,8 @@ import {
   type MemberView,
   termAtIndex,
   type World,
+  findLossTime,
+  needsOnlyReply,
 } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { awaitsRelease, isStreamingRequest } from '../../../model/input/client-request.ts'
@@ -35,10 +37,11 @@ export interface CaptionView extends Pick<UiViewState, 'stage'> {
 }
 
 function nameRequest(
-  { what: { verb }, outcome, entry, to }: ClientRequestView,
+  { what: { verb }, status, to }: ClientRequestView,
   world: World,
 ): 'read' | 'write' | 'request' {
   const isConnected = (member: MemberView): boolean => reachesMajority(member, world)
+  const entry = status?.kind === 'appended' ? status.entry : undefined
   const hasEscaped =
     entry !== undefined &&
     world.members.some((one) => one.name === to && !isConnected(one)) &&
@@ -46,7 +49,7 @@ function nameRequest(
       (one) => one.status === 'running' && termAtIndex(one, entry.index) === entry.term && isConnected(one),
     )
   // Only the reply is in doubt if the write is committed, or has reached the majority before its member was cut off.
-  const mustCommit = (verb === 'put' || verb === 'del') && outcome?.outcome !== 'committed' && !hasEscaped
+  const mustCommit = (verb === 'put' || verb === 'del') && !needsOnlyReply({ status }) && !hasEscaped
   return verb === 'get' ? 'read' : mustCommit ? 'write' : 'request'
 }
 
@@ -83,14 +86,14 @@ export function describeState(
     const obstacle = findRequestObstacle(request, world)
     const isEarlier = age > 0 && !isOwn(request)
     // A loss has a caption of its own, and leaves nothing to wait for.
-    if (obstacle === null || hidesHints || request.lostAt !== undefined) continue
+    if (obstacle === null || hidesHints || findLossTime(request) !== null) continue
     const action = nameRequest(request, world)
     const parts = states.request(asCaptionData({ ...obstacle, action, isEarlier } as const))
     return { subject: isEarlier || ownRequests?.length === 0 ? 'outage' : 'request', parts }
   }
 
   const condition = findClusterCondition(world)
-  const own = sent.find((one) => isOwn(one) && one.state === 'waiting' && one.lostAt === undefined)
+  const own = sent.find((one) => isOwn(one) && one.state === 'waiting' && findLossTime(one) === null)
   // The cluster's standing faults are no answer to the reader's request.
   if (own !== undefined && condition.severity !== 'outage')
     return { subject: 'hint', parts: states.underWay(asCaptionData(nameRequest(own, world))) }

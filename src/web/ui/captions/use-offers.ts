@@ -110,9 +110,8 @@ function selectBlockedRead({ moment }: AppState) {
   const last = moment?.world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests.at(-1)
   if (moment === null || last?.what.verb !== 'get' || last.what.serializable || last.state === 'ok')
     return null
-  const { transit: _, ...sent } = last
   const obstacle = findRequestObstacle(
-    last.state === 'waiting' ? last : { ...sent, state: 'waiting' },
+    last.state === 'waiting' ? last : { ...last, state: 'waiting', status: undefined },
     moment.world,
   )
   if (obstacle === null || obstacle.kind === 'down' || obstacle.kind === 'paused') return null

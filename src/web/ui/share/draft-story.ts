@@ -67,6 +67,7 @@ function formatDraft({ steps, isOnPlayground, isExact }: StoryDraft, lang: Lang)
   return formatStoryMarkdown(shell.draftTitle, written)
 }
 
-function toSpan({ kind, text, strong }: RichTextPart): GeneratedSpan {
-  return { text, strong, isCode: kind === 'key' }
+function toSpan(part: RichTextPart): GeneratedSpan {
+  const isCode = part.kind === 'key'
+  return { text: (isCode ? part.whole : undefined) ?? part.text, strong: part.strong, isCode }
 }

@@ -23,7 +23,7 @@ export function ClientsOnlyStage() {
               <dt translate="no">
                 <b>{clientDisplayName(name, t.lang)}</b> {formatCommand(request)}
               </dt>
-              <dd>{formatRequestState({ ...request, outcome: null }, session.playhead(), texts)}</dd>
+              <dd>{formatRequestState({ ...request, status: undefined }, session.playhead(), texts)}</dd>
             </div>
           ))}
         </dl>
