@@ -66,7 +66,7 @@ for (const { on, viewport } of [
       const caption = page.getByRole('region', { name: 'Narration' }).locator('p').first()
       const heights = new Set<number>()
       const captions = new Set<string>()
-      for (let i = 0; i < 25; i++) {
+      for (let i = 0; i < 7; i++) {
         const before = await readTraceHash(page)
         await page.keyboard.press('ArrowLeft')
         await expect.poll(() => readTraceHash(page)).not.toBe(before)

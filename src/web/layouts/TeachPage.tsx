@@ -29,11 +29,9 @@ export function TeachPage() {
           <Tool key={tool.label} {...tool} />
         ))}
         <li>
-          <a href={galleryPath(t.lang)}>
-            <b>{gallery('link')}</b>
-            <ChevronRight size={18} aria-hidden />
-            <span>{gallery('linkAbout')}</span>
-          </a>
+          <a href={galleryPath(t.lang)}>{gallery('link')}</a>
+          <ChevronRight size={18} aria-hidden />
+          <span>{gallery('linkAbout')}</span>
         </li>
       </ul>
       <StoryList links={articles} guide={guide} />
@@ -45,11 +43,11 @@ function Tool({ label, hint, run }: OfferedCommand) {
   const id = useId()
   return (
     <li>
-      <button type="button" aria-label={label} aria-describedby={id} onClick={run}>
-        <b>{label}</b>
-        <ChevronRight size={18} aria-hidden />
-        <span id={id}>{hint}</span>
+      <button type="button" aria-describedby={id} onClick={run}>
+        {label}
       </button>
+      <ChevronRight size={18} aria-hidden />
+      <span id={id}>{hint}</span>
     </li>
   )
 }
