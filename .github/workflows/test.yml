@@ -27,7 +27,10 @@ jobs:
         with: { go-version: '1.27', cache: false }
       - uses: mamba-org/setup-micromamba@v3
         with: { init-shell: none }
-      - run: apt-get update && apt-get install -y --no-install-recommends python3-pip
+      - run: apt-get update
+      - run: |
+          micromamba create --yes --prefix /opt/python --channel conda-forge python=3.15 pip
+          echo /opt/python/bin >> "$GITHUB_PATH"
       - run: bash .ci/run
   readme:
     strategy:

@@ -155,7 +155,7 @@ function pythonProgram(name: string, version: string): ExternalBinary<string> {
   const module = name.toLowerCase()
   return {
     name,
-    remedy: 'install Python 3.11 or later with pip',
+    remedy: 'install Python 3.15 with pip',
     async get() {
       const dir = await ensureInstalled(`${module}-${version}`, 'pip', async (into) => {
         const target = ['--target', join(into, 'lib')]

@@ -6,7 +6,7 @@ from urllib.parse import urlparse
 
 import etcd3
 import pytest
-from hypothesis import settings
+from hypothesis import HealthCheck, settings
 
 # The first two stop processes that they find by name. The third runs etcdctl against port 2379.
 UNSAFE_TESTS = {"test_get_key_serializable", "test_get_prefix_serializable", "test_user_pwd_auth"}
@@ -29,8 +29,14 @@ class Outcomes:
 url = urlparse(os.environ["PYTHON_ETCD_HTTP_URL"])
 etcd3.client.__defaults__ = (url.hostname, url.port, *etcd3.client.__defaults__[2:])
 
-# Each example starts etcdctl, so the default of 100 would take minutes.
-settings.register_profile("short", max_examples=10, derandomize=True, database=None)
+# Each example starts etcdctl, so the default of 100 would take minutes. The examples of a test share its client.
+settings.register_profile(
+    "short",
+    max_examples=10,
+    derandomize=True,
+    database=None,
+    suppress_health_check=[HealthCheck.function_scoped_fixture],
+)
 settings.load_profile("short")
 
 outcomes = Outcomes()

@@ -21,16 +21,17 @@ import { runOnBothClusters, type ClusterUnderTest } from '../../../../../tests/c
 
 const RUNNER = fileURLToPath(new URL('run_etcd3_tests.py', import.meta.url))
 const VERSION = '0.12.0'
+/** etcd3 needs these old releases of protobuf and tenacity. */
 const DEPENDENCIES = [
-  'attrs==26.1.0',
   'grpcio==1.86.1',
-  'hypothesis==5.49.0',
+  'hypothesis==6.179.0',
   'iniconfig==2.3.1',
   'mock==5.2.0',
   'packaging==26.4',
   'pluggy==1.7.0',
   'protobuf==3.20.3',
-  'pytest==7.4.4',
+  'pygments==3.0.0',
+  'pytest==9.2.0',
   'six==1.17.0',
   'sortedcontainers==2.4.0',
   'tenacity==6.3.1',
@@ -59,7 +60,7 @@ const KNOWN_DIFFERENCES = [
 /** A folder with the unpacked source distribution of PyPI's etcd3, and its dependencies in `lib`. */
 const etcd3Suite: ExternalBinary<string> = {
   name: `the tests of etcd3 ${VERSION}`,
-  remedy: 'install Python 3 with pip',
+  remedy: 'install Python 3.15 with pip',
   get: () =>
     ensureInstalled(`python-etcd3-${VERSION}-${shortHash(DEPENDENCIES.join())}`, 'pip', async (cwd) => {
       const pip = (...args: string[]): Promise<string> =>
