@@ -1,7 +1,7 @@
 import { toBinaryString } from '../../base/bytes.ts'
 import { isAtInput, type Milestone } from '../../model/activities/activity.ts'
 import { ActivityRecognizer } from '../../model/activities/recognizer.ts'
-import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import type { TraceEventOf } from '../../model/events/trace.ts'
 import { type ClientRequest, isStreamingRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import { comparePos, type Pos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
@@ -33,14 +33,6 @@ export interface ObservedRequest {
 const SETTLE_MICROS: SimMicros = 300_000
 /** The longest wait for an open request. etcdctl's default timeout is shorter. */
 const MAX_REPLY_MICROS: SimMicros = 10_000_000
-
-/** Returns whether an event changes the members, the leader, the keys, the files or a request. */
-function isChange(event: TraceEvent): boolean {
-  if (event.kind === 'role') return event.from === 'leader' || event.to === 'leader'
-  return ['input', 'applied', 'snapshot-restored', 'crashed', 'stopped', 'purged', 'client-done'].includes(
-    event.kind,
-  )
-}
 
 /**
  * Replays a run, and returns its inputs from index `first` on. The replay reaches `seenTo`, and lets the last input and
@@ -80,7 +72,9 @@ export function observeRun(
     const request = one.input.kind === 'client' ? requests.get(one.after.requestCount) : undefined
     return { ...one, settled, ended, request }
   })
-  const settledAt = (sim.trace.findLast(isChange, 0)?.at ?? 0) + SETTLE_MICROS
+  // A stuck cluster campaigns forever.
+  const last = listMilestones(sim).findLast(({ name }) => name !== 'campaign-again')
+  const settledAt = Math.max(last?.event.at ?? 0, applied.at(-1)?.pos.at ?? 0) + SETTLE_MICROS
   return { inputs, end: posAtEndOfInstant(Math.min(sim.pos.at, settledAt - (settledAt % 1000))), sim }
 }
 
