@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 
+import type { CaptionFacts } from '../../src/web/ui/captions/frame-caption.ts'
 import { listContradictions, listFalseNumbers } from '../support/captions/oracle.ts'
 import { playRandomly, PRESETS, samplePage } from '../support/captions/random-play.tsx'
+import { areVerdictsTrue } from '../support/captions/request-facts.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
 
@@ -74,23 +76,31 @@ test('the oracle rejects invented verdicts', async () => {
   expect(listContradictions(sample)).toEqual([])
 
   // The first write has succeeded, the second is undecided, and the third was never sent.
-  const invented = ['put a 1', 'put b 2', 'put c 3'].flatMap((write) => [
-    `${write} is lost. It is not in the new leader’s log, so it can never commit.`,
-    `${write} is lost. It got no response, and never reached a log.`,
-    `${write} was lost in this outage. It was acknowledged, but the cluster no longer has it.`,
-    `${write} committed after all. It got no response, so its client cannot know that.`,
-    `${write} survived the outage. It was on disk.`,
-    `Your 2 writes survived the outage. The leader’s disk has them, including ${write}.`,
-  ])
-  invented.push(
-    'Your write is lost.',
-    'The outage is over.',
-    'n3 answered from its own copy, which was stale.',
-    'Your write cannot commit. It never reached the leader, and is not resent.',
-    'Your write cannot commit. A new leader has committed without it.',
+  const [first, , second] = sample.world.clients[0]!.requests.map(({ request }) => request).toSorted(
+    (a, b) => a - b,
   )
-  for (const text of invented)
-    expect(listContradictions({ ...sample, caption: { ...sample.caption, text } }), text).toContain(
-      'the history of the requests',
-    )
+  const events = [first, second, 999].flatMap((request) => {
+    const write = { request, count: 1 }
+    return [
+      ...['uncommitted', 'never-appended', 'acknowledged'].map((why) => ({
+        kind: 'write-lost',
+        ...write,
+        why,
+      })),
+      { kind: 'write-committed', ...write },
+      { kind: 'outage-ended', survived: write, lost: null },
+    ]
+  })
+  const stale = { kind: 'readDone', verdict: { kind: 'stale' } }
+  const invented = [
+    ...events.map((event) => ({ kind: 'milestone', event })),
+    { kind: 'milestone', event: { kind: 'client-done', request: first! + 1 }, summary: stale },
+    ...['proposal-lost', 'overwritten'].map((kind) => ({
+      kind: 'request',
+      request: second,
+      obstacle: { kind },
+    })),
+  ] as readonly CaptionFacts[]
+  const caption = (facts: CaptionFacts) => ({ ...sample.caption, facts })
+  expect(invented.filter((facts) => areVerdictsTrue({ ...sample, caption: caption(facts) }))).toEqual([])
 })

@@ -5,7 +5,7 @@ import { RECORDING_VERSION, type Recording } from '../../src/model/recording/rec
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
-import { checkClaim, CLAIMS } from '../support/captions/claims.ts'
+import { isCaptionTrue, nameFacts } from '../support/captions/facts.ts'
 
 /** Checks that the caption is true of the frame that it appears in. */
 
@@ -68,7 +68,7 @@ const SEEDS_WITH_RARE_CAPTIONS = [2, 9, 10, 11, 17, 23, 24, 29, 31, 41, 50, 84]
 
 test('over random runs, the caption is true of every sampled frame', () => {
   const falseCaptions = new Set<string>()
-  const seen = new Set<RegExp | null>()
+  const seen = new Set<string>()
   // Sparse inputs leave time for elections.
   const seeds = new Set([...SEEDS_WITH_RARE_CAPTIONS, ...fuzzSeeds(12)])
   const recordings = [...seeds].map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
@@ -79,13 +79,14 @@ test('over random runs, the caption is true of every sampled frame', () => {
       ...samplePlayback(recording, { to: 4_000_000, stepMs: 300, speed }),
     ])) {
       for (const caption of [sample.caption, sample.captionIfPaused()]) {
-        const { pattern, isTrue } = checkClaim({ ...sample, caption })
-        seen.add(pattern)
-        if (!isTrue) falseCaptions.add(`seed ${recording.seed}: ${caption.text}`)
+        seen.add(nameFacts(caption.facts))
+        if (!isCaptionTrue({ ...sample, caption }))
+          falseCaptions.add(`seed ${recording.seed}: ${caption.text}`)
       }
     }
   }
   expect([...falseCaptions]).toEqual([])
-  // A pattern that never matches has gone stale and checks nothing.
-  expect(CLAIMS.map(([pattern]) => pattern).filter((pattern) => !seen.has(pattern))).toEqual([])
+  const kinds = `consequence rejections campaign vote election transfer appended committed append-rejected
+    append-ignored snapshot-sent started configured healed client-sent electing no-leader too-few apart hint`
+  expect(kinds.split(/\s+/).filter((kind) => !seen.has(kind))).toEqual([])
 })

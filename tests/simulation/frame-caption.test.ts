@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest'
 
+import { partsToPlainText } from '../../src/i18n/text-part.ts'
+import { posAtEndOfInstant } from '../../src/model/position.ts'
+import { CLUSTER_VIEW } from '../../src/model/view.ts'
+import { explainMilestone } from '../../src/web/ui/captions/milestone-caption.ts'
+import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { BURST_MICROS } from '../../src/model/input/burst.ts'
-import type { Input } from '../../src/model/input/input.ts'
+import type { Input, SimInputOfKind } from '../../src/model/input/input.ts'
 import { configWithLogs } from '../../src/model/raft-logs/config.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
@@ -9,7 +14,7 @@ import { samplePlayback } from '../support/playback-samples.ts'
 const START = 2_000_000
 const STEP_MS = 200
 /** n3 leads the default run. */
-const PUT: Input = {
+const PUT: SimInputOfKind<'client'> = {
   kind: 'client',
   client: 'you',
   request: { verb: 'put', key: 'a', value: '1' },
@@ -201,8 +206,35 @@ test('the success of an earlier write is not captioned once the quorum is lost',
 })
 
 test.each<[string, Input[]]>([
-  ['put a 1 timed out. .* Reason: n3 could not reach a majority.$', [...['n1', 'n2', 'n4'].map(crash), PUT]],
-  ['put a 1 is lost. .* Reason: n3 was paused.$', [{ kind: 'pause', member: 'n3' }, PUT]],
+  ['put a 1 timed out. .* n3 could not reach a majority.$', [...['n1', 'n2', 'n4'].map(crash), PUT]],
+  ['put a 1 timed out. .* n3 was paused.$', [{ kind: 'pause', member: 'n3' }, PUT]],
+  [
+    'put a 1 committed after all. .* n1 could not hear the leader.$',
+    [cut('n3', 'n1'), { ...PUT, to: ['n1'] }],
+  ],
 ])('a request that fails has its cause: %s', (expected, inputs) => {
   expect(captionsAfter(inputs, 1000, 5_500_000)).toContainEqual(expect.stringMatching(expected))
+})
+
+const pause: Input = { kind: 'pause', member: 'n1' }
+
+test.each<[string, Record<number, Input[]>]>([
+  [
+    'No leader got it',
+    { 0: [cut('n1', 'n3'), { ...PUT, to: ['n1'] }], 1000: [{ kind: 'heal' }], 4900: [pause] },
+  ],
+  [
+    'n3 could not reach a majority',
+    { 0: [...['n1', 'n2', 'n4'].map(crash), PUT], 4950: [{ kind: 'restart', member: 'n4' }] },
+  ],
+  ['n1 was paused', { 0: [pause, { ...PUT, to: ['n1'] }], 4999: [{ kind: 'resume', member: 'n1' }] }],
+])('a timeout’s cause is not what happened just before it: %s', (expected, byMs) => {
+  const inputs = Object.entries(byMs).flatMap(([ms, all]) =>
+    all.map((input, seq) => ({ pos: { at: START + 1000 * Number(ms), seq }, input })),
+  )
+  const run = new SeekableRun({ ...DEFAULT_RECORDING, inputs }, [])
+  run.moveTo(posAtEndOfInstant(START + 5_100_000))
+  const failures = run.listActivities().milestones.filter(({ summary }) => summary?.kind === 'blocked')
+  const texts = failures.map((one) => partsToPlainText(explainMilestone(one, { stage: CLUSTER_VIEW }, 'en')!))
+  expect(texts).toContainEqual(expect.stringContaining(expected))
 })

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { BURST_MICROS } from '../../src/model/input/burst.ts'
 import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
-import { STORAGE_CLAIMS } from '../support/captions/storage-claims.ts'
+import { isStorageEvent, STORAGE_TOPICS } from '../../src/model/events/storage-topics.ts'
+import { isCaptionTrue, nameFacts } from '../support/captions/facts.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
@@ -20,28 +21,23 @@ import { CLOSE_UPS, type CloseUp } from '../../src/model/view.ts'
  * numbers at the moment of the event.
  */
 
-/** Plays a recording with n1 open. Returns the captions that are false of their frame, and the patterns that occurred. */
+/** Plays a recording with n1 open. Returns the captions that are false of their frame, and the kinds of facts that occurred. */
 function check(
   recording: Recording,
   to: number,
   maxLength = Infinity,
   focus: CloseUp = 'inside',
-): { readonly wrong: readonly string[]; readonly seen: ReadonlySet<RegExp> } {
-  const [wrong, seen] = [new Set<string>(), new Set<RegExp>()]
+): { readonly wrong: readonly string[]; readonly seen: ReadonlySet<string> } {
+  const [wrong, seen] = [new Set<string>(), new Set<string>()]
   const samples = [...samplePlayback(recording, { to, stepMs: 500, inside: 'n1', focus })].flatMap(
     (sample) => [sample, { ...sample, caption: sample.captionIfPaused() }],
   )
-  for (const { caption, world, at } of samples) {
-    const [pattern, holds] = STORAGE_CLAIMS.find(([one]) => one.test(caption.text)) ?? []
-    if (pattern === undefined || holds === undefined) continue
-    seen.add(pattern)
-    if (caption.text.length > maxLength) wrong.add(caption.text)
-    // The next stage may follow within the instant for which playback holds.
-    const isOvertaken =
-      caption.event?.at === Math.floor(at) && ['replayed', 'written'].includes(caption.event.kind)
-    const member = world.members.find(({ name }) => name === 'n1')!
-    if (!isOvertaken && !holds(member, Number(pattern.exec(caption.text)?.[1])))
-      wrong.add(`seed ${recording.seed}: ${caption.text}`)
+  for (const sample of samples) {
+    const { facts, text } = sample.caption
+    seen.add(nameFacts(facts))
+    const isInside = facts.kind === 'hint' || (facts.kind === 'milestone' && isStorageEvent(facts.event))
+    if (!isCaptionTrue(sample) || (isInside && text.length > maxLength))
+      wrong.add(`seed ${recording.seed}: ${text}`)
   }
   return { wrong: [...wrong], seen }
 }
@@ -53,7 +49,7 @@ test('in every close-up and release, every motion has a true caption', () => {
     return rotateColumns(row, CLOSE_UPS).map((focus) => check(recording, end, 150, focus))
   })
   expect(views.flatMap(({ wrong }) => wrong)).toEqual([])
-  expect(STORAGE_CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
+  expect(Object.keys(STORAGE_TOPICS).filter((kind) => !views.some(({ seen }) => seen.has(kind)))).toEqual([])
 })
 
 test('over random runs, the inside caption is true of every sampled frame', () => {

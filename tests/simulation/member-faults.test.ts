@@ -7,7 +7,7 @@ import type { World } from '../../src/model/frames/world.ts'
 import { useDiskFaultLinks } from '../../src/web/ui/captions/use-offers.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { listMemberFaults } from '../../src/web/ui/selection-card/member-actions.ts'
-import { checkClaim } from '../support/captions/claims.ts'
+import { isCaptionTrue } from '../support/captions/facts.ts'
 import { driveSession } from '../support/session-driver.ts'
 import { renderHook } from '../support/static-session.tsx'
 import { createHealthyTestWorld, drawTestStage } from '../support/worlds.ts'
@@ -80,7 +80,7 @@ test.each([...FAULTS].flatMap((label) => ['follower', 'leader'].map((role) => [l
       await playFor(400)
       const caption = computeCaption(session, 'en', { isPaused: false })
       const { world, events } = session.store.getState().moment!
-      expect(checkClaim({ world, events, caption, at: session.clock().at }).isTrue, caption.text).toBe(true)
+      expect(isCaptionTrue({ world, events, caption, at: session.clock().at }), caption.text).toBe(true)
       const links = renderHook(() => useDiskFaultLinks(caption), session)
       captions.add(caption.text)
       const link = links.slice(0, hasSeenIt() ? 2 : 1).find((one) => !followed.has(one.label))

@@ -15,6 +15,8 @@ import { RECORDING_LIMITS, type RecordedInput } from '../../src/model/recording/
 import { parseRecording } from '../../src/model/recording/recording-parse.ts'
 import { createInitialAppState } from '../../src/web/session/store/initial-state.ts'
 import { appendSimFrames, applyRunReset } from '../../src/web/session/store/reducers.ts'
+import { ActionList } from '../../src/playback/action-list.ts'
+import { buildSchedule } from '../../src/playback/schedule.ts'
 import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { MAX_FRAME_TEXT } from '../../src/model/events/abridge.ts'
 
@@ -194,14 +196,23 @@ test('a file may hold more remote requests than user actions', () => {
   expect(parseRecording(repeat(inputAt(SECOND, { kind: 'heal' }))).ok).toBe(false)
 })
 
-test('a pick keeps what else happens meanwhile, and no remote request is waited for', () => {
+test('a pick keeps what else happens meanwhile', () => {
   const others = [
     remoteRequest(5.008 * SECOND, put('green'), '@other'),
     inputAt(5.02 * SECOND, { kind: 'crash', member: 'n2' }),
   ]
   const { run } = pick(put('red'), others, null)
   expect(run.activities.milestones.find(({ name }) => name === 'crashed')?.summary?.kind).toBe('consequence')
-  expect(buildPlaybackPacing(run.activities).speedAt(100 * SECOND).reason).not.toBe('waiting')
+})
+
+test('playback does not skip the wait of a remote request that is stuck', () => {
+  const crashes = ['n1', 'n2', 'n3'].map((member, i) =>
+    inputAt(4 * SECOND + i, { kind: i === 0 ? 'pause' : 'crash', member }),
+  )
+  const recording = remoteSession([...crashes, remoteRequest(5 * SECOND, put('red'))])
+  const { activities } = startSyncWorker().move({ kind: 'load', recording, at: at(9) })
+  expect(activities.milestones.at(-1)).toMatchObject({ name: 'request-sent', status: 'open' })
+  expect(buildSchedule(activities, new ActionList([]), null).waits).toEqual([])
 })
 
 test('isolated requests are followed however many there have been', () => {

@@ -254,7 +254,7 @@ test.each(STUCK_ROWS)(
         explainedAt += 5000
       expect(lookAt(deadline + SECOND)[0]).toMatchObject({
         doneAt: deadline,
-        status: { kind: expect.stringMatching(/^(?:blocked|lost|committed)$/) as string },
+        status: { obstacle: { member: expect.any(String) as string } },
       })
       return [null, ...CLOSE_UPS.map((focus) => ({ member: leader, kind: focus }))].map((opened) => {
         const pacing = buildPlaybackPacing(run.listActivities(), { opened, actions: listActions(cluster) })

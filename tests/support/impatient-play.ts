@@ -10,7 +10,7 @@ import type { Session } from '../../src/web/session/session.ts'
 import type { FrameCaption } from '../../src/web/ui/captions/frame-caption.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { readingMs } from '../../src/i18n/captions.ts'
-import { checkClaim } from './captions/claims.ts'
+import { isCaptionTrue } from './captions/facts.ts'
 import { findNews } from './captions/news.ts'
 import { driveSession, FRAME_MS, type SessionDriver } from './session-driver.ts'
 
@@ -83,7 +83,7 @@ export async function playImpatiently(seed: number): Promise<ImpatientRun> {
     const caption = computeCaption(session, 'en')
     const { world, events } = session.store.getState().moment!
     if (caption.text === '') blanks++
-    if (!checkClaim({ world, events, at: session.clock().at, caption }).isTrue) falseTexts.add(caption.text)
+    if (!isCaptionTrue({ world, events, at: session.clock().at, caption })) falseTexts.add(caption.text)
     const [news, last] = [findNews(caption), shown.at(-1)]
     if (last?.news === news) last.ms += FRAME_MS
     else

@@ -12,7 +12,6 @@ import {
   type SummaryTexts,
 } from '../text-part.ts'
 import { memberListParts, pluralize, readValueParts, termPart } from './phrases.ts'
-import { picture } from './picture.ts'
 
 const COUNTS: Readonly<Record<number, string>> = {
   2: 'Two',
@@ -54,7 +53,26 @@ export const summaryTexts: SummaryTexts = {
         return p`${b`${request} got no answer.`} ${name(to)} could not confirm that its copy was up to date.`
     }
   },
-  blocked: ({ obstacle }) => p` Reason: ${picture.obstacle({ ...obstacle, isPast: true })}.`,
+  blocked: ({ obstacle: { kind, member } }) => {
+    const it = name(member)
+    const reasons = {
+      down: p`${it} was down`,
+      paused: p`${it} was paused`,
+      'no-majority': p`${it} could not reach a majority`,
+      'leader-unreachable': p`${it} could not reach the leader`,
+      deaf: p`${it} heard nobody`,
+      'leader-unheard': p`${it} could not hear the leader`,
+      'stuck-leader': p`The leader, ${it}, had no majority`,
+      'no-leader': p`${it} had no leader`,
+      'leader-changed': p`${it} lost its leader meanwhile`,
+      'slow-disk': p`${it}’s disk was slow`,
+      overwritten: p`Unknown to its client, a new leader has committed without it`,
+      'proposal-lost': p`No leader got it, and etcd does not resend it`,
+      'read-index-lost': p`${it} got no answer from the leader`,
+      'message-loss': p`The network was losing messages`,
+    }
+    return p` ${reasons[kind]}.`
+  },
   lostWriteDone: ({ what }) =>
     p`${b`${codeTextPart(formatClientCommand(what))} got no response, and is lost.`} It can never commit, but its client cannot know that.`,
   writeDone: ({ what, member, fault }) => {

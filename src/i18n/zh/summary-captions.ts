@@ -10,7 +10,6 @@ import {
   type SummaryTexts,
 } from '../text-part.ts'
 import { memberListParts, quote, termPart } from './phrases.ts'
-import { picture } from './picture.ts'
 
 type Facts = BrandedCaptionData<Consequence>
 
@@ -42,7 +41,26 @@ export const summaryTexts: SummaryTexts = {
         return p`${b`${request}没有得到结果。`}${name(to)} 当时无法确认自己的副本是最新的。`
     }
   },
-  blocked: ({ obstacle }) => p`原因：${picture.obstacle({ ...obstacle, isPast: true })}。`,
+  blocked: ({ obstacle: { kind, member } }) => {
+    const it = name(member)
+    const reasons = {
+      down: p`当时 ${it} 已宕机`,
+      paused: p`当时 ${it} 已暂停`,
+      'no-majority': p`当时 ${it} 联系不上过半成员`,
+      'leader-unreachable': p`当时 ${it} 联系不上领导者`,
+      deaf: p`当时 ${it} 收不到任何消息`,
+      'leader-unheard': p`当时 ${it} 收不到领导者的消息`,
+      'stuck-leader': p`当时领导者 ${it} 没有过半成员的支持`,
+      'no-leader': p`当时 ${it} 没有领导者`,
+      'leader-changed': p`其间 ${it} 失去了领导者`,
+      'slow-disk': p`当时 ${it} 的磁盘太慢`,
+      overwritten: p`新领导者已经越过它提交，但客户端无从得知`,
+      'proposal-lost': p`它没有到达任何领导者，etcd 也不会重发`,
+      'read-index-lost': p`${it} 没有得到领导者的回复`,
+      'message-loss': p`当时网络大量丢包`,
+    }
+    return p`${reasons[kind]}。`
+  },
   lostWriteDone: ({ what }) =>
     p`${b`${quote(formatClientCommand(what))}没有收到响应，已经丢失。`}它永远不会提交，但客户端无从得知。`,
   writeDone: ({ what, member, fault }) => {

@@ -13,7 +13,7 @@ export type ActivityKind =
 
 /** The ranks, lowest first. Of the milestones of one instant, the highest gets the cue, or else the first in the table. */
 export const RANKS = [
-  // Only slows playback down: its cue has no words.
+  // Only slows playback down: its cue has no words. A step stops only where it sends a request.
   'background',
   // A stage on the way to an outcome. It is the first to lose its cue.
   'stage',
@@ -111,8 +111,8 @@ export const MILESTONES = {
   resumed: { kind: 'restart', rank: 'news', motion: 1.9 },
   'append-rejected': { kind: 'restart', rank: 'news', hold: 2.5, motion: 0.6, span: 20, round: 10 },
   // A new member's first rejection, which is no surprise.
-  'log-empty': { kind: 'restart', rank: 'news', hold: 0.7, motion: 1, span: 20 },
-  'entries-sent': { kind: 'restart', rank: 'background', motion: 2.2, span: 20 },
+  'log-empty': { kind: 'restart', rank: 'news', hold: 0.7, motion: 0.9, span: 20 },
+  'entries-sent': { kind: 'restart', rank: 'background', motion: 2.4, span: 20 },
 
   alarm: { kind: 'storage', rank: 'news', motion: 2.3 },
   defragmenting: { kind: 'storage', rank: 'news', motion: 1.7, views: CLUSTER },

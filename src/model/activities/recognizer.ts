@@ -13,7 +13,7 @@ import { createRequests, recognizeRequest } from './requests.ts'
 import { createRhythm, recognizePulses } from './rhythm.ts'
 import { createStorage, recognizeStorage } from './storage.ts'
 
-/** Bounds the memory of a long, busy run: the times that a milestone or a heartbeat recurs after an input, and the same once it has occurred `many` times. */
+/** Bounds the memory of a long, busy run: the times that a milestone that is not urgent, or a heartbeat recurs after an input, and the same once it has occurred `many` times. */
 const REPEATS = { atFirst: 600, many: 3000, later: 20 }
 
 /** Consumes a run's trace events in order. Its own state stays small, and clones are independent. */
@@ -35,7 +35,7 @@ export class ActivityRecognizer {
     for (const event of events) {
       if (isUserAction(event)) this.noteInput(event)
       for (const found of this.recognize(event)) {
-        // A remote client's request that is followed counts as an input.
+        // Each request that is followed counts as an input, even a remote client's.
         if (event.kind === 'client-sent' && found.status !== undefined) this.state.repeats.clear()
         if (getMilestoneRow(found).rank !== 'urgent' && !this.admit(found.name)) continue
         // An input's effect says more than the input does.

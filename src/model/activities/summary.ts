@@ -46,12 +46,17 @@ export function findSummary(event: TraceEvent, world: World): MilestoneSummary |
     const about = findSubjectName(event.what, world.members)
     return about === undefined ? undefined : { kind: 'changeSent', about }
   }
-  if (event.kind !== 'client-done' && event.kind !== 'write-lost') return undefined
+  if (event.kind !== 'client-done' && event.kind !== 'write-lost' && event.kind !== 'write-committed')
+    return undefined
   const done = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === event.request)
   const status = done?.status
-  const obstacle = status?.kind === 'blocked' || status?.kind === 'lost' ? status.obstacle : null
+  const obstacle = status !== undefined && 'obstacle' in status ? status.obstacle : null
   const blocked = obstacle === null ? undefined : ({ kind: 'blocked', obstacle } as const)
-  if (event.kind === 'write-lost') return event.why === 'never-appended' ? blocked : undefined
+  if (event.kind !== 'client-done') {
+    // Each write of a group has its own reason in its row, and one that was appended has it in the event's caption.
+    const lacksReason = event.kind === 'write-committed' || event.why === 'never-appended'
+    return event.count === 1 && lacksReason ? blocked : undefined
+  }
   if (done === undefined) return undefined
   if (event.status !== 'ok' && findLossTime(done) !== null) return { kind: 'lostWriteDone' }
   if (status !== undefined && isVerdict(status) && readsOneValue(event.what))

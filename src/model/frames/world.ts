@@ -222,10 +222,10 @@ export type RequestStatus =
   /** While the user waits: the reply is on its way, or the proposal or the latest ReadIndex request was dropped. */
   | { readonly kind: 'replying' | 'dropped' }
   /** The write has taken effect, although its client has stopped waiting. `revision` is 0 if it changed no key. */
-  | { readonly kind: 'committed'; readonly revision: number }
+  | { readonly kind: 'committed'; readonly revision: number; readonly obstacle: RequestObstacle | null }
   /**
    * The write can never commit, or is gone although it did. The entry at its index is from `supersededIn`, if that is
-   * decided. `reportedAt` is set if the user has sent or inherited it, and `obstacle` if it was in the way at the end.
+   * decided. `reportedAt` is set if the user has sent or inherited it, and `obstacle` if that is why no reply came.
    */
   | {
       readonly kind: 'lost'

@@ -11,9 +11,7 @@ import type { ApplicationView, Exchange, RevisionRow } from '../../model/frames/
 import { isResponseShown, toObjectRequest, isForegroundKey } from '../../model/application.ts'
 import { buildWorldFromSim } from './world.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
-import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
-import type { RequestObstacle } from '../../model/frames/world.ts'
-import { findProgress } from './request-status.ts'
+import { RequestObstacleIndex } from './request-obstacles.ts'
 import { RequestVerdictIndex } from './request-verdicts.ts'
 
 type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
@@ -45,6 +43,7 @@ export class RunHistory {
   readonly revisions: RevisionSourceEntry[] = []
   readonly outcomes = new WriteOutcomeIndex()
   readonly verdicts = new RequestVerdictIndex()
+  private readonly obstacles = new RequestObstacleIndex(this.outcomes)
   readonly exchanges = new ExchangeLog()
   /** The time at which each client request was sent, by request number. After a fork, replaying overwrites it. */
   readonly requestTimes = new Map<number, SimMicros>()
@@ -71,6 +70,7 @@ export class RunHistory {
     this.forgottenMarkers = count - this.markers.length
     this.outcomes.forgetBefore(id)
     this.verdicts.forgetBefore(id)
+    this.obstacles.forgetBefore(id)
     this.exchanges.forgetBefore(id)
     for (const request of this.requestTimes.keys())
       if (request <= start.requestCount) this.requestTimes.delete(request)
@@ -82,7 +82,10 @@ export class RunHistory {
   observe(event: TraceEvent, sim: Simulation): void {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
-    this.verdicts.observe(event, sim, (request) => this.findLastObstacle(request, sim))
+    this.obstacles.observe(event, sim)
+    this.verdicts.observe(event, sim, (request, hasTimedOut) =>
+      this.obstacles.findCause(request, hasTimedOut, sim),
+    )
     this.exchanges.observe(event)
     if (mayChangeQuorum(event)) this.checkQuorum(event, sim)
     if (event.kind === 'stopped' && event.why === 'fatal')
@@ -130,23 +133,13 @@ export class RunHistory {
   truncateFrom(id: number): void {
     this.outcomes.truncateFrom(id)
     this.verdicts.truncateFrom(id)
+    this.obstacles.truncateFrom(id)
     this.exchanges.truncateFrom(id)
     while ((this.markers.at(-1)?.id ?? -1) >= id) this.markers.pop()
     this.entries.truncateFrom(id)
     while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()
     this.lanes = new Map()
     for (const marker of this.markers) if (marker.kind === 'lane') this.lanes.set(marker.member, marker)
-  }
-
-  /** Returns what would be in the way of a request that has just ended, if its client were still waiting. */
-  private findLastObstacle(request: number, sim: Simulation): RequestObstacle | null {
-    const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes: this.outcomes })
-    const ended = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
-    if (ended === undefined) return null
-    const progress = findProgress(request, sim, this.outcomes)
-    // A write that reached no log is lost only because its client has given up.
-    const status = progress?.kind === 'appended' && ended.status?.kind === 'lost' ? ended.status : progress
-    return findRequestObstacle({ ...ended, state: 'waiting', status }, world)
   }
 
   /** Adds a marker if the cluster has just lost or regained its quorum, as the status pill counts it. */

@@ -21,14 +21,11 @@ export function findRequestStatus(
   const verdict = isWaiting ? undefined : verdicts?.get(request)
   const reportedAt = isForeground ? sim.writeLostAt(request) : null
   const supersededIn = outcome?.outcome === 'superseded' ? outcome.leaderTerm : null
+  const obstacle = verdict?.kind === 'blocked' ? verdict.obstacle : null
   if (reportedAt !== null || supersededIn !== null)
-    return {
-      kind: 'lost',
-      reportedAt,
-      supersededIn,
-      obstacle: verdict?.kind === 'blocked' ? verdict.obstacle : null,
-    }
-  if (!isWaiting) return outcome === null ? verdict : { kind: 'committed', revision: outcome.revision }
+    return { kind: 'lost', reportedAt, supersededIn, obstacle }
+  if (!isWaiting)
+    return outcome === null ? verdict : { kind: 'committed', revision: outcome.revision, obstacle }
   const isReplying = [...sim.flights.values()].some(
     (one) => one.type === 'ClientReply' && one.request === request,
   )

@@ -32,11 +32,10 @@ export class RequestVerdictIndex {
   private writes: AcknowledgedWrite[] = []
   private readonly verdicts = new Map<number, { readonly id: number; readonly verdict: RequestVerdict }>()
 
-  /** @param findObstacle Returns what is in the way of a request that has just timed out. */
   observe(
     event: TraceEvent,
     sim: Simulation,
-    findObstacle: (request: number) => RequestObstacle | null,
+    findCause: (request: number, hasTimedOut: boolean) => RequestObstacle | null,
   ): void {
     if (event.kind !== 'client-done') return
     const { id, client, request, status, what, revision } = event
@@ -47,7 +46,7 @@ export class RequestVerdictIndex {
       for (const write of listWrites(what, done?.response))
         this.writes.push({ id, sentId: done?.id ?? 0, revision, write })
     if (done?.isForeground !== true || isRemoteClientName(client) || status === 'error') return
-    const obstacle = status === 'ok' ? null : findObstacle(request)
+    const obstacle = status === 'ok' ? null : findCause(request, status === 'timeout')
     const verdict =
       status === 'ok' ? this.judgeRead(done, sim) : obstacle && { kind: 'blocked' as const, obstacle }
     if (verdict !== null) this.verdicts.set(request, { id, verdict })

@@ -1,43 +1,44 @@
-/** Finds what a caption contradicts, from its English text alone. It imports nothing from the code that chose it. */
+/** Finds what a caption's facts contradict on the page and in the run. It runs none of the code that chose them. */
 import { isNetworkLinkUp } from '../../../src/model/frames/reachability.ts'
 import { isRemovedMember, findLossTime } from '../../../src/model/frames/world.ts'
-import { checkClaim } from './claims.ts'
+import type { CaptionFacts } from '../../../src/web/ui/captions/frame-caption.ts'
 import { listCommandContradictions } from './command-claims.ts'
 import type { ConsoleRun } from './console-play.ts'
 import { listFalseEffects } from './effect-claims.ts'
 import { drawAllLabels, listFalseLabels, readCard } from './stage-claims.ts'
-import { STORAGE_CLAIMS } from './storage-claims.ts'
-import { areVerdictsTrue } from './verdict-claims.ts'
+import { isCaptionTrue } from './facts.ts'
+import { areVerdictsTrue } from './request-facts.ts'
 import type { PageSample } from './random-play.tsx'
 
-/** The captions that only describe a view, and so imply that all is well. */
-const HINT =
-  /ring around each follower|Each row is a member’s log|Each arrow is a message|logs each write first|appends every entry|stores every change|keeps its data in one file/
+const NO_QUORUM = /^No quorum/
+const UNLED = /^(?:No leader|Leader cut off|Electing)/
 const LED = /^(?:Split|Learner cut off|\d)/
 
-/** The pill text that each caption requires. */
-const PILLS: readonly (readonly [caption: RegExp, pill: RegExp])[] = [
-  [/[Nn]o write can commit|^No majority|but cannot win|still counts \d+ voters/, /^No quorum/],
-  [
-    /Writes must wait|There is a majority|majority has no leader|so it cannot commit|^No member can win/,
-    /^(?:No leader|Leader cut off|Electing)/,
-  ],
-  [/requesting votes/, /^Electing/],
-  [/^The cluster has no leader/, /^No leader/],
-  [
-    /The rest carry on|Writes still commit|leads term \d+[.,]|leads a majority|is elected leader|commits entr/,
-    LED,
-  ],
-  [/(?:is|are) cut off(?:\. The rest| from the leader)/, /^(?:Split|Learner cut off)/],
-  [HINT, /^(\d+) of \1 up/],
-]
+/** The pill's text in each state that a caption can give. */
+const PILLS: Readonly<Record<string, RegExp>> = {
+  'no-quorum': NO_QUORUM,
+  'too-few': NO_QUORUM,
+  apart: NO_QUORUM,
+  'outdated-list': NO_QUORUM,
+  'no-leader': UNLED,
+  'leader-cut-off': UNLED,
+  'stuck-leader': UNLED,
+  unelectable: UNLED,
+  electing: /^Electing/,
+  'cut-off': /^(?:Split|Learner cut off)/,
+  healthy: /^(\d+) of \1 up/,
+}
 
-/** The views that have what a caption points to. */
-const VIEWS: readonly (readonly [caption: RegExp, view: PageSample['view']])[] = [
-  [/the ring around/, 'cluster'],
-  [/Each row is a member’s log/, 'logs'],
-  [/Each arrow is a message/, 'sequence'],
-]
+/** Returns the cluster's state according to a caption, or null if it gives none. */
+function readState(facts: CaptionFacts): string | null {
+  if (facts.kind === 'condition') return facts.condition.state
+  if (facts.kind !== 'milestone') return facts.kind === 'hint' ? 'healthy' : null
+  const { event, summary, isTitle } = facts
+  if (summary?.kind === 'consequence') return summary.state
+  const needsLeader =
+    event.kind === 'committed' ? event.leads : event.kind === 'election' && event.result === 'won'
+  return needsLeader && !isTitle ? 'led' : null
+}
 
 /** The caption text that each link requires. */
 const LINKS: readonly (readonly [link: RegExp, caption: RegExp])[] = [
@@ -47,41 +48,30 @@ const LINKS: readonly (readonly [link: RegExp, caption: RegExp])[] = [
 ]
 
 const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
-  'the world': (sample) => checkClaim(sample).isTrue,
+  'the world': isCaptionTrue,
   'the history of the requests': areVerdictsTrue,
-  'the opened member': ({ caption, opened }) =>
-    STORAGE_CLAIMS.every(([pattern, holds]) => {
-      const match = pattern.exec(caption.text)
-      return match === null || opened === undefined || holds(opened, Number(match[1]))
-    }),
-  'the count in the pill': ({ caption, pill }) => {
+  'the count in the pill': ({ caption: { facts }, pill }) => {
     const [counted = 0, voters, quorum = 0] = readPill(pill)
-    const spare = /(One|\d+) more crash(?: is|es are) survivable/.exec(caption.text)?.[1]
-    const size = /^No majority: .* (\d+) voters.* quorum is (\d+)/.exec(caption.text)
-    if (size !== null) return Number(size[1]) === voters && Number(size[2]) === quorum
+    if (facts.kind === 'condition' && 'unaware' in facts.condition)
+      return facts.condition.voters === voters && facts.condition.quorum === quorum
+    const summary = facts.kind === 'milestone' ? facts.summary : undefined
+    const spare =
+      summary?.kind === 'consequence' && summary.state === 'led' ? summary.tolerance?.count : undefined
     // With a link cut, another member may reach more voters than the leader does.
-    return spare === undefined || pill.startsWith('Split') || counted - quorum >= (Number(spare) || 1)
+    return spare === undefined || pill.startsWith('Split') || counted - quorum >= spare
   },
-  'the first index, 1': ({ caption }) => !/\bentry 0\b/.test(caption.text),
-  'the restarted log': ({ caption: { text, event } }) => {
-    const [, from, to = from] = /entr\w+ (\d+)(?: to (\d+))? \w+ hollow/.exec(text) ?? []
-    return (
-      from === undefined ||
-      (event?.kind === 'started' && event.commit < Number(from) && Number(to) <= event.last.index)
-    )
+  'the first index, 1': ({ caption }) =>
+    caption.parts.every((part) => part.kind !== 'entry' || part.index > 0),
+  'the pill': ({ caption: { facts }, pill }) => {
+    const state = readState(facts)
+    return state === null || (PILLS[state] ?? LED).test(pill)
   },
-  'the pill': ({ caption, pill }) =>
-    caption.event?.kind === 'violation' ||
-    PILLS.every(([says, needs]) => !says.test(caption.text) || needs.test(pill)),
-  'the view': ({ caption, view }) =>
-    VIEWS.every(([says, needs]) => !says.test(caption.text) || view === needs),
+  'the view': ({ caption: { facts }, view }) => facts.kind !== 'hint' || facts.view === view,
   'its links': ({ caption, links }) =>
     LINKS.every(([link, needs]) => !links.some((one) => link.test(one)) || needs.test(caption.text)),
   'a stuck request': (sample) =>
-    sample.caption.text.includes(' is queued.') ||
-    !hasStuckRequest(sample) ||
-    sample.caption.event !== null ||
-    sample.caption.text.startsWith('Your '),
+    ['queued', 'milestone', 'request', 'underWay'].includes(sample.caption.facts.kind) ||
+    !hasStuckRequest(sample),
 }
 
 /** Returns what the caption disagrees with. */

@@ -1,7 +1,7 @@
 /** Plays the playground as an impatient reader would, and reports what the page says meanwhile. */
 import { Rng } from '../../../src/base/rng.ts'
 import type { TraceEvent } from '../../../src/model/events/trace.ts'
-import type { MemberView, World } from '../../../src/model/frames/world.ts'
+import type { World } from '../../../src/model/frames/world.ts'
 import type { ClientRequest } from '../../../src/model/input/client-request.ts'
 import { getSimInputSpec, SIM_INPUT_KINDS } from '../../../src/model/input/input.ts'
 import { comparePos, type Pos } from '../../../src/model/position.ts'
@@ -27,13 +27,12 @@ import { StatusPill } from '../../../src/web/ui/stage/controls/StatusPill.tsx'
 import { randomFuzzInput } from '../fuzz/random-input.ts'
 import { driveSession } from '../session-driver.ts'
 import { renderTexts } from '../static-session.tsx'
-import type { CaptionSample } from './claims.ts'
+import type { CaptionSample } from './facts.ts'
 import { VIEW_NAMES, type ViewName } from '../../../src/model/view.ts'
 
 /** One look at the page. `pill` and `links` are the texts that their components render. */
 export interface PageSample extends CaptionSample {
   readonly view: ViewName
-  readonly opened: MemberView | undefined
   readonly pill: string
   readonly links: readonly string[]
   readonly isPaused: boolean
@@ -128,7 +127,6 @@ export function samplePage(session: Session, isPaused: boolean): PageSample {
     events: moment!.events,
     at: session.clock().at,
     view: view.stage.kind,
-    opened: moment!.world.members.find(({ name }) => name === view.stage.member),
     pill: renderTexts(<StatusPill />, session).join(' '),
     links: renderTexts(<CaptionLinks caption={caption} room={2} />, session),
     caption,

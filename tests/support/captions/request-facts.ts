@@ -1,14 +1,13 @@
 /**
- * Checks what a caption says became of a request, against the displayed logs and the run's requests, replies and appends.
- * It reads none of the page's own verdicts: not a request's `status`, nor the events of `write-fates.ts`.
+ * Checks what a caption's facts say became of a request, against the displayed logs and the run's requests, replies and appends.
+ * It reads none of the page's own verdicts: a request's `status` is not among its evidence.
  */
-import { codeTextPart, formatClientCommand } from '../../../src/i18n/text-part.ts'
-import { abridge } from '../../../src/model/events/abridge.ts'
 import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { MemberView } from '../../../src/model/frames/world.ts'
 import type { TermAndIndex } from '../../../src/model/raft-state.ts'
-import { termAt } from './claims.ts'
+import type { CaptionFacts } from '../../../src/web/ui/captions/frame-caption.ts'
 import type { PageSample } from './random-play.tsx'
+import { termAt } from './world-checks.ts'
 
 interface Request {
   readonly sent: TraceEventOf<'client-sent'>
@@ -18,18 +17,14 @@ interface Request {
 }
 
 interface Evidence {
-  readonly text: string
   readonly members: readonly MemberView[]
   readonly history: readonly TraceEvent[]
   readonly requests: readonly Request[]
 }
 
+type LostWrites = NonNullable<TraceEventOf<'outage-ended'>['lost']>
 type Predicate = (request: Request, evidence: Evidence) => boolean
 
-/** The headline of several writes names none of them. */
-const isNamed: Predicate = ({ sent }, { text }) =>
-  /^[^.]*\d+ (?:of your )?writes [^.]*\.$/.test(text) ||
-  text.includes(codeTextPart(formatClientCommand(abridge(sent.what))).text)
 const isWaiting: Predicate = ({ sent, done }) => done === undefined && sent.what.verb !== 'get'
 const isAcknowledged: Predicate = ({ done }) => done?.status === 'ok'
 const isUnanswered: Predicate = ({ done }) =>
@@ -72,11 +67,10 @@ const isLost: Predicate = (...args) =>
 const hasSurvived: Predicate = (request, evidence) =>
   isCommitted(request, evidence) && request.entries.some(({ id }) => id < findOutageEnd(evidence))
 
-/** The named member answered a read with a revision before that of a write of the key that was already acknowledged. */
-const isStaleRead: Predicate = ({ sent: { id, what, to }, done: read }, { text, requests }) =>
+/** A member answered a read with a revision before that of a write of the key that was already acknowledged. */
+const isStaleRead: Predicate = ({ sent: { id, what }, done: read }, { requests }) =>
   what.verb === 'get' &&
   read?.status === 'ok' &&
-  text.includes(to) &&
   requests.some(
     ({ done }) =>
       done?.status === 'ok' &&
@@ -85,34 +79,65 @@ const isStaleRead: Predicate = ({ sent: { id, what, to }, done: read }, { text, 
       (done.what.verb === 'put' ? done.what.key === what.key : ['del', 'txn'].includes(done.what.verb)),
   )
 
-/** Each pattern that matches needs a request with all of these properties, or as many as it has captured. */
-const VERDICT_CLAIMS: readonly (readonly [RegExp, ...Predicate[]])[] = [
-  [/^[^.:]* (?:is|are|was|were) lost(?: in this outage)?\./, isNamed, isLost],
-  [/(\d+) of your writes \w+ lost/, isLost],
-  [/never reached a log/, isNamed, isUnanswered, isInNoLog],
-  [/not in the new leader’s log/, isNamed, isSuperseded, isLost],
-  [/was acknowledged, but/, isNamed, isAcknowledged, isLost],
-  [/committed after all/, isNamed, isUnanswered, isCommitted],
-  [/survived the outage/, isNamed, hasSurvived],
-  [/(?:(\d+) (?:others?|writes|of your writes) )?survived/, hasSurvived],
-  [/never reached the leader/, isWaiting, isInNoLog],
-  [/^Your (?:earlier )?write .* needs a leader first/, isWaiting, isInNoLog],
-  [/A leader took it/, isWaiting, (...args) => !isInNoLog(...args)],
-  [/has committed without it/, isWaiting, isSuperseded],
-  [/(?<!log )(?:was|is) stale/, isStaleRead],
-]
+/** The request has all of the properties, and at least `count` requests have the first. */
+type Demand = readonly [{ readonly request: number; readonly count?: number }, Predicate, ...Predicate[]]
 
-export function areVerdictsTrue({ caption: { text }, world: { members }, listHistory }: PageSample): boolean {
-  const claims = VERDICT_CLAIMS.filter(([pattern]) => pattern.test(text))
-  if (text.includes('outage') && findOutageEnd({ members, history: listHistory() }) < 0) return false
-  if (claims.length === 0) return true
+function demandLoss(lost: LostWrites): Demand {
+  return [
+    lost,
+    isLost,
+    { 'never-appended': isInNoLog, uncommitted: isSuperseded, acknowledged: isAcknowledged }[lost.why],
+  ]
+}
+
+function listDemands(facts: CaptionFacts): readonly Demand[] {
+  if (facts.kind === 'request') {
+    const { obstacle, action } = facts
+    if (obstacle.kind === 'overwritten') return [[facts, isWaiting, isSuperseded]]
+    if (obstacle.kind === 'leader-changed') return [[facts, isWaiting, (...args) => !isInNoLog(...args)]]
+    const isUnlogged =
+      obstacle.kind === 'proposal-lost' || (obstacle.kind === 'no-leader' && action === 'write')
+    return isUnlogged ? [[facts, isWaiting, isInNoLog]] : []
+  }
+  if (facts.kind !== 'milestone') return []
+  const { event, summary } = facts
+  switch (event.kind) {
+    case 'write-lost':
+      return [demandLoss(event)]
+    case 'write-committed':
+      return [[event, isCommitted, isUnanswered]]
+    case 'outage-ended': {
+      const { lost, survived } = event
+      const late = survived?.isLate === true ? [isUnanswered] : []
+      return [
+        ...(lost ? [demandLoss(lost)] : []),
+        ...(survived ? [[survived, hasSurvived, ...late] as const] : []),
+      ]
+    }
+    case 'client-done':
+      if (summary?.kind === 'lostWriteDone') return [[event, isLost]]
+      return summary?.kind === 'readDone' && summary.verdict.kind === 'stale' ? [[event, isStaleRead]] : []
+    default:
+      return []
+  }
+}
+
+export function areVerdictsTrue({
+  caption: { facts, event },
+  world: { members },
+  listHistory,
+}: PageSample): boolean {
+  if (event?.kind === 'outage-ended' && findOutageEnd({ members, history: listHistory() }) < 0) return false
+  const demands = listDemands(facts)
+  if (demands.length === 0) return true
   const history = listHistory()
-  const evidence = { text, members, history, requests: listRequests(history) }
-  return claims.every(([pattern, ...predicates]) => {
-    const found = evidence.requests.filter(
-      (one) => one.sent.isForeground && predicates.every((holds) => holds(one, evidence)),
+  const evidence = { members, history, requests: listRequests(history) }
+  return demands.every(([{ request, count = 1 }, shared, ...own]) => {
+    const found = evidence.requests.filter((one) => one.sent.isForeground && shared(one, evidence))
+    return (
+      found.length >= count &&
+      found.some((one) => one.sent.request === request && own.every((holds) => holds(one, evidence)))
     )
-    return found.length >= Number(pattern.exec(text)?.[1] ?? 1)
   })
 }
 

@@ -8,7 +8,7 @@ import type { MemberView, World } from '../../../src/model/frames/world.ts'
 import type { Mark } from '../../../src/renderer/graphics/mark.ts'
 import type { StageMoment } from '../../../src/renderer/shared/input.ts'
 import { drawTestStage } from '../worlds.ts'
-import { termAt } from './claims.ts'
+import { termAt } from './world-checks.ts'
 
 type Run = Pick<World, 'members' | 'links'>
 

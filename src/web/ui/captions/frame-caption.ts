@@ -14,7 +14,13 @@ import type { Cue } from '../../../playback/schedule.ts'
 import type { DisplayedMoment, RunState } from '../../session/store/app-state.ts'
 import { type Captioned, explainMilestone, isOpenedStorage, outlineMilestone } from './milestone-caption.ts'
 import { describeQueuedAction } from './queued-action.ts'
-import { type CaptionSubject, type CaptionView, describeState } from './state-caption.ts'
+import {
+  type CaptionSubject,
+  type CaptionView,
+  findState,
+  formatState,
+  type StateFacts,
+} from './state-caption.ts'
 import { toHeadline } from './split-caption.ts'
 import { isStillTrue } from './still-true.ts'
 
@@ -28,8 +34,16 @@ export interface CaptionFrame extends CaptionView {
   readonly speed: PlaybackSpeed
 }
 
+/** All that a caption's words are made from. With `isTitle`, only the title of the milestone's activity is left. */
+export type CaptionFacts =
+  | StateFacts
+  | { readonly kind: 'queued' }
+  | { readonly kind: 'none' }
+  | ({ readonly kind: 'milestone'; readonly isTitle: boolean } & Captioned)
+
 export interface FrameCaption {
   readonly subject: CaptionSubject
+  readonly facts: CaptionFacts
   /** The headline and the second line. */
   readonly parts: readonly RichTextPart[]
   /** The same as plain text. */
@@ -41,11 +55,14 @@ export interface FrameCaption {
 
 export const NO_CAPTION: FrameCaption = {
   subject: 'hint',
+  facts: { kind: 'none' },
   parts: [],
   text: '',
   event: null,
   hasWhyCard: false,
 }
+
+const QUEUED = { subject: 'request', facts: { kind: 'queued' } } as const
 
 /** The playback ms after its cue at which a milestone gives way to the state. The outcome of the reader's own action stays while all is well. */
 const NEWS_MS = 6000
@@ -64,11 +81,10 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const ownRequests = milestones.flatMap(({ event, status }) =>
     event.kind === 'client-sent' && status !== undefined && isOwn(event) ? event.request : [],
   )
-  const { subject, parts } =
-    queued === null
-      ? describeState(moment.world, frame, lang, ownRequests)
-      : ({ subject: 'request', parts: queued } as const)
-  const state = { ...NO_CAPTION, subject, parts, text: partsToPlainText(parts) }
+  const found = findState(moment.world, frame, ownRequests)
+  const { subject, facts } = queued === null ? found : QUEUED
+  const parts = queued ?? formatState(found.facts, frame, lang)
+  const state = { ...NO_CAPTION, subject, facts, parts, text: partsToPlainText(parts) }
 
   if (queued !== null && moment.world.violations.length === 0) return state
   const stop = isPaused && frame.at === moment.pos.at ? findStop(milestones, frame) : undefined
@@ -139,7 +155,7 @@ function describeCue(
     // A title stays although its activity has moved on, unless the state can be read before the next cue.
     const next = pacing.cues().find((cue) => cue.from >= to && cue.rank !== 'background')
     const gapMs = next === undefined ? Infinity : pacing.viewMs(next.from) - pacing.viewMs(to)
-    return at < to || gapMs < MIN_STATE_MS ? toCaption(milestone, title, frame) : null
+    return at < to || gapMs < MIN_STATE_MS ? toCaption(milestone, title, frame, true) : null
   }
   const parts =
     outline === null || isPaused
@@ -149,12 +165,21 @@ function describeCue(
 }
 
 function toCaption(
-  { event }: Captioned,
+  { event, summary }: Captioned,
   parts: readonly RichTextPart[] | null,
   view: CaptionView,
+  isTitle = false,
 ): FrameCaption | null {
+  const facts = { kind: 'milestone', isTitle, event, ...(summary && { summary }) } as const
   const isExplained = isOpenedStorage(event, view) || hasWhyCard(event)
   return (
-    parts && { subject: 'milestone', parts, text: partsToPlainText(parts), event, hasWhyCard: isExplained }
+    parts && {
+      subject: 'milestone',
+      facts,
+      parts,
+      text: partsToPlainText(parts),
+      event,
+      hasWhyCard: isExplained,
+    }
   )
 }

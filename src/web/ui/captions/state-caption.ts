@@ -2,7 +2,7 @@
 import type { Lang } from '../../../base/lang.ts'
 import { asCaptionData, type RichTextPart } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
+import { type ClusterCondition, findClusterCondition } from '../../../model/frames/cluster-condition.ts'
 import { findDiskCondition } from '../../../model/frames/disk-faults.ts'
 import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
 import { reachesMajority } from '../../../model/frames/reachability.ts'
@@ -10,6 +10,7 @@ import { matchIndexOf, memberVoterSets } from '../../../model/frames/voter-sets.
 import {
   type ClientRequestView,
   type MemberView,
+  type RequestObstacle,
   termAtIndex,
   type World,
   findLossTime,
@@ -17,6 +18,9 @@ import {
 } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { awaitsRelease, isStreamingRequest } from '../../../model/input/client-request.ts'
+import type { Name } from '../../../model/name.ts'
+import type { TermAndIndex } from '../../../model/raft-state.ts'
+import type { ViewName } from '../../../model/view.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
 import { splitCaption } from './split-caption.ts'
 
@@ -36,10 +40,9 @@ export interface CaptionView extends Pick<UiViewState, 'stage'> {
   readonly hidesHints?: boolean
 }
 
-function nameRequest(
-  { what: { verb }, status, to }: ClientRequestView,
-  world: World,
-): 'read' | 'write' | 'request' {
+type RequestNoun = 'read' | 'write' | 'request'
+
+function nameRequest({ what: { verb }, status, to }: ClientRequestView, world: World): RequestNoun {
   const isConnected = (member: MemberView): boolean => reachesMajority(member, world)
   const entry = status?.kind === 'appended' ? status.entry : undefined
   const hasEscaped =
@@ -64,17 +67,40 @@ function awaitsOwnEntry(leader: MemberView, world: World): boolean {
   )
 }
 
+/** What a state's caption says, in no language yet. */
+export type StateFacts =
+  | {
+      readonly kind: 'request'
+      readonly request: number
+      readonly obstacle: RequestObstacle
+      readonly action: RequestNoun
+      readonly isEarlier: boolean
+    }
+  | { readonly kind: 'underWay'; readonly request: number; readonly action: RequestNoun }
+  | { readonly kind: 'openedDown'; readonly member: Name }
+  | { readonly kind: 'olderTerm'; readonly leader: Name; readonly term: number; readonly last: TermAndIndex }
+  | {
+      readonly kind: 'condition'
+      readonly condition: Exclude<ClusterCondition, { readonly state: 'healthy' }>
+    }
+  | { readonly kind: 'awaitsRelease'; readonly key: string }
+  | {
+      readonly kind: 'hint'
+      readonly view: ViewName
+      readonly leader: Name
+      readonly term: number
+      readonly member: Name
+    }
+
 /**
  * Returns the most important thing to say about a world, regardless of how it came about.
  * @param ownRequests The numbers of the requests that the newest action sends. By default, the latest request is its own.
  */
-export function describeState(
+export function findState(
   world: World,
   { stage, hidesHints = false }: CaptionView,
-  lang: Lang,
   ownRequests?: readonly number[],
-): { readonly subject: CaptionSubject; readonly parts: readonly RichTextPart[] } {
-  const { states } = getLanguagePack(lang)
+): { readonly subject: CaptionSubject; readonly facts: StateFacts } {
   const requests = world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests ?? []
   const sent = requests
     .filter(({ what }) => !isStreamingRequest(what))
@@ -88,38 +114,61 @@ export function describeState(
     // A loss has a caption of its own, and leaves nothing to wait for.
     if (obstacle === null || hidesHints || findLossTime(request) !== null) continue
     const action = nameRequest(request, world)
-    const parts = states.request(asCaptionData({ ...obstacle, action, isEarlier } as const))
-    return { subject: isEarlier || ownRequests?.length === 0 ? 'outage' : 'request', parts }
+    const facts = { kind: 'request', request: request.request, obstacle, action, isEarlier } as const
+    return { subject: isEarlier || ownRequests?.length === 0 ? 'outage' : 'request', facts }
   }
 
   const condition = findClusterCondition(world)
   const own = sent.find((one) => isOwn(one) && one.state === 'waiting' && findLossTime(one) === null)
   // The cluster's standing faults are no answer to the reader's request.
   if (own !== undefined && condition.severity !== 'outage')
-    return { subject: 'hint', parts: states.underWay(asCaptionData(nameRequest(own, world))) }
+    return {
+      subject: 'hint',
+      facts: { kind: 'underWay', request: own.request, action: nameRequest(own, world) },
+    }
   const opened = world.members.find(({ name }) => name === stage.member)
   // A lone member's crash needs no word about the quorum.
   const isOutage = condition.severity === 'outage' && world.members.length > 1
   if (opened?.status === 'down' && !opened.unstarted && !isOutage && findDiskCondition(opened) === null)
-    return { subject: 'fault', parts: states.openedDown(asCaptionData(opened.name)) }
+    return { subject: 'fault', facts: { kind: 'openedDown', member: opened.name } }
   const leader = world.members.find(({ name }) => name === world.cluster.leader)
   // This says more than that a member is missing, but a disk fault has a next step to offer.
   const mayYield = condition.severity !== 'outage' && condition.state !== 'disk'
   if (leader !== undefined && mayYield && !hidesHints && awaitsOwnEntry(leader, world)) {
     const { name, term, last } = leader
-    return { subject: 'fault', parts: states.olderTerm(asCaptionData({ leader: name, term, last })) }
+    return { subject: 'fault', facts: { kind: 'olderTerm', leader: name, term, last } }
   }
-  if (condition.severity !== 'none') {
-    const parts = states.condition(asCaptionData(condition))
-    // Where a quorum is lacking, the second line gives its size.
-    const isBrief = hidesHints && 'quorum' in condition
-    return { subject: condition.severity, parts: isBrief ? splitCaption(parts).headline : parts }
-  }
+  if (condition.severity !== 'none')
+    return { subject: condition.severity, facts: { kind: 'condition', condition } }
   const queued = requests.findLast(({ state, what }) => state === 'waiting' && awaitsRelease(what))?.what
-  if (queued?.verb === 'watch') return { subject: 'hint', parts: states.awaitsRelease(asCaptionData(queued)) }
-  const hint = states.hints[stage.kind]
-  return {
-    subject: 'hint',
-    parts: hint(asCaptionData({ ...condition, member: stage.member ?? condition.leader })),
+  if (queued?.verb === 'watch') return { subject: 'hint', facts: { kind: 'awaitsRelease', key: queued.key } }
+  const member = stage.member ?? condition.leader
+  return { subject: 'hint', facts: { ...condition, kind: 'hint', view: stage.kind, member } }
+}
+
+export function formatState(
+  facts: StateFacts,
+  { hidesHints }: CaptionView,
+  lang: Lang,
+): readonly RichTextPart[] {
+  const { states } = getLanguagePack(lang)
+  switch (facts.kind) {
+    case 'request':
+      return states.request(asCaptionData({ ...facts, ...facts.obstacle }))
+    case 'underWay':
+      return states.underWay(asCaptionData(facts.action))
+    case 'openedDown':
+      return states.openedDown(asCaptionData(facts.member))
+    case 'olderTerm':
+      return states.olderTerm(asCaptionData(facts))
+    case 'awaitsRelease':
+      return states.awaitsRelease(asCaptionData(facts))
+    case 'hint':
+      return states.hints[facts.view](asCaptionData(facts))
+    case 'condition': {
+      const parts = states.condition(asCaptionData(facts.condition))
+      // Where a quorum is lacking, the second line gives its size.
+      return hidesHints === true && 'quorum' in facts.condition ? splitCaption(parts).headline : parts
+    }
   }
 }

@@ -7,7 +7,7 @@ import { formatStoryMarkdown, type GeneratedSpan } from '../../../story/format-s
 import { MAX_PAGE_LENGTH } from '../../../model/story-limits.ts'
 import type { Session } from '../../session/session.ts'
 import { formatShownView, sideViewToViewState } from '../../session/store/side-view-state.ts'
-import { describeState } from '../captions/state-caption.ts'
+import { findState, formatState } from '../captions/state-caption.ts'
 import { explainMilestone } from '../captions/milestone-caption.ts'
 import { toHeadline } from '../captions/split-caption.ts'
 import { checkShareable } from '../shared/links.ts'
@@ -52,7 +52,8 @@ function formatDraft({ steps, isOnPlayground, isExact }: StoryDraft, lang: Lang)
     const view = sideViewToViewState(sideView)
     const [action = [], outcome] = moments.map(
       ({ milestone, world }) =>
-        (milestone && explainMilestone(milestone, view, lang)) ?? describeState(world, view, lang).parts,
+        (milestone && explainMilestone(milestone, view, lang)) ??
+        formatState(findState(world, view).facts, view, lang),
     )
     const texts =
       outcome === undefined

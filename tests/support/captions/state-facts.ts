@@ -1,0 +1,151 @@
+/** Checks the facts of a state's caption against the displayed world. */
+import type { ClusterCondition } from '../../../src/model/frames/cluster-condition.ts'
+import type { DiskCondition } from '../../../src/model/frames/disk-faults.ts'
+import { isNetworkLinkUp, reachableVoters } from '../../../src/model/frames/reachability.ts'
+import type { RequestObstacle, World } from '../../../src/model/frames/world.ts'
+import type { StateFacts } from '../../../src/web/ui/captions/state-caption.ts'
+import {
+  areLinked,
+  findMember,
+  hasMajority,
+  hasNoLeader,
+  hasNoMajorityLeader,
+  is,
+  isUp,
+  leadsLatestTerm,
+  leadsMajority,
+  listLeaders,
+  reachesMajority,
+  running,
+} from './world-checks.ts'
+
+export function isStateTrue(facts: StateFacts, world: World): boolean {
+  const waiting = world.clients.flatMap(({ requests }) => requests).filter(({ state }) => state === 'waiting')
+  switch (facts.kind) {
+    case 'request':
+    case 'underWay': {
+      const request = waiting.find((one) => one.request === facts.request)
+      if (request?.isForeground !== true || (request.what.verb === 'get') !== (facts.action === 'read'))
+        return false
+      return facts.kind === 'underWay' || isInTheWay(facts.obstacle, request.to, world)
+    }
+    case 'openedDown':
+      return !isUp(findMember(world, facts.member))
+    case 'olderTerm': {
+      const leader = findMember(world, facts.leader)
+      return leader.role === 'leader' && leader.last.term < leader.term && leader.commit < leader.last.index
+    }
+    case 'awaitsRelease':
+      return waiting.some(({ what }) => what.verb === 'watch' && what.key === facts.key)
+    case 'hint':
+      return (
+        leadsLatestTerm(world, facts.leader, facts.term) &&
+        findMember(world, facts.member).status === 'running'
+      )
+    case 'condition':
+      return isConditionTrue(facts.condition, world)
+  }
+}
+
+/** Checks why a request to the member `to` waits. `request-facts.ts` checks what has become of its entry. */
+function isInTheWay({ kind, member: name }: RequestObstacle, to: string, world: World): boolean {
+  const [member, leaders] = [findMember(world, name), listLeaders(world)]
+  if (kind === 'stuck-leader') return is(member, 'leader') && !leadsMajority(member, world)
+  if (kind === 'slow-disk') return member.disk.fsyncMicros > 10_000 || member.disk.sync !== null
+  if (name !== to) return false
+  switch (kind) {
+    case 'down':
+    case 'paused':
+      return member.status === kind
+    case 'leader-unheard':
+      return leaders.some((leader) => !isNetworkLinkUp(world.links, leader.name, name))
+    case 'no-majority':
+    case 'deaf':
+      return !reachesMajority(member, world)
+    case 'leader-unreachable':
+      return leaders.some((leader) => !areLinked(name, leader.name, world))
+    case 'no-leader':
+    case 'leader-changed':
+      return hasNoMajorityLeader(world) || leaders.some((leader) => leader.name !== member.lead)
+    case 'message-loss':
+      return world.links.lossPermille > 0
+    default:
+      return true
+  }
+}
+
+function isConditionTrue(c: ClusterCondition, world: World): boolean {
+  const isUnled = hasMajority(world) && hasNoMajorityLeader(world)
+  const { links, members, cluster } = world
+  switch (c.state) {
+    case 'too-few':
+      return (
+        !hasMajority(world) &&
+        c.counted * 2 <= c.voters &&
+        (cluster.joint !== null || running(world).filter(({ isVoter }) => isVoter).length === c.counted)
+      )
+    case 'apart':
+      return (
+        !hasMajority(world) &&
+        (links.groups !== null ||
+          links.cuts.length > 0 ||
+          new Set(members.map((one) => one.clusterId)).size > 1) &&
+        running(world).some(({ name, voterSets }) =>
+          voterSets.some(
+            (set) =>
+              set.names.length === c.voters && reachableVoters(name, world, [set]).length === c.counted,
+          ),
+        )
+      )
+    case 'outdated-list':
+      return findMember(world, c.member).voterSets.some(({ names }) => names.length === c.voters)
+    case 'electing':
+      return (
+        hasNoMajorityLeader(world) &&
+        c.candidates.every((name) => findMember(world, name).role.endsWith('candidate'))
+      )
+    case 'stuck-leader':
+    case 'leader-cut-off':
+      return isUnled && is(findMember(world, c.leader), 'leader')
+    case 'unelectable':
+      return isUnled
+    case 'no-leader':
+      return hasNoLeader(world)
+    case 'alarm':
+      return cluster.alarm === c.alarm
+    case 'disk':
+      return isDiskTrue(c.disk, world)
+    case 'healthy':
+    case 'stalled-leader':
+      return leadsLatestTerm(world, c.leader, c.term)
+    default: {
+      const hasFault = (name: string): boolean => {
+        const member = findMember(world, name)
+        if (c.state === 'stale-leaders') return member.role === 'leader' && member.term < c.term
+        if (c.state === 'cut-off') return !areLinked(name, c.leader, world)
+        return c.state === (member.unstarted ? 'unstarted' : member.status)
+      }
+      const leader = findMember(world, c.leader)
+      return is(leader, 'leader', c.term) && reachesMajority(leader, world) && c.members.every(hasFault)
+    }
+  }
+}
+
+function isDiskTrue({ member: name, phase, fault }: DiskCondition, world: World): boolean {
+  const member = findMember(world, name)
+  const { disk } = member
+  const hasFault = {
+    wiped: disk.segments.length === 0,
+    corrupt: disk.corruptSegment !== undefined,
+    tearing: disk.tearsNextWrite,
+    full: disk.isFull,
+    lying: disk.fsyncLies,
+    torn: disk.isTorn,
+    slow: disk.fsyncMicros > 10_000,
+  }
+  return (
+    isUp(member) === (phase === 'up') &&
+    (phase !== 'failed' || member.needsRepair === true) &&
+    (fault === null || hasFault[fault] === true)
+  )
+}
