@@ -20,6 +20,8 @@ import {
   type MemberAction,
 } from '../../src/web/ui/selection-card/member-actions.ts'
 import { useCloseUpActions } from '../../src/web/ui/stage/inside/use-close-up-actions.ts'
+import type { WorkBudget } from '../../src/sim/story/budget.ts'
+import { observeRun } from '../../src/worker/draft/observe-run.ts'
 import { listActions, PRESETS } from '../support/captions/random-play.tsx'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
@@ -105,6 +107,16 @@ test.each([20, 100, 200])('a promotion %i ms after the learner starts needs no e
   await session.act({ kind: 'client', client: 'you', request: { verb: 'member-promote', id }, to: ['n3'] })
   const { text, isExact } = await copyAndVerify(session)
   expect(isExact, text).toBe(false)
+})
+
+test('the campaigns of a member that is cut off do not prolong a copied run', () => {
+  const pos = { at: 2_000_000, seq: 0 }
+  const recording: Recording = {
+    ...DEFAULT_RECORDING,
+    inputs: [{ pos, input: { kind: 'cut', from: 'n3', to: 'n1' } }],
+  }
+  const { end } = observeRun(recording, 0, 30_000_000, { spend: () => {} } as unknown as WorkBudget)
+  expect(end.at).toBe(2_300_000)
 })
 
 test('a caption has the whole of a long command', async () => {

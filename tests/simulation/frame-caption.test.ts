@@ -216,7 +216,7 @@ test.each<[string, Input[]]>([
   expect(captionsAfter(inputs, 1000, 5_500_000)).toContainEqual(expect.stringMatching(expected))
 })
 
-const pause: Input = { kind: 'pause', member: 'n1' }
+const pause: SimInputOfKind<'pause'> = { kind: 'pause', member: 'n1' }
 
 test.each<[string, Record<number, Input[]>]>([
   [
@@ -226,6 +226,37 @@ test.each<[string, Record<number, Input[]>]>([
   [
     'n3 could not reach a majority',
     { 0: [...['n1', 'n2', 'n4'].map(crash), PUT], 4950: [{ kind: 'restart', member: 'n4' }] },
+  ],
+  [
+    'No leader got it',
+    {
+      0: [pause, { ...PUT, to: ['n1'] }],
+      2800: [cut('n1', 'n3'), { kind: 'resume', member: 'n1' }],
+      3000: [{ kind: 'heal' }],
+    },
+  ],
+  [
+    'n3 was paused',
+    {
+      0: [
+        { kind: 'pause', member: 'n3' },
+        { ...PUT, to: ['n1'] },
+      ],
+    },
+  ],
+  [
+    'n3 was paused',
+    {
+      0: [...['n1', 'n2', 'n3', 'n4', 'n5'].map((member) => ({ ...pause, member })), PUT],
+      4700: [{ kind: 'resume', member: 'n3' }],
+    },
+  ],
+  [
+    'n5 was paused',
+    {
+      0: [...['n1', 'n2', 'n4'].map(crash), { ...PUT, to: ['n5'] }],
+      2000: [{ kind: 'pause', member: 'n5' }],
+    },
   ],
   ['n1 was paused', { 0: [pause, { ...PUT, to: ['n1'] }], 4999: [{ kind: 'resume', member: 'n1' }] }],
 ])('a timeout’s cause is not what happened just before it: %s', (expected, byMs) => {

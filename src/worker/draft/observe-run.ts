@@ -1,5 +1,6 @@
 import { toBinaryString } from '../../base/bytes.ts'
 import { isAtInput, type Milestone } from '../../model/activities/activity.ts'
+import { getMilestoneRow } from '../../model/activities/milestones.ts'
 import { ActivityRecognizer } from '../../model/activities/recognizer.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { type ClientRequest, isStreamingRequest } from '../../model/input/client-request.ts'
@@ -72,8 +73,11 @@ export function observeRun(
     const request = one.input.kind === 'client' ? requests.get(one.after.requestCount) : undefined
     return { ...one, settled, ended, request }
   })
-  // A stuck cluster campaigns forever.
-  const last = listMilestones(sim).findLast(({ name }) => name !== 'campaign-again')
+  // A member that is cut off campaigns forever, so an election counts only if the leader changes.
+  const last = listMilestones(sim).findLast(
+    (one) =>
+      getMilestoneRow(one).kind !== 'election' || ['won', 'stepped-down', 'quorum-lost'].includes(one.name),
+  )
   const settledAt = Math.max(last?.event.at ?? 0, applied.at(-1)?.pos.at ?? 0) + SETTLE_MICROS
   return { inputs, end: posAtEndOfInstant(Math.min(sim.pos.at, settledAt - (settledAt % 1000))), sim }
 }

@@ -9,46 +9,54 @@ import type { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import { findProgress } from './request-status.ts'
 import { buildWorldFromSim } from './world.ts'
 
-/** How often a waiting request is looked at. A healthy one is done sooner. */
+/** How often a waiting request is looked at between inputs. A healthy one is done sooner. */
 const SAMPLE_MICROS: SimMicros = 250_000
+
+/** What was in a request's way from a trace event on. */
+interface Sample extends Pick<TraceEvent, 'id' | 'at'> {
+  readonly obstacle: RequestObstacle | null
+}
 
 /** Remembers what was in the way of the user's requests while they waited, because the last obstacle may be no cause. */
 export class RequestObstacleIndex {
-  /** By request, each list in the order of its trace IDs. */
-  private readonly samples = new Map<number, { readonly id: number; readonly obstacle: RequestObstacle }[]>()
+  /** By request, each list in order. */
+  private readonly samples = new Map<number, Sample[]>()
 
   constructor(private readonly outcomes: WriteOutcomeIndex) {}
 
-  observe({ id, at }: TraceEvent, sim: Simulation): void {
-    const tick = at - (at % SAMPLE_MICROS)
-    if (id <= sim.trace.firstRetainedId || sim.trace.at(id - 1).at >= tick) return
+  observe(event: TraceEvent, sim: Simulation): void {
+    const { id, at } = event
+    const isTick = id > sim.trace.firstRetainedId && sim.trace.at(id - 1).at < at - (at % SAMPLE_MICROS)
+    const isFault = event.kind === 'input' && event.input.kind !== 'client'
+    const sent = event.kind === 'client-sent' ? event.request : null
+    if (!isTick && !isFault && sent === null) return
     const waiting = sim.clients
       .flatMap(({ name, requests }) => (isRemoteClientName(name) ? [] : requests))
       .filter((one) => one.state === 'waiting' && one.isForeground && !isStreamingRequest(one.what))
-      .filter(({ sentAt }) => sentAt <= at - SAMPLE_MICROS)
+      .filter(({ request }) => isTick || isFault || request === sent)
     if (waiting.length === 0) return
     const world = this.buildWorld(sim)
     for (const { request } of waiting) {
-      const obstacle = this.findNow(request, sim, world)
-      if (obstacle !== null)
-        this.samples.set(request, [...(this.samples.get(request) ?? []), { id, obstacle }])
+      const [samples, obstacle] = [this.samples.get(request) ?? [], this.findNow(request, sim, world)]
+      if (obstacle === null && samples.length === 0) continue
+      samples.push({ id, at, obstacle })
+      this.samples.set(request, samples)
     }
   }
 
-  /** Returns why a request has just ended without a reply. For a timeout, that is what was in its way for the longest. */
+  /** Returns why a request has just ended without a reply. For a timeout, that is what has lost it, or else what was in its way for the longest. */
   findCause(request: number, hasTimedOut: boolean, sim: Simulation): RequestObstacle | null {
     const last = this.findNow(request, sim, this.buildWorld(sim))
-    if (!hasTimedOut) return last
-    const all = [
-      ...(this.samples.get(request) ?? []).map(({ obstacle }) => obstacle),
-      ...(last ? [last] : []),
-    ]
-    const counts = new Map<string, { readonly obstacle: RequestObstacle; readonly count: number }>()
-    for (const obstacle of all) {
+    if (!hasTimedOut || last?.kind === 'proposal-lost' || last?.kind === 'overwritten') return last
+    const samples = this.samples.get(request) ?? []
+    const totals = new Map<string, { readonly obstacle: RequestObstacle; readonly micros: SimMicros }>()
+    for (const [i, { at, obstacle }] of samples.entries()) {
+      if (obstacle === null) continue
       const key = `${obstacle.kind} ${obstacle.member}`
-      counts.set(key, { obstacle, count: (counts.get(key)?.count ?? 0) + 1 })
+      const micros = (totals.get(key)?.micros ?? 0) + (samples[i + 1]?.at ?? sim.pos.at) - at
+      totals.set(key, { obstacle, micros })
     }
-    return [...counts.values()].toSorted((a, b) => b.count - a.count)[0]?.obstacle ?? null
+    return [...totals.values()].toSorted((a, b) => b.micros - a.micros)[0]?.obstacle ?? last
   }
 
   /** Discards event `id` and all later events. */
@@ -73,6 +81,10 @@ export class RequestObstacleIndex {
     const progress = findProgress(request, sim, this.outcomes)
     // A write that reached no log is lost only because its client has given up.
     const status = progress?.kind === 'appended' && found.status?.kind === 'lost' ? found.status : progress
-    return findRequestObstacle({ ...found, state: 'waiting', status }, world)
+    const obstacle = findRequestObstacle({ ...found, state: 'waiting', status }, world)
+    // A member forwards to its leader without knowing that it is paused.
+    const lead = world.members.find(({ name }) => name === found.to)?.lead
+    const paused = world.members.find((one) => one.name === lead && one.status === 'paused')
+    return obstacle?.kind === 'no-leader' && paused ? { kind: 'paused', member: paused.name } : obstacle
   }
 }

@@ -2,6 +2,7 @@
  * Checks a caption's facts against the frame that it appears in. Its words are made from those facts alone, so this
  * holds for every language. The words themselves are reviewed in the transcripts and in `src/i18n/captions.test.ts`.
  */
+import { parseSegmentPath } from '../../../src/i18n/text-part.ts'
 import type { TraceEvent } from '../../../src/model/events/trace.ts'
 import type { Consequence } from '../../../src/model/frames/consequence.ts'
 import type { MemberView, World } from '../../../src/model/frames/world.ts'
@@ -93,8 +94,18 @@ function isEventTrue(event: TraceEvent, world: World, isHeld: boolean): boolean 
       return world.links.groups === null && world.links.cuts.length === 0
     case 'crashed':
     case 'stopped':
-    case 'memory-lost':
       return !isUp(member)
+    case 'memory-lost':
+      return !isUp(member) && (event.last === 0 || event.lostSegment || member.last.index === event.last)
+    case 'wal-cut':
+      return member.last.index >= Number(parseSegmentPath(event.path).index) - 1
+    case 'read-served':
+      return member.revision >= event.revision
+    case 'watch-notified':
+      return isUp(member) && member.revision >= event.revision
+    case 'purged':
+    case 'defragmented':
+    case 'leaf-split':
     case 'started':
     case 'resumed':
     case 'truncated':

@@ -60,8 +60,7 @@ const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
     // With a link cut, another member may reach more voters than the leader does.
     return spare === undefined || pill.startsWith('Split') || counted - quorum >= spare
   },
-  'the first index, 1': ({ caption }) =>
-    caption.parts.every((part) => part.kind !== 'entry' || part.index > 0),
+  'the first index, 1': ({ caption }) => !/\bentry 0\b/.test(caption.text),
   'the pill': ({ caption: { facts }, pill }) => {
     const state = readState(facts)
     return state === null || (PILLS[state] ?? LED).test(pill)
