@@ -66,6 +66,11 @@ test('after impatient play, the last action shows its outcome about as soon as o
   expect(runs.filter(({ blankShare }) => blankShare > 0)).toEqual([])
 })
 
+test('the caption does not flicker while the writes of a burst are lost one by one', async () => {
+  const { cutShort } = await playImpatiently(5194)
+  expect(cutShort).toEqual([])
+})
+
 /** Returns the share of all the waiting in which the caption is about the last action. */
 function measureCaptionShare(runs: readonly ImpatientRun[]): number {
   return (

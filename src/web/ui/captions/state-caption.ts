@@ -106,8 +106,9 @@ export function findState(
     .filter(({ what }) => !isStreamingRequest(what))
     .toSorted((a, b) => a.request - b.request)
   const isOwn = ({ request }: ClientRequestView): boolean => ownRequests?.includes(request) === true
-  // Of the action's own requests, the first has waited longest, so its reason changes least.
-  const ranked = [...sent.filter(isOwn), ...sent.filter((one) => !isOwn(one)).toReversed()]
+  // Of the action's own requests, the first has waited longest, so it speaks for all.
+  const first = sent.find((one) => isOwn(one) && one.state === 'waiting') ?? sent.find(isOwn)
+  const ranked = [...(first ? [first] : []), ...sent.filter((one) => !isOwn(one)).toReversed()]
   for (const [age, request] of ranked.entries()) {
     const obstacle = findRequestObstacle(request, world)
     const isEarlier = age > 0 && !isOwn(request)
