@@ -100,7 +100,7 @@ export function createSession(options: SessionOptions): Session {
       : keeper.findForUrl(options.openedUrl.to, options.openedUrl.runId)
 
   const stopFollowingModes = syncFramesWithMode(parts)
-  const stopActivityTracking = mainSession === undefined ? startModes(modes, options.play) : () => undefined
+  const stopWatchingPresence = mainSession === undefined ? startModes(modes, options.play) : () => undefined
   const stopFollowingView = syncOpenedMember(parts)
   const methods = createCommandMethods(store, commands.dispatch)
   const tourMethods = createTourMethods(parts, isLive, () => methods.resetRun(), options.tour)
@@ -170,7 +170,7 @@ export function createSession(options: SessionOptions): Session {
     dispose: () => {
       commands.stop()
       keeper.stop()
-      stopActivityTracking()
+      stopWatchingPresence()
       stopFollowingView()
       stopEmbedPlayer()
       stopFollowingModes()

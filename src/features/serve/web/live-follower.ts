@@ -178,7 +178,7 @@ export class LiveFollower {
     const nowMs = performance.now()
     if (nowMs - this.activeAtMs > ACTIVITY_MILLIS) {
       this.activeAtMs = nowMs
-      modes.send({ type: 'ACTIVITY' })
+      modes.send({ type: 'INTERACTION' })
     }
     if (!isPlayheadAdvancing(modes.getSnapshot())) return
     const { simulatedTo } = session.store.getState().run

@@ -1,7 +1,7 @@
 import { comparePos, type SimMicros } from '../../../model/position.ts'
 import type { LineForecast, LineOutput } from '../../../model/protocol/queries.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording.ts'
-import { keepAwake } from '../activity.ts'
+import { keepAwake } from '../presence.ts'
 import { selectPlaybackMode } from '../modes/modes.ts'
 import type { SessionParts } from '../session-parts.ts'
 

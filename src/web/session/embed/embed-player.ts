@@ -3,7 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { FULL_DETAIL_LEVEL, hasLayer } from '../../../model/frames/layers.ts'
 import type { StorySlider } from '../../../story/story.ts'
-import { isAsleep } from '../activity.ts'
+import { isAsleep } from '../presence.ts'
 import { routeToStoryPage } from '../pages/pages.ts'
 import { PLAYGROUND_ROUTE } from '../pages/route.ts'
 import { compileAction } from '../steps/step.ts'

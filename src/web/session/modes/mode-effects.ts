@@ -1,19 +1,19 @@
 /** Connects the modes machine to the browser and to playback. */
-import { watchUserActivity } from '../activity.ts'
+import { watchPresence } from '../presence.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
 import { isStoryNarrating, isStoryRecorded, type StoryActor } from '../story/story-state.ts'
 import { selectPlaybackMode, type UiModesActor } from './modes.ts'
 import type { SessionParts } from '../session-parts.ts'
 
 /**
- * Starts the machine and sends it the user's activity. Returns a function that stops the latter. Of two side-by-side
+ * Starts the machine and sends it the user's interactions. Returns a function that stops the latter. Of two side-by-side
  * sessions, only the main one does this.
  */
 export function startModes(modes: UiModesActor, play: boolean): () => void {
   modes.start()
   if (play) modes.send({ type: 'PLAY' })
-  return watchUserActivity({
-    onActivity: () => modes.send({ type: 'ACTIVITY' }),
+  return watchPresence({
+    onInteraction: () => modes.send({ type: 'INTERACTION' }),
     onHidden: () => modes.send({ type: 'HIDE' }),
     onVisible: () => modes.send({ type: 'SHOW' }),
   })

@@ -12,8 +12,8 @@ export type UiModeEvent =
   | { readonly type: 'SCRUB_START' | 'SCRUB_END' }
   /** The tab was hidden or became visible again. */
   | { readonly type: 'HIDE' | 'SHOW' }
-  /** User activity, which resets the idle timer. */
-  | { readonly type: 'ACTIVITY' }
+  /** User interaction, which resets the idle timer. */
+  | { readonly type: 'INTERACTION' }
   /** The worker crashed, or a new worker has restored the same moment. */
   | { readonly type: 'HALT' | 'RESTART' }
   /** The client form is opened, or was sent or dismissed. */

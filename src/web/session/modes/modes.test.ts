@@ -23,7 +23,7 @@ function started(...events: readonly UiModeEvent['type'][]) {
   }
 }
 
-test('playback goes idle after exactly three minutes without user activity', () => {
+test('playback goes idle after exactly three minutes without user interaction', () => {
   const { clock, mode, state } = started('PLAY')
   clock.increment(PAUSE_WHEN_IDLE_MS - 1)
   expect(mode()).toBe('playing')
@@ -32,14 +32,14 @@ test('playback goes idle after exactly three minutes without user activity', () 
   expect(state()).toBe('idle')
 })
 
-test('user activity resets the idle timer, and after going idle leaves playback paused', () => {
+test('user interaction resets the idle timer, and after going idle leaves playback paused', () => {
   const { clock, send, mode, state } = started('PLAY')
   clock.increment(PAUSE_WHEN_IDLE_MS - 1)
-  send('ACTIVITY')
+  send('INTERACTION')
   clock.increment(PAUSE_WHEN_IDLE_MS - 1)
   expect(mode()).toBe('playing')
   clock.increment(1)
-  send('ACTIVITY')
+  send('INTERACTION')
   expect(state()).toBe('paused')
 })
 

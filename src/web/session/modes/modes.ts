@@ -32,7 +32,7 @@ const playbackHoldStateNode = uiModesMachineSetup.createStateConfig({
 const PLAY = { target: 'playing', actions: 'recordPlay' } as const
 const PAUSE = { target: 'paused', actions: 'recordPause' } as const
 
-/** Playback pauses after this many milliseconds without user activity. */
+/** Playback pauses after this many milliseconds without user interaction. */
 export const PAUSE_WHEN_IDLE_MS = 180_000
 
 /**
@@ -57,11 +57,11 @@ const playbackStateNode = uiModesMachineSetup.createStateConfig({
         PAUSE,
         SCRUB_START: 'scrubbingWhilePlaying',
         HIDE: 'hidden',
-        ACTIVITY: { target: 'playing', reenter: true },
+        INTERACTION: { target: 'playing', reenter: true },
       },
     },
     idle: {
-      on: { ACTIVITY: 'paused', PLAY, SCRUB_START: 'scrubbing' },
+      on: { INTERACTION: 'paused', PLAY, SCRUB_START: 'scrubbing' },
     },
     hidden: {
       on: { SHOW: 'playing', PLAY, PAUSE },

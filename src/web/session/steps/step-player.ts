@@ -97,7 +97,7 @@ export function createStepPlayer({
   const read = fromCallback<StepMachineEvent, ActiveStep>(({ input: { sequence, step }, sendBack }) => {
     if (step.next === null && sequence.restsAtEnd !== true) return sendBack({ type: 'DONE' })
     // A story that plays by itself is being watched, however long it is.
-    modes.send({ type: 'ACTIVITY' })
+    modes.send({ type: 'INTERACTION' })
     const restMs = timeRest(step, hasMotion(step))
     return frames.onAdvance((ms) => {
       if (!isPlayheadAdvancing(modes.getSnapshot())) return

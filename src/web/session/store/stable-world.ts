@@ -22,7 +22,7 @@ export function memoizeWorldIgnoringTimers(world: World): World {
   return stable
 }
 
-/** Fields that only track timers or recent activity. */
+/** Fields that only track timers or recent traffic. */
 const TIMER_FIELDS: ReadonlySet<string> = new Set<keyof MemberView | keyof PeerProgressView>([
   'timer',
   'quorumCheck',

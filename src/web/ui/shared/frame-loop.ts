@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent } from 'react'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
-import { isAsleep, subscribeToSleep } from '../../session/activity.ts'
+import { isAsleep, subscribeToSleep } from '../../session/presence.ts'
 
 /** Milliseconds between two ticks while no playhead moves. */
 const IDLE_TICK_MS = 50

@@ -1,6 +1,6 @@
 import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
 import type { Mark } from '../../../../renderer/graphics/mark.ts'
-import { isAsleep, subscribeToSleep } from '../../../session/activity.ts'
+import { isAsleep, subscribeToSleep } from '../../../session/presence.ts'
 import { getCssZoom } from '../../kit/use-size.ts'
 import { readCanvasPalette } from './paint-canvas.ts'
 import { diffDrawings, type PaintRequest, type PaintResponse } from './paint-protocol.ts'

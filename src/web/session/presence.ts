@@ -1,4 +1,4 @@
-/** Whether anyone is watching: the user's activity, the tab's visibility, and an embed's sleep. */
+/** Whether anyone is watching: the user's interactions, the tab's visibility, and an embed's sleep. */
 import { createStore } from 'zustand/vanilla'
 
 /**
@@ -37,36 +37,37 @@ export function sleepWhileOffScreen(): void {
   ).observe(document.documentElement)
 }
 
-/** Callbacks for user activity, at most once per second, and for the tab or the embed being hidden or shown. */
-interface UserActivityListener {
-  onActivity(): void
+/** Callbacks for user interaction, at most once per second, and for the tab or the embed being hidden or shown. */
+interface PresenceListener {
+  onInteraction(): void
   onHidden(): void
   onVisible(): void
 }
 
-const ACTIVITY_EVENTS = ['pointerdown', 'pointermove', 'keydown', 'wheel', 'touchstart'] as const
+const INTERACTION_EVENTS = ['pointerdown', 'pointermove', 'keydown', 'wheel', 'touchstart'] as const
 
 /**
- * Reports user activity and tab visibility to the listener. Returns a function that stops it. Does nothing without a
+ * Reports user interaction and tab visibility to the listener. Returns a function that stops it. Does nothing without a
  * DOM.
  */
-export function watchUserActivity(listener: UserActivityListener): () => void {
+export function watchPresence(listener: PresenceListener): () => void {
   if (typeof document === 'undefined') return () => undefined
   let lastMs = -Infinity
-  const handleActivity = (event: Event): void => {
+  const handleInteraction = (event: Event): void => {
     if (event.timeStamp - lastMs < 1000) return
     lastMs = event.timeStamp
-    listener.onActivity()
+    listener.onInteraction()
   }
   const handleVisibilityChange = (): void =>
     document.visibilityState === 'hidden' || isAsleep() ? listener.onHidden() : listener.onVisible()
-  for (const kind of ACTIVITY_EVENTS)
-    document.addEventListener(kind, handleActivity, { passive: true, capture: true })
+  for (const kind of INTERACTION_EVENTS)
+    document.addEventListener(kind, handleInteraction, { passive: true, capture: true })
   document.addEventListener('visibilitychange', handleVisibilityChange)
   const unsubscribe = subscribeToSleep(handleVisibilityChange)
   return () => {
     unsubscribe()
-    for (const kind of ACTIVITY_EVENTS) document.removeEventListener(kind, handleActivity, { capture: true })
+    for (const kind of INTERACTION_EVENTS)
+      document.removeEventListener(kind, handleInteraction, { capture: true })
     document.removeEventListener('visibilitychange', handleVisibilityChange)
   }
 }
