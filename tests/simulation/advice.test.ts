@@ -15,7 +15,7 @@ import { MAX_PLAYGROUND_MEMBERS } from '../../src/model/recording/default-member
 import type { Simulation } from '../../src/sim/cluster/simulation.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { showLineFailure } from '../../src/web/ui/shared/line-failure.ts'
-import { WriteOutcomeIndex } from '../../src/worker/explain/write-outcomes.ts'
+import { RequestTracker } from '../../src/worker/frames/request-tracker.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { planGoal } from '../../src/worker/plan/planner.ts'
 import { startActingWorker } from '../support/acting-worker.ts'
@@ -55,9 +55,9 @@ function readAdvice({ sim, out }: ReturnType<typeof play>): string {
 }
 
 function readWorld(sim: Simulation): World {
-  const outcomes = new WriteOutcomeIndex()
-  for (const event of sim.trace.since(0)) outcomes.observe(event)
-  return buildWorldFromSim(sim, { violations: [], checkers: null, outcomes })
+  const requests = new RequestTracker()
+  for (const event of sim.trace.since(0)) requests.observe(event, sim)
+  return buildWorldFromSim(sim, { violations: [], checkers: null, requests })
 }
 
 test.each(CASES.map(([advice, situation, remedy]) => ({ advice, situation, remedy })))(

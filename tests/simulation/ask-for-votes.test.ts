@@ -14,7 +14,7 @@ import {
 import { Rng } from '../../src/base/rng.ts'
 import type { World, MemberView } from '../../src/model/frames/world.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
-import { WriteOutcomeIndex } from '../../src/worker/explain/write-outcomes.ts'
+import { RequestTracker } from '../../src/worker/frames/request-tracker.ts'
 import { summarizeCluster } from '../../src/model/frames/cluster-status.ts'
 import { listVoteOffers } from '../../src/model/frames/vote-offers.ts'
 import { isLogBehind } from '../../src/model/events/elections.ts'
@@ -99,8 +99,8 @@ function* listRandomStates(): Generator<{
       if (input === null || !cluster.act(input)) continue
       // The status is about the present membership, so a change gets the time to take effect.
       cluster.wait(chaos.nextGap() + (changesMembers(input) ? 200_000 : 0))
-      const analysis = { violations: [], checkers: null, outcomes: new WriteOutcomeIndex() }
-      for (const event of cluster.sim.trace.since(0)) analysis.outcomes.observe(event)
+      const analysis = { violations: [], checkers: null, requests: new RequestTracker() }
+      for (const event of cluster.sim.trace.since(0)) analysis.requests.observe(event, cluster.sim)
       yield {
         name: `seed ${seed}, state ${i++}`,
         cluster: cluster.clone(),

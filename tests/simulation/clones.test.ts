@@ -8,7 +8,7 @@ import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import { MINOR_VERSIONS } from '../../src/model/releases/release-name.ts'
-import { WriteOutcomeIndex } from '../../src/worker/explain/write-outcomes.ts'
+import { RequestTracker } from '../../src/worker/frames/request-tracker.ts'
 import { RunObservers } from '../../src/worker/run/run-analyzer.ts'
 import { parseGoldenRecording, readGoldenRecordings } from '../recordings/play.ts'
 import { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
@@ -77,24 +77,24 @@ class ObservedRun {
     recording: Recording,
     private readonly player = RecordingPlayer.start(recording),
     private readonly watch = RunObservers.start(recording, INVARIANT_CHECKERS),
-    private readonly outcomes = new WriteOutcomeIndex(),
+    private readonly requests = new RequestTracker(),
   ) {}
 
   runTo(pos: Pos): void {
     this.player.runTo(pos, (sim) => {
       for (const event of sim.trace.since(this.watch.traced)) {
-        this.outcomes.observe(event)
+        this.requests.observe(event, sim)
       }
       this.watch.observe(sim)
     })
   }
 
   clone(): ObservedRun {
-    const { player, watch, outcomes } = this
-    return new ObservedRun(player.recording, player.clone(), watch.clone(), outcomes.clone())
+    const { player, watch, requests } = this
+    return new ObservedRun(player.recording, player.clone(), watch.clone(), requests.clone())
   }
 
   state(): unknown {
-    return deepSnapshotObject([this.player.sim, this.watch.recognizer, this.outcomes])
+    return deepSnapshotObject([this.player.sim, this.watch.recognizer, this.requests])
   }
 }

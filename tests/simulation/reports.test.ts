@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
 
 import { findClusterCondition } from '../../src/model/frames/cluster-condition.ts'
-import { WriteOutcomeIndex } from '../../src/worker/explain/write-outcomes.ts'
+import { RequestTracker } from '../../src/worker/frames/request-tracker.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { summarizeCluster } from '../../src/model/frames/cluster-status.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
@@ -169,7 +169,7 @@ test.each(['3.5', '3.6'])(
     const world = buildWorldFromSim(run.sim, {
       violations: [],
       checkers: null,
-      outcomes: new WriteOutcomeIndex(),
+      requests: new RequestTracker(),
     })
     expect(findClusterCondition(world)).toMatchObject({
       state: 'outdated-list',

@@ -83,7 +83,7 @@ test('a read is stale exactly if it missed a write that was acknowledged before 
         .slice(0, began)
         .filter(isReply)
         .filter((one) => changedKey(one) === what.key && one.revision > revision)
-      const kind = history.verdicts.get(request)?.kind
+      const kind = history.requests.statusOf({ request, state: 'ok', isForeground: true }, player.sim)?.kind
       const expected = missed.length > 0 ? 'stale' : what.serializable ? 'own-copy' : 'confirmed'
       expect(kind, `seed ${seed}, request ${request}`).toBe(
         what.revision === undefined ? expected : undefined,

@@ -5,14 +5,12 @@ import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { EntryKind } from '../../model/events/entry-summary.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
-import { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
 import type { ApplicationView, Exchange, RevisionRow } from '../../model/frames/revisions.ts'
 import { isResponseShown, toObjectRequest, isForegroundKey } from '../../model/application.ts'
 import { buildWorldFromSim } from './world.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
-import { RequestObstacleIndex } from './request-obstacles.ts'
-import { RequestVerdictIndex } from './request-verdicts.ts'
+import { RequestTracker } from './request-tracker.ts'
 
 type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
@@ -33,7 +31,7 @@ export interface RevisionSourceEntry {
 }
 
 /**
- * Whole-run data for the page, collected once from the events in order: timeline markers, entry texts and write outcomes.
+ * Whole-run data for the page, collected once from the events in order: timeline markers, entry texts and the requests' fates.
  * Invariant: each list is sorted by trace ID, so a fork only truncates it.
  */
 export class RunHistory {
@@ -41,9 +39,7 @@ export class RunHistory {
   readonly entries = new LogEntryCatalog()
   /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
   readonly revisions: RevisionSourceEntry[] = []
-  readonly outcomes = new WriteOutcomeIndex()
-  readonly verdicts = new RequestVerdictIndex()
-  private readonly obstacles = new RequestObstacleIndex(this.outcomes)
+  readonly requests = new RequestTracker()
   readonly exchanges = new ExchangeLog()
   /** The time at which each client request was sent, by request number. After a fork, replaying overwrites it. */
   readonly requestTimes = new Map<number, SimMicros>()
@@ -68,9 +64,7 @@ export class RunHistory {
       (marker) => marker.id >= id || marker.kind === 'lane' || marker.kind === 'quorum',
     )
     this.forgottenMarkers = count - this.markers.length
-    this.outcomes.forgetBefore(id)
-    this.verdicts.forgetBefore(id)
-    this.obstacles.forgetBefore(id)
+    this.requests.forgetBefore(start)
     this.exchanges.forgetBefore(id)
     for (const request of this.requestTimes.keys())
       if (request <= start.requestCount) this.requestTimes.delete(request)
@@ -81,10 +75,9 @@ export class RunHistory {
   /** Records an event. `sim` is the state after the event's step. */
   observe(event: TraceEvent, sim: Simulation): void {
     this.entries.observe(event, sim)
-    this.outcomes.observe(event)
-    this.obstacles.observe(event, sim)
-    this.verdicts.observe(event, sim, (request, hasTimedOut) =>
-      this.obstacles.findCause(request, hasTimedOut, sim),
+    this.requests.observe(event, sim)
+    this.requests.judge(event, sim, () =>
+      buildWorldFromSim(sim, { violations: [], checkers: 0, requests: this.requests }),
     )
     this.exchanges.observe(event)
     if (mayChangeQuorum(event)) this.checkQuorum(event, sim)
@@ -131,9 +124,7 @@ export class RunHistory {
 
   /** Discards everything from trace event `id` on. */
   truncateFrom(id: number): void {
-    this.outcomes.truncateFrom(id)
-    this.verdicts.truncateFrom(id)
-    this.obstacles.truncateFrom(id)
+    this.requests.truncateFrom(id)
     this.exchanges.truncateFrom(id)
     while ((this.markers.at(-1)?.id ?? -1) >= id) this.markers.pop()
     this.entries.truncateFrom(id)
@@ -144,7 +135,7 @@ export class RunHistory {
 
   /** Adds a marker if the cluster has just lost or regained its quorum, as the status pill counts it. */
   private checkQuorum(event: TraceEvent, sim: Simulation): void {
-    const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes: this.outcomes })
+    const world = buildWorldFromSim(sim, { violations: [], checkers: 0, requests: this.requests })
     const isLost = summarizeCluster(world).status === 'no-quorum'
     const wasLost = this.markers.findLast((marker) => marker.kind === 'quorum')?.isLost ?? false
     if (isLost !== wasLost) this.addMarker(event, { kind: 'quorum', isLost })

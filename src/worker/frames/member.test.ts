@@ -15,8 +15,8 @@ test('a crashed member shows the commit index on its disk, which an isolated lea
   const { sim } = playLabScript(
     `${isolate}\netcdctl --endpoints=127.0.0.1:2379 put a 1 &\nwait 200ms\ncrash n1`,
   )
-  const { outcomes } = new RunHistory()
-  const [n1] = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes }).members
+  const { requests } = new RunHistory()
+  const [n1] = buildWorldFromSim(sim, { violations: [], checkers: 0, requests }).members
   expect(n1).toMatchObject({ status: 'down', commit: n1!.last.index - 1 })
 })
 

@@ -14,20 +14,17 @@ import type {
 } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
-import type { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import type { PickedRequest } from '../run/picked-request.ts'
 import { abridge } from '../../model/events/abridge.ts'
 import { buildMemberView, namesInMemberOrder } from './member.ts'
-import type { RequestVerdictIndex } from './request-verdicts.ts'
-import { findRequestStatus } from './request-status.ts'
+import type { RequestTracker } from './request-tracker.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
 
-/** Data derived from a run that is not part of its simulation state: violations, checker count and write outcomes. */
+/** Data derived from a run that is not part of its simulation state: violations, checker count and the requests' fates. */
 export interface RunAnalysis {
   readonly violations: readonly InvariantViolationView[]
   readonly checkers: number | null
-  readonly outcomes: WriteOutcomeIndex
-  readonly verdicts?: RequestVerdictIndex
+  readonly requests: RequestTracker
   readonly picked?: PickedRequest | undefined
 }
 
@@ -143,7 +140,7 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
 /** Adds what the client cannot know. */
 function withStatuses(client: ClientView, sim: Simulation, analysis: RunAnalysis): ClientView {
   const requests = client.requests.map((one): ClientRequestView => {
-    const status = findRequestStatus(one, sim, analysis)
+    const status = analysis.requests.statusOf(one, sim)
     return status === undefined ? one : { ...one, status }
   })
   return requests.every((one, i) => one === client.requests[i]) ? client : { ...client, requests }
@@ -156,7 +153,7 @@ function withStatuses(client: ClientView, sim: Simulation, analysis: RunAnalysis
 function projectCluster(
   sim: Simulation,
   members: readonly MemberView[],
-  { checkers, outcomes }: RunAnalysis,
+  { checkers, requests }: RunAnalysis,
 ): ClusterView {
   const leader = sim.leader()
   const running = members.filter(({ status }) => status === 'running')
@@ -193,7 +190,7 @@ function projectCluster(
     quorum,
     running: running.filter(({ name }) => voting.includes(name)).length,
     checkers,
-    committed: outcomes.committed(sim.trace.length),
+    committed: requests.log.viewAt(sim.trace.length),
     contactMember,
     memberships,
   }

@@ -42,7 +42,7 @@ export function buildWhyCardInputs(run: SeekableRun, sim: Simulation): WhyCardIn
     world: buildWorldFromSim(sim, run.analysisAt(pos)),
     config,
     past: trace,
-    entryOf: (request) => run.history.outcomes.entryOf(request, trace.length),
+    entryOf: (request) => run.history.requests.entryOf(request, trace.length),
     outcomeOf: (request) => forecastWriteOutcome(run, pos.at, request),
   }
 }

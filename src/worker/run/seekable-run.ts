@@ -150,8 +150,7 @@ export class SeekableRun {
       violations: this.analyzer.violationsAt(pos),
       // The invariants no longer apply once a disk was tampered with or imported.
       checkers: this.sim.tampered ? null : this.analyzer.checkerCount,
-      outcomes: this.history.outcomes,
-      verdicts: this.history.verdicts,
+      requests: this.history.requests,
       picked: this.pickedAt(pos),
     }
   }

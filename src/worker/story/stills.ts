@@ -42,7 +42,7 @@ export function buildStoryStillFrames({ runs, steps, session }: Moments): readon
       .sort((a, b) => comparePos(a.pos, b.pos))
     const player = RecordingPlayer.start(recording)
     const history = new RunHistory()
-    const { outcomes, verdicts, entries } = history
+    const { requests, entries } = history
     let traced = 0
     let events: TraceEvent[] = []
     for (const { step, pos, sideView, beside, why } of own) {
@@ -56,7 +56,7 @@ export function buildStoryStillFrames({ runs, steps, session }: Moments): readon
         traced = sim.trace.length
       })
       const { sim } = player
-      const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes, verdicts })
+      const world = buildWorldFromSim(sim, { violations: [], checkers: 0, requests })
       const opened = sideView === undefined || beside != null ? null : getStoryInsideView(sideView)
       const member = sim.members.find(({ name }) => name === opened?.member) ?? sim.leader() ?? sim.members[0]
       const logs = sideView === undefined ? null : getStoryLogsView(sideView)

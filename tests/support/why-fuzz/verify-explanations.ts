@@ -165,7 +165,7 @@ class ExplanationVerifier {
       for (const { request, status } of requests) {
         const isDecided =
           status?.kind === 'committed' || status?.kind === 'lost' || status?.kind === 'appended'
-        const outcome = isDecided ? this.run.history.outcomes.outcomeOf(request, sim.trace.length) : null
+        const outcome = isDecided ? this.run.history.requests.outcomeOf(request, sim.trace.length) : null
         if (outcome !== null) this.verify(outcome, sim.pos, verifyWriteOutcome(outcome, this.observer))
       }
     this.verifyActionErrors(sim)

@@ -17,7 +17,7 @@ import type { WhyCardInputs } from '../../../worker/explain/explain-context.ts'
 import { findDecidingSourceLine } from '../../../worker/explain/find-code-decision.ts'
 import { explainEvent } from '../../../worker/explain/explain.ts'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
-import { WriteOutcomeIndex } from '../../../worker/explain/write-outcomes.ts'
+import { RequestTracker } from '../../../worker/frames/request-tracker.ts'
 import { buildWorldFromSim } from '../../../worker/frames/world.ts'
 import { extractCodeExcerpt } from '../../../model/claims/code-excerpt.ts'
 import { splitAtVariables } from './DecisionSourceExcerpt.tsx'
@@ -47,7 +47,7 @@ function forEachDecision(
   visit: (code: SourceLineDecision, what: unknown) => void,
 ): void {
   const player = RecordingPlayer.start(recording)
-  const known = { violations: [], checkers: 0, outcomes: new WriteOutcomeIndex() }
+  const known = { violations: [], checkers: 0, requests: new RequestTracker() }
   let traced = 0
   player.runTo(lines.at(-1)?.to ?? START_POS, (sim) => {
     const events = sim.trace.since(traced).filter(hasWhyCard)

@@ -10,20 +10,13 @@ import { partitionPoint } from '../../base/partition-point.ts'
 const NOTHING_COMMITTED: CommittedLogView = { last: 0, runs: [], lost: [] }
 
 /**
- * An index of the outcomes of client writes, built from a run's events in order. Each query takes the trace ID up to
- * which it looks. Invariant: every list is sorted by trace ID, so forking a run only needs a truncation.
+ * The entries that a run has committed, built from its events in order. Each query takes the trace ID up to which it
+ * looks. Invariant: every list is sorted by trace ID, so forking a run only needs a truncation.
  */
-export class WriteOutcomeIndex {
-  /** The entries that leaders appended for each request. */
-  private writes = new Map<number, readonly (TermAndIndex & { readonly id: number })[]>()
+export class CommittedLog {
   private commits: (CommittedLogView & { readonly id: number })[] = []
   private revisions: Pick<TraceEventOf<'applied'>, 'id' | 'at' | 'index' | 'term' | 'revision'>[] = []
-  private elected: { readonly id: number; readonly term: number }[] = []
-  private readonly leaders = new Map<number, Name>()
-  /** Each change in whether a request's latest message to the leader was lost. */
-  private losses: { readonly id: number; readonly request: number; readonly isLost: boolean }[] = []
-  /** The messages that carry a request to the leader, by the trace ID of their `sent` event. */
-  private forwards: { readonly id: number; readonly request: number }[] = []
+  private elected: Pick<TraceEventOf<'role'>, 'id' | 'term' | 'member'>[] = []
 
   observe(event: TraceEvent): void {
     switch (event.kind) {
@@ -37,32 +30,7 @@ export class WriteOutcomeIndex {
           })
         return
       case 'role':
-        if (event.to !== 'leader') return
-        this.leaders.set(event.term, event.member)
-        this.elected.push(event)
-        return
-      case 'appended':
-        for (const { index, term, asked } of event.entries)
-          if (asked !== undefined)
-            this.writes.set(asked.request, [
-              ...(this.writes.get(asked.request) ?? []),
-              { id: event.id, index, term },
-            ])
-        return
-      case 'sent': {
-        const { id, type, request } = event
-        if (type === 'MsgProp' || type === 'MsgReadIndex') this.forwards.push({ id, request })
-        if (type === 'MsgReadIndex' && this.transitOf(request, id) === 'lost')
-          this.losses.push({ id, request, isLost: false })
-        return
-      }
-      case 'dropped': {
-        const sent = this.forwards[partitionPoint(this.forwards, ({ id }) => id < event.sent)]
-        if (sent?.id === event.sent) this.losses.push({ id: event.id, request: sent.request, isLost: true })
-        return
-      }
-      case 'proposal-dropped':
-        this.losses.push({ id: event.id, request: event.request, isLost: true })
+        if (event.to === 'leader') this.elected.push(event)
         return
       case 'committed':
         return this.commit(event)
@@ -80,51 +48,31 @@ export class WriteOutcomeIndex {
   /** Discards event `id` and all later events. */
   truncateFrom(id: number): void {
     const before = (one: { readonly id: number }): boolean => one.id < id
-    for (const [request, entries] of this.writes)
-      if (!entries.every(before)) this.writes.set(request, entries.filter(before))
     this.commits = this.commits.filter(before)
     this.revisions = this.revisions.filter(before)
     this.elected = this.elected.filter(before)
-    this.losses = this.losses.filter(before)
-    this.forwards = this.forwards.filter(before)
   }
 
-  /** Discards what only queries about the events before `id` need. The writes among them lose their outcomes. */
+  /** Discards what only queries about the events before `id` need. */
   forgetBefore(id: number): void {
-    for (const [request, entries] of this.writes)
-      if (entries.every((one) => one.id < id)) this.writes.delete(request)
-    for (const list of [this.commits, this.revisions, this.losses, this.forwards])
+    for (const list of [this.commits, this.revisions])
       list.splice(0, partitionPoint<{ readonly id: number }>(list, (one) => one.id < id) - 1)
+    // Later commits are of this term or of a later one.
+    const oldestTerm = this.viewAt(id).runs.at(-1)?.term ?? 0
+    this.elected = this.elected.filter((win) => win.id >= id || win.term >= oldestTerm)
   }
 
-  clone(): WriteOutcomeIndex {
-    const copy = new WriteOutcomeIndex()
-    copy.writes = new Map(this.writes)
+  clone(): CommittedLog {
+    const copy = new CommittedLog()
     copy.commits = this.commits.slice()
     copy.revisions = this.revisions.slice()
-    copy.losses = this.losses.slice()
-    copy.forwards = this.forwards.slice()
     copy.elected = this.elected.slice()
-    for (const [term, leader] of this.leaders) copy.leaders.set(term, leader)
     return copy
   }
 
-  /** Returns the committed log as of the events before trace ID `until`. */
-  committed(until: number): CommittedLogView {
+  /** Returns the log as of the events before trace ID `until`. */
+  viewAt(until: number): CommittedLogView {
     return this.commits[partitionPoint(this.commits, ({ id }) => id < until) - 1] ?? NOTHING_COMMITTED
-  }
-
-  /** Returns the entry that a leader appended for a request, or null if none did. */
-  entryOf(request: number, until: number): TermAndIndex | null {
-    return this.writes.get(request)?.findLast(({ id }) => id < until) ?? null
-  }
-
-  /** Returns whether a leader has appended a request, or it was lost on its way there. Null if neither has happened. */
-  transitOf(request: number, until: number): 'appended' | 'lost' | null {
-    if (this.entryOf(request, until) !== null) return 'appended'
-    return this.losses.findLast((one) => one.request === request && one.id < until)?.isLost === true
-      ? 'lost'
-      : null
   }
 
   /** Returns the trace ID of the first entry applied after time `at`, or Infinity if there is none. */
@@ -132,15 +80,9 @@ export class WriteOutcomeIndex {
     return this.revisions[partitionPoint(this.revisions, (one) => one.at <= at)]?.id ?? Infinity
   }
 
-  /**
-   * Returns the outcome of a client's write. Null if it is undecided, never reached a log, or is ambiguous because
-   * histories diverged.
-   */
-  outcomeOf(request: number, until: number): WriteOutcome | null {
-    const entry = this.entryOf(request, until)
-    if (entry === null) return null
-    const { index, term } = entry
-    const committed = this.committed(until)
+  /** Returns the outcome of a request's entry. Null if it is undecided, or ambiguous because histories diverged. */
+  outcomeOf(request: number, { index, term }: TermAndIndex, until: number): WriteOutcome | null {
+    const committed = this.viewAt(until)
     const run = findCommittedEntryRange(committed, index)
     const position = partitionPoint(this.revisions, (one) => one.index < index)
     const made = this.revisions[position]
@@ -191,7 +133,9 @@ export class WriteOutcomeIndex {
     if (to <= from) return
     const leaderOfTerm = (made: number): Name | null => {
       if (made === term) return member
-      return this.hadTwoLeaders(made, id) ? null : (this.leaders.get(made) ?? null)
+      return this.hadTwoLeaders(made, id)
+        ? null
+        : (this.elected.find((win) => win.term === made)?.member ?? null)
     }
     const fresh = [...findRecoveredEntries(lost, from + 1, runs[0]?.index ?? 0, term), ...runs]
       .filter((_, i, all) => (all[i + 1]?.index ?? to + 1) > from + 1)

@@ -1,0 +1,216 @@
+import type { WriteOutcome } from '../../model/claims/claim.ts'
+import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
+import type {
+  ClientRequestView,
+  RequestObstacle,
+  RequestStatus,
+  RequestVerdict,
+  World,
+} from '../../model/frames/world.ts'
+import { isRemoteClientName } from '../../model/input/client-name.ts'
+import { isStreamingRequest } from '../../model/input/client-request.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { TermAndIndex } from '../../model/raft-state.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { CommittedLog } from './committed-log.ts'
+import { type AcknowledgedWrite, judgeRead, listWrites } from './judge-read.ts'
+
+/** How often a waiting request is looked at between inputs. A healthy one is done sooner. */
+const SAMPLE_MICROS: SimMicros = 250_000
+
+/** What became known about a request at trace event `id`. It holds until the next fact of its kind. */
+type Fact = { readonly id: number } & (
+  | { readonly kind: 'transit'; readonly isDropped: boolean }
+  | { readonly kind: 'appended'; readonly entry: TermAndIndex }
+  | { readonly kind: 'waited'; readonly at: SimMicros; readonly obstacle: RequestObstacle | null }
+  | { readonly kind: 'judged'; readonly verdict: RequestVerdict }
+)
+
+/**
+ * Keeps one record of each request, from a run's events in order, and derives its status at any point of the run.
+ * Invariant: each list is sorted by trace ID, so a fork only truncates it.
+ */
+export class RequestTracker {
+  /** By request number. The records are immutable, so that clones share them. */
+  private records = new Map<number, readonly Fact[]>()
+  private acknowledged: AcknowledgedWrite[] = []
+
+  constructor(readonly log = new CommittedLog()) {}
+
+  /** Records how far requests have got. That is all that `entryOf` and `outcomeOf` need. */
+  observe(event: TraceEvent, { trace }: Simulation): void {
+    const { id } = event
+    this.log.observe(event)
+    if (event.kind === 'appended') {
+      for (const { index, term, asked } of event.entries)
+        if (asked !== undefined) this.add(asked.request, { id, kind: 'appended', entry: { index, term } })
+    } else if (event.kind === 'proposal-dropped') {
+      this.add(event.request, { id, kind: 'transit', isDropped: true })
+    } else if (event.kind === 'sent' || event.kind === 'dropped') {
+      const sent = event.kind === 'sent' ? event : trace.get(event.sent)
+      if (sent?.kind === 'sent' && (sent.type === 'MsgProp' || sent.type === 'MsgReadIndex'))
+        this.add(sent.request, { id, kind: 'transit', isDropped: event.kind === 'dropped' })
+    }
+  }
+
+  /** Records what is in the way of the user's requests, and judges those that finish. `sim` and the world are those after the event's step. */
+  judge(event: TraceEvent, sim: Simulation, buildWorld: () => World): void {
+    if (event.kind === 'client-done') this.finish(event, sim, buildWorld)
+    const { id, at } = event
+    const isTick = id > sim.trace.firstRetainedId && sim.trace.at(id - 1).at < at - (at % SAMPLE_MICROS)
+    const isFault = event.kind === 'input' && event.input.kind !== 'client'
+    const sent = event.kind === 'client-sent' ? event.request : null
+    if (!isTick && !isFault && sent === null) return
+    const waiting = sim.clients
+      .flatMap(({ name, requests }) => (isRemoteClientName(name) ? [] : requests))
+      .filter((one) => one.state === 'waiting' && one.isForeground && !isStreamingRequest(one.what))
+      .filter(({ request }) => isTick || isFault || request === sent)
+    if (waiting.length === 0) return
+    const world = buildWorld()
+    for (const { request } of waiting)
+      this.add(request, { id, kind: 'waited', at, obstacle: this.findObstacle(request, sim, world) })
+  }
+
+  /** Discards event `id` and all later events. */
+  truncateFrom(id: number): void {
+    this.log.truncateFrom(id)
+    this.acknowledged = this.acknowledged.filter((one) => one.id < id)
+    this.keepFacts((fact) => fact.id < id)
+  }
+
+  /**
+   * Discards what happened before `start`, except for the verdicts that its clients still show. The writes until then
+   * lose their outcomes, and no longer make a read stale.
+   */
+  forgetBefore(start: Simulation): void {
+    const id = start.trace.length
+    const shown = new Set(start.clients.flatMap(({ requests }) => requests.map(({ request }) => request)))
+    this.log.forgetBefore(id)
+    this.acknowledged = this.acknowledged.filter((one) => one.id >= id)
+    this.keepFacts((fact, request) => fact.id >= id || (fact.kind === 'judged' && shown.has(request)))
+  }
+
+  clone(): RequestTracker {
+    const copy = new RequestTracker(this.log.clone())
+    copy.records = new Map(this.records)
+    copy.acknowledged = this.acknowledged.slice()
+    return copy
+  }
+
+  /** Returns the entry that a leader appended for a request before trace ID `until`, or null if none did. */
+  entryOf(request: number, until: number): TermAndIndex | null {
+    return this.findLast('appended', request, until)?.entry ?? null
+  }
+
+  /** Returns the outcome of a write as of the events before `until`. Null if it reached no log, or its entry has none. */
+  outcomeOf(request: number, until: number): WriteOutcome | null {
+    const entry = this.entryOf(request, until)
+    return entry && this.log.outcomeOf(request, entry, until)
+  }
+
+  /** Returns a request's status in `sim`. This is the only place that weighs the facts about it against each other. */
+  statusOf(
+    {
+      request,
+      state,
+      isForeground,
+      failure,
+    }: Pick<ClientRequestView, 'request' | 'state' | 'isForeground' | 'failure'>,
+    sim: Simulation,
+  ): RequestStatus | undefined {
+    const [isWaiting, until] = [state === 'waiting', sim.trace.length]
+    if (isWaiting && !isForeground) return undefined
+    const isUnanswered = isWaiting || state === 'timeout' || state === 'lost' || failure === 'interrupted'
+    const outcome = isUnanswered ? this.outcomeOf(request, until) : null
+    const verdict = this.findLast('judged', request, until)?.verdict
+    const reportedAt = isForeground ? sim.writeLostAt(request) : null
+    const supersededIn = outcome?.outcome === 'superseded' ? outcome.leaderTerm : null
+    const obstacle = verdict?.kind === 'blocked' ? verdict.obstacle : null
+    if (reportedAt !== null || supersededIn !== null)
+      return { kind: 'lost', reportedAt, supersededIn, obstacle }
+    if (!isWaiting)
+      return outcome === null ? verdict : { kind: 'committed', revision: outcome.revision, obstacle }
+    const isReplying = [...sim.flights.values()].some(
+      (one) => one.type === 'ClientReply' && one.request === request,
+    )
+    return isReplying ? { kind: 'replying' } : this.findProgress(request, until)
+  }
+
+  /** Returns how far a request has got toward the leader's log, whether or not its client still waits. */
+  private findProgress(request: number, until: number): RequestStatus | undefined {
+    const entry = this.entryOf(request, until)
+    if (entry !== null)
+      return { kind: 'appended', entry, isCommitted: this.outcomeOf(request, until)?.outcome === 'committed' }
+    return this.findLast('transit', request, until)?.isDropped === true ? { kind: 'dropped' } : undefined
+  }
+
+  private finish(event: TraceEventOf<'client-done'>, sim: Simulation, buildWorld: () => World): void {
+    const { id, client, request, status, what, revision } = event
+    const done = sim.clients
+      .find(({ name }) => name === client)
+      ?.requests.find((one) => one.request === request)
+    if (status === 'ok')
+      for (const write of listWrites(what, done?.response))
+        this.acknowledged.push({ id, sentId: done?.id ?? 0, revision, write })
+    if (done?.isForeground !== true || isRemoteClientName(client) || status === 'error') return
+    const obstacle = status === 'ok' ? null : this.findCause(event, sim, buildWorld())
+    const verdict =
+      status === 'ok'
+        ? judgeRead(done, this.acknowledged, sim.config)
+        : obstacle && { kind: 'blocked' as const, obstacle }
+    if (verdict !== null) this.add(request, { id, kind: 'judged', verdict })
+  }
+
+  /** Returns why a request has just ended without a reply. For a timeout, that is what has lost it, or else what was in its way for the longest. */
+  private findCause(
+    { request, status, at }: TraceEventOf<'client-done'>,
+    sim: Simulation,
+    world: World,
+  ): RequestObstacle | null {
+    const last = this.findObstacle(request, sim, world)
+    if (status !== 'timeout' || last?.kind === 'proposal-lost' || last?.kind === 'overwritten') return last
+    const samples = this.records.get(request)?.filter((fact) => fact.kind === 'waited') ?? []
+    const totals = new Map<string, { readonly obstacle: RequestObstacle; readonly micros: SimMicros }>()
+    for (const [i, { at: from, obstacle }] of samples.entries()) {
+      if (obstacle === null) continue
+      const key = `${obstacle.kind} ${obstacle.member}`
+      const micros = (totals.get(key)?.micros ?? 0) + (samples[i + 1]?.at ?? at) - from
+      totals.set(key, { obstacle, micros })
+    }
+    return [...totals.values()].toSorted((a, b) => b.micros - a.micros)[0]?.obstacle ?? last
+  }
+
+  /** Returns what is in the way of a request, or would be if its client were still waiting. */
+  private findObstacle(request: number, sim: Simulation, world: World): RequestObstacle | null {
+    const found = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
+    if (found === undefined) return null
+    const progress = this.findProgress(request, sim.trace.length)
+    // A write that reached no log is lost only because its client has given up.
+    const status = progress?.kind === 'appended' && found.status?.kind === 'lost' ? found.status : progress
+    const obstacle = findRequestObstacle({ ...found, state: 'waiting', status }, world)
+    // A member forwards to its leader without knowing that it is paused.
+    const lead = world.members.find(({ name }) => name === found.to)?.lead
+    const paused = world.members.find((one) => one.name === lead && one.status === 'paused')
+    return obstacle?.kind === 'no-leader' && paused ? { kind: 'paused', member: paused.name } : obstacle
+  }
+
+  private findLast<K extends Fact['kind']>(kind: K, request: number, until: number) {
+    return this.records
+      .get(request)
+      ?.findLast((fact): fact is Fact & { readonly kind: K } => fact.kind === kind && fact.id < until)
+  }
+
+  private add(request: number, fact: Fact): void {
+    // The members' own proposals have no request number.
+    if (request > 0) this.records.set(request, [...(this.records.get(request) ?? []), fact])
+  }
+
+  private keepFacts(isKept: (fact: Fact, request: number) => boolean): void {
+    for (const [request, facts] of this.records) {
+      const kept = facts.filter((fact) => isKept(fact, request))
+      if (kept.length === 0) this.records.delete(request)
+      else if (kept.length < facts.length) this.records.set(request, kept)
+    }
+  }
+}
