@@ -121,11 +121,12 @@ export const picture = {
   lostBecause: (p: { reason: string }) => `Write lost · ${p.reason}`,
   lostVia: (p: { to: string }) => `Write lost via ${p.to}`,
   lostViaBrief: (p: { to: string }) => `${p.to}: lost`,
-  obstacle: ({ kind, member, isPast }: RequestObstacle & { isPast: boolean }) => {
+  obstacle: ({ kind, member, peer = member, isPast }: RequestObstacle & { isPast: boolean }) => {
     const [is, cannot, has] = isPast ? ['was', 'could not', 'had'] : ['is', 'cannot', 'has']
     return {
       down: `${member} ${is} down`,
       paused: `${member} ${is} paused`,
+      'peer-paused': `${peer} ${is} paused`,
       'no-majority': `${member} ${cannot} reach a majority`,
       'leader-unreachable': `${member} ${cannot} reach the leader`,
       deaf: `${member} ${isPast ? 'heard' : 'hears'} nobody`,
@@ -140,10 +141,11 @@ export const picture = {
       'message-loss': `The network ${is} losing messages`,
     }[kind]
   },
-  obstacleBrief: ({ kind, member, isPast }: RequestObstacle & { isPast: boolean }) =>
+  obstacleBrief: ({ kind, member, peer = member, isPast }: RequestObstacle & { isPast: boolean }) =>
     ({
       down: `${member}${isPast ? ' was' : ':'} down`,
       paused: `${member}${isPast ? ' was' : ':'} paused`,
+      'peer-paused': `${peer}${isPast ? ' was' : ':'} paused`,
       'no-majority': `${member}: no majority`,
       'leader-unreachable': `${member}: cut off`,
       deaf: `${member}: cut off`,

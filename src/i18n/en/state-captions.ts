@@ -3,7 +3,7 @@ import { b, codeTextPart, entryTextPart, memberTextPart as name, p, type StateTe
 import { diskCondition } from './disk-fault-captions.ts'
 import { memberListParts, pluralize, termPart } from './phrases.ts'
 
-const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => {
+const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer = member }) => {
   const yours = p`Your ${isEarlier ? 'earlier ' : ''}${action}`
   // It may yet be lost, so this promises nothing.
   const waits = b`${yours} has no answer yet.`
@@ -14,6 +14,8 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => 
     case 'down':
     case 'paused':
       return p`${waits} ${name(member)} is ${kind}.`
+    case 'peer-paused':
+      return p`${waits} ${name(member)} waits for ${name(peer)}, which is paused.`
     case 'no-majority':
       return p`${stuck} ${name(member)} cannot reach a majority.`
     case 'leader-unreachable':

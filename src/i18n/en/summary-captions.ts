@@ -53,11 +53,12 @@ export const summaryTexts: SummaryTexts = {
         return p`${b`${request} got no answer.`} ${name(to)} could not confirm that its copy was up to date.`
     }
   },
-  blocked: ({ obstacle: { kind, member } }) => {
+  blocked: ({ obstacle: { kind, member, peer = member } }) => {
     const it = name(member)
     const reasons = {
       down: p`${it} was down`,
       paused: p`${it} was paused`,
+      'peer-paused': p`${name(peer)} was paused`,
       'no-majority': p`${it} could not reach a majority`,
       'leader-unreachable': p`${it} could not reach the leader`,
       deaf: p`${it} heard nobody`,

@@ -110,11 +110,12 @@ export const picture: Catalog<'picture'> = {
   lostBecause: (p) => `写入已丢失：${p.reason}`,
   lostVia: (p) => `发给 ${p.to} 的写入已丢失`,
   lostViaBrief: (p) => `${p.to}：丢失`,
-  obstacle: ({ kind, member, isPast }) => {
+  obstacle: ({ kind, member, peer = member, isPast }) => {
     const who = isPast ? `当时 ${member}` : member
     return {
       down: `${who} 已宕机`,
       paused: `${who} 已暂停`,
+      'peer-paused': `${isPast ? '当时 ' : ''}${peer} 已暂停`,
       'no-majority': `${who} 联系不上过半成员`,
       'leader-unreachable': `${who} 联系不上领导者`,
       deaf: `${who} 收不到任何消息`,
@@ -129,10 +130,11 @@ export const picture: Catalog<'picture'> = {
       'message-loss': '网络大量丢包',
     }[kind]
   },
-  obstacleBrief: ({ kind, member, isPast }) =>
+  obstacleBrief: ({ kind, member, peer = member, isPast }) =>
     ({
       down: `${member} ${isPast ? '当时' : ''}宕机`,
       paused: `${member} ${isPast ? '当时' : ''}暂停`,
+      'peer-paused': `${peer} ${isPast ? '当时' : ''}暂停`,
       'no-majority': `${member} 连不上多数`,
       'leader-unreachable': `${member} 被隔开`,
       deaf: `${member} 被隔开`,

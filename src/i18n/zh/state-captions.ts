@@ -10,7 +10,7 @@ const FAULTS = {
   unstarted: '尚未启动',
 } as const
 
-const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => {
+const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer = member }) => {
   const yours = p`你${isEarlier ? '之前' : ''}的${ACTIONS[action]}`
   const waits = b`${yours}还没有得到响应。`
   const stuck = b`${yours}无法${action === 'write' ? '提交' : '完成'}。`
@@ -19,6 +19,8 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member }) => 
     case 'down':
     case 'paused':
       return p`${waits}${name(member)} ${FAULTS[kind]}。`
+    case 'peer-paused':
+      return p`${waits}${name(member)} 在等待已暂停的 ${name(peer)}。`
     case 'no-majority':
       return p`${stuck}${name(member)} 连不上过半成员。`
     case 'leader-unreachable':

@@ -41,11 +41,12 @@ export const summaryTexts: SummaryTexts = {
         return p`${b`${request}没有得到结果。`}${name(to)} 当时无法确认自己的副本是最新的。`
     }
   },
-  blocked: ({ obstacle: { kind, member } }) => {
+  blocked: ({ obstacle: { kind, member, peer = member } }) => {
     const it = name(member)
     const reasons = {
       down: p`当时 ${it} 已宕机`,
       paused: p`当时 ${it} 已暂停`,
+      'peer-paused': p`当时 ${name(peer)} 已暂停`,
       'no-majority': p`当时 ${it} 联系不上过半成员`,
       'leader-unreachable': p`当时 ${it} 联系不上领导者`,
       deaf: p`当时 ${it} 收不到任何消息`,

@@ -1,5 +1,6 @@
 /** Why a pending request cannot finish, as an observer sees it. Its client only sees that no reply comes. */
 import { isReadOnlyRequest, needsQuorum } from '../input/client-request.ts'
+import type { Name } from '../name.ts'
 import { getAvailability } from './consequence.ts'
 import { isBlockedOnFsync } from './cluster-condition.ts'
 import { findHeardLeader, isDeaf, isNetworkLinkUp, reachableVoters, reachesMajority } from './reachability.ts'
@@ -41,6 +42,13 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   if (!isLinked && isLed) return { kind: 'leader-unreachable', member: to }
   const isRead = isReadOnlyRequest(what)
   if (isDropped && !isRead) return { kind: 'proposal-lost', member: to }
+  const findPaused = (peer: Name | null): RequestObstacle | null =>
+    peer !== null && world.members.some((one) => one.name === peer && one.status === 'paused')
+      ? { kind: 'peer-paused', member: to, peer }
+      : null
+  // A proposal is not resent, so it stays in a paused member's queue even after another is elected.
+  const queued = status?.kind === 'forwarded' && !isRead ? findPaused(status.to) : null
+  if (queued !== null) return queued
   if (world.links.lossPermille >= HEAVY_LOSS_PERMILLE && world.cluster.voters > 1)
     return { kind: 'message-loss', member: to }
 
@@ -50,12 +58,13 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   if (isStalled(member)) return { kind: 'slow-disk', member: to }
   const followed = isLed ? undefined : findHeardLeader(member, world)
   if (followed !== undefined) return { kind: 'stuck-leader', member: followed.name }
-  if (!isLed) return { kind: entry !== undefined ? 'leader-changed' : 'no-leader', member: to }
+  const leaderless = findPaused(member.lead) ?? { kind: 'no-leader', member: to }
+  if (!isLed) return entry === undefined ? leaderless : { kind: 'leader-changed', member: to }
   const stalled = world.members.filter((one) => one.status === 'running' && isStalled(one))
   if (stalled.includes(leader)) return { kind: 'slow-disk', member: leader.name }
   if (stalled[0] !== undefined && !reachesMajority(leader, world, stalled))
     return { kind: 'slow-disk', member: stalled[0].name }
-  if (member.lead !== leader.name && entry === undefined) return { kind: 'no-leader', member: to }
+  if (member.lead !== leader.name && entry === undefined) return leaderless
   return isDropped ? { kind: 'read-index-lost', member: to } : null
 }
 

@@ -217,6 +217,8 @@ export interface ClientRequestView extends ReplyFacts {
 
 /** Where a request is, or what has become of it. */
 export type RequestStatus =
+  /** While the user waits: its proposal or its latest ReadIndex request was sent to `to`, as the supposed leader. */
+  | { readonly kind: 'forwarded'; readonly to: Name }
   /** While the user waits: a leader has its entry, which may be committed already. */
   | { readonly kind: 'appended'; readonly entry: TermAndIndex; readonly isCommitted: boolean }
   /** While the user waits: the reply is on its way, or the proposal or the latest ReadIndex request was dropped. */
@@ -256,7 +258,7 @@ export type RequestVerdict =
    * the read returned. A read of a range or of a past revision is never stale.
    */
   | { readonly kind: 'stale'; readonly missed: 'put' | 'del'; readonly value: string | null }
-  /** No reply came, and this was in the way at the end. */
+  /** No reply came, because of this. */
   | { readonly kind: 'blocked'; readonly obstacle: RequestObstacle }
 
 /** Why a request cannot finish. `member` is the one that it was sent to or else the slow disk's owner or the stuck leader. */
@@ -264,6 +266,8 @@ export interface RequestObstacle {
   readonly kind:
     | 'down'
     | 'paused'
+    /** The member has forwarded the write to a paused `peer`, or still takes that one for the leader. */
+    | 'peer-paused'
     | 'no-majority'
     /** The member's messages get out, but none gets in. */
     | 'deaf'
@@ -287,6 +291,8 @@ export interface RequestObstacle {
     /** The network loses at least half of all messages. */
     | 'message-loss'
   readonly member: Name
+  /** Set only for `peer-paused`. */
+  readonly peer?: Name
 }
 
 /** The request that the user has picked among those of remote clients. */

@@ -21,7 +21,7 @@ const SAMPLE_MICROS: SimMicros = 250_000
 
 /** What became known about a request at trace event `id`. It holds until the next fact of its kind. */
 type Fact = { readonly id: number } & (
-  | { readonly kind: 'transit'; readonly isDropped: boolean }
+  | { readonly kind: 'transit'; readonly status: RequestStatus }
   | { readonly kind: 'appended'; readonly entry: TermAndIndex }
   | { readonly kind: 'waited'; readonly at: SimMicros; readonly obstacle: RequestObstacle | null }
   | { readonly kind: 'judged'; readonly verdict: RequestVerdict }
@@ -46,11 +46,15 @@ export class RequestTracker {
       for (const { index, term, asked } of event.entries)
         if (asked !== undefined) this.add(asked.request, { id, kind: 'appended', entry: { index, term } })
     } else if (event.kind === 'proposal-dropped') {
-      this.add(event.request, { id, kind: 'transit', isDropped: true })
+      this.add(event.request, { id, kind: 'transit', status: { kind: 'dropped' } })
     } else if (event.kind === 'sent' || event.kind === 'dropped') {
       const sent = event.kind === 'sent' ? event : trace.get(event.sent)
       if (sent?.kind === 'sent' && (sent.type === 'MsgProp' || sent.type === 'MsgReadIndex'))
-        this.add(sent.request, { id, kind: 'transit', isDropped: event.kind === 'dropped' })
+        this.add(sent.request, {
+          id,
+          kind: 'transit',
+          status: event === sent ? { kind: 'forwarded', to: sent.to } : { kind: 'dropped' },
+        })
     }
   }
 
@@ -142,7 +146,7 @@ export class RequestTracker {
     const entry = this.entryOf(request, until)
     if (entry !== null)
       return { kind: 'appended', entry, isCommitted: this.outcomeOf(request, until)?.outcome === 'committed' }
-    return this.findLast('transit', request, until)?.isDropped === true ? { kind: 'dropped' } : undefined
+    return this.findLast('transit', request, until)?.status
   }
 
   private finish(event: TraceEventOf<'client-done'>, sim: Simulation, buildWorld: () => World): void {
@@ -174,7 +178,7 @@ export class RequestTracker {
     const totals = new Map<string, { readonly obstacle: RequestObstacle; readonly micros: SimMicros }>()
     for (const [i, { at: from, obstacle }] of samples.entries()) {
       if (obstacle === null) continue
-      const key = `${obstacle.kind} ${obstacle.member}`
+      const key = `${obstacle.kind} ${obstacle.member} ${obstacle.peer}`
       const micros = (totals.get(key)?.micros ?? 0) + (samples[i + 1]?.at ?? at) - from
       totals.set(key, { obstacle, micros })
     }
@@ -188,11 +192,7 @@ export class RequestTracker {
     const progress = this.findProgress(request, sim.trace.length)
     // A write that reached no log is lost only because its client has given up.
     const status = progress?.kind === 'appended' && found.status?.kind === 'lost' ? found.status : progress
-    const obstacle = findRequestObstacle({ ...found, state: 'waiting', status }, world)
-    // A member forwards to its leader without knowing that it is paused.
-    const lead = world.members.find(({ name }) => name === found.to)?.lead
-    const paused = world.members.find((one) => one.name === lead && one.status === 'paused')
-    return obstacle?.kind === 'no-leader' && paused ? { kind: 'paused', member: paused.name } : obstacle
+    return findRequestObstacle({ ...found, state: 'waiting', status }, world)
   }
 
   private findLast<K extends Fact['kind']>(kind: K, request: number, until: number) {

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest'
+
+import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
+import type { Input } from '../../model/input/input.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
+import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
+import { SeekableRun } from '../run/seekable-run.ts'
+import { buildWorldFromSim } from './world.ts'
+
+const START = 5_000_000
+const PUT: Input = {
+  kind: 'client',
+  client: 'you',
+  request: { verb: 'put', key: 'a', value: '1' },
+  to: ['n1'],
+}
+const PAUSE_LEADER: Input = { kind: 'pause', member: 'n3' }
+
+/** Creates a run of the default cluster, with inputs by their milliseconds after `START`. */
+function createRun(byMs: Record<number, Input>): SeekableRun {
+  const inputs = Object.entries(byMs).map(([ms, input]) => ({
+    pos: { at: START + 1000 * Number(ms), seq: 0 },
+    input,
+  }))
+  return new SeekableRun({ ...DEFAULT_RECORDING, inputs }, [])
+}
+
+function lookAt(run: SeekableRun, ms: number) {
+  run.moveTo(posAtEndOfInstant(START + 1000 * ms))
+  const world = buildWorldFromSim(run.sim, run.analysisAt(run.sim.pos))
+  const request = world.clients[0]!.requests.at(-1)!
+  return {
+    leader: world.cluster.leader,
+    status: request.status,
+    obstacle: findRequestObstacle(request, world),
+  }
+}
+
+test('a write that was forwarded to a paused leader waits for it, and times out because of it', () => {
+  const run = createRun({ 0: PAUSE_LEADER, 1: PUT })
+  const obstacle = { kind: 'peer-paused', member: 'n1', peer: 'n3' }
+  for (let ms = 1; ms < 5000; ms += 50) expect(lookAt(run, ms).obstacle, `at ${ms} ms`).toEqual(obstacle)
+  const { leader, status } = lookAt(run, 5100)
+  expect(leader).toMatch(/n[1245]/)
+  expect(status).toEqual({ kind: 'blocked', obstacle })
+})
+
+test('a write no longer waits for a paused leader that has crashed', () => {
+  const run = createRun({ 0: PAUSE_LEADER, 1: PUT, 3000: { kind: 'crash', member: 'n3' } })
+  expect(lookAt(run, 3100).obstacle?.kind).toBe('proposal-lost')
+})
+
+test('a request is forgotten with the start of a live run, unless its client still shows it', () => {
+  const puts = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [i + 1, PUT]))
+  const run = createRun({ 0: { kind: 'pause', member: 'n1' }, ...puts })
+  lookAt(run, 6000)
+  const listJudged = () =>
+    Array.from({ length: run.sim.requestCount }, (_, i) => i + 1).filter(
+      (request) =>
+        run.history.requests.statusOf({ request, state: 'timeout', isForeground: false }, run.sim)?.kind ===
+        'blocked',
+    )
+  expect(listJudged()).toHaveLength(10)
+  run.history.forgetBefore(run.sim)
+  const shown = run.sim.clients.flatMap(({ requests }) => requests).filter(({ state }) => state === 'timeout')
+  expect(shown.length).toBeLessThan(10)
+  expect(listJudged()).toEqual(shown.map(({ request }) => request))
+})
