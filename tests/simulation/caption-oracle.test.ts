@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { CaptionFacts } from '../../src/web/ui/captions/frame-caption.ts'
 import { listContradictions, listFalseNumbers } from '../support/captions/oracle.ts'
 import { playRandomly, PRESETS, samplePage } from '../support/captions/random-play.tsx'
-import { areVerdictsTrue } from '../support/captions/request-facts.ts'
+import { areVerdictsTrue, hasObstacleHeld, listFalseCauses } from '../support/captions/request-facts.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
 
@@ -17,11 +17,12 @@ const REGRESSION_SEEDS = [196, 216]
 test.each([...fuzzSeeds(PRESETS.length), ...REGRESSION_SEEDS])(
   'in free play with seed %i, no caption or number contradicts the page',
   async (seed) => {
-    const found = new Set<string>()
+    const [found, failures] = [new Set<string>(), new Set<string>()]
     for await (const sample of playRandomly(seed)) {
       // A pause changes only the caption.
       if (!sample.isPaused)
-        for (const problem of listFalseNumbers(sample)) found.add(`${problem} (${sample.pill})`)
+        for (const problem of [...listFalseNumbers(sample), ...listFalseCauses(sample, failures)])
+          found.add(`${problem} (${sample.pill})`)
       for (const other of listContradictions(sample))
         found.add(`“${sample.caption.text}” contradicts ${other} (${sample.view}; ${sample.pill})`)
     }
@@ -103,4 +104,9 @@ test('the oracle rejects invented verdicts', async () => {
   ] as readonly CaptionFacts[]
   const caption = (facts: CaptionFacts) => ({ ...sample.caption, facts })
   expect(invented.filter((facts) => areVerdictsTrue({ ...sample, caption: caption(facts) }))).toEqual([])
+
+  const kinds = ['down', 'paused', 'no-majority', 'slow-disk', 'proposal-lost', 'message-loss'] as const
+  const listHeld = (request: number) =>
+    kinds.filter((kind) => hasObstacleHeld(request, { kind, member: 'n3' }, sample.listHistory()))
+  expect([first!, second!].map(listHeld)).toEqual([[], ['no-majority']])
 })

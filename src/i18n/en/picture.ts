@@ -138,7 +138,9 @@ export const picture = {
       overwritten: 'Lost to a newer leader',
       'proposal-lost': 'Lost on its way to the leader',
       'read-index-lost': `${member}’s ReadIndex was lost`,
+      'read-deferred': `${peer} ${has} no entry of its term`,
       'message-loss': `The network ${is} losing messages`,
+      'slow-network': `The network ${is} too slow`,
     }[kind]
   },
   obstacleBrief: ({ kind, member, peer = member, isPast }: RequestObstacle & { isPast: boolean }) =>
@@ -157,7 +159,9 @@ export const picture = {
       overwritten: 'Overwritten',
       'proposal-lost': 'Message lost',
       'read-index-lost': 'Message lost',
+      'read-deferred': `${peer}: no commit`,
       'message-loss': 'Lossy network',
+      'slow-network': 'Slow network',
     })[kind],
   readConfirmed: 'A majority confirmed the leader',
   readConfirmedBrief: (p: { to: string }) => `${p.to}: confirmed`,

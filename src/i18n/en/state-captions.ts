@@ -36,6 +36,10 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer 
       return p`${stuck} A new leader has committed without it.`
     case 'proposal-lost':
       return p`${stuck} It never reached the leader, and is not resent.`
+    case 'read-deferred':
+      return p`${waits} ${name(peer)} must first commit a write in its own term.`
+    case 'slow-network':
+      return p`${waits} The network is slow.`
     case 'message-loss':
       return p`${waits} The network is losing messages.`
     case 'read-index-lost':

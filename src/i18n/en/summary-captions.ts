@@ -70,6 +70,8 @@ export const summaryTexts: SummaryTexts = {
       overwritten: p`Unknown to its client, a new leader has committed without it`,
       'proposal-lost': p`No leader got it, and etcd does not resend it`,
       'read-index-lost': p`${it} got no answer from the leader`,
+      'read-deferred': p`${name(peer)} had committed nothing in its term`,
+      'slow-network': p`The network was too slow`,
       'message-loss': p`The network was losing messages`,
     }
     return p` ${reasons[kind]}.`

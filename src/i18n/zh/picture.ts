@@ -127,6 +127,8 @@ export const picture: Catalog<'picture'> = {
       overwritten: '已被新领导者的条目取代',
       'proposal-lost': '在发往领导者的途中丢失',
       'read-index-lost': `${member} 的 ReadIndex 丢失了`,
+      'read-deferred': `${isPast ? '当时 ' : ''}${peer} 没有本任期的条目`,
+      'slow-network': '网络延迟太高',
       'message-loss': '网络大量丢包',
     }[kind]
   },
@@ -146,6 +148,8 @@ export const picture: Catalog<'picture'> = {
       overwritten: '已被覆盖',
       'proposal-lost': '消息丢失',
       'read-index-lost': '消息丢失',
+      'read-deferred': `${peer} 尚未提交`,
+      'slow-network': '网络太慢',
       'message-loss': '网络丢包',
     })[kind],
   readConfirmed: '过半成员确认了领导者',

@@ -18,6 +18,20 @@ test.each([
   expect(findRequestObstacle(write, { ...healthy, links: { ...healthy.links, groups } })?.kind).toBe(kind)
 })
 
+test('a read waits for a leader that has no entry of its own term', () => {
+  const read = { to: 'n1', state: 'waiting', what: { verb: 'get', serializable: false } } as ClientRequestView
+  const findAfter = (elections: number) => {
+    const members = healthy.members.map((one) => ({ ...one, term: one.last.term + elections }))
+    return findRequestObstacle(read, { ...healthy, members })
+  }
+  expect(findAfter(0)).toBeNull()
+  expect(findAfter(1)).toEqual({
+    kind: 'read-deferred',
+    member: 'n1',
+    peer: 'n2',
+  })
+})
+
 test('a write that a leader has appended did not lack one', () => {
   const write = {
     to: 'n1',

@@ -65,6 +65,9 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   if (stalled[0] !== undefined && !reachesMajority(leader, world, stalled))
     return { kind: 'slow-disk', member: stalled[0].name }
   if (member.lead !== leader.name && entry === undefined) return leaderless
+  // Only a leader that appends no empty entry when it is elected can be in this state.
+  if (isRead && leader.last.term < leader.term && world.cluster.voters > 1)
+    return { kind: 'read-deferred', member: to, peer: leader.name }
   return isDropped ? { kind: 'read-index-lost', member: to } : null
 }
 

@@ -288,10 +288,14 @@ export interface RequestObstacle {
     | 'proposal-lost'
     /** The member resends its ReadIndex request after half a second. */
     | 'read-index-lost'
+    /** The leader, `peer`, has no entry of its own term, and defers reads until it has committed one. */
+    | 'read-deferred'
     /** The network loses at least half of all messages. */
     | 'message-loss'
+    /** Messages take too long. Only a timeout that has no other cause has this one. */
+    | 'slow-network'
   readonly member: Name
-  /** Set only for `peer-paused`. */
+  /** The other member, for the kinds that name one. */
   readonly peer?: Name
 }
 

@@ -50,6 +50,23 @@ test('a write no longer waits for a paused leader that has crashed', () => {
   expect(lookAt(run, 3100).obstacle?.kind).toBe('proposal-lost')
 })
 
+test('a lost connection is put down to the crash, although the member is back', () => {
+  const run = createRun({
+    0: PUT,
+    25: { kind: 'crash', member: 'n1' },
+    26: { kind: 'restart', member: 'n1' },
+  })
+  expect(lookAt(run, 100).status).toMatchObject({ obstacle: { kind: 'down', member: 'n1' } })
+})
+
+test('a timeout in a healthy cluster is put down to a slow link', () => {
+  const run = createRun({
+    0: { kind: 'delay-next', type: 'MsgProp', from: 'n1', to: 'n3', micros: 6_000_000 },
+    1: PUT,
+  })
+  expect(lookAt(run, 5100).status).toMatchObject({ obstacle: { kind: 'slow-network' } })
+})
+
 test('a request is forgotten with the start of a live run, unless its client still shows it', () => {
   const puts = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [i + 1, PUT]))
   const run = createRun({ 0: { kind: 'pause', member: 'n1' }, ...puts })

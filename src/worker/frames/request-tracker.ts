@@ -12,12 +12,15 @@ import { isRemoteClientName } from '../../model/input/client-name.ts'
 import { isStreamingRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
+import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { CommittedLog } from './committed-log.ts'
 import { type AcknowledgedWrite, judgeRead, listWrites } from './judge-read.ts'
 
 /** How often a waiting request is looked at between inputs. A healthy one is done sooner. */
 const SAMPLE_MICROS: SimMicros = 250_000
+/** A request needs up to six messages in a row, which can use up its time if they take this long. */
+const SLOW_FLIGHT_MICROS: SimMicros = 500_000
 
 /** What became known about a request at trace event `id`. It holds until the next fact of its kind. */
 type Fact = { readonly id: number } & (
@@ -158,7 +161,11 @@ export class RequestTracker {
       for (const write of listWrites(what, done?.response))
         this.acknowledged.push({ id, sentId: done?.id ?? 0, revision, write })
     if (done?.isForeground !== true || isRemoteClientName(client) || status === 'error') return
-    const obstacle = status === 'ok' ? null : this.findCause(event, sim, buildWorld())
+    // A connection fails only if the process has exited, although it may be back by now.
+    const obstacle: RequestObstacle | null =
+      status === 'timeout'
+        ? this.findTimeoutCause(done, sim, buildWorld())
+        : { kind: 'down', member: done.to }
     const verdict =
       status === 'ok'
         ? judgeRead(done, this.acknowledged, sim.config)
@@ -166,23 +173,25 @@ export class RequestTracker {
     if (verdict !== null) this.add(request, { id, kind: 'judged', verdict })
   }
 
-  /** Returns why a request has just ended without a reply. For a timeout, that is what has lost it, or else what was in its way for the longest. */
-  private findCause(
-    { request, status, at }: TraceEventOf<'client-done'>,
+  /** Returns why a request has just timed out: what has lost it, or else what was in its way for the longest. */
+  private findTimeoutCause(
+    { request, to }: SimRequest,
     sim: Simulation,
     world: World,
   ): RequestObstacle | null {
     const last = this.findObstacle(request, sim, world)
-    if (status !== 'timeout' || last?.kind === 'proposal-lost' || last?.kind === 'overwritten') return last
+    if (last?.kind === 'proposal-lost' || last?.kind === 'overwritten') return last
     const samples = this.records.get(request)?.filter((fact) => fact.kind === 'waited') ?? []
     const totals = new Map<string, { readonly obstacle: RequestObstacle; readonly micros: SimMicros }>()
-    for (const [i, { at: from, obstacle }] of samples.entries()) {
+    for (const [i, { at, obstacle }] of samples.entries()) {
       if (obstacle === null) continue
       const key = `${obstacle.kind} ${obstacle.member} ${obstacle.peer}`
-      const micros = (totals.get(key)?.micros ?? 0) + (samples[i + 1]?.at ?? at) - from
+      const micros = (totals.get(key)?.micros ?? 0) + (samples[i + 1]?.at ?? sim.pos.at) - at
       totals.set(key, { obstacle, micros })
     }
-    return [...totals.values()].toSorted((a, b) => b.micros - a.micros)[0]?.obstacle ?? last
+    const longest = [...totals.values()].toSorted((a, b) => b.micros - a.micros)[0]?.obstacle
+    const isSlow = [...sim.flights.values()].some((one) => one.arrivesAt - one.sentAt > SLOW_FLIGHT_MICROS)
+    return longest ?? last ?? (isSlow ? { kind: 'slow-network', member: to } : null)
   }
 
   /** Returns what is in the way of a request, or would be if its client were still waiting. */

@@ -1,9 +1,9 @@
 /**
  * Checks what a caption's facts say became of a request, against the displayed logs and the run's requests, replies and appends.
- * It reads none of the page's own verdicts: a request's `status` is not among its evidence.
+ * It also checks the cause of each failed request. A request's `status` is never among its evidence.
  */
 import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
-import type { MemberView } from '../../../src/model/frames/world.ts'
+import type { MemberView, RequestObstacle } from '../../../src/model/frames/world.ts'
 import type { TermAndIndex } from '../../../src/model/raft-state.ts'
 import type { CaptionFacts } from '../../../src/web/ui/captions/frame-caption.ts'
 import type { PageSample } from './random-play.tsx'
@@ -173,4 +173,184 @@ function findOutageEnd({ members, history }: Pick<Evidence, 'members' | 'history
     }
   }
   return end
+}
+
+/** The cluster and one request after an event, rebuilt from the trace alone. */
+class ReplayedState {
+  readonly members = new Map<string, { status: MemberView['status']; leads: boolean; lead: string | null }>()
+  /** Each list of voters so far, because a member may still count by an old one. */
+  readonly voterLists: (readonly string[])[] = [[]]
+  readonly slowDisks = new Set<string>()
+  /** The leaders that have committed an entry since their election. */
+  readonly hasCommitted = new Set<string>()
+  isLossy = false
+  hasDelays = false
+  /** The member that the client has asked. */
+  to = ''
+  /** The latest message that carried the request to a leader. */
+  forward: TraceEventOf<'sent'> | null = null
+  isDropped = false
+  /** The entry's term, or null while no leader has appended it. */
+  term: number | null = null
+  /** The latest term in which a leader has committed. */
+  committedTerm = 0
+  private groups: readonly (readonly string[])[] = []
+  private readonly cuts = new Set<string>()
+
+  constructor(private readonly request: number) {}
+
+  observe(event: TraceEvent): void {
+    const member = 'member' in event ? this.members.get(event.member ?? '') : undefined
+    const voters = this.voterLists.at(-1)!
+    switch (event.kind) {
+      case 'started':
+        if (event.at === 0) this.voterLists[0] = [...new Set([...voters, event.member])]
+        return void this.members.set(event.member, { status: 'running', leads: false, lead: null })
+      case 'crashed':
+      case 'stopped':
+        return void this.members.set(event.member, { status: 'down', leads: false, lead: null })
+      case 'paused':
+      case 'resumed':
+        return void (member!.status = event.kind === 'paused' ? 'paused' : 'running')
+      case 'role':
+        this.hasCommitted.delete(event.member)
+        return void Object.assign(member ?? {}, { leads: event.to === 'leader', lead: event.lead })
+      case 'lead':
+        return void Object.assign(member ?? {}, { lead: event.lead })
+      case 'configured': {
+        const others = voters.filter((name) => name !== event.subject)
+        if (event.change === 'removed') this.voterLists.push(others)
+        if (event.change === 'added' || event.change === 'promoted')
+          this.voterLists.push([...others, event.subject])
+        return
+      }
+      case 'partitioned':
+        return void (this.groups = event.groups)
+      case 'healed':
+        this.groups = []
+        return this.cuts.clear()
+      case 'link-cut':
+        return void this.cuts.add(`${event.from} ${event.to}`)
+      case 'link-restored':
+        return void this.cuts.delete(`${event.from} ${event.to}`)
+      case 'committed':
+        if (!event.leads) return
+        this.committedTerm = event.term
+        return void this.hasCommitted.add(event.member)
+      case 'input': {
+        const { input } = event
+        if (input.kind === 'loss') this.isLossy = input.permille > 0
+        if (/^(latency|jitter|delay)/.test(input.kind)) this.hasDelays = true
+        // An fsync that is under way stays slow.
+        if (input.kind === 'slow-disk' && input.micros > 10_000) this.slowDisks.add(input.member)
+        return
+      }
+      default:
+        return this.observeRequest(event)
+    }
+  }
+
+  statusOf(name: string | undefined): MemberView['status'] {
+    return this.members.get(name ?? '')?.status ?? 'down'
+  }
+
+  listRunning(): readonly string[] {
+    return [...this.members.keys()].filter((name) => this.statusOf(name) === 'running')
+  }
+
+  listLeaders(): readonly string[] {
+    return this.listRunning().filter((name) => this.members.get(name)!.leads)
+  }
+
+  canSend(from: string, to: string): boolean {
+    const [here, there] = [from, to].map((name) => this.groups.find((group) => group.includes(name)))
+    return !this.cuts.has(`${from} ${to}`) && (here === there || here === undefined || there === undefined)
+  }
+
+  lacksMajority(name: string): boolean {
+    const reached = this.listRunning().filter((peer) => this.canSend(name, peer) && this.canSend(peer, name))
+    return this.voterLists.some(
+      (voters) => voters.filter((one) => reached.includes(one)).length * 2 <= voters.length,
+    )
+  }
+
+  private observeRequest(event: TraceEvent): void {
+    if (event.kind === 'dropped' && event.sent === this.forward?.id) this.isDropped = true
+    if (event.kind === 'appended' && event.own)
+      this.term = event.entries.find(({ asked }) => asked?.request === this.request)?.term ?? this.term
+    if (!('request' in event) || event.request !== this.request) return
+    if (event.kind === 'client-sent' || event.kind === 'client-retry') this.to = event.to ?? this.to
+    if (event.kind === 'proposal-dropped') this.isDropped = true
+    if (event.kind === 'sent' && (event.type === 'MsgProp' || event.type === 'MsgReadIndex'))
+      [this.forward, this.isDropped] = [event, false]
+  }
+}
+
+/** What the words of each obstacle claim. */
+const OBSTACLE_CLAIMS: Readonly<
+  Record<RequestObstacle['kind'], (state: ReplayedState, obstacle: RequestObstacle) => boolean>
+> = {
+  down: (state) => state.statusOf(state.to) === 'down',
+  paused: (state) => state.statusOf(state.to) === 'paused',
+  'peer-paused': (state, { peer }) =>
+    state.statusOf(peer) === 'paused' &&
+    [state.forward?.to, state.members.get(state.to)?.lead].includes(peer),
+  'no-majority': (state) => state.lacksMajority(state.to),
+  deaf: (state) => state.listRunning().every((peer) => peer === state.to || !state.canSend(peer, state.to)),
+  'leader-unheard': (state) => state.listLeaders().some((leader) => !state.canSend(leader, state.to)),
+  'leader-unreachable': (state) => state.listLeaders().some((leader) => !state.canSend(state.to, leader)),
+  'stuck-leader': (state, { member }) => state.listLeaders().includes(member) && state.lacksMajority(member),
+  'no-leader': (state) => !hasWorkingLeader(state),
+  'leader-changed': (state) => state.term !== null && !hasWorkingLeader(state),
+  'slow-disk': (state, { member }) => state.slowDisks.has(member),
+  overwritten: ({ term, committedTerm }) => term !== null && committedTerm > term,
+  'proposal-lost': ({ isDropped, term }) => isDropped && term === null,
+  'read-index-lost': ({ isDropped, forward }) => isDropped && forward?.type === 'MsgReadIndex',
+  'read-deferred': (state, { peer = '' }) =>
+    state.listLeaders().includes(peer) && !state.hasCommitted.has(peer),
+  'slow-network': ({ hasDelays }) => hasDelays,
+  'message-loss': ({ isLossy }) => isLossy,
+}
+
+/** Returns whether the request's member follows, or is, a running leader that reaches it and a majority. */
+function hasWorkingLeader(state: ReplayedState): boolean {
+  const lead = state.members.get(state.to)?.lead ?? ''
+  return state.listLeaders().includes(lead) && state.canSend(lead, state.to) && !state.lacksMajority(lead)
+}
+
+/** Returns whether an obstacle held at some time between the sending of a request and its end. */
+export function hasObstacleHeld(
+  request: number,
+  obstacle: RequestObstacle,
+  history: readonly TraceEvent[],
+): boolean {
+  const state = new ReplayedState(request)
+  const isOfPeer = obstacle.kind === 'stuck-leader' || obstacle.kind === 'slow-disk'
+  for (const [i, event] of history.entries()) {
+    state.observe(event)
+    const isEnd = event.kind === 'client-done' && event.request === request
+    // Halfway through a step, the state is incomplete.
+    const isSettled = isEnd || history[i + 1]?.at !== event.at || history[i + 1]?.seq !== event.seq
+    const isNamed = isOfPeer ? state.to !== '' : state.to === obstacle.member
+    if (isSettled && isNamed && OBSTACLE_CLAIMS[obstacle.kind](state, obstacle)) return true
+    if (isEnd) break
+  }
+  return false
+}
+
+/**
+ * Returns the user's requests that got no reply, and have no cause or a false one. An error is its own cause.
+ * @param checked The requests that earlier samples of the run have shown. It is added to.
+ */
+export function listFalseCauses({ world, listHistory }: PageSample, checked: Set<string>): readonly string[] {
+  return world.clients
+    .flatMap(({ requests }) => requests)
+    .filter(({ isForeground, state }) => isForeground && ['timeout', 'lost', 'unavailable'].includes(state))
+    .flatMap(({ request, what, to, state, sentAt, doneAt, status }) => {
+      const obstacle = status !== undefined && 'obstacle' in status ? status.obstacle : null
+      const text = `${what.verb} ${request} to ${to}, from ${sentAt} to ${doneAt}: ${state}, cause ${JSON.stringify(obstacle)}`
+      if (checked.has(text)) return []
+      checked.add(text)
+      return obstacle !== null && hasObstacleHeld(request, obstacle, listHistory()) ? [] : [text]
+    })
 }
