@@ -23,7 +23,7 @@ export function forecastWriteOutcome(run: SeekableRun, at: SimMicros, request: n
   const settledAt = Math.max(at, lastAction?.pos.at ?? 0) + CLUSTER_SETTLE_MICROS
   const until = Math.min(settledAt, run.knownUntil)
   const requests = trackRequestsUntil(run, until)
-  return requests.outcomeOf(request, requests.log.settledBy(until))
+  return requests.outcomeOf(request, requests.commits.settledBy(until))
 }
 
 function trackRequestsUntil(run: SeekableRun, until: SimMicros): RequestTracker {

@@ -14,7 +14,7 @@ import type { SimMicros } from '../../model/position.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { CommittedLog } from './committed-log.ts'
+import { CommitHistory } from './commit-history.ts'
 import { type AcknowledgedWrite, judgeRead, listWrites } from './judge-read.ts'
 
 /** How often a waiting request is looked at between inputs. A healthy one is done sooner. */
@@ -39,12 +39,12 @@ export class RequestTracker {
   private records = new Map<number, readonly Fact[]>()
   private acknowledged: AcknowledgedWrite[] = []
 
-  constructor(readonly log = new CommittedLog()) {}
+  constructor(readonly commits = new CommitHistory()) {}
 
   /** Records how far requests have got. That is all that `entryOf` and `outcomeOf` need. */
   observe(event: TraceEvent, { trace }: Simulation): void {
     const { id } = event
-    this.log.observe(event)
+    this.commits.observe(event)
     if (event.kind === 'appended') {
       for (const { index, term, asked } of event.entries)
         if (asked !== undefined) this.add(asked.request, { id, kind: 'appended', entry: { index, term } })
@@ -81,7 +81,7 @@ export class RequestTracker {
 
   /** Discards event `id` and all later events. */
   truncateFrom(id: number): void {
-    this.log.truncateFrom(id)
+    this.commits.truncateFrom(id)
     this.acknowledged = this.acknowledged.filter((one) => one.id < id)
     this.keepFacts((fact) => fact.id < id)
   }
@@ -93,13 +93,13 @@ export class RequestTracker {
   forgetBefore(start: Simulation): void {
     const id = start.trace.length
     const shown = new Set(start.clients.flatMap(({ requests }) => requests.map(({ request }) => request)))
-    this.log.forgetBefore(id)
+    this.commits.forgetBefore(id)
     this.acknowledged = this.acknowledged.filter((one) => one.id >= id)
     this.keepFacts((fact, request) => fact.id >= id || (fact.kind === 'judged' && shown.has(request)))
   }
 
   clone(): RequestTracker {
-    const copy = new RequestTracker(this.log.clone())
+    const copy = new RequestTracker(this.commits.clone())
     copy.records = new Map(this.records)
     copy.acknowledged = this.acknowledged.slice()
     return copy
@@ -113,7 +113,7 @@ export class RequestTracker {
   /** Returns the outcome of a write as of the events before `until`. Null if it reached no log, or its entry has none. */
   outcomeOf(request: number, until: number): WriteOutcome | null {
     const entry = this.entryOf(request, until)
-    return entry && this.log.outcomeOf(request, entry, until)
+    return entry && this.commits.outcomeOf(request, entry, until)
   }
 
   /** Returns a request's status in `sim`. This is the only place that weighs the facts about it against each other. */

@@ -190,7 +190,7 @@ function projectCluster(
     quorum,
     running: running.filter(({ name }) => voting.includes(name)).length,
     checkers,
-    committed: requests.log.viewAt(sim.trace.length),
+    committed: requests.commits.viewAt(sim.trace.length),
     contactMember,
     memberships,
   }

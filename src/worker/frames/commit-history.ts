@@ -13,7 +13,7 @@ const NOTHING_COMMITTED: CommittedLogView = { last: 0, runs: [], lost: [] }
  * The entries that a run has committed, built from its events in order. Each query takes the trace ID up to which it
  * looks. Invariant: every list is sorted by trace ID, so forking a run only needs a truncation.
  */
-export class CommittedLog {
+export class CommitHistory {
   private commits: (CommittedLogView & { readonly id: number })[] = []
   private revisions: Pick<TraceEventOf<'applied'>, 'id' | 'at' | 'index' | 'term' | 'revision'>[] = []
   private elected: Pick<TraceEventOf<'role'>, 'id' | 'term' | 'member'>[] = []
@@ -62,8 +62,8 @@ export class CommittedLog {
     this.elected = this.elected.filter((win) => win.id >= id || win.term >= oldestTerm)
   }
 
-  clone(): CommittedLog {
-    const copy = new CommittedLog()
+  clone(): CommitHistory {
+    const copy = new CommitHistory()
     copy.commits = this.commits.slice()
     copy.revisions = this.revisions.slice()
     copy.elected = this.elected.slice()
