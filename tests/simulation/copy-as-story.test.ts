@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { decodeUtf8 } from '../../src/base/bytes.ts'
 import { Rng } from '../../src/base/rng.ts'
+import type { TraceEventKind } from '../../src/model/events/trace.ts'
 import { type Pos, posAtEndOfInstant } from '../../src/model/position.ts'
 import { createPlaygroundRecording, DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
@@ -38,6 +39,17 @@ async function wait(session: Session, ms: number): Promise<void> {
   await session.seek(posAtEndOfInstant(Math.floor(session.clock().at) + ms * 1000))
 }
 
+const DECISIONS: ReadonlySet<TraceEventKind> = new Set([
+  'append-rejected',
+  'truncated',
+  'snapshot-restored',
+  'quorum-lost',
+  'lease-expired',
+  'member-change-rejected',
+  'crashed',
+  'stopped',
+])
+
 function readEnd(recording: Recording, pos: Pos) {
   const player = RecordingPlayer.start(recording)
   player.runTo(pos)
@@ -46,6 +58,18 @@ function readEnd(recording: Recording, pos: Pos) {
   return {
     members: sim.members.map(({ name, status, membershipStatus }) => `${name} ${status} ${membershipStatus}`),
     leader: sim.leader()?.name,
+    winners: sim.trace
+      .since(0)
+      .flatMap((event) =>
+        event.kind === 'election' && event.result === 'won' && !event.pre ? event.member : [],
+      ),
+    decisions: new Set(
+      sim.trace
+        .since(0)
+        .flatMap((event) =>
+          'member' in event && DECISIONS.has(event.kind) ? `${event.member} ${event.kind}` : [],
+        ),
+    ),
     keys: newest
       ?.range(Uint8Array.of(0), Uint8Array.of(0))
       .kvs.map(({ key, value }) => `${decodeUtf8(key)}=${decodeUtf8(value)}`),
@@ -185,6 +209,15 @@ test('a story of a rejected campaign has the rejection', async () => {
   expect(player.sim.trace.since(0), text).toContainEqual(
     expect.objectContaining({ kind: 'vote', candidate: 'n2', reason: 'stale-log' }),
   )
+})
+
+test('a story of a leader that has stepped down during a long wait has that too', async () => {
+  const session = await open()
+  await session.isolate('n3')
+  await wait(session, 6000)
+  await session.act({ kind: 'heal' })
+  const { text, runs, steps } = await copyAndVerify(session)
+  expect(readEnd(runs[0]!.recording, steps.at(-1)!.pos).decisions, text).toContain('n3 quorum-lost')
 })
 
 test('a grown db has the size that its author saw', async () => {

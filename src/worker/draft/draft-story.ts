@@ -24,8 +24,9 @@ import { getStoryInsideView } from '../../story/page/side-view.ts'
 import type { PlayedStory } from '../../story/story.ts'
 import type { QueryHandler } from '../query-handler.ts'
 import { SeekableRun } from '../run/seekable-run.ts'
+import { describeRun, listMilestones } from './describe-run.ts'
 import { formatExactStep, formatInputLine } from './input-lines.ts'
-import { describeOutcome, listElectionWinners, type ObservedInput, observeRun } from './observe-run.ts'
+import { type ObservedInput, observeRun } from './observe-run.ts'
 import { awaitReplies, formatReadableStep, joinEarlyRequests, type ObservedAction } from './readable-step.ts'
 import { findStepMoments } from './step-moments.ts'
 
@@ -69,7 +70,7 @@ function draftStory(query: StoryDraftQuery): StoryDraftResult {
   if (actions.length === 0) return { obstacle: 'no-actions' }
   if (actions.length > MAX_CAPTIONS) return { obstacle: 'too-long' }
 
-  const outcome = describeOutcome(sim)
+  const expected = describeRun(sim).join('\n')
   for (const { seed, isExact, steps } of listCandidates(recording, actions, end, isOnPlayground)) {
     const settings = formatSettings({ ...recording, seed }, isOnPlayground)
     const blocks = steps.map((lines, i) => (i === 0 ? [...settings, ...lines] : lines))
@@ -77,7 +78,7 @@ function draftStory(query: StoryDraftQuery): StoryDraftResult {
     if (played === null) continue
     const player = RecordingPlayer.start(getRecording(played.story))
     player.runTo(played.story.steps.at(-1)?.pos ?? START_POS)
-    if (describeOutcome(player.sim) === outcome)
+    if (describeRun(player.sim).join('\n') === expected)
       return { isOnPlayground, isExact, steps: captionBlocks(played.blocks, played.story, isOnPlayground) }
   }
   return { obstacle: 'unplayable' }
@@ -162,7 +163,8 @@ function addViews(steps: Candidate['steps'], actions: readonly ObservedAction[])
 /** Yields a run's seed, and then others with the same first leader, so that each action still hits the same role. */
 function* listSeeds(start: Simulation): Generator<number> {
   yield start.seed
-  const [leader] = listElectionWinners(start)
+  const won = listMilestones(start).find(({ name }) => name === 'won')?.event
+  const leader = won?.kind === 'election' ? won.member : undefined
   const limit = Math.min(start.pos.at, PLAYGROUND_START_POS.at)
   for (let seed = 1, tries = 1; seed <= SEED_SEARCH && tries < SEED_TRIES; seed++) {
     const sim = Simulation.create(seed, start.config)

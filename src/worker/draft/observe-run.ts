@@ -1,15 +1,11 @@
-import { toBinaryString } from '../../base/bytes.ts'
-import { isAtInput, type Milestone } from '../../model/activities/activity.ts'
-import { getMilestoneRow } from '../../model/activities/milestones.ts'
-import { ActivityRecognizer } from '../../model/activities/recognizer.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { type ClientRequest, isStreamingRequest } from '../../model/input/client-request.ts'
-import type { Name } from '../../model/name.ts'
 import { comparePos, type Pos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { WorkBudget } from '../../sim/story/budget.ts'
+import { isCampaigning, listMilestones } from './describe-run.ts'
 
 /** An input with what it caused. The simulations are read-only copies. */
 export interface ObservedInput extends RecordedInput {
@@ -73,11 +69,7 @@ export function observeRun(
     const request = one.input.kind === 'client' ? requests.get(one.after.requestCount) : undefined
     return { ...one, settled, ended, request }
   })
-  // A member that is cut off campaigns forever, so an election counts only if the leader changes.
-  const last = listMilestones(sim).findLast(
-    (one) =>
-      getMilestoneRow(one).kind !== 'election' || ['won', 'stepped-down', 'quorum-lost'].includes(one.name),
-  )
+  const last = listMilestones(sim).findLast((one) => !isCampaigning(one))
   const settledAt = Math.max(last?.event.at ?? 0, applied.at(-1)?.pos.at ?? 0) + SETTLE_MICROS
   return { inputs, end: posAtEndOfInstant(Math.min(sim.pos.at, settledAt - (settledAt % 1000))), sim }
 }
@@ -100,49 +92,4 @@ function listRequests({ trace }: Simulation): ReadonlyMap<number, ObservedReques
       requests.set(event.request, { what: event.what, reply: event })
   }
   return requests
-}
-
-/** Returns a text that is equal for two runs if they had the same leaders, rejected campaigns and request outcomes, and end with the same members and keys. */
-export function describeOutcome(sim: Simulation): string {
-  const [newest] = sim.members.toSorted((a, b) => (b.server?.applied ?? 0) - (a.server?.applied ?? 0))
-  const keys = newest?.server?.kv.range(Uint8Array.of(0), Uint8Array.of(0)).kvs ?? []
-  return JSON.stringify({
-    members: sim.members.map(({ name, status, membershipStatus }) => [name, status, membershipStatus]),
-    winners: listElectionWinners(sim),
-    rejected: listRejectedCandidates(sim),
-    leader: sim.leader()?.name,
-    keys: keys.map(({ key, value }) => [toBinaryString(key), toBinaryString(value)]),
-    requests: [...listRequests(sim).values()]
-      // etcdctl sends this as part of other commands.
-      .filter(({ what }) => what.verb !== 'member-list')
-      .map(({ what, reply }) => [
-        what.verb,
-        reply?.status,
-        reply?.status === 'error' && reply.text,
-        what.verb === 'get' && reply?.value,
-      ]),
-  })
-}
-
-function listMilestones({ config, trace }: Simulation): readonly Milestone[] {
-  return ActivityRecognizer.start(config).observe(trace.since(0)).milestones
-}
-
-/** Returns the members that an input has made campaign, and that a voter has then rejected for a stale log. */
-function listRejectedCandidates(sim: Simulation): readonly Name[] {
-  const milestones = listMilestones(sim)
-  const asked = new Set(milestones.filter(isAtInput).map(({ activity }) => activity))
-  return [
-    ...new Set(
-      milestones.flatMap(({ event, name, activity }) =>
-        name === 'stale-log' && event.kind === 'vote' && asked.has(activity) ? event.candidate : [],
-      ),
-    ),
-  ]
-}
-
-export function listElectionWinners(sim: Simulation): readonly Name[] {
-  return listMilestones(sim).flatMap(({ name, event }) =>
-    name === 'won' && 'member' in event ? event.member : [],
-  )
 }
