@@ -9,6 +9,7 @@ import { decodeStoryFromUrl } from '../../src/story/guide/guide.ts'
 import { formatStoryError } from '../../src/story/page/page.ts'
 import { allStoryCaptions } from '../../src/story/story.ts'
 import { parseUrlHash } from '../../src/web/session/url/parse-url.ts'
+import { lab, page, playground } from '../support/story-text.ts'
 
 /** Plays and verifies a story, and returns its steps, captions, checks and commands. */
 function describeStory(text: string): object {
@@ -44,4 +45,31 @@ describe.each(['a3395b0f', '41987584d'])('the stories of %s', (commit) => {
       value: { text: read('copy-as-story.md') },
     })
   })
+})
+
+test('the inputs of a plain story land where 41987584d put them', () => {
+  const steps = [
+    ['crash n1'],
+    ['write 10'],
+    ['restart n1'],
+    ['etcdctl get tea'],
+    ['etcdctl compaction 10'],
+    ['stop n2'],
+    ['crash n3', 'wait until somebody leads'],
+    ['campaign n5'],
+    ['restart n3'],
+  ]
+  const text = page(
+    playground('etcdctl put tea hot'),
+    'Text.',
+    ...steps.flatMap((lines) => [lab(...lines), 'Text.']),
+  )
+  const played = playStory(text, { seed: 1 })
+  if (!played.ok) throw new Error(formatStoryError(played.error))
+  const { inputs } = played.value.runs[0]!.recording
+  expect(played.value.steps.map(({ pos }) => inputs.findLast((one) => one.pos.at < pos.at)?.pos.at)).toEqual([
+    5_500_200, 5_700_853, 6_440_853, 6_700_853, 7_000_853, 7_200_853, 7_400_853, 7_500_853, 8_740_899,
+    8_840_899,
+  ])
+  expect(played.value.steps.at(-1)?.pos.at).toBe(9_140_699)
 })

@@ -1,4 +1,7 @@
-/** Decides where a plain story opens, and how far each step plays on after its last line. */
+/**
+ * Decides where a plain story opens, and how far each step plays on after its last line. That places the next step's
+ * inputs, so it is part of the story format: any change here makes stored stories play other runs.
+ */
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
@@ -11,9 +14,9 @@ import { STEP_GAP_MICROS } from './playground-run.ts'
 import { StoryRunObserver } from './run-observer.ts'
 
 const SETTLE = {
-  /** A step plays on for at least this long after its last activity, so that the motion of that can finish. */
+  /** A step plays on for at least this long after its last work, so that the motion of that can finish. */
   tail: 50_000,
-  /** The cluster has settled after this long without activity. It spans a heartbeat and a backend commit. */
+  /** The cluster has settled after this long without work. It spans a heartbeat and a backend commit. */
   quiet: 160_000,
   /** A busy cluster never settles. */
   max: 800_000,
@@ -82,25 +85,25 @@ export function findSettledTime(
   const copy = sim.clone()
   const observer = new StoryRunObserver(copy.trace.firstRetainedId)
   const limit = Math.min(start + (isQuestion ? SETTLE.brief : SETTLE.max), findTimeBefore(exact) ?? Infinity)
-  let activeAt = start
+  let busyAt = start
   const heartbeats: SimMicros[] = []
-  while ((copy.nextAt() ?? Infinity) <= Math.min(limit, activeAt + SETTLE.quiet)) {
+  while ((copy.nextAt() ?? Infinity) <= Math.min(limit, busyAt + SETTLE.quiet)) {
     const seen = copy.trace.length
     copy.step()
     budget.spend(copy)
     const [events, { at }] = [copy.trace.since(seen), copy.pos]
     const then = { ...now, moment: observer.read(copy) }
     if (isRace && events.some(({ kind }) => kind === 'client-done')) return stopShortOf(sim.nextAt() ?? start)
-    if (isQuestion && events.some((event) => isActivity(event) || event.kind === 'client-done'))
+    if (isQuestion && events.some((event) => isWork(event) || event.kind === 'client-done'))
       return stopShortOf(at)
     if (conditions.some((condition, i) => condition.test(then) !== truths[i])) return stopShortOf(at)
     // A step that waits for a stage of an election is not about its winner.
     if (last.action.kind === 'wait' && events.some(({ kind }) => kind === 'election')) return stopShortOf(at)
-    if (events.some(isActivity)) activeAt = at
+    if (events.some(isWork)) busyAt = at
     if (events.some((event) => event.kind === 'sent' && event.type === 'MsgHeartbeat')) heartbeats.push(at)
   }
   // Just before a round of heartbeats, none hangs in the air.
-  const calmAt = heartbeats.find((at) => at >= activeAt + SETTLE.tail) ?? activeAt + SETTLE.quiet
+  const calmAt = heartbeats.find((at) => at >= busyAt + SETTLE.tail) ?? busyAt + SETTLE.quiet
   return Math.max(start, Math.min(limit, calmAt - 2 * STEP_GAP_MICROS))
 }
 
@@ -132,7 +135,11 @@ export function findTimeBefore(line: ParsedStoryLine | undefined): SimMicros | n
   return line?.action.kind === 'at' ? line.action.pos.at - STEP_GAP_MICROS : null
 }
 
-function isActivity(event: TraceEvent): boolean {
+/**
+ * Returns whether an event keeps the cluster from counting as settled. This list is frozen. It must not follow the
+ * milestone table, which may change with the pacing (docs/decisions/runs.md).
+ */
+function isWork(event: TraceEvent): boolean {
   if (event.kind === 'received') return !event.type.startsWith('MsgHeartbeat')
   return ['campaign', 'started', 'stopped', 'synced', 'applied', 'rows-compacted', 'db-committed'].includes(
     event.kind,
