@@ -70,6 +70,23 @@ test.each<[Partial<ClientRequestView>, string, string]>([
   [{ state: 'timeout', what: GET }, 'timed out', 'no reply'],
   [{ state: 'unavailable' }, 'no connection', 'no reply'],
   [{ state: 'error', failure: 'interrupted' }, 'interrupted', 'interrupted'],
+  [{ state: 'error', failure: 'interrupted', what: GET }, 'canceled', 'canceled'],
+  [
+    {
+      state: 'error',
+      failure: 'interrupted',
+      what: { verb: 'lease-keep-alive', id: '1a' } as ClientRequestView['what'],
+    },
+    'renewals stopped',
+    'renewals stopped',
+  ],
+  [{ state: 'error' }, 'refused', 'refused'],
+  [{ what: WATCH }, 'canceled by the server', 'canceled by the server'],
+  [{ what: GET, value: '' }, 'n2: empty value', 'empty value'],
+  [{ finding: { kind: 'auth-on' } }, 'auth is on', 'auth is on'],
+  [{ finding: { kind: 'auth-off' } }, 'auth is off', 'auth is off'],
+  [{ finding: { kind: 'not-leader' } }, 'not the leader', 'not the leader'],
+  [{ finding: { kind: 'no-leader' } }, 'no leader', 'no leader'],
   [{ state: 'error', failure: 'compacted' }, 'error: compacted', 'error: compacted'],
   [{ what: OLDEST, text: 'log\netcdserver: mvcc: database space exceeded' }, 'ok · revision 7', 'ok'],
 ])('a request with %j reads "%s", or briefly "%s"', (changes, full, brief) => {

@@ -1,4 +1,5 @@
 /** Finds what a caption's facts contradict on the page and in the run. It runs none of the code that chose them. */
+import type { TraceEvent } from '../../../src/model/events/trace.ts'
 import { isNetworkLinkUp } from '../../../src/model/frames/reachability.ts'
 import { isRemovedMember, findLossTime } from '../../../src/model/frames/world.ts'
 import type { CaptionFacts } from '../../../src/web/ui/captions/frame-caption.ts'
@@ -40,11 +41,40 @@ function readState(facts: CaptionFacts): string | null {
   return needsLeader && !isTitle ? 'led' : null
 }
 
-/** The caption text that each link requires. */
-const LINKS: readonly (readonly [link: RegExp, caption: RegExp])[] = [
-  [/WAL rotation|in the WAL/, /WAL|write-ahead log|snapshot|succeeded/],
-  [/and retry$|^Remove/, /refuses to add|member add|down/],
-  [/Follow this write/, /put|del|txn|write|[Ee]ntr|lost the connection/],
+const WRITES: readonly string[] = ['put', 'del', 'txn']
+const ENTRY_EVENTS: readonly string[] = [
+  'appended',
+  'written',
+  'synced',
+  'committed',
+  'applied',
+  'db-committed',
+]
+
+/** The facts that each link's label requires of the caption above it. */
+const LINKS: readonly (readonly [
+  label: RegExp,
+  fits: (facts: CaptionFacts, event: TraceEvent | null) => boolean,
+])[] = [
+  [
+    /WAL rotation|in the WAL/,
+    (facts, event) =>
+      event?.kind === 'client-done'
+        ? event.status === 'ok'
+        : ['wal-cut', 'snapshot-saved'].includes(event?.kind ?? '') ||
+          (facts.kind === 'hint' && facts.view === 'wal'),
+  ],
+  [
+    /and retry$|^Remove/,
+    (facts, event) =>
+      event === null ? readState(facts) === 'down' : 'what' in event && event.what.verb === 'member-add',
+  ],
+  [
+    /Follow this write/,
+    (_, event) =>
+      event !== null &&
+      ('what' in event ? WRITES.includes(event.what.verb) : ENTRY_EVENTS.includes(event.kind)),
+  ],
 ]
 
 const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
@@ -67,7 +97,9 @@ const CHECKS: Readonly<Record<string, (sample: PageSample) => boolean>> = {
   },
   'the view': ({ caption: { facts }, view }) => facts.kind !== 'hint' || facts.view === view,
   'its links': ({ caption, links }) =>
-    LINKS.every(([link, needs]) => !links.some((one) => link.test(one)) || needs.test(caption.text)),
+    LINKS.every(
+      ([label, fits]) => !links.some((one) => label.test(one)) || fits(caption.facts, caption.event),
+    ),
   'a stuck request': (sample) =>
     ['queued', 'milestone', 'request', 'underWay'].includes(sample.caption.facts.kind) ||
     !hasStuckRequest(sample),
