@@ -29,3 +29,15 @@ test('Why? during a snapshot’s motion shows the snapshot’s result', async ()
   const texts = page.api.drawn().marks.map(({ text }) => text)
   expect(texts).toContain('0 to replay')
 })
+
+test('each step back from a snapshot draws the WAL as it is at that stop', async () => {
+  const page = await openPage('#view=wal')
+  await clickButton(page, 'Write 10')
+  await page.runUntil(() => page.api.drawn().caption.includes('takes a snapshot'))
+  for (let i = 0; i < 12; i++) {
+    await page.user.keyboard('{ArrowLeft}')
+    const { caption, marks } = page.api.drawn()
+    const { lastIndex } = page.api.state().members.find(({ name }) => name === 'n3')!
+    expect(Math.max(...marks.flatMap(({ index }) => index ?? [])), caption).toBe(lastIndex)
+  }
+})
