@@ -11,8 +11,8 @@ import { driveSession } from '../support/session-driver.ts'
 beforeAll(() => void vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false })))
 afterAll(() => void vi.unstubAllGlobals())
 
-/** In these, a leader removes itself, and a member exits under a caption that counts the survivable crashes. */
-const REGRESSION_SEEDS = [196, 216]
+/** In these, a leader removes itself, a member exits under a caption that counts the survivable crashes, and an empty log matches. */
+const REGRESSION_SEEDS = [196, 216, 5067]
 
 test.each([...fuzzSeeds(PRESETS.length), ...REGRESSION_SEEDS])(
   'in free play with seed %i, no caption or number contradicts the page',
