@@ -142,3 +142,17 @@ test('when etcd refuses a member because another is down, two more clicks replac
   await complete(page, clickButton(page, 'Add member'))
   expect(getMemberButton(page, 'n4')).toHaveAccessibleName(/follower/)
 })
+
+test.each([
+  ['members=3', 'n2 is down, and with 4 voters, 3 must be up.'],
+  ['members=5', 'n6 joins the cluster.'],
+  ['members=5&release=3.5.2', 'n2 is down, and this release needs every voter up.'],
+])('with %s and a member down, Add member follows the rule of the run’s release', async (hash, text) => {
+  const page = await openPage(`#${hash}`)
+  await advanceTime(page, 1)
+  await clickButton(page, 'Crash n2')
+  await advanceTime(page, 3)
+  await clickButton(page, 'Add member')
+  await page.runUntil(() => /refuses|joins/.test(page.api.drawn().caption))
+  expect(page.api.drawn().caption).toContain(text)
+})
