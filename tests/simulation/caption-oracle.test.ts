@@ -13,8 +13,10 @@ afterAll(() => void vi.unstubAllGlobals())
 
 /** In these, a leader removes itself, a member exits under a caption that counts the survivable crashes, and an empty log matches. */
 const REGRESSION_SEEDS = [196, 216, 5067]
+/** In these, a member that is starting holds back a read, and a leader ignores a membership change. */
+const TIMEOUT_SEEDS = [29, 35]
 
-test.each([...fuzzSeeds(PRESETS.length), ...REGRESSION_SEEDS])(
+test.each([...fuzzSeeds(PRESETS.length), ...REGRESSION_SEEDS, ...TIMEOUT_SEEDS])(
   'in free play with seed %i, no caption or number contradicts the page',
   async (seed) => {
     const [found, failures] = [new Set<string>(), new Set<string>()]

@@ -42,6 +42,8 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer 
       return p`${waits} The network is slow.`
     case 'message-loss':
       return p`${waits} The network is losing messages.`
+    case 'change-ignored':
+      return p`${stuck} The leader ignored it, as another change might be pending.`
     case 'read-index-lost':
       return p`${waits} ${name(member)} got no answer from the leader.`
   }

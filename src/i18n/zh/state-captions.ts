@@ -47,6 +47,8 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer 
       return p`${waits}网络延迟很高。`
     case 'message-loss':
       return p`${waits}网络正在大量丢包。`
+    case 'change-ignored':
+      return p`${stuck}可能还有变更未完成，所以领导者忽略了它。`
     case 'read-index-lost':
       return p`${waits}${name(member)} 没有收到领导者的回复。`
   }

@@ -1,5 +1,5 @@
 /** Why a pending request cannot finish, as an observer sees it. Its client only sees that no reply comes. */
-import { isReadOnlyRequest, needsQuorum } from '../input/client-request.ts'
+import { isMembershipRequest, isReadOnlyRequest, needsQuorum } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import { getAvailability } from './consequence.ts'
 import { isBlockedOnFsync } from './cluster-condition.ts'
@@ -25,8 +25,9 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   if (state !== 'waiting' || status?.kind === 'replying' || member === undefined) return null
   if (status?.kind === 'lost') return { kind: 'overwritten', member: to }
   if (member.status !== 'running') return { kind: member.status, member: to }
-  // A learner refuses at once.
-  if (!needsQuorum(what) || member.isLearner) return null
+  if (status?.kind === 'ignored' && isMembershipRequest(what)) return { kind: 'change-ignored', member: to }
+  // A learner refuses at once. A member that is starting needs a commit before it serves anything.
+  if ((!needsQuorum(what) || member.isLearner) && member.isStarting !== true) return null
   // A member that knows of the commit answers without anyone's help.
   if (entry !== undefined && member.commit >= entry.index && termAtIndex(member, entry.index) === entry.term)
     return isBlockedOnFsync(member) ? { kind: 'slow-disk', member: to } : null

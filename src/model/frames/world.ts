@@ -219,6 +219,8 @@ export interface ClientRequestView extends ReplyFacts {
 export type RequestStatus =
   /** While the user waits: its proposal or its latest ReadIndex request was sent to `to`, as the supposed leader. */
   | { readonly kind: 'forwarded'; readonly to: Name }
+  /** While the user waits: a leader has taken the proposal, but has appended no entry for it. */
+  | { readonly kind: 'ignored' }
   /** While the user waits: a leader has its entry, which may be committed already. */
   | { readonly kind: 'appended'; readonly entry: TermAndIndex; readonly isCommitted: boolean }
   /** While the user waits: the reply is on its way, or the proposal or the latest ReadIndex request was dropped. */
@@ -286,6 +288,8 @@ export interface RequestObstacle {
     | 'overwritten'
     /** The write never reached the current leader. etcd does not resend it. */
     | 'proposal-lost'
+    /** The leader has appended an empty entry in place of a membership change, because another may be under way. */
+    | 'change-ignored'
     /** The member resends its ReadIndex request after half a second. */
     | 'read-index-lost'
     /** The leader, `peer`, has no entry of its own term, and defers reads until it has committed one. */

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 
 import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
-import type { Input } from '../../model/input/input.ts'
+import type { Input, SimInputOfKind } from '../../model/input/input.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { SeekableRun } from '../run/seekable-run.ts'
 import { buildWorldFromSim } from './world.ts'
 
 const START = 5_000_000
-const PUT: Input = {
+const PUT: SimInputOfKind<'client'> = {
   kind: 'client',
   client: 'you',
   request: { verb: 'put', key: 'a', value: '1' },
@@ -65,6 +65,22 @@ test('a timeout in a healthy cluster is put down to a slow link', () => {
     1: PUT,
   })
   expect(lookAt(run, 5100).status).toMatchObject({ obstacle: { kind: 'slow-network' } })
+})
+
+test.each(['n1', 'n3'])('a second membership change via %s is ignored while the first is under way', (to) => {
+  const addLearner = (host: number): Input => ({
+    ...PUT,
+    to: [to],
+    request: {
+      verb: 'member-add',
+      name: `n${host}`,
+      peerURLs: [`http://10.0.0.${host}:2380`],
+      learner: true,
+    },
+  })
+  const run = createRun({ 9000: addLearner(6), 9001: addLearner(7) })
+  expect(lookAt(run, 10_000).obstacle?.kind).toBe('change-ignored')
+  expect(lookAt(run, 14_100).status).toMatchObject({ obstacle: { kind: 'change-ignored' } })
 })
 
 test('a request is forgotten with the start of a live run, unless its client still shows it', () => {

@@ -22,6 +22,9 @@ const SAMPLE_MICROS: SimMicros = 250_000
 /** A request needs up to six messages in a row, which can use up its time if they take this long. */
 const SLOW_FLIGHT_MICROS: SimMicros = 500_000
 
+/** The status of a proposal that a leader has taken, unless an entry or a drop follows in the same step. */
+const IGNORED: RequestStatus = { kind: 'ignored' }
+
 /** What became known about a request at trace event `id`. It holds until the next fact of its kind. */
 type Fact = { readonly id: number } & (
   | { readonly kind: 'transit'; readonly status: RequestStatus }
@@ -42,7 +45,7 @@ export class RequestTracker {
   constructor(readonly commits = new CommitHistory()) {}
 
   /** Records how far requests have got. That is all that `entryOf` and `outcomeOf` need. */
-  observe(event: TraceEvent, { trace }: Simulation): void {
+  observe(event: TraceEvent, sim: Simulation): void {
     const { id } = event
     this.commits.observe(event)
     if (event.kind === 'appended') {
@@ -50,8 +53,17 @@ export class RequestTracker {
         if (asked !== undefined) this.add(asked.request, { id, kind: 'appended', entry: { index, term } })
     } else if (event.kind === 'proposal-dropped') {
       this.add(event.request, { id, kind: 'transit', status: { kind: 'dropped' } })
+    } else if (event.kind === 'proposed' && event.outcome === 'appended') {
+      this.add(event.request, { id, kind: 'transit', status: IGNORED })
+    } else if (event.kind === 'received' && event.type === 'MsgProp') {
+      const sent = sim.trace.get(event.sent)
+      if (
+        sent?.kind === 'sent' &&
+        sim.members.some(({ name, server }) => name === sent.to && server?.isLeader === true)
+      )
+        this.add(sent.request, { id, kind: 'transit', status: IGNORED })
     } else if (event.kind === 'sent' || event.kind === 'dropped') {
-      const sent = event.kind === 'sent' ? event : trace.get(event.sent)
+      const sent = event.kind === 'sent' ? event : sim.trace.get(event.sent)
       if (sent?.kind === 'sent' && (sent.type === 'MsgProp' || sent.type === 'MsgReadIndex'))
         this.add(sent.request, {
           id,
@@ -180,7 +192,7 @@ export class RequestTracker {
     world: World,
   ): RequestObstacle | null {
     const last = this.findObstacle(request, sim, world)
-    if (last?.kind === 'proposal-lost' || last?.kind === 'overwritten') return last
+    if (last !== null && ['proposal-lost', 'overwritten', 'change-ignored'].includes(last.kind)) return last
     const samples = this.records.get(request)?.filter((fact) => fact.kind === 'waited') ?? []
     const totals = new Map<string, { readonly obstacle: RequestObstacle; readonly micros: SimMicros }>()
     for (const [i, { at, obstacle }] of samples.entries()) {

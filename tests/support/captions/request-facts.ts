@@ -190,6 +190,7 @@ class ReplayedState {
   /** The latest message that carried the request to a leader. */
   forward: TraceEventOf<'sent'> | null = null
   isDropped = false
+  hasReachedLeader = false
   /** The entry's term, or null while no leader has appended it. */
   term: number | null = null
   /** The latest term in which a leader has committed. */
@@ -276,10 +277,13 @@ class ReplayedState {
 
   private observeRequest(event: TraceEvent): void {
     if (event.kind === 'dropped' && event.sent === this.forward?.id) this.isDropped = true
+    if (event.kind === 'received' && event.sent === this.forward?.id)
+      this.hasReachedLeader = this.listLeaders().includes(this.forward.to)
     if (event.kind === 'appended' && event.own)
       this.term = event.entries.find(({ asked }) => asked?.request === this.request)?.term ?? this.term
     if (!('request' in event) || event.request !== this.request) return
     if (event.kind === 'client-sent' || event.kind === 'client-retry') this.to = event.to ?? this.to
+    if (event.kind === 'proposed') this.hasReachedLeader = event.outcome === 'appended'
     if (event.kind === 'proposal-dropped') this.isDropped = true
     if (event.kind === 'sent' && (event.type === 'MsgProp' || event.type === 'MsgReadIndex'))
       [this.forward, this.isDropped] = [event, false]
@@ -305,6 +309,8 @@ const OBSTACLE_CLAIMS: Readonly<
   'slow-disk': (state, { member }) => state.slowDisks.has(member),
   overwritten: ({ term, committedTerm }) => term !== null && committedTerm > term,
   'proposal-lost': ({ isDropped, term }) => isDropped && term === null,
+  'change-ignored': ({ hasReachedLeader, isDropped, term }) =>
+    hasReachedLeader && !isDropped && term === null,
   'read-index-lost': ({ isDropped, forward }) => isDropped && forward?.type === 'MsgReadIndex',
   'read-deferred': (state, { peer = '' }) =>
     state.listLeaders().includes(peer) && !state.hasCommitted.has(peer),
