@@ -94,10 +94,12 @@ export function chooseSendTime(sim: Simulation, request: MembershipRequest): Sim
  * so that a hold on the previous change's callout does not delay the next one.
  */
 function awaitMemberChanges(rehearsal: Rehearsal): void {
-  const isPending = ({ state, what }: SimRequest): boolean =>
-    state === 'waiting' && what.verb.startsWith('member-')
+  const isChange = ({ what }: SimRequest): boolean => what.verb.startsWith('member-')
+  const isPending = (request: SimRequest): boolean => request.state === 'waiting' && isChange(request)
   if (!rehearsal.requests.some(isPending)) return
   rehearsal.waitUntil(() => !rehearsal.requests.some(isPending), REQUEST_LIMIT)
+  const isRefused = rehearsal.requests.findLast(isChange)?.state === 'error'
+  if (!isRefused) return rehearsal.endQueuedStep()
   rehearsal.play([0, IDLE_MS])
   rehearsal.endStep(null)
 }

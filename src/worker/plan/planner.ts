@@ -6,7 +6,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { planCompactEntry } from './compact-entry.ts'
 import { planCorruptWal } from './corrupt-wal.ts'
 import { planAddMember, planRemoveMember } from './membership.ts'
-import { IDLE_MS, Rehearsal, type PlanResult } from './rehearsal.ts'
+import { Rehearsal, type PlanResult } from './rehearsal.ts'
 import { STORAGE_ACTIONS } from './storage-actions.ts'
 import { planAskForVotes } from './ask-for-votes.ts'
 
@@ -39,10 +39,7 @@ export function planGoal(
   { since = sim.pos.at, joining = [] }: EarlierChanges = {},
 ): PlanResult {
   const rehearsal = new Rehearsal(sim, since)
-  if (since < rehearsal.now) {
-    rehearsal.play([0, IDLE_MS])
-    rehearsal.endStep(null)
-  }
+  if (since < rehearsal.now) rehearsal.endQueuedStep()
   switch (goal.kind) {
     case 'add-member':
       return planAddMember(rehearsal, goal, joining)

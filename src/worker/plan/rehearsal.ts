@@ -19,6 +19,8 @@ export type PlanResult = Result<Rehearsal, PlanObstacle>
 
 /** The most real time to spend on a wait in which nothing happens. */
 export const IDLE_MS = 900
+/** The real time in which the caption of a queued action can be read. */
+const QUEUED_MS = 1500
 
 /**
  * Tries inputs on a private copy of a simulation, and records them with the steps that show them. The simulation is
@@ -143,6 +145,12 @@ export class Rehearsal {
     const [minMs, maxMs] = typeof ms === 'number' ? [ms, ms] : ms
     if (until > (this.beats.at(-1)?.until ?? this.stepStart))
       this.beats = [...this.beats, { until, minMs, maxMs }]
+  }
+
+  /** Ends a step in which the action waits for its turn. Only its first step has to last until the caption is read. */
+  endQueuedStep(): void {
+    this.play(this.steps.length === 0 ? QUEUED_MS : [0, IDLE_MS])
+    this.endStep(null)
   }
 
   /** Ends a step with the beats since the previous one. */
