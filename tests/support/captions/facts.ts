@@ -8,7 +8,7 @@ import type { Consequence } from '../../../src/model/frames/consequence.ts'
 import type { MemberView, World } from '../../../src/model/frames/world.ts'
 import type { CaptionFacts } from '../../../src/web/ui/captions/frame-caption.ts'
 import type { PlaybackSample } from '../playback-samples.ts'
-import { isStateTrue } from './state-facts.ts'
+import { isStateTrue, lacksMajority } from './state-facts.ts'
 import {
   findMember,
   hasMajority,
@@ -46,7 +46,7 @@ export function isCaptionTrue({ caption: { facts }, world, events, at }: Caption
 }
 
 function isConsequenceTrue(c: Consequence, world: World): boolean {
-  if ((c.state === 'no-quorum') === hasMajority(world)) return false
+  if (c.state === 'no-quorum' ? !lacksMajority(world) : !hasMajority(world)) return false
   if (c.state !== 'no-quorum' && (c.state === 'led') === hasNoMajorityLeader(world)) return false
   if (c.cause === 'second-leader') return leadsLatestTerm(world, c.member, c.term)
   return c.cause !== 'crash' || !isUp(findMember(world, c.member))

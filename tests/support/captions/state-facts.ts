@@ -80,7 +80,7 @@ function isConditionTrue(c: ClusterCondition, world: World): boolean {
   switch (c.state) {
     case 'too-few':
       return (
-        !hasMajority(world) &&
+        lacksMajority(world) &&
         c.counted * 2 <= c.voters &&
         (cluster.joint !== null || running(world).filter(({ isVoter }) => isVoter).length === c.counted)
       )
@@ -129,6 +129,17 @@ function isConditionTrue(c: ClusterCondition, world: World): boolean {
       return is(leader, 'leader', c.term) && reachesMajority(leader, world) && c.members.every(hasFault)
     }
   }
+}
+
+/**
+ * Returns whether no majority is connected. Followers apply a membership change after their leader, so a majority by an
+ * outdated list counts only once it has a leader.
+ */
+export function lacksMajority(world: World): boolean {
+  const [newest] = running(world).toSorted((a, b) => b.applied - a.applied)
+  if (newest === undefined || !hasMajority(world)) return true
+  const members = world.members.map((one) => ({ ...one, voterSets: newest.voterSets }))
+  return hasNoMajorityLeader(world) && !hasMajority({ ...world, members })
 }
 
 function isDiskTrue({ member: name, phase, fault }: DiskCondition, world: World): boolean {
