@@ -41,6 +41,11 @@ export class ActionList {
     return pos === null ? NO_ACTION : (this.taskOwners.get(formatPos(pos)) ?? this.newestAt(pos))
   }
 
+  /** Returns the time at which the user has taken an action, or 0 if there is no such action. */
+  startOf(action: number): SimMicros {
+    return this.actions[action]?.pos.at ?? 0
+  }
+
   /** Returns the newest action up to and including a position. */
   newestAt(pos: Pos): number {
     return partitionPoint(this.actions, (action) => comparePos(action.pos, pos) <= 0) - 1

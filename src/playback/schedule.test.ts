@@ -67,6 +67,25 @@ test('after two of the user’s writes, a write has no stages, but a story’s a
   expect(listNames(instants.flatMap(writeAt))).toEqual([...WRITE, ...WRITE, ...WRITE])
 })
 
+test('the second action in a row that cuts a cue short has no stages', () => {
+  const listAfter = (crashes: readonly number[]) =>
+    listNames(
+      [...crashes.map((at) => milestoneAt(at, 'crashed', inputAt(at))), ...writeAt(SECOND)],
+      [...crashes, SECOND],
+    ).slice(crashes.length)
+  expect(listAfter([950 * MS])).toEqual(WRITE)
+  expect(listAfter([900 * MS, 950 * MS])).toEqual(['request-sent', 'saved'])
+})
+
+test('a burst that goes on gets no cue for its total so far', () => {
+  const burst = [
+    milestoneAt(SECOND, 'burst-done', { activity: 1, status: 'done' }),
+    milestoneAt(SECOND + 10 * MS, 'burst-sent', { activity: 1, status: 'open' }),
+    milestoneAt(SECOND + 300 * MS, 'burst-done', { activity: 1, status: 'done' }),
+  ]
+  expect(listNames(burst)).toEqual(['burst-sent', 'burst-done'])
+})
+
 test('a decision gets three cues, and more after the next input', () => {
   const milestones = [1, 2, 3, 4, 5, 6].map((n) =>
     n === 5

@@ -9,7 +9,7 @@ import {
   isAtInput,
   STUCK_REQUEST_MICROS,
 } from '../model/activities/activity.ts'
-import { getMilestoneRow, MAX_CUES, type Rank } from '../model/activities/milestones.ts'
+import { getMilestoneRow, MAX_CUES, MILESTONES, type Rank } from '../model/activities/milestones.ts'
 import type { OpenedMember } from '../model/frames/storage.ts'
 import type { TimeStretch } from '../model/panels/sequence.ts'
 import { type SimMicros } from '../model/position.ts'
@@ -43,6 +43,8 @@ interface Candidate extends MilestoneTiming {
 const CALM_SPAN_MICROS: SimMicros = 100_000
 /** Once this many of the user's actions have shown a kind of activity, its stages get no cues. */
 const PRACTICE_ACTIONS = 2
+/** A stuck request's only cue shows why it is stuck, which takes this long even in a burst. */
+const STUCK_OPENING_MS = 1000 * MILESTONES['request-sent'].motion
 
 /** Returns the schedule inside a member, or with null for the cluster. A cue looks about as far ahead as the pacing horizon. */
 export function buildSchedule(log: ActivityLog, actions: ActionList, opened: OpenedMember | null): Schedule {
@@ -53,17 +55,30 @@ export function buildSchedule(log: ActivityLog, actions: ActionList, opened: Ope
   const states = log.pulses.filter(({ kind }) => kind !== 'heartbeat')
   const shownBy = new Map<string, Set<number>>()
   const cues: (Cue & Candidate)[] = []
+  let newestCued = NO_ACTION
 
-  const isAdmitted = ({ milestone: { name, event }, activity, action, rank }: Candidate): boolean => {
+  /** Returns whether the user has taken an action while an earlier one had a cue playing or inputs left. */
+  const interrupts = (action: number): boolean => {
+    const at = actions.startOf(action)
+    const cue = cues[partitionPoint(cues, ({ from }) => from < at) - 1]
+    const isCut = cue !== undefined && cue.action !== NO_ACTION && at <= cue.to
+    return isCut || actions.waits.some((wait) => wait.action !== NO_ACTION && wait.from < at && at < wait.to)
+  }
+
+  const isAdmitted = (candidate: Candidate): boolean => {
+    const { milestone, activity, action, rank } = candidate
+    const { name, event } = milestone
     if (rank === 'urgent') return true
     const last = cues.at(-1)
     const playing = last !== undefined && event.at < last.to ? last : undefined
     // The newest action that is unfinished comes first.
     if (action < Math.max(playing?.action ?? NO_ACTION, findUnfinished(event.at, actions.newestAt(event))))
       return false
-    if (rank === 'news' || (rank === 'opening' && name !== 'burst-sent')) return true
-    if (action !== NO_ACTION && isStuck(activity, event.at)) return false
+    if (rank === 'news' || (rank === 'opening' && action > newestCued)) return true
+    if (isStuck(candidate)) return false
     if (rank === 'motion' || rank === 'opening') return true
+    // One quick action is no sign of impatience.
+    if (interrupts(action) && interrupts(action - 1)) return false
     const isOwn = playing === undefined || playing.activity === activity
     if (rank === 'background') return isOwn && playing?.milestone.name !== name
     const earlier = [...(shownBy.get(activity.milestones[0].name) ?? [])].filter((one) => one < action)
@@ -84,7 +99,11 @@ export function buildSchedule(log: ActivityLog, actions: ActionList, opened: Ope
     const last = cues.pop()
     if (last !== undefined) cues.push({ ...last, to: Math.min(last.to, from) })
     // All that happens at the instant is drawn.
-    cues.push({ ...chosen, from, to, holdMs: Math.max(...admitted.map(({ holdMs }) => holdMs)) })
+    const holdMs = Math.max(...admitted.map((one) => one.holdMs))
+    const isExplained = chosen.rank === 'opening' && isStuck(chosen)
+    const motionMs = Math.max(chosen.motionMs, isExplained ? STUCK_OPENING_MS : 0)
+    cues.push({ ...chosen, from, to, holdMs, motionMs })
+    newestCued = Math.max(newestCued, chosen.action)
     const kind = chosen.activity.milestones[0].name
     const shown = shownBy.get(kind) ?? new Set()
     if (chosen.action !== NO_ACTION && shown.size < PRACTICE_ACTIONS)
@@ -103,21 +122,25 @@ function listCandidates(
 ): readonly Candidate[] {
   const instants = new Map<string, Set<SimMicros>>()
   return milestones.flatMap((milestone, i) => {
-    const { name, event, cause } = milestone
+    const { name, event, cause, status } = milestone
     if (isAtInput(milestone)) instants.clear()
     const [timing, activity] = [timeMilestone(milestone, opened), activities.get(milestone.activity)]
     if (timing === null || timing.motionMs === 0 || activity === undefined) return []
     const { maxCues = MAX_CUES, round } = getMilestoneRow(milestone)
     const roundEnd = round && partitionPoint(milestones, (other) => other.event.at <= event.at + 1000 * round)
-    if (milestones.slice(i + 1, roundEnd ?? 0).some((other) => other.name === name)) return []
+    const supersedes = (other: Milestone): boolean =>
+      other.name === name || (status === 'done' && other.status === 'open' && other.activity === activity.id)
+    if (milestones.slice(i + 1, roundEnd ?? 0).some(supersedes)) return []
     instants.set(name, (instants.get(name) ?? new Set<SimMicros>()).add(event.at))
     if ((instants.get(name)?.size ?? 0) > maxCues) return []
     return { ...timing, milestone, activity, action: actions.ownerOf(cause) }
   })
 }
 
-/** Returns whether a request gets no reply within the horizon after a time. Its reason then says more than its stages do. */
-function isStuck({ milestones }: Activity, at: SimMicros): boolean {
+/** Returns whether the user's request gets no reply within the horizon after a milestone. Its reason then says more than its stages do. */
+function isStuck({ milestone, activity: { milestones }, action }: Candidate): boolean {
+  if (action === NO_ACTION) return false
+  const { at } = milestone.event
   let status: Milestone['status']
   for (let i = partitionPoint(milestones, ({ event }) => event.at <= at + PACING_HORIZON_MICROS); i-- > 0;) {
     const { event, status: changed } = milestones[i] as Milestone

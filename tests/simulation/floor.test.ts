@@ -62,14 +62,28 @@ test('after impatient play, the last action shows its outcome about as soon as o
   expect(runs.flatMap(({ falseTexts }) => falseTexts)).toEqual([])
   // A state ends when the cluster's does, which no cue can delay.
   expect(cut.filter((line) => !line.includes('cut short: state'))).toEqual([])
-  expect(cut.length).toBeLessThan(0.1 * sum(runs, ({ captions }) => captions))
+  expect(cut.length).toBeLessThan(0.02 * sum(runs, ({ captions }) => captions))
   expect(runs.filter(({ blankShare }) => blankShare > 0)).toEqual([])
 })
 
-test('the caption does not flicker while the writes of a burst are lost one by one', async () => {
-  const { cutShort } = await playImpatiently(5194)
-  expect(cutShort).toEqual([])
+test.for([
+  ['the writes of a burst are lost one by one', 5194],
+  ['an addition is queued behind another', 5002],
+  ['a write is forwarded to a leader that is down', 5004],
+  ['a new leader follows closely on a lost write', 5031],
+  ['a burst is stuck just before an election is won', 5109],
+  ['an election follows an impatient action', 5011],
+  ['a follower rejects the entries of a leader that has crashed', 5179],
+] as const)('no caption is cut short when %s', async ([, seed]) => {
+  expect((await playImpatiently(seed)).cutShort).toEqual([])
 })
+
+test.for([5204, 5250])(
+  'no text is false while only the leader has applied an addition: seed %i',
+  async (seed) => {
+    expect((await playImpatiently(seed)).falseTexts).toEqual([])
+  },
+)
 
 /** Returns the share of all the waiting in which the caption is about the last action. */
 function measureCaptionShare(runs: readonly ImpatientRun[]): number {

@@ -29,6 +29,8 @@ export function recognizeCatchUp(
       members.delete(event.member)
       return event.at > 0 ? join('started', event.member, event.restart && leader !== null) : null
     case 'append-rejected': {
+      // The answer to a leader that has just gone begins nothing.
+      if (leader === null) return null
       const isEmpty = event.hint.index === 0
       return join(isEmpty ? 'log-empty' : event.kind, event.member, isEmpty)
     }

@@ -44,7 +44,7 @@ export interface MilestoneRow {
   readonly inside?: readonly CloseUp[]
   /** The most cues that it gets after one action. By default, that is `MAX_CUES`. */
   readonly maxCues?: number
-  /** Of the milestones of its name that follow each other within this many simulated milliseconds, only the last has a cue. */
+  /** Of the milestones of its name that follow each other within this many simulated milliseconds, only the last has a cue. Nor has a success whose activity goes on by then. */
   readonly round?: number
 }
 
@@ -99,8 +99,8 @@ export const MILESTONES = {
   transfer: { kind: 'election', rank: 'news', motion: 1.9, span: 100 },
   'pre-vote': { kind: 'election', rank: 'opening', motion: 1.8, span: 100 },
   campaign: { kind: 'election', rank: 'opening', motion: 3.2, span: 100 },
-  // The campaign that a won pre-vote starts.
-  'votes-requested': { kind: 'election', rank: 'stage', motion: 1.7, span: 100 },
+  // The campaign that a won pre-vote starts. It is no stage, because without its cue it would cut the pre-vote's short.
+  'votes-requested': { kind: 'election', rank: 'opening', motion: 1.7, span: 100 },
   // A further campaign, by a rival or in a stuck cluster.
   'campaign-again': { kind: 'election', rank: 'stage' },
 
@@ -111,7 +111,7 @@ export const MILESTONES = {
   resumed: { kind: 'restart', rank: 'news', motion: 1.9 },
   'append-rejected': { kind: 'restart', rank: 'news', hold: 2.5, motion: 0.6, span: 20, round: 10 },
   // A new member's first rejection, which is no surprise.
-  'log-empty': { kind: 'restart', rank: 'news', hold: 0.7, motion: 0.9, span: 20 },
+  'log-empty': { kind: 'restart', rank: 'stage', hold: 0.7, motion: 0.9, span: 20 },
   'entries-sent': { kind: 'restart', rank: 'background', motion: 2.4, span: 20 },
 
   alarm: { kind: 'storage', rank: 'news', motion: 2.3 },

@@ -107,6 +107,7 @@ function recognizePlain(event: TraceEvent): Finding | null {
       return ['user', 'cluster-mismatch', 'address'].includes(event.why) ? { name: 'dropped' } : null
     // The other recognizers have passed over these.
     case 'started':
+    case 'append-rejected':
     case 'appended':
     case 'committed':
     case 'read-index':

@@ -7,7 +7,7 @@ import { hasWhyCard } from '../../../model/events/event-display.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { getOpenedMemberOfView } from '../../../model/frames/storage.ts'
 import { instantOf, type PlayheadTime } from '../../../model/playhead-time.ts'
-import { comparePos, START_POS, type Pos } from '../../../model/position.ts'
+import { comparePos, START_POS, type Pos, type SimMicros } from '../../../model/position.ts'
 import { findTopMilestone } from '../../../playback/milestone-timing.ts'
 import type { PlaybackSpeed, Playhead } from '../../../playback/playhead.ts'
 import type { Cue } from '../../../playback/schedule.ts'
@@ -138,7 +138,8 @@ function describeCue(
 ): FrameCaption | null {
   const { at, pacing, moment, isPaused } = frame
   const isStage = rank === 'stage' || rank === 'opening'
-  if (state.subject === 'request' && (isStage || at >= to)) return null
+  if (isStage && isBlockedFromTheStart(state)) return null
+  if (state.subject === 'request' && at >= to && hasRoomForState(to, frame)) return null
   const isOld = pacing.viewMs(at) - pacing.viewMs(to) > NEWS_MS
   if (isOld && !(hasActed && !isStage && state.subject === 'hint')) return null
 
@@ -151,17 +152,28 @@ function describeCue(
     (milestone.event.kind === 'client-sent'
       ? toHeadline(explainMilestone(milestone, frame, lang) ?? [])
       : null)
-  if (!isTrue) {
-    // A title stays although its activity has moved on, unless the state can be read before the next cue.
-    const next = pacing.cues().find((cue) => cue.from >= to && cue.rank !== 'background')
-    const gapMs = next === undefined ? Infinity : pacing.viewMs(next.from) - pacing.viewMs(to)
-    return at < to || gapMs < MIN_STATE_MS ? toCaption(milestone, title, frame, true) : null
-  }
+  // A title stays although its activity has moved on.
+  if (!isTrue) return at < to || !hasRoomForState(to, frame) ? toCaption(milestone, title, frame, true) : null
   const parts =
     outline === null || isPaused
       ? explainMilestone(milestone, frame, lang)
       : p`${outline.title} ${outline.line}`
   return toCaption(milestone, parts, frame)
+}
+
+/** Returns whether a request's obstacle was there when it was sent. A missing leader only decides its fate on the way. */
+function isBlockedFromTheStart({ subject, facts }: FrameCaption): boolean {
+  return (
+    subject === 'request' &&
+    facts.kind === 'request' &&
+    !['no-leader', 'proposal-lost'].includes(facts.obstacle.kind)
+  )
+}
+
+/** Returns whether a state's headline can be read between a time and the next cue with words. */
+function hasRoomForState(from: SimMicros, { pacing }: CaptionFrame): boolean {
+  const next = pacing.cues().find((cue) => cue.from >= from && cue.rank !== 'background')
+  return next === undefined || pacing.viewMs(next.from) - pacing.viewMs(from) >= MIN_STATE_MS
 }
 
 function toCaption(
