@@ -85,6 +85,12 @@ test.for([5204, 5250])(
   },
 )
 
+test('the writes of a burst that are dropped one by one share a cue', async () => {
+  const { seconds, cutShort } = await playImpatiently(9030)
+  expect(seconds).toBeLessThan(15)
+  expect(cutShort).toEqual([])
+})
+
 /** Returns the share of all the waiting in which the caption is about the last action. */
 function measureCaptionShare(runs: readonly ImpatientRun[]): number {
   return (

@@ -120,7 +120,7 @@ export const MILESTONES = {
   'lease-expired': { kind: 'watch', rank: 'news', motion: 2 },
   'leases-restarted': { kind: 'watch', rank: 'news', motion: 2 },
 
-  'proposal-dropped': { kind: 'request', rank: 'news', motion: 2 },
+  'proposal-dropped': { kind: 'request', rank: 'news', motion: 2, round: 150 },
   failed: { kind: 'request', rank: 'news', motion: 2.3, round: 150 },
   answered: { kind: 'request', rank: 'news', motion: 2, maxCues: ENDLESS },
   // A planned burst may go on after this, so only its last total gets a cue.
