@@ -109,10 +109,10 @@ export class Playhead {
 
   /** Updates the automatic pacing. Cheap if nothing has changed. */
   updatePacing(log: ActivityLog, options: PacingOptions): void {
-    const { opened, actions, hasHolds, scale } = this.options
+    const { opened, actions, hasHolds, scale, replayed } = this.options
     const isSameView = options.opened?.kind === opened?.kind && options.opened?.member === opened?.member
     const isSame = options.actions === actions && options.hasHolds === hasHolds && options.scale === scale
-    if (log === this.pacedBy && isSameView && isSame) return
+    if (log === this.pacedBy && isSameView && isSame && options.replayed === replayed) return
     this.pacedBy = log
     this.options = options
     this.pacing = buildPlaybackPacing(log, options)

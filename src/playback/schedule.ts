@@ -46,8 +46,16 @@ const PRACTICE_ACTIONS = 2
 /** A stuck request's only cue shows why it is stuck, which takes this long even in a burst. */
 const STUCK_OPENING_MS = 1000 * MILESTONES['request-sent'].motion
 
-/** Returns the schedule inside a member, or with null for the cluster. A cue looks about as far ahead as the pacing horizon. */
-export function buildSchedule(log: ActivityLog, actions: ActionList, opened: OpenedMember | null): Schedule {
+/**
+ * Returns the schedule inside a member, or with null for the cluster. A cue looks about as far ahead as the pacing horizon.
+ * @param replayed The activities that play at full length, and alone for as long as they last.
+ */
+export function buildSchedule(
+  log: ActivityLog,
+  actions: ActionList,
+  opened: OpenedMember | null,
+  replayed?: ReadonlySet<number>,
+): Schedule {
   const activities = listActivities(log.milestones)
   const requests = [...activities.values()].flatMap((activity) => listOpenStretches(activity, actions))
   const candidates = listCandidates(log.milestones, activities, actions, opened)
@@ -56,6 +64,8 @@ export function buildSchedule(log: ActivityLog, actions: ActionList, opened: Ope
   const shownBy = new Map<string, Set<number>>()
   const cues: (Cue & Candidate)[] = []
   let newestCued = NO_ACTION
+
+  const replay = log.milestones.filter(({ activity }) => replayed?.has(activity)).map(({ event }) => event.at)
 
   /** Returns whether the user has taken an action while an earlier one had a cue playing or inputs left. */
   const interrupts = (action: number): boolean => {
@@ -69,6 +79,8 @@ export function buildSchedule(log: ActivityLog, actions: ActionList, opened: Ope
     const { milestone, activity, action, rank } = candidate
     const { name, event } = milestone
     if (rank === 'urgent') return true
+    if (event.at >= (replay[0] ?? Infinity) && event.at <= (replay.at(-1) ?? 0))
+      return replayed?.has(activity.id) === true
     const last = cues.at(-1)
     const playing = last !== undefined && event.at < last.to ? last : undefined
     // The newest action that is unfinished comes first.

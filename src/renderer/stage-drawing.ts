@@ -5,7 +5,8 @@ import { getNameShortener, withShortNames } from '../model/frames/short-names.ts
 import { flightEnd, resetsTimer, type World } from '../model/frames/world.ts'
 import { afterHold, instantOf } from '../model/playhead-time.ts'
 import { CLOSE_UP_VIEW } from './close-up/close-up-view.ts'
-import type { Mark } from './graphics/mark.ts'
+import { overlaps } from './graphics/geometry.ts'
+import { listDrawnItems, type Mark } from './graphics/mark.ts'
 import { measureDisc, measureTimerDisc, measureVariablesDisc, type DiscMetrics } from './layout/disc.ts'
 import type { StageLayout } from './layout/layout.ts'
 import { LOGS_VIEW } from './logs/logs-view.ts'
@@ -35,6 +36,8 @@ export interface StageDrawing {
   readonly layout: GlidingLayout
   /** Whether anything other than the election timers is moving. */
   readonly isBusy: boolean
+  /** Whether a card is drawn where the page has something of its own: at the top of its column, or in the strip. */
+  readonly needsPagePlace: boolean
 }
 
 /** A change of layout that no event causes, such as after a resize or a jump. `share` runs from 0 to 1. */
@@ -105,12 +108,15 @@ export function buildStageDrawing(
     reuse,
     insideView,
   })
-  const picture = drawPasses(context)
+  const { picture, card } = drawPasses(context)
   const marks = [...picture, ...entryStarMarks(picture, context)]
   const isBusy =
     !hasSettled(drawInputs, motion) ||
     marks.some(({ roles, item }) => item?.kind === 'callout' || roles.includes('message'))
-  return { marks, layout, isBusy }
+  const place =
+    options.hasPageColumn === true ? layout.homes.card : options.locateRequest && layout.homes.requests[0]
+  const needsPagePlace = place !== undefined && listDrawnItems(card).some(({ box }) => overlaps(box, place))
+  return { marks, layout, isBusy, needsPagePlace }
 }
 
 function hasSettled(
@@ -138,7 +144,7 @@ function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]):
   }
 }
 
-function drawPasses(context: DrawContext): readonly Mark[] {
+function drawPasses(context: DrawContext): Readonly<Record<'picture' | 'card', readonly Mark[]>> {
   const marks: Mark[] = []
   for (const pass of context.view.passes) marks.push(...pass(context, marks))
   const card = context.view.cardPass(context, marks)
@@ -150,7 +156,7 @@ function drawPasses(context: DrawContext): readonly Mark[] {
     ),
     ...card.filter(({ roles, item }) => roles.includes('card') && item !== undefined),
   ]
-  return [...sort(hideCovered(marks, covers), paintLevel), ...card]
+  return { picture: [...sort(hideCovered(marks, covers), paintLevel), ...card], card }
 }
 
 /** Notes are drawn before the messages, which keep off their text, but painted over all except those that they count. */

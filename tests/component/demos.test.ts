@@ -98,17 +98,18 @@ test('the arrow keys and Replay go through a demo’s steps', async () => {
   expect(listDown(page)).toEqual([])
 })
 
-test('the rail shows the demos with an icon and unfolds the rest, and keeps the keyboard’s place during a demo', async () => {
+test('Show me has the demos with an icon and a menu of the rest, and keeps the keyboard’s place during a demo', async () => {
   const page = await openPage('', STILL)
-  const rail = within(page.getByRole('region', { name: 'Show me' }))
+  const demos = within(page.getByRole('region', { name: 'Show me' }))
   const mainCount = DEMOS.filter(({ icon }) => icon !== null).length
-  expect(rail.getAllByRole('button')).toHaveLength(mainCount + 1)
+  expect(demos.getAllByRole('button')).toHaveLength(mainCount + 1)
   await clickButton(page, `${DEMOS.length - mainCount} more demos`)
-  expect(rail.getAllByRole('button', { current: false })).toHaveLength(DEMOS.length + 1)
+  expect(page.getAllByRole('menuitem')).toHaveLength(DEMOS.length - mainCount)
+  await page.user.keyboard('{Escape}')
   expect(page.api.drawn().demo).toBeNull()
 
-  const [first, second] = rail.getAllByRole('button')
-  await pressOn(page, first!, '{ArrowDown}')
+  const [first, second] = demos.getAllByRole('button')
+  await pressOn(page, first!, '{Tab}')
   expect(second).toHaveFocus()
   await page.user.keyboard('{Enter}')
   await skipToEnd(page)

@@ -18,7 +18,6 @@ import {
   readInputs,
   readMemberInRole,
   readMembers,
-  readShownView,
   readTexts,
   runLine,
 } from '../support/page/user-actions.ts'
@@ -43,29 +42,13 @@ test('the caption of a lost quorum offers to bring a member back', async () => {
   expect(readInputs(page).at(-1)).toMatchObject({ kind: 'restart', member: 'n4' })
 })
 
-test.each(['Cluster', 'WAL'])(
-  'a rotation can be replayed from the %s view, after the write that caused it',
-  async (tab) => {
-    const page = await openPage(DEFAULT_RUN)
-    await writeKeys(page, [0.3])
-    expect(page.queryByRole('button', { name: 'Replay the WAL rotation' })).toBeNull()
-    await writeKeys(page, [0.3, 1.5])
-    await clickTab(page, tab)
-    await clickButton(page, 'Replay the WAL rotation')
-    expect(page.api.drawn().caption).toContain('The WAL segment is full')
-  },
-)
-
-test('Watch it in the WAL shows a rotation there, and leaves the run as it is', async () => {
+test('a rotation’s row shows it in the WAL, and leaves the run as it is', async () => {
   const page = await openPage(DEFAULT_RUN)
-  await writeKeys(page, [0.3, 0.3, 0.001])
+  await writeKeys(page, [0.3, 0.3, 1.5])
   const before = readInputs(page)
-  for (let i = 0; i < 20 && !page.api.drawn().caption.includes('filled a WAL file'); i++)
-    await page.call((api) => api.step(1, 'caption'))
-  await clickButton(page, 'Watch it in the WAL')
-  expect(readShownView(page)).toBe('WAL')
+  await clickTab(page, 'WAL')
+  await page.user.click(page.getAllByRole('button', { name: /^The WAL rotates/ }).at(-1)!)
   expect(page.api.drawn().caption).toContain('The WAL segment is full')
-  expect(page.queryByRole('button', { name: 'Watch it in the WAL' })).toBeNull()
   expect(readInputs(page)).toEqual(before)
 })
 
@@ -227,14 +210,13 @@ test('an isolated leader can be written to while it is selected, and undo report
   expect(getNarration(page)).toHaveTextContent(/Undone: .*put fruit mango/)
 })
 
-test('pointing at a request outlines its member, until its row goes', async () => {
+test('pointing at a request outlines its member', async () => {
   const page = await openPage(IDLE_RUN)
   await writeKeys(page, [1])
-  const findOutline = () => page.document.querySelector('[data-mark^=hover]')
-  await page.user.hover(page.getByRole('button', { name: /^you, client: put tea/ }))
+  const findOutline = () => page.document.querySelector('[data-mark^=pointed]')
+  await page.user.hover(page.getByRole('button', { name: /^put tea hot →/ }))
   expect(findOutline()).not.toBeNull()
-  await page.call((api) => api.seek('2s'))
-  expect(page.queryByRole('group', { name: 'Latest requests' })).toBeNull()
+  await page.user.hover(page.getByRole('button', { name: 'Read' }))
   expect(findOutline()).toBeNull()
 })
 

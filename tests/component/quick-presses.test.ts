@@ -65,7 +65,7 @@ test.each(CASES)(
         // The rest depended on a membership change that has failed.
         expect(sent).toEqual(inputs.slice(0, Math.max(1, sent.length)).toSorted())
         await runLine(page, 'wait 5.1s')
-        expect(page.getByRole('main')).toHaveTextContent(
+        expect(page.getByRole('region', { name: 'What happened' })).toHaveTextContent(
           /member (add|remove) n\d.{0,20}(outcome unknown|no reply|timed out|unhealthy)/i,
         )
       }

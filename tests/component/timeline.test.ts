@@ -95,12 +95,11 @@ test('the track marks an election and a crash, and is red while there is no quor
   expect(await countRed()).toBe(0)
 })
 
-test('a jump pauses at its target and shows the caption for it', async () => {
+test('a click on a row pauses playback at a fixed speed, and shows the caption for it', async () => {
   const page = await openPage(`${RUN}&set.workload=0&t=3s&speed=1`, READ_AHEAD)
   const leader = readMemberInRole(page, 'leader').name
-  await page.user.keyboard('j')
   await page.call((api) => api.play())
-  await clickButton(page, 'Previous election')
+  await clickButton(page, /is elected leader/)
   expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
   expect(getNarration(page)).toHaveTextContent(new RegExp(`${leader} is elected leader of term \\d`))
 })

@@ -40,7 +40,7 @@ test('seeking, querying, acting and undoing give the same results after eviction
       activities,
     })
     const queries: readonly PanelQuery[] = [
-      { about: 'write', request: 20 },
+      { about: 'why', event: 2000 },
       { about: 'disk', member: 'n1', selected: null },
     ]
     const seeks = [120, 11, 70, 21, 119].map((seconds) => ({

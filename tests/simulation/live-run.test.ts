@@ -50,7 +50,6 @@ test('seeks, searches and queries stop at the end of a live run', () => {
       const to = { kind: 'landmark', from: pos, direction: 'next', what } as const
       expect(send({ kind: 'seek', to, grain: 0 })).toMatchObject([{ error: { why: 'none-ahead' } }])
     }
-    send({ kind: 'panel', at: at(7200), query: { about: 'write', request: 20 } })
   }
   const to = { kind: 'landmark', from: at(1), direction: 'next', what: 'fault' } as const
   expect(move({ kind: 'seek', to, grain: 0 }).pos.at).toBe(CRASH.pos.at)

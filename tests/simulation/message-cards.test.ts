@@ -16,7 +16,7 @@ import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { selectionCard as texts } from '../../src/i18n/en/views.ts'
 import { partsToPlainText } from '../../src/i18n/text-part.ts'
 import { selectionCard as chinese } from '../../src/i18n/zh/views.ts'
-import { captionForEvent } from '../../src/web/ui/captions/event-caption.ts'
+import { formatEventCaption } from '../../src/i18n/captions.ts'
 import { explainMemberKnowledge } from '../../src/web/ui/selection-card/MemberState.tsx'
 import { describeFate, describeMessage } from '../../src/web/ui/selection-card/message-fields.ts'
 import { buildMessageDetails } from '../../src/worker/panels/message.ts'
@@ -62,7 +62,7 @@ describe('late-append: an old, shorter AppendEntries arrives after a newer one',
   })
 
   test('the arrival has a caption and a why-card', () => {
-    expect(partsToPlainText(captionForEvent(late, 'en')?.parts ?? [])).toContain(
+    expect(partsToPlainText(formatEventCaption(late, 'en') ?? [])).toContain(
       `n2 already has entry ${late.last}, and keeps its log up to ${late.lastIndex}.`,
     )
     const { card } = buildWhyCardResponse({ run, at: late }, run.peek(late), { about: 'why', event: late.id })

@@ -7,7 +7,7 @@ export const help = {
   keyStepEvent: 'previous, next event',
   keyStepMessage: 'previous, next message',
   keyEnds: 'go to the start, or to the furthest point played',
-  keyJump: 'jump to the previous, next election, rejected vote, commit, fault, violation',
+  keySpeed: 'open the speed menu',
   keyUndo: 'undo the last action',
   keyRedo: 'redo',
   keyDigits: 'select a member',

@@ -79,10 +79,10 @@ export const shell = {
   stage: 'Stage',
   panel: 'Panel',
   timeline: 'Timeline',
+  column: 'Demos and history',
   narration: 'What just happened',
   split: 'Panel width',
   sheet: 'Panel height',
-  allEvents: 'All events',
   openWhole: 'Open in etcdscope',
 
   failedTitle: 'The cluster could not be opened.',
@@ -125,21 +125,6 @@ export const jump = {
   'until leader': 'a leader is elected',
   'until committed': 'all requests finish',
   'until healthy': 'all members catch up',
-  'previous election': 'Previous election',
-  'next election': 'Next election',
-  'previous refusal': 'Previous rejected vote',
-  'next refusal': 'Next rejected vote',
-  'previous commit': 'Previous commit',
-  'next commit': 'Next commit',
-  'previous fault': 'Previous fault',
-  'next fault': 'Next fault',
-  'previous violation': 'Previous violation',
-  'next violation': 'Next violation',
-  election: 'election',
-  refusal: 'rejected vote',
-  commit: 'commit',
-  fault: 'fault',
-  violation: 'violation',
 }
 
 /** The control bar of an embed. */
@@ -300,6 +285,7 @@ export const rules = {
 export const showMe = {
   title: 'Show me',
   demo: 'Demo',
+  steps: 'Steps',
   more: (p: { n: number }) => `${p.n} more demos`,
   isNew: 'New to etcd?',
   readArticle: 'Read how it works',
@@ -355,7 +341,10 @@ export const tour = {
   'heal fact': 'Only the side with a majority can commit writes.',
   'heal task': 'Press “Heal” on the red line to reconnect the sides.',
   'end fact': 'Now the cluster is yours.',
-  'end task': 'Open the WAL tab to find your ★ write on disk, or crash a majority and see what happens.',
+  'end task': (p: { hasColumn: boolean }) =>
+    p.hasColumn
+      ? 'Press a row under “What happened” to go back to it, or to replay it.'
+      : 'Press the line under the members to list what happened, and go back to any of it.',
 }
 
 type TourFacts = { readonly member: string; readonly memberCount: number }

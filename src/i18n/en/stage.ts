@@ -205,8 +205,6 @@ export const logsView = {
   applied: 'applied',
 }
 
-type Stage = { member: string; index: number; revision: number }
-
 export const why = {
   narration: 'Narration',
   why: 'Why?',
@@ -232,32 +230,7 @@ export const why = {
   resume: (p: { name: string }) => `Resume ${p.name}`,
   bringBack: (p: { name: string }) => `Bring ${p.name} back`,
   reconnect: 'Reconnect the members',
-  'replay.logs': 'Compare the logs',
-  replayRotation: 'Replay the WAL rotation',
-  'replay.wal': 'Watch it in the WAL',
-  'replay.revisions': 'Watch it in Revisions',
-  events: 'Events',
-  noEvents: 'Nothing has happened yet.',
   goThere: (p: { time: string }) => `Go to ${p.time}`,
-
-  follow: 'Follow this write',
-  previousStage: 'Previous stage',
-  nextStage: 'Next stage',
-  stopFollowing: 'Stop following',
-  stageOf: (p: { number: number; count: number; label: string }) => `${p.number} of ${p.count}: ${p.label}`,
-  'stage.sent': (p: Stage) => `sent to ${p.member}`,
-  'stage.appended': (p: Stage) => `appended as entry ${p.index}`,
-  'stage.synced': (p: Stage) => `fsync on ${p.member}`,
-  'stage.acknowledged': (p: Stage) => `replicated, ${p.member} acknowledges`,
-  'stage.committed': (p: Stage) => `committed by ${p.member}`,
-  'stage.applied': (p: Stage) =>
-    p.revision === 0 ? 'applied, no key changed' : `applied as revision ${p.revision}`,
-  'stage.answered': (p: Stage) => `reply from ${p.member}`,
-  'stage.failed': (p: Stage) => `request to ${p.member} fails`,
-  'stage.stored': (p: Stage) => `in ${p.member}’s db file`,
-  'stage.unlogged': (p: Stage) => `Sent to ${p.member}, it has reached no log.`,
-  'stage.replaced': (p: Stage) => `It is lost: another entry ${p.index} was committed.`,
-  'stage.pending': (p: Stage) => `Entry ${p.index} is still not committed.`,
 
   lastEntry: 'last entry',
   term: 'term',
@@ -278,4 +251,33 @@ export const why = {
   seeIt: 'See it happen',
   code: 'The code that decided',
   codeGives: 'With this run’s values, the highlighted line evaluates to',
+}
+
+/** The list of what happened. Its other words are the captions' headlines and those of the drawn request rows. */
+export const activities = {
+  title: 'What happened',
+  milestones: 'Milestones',
+  replay: 'Replay',
+  why: 'Why? Explain this row',
+  earlier: 'Show earlier',
+  close: 'Close the list',
+  traffic: 'Background traffic',
+  objects: 'Objects are written',
+  rotation: 'The WAL rotates',
+  snapshot: 'A snapshot is saved',
+  purge: 'Old WAL files are purged',
+  members: (p: { n: number }) => `${p.n} members`,
+  cutOff: (p: { names: readonly string[] }) => `A partition cuts off ${p.names.join(', ')}`,
+  campaign: (p: { name: string }) => `${p.name} runs for leader`,
+  entriesSent: (p: { from: string; to: string }) => `${p.from} sends ${p.to} the entries that it lacks`,
+  caughtUp: 'caught up',
+  staleLog: 'rejected: its log is stale',
+  rejected: 'rejected',
+  tries: (p: { n: number }) => `${p.n} tries`,
+  writes: (p: { n: number }) => `${p.n} writes`,
+  savedUpTo: (p: { revision: number }) => `Saved up to rev ${p.revision}`,
+  saved: (p: { n: number }) => `${p.n} saved`,
+  lost: (p: { n: number }) => `${p.n} lost`,
+  failed: (p: { n: number }) => `${p.n} not confirmed`,
+  waiting: (p: { n: number }) => `${p.n} waiting`,
 }

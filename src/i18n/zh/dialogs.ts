@@ -9,7 +9,7 @@ export const help: Catalog<'help'> = {
   keyStepEvent: '到上一个、下一个事件',
   keyStepMessage: '到上一条、下一条消息',
   keyEnds: '回到开头、跳到看过的最后一刻',
-  keyJump: '跳到上一次、下一次：选举、拒绝投票、提交、故障、违反不变式',
+  keySpeed: '打开速度菜单',
   keyUndo: '撤销上一步操作',
   keyRedo: '重做',
   keyDigits: '选中成员',

@@ -73,10 +73,10 @@ export const shell: Catalog<'shell'> = {
   stage: '集群图',
   panel: '视图',
   timeline: '时间轴',
+  column: '演示与历史',
   narration: '刚才发生了什么',
   split: '视图宽度',
   sheet: '视图高度',
-  allEvents: '全部事件',
   openWhole: '在 etcdscope 中打开',
 
   failedTitle: '无法打开集群。',
@@ -117,21 +117,6 @@ export const jump: Catalog<'jump'> = {
   'until leader': '选出领导者',
   'until committed': '请求都有结果',
   'until healthy': '所有成员跟上',
-  'previous election': '上一次选举',
-  'next election': '下一次选举',
-  'previous refusal': '上一次拒绝投票',
-  'next refusal': '下一次拒绝投票',
-  'previous commit': '上一次提交',
-  'next commit': '下一次提交',
-  'previous fault': '上一次故障',
-  'next fault': '下一次故障',
-  'previous violation': '上一次违反不变式',
-  'next violation': '下一次违反不变式',
-  election: '选举',
-  refusal: '拒绝投票',
-  commit: '提交',
-  fault: '故障',
-  violation: '违反不变式',
 }
 
 export const embed: Catalog<'embed'> = {
@@ -272,6 +257,7 @@ export const rules: Catalog<'rules'> = {
 export const showMe: Catalog<'showMe'> = {
   title: '演示',
   demo: '当前演示',
+  steps: '步骤',
   more: (p) => `另外 ${p.n} 个演示`,
   isNew: '刚接触 etcd？',
   readArticle: '读读 etcd 的原理',
@@ -321,5 +307,8 @@ export const tour: Catalog<'tour'> = {
   'heal fact': '只有过半的一边才能提交写入。',
   'heal task': '点红线上的“恢复网络”。',
   'end fact': '现在集群交给你了。',
-  'end task': '打开 WAL 标签页，在磁盘上找到带 ★ 的写入；或者让过半成员宕机看看。',
+  'end task': (p) =>
+    p.hasColumn
+      ? '点击“发生了什么”下面的任意一行，可以回到那一刻，或者重放。'
+      : '点击成员下方的那一行，可以列出发生过的事，并回到其中任意一刻。',
 }

@@ -1,5 +1,6 @@
 /** A run as a list of what happened. The worker sends milestones, and the page groups them into activities. */
 import type { TraceEvent } from '../events/trace.ts'
+import type { ClientRequestView } from '../frames/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../position.ts'
 import { type ActivityKind, getMilestoneRow, type MilestoneName } from './milestones.ts'
 import type { MilestoneSummary } from './summary.ts'
@@ -21,6 +22,8 @@ export interface Milestone {
   readonly hasTimedOut?: true
   /** The facts for its caption, if that says more than the event's own. */
   readonly summary?: MilestoneSummary
+  /** The requests that it ends, or whose fate it decides, as they are after its step. They may belong to other activities. */
+  readonly requests?: readonly ClientRequestView[]
 }
 
 export interface Activity {

@@ -18,10 +18,12 @@ const MAX_ENTRIES = 3
 /** The most that the writes of a planned burst are apart. */
 const MAX_BURST_GAP_MICROS: SimMicros = 1.25 * BURST_MICROS
 
-/** One request, or a burst of puts. The user's clicks are a burst only if each comes before the earlier ones are answered. */
+/** One request, or a burst of puts. The user's clicks are a burst only if each goes to the same member before the earlier ones are answered. */
 interface Group {
   readonly activity: number
   readonly client: Name
+  /** The member that got its first request. */
+  readonly to: Name
   readonly isPut: boolean
   /** The position of its latest input. */
   cause: Pos
@@ -101,7 +103,7 @@ function identify({ activity, cause }: Group): FollowedEntry['of'] {
 }
 
 function recognizeSent(state: Requests, event: TraceEventOf<'client-sent'>): Finding | null {
-  const { id, at, client, request, what, isForeground } = event
+  const { id, at, client, to, request, what, isForeground } = event
   if (isRemoteClientName(client)) {
     if (!isFollowed(state, event)) return null
   } else if (!isForeground) return { name: 'traffic', activity: (state.traffic ??= id), cause: null }
@@ -114,12 +116,13 @@ function recognizeSent(state: Requests, event: TraceEventOf<'client-sent'>): Fin
     latest?.isPut === true &&
     latest.client === client &&
     gap <= MAX_BURST_GAP_MICROS &&
-    (latest.isPlanned || latest.open.size > 0 || !isUser)
+    (latest.isPlanned || (latest.open.size > 0 && latest.to === to) || !isUser)
   const group: Group = continues
     ? Object.assign(latest, { cause, isPlanned: latest.isPlanned || gap === 0 })
     : {
         activity: id,
         client,
+        to,
         isPut,
         cause,
         isPlanned: false,

@@ -36,12 +36,9 @@ export type TimelineMarker = { readonly id: number; readonly at: SimMicros; read
       readonly term: number
       readonly status: 'running' | 'paused' | 'down'
     }
-  | { readonly kind: 'elected'; readonly member: Name; readonly term: number }
   | { readonly kind: 'action'; readonly input: Input }
   /** The cluster lost its quorum, or regained it. */
   | { readonly kind: 'quorum'; readonly isLost: boolean }
-  /** Members rotated their WAL or saved a snapshot. One marker stands for all that do so at about the same time. */
-  | { readonly kind: 'wal-file' }
   /** A member exited with a fatal error. `text` is its last log line. */
   | { readonly kind: 'fatal-exit'; readonly member: Name; readonly text: string }
 )

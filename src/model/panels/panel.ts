@@ -3,7 +3,6 @@ import type { SimMicros } from '../position.ts'
 import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
 import type { DataDirExportView, DataDirExportQuery, DiskFilesView, DiskPanelQuery } from './disk.ts'
 import type { LeasesAndWatchers } from './leases-and-watchers.ts'
-import type { WriteStage } from './write-stages.ts'
 import type { WhyCardData, WhyCardQuery } from '../claims/why-card.ts'
 import type { SourceLineDecision } from '../claims/code-decision.ts'
 import type { MessageDetails, MessageDetailsQuery } from './message.ts'
@@ -21,7 +20,6 @@ export type PanelQuery =
    * The request lifecycle of the console command with this number, up to `until`, the latest time the user has seen.
    */
   | { readonly about: 'lifecycle'; readonly line: number; readonly until: SimMicros }
-  | { readonly about: 'write'; readonly request: number }
   | { readonly about: 'completion'; readonly text: string; readonly caret: number }
   | MessageDetailsQuery
   | SequenceQuery
@@ -33,7 +31,6 @@ export type PanelResponse =
   | { readonly about: 'leases-and-watchers'; readonly leasesAndWatchers: LeasesAndWatchers }
   | { readonly about: 'console'; readonly console: ConsoleView }
   | { readonly about: 'lifecycle'; readonly steps: readonly RequestLifecycleStep[] }
-  | { readonly about: 'write'; readonly stages: readonly WriteStage[] }
   | { readonly about: 'completion'; readonly completion: TabCompletions }
   | { readonly about: 'message'; readonly message: MessageDetails | null }
   | { readonly about: 'sequence'; readonly sequence: SequenceData }

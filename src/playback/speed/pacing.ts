@@ -43,6 +43,8 @@ export interface PacingOptions {
   readonly hasHolds: boolean
   /** The factor on the length of every cue, except a motion inside a member. */
   readonly scale: number
+  /** The activities that are being replayed, if any. */
+  readonly replayed?: ReadonlySet<number> | undefined
 }
 
 export const FREE_PLAY_PACING: PacingOptions = {
@@ -57,8 +59,8 @@ const MIN_HOLD_MS = 150
 
 /** Builds the pacing of a run. A longer run has the same pacing, except within the pacing horizon of this one's end. */
 export function buildPlaybackPacing(log: ActivityLog, options: Partial<PacingOptions> = {}): PlaybackPacing {
-  const { opened, actions, hasHolds, scale } = { ...FREE_PLAY_PACING, ...options }
-  const { cues: full, waits } = buildSchedule(log, actions, opened)
+  const { opened, actions, hasHolds, scale, replayed } = { ...FREE_PLAY_PACING, ...options }
+  const { cues: full, waits } = buildSchedule(log, actions, opened, replayed)
   const cues = full.map((cue) =>
     cue.rank === 'motion' ? cue : { ...cue, holdMs: scale * cue.holdMs, motionMs: scale * cue.motionMs },
   )

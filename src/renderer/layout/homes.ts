@@ -28,6 +28,9 @@ const FLAT_STAGE = { minWidth: 480, minAspect: 2.05 }
 /** On a lower stage, a featured quorum has no strip of its own, and takes a line of the request list's. */
 const MIN_HEIGHT_FOR_QUORUM = 200
 
+/** The playground's column beside the stage, in pixels. The place for a card is at its top. */
+export const PAGE_COLUMN = { width: 304, cardHeight: 216 }
+
 export const NOTE_HEIGHT = 26
 /** The room above the column's list for its heading, in pixels. */
 export const LIST_HEADING_HEIGHT = 24
@@ -38,18 +41,32 @@ const [MARGIN, GAP] = [16, 5]
 
 /** Returns the homes, and the area that is left for the seats and the walls. */
 export function layoutHomes(
-  params: Pick<StageLayoutParams, 'size' | 'reserved' | 'hasNote' | 'hasNoRequests'>,
+  params: Pick<StageLayoutParams, 'size' | 'reserved' | 'hasNote' | 'hasNoRequests' | 'hasPageColumn'>,
   hasQuorum: boolean,
 ): { readonly homes: StageHomes; readonly ring: Box } {
   const { size, reserved, hasNote = false } = params
   const { width, height } = size
   const top = measureTopBar(reserved)
+  if (params.hasPageColumn === true) return layoutBesideColumn(size, top, hasNote)
   if (size.isPresenting === true && params.hasNoRequests === true && !hasNote && !hasQuorum)
     return { homes: { requests: [] }, ring: { x: 0, y: top, width, height: height - top } }
   const isFlat = width >= FLAT_STAGE.minWidth && width >= FLAT_STAGE.minAspect * (height - top)
   return width >= WIDE_STAGE_WIDTH || (isFlat && (hasQuorum || size.isPresenting === true))
     ? layoutColumn(size, top, hasNote)
     : layoutStrip(size, top, hasNote, hasQuorum && height - top >= MIN_HEIGHT_FOR_QUORUM)
+}
+
+/** The members have the whole stage. A card, and a demo's request, are beyond its edge. */
+function layoutBesideColumn(size: StageSize, top: number, hasNote: boolean) {
+  const [x, width] = [size.width + 2 * GAP, PAGE_COLUMN.width - 4 * GAP]
+  const card = { x, y: GAP, width, height: PAGE_COLUMN.cardHeight - 2 * GAP }
+  const requests = [{ x, y: size.height - 58 - 2 * GAP, width, height: 58 }]
+  const note = { x: MARGIN, y: top + 2, width: size.width - 2 * MARGIN, height: NOTE_HEIGHT }
+  const y = hasNote ? note.y + note.height : top
+  return {
+    homes: { requests, card, ...(hasNote && { note }) },
+    ring: { x: MARGIN, y, width: size.width - 2 * MARGIN, height: size.height - y },
+  }
 }
 
 function layoutColumn(size: StageSize, top: number, hasNote: boolean) {
@@ -107,6 +124,6 @@ export function splitLine(line: Box): readonly Box[] {
 /** Returns the box of a card in the card place: in the middle of the room above a full list, or else at the top. */
 export function placeInColumn({ requests }: StageHomes, place: Box, width: number, height: number): Box {
   const listTop = (requests.slice(0, COLUMN_ROWS - 1).at(-1)?.y ?? 0) - LIST_HEADING_HEIGHT
-  const y = place.y + Math.max(0, (listTop - place.y - height) / 2)
+  const y = place.y + Math.max(0, (Math.min(listTop - place.y, place.height) - height) / 2)
   return { x: place.x + (place.width - width) / 2, y, width, height }
 }

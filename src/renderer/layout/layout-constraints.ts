@@ -20,6 +20,8 @@ export interface StageLayoutParams {
   readonly hasNote?: boolean
   /** Set if no request will be listed, so that a projector can give all its room to the members. */
   readonly hasNoRequests?: boolean
+  /** As in `StageOptions`. */
+  readonly hasPageColumn?: boolean
 }
 
 /** Returns the least font size in pixels. That of a presentation becomes 26 px after zooming. */

@@ -44,8 +44,12 @@ export function layoutStage(input: StageLayoutParams, hasQuorum = false): StageL
   const { members, size, reserved } = input
   const { homes, ring: area } = layoutHomes(input, hasQuorum)
   // The ring moves toward the middle of the stage, as far as that costs it nothing.
-  const inset = clamp(area.width - MAX_RING_ASPECT * area.height, 0, size.width - area.width)
-  const { centers, k } = layoutSeats(members.length, { ...area, x: inset, width: area.width - inset }, size)
+  const inset = clamp(area.width - MAX_RING_ASPECT * area.height, 0, size.width - area.width - 2 * area.x)
+  const { centers, k } = layoutSeats(
+    members.length,
+    { ...area, x: area.x + inset, width: area.width - inset },
+    size,
+  )
   const positions = new Map(members.map((name, i) => [name, centers[i] ?? { x: 0, y: 0 }]))
   const minFontSize = measureMinFontSize(size)
   const sides = groupsOf(input).map((group) => group.flatMap((i) => members[i] ?? []))

@@ -49,7 +49,15 @@ const OPACITY = { down: 0.72, removed: 0.5, dimmed: 0.68 }
 const HALO_RADII = 0.12
 
 /** Outlines the member that is selected or pointed at, and the one whose decision is open. Discs and bands are painted over it. */
-export const outlinesPass: DrawPass = ({ selection, hover, motion: { callout }, layout, disc, has }) => {
+export const outlinesPass: DrawPass = ({
+  selection,
+  hover,
+  pointed = [],
+  motion: { callout },
+  layout,
+  disc,
+  has,
+}) => {
   const outline = (id: string, name: Name | undefined, width: number, opacity = 1): readonly Mark[] => {
     const center = layout.positions.get(name ?? '')
     const path = circlePath(disc.radius + measureHalo(disc.radius) + 1)
@@ -61,6 +69,7 @@ export const outlinesPass: DrawPass = ({ selection, hover, motion: { callout }, 
   return [
     ...outline('selection', selected, STROKE.highlight),
     ...outline('hover', hovered, STROKE.regular),
+    ...pointed.flatMap((name) => outline(`pointed:${name}`, name, STROKE.highlight)),
     ...outline('deciding', callout?.member, STROKE.highlight, callout?.presence),
   ]
 }

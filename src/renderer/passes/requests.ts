@@ -69,6 +69,8 @@ export const getRequestRows = oncePerDrawing((context): readonly RequestRow[] =>
 
 /** Returns the row that a client's message leaves from or returns to. A request without one uses the shared row, or else the place above the list. */
 export function findRequestBox({ request }: Flight, context: DrawContext): Box | undefined {
+  const listed = context.locateRequest?.(request)
+  if (listed !== undefined) return listed
   const rows = getRequestRows(context)
   const row =
     rows.find((one) => one.request.request === request) ?? rows.find(({ others }) => others !== undefined)

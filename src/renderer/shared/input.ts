@@ -22,6 +22,15 @@ export interface StageOptions {
   readonly hover: SelectableStageItem | null
   /** Whether another step of the story lists requests, so that their room stays reserved in one that does not. */
   readonly reservesRequests?: boolean
+  /** Whether the page has its column beyond the stage's right edge. Cards are then drawn there. */
+  readonly hasPageColumn?: boolean
+  /**
+   * Set if the page lists the requests, and none is drawn. Returns the row that a request's messages leave from, or
+   * undefined for the first of the stage's own.
+   */
+  readonly locateRequest?: ((request: number) => Box | undefined) | undefined
+  /** The members of the row that the reader points at. */
+  readonly pointed?: readonly Name[] | undefined
   /** Whether the page shows the selection's card in the card place. */
   readonly hasSelectionCard?: boolean
   /** The partition that the user is drawing. */

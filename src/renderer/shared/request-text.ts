@@ -76,7 +76,10 @@ export interface RequestReport {
 }
 
 /** Describes one of the user's requests in free play, including what only an observer can know. */
-export function describeUserRequest(request: ClientRequestView, context: DrawInputs): RequestReport {
+export function describeUserRequest(
+  request: ClientRequestView,
+  context: Pick<DrawInputs, 'world' | 'hidesHints' | 'at' | 't'>,
+): RequestReport {
   const { state, what, to, status } = request
   const { world, hidesHints, at, t } = context
   const [full, brief] = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]

@@ -23,7 +23,15 @@ export interface Seating {
 
 type SeatingOptions = Pick<
   StageOptions,
-  'size' | 'reserved' | 'emphasis' | 'inside' | 'logs' | 'rulesOff' | 'isFreePlay' | 'reservesRequests'
+  | 'size'
+  | 'reserved'
+  | 'emphasis'
+  | 'inside'
+  | 'logs'
+  | 'rulesOff'
+  | 'isFreePlay'
+  | 'reservesRequests'
+  | 'hasPageColumn'
 >
 
 export function isDownOrRemoved(member: MemberView): boolean {
@@ -111,6 +119,7 @@ export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOpt
     size: { ...size, ...(arrangement && { arrangement }) },
     reserved,
     hasNote,
+    hasPageColumn: options.hasPageColumn === true,
     hasNoRequests: options.reservesRequests !== true && !layers.includes('client'),
   }
   const hasQuorum = parts.includes('quorum')

@@ -145,6 +145,7 @@ function computeStyle(options: StageOptions): StageStyle {
   const hasVariables = isRing && RAFT_VARIABLES.some(features) && !layers.has('log')
   const hasRequests =
     layers.has('client') &&
+    options.locateRequest === undefined &&
     (messages?.includes('ClientRequest') ?? true) &&
     (inside === undefined || isPlayground)
   const keepsVotes = features('votes') && (messages?.includes('MsgVoteResp') ?? true)

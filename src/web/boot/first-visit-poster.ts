@@ -5,6 +5,7 @@ import { layoutStage } from '../../renderer/layout/layout.ts'
 import { shapeMark, termLineColor, textMark, transformMarks } from '../../renderer/graphics/mark.ts'
 import { marksToSvg } from '../../renderer/to-svg-string.ts'
 import { WEIGHT } from '../../renderer/graphics/measures.ts'
+import { WIDTHS } from '../ui/kit/breakpoints.ts'
 import { listReservedBoxes } from '../ui/stage/controls/reserved-boxes.ts'
 
 /** The members and the leader of the default cluster. A browser test compares the poster with the running cluster. */
@@ -27,7 +28,13 @@ export function showFirstVisitPoster(): void {
 function drawMembers({ width, height }: DOMRect): string {
   const size = { width: Math.floor(width), height: Math.floor(height) }
   const reserved = listReservedBoxes(size, { hasStatus: true, hasTabs: true, hasNotation: false })
-  const layout = layoutStage({ members: MEMBERS, groups: null, size, reserved })
+  const layout = layoutStage({
+    members: MEMBERS,
+    groups: null,
+    size,
+    reserved,
+    hasPageColumn: width < innerWidth && innerWidth >= WIDTHS.desktop,
+  })
   const { timer, name: label } = measureDisc(layout, () => true)
   const drawMember = (name: string) => [
     shapeMark('', circlePath(timer.radius), {

@@ -3,7 +3,9 @@ import { type CSSProperties, use } from 'react'
 import { isStoryNarrating, selectOpenStoryKind } from '../session/story/story-state.ts'
 import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
-import { SHORT_SCREEN_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
+import { PAGE_COLUMN } from '../../renderer/layout/homes.ts'
+import { ColumnContext } from '../ui/shared/column-context.ts'
+import { SHORT_SCREEN_MEDIA_QUERY, WIDTHS } from '../ui/kit/breakpoints.ts'
 import { useMediaQuery, useViewport } from '../ui/kit/use-media.ts'
 import { useStorySideView } from '../ui/shared/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
@@ -11,7 +13,7 @@ import { ActionBar } from './deferred.ts'
 import { useWhyCard } from '../ui/shared/why-context.tsx'
 import { ClientForm } from '../ui/stage/deferred.ts'
 import { useHasActionBar } from '../ui/stage/controls/use-stage-controls.ts'
-import { CaptionArea, Header, ShowMe } from './deferred-app.ts'
+import { CaptionArea, Column, Header } from './deferred-app.ts'
 import { SidePanelBody } from './regions/SidePanelBody.tsx'
 import { TimelineFooter } from './regions/TimelineFooter.tsx'
 import { ResizeHandle, usePaneSize, type PaneSizeBounds } from './regions/ResizeHandle.tsx'
@@ -21,7 +23,7 @@ import { useHidesPanels, useIsSimpleLayout } from './use-simple-layout.ts'
 import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
 
-/** Layout for wide screens: the stage and any side panel, above the timeline, the caption and the action bar. */
+/** Layout for wide screens: the stage, the playground's column and any side panel, above the timeline, the caption and the action bar. */
 export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
   const isShort = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
@@ -33,7 +35,6 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const isPlayground = page === 'playground'
   const hasActions = useHasActionBar()
   const isLive = useIsLive()
-  const showsWhyCard = useWhyCard().target !== null && isShort
   const storyKind = useStorySelector(selectOpenStoryKind)
   const isSimple = useIsSimpleLayout()
   const hidesPanels = useHidesPanels()
@@ -46,73 +47,85 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const task = use(TaskPanelContext)
   const isWide = task?.isWide === true
   const panelSize = usePaneSize(isWide ? 'panel-wide' : 'panel', panelWidthBounds(width, isWide))
+  const stageWidth = width - (hasPanels ? panelSize.value : 0) - PAGE_COLUMN.width
+  const hasColumn = isPlayground && hasActions && stageWidth >= WIDTHS.narrow
+  const showsWhyCard = useWhyCard().target !== null && isShort && !hasColumn
   const hasSide = hasPanels || showsWhyCard
   return (
-    <div
-      className={styles.desktop}
-      data-page={page}
-      data-story-kind={storyKind}
-      data-simple={isSimple || undefined}
-      style={{ '--panel': `${hasSide ? panelSize.value : 0}px` } as CSSProperties}
-    >
-      <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
-      {/* The actions and the story navigation precede the stage's many controls in tab order. */}
-      {hasActions && !isPlayground && (
-        <div className={styles.actions}>
-          <ErrorBoundary>
-            <ActionBar />
-          </ErrorBoundary>
-        </div>
-      )}
-      <div className={styles.bottom}>
-        {hasActions && isPlayground && (
+    <ColumnContext value={hasColumn}>
+      <div
+        className={styles.desktop}
+        data-page={page}
+        data-story-kind={storyKind}
+        data-simple={isSimple || undefined}
+        style={
+          {
+            '--panel': `${hasSide ? panelSize.value : 0}px`,
+            '--column': `${hasColumn ? PAGE_COLUMN.width : 0}px`,
+          } as CSSProperties
+        }
+      >
+        <Header
+          onHelp={onHelp}
+          skipTo={[hasActions ? 'actions' : 'caption', 'main']}
+          hasShowMe={isPlayground && hasActions && !isLive && !hasColumn}
+        />
+        {/* The actions and the story navigation precede the stage's many controls in tab order. */}
+        {hasActions && !isPlayground && (
           <div className={styles.actions}>
             <ErrorBoundary>
-              <ActionBar endsWithRequests />
+              <ActionBar />
             </ErrorBoundary>
           </div>
         )}
-        <section id="caption" className={styles.narration} aria-label={t('shell.narration')}>
-          <ErrorBoundary>
-            <CaptionArea />
-          </ErrorBoundary>
-          {isPlayground && isClientSelected && (
-            <div className={styles.form}>
-              <ClientForm onSent={() => session.select(null)} />
+        <div className={styles.bottom}>
+          {hasActions && isPlayground && (
+            <div className={styles.actions}>
+              <ErrorBoundary>
+                <ActionBar endsWithRequests />
+              </ErrorBoundary>
             </div>
           )}
-        </section>
-      </div>
-      {hasActions && !isLive && isPlayground && (
-        <aside className={styles.showMe} aria-label={t('showMe.title')}>
-          <ShowMe />
-        </aside>
-      )}
-      <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
-        <StageBody />
-      </main>
-      {hasSide && (
-        <aside className={styles.side} aria-label={t('shell.panel')}>
-          <ResizeHandle label={t('shell.split')} orientation="vertical" {...panelSize} />
-          {isSimple && subject !== null && !hasChosenPanel ? (
-            <LazyStoryFigure shown={subject} />
-          ) : (
+          <section id="caption" className={styles.narration} aria-label={t('shell.narration')}>
             <ErrorBoundary>
-              <SidePanelBody
-                showsWhyCard={showsWhyCard}
-                hasSummary={page !== 'story'}
-                hasEvents={storyKind !== 'story' && task?.renderCaption === undefined}
-              />
+              <CaptionArea />
             </ErrorBoundary>
-          )}
-        </aside>
-      )}
-      {!isSimple && (
-        <ErrorBoundary>
-          <TimelineFooter />
-        </ErrorBoundary>
-      )}
-    </div>
+            {isPlayground && isClientSelected && (
+              <div className={styles.form}>
+                <ClientForm onSent={() => session.select(null)} />
+              </div>
+            )}
+          </section>
+        </div>
+        {hasColumn && (
+          <aside className={styles.column} aria-label={t('shell.column')}>
+            <ErrorBoundary>
+              <Column />
+            </ErrorBoundary>
+          </aside>
+        )}
+        <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
+          <StageBody />
+        </main>
+        {hasSide && (
+          <aside className={styles.side} aria-label={t('shell.panel')}>
+            <ResizeHandle label={t('shell.split')} orientation="vertical" {...panelSize} />
+            {isSimple && subject !== null && !hasChosenPanel ? (
+              <LazyStoryFigure shown={subject} />
+            ) : (
+              <ErrorBoundary>
+                <SidePanelBody showsWhyCard={showsWhyCard} hasSummary={page !== 'story'} />
+              </ErrorBoundary>
+            )}
+          </aside>
+        )}
+        {!isSimple && (
+          <ErrorBoundary>
+            <TimelineFooter />
+          </ErrorBoundary>
+        )}
+      </div>
+    </ColumnContext>
   )
 }
 

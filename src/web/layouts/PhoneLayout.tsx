@@ -1,4 +1,4 @@
-import { use, useCallback, useLayoutEffect, useState, type CSSProperties } from 'react'
+import { useCallback, useLayoutEffect, useState, type CSSProperties } from 'react'
 
 import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useIsLive, useStorySelector } from '../session/session-context.tsx'
@@ -19,7 +19,6 @@ import { selectOpenStoryKind } from '../session/story/story-state.ts'
 import styles from './MainLayout.module.css'
 import { StageBody } from './regions/StageBody.tsx'
 import { useHidesPanels, useIsSimpleLayout } from './use-simple-layout.ts'
-import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
 
 /** The height of the sheet's tabs in pixels. Matches `PanelTabs.module.css`. */
@@ -42,7 +41,6 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const subject = useStorySideView()
   const needsTallStage = useApp(({ view }) => view.stage.member !== null || view.stage.kind === 'logs')
   usePlayback(subject !== null || visibleArea !== null)
-  const task = use(TaskPanelContext)
   // Exercises are solved on the stage, so their sheet starts lower.
   const bounds = sheetBounds(height, storyKind === 'exercise' ? 0.18 : 0.38)
   // An exercise on whole logs needs no panel, so its sheet shows only the tabs until the user reaches for it.
@@ -120,11 +118,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
             <ResizeHandle label={t('shell.sheet')} orientation="horizontal" {...sheet} />
           </div>
           <ErrorBoundary>
-            <SidePanelBody
-              showsWhyCard={showsWhyCard}
-              hasSummary={page === 'playground' && !isHandheld}
-              hasEvents={sheet.value >= 340 && task?.renderCaption === undefined}
-            />
+            <SidePanelBody showsWhyCard={showsWhyCard} hasSummary={page === 'playground' && !isHandheld} />
           </ErrorBoundary>
         </aside>
       )}

@@ -8,10 +8,7 @@ export const ClusterSummary = deferredComponent(
   async () => (await import('./regions/ClusterSummary.tsx')).ClusterSummary,
 )
 export const DropTarget = deferredComponent(async () => (await import('./regions/DropTarget.tsx')).DropTarget)
-export const EventsDrawer = deferredComponent(
-  async () => (await import('./regions/EventsDrawer.tsx')).EventsDrawer,
-)
 export const Header = deferredComponent(async () => (await import('./regions/Header.tsx')).Header)
 export const HelpDialog = deferredComponent(async () => (await import('./regions/HelpDialog.tsx')).HelpDialog)
-export const ShowMe = deferredComponent(async () => (await import('../ui/show-me/ShowMe.tsx')).ShowMe)
+export const Column = deferredComponent(async () => (await import('./regions/Column.tsx')).Column)
 export const Timeline = deferredComponent(async () => (await import('../ui/timeline/Timeline.tsx')).Timeline)

@@ -83,7 +83,7 @@ function getPageActions(session: Session, onHelp: () => void) {
     redo: () => session.redo(),
     write: () => press('n'),
     read: () => press('r'),
-    openJumpMenu: () => {
+    openSpeedMenu: () => {
       findButton('j')?.focus()
       press('j')
     },

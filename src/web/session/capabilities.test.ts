@@ -102,7 +102,7 @@ test.each<[string, Partial<UiViewState>, Situation, Partial<Capabilities>]>([
     'lock=seek',
     figure({ controls: 'full', lock: 'seek' }),
     FREE_PLAY,
-    { canAct: true, canSeek: false, offersReplays: false },
+    { canAct: true, canSeek: false, hasActivityList: false },
   ],
 ])('%s', (_, view, [route, story], expected) => {
   expect(getCapabilities({ route, view: { ...DEFAULT_VIEW_STATE, ...view } }, story)).toMatchObject(expected)

@@ -74,8 +74,8 @@ interface Controls {
   readonly hasViewTools: boolean
   /** Whether each message in flight is a tab stop. */
   readonly hasMessageTabStops: boolean
-  /** Whether a caption's link may seek, to play an event again. */
-  readonly offersReplays: boolean
+  /** Whether the page lists what happened, so that the stage draws no request rows. */
+  readonly hasActivityList: boolean
   readonly offersServerLog: boolean
 }
 
@@ -172,7 +172,8 @@ function listControls(
       getStoryMode(story.context) !== 'exercise',
     hasViewTools: (embed?.controls ?? 'full') === 'full' && !present,
     hasMessageTabStops: (embed?.controls ?? 'full') === 'full',
-    offersReplays: canSeek && isOnPlayground && figurePlayground === null,
+    hasActivityList:
+      hasActionBar && canSeek && hasMenu && !isNarrating && !(embed !== null && isFigureTask(story)),
     offersServerLog: embed?.parts.includes('server-log') ?? !present,
   }
 }

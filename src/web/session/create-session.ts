@@ -34,7 +34,7 @@ import { createPlanHandlers } from './commands/plan-handlers.ts'
 import { createPlayheadHandlers } from './commands/playhead-handlers.ts'
 import { createRunHandlers } from './commands/run-handlers.ts'
 import type { FirstRun, SessionParts } from './session-parts.ts'
-import { followWrite } from './steps/followed-write.ts'
+import { replayRow } from './steps/replay.ts'
 import { applyUrl } from './url/apply-url.ts'
 import type { UrlDestination } from './url/url-destination.ts'
 import { createKeptRun, identify } from './work/kept-run.ts'
@@ -115,7 +115,7 @@ export function createSession(options: SessionOptions): Session {
     ...embedHandlers,
     sendToStory: ({ event }) => story.send(event),
     sendToPlayer: ({ event }) => player.send(event),
-    followWrite: ({ request }) => followWrite(parts, request),
+    replay: ({ row }) => replayRow(parts, row),
     openUrl: (fields) =>
       applyUrl(
         {

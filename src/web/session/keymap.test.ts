@@ -33,11 +33,11 @@ test('a second binding of a key or an alias is a conflict only in the same scope
 })
 
 test.each([
-  [{ key: 'Escape' }, ['closeWrite', 'closeStory', 'cancel', 'closeWhyCard']],
+  [{ key: 'Escape' }, ['closeStory', 'cancel', 'closeWhyCard']],
   [{ key: '2' }, ['answerQuiz', 'selectMember']],
   [{ key: ' ' }, ['storyNext', 'togglePlayback']],
-  [{ key: 'ArrowLeft' }, ['stepWrite', 'storyBack', 'stepCaption']],
-  [{ key: 'ArrowLeft', shiftKey: true }, ['stepWrite', 'storyBack', 'stepMessage', 'stepCaption']],
+  [{ key: 'ArrowLeft' }, ['storyBack', 'stepCaption']],
+  [{ key: 'ArrowLeft', shiftKey: true }, ['storyBack', 'stepMessage', 'stepCaption']],
   [{ key: '?', shiftKey: true }, ['openHelp']],
   [{ key: 'z', ctrlKey: true }, ['undo']],
   [{ key: 'Z', metaKey: true, shiftKey: true }, ['redo', 'undo']],

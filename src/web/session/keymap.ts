@@ -7,11 +7,11 @@ import type { Catalog } from '../../i18n/catalog.ts'
  *
  * The focused widget, such as a slider, gets a key after the `OVERRIDING_SCOPES` and before all others.
  */
-const KEY_SCOPES = ['presentation', 'write', 'story', 'stage', 'why-card', 'page'] as const
+const KEY_SCOPES = ['presentation', 'story', 'stage', 'why-card', 'page'] as const
 export type KeyScope = (typeof KEY_SCOPES)[number]
 
 /** The scopes that get a key before the focused widget does. A presentation remote must work wherever the focus is. */
-export const OVERRIDING_SCOPES: readonly KeyScope[] = ['presentation', 'write']
+export const OVERRIDING_SCOPES: readonly KeyScope[] = ['presentation']
 
 /** The sections of the help dialog, in order, with their titles. */
 export const HELP_SECTIONS = {
@@ -54,7 +54,7 @@ export const KEYMAP = {
     help: ['time', 'keyStepMessage'],
   },
   seekToStartOrEnd: { keys: ['Home', 'End'], scope: 'page', help: ['time', 'keyEnds'] },
-  openJumpMenu: { keys: ['j'], scope: 'page', help: ['time', 'keyJump'] },
+  openSpeedMenu: { keys: ['j'], scope: 'page', help: ['time', 'keySpeed'] },
   undo: { keys: ['Mod+z'], scope: 'page', help: ['time', 'keyUndo'] },
   redo: { keys: ['Mod+Shift+z'], aliases: ['Mod+y'], scope: 'page', help: ['time', 'keyRedo'] },
 
@@ -76,9 +76,6 @@ export const KEYMAP = {
   openHelp: { keys: ['?'], scope: 'page', help: ['cluster', 'keyHelp'] },
 
   present: { keys: ['l'], scope: 'page', help: ['presentation', 'keyPresentation'] },
-
-  stepWrite: { keys: ['ArrowLeft', 'ArrowRight'], scope: 'write' },
-  closeWrite: { keys: ['Escape'], scope: 'write' },
 
   // A presentation remote sends PageUp and PageDown.
   storyBack: { keys: ['ArrowLeft', 'PageUp'], scope: 'story' },

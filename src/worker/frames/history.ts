@@ -18,9 +18,6 @@ type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
 /** Entry kinds that can change a key. Other entries leave the revision unchanged. */
 const WRITES: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn', 'lease-revoke', 'other'])
 
-/** Members that rotate their WAL within this time share a marker, in simulated microseconds. */
-const SAME_ROTATION_MICROS = 200_000
-
 /** Identifies the log entry that created an MVCC revision. */
 export interface RevisionSourceEntry {
   /** Trace ID of the `applied` event. */
@@ -99,18 +96,6 @@ export class RunHistory {
         return this.lane(event, event.member, { term: event.to })
       case 'input':
         if (!isRemoteTraffic(event.input)) this.addMarker(event, { kind: 'action', input: event.input })
-        return
-      case 'election':
-        if (event.result === 'won' && !event.pre)
-          this.addMarker(event, { kind: 'elected', member: event.member, term: event.term })
-        return
-      case 'wal-cut':
-      case 'snapshot-saved':
-        if (
-          event.at - (this.markers.findLast(({ kind }) => kind === 'wal-file')?.at ?? -Infinity) >
-          SAME_ROTATION_MICROS
-        )
-          this.addMarker(event, { kind: 'wal-file' })
         return
       case 'client-sent':
         this.requestTimes.set(event.request, event.at)

@@ -1,5 +1,6 @@
 import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import { findCommittedEntryRange } from '../../model/frames/entry-status.ts'
 import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
 import type {
   ClientRequestView,
@@ -154,6 +155,17 @@ export class RequestTracker {
       (one) => one.type === 'ClientReply' && one.request === request,
     )
     return isReplying ? { kind: 'replying' } : this.findProgress(request, until)
+  }
+
+  /** Like `statusOf` for a request that has ended. A write counts as committed even before it is applied, and then has no revision yet. */
+  fateOf(view: ClientRequestView, sim: Simulation): RequestStatus | undefined {
+    const [status, until] = [this.statusOf(view, sim), sim.trace.length]
+    const entry = status?.kind === 'blocked' ? this.entryOf(view.request, until) : null
+    const isCommitted =
+      entry !== null && findCommittedEntryRange(this.commits.viewAt(until), entry.index)?.term === entry.term
+    return isCommitted && status?.kind === 'blocked'
+      ? { kind: 'committed', revision: 0, obstacle: status.obstacle }
+      : status
   }
 
   /** Returns how far a request has got toward the leader's log, whether or not its client still waits. */

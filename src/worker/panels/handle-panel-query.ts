@@ -13,7 +13,6 @@ import { buildSequenceData } from './sequence.ts'
 import { buildLeasesAndWatchers } from './leases-and-watchers.ts'
 import { buildMessageDetails } from './message.ts'
 import { buildWhyCardResponse } from './why.ts'
-import { buildWriteStages } from './write-stages.ts'
 import { withRun, type QueryHandler, type RunWithPosition } from '../query-handler.ts'
 import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/export-data-dir.ts'
 import type { DataDirExportView } from '../../model/panels/disk.ts'
@@ -48,10 +47,6 @@ export function handlePanelQuery(
       return run === null
         ? err({ why: 'no-run' })
         : ok({ about: 'lifecycle', steps: buildRequestLifecycle(run, query.line, query.until) })
-    case 'write':
-      return run === null
-        ? err({ why: 'no-run' })
-        : ok({ about: 'write', stages: buildWriteStages(run, query.request) })
     case 'message':
       return run === null
         ? err({ why: 'no-run' })

@@ -9,20 +9,28 @@ import { getMilestoneRow } from '../../model/activities/milestones.ts'
 import { findSummary } from '../../model/activities/summary.ts'
 import type { World } from '../../model/frames/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../../model/position.ts'
+import { listDecidedRequests, needsRequests, type StatusFinder } from './decided-requests.ts'
 
 /** A run's milestones and pulses. Invariant: both are in trace order, so a fork only truncates them. */
 export class ActivityStore {
   private milestones: Milestone[] = []
   private pulses: Pulse[] = []
 
-  /** Adds the findings of one step. `getWorld` returns the world after it. */
-  add({ milestones, pulses }: ActivityLog, getWorld: () => World): void {
+  /** Adds the findings of one step. `getWorld` returns the world after it, and `findStatus` a request's status then. */
+  add({ milestones, pulses }: ActivityLog, getWorld: () => World, findStatus: StatusFinder): void {
     let world: World | undefined
     for (const milestone of milestones) {
       const { rank } = getMilestoneRow(milestone)
       const needsWorld = milestone.summary === undefined && rank !== 'motion' && rank !== 'background'
       const summary = needsWorld ? findSummary(milestone.event, (world ??= getWorld())) : undefined
-      this.milestones.push(summary === undefined ? milestone : { ...milestone, summary })
+      const requests = needsRequests(milestone.event)
+        ? listDecidedRequests(milestone.event, (world ??= getWorld()), this.milestones, findStatus)
+        : []
+      this.milestones.push({
+        ...milestone,
+        ...(summary && { summary }),
+        ...(requests.length > 0 && { requests }),
+      })
     }
     this.pulses.push(...pulses)
   }

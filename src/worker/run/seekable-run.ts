@@ -246,7 +246,11 @@ export class SeekableRun {
       this.history.observe(event, sim)
       if (event.kind === 'input') this.live?.countReplayed(event.input)
     }
-    this.activities.add(this.analyzer.observe(sim), () => buildWorldFromSim(sim, this.analysisAt(sim.pos)))
+    this.activities.add(
+      this.analyzer.observe(sim),
+      () => buildWorldFromSim(sim, this.analysisAt(sim.pos)),
+      (request) => this.history.requests.fateOf(request, sim),
+    )
     const hasCrossed = (interval: number): boolean =>
       Math.floor(sim.trace.length / interval) > Math.floor(traced / interval)
     if (hasCrossed(this.limits.events / 2)) {

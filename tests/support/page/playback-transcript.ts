@@ -78,9 +78,16 @@ function readCaption(page: Page): string {
   return lines.filter((line) => line !== '').join(' | ')
 }
 
-/** Returns the text of each request's row by its ID, without the seconds that count up while it waits. */
+/** Returns the text of each row by its ID, without the seconds that count up while a request waits. A story's rows are drawn. */
 function readRows(page: Page): ReadonlyMap<string, string> {
-  const rows = page.api.drawn().marks.filter(({ kind }) => kind === 'client')
+  const listed = Array.from(
+    page.document.querySelectorAll('[data-row] > span, [data-strip] > span:last-of-type'),
+    (row) => ({
+      id: row.parentElement?.dataset.row ?? 'strip',
+      text: readTexts(row.children).join('\n'),
+    }),
+  )
+  const rows = listed.length > 0 ? listed : page.api.drawn().marks.filter(({ kind }) => kind === 'client')
   return new Map(
     rows.map(({ id, text = '' }) => [id, text.replaceAll('\n', ' | ').replace(/ [\d.]+ \/ [\d.]+ s/, '')]),
   )

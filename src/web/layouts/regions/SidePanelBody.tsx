@@ -3,18 +3,16 @@ import { createPortal } from 'react-dom'
 
 import { useApp } from '../../session/session-context.tsx'
 import { PanelTabs, WhyCard } from '../deferred.ts'
-import { ClusterSummary, EventsDrawer } from '../deferred-app.ts'
+import { ClusterSummary } from '../deferred-app.ts'
 import styles from '../MainLayout.module.css'
 
-/** Content of the side panel: the cluster summary, the panel tabs and the event log, or a why-card in their place. */
+/** Content of the side panel: the cluster summary and the panel tabs, or a why-card in their place. */
 export function SidePanelBody({
   showsWhyCard,
   hasSummary,
-  hasEvents,
 }: {
   readonly showsWhyCard: boolean
   readonly hasSummary: boolean
-  readonly hasEvents: boolean
 }) {
   const hasMoment = useApp((state) => state.moment !== null)
   if (!hasMoment) return <div className={styles.panel} />
@@ -32,7 +30,6 @@ export function SidePanelBody({
             </div>
           )}
           <PanelSlot />
-          {hasEvents && <EventsDrawer />}
         </>
       )}
     </div>

@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 
+import type { ActivityRow } from '../../../model/activities/rows.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
@@ -112,11 +113,8 @@ export interface CommandMethods {
 
   sendToStory(event: StoryMachineEvent): void
   sendToPlayer(event: StepMachineEvent): void
-  /**
-   * Shows the first stage of a client's write. Each stage opens the view that shows it best, and selects the write's entry.
-   * Playing or changing the run ends the sequence. Only pauses if the request is unknown.
-   */
-  followWrite(request: number): Promise<void>
+  /** Plays a row of *What happened* again at full length, and rests at its end. Moving the playhead or changing the run ends that. */
+  replay(row: ActivityRow): Promise<void>
 
   /** Shows a page. A story or an editor has a run of its own, and leaving it brings the playground's back. */
   navigate(route: Route): void
@@ -192,7 +190,7 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
 
     sendToStory: (event) => post({ type: 'sendToStory', event }),
     sendToPlayer: (event) => post({ type: 'sendToPlayer', event }),
-    followWrite: (request) => send({ type: 'followWrite', request }),
+    replay: (row) => send({ type: 'replay', row }),
 
     navigate: (route) => post({ type: 'navigate', route }),
     openStory: (source, step, onReturn) => post({ type: 'openStory', source, step, onReturn }),

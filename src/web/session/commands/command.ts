@@ -1,4 +1,5 @@
 /** The commands of a session. `docs/modes.md` has the rules by which they are handled. */
+import type { ActivityRow } from '../../../model/activities/rows.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
@@ -26,7 +27,7 @@ import {
   type ViewName,
 } from '../../../model/view.ts'
 
-/** The kinds of event that `seekLandmark` jumps to, in the order of the menu. */
+/** The kinds of event that `seekLandmark` jumps to. */
 export const LANDMARKS: readonly JumpToEventKind[] = ['election', 'refusal', 'commit', 'fault', 'violation']
 
 /** The fields of each command. Most have a method of the same name in `CommandMethods` or `EmbedPlayer`, which describes them. */
@@ -75,7 +76,7 @@ interface CommandFields {
 
   sendToStory: { event: StoryMachineEvent }
   sendToPlayer: { event: StepMachineEvent }
-  followWrite: { request: number }
+  replay: { row: ActivityRow }
 
   navigate: { route: Route }
   openStory: { source: StoryUrlRef; step: number | undefined; onReturn?: (() => void) | undefined }
@@ -150,7 +151,7 @@ export const COMMAND_EFFECTS: Readonly<
   setView: 'setting',
   sendToStory: 'steps',
   sendToPlayer: 'steps',
-  followWrite: 'steps',
+  replay: 'steps',
   navigate: 'page',
   openStory: 'page',
   exploreStory: 'steps',

@@ -48,8 +48,7 @@ function watchForInterruption({ store, frames, player }: SessionParts, type: Com
     const effect = COMMAND_EFFECTS[type]
     if (effect !== 'change' && effect !== 'move') return false
     if (store.getState().run.version !== run.version) return true
-    // The user may look around a stage of a write, and then go on to the next.
-    if (sequence?.kind === 'write') return false
+    if (sequence?.kind === 'replay') return true
     // Merged scrubs do not show whether the drag has left the step on its way.
     if (type === 'scrub') return true
     const to = frames.currentPos()

@@ -21,6 +21,7 @@ import type { Cue } from '../../../playback/schedule.ts'
 import { getOpenedMemberOfView } from '../../../model/frames/storage.ts'
 import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-frames.ts'
 import type { CommandQueue } from '../commands/command-queue.ts'
+import type { Step } from '../steps/step.ts'
 import type { Capabilities } from '../capabilities.ts'
 
 /**
@@ -39,6 +40,7 @@ export interface PlaybackDirection {
   readonly hasHolds: boolean
   /** Whether the picture rests as if playback were paused. */
   readonly isResting: boolean
+  readonly replayed?: Step['replayed']
 }
 
 /**
@@ -278,6 +280,7 @@ export class FramePlayer {
       actions: this.listActions(run.userActions, run.recording),
       hasHolds: this.hasHolds(),
       scale: this.kindOfPace === 'task' ? TASK_SCALE : 1,
+      replayed: this.direction?.replayed,
     })
   }
 

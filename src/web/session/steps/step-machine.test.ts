@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { createActor } from 'xstate'
 
 import { stepMachine, type StepMachineEvent } from './step-machine.ts'
-import { chainSteps, type Step } from './step.ts'
+import { type StepSequence, chainSteps, type Step } from './step.ts'
 
 const MOTION = {
   from: { at: 0, seq: 0 },
@@ -12,15 +12,14 @@ const MOTION = {
 } as const
 
 /** Opens three steps, with changes to the first. There are no side effects, so a test sends their `DONE` itself. */
-function open(isAutoplay: boolean, first: Partial<Step> = {}, kind: 'write' | 'action' = 'write') {
+function open(isAutoplay: boolean, first: Partial<Step> = {}, kind: 'story' | 'action' = 'story') {
   const actor = createActor(stepMachine).start()
   const sequence = {
     kind,
     isAutoplay,
     steps: chainSteps([{ ...MOTION, ...first }, MOTION, MOTION]),
-    stages: [],
     planned: [],
-  }
+  } as StepSequence
   actor.send({ type: 'OPEN', sequence })
   /** Sends events, and returns the state and the step's index. */
   const send = (...events: readonly (StepMachineEvent | 'DONE' | 'NEXT' | 'BACK' | 'RESUME')[]): string => {

@@ -3,6 +3,7 @@ import {
   assertEvent,
   assign,
   fromCallback,
+  not,
   or,
   setup,
   type ActorRefFrom,
@@ -107,6 +108,7 @@ export const stepMachine = setup({
     continues: ({ context }) =>
       context.isAutoplay && getStep(context)?.next != null && getStep(context)?.isQuestion === false,
     needsNoRest: ({ context }) => timeRest(getActiveStep(context).step, true) === 0,
+    isStory: ({ context }) => context.sequence?.kind === 'story',
     isAction: ({ context }) => context.sequence?.kind === 'action',
     /** At a fixed speed, the caption of a continuous step could not be read. */
     overridesStory: ({ context, event }) =>
@@ -187,7 +189,9 @@ export const stepMachine = setup({
   },
   states: {
     closed: { entry: ['close', 'forgetView', 'release'], on: { HURRY: { actions: 'applySpeed' } } },
-    starting: { always: [{ guard: or(['isAction', 'hasMotion']), target: 'moving' }, { target: 'seeking' }] },
+    starting: {
+      always: [{ guard: or([not('isStory'), 'hasMotion']), target: 'moving' }, { target: 'seeking' }],
+    },
     /** Playing the step's motion. */
     moving: {
       invoke: { src: 'move', input: ({ context }) => getActiveStep(context) },
@@ -256,7 +260,7 @@ function getActiveStep(context: StepMachineContext): ActiveStep {
   return { ...context, sequence, step }
 }
 
-/** The one player of stories, planned actions and followed writes. */
+/** The one player of stories, planned actions and replays. */
 export interface StepPlayer extends ActorRefFrom<typeof stepMachine> {
   /** Returns the share of the current motion or rest that has passed. It changes in every animation frame, so it is no state. */
   playedShare(): number

@@ -50,7 +50,7 @@ export function createStepPlayer({
 
   /** Stops the playhead and switches to a step's view. Resolves once its member is open, which would move the playhead. */
   const prepare = async (step: Step, isResting: boolean): Promise<void> => {
-    frames.direct({ until: frames.clock().at, hasHolds: step.hasHolds, isResting })
+    frames.direct({ until: frames.clock().at, hasHolds: step.hasHolds, isResting, replayed: step.replayed })
     if (step !== viewed)
       store.setState(({ view }) => ({
         view: {

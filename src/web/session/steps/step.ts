@@ -1,9 +1,8 @@
-/** The player's input. Stories, planned actions and followed writes each compile to a sequence of complete steps. */
+/** The player's input. Stories, planned actions and replays each compile to a sequence of complete steps. */
 import type { Lang } from '../../../base/lang.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatStepCaption } from '../../../i18n/captions.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
-import type { WriteStage } from '../../../model/panels/write-stages.ts'
 import type { StepSpan, PlannedStep } from '../../../model/steps/step.ts'
 import type { PlayedStory } from '../../../story/story.ts'
 import type { UiViewState } from '../store/app-state.ts'
@@ -24,6 +23,8 @@ export interface Step extends StepSpan {
   readonly subcaption: readonly RichTextPart[]
   /** Whether playback holds at decisions and for motions inside a member. */
   readonly hasHolds: boolean
+  /** The IDs of the activities that it replays. */
+  readonly replayed?: ReadonlySet<number>
   /** Whether the motion lasts until its caption has been read, so that the next step can follow without a rest. */
   readonly isContinuous: boolean
   /** Whether it rests even with nothing left to read, because the next step does not show its result. */
@@ -56,8 +57,8 @@ export type StepSequence = {
   | { readonly kind: 'story'; readonly steps: readonly CompiledStoryStep[]; readonly story: PlayedStory }
   /** The waits of a planned action, such as adding a member. Free play continues after them. */
   | { readonly kind: 'action'; readonly steps: readonly Step[]; readonly planned: readonly PlannedStep[] }
-  /** A followed write. Each of its stages is a still, and the steps have the same order. */
-  | { readonly kind: 'write'; readonly steps: readonly Step[]; readonly stages: readonly WriteStage[] }
+  /** One step that replays the row of *What happened* with this ID. */
+  | { readonly kind: 'replay'; readonly steps: readonly Step[]; readonly row: number }
 )
 
 /** The things that the reader was pointing at, which a step's view clears. */

@@ -120,7 +120,7 @@ export interface DisplayedMoment {
   readonly eventCount?: number
   readonly world: World
   /**
-   * Up to 500 of the latest event log entries up to `pos`, oldest first. The event list and the narration read them.
+   * Up to 500 of the latest event log entries up to `pos`, oldest first. The stage and the caption read them.
    */
   readonly events: readonly TraceEvent[]
 }
@@ -181,6 +181,8 @@ interface StageViewState {
 interface SelectionState {
   readonly selection: AppSelection | null
   readonly hover: AppSelection | null
+  /** The stretch and the members of the row of *What happened* that has the pointer or the focus. */
+  readonly pointedRow: (TimeStretch & { readonly members: readonly Name[] }) | null
   /** The stretch of the run that the user chose in the sequence view, for export. Null if there is none. */
   readonly stretch: TimeStretch | null
   /** The read or compaction line that the user is moving, or null. */
@@ -194,6 +196,8 @@ interface PanelViewState {
   readonly panel: PanelId
   /** Whether the playground shows its panels. Other pages with a cluster always show them. */
   readonly isDetailsOpen: boolean
+  /** Whether *What happened* is open as a sheet, on a page that has no column for it. */
+  readonly isListOpen: boolean
   /** The member whose lines the Server log panel shows, or null for all. */
   readonly serverLog: Name | null
   readonly clientForm: ClientFormFields

@@ -67,6 +67,8 @@ export const DEFAULT_VIEW_STATE: UiViewState = {
   showsNotation: false,
   logsEnd: null,
   stretch: null,
+  pointedRow: null,
+  isListOpen: false,
   storyKey: null,
   line: null,
   slash: null,

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { use, useEffect, useRef, useState } from 'react'
 
 import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { atLastPhase, isMidInstant } from '../../../model/playhead-time.ts'
@@ -12,7 +12,6 @@ import {
   useApp,
   useUiModeSelector,
   useSession,
-  useStepSelector,
   useCapabilities,
 } from '../../session/session-context.tsx'
 import { ViolationIcon } from '../shared/ViolationIcon.tsx'
@@ -29,7 +28,8 @@ import { useShortcuts } from '../shared/use-shortcuts.ts'
 import { p } from '../../../i18n/text-part.ts'
 import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
 import { CauseLink, namesCause } from './CauseLink.tsx'
-import { WriteStepper } from './WriteStepper.tsx'
+import { goBackToNow } from '../activities/row-actions.ts'
+import { ColumnContext } from '../shared/column-context.ts'
 
 const MAX_LINKS = 2
 
@@ -79,7 +79,6 @@ export function CaptionBar() {
     why.open({ kind: 'event', event })
   }
   useShortcuts(KEYMAP, () => ({ toggleWhyCard: () => toggle(explainable ?? last) }))
-  const isFollowing = useStepSelector(({ context }) => context.sequence?.kind === 'write')
   return (
     <section
       className={styles.captionBar}
@@ -87,8 +86,8 @@ export function CaptionBar() {
       data-embed={!ownsWindow || undefined}
       data-unfolds={showsCardInline || undefined}
     >
-      {/* Keyed by language, so that no text in the previous language remains. */}
-      <CaptionAnnouncer key={t.lang} text={caption.text} />
+      {/* Keyed by language, so that no text in the previous language remains. Stages pass too quickly to be heard. */}
+      <CaptionAnnouncer key={t.lang} text={caption.isStage ? '' : caption.text} />
       {showsCardInline ? (
         <WhyCard />
       ) : (
@@ -111,14 +110,10 @@ export function CaptionBar() {
             </span>
           </p>
           <div className={styles.links}>
-            {isFollowing ? (
-              <WriteStepper />
-            ) : (
-              <CaptionLinks
-                room={MAX_LINKS - Number(explainable !== null) - Number(caused !== null)}
-                caption={caption}
-              />
-            )}
+            <CaptionLinks
+              room={MAX_LINKS - Number(explainable !== null) - Number(caused !== null)}
+              caption={caption}
+            />
             {explainable !== null && (
               <button
                 type="button"
@@ -130,7 +125,7 @@ export function CaptionBar() {
                 {t('why.why')}
               </button>
             )}
-            {caused !== null ? <CauseLink event={caused} /> : !isFollowing && <NoteLine />}
+            {caused !== null ? <CauseLink event={caused} /> : <NoteLine />}
           </div>
         </div>
       )}
@@ -178,6 +173,9 @@ function NoteLine() {
     hasJustActed
   const isInPast = useApp(({ run, moment }) => (run.userActions.at(-1)?.pos.at ?? 0) > (moment?.pos.at ?? 0))
   const { isAppPlayground } = useCapabilities()
+  // The list has its own way back.
+  const isListOpen = useApp(({ view }) => view.isListOpen)
+  const showsList = use(ColumnContext) || isListOpen
   if (undone !== null)
     return (
       <p className={styles.note}>
@@ -188,15 +186,11 @@ function NoteLine() {
         </button>
       </p>
     )
-  if (isInPast && isAppPlayground)
+  if (isInPast && isAppPlayground && !showsList)
     return (
       <p className={styles.note}>
         {t('timeline.inPast')} ·{' '}
-        <button
-          type="button"
-          className={controls.link}
-          onClick={() => void session.seek(posAtEndOfInstant(session.store.getState().run.seenTo))}
-        >
+        <button type="button" className={controls.link} onClick={() => goBackToNow(session)}>
           {t('timeline.backToNow')}
         </button>
       </p>

@@ -1,5 +1,5 @@
 import { useT } from '../kit/use-t.ts'
-import { useApp, useSession, useCapabilities } from '../../session/session-context.tsx'
+import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { useStageControls } from '../stage/controls/use-stage-controls.ts'
@@ -7,30 +7,21 @@ import styles from './CaptionBar.module.css'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import type { Session } from '../../session/session.ts'
-import { termAtIndex } from '../../../model/frames/world.ts'
-import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import { entryIndexTermKey } from '../../session/store/entry-store.ts'
-import { findReplayView, replayEvent, type ReplayView } from '../../session/steps/replay-event.ts'
 import type { FrameCaption } from './frame-caption.ts'
-import { passFocusToMember } from '../kit/focus.ts'
-import { type CaptionLink, isWriteSuccess, useOffers, WRITES } from './use-offers.ts'
+import { type CaptionLink, useOffers } from './use-offers.ts'
 
 /** Shows the links that belong to the caption's subject, the most useful first, but no more than `room`. */
 export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption; readonly room: number }) {
   const { event } = caption
-  const follow = useFollowLink(event)
-  const isEntrySelected = useApp(({ view }) => view.selection?.kind === 'entry')
   const offers = useOffers(caption)
   // A refused addition has two remedies, and both are always offered.
   const hasTwoRemedies = offers.some(({ kind }) => kind === 'bring-back-and-retry')
   const links = [
     ...offers.filter(({ kind }) => kind !== 'ask-for-votes'),
-    useRotationLink(caption),
-    useReplayLink(event),
     ...offers.filter(({ kind }) => kind === 'ask-for-votes'),
     useBytesLink(event ?? undefined),
   ]
-  return (isEntrySelected ? [follow, ...links] : [...links, follow])
+  return links
     .filter((link) => link !== null)
     .slice(0, hasTwoRemedies ? 2 : room)
     .map(({ label, onClick }) => (
@@ -38,47 +29,6 @@ export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption
         {label}
       </button>
     ))
-}
-
-/** Offers to play the caption's event again, in the view that shows it best. */
-function useReplayLink(event: TraceEvent | null): CaptionLink | null {
-  const t = useT('why')
-  const session = useSession()
-  const { hasTabs } = useStageControls()
-  const { offersReplays } = useCapabilities()
-  const shown = useApp(({ view }) => view.stage.kind)
-  const view = event && findReplayView(event)
-  if (event === null || view === null || view === shown || !hasTabs || !offersReplays) return null
-  return { label: t(`replay.${view}`), onClick: () => replay(session, event, view) }
-}
-
-/** Replays an event. Its link then goes, so the focus moves to the stage. */
-function replay(session: Session, event: TraceEvent, view: ReplayView): void {
-  passFocusToMember('member' in event ? event.member : null)
-  void replayEvent(session, event, view)
-}
-
-/** Offers to replay a WAL rotation under the success of the writes that caused it, or under the WAL's own hint. */
-function useRotationLink({ subject, event, text }: FrameCaption): CaptionLink | null {
-  const t = useT('why')
-  const session = useSession()
-  const { hasTabs } = useStageControls()
-  const { offersReplays } = useCapabilities()
-  const rotation = useApp(selectRecentRotation)
-  const isWalOpen = useApp(({ view }) => view.stage.kind === 'wal')
-  const isWalHint = isWalOpen && subject === 'hint' && text !== ''
-  if (rotation === null || !hasTabs || !offersReplays || !(isWriteSuccess(event) || isWalHint)) return null
-  return { label: t('replayRotation'), onClick: () => replay(session, rotation, 'wal') }
-}
-
-/** Returns the latest rotation since the last action began: that of the member whose WAL is shown, or in the cluster anyone's. */
-function selectRecentRotation(state: AppState): TraceEvent | null {
-  const { kind, member } = state.view.stage
-  if (member !== null && kind !== 'wal') return null
-  const { pos, events = [] } = state.moment ?? {}
-  const action = state.run.userActions.findLast((one) => one.pos.at <= (pos?.at ?? 0))
-  const since = events.filter(({ at }) => at >= (action?.pos.at ?? Infinity))
-  return since.findLast((one) => one.kind === 'wal-cut' && (member === null || one.member === member)) ?? null
 }
 
 /** In the inside view, opens Details at the bytes of the selection, or else of the caption's `event`. */
@@ -128,53 +78,4 @@ function findBytes(state: AppState, event: TraceEvent | undefined): Parameters<S
   return type === 'entry'
     ? { panel: 'disk', selection: { kind: 'entry', member, index, term } }
     : openFile(`wal/${name}`, offset)
-}
-
-/** Offers to follow the selected entry, or else the write that the captioned event is about. */
-function useFollowLink(event: TraceEvent | null): CaptionLink | null {
-  const t = useT('why')
-  const session = useSession()
-  const { offersReplays } = useCapabilities()
-  const request = useApp((state) => (offersReplays ? selectWriteRequest(state, event) : null))
-  return request === null ? null : { label: t('follow'), onClick: () => void session.followWrite(request) }
-}
-
-/** The number of entries up to a captioned one among which the user's write is looked for. */
-const MAX_BATCH = 4
-
-/** Returns the number of the request to offer for following, or null. */
-function selectWriteRequest({ view, run, moment }: AppState, event: TraceEvent | null): number | null {
-  const requestAt = (index: number, term: number) => {
-    const entry = run.entries.get(entryIndexTermKey(index, term))
-    return entry !== undefined && WRITES.has(entry.kind) ? entry.asked : undefined
-  }
-  const { selection } = view
-  if (selection?.kind === 'entry') return requestAt(selection.index, selection.term)?.request ?? null
-  if (event?.kind === 'client-sent' || event?.kind === 'client-done')
-    return event.client !== WORKLOAD_CLIENT_NAME && WRITES.has(event.what.verb) ? event.request : null
-  const last = event === null ? null : lastEntryOf(event)
-  const member = moment?.world.members.find(({ name }) => name === last?.member)
-  if (last === null || member === undefined) return null
-  for (let index = last.index; index > last.index - (event?.kind === 'applied' ? 1 : MAX_BATCH); index--) {
-    const asked = requestAt(index, termAtIndex(member, index))
-    if (asked !== undefined && asked.client !== WORKLOAD_CLIENT_NAME) return asked.request
-  }
-  return null
-}
-
-function lastEntryOf(event: TraceEvent): { readonly member: string; readonly index: number } | null {
-  switch (event.kind) {
-    case 'appended':
-    case 'written':
-      return { member: event.member, index: event.last }
-    case 'synced':
-      return { member: event.member, index: event.durable }
-    case 'committed':
-      return { member: event.member, index: event.to }
-    case 'applied':
-    case 'db-committed':
-      return event
-    default:
-      return null
-  }
 }

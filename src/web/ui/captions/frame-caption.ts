@@ -51,6 +51,8 @@ export interface FrameCaption {
   /** The event that the caption describes, or null if it describes the cluster's present state. */
   readonly event: TraceEvent | null
   readonly hasWhyCard: boolean
+  /** Set during playback while its activity is still on the way to an outcome. */
+  readonly isStage?: boolean
 }
 
 export const NO_CAPTION: FrameCaption = {
@@ -158,7 +160,8 @@ function describeCue(
     outline === null || isPaused
       ? explainMilestone(milestone, frame, lang)
       : p`${outline.title} ${outline.line}`
-  return toCaption(milestone, parts, frame)
+  const caption = toCaption(milestone, parts, frame)
+  return caption && { ...caption, isStage: isStage && !isPaused }
 }
 
 /** Returns whether a request's obstacle was there when it was sent. A missing leader only decides its fate on the way. */

@@ -31,7 +31,8 @@ function createCaptionGetter(session: Session, lang: Lang, hidesHints: boolean):
   let kept = NO_CAPTION
   return () => {
     const caption = computeCaption(session, lang, { hidesHints })
-    if (caption.text !== kept.text || caption.event !== kept.event) kept = caption
+    if (caption.text !== kept.text || caption.event !== kept.event || caption.isStage !== kept.isStage)
+      kept = caption
     return kept
   }
 }

@@ -265,9 +265,9 @@ function selectMissedEntry({
   return [member.name, member.last.index + 1, findLogLag(member, world)?.committed !== 1, isCompacted]
 }
 
-export const WRITES: ReadonlySet<string> = new Set(['put', 'del', 'delete', 'txn'])
+const WRITES: ReadonlySet<string> = new Set(['put', 'del', 'delete', 'txn'])
 
-export function isWriteSuccess(event: TraceEvent | null): boolean {
+function isWriteSuccess(event: TraceEvent | null): boolean {
   return event?.kind === 'client-done' && event.status === 'ok' && WRITES.has(event.what.verb)
 }
 

@@ -1,3 +1,6 @@
+import { use } from 'react'
+
+import { ColumnContext } from '../shared/column-context.ts'
 import { useCapabilities } from '../../session/session-context.tsx'
 import { SHORT_SCREEN_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
@@ -7,5 +10,6 @@ import { useWhyCard } from '../shared/why-context.tsx'
 export function useIsWhyCardInline(): boolean {
   const [isShort, isPhone] = [useMediaQuery(SHORT_SCREEN_MEDIA_QUERY), useMediaQuery(PHONE_MEDIA_QUERY)]
   const { ownsWindow } = useCapabilities()
-  return useWhyCard().target !== null && ownsWindow && !isShort && !isPhone
+  const hasColumn = use(ColumnContext)
+  return useWhyCard().target !== null && !hasColumn && ownsWindow && !isShort && !isPhone
 }

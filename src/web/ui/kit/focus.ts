@@ -1,23 +1,3 @@
-import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react'
-
-/** Focuses an element while it is mounted. The focus then returns to where it was or, if that is gone, to the play button. */
-export function useBorrowedFocus(ref: RefObject<HTMLElement | null>): void {
-  const opener = useRef<Element | null>(null)
-  useLayoutEffect(() => {
-    opener.current ??= document.activeElement
-    ref.current?.focus({ preventScroll: true })
-  }, [ref])
-  // A layout effect is cleaned up too early, while the element still has the focus.
-  useEffect(() => {
-    const button = opener.current
-    return () => {
-      if (document.activeElement !== document.body) return
-      if (button instanceof HTMLButtonElement && button.isConnected) button.focus({ preventScroll: true })
-      else focusPlayButton()
-    }
-  }, [])
-}
-
 /**
  * Focuses the play button (marked `data-plays`), so that after picking a moment from a list, Space plays instead of
  * reopening the list.

@@ -1,8 +1,11 @@
+import { Eye, Link2, Plug, TriangleAlert, Users, Vote, Wrench } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { CROSS, CROWN, HEART, STAR } from '../../../renderer/shared/glyphs.ts'
 
 const RED_STROKE = { fill: 'none', stroke: 'var(--bad)', strokeWidth: 1.8, strokeLinecap: 'round' } as const
+
+const ICON = { x: -10, y: -10, size: 20, strokeWidth: 2.4 } as const
 
 /** The stage's symbols, each about 20 units wide and centered on the origin. Those of a failure are red. */
 export const PICTOGRAMS = {
@@ -19,6 +22,13 @@ export const PICTOGRAMS = {
   ),
   entries: <path d="M-6-7H6M-6 0H6M-6 7H6" stroke="currentColor" strokeWidth="5" strokeLinecap="round" />,
   revisions: <path d="M-8 0h0M0 0h0M8 0h0" stroke="currentColor" strokeWidth="6.5" strokeLinecap="round" />,
+  ballot: <Vote {...ICON} />,
+  eye: <Eye {...ICON} />,
+  link: <Link2 {...ICON} />,
+  members: <Users {...ICON} />,
+  plug: <Plug {...ICON} />,
+  tool: <Wrench {...ICON} />,
+  warning: <TriangleAlert {...ICON} color="var(--bad)" />,
   file: <rect x="-9" y="-6" width="18" height="12" rx="3" fill="var(--l3)" />,
   rotation: (
     <>

@@ -79,7 +79,7 @@ const TEXT_FIELDS = 'input:not([type=range], [type=checkbox]), textarea, select,
 const NATIVE_WIDGETS = 'input[type=range], input[type=radio]'
 
 /** Returns whether an event's target or one of its ancestors matches a CSS selector. */
-export function isTargetIn({ target }: Event, selector: string): boolean {
+function isTargetIn({ target }: Event, selector: string): boolean {
   return target instanceof Element && target.closest(selector) !== null
 }
 

@@ -1,5 +1,6 @@
 import { createContext, use, useMemo, useState, type ReactNode } from 'react'
 
+import type { MilestoneSummary } from '../../../model/activities/summary.ts'
 import { useApp } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 
@@ -7,7 +8,7 @@ type MomentEvent = NonNullable<AppState['moment']>['events'][number]
 
 /** The subject of a why-card: a trace event, the status of a log entry, or a leader's progress for a follower. */
 export type WhyCardSubject =
-  | { readonly kind: 'event'; readonly event: MomentEvent }
+  | { readonly kind: 'event'; readonly event: MomentEvent; readonly summary?: MilestoneSummary }
   | { readonly kind: 'entry'; readonly index: number; readonly term: number }
   | { readonly kind: 'progress'; readonly member: string; readonly peer: string }
 

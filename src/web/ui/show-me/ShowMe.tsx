@@ -1,5 +1,5 @@
-import { ChevronDown, ChevronRight } from 'lucide-react'
-import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
+import { ChevronDown } from 'lucide-react'
+import { useId } from 'react'
 
 import type { DemoListing } from '../../../story/guide/list-demos.ts'
 import { getDemoList } from '../../../story/guide/load-guide.ts'
@@ -32,81 +32,56 @@ function useDemos() {
   }
 }
 
-/** The rail beside the stage: a button for each main demo, the others folded below, and a link to the article. The one that plays is highlighted. */
+/** A button for each main demo, a menu of the others, and a link to the article. The one that plays is highlighted. */
 export function ShowMe() {
   const t = useT('showMe')
   const session = useSession()
   const titleId = useId()
   const { main, others, current, prefetch } = useDemos()
-  const [isUnfolded, setUnfolded] = useState(false)
-  const rail = useRef<HTMLDivElement>(null)
-  // In a short window, the end of the unfolded list would be out of sight.
-  useEffect(() => {
-    if (isUnfolded) rail.current?.querySelector('button:last-of-type')?.scrollIntoView({ block: 'nearest' })
-  }, [isUnfolded])
-  const renderButton = ({ id, title, icon }: DemoListing) => (
-    <button
-      key={id}
-      type="button"
-      className={icon !== null ? styles.main : styles.other}
-      aria-current={id === current || undefined}
-      data-current-demo={id === (current ?? main[0]?.id) ? '' : undefined}
-      onClick={() => session.openStory({ kind: 'demo', id })}
-    >
-      <DemoLabel title={title} icon={icon} />
+  const other = others.find(({ id }) => id === current)
+  const trigger = (
+    <button type="button" className={`${controls.quiet} ${styles.more}`} data-current-demo={other && ''}>
+      {t('more', { n: others.length })}
+      <ChevronDown size={15} aria-hidden />
     </button>
   )
-  const Chevron = isUnfolded ? ChevronDown : ChevronRight
   return (
-    <div
-      ref={rail}
-      className={styles.rail}
-      role="region"
-      aria-labelledby={titleId}
-      onKeyDown={focusNeighbor}
-      onPointerEnter={prefetch}
-      onFocus={prefetch}
-    >
-      <span id={titleId} className={styles.title}>
+    <section className={styles.demos} aria-labelledby={titleId} onPointerEnter={prefetch} onFocus={prefetch}>
+      <h2 id={titleId} className={styles.title}>
         {t('title')}
-      </span>
-      {main.map(renderButton)}
-      <button
-        type="button"
-        className={`${styles.other} ${styles.unfold}`}
-        aria-expanded={isUnfolded}
-        onClick={() => setUnfolded(!isUnfolded)}
-      >
-        {t('more', { n: others.length })}
-        <Chevron size={15} aria-hidden />
-      </button>
-      {others.filter(({ id }) => isUnfolded || id === current).map(renderButton)}
+      </h2>
+      {main.map(({ id, title, icon }) => (
+        <button
+          key={id}
+          type="button"
+          className={styles.main}
+          aria-current={id === current || undefined}
+          data-current-demo={id === (current ?? main[0]?.id) ? '' : undefined}
+          onClick={() => session.openStory({ kind: 'demo', id })}
+        >
+          <DemoLabel title={title} icon={icon} />
+        </button>
+      ))}
+      <Menu trigger={trigger}>
+        {others.map((demo) => (
+          <DemoItem key={demo.id} demo={demo} current={current} />
+        ))}
+      </Menu>
       <p className={styles.article}>
-        {t('isNew')}
+        {t('isNew')}{' '}
         <a className={controls.link} href={articlePath(ARTICLE_PAGE, t.lang)}>
           {t('readArticle')}
         </a>
       </p>
-    </div>
+    </section>
   )
 }
 
-/** Lists the demos in a menu, for a phone's header. */
+/** Lists the demos in a menu, for the header of a page without the column. */
 export function ShowMeMenu() {
   const t = useT('showMe')
-  const session = useSession()
   const { main, others, current, prefetch } = useDemos()
-  const renderItem = ({ id, title, icon }: DemoListing) => (
-    <MenuItem
-      key={id}
-      aria-current={id === current || undefined}
-      onSelect={() => session.openStory({ kind: 'demo', id })}
-    >
-      <span className={styles.item}>
-        <DemoLabel title={title} icon={icon} />
-      </span>
-    </MenuItem>
-  )
+  const renderItem = (demo: DemoListing) => <DemoItem key={demo.id} demo={demo} current={current} />
   const trigger = (
     <button
       type="button"
@@ -142,11 +117,22 @@ function DemoLabel({ title, icon }: Omit<DemoListing, 'id'>) {
   )
 }
 
-/** Moves the focus to the previous or next button of the rail with the up and down arrows. */
-function focusNeighbor(event: KeyboardEvent<HTMLElement>): void {
-  const offset = { ArrowUp: -1, ArrowDown: 1 }[event.key]
-  if (offset === undefined) return
-  event.preventDefault()
-  const buttons = [...event.currentTarget.querySelectorAll('button')]
-  buttons[buttons.findIndex((button) => button === event.target) + offset]?.focus()
+function DemoItem({
+  demo: { id, title, icon },
+  current,
+}: {
+  readonly demo: DemoListing
+  readonly current: string | null
+}) {
+  const session = useSession()
+  return (
+    <MenuItem
+      aria-current={id === current || undefined}
+      onSelect={() => session.openStory({ kind: 'demo', id })}
+    >
+      <span className={styles.item}>
+        <DemoLabel title={title} icon={icon} />
+      </span>
+    </MenuItem>
+  )
 }

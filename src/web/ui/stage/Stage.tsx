@@ -1,4 +1,14 @@
-import { use, useEffectEvent, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import {
+  type RefObject,
+  use,
+  useCallback,
+  useEffectEvent,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react'
 
 import { isSpotlight } from '../../../renderer/shared/emphasis.ts'
 import { useT } from '../kit/use-t.ts'
@@ -20,7 +30,7 @@ import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, SHORT_EMBED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { FloatingMemberCard, InsideControls, LogsControls } from './deferred.ts'
+import { ActivityStrip, FloatingMemberCard, InsideControls, LogsControls } from './deferred.ts'
 import { InFlightMessageButtons, StageHitTargets, HealButton, boxStyle } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
@@ -43,7 +53,9 @@ import { selectHasStar } from './stage-moment.ts'
 import { useJoiningMembers } from './use-joining-members.ts'
 import { StageDrawer } from './stage-drawer.ts'
 import { StagePicture } from './painter/StagePicture.tsx'
-import { usePlayback } from '../shared/frame-loop.ts'
+import { locateRequestRow } from '../activities/locate-row.ts'
+import { ColumnContext } from '../shared/column-context.ts'
+import { subscribeToAnimationFrame, usePlayback } from '../shared/frame-loop.ts'
 import { Transcript } from '../shared/Transcript.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { findItemAt, openLogItem } from './logs/log-navigation.ts'
@@ -58,7 +70,7 @@ import { StageCoverContext } from '../shared/stage-cover-context.ts'
 import { passFocusToMember } from '../kit/focus.ts'
 import { SelectionCard, useCardSelection } from './controls/SelectionCard.tsx'
 import { selectDrawnView } from '../../session/inside-member.ts'
-import { WIDE_STAGE_WIDTH } from '../../../renderer/layout/homes.ts'
+import { PAGE_COLUMN, WIDE_STAGE_WIDTH } from '../../../renderer/layout/homes.ts'
 import { allStoryCaptions, type PlayedStory } from '../../../story/story.ts'
 
 /** The extra pixels that a close-up needs to keep its handles in a figure that zooming has made short. */
@@ -83,9 +95,10 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const selected = useApp(({ view }) => view.selection)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && ownsWindow
   const isRing = useApp((state) => selectDrawnView(state).kind === 'cluster')
-  const hasCardPlace = isRing && !isHandheld && size.width >= WIDE_STAGE_WIDTH
+  const hasColumn = use(ColumnContext)
+  const hasCardPlace = hasColumn || (isRing && !isHandheld && size.width >= WIDE_STAGE_WIDTH)
   return (
-    <div className={styles.frame}>
+    <div className={styles.frame} data-overflows={(hasColumn && isRing) || undefined}>
       <div className={styles.scroller} tabIndex={isShortEmbed ? 0 : undefined}>
         <div
           ref={ref}
@@ -117,7 +130,7 @@ function StageDrawing({
   readonly world: World
   readonly size: StageSize
   readonly isHalf: boolean
-  /** Whether the selection's card goes in the stage's column. */
+  /** Whether the selection's card goes in a column: the page's, or else the stage's. */
   readonly hasCardPlace: boolean
 }) {
   const t = useT()
@@ -125,8 +138,10 @@ function StageDrawing({
   const session = useSession()
   const [hoveredPower, hoverPower] = useState<Name | null>(null)
   const cardSelection = useCardSelection()
-  const hasSelectionCard = hasCardPlace && cardSelection !== null
-  const options = useStageOptions(size, isHalf, hoveredPower, hasSelectionCard)
+  const hasColumn = use(ColumnContext)
+  const hasSelectionCard = hasCardPlace && !hasColumn && cardSelection !== null
+  const section = useRef<HTMLElement>(null)
+  const options = useStageOptions(size, isHalf, hoveredPower, hasSelectionCard, section)
   const { emphasis, powerButtons, joining } = options
   const [selected, isReducedMotion] = useApp(
     ({ view }) => [view.selection, view.motion === 'reduced'] as const,
@@ -143,7 +158,6 @@ function StageDrawing({
     isReducedMotion,
   )
   useStageShortcuts(world, selected, hasMenu)
-  const section = useRef<HTMLElement>(null)
   usePlayback()
   const drawer = useMemo(
     () => new StageDrawer(session, options, pictureTexts, tween),
@@ -152,8 +166,30 @@ function StageDrawing({
   const snapshot = useSyncExternalStore(drawer.subscribe, drawer.getSnapshot)
   const { items, isPlaying } = snapshot
   const capture = useEffectEvent(
-    () => section.current && { marks: drawer.marks(), size, element: section.current },
+    () =>
+      section.current && {
+        marks: drawer.marks(),
+        size,
+        element: section.current,
+        drawAlone: () => drawer.drawAlone(),
+      },
   )
+  const pictureSize = useMemo(
+    () => (hasColumn ? { ...size, width: size.width + PAGE_COLUMN.width } : size),
+    [size, hasColumn],
+  )
+  // The page makes way in the same frame, which a snapshot is too late for.
+  const flagCard = useEffectEvent(() => {
+    const [element, value] = [
+      section.current,
+      drawer.needsPagePlace ? (isPlaying ? 'playing' : 'paused') : undefined,
+    ]
+    if (element === null || element.dataset.drawsCard === value) return
+    if (value === undefined) delete element.dataset.drawsCard
+    else element.dataset.drawsCard = value
+  })
+  useLayoutEffect(() => subscribeToAnimationFrame(() => flagCard()), [])
+  const strip = options.locateRequest !== undefined && !hasColumn ? layout.homes.requests[0] : undefined
   // A script that sees the stage's buttons can rely on `drawn()`.
   useLayoutEffect(() => registerStageCapture(() => capture()), [])
 
@@ -212,7 +248,8 @@ function StageDrawing({
       onClickCapture={handleMemberEntryClick}
     >
       <StageControls />
-      <StagePicture drawer={drawer} size={size} snapshot={snapshot} />
+      <StagePicture drawer={drawer} size={pictureSize} snapshot={snapshot} />
+      {strip !== undefined && <ActivityStrip style={boxStyle(strip)} />}
       <TourLineHint positions={layout.positions} />
       {hasMenu && <StageHitTargets {...targets} />}
       {powerButtons !== undefined && (
@@ -257,6 +294,7 @@ function useStageOptions(
   isHalf: boolean,
   hoveredPower: Name | null,
   hasSelectionCard: boolean,
+  section: RefObject<HTMLElement | null>,
 ): StageOptions {
   const t = useT()
   const [selected, hovered, motion] = useApp(({ view }) => [view.selection, view.hover, view.motion])
@@ -277,7 +315,15 @@ function useStageOptions(
   const logs = useLogsOptions()
   const hasStar = useApp(selectHasStar) && !isInStory
   const slash = useApp(({ view }) => view.slash)
-  const { hidesHints, hasPowerButtons: offersPower } = useCapabilities()
+  const { hidesHints, hasPowerButtons: offersPower, hasActivityList } = useCapabilities()
+  const hasPageColumn = use(ColumnContext)
+  const pointed = useApp(({ view }) => view.pointedRow?.members)
+  const locateRequest = useCallback(
+    (request: number) =>
+      hasPageColumn && section.current !== null ? locateRequestRow(request, section.current) : undefined,
+    [hasPageColumn, section],
+  )
+  const isListed = hasActivityList && !isHalf
   const joining = useJoiningMembers()
   const isCovered = use(StageCoverContext)
   const isHomework = useIsHomeworkOnPhone()
@@ -289,6 +335,9 @@ function useStageOptions(
       emphasis,
       selection: selectionToStageItem(selected),
       hover: selectionToStageItem(hovered) ?? ((inside ?? logs) === undefined ? memberOf(selected) : null),
+      hasPageColumn,
+      locateRequest: isListed ? locateRequest : undefined,
+      pointed,
       hasSelectionCard,
       reservesRequests,
       slash,
@@ -310,6 +359,10 @@ function useStageOptions(
       emphasis,
       selected,
       hovered,
+      hasPageColumn,
+      isListed,
+      locateRequest,
+      pointed,
       hasSelectionCard,
       reservesRequests,
       slash,

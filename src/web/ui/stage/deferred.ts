@@ -23,3 +23,9 @@ export const MemberCard = deferredComponent(
 export const FloatingMemberCard = deferredComponent(
   async () => (await import('../selection-card/MemberCard.tsx')).FloatingMemberCard,
 )
+export const ActivityStrip = deferredComponent(
+  async () => (await import('../activities/ActivityStrip.tsx')).ActivityStrip,
+)
+export const ActivitySheet = deferredComponent(
+  async () => (await import('../activities/ActivitySheet.tsx')).ActivitySheet,
+)

@@ -11,6 +11,8 @@ export interface CapturedDrawing {
   readonly marks: readonly Mark[]
   readonly size: StageSize
   readonly element: HTMLElement
+  /** Draws the same moment with all that the page shows beside it, if it has any. */
+  readonly drawAlone?: () => Pick<CapturedDrawing, 'marks' | 'size'>
   /** In the sequence view, draws the diagram of a whole stretch. */
   readonly drawStretch?: (stretch: TimeStretch, size: StageSize) => Promise<readonly Mark[]>
 }
@@ -29,18 +31,40 @@ export function captureStageDrawing(): CapturedDrawing | null {
   return first?.() ?? null
 }
 
+/** Captures the same stage for an image or for print. */
+export function captureStandaloneDrawing(): CapturedDrawing | null {
+  const drawing = captureStageDrawing()
+  return drawing && { ...drawing, ...drawing.drawAlone?.() }
+}
+
 /**
  * Lists the things on the stage and in a story's figure, with boxes as `[x, y, width, height]` in CSS pixels from the
  * viewport's corner.
  */
 export function captureDrawnItems(): readonly DrawnMark[] {
-  return [...captureStageItems(), ...captureFigureItems()]
+  return [...captureStageItems(), ...captureRequestRows(), ...captureFigureItems()]
 }
 
 /** Returns the box of the stage that was mounted first, measured like its items. Null if there is none. */
 export function captureStageBox(): DrawnMark['box'] | null {
   const box = captureStageDrawing()?.element.getBoundingClientRect()
   return box === undefined ? null : [box.x, box.y, box.width, box.height]
+}
+
+/** Lists the rows of *What happened* that are requests and in view. A row's text has a line for each of its parts. */
+function captureRequestRows(): readonly DrawnMark[] {
+  return [...document.querySelectorAll<HTMLElement>('[data-request-row]')].flatMap((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect()
+    const list = element.closest('[data-activity-rows]')?.getBoundingClientRect()
+    if (list !== undefined && (y + height < list.top || y > list.bottom)) return []
+    const text = Array.from(element.children, (part) => part.textContent).join('\n')
+    return {
+      kind: 'client',
+      id: `client:${element.dataset.requestRow}`,
+      text,
+      box: [x, y, width, height],
+    } as const
+  })
 }
 
 /** Things beside the stage are marked with `data-drawn`, which holds the kind. */
@@ -104,7 +128,7 @@ export function installPrintRenderer(): () => void {
   sheet.style.cssText = 'position:absolute;inset:0;z-index:9'
   let { theme } = root.dataset
   const draw = (): void => {
-    const drawing = captureStageDrawing()
+    const drawing = captureStandaloneDrawing()
     if (drawing === null) return
     theme = root.dataset.theme
     root.dataset.theme = 'light'

@@ -1,6 +1,8 @@
 import type { World } from '../../../model/frames/world.ts'
 import type { PictureTexts, StageOptions } from '../../../renderer/shared/input.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../../../renderer/graphics/mark.ts'
+import { PAGE_COLUMN } from '../../../renderer/layout/homes.ts'
+import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
 import { buildStageDrawing, type LayoutTween } from '../../../renderer/stage-drawing.ts'
 import type { Session } from '../../session/session.ts'
 import { subscribeToBeat } from '../shared/frame-loop.ts'
@@ -31,6 +33,8 @@ export class StageDrawer {
   private idleWorld: World | undefined
   private paintedMs = -Infinity
   private snapshot: StageSnapshot | null = null
+  /** As in the latest `StageDrawing`. */
+  needsPagePlace = false
 
   constructor(
     private readonly session: Session,
@@ -48,9 +52,27 @@ export class StageDrawer {
       const now = currentStageMoment(this.session)
       const drawing = now && buildStageDrawing(this.options, now, this.t, getInsideView(), this.tween)
       this.drawn = { inputs, marks: drawing?.marks ?? [] }
+      this.needsPagePlace = drawing?.needsPagePlace === true
       this.idleWorld = drawing?.isBusy === false ? now?.world : undefined
     }
     return this.drawn.marks
+  }
+
+  /** Draws the stage for an image or for print, which have no page around them: with its own requests and cards. */
+  drawAlone(): { readonly marks: readonly Mark[]; readonly size: StageSize } {
+    const { hasPageColumn = false, locateRequest, size: own } = this.options
+    const now = currentStageMoment(this.session)
+    if (now === null || (!hasPageColumn && locateRequest === undefined))
+      return { marks: this.marks(), size: own }
+    const size = { ...own, width: own.width + (hasPageColumn ? PAGE_COLUMN.width : 0) }
+    const options = {
+      ...this.options,
+      size,
+      hasPageColumn: false,
+      locateRequest: undefined,
+      hasSelectionCard: false,
+    }
+    return { marks: buildStageDrawing(options, now, this.t, getInsideView()).marks, size }
   }
 
   /** Returns the marks to paint in the animation frame at `nowMs`, or null if it can be skipped. */

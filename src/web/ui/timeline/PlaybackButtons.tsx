@@ -12,7 +12,7 @@ import {
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import styles from './PlaybackControls.module.css'
 
-export const PLAYBACK_ICON_PROPS = { size: 16, fill: 'currentColor', 'aria-hidden': true } as const
+const PLAYBACK_ICON_PROPS = { size: 16, fill: 'currentColor', 'aria-hidden': true } as const
 
 /** The play/pause button. With a `stepUnit`, it is between the two step buttons. */
 export function PlaybackButtons({ stepUnit }: { readonly stepUnit?: PlaybackStepUnit | undefined }) {

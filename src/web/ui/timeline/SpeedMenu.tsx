@@ -1,4 +1,4 @@
-import { ChevronDown, Gauge, StepBack, StepForward } from 'lucide-react'
+import { ChevronDown, Gauge } from 'lucide-react'
 import { useState } from 'react'
 
 import { isAwaitingQuizAnswer } from '../../session/story/story-state.ts'
@@ -7,16 +7,11 @@ import { useApp, useIsLive, useSession, useStorySelector } from '../../session/s
 import controls from '../kit/controls.module.css'
 import { Popover } from '../kit/Popover.tsx'
 import styles from './PlaybackControls.module.css'
-import type { JumpToEventKind } from '../../../model/protocol/messages.ts'
-import { PLAYBACK_ICON_PROPS, StepButton } from './PlaybackButtons.tsx'
+import { StepButton } from './PlaybackButtons.tsx'
 import { PLAYBACK_STEP_UNITS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { PlaybackPace, PlaybackSpeed } from '../../../playback/playhead.ts'
-import { LANDMARKS } from '../../session/commands/command.ts'
 
-/**
- * A popover for choosing the speed, stepping, running until a condition holds, and jumping to the previous or next
- * election, rejected vote, commit, fault or violation. It is not an ARIA menu, because it holds selects.
- */
+/** A popover for choosing the speed, stepping, and running until a condition holds. It is not an ARIA menu, because it holds selects. */
 export function SpeedMenu(stepping: StepRowProps) {
   const t = useT('timeline')
   const speed = useApp(({ playback }) => playback.speed)
@@ -48,7 +43,6 @@ export function SpeedMenu(stepping: StepRowProps) {
           <PaceLine />
           <StepRow {...stepping} />
           <RunUntilButtons onClose={close} />
-          <JumpToEventRows onClose={close} />
         </>
       )}
     </Popover>
@@ -218,52 +212,5 @@ function RunUntilButtons({ onClose }: { readonly onClose: () => void }) {
         </button>
       ))}
     </div>
-  )
-}
-
-/** One menu row for each kind of landmark event, with Previous and Next buttons. */
-function JumpToEventRows({ onClose }: { readonly onClose: () => void }) {
-  const t = useT()
-  return LANDMARKS.map((landmark) => (
-    <div key={landmark} className={styles.menuRow}>
-      <JumpButton landmark={landmark} direction="previous" onClose={onClose} />
-      <span>{t(`jump.${landmark}`)}</span>
-      <JumpButton landmark={landmark} direction="next" onClose={onClose} />
-    </div>
-  ))
-}
-
-function JumpButton({
-  landmark,
-  direction,
-  onClose,
-}: {
-  readonly landmark: JumpToEventKind
-  readonly direction: 'next' | 'previous'
-  readonly onClose: () => void
-}) {
-  const t = useT()
-  const session = useSession()
-  const name = t(`jump.${direction} ${landmark}`)
-  /** Seeks to the landmark. If there is none, closes the menu so that it does not cover the notice. */
-  const jump = async (): Promise<void> => {
-    const { notice } = session.store.getState()
-    await session.seekLandmark(direction, landmark)
-    if (session.store.getState().notice !== notice) onClose()
-  }
-  return (
-    <button
-      type="button"
-      className={controls.quiet}
-      aria-label={name}
-      title={name}
-      onClick={() => void jump()}
-    >
-      {direction === 'next' ? (
-        <StepForward {...PLAYBACK_ICON_PROPS} />
-      ) : (
-        <StepBack {...PLAYBACK_ICON_PROPS} />
-      )}
-    </button>
   )
 }

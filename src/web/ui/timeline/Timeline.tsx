@@ -15,6 +15,7 @@ import { SpeedMenu } from './SpeedMenu.tsx'
 import { TimeSlider, useTimelineScrub, furthestPlayedTime } from './TimeSlider.tsx'
 import { PlaybackButtons } from './PlaybackButtons.tsx'
 import { subscribeToAnimationFrame, usePlayheadEffect } from '../shared/frame-loop.ts'
+import { selectPlayedRows } from '../activities/played-rows.ts'
 import { buildTrack } from './track.ts'
 import { PICTOGRAMS } from '../shared/Pictogram.tsx'
 import { formatSeconds } from '../../../base/text.ts'
@@ -82,7 +83,7 @@ function StopReason() {
   return reason && <span className={styles.note}>{t(reason)}</span>
 }
 
-/** The whole run on one line: leader terms, lost quorums, key events and the playhead. Fills the rest of its row. */
+/** The whole run on one line: leader terms, lost quorums, activities and the playhead. Fills the rest of its row. */
 function TimelineTrack() {
   const { ref, size } = useElementSize<HTMLDivElement>()
   return (
@@ -132,11 +133,8 @@ function Track({ width }: { readonly width: number }) {
   const head = useRef<HTMLDivElement>(null)
   const cover = useRef<HTMLDivElement>(null)
   const markers = useThrottledSelector(({ run }) => run.markers, 200)
-  // The run is simulated ahead of the playhead, but a symbol appears only once its moment has been played.
-  const lastMarkerAt = useThrottledSelector(({ run, moment }) => {
-    const played = Math.max(run.seenTo, moment?.pos.at ?? 0)
-    return run.markers.findLast(({ at }) => at <= played)?.at ?? 0
-  }, 200)
+  const rows = useThrottledSelector(selectPlayedRows, 200)
+  const pointed = useApp(({ view }) => view.pointedRow)
   const knownTo = useThrottledSelector(
     ({ run }) => Math.max(run.simulatedTo, run.seenTo) + (run.isLive ? LIVE_MARGIN_MICROS : 0),
     1000,
@@ -147,7 +145,7 @@ function Track({ width }: { readonly width: number }) {
   const { onKeyDown, ...scrub } = useTimelineScrub(slider, (px) =>
     Math.max(0, ((px - INSET) / (trackWidth - 2 * INSET)) * total),
   )
-  const { spans, symbols } = buildTrack(markers, Math.min(knownTo, session.atViewMs(total)), x)
+  const { spans, symbols } = buildTrack(markers, rows, Math.min(knownTo, session.atViewMs(total)), x)
   const playedTo = (): number => furthestPlayedTime(session, session.clock().at)
   const placeHead = (): void => {
     moveTo(head.current, x(session.clock().at))
@@ -163,22 +161,31 @@ function Track({ width }: { readonly width: number }) {
   return (
     <div className={styles.scrubArea} {...scrub}>
       <svg width={width} height={HEIGHT} aria-hidden="true">
+        {pointed !== null && (
+          <rect
+            className={styles.pointed}
+            x={x(pointed.from) - 7}
+            width={x(pointed.to) - x(pointed.from) + 14}
+            y="1"
+            height={HEIGHT - 4}
+            rx="4"
+          />
+        )}
         <path className={styles.noLeader} d={`M${INSET} ${MIDDLE}H${width}`} />
         {spans.map(({ from, to, color }, i) => (
           <path key={i} d={`M${from.toFixed(1)} ${MIDDLE}H${to.toFixed(1)}`} stroke={color} strokeWidth="4" />
         ))}
-        {symbols
-          .filter((one) => one.x <= x(lastMarkerAt))
-          .map(({ name, x: left, color }, i) => (
-            <g
-              key={i}
-              transform={`translate(${left.toFixed(1)} 10) scale(${SYMBOL_SCALE})`}
-              fill={color}
-              data-symbol={name}
-            >
-              {PICTOGRAMS[name]}
-            </g>
-          ))}
+        {symbols.map(({ name, x: left, color }, i) => (
+          <g
+            key={i}
+            transform={`translate(${left.toFixed(1)} 10) scale(${SYMBOL_SCALE})`}
+            fill={color}
+            color={color}
+            data-symbol={name}
+          >
+            {PICTOGRAMS[name]}
+          </g>
+        ))}
       </svg>
       <div ref={cover} className={styles.cover} data-hidden={isHidden || undefined} style={{ width }}>
         {isHidden && t('timeline.hidden')}

@@ -1,16 +1,12 @@
 import { expect, test } from 'vitest'
 
+import type { Milestone } from '../../../model/activities/activity.ts'
+import { listActivityRows } from '../../../model/activities/rows.ts'
 import type { TimelineMarker } from '../../../model/frames/event-log.ts'
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { buildTrack } from './track.ts'
 
 const at = (time: number) => ({ id: time, at: time, seq: 0 })
-const put = (time: number, client: string): TimelineMarker => ({
-  ...at(time),
-  kind: 'action',
-  input: { kind: 'client', client, request: { verb: 'put', key: 'k', value: 'v' }, to: ['n1'] },
-})
-const build = (...markers: TimelineMarker[]) => buildTrack(markers, 500, (time) => time)
+const build = (...markers: TimelineMarker[]) => buildTrack(markers, [], 500, (time) => time)
 
 test('red covers the leader’s color from each loss of the quorum until it returns, or to the end', () => {
   const { spans } = build(
@@ -26,19 +22,24 @@ test('red covers the leader’s color from each loss of the quorum until it retu
   ])
 })
 
-test('only the user’s writes get a star, and of two symbols that overlap, the more important one stays', () => {
-  const { symbols } = build(
-    put(20, USER_CLIENT_NAME),
-    put(60, 'app'),
-    put(100, USER_CLIENT_NAME),
-    { ...at(104), kind: 'action', input: { kind: 'crash', member: 'n1' } },
-    { ...at(200), kind: 'elected', member: 'n2', term: 3 },
-    { ...at(300), kind: 'wal-file' },
-  )
+test('each row has a symbol, and of two that overlap, the more important one stays', () => {
+  const put = { kind: 'client-sent', what: { verb: 'put' } }
+  const milestones = [
+    { name: 'request-sent', event: { ...at(20), ...put } },
+    { name: 'request-sent', event: { ...at(100), ...put } },
+    { name: 'crashed', event: at(104) },
+    { name: 'stale-log', event: at(150) },
+    { name: 'won', event: { ...at(200), kind: 'election', term: 3 } },
+    { name: 'change-sent', event: at(250) },
+    { name: 'wal-cut', event: at(300) },
+  ].map((one) => ({ ...one, activity: one.event.id, cause: null }) as Milestone)
+  const { symbols } = buildTrack([], listActivityRows(milestones), 500, (time) => time)
   expect(symbols.map(({ name, x }) => `${name} ${x}`)).toEqual([
     'star 20',
     'cross 104',
+    'rejection 150',
     'crown 200',
+    'members 250',
     'file 300',
   ])
 })

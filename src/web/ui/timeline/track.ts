@@ -1,8 +1,10 @@
+import { sort } from 'd3'
+
+import type { ActivityRow } from '../../../model/activities/rows.ts'
 import type { TimelineMarker } from '../../../model/frames/event-log.ts'
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import type { Input } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { buildTimelineLaneSpans } from '../../../renderer/sequence/lanes.ts'
+import { findRowSymbol } from '../activities/row-symbol.ts'
 import type { PictogramName } from '../shared/Pictogram.tsx'
 import { termLineCssColor } from '../shared/term-colors.ts'
 
@@ -21,20 +23,25 @@ interface TrackSymbol {
 }
 
 /** The least distance between two symbols, in pixels. */
-const SYMBOL_GAP = 11
+const SYMBOL_GAP = 13
 
-/** Where symbols would overlap, the one that is listed first stays. */
-const PRECEDENCE: readonly PictogramName[] = ['crown', 'cross', 'cut', 'file', 'star']
+/** Where symbols would overlap, the one that is listed first stays, and then the earliest of the others. */
+const PRECEDENCE: readonly PictogramName[] = [
+  'warning',
+  'crown',
+  'rejection',
+  'cross',
+  'cut',
+  'members',
+  'plug',
+  'link',
+  'star',
+]
 
-const PICTOGRAM_BY_INPUT: Readonly<Partial<Record<Input['kind'], PictogramName>>> = {
-  crash: 'cross',
-  partition: 'cut',
-  cut: 'cut',
-}
-
-/** Lays out a run up to `end`: each leader in its term's color, red while there is no quorum, and symbols for key events. */
+/** Lays out a run up to `end`: each leader in its term's color, red while there is no quorum, and a symbol for each row of *What happened*. */
 export function buildTrack(
   markers: readonly TimelineMarker[],
+  rows: readonly ActivityRow[],
   end: SimMicros,
   toX: (at: SimMicros) => number,
 ): Track {
@@ -47,28 +54,14 @@ export function buildTrack(
   const losses = changes.flatMap(({ at, isLost }, i) =>
     isLost ? { from: toX(at), to: toX(changes[i + 1]?.at ?? end), color: 'var(--bad)' } : [],
   )
-  const candidates = known.flatMap((marker) => {
-    const name = findPictogram(marker)
-    const color = marker.kind === 'elected' ? termLineCssColor(marker.term) : 'var(--i1)'
-    return name === undefined ? [] : { name, x: toX(marker.at), color }
-  })
+  const rank = (name: PictogramName): number => PRECEDENCE.indexOf(name) + 1 || Infinity
   const symbols: TrackSymbol[] = []
-  for (const name of PRECEDENCE)
-    for (const one of candidates)
-      if (one.name === name && symbols.every(({ x }) => Math.abs(x - one.x) >= SYMBOL_GAP)) symbols.push(one)
+  for (const { name, color, milestone } of sort(rows.map(findRowSymbol), (one) => rank(one.name))) {
+    const x = toX(milestone.event.at)
+    if (symbols.every((other) => Math.abs(other.x - x) >= SYMBOL_GAP)) symbols.push({ name, color, x })
+  }
   return {
     spans: [...leaders, ...losses].filter(({ from, to }) => to > from),
     symbols: symbols.sort((a, b) => a.x - b.x),
   }
-}
-
-function findPictogram(marker: TimelineMarker): PictogramName | undefined {
-  if (marker.kind === 'elected') return 'crown'
-  if (marker.kind === 'fatal-exit') return 'cross'
-  if (marker.kind === 'wal-file') return 'file'
-  if (marker.kind !== 'action') return undefined
-  const { input } = marker
-  if (input.kind !== 'client') return PICTOGRAM_BY_INPUT[input.kind]
-  const isWrite = ['put', 'del', 'txn'].includes(input.request.verb)
-  return isWrite && input.client === USER_CLIENT_NAME ? 'star' : undefined
 }

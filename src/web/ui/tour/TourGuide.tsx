@@ -1,10 +1,11 @@
-import { useEffect, useState } from 'react'
+import { use, useEffect, useState } from 'react'
 
 import { useApp, useIsInTour, useSession } from '../../session/session-context.tsx'
 import { selectTourStep, TOUR_STEPS, type TourStep } from '../../session/tour.ts'
 import controls from '../kit/controls.module.css'
 import { focusPlayButton } from '../kit/focus.ts'
 import { useT } from '../kit/use-t.ts'
+import { ColumnContext } from '../shared/column-context.ts'
 import styles from './TourGuide.module.css'
 import { setTourCompleted } from '../../session/preferences.ts'
 import { CaptionAnnouncer } from '../captions/CaptionBar.tsx'
@@ -34,8 +35,8 @@ export function TourGuide({ step }: { readonly step: TourStep }) {
   const session = useSession()
   const { kind } = step
   const fact = kind === 'write' ? t('write fact', step) : t(`${kind} fact`)
-  const task =
-    kind === 'write' || kind === 'crash' || kind === 'restart' ? t(`${kind} task`, step) : t(`${kind} task`)
+  const facts = { ...step, hasColumn: use(ColumnContext) }
+  const task = kind === 'partition' || kind === 'heal' ? t(`${kind} task`) : t(`${kind} task`, facts)
   // Whatever the reader does after the last step is free play.
   useEffect(() => {
     if (kind !== 'end') return

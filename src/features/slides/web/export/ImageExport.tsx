@@ -7,7 +7,7 @@ import { useApp, useSession } from '../../../../web/session/session-context.tsx'
 import type { Session } from '../../../../web/session/session.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { downloadBlob } from '../../../../web/ui/kit/files.ts'
-import { captureStageDrawing } from '../../../../web/ui/stage/drawing-capture.ts'
+import { captureStageDrawing, captureStandaloneDrawing } from '../../../../web/ui/stage/drawing-capture.ts'
 import { SvgMarks } from '../../../../web/ui/shared/SvgMarks.tsx'
 import styles from './ExportDialog.module.css'
 import {
@@ -46,7 +46,7 @@ export function ImageExport({
         ? shown.to
         : picked?.from === shown.from && picked.to === shown.to
           ? picked.at
-          : suggestMoment(session.store.getState().run.markers, shown)
+          : suggestMoment(session.store.getState().run.activities.milestones, shown)
   const { still, isCurrent } = useStill(isSequence ? (shown?.from ?? null) : null, at)
   const save = (blob: Blob | null, extension: string): void => {
     const name = `${still?.stem}.${extension}`
@@ -147,7 +147,7 @@ function useStill(from: number | null, at: number | null): { still: Still | null
     const draw = async (): Promise<Still | null> => {
       const { view } = page.store.getState()
       if (at === null) {
-        const drawing = captureStageDrawing()
+        const drawing = captureStandaloneDrawing()
         return (
           drawing && {
             slide: composeSlide(drawing, readCaption(page, lang)),

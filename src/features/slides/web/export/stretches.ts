@@ -1,6 +1,6 @@
 import type { SimMicros } from '../../../../model/position.ts'
 import type { TimeStretch } from '../../../../model/panels/sequence.ts'
-import type { TimelineMarker } from '../../../../model/frames/event-log.ts'
+import type { Milestone } from '../../../../model/activities/activity.ts'
 import type { AppState } from '../../../../web/session/store/app-state.ts'
 
 export type StretchPreset = 'selected' | 'election' | 'action' | 'all'
@@ -13,13 +13,12 @@ export function suggestStretches(
   { run, view }: Pick<AppState, 'run' | 'view'>,
   now: SimMicros,
 ): readonly (TimeStretch & { readonly preset: StretchPreset })[] {
-  const markers = run.markers.filter(({ at }) => at <= now)
   const end = Math.max(now, run.seenTo)
   // One action may be several inputs, as adding a member is.
   const actedAt = run.userActions
     .map(({ inputs }) => run.recording?.inputs[inputs]?.pos.at ?? Infinity)
     .findLast((at) => at <= now)
-  const election = findLastElection(markers)
+  const election = findLastElection(run.activities.milestones.filter(({ event }) => event.at <= now))
   const recent = [
     ...(election === null ? [] : [{ preset: 'election', ...election } as const]),
     ...(actedAt === undefined ? [] : [{ preset: 'action', from: actedAt - LEAD_IN, to: now } as const]),
@@ -34,37 +33,29 @@ export function suggestStretches(
 }
 
 /** Returns the stretch from just before the old leader's crash, or else the winner's timeout, until the winner's first appends have arrived. */
-function findLastElection(markers: readonly TimelineMarker[]): TimeStretch | null {
-  const won = markers.findLast((marker) => marker.kind === 'elected')
+function findLastElection(milestones: readonly Milestone[]): TimeStretch | null {
+  const [old, won] = [-2, -1].map((i) => milestones.filter(({ name }) => name === 'won').at(i))
   if (won === undefined) return null
-  const lane = markers
-    .filter((marker) => marker.kind === 'lane')
-    .filter(({ member, at }) => member === won.member && at <= won.at)
-  const began = lane[lane.findLastIndex(({ role }) => role === 'follower') + 1] ?? won
-  const old = markers.filter((marker) => marker.kind === 'elected').at(-2)
-  const ended = markers
-    .filter((marker) => marker.kind === 'lane')
-    .find(
-      ({ member, at, role, status }) =>
-        member === old?.member && at > old.at && (role !== 'leader' || status === 'down'),
-    )
-  const from = ended?.status === 'down' ? Math.min(ended.at, began.at) : began.at
-  return { from: from - LEAD_IN, to: won.at + LEAD_OUT }
+  const began = milestones.find(
+    ({ activity, event }) =>
+      activity === won.activity ||
+      (event.kind === 'crashed' && event.role === 'leader' && event.id > (old?.event.id ?? Infinity)),
+  )
+  return { from: (began ?? won).event.at - LEAD_IN, to: won.event.at + LEAD_OUT }
 }
 
 /** How far from a candidacy to its win the vote requests are typically in flight. */
 const VOTE_REQUEST_SHARE = 0.3
 
 /** Returns the moment of a stretch to show in an image: while the votes of its last election are requested, or else its end. */
-export function suggestMoment(markers: readonly TimelineMarker[], { from, to }: TimeStretch): SimMicros {
-  const won = markers
-    .filter((marker) => marker.kind === 'elected')
-    .findLast(({ at }) => from <= at && at <= to)
-  if (won === undefined) return to
+export function suggestMoment(milestones: readonly Milestone[], { from, to }: TimeStretch): SimMicros {
+  const won = milestones.findLast(
+    ({ name, event }) => name === 'won' && from <= event.at && event.at <= to,
+  )?.event
+  if (won?.kind !== 'election') return to
   const began =
-    markers
-      .filter((marker) => marker.kind === 'lane')
-      .findLast(({ member, role, at }) => member === won.member && role === 'candidate' && at <= won.at) ??
-    won
+    milestones.findLast(
+      ({ event }) => event.kind === 'campaign' && event.member === won.member && event.at <= won.at,
+    )?.event ?? won
   return Math.max(from, Math.round(began.at + (won.at - began.at) * VOTE_REQUEST_SHARE))
 }

@@ -1,10 +1,13 @@
+import { use } from 'react'
+
 import { useApp, useSession, useCoarseWorld, useCapabilities } from '../../../session/session-context.tsx'
 import type { SelectableStageItem } from '../../../../model/frames/emphasis.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { CardDock } from './CardDock.tsx'
-import { ClientForm } from '../deferred.ts'
+import { ColumnContext } from '../../shared/column-context.ts'
+import { ActivitySheet, ClientForm } from '../deferred.ts'
 import { SelectionCard, useCardSelection } from './SelectionCard.tsx'
 
 /**
@@ -18,7 +21,9 @@ export function StageFooter({ hasCardPlace = false }: { readonly hasCardPlace?: 
     ({ view }) => [view.selection?.kind === 'client', view.stage] as const,
   )
   const selection = useCardSelection()
-  const { isAppPlayground, ownsWindow } = useCapabilities()
+  const { isAppPlayground, ownsWindow, hasActivityList } = useCapabilities()
+  const isListOpen = useApp(({ view }) => view.isListOpen) && hasActivityList
+  const hasColumn = use(ColumnContext)
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   if (world === null) return null
@@ -27,6 +32,12 @@ export function StageFooter({ hasCardPlace = false }: { readonly hasCardPlace?: 
     if (isAppPlayground && !phone) return null
     return isHandheld && ownsWindow ? <ClientForm onSent={() => session.select(null)} /> : <ClientForm />
   }
+  if (selection === null && isListOpen && !hasColumn)
+    return (
+      <CardDock>
+        <ActivitySheet />
+      </CardDock>
+    )
   // A member's card is a popover, unless an opened member leaves it nowhere to float.
   if (selection === null || hasCardPlace || (selection.kind === 'member' && stage.member === null))
     return null

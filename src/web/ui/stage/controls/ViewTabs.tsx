@@ -2,6 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import * as Tabs from 'radix-ui/tabs'
 import { useEffect } from 'react'
 
+import type { Milestone } from '../../../../model/activities/activity.ts'
 import { comparePos } from '../../../../model/position.ts'
 import { useApp, useRequestedView, useSession } from '../../../session/session-context.tsx'
 import type { AppState } from '../../../session/store/app-state.ts'
@@ -109,7 +110,10 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
 /** Returns the trace ID of the latest WAL rotation or snapshot up to the displayed moment, or 0. */
 function selectLatestWalFile({ run, moment }: AppState): number {
   if (moment === null) return 0
-  return run.markers.findLast((one) => one.kind === 'wal-file' && comparePos(one, moment.pos) <= 0)?.id ?? 0
+  const isNew = ({ event }: Milestone): boolean =>
+    ['wal-cut', 'snapshot-saved'].includes(event.kind) && comparePos(event, moment.pos) <= 0
+  // Members that rotate together are one activity.
+  return run.activities.milestones.findLast(isNew)?.activity ?? 0
 }
 
 /**

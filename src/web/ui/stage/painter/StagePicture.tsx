@@ -47,6 +47,7 @@ export function StagePicture({ drawer, size, snapshot: { isPlaying, marks } }: P
       {!isCanvasShown && (
         <svg
           className={`${styles.layer} ${styles.picture}`}
+          style={{ width: size.width }}
           aria-hidden="true"
           focusable="false"
           textRendering="geometricPrecision"
@@ -54,7 +55,12 @@ export function StagePicture({ drawer, size, snapshot: { isPlaying, marks } }: P
           <SvgMarks marks={marks} />
         </svg>
       )}
-      <div ref={parent} className={`${styles.layer} ${styles.canvas}`} aria-hidden="true" />
+      <div
+        ref={parent}
+        className={`${styles.layer} ${styles.canvas}`}
+        style={{ width: size.width }}
+        aria-hidden="true"
+      />
     </>
   )
 }

@@ -1,0 +1,154 @@
+/** Merges like activities into the rows of *What happened*. The timeline's symbols are the same rows. */
+import type { TraceEventOf } from '../events/trace.ts'
+import type { ClientRequestView } from '../frames/world.ts'
+import type { Input } from '../input/input.ts'
+import type { Name } from '../name.ts'
+import { isAtInput, type Milestone } from './activity.ts'
+import { type ActivityKind, getMilestoneRow, type MilestoneName, RANKS } from './milestones.ts'
+
+export interface ActivityRow {
+  /** The ID of its first activity. */
+  readonly id: number
+  readonly kind: ActivityKind
+  /** The kind of repeat that it collects, if any. */
+  readonly series: Series | undefined
+  readonly milestones: readonly [Milestone, ...Milestone[]]
+  /** In the order sent. Background traffic lists none. */
+  readonly requests: readonly ListedRequest[]
+  /** The trace ID of the latest event that has changed it. */
+  readonly changedBy: number
+}
+
+export interface ListedRequest {
+  readonly sent: Milestone & { readonly event: TraceEventOf<'client-sent'> }
+  /** The request as of the milestone that has last decided its fate. Unset while nothing has. */
+  readonly decided?: { readonly by: Milestone; readonly view: ClientRequestView }
+}
+
+/** The side effects that have no row of their own. Each joins the latest row that has one of these milestones. */
+const PART_OF: Partial<Record<MilestoneName, readonly MilestoneName[]>> = {
+  'memory-lost': ['crashed', 'stopped', 'fatal-exit'],
+  stopped: ['closing'],
+  'vote-written': ['campaign', 'votes-requested', 'campaign-again'],
+  'leases-restarted': ['won'],
+  'stepped-down': ['quorum-lost'],
+  overwritten: ['truncated'],
+  'rows-compacted': ['compacted'],
+  'pages-freed': ['compacted'],
+  defragmented: ['defragmenting'],
+  applied: ['lease-expired'],
+}
+/** A side effect that comes later than this many simulated microseconds after its row is news of its own. */
+const MAX_SIDE_EFFECT_MICROS = 1_000_000
+
+/** The activities that recur by themselves. Until the next input, each series has one row. */
+const SERIES = {
+  'wal-cut': 'rotation',
+  'wal-cut-again': 'rotation',
+  'snapshot-saved': 'snapshot',
+  'snapshot-saved-again': 'snapshot',
+  purged: 'purge',
+  traffic: 'traffic',
+  'pre-vote': 'campaign',
+  campaign: 'campaign',
+  'leaf-split': 'split',
+  'watch-notified': 'watch',
+  'object-written': 'objects',
+  'object-response': 'objects',
+  dropped: 'drop',
+} as const satisfies Partial<Record<MilestoneName, string>>
+type Series = (typeof SERIES)[keyof typeof SERIES]
+
+/** The inputs that only set the scene for an action. */
+const UNLISTED_INPUTS: readonly Input['kind'][] = ['long-timers', 'take-over']
+
+type GrowingRow = ActivityRow & { milestones: Milestone[]; requests: ListedRequest[]; changedBy: number }
+
+/** Returns the rows of a run so far, in the order of their beginnings. More milestones only add to them. */
+export function listActivityRows(milestones: readonly Milestone[]): readonly ActivityRow[] {
+  const rows: GrowingRow[] = []
+  const byActivity = new Map<number, GrowingRow>()
+  const latest = new Map<MilestoneName, { readonly row: GrowingRow; readonly at: number }>()
+  const openSeries = new Map<string, GrowingRow>()
+  const sentBy = new Map<number, { readonly row: GrowingRow; readonly index: number }>()
+
+  const findRow = (milestone: Milestone): GrowingRow => {
+    const { name, event, activity: id } = milestone
+    const whole = (PART_OF[name] ?? [])
+      .flatMap((one) => latest.get(one) ?? [])
+      .toSorted((a, b) => b.at - a.at)[0]
+    if (whole !== undefined && event.at - whole.at <= MAX_SIDE_EFFECT_MICROS) return whole.row
+    const series = (SERIES as Partial<Record<MilestoneName, Series>>)[name]
+    if (isAtInput(milestone)) openSeries.clear()
+    // A candidate's row ends with its win, and another candidate has its own.
+    const key = event.kind === 'campaign' ? `${series} ${event.member}` : series
+    const open = key === undefined ? undefined : openSeries.get(key)
+    if (open !== undefined) return open
+    const { kind } = getMilestoneRow(milestone)
+    const row = { id, kind, series, milestones: [], requests: [], changedBy: 0 } as unknown as GrowingRow
+    if (key !== undefined) openSeries.set(key, row)
+    rows.push(row)
+    return row
+  }
+
+  for (const milestone of milestones) {
+    const { name, event, activity, requests = [] } = milestone
+    if (event.kind === 'input' && UNLISTED_INPUTS.includes(event.input.kind)) continue
+    const row = byActivity.get(activity) ?? findRow(milestone)
+    byActivity.set(activity, row)
+    latest.set(name, { row, at: event.at })
+    row.milestones.push(milestone)
+    row.changedBy = event.id
+    if (name === 'won')
+      for (const [key, open] of openSeries) if (open.series === 'campaign') openSeries.delete(key)
+    if (event.kind === 'client-sent' && name !== 'traffic') {
+      sentBy.set(event.request, { row, index: row.requests.length })
+      row.requests.push({ sent: milestone as ListedRequest['sent'] })
+    }
+    for (const view of requests) {
+      const { row: owner, index = 0 } = sentBy.get(view.request) ?? {}
+      const listed = owner?.requests[index]
+      if (owner === undefined || listed === undefined) continue
+      owner.requests[index] = { ...listed, decided: { by: milestone, view } }
+      owner.changedBy = event.id
+    }
+  }
+  return rows
+}
+
+/** Returns the milestone that says how a row has ended, or how far it has got. For requests, that is the worst news. */
+export function findOutcome({ milestones, requests, series }: ActivityRow): Milestone {
+  const decided = requests.flatMap((one) => one.decided ?? [])
+  const loss = decided.findLast(({ view }) => view.status?.kind === 'lost')?.by
+  if (loss !== undefined) return milestones.findLast(({ name }) => name === 'write-lost') ?? loss
+  const find = (...names: readonly MilestoneName[]): Milestone | undefined =>
+    milestones.findLast(({ name }) => names.includes(name))
+  const isNews = (one: Milestone): boolean => ['news', 'urgent'].includes(getMilestoneRow(one).rank)
+  const isWorded = (one: Milestone): boolean =>
+    RANKS.indexOf(getMilestoneRow(one).rank) < RANKS.indexOf('motion')
+  if (series !== undefined && series !== 'campaign') return milestones[0]
+  return (
+    find('won', 'member-change-rejected', 'configured', 'quorum-lost') ??
+    milestones.findLast(isNews) ??
+    milestones.findLast(isWorded) ??
+    milestones[0]
+  )
+}
+
+/** Returns the members that a row is about: those that act, and those that a request or a fault is aimed at. */
+export function listRowMembers({ milestones, requests }: ActivityRow): readonly Name[] {
+  if (requests.length > 0) return [...new Set(requests.map(({ sent }) => sent.event.to))]
+  const names = milestones.flatMap(({ name, event }): readonly Name[] => {
+    if (name === 'vote-written') return []
+    if (event.kind === 'partitioned') return event.groups.toSorted((a, b) => a.length - b.length)[0] ?? []
+    if (event.kind === 'violation') return event.members
+    if (event.kind === 'progress') return [event.peer]
+    if (event.kind === 'snapshot-sent' || event.kind === 'sent' || event.kind === 'client-sent')
+      return [event.to]
+    if (event.kind === 'link-cut' || event.kind === 'link-restored' || event.kind === 'dropped')
+      return [event.from, event.to]
+    const subject = event.kind === 'input' ? event.input : event
+    return 'member' in subject && typeof subject.member === 'string' ? [subject.member] : []
+  })
+  return [...new Set(names)]
+}

@@ -1,0 +1,43 @@
+import { type CSSProperties, useState } from 'react'
+
+import { PAGE_COLUMN } from '../../../renderer/layout/homes.ts'
+import { useCapabilities, useIsLive } from '../../session/session-context.tsx'
+import { ActivityList } from '../../ui/activities/ActivityList.tsx'
+import { WhyCard } from '../../ui/explain/WhyCard.tsx'
+import { useWhyCard } from '../../ui/shared/why-context.tsx'
+import { DemoSteps } from '../../ui/show-me/DemoSteps.tsx'
+import { ShowMe } from '../../ui/show-me/ShowMe.tsx'
+import { SelectionCard, useCardSelection } from '../../ui/stage/controls/SelectionCard.tsx'
+import styles from './Column.module.css'
+
+/**
+ * The playground's column: *Show me* or the one open card, above *What happened* or a demo's steps. The stage draws a
+ * decision's card in the same place, and what is there makes way until the reader reaches for it.
+ */
+export function Column() {
+  const selection = useCardSelection()
+  const hasWhyCard = useWhyCard().target !== null
+  const isDemo = useCapabilities().captionAuthor === 'demo'
+  const isLive = useIsLive()
+  // A pointer that only rests here after its click is not reaching for anything.
+  const [isReached, setReached] = useState(false)
+  const card = hasWhyCard ? <WhyCard /> : selection && <SelectionCard selection={selection} />
+  return (
+    <>
+      <div
+        className={styles.top}
+        style={{ '--height': `${PAGE_COLUMN.cardHeight}px` } as CSSProperties}
+        data-stays={isReached || hasWhyCard || undefined}
+        data-card={card !== null || undefined}
+        onPointerMove={() => setReached(true)}
+        onPointerLeave={({ pointerType }) => pointerType === 'mouse' && setReached(false)}
+        onClick={({ target, currentTarget }) => setReached(card !== null || target === currentTarget)}
+      >
+        <div className={`${styles.content} ${card === null ? '' : styles.card}`}>
+          {card ?? (!isLive && <ShowMe />)}
+        </div>
+      </div>
+      {isDemo ? <DemoSteps /> : <ActivityList />}
+    </>
+  )
+}

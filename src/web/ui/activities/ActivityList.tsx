@@ -1,0 +1,133 @@
+import { X } from 'lucide-react'
+import { type KeyboardEvent, useCallback, useEffect, useId, useRef, useState } from 'react'
+
+import type { Milestone } from '../../../model/activities/activity.ts'
+import type { ActivityRow } from '../../../model/activities/rows.ts'
+import {
+  useApp,
+  useCapabilities,
+  useIsPlaying,
+  useSession,
+  useStepSelector,
+} from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { useT } from '../kit/use-t.ts'
+import styles from './ActivityList.module.css'
+import { goBackToNow, goToMilestone } from './row-actions.ts'
+import { Row } from './Row.tsx'
+import { type ActivityListState, useActivityList } from './use-activity-list.ts'
+import { useSteadyScroll } from './use-steady-scroll.ts'
+
+/** The number of rows that are rendered at first, and that *Show earlier* adds. */
+const PAGE = 60
+
+/** *What happened*: a row for each activity that has been played, the newest last. With `onClose`, it is a sheet. */
+export function ActivityList({ onClose }: { readonly onClose?: () => void }) {
+  const t = useT()
+  const session = useSession()
+  const titleId = useId()
+  const state = useActivityList()
+  const region = useRef<HTMLElement>(null)
+  useEffect(() => () => session.setView({ pointedRow: null }), [session])
+  const backToNow = (): void => {
+    // The button is about to go.
+    if (document.activeElement?.matches(':focus-visible') === true)
+      [...(region.current?.querySelectorAll<HTMLElement>('[data-row]') ?? [])].at(-1)?.focus()
+    goBackToNow(session)
+  }
+  return (
+    <section
+      ref={region}
+      className={styles.region}
+      aria-labelledby={titleId}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape' || onClose === undefined) return
+        event.preventDefault()
+        onClose()
+      }}
+    >
+      <div className={styles.header}>
+        <h2 id={titleId}>{t('activities.title')}</h2>
+        {state?.isInPast === true && (
+          <button type="button" className={controls.link} onClick={backToNow}>
+            {t('timeline.backToNow')}
+          </button>
+        )}
+        {onClose !== undefined && (
+          <button
+            type="button"
+            className={controls.quiet}
+            aria-label={t('activities.close')}
+            onClick={onClose}
+          >
+            <X size={18} aria-hidden />
+          </button>
+        )}
+      </div>
+      {state !== null && <Rows {...state} />}
+    </section>
+  )
+}
+
+function Rows({ rows, reached, current, world, at }: ActivityListState) {
+  const t = useT()
+  const session = useSession()
+  const stage = useApp(({ view }) => view.stage)
+  const { hidesHints } = useCapabilities()
+  const scroller = useRef<HTMLDivElement>(null)
+  const handlers = useSteadyScroll(scroller)
+  const replayed = useStepSelector(({ context: { sequence } }) =>
+    sequence?.kind === 'replay' ? sequence.row : null,
+  )
+  // Two rows may share an instant, and a view has no caption for some, so a click says which one is meant.
+  const [chosen, choose] = useState<{ readonly row: number; readonly at: number } | null>(null)
+  const isPlaying = useIsPlaying()
+  const isOnChoice = useApp(({ moment }) => moment?.pos.at === chosen?.at) && !isPlaying
+  const open = replayed ?? (isOnChoice ? chosen?.row : current)
+  const go = useCallback(
+    (row: ActivityRow, milestone: Milestone): void => {
+      choose({ row: row.id, at: milestone.event.at })
+      void goToMilestone(session, milestone)
+    },
+    [session],
+  )
+
+  const [count, setCount] = useState(PAGE)
+  const openIndex = rows.findLastIndex(({ id }) => id === open)
+  const start = Math.max(0, Math.min(rows.length - count, openIndex < 0 ? Infinity : openIndex))
+  const tabStop = rows[openIndex] ?? rows.at(-1)
+  const context = { lang: t.lang, stage, hidesHints, world, at }
+  return (
+    <div ref={scroller} className={styles.scroller} data-activity-rows="" {...handlers}>
+      {start > 0 && (
+        <button type="button" className={styles.more} onClick={() => setCount(rows.length - start + PAGE)}>
+          {t('activities.earlier')}
+        </button>
+      )}
+      <ol className={styles.list} onKeyDown={moveInList}>
+        {rows.slice(start).map((row) => (
+          <Row
+            key={row.id}
+            row={row}
+            context={context}
+            reached={reached}
+            isOpen={row.id === open}
+            isTabStop={row === tabStop}
+            onGo={go}
+          />
+        ))}
+      </ol>
+    </div>
+  )
+}
+
+/** Goes to another row with the up and down arrows, Home and End. The left and right arrows step by milestone, as everywhere. */
+function moveInList(event: KeyboardEvent<HTMLElement>): void {
+  const heads = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-row]')]
+  const index = heads.findIndex((head) => head.parentElement?.contains(event.target as Node))
+  const to = { ArrowUp: index - 1, ArrowDown: index + 1, Home: 0, End: heads.length - 1 }[event.key]
+  if (to === undefined) return
+  event.preventDefault()
+  heads[to]?.focus()
+  heads[to]?.click()
+}

@@ -1,0 +1,139 @@
+import { RotateCcw } from 'lucide-react'
+import { memo, useState } from 'react'
+
+import type { Milestone } from '../../../model/activities/activity.ts'
+import { type ActivityRow, listRowMembers } from '../../../model/activities/rows.ts'
+import { findRowStop, listShownMilestones } from '../../../playback/shown-milestones.ts'
+import { useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { useT } from '../kit/use-t.ts'
+import { Pictogram } from '../shared/Pictogram.tsx'
+import { useWhyCard } from '../shared/why-context.tsx'
+import styles from './ActivityList.module.css'
+import { findMilestoneToExplain } from './row-actions.ts'
+import { findRowSymbol } from './row-symbol.ts'
+import { describeRow, listRowLines, type RowContext } from './row-text.ts'
+import { RowSummary } from './RowSummary.tsx'
+
+interface RowProps {
+  readonly row: ActivityRow
+  readonly context: RowContext
+  /** The trace ID of the latest milestone up to the playhead. */
+  readonly reached: number
+  readonly isOpen: boolean
+  readonly isTabStop: boolean
+  readonly onGo: (row: ActivityRow, milestone: Milestone) => void
+}
+
+/** An open row has its latest lines, and shows this many more on request. */
+const LINES = 12
+
+/** One row of the list. An open one has its milestones, *Replay* and *Why?*. */
+export const Row = memo(function Row(props: RowProps) {
+  const { row, context, reached, isOpen, isTabStop, onGo } = props
+  const session = useSession()
+  const { name, color } = findRowSymbol(row)
+  const point = (): void => {
+    const [from, to] = [
+      row.milestones[0].event.at,
+      listShownMilestones(row, context.stage).at(-1)?.event.at ?? 0,
+    ]
+    session.setView({ pointedRow: { from, to, members: listRowMembers(row) } })
+  }
+  const unpoint = (): void => session.setView({ pointedRow: null })
+  return (
+    <li
+      className={styles.row}
+      data-open={isOpen || undefined}
+      data-later={row.id > reached || undefined}
+      data-requests={row.requests.map(({ sent }) => sent.event.request).join(' ') || undefined}
+      onPointerEnter={point}
+      onPointerLeave={unpoint}
+    >
+      <button
+        type="button"
+        className={styles.head}
+        data-row={row.id}
+        tabIndex={isTabStop ? 0 : -1}
+        aria-current={isOpen ? 'step' : undefined}
+        onClick={() => onGo(row, findRowStop(row, context.stage))}
+        onFocus={({ target }) => target.matches(':focus-visible') && point()}
+        onBlur={unpoint}
+      >
+        <Pictogram name={name} color={color} />
+        <RowSummary text={describeRow(row, context)} row={row} />
+      </button>
+      {isOpen && <RowDetails {...props} />}
+    </li>
+  )
+}, isSameRow)
+
+function RowDetails({ row, context, reached, onGo }: RowProps) {
+  const t = useT()
+  const session = useSession()
+  const why = useWhyCard()
+  const [limit, setLimit] = useState(LINES)
+  const found = listRowLines(row, context, limit + 1)
+  const lines = found.slice(-limit)
+  const here = Math.max(...lines.map(({ milestone }) => milestone.event.id).filter((id) => id <= reached))
+  const explain = (): void => {
+    const milestone = findMilestoneToExplain(row, context.stage)
+    onGo(row, milestone)
+    why.open({ kind: 'event', ...milestone })
+  }
+  return (
+    <>
+      {found.length > limit && (
+        <button type="button" className={styles.more} onClick={() => setLimit(5 * limit)}>
+          {t('activities.earlier')}
+        </button>
+      )}
+      {/* A title may say all of a row's only milestone. */}
+      {(lines.length > 1 || row.kind === 'election' || row.requests.length > 0) && (
+        <div className={styles.lines} role="group" aria-label={t('activities.milestones')}>
+          {lines.map(({ milestone, ...text }, i) => (
+            <button
+              key={`${milestone.event.id} ${i}`}
+              type="button"
+              className={styles.line}
+              tabIndex={-1}
+              data-later={milestone.event.id > reached || undefined}
+              aria-current={milestone.event.id === here ? 'step' : undefined}
+              onClick={() => onGo(row, milestone)}
+            >
+              <RowSummary text={text} />
+            </button>
+          ))}
+        </div>
+      )}
+      <div className={styles.tools}>
+        <button type="button" className={controls.quiet} onClick={() => void session.replay(row)}>
+          <RotateCcw size={14} aria-hidden />
+          {t('activities.replay')}
+        </button>
+        <button type="button" className={controls.link} aria-label={t('activities.why')} onClick={explain}>
+          {t('why.why')}
+        </button>
+      </div>
+    </>
+  )
+}
+
+/** Returns whether a row looks the same. Every milestone makes new objects of all rows, and only an open or a waiting one follows the playhead. */
+function isSameRow(a: RowProps, b: RowProps): boolean {
+  const isSettled =
+    !b.isOpen && b.row.requests.every(({ decided }) => (decided?.view.state ?? 'waiting') !== 'waiting')
+  const isSameTime = isSettled
+    ? a.row.id > a.reached === b.row.id > b.reached
+    : a.reached === b.reached && a.context.world === b.context.world && a.context.at === b.context.at
+  return (
+    isSameTime &&
+    a.row.milestones[0] === b.row.milestones[0] &&
+    a.row.changedBy === b.row.changedBy &&
+    a.isOpen === b.isOpen &&
+    a.isTabStop === b.isTabStop &&
+    a.context.lang === b.context.lang &&
+    a.context.stage === b.context.stage &&
+    a.context.hidesHints === b.context.hidesHints
+  )
+}

@@ -1,0 +1,18 @@
+import { partitionPoint } from '../../../base/partition-point.ts'
+import type { Milestone } from '../../../model/activities/activity.ts'
+import { type ActivityRow, listActivityRows } from '../../../model/activities/rows.ts'
+import type { AppState } from '../../session/store/app-state.ts'
+
+const NO_ROWS: readonly ActivityRow[] = []
+let latest: { readonly ends: readonly unknown[]; readonly rows: readonly ActivityRow[] } | null = null
+
+/** Returns the rows of as much of the run as has been played. The result keeps its identity until a milestone is added. */
+export function selectPlayedRows({ run, moment }: Pick<AppState, 'run' | 'moment'>): readonly ActivityRow[] {
+  if (moment === null) return NO_ROWS
+  const { milestones } = run.activities
+  const count = partitionPoint<Milestone>(milestones, ({ event }) => event.at <= run.seenTo)
+  const ends = [milestones[0], milestones[count - 1], count]
+  if (latest?.ends.every((one, i) => one === ends[i]) !== true)
+    latest = { ends, rows: listActivityRows(milestones.slice(0, count)) }
+  return latest.rows
+}

@@ -1,0 +1,54 @@
+import type { Milestone } from '../../../model/activities/activity.ts'
+import type { MilestoneName } from '../../../model/activities/milestones.ts'
+import type { ActivityRow } from '../../../model/activities/rows.ts'
+import { isReadOnlyRequest } from '../../../model/input/client-request.ts'
+import type { PictogramName } from '../shared/Pictogram.tsx'
+import { termLineCssColor } from '../shared/term-colors.ts'
+
+/** A row's icon in the list, which is also its symbol on the timeline, at the time of `milestone`. */
+export interface RowSymbol {
+  readonly name: PictogramName
+  /** A CSS color. */
+  readonly color: string
+  readonly milestone: Milestone
+}
+
+const BY_KIND = {
+  request: 'star',
+  election: 'ballot',
+  watch: 'revisions',
+  fault: 'cross',
+  restart: 'plug',
+  membership: 'members',
+  storage: 'file',
+  violation: 'warning',
+} as const
+
+/** The rows whose first milestone has a better symbol than their kind. */
+const BY_NAME: Partial<Record<MilestoneName, PictogramName>> = {
+  partitioned: 'cut',
+  'link-cut': 'cut',
+  healed: 'link',
+  'link-restored': 'link',
+  input: 'tool',
+  traffic: 'entries',
+  alarm: 'warning',
+  'quorum-lost': 'warning',
+}
+
+export function findRowSymbol({ kind, milestones }: ActivityRow): RowSymbol {
+  const [first] = milestones
+  if (kind === 'election') {
+    const won = milestones.findLast(({ name }) => name === 'won')
+    if (won?.event.kind === 'election')
+      return { name: 'crown', color: termLineCssColor(won.event.term), milestone: won }
+    const rejected = milestones.find(({ name }) => name === 'stale-log')
+    if (rejected !== undefined) return { name: 'rejection', color: 'var(--bad)', milestone: rejected }
+  }
+  const isRead = first.event.kind === 'client-sent' && isReadOnlyRequest(first.event.what)
+  return {
+    name: BY_NAME[first.name] ?? (isRead ? 'eye' : BY_KIND[kind]),
+    color: 'var(--i1)',
+    milestone: first,
+  }
+}

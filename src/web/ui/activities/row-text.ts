@@ -1,0 +1,182 @@
+/** The words of a row and of its milestones. Like a caption's, they are made from the milestones' facts. */
+import { formatCompletedUserAction, formatStorageText } from '../../../i18n/captions.ts'
+import { codeTextPart, plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
+import { clientDisplayName, createCatalogTranslator } from '../../../i18n/translator.ts'
+import type { Lang } from '../../../base/lang.ts'
+import type { Milestone } from '../../../model/activities/activity.ts'
+import type { MilestoneName } from '../../../model/activities/milestones.ts'
+import {
+  type ActivityRow,
+  findOutcome,
+  type ListedRequest,
+  listRowMembers,
+} from '../../../model/activities/rows.ts'
+import { isStorageEvent } from '../../../model/events/storage-topics.ts'
+import type { World } from '../../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import { listShownMilestones } from '../../../playback/shown-milestones.ts'
+import { describeUserRequest, formatCommand } from '../../../renderer/shared/request-text.ts'
+import { explainMilestone, outlineMilestone } from '../captions/milestone-caption.ts'
+import { toHeadline } from '../captions/split-caption.ts'
+import type { CaptionView } from '../captions/state-caption.ts'
+
+export interface RowText {
+  readonly title: readonly RichTextPart[]
+  /** The outcome in a few words, unless the title has it. */
+  readonly result?: string | undefined
+  /** Why a request is stuck or has failed, or where a read got its value. */
+  readonly reason?: string | undefined
+  readonly isAlert?: boolean
+}
+
+/** One line of an open row, and the milestone that it goes to. */
+export interface RowLine extends RowText {
+  readonly milestone: Milestone
+}
+
+export interface RowContext extends CaptionView {
+  readonly lang: Lang
+  /** The displayed cluster and time, which say why a request is still waiting. */
+  readonly world: World
+  readonly at: SimMicros
+}
+
+export function describeRow(row: ActivityRow, context: RowContext): RowText {
+  const t = createCatalogTranslator('activities', context.lang)
+  const { milestones, requests, series } = row
+  const [first] = milestones
+  const [request, second] = requests
+  if (request !== undefined)
+    return second === undefined ? describeRequest(request, row, context) : describeBurst(row, context)
+  const outcome = findOutcome(row)
+  const has = (...names: readonly MilestoneName[]): boolean =>
+    milestones.some(({ name }) => names.includes(name))
+  switch (series) {
+    case 'traffic':
+    case 'objects':
+      return { title: plainTextParts(t(series)) }
+    case 'rotation':
+    case 'snapshot':
+    case 'purge': {
+      const members = listRowMembers(row)
+      const result = members.length === 1 ? members[0] : t('members', { n: members.length })
+      return { title: plainTextParts(t(series)), result }
+    }
+    default:
+  }
+  if (row.kind === 'election' && !has('won', 'quorum-lost')) {
+    const tries = milestones.filter(({ event }) => event.kind === 'campaign' && event.type === 'pre').length
+    const isRejected = has('stale-log', 'defeated')
+    const result = has('stale-log') ? t('staleLog') : isRejected ? t('rejected') : undefined
+    return {
+      title:
+        first.event.kind === 'campaign'
+          ? plainTextParts(t('campaign', { name: first.event.member }))
+          : formatHeadline(first, context),
+      result: result ?? (tries > 1 ? t('tries', { n: tries }) : undefined),
+      isAlert: isRejected,
+    }
+  }
+  if (first.event.kind === 'partitioned')
+    return { title: plainTextParts(t('cutOff', { names: listRowMembers(row) })) }
+  if (first.name === 'started' && outcome.name !== 'fatal-exit')
+    return { title: formatHeadline(first, context), result: has('caught-up') ? t('caughtUp') : undefined }
+  return { title: formatHeadline(outcome, context), isAlert: row.kind === 'violation' }
+}
+
+/** Returns the lines of an open row: the milestones that a step stops at in this view, or for a burst its requests. */
+export function listRowLines(row: ActivityRow, context: RowContext, limit: number): readonly RowLine[] {
+  const { milestones, requests } = row
+  if (requests.length > 1)
+    return requests
+      .slice(-limit)
+      .map((one) => ({ ...describeRequest(one, row, context), milestone: one.decided?.by ?? one.sent }))
+  return listShownMilestones(row, context.stage)
+    .slice(-limit)
+    .flatMap((milestone) => {
+      const line = outlineMilestone(milestone, milestones[0], context, context.lang)?.line
+      const title = line === undefined ? formatHeadline(milestone, context) : withoutPeriod(line)
+      return title.length === 0 ? [] : { title, milestone }
+    })
+}
+
+function describeRequest({ sent, decided }: ListedRequest, row: ActivityRow, context: RowContext): RowText {
+  const { lang, world } = context
+  const t = createCatalogTranslator('picture', lang)
+  const { client, request, what, to } = sent.event
+  const shown = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
+  const view =
+    decided !== undefined && decided.view.state !== 'waiting' ? decided.view : (shown ?? decided?.view)
+  const about = sent.summary?.kind === 'changeSent' ? sent.summary.about : view?.about
+  const command = formatCommand({ what, ...(about !== undefined && { about }) })
+  const title = [codeTextPart(command), ...plainTextParts(formatRoute(client, [to], lang))]
+  if (view === undefined) return { title, result: t('waiting') }
+  const { results, reasons, isAlert } = describeUserRequest(view, { ...context, t })
+  const change = row.kind === 'membership' ? findOutcome(row) : undefined
+  const isDecided = change?.name === 'configured' || change?.name === 'member-change-rejected'
+  const reason = isDecided
+    ? formatHeadline(change, context)
+        .map(({ text }) => text)
+        .join('')
+    : reasons[0]
+  // A saved write is the most common row, and fits in one line.
+  const isSaved = view.state === 'ok' && what.verb === 'put' && !isAlert
+  return { title, result: results[isSaved ? 1 : 0], reason, isAlert }
+}
+
+function describeBurst(row: ActivityRow, context: RowContext): RowText {
+  const { requests } = row
+  const t = createCatalogTranslator('activities', context.lang)
+  const counts = { saved: 0, lost: 0, failed: 0, waiting: 0 }
+  for (const one of requests) counts[classifyWrite(one, context)]++
+  const members = [...new Set(requests.map(({ sent }) => sent.event.to))]
+  const route = formatRoute(requests[0]?.sent.event.client ?? USER_CLIENT_NAME, members, context.lang)
+  const title = plainTextParts(t('writes', { n: requests.length }) + route)
+  if (counts.saved === requests.length) {
+    const revision = Math.max(...requests.map(({ decided }) => decided?.view.revision ?? 0))
+    return { title, result: t('savedUpTo', { revision }) }
+  }
+  const result = (['saved', 'lost', 'failed', 'waiting'] as const)
+    .flatMap((fate) => (counts[fate] === 0 ? [] : t(fate, { n: counts[fate] })))
+    .join(' · ')
+  // One write's reason is never given for all.
+  const troubled = requests
+    .filter((one) => classifyWrite(one, context) !== 'saved')
+    .map((one) => describeRequest(one, row, context))
+  const reason = troubled.every((one) => one.reason === troubled[0]?.reason) ? troubled[0]?.reason : undefined
+  return { title, result, reason, isAlert: troubled.some(({ isAlert }) => isAlert) }
+}
+
+function classifyWrite({ decided }: ListedRequest, { hidesHints }: RowContext) {
+  const { state = 'waiting', status } = decided?.view ?? {}
+  if (status?.kind === 'lost' && hidesHints !== true) return 'lost'
+  if (state === 'ok' || status?.kind === 'committed') return 'saved'
+  return state === 'waiting' ? 'waiting' : 'failed'
+}
+
+/** Formats the members that got a request, after its client unless that is the reader. */
+function formatRoute(client: string, members: readonly string[], lang: Lang): string {
+  return `${client === USER_CLIENT_NAME ? '' : ` · ${clientDisplayName(client, lang)}`} → ${members.join(', ')}`
+}
+
+/** Returns what has happened at a milestone, without its consequences, which do not last. Empty if it has no words. */
+function formatHeadline({ event, summary }: Milestone, context: RowContext): readonly RichTextPart[] {
+  const { lang } = context
+  if (event.kind === 'sent')
+    return plainTextParts(createCatalogTranslator('activities', lang)('entriesSent', event))
+  const facts = summary === undefined || summary.kind === 'consequence' ? { event } : { event, summary }
+  const parts =
+    explainMilestone(facts, context, lang) ??
+    (isStorageEvent(event) ? formatStorageText(event, 'caption', lang) : null) ??
+    (event.kind === 'input' ? formatCompletedUserAction(event.input, lang) : [])
+  return withoutPeriod(toHeadline(parts))
+}
+
+function withoutPeriod(parts: readonly RichTextPart[]): readonly RichTextPart[] {
+  return parts.map((part, i) => ({
+    ...part,
+    strong: false,
+    text: i < parts.length - 1 ? part.text : part.text.replace(/[.。]$/, ''),
+  }))
+}

@@ -1,0 +1,99 @@
+import { useCallback, useMemo, useSyncExternalStore } from 'react'
+import { shallow } from 'zustand/shallow'
+
+import { partitionPoint } from '../../../base/partition-point.ts'
+import type { ActivityRow } from '../../../model/activities/rows.ts'
+import type { World } from '../../../model/frames/world.ts'
+import { comparePos, type SimMicros, START_POS } from '../../../model/position.ts'
+import { useSession } from '../../session/session-context.tsx'
+import type { Session } from '../../session/session.ts'
+import type { AppState } from '../../session/store/app-state.ts'
+import { computeCaption } from '../captions/use-caption.ts'
+import { subscribeToBeat } from '../shared/frame-loop.ts'
+import { selectPlayedRows } from './played-rows.ts'
+
+export interface ActivityListState {
+  readonly rows: readonly ActivityRow[]
+  /** The trace ID of the latest milestone up to the playhead, or -1. */
+  readonly reached: number
+  /** Whether the playhead is before a milestone that has been played. */
+  readonly isInPast: boolean
+  /** The row that the caption is about, or was about last. */
+  readonly current: number | null
+  /** The displayed cluster and time. They are kept up to date only while a listed request waits. */
+  readonly world: World
+  readonly at: SimMicros
+}
+
+/** Returns the rows and the playhead's place among them, or null until a run has loaded. At a fixed speed, it changes once per beat at most. */
+export function useActivityList(): ActivityListState | null {
+  const session = useSession()
+  const source = useMemo(() => createSource(session), [session])
+  const subscribe = useCallback(
+    (onChange: () => void) => {
+      const update = (): void => {
+        if (source.update()) onChange()
+      }
+      update()
+      const stops = [
+        subscribeToBeat(session, update),
+        session.store.subscribe((now, before) => {
+          // The Auto speed leaves time for each milestone.
+          const isDue = now.playback.speed === 'auto' && countReached(now) !== countReached(before)
+          if (isDue || now.run.epoch !== before.run.epoch) update()
+        }),
+      ]
+      return () => stops.forEach((stop) => stop())
+    },
+    [session, source],
+  )
+  return useSyncExternalStore(subscribe, source.read)
+}
+
+function createSource(session: Session) {
+  let state: ActivityListState | null = null
+  const update = (): boolean => {
+    const app = session.store.getState()
+    const { run, moment } = app
+    if (moment === null) return false
+    const rows = selectPlayedRows(app)
+    const { milestones } = run.activities
+    const past = countReached(app)
+    const reached = milestones[past - 1]?.event.id ?? -1
+    const isWaiting = moment.world.clients.some(({ requests }) =>
+      requests.some((one) => one.state === 'waiting' && one.isForeground),
+    )
+    const keepsTime = state !== null && !isWaiting && state.rows === rows && state.reached === reached
+    const current = findCaptionedRow(session, rows) ?? state?.current ?? null
+    const next = {
+      rows,
+      reached,
+      isInPast: (milestones[past]?.event.at ?? Infinity) <= run.seenTo && moment.pos.at < run.seenTo,
+      current: current !== null && current <= reached ? current : null,
+      world: keepsTime ? (state?.world ?? moment.world) : moment.world,
+      at: keepsTime ? (state?.at ?? 0) : session.playhead(),
+    }
+    if (shallow(next, state)) return false
+    state = next
+    return true
+  }
+  update()
+  return { update, read: () => state }
+}
+
+/** Returns the number of milestones up to the displayed moment. */
+function countReached({ run, moment }: AppState): number {
+  return partitionPoint(
+    run.activities.milestones,
+    ({ event }) => comparePos(event, moment?.pos ?? START_POS) <= 0,
+  )
+}
+
+function findCaptionedRow(session: Session, rows: readonly ActivityRow[]): number | undefined {
+  const { event, facts } = computeCaption(session, session.store.getState().view.lang)
+  if ('request' in facts)
+    return rows.findLast(({ requests }) => requests.some(({ sent }) => sent.event.request === facts.request))
+      ?.id
+  if (event === null) return undefined
+  return rows.findLast(({ milestones }) => milestones.some((one) => one.event.id === event.id))?.id
+}

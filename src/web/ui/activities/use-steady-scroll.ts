@@ -1,0 +1,61 @@
+import { type PointerEvent, type RefObject, useLayoutEffect, useRef } from 'react'
+
+/** A list that is scrolled to within this many pixels of its end follows the newest row. */
+const END_SLACK = 8
+
+/**
+ * Scrolls a list to its newest or its current row, unless the reader has scrolled away from that. While they point at the
+ * list, the line under the pointer stays in its place instead, whatever grows or shrinks above it.
+ * Returns the scroller's event handlers.
+ */
+export function useSteadyScroll(scroller: RefObject<HTMLElement | null>) {
+  const pointed = useRef<{ readonly element: Element; readonly top: number } | null>(null)
+  const follows = useRef(true)
+  /** The last position that was not the reader's doing. */
+  const ownTop = useRef(0)
+  const settle = (): void => {
+    const box = scroller.current
+    if (box === null) return
+    const pad = (side: 'paddingTop' | 'paddingBottom', pixels: number): void => {
+      box.querySelector('ol')?.style.setProperty(`--${side}`, `${Math.max(0, pixels)}px`)
+    }
+    const { element, top = 0 } = pointed.current ?? {}
+    if (element?.isConnected === true) {
+      if (Math.abs(element.getBoundingClientRect().top - top) < 1) return
+      pad('paddingTop', 0)
+      pad('paddingBottom', box.clientHeight)
+      const wanted = box.scrollTop + element.getBoundingClientRect().top - top
+      pad('paddingTop', -wanted)
+      box.scrollTop = wanted
+    } else {
+      pad('paddingTop', 0)
+      pad('paddingBottom', 0)
+      if (!follows.current) return
+      box.scrollTop = box.scrollHeight
+      const current = box.querySelector('[data-open]')
+      if (current !== null)
+        box.scrollTop += Math.min(0, current.getBoundingClientRect().top - box.getBoundingClientRect().top)
+    }
+    ownTop.current = box.scrollTop
+  }
+  useLayoutEffect(settle)
+  const point = ({ target }: PointerEvent): void => {
+    const element = (target as Element).closest('button, li')
+    pointed.current = element && { element, top: element.getBoundingClientRect().top }
+  }
+  return {
+    onPointerMove: point,
+    onPointerDown: point,
+    onPointerLeave: (): void => {
+      pointed.current = null
+    },
+    onScroll: (): void => {
+      const box = scroller.current
+      if (box === null || Math.abs(box.scrollTop - ownTop.current) < 1) return
+      ownTop.current = box.scrollTop
+      follows.current = box.scrollHeight - box.scrollTop - box.clientHeight < END_SLACK
+      const element = pointed.current?.element
+      if (element !== undefined) pointed.current = { element, top: element.getBoundingClientRect().top }
+    },
+  }
+}

@@ -1,0 +1,140 @@
+import { within } from '@testing-library/dom'
+import { expect, test } from 'vitest'
+
+import { openPage, type Page } from '../support/page/open-page.ts'
+import {
+  advanceTime,
+  clickButton,
+  clickPowerButton,
+  clickTab,
+  getNarration,
+  pressOn,
+  putKey,
+  readDrawnTexts,
+  readMemberInRole,
+} from '../support/page/user-actions.ts'
+
+const getList = (page: Page): HTMLElement => page.getByRole('region', { name: 'What happened' })
+const readText = (element: Element): string => element.textContent.replace(/\s+/g, ' ').trim()
+const getHeads = (page: Page): HTMLElement[] =>
+  within(getList(page))
+    .getAllByRole('listitem')
+    .map((row) => within(row).getAllByRole('button')[0]!)
+const readRows = (page: Page): readonly string[] => getHeads(page).map(readText)
+const readLines = (page: Page): readonly string[] =>
+  within(page.getByRole('group', { name: 'Milestones' }))
+    .getAllByRole('button')
+    .map(readText)
+const clickRow = (page: Page, text: RegExp): Promise<void> =>
+  page.user.click(getHeads(page).findLast((head) => text.test(readText(head)))!)
+
+/** Opens a paused page on which the leader has crashed, another is elected, and a key is written. */
+async function openAfterFailover(hash = '#motion=reduced'): Promise<Page> {
+  const page = await openPage(hash)
+  await clickPowerButton(page, 'n3')
+  await advanceTime(page, 3)
+  await clickButton(page, 'Write a key')
+  await advanceTime(page, 1)
+  return page
+}
+
+test('a first visit lists the opening election and the sample writes, and nothing that is still to come', async () => {
+  const page = await openPage('#motion=reduced', { readsAheadWhilePaused: true })
+  const opening = [
+    'n3 is elected leader of term 2',
+    'The WAL rotates 5 members',
+    '7 writes · app → n1 Saved up to rev 8',
+  ]
+  expect(readRows(page)).toEqual(opening)
+  await clickPowerButton(page, 'n3')
+  expect(readRows(page)).toEqual([...opening, 'n3, the leader, crashed'])
+})
+
+test('a click on a row pauses on its outcome, later rows stay, and Back to now returns', async () => {
+  const page = await openAfterFailover()
+  const [rows, now] = [readRows(page), page.api.state().at]
+  expect(page.queryByRole('button', { name: 'Back to now' })).toBeNull()
+  await clickRow(page, /is elected leader of term 3/)
+  expect(getNarration(page)).toHaveTextContent('is elected leader of term 3')
+  expect(readRows(page)).toEqual(rows)
+  expect(getHeads(page).at(-1)?.parentElement).toHaveAttribute('data-later')
+  const { name } = readMemberInRole(page, 'leader')
+  expect(readLines(page)).toEqual([
+    `${name} times out, and starts a pre-vote`,
+    `${name} asks for votes`,
+    `${name} is elected leader of term 3`,
+  ])
+  await clickButton(page, `${name} asks for votes`)
+  expect(getNarration(page)).toHaveTextContent(`${name} starts an election for term 3`)
+  await clickButton(page, 'Back to now')
+  expect(page.api.state().at).toBe(now)
+})
+
+test('acting in the past drops the later rows, and Undo brings them back', async () => {
+  const page = await openAfterFailover()
+  const rows = readRows(page)
+  await clickRow(page, /n3, the leader, crashed/)
+  await clickPowerButton(page, 'n1')
+  expect(readRows(page).slice(-2)).toEqual(['n3, the leader, crashed', 'n1, a follower, crashed'])
+  await clickButton(page, 'Undo')
+  expect(readRows(page)).toEqual(rows)
+})
+
+test('Replay shows every stage of a write that practice has shortened, and rests at its end', async () => {
+  const page = await openPage('#play=0')
+  for (let i = 0; i < 3; i++) {
+    await clickButton(page, 'Write a key')
+    await advanceTime(page, 1)
+  }
+  await clickRow(page, /^put /)
+  await clickButton(page, 'Replay')
+  await page.runUntil(() => /replicates it as entry/.test(getNarration(page).textContent))
+  await page.runUntil(() => /commits entry/.test(getNarration(page).textContent))
+  await page.runUntil(() => page.queryByRole('button', { name: 'Play' }) !== null)
+  expect(getNarration(page)).toHaveTextContent('succeeded')
+})
+
+test('a write’s milestones are its stages inside the opened member', async () => {
+  const page = await openPage('#motion=reduced')
+  await clickButton(page, 'Write a key')
+  await advanceTime(page, 1)
+  await clickRow(page, /^put /)
+  expect(readLines(page)).toContain('n3 commits entry 20')
+  await clickTab(page, 'WAL')
+  expect(readLines(page)).toContain('After the fsync, entry 20 will survive a crash')
+  expect(readLines(page)).not.toContain('n3 commits entry 20')
+})
+
+test('a write to a leader that is cut off says why it waits, and then stays lost', async () => {
+  const page = await openPage('#motion=reduced')
+  await clickButton(page, 'Partition')
+  await clickButton(page, 'Write a key')
+  await advanceTime(page, 0.5)
+  expect(readRows(page).at(-1)).toMatch(/^put .* → n3 Waiting 0.5 \/ 5 s n3 cannot reach a majority$/)
+  await advanceTime(page, 6)
+  await clickButton(page, 'Heal')
+  // The cluster itself remembers only a client's last few requests.
+  for (let i = 0; i < 8; i++) {
+    await advanceTime(page, 1)
+    await clickButton(page, 'Read')
+  }
+  expect(readDrawnTexts(page, 'client')).toMatch(/put .* → n3\s+Timed out\s+Sent to n3, it can never commit/)
+})
+
+test('the arrow keys go from row to row, in a list that is one tab stop', async () => {
+  const page = await openAfterFailover()
+  expect(getHeads(page).filter(({ tabIndex }) => tabIndex === 0)).toHaveLength(1)
+  await pressOn(page, getHeads(page).at(-1)!, '{Home}')
+  expect(getNarration(page)).toHaveTextContent('n3 is elected leader of term 2')
+  await page.user.keyboard('{ArrowDown}{ArrowDown}{ArrowDown}')
+  expect(readText(page.document.activeElement!)).toBe('n3, the leader, crashed')
+  expect(getNarration(page)).toHaveTextContent('n3, is down')
+})
+
+test('keys and values are text', async () => {
+  const page = await openPage('#motion=reduced')
+  await putKey(page, '<b>k</b>', '<i>v')
+  await advanceTime(page, 1)
+  expect(readRows(page).join()).toContain('<b>k</b>')
+  expect(getList(page).querySelector('b, i')).toBeNull()
+})

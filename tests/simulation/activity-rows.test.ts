@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest'
+
+import { LANGS } from '../../src/base/lang.ts'
+import { Rng } from '../../src/base/rng.ts'
+import { partsToPlainText } from '../../src/i18n/text-part.ts'
+import { listActivityRows } from '../../src/model/activities/rows.ts'
+import { USER_CLIENT_NAME } from '../../src/model/input/client-name.ts'
+import { posAtEndOfInstant } from '../../src/model/position.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
+import { createView } from '../../src/model/view.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
+import { createPowerInput } from '../../src/web/session/fault-inputs.ts'
+import { selectPlayedRows } from '../../src/web/ui/activities/played-rows.ts'
+import { describeRow, listRowLines } from '../../src/web/ui/activities/row-text.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
+import { driveSession } from '../support/session-driver.ts'
+
+const VIEWS = [createView('cluster'), createView('wal', 'n1'), createView('revisions', 'n2')]
+
+test.each(fuzzSeeds(8))(
+  'after random play with seed %i, the rows have words, only grow, and know each write’s fate',
+  async (seed) => {
+    const rng = Rng.fromSeed(seed).fork('rows')
+    const { session, playFor } = await driveSession()
+    const getWorld = () => session.store.getState().moment!.world
+    const letPass = (seconds: number) =>
+      session.seek({ at: session.playhead() + seconds * 1_000_000, seq: 0 })
+    try {
+      for (let i = 0; i < 20; i++) {
+        const member = rng.pick(getWorld().members)
+        const actions = [
+          () => session.writeSample(member.name),
+          () => session.writeSample(),
+          () => session.readSample(member.name),
+          () => session.act(createPowerInput(member)),
+          () => (getWorld().links.groups === null ? session.isolate(null) : session.act({ kind: 'heal' })),
+          () => letPass(rng.pick([2, 6])),
+        ]
+        await rng.pick(actions)()
+        await playFor(rng.pick([80, 400]))
+      }
+      await session.act({ kind: 'heal' })
+      for (const member of getWorld().members)
+        if (member.status === 'down') await session.act(createPowerInput(member))
+      await letPass(15)
+
+      const state = session.store.getState()
+      const [rows, world] = [selectPlayedRows(state), getWorld()]
+      for (const row of rows)
+        for (const lang of LANGS)
+          for (const stage of VIEWS) {
+            const context = { lang, stage, world, at: session.playhead() }
+            expect(partsToPlainText(describeRow(row, context).title), row.milestones[0].name).not.toBe('')
+            expect(listRowLines(row, context, 12), row.milestones[0].name).not.toEqual([])
+          }
+
+      const { milestones } = state.run.activities
+      const earlier = listActivityRows(milestones.slice(0, rng.pick(milestones.map((_, i) => i))))
+      expect(rows.slice(0, earlier.length).map(({ id }) => id)).toEqual(earlier.map(({ id }) => id))
+
+      // The cluster's history is the judge: a write is saved if, and only if, a leader has committed its entry.
+      const { recording } = state.run
+      const committed = listCommittedRequests(recording!, session.playhead())
+      for (const { sent, decided } of rows.flatMap(({ requests }) => requests)) {
+        const { client, what, request } = sent.event
+        if (client !== USER_CLIENT_NAME || what.verb !== 'put') continue
+        const { state: reply, status } = decided!.view
+        expect(reply === 'ok' || status?.kind === 'committed', `request ${request}`).toBe(
+          committed.has(request),
+        )
+        if (reply === 'timeout' && !committed.has(request)) expect(status?.kind).toBe('lost')
+      }
+    } finally {
+      session.dispose()
+    }
+  },
+)
+
+function listCommittedRequests(recording: Recording, until: number): ReadonlySet<number> {
+  const player = RecordingPlayer.start(recording)
+  player.runTo(posAtEndOfInstant(until))
+  const events = player.sim.trace.since(0)
+  const applied = new Set(events.flatMap((one) => (one.kind === 'applied' ? `${one.index} ${one.term}` : [])))
+  return new Set(
+    events
+      .flatMap((one) => (one.kind === 'appended' ? one.entries : []))
+      .flatMap(({ index, term, asked }) => (applied.has(`${index} ${term}`) ? (asked?.request ?? []) : [])),
+  )
+}
