@@ -106,6 +106,32 @@ test('a caption that says "only n3" comes with a check that says so', () => {
   expect(unchecked).toEqual([])
 })
 
+/** A headline shows from the start of its step, so a win in its first sentence would stand above an unfinished count. */
+test('no headline opens with a win that its step has yet to show', () => {
+  const win =
+    /^[^.]*\b(?:wins|does win|is (?:re)?elected|(?:they|and) elect|takes over|becomes? the leader)\b/
+  const early = stories.flatMap(({ name }) => {
+    const { runs, steps } = playBuiltInStory(name)
+    // The first step opens at its end.
+    const played = steps.flatMap((step, i) => [
+      ...(i === 0 ? [] : [{ caption: step, from: steps[i - 1]!.pos }]),
+      ...[...step.answers, ...step.followUps].flatMap(({ captions }) =>
+        captions.map((caption, j) => ({ caption, from: (captions[j - 1] ?? step).pos })),
+      ),
+    ])
+    return played.flatMap(({ caption: { headline, line, run, pos }, from }) => {
+      if (!win.test(proseToText(headline))) return []
+      const player = RecordingPlayer.start(runs[run]!.recording)
+      player.runTo(pos)
+      const isWonLater = player.sim.trace
+        .since(player.sim.trace.firstRetainedId)
+        .some((one) => one.kind === 'election' && one.result === 'won' && !one.pre && one.at > from.at + 1000)
+      return isWonLater ? `${name}:${line} ${proseToText(headline)}` : []
+    })
+  })
+  expect(early).toEqual([])
+})
+
 test("a playlist's durations allow 20 seconds for every step and every question", () => {
   const { cards } = readGuide('en')
   const links = [...cards.values()].flatMap((card) => card.links?.filter(({ minutes }) => minutes > 0) ?? [])
