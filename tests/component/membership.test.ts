@@ -156,3 +156,18 @@ test.each([
   await page.runUntil(() => /refuses|joins/.test(page.api.drawn().caption))
   expect(page.api.drawn().caption).toContain(text)
 })
+
+test.each([
+  ['members=3', /must be a majority/, /every voter has been connected/],
+  ['members=3&release=3.5.2', /every voter has been connected/, /must be a majority/],
+])('with %s, the why-card of a refused member states only that release’s rule', async (hash, own, other) => {
+  const page = await openPage(`#${hash}`)
+  await advanceTime(page, 1)
+  await clickButton(page, 'Crash n2')
+  await advanceTime(page, 3)
+  await clickButton(page, 'Add member')
+  await page.runUntil(() => page.api.drawn().caption.includes('refuses'))
+  await clickButton(page, 'Why?')
+  expect(page.queryByText(own)).not.toBeNull()
+  expect(page.queryByText(other)).toBeNull()
+})

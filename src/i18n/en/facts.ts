@@ -248,6 +248,9 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   'strict-check': {
     rule: 'Strict reconfiguration check: after the change the voters that have started must be a majority, and so must those connected for 5 s.',
   },
+  'strict-check-all': {
+    rule: 'Strict reconfiguration check: this release adds a member only if every voter has been connected for 5 s, and enough have started to form the new quorum.',
+  },
   'ready-learner': {
     rule: 'A learner can be promoted once it has 90% of the leader’s log: a voter that lags would raise the quorum and could not yet help to reach it.',
   },

@@ -222,6 +222,9 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   'strict-check': {
     rule: '成员变更检查：变更之后，启动过的投票成员要够法定人数，连满 5 秒的也要够。',
   },
+  'strict-check-all': {
+    rule: '成员变更检查：这个版本要求所有投票成员都连满 5 秒，且启动过的够新的法定人数，才能添加成员。',
+  },
   'ready-learner': {
     rule: '学习者有了领导者日志的 90% 才能提升：落后的投票成员会让法定人数变大，自己却还帮不上忙。',
   },

@@ -109,6 +109,10 @@ export const WHY_CARD_RULES = {
     thesis: '§4.1, §4.2.1',
     code: 'etcdserver/server.go mayAddMember, mayRemoveMember; api/membership/cluster.go IsReadyTo…',
   },
+  'strict-check-all': {
+    thesis: '§4.1, §4.2.1',
+    code: 'etcdserver/server.go mayAddMember; etcdserver/util.go isConnectedFullySince',
+  },
   'ready-learner': { thesis: '§4.2.1', code: 'etcdserver/server.go isLearnerReady' },
   'valid-change': {
     thesis: '§4.1',

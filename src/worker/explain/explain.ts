@@ -314,8 +314,11 @@ function explainRejectedChange(
 ): WhyCardData {
   switch (event.reason) {
     case 'not-enough-started':
-    case 'unhealthy':
-      return createWhyCard(event, 'strict-check', [], tallyVotersForRejectedReconfig(event, context))
+    case 'unhealthy': {
+      const needsAll = event.needsAll === true && event.what.verb === 'member-add'
+      const rule = needsAll ? 'strict-check-all' : 'strict-check'
+      return createWhyCard(event, rule, [], tallyVotersForRejectedReconfig(event, context))
+    }
     case 'learner-not-ready':
       return createWhyCard(event, 'ready-learner')
     default:

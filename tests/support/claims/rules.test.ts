@@ -196,6 +196,11 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant
   learner: { ...configured, change: 'learner-added' },
   removed: { ...configured, change: 'removed' },
   'strict-check': rejection,
+  'strict-check-all': {
+    ...rejection,
+    what: { verb: 'member-add', name: 'n4', peerURLs: [], learner: false },
+    needsAll: true,
+  },
   'ready-learner': { ...rejection, reason: 'learner-not-ready', percent: 95 },
   'valid-change': { ...rejection, reason: 'id-exists' },
   joint: { ...committed, to: LAST + 1 },

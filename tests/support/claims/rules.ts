@@ -190,6 +190,10 @@ const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
       return reason !== 'unhealthy' || left < (what.verb === 'member-remove' ? quorum : needs)
     },
   },
+  'strict-check-all': {
+    'member-change-rejected': ({ reason, what, needsAll, missing }) =>
+      needsAll !== true || what.verb !== 'member-add' || reason !== 'unhealthy' || missing.length > 0,
+  },
   'ready-learner': {
     'member-change-rejected': ({ reason, what, percent }) =>
       what.verb !== 'member-promote' ||
