@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { commandName, type EtcdctlCommandSpec } from '../../src/etcd/etcdctl/command-spec.ts'
 import { getEtcdctl } from '../../src/etcd/etcdctl/etcdctl.ts'
 import { getEtcdutl } from '../../src/etcd/etcdctl/etcdutl.ts'
+import { findRequestObstacle } from '../../src/model/frames/request-obstacle.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { CTRL_C } from '../../src/model/panels/console.ts'
 import { defaultAppClusterConfig } from '../../src/model/recording/config.ts'
@@ -15,6 +16,7 @@ import {
   type Step,
 } from '../support/captions/console-play.ts'
 import { findRunContradictions } from '../support/captions/oracle.ts'
+import { listFalseCauses } from '../support/captions/request-facts.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 
@@ -73,8 +75,8 @@ test.each(CONSOLE_CASES.map((lines, row) => [lines.join('; '), lines, row] as co
   },
 )
 
-/** In these, only a hub can be elected, a delete of nothing commits late, and a leader is cut off just after a commit. */
-const REGRESSION_SEEDS = [203, 1107, 1258]
+/** In these, only a hub can be elected, a delete of nothing commits late, a leader is cut off just after a commit, and a lost lease grant is retried. */
+const REGRESSION_SEEDS = [203, 1107, 1258, 5012]
 
 test.each([...fuzzSeeds(4), ...REGRESSION_SEEDS])(
   'with late and duplicate messages and seed %i, no row or caption contradicts the run',
@@ -82,6 +84,41 @@ test.each([...fuzzSeeds(4), ...REGRESSION_SEEDS])(
     expect(findRunContradictions(await playConsoleRandomly(seed))).toEqual({})
   },
 )
+
+describe('a request that a follower cannot serve has its real cause', () => {
+  const FAULTS: Readonly<Record<string, Input>> = {
+    'no-majority': { kind: 'partition', groups: [['n1', 'n3'], ['n2']] },
+    'peer-paused': { kind: 'pause', member: 'n1' },
+    'leader-unheard': cut('n1', 'n2'),
+  }
+  const LINES = [
+    'alarm list',
+    'auth status',
+    'user add ann:pw',
+    'role list',
+    'get k --user=root:pw',
+    'lease timetolive $lease',
+    'lease keep-alive $lease --once',
+  ]
+  test.each(
+    LINES.flatMap((line, row) => rotateColumns(row, Object.keys(FAULTS)).map((kind) => [line, kind])),
+  )('%s: %s', async (line, kind) => {
+    const run = await recordConsole(1, THREE, async (reader) => {
+      await reader.run([{ kind: 'transfer', member: 'n1' }], 500)
+      await reader.type('lease grant 60')
+      await reader.run(200, [FAULTS[kind]!])
+      await reader.type(`${line} --endpoints=n2 --command-timeout=500ms --dial-timeout=500ms`)
+      await reader.run(800)
+    })
+    const last = run.samples.at(-1)!
+    const request = last.world.clients[0]!.requests.at(-1)!
+    // Some commands ignore the timeout.
+    if (request.state === 'waiting') expect(findRequestObstacle(request, last.world)?.kind).toBe(kind)
+    else expect(request).toMatchObject({ state: 'timeout', status: { obstacle: { kind } } })
+    expect(listFalseCauses(last, new Set())).toEqual([])
+    expect(findRunContradictions(run)).toEqual({})
+  })
+})
 
 test('a lock passes to the next in line when its holder’s lease expires', async () => {
   const { lines, samples } = await recordConsole(1, THREE, async ({ type, run }) => {

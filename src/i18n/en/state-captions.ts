@@ -36,6 +36,8 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer 
       return p`${stuck} A new leader has committed without it.`
     case 'proposal-lost':
       return p`${stuck} It never reached the leader, and is not resent.`
+    case 'awaits-retry':
+      return p`${waits} It was lost, and its client retries after a timeout.`
     case 'read-deferred':
       return p`${waits} ${name(peer)} must first commit a write in its own term.`
     case 'slow-network':

@@ -41,6 +41,8 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer 
       return p`${stuck}新领导者提交的日志里没有它。`
     case 'proposal-lost':
       return p`${stuck}它没有送达领导者，也不会重发。`
+    case 'awaits-retry':
+      return p`${waits}它丢失了，客户端会在超时后重试。`
     case 'read-deferred':
       return p`${waits}${name(peer)} 必须先在本任期提交一次写入。`
     case 'slow-network':

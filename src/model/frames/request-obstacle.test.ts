@@ -42,3 +42,25 @@ test('a write that a leader has appended did not lack one', () => {
   const links = { ...healthy.links, groups: [['n1', 'n3'], ['n2']] }
   expect(findRequestObstacle(write, { ...healthy, links })?.kind).toBe('leader-changed')
 })
+
+test.each([
+  ['n2', undefined],
+  ['n1', undefined],
+  ['n3', 'no-majority'],
+])('a lease request to %s needs the leader, but no majority', (to, kind) => {
+  const world = createHealthyTestWorld(5)
+  const request = { to, state: 'waiting', what: { verb: 'lease-timetolive' } } as ClientRequestView
+  const links = { ...world.links, groups: [['n1', 'n2'], ['n3'], ['n4', 'n5']] }
+  expect(findRequestObstacle(request, { ...world, links })?.kind).toBe(kind)
+})
+
+test.each([
+  ['user-list', true, 'proposal-lost'],
+  ['authenticate', true, 'proposal-lost'],
+  ['authenticate', false, 'read-index-lost'],
+])('a dropped message of %s (a proposal: %s) is reported as %s', (verb, isProposal, kind) => {
+  const status = { kind: 'dropped', isProposal }
+  const request = { to: 'n1', state: 'waiting', what: { verb }, status } as ClientRequestView
+  const members = healthy.members.map((one) => ({ ...one, term: one.last.term }))
+  expect(findRequestObstacle(request, { ...healthy, members })?.kind).toBe(kind)
+})

@@ -1,5 +1,10 @@
 /** Why a pending request cannot finish, as an observer sees it. Its client only sees that no reply comes. */
-import { isMembershipRequest, isReadOnlyRequest, needsQuorum } from '../input/client-request.ts'
+import {
+  type ClientRequest,
+  getRequestRoute,
+  isMembershipRequest,
+  isStreamingRequest,
+} from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import { getAvailability } from './consequence.ts'
 import { isBlockedOnFsync } from './cluster-condition.ts'
@@ -26,8 +31,16 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   if (status?.kind === 'lost') return { kind: 'overwritten', member: to }
   if (member.status !== 'running') return { kind: member.status, member: to }
   if (status?.kind === 'ignored' && isMembershipRequest(what)) return { kind: 'change-ignored', member: to }
-  // A learner refuses at once. A member that is starting needs a commit before it serves anything.
-  if ((!needsQuorum(what) || member.isLearner) && member.isStarting !== true) return null
+  // A stream waits even while all is well.
+  const route = isStreamingRequest(what) ? 'local' : getRequestRoute(what)
+  // A member that is starting needs a commit before it serves anything.
+  if (member.isStarting !== true) {
+    // A learner refuses at once.
+    if (route === 'local' || member.isLearner) return null
+    const lessor = route === 'leader' ? findLinkedLeader(member, world) : undefined
+    if (lessor !== undefined)
+      return holdsLeaseRequest(lessor, what, to) ? { kind: 'slow-disk', member: lessor.name } : null
+  }
   // A member that knows of the commit answers without anyone's help.
   if (entry !== undefined && member.commit >= entry.index && termAtIndex(member, entry.index) === entry.term)
     return isBlockedOnFsync(member) ? { kind: 'slow-disk', member: to } : null
@@ -41,21 +54,25 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   if (!isLinked && !reachesMajority(member, world) && (isLed || !mayGetLeader(member, world)))
     return { kind: isDeaf(member, world) ? 'deaf' : 'no-majority', member: to }
   if (!isLinked && isLed) return { kind: 'leader-unreachable', member: to }
-  const isRead = isReadOnlyRequest(what)
-  if (isDropped && !isRead) return { kind: 'proposal-lost', member: to }
+  if (status?.kind === 'awaits-retry') return { kind: 'awaits-retry', member: to }
+  const isProposal =
+    route === 'proposal' ||
+    entry !== undefined ||
+    (status !== undefined && 'isProposal' in status && status.isProposal)
+  if (isDropped && isProposal) return { kind: 'proposal-lost', member: to }
   const findPaused = (peer: Name | null): RequestObstacle | null =>
     peer !== null && world.members.some((one) => one.name === peer && one.status === 'paused')
       ? { kind: 'peer-paused', member: to, peer }
       : null
   // A proposal is not resent, so it stays in a paused member's queue even after another is elected.
-  const queued = status?.kind === 'forwarded' && !isRead ? findPaused(status.to) : null
+  const queued = status?.kind === 'forwarded' && isProposal ? findPaused(status.to) : null
   if (queued !== null) return queued
   if (world.links.lossPermille >= HEAVY_LOSS_PERMILLE && world.cluster.voters > 1)
     return { kind: 'message-loss', member: to }
 
   // A write needs an fsync of its own. A read only waits for one that is under way.
   const isStalled = (one: MemberView): boolean =>
-    isBlockedOnFsync(one) || (!isRead && one.disk.fsyncMicros > one.tickMicros)
+    isBlockedOnFsync(one) || (isProposal && one.disk.fsyncMicros > one.tickMicros)
   if (isStalled(member)) return { kind: 'slow-disk', member: to }
   const followed = isLed ? undefined : findHeardLeader(member, world)
   if (followed !== undefined) return { kind: 'stuck-leader', member: followed.name }
@@ -67,9 +84,30 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
     return { kind: 'slow-disk', member: stalled[0].name }
   if (member.lead !== leader.name && entry === undefined) return leaderless
   // Only a leader that appends no empty entry when it is elected can be in this state.
-  if (isRead && leader.last.term < leader.term && world.cluster.voters > 1)
+  if (route === 'read-index' && !isProposal && leader.last.term < leader.term && world.cluster.voters > 1)
     return { kind: 'read-deferred', member: to, peer: leader.name }
   return isDropped ? { kind: 'read-index-lost', member: to } : null
+}
+
+/** Returns the leader that a member is, or follows and exchanges messages with. It serves leases even without a majority. */
+function findLinkedLeader({ name, lead }: MemberView, { members, links }: World): MemberView | undefined {
+  return members.find(
+    (one) =>
+      one.name === lead &&
+      one.status === 'running' &&
+      one.role === 'leader' &&
+      (one.name === name ||
+        (isNetworkLinkUp(links, name, one.name) && isNetworkLinkUp(links, one.name, name))),
+  )
+}
+
+/**
+ * Returns whether a leader's disk holds up a lease request that was sent to `to`. A stalled leader confirms its
+ * leadership before it renews its own client's lease, and one with entries to apply may not know the lease yet.
+ */
+function holdsLeaseRequest(leader: MemberView, { verb }: ClientRequest, to: Name): boolean {
+  const needsConfirmation = verb === 'lease-keep-alive' && leader.name === to
+  return isBlockedOnFsync(leader) && (needsConfirmation || leader.applied < leader.commit)
 }
 
 /** Returns whether a member that is no leader exchanges messages with a voter that may become one. */

@@ -218,13 +218,17 @@ export interface ClientRequestView extends ReplyFacts {
 /** Where a request is, or what has become of it. */
 export type RequestStatus =
   /** While the user waits: its proposal or its latest ReadIndex request was sent to `to`, as the supposed leader. */
-  | { readonly kind: 'forwarded'; readonly to: Name }
+  | { readonly kind: 'forwarded'; readonly to: Name; readonly isProposal: boolean }
+  /** While the user waits: its proposal or its latest ReadIndex request was dropped. */
+  | { readonly kind: 'dropped'; readonly isProposal: boolean }
   /** While the user waits: a leader has taken the proposal, but has appended no entry for it. */
   | { readonly kind: 'ignored' }
   /** While the user waits: a leader has its entry, which may be committed already. */
   | { readonly kind: 'appended'; readonly entry: TermAndIndex; readonly isCommitted: boolean }
-  /** While the user waits: the reply is on its way, or the proposal or the latest ReadIndex request was dropped. */
-  | { readonly kind: 'replying' | 'dropped' }
+  /** While the user waits: the reply is on its way. */
+  | { readonly kind: 'replying' }
+  /** While the user waits: its proposal was dropped or overwritten, and its client has time left to repeat it. */
+  | { readonly kind: 'awaits-retry' }
   /** The write has taken effect, although its client has stopped waiting. `revision` is 0 if it changed no key. */
   | { readonly kind: 'committed'; readonly revision: number; readonly obstacle: RequestObstacle | null }
   /**
@@ -286,8 +290,10 @@ export interface RequestObstacle {
     | 'slow-disk'
     /** A later leader has committed without the write's entry. */
     | 'overwritten'
-    /** The write never reached the current leader. etcd does not resend it. */
+    /** The write never reached the current leader. etcd does not resend it, and its client will not either. */
     | 'proposal-lost'
+    /** The proposal was dropped or overwritten. The client repeats the request once the member reports a timeout. */
+    | 'awaits-retry'
     /** The leader has appended an empty entry in place of a membership change, because another may be under way. */
     | 'change-ignored'
     /** The member resends its ReadIndex request after half a second. */

@@ -194,15 +194,41 @@ export function isStreamingRequest(request: ClientRequest): boolean {
   return request.verb === 'watch' || (request.verb === 'lease-keep-alive' && !request.once)
 }
 
-/** Returns whether a request for keys, leases or members goes through Raft, as a proposal or a linearizable read. */
-export function needsQuorum(request: ClientRequest): boolean {
-  if (request.verb === 'get') return !request.serializable
-  if (request.verb === 'txn') return [...request.success, ...request.failure].some(needsQuorum)
-  if (request.verb === 'member-list') return request.linearizable === true
-  return (
-    isMembershipRequest(request) ||
-    ['put', 'del', 'compaction', 'lease-grant', 'lease-revoke'].includes(request.verb)
-  )
+/**
+ * How a member serves a request: by itself, by asking the leader outside Raft, after a ReadIndex round, or through the
+ * log.
+ */
+type RequestRoute = 'local' | 'leader' | 'read-index' | 'proposal'
+
+/** Returns a request's route. After its ReadIndex round, `authenticate` also proposes its token. */
+export function getRequestRoute(request: ClientRequest): RequestRoute {
+  switch (request.verb) {
+    case 'get':
+      return request.serializable ? 'local' : 'read-index'
+    case 'txn': {
+      const routes = [...request.success, ...request.failure].map(getRequestRoute)
+      return (['proposal', 'read-index'] as const).find((route) => routes.includes(route)) ?? 'local'
+    }
+    case 'member-list':
+      return request.linearizable === true ? 'read-index' : 'local'
+    case 'authenticate':
+      return 'read-index'
+    case 'lease-keep-alive':
+    case 'lease-timetolive':
+      return 'leader'
+    case 'watch':
+    case 'watch-progress':
+    case 'lease-list':
+    case 'status':
+    case 'hash-kv':
+    case 'defragment':
+    case 'snapshot':
+    case 'move-leader':
+      return 'local'
+    default:
+      // This includes the auth and alarm requests that only read.
+      return 'proposal'
+  }
 }
 
 const READ_VERBS: ReadonlySet<ClientRequest['verb']> = new Set<ClientRequest['verb']>([

@@ -101,7 +101,8 @@ test.each<[Partial<ClientRequestView>, string]>([
   [{ what: GET }, 'reading'],
   [{ status: { kind: 'appended', entry: { index: 9, term: 2 }, isCommitted: false } }, 'replicating'],
   [{ status: { kind: 'replying' } }, 'replying'],
-  [{ status: { kind: 'dropped' } }, 'waiting'],
+  [{ status: { kind: 'dropped', isProposal: true } }, 'waiting'],
+  [{ status: { kind: 'awaits-retry' } }, 'waiting'],
   [{ isForeground: false }, 'waiting'],
 ])('until it is stuck, a request with %j names its phase, "%s", and has no clock', (changes, phase) => {
   const request = {

@@ -164,7 +164,7 @@ function capitalize(text: string): string {
 
 /** Returns how far a waiting request has got. That is known only for a foreground request. */
 function findPhase({ what, status, isForeground }: ClientRequestView) {
-  if (!isForeground || status?.kind === 'dropped' || status?.kind === 'lost') return 'waiting'
+  if (!isForeground || ['dropped', 'awaits-retry', 'lost'].includes(status?.kind ?? '')) return 'waiting'
   if (status?.kind === 'replying') return 'replying'
   if (status?.kind === 'appended') return 'replicating'
   return what.verb === 'get' ? 'reading' : 'sending'

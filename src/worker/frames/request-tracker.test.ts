@@ -31,6 +31,7 @@ function lookAt(run: SeekableRun, ms: number) {
   const request = world.clients[0]!.requests.at(-1)!
   return {
     leader: world.cluster.leader,
+    state: request.state,
     status: request.status,
     obstacle: findRequestObstacle(request, world),
   }
@@ -48,6 +49,30 @@ test('a write that was forwarded to a paused leader waits for it, and times out 
 test('a write no longer waits for a paused leader that has crashed', () => {
   const run = createRun({ 0: PAUSE_LEADER, 1: PUT, 3000: { kind: 'crash', member: 'n3' } })
   expect(lookAt(run, 3100).obstacle?.kind).toBe('proposal-lost')
+})
+
+const GRANT = { ...PUT, request: { verb: 'lease-grant', ttl: 60, id: '0' } } as const
+
+test.each([
+  ['a lease grant with time left', { ...GRANT, timeoutMicros: 10_000_000 }, 'awaits-retry'],
+  ['a lease grant whose client gives up first', GRANT, 'proposal-lost'],
+  ['a put with time left', { ...PUT, timeoutMicros: 10_000_000 }, 'proposal-lost'],
+])('the lost proposal of %s has the obstacle that its client’s retries imply', (_, input, kind) => {
+  const run = createRun({ 0: PAUSE_LEADER, 1: input, 3000: { kind: 'crash', member: 'n3' } })
+  expect(lookAt(run, 3100).obstacle?.kind).toBe(kind)
+  expect(lookAt(run, 10_100).state).toBe(kind === 'awaits-retry' ? 'ok' : 'timeout')
+})
+
+test('a lease grant whose entry is overwritten is not lost while its client retries', () => {
+  const run = createRun({
+    0: { kind: 'partition', groups: [['n3'], ['n1', 'n2', 'n4', 'n5']] },
+    1: { ...GRANT, to: ['n3'], timeoutMicros: 10_000_000 },
+    4000: { kind: 'heal' },
+  })
+  expect(lookAt(run, 5000).obstacle?.kind).toBe('awaits-retry')
+  for (let ms = 7000; ms < 7300; ms += 5)
+    expect(['awaits-retry', undefined], `at ${ms} ms`).toContain(lookAt(run, ms).obstacle?.kind)
+  expect(lookAt(run, 8000).state).toBe('ok')
 })
 
 test('a lost connection is put down to the crash, although the member is back', () => {

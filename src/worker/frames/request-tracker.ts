@@ -14,6 +14,7 @@ import { isStreamingRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
+import { willRetryAfterTimeout } from '../../sim/cluster/clients/send-requests.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { CommitHistory } from './commit-history.ts'
 import { type AcknowledgedWrite, judgeRead, listWrites } from './judge-read.ts'
@@ -28,7 +29,8 @@ const IGNORED: RequestStatus = { kind: 'ignored' }
 
 /** What became known about a request at trace event `id`. It holds until the next fact of its kind. */
 type Fact = { readonly id: number } & (
-  | { readonly kind: 'transit'; readonly status: RequestStatus }
+  | { readonly kind: 'transit'; readonly status: RequestStatus | undefined }
+  | { readonly kind: 'retried'; readonly at: SimMicros }
   | { readonly kind: 'appended'; readonly entry: TermAndIndex }
   | { readonly kind: 'waited'; readonly at: SimMicros; readonly obstacle: RequestObstacle | null }
   | { readonly kind: 'judged'; readonly verdict: RequestVerdict }
@@ -53,7 +55,10 @@ export class RequestTracker {
       for (const { index, term, asked } of event.entries)
         if (asked !== undefined) this.add(asked.request, { id, kind: 'appended', entry: { index, term } })
     } else if (event.kind === 'proposal-dropped') {
-      this.add(event.request, { id, kind: 'transit', status: { kind: 'dropped' } })
+      this.add(event.request, { id, kind: 'transit', status: { kind: 'dropped', isProposal: true } })
+    } else if (event.kind === 'client-retry' && event.why === 'timed-out') {
+      this.add(event.request, { id, kind: 'retried', at: event.at })
+      this.add(event.request, { id, kind: 'transit', status: undefined })
     } else if (event.kind === 'proposed' && event.outcome === 'appended') {
       this.add(event.request, { id, kind: 'transit', status: IGNORED })
     } else if (event.kind === 'received' && event.type === 'MsgProp') {
@@ -65,12 +70,14 @@ export class RequestTracker {
         this.add(sent.request, { id, kind: 'transit', status: IGNORED })
     } else if (event.kind === 'sent' || event.kind === 'dropped') {
       const sent = event.kind === 'sent' ? event : sim.trace.get(event.sent)
-      if (sent?.kind === 'sent' && (sent.type === 'MsgProp' || sent.type === 'MsgReadIndex'))
-        this.add(sent.request, {
-          id,
-          kind: 'transit',
-          status: event === sent ? { kind: 'forwarded', to: sent.to } : { kind: 'dropped' },
-        })
+      if (sent?.kind !== 'sent' || (sent.type !== 'MsgProp' && sent.type !== 'MsgReadIndex')) return
+      const isProposal = sent.type === 'MsgProp'
+      this.add(sent.request, {
+        id,
+        kind: 'transit',
+        status:
+          event === sent ? { kind: 'forwarded', to: sent.to, isProposal } : { kind: 'dropped', isProposal },
+      })
     }
   }
 
@@ -147,14 +154,17 @@ export class RequestTracker {
     const reportedAt = isForeground ? sim.writeLostAt(request) : null
     const supersededIn = outcome?.outcome === 'superseded' ? outcome.leaderTerm : null
     const obstacle = verdict?.kind === 'blocked' ? verdict.obstacle : null
-    if (reportedAt !== null || supersededIn !== null)
+    const progress = isWaiting ? this.findProgress(request, sim) : undefined
+    // An overwritten entry is not the end of a request whose client makes another attempt.
+    const isLastAttempt = !isWaiting || progress?.kind === 'appended' || progress?.kind === 'dropped'
+    if (reportedAt !== null || (supersededIn !== null && isLastAttempt))
       return { kind: 'lost', reportedAt, supersededIn, obstacle }
     if (!isWaiting)
       return outcome === null ? verdict : { kind: 'committed', revision: outcome.revision, obstacle }
     const isReplying = [...sim.flights.values()].some(
       (one) => one.type === 'ClientReply' && one.request === request,
     )
-    return isReplying ? { kind: 'replying' } : this.findProgress(request, until)
+    return isReplying ? { kind: 'replying' } : progress
   }
 
   /** Like `statusOf` for a request that has ended. A write counts as committed even before it is applied, and then has no revision yet. */
@@ -169,11 +179,24 @@ export class RequestTracker {
   }
 
   /** Returns how far a request has got toward the leader's log, whether or not its client still waits. */
-  private findProgress(request: number, until: number): RequestStatus | undefined {
-    const entry = this.entryOf(request, until)
-    if (entry !== null)
-      return { kind: 'appended', entry, isCommitted: this.outcomeOf(request, until)?.outcome === 'committed' }
-    return this.findLast('transit', request, until)?.status
+  private findProgress(request: number, sim: Simulation): RequestStatus | undefined {
+    const until = sim.trace.length
+    const appended = this.findLast('appended', request, until)
+    const retried = this.findLast('retried', request, until)
+    const transit = this.findLast('transit', request, until)?.status
+    const outcome = this.outcomeOf(request, until)?.outcome
+    // The entry of an earlier attempt counts for as long as it may commit.
+    const hasEntry = appended !== undefined && (outcome !== 'superseded' || appended.id > (retried?.id ?? -1))
+    if (hasEntry ? outcome === 'superseded' : transit?.kind === 'dropped') {
+      const opened = sim.clients
+        .flatMap(({ name, requests }) => (isRemoteClientName(name) ? [] : requests))
+        .find((one) => one.request === request)
+      if (opened !== undefined && willRetryAfterTimeout(opened, retried?.at ?? opened.sentAt, sim.config))
+        return { kind: 'awaits-retry' }
+    }
+    return hasEntry
+      ? { kind: 'appended', entry: appended.entry, isCommitted: outcome === 'committed' }
+      : transit
   }
 
   private finish(event: TraceEventOf<'client-done'>, sim: Simulation, buildWorld: () => World): void {
@@ -222,7 +245,7 @@ export class RequestTracker {
   private findObstacle(request: number, sim: Simulation, world: World): RequestObstacle | null {
     const found = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
     if (found === undefined) return null
-    const progress = this.findProgress(request, sim.trace.length)
+    const progress = this.findProgress(request, sim)
     // A write that reached no log is lost only because its client has given up.
     const status = progress?.kind === 'appended' && found.status?.kind === 'lost' ? found.status : progress
     return findRequestObstacle({ ...found, state: 'waiting', status }, world)

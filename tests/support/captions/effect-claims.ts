@@ -124,6 +124,11 @@ function isRequestStuck(
     case 'overwritten':
     case 'proposal-lost':
       return isDoomed
+    case 'awaits-retry':
+      return (
+        next('client-retry').some((one) => one.request === request) ||
+        !next('client-done').some((one) => one.request === request && one.status === 'timeout')
+      )
     case 'deaf':
       return neverFinishes && hearsNobody(member, world)
     case 'leader-unreachable':

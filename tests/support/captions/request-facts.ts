@@ -128,6 +128,7 @@ export function areVerdictsTrue({
   listHistory,
 }: PageSample): boolean {
   if (event?.kind === 'outage-ended' && findOutageEnd({ members, history: listHistory() }) < 0) return false
+  if (facts.kind === 'request' && !isFateTrue(facts.request, facts.obstacle, listHistory)) return false
   const demands = listDemands(facts)
   if (demands.length === 0) return true
   const history = listHistory()
@@ -283,6 +284,7 @@ class ReplayedState {
       this.term = event.entries.find(({ asked }) => asked?.request === this.request)?.term ?? this.term
     if (!('request' in event) || event.request !== this.request) return
     if (event.kind === 'client-sent' || event.kind === 'client-retry') this.to = event.to ?? this.to
+    if (event.kind === 'client-retry' && event.why === 'timed-out') this.isDropped = false
     if (event.kind === 'proposed') this.hasReachedLeader = event.outcome === 'appended'
     if (event.kind === 'proposal-dropped') this.isDropped = true
     if (event.kind === 'sent' && (event.type === 'MsgProp' || event.type === 'MsgReadIndex'))
@@ -309,6 +311,8 @@ const OBSTACLE_CLAIMS: Readonly<
   'slow-disk': (state, { member }) => state.slowDisks.has(member),
   overwritten: ({ term, committedTerm }) => term !== null && committedTerm > term,
   'proposal-lost': ({ isDropped, term }) => isDropped && term === null,
+  'awaits-retry': ({ isDropped, term, committedTerm }) =>
+    isDropped || (term !== null && committedTerm > term),
   'change-ignored': ({ hasReachedLeader, isDropped, term }) =>
     hasReachedLeader && !isDropped && term === null,
   'read-index-lost': ({ isDropped, forward }) => isDropped && forward?.type === 'MsgReadIndex',
@@ -322,6 +326,27 @@ const OBSTACLE_CLAIMS: Readonly<
 function hasWorkingLeader(state: ReplayedState): boolean {
   const lead = state.members.get(state.to)?.lead ?? ''
   return state.listLeaders().includes(lead) && state.canSend(lead, state.to) && !state.lacksMajority(lead)
+}
+
+/** The obstacles that say where a request's message went, which the world does not show. */
+const FATES: readonly RequestObstacle['kind'][] = [
+  'peer-paused',
+  'proposal-lost',
+  'awaits-retry',
+  'change-ignored',
+  'read-index-lost',
+]
+
+/** Returns whether the history so far bears out what a waiting request's obstacle says of its message. */
+function isFateTrue(
+  request: number,
+  obstacle: RequestObstacle,
+  listHistory: PageSample['listHistory'],
+): boolean {
+  if (!FATES.includes(obstacle.kind)) return true
+  const state = new ReplayedState(request)
+  for (const event of listHistory()) state.observe(event)
+  return OBSTACLE_CLAIMS[obstacle.kind](state, obstacle)
 }
 
 /** Returns whether an obstacle held at some time between the sending of a request and its end. */

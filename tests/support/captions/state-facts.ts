@@ -2,7 +2,7 @@
 import type { ClusterCondition } from '../../../src/model/frames/cluster-condition.ts'
 import type { DiskCondition } from '../../../src/model/frames/disk-faults.ts'
 import { isNetworkLinkUp, reachableVoters } from '../../../src/model/frames/reachability.ts'
-import type { RequestObstacle, World } from '../../../src/model/frames/world.ts'
+import type { ClientRequestView, RequestObstacle, World } from '../../../src/model/frames/world.ts'
 import type { StateFacts } from '../../../src/web/ui/captions/state-caption.ts'
 import {
   areLinked,
@@ -17,6 +17,7 @@ import {
   listLeaders,
   reachesMajority,
   running,
+  termAt,
 } from './world-checks.ts'
 
 export function isStateTrue(facts: StateFacts, world: World): boolean {
@@ -27,7 +28,7 @@ export function isStateTrue(facts: StateFacts, world: World): boolean {
       const request = waiting.find((one) => one.request === facts.request)
       if (request?.isForeground !== true || (request.what.verb === 'get') !== (facts.action === 'read'))
         return false
-      return facts.kind === 'underWay' || isInTheWay(facts.obstacle, request.to, world)
+      return facts.kind === 'underWay' || isInTheWay(facts.obstacle, request, world)
     }
     case 'openedDown':
       return !isUp(findMember(world, facts.member))
@@ -47,8 +48,12 @@ export function isStateTrue(facts: StateFacts, world: World): boolean {
   }
 }
 
-/** Checks why a request to the member `to` waits. `request-facts.ts` checks what has become of its entry. */
-function isInTheWay({ kind, member: name }: RequestObstacle, to: string, world: World): boolean {
+/** Checks why a request waits. `request-facts.ts` checks what has become of its messages and its entry. */
+function isInTheWay(
+  { kind, member: name, peer }: RequestObstacle,
+  { to, what }: ClientRequestView,
+  world: World,
+): boolean {
   const [member, leaders] = [findMember(world, name), listLeaders(world)]
   if (kind === 'stuck-leader') return is(member, 'leader') && !leadsMajority(member, world)
   if (kind === 'slow-disk') return member.disk.fsyncMicros > 10_000 || member.disk.sync !== null
@@ -69,8 +74,24 @@ function isInTheWay({ kind, member: name }: RequestObstacle, to: string, world: 
       return hasNoMajorityLeader(world) || leaders.some((leader) => leader.name !== member.lead)
     case 'message-loss':
       return world.links.lossPermille > 0
-    default:
+    case 'peer-paused':
+      return member.status === 'running' && findMember(world, peer!).status === 'paused'
+    case 'read-deferred':
+      return (
+        ['get', 'txn', 'member-list', 'authenticate'].includes(what.verb) &&
+        leaders.some((leader) => leader.name === peer && termAt(leader, leader.commit) !== leader.term)
+      )
+    case 'change-ignored':
+      return what.verb.startsWith('member-')
+    case 'proposal-lost':
+    case 'awaits-retry':
+    case 'read-index-lost':
+    case 'overwritten':
+      // The world does not show these.
       return true
+    case 'slow-network':
+      // Only a timeout has this cause.
+      return false
   }
 }
 

@@ -2,7 +2,7 @@ import { defined } from '../../../base/assert.ts'
 import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import { isStreamingRequest, type ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
-import { serverRequestTimeout } from '../../../model/recording/config.ts'
+import { type ClusterConfig, serverRequestTimeout } from '../../../model/recording/config.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { getReleaseBehavior, type ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { SimMicros } from '../../../model/position.ts'
@@ -170,6 +170,18 @@ const REPEATABLE_VERBS: readonly ClientRequest['verb'][] = [
   'role-get',
   'role-list',
 ]
+
+/** Returns whether a simulated client will repeat a request if its attempt that began at `attemptAt` times out on the member. */
+export function willRetryAfterTimeout(
+  { what, deadline }: Pick<SimRequest, 'what' | 'deadline'>,
+  attemptAt: SimMicros,
+  config: ClusterConfig,
+): boolean {
+  return (
+    findRetryReason(what, RPC_ERRORS.timeout, getReleaseBehavior(config.release)) !== null &&
+    attemptAt + serverRequestTimeout(config) < deadline
+  )
+}
 
 /**
  * Returns why etcd's client retries a request after this error, or null if it reports the error. It never retries a
