@@ -4,7 +4,6 @@ import type { TextImporter } from '../i18n/translator.ts'
 export const startup: readonly TextImporter[] = [
   (lang) => import(`./assignments/i18n/${lang}/startup.ts`),
   (lang) => import(`./log-tables/i18n/${lang}/startup.ts`),
-  (lang) => import(`./serve/i18n/${lang}/startup.ts`),
   (lang) => import(`./slides/i18n/${lang}/startup.ts`),
 ]
 

@@ -280,4 +280,12 @@ export const activities = {
   lost: (p: { n: number }) => `${p.n} lost`,
   failed: (p: { n: number }) => `${p.n} not confirmed`,
   waiting: (p: { n: number }) => `${p.n} waiting`,
+  requests: (p: { n: number }) => (p.n === 1 ? '1 request' : `${p.n} requests`),
+  backgroundRequests: (p: { n: number }) =>
+    p.n === 1 ? '1 background request' : `${p.n} background requests`,
+  requestsFailed: (p: { n: number }) => `${p.n} failed`,
+  abandoned: 'Client gave up',
+  requestsLabel: 'Requests',
+  pickHint: 'Pick one to watch it slowly.',
+  sampled: (p: { n: number }) => `This is a sample of ${p.n}.`,
 }

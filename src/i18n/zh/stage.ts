@@ -255,4 +255,11 @@ export const activities: Catalog<'activities'> = {
   lost: (p) => `${p.n} 次已丢失`,
   failed: (p) => `${p.n} 次未确认`,
   waiting: (p) => `${p.n} 次等待中`,
+  requests: (p) => `${p.n} 个请求`,
+  backgroundRequests: (p) => `${p.n} 个后台请求`,
+  requestsFailed: (p) => `${p.n} 个失败`,
+  abandoned: '客户端已放弃',
+  requestsLabel: '请求',
+  pickHint: '选择一个，用慢动作观看。',
+  sampled: (p) => `这里抽样列出了 ${p.n} 个。`,
 }

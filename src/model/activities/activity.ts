@@ -1,6 +1,7 @@
 /** A run as a list of what happened. The worker sends milestones, and the page groups them into activities. */
 import type { TraceEvent } from '../events/trace.ts'
 import type { ClientRequestView } from '../frames/world.ts'
+import type { Name } from '../name.ts'
 import { comparePos, type Pos, type SimMicros } from '../position.ts'
 import { type ActivityKind, getMilestoneRow, type MilestoneName } from './milestones.ts'
 import type { MilestoneSummary } from './summary.ts'
@@ -42,10 +43,34 @@ export type Pulse = { readonly at: SimMicros; readonly seq: number } & (
   | { readonly kind: 'heartbeat'; readonly micros: SimMicros }
 )
 
-/** All that pacing reads of a run, or of a part of it. Each list is in trace order. */
+/** A request of a real client, as that client knows it. */
+export interface RemoteRequest {
+  readonly client: Name
+  readonly view: ClientRequestView
+}
+
+/** How a stretch of remote requests stands at a position. The counts are totals since it began. */
+export interface Tally extends Pos {
+  /** The stretch's latest event. Its `activity` is the stretch's ID, which is the trace ID of its first request. */
+  readonly latest: Milestone
+  /** Whether its requests are those that an application or a client library sends by itself. */
+  readonly isBackground: boolean
+  readonly sent: number
+  readonly failed: number
+  /** Open streams do not count. */
+  readonly waiting: number
+  /** The first few. */
+  readonly clients: readonly Name[]
+  /** The requests that have changed since its previous tally, or under heavy load a sample of them. */
+  readonly requests: readonly RemoteRequest[]
+}
+
+/** All that pacing and the list read of a run, or of a part of it. Each list is in trace order. */
 export interface ActivityLog {
   readonly milestones: readonly Milestone[]
   readonly pulses: readonly Pulse[]
+  /** Only the list reads these, and only the worker takes them. */
+  readonly tallies?: readonly Tally[]
 }
 
 export const EMPTY_ACTIVITY_LOG: ActivityLog = { milestones: [], pulses: [] }
@@ -77,11 +102,15 @@ export function listActivities(milestones: readonly Milestone[]): ReadonlyMap<nu
 }
 
 /** Returns a log without what is before `since`. The last pulse that says whether there is a leader stays. */
-export function forgetActivitiesBefore({ milestones, pulses }: ActivityLog, since: SimMicros): ActivityLog {
+export function forgetActivitiesBefore(
+  { milestones, pulses, tallies = [] }: ActivityLog,
+  since: SimMicros,
+): Required<ActivityLog> {
   const state = pulses.findLast(({ at, kind }) => at < since && kind !== 'heartbeat')
   return {
     milestones: milestones.filter(({ event }) => event.at >= since),
     pulses: pulses.filter((pulse) => pulse.at >= since || pulse === state),
+    tallies: tallies.filter(({ at }) => at >= since),
   }
 }
 

@@ -12,6 +12,7 @@ import { getMilestoneRow, isMilestoneName } from './milestones.ts'
 import { createRequests, recognizeRequest } from './requests.ts'
 import { createRhythm, recognizePulses } from './rhythm.ts'
 import { createStorage, recognizeStorage } from './storage.ts'
+import { createStretches, tallyRequests } from './stretches.ts'
 
 /** Bounds the memory of a long, busy run: the times that a milestone that is not urgent, or a heartbeat recurs after an input, and the same once it has occurred `many` times. */
 const REPEATS = { atFirst: 600, many: 3000, later: 20 }
@@ -50,6 +51,12 @@ export class ActivityRecognizer {
     return { milestones, pulses }
   }
 
+  /** Like `observe` for the one step at `pos`, and also counts the remote requests that get no milestones. */
+  observeStep(events: readonly TraceEvent[], pos: Pos): ActivityLog {
+    const log = this.observe(events)
+    return { ...log, tallies: tallyRequests(this.state.stretches, events, log.milestones, pos) }
+  }
+
   private noteInput(event: TraceEvent & { readonly kind: 'input' }): void {
     const { state } = this
     state.input = posBefore(event)
@@ -85,6 +92,7 @@ function createState(config: ClusterConfig, picked: number | null) {
     input: null as Pos | null,
     fault: null as Pos | null,
     requests: createRequests(picked),
+    stretches: createStretches(),
     elections: createElections(),
     catchUps: createCatchUps(),
     storage: createStorage(),

@@ -10,7 +10,7 @@ import type { Finding } from './finding.ts'
 import type { MilestoneName } from './milestones.ts'
 
 /** A remote client's request is followed if that client has sent no other for this long. */
-const ISOLATION_MICROS: SimMicros = 2_000_000
+export const ISOLATION_MICROS: SimMicros = 2_000_000
 /** The latest requests that are remembered, because a write's fate may be decided after its reply. */
 const MAX_KNOWN = 256
 /** The latest writes whose entries are followed. */

@@ -1,10 +1,12 @@
 /** Merges like activities into the rows of *What happened*. The timeline's symbols are the same rows. */
 import type { TraceEventOf } from '../events/trace.ts'
 import type { ClientRequestView } from '../frames/world.ts'
+import { isRemoteClientName } from '../input/client-name.ts'
 import type { Input } from '../input/input.ts'
 import type { Name } from '../name.ts'
-import { isAtInput, type Milestone } from './activity.ts'
+import { isAtInput, type Milestone, type RemoteRequest, type Tally } from './activity.ts'
 import { type ActivityKind, getMilestoneRow, type MilestoneName, RANKS } from './milestones.ts'
+import { toRequestView, withReply } from './stretches.ts'
 
 export interface ActivityRow {
   /** The ID of its first activity. */
@@ -17,6 +19,14 @@ export interface ActivityRow {
   readonly requests: readonly ListedRequest[]
   /** The trace ID of the latest event that has changed it. */
   readonly changedBy: number
+  /** Set if it is a stretch of remote requests. Its own `requests` are then empty. */
+  readonly stretch?: StretchOfRow
+}
+
+export interface StretchOfRow {
+  readonly tallies: readonly [Tally, ...Tally[]]
+  /** The rows that it has in place of the list: those of its requests that have milestones, such as a picked one. */
+  readonly parts: readonly ActivityRow[]
 }
 
 export interface ListedRequest {
@@ -65,7 +75,15 @@ const UNLISTED_INPUTS: readonly Input['kind'][] = ['long-timers', 'take-over']
 type GrowingRow = ActivityRow & { milestones: Milestone[]; requests: ListedRequest[]; changedBy: number }
 
 /** Returns the rows of a run so far, in the order of their beginnings. More milestones only add to them. */
-export function listActivityRows(milestones: readonly Milestone[]): readonly ActivityRow[] {
+export function listActivityRows(
+  milestones: readonly Milestone[],
+  tallies: readonly Tally[] = [],
+): readonly ActivityRow[] {
+  const rows = groupMilestones(milestones)
+  return tallies.length === 0 ? rows : addStretches(rows, tallies)
+}
+
+function groupMilestones(milestones: readonly Milestone[]): readonly ActivityRow[] {
   const rows: GrowingRow[] = []
   const byActivity = new Map<number, GrowingRow>()
   const latest = new Map<MilestoneName, { readonly row: GrowingRow; readonly at: number }>()
@@ -105,7 +123,11 @@ export function listActivityRows(milestones: readonly Milestone[]): readonly Act
       sentBy.set(event.request, { row, index: row.requests.length })
       row.requests.push({ sent: milestone as ListedRequest['sent'] })
     }
-    for (const view of requests) {
+    const { sent } = row.requests[0] ?? {}
+    // A busy remote client has forgotten a request by the time of its reply.
+    const isForgotten =
+      event.kind === 'client-done' && isRemoteClientName(event.client) && requests.length === 0
+    for (const view of isForgotten && sent ? [withReply(toRequestView(sent.event), event)] : requests) {
       const { row: owner, index = 0 } = sentBy.get(view.request) ?? {}
       const listed = owner?.requests[index]
       if (owner === undefined || listed === undefined) continue
@@ -116,8 +138,51 @@ export function listActivityRows(milestones: readonly Milestone[]): readonly Act
   return rows
 }
 
+function addStretches(rows: readonly ActivityRow[], tallies: readonly Tally[]): readonly ActivityRow[] {
+  const byRequest = new Map(rows.map((row) => [row.requests[0]?.sent.event.request, row]))
+  const stretches = new Map<number, { tallies: [Tally, ...Tally[]]; parts: ActivityRow[] }>()
+  const folded = new Set<ActivityRow>()
+  for (const tally of tallies) {
+    const known = stretches.get(tally.latest.activity)
+    known?.tallies.push(tally)
+    const stretch = known ?? { tallies: [tally], parts: [] }
+    stretches.set(tally.latest.activity, stretch)
+    for (const { view } of tally.requests) {
+      const part = byRequest.get(view.request)
+      if (part === undefined || folded.has(part)) continue
+      folded.add(part)
+      stretch.parts.push(part)
+    }
+  }
+  const added = [...stretches].map(([id, stretch]): ActivityRow => {
+    const [first, last] = [stretch.tallies[0].latest, getLastTally(stretch).latest]
+    const milestones = [first, ...stretch.parts.flatMap((part) => part.milestones), last] as const
+    return {
+      id,
+      kind: 'request',
+      series: 'traffic',
+      milestones,
+      requests: [],
+      changedBy: last.event.id,
+      stretch,
+    }
+  })
+  return [...rows.filter((row) => !folded.has(row)), ...added].sort((a, b) => a.id - b.id)
+}
+
+export function getLastTally({ tallies }: StretchOfRow): Tally {
+  return tallies.at(-1) ?? tallies[0]
+}
+
+/** Returns the requests that a stretch's tallies list, in the order sent, each as it was last. */
+export function listStretchRequests({ tallies }: StretchOfRow): readonly RemoteRequest[] {
+  const latest = new Map(tallies.flatMap(({ requests }) => requests).map((one) => [one.view.request, one]))
+  return [...latest.values()].sort((a, b) => a.view.request - b.view.request)
+}
+
 /** Returns the milestone that says how a row has ended, or how far it has got. For requests, that is the worst news. */
-export function findOutcome({ milestones, requests, series }: ActivityRow): Milestone {
+export function findOutcome({ milestones, requests, series, stretch }: ActivityRow): Milestone {
+  if (stretch !== undefined) return getLastTally(stretch).latest
   const decided = requests.flatMap((one) => one.decided ?? [])
   const loss = decided.findLast(({ view }) => view.status?.kind === 'lost')?.by
   if (loss !== undefined) return milestones.findLast(({ name }) => name === 'write-lost') ?? loss

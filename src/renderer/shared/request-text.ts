@@ -158,7 +158,7 @@ export function describeUserRequest(
   return { results: [brief], reasons: status === undefined ? reasons : sources, isAlert: false }
 }
 
-function capitalize(text: string): string {
+export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 

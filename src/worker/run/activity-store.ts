@@ -4,6 +4,7 @@ import {
   forgetActivitiesBefore,
   type Milestone,
   type Pulse,
+  type Tally,
 } from '../../model/activities/activity.ts'
 import { getMilestoneRow } from '../../model/activities/milestones.ts'
 import { findSummary } from '../../model/activities/summary.ts'
@@ -11,13 +12,18 @@ import type { World } from '../../model/frames/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../../model/position.ts'
 import { listDecidedRequests, needsRequests, type StatusFinder } from './decided-requests.ts'
 
-/** A run's milestones and pulses. Invariant: both are in trace order, so a fork only truncates them. */
+/** A run's milestones, pulses and tallies. Invariant: each list is in trace order, so a fork only truncates it. */
 export class ActivityStore {
   private milestones: Milestone[] = []
   private pulses: Pulse[] = []
+  private tallies: Tally[] = []
 
   /** Adds the findings of one step. `getWorld` returns the world after it, and `findStatus` a request's status then. */
-  add({ milestones, pulses }: ActivityLog, getWorld: () => World, findStatus: StatusFinder): void {
+  add(
+    { milestones, pulses, tallies = [] }: ActivityLog,
+    getWorld: () => World,
+    findStatus: StatusFinder,
+  ): void {
     let world: World | undefined
     for (const milestone of milestones) {
       const { rank } = getMilestoneRow(milestone)
@@ -33,12 +39,17 @@ export class ActivityStore {
       })
     }
     this.pulses.push(...pulses)
+    this.tallies.push(...tallies)
   }
 
   /** Returns what is after a position, or else all. */
   list(after?: Pos): ActivityLog {
-    const [milestones, pulses] = after === undefined ? [0, 0] : this.countUpTo(after)
-    return { milestones: this.milestones.slice(milestones), pulses: this.pulses.slice(pulses) }
+    const [milestones, pulses, tallies] = after === undefined ? [0, 0, 0] : this.countUpTo(after)
+    return {
+      milestones: this.milestones.slice(milestones),
+      pulses: this.pulses.slice(pulses),
+      tallies: this.tallies.slice(tallies),
+    }
   }
 
   /** Returns the milestones of the step at a position. */
@@ -48,18 +59,19 @@ export class ActivityStore {
   }
 
   truncateAfter(pos: Pos): void {
-    ;[this.milestones.length, this.pulses.length] = this.countUpTo(pos)
+    ;[this.milestones.length, this.pulses.length, this.tallies.length] = this.countUpTo(pos)
   }
 
   forgetBefore(at: SimMicros): void {
-    const { milestones, pulses } = forgetActivitiesBefore(this.list(), at)
-    ;[this.milestones, this.pulses] = [[...milestones], [...pulses]]
+    const { milestones, pulses, tallies } = forgetActivitiesBefore(this.list(), at)
+    ;[this.milestones, this.pulses, this.tallies] = [[...milestones], [...pulses], [...tallies]]
   }
 
-  private countUpTo(pos: Pos): readonly [milestones: number, pulses: number] {
+  private countUpTo(pos: Pos): readonly [milestones: number, pulses: number, tallies: number] {
     return [
       partitionPoint(this.milestones, ({ event }) => comparePos(event, pos) <= 0),
       partitionPoint(this.pulses, (pulse) => comparePos(pulse, pos) <= 0),
+      partitionPoint(this.tallies, (tally) => comparePos(tally, pos) <= 0),
     ]
   }
 }

@@ -51,7 +51,10 @@ export class RunObservers {
   /** Processes the step that `sim` just executed, and returns what it has found. */
   observe(sim: Simulation): ActivityLog & { readonly violations: readonly ExplainedViolation[] } {
     const events = sim.trace.since(this.traced)
-    const found = { ...this.recognizer.observe(events), violations: this.checkers.observe(events, sim) }
+    const found = {
+      ...this.recognizer.observeStep(events, sim.pos),
+      violations: this.checkers.observe(events, sim),
+    }
     this.pos = sim.pos
     this.traced = sim.trace.length
     return found
@@ -102,9 +105,9 @@ export class RunAnalyzer {
     return this.shown
   }
 
-  /** Processes the step that `sim` just executed, and returns its milestones and pulses. */
+  /** Processes the step that `sim` just executed, and returns its milestones, pulses and tallies. */
   observe(sim: Simulation): ActivityLog {
-    const { milestones, pulses, violations } = this.observers.observe(sim)
+    const { violations, ...log } = this.observers.observe(sim)
     for (const violation of violations) {
       const { invariant, members, detail } = violation
       const view: InvariantViolationView = { invariant, at: sim.pos.at, members, detail }
@@ -112,11 +115,11 @@ export class RunAnalyzer {
     }
     const interval = sim.pos.at < EARLY_MICROS ? EARLY_CHECKPOINT_EVERY : CHECKPOINT_EVERY
     if (sim.pos.at - this.lastCheckpoint.pos.at >= interval) this.saveCheckpoint()
-    if (violations.length === 0) return { milestones, pulses }
+    if (violations.length === 0) return log
     const violated = violationsToTraceEvents(this.found.slice(-violations.length)).map(
       (event) => ({ name: 'violation', event, activity: event.id, cause: null }) as const,
     )
-    return { milestones: [...milestones, ...violated], pulses }
+    return { ...log, milestones: [...log.milestones, ...violated] }
   }
 
   /** Returns to the last checkpoint at or before `pos`. The steps after that must be observed again. */

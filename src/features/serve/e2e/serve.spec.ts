@@ -30,7 +30,10 @@ const test = base.extend<{ limits: Partial<InputLogLimits>; serve: PageTestSessi
 })
 
 const header = (page: Page) => page.getByRole('banner')
-const requestRow = (page: Page, command: string) => page.getByRole('row').filter({ hasText: command })
+const list = (page: Page) => page.getByRole('region', { name: 'What happened' })
+const requestRow = (page: Page, text: string) => list(page).locator('[data-row]').filter({ hasText: text })
+const requestLine = (page: Page, command: string) =>
+  list(page).getByRole('group', { name: 'Requests' }).getByRole('button', { name: command })
 const expectLive = (page: Page) => expect(header(page).getByText('Live', { exact: true })).toBeVisible(SLOW)
 
 async function openLive(page: Page, { url }: PageTestSession): Promise<void> {
@@ -63,7 +66,7 @@ test('a remote put plays in slow motion, the page catches up, and a reload loses
 
   await page.reload()
   await expectLive(page)
-  await expect(requestRow(page, 'put city oslo')).toContainText(/@test.*ok.*\d+ ms/)
+  await expect(requestRow(page, 'put city oslo')).toContainText(/@test → n\d Saved as rev 2/)
   expect(page.url()).toBe(serve.url)
   await expect(page.evaluate(() => window.etcdscope!.link())).rejects.toThrow('private data open')
   const exposed = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
@@ -184,30 +187,42 @@ test('a picked request plays while clients carry on, and binary values are harml
   page,
   serve,
 }) => {
-  await Promise.all([serve.put('size', 'big'), serve.put('city', 'oslo')])
+  const binary = ['bin\udcff', `\0\udc80${'v'.repeat(1_000_000)}`] as const
+  await Promise.all([serve.put('size', 'big'), serve.put('city', '<b>oslo'), serve.put(...binary)])
   await openLive(page, serve)
-  const waitForCaption = await watchForText(page.locator('body'), 'put city oslo', '[data-narration]')
-  await requestRow(page, 'put city oslo').getByRole('button').press('Enter')
+  await requestRow(page, '2 requests').click()
+  await expect(header(page)).toContainText('behind')
+  const waitForCaption = await watchForText(page.locator('body'), 'put city', '[data-narration]')
+  const line = requestLine(page, '<b>oslo')
+  await line.press('Enter')
   await waitForCaption()
-  await serve.put('bin\udcff', `\0\udc80${'v'.repeat(1_000_000)}`)
+  await serve.put('later', '1')
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
-  // The list holds still while it has the focus.
-  await expect(page.getByRole('row')).toHaveCount(3)
-  await header(page).getByRole('button', { name: 'Go live' }).click()
-  await expectLive(page)
+  await expect(line).toBeFocused()
+  await expect(line).toHaveAttribute('aria-current', 'step')
+
   const waitForPlayback = await watchForElement(locatePlaybackControls(page), '[aria-label=Pause]')
-  await requestRow(page, 'put bin· ··vvv').click()
+  const binaryLine = requestLine(page, 'put bin· ··vvv')
+  await binaryLine.hover()
+  const box = await binaryLine.boundingBox()
+  await binaryLine.click()
   await waitForIdle(page)
   await waitForPlayback()
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
   await expect(page.getByRole('main')).toContainText('bin·')
-  // A pointer that rests on the list does not hold it.
-  await serve.put('later', '1')
-  await expect(requestRow(page, 'put later')).toBeVisible()
+  expect(await binaryLine.boundingBox()).toEqual(box)
+  expect(await axeViolations(page)).toEqual([])
+
+  await list(page)
+    .getByRole('button', { name: /elected/ })
+    .click()
+  await list(page).getByRole('button', { name: 'Back to now' }).click()
+  await expectLive(page)
+  await expect(list(page)).toContainText(/put later|3 requests/)
   expect(await axeViolations(page)).toEqual([])
 })
 
-test('on a phone, the first client closes the help, and a hidden tab catches up', async ({ page, serve }) => {
+test('on a phone, the header opens the help, and a hidden tab catches up', async ({ page, serve }) => {
   const setVisibility = (value: DocumentVisibilityState) =>
     page.evaluate((state) => {
       Object.defineProperty(document, 'visibilityState', { value: state, configurable: true })
@@ -215,7 +230,10 @@ test('on a phone, the first client closes the help, and a hidden tab catches up'
     }, value)
   await page.setViewportSize({ width: 390, height: 844 })
   await openLive(page, serve)
-  await expect(page.getByRole('heading', { name: 'Connect a client' })).toBeVisible()
+  await header(page).getByRole('button', { name: 'Connect a client' }).click()
+  await expect(page.getByRole('dialog')).toContainText(`--endpoints=${serve.endpoints.join(',')}`)
+  expect(await axeViolations(page)).toEqual([])
+  await page.keyboard.press('Escape')
   await waitForLeader(page)
   const [before] = await readLeaders(page)
   await setVisibility('hidden')
@@ -240,7 +258,7 @@ test('the page resumes after its socket breaks', async ({ page, serve }) => {
   await openLive(page, serve)
   await breaks[0]?.()
   await serve.put('after', '2')
-  await expect(requestRow(page, 'put after 2')).toContainText('ok', SLOW)
+  await expect(requestRow(page, 'put after 2')).toContainText('Saved', SLOW)
   await expect(requestRow(page, 'put before 1')).toHaveCount(1)
   await expectLive(page)
 })
@@ -251,12 +269,13 @@ test('after serve exits, the page says so and still plays the session’s reques
 }) => {
   await openLive(page, serve)
   await serve.put('city', 'oslo')
-  await expect(requestRow(page, 'put city')).toContainText('ok')
+  await expect(requestRow(page, 'put city')).toContainText('Saved', SLOW)
   await serve.close()
   await expect(header(page)).toContainText('Session ended')
   expect(await axeViolations(page)).toEqual([])
   const waitForCaption = await watchForText(page.locator('body'), 'put city', '[data-narration]')
   await requestRow(page, 'put city oslo').click()
+  await list(page).getByRole('button', { name: 'Replay' }).click()
   await waitForCaption()
   expect(page.url()).not.toContain('r=')
 })
@@ -265,8 +284,8 @@ test.describe('a session beyond the limits', () => {
   test.use({ limits: { inputs: 1 } })
   test('goes on in an open page, but cannot be reloaded', async ({ page, serve }) => {
     await openLive(page, serve)
-    for (const value of ['1', '2', '3']) await serve.put('a', value)
-    await expect(requestRow(page, 'put a 3')).toContainText('ok')
+    await Promise.all(['1', '2', '3'].map((value) => serve.put('a', value)))
+    await expect(requestRow(page, '2 requests')).toHaveText('2 requests · @test', SLOW)
     await expect(page.getByText('now too long to reload')).toBeVisible()
     await page.reload()
     await expect(page.getByRole('alert')).toContainText('too long to load')

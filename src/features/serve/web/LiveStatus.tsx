@@ -1,15 +1,22 @@
+import { Plug } from 'lucide-react'
+import { use } from 'react'
+
+import { Popover } from '../../../web/ui/kit/Popover.tsx'
+import { ColumnContext } from '../../../web/ui/shared/column-context.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import kit from '../../../web/ui/kit/controls.module.css'
+import { ConnectHelp } from './ConnectHelp.tsx'
 import styles from './LiveStatus.module.css'
 import { useLiveStore } from './live-store.ts'
 
-/** The header of a live session: whether the stage shows the present, and the way back to it. */
+/** The header of a live session: whether the stage shows the present, and the way back to it. Without the column, it also opens the help. */
 export function LiveStatus() {
   const t = useT('serve')
   const connection = useLiveStore((state) => state.connection)
   const percent = useLiveStore((state) => state.percent)
   const seconds = useLiveStore((state) => state.secondsBehind)
   const controls = useLiveStore((state) => state.controls)
+  const hasColumn = use(ColumnContext)
   const isOpen = connection === 'open' && percent === null
   const isBehind = isOpen && seconds > 0
   if (controls === null) return <p className={styles.status}>{connection !== 'ended' && t('connecting')}</p>
@@ -31,6 +38,21 @@ export function LiveStatus() {
       >
         {t('goLive')}
       </button>
+      {!hasColumn && (
+        <Popover
+          trigger={
+            <button type="button" className={`${kit.quiet} ${styles.connect}`} aria-label={t('connectTitle')}>
+              <Plug size={18} aria-hidden />
+              <span>{t('connect')}</span>
+            </button>
+          }
+          label={t('connectTitle')}
+          align="end"
+          className={styles.help}
+        >
+          {() => <ConnectHelp />}
+        </Popover>
+      )}
     </div>
   )
 }

@@ -78,6 +78,7 @@ export class LiveFollower {
   /** Makes a move whose turn has come. */
   async move(move: LiveMove): Promise<void> {
     if (move === 'go-live') await this.followFrom()
+    else if (move === 'leave') this.leave()
     else if (move === 'jump') await this.jump()
     else await this.session.live.reset(posAtEndOfInstant(this.session.playhead()))
   }
@@ -93,7 +94,7 @@ export class LiveFollower {
   }
 
   /** Stops following, and leaves playback to automatic pacing unless the user has chosen a speed. */
-  leave(): void {
+  private leave(): void {
     if (!this.isFollowing) return
     const { live, store } = this.session
     this.isFollowing = false

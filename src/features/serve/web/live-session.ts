@@ -18,8 +18,6 @@ import {
 } from '../model/socket-messages.ts'
 import { LiveFollower } from './live-follower.ts'
 import { useLiveStore } from './live-store.ts'
-import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
-import { PHONE_MEDIA_QUERY } from '../../../web/ui/kit/breakpoints.ts'
 import { toPrintableText } from '../../../base/text.ts'
 import type { Pos } from '../../../model/position.ts'
 import { type ConsoleLine, type ConsoleView, CTRL_C, CTRL_D, CTRL_Z } from '../../../model/panels/console.ts'
@@ -28,7 +26,6 @@ type Extension = Extract<MessageToPage, { readonly kind: 'extend' }>
 
 /** Connects the page to the `etcdscope serve` that served it, with the token in its URL. */
 export function followLiveSession(session: Session): void {
-  session.setView({ panel: 'task' })
   session.pause()
   new LiveSession(session, parseHashParams(location.hash).get(LIVE_URL_KEY) ?? '').connect()
 }
@@ -39,7 +36,6 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   private readonly follower: LiveFollower
   private readonly console = new LiveConsole()
   private lastScriptOutput: Promise<unknown> | null = null
-  private hasClient = false
   private start: Recording | null = null
   /** The extensions that wait for the worker to start, or null once it has. */
   private early: Extension[] | null = []
@@ -115,7 +111,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
     for (const extension of early) this.extend(extension)
     useLiveStore.setState({
       percent: 0,
-      controls: { goLive: () => follower.request('go-live'), leave: () => follower.leave() },
+      controls: { goLive: () => follower.request('go-live') },
     })
     follower.request('go-live')
   }
@@ -123,17 +119,8 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   private extend(extension: Extension): void {
     if (this.early !== null) return void this.early.push(extension)
     const { now, refusedCalls, isTooLong, endpoints } = extension.status
-    if (!this.hasClient && extension.inputs.some(({ input }) => isRemoteTraffic(input)))
-      this.handleFirstClient()
     this.follower.extend(extension, now)
     useLiveStore.setState({ refusedCalls, isTooLong, endpoints: endpoints.join(',') })
-  }
-
-  /** On a narrow screen, closes the panel that said how to connect, because the stage needs its room. */
-  private handleFirstClient(): void {
-    this.hasClient = true
-    if (matchMedia(PHONE_MEDIA_QUERY).matches && this.session.store.getState().view.panel === 'task')
-      this.session.setView({ isDetailsOpen: false })
   }
 
   /** Has the cluster apply an action, and then shows it from its start. */

@@ -11,11 +11,7 @@ export interface LiveState {
   readonly refusedCalls: number
   readonly isTooLong: boolean
   /** Null until the session is open. */
-  readonly controls: {
-    goLive(): void
-    /** Stops following the cluster, before the caller moves the playhead. */
-    leave(): void
-  } | null
+  readonly controls: { goLive(): void } | null
 }
 
 export const useLiveStore = create<LiveState>(() => ({

@@ -4,6 +4,7 @@ import { PAGE_COLUMN } from '../../../renderer/layout/homes.ts'
 import { useCapabilities, useIsLive } from '../../session/session-context.tsx'
 import { ActivityList } from '../../ui/activities/ActivityList.tsx'
 import { WhyCard } from '../../ui/explain/WhyCard.tsx'
+import { FeatureSlot } from '../../ui/shared/FeatureSlot.tsx'
 import { useWhyCard } from '../../ui/shared/why-context.tsx'
 import { DemoSteps } from '../../ui/show-me/DemoSteps.tsx'
 import { ShowMe } from '../../ui/show-me/ShowMe.tsx'
@@ -34,7 +35,7 @@ export function Column() {
         onClick={({ target, currentTarget }) => setReached(card !== null || target === currentTarget)}
       >
         <div className={`${styles.content} ${card === null ? '' : styles.card}`}>
-          {card ?? (!isLive && <ShowMe />)}
+          {card ?? (isLive ? <FeatureSlot name="live-help" /> : <ShowMe />)}
         </div>
       </div>
       {isDemo ? <DemoSteps /> : <ActivityList />}

@@ -31,6 +31,8 @@ export type SlotName =
   | 'presentation'
   /** The header's title during a live run. */
   | 'live-title'
+  /** The top of the column during a live run, in place of *Show me*. */
+  | 'live-help'
 
 /** A place where the core offers commands. */
 export type CommandPlace =

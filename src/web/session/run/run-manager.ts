@@ -34,9 +34,9 @@ export type LiveActionKind = 'act' | 'plan'
 
 /**
  * A move with which the page keeps up with a live run. `go-live` starts following at the present, `jump` returns there after
- * falling behind, and `refresh` reloads the frames at the playhead.
+ * falling behind, `refresh` reloads the frames at the playhead, and `leave` stops following before the playhead is moved.
  */
-export type LiveMove = 'go-live' | 'jump' | 'refresh'
+export type LiveMove = 'go-live' | 'jump' | 'refresh' | 'leave'
 
 /**
  * The owner of a **live run**: one that happens outside this page, which only replays it. It cannot be forked or replaced,

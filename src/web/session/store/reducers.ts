@@ -241,8 +241,13 @@ function withActivities(
 ): RunState['activities'] {
   const kept =
     earliestAt > run.earliestAt ? forgetActivitiesBefore(run.activities, earliestAt) : run.activities
-  if (more.milestones.length + more.pulses.length === 0) return kept
-  return { milestones: [...kept.milestones, ...more.milestones], pulses: [...kept.pulses, ...more.pulses] }
+  const { tallies = [] } = more
+  if (more.milestones.length + more.pulses.length + tallies.length === 0) return kept
+  return {
+    milestones: [...kept.milestones, ...more.milestones],
+    pulses: [...kept.pulses, ...more.pulses],
+    tallies: [...(kept.tallies ?? []), ...tallies],
+  }
 }
 
 /** Returns the user's latest action, as long as it is still part of the run. */

@@ -1,19 +1,17 @@
-import { RotateCcw } from 'lucide-react'
 import { memo, useState } from 'react'
 
 import type { Milestone } from '../../../model/activities/activity.ts'
 import { type ActivityRow, listRowMembers } from '../../../model/activities/rows.ts'
 import { findRowStop, listShownMilestones } from '../../../playback/shown-milestones.ts'
 import { useSession } from '../../session/session-context.tsx'
-import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { Pictogram } from '../shared/Pictogram.tsx'
-import { useWhyCard } from '../shared/why-context.tsx'
 import styles from './ActivityList.module.css'
-import { findMilestoneToExplain } from './row-actions.ts'
 import { findRowSymbol } from './row-symbol.ts'
 import { describeRow, listRowLines, type RowContext } from './row-text.ts'
 import { RowSummary } from './RowSummary.tsx'
+import { RowTools } from './RowTools.tsx'
+import { StretchDetails } from './StretchDetails.tsx'
 
 interface RowProps {
   readonly row: ActivityRow
@@ -63,24 +61,22 @@ export const Row = memo(function Row(props: RowProps) {
         <Pictogram name={name} color={color} />
         <RowSummary text={describeRow(row, context)} row={row} />
       </button>
-      {isOpen && <RowDetails {...props} />}
+      {isOpen &&
+        (row.stretch === undefined ? (
+          <RowDetails {...props} />
+        ) : (
+          <StretchDetails {...props} stretch={row.stretch} />
+        ))}
     </li>
   )
 }, isSameRow)
 
 function RowDetails({ row, context, reached, onGo }: RowProps) {
   const t = useT()
-  const session = useSession()
-  const why = useWhyCard()
   const [limit, setLimit] = useState(LINES)
   const found = listRowLines(row, context, limit + 1)
   const lines = found.slice(-limit)
   const here = Math.max(...lines.map(({ milestone }) => milestone.event.id).filter((id) => id <= reached))
-  const explain = (): void => {
-    const milestone = findMilestoneToExplain(row, context.stage)
-    onGo(row, milestone)
-    why.open({ kind: 'event', ...milestone })
-  }
   return (
     <>
       {found.length > limit && (
@@ -106,15 +102,7 @@ function RowDetails({ row, context, reached, onGo }: RowProps) {
           ))}
         </div>
       )}
-      <div className={styles.tools}>
-        <button type="button" className={controls.quiet} onClick={() => void session.replay(row)}>
-          <RotateCcw size={14} aria-hidden />
-          {t('activities.replay')}
-        </button>
-        <button type="button" className={controls.link} aria-label={t('activities.why')} onClick={explain}>
-          {t('why.why')}
-        </button>
-      </div>
+      <RowTools row={row} view={context.stage} onGo={onGo} />
     </>
   )
 }

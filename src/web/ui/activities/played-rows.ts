@@ -6,13 +6,14 @@ import type { AppState } from '../../session/store/app-state.ts'
 const NO_ROWS: readonly ActivityRow[] = []
 let latest: { readonly ends: readonly unknown[]; readonly rows: readonly ActivityRow[] } | null = null
 
-/** Returns the rows of as much of the run as has been played. The result keeps its identity until a milestone is added. */
+/** Returns the rows of as much of the run as has been played. The result keeps its identity until a milestone or a tally is added. */
 export function selectPlayedRows({ run, moment }: Pick<AppState, 'run' | 'moment'>): readonly ActivityRow[] {
   if (moment === null) return NO_ROWS
-  const { milestones } = run.activities
+  const { milestones, tallies = [] } = run.activities
   const count = partitionPoint<Milestone>(milestones, ({ event }) => event.at <= run.seenTo)
-  const ends = [milestones[0], milestones[count - 1], count]
+  const tallied = partitionPoint(tallies, ({ at }) => at <= run.seenTo)
+  const ends = [milestones[0], milestones[count - 1], count, tallies[0], tallies[tallied - 1], tallied]
   if (latest?.ends.every((one, i) => one === ends[i]) !== true)
-    latest = { ends, rows: listActivityRows(milestones.slice(0, count)) }
+    latest = { ends, rows: listActivityRows(milestones.slice(0, count), tallies.slice(0, tallied)) }
   return latest.rows
 }

@@ -3,20 +3,27 @@ import { formatCompletedUserAction, formatStorageText } from '../../../i18n/capt
 import { codeTextPart, plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
 import { clientDisplayName, createCatalogTranslator } from '../../../i18n/translator.ts'
 import type { Lang } from '../../../base/lang.ts'
-import type { Milestone } from '../../../model/activities/activity.ts'
+import { toPrintableText } from '../../../base/text.ts'
+import type { Milestone, RemoteRequest } from '../../../model/activities/activity.ts'
 import type { MilestoneName } from '../../../model/activities/milestones.ts'
 import {
   type ActivityRow,
   findOutcome,
+  getLastTally,
   type ListedRequest,
   listRowMembers,
+  listStretchRequests,
+  type StretchOfRow,
 } from '../../../model/activities/rows.ts'
+import { hasRemoteRequestFailed, toRequestView } from '../../../model/activities/stretches.ts'
 import { isStorageEvent } from '../../../model/events/storage-topics.ts'
 import type { World } from '../../../model/frames/world.ts'
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { isRemoteClientName, USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { isStreamingRequest } from '../../../model/input/client-request.ts'
+import { formatRequestForDisplay } from '../../../model/input/command-text.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { listShownMilestones } from '../../../playback/shown-milestones.ts'
-import { describeUserRequest, formatCommand } from '../../../renderer/shared/request-text.ts'
+import { capitalize, describeUserRequest, formatCommand } from '../../../renderer/shared/request-text.ts'
 import { explainMilestone, outlineMilestone } from '../captions/milestone-caption.ts'
 import { toHeadline } from '../captions/split-caption.ts'
 import type { CaptionView } from '../captions/state-caption.ts'
@@ -42,7 +49,11 @@ export interface RowContext extends CaptionView {
   readonly at: SimMicros
 }
 
+/** The most characters of etcd's error message that a row shows. */
+const MAX_ERROR_LENGTH = 120
+
 export function describeRow(row: ActivityRow, context: RowContext): RowText {
+  if (row.stretch !== undefined) return describeStretch(row.stretch, context)
   const t = createCatalogTranslator('activities', context.lang)
   const { milestones, requests, series } = row
   const [first] = milestones
@@ -108,6 +119,11 @@ function describeRequest({ sent, decided }: ListedRequest, row: ActivityRow, con
   const shown = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
   const view =
     decided !== undefined && decided.view.state !== 'waiting' ? decided.view : (shown ?? decided?.view)
+  if (isRemoteClientName(client)) {
+    // No milestone marks a stream's first response.
+    const opened = { ...toRequestView(sent.event), responseCount: Number(isStreamingRequest(what)) }
+    return describeRemoteRequest({ client, view: view ?? opened }, context)
+  }
   const about = sent.summary?.kind === 'changeSent' ? sent.summary.about : view?.about
   const command = formatCommand({ what, ...(about !== undefined && { about }) })
   const title = [codeTextPart(command), ...plainTextParts(formatRoute(client, [to], lang))]
@@ -123,6 +139,58 @@ function describeRequest({ sent, decided }: ListedRequest, row: ActivityRow, con
   // A saved write is the most common row, and fits in one line.
   const isSaved = view.state === 'ok' && what.verb === 'put' && !isAlert
   return { title, result: results[isSaved ? 1 : 0], reason, isAlert }
+}
+
+/** Describes a real client's request. Its reason is etcd's error message, if it got one. */
+export function describeRemoteRequest(
+  { client, view }: RemoteRequest,
+  context: RowContext,
+  namesClient = true,
+): RowText {
+  const { lang } = context
+  const { what, to, state, failure, text } = view
+  const t = createCatalogTranslator('picture', lang)
+  const title = [
+    codeTextPart(formatRequestForDisplay(what, 'full')),
+    ...plainTextParts(formatRoute(namesClient ? client : USER_CLIENT_NAME, [to], lang)),
+  ]
+  // The displayed moment may be long before or after it.
+  if (state === 'waiting')
+    return { title, result: capitalize(t(view.responseCount > 0 ? 'listening' : 'waiting')) }
+  const isAlert = hasRemoteRequestFailed(view)
+  if (isAlert && failure === 'interrupted')
+    return { title, result: createCatalogTranslator('activities', lang)('abandoned'), isAlert }
+  const { results, reasons } = describeUserRequest(view, { ...context, t })
+  if (isAlert && (state === 'error' || failure === 'server-timeout')) {
+    const message = text.split(/(?:Error:|desc =|etcdserver:) /).at(-1) ?? ''
+    const result = state === 'error' ? capitalize(t('refused')) : results[0]
+    return { title, result, reason: toPrintableText(message.trim(), MAX_ERROR_LENGTH), isAlert }
+  }
+  return {
+    title,
+    result: results[state === 'ok' && what.verb === 'put' ? 1 : 0],
+    reason: reasons[0],
+    isAlert,
+  }
+}
+
+function describeStretch(stretch: StretchOfRow, context: RowContext): RowText {
+  const t = createCatalogTranslator('activities', context.lang)
+  const { isBackground, sent, failed, waiting, clients } = getLastTally(stretch)
+  const [only] = sent === 1 && !isBackground ? listStretchRequests(stretch) : []
+  if (only !== undefined) return describeRemoteRequest(only, context)
+  const title = [t(isBackground ? 'backgroundRequests' : 'requests', { n: sent }), clients.join(', ')].join(
+    ' · ',
+  )
+  const counts = [
+    failed > 0 && t('requestsFailed', { n: failed }),
+    waiting > 0 && t('waiting', { n: waiting }),
+  ]
+  return {
+    title: plainTextParts(title),
+    result: counts.filter(Boolean).join(' · ') || undefined,
+    isAlert: failed > 0,
+  }
 }
 
 function describeBurst(row: ActivityRow, context: RowContext): RowText {

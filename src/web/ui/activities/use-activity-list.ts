@@ -57,19 +57,26 @@ function createSource(session: Session) {
     const { run, moment } = app
     if (moment === null) return false
     const rows = selectPlayedRows(app)
-    const { milestones } = run.activities
+    const { milestones, tallies = [] } = run.activities
     const past = countReached(app)
-    const reached = milestones[past - 1]?.event.id ?? -1
+    const tallied = partitionPoint(tallies, (tally) => comparePos(tally, moment.pos) <= 0)
+    const reached = Math.max(
+      milestones[past - 1]?.event.id ?? -1,
+      tallies[tallied - 1]?.latest.event.id ?? -1,
+    )
+    const nextAt = Math.min(milestones[past]?.event.at ?? Infinity, tallies[tallied]?.at ?? Infinity)
     const isWaiting = moment.world.clients.some(({ requests }) =>
       requests.some((one) => one.state === 'waiting' && one.isForeground),
     )
     const keepsTime = state !== null && !isWaiting && state.rows === rows && state.reached === reached
-    const current = findCaptionedRow(session, rows) ?? state?.current ?? null
+    // Most of a live run has no caption, and a row that stayed open would keep the newer ones out of view.
+    const isOutdated = run.isLive && rows.at(-1)?.id !== state?.rows.at(-1)?.id
+    const current = findCaptionedRow(session, rows) ?? (isOutdated ? null : (state?.current ?? null))
     const next = {
       rows,
       reached,
-      isInPast: (milestones[past]?.event.at ?? Infinity) <= run.seenTo && moment.pos.at < run.seenTo,
-      current: current !== null && current <= reached ? current : null,
+      isInPast: nextAt <= run.seenTo && moment.pos.at < run.seenTo,
+      current: findPickedRow(moment.world, rows) ?? (current !== null && current <= reached ? current : null),
       world: keepsTime ? (state?.world ?? moment.world) : moment.world,
       at: keepsTime ? (state?.at ?? 0) : session.playhead(),
     }
@@ -87,6 +94,11 @@ function countReached({ run, moment }: AppState): number {
     run.activities.milestones,
     ({ event }) => comparePos(event, moment?.pos ?? START_POS) <= 0,
   )
+}
+
+function findPickedRow({ cluster: { picked } }: World, rows: readonly ActivityRow[]): number | undefined {
+  const isPicked = ({ requests }: ActivityRow): boolean => requests[0]?.sent.event.request === picked?.request
+  return picked && rows.findLast((row) => isPicked(row) || row.stretch?.parts.some(isPicked))?.id
 }
 
 function findCaptionedRow(session: Session, rows: readonly ActivityRow[]): number | undefined {

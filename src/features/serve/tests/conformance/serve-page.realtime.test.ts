@@ -33,10 +33,10 @@ test('a put from real etcdctl appears on the stage, and Crash closes the memberâ
   expect((await etcdctl('--command-timeout=60s', '--dial-timeout=60s', 'put', 'color', 'red')).stdout).toBe(
     'OK\n',
   )
-  await expect(page.getByRole('row').filter({ hasText: 'put color red' })).toContainText('ok')
-  await expect(page.getByRole('main').getByRole('button', { name: /@grpc-go/ })).toBeVisible()
-  // The stage is a canvas while it plays, and SVG when it pauses after a picked request.
-  await page.getByRole('button', { name: 'put color red', exact: true }).click()
+  const row = page.getByRole('button', { name: /^put color red ?Â· @grpc-go/ })
+  await expect(row).toContainText('Saved')
+  // The stage is a canvas while it plays, and SVG when it pauses on a row.
+  await row.click()
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await expect(page.getByRole('main')).toContainText('color=red')
 

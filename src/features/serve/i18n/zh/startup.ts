@@ -1,7 +1,0 @@
-import type { Catalog } from '../../../../i18n/catalog.ts'
-
-const serveLabels: Catalog<'serveLabels'> = {
-  requests: '请求',
-}
-
-export const texts = { serveLabels }

@@ -1,0 +1,40 @@
+import { RotateCcw } from 'lucide-react'
+
+import type { Milestone } from '../../../model/activities/activity.ts'
+import type { ActivityRow } from '../../../model/activities/rows.ts'
+import type { View } from '../../../model/view.ts'
+import { useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { useT } from '../kit/use-t.ts'
+import { useWhyCard } from '../shared/why-context.tsx'
+import styles from './ActivityList.module.css'
+import { findMilestoneToExplain, replayRow } from './row-actions.ts'
+
+export interface RowToolsProps {
+  readonly row: ActivityRow
+  readonly view: View
+  readonly onGo: (row: ActivityRow, milestone: Milestone) => void
+}
+
+/** An open row's *Replay* and *Why?*. */
+export function RowTools({ row, view, onGo }: RowToolsProps) {
+  const t = useT()
+  const session = useSession()
+  const why = useWhyCard()
+  const explain = (): void => {
+    const milestone = findMilestoneToExplain(row, view)
+    onGo(row, milestone)
+    why.open({ kind: 'event', ...milestone })
+  }
+  return (
+    <div className={styles.tools}>
+      <button type="button" className={controls.quiet} onClick={() => void replayRow(session, row)}>
+        <RotateCcw size={14} aria-hidden />
+        {t('activities.replay')}
+      </button>
+      <button type="button" className={controls.link} aria-label={t('activities.why')} onClick={explain}>
+        {t('why.why')}
+      </button>
+    </div>
+  )
+}
