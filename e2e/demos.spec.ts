@@ -51,14 +51,17 @@ async function showEnd(page: Page, id: string): Promise<void> {
   await expect.poll(() => drawnDemo(page)).toEqual({ id, held: true })
 }
 
-test('the unfolded rail fits a laptop, a demo’s last step is accessible, and each demo opens its own view', async ({
+test('the menu of more demos fits a laptop, a demo’s last step is accessible, and each demo opens its own view', async ({
   page,
   site,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await open(page, site + STILL)
   await page.getByRole('button', { name: 'more demos' }).click()
-  await expect(showMe(page, storyTitle(`demo-${DEMO_IDS.at(-1)}`))).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('menuitem', { name: storyTitle(`demo-${DEMO_IDS.at(-1)}`) })).toBeInViewport({
+    ratio: 1,
+  })
+  await page.keyboard.press('Escape')
   await showEnd(page, 'commit')
   expect(await axeViolations(page)).toEqual([])
   for (const [name, view] of [

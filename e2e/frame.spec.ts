@@ -138,7 +138,7 @@ forEachScreen(1, (least) => {
   })
 })
 
-test('every view has the same actions, and at most 31 controls besides the members’ own', async ({
+test('every view has the same actions, and at most 31 controls besides the members’ own and the rows', async ({
   page,
   site,
 }) => {
@@ -164,7 +164,7 @@ test('every view has the same actions, and at most 31 controls besides the membe
     controls
       // Skip links are clipped until they have the focus, and the stage's groups hold the members and the messages.
       .filter((one) => one.checkVisibility() && getComputedStyle(one).clipPath === 'none')
-      .filter((one) => one.closest('[data-testid=stage] [role=group]') === null)
+      .filter((one) => one.closest('[data-testid=stage] [role=group], [data-row]') === null)
       .map((one) => one.ariaLabel ?? one.textContent),
   )
   expect(names).toContain('Write a key')

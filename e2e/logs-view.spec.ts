@@ -205,9 +205,9 @@ test('the controls fit beside the logs on a laptop screen', async ({ page, site 
     const stage = await page.getByTestId('stage').boundingBox()
     for (const member of ['n1', 'n3', 'n5']) {
       await locateMemberButton(page, member).click()
-      const { y, height } = (await locateMemberCard(page, member).boundingBox())!
-      const [, top, , cellHeight] = (await listMarks(page, 'entry', member))[0]!.box
-      expect(y + height <= top || y >= top + cellHeight, member).toBe(true)
+      const { x } = (await locateMemberCard(page, member).boundingBox())!
+      const [left, , cellWidth] = (await listMarks(page, 'entry', member)).at(-1)!.box
+      expect(x, member).toBeGreaterThanOrEqual(left + cellWidth)
       expect(await page.getByTestId('stage').boundingBox()).toEqual(stage)
       await page.keyboard.press('Escape')
     }

@@ -37,7 +37,7 @@ test('a message opens in flight, can be delayed, and then says what its receiver
   await expect(card.getByRole('button', { name: 'Drop' })).toHaveCount(0)
 })
 
-test('on a laptop, a member’s card opens above the requests, moves no member, and unfolds its state for a link', async ({
+test('on a laptop, a member’s card opens above the list, moves no member, and unfolds its state for a link', async ({
   page,
   site,
 }) => {
@@ -55,10 +55,11 @@ test('on a laptop, a member’s card opens above the requests, moves no member, 
 
   await test.step('the keyboard reaches the card and the list, and Escape returns to the member', async () => {
     await locateMemberButton(page, 'n2').press('Space')
-    await tabTo(page, /^you, client: put a 1, /, 12)
-    await tabTo(page, /^Write$/, 40)
+    await tabTo(page, /^Write$/, 52)
+    await tabTo(page, /^put a 1 → /, 20)
+    await locateMemberCard(page, 'n2').getByRole('button', { name: 'Write', exact: true }).focus()
     await expect(memberCard).toBeInViewport({ ratio: 1 })
-    await expectClear(memberCard, page.locator('[data-member], [data-request]'))
+    await expectClear(memberCard, page.locator('[data-member], [data-activity-rows]'))
     await waitForQuiet(page)
     expect(await readSeats()).toEqual(seats)
     expect(await axeViolations(page)).toEqual([])

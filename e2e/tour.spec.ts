@@ -34,7 +34,7 @@ const DISPLAYS = TOUR_VIEWPORTS.flatMap((screen) => [
   { ...FIRST_DISPLAY, ...screen },
   { ...screen, theme: 'dark', lang: 'zh' } as const,
 ])
-test('each step points at a visible control and passes the visual checks, and the last leads to the write in the WAL', async ({
+test('each step points at a visible control and passes the visual checks, and leaving the last finds the write in the WAL', async ({
   browser,
   site,
 }) => {

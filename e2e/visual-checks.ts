@@ -41,7 +41,9 @@ function inspectLayout(touch: boolean): readonly string[] {
     '[data-testid=stage] button, [data-testid=stage] svg text',
   )) {
     const box = element.getBoundingClientRect()
-    const stage = element.closest('[data-testid=stage]')!.getBoundingClientRect()
+    // The picture extends into the playground's column.
+    const frame = element.matches('text') ? element.closest('svg') : null
+    const stage = (frame ?? element.closest('[data-testid=stage]'))!.getBoundingClientRect()
     if (box.width > 0 && !inside(box, stage)) problems.add(`out of the stage: ${describeElement(element)}`)
   }
   const forms = [...document.querySelectorAll('form')].map(describeElement)

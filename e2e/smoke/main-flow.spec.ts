@@ -88,13 +88,14 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(3)
   })
 
-  await test.step('after healing, the uncommitted entry is truncated from every log, and the event log reports it', async () => {
-    await page.getByRole('button', { name: 'All events' }).click()
+  await test.step('after healing, the uncommitted entry is truncated from every log, and the list reports it', async () => {
     await page.getByRole('button', { name: 'Heal', exact: true }).first().click()
     await advanceTime(page, 2)
-    const feed = page.getByRole('region', { name: 'Events' })
-    await expect(feed.getByText(/ truncates /).first()).toBeAttached()
-    await page.getByRole('button', { name: 'All events' }).click()
+    const list = page.getByRole('region', { name: 'What happened' })
+    const isListed = await list.isVisible()
+    if (!isListed) await page.getByRole('group', { name: 'What happened' }).getByRole('button').click()
+    await expect(list.getByRole('button', { name: / truncates / }).first()).toBeAttached()
+    if (!isListed) await page.getByRole('button', { name: 'Close the list' }).click()
     await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(5)
     await expect.poll(() => countLogEntries(page, 'stuck=here')).toBe(0)
     await expect.poll(async () => (await readLeaders(page)).length).toBe(1)

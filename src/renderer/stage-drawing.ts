@@ -8,6 +8,7 @@ import { CLOSE_UP_VIEW } from './close-up/close-up-view.ts'
 import { overlaps } from './graphics/geometry.ts'
 import { listDrawnItems, type Mark } from './graphics/mark.ts'
 import { measureDisc, measureTimerDisc, measureVariablesDisc, type DiscMetrics } from './layout/disc.ts'
+import { placeStrip } from './layout/homes.ts'
 import type { StageLayout } from './layout/layout.ts'
 import { LOGS_VIEW } from './logs/logs-view.ts'
 import { READ_ROUND_MS } from './passes/counts.ts'
@@ -114,7 +115,7 @@ export function buildStageDrawing(
     !hasSettled(drawInputs, motion) ||
     marks.some(({ roles, item }) => item?.kind === 'callout' || roles.includes('message'))
   const place =
-    options.hasPageColumn === true ? layout.homes.card : options.locateRequest && layout.homes.requests[0]
+    options.hasPageColumn === true ? layout.homes.card : options.locateRequest && placeStrip(layout.homes)
   const needsPagePlace = place !== undefined && listDrawnItems(card).some(({ box }) => overlaps(box, place))
   return { marks, layout, isBusy, needsPagePlace }
 }

@@ -73,6 +73,7 @@ export const shell = {
 
   skipToActions: 'Skip to the actions',
   skipToCaption: 'Skip to the caption',
+  skipToColumn: 'Skip to the demos and the history',
   skipToMain: 'Skip to the main content',
   elected: (p: { name: string; term: number }) => `${p.name} won the election for term ${p.term}.`,
 

@@ -67,6 +67,7 @@ export const shell: Catalog<'shell'> = {
 
   skipToActions: '跳到操作栏',
   skipToCaption: '跳到解说',
+  skipToColumn: '跳到演示与历史',
   skipToMain: '跳到主要内容',
   elected: (p) => `${p.name} 赢得了任期 ${p.term} 的选举。`,
 

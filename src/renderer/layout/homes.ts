@@ -127,3 +127,9 @@ export function placeInColumn({ requests }: StageHomes, place: Box, width: numbe
   const y = place.y + Math.max(0, (Math.min(listTop - place.y, place.height) - height) / 2)
   return { x: place.x + (place.width - width) / 2, y, width, height }
 }
+
+/** Returns the place of the page's strip, which stands for the request list: all of its lines if it has two, or else its first row. */
+export function placeStrip({ requests: [first, second], card }: StageHomes): Box | undefined {
+  if (first === undefined || second?.x !== first.x || card !== undefined) return first
+  return { ...first, y: second.y, height: first.y + first.height - second.y }
+}

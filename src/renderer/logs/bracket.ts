@@ -8,7 +8,7 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark
 import { isMajority, responseMarks } from '../shared/quorum-bar.ts'
 import { estimateTextWidth, wrapText } from '../graphics/text-width.ts'
 import { LINE_HEIGHT } from '../layout/logs-layout.ts'
-import { getRequestRows } from '../passes/requests.ts'
+import { listRequestBoxes } from '../passes/requests.ts'
 import { findCount, type Count } from './count.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { countPips, type Pip } from '../../model/frames/voter-tallies.ts'
@@ -255,7 +255,7 @@ function labelMarks(
     context.layout.minFontSize + 1.5,
     isWritesOnly ? WRITES_LABEL.note : isNarrow ? 0 : grid.fontSize,
   )
-  const request = getRequestRows(context).find(({ box }) => box.y < footer.y + LINE_HEIGHT)?.box
+  const request = listRequestBoxes(context).find(({ y }) => y < footer.y + LINE_HEIGHT)
   const lineWidth = request === undefined ? footer.width : request.x - footer.x - 8
   const room = isNarrow ? lineWidth : context.size.width - beside.x - 8
   const largest = isWritesOnly

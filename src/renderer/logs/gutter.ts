@@ -19,7 +19,7 @@ import { getLogGrid, showsProgress, type LogGrid } from './grid.ts'
 import { strikeMarks } from './overwritten.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { STROKE } from '../graphics/measures.ts'
-import { getRequestRows } from '../passes/requests.ts'
+import { listRequestBoxes } from '../passes/requests.ts'
 
 /** The width at which a card beside the rows has scale 1, and its largest scale. */
 const [USUAL_CARD_WIDTH, MAX_CARD_SCALE] = [230, 1.3]
@@ -119,7 +119,7 @@ export const legendPass: DrawPass = (context) => {
   ]
   const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }
   const cardLeft = decisionCardLeft(grid.layout, context.layout.minFontSize)
-  const covers = isNarrow ? [] : [cardLeft, ...getRequestRows(context).map(({ box }) => box.x)]
+  const covers = isNarrow ? [] : [cardLeft, ...listRequestBoxes(context).map(({ x }) => x)]
   const end = Math.min(line.x + line.width, ...covers)
   let x = line.x + 12
   const marks = keys.flatMap(({ text, marks: symbol }, i) => {

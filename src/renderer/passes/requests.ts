@@ -21,7 +21,7 @@ import {
 } from '../graphics/mark.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
-import { LIST_HEADING_HEIGHT } from '../layout/homes.ts'
+import { LIST_HEADING_HEIGHT, placeStrip } from '../layout/homes.ts'
 import { oncePerDrawing, type DrawContext, type DrawPass } from '../shared/draw-context.ts'
 import {
   describeUserRequest,
@@ -52,7 +52,7 @@ interface RequestRow extends ListedRequest {
 }
 
 /** Returns the rows of the request list, newest first. The shared row is the last. */
-export const getRequestRows = oncePerDrawing((context): readonly RequestRow[] => {
+const getRequestRows = oncePerDrawing((context): readonly RequestRow[] => {
   const boxes = context.layout.homes.requests.slice(0, context.hasSelectionCard === true ? 1 : undefined)
   const listed = listRequests(context)
   const own = listed.filter((one) => !isShared(one, context))
@@ -66,6 +66,13 @@ export const getRequestRows = oncePerDrawing((context): readonly RequestRow[] =>
   const rows = own.filter((one) => chosen.includes(one))
   return [...rows, ...shared].flatMap((row, i) => (boxes[i] === undefined ? [] : { ...row, box: boxes[i] }))
 })
+
+/** Returns the boxes that requests take on the stage: the drawn rows, or the page's strip. */
+export function listRequestBoxes(context: DrawContext): readonly Box[] {
+  const hasStrip = context.locateRequest !== undefined && context.hasPageColumn !== true
+  const strip = hasStrip ? placeStrip(context.layout.homes) : undefined
+  return strip === undefined ? getRequestRows(context).map(({ box }) => box) : [strip]
+}
 
 /** Returns the row that a client's message leaves from or returns to. A request without one uses the shared row, or else the place above the list. */
 export function findRequestBox({ request }: Flight, context: DrawContext): Box | undefined {

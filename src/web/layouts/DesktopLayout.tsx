@@ -67,7 +67,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
       >
         <Header
           onHelp={onHelp}
-          skipTo={[hasActions ? 'actions' : 'caption', 'main']}
+          skipTo={[hasActions ? 'actions' : 'caption', 'main', ...(hasColumn ? (['column'] as const) : [])]}
           hasShowMe={isPlayground && hasActions && !isLive && !hasColumn}
         />
         {/* The actions and the story navigation precede the stage's many controls in tab order. */}
@@ -97,16 +97,17 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
             )}
           </section>
         </div>
+        <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
+          <StageBody />
+        </main>
+        {/* After the stage in tab order, so that a card follows what it is about. */}
         {hasColumn && (
-          <aside className={styles.column} aria-label={t('shell.column')}>
+          <aside id="column" className={styles.column} aria-label={t('shell.column')}>
             <ErrorBoundary>
               <Column />
             </ErrorBoundary>
           </aside>
         )}
-        <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
-          <StageBody />
-        </main>
         {hasSide && (
           <aside className={styles.side} aria-label={t('shell.panel')}>
             <ResizeHandle label={t('shell.split')} orientation="vertical" {...panelSize} />

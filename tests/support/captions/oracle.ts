@@ -41,15 +41,6 @@ function readState(facts: CaptionFacts): string | null {
   return needsLeader && !isTitle ? 'led' : null
 }
 
-const WRITES: readonly string[] = ['put', 'del', 'txn']
-const ENTRY_EVENTS: readonly string[] = [
-  'appended',
-  'written',
-  'synced',
-  'committed',
-  'applied',
-  'db-committed',
-]
 
 /** The facts that each link's label requires of the caption above it. */
 const LINKS: readonly (readonly [
@@ -68,12 +59,6 @@ const LINKS: readonly (readonly [
     /and retry$|^Remove/,
     (facts, event) =>
       event === null ? readState(facts) === 'down' : 'what' in event && event.what.verb === 'member-add',
-  ],
-  [
-    /Follow this write/,
-    (_, event) =>
-      event !== null &&
-      ('what' in event ? WRITES.includes(event.what.verb) : ENTRY_EVENTS.includes(event.kind)),
   ],
 ]
 

@@ -45,7 +45,8 @@ test('the stage exports as an SVG with all its marks and as a PNG, under a stric
 
   const png = await save(page, 'PNG')
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG')
-  const stage = await page.getByTestId('stage').boundingBox()
+  // The picture has its own requests, in the place of the page's column.
+  const stage = await page.getByRole('main').boundingBox()
   expect(png.bytes.readUInt32BE(16)).toBe(Math.round(2 * (stage?.width ?? 0)))
   await site.close()
 })

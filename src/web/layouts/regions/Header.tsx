@@ -150,7 +150,12 @@ function LanguageSwitch() {
   )
 }
 
-const LABELS = { actions: 'skipToActions', caption: 'skipToCaption', main: 'skipToMain' } as const
+const LABELS = {
+  actions: 'skipToActions',
+  caption: 'skipToCaption',
+  main: 'skipToMain',
+  column: 'skipToColumn',
+} as const
 
 /** The id of an element that a skip link leads to. */
 type SkipTarget = keyof typeof LABELS

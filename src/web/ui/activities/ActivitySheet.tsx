@@ -4,16 +4,18 @@ import { useSession } from '../../session/session-context.tsx'
 import { ActivityList } from './ActivityList.tsx'
 import styles from './ActivityList.module.css'
 
-/** The list as a sheet, which takes the keyboard's focus from the strip and gives it back. */
+/** The list as a sheet, which takes the keyboard's focus from its button and gives it back. */
 export function ActivitySheet() {
   const session = useSession()
   const sheet = useRef<HTMLDivElement>(null)
+  const opener = useRef<HTMLElement>(null)
   useEffect(() => {
-    if (document.activeElement?.matches('[data-strip]:focus-visible') === true)
+    if (document.activeElement instanceof HTMLElement) opener.current ??= document.activeElement
+    if (document.activeElement?.matches(':focus-visible') === true)
       sheet.current?.querySelector<HTMLElement>('[data-row][tabindex="0"]')?.focus()
   }, [])
   const close = (): void => {
-    document.querySelector<HTMLElement>('[data-strip]')?.focus()
+    opener.current?.focus()
     session.setView({ isListOpen: false })
   }
   return (

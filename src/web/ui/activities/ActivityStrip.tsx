@@ -1,8 +1,7 @@
 import { ChevronUp } from 'lucide-react'
-import type { CSSProperties } from 'react'
 
+import type { Box } from '../../../renderer/graphics/geometry.ts'
 import { useApp, useCapabilities, useSession } from '../../session/session-context.tsx'
-import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { Pictogram } from '../shared/Pictogram.tsx'
 import styles from './ActivityList.module.css'
@@ -11,8 +10,11 @@ import { describeRow } from './row-text.ts'
 import { RowSummary } from './RowSummary.tsx'
 import { useActivityList } from './use-activity-list.ts'
 
+/** From this height in pixels on, the strip has room for a title, a result and a reason on lines of their own. */
+const MIN_WRAPPING_HEIGHT = 56
+
 /** Where there is no room for the column: the current or else the newest row, as a button that opens the list. */
-export function ActivityStrip({ style }: { readonly style: CSSProperties }) {
+export function ActivityStrip({ box }: { readonly box: Box }) {
   const t = useT()
   const session = useSession()
   const [stage, isOpen] = useApp(({ view }) => [view.stage, view.isListOpen] as const)
@@ -25,18 +27,20 @@ export function ActivityStrip({ style }: { readonly style: CSSProperties }) {
   const { name, color } = findRowSymbol(row)
   const text = describeRow(row, { lang: t.lang, stage, hidesHints, world: state.world, at: state.at })
   return (
-    <button
-      type="button"
-      className={styles.strip}
-      style={style}
-      data-strip=""
-      aria-expanded={isOpen}
-      onClick={() => session.setView({ isListOpen: !isOpen, selection: null })}
-    >
-      <span className={controls.srOnly}>{t('activities.title')}: </span>
-      <Pictogram name={name} color={color} />
-      <RowSummary text={text} row={isOpen ? undefined : row} />
-      <ChevronUp size={16} aria-hidden />
-    </button>
+    <div role="group" aria-label={t('activities.title')}>
+      <button
+        type="button"
+        className={styles.strip}
+        style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
+        data-one-line={box.height < MIN_WRAPPING_HEIGHT || undefined}
+        data-strip=""
+        aria-expanded={isOpen}
+        onClick={() => session.setView({ isListOpen: !isOpen, selection: null })}
+      >
+        <Pictogram name={name} color={color} />
+        <RowSummary text={text} row={isOpen ? undefined : row} />
+        <ChevronUp size={16} aria-hidden />
+      </button>
+    </div>
   )
 }

@@ -28,6 +28,9 @@ import { useShortcuts } from '../shared/use-shortcuts.ts'
 import { p } from '../../../i18n/text-part.ts'
 import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
 import { CauseLink, namesCause } from './CauseLink.tsx'
+import { EarlierMilestones } from '../activities/EarlierMilestones.tsx'
+import { PHONE_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { useMediaQuery } from '../kit/use-media.ts'
 import { goBackToNow } from '../activities/row-actions.ts'
 import { ColumnContext } from '../shared/column-context.ts'
 
@@ -49,7 +52,8 @@ export function CaptionBar() {
   const t = useT()
   const why = useWhyCard()
   const caption = useCaption(t.lang)
-  const { ownsWindow } = useCapabilities()
+  const { ownsWindow, hasActivityList } = useCapabilities()
+  const listsStages = (useMediaQuery(PHONE_MEDIA_QUERY) || !ownsWindow) && hasActivityList
   // A notice is drawn over the caption.
   const covered = useApp(({ notice }) => notice !== null)
   const showsCardInline = useIsWhyCardInline()
@@ -105,6 +109,9 @@ export function CaptionBar() {
               )}
               <RichText parts={headline} keepsNames={keepsNames} />
             </span>
+            {listsStages && caption.isStage === true && caption.event !== null && (
+              <EarlierMilestones event={caption.event} count={ownsWindow ? 2 : 1} />
+            )}
             <span className={styles.detail}>
               <RichText parts={detail} keepsNames={keepsNames} />
             </span>

@@ -1,5 +1,5 @@
 import { Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut, type LucideIcon } from 'lucide-react'
-import { useRef, useState, useEffect, useMemo } from 'react'
+import { use, useRef, useState, useEffect, useMemo } from 'react'
 
 import type { World } from '../../../model/frames/world.ts'
 import { useApp, useCoarseWorld, useSession, useCapabilities } from '../../session/session-context.tsx'
@@ -11,6 +11,7 @@ import { useEmphasis } from '../shared/use-emphasis.ts'
 import { useStoryStretch } from '../shared/use-side-view.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { StageControls } from '../stage/controls/StageControls.tsx'
+import { ColumnContext } from '../shared/column-context.ts'
 import { StageFooter } from '../stage/controls/StageFooter.tsx'
 import { useStageControls } from '../stage/controls/use-stage-controls.ts'
 import { useStageShortcuts } from '../stage/controls/use-stage-shortcuts.ts'
@@ -50,6 +51,7 @@ export function SequenceView() {
   const hasTools = hasViewTools && fit === null
   const model = useSequenceModel(isUnfolded || featuresHeartbeats, fit)
   const { hasTabs } = useStageControls()
+  const hasColumn = use(ColumnContext)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && ownsWindow
   const isWide = size.width >= MIN_WIDE_WIDTH
   const hasLabels = size.width - (hasTabs ? 440 : 0) >= 760
@@ -113,10 +115,10 @@ export function SequenceView() {
           </div>
         )}
       </div>
-      {selection?.kind === 'member' && canAct && (
+      {selection?.kind === 'member' && canAct && !hasColumn && (
         <FloatingMemberCard key={selection.member} name={selection.member} />
       )}
-      {!isHandheld && <StageFooter />}
+      {!isHandheld && <StageFooter hasCardPlace={hasColumn} />}
     </div>
   )
 }

@@ -70,7 +70,7 @@ import { StageCoverContext } from '../shared/stage-cover-context.ts'
 import { passFocusToMember } from '../kit/focus.ts'
 import { SelectionCard, useCardSelection } from './controls/SelectionCard.tsx'
 import { selectDrawnView } from '../../session/inside-member.ts'
-import { PAGE_COLUMN, WIDE_STAGE_WIDTH } from '../../../renderer/layout/homes.ts'
+import { PAGE_COLUMN, placeStrip, WIDE_STAGE_WIDTH } from '../../../renderer/layout/homes.ts'
 import { allStoryCaptions, type PlayedStory } from '../../../story/story.ts'
 
 /** The extra pixels that a close-up needs to keep its handles in a figure that zooming has made short. */
@@ -189,7 +189,7 @@ function StageDrawing({
     else element.dataset.drawsCard = value
   })
   useLayoutEffect(() => subscribeToAnimationFrame(() => flagCard()), [])
-  const strip = options.locateRequest !== undefined && !hasColumn ? layout.homes.requests[0] : undefined
+  const strip = options.locateRequest !== undefined && !hasColumn ? placeStrip(layout.homes) : undefined
   // A script that sees the stage's buttons can rely on `drawn()`.
   useLayoutEffect(() => registerStageCapture(() => capture()), [])
 
@@ -249,7 +249,7 @@ function StageDrawing({
     >
       <StageControls />
       <StagePicture drawer={drawer} size={pictureSize} snapshot={snapshot} />
-      {strip !== undefined && <ActivityStrip style={boxStyle(strip)} />}
+      {strip !== undefined && <ActivityStrip box={strip} />}
       <TourLineHint positions={layout.positions} />
       {hasMenu && <StageHitTargets {...targets} />}
       {powerButtons !== undefined && (

@@ -15,6 +15,7 @@ import { SpeedMenu } from './SpeedMenu.tsx'
 import { TimeSlider, useTimelineScrub, furthestPlayedTime } from './TimeSlider.tsx'
 import { PlaybackButtons } from './PlaybackButtons.tsx'
 import { subscribeToAnimationFrame, usePlayheadEffect } from '../shared/frame-loop.ts'
+import { ListButton } from '../activities/ListButton.tsx'
 import { selectPlayedRows } from '../activities/played-rows.ts'
 import { buildTrack } from './track.ts'
 import { PICTOGRAMS } from '../shared/Pictogram.tsx'
@@ -34,6 +35,7 @@ export function Timeline() {
       <DisabledRulesWarning />
       <TimelineTrack />
       <StopReason />
+      <ListButton />
       <SpeedMenu unit={unit} onChooseUnit={setUnit} hasButtons={!isStepping} />
     </div>
   )
