@@ -155,7 +155,6 @@ export type AppSelection =
     }
   /** A file in a member's data dir. `offset` selects a record in it, or is null for the whole file. */
   | { readonly kind: 'file'; readonly member: Name; readonly path: string; readonly offset: number | null }
-  | { readonly kind: 'event'; readonly id: number }
   /** An etcd key as a binary string, with one UTF-16 code unit per byte. */
   | { readonly kind: 'key'; readonly key: string }
 

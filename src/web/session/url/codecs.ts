@@ -174,7 +174,6 @@ function parseSelection(text: string): UrlParseResult<AppSelection> {
   if (kind === 'client' && parts.length === 2 && name.test(a)) return ok({ kind: 'client', client: a })
   if (kind === 'link' && parts.length === 3 && name.test(a) && name.test(b)) return ok({ kind: 'link', a, b })
   if (kind === 'msg' && parts.length === 2 && digits.test(a)) return ok({ kind: 'message', id: Number(a) })
-  if (kind === 'event' && parts.length === 2 && digits.test(a)) return ok({ kind: 'event', id: Number(a) })
   const entry =
     kind === 'entry' && parts.length <= 4 && name.test(a) && digits.test(b) ? parseEntryDetail(c) : null
   if (entry !== null) return ok({ kind: 'entry', member: a, index: Number(b), term: 0, ...entry })
@@ -218,8 +217,6 @@ function formatSelection(selection: AppSelection): string {
       return `entry:${selection.member}:${selection.index}${formatEntryDetail(selection)}`
     case 'file':
       return `file:${selection.member}:${selection.path}${selection.offset === null ? '' : `@${selection.offset}`}`
-    case 'event':
-      return `event:${selection.id}`
     case 'key':
       return `key:${toBase64url(fromBinaryString(selection.key))}`
   }

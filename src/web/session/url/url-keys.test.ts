@@ -33,7 +33,6 @@ const selection = fc.oneof<fc.Arbitrary<AppSelection>[]>(
   fc.tuple(member, member).map(([a, b]) => ({ kind: 'link', a, b })),
   member.map((client) => ({ kind: 'client', client })),
   fc.nat().map((id) => ({ kind: 'message', id })),
-  fc.nat().map((id) => ({ kind: 'event', id })),
   fc.tuple(member, fc.nat()).map(([one, index]) => ({ kind: 'entry', member: one, index, term: 0 })),
   fc
     .tuple(member, fc.nat(), entryDetail)
@@ -169,4 +168,8 @@ test('a link that is cut anywhere after its first key has its run, or an error',
     const { state, errors } = parseUrlHash(hash.slice(0, length))
     if (errors.length === 0) expect(state.recording, hash.slice(0, length)).toEqual(whole)
   }
+})
+
+test('a stored link that selects an event opens without a selection', () => {
+  expect(parseUrlHash('#v=1&seed=7&select=event:12&t=2s')).toEqual(parseUrlHash('#v=1&seed=7&t=2s'))
 })

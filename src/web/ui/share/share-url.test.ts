@@ -22,7 +22,6 @@ test.each<AppSelection>([
 
 test.each<AppSelection>([
   { kind: 'entry', member: 'n2', index: 20, term: 3 },
-  { kind: 'event', id: 9 },
   { kind: 'key', key: 'a' },
 ])('a shared link keeps a selected $kind', (selection) => {
   expect(toShareUrl(linkTo(selection), DEFAULT_RECORDING)).toBe(linkTo(selection))

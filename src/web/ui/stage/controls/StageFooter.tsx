@@ -53,7 +53,6 @@ export function selectionToStageItem(selection: AppSelection | null): Selectable
   switch (selection?.kind) {
     case undefined:
     case 'entry':
-    case 'event':
     case 'file':
     case 'key':
       return null
