@@ -10,15 +10,18 @@ import type { Recording } from '../../src/model/recording/recording.ts'
 import { createView } from '../../src/model/view.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { createPowerInput } from '../../src/web/session/fault-inputs.ts'
+import type { Session } from '../../src/web/session/session.ts'
 import { selectPlayedRows } from '../../src/web/ui/activities/played-rows.ts'
+import { findMilestoneToExplain } from '../../src/web/ui/activities/row-actions.ts'
 import { describeRow, listRowLines } from '../../src/web/ui/activities/row-text.ts'
+import { buildWhyQuery, describeWhy } from '../../src/web/ui/explain/why-text.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { driveSession } from '../support/session-driver.ts'
 
 const VIEWS = [createView('cluster'), createView('wal', 'n1'), createView('revisions', 'n2')]
 
 test.each(fuzzSeeds(8))(
-  'after random play with seed %i, the rows have words, only grow, and know each write’s fate',
+  'after random play with seed %i, the rows have words and a Why?, only grow, and know each write’s fate',
   async (seed) => {
     const rng = Rng.fromSeed(seed).fork('rows')
     const { session, playFor } = await driveSession()
@@ -39,10 +42,13 @@ test.each(fuzzSeeds(8))(
         await rng.pick(actions)()
         await playFor(rng.pick([80, 400]))
       }
+      // Some requests are still waiting here.
+      await checkWhyCards(session)
       await session.act({ kind: 'heal' })
       for (const member of getWorld().members)
         if (member.status === 'down') await session.act(createPowerInput(member))
       await letPass(15)
+      await checkWhyCards(session)
 
       const state = session.store.getState()
       const [rows, world] = [selectPlayedRows(state), getWorld()]
@@ -75,6 +81,26 @@ test.each(fuzzSeeds(8))(
     }
   },
 )
+
+/** Checks that the Why? of each row has a title and a text, in each view and language, with and without hints. */
+async function checkWhyCards(session: Session): Promise<void> {
+  const state = session.store.getState()
+  const milestones = selectPlayedRows(state).flatMap((row) =>
+    VIEWS.map((view) => findMilestoneToExplain(row, view)),
+  )
+  for (const milestone of new Set(milestones)) {
+    const subject = { kind: 'event', ...milestone } as const
+    const { question, pos } = buildWhyQuery(subject, state.run.seenTo)
+    const response = await session.queryPanel(question, pos)
+    if (!response.ok) throw new Error(`no response for ${milestone.name}`)
+    for (const lang of LANGS)
+      for (const hidesHints of [false, true]) {
+        const { title = [], text = [] } = describeWhy(subject, response.value.view, hidesHints, lang) ?? {}
+        for (const parts of [title, text])
+          expect(partsToPlainText(parts), milestone.name).toMatch(/\p{L}{3}/u)
+      }
+  }
+}
 
 function listCommittedRequests(recording: Recording, until: number): ReadonlySet<number> {
   const player = RecordingPlayer.start(recording)

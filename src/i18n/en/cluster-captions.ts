@@ -157,7 +157,7 @@ const LOSS_REASONS = {
 } as const
 
 /** Names the described write of a group, with its entry if that is how the reader knows it. */
-function formatWrite({ what, entry }: BrandedCaptionData<WriteGroup>): readonly RichTextPart[] {
+export function formatWrite({ what, entry }: BrandedCaptionData<WriteGroup>): readonly RichTextPart[] {
   const command = codeTextPart(formatClientCommand(what))
   return entry === null ? [command] : p`${command} (entry ${entryTextPart(entry.index, entry.term)})`
 }
@@ -166,7 +166,7 @@ function countWrites({ count, isYours }: BrandedCaptionData<WriteGroup>): readon
   return p`${count} ${isYours ? 'of your ' : ''}writes`
 }
 
-function formatLostWrites(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+export function formatLostWrites(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
   return lost.count === 1 ? formatWrite(lost) : countWrites(lost)
 }
 

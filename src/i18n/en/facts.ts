@@ -227,6 +227,9 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     rule: 'A full quota stops every member from accepting new values. To recover, free up space first: delete the keys you don’t need, compact, defragment each member, and only then run etcdctl alarm disarm.',
   },
   'snapshot-replaces-log': { rule: 'A snapshot replaces every entry up to its index.' },
+  'needless-snapshot': {
+    rule: 'A member keeps its log if a snapshot is from an older term, does not list it as a member, or covers only entries that it has.',
+  },
   compaction: {
     rule: 'The latest value of every live key is kept. The db file does not shrink: its pages become free, and defragmentation reclaims them.',
   },

@@ -208,8 +208,7 @@ export const logsView = {
 export const why = {
   narration: 'Narration',
   why: 'Why?',
-  close: 'close',
-  escape: 'Esc',
+  close: 'Close the explanation',
   undone: 'Undone: ',
   invite: ' Try to break the cluster.',
   gestures: (p: { canSlash: boolean }) =>
@@ -249,6 +248,13 @@ export const why = {
   causeHere: 'This is where the disabled rule first matters: with it on, the run diverges here.',
   noCause: 'With every rule on, the run is the same up to here.',
   seeIt: 'See it happen',
+  catchUp: (p: { name: string }) => `How does ${p.name} catch up?`,
+  catchUpAnswer: (p: { leader: string; name: string }) =>
+    `${p.leader} tracks how far each follower’s log matches its own, and sends ${p.name} everything after that.`,
+  notElected: (p: { name: string }) => `Why is ${p.name} not elected?`,
+  noMajority: 'It has asked for votes, but has not got them from a majority.',
+  reachesTooFew: (p: { reached: number; quorum: number }) =>
+    `It needs ${p.quorum}, and can reach only ${p.reached === 1 ? 'itself' : `${p.reached} voters, itself included`}.`,
   code: 'The code that decided',
   codeGives: 'With this run’s values, the highlighted line evaluates to',
 }

@@ -13,6 +13,8 @@ import {
 } from '../text-part.ts'
 import { pluralize, logPointParts, termPart, termListParts, clientPart, memberListParts } from './phrases.ts'
 import { formatCommittedRange, formatTruncatedRange, MEMBER_CHANGE_VERBS } from './raft-captions.ts'
+import { formatLostWrites, formatWrite } from './cluster-captions.ts'
+import type { LostWrites } from '../../model/events/clients.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
 import type { ClaimOfKind } from '../../model/claims/claim.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
@@ -223,6 +225,22 @@ export const logExplanations = {
     answer: (e) =>
       p`Compaction frees space inside the db file, but does not shrink it. ${memberTextPart(e.member)} copies the live data into a new file, which replaces the old one. Reads on ${memberTextPart(e.member)} block until it is done.`,
   },
+  'snapshot-ignored': {
+    question: (e) => p`Why does ${memberTextPart(e.member)} discard the snapshot?`,
+    answer: (e) => {
+      const it = memberTextPart(e.member)
+      switch (e.why) {
+        case 'old-term':
+          return p`It was sent in ${termPart(e.sentTerm)}, and ${it} has reached ${termPart(e.ownTerm)} since. A leader of an older term may no longer change its log.`
+        case 'committed':
+          return p`The snapshot ends at entry ${e.index}, and ${it} has already committed entry ${e.commit}. Installing it would add nothing, and could undo later writes.`
+        case 'in-log':
+          return p`${it} already has the snapshot’s last entry, ${e.index}, and so all earlier ones. It only learns that they are committed.`
+        case 'not-a-member':
+          return p`${it} is not in the snapshot’s member list, so installing it would leave ${it} outside its own cluster.`
+      }
+    },
+  },
   /** Explains why a member restores a snapshot instead of receiving entries. */
   'snapshot-restored': {
     question: (e) => p`Why does ${memberTextPart(e.member)} start over from a snapshot?`,
@@ -291,6 +309,24 @@ export const memberAndClientExplanations = {
       }
     },
   },
+  'write-lost': { question: askAboutLoss, answer: explainLoss },
+  'write-committed': {
+    question: (e) => p`Why did ${formatWrite(e)} commit after all?`,
+    answer: () =>
+      p`Its client stopped waiting, but that does not take a write back. Its entry was in a leader’s log, and a majority has stored it.`,
+  },
+  'outage-ended': {
+    question: ({ lost, survived }) => {
+      if (lost !== null) return askAboutLoss(lost)
+      return survived === null ? p`Why is the outage over?` : p`Why did ${formatWrite(survived)} survive?`
+    },
+    answer: ({ lost, survived }) => {
+      if (lost !== null) return explainLoss(lost)
+      if (survived === null)
+        return p`A majority is running again and has a leader, which has just committed an entry.`
+      return p`A crash erases a member’s memory, but not its WAL. The write was on the disk of the member that leads now, ${survived.isLate ? 'so it commits although its client got no response' : 'and it is committed'}.`
+    },
+  },
   configured: {
     question: (e) => {
       const subject = memberTextPart(e.subject)
@@ -325,6 +361,22 @@ export const memberAndClientExplanations = {
       p`${rejectionReason(e)} ${e.index === 0 ? 'Nothing was proposed, so nothing has changed.' : p`The change is in the log, as entry ${e.index}, and every member rejects it in the same way when applying it.`}`,
   },
 } satisfies WhyCardTemplatesByKind
+
+function askAboutLoss(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return p`Why ${pluralize(lost.count, 'is', 'are')} ${formatLostWrites(lost)} lost?`
+}
+
+function explainLoss(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  const it = lost.count === 1 ? p`It` : p`One of them is ${formatWrite(lost)}. It`
+  switch (lost.why) {
+    case 'never-appended':
+      return p`${it} never reached a leader’s log, and nobody resends it.`
+    case 'uncommitted':
+      return p`${it} was in a leader’s log, but was not committed. A later leader does not have it, and has committed without it. Its client was never told that it had succeeded.`
+    case 'acknowledged':
+      return p`${it} was acknowledged, but the cluster no longer has it. That takes an unsafe setting, a bug, or a disk that has lost data.`
+  }
+}
 
 type RejectedMemberChange = BrandedCaptionData<ClaimOfKind<'member-change-rejected'>>
 

@@ -146,12 +146,12 @@ const LOSS_REASONS = {
 } as const
 
 /** Names the described write of a group as a sentence's subject, with its entry if that is how the reader knows it. */
-function formatWrite({ what, entry }: BrandedCaptionData<WriteGroup>): readonly RichTextPart[] {
+export function formatWrite({ what, entry }: BrandedCaptionData<WriteGroup>): readonly RichTextPart[] {
   const command = codeTextPart(formatClientCommand(what))
   return entry === null ? p`${command} ` : p`${command}（条目 ${entryTextPart(entry.index, entry.term)}）`
 }
 
-function formatLostWrites(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+export function formatLostWrites(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
   return lost.count === 1 ? formatWrite(lost) : p`${lost.isYours ? '你的' : '有'} ${lost.count} 次写入`
 }
 

@@ -203,6 +203,9 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     rule: '配额满了，所有成员都拒绝写入新值。想解除，先腾地方：删除不需要的键，压缩历史，逐个整理碎片，最后才执行 etcdctl alarm disarm。',
   },
   'snapshot-replaces-log': { rule: '一份快照，抵得上到它为止的所有条目。' },
+  'needless-snapshot': {
+    rule: '如果快照来自更早的任期、成员列表里没有自己，或者只包含自己已有的条目，成员就保留原来的日志。',
+  },
   compaction: {
     rule: '每个还在的键都保留最新的值。db 文件不会变小：腾出来的是空闲页，整理碎片才会还给磁盘。',
   },

@@ -185,8 +185,7 @@ export const logsView: Catalog<'logsView'> = {
 export const why: Catalog<'why'> = {
   narration: '解说',
   why: '为什么？',
-  close: '关闭',
-  escape: 'Esc',
+  close: '关闭解释',
   undone: '已撤销：',
   invite: '试着制造一些故障吧。',
   gestures: (p) => `按电源按钮让成员宕机${p.canSlash ? '，或者画一条线把网络分开' : ''}。`,
@@ -227,6 +226,13 @@ export const why: Catalog<'why'> = {
   causeHere: '从这里起，少了那条规则的后果开始显现：规则都开着时，后面的过程不同。',
   noCause: '即使规则都开着，到这里为止的过程也一样。',
   seeIt: '看演示',
+  catchUp: (p) => `${p.name} 是怎么追上的？`,
+  catchUpAnswer: (p) =>
+    `${p.leader} 记录着每个跟随者的日志与自己一致到哪里，并把之后的内容都发给 ${p.name}。`,
+  notElected: (p) => `${p.name} 为什么没有当选？`,
+  noMajority: '它请求了投票，但没有得到过半成员的支持。',
+  reachesTooFew: (p) =>
+    `它需要 ${p.quorum} 票，却${p.reached === 1 ? '联系不上其他投票成员' : `只能联系到 ${p.reached} 个投票成员（包括自己）`}。`,
 }
 
 export const activities: Catalog<'activities'> = {

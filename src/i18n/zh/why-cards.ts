@@ -13,6 +13,8 @@ import {
 } from '../text-part.ts'
 import { logPointParts, termPart, termListParts, clientPart, memberListParts, quote } from './phrases.ts'
 import { formatCommittedRange, formatTruncatedRange, MEMBER_CHANGE_VERBS } from './raft-captions.ts'
+import { formatLostWrites, formatWrite } from './cluster-captions.ts'
+import type { LostWrites } from '../../model/events/clients.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
 import type { ClaimOfKind } from '../../model/claims/claim.ts'
 
@@ -215,6 +217,22 @@ export const logExplanations = {
       p`压缩历史只在 db 文件里面腾出空位，文件还是那么长。${memberTextPart(e.member)} 把还在用的内容复制到一个新文件，再用它换掉旧的。复制完之前，向 ${memberTextPart(e.member)} 读取只能等待。`,
   },
   /** Explains why a member restores a snapshot instead of receiving entries. */
+  'snapshot-ignored': {
+    question: (e) => p`${memberTextPart(e.member)} 为什么丢弃快照？`,
+    answer: (e) => {
+      const it = memberTextPart(e.member)
+      switch (e.why) {
+        case 'old-term':
+          return p`快照是在${termPart(e.sentTerm)} 发出的，而 ${it} 已经到了${termPart(e.ownTerm)}。旧任期的领导者不能再改动它的日志。`
+        case 'committed':
+          return p`快照到条目 ${e.index} 为止，而 ${it} 已经提交到条目 ${e.commit}。安装它不会带来新内容，还可能撤销之后的写入。`
+        case 'in-log':
+          return p`${it} 已经有快照的最后一个条目 ${e.index}，也就有之前的所有条目。它只是由此得知这些条目已经提交。`
+        case 'not-a-member':
+          return p`快照的成员列表里没有 ${it}，安装之后它就不在自己的集群里了。`
+      }
+    },
+  },
   'snapshot-restored': {
     question: (e) => p`${memberTextPart(e.member)} 为什么从快照重新开始？`,
     answer: (e) =>
@@ -281,6 +299,22 @@ export const memberAndClientExplanations = {
       }
     },
   },
+  'write-lost': { question: askAboutLoss, answer: explainLoss },
+  'write-committed': {
+    question: (e) => p`${formatWrite(e)}为什么最终还是提交了？`,
+    answer: () => p`客户端不再等待，并不会撤回写入。它的条目在领导者的日志里，而且过半成员已经保存了它。`,
+  },
+  'outage-ended': {
+    question: ({ lost, survived }) => {
+      if (lost !== null) return askAboutLoss(lost)
+      return survived === null ? p`集群为什么恢复了？` : p`${formatWrite(survived)}为什么还在？`
+    },
+    answer: ({ lost, survived }) => {
+      if (lost !== null) return explainLoss(lost)
+      if (survived === null) return p`过半成员已经恢复运行，并且有了领导者，它刚刚提交了一个条目。`
+      return p`宕机会清空成员的内存，但不会清空 WAL。这次写入保存在现任领导者的磁盘上，${survived.isLate ? '所以客户端虽然没有收到响应，它还是提交了' : '并且已经提交'}。`
+    },
+  },
   configured: {
     question: (e) => {
       const subject = memberTextPart(e.subject)
@@ -344,5 +378,21 @@ function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
       return p`已经有一个学习者了，etcd 一次只收一个。`
     case 'removed-all':
       return p`它是最后一个投票成员。etcd 本身不会拒绝，应用这次变更的成员都会 panic，所以模拟器提前拦下了它。`
+  }
+}
+
+function askAboutLoss(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  return p`${formatLostWrites(lost)}为什么丢失了？`
+}
+
+function explainLoss(lost: BrandedCaptionData<LostWrites>): readonly RichTextPart[] {
+  const it = lost.count === 1 ? p`它` : p`以 ${formatWrite(lost)}为例，它`
+  switch (lost.why) {
+    case 'never-appended':
+      return p`${it}没有进入领导者的日志，也不会被重发。`
+    case 'uncommitted':
+      return p`${it}进入了领导者的日志，但没有提交。后来的领导者没有它，并且已经提交了别的条目。客户端从未收到成功的响应。`
+    case 'acknowledged':
+      return p`${it}曾经得到确认，但集群里已经没有它了。只有不安全的设置、缺陷或者磁盘丢失数据才会造成这种情况。`
   }
 }

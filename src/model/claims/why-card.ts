@@ -130,6 +130,7 @@ export const WHY_CARD_RULES = {
   replicate: { raft: '§5.3', thesis: '§10.2.1', code: 'raft/tracker/progress.go' },
   snapshot: { raft: '§7', code: 'raft/raft.go maybeSendAppend' },
   'snapshot-replaces-log': { raft: '§7', code: 'etcdserver/server.go applySnapshot' },
+  'needless-snapshot': { raft: '§7, Figure 13', code: 'raft/raft.go Step, restore' },
   'append-only': { docs: 'Persistent storage files', code: 'wal/wal.go Save, ReadAll' },
   'segment-name': { docs: 'Persistent storage files', code: 'wal/wal.go cut; wal/util.go walName' },
   purge: { docs: 'Persistent storage files', code: 'wal/wal.go ReleaseLockTo; fileutil/purge.go PurgeFile' },

@@ -166,9 +166,9 @@ export const CLIENT_EVENT_SPECS = {
       },
     },
   },
-  'write-lost': { hashed: null, display: 'captioned' },
-  'write-committed': { hashed: null, display: 'captioned' },
-  'outage-ended': { hashed: null, display: 'captioned' },
+  'write-lost': { hashed: null, display: 'captioned', why: { scene: 'two-leaders' } },
+  'write-committed': { hashed: null, display: 'captioned', why: { scene: 'lesson-client-guarantees' } },
+  'outage-ended': { hashed: null, display: 'captioned', why: { scene: 'lesson-why-a-majority' } },
   'client-retry': { hashed: null, display: 'captioned' },
   'stream-response': {
     hashed: ['client', 'request', 'text', 'revision'],

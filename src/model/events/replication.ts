@@ -122,7 +122,7 @@ export const REPLICATION_EVENT_SPECS = {
     display: 'captioned',
     why: { scene: 'figure-7' },
   },
-  'snapshot-ignored': { hashed: null, display: 'captioned' },
+  'snapshot-ignored': { hashed: null, display: 'captioned', why: { scene: 'snapshot-transfer' } },
   progress: {
     hashed: null,
     display: 'captioned',

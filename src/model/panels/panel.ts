@@ -1,3 +1,4 @@
+import type { World } from '../frames/world.ts'
 import type { SequenceData, SequenceQuery } from './sequence.ts'
 import type { SimMicros } from '../position.ts'
 import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
@@ -34,8 +35,13 @@ export type PanelResponse =
   | { readonly about: 'completion'; readonly completion: TabCompletions }
   | { readonly about: 'message'; readonly message: MessageDetails | null }
   | { readonly about: 'sequence'; readonly sequence: SequenceData }
-  /** The why-card and its source line. Each is null if there is nothing to explain. */
-  | { readonly about: 'why'; readonly card: WhyCardData | null; readonly code: SourceLineDecision | null }
+  /** The why-card and its source line, each null if there is none, and the cluster at the position that was asked about. */
+  | {
+      readonly about: 'why'
+      readonly card: WhyCardData | null
+      readonly code: SourceLineDecision | null
+      readonly world: World
+    }
 
 /** The response type for a given panel query. */
 export type PanelResponseOf<Q extends PanelQuery> = Extract<PanelResponse, { readonly about: Q['about'] }>

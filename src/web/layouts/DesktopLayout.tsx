@@ -5,8 +5,8 @@ import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
 import { PAGE_COLUMN } from '../../renderer/layout/homes.ts'
 import { ColumnContext } from '../ui/shared/column-context.ts'
-import { SHORT_SCREEN_MEDIA_QUERY, WIDTHS } from '../ui/kit/breakpoints.ts'
-import { useMediaQuery, useViewport } from '../ui/kit/use-media.ts'
+import { WIDTHS } from '../ui/kit/breakpoints.ts'
+import { useViewport } from '../ui/kit/use-media.ts'
 import { useStorySideView } from '../ui/shared/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { ActionBar } from './deferred.ts'
@@ -19,6 +19,7 @@ import { TimelineFooter } from './regions/TimelineFooter.tsx'
 import { ResizeHandle, usePaneSize, type PaneSizeBounds } from './regions/ResizeHandle.tsx'
 import styles from './MainLayout.module.css'
 import { StageBody } from './regions/StageBody.tsx'
+import { WhyDock } from './regions/WhyDock.tsx'
 import { useHidesPanels, useIsSimpleLayout } from './use-simple-layout.ts'
 import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
@@ -26,7 +27,6 @@ import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
 /** Layout for wide screens: the stage, the playground's column and any side panel, above the timeline, the caption and the action bar. */
 export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
-  const isShort = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
   const { width } = useViewport()
   const session = useSession()
   const [page, isDetailsOpen, isClientSelected] = useApp(
@@ -48,9 +48,9 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const isWide = task?.isWide === true
   const panelSize = usePaneSize(isWide ? 'panel-wide' : 'panel', panelWidthBounds(width, isWide))
   const stageWidth = width - (hasPanels ? panelSize.value : 0) - PAGE_COLUMN.width
-  const hasColumn = isPlayground && hasActions && stageWidth >= WIDTHS.narrow
-  const showsWhyCard = useWhyCard().target !== null && isShort && !hasColumn
-  const hasSide = hasPanels || showsWhyCard
+  const hasRoom = stageWidth >= WIDTHS.narrow
+  const hasColumn = isPlayground && hasActions && hasRoom
+  const isWhyBeside = useWhyCard().target !== null && hasRoom
   return (
     <ColumnContext value={hasColumn}>
       <div
@@ -60,8 +60,8 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
         data-simple={isSimple || undefined}
         style={
           {
-            '--panel': `${hasSide ? panelSize.value : 0}px`,
-            '--column': `${hasColumn ? PAGE_COLUMN.width : 0}px`,
+            '--panel': `${hasPanels ? panelSize.value : 0}px`,
+            '--column': `${hasColumn || isWhyBeside ? PAGE_COLUMN.width : 0}px`,
           } as CSSProperties
         }
       >
@@ -99,6 +99,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
         </div>
         <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
           <StageBody />
+          {!hasColumn && <WhyDock place={hasRoom ? 'beside' : 'below'} />}
         </main>
         {/* After the stage in tab order, so that a card follows what it is about. */}
         {hasColumn && (
@@ -108,14 +109,14 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
             </ErrorBoundary>
           </aside>
         )}
-        {hasSide && (
+        {hasPanels && (
           <aside className={styles.side} aria-label={t('shell.panel')}>
             <ResizeHandle label={t('shell.split')} orientation="vertical" {...panelSize} />
             {isSimple && subject !== null && !hasChosenPanel ? (
               <LazyStoryFigure shown={subject} />
             ) : (
               <ErrorBoundary>
-                <SidePanelBody showsWhyCard={showsWhyCard} hasSummary={page !== 'story'} />
+                <SidePanelBody hasSummary={page !== 'story'} />
               </ErrorBoundary>
             )}
           </aside>

@@ -18,6 +18,7 @@ import { ResizeHandle, usePaneSize, type PaneSizeBounds } from './regions/Resize
 import { selectOpenStoryKind } from '../session/story/story-state.ts'
 import styles from './MainLayout.module.css'
 import { StageBody } from './regions/StageBody.tsx'
+import { WhyDock } from './regions/WhyDock.tsx'
 import { useHidesPanels, useIsSimpleLayout } from './use-simple-layout.ts'
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx'
 
@@ -29,7 +30,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
   const { height } = useViewport()
   const visibleArea = useAreaAboveKeyboard()
-  const showsWhyCard = useWhyCard().target !== null
+  const hasWhyCard = useWhyCard().target !== null
   const storyKind = useStorySelector(selectOpenStoryKind)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const [page, isDetailsOpen] = useApp(({ route, view }) => [route.page, view.isDetailsOpen] as const)
@@ -50,14 +51,14 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
     for (const type of ['click', 'keyup'])
       element?.addEventListener(type, () => setSheetUsed(true), { once: true })
   }, [])
-  const isSheetCollapsed = useIsTermsExercise() && !isSheetUsed && !showsWhyCard
+  const isSheetCollapsed = useIsTermsExercise() && !isSheetUsed
   const logsHeight = useHomeworkLogsHeight()
   const sheet = usePaneSize(
     'sheet',
     isSheetCollapsed ? { ...bounds, min: TABS_HEIGHT, initial: TABS_HEIGHT } : bounds,
   )
   const hasPanels = page === 'playground' ? isDetailsOpen : hasChosenPanel || !hidesPanels
-  const hasSheet = !isSimple && storyKind !== 'story' && (hasPanels || showsWhyCard)
+  const hasSheet = !isSimple && storyKind !== 'story' && hasPanels
   return (
     <div
       className={styles.phone}
@@ -96,6 +97,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
             <StageBody />
           </LazyStoryFigure>
         )}
+        {!isHandheld && <WhyDock place="below" />}
       </main>
       <section
         id="caption"
@@ -118,7 +120,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
             <ResizeHandle label={t('shell.sheet')} orientation="horizontal" {...sheet} />
           </div>
           <ErrorBoundary>
-            <SidePanelBody showsWhyCard={showsWhyCard} hasSummary={page === 'playground' && !isHandheld} />
+            <SidePanelBody hasSummary={page === 'playground' && !isHandheld} />
           </ErrorBoundary>
         </aside>
       )}
@@ -127,9 +129,10 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           <TimelineFooter />
         </ErrorBoundary>
       )}
-      {hasActions && isHandheld && (
+      {(hasActions || hasWhyCard) && isHandheld && (
         <section className={styles.dock} aria-label={t('actions.selection')}>
-          <StageFooter />
+          <WhyDock place="sheet" />
+          {hasActions && <StageFooter />}
         </section>
       )}
     </div>

@@ -1,5 +1,6 @@
 import type { WhyCardData } from '../../model/claims/why-card.ts'
 import type { ClusterStateClaim, UnansweredWriteStatus } from '../../model/claims/claim.ts'
+import type { LostWrites } from '../../model/events/clients.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { createWhyCard, findLastEvent, type WhyCardInputs } from './explain-context.ts'
 import { findLostEntryRange, findCommittedEntryRange } from '../../model/frames/entry-status.ts'
@@ -12,6 +13,32 @@ export function explainFailedRequest(event: Done, context: WhyCardInputs): WhyCa
   if (event.status === 'error' || event.status === 'unavailable')
     return createWhyCard(event, 'an-error', [writtenAnyway(event, context), droppedFact(event, context)])
   return createWhyCard(event, 'no-answer', [waitedFact(event, context), ...writeFacts(event, context)])
+}
+
+const RULE_BY_LOSS = {
+  'never-appended': 'leader-appends',
+  uncommitted: 'leaders-log',
+  acknowledged: 'commit',
+} as const
+
+/** Builds the why-card for writes that are lost, have committed unknown to their client, or have survived an outage. */
+export function explainWriteFate(
+  event: TraceEventOf<'write-lost' | 'write-committed' | 'outage-ended'>,
+  context: WhyCardInputs,
+): WhyCardData {
+  const explainLoss = ({ request, why }: LostWrites): WhyCardData =>
+    createWhyCard(event, RULE_BY_LOSS[why], [
+      why === 'never-appended'
+        ? (droppedFact({ request }, context) ?? forwardedFact(request, context))
+        : null,
+      why === 'uncommitted' ? context.outcomeOf(request) : null,
+    ])
+  if (event.kind === 'write-lost') return explainLoss(event)
+  if (event.kind === 'write-committed')
+    return createWhyCard(event, 'no-answer', [context.outcomeOf(event.request)])
+  if (event.lost !== null) return explainLoss(event.lost)
+  if (event.survived === null) return createWhyCard(event, 'commit')
+  return createWhyCard(event, event.survived.isLate ? 'no-answer' : 'fsync-first')
 }
 
 /** Returns the outcome of a write that was applied despite its error, as happens to a put that exceeds the quota. */

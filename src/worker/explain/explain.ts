@@ -14,7 +14,7 @@ import {
   type PastEvents,
 } from './explain-context.ts'
 import { isBlockedOnFsync } from '../../model/frames/cluster-condition.ts'
-import { explainFailedRequest } from './explain-failed-request.ts'
+import { explainFailedRequest, explainWriteFate } from './explain-failed-request.ts'
 import {
   tallyVotersWithEntry,
   tallyRunningVoters,
@@ -78,6 +78,8 @@ export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCard
       return createWhyCard(event, 'quota')
     case 'snapshot-restored':
       return createWhyCard(event, 'snapshot-replaces-log')
+    case 'snapshot-ignored':
+      return createWhyCard(event, 'needless-snapshot')
     case 'configured':
       return explainMemberChange(event, context)
     case 'member-change-rejected':
@@ -94,6 +96,10 @@ export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCard
       return createWhyCard(event, 'leader-appends')
     case 'client-done':
       return explainFailedRequest(event, context)
+    case 'write-lost':
+    case 'write-committed':
+    case 'outage-ended':
+      return explainWriteFate(event, context)
   }
 }
 

@@ -24,7 +24,7 @@ export function buildWhyCardResponse(
   { run }: RunWithPosition,
   sim: Simulation,
   query: WhyCardQuery,
-): Pick<PanelResponseOf<WhyCardQuery>, 'card' | 'code'> {
+): Pick<PanelResponseOf<WhyCardQuery>, 'card' | 'code' | 'world'> {
   const { trace } = sim
   const event = 'event' in query ? (trace.get(query.event) ?? null) : null
   const subject = event === null ? null : findEventToExplain(event, trace)
@@ -32,7 +32,7 @@ export function buildWhyCardResponse(
     return buildWhyCardResponse({ run, at: sim.pos }, run.simAt(subject), { about: 'why', event: subject.id })
   const context = buildWhyCardInputs(run, sim)
   const card = buildWhyCard(query, subject && abridgeEvent(subject), context)
-  return { card, code: card === null ? null : findDecidingSourceLine(card, context) }
+  return { card, code: card === null ? null : findDecidingSourceLine(card, context), world: context.world }
 }
 
 /** Gathers the context from which why-cards are explained, at the simulation's current position. */

@@ -41,7 +41,6 @@ function readState(facts: CaptionFacts): string | null {
   return needsLeader && !isTitle ? 'led' : null
 }
 
-
 /** The facts that each link's label requires of the caption above it. */
 const LINKS: readonly (readonly [
   label: RegExp,

@@ -209,6 +209,7 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant
   probe: progress,
   replicate: { ...progress, state: 'StateReplicate', inflight: 513 },
   snapshot: { kind: 'snapshot-sent', member: 'n1', to: 'n2', index: 1, term: 1, first: LAST + 9 },
+  'needless-snapshot': { kind: 'snapshot-ignored', member: 'n2', index: LAST + 1, why: 'in-log' },
   'snapshot-replaces-log': {
     kind: 'snapshot-restored',
     member: 'n2',

@@ -242,6 +242,12 @@ const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
     'snapshot-restored': ({ member, index }, { sim }) =>
       (sim.member(member).server?.applied ?? index) >= index,
   },
+  'needless-snapshot': {
+    'snapshot-ignored': ({ member, index, why }, { sim, before }) => {
+      const [was, is] = [before(member).raft?.lastIndex ?? 0, raftStatusOf(sim, member)?.lastIndex]
+      return is === undefined || (is >= was && (is >= index || why === 'old-term' || why === 'not-a-member'))
+    },
+  },
   'append-only': { written: ({ last, bytes }) => last === 0 || bytes > 0 },
   'segment-name': {
     'wal-cut': ({ member, path }, { sim }) => {

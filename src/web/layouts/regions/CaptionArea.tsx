@@ -3,7 +3,6 @@ import { type ReactNode, use } from 'react'
 import { useStorySelector, useCapabilities } from '../../session/session-context.tsx'
 import { selectOpenStoryKind } from '../../session/story/story-state.ts'
 import { CaptionBar } from '../../ui/captions/CaptionBar.tsx'
-import { useIsWhyCardInline } from '../../ui/explain/use-inline-why-card.ts'
 import { DemoStrip } from '../../ui/show-me/DemoStrip.tsx'
 import { Notices } from './Notices.tsx'
 import { useIsSimpleLayout } from '../use-simple-layout.ts'
@@ -33,12 +32,10 @@ function DefaultCaption() {
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
   const { captionAuthor } = useCapabilities()
-  // The caption bar has room for a why-card.
-  const hasWhyCard = useIsWhyCardInline()
   const strip = captionAuthor === 'demo' ? <DemoStrip /> : tourStep && <TourGuide step={tourStep} />
   const liveNarration = (
     <>
-      {(!hasWhyCard && strip) || <CaptionBar />}
+      {strip ?? <CaptionBar />}
       <SlashPrompt />
       <LinePrompt />
     </>

@@ -2,36 +2,22 @@ import { createContext, use, type ReactNode, useState } from 'react'
 import { createPortal } from 'react-dom'
 
 import { useApp } from '../../session/session-context.tsx'
-import { PanelTabs, WhyCard } from '../deferred.ts'
+import { PanelTabs } from '../deferred.ts'
 import { ClusterSummary } from '../deferred-app.ts'
 import styles from '../MainLayout.module.css'
 
-/** Content of the side panel: the cluster summary and the panel tabs, or a why-card in their place. */
-export function SidePanelBody({
-  showsWhyCard,
-  hasSummary,
-}: {
-  readonly showsWhyCard: boolean
-  readonly hasSummary: boolean
-}) {
+/** Content of the side panel: the cluster summary and the panel tabs. */
+export function SidePanelBody({ hasSummary }: { readonly hasSummary: boolean }) {
   const hasMoment = useApp((state) => state.moment !== null)
   if (!hasMoment) return <div className={styles.panel} />
   return (
     <div className={styles.panel}>
-      {showsWhyCard ? (
-        <div className={styles.why}>
-          <WhyCard />
+      {hasSummary && (
+        <div className={styles.summary}>
+          <ClusterSummary />
         </div>
-      ) : (
-        <>
-          {hasSummary && (
-            <div className={styles.summary}>
-              <ClusterSummary />
-            </div>
-          )}
-          <PanelSlot />
-        </>
       )}
+      <PanelSlot />
     </div>
   )
 }

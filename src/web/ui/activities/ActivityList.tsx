@@ -12,6 +12,7 @@ import {
 } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
+import { useWhyCard } from '../shared/why-context.tsx'
 import styles from './ActivityList.module.css'
 import { goBackToNow, goToMilestone } from './row-actions.ts'
 import { Row } from './Row.tsx'
@@ -84,12 +85,14 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
   const isPlaying = useIsPlaying()
   const isOnChoice = useApp(({ moment }) => moment?.pos.at === chosen?.at) && !isPlaying
   const open = replayed ?? (isOnChoice ? chosen?.row : current)
+  const { close: closeWhy } = useWhyCard()
   const go = useCallback(
     (row: ActivityRow, milestone: Milestone): void => {
+      closeWhy()
       choose({ row: row.id, at: milestone.event.at })
       void goToMilestone(session, milestone)
     },
-    [session],
+    [session, closeWhy],
   )
 
   const [count, setCount] = useState(PAGE)

@@ -10,7 +10,9 @@ export function ActivitySheet() {
   const sheet = useRef<HTMLDivElement>(null)
   const opener = useRef<HTMLElement>(null)
   useEffect(() => {
-    if (document.activeElement instanceof HTMLElement) opener.current ??= document.activeElement
+    // This runs again when a why-card stops covering the sheet.
+    if (opener.current !== null) return
+    if (document.activeElement instanceof HTMLElement) opener.current = document.activeElement
     if (document.activeElement?.matches(':focus-visible') === true)
       sheet.current?.querySelector<HTMLElement>('[data-row][tabindex="0"]')?.focus()
   }, [])

@@ -69,9 +69,18 @@ export function goBackToNow(session: Session): void {
   if (view.motion === 'full') session.playFreely()
 }
 
-/** Returns the milestone that a row's *Why?* explains: its outcome, or the decision that has led to a success. */
+/**
+ * Returns the milestone that a row's *Why?* explains: a loss, a request that waits or has failed, or else its outcome or
+ * the decision that has led to a success.
+ */
 export function findMilestoneToExplain(row: ActivityRow, view: View): Milestone {
   const outcome = findRowStop(row, view)
+  const { requests } = row
+  if (requests.some(({ decided }) => decided?.view.status?.kind === 'lost')) return outcome
+  const waiting = requests.find(({ decided }) => decided === undefined)
+  if (waiting !== undefined && row.kind === 'request') return waiting.sent
+  const failed = requests.findLast(({ decided }) => decided !== undefined && decided.view.state !== 'ok')
+  if (failed?.decided !== undefined) return failed.decided.by
   const isSuccess = outcome.event.kind === 'client-done' && outcome.event.status === 'ok'
   const isDecision = (one: Milestone): boolean =>
     getMilestoneRow(one).rank !== 'motion' && hasWhyCard(one.event)

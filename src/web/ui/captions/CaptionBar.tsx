@@ -3,7 +3,6 @@ import { use, useEffect, useRef, useState } from 'react'
 import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { atLastPhase, isMidInstant } from '../../../model/playhead-time.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
-import { useIsWhyCardInline } from '../explain/use-inline-why-card.ts'
 import { useLiveMode } from '../kit/use-live-mode.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
@@ -18,7 +17,6 @@ import { ViolationIcon } from '../shared/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../shared/RichText.tsx'
 import { useWhyCard } from '../shared/why-context.tsx'
-import { WhyCard } from '../explain/WhyCard.tsx'
 import { CaptionLinks } from './CaptionLinks.tsx'
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
@@ -45,8 +43,7 @@ const MAX_LENGTH_WITH_FULL_NAMES = 110
  * Shows the current caption, its links and an invitation for new users, and announces the caption through
  * aria-live.
  *
- * A caption is a headline, a second line and a row of links, which need about 110 px. The bar grows when the why-card opens
- * inline. In short windows, on phones and in embeds, the layout shows the card elsewhere.
+ * A caption is a headline, a second line and a row of links, which need about 110 px.
  */
 export function CaptionBar() {
   const t = useT()
@@ -56,7 +53,6 @@ export function CaptionBar() {
   const listsStages = (useMediaQuery(PHONE_MEDIA_QUERY) || !ownsWindow) && hasActivityList
   // A notice is drawn over the caption.
   const covered = useApp(({ notice }) => notice !== null)
-  const showsCardInline = useIsWhyCardInline()
   const invitation = useInvitation()
   const shorten = useNameShortener()
   const split = splitCaption(caption.parts)
@@ -80,7 +76,8 @@ export function CaptionBar() {
     // The card describes the result, so the picture must not stop halfway through the event's motion.
     if (session.playhead() === event.at && isMidInstant(session.clock().at))
       void session.seek(posAtEndOfInstant(atLastPhase(event.at)))
-    why.open({ kind: 'event', event })
+    const { facts } = caption
+    why.open({ ...(facts.kind === 'milestone' && facts.event === event && facts), kind: 'event', event })
   }
   useShortcuts(KEYMAP, () => ({ toggleWhyCard: () => toggle(explainable ?? last) }))
   return (
@@ -88,54 +85,49 @@ export function CaptionBar() {
       className={styles.captionBar}
       aria-label={t('why.narration')}
       data-embed={!ownsWindow || undefined}
-      data-unfolds={showsCardInline || undefined}
     >
       {/* Keyed by language, so that no text in the previous language remains. Stages pass too quickly to be heard. */}
       <CaptionAnnouncer key={t.lang} text={caption.isStage ? '' : caption.text} />
-      {showsCardInline ? (
-        <WhyCard />
-      ) : (
-        <div className={styles.row} inert={covered}>
-          <p
-            className={styles.caption}
-            data-narration=""
-            data-long={measureLength(shorten(caption.text)) > MAX_LENGTH || undefined}
-          >
-            <span className={styles.headline}>
-              {isViolation && (
-                <span className={styles.violation}>
-                  <ViolationIcon size={22} />
-                </span>
-              )}
-              <RichText parts={headline} keepsNames={keepsNames} />
-            </span>
-            {listsStages && caption.isStage === true && caption.event !== null && (
-              <EarlierMilestones event={caption.event} count={ownsWindow ? 2 : 1} />
+      <div className={styles.row} inert={covered}>
+        <p
+          className={styles.caption}
+          data-narration=""
+          data-long={measureLength(shorten(caption.text)) > MAX_LENGTH || undefined}
+        >
+          <span className={styles.headline}>
+            {isViolation && (
+              <span className={styles.violation}>
+                <ViolationIcon size={22} />
+              </span>
             )}
-            <span className={styles.detail}>
-              <RichText parts={detail} keepsNames={keepsNames} />
-            </span>
-          </p>
-          <div className={styles.links}>
-            <CaptionLinks
-              room={MAX_LINKS - Number(explainable !== null) - Number(caused !== null)}
-              caption={caption}
-            />
-            {explainable !== null && (
-              <button
-                type="button"
-                className={`${controls.link} ${styles.why}`}
-                aria-expanded={isOpen}
-                aria-keyshortcuts="w"
-                onClick={() => toggle(explainable)}
-              >
-                {t('why.why')}
-              </button>
-            )}
-            {caused !== null ? <CauseLink event={caused} /> : <NoteLine />}
-          </div>
+            <RichText parts={headline} keepsNames={keepsNames} />
+          </span>
+          {listsStages && caption.isStage === true && caption.event !== null && (
+            <EarlierMilestones event={caption.event} count={ownsWindow ? 2 : 1} />
+          )}
+          <span className={styles.detail}>
+            <RichText parts={detail} keepsNames={keepsNames} />
+          </span>
+        </p>
+        <div className={styles.links}>
+          <CaptionLinks
+            room={MAX_LINKS - Number(explainable !== null) - Number(caused !== null)}
+            caption={caption}
+          />
+          {explainable !== null && (
+            <button
+              type="button"
+              className={`${controls.link} ${styles.why}`}
+              aria-expanded={isOpen}
+              aria-keyshortcuts="w"
+              onClick={() => toggle(explainable)}
+            >
+              {t('why.why')}
+            </button>
+          )}
+          {caused !== null ? <CauseLink event={caused} /> : <NoteLine />}
         </div>
-      )}
+      </div>
     </section>
   )
 }

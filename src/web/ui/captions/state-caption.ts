@@ -42,7 +42,7 @@ export interface CaptionView extends Pick<UiViewState, 'stage'> {
 
 type RequestNoun = 'read' | 'write' | 'request'
 
-function nameRequest({ what: { verb }, status, to }: ClientRequestView, world: World): RequestNoun {
+export function nameRequest({ what: { verb }, status, to }: ClientRequestView, world: World): RequestNoun {
   const isConnected = (member: MemberView): boolean => reachesMajority(member, world)
   const entry = status?.kind === 'appended' ? status.entry : undefined
   const hasEscaped =

@@ -1,3 +1,4 @@
+import { X } from 'lucide-react'
 import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react'
 
 import { MemberName } from '../shared/MemberName.tsx'
@@ -6,9 +7,8 @@ import { pageNameToStoryRef } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession, useCapabilities } from '../../session/session-context.tsx'
-import { formatRuleCitation, formatWhyCard } from '../../../i18n/format-why-card.ts'
+import { formatRuleCitation } from '../../../i18n/format-why-card.ts'
 import {
-  type WhyCardQuery,
   findBugsBreakingRule,
   findDisabledPrerequisiteRules,
   WHY_CARD_RULES,
@@ -16,7 +16,6 @@ import {
 } from '../../../model/claims/why-card.ts'
 import type { Claim, ClaimOfKind, VoterTally } from '../../../model/claims/claim.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../../model/events/membership.ts'
-import type { Pos } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
 import { GlossaryText } from '../shared/GlossaryText.tsx'
 import { RichText } from '../shared/RichText.tsx'
@@ -24,38 +23,40 @@ import { QuorumBar } from '../shared/QuorumBar.tsx'
 import { termLineCssColor } from '../shared/term-colors.ts'
 import { usePlaybackHold } from '../shared/session-hooks.ts'
 import { useWorkerQuery } from '../shared/use-worker-query.ts'
-import { useWhyCard, type WhyCardSubject } from '../shared/why-context.tsx'
+import { useWhyCard } from '../shared/why-context.tsx'
 import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
+import { buildWhyQuery, describeWhy } from './why-text.ts'
 import styles from './WhyCard.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { KEYMAP } from '../../session/keymap.ts'
 import { useShortcuts } from '../shared/use-shortcuts.ts'
 import { countPips } from '../../../model/frames/voter-tallies.ts'
 
-/**
- * The card that explains why something happened. Renders nothing unless the user has asked. In a tall window
- * `CaptionBar` shows it inline; in a short one or on a phone, the layout shows it over the panel. Escape closes it.
- */
+const NO_ANSWER = { card: null, code: null, world: null }
+
+/** The card that explains why something happened. Renders nothing unless the user has asked. Escape closes it. */
 export function WhyCard() {
   const t = useT()
   const { target, open, close } = useWhyCard()
   const session = useSession()
-  const { canNavigate } = useCapabilities()
+  const { canNavigate, hidesHints } = useCapabilities()
   const scene = canNavigate && target?.kind === 'event' ? findSceneForEvent(target.event) : null
   // The explanation depends on the run and the step, so both are part of the query.
   const query = useMemo(() => {
     const { run, moment } = session.store.getState()
-    return target && { ...buildWhyQuery(target), epoch: run.epoch, askedAt: moment?.pos }
+    return target && { ...buildWhyQuery(target, run.seenTo), epoch: run.epoch, askedAt: moment?.pos }
   }, [session, target])
   const { data, isFresh } = useWorkerQuery(query, ({ question, pos }) => session.queryPanel(question, pos))
-  const { card: why, code } = isFresh && data?.ok === true ? data.value.view : { card: null, code: null }
+  const answer = isFresh && data !== null ? (data.ok ? data.value.view : NO_ANSWER) : null
+  const words = target && answer && describeWhy(target, answer, hidesHints, t.lang)
   const card = useRef<HTMLElement>(null)
   useShortcuts(KEYMAP, () => ({ closeWhyCard: target !== null && close }))
   useCloseOnPlay(close)
   usePlaybackHold(target !== null)
-  useLayoutEffect(() => card.current?.focus({ preventScroll: true }), [why])
-  if (why === null) return null
-  const { title, text } = formatWhyCard(why, t.lang)
+  useLayoutEffect(() => card.current?.focus({ preventScroll: true }), [answer])
+  if (answer === null || words === null) return null
+  const { card: why, code } = answer
+  const { title, text } = words
   return (
     <article
       className={styles.card}
@@ -74,25 +75,22 @@ export function WhyCard() {
         <h2 id="why-title" className={styles.title}>
           <RichText parts={title} />
         </h2>
-        <button type="button" className={controls.quiet} onClick={close}>
-          {t('why.close')}{' '}
-          <kbd translate="no" className={controls.key}>
-            {t('why.escape')}
-          </kbd>
+        <button type="button" className={controls.quiet} aria-label={t('why.close')} onClick={close}>
+          <X size={16} aria-hidden />
         </button>
       </header>
       <div className={styles.body}>
-        {why.subject.kind === 'vote' && [null, 'stale-log'].includes(why.subject.reason) && (
+        {why?.subject.kind === 'vote' && [null, 'stale-log'].includes(why.subject.reason) && (
           <LastEntryComparison vote={why.subject} />
         )}
-        {why.counts.map((count, i) => (
+        {why?.counts.map((count, i) => (
           <TallyBar key={i} count={count} />
         ))}
         <div className={styles.explanation}>
           <p className={styles.text}>
             <GlossaryText parts={text} />
           </p>
-          <Sources why={why} />
+          {why !== null && <Sources why={why} />}
           {scene !== null && (
             <button
               type="button"
@@ -226,20 +224,4 @@ function TallyBar({ count }: { readonly count: VoterTally }) {
       />
     </div>
   )
-}
-
-/**
- * Builds the worker query for a why-card. An event is explained at its own position, and anything else at the playhead.
- */
-function buildWhyQuery(target: WhyCardSubject): { question: WhyCardQuery; pos?: Pos } {
-  switch (target.kind) {
-    case 'event': {
-      const { id, at, seq } = target.event
-      return { question: { about: 'why', event: id }, pos: { at, seq } }
-    }
-    case 'entry':
-      return { question: { about: 'why', index: target.index, term: target.term } }
-    case 'progress':
-      return { question: { about: 'why', member: target.member, peer: target.peer } }
-  }
 }

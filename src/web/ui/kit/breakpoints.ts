@@ -20,8 +20,6 @@ export const PHONE_MEDIA_QUERY = `(width < ${WIDTHS.desktop}px)`
  * off the stage.
  */
 export const HANDHELD_MEDIA_QUERY = `${NARROW_MEDIA_QUERY}, ${PHONE_MEDIA_QUERY} and (height < ${HEIGHTS.short}px)`
-/** Short screens, where the caption and timeline are compact and the why-card replaces the panel. */
-export const SHORT_SCREEN_MEDIA_QUERY = `(height < ${HEIGHTS.tall}px)`
 /** Embeds in which a story's figure fits beside the stage. The limit is just above the width of the article's column. */
 export const WIDE_EMBED_MEDIA_QUERY = '(width >= 700px)'
 /** Embeds in which the caption and the picture may scroll, as at 400% zoom. */

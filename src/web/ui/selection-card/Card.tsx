@@ -55,18 +55,12 @@ export function Card({
   )
 }
 
-/** Opens a why-card. On a phone it also closes the selection's card, which would cover it. */
+/** Opens a why-card, in place of the selection's card. */
 export function WhyButton({ subject, label }: { readonly subject: WhyCardSubject; readonly label?: string }) {
   const t = useT()
-  const session = useSession()
   const why = useWhyCard()
-  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
-  const open = (): void => {
-    why.open(subject)
-    if (isHandheld) session.select(null)
-  }
   return (
-    <button type="button" className={controls.link} aria-label={label} onClick={open}>
+    <button type="button" className={controls.link} aria-label={label} onClick={() => why.open(subject)}>
       {t('why.why')}
     </button>
   )

@@ -1,14 +1,20 @@
-import { createContext, use, useMemo, useState, type ReactNode } from 'react'
+import { createContext, use, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 
+import type { MilestoneName } from '../../../model/activities/milestones.ts'
 import type { MilestoneSummary } from '../../../model/activities/summary.ts'
 import { useApp } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 
 type MomentEvent = NonNullable<AppState['moment']>['events'][number]
 
-/** The subject of a why-card: a trace event, the status of a log entry, or a leader's progress for a follower. */
+/** The subject of a why-card: a trace event or milestone, the status of a log entry, or a leader's progress for a follower. */
 export type WhyCardSubject =
-  | { readonly kind: 'event'; readonly event: MomentEvent; readonly summary?: MilestoneSummary }
+  | {
+      readonly kind: 'event'
+      readonly event: MomentEvent
+      readonly name?: MilestoneName
+      readonly summary?: MilestoneSummary
+    }
   | { readonly kind: 'entry'; readonly index: number; readonly term: number }
   | { readonly kind: 'progress'; readonly member: string; readonly peer: string }
 
@@ -24,7 +30,10 @@ const WhyContext = createContext<WhyCardState>({
   close: () => undefined,
 })
 
-/** Provides the open why-card's state to the components that open or display it. An action closes the card, which would hold it. */
+/**
+ * Provides the open why-card's state to the components that open or display it. An action closes the card, which would
+ * hold it, and so does a new selection, whose card it would cover. The focus then returns to the control that opened it.
+ */
 export function WhyCardProvider({ children }: { readonly children: ReactNode }) {
   const [target, setTarget] = useState<WhyCardSubject | null>(null)
   const actions = useApp(({ run }) => run.userActions.length)
@@ -33,10 +42,26 @@ export function WhyCardProvider({ children }: { readonly children: ReactNode }) 
     setSeenActions(actions)
     if (actions > seenActions) setTarget(null)
   }
-  const state = useMemo<WhyCardState>(
-    () => ({ target, open: setTarget, close: () => setTarget(null) }),
-    [target],
-  )
+  const selection = useApp(({ view }) => view.selection)
+  const [seenSelection, setSeenSelection] = useState(selection)
+  if (selection !== seenSelection) {
+    setSeenSelection(selection)
+    if (selection !== null) setTarget(null)
+  }
+  const opener = useRef<Element | null>(null)
+  useEffect(() => {
+    if (target !== null) return
+    if (document.activeElement === document.body && opener.current instanceof HTMLElement)
+      opener.current.focus({ preventScroll: true })
+    opener.current = null
+  }, [target])
+  const state = useMemo<WhyCardState>(() => {
+    const open = (subject: WhyCardSubject): void => {
+      opener.current = document.activeElement
+      setTarget(subject)
+    }
+    return { target, open, close: () => setTarget(null) }
+  }, [target])
   return <WhyContext value={state}>{children}</WhyContext>
 }
 

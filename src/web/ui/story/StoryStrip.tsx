@@ -1,7 +1,6 @@
 import { type ReactNode } from 'react'
 
 import { getCurrentStoryStep, getStoryCaptionAt, positionAfter } from '../../session/story/story-position.ts'
-import { useIsWhyCardInline } from '../explain/use-inline-why-card.ts'
 import { useT } from '../kit/use-t.ts'
 import {
   getStoryMode,
@@ -47,7 +46,6 @@ export function StoryStrip({
   const t = useT('guide')
   const guide = useGuideForNavigation()
   const now = useStorySelector((state) => state)
-  const hasWhyCard = useIsWhyCardInline()
   const { needsCampaignButtons } = useCapabilities()
   const { context } = now
   const { source } = context
@@ -68,7 +66,7 @@ export function StoryStrip({
       data-quiz={isQuizAhead(now) || undefined}
     >
       <div className={styles.content}>
-        {now.phase === 'takenOver' || hasWhyCard ? children : <StoryCaption now={now} />}
+        {now.phase === 'takenOver' ? children : <StoryCaption now={now} />}
         <div className={styles.notice}>{notice}</div>
       </div>
       {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}

@@ -1,4 +1,4 @@
-import { use } from 'react'
+import { Activity, use } from 'react'
 
 import { useApp, useSession, useCoarseWorld, useCapabilities } from '../../../session/session-context.tsx'
 import type { SelectableStageItem } from '../../../../model/frames/emphasis.ts'
@@ -7,14 +7,24 @@ import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.t
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { CardDock } from './CardDock.tsx'
 import { ColumnContext } from '../../shared/column-context.ts'
+import { useWhyCard } from '../../shared/why-context.tsx'
 import { ActivitySheet, ClientForm } from '../deferred.ts'
 import { SelectionCard, useCardSelection } from './SelectionCard.tsx'
 
 /**
  * Holds the client form, and the selection's card unless the stage has a place for it. It sits under the stage. On a
- * phone, the layout puts it over the action bar so that nothing shifts.
+ * phone, the layout puts it over the action bar so that nothing shifts. It makes way for a why-card, and returns as it was.
  */
 export function StageFooter({ hasCardPlace = false }: { readonly hasCardPlace?: boolean }) {
+  const isCovered = useWhyCard().target !== null
+  return (
+    <Activity mode={isCovered ? 'hidden' : 'visible'}>
+      <FooterContent hasCardPlace={hasCardPlace} isCovered={isCovered} />
+    </Activity>
+  )
+}
+
+function FooterContent({ hasCardPlace, isCovered }: Readonly<Record<'hasCardPlace' | 'isCovered', boolean>>) {
   const session = useSession()
   const world = useCoarseWorld()
   const [isClientSelected, stage] = useApp(
@@ -34,7 +44,7 @@ export function StageFooter({ hasCardPlace = false }: { readonly hasCardPlace?: 
   }
   if (selection === null && isListOpen && !hasColumn)
     return (
-      <CardDock>
+      <CardDock staysBelow={isCovered}>
         <ActivitySheet />
       </CardDock>
     )
@@ -42,7 +52,7 @@ export function StageFooter({ hasCardPlace = false }: { readonly hasCardPlace?: 
   if (selection === null || hasCardPlace || (selection.kind === 'member' && stage.member === null))
     return null
   return (
-    <CardDock staysBelow={selection.kind === 'entry' && stage.kind === 'logs'}>
+    <CardDock staysBelow={isCovered || (selection.kind === 'entry' && stage.kind === 'logs')}>
       <SelectionCard selection={selection} />
     </CardDock>
   )

@@ -1,0 +1,166 @@
+/** The words of a why-card. A milestone without a card of its own gets a general one, which cites no rule. */
+import type { Lang } from '../../../base/lang.ts'
+import { formatCompletedUserAction, formatEventCaption } from '../../../i18n/captions.ts'
+import { formatWhyCard } from '../../../i18n/format-why-card.ts'
+import { asCaptionData, plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
+import { createCatalogTranslator, getLanguagePack } from '../../../i18n/translator.ts'
+import type { WhyCardData, WhyCardQuery } from '../../../model/claims/why-card.ts'
+import type { TraceEventOf } from '../../../model/events/trace.ts'
+import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
+import { reachableVoters } from '../../../model/frames/reachability.ts'
+import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
+import { memberVoterSets } from '../../../model/frames/voter-sets.ts'
+import type { World } from '../../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { isStreamingRequest } from '../../../model/input/client-request.ts'
+import type { Name } from '../../../model/name.ts'
+import { type Pos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
+import { createView } from '../../../model/view.ts'
+import { type Captioned, explainMilestone } from '../captions/milestone-caption.ts'
+import { splitCaption, toHeadline } from '../captions/split-caption.ts'
+import { type CaptionView, formatState, nameRequest } from '../captions/state-caption.ts'
+import type { WhyCardSubject } from '../shared/why-context.tsx'
+
+type Parts = readonly RichTextPart[]
+
+export interface WhyText {
+  readonly title: Parts
+  readonly text: Parts
+}
+
+/** The worker's response. `world` is null if the run no longer reaches back to the subject. */
+export interface WhyAnswer {
+  readonly card: WhyCardData | null
+  readonly world: World | null
+}
+
+/**
+ * Builds the worker query for a why-card. An event is explained at its own position, a request that has only been sent
+ * at `seenTo`, the end of what has been played, and anything else at the playhead.
+ */
+export function buildWhyQuery(
+  subject: WhyCardSubject,
+  seenTo: SimMicros,
+): { readonly question: WhyCardQuery; readonly pos?: Pos } {
+  switch (subject.kind) {
+    case 'event': {
+      const { id, at, seq, kind } = subject.event
+      const pos = kind === 'client-sent' && seenTo > at ? posAtEndOfInstant(seenTo) : { at, seq }
+      return { question: { about: 'why', event: id }, pos }
+    }
+    case 'entry':
+      return { question: { about: 'why', index: subject.index, term: subject.term } }
+    case 'progress':
+      return { question: { about: 'why', member: subject.member, peer: subject.peer } }
+  }
+}
+
+/** Returns a card's title and text. Null only for an entry or a follower's progress that no longer exists. */
+export function describeWhy(
+  subject: WhyCardSubject,
+  { card, world }: WhyAnswer,
+  hidesHints: boolean,
+  lang: Lang,
+): WhyText | null {
+  const own = card && formatWhyCard(card, lang)
+  if (subject.kind !== 'event') return own
+  const { event, name, summary } = subject
+  if (event.kind === 'sent') return describeCatchUp(event.from, event.to, [], lang)
+  if (event.kind === 'progress' && name === 'caught-up')
+    return describeCatchUp(event.member, event.peer, own?.text ?? [], lang)
+  if (own === null)
+    return describeMilestone(subject, world, { stage: createView('cluster'), hidesHints }, lang)
+  // Only the milestone knows what has kept a response from coming.
+  const facts = summary?.kind === 'readDone' ? summary.verdict : summary
+  if (facts?.kind !== 'blocked' || hidesHints) return own
+  // The card of a loss says this itself.
+  if (event.kind === 'write-lost' && facts.obstacle.kind === 'proposal-lost') return own
+  return { ...own, text: [...own.text, ...getLanguagePack(lang).summaries.blocked(asCaptionData(facts))] }
+}
+
+function describeCatchUp(leader: Name, name: Name, progress: Parts, lang: Lang): WhyText {
+  const t = createCatalogTranslator('why', lang)
+  return {
+    title: plainTextParts(t('catchUp', { name })),
+    text: joinSentences([plainTextParts(t('catchUpAnswer', { leader, name })), progress], lang),
+  }
+}
+
+function describeMilestone(
+  milestone: Captioned,
+  world: World | null,
+  view: CaptionView,
+  lang: Lang,
+): WhyText {
+  const { event, summary } = milestone
+  if (event.kind === 'campaign') return describeCampaign(event, world, view, lang)
+  const parts =
+    explainMilestone(milestone, view, lang) ??
+    (event.kind === 'input' ? formatCompletedUserAction(event.input, lang) : [])
+  const title = toHeadline(parts)
+  const obstacle =
+    event.kind === 'client-sent' && world !== null ? describeObstacle(event, world, view, lang) : []
+  if (obstacle.length > 0) return { title, text: joinSentences([obstacle], lang) }
+  // A consequence says what follows from a fault, and the event's own caption how.
+  const mechanism =
+    summary?.kind === 'consequence' && (event.kind === 'crashed' || event.kind === 'paused')
+      ? splitCaption(formatEventCaption(event, lang) ?? []).detail
+      : []
+  const lacksQuorum = summary?.kind === 'consequence' && summary.state === 'no-quorum'
+  // The cluster's condition says more about a lost quorum.
+  const detail = lacksQuorum && world !== null && summary.cause !== 'return' ? [] : splitCaption(parts).detail
+  const text = joinSentences([mechanism, detail], lang)
+  if (world === null || (text.length > 0 && !lacksQuorum)) return { title, text }
+  return { title, text: joinSentences([text, describeCluster(world, view, lang)], lang) }
+}
+
+/** Describes a campaign that has no result. */
+function describeCampaign(
+  { member: name, quorum }: TraceEventOf<'campaign'>,
+  world: World | null,
+  { hidesHints }: CaptionView,
+  lang: Lang,
+): WhyText {
+  const t = createCatalogTranslator('why', lang)
+  const member = world?.members.find((one) => one.name === name)
+  const reached =
+    world && member ? reachableVoters(name, world, memberVoterSets(member, world)).length : quorum
+  const reason = reached < quorum && hidesHints !== true ? t('reachesTooFew', { reached, quorum }) : ''
+  return {
+    title: plainTextParts(t('notElected', { name })),
+    text: joinSentences([t('noMajority'), reason].map(plainTextParts), lang),
+  }
+}
+
+/** Says why a request has no response. Empty if it has one, or is not the reader's. */
+function describeObstacle(
+  { client, request }: TraceEventOf<'client-sent'>,
+  world: World,
+  view: CaptionView,
+  lang: Lang,
+): Parts {
+  const shown = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
+  if (shown?.state !== 'waiting' || client !== USER_CLIENT_NAME || isStreamingRequest(shown.what)) return []
+  const action = nameRequest(shown, world)
+  const obstacle = view.hidesHints === true ? null : findRequestObstacle(shown, world)
+  return obstacle === null
+    ? formatState({ kind: 'underWay', request, action }, view, lang)
+    : formatState({ kind: 'request', request, obstacle, action, isEarlier: false }, view, lang)
+}
+
+function describeCluster(world: World, view: CaptionView, lang: Lang): Parts {
+  const condition = findClusterCondition(world)
+  if (condition.severity !== 'none') return formatState({ kind: 'condition', condition }, view, lang)
+  const facts = { ...condition, kind: 'hint', view: 'cluster', member: condition.leader } as const
+  return toHeadline(formatState(facts, view, lang))
+}
+
+/** Joins sentences into one paragraph without bold text, and skips the empty ones. */
+function joinSentences(sentences: readonly Parts[], lang: Lang): Parts {
+  const gap = plainTextParts(getLanguagePack(lang).locale.space)
+  return sentences
+    .filter((parts) => parts.some(({ text }) => text.trim() !== ''))
+    .map((parts) => parts.map((part, i) => (i === 0 ? { ...part, text: part.text.trimStart() } : part)))
+    .flatMap((parts, i) => (i === 0 ? parts : [...gap, ...parts]))
+    .map((part) => ({ ...part, strong: false }))
+}
