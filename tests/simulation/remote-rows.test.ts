@@ -117,7 +117,7 @@ test('Kubernetes’ background and keep-alives have one row, apart from the othe
     failure: [{ verb: 'get', key, serializable: false }],
   })
   const requests: readonly ClientRequest[] = [
-    update('/registry/pods/default/web'),
+    update('/registry/pods/default/web-5f876cbdc4-429v2'),
     update('/registry/leases/kube-system/kube-scheduler'),
     { verb: 'get', key: '/registry/pods', limit: 1, serializable: false },
     { verb: 'watch-progress' },
@@ -126,7 +126,7 @@ test('Kubernetes’ background and keep-alives have one row, apart from the othe
   for (const gap of [1, 2.5]) {
     const { heads, lines } = list(sendEach(gap, requests), 15)
     expect(heads).toEqual([
-      expect.stringMatching(/^update Pod default\/web · @app/),
+      expect.stringMatching(/^update Pod default\/web-5f876cbdc4-429v2 · @app/),
       expect.stringMatching(/^4 background requests · @app/),
     ])
     expect(lines[1]).toHaveLength(4)

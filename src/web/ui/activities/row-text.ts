@@ -3,7 +3,7 @@ import { formatCompletedUserAction, formatStorageText } from '../../../i18n/capt
 import { codeTextPart, plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
 import { clientDisplayName, createCatalogTranslator } from '../../../i18n/translator.ts'
 import type { Lang } from '../../../base/lang.ts'
-import { toPrintableText } from '../../../base/text.ts'
+import { shorten, toPrintableText } from '../../../base/text.ts'
 import type { Milestone, RemoteRequest } from '../../../model/activities/activity.ts'
 import type { MilestoneName } from '../../../model/activities/milestones.ts'
 import {
@@ -51,6 +51,8 @@ export interface RowContext extends CaptionView {
 
 /** The most characters of etcd's error message that a row shows. */
 const MAX_ERROR_LENGTH = 120
+/** A real client's keys are long, and differ at their ends, so its commands get more room than a caption gives them. */
+const MAX_COMMAND_LENGTH = 64
 
 export function describeRow(row: ActivityRow, context: RowContext): RowText {
   if (row.stretch !== undefined) return describeStretch(row.stretch, context)
@@ -151,7 +153,7 @@ export function describeRemoteRequest(
   const { what, to, state, failure, text } = view
   const t = createCatalogTranslator('picture', lang)
   const title = [
-    codeTextPart(formatRequestForDisplay(what, 'full')),
+    { ...codeTextPart(''), text: shorten(formatRequestForDisplay(what, 'full'), MAX_COMMAND_LENGTH) },
     ...plainTextParts(formatRoute(namesClient ? client : USER_CLIENT_NAME, [to], lang)),
   ]
   // The displayed moment may be long before or after it.
