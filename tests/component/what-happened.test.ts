@@ -118,7 +118,7 @@ test('a write to a leader that is cut off says why it waits, and then stays lost
     await advanceTime(page, 1)
     await clickButton(page, 'Read')
   }
-  expect(readDrawnTexts(page, 'client')).toMatch(/put .* → n3\s+Timed out\s+Sent to n3, it can never commit/)
+  expect(readDrawnTexts(page, 'client')).toMatch(/put .* → n3\s+Lost\s+Sent to n3, it can never commit/)
 })
 
 test('the arrow keys go from row to row, in a list that is one tab stop', async () => {

@@ -33,7 +33,6 @@ const BY_NAME: Partial<Record<MilestoneName, PictogramName>> = {
   input: 'tool',
   traffic: 'entries',
   alarm: 'warning',
-  'quorum-lost': 'warning',
 }
 
 export function findRowSymbol({ kind, milestones }: ActivityRow): RowSymbol {

@@ -17,7 +17,7 @@ import {
 } from '../../../model/activities/rows.ts'
 import { hasRemoteRequestFailed, toRequestView } from '../../../model/activities/stretches.ts'
 import { isStorageEvent } from '../../../model/events/storage-topics.ts'
-import type { World } from '../../../model/frames/world.ts'
+import { findLossTime, type World } from '../../../model/frames/world.ts'
 import { isRemoteClientName, USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { isStreamingRequest } from '../../../model/input/client-request.ts'
 import { formatRequestForDisplay } from '../../../model/input/command-text.ts'
@@ -140,7 +140,9 @@ function describeRequest({ sent, decided }: ListedRequest, row: ActivityRow, con
     : reasons[0]
   // A saved write is the most common row, and fits in one line.
   const isSaved = view.state === 'ok' && what.verb === 'put' && !isAlert
-  return { title, result: results[isSaved ? 1 : 0], reason, isAlert }
+  // Its client is never told, and its milestones say what that client saw.
+  const isLost = findLossTime(view) !== null && context.hidesHints !== true
+  return { title, result: isLost ? t('writeLostBrief') : results[isSaved ? 1 : 0], reason, isAlert }
 }
 
 /** Describes a real client's request. Its reason is etcd's error message, if it got one. */
