@@ -12,6 +12,7 @@ import {
   putKey,
   readDrawnTexts,
   readMemberInRole,
+  runLine,
 } from '../support/page/user-actions.ts'
 
 const getList = (page: Page): HTMLElement => page.getByRole('region', { name: 'What happened' })
@@ -137,4 +138,62 @@ test('keys and values are text', async () => {
   await advanceTime(page, 1)
   expect(readRows(page).join()).toContain('<b>k</b>')
   expect(getList(page).querySelector('b, i')).toBeNull()
+})
+
+test('after 20 impatient actions, the first election and the lost writes are at most two clicks away', async () => {
+  const page = await openPage('#motion=reduced')
+  const presses = [
+    'Partition',
+    'Write a key',
+    'Read',
+    'Write a key',
+    'Heal',
+    'Write a key',
+    'Read',
+    'Crash n1',
+    'Write a key',
+    'Restart n1',
+  ]
+  for (const name of [...presses, ...presses]) {
+    await clickButton(page, name, name.includes(' n') ? undefined : page.document.getElementById('actions')!)
+    await advanceTime(page, 0.8)
+  }
+  const now = page.api.state().at
+  const lost = readRows(page).filter((row) => / Lost |\d lost/.test(row))
+  expect(lost.length).toBeGreaterThan(0)
+  for (const row of lost) expect(row).toMatch(/^(put \S+ \S+|\d+ writes) → n\d/)
+
+  await clickRow(page, /is elected leader of term 3/)
+  expect(getNarration(page)).toHaveTextContent('is elected leader of term 3')
+  await clickButton(page, /^Why\? Explain/)
+  expect(page.getByRole('article')).toHaveTextContent(/Why does n\d win\?/)
+  await clickButton(page, 'Back to now')
+  expect(page.api.state().at).toBe(now)
+  expect(page.queryByRole('article')).toBeNull()
+
+  await clickRow(page, /is elected leader of term 3/)
+  await clickButton(page, 'Replay')
+  await page.runUntil(() => /starts a pre-vote/.test(getNarration(page).textContent))
+})
+
+test('an exercise’s rows do not say why a write is stuck', async () => {
+  const page = await openPage('#exercise=pre-vote&motion=reduced')
+  await runLine(page, 'partition n1 | n2 n3 n4 n5')
+  await runLine(page, 'as you etcdctl --endpoints=n1 put a 1 &')
+  await advanceTime(page, 0.5)
+  await page.user.click(within(page.getByRole('group', { name: 'What happened' })).getByRole('button'))
+  expect(readRows(page).filter((row) => row.startsWith('put a 1'))).toEqual([
+    expect.stringMatching(/^put a 1 → n1 Waiting [\d.]+ \/ 5 s$/),
+  ])
+})
+
+test('on a phone, the strip opens the list, and the caption keeps the earlier milestones', async () => {
+  const page = await openPage('#tour=0', { width: 390, height: 844 })
+  await clickButton(page, 'Write a key')
+  await page.runUntil(() => /commits entry/.test(getNarration(page).textContent))
+  expect(getNarration(page)).toHaveTextContent('n3 replicates it as entry 20')
+  await clickButton(page, /^put tea hot/)
+  expect(readRows(page).at(-1)).toMatch(/^put tea hot → n3/)
+  await clickButton(page, 'Close the list')
+  expect(page.queryByRole('region', { name: 'What happened' })).toBeNull()
 })

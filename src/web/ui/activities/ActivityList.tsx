@@ -28,12 +28,14 @@ export function ActivityList({ onClose }: { readonly onClose?: () => void }) {
   const session = useSession()
   const titleId = useId()
   const state = useActivityList()
+  const why = useWhyCard()
   const region = useRef<HTMLElement>(null)
   useEffect(() => () => session.setView({ pointedRow: null }), [session])
   const backToNow = (): void => {
     // The button is about to go.
     if (document.activeElement?.matches(':focus-visible') === true)
       [...(region.current?.querySelectorAll<HTMLElement>('[data-row]') ?? [])].at(-1)?.focus()
+    why.close()
     goBackToNow(session)
   }
   return (
