@@ -9,7 +9,13 @@ import {
   isAtInput,
   STUCK_REQUEST_MICROS,
 } from '../model/activities/activity.ts'
-import { getMilestoneRow, MAX_CUES, MILESTONES, type Rank } from '../model/activities/milestones.ts'
+import {
+  getMilestoneRow,
+  MAX_CUES,
+  type MilestoneName,
+  MILESTONES,
+  type Rank,
+} from '../model/activities/milestones.ts'
 import type { OpenedMember } from '../model/frames/storage.ts'
 import type { TimeStretch } from '../model/panels/sequence.ts'
 import { type SimMicros } from '../model/position.ts'
@@ -43,6 +49,8 @@ interface Candidate extends MilestoneTiming {
 const CALM_SPAN_MICROS: SimMicros = 100_000
 /** Once this many of the user's actions have shown a kind of activity, its stages get no cues. */
 const PRACTICE_ACTIONS = 2
+/** The milestones by which an older action can change whether there is a majority. */
+const QUORUM_CHANGES: readonly MilestoneName[] = ['configured', 'joint', 'started']
 /** A stuck request's only cue shows why it is stuck, which takes this long even in a burst. */
 const STUCK_OPENING_MS = 1000 * MILESTONES['request-sent'].motion
 
@@ -61,6 +69,7 @@ export function buildSchedule(
   const candidates = listCandidates(log.milestones, activities, actions, opened)
   const findUnfinished = trackUnfinishedActions(candidates, [...requests, ...actions.waits])
   const states = log.pulses.filter(({ kind }) => kind !== 'heartbeat')
+  const quorumChanges = log.milestones.filter(({ name }) => QUORUM_CHANGES.includes(name))
   const shownBy = new Map<string, Set<number>>()
   const cues: (Cue & Candidate)[] = []
   let newestCued = NO_ACTION
@@ -107,7 +116,11 @@ export function buildSchedule(
     if (chosen === undefined) continue
     const from = chosen.milestone.event.at
     const isLed = states[partitionPoint(states, ({ at }) => at <= from) - 1]?.kind === 'led'
-    const to = from + (chosen.spanMicros ?? (isLed ? CALM_SPAN_MICROS : PACING_HORIZON_MICROS))
+    const span = chosen.spanMicros ?? (isLed ? CALM_SPAN_MICROS : PACING_HORIZON_MICROS)
+    // A consequence plays before the quorum changes, even if that change gets no cue.
+    const next = quorumChanges[partitionPoint(quorumChanges, ({ event }) => event.at <= from)]
+    const limit = chosen.milestone.summary?.kind === 'consequence' ? next?.event.at : undefined
+    const to = Math.min(from + span, limit ?? Infinity)
     const last = cues.pop()
     if (last !== undefined) cues.push({ ...last, to: Math.min(last.to, from) })
     // All that happens at the instant is drawn.

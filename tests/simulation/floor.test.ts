@@ -74,6 +74,7 @@ test.for([
   ['a burst is stuck just before an election is won', 5109],
   ['an election follows an impatient action', 5011],
   ['a follower rejects the entries of a leader that has crashed', 5179],
+  ['an addition changes the quorum just after a crash', 5204],
 ] as const)('no caption is cut short when %s', async ([, seed]) => {
   expect((await playImpatiently(seed)).cutShort).toEqual([])
 })
@@ -84,6 +85,11 @@ test.for([5204, 5250])(
     expect((await playImpatiently(seed)).falseTexts).toEqual([])
   },
 )
+
+test('the start of an added member does not cut a partition’s caption short', async () => {
+  const { cutShort } = await playImpatiently(5250)
+  expect(cutShort.filter((line) => !line.startsWith('state'))).toEqual([])
+})
 
 test('the writes of a burst that are dropped one by one share a cue', async () => {
   const { seconds, cutShort } = await playImpatiently(9030)

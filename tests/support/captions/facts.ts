@@ -11,7 +11,6 @@ import type { PlaybackSample } from '../playback-samples.ts'
 import { isStateTrue, lacksMajority } from './state-facts.ts'
 import {
   findMember,
-  hasMajority,
   hasNoMajorityLeader,
   is,
   isUp,
@@ -46,7 +45,7 @@ export function isCaptionTrue({ caption: { facts }, world, events, at }: Caption
 }
 
 function isConsequenceTrue(c: Consequence, world: World): boolean {
-  if (c.state === 'no-quorum' ? !lacksMajority(world) : !hasMajority(world)) return false
+  if ((c.state === 'no-quorum') !== lacksMajority(world)) return false
   if (c.state !== 'no-quorum' && (c.state === 'led') === hasNoMajorityLeader(world)) return false
   if (c.cause === 'second-leader') return leadsLatestTerm(world, c.member, c.term)
   return c.cause !== 'crash' || !isUp(findMember(world, c.member))
