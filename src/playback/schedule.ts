@@ -29,6 +29,8 @@ export interface Cue extends TimeStretch {
   readonly rank: Rank
   readonly holdMs: number
   readonly motionMs: number
+  /** Whether the reader has asked to see its activity again. */
+  readonly isReplayed: boolean
 }
 
 export interface Schedule {
@@ -127,7 +129,14 @@ export function buildSchedule(
     const holdMs = Math.max(...admitted.map((one) => one.holdMs))
     const isExplained = chosen.rank === 'opening' && isStuck(chosen)
     const motionMs = Math.max(chosen.motionMs, isExplained ? STUCK_OPENING_MS : 0)
-    cues.push({ ...chosen, from, to, holdMs, motionMs })
+    cues.push({
+      ...chosen,
+      from,
+      to,
+      holdMs,
+      motionMs,
+      isReplayed: replayed?.has(chosen.activity.id) === true,
+    })
     newestCued = Math.max(newestCued, chosen.action)
     const kind = chosen.activity.milestones[0].name
     const shown = shownBy.get(kind) ?? new Set()

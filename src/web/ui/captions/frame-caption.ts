@@ -76,7 +76,9 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const { run, moment, isPaused, speed } = frame
   const action = run.userActions.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)
   const milestones = listRecentMilestones(run.activities.milestones, action?.pos, moment.pos)
-  const queued = describeQueuedAction(action, moment, lang)
+  const latest = speed === 'auto' || isPaused ? findLatestCue(frame, action?.pos ?? START_POS) : undefined
+  // The reader has asked for a replay, so nothing that waits meanwhile takes its caption.
+  const queued = latest?.isReplayed === true ? null : describeQueuedAction(action, moment, lang)
   // An older action may still be sending requests.
   const isOwn = ({ at }: TraceEvent): boolean =>
     action === undefined || at === action.pos.at || action.tasks?.some(({ pos }) => pos.at === at) === true
@@ -93,8 +95,7 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   // The reason why a request waits says more than that it was sent.
   if (stop !== undefined && !(stop.event.kind === 'client-sent' && subject === 'request'))
     return toCaption(stop, explainMilestone(stop, frame, lang), frame) ?? state
-  const cue = speed === 'auto' || isPaused ? findLatestCue(frame, action?.pos ?? START_POS) : undefined
-  return (cue && describeCue(cue, state, action !== undefined, frame, lang)) ?? state
+  return (latest && describeCue(latest, state, action !== undefined, frame, lang)) ?? state
 }
 
 /** Returns the milestones from the newest action, or without one from the latest input, up to a position. */
@@ -116,7 +117,7 @@ function findStop(milestones: readonly Milestone[], { moment, stage }: CaptionFr
   return findTopMilestone(here, getOpenedMemberOfView(stage)) ?? (event && { event })
 }
 
-/** Returns the latest cue with words that has begun after a position. */
+/** Returns the latest cue with words that has begun after a position, or is part of a replay. */
 function findLatestCue({ pacing, moment }: CaptionFrame, after: Pos): Cue | undefined {
   const cues = pacing.cues()
   for (
@@ -124,7 +125,7 @@ function findLatestCue({ pacing, moment }: CaptionFrame, after: Pos): Cue | unde
     i-- > 0;
   ) {
     const cue = cues[i] as Cue
-    if (comparePos(cue.milestone.event, after) <= 0) break
+    if (comparePos(cue.milestone.event, after) <= 0 && !cue.isReplayed) break
     if (cue.rank !== 'background') return cue
   }
   return undefined
@@ -132,7 +133,7 @@ function findLatestCue({ pacing, moment }: CaptionFrame, after: Pos): Cue | unde
 
 /** Returns a cue's caption, or null once the state has more to say. */
 function describeCue(
-  { milestone, activity, rank, from, to, holdMs }: Cue,
+  { milestone, activity, rank, from, to, holdMs, isReplayed }: Cue,
   state: FrameCaption,
   hasActed: boolean,
   frame: CaptionFrame,
@@ -140,7 +141,7 @@ function describeCue(
 ): FrameCaption | null {
   const { at, pacing, moment, isPaused } = frame
   const isStage = rank === 'stage' || rank === 'opening'
-  if (isStage && isBlockedFromTheStart(state)) return null
+  if (isStage && !isReplayed && isBlockedFromTheStart(state)) return null
   if (state.subject === 'request' && at >= to && hasRoomForState(to, frame)) return null
   const isOld = pacing.viewMs(at) - pacing.viewMs(to) > NEWS_MS
   if (isOld && !(hasActed && !isStage && state.subject === 'hint')) return null
