@@ -23,8 +23,8 @@ interface RowProps {
   readonly onGo: (row: ActivityRow, milestone: Milestone) => void
 }
 
-/** An open row has its latest lines, and shows this many more on request. */
-const LINES = 12
+/** An open row has this many of its latest lines, and more on request. */
+const LINES = 7
 
 /** One row of the list. An open one has its milestones, *Replay* and *Why?*. */
 export const Row = memo(function Row(props: RowProps) {

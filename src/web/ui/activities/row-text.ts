@@ -106,12 +106,24 @@ export function listRowLines(row: ActivityRow, context: RowContext, limit: numbe
       .slice(-limit)
       .map((one) => ({ ...describeRequest(one, row, context), milestone: one.decided?.by ?? one.sent }))
   return listShownMilestones(row, context.stage)
+    .filter((one, i, all) => !isRetry(one, all[i + 1]))
     .slice(-limit)
     .flatMap((milestone) => {
       const line = outlineMilestone(milestone, milestones[0], context, context.lang)?.line
       const title = line === undefined ? formatHeadline(milestone, context) : withoutPeriod(line)
       return title.length === 0 ? [] : { title, milestone }
     })
+}
+
+/** Returns whether the next milestone only tries a member's campaign again. A stuck cluster lists its latest try. */
+function isRetry({ event }: Milestone, next: Milestone | undefined): boolean {
+  const other = next?.event
+  return (
+    event.kind === 'campaign' &&
+    other?.kind === 'campaign' &&
+    other.member === event.member &&
+    other.type === event.type
+  )
 }
 
 function describeRequest({ sent, decided }: ListedRequest, row: ActivityRow, context: RowContext): RowText {
