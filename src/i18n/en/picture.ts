@@ -119,6 +119,7 @@ export const picture = {
   neverCommits: (p: { to: string }) => `Sent to ${p.to}, it can never commit`,
   lostInTransit: (p: { to: string }) => `Write lost from ${p.to} to the leader`,
   lostBecause: (p: { reason: string }) => `Write lost · ${p.reason}`,
+  wentDown: (p: { member: string }) => `${p.member} went down while it waited`,
   lostVia: (p: { to: string }) => `Write lost via ${p.to}`,
   lostViaBrief: (p: { to: string }) => `${p.to}: lost`,
   obstacle: ({ kind, member, peer = member, isPast }: RequestObstacle & { isPast: boolean }) => {

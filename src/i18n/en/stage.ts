@@ -276,6 +276,9 @@ export const activities = {
   cutOff: (p: { names: readonly string[] }) => `A partition cuts off ${p.names.join(', ')}`,
   campaign: (p: { name: string }) => `${p.name} runs for leader`,
   entriesSent: (p: { from: string; to: string }) => `${p.from} sends ${p.to} the entries that it lacks`,
+  after: (p: { seconds: string }) => `after ${p.seconds} s`,
+  queued: (p: { seconds: string }) =>
+    `It was queued for ${p.seconds} s. etcd takes one change at a time, and needs a leader and connections that are 5 s old.`,
   caughtUp: 'caught up',
   staleLog: 'rejected: its log is stale',
   rejected: 'rejected',

@@ -108,6 +108,7 @@ export const picture: Catalog<'picture'> = {
   neverCommits: (p) => `发给了 ${p.to}，已不可能提交`,
   lostInTransit: (p) => `在 ${p.to} 发往领导者的途中丢失`,
   lostBecause: (p) => `写入已丢失：${p.reason}`,
+  wentDown: (p) => `等待期间 ${p.member} 宕机了`,
   lostVia: (p) => `发给 ${p.to} 的写入已丢失`,
   lostViaBrief: (p) => `${p.to}：丢失`,
   obstacle: ({ kind, member, peer = member, isPast }) => {

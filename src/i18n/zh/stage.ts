@@ -251,6 +251,8 @@ export const activities: Catalog<'activities'> = {
   cutOff: (p) => `网络分区隔开了 ${p.names.join('、')}`,
   campaign: (p) => `${p.name} 竞选领导者`,
   entriesSent: (p) => `${p.from} 把 ${p.to} 缺少的条目发给它`,
+  after: (p) => `${p.seconds} 秒后`,
+  queued: (p) => `它排队等了 ${p.seconds} 秒。etcd 一次只接受一个变更，而且要有领导者，连接也要保持满 5 秒。`,
   caughtUp: '已追上',
   staleLog: '被拒绝：日志落后',
   rejected: '被拒绝',

@@ -107,7 +107,8 @@ function beginCampaign(
   const isFirstToAsk =
     continues && ![...state.campaigns.values()].some((one) => one.term === term && !one.pre)
   state.campaignAt = at
-  state.open ??= id
+  // An input between a pre-vote and its election does not part them.
+  state.open ??= continues && type !== 'transfer' ? (state.campaigns.get(member)?.activity ?? id) : id
   const activity = state.open
   state.campaigns.set(member, {
     activity,

@@ -86,10 +86,15 @@ export function describeUserRequest(
   const atEnd = status?.kind === 'blocked' || status?.kind === 'lost' ? status.obstacle : null
   const obstacle = atEnd ?? findRequestObstacle(request, world)
   const isBlocked = obstacle !== null && hidesHints !== true
+  // A broken connection means that the member was up at first.
+  const wentDown = state === 'lost' && obstacle?.kind === 'down' ? [t('wentDown', obstacle)] : []
   const reasons = isBlocked
-    ? (['obstacle', 'obstacleBrief'] as const).map((key) =>
-        t(key, { ...obstacle, isPast: state !== 'waiting' }),
-      )
+    ? [
+        ...wentDown,
+        ...(['obstacle', 'obstacleBrief'] as const).map((key) =>
+          t(key, { ...obstacle, isPast: state !== 'waiting' }),
+        ),
+      ]
     : []
   const plain = { results: [full, brief].map(capitalize), reasons, isAlert: isBlocked || hasFailed(request) }
   if (status?.kind === 'lost' && status.reportedAt !== null && hidesHints !== true) {

@@ -1,9 +1,10 @@
 import { memo, useState } from 'react'
 
+import { formatSeconds } from '../../../base/text.ts'
 import type { Milestone } from '../../../model/activities/activity.ts'
 import { type ActivityRow, listRowMembers } from '../../../model/activities/rows.ts'
 import { findRowStop, listShownMilestones } from '../../../playback/shown-milestones.ts'
-import { useSession } from '../../session/session-context.tsx'
+import { useApp, useSession } from '../../session/session-context.tsx'
 import { useT } from '../kit/use-t.ts'
 import { Pictogram } from '../shared/Pictogram.tsx'
 import styles from './ActivityList.module.css'
@@ -25,6 +26,7 @@ interface RowProps {
 
 /** An open row has this many of its latest lines, and more on request. */
 const LINES = 7
+const MIN_QUEUED_MICROS = 100_000
 
 /** One row of the list. An open one has its milestones, *Replay* and *Why?*. */
 export const Row = memo(function Row(props: RowProps) {
@@ -79,6 +81,7 @@ function RowDetails({ row, context, reached, onGo }: RowProps) {
   const here = Math.max(...lines.map(({ milestone }) => milestone.event.id).filter((id) => id <= reached))
   return (
     <>
+      {row.kind === 'membership' && <QueueNote sent={row.milestones[0]} />}
       {found.length > limit && (
         <button type="button" className={styles.more} onClick={() => setLimit(5 * limit)}>
           {t('activities.earlier')}
@@ -104,6 +107,19 @@ function RowDetails({ row, context, reached, onGo }: RowProps) {
       )}
       <RowTools row={row} view={context.stage} onGo={onGo} />
     </>
+  )
+}
+
+/** Says how long the reader's membership change has waited to be sent, if it has. */
+function QueueNote({ sent: { event } }: { readonly sent: Milestone }) {
+  const t = useT('activities')
+  const pressedAt = useApp(
+    ({ run }) =>
+      run.userActions.findLast(({ tasks }) => tasks?.some(({ pos }) => pos.at === event.at))?.pos.at,
+  )
+  const micros = event.at - (pressedAt ?? event.at)
+  return micros < MIN_QUEUED_MICROS ? null : (
+    <p className={styles.hint}>{t('queued', { seconds: formatSeconds(micros, 1) })}</p>
   )
 }
 

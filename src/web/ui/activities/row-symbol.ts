@@ -1,6 +1,7 @@
 import type { Milestone } from '../../../model/activities/activity.ts'
 import type { MilestoneName } from '../../../model/activities/milestones.ts'
 import type { ActivityRow } from '../../../model/activities/rows.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { isReadOnlyRequest } from '../../../model/input/client-request.ts'
 import type { PictogramName } from '../shared/Pictogram.tsx'
 import { termLineCssColor } from '../shared/term-colors.ts'
@@ -44,10 +45,10 @@ export function findRowSymbol({ kind, milestones }: ActivityRow): RowSymbol {
     const rejected = milestones.find(({ name }) => name === 'stale-log')
     if (rejected !== undefined) return { name: 'rejection', color: 'var(--bad)', milestone: rejected }
   }
-  const isRead = first.event.kind === 'client-sent' && isReadOnlyRequest(first.event.what)
-  return {
-    name: BY_NAME[first.name] ?? (isRead ? 'eye' : BY_KIND[kind]),
-    color: 'var(--i1)',
-    milestone: first,
-  }
+  const { event } = first
+  const isRead = event.kind === 'client-sent' && isReadOnlyRequest(event.what)
+  // The star is the reader's own write, as on the stage.
+  const isOthers = kind === 'request' && event.kind === 'client-sent' && event.client !== USER_CLIENT_NAME
+  const name = BY_NAME[first.name] ?? (isRead ? 'eye' : isOthers ? 'entries' : BY_KIND[kind])
+  return { name, color: 'var(--i1)', milestone: first }
 }

@@ -2,6 +2,7 @@
 import { formatCompletedUserAction, formatStorageText } from '../../../i18n/captions.ts'
 import { codeTextPart, plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
 import { clientDisplayName, createCatalogTranslator } from '../../../i18n/translator.ts'
+import { formatSeconds } from '../../../base/text.ts'
 import type { Lang } from '../../../base/lang.ts'
 import { shorten, toPrintableText } from '../../../base/text.ts'
 import type { Milestone, RemoteRequest } from '../../../model/activities/activity.ts'
@@ -27,6 +28,8 @@ import { capitalize, describeUserRequest, formatCommand } from '../../../rendere
 import { explainMilestone, outlineMilestone } from '../captions/milestone-caption.ts'
 import { toHeadline } from '../captions/split-caption.ts'
 import type { CaptionView } from '../captions/state-caption.ts'
+
+const LATE_MICROS: SimMicros = 500_000
 
 export interface RowText {
   readonly title: readonly RichTextPart[]
@@ -154,7 +157,14 @@ function describeRequest({ sent, decided }: ListedRequest, row: ActivityRow, con
   const isSaved = view.state === 'ok' && what.verb === 'put' && !isAlert
   // Its client is never told, and its milestones say what that client saw.
   const isLost = findLossTime(view) !== null && context.hidesHints !== true
-  return { title, result: isLost ? t('writeLostBrief') : results[isSaved ? 1 : 0], reason, isAlert }
+  const result = isLost ? t('writeLostBrief') : results[isSaved ? 1 : 0]
+  // The rows are in the order sent, so one that was answered much later says so.
+  const micros = view.state === 'ok' && !isStreamingRequest(what) ? (view.doneAt ?? 0) - view.sentAt : 0
+  const late =
+    micros < LATE_MICROS
+      ? ''
+      : ` · ${createCatalogTranslator('activities', lang)('after', { seconds: formatSeconds(micros, 1) })}`
+  return { title, result: `${result}${late}`, reason, isAlert }
 }
 
 /** Describes a real client's request. Its reason is etcd's error message, if it got one. */

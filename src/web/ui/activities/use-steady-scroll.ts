@@ -16,18 +16,22 @@ export function useSteadyScroll(scroller: RefObject<HTMLElement | null>) {
   const settle = (): void => {
     const box = scroller.current
     if (box === null) return
+    const list = box.querySelector('ol')
     const pad = (side: 'paddingTop' | 'paddingBottom', pixels: number): void => {
-      box.querySelector('ol')?.style.setProperty(`--${side}`, `${Math.max(0, pixels)}px`)
+      list?.style.setProperty(`--${side}`, `${Math.max(0, pixels)}px`)
     }
     const { element, top = 0 } = pointed.current ?? {}
     if (element?.isConnected === true) {
       if (Math.abs(element.getBoundingClientRect().top - top) < 1) return
       pad('paddingTop', 0)
-      pad('paddingBottom', box.clientHeight)
+      pad('paddingBottom', 0)
       const wanted = box.scrollTop + element.getBoundingClientRect().top - top
       pad('paddingTop', -wanted)
+      const end =
+        box.scrollTop + (list?.getBoundingClientRect().bottom ?? 0) - box.getBoundingClientRect().top
+      pad('paddingBottom', wanted + box.clientHeight - end)
       box.scrollTop = wanted
-    } else {
+    } else if (element === undefined) {
       pad('paddingTop', 0)
       pad('paddingBottom', 0)
       if (!follows.current) return

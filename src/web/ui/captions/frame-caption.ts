@@ -90,8 +90,9 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const parts = queued ?? formatState(found.facts, frame, lang)
   const state = { ...NO_CAPTION, subject, facts, parts, text: partsToPlainText(parts) }
 
-  if (queued !== null && moment.world.violations.length === 0) return state
   const stop = isPaused && frame.at === moment.pos.at ? findStop(milestones, frame) : undefined
+  const isOnMilestone = milestones.some(({ event }) => event === stop?.event)
+  if (queued !== null && !isOnMilestone && moment.world.violations.length === 0) return state
   // The reason why a request waits says more than that it was sent.
   if (stop !== undefined && !(stop.event.kind === 'client-sent' && subject === 'request'))
     return toCaption(stop, explainMilestone(stop, frame, lang), frame) ?? state

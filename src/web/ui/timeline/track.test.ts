@@ -23,7 +23,7 @@ test('red covers the leader’s color from each loss of the quorum until it retu
 })
 
 test('each row has a symbol, and of two that overlap, the more important one stays', () => {
-  const put = { kind: 'client-sent', what: { verb: 'put' } }
+  const put = { kind: 'client-sent', client: 'you', what: { verb: 'put' } }
   const milestones = [
     { name: 'request-sent', event: { ...at(20), ...put } },
     { name: 'request-sent', event: { ...at(100), ...put } },
