@@ -8,6 +8,7 @@ import type { Input } from '../../src/model/input/input.ts'
 import { CTRL_C } from '../../src/model/panels/console.ts'
 import { defaultAppClusterConfig } from '../../src/model/recording/config.ts'
 import { MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
+import { listCommandContradictions } from '../support/captions/command-claims.ts'
 import { CONSOLE_CASES } from '../support/captions/console-cases.ts'
 import {
   playConsoleRandomly,
@@ -74,6 +75,18 @@ test.each(CONSOLE_CASES.map((lines, row) => [lines.join('; '), lines, row] as co
     }
   },
 )
+
+test('the oracle rejects a success whose finding does not explain why its command failed', async () => {
+  const run = await recordConsole(1, THREE, async (reader) => {
+    await reader.type('del missing')
+    await reader.run(200)
+  })
+  expect(listCommandContradictions(run)).toEqual([])
+  const lines = run.lines.map((line) => ({ ...line, exit: 1 }))
+  expect(listCommandContradictions({ ...run, lines }).map(([kind]) => kind)).toContain(
+    'the reply of del is a success, but the command failed',
+  )
+})
 
 /** In these, only a hub can be elected, a delete of nothing commits late, a leader is cut off just after a commit, and a lost lease grant is retried. */
 const REGRESSION_SEEDS = [203, 1107, 1258, 5012]

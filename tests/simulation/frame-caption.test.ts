@@ -220,7 +220,7 @@ const pause: SimInputOfKind<'pause'> = { kind: 'pause', member: 'n1' }
 
 test.each<[string, Record<number, Input[]>]>([
   [
-    'No leader got it',
+    'Its proposal was dropped',
     { 0: [cut('n1', 'n3'), { ...PUT, to: ['n1'] }], 1000: [{ kind: 'heal' }], 4900: [pause] },
   ],
   [
@@ -228,7 +228,7 @@ test.each<[string, Record<number, Input[]>]>([
     { 0: [...['n1', 'n2', 'n4'].map(crash), PUT], 4950: [{ kind: 'restart', member: 'n4' }] },
   ],
   [
-    'No leader got it',
+    'Its proposal was dropped',
     {
       0: [pause, { ...PUT, to: ['n1'] }],
       2800: [cut('n1', 'n3'), { kind: 'resume', member: 'n1' }],
@@ -268,4 +268,26 @@ test.each<[string, Record<number, Input[]>]>([
   const failures = run.listActivities().milestones.filter(({ summary }) => summary?.kind === 'blocked')
   const texts = failures.map((one) => partsToPlainText(explainMilestone(one, { stage: CLUSTER_VIEW }, 'en')!))
   expect(texts).toContainEqual(expect.stringContaining(expected))
+})
+
+test.each([
+  ['en', 'Its proposal was dropped, and Raft does not resend it.'],
+  ['zh', '它的提案被丢弃了，Raft 不会重发提案。'],
+] as const)('a dropped retry does not deny that a leader got the first attempt, in %s', (lang, expected) => {
+  const isolate = split('n3', 'n1 n2 n4 n5')
+  const byMs: Record<number, Input> = {
+    0: isolate,
+    1: { ...PUT, request: { verb: 'lease-grant', ttl: 60, id: '0' }, timeoutMicros: 10_000_000 },
+    4000: { kind: 'heal' },
+    6900: isolate,
+    7200: { kind: 'heal' },
+  }
+  const inputs = Object.entries(byMs).map(([ms, input]) => ({
+    pos: { at: START + 1000 * Number(ms), seq: 0 },
+    input,
+  }))
+  const run = new SeekableRun({ ...DEFAULT_RECORDING, inputs }, [])
+  run.moveTo(posAtEndOfInstant(START + 10_100_000))
+  const failure = run.listActivities().milestones.findLast(({ summary }) => summary?.kind === 'blocked')!
+  expect(partsToPlainText(explainMilestone(failure, { stage: CLUSTER_VIEW }, lang)!)).toContain(expected)
 })

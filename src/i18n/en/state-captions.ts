@@ -35,7 +35,7 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer 
     case 'overwritten':
       return p`${stuck} A new leader has committed without it.`
     case 'proposal-lost':
-      return p`${stuck} It never reached the leader, and is not resent.`
+      return p`${stuck} Its proposal was dropped, and Raft does not resend it.`
     case 'awaits-retry':
       return p`${waits} It was lost, and its client retries after a timeout.`
     case 'read-deferred':

@@ -68,7 +68,7 @@ export const summaryTexts: SummaryTexts = {
       'leader-changed': p`${it} lost its leader meanwhile`,
       'slow-disk': p`${it}’s disk was slow`,
       overwritten: p`Unknown to its client, a new leader has committed without it`,
-      'proposal-lost': p`No leader got it, and etcd does not resend it`,
+      'proposal-lost': p`Its proposal was dropped, and Raft does not resend it`,
       'awaits-retry': p`An attempt was lost, and the retry came too late`,
       'change-ignored': p`The leader ignored it, as another change might be pending`,
       'read-index-lost': p`${it} got no answer from the leader`,

@@ -40,7 +40,7 @@ const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer 
     case 'overwritten':
       return p`${stuck}新领导者提交的日志里没有它。`
     case 'proposal-lost':
-      return p`${stuck}它没有送达领导者，也不会重发。`
+      return p`${stuck}它的提案被丢弃了，Raft 不会重发提案。`
     case 'awaits-retry':
       return p`${waits}它丢失了，客户端会在超时后重试。`
     case 'read-deferred':

@@ -56,7 +56,7 @@ export const summaryTexts: SummaryTexts = {
       'leader-changed': p`其间 ${it} 失去了领导者`,
       'slow-disk': p`当时 ${it} 的磁盘太慢`,
       overwritten: p`新领导者已经越过它提交，但客户端无从得知`,
-      'proposal-lost': p`它没有到达任何领导者，etcd 也不会重发`,
+      'proposal-lost': p`它的提案被丢弃了，Raft 不会重发提案`,
       'awaits-retry': p`有一次尝试丢失了，重试又来得太晚`,
       'change-ignored': p`可能还有变更未完成，所以领导者忽略了它`,
       'read-index-lost': p`${it} 没有得到领导者的回复`,

@@ -33,13 +33,26 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
   if (status?.kind === 'ignored' && isMembershipRequest(what)) return { kind: 'change-ignored', member: to }
   // A stream waits even while all is well.
   const route = isStreamingRequest(what) ? 'local' : getRequestRoute(what)
+  const isProposal =
+    route === 'proposal' ||
+    entry !== undefined ||
+    (status !== undefined && 'isProposal' in status && status.isProposal)
+  const findPaused = (peer: Name | null): RequestObstacle | null =>
+    peer !== null && world.members.some((one) => one.name === peer && one.status === 'paused')
+      ? { kind: 'peer-paused', member: to, peer }
+      : null
+  // A proposal or a lease request stays in a paused member's queue even after another is elected.
+  const queued =
+    status?.kind === 'forwarded' && (isProposal || route === 'leader') ? findPaused(status.to) : null
   // A member that is starting needs a commit before it serves anything.
   if (member.isStarting !== true) {
     // A learner refuses at once.
     if (route === 'local' || member.isLearner) return null
     const lessor = route === 'leader' ? findLinkedLeader(member, world) : undefined
     if (lessor !== undefined)
-      return holdsLeaseRequest(lessor, what, to) ? { kind: 'slow-disk', member: lessor.name } : null
+      return (
+        queued ?? (holdsLeaseRequest(lessor, what, to) ? { kind: 'slow-disk', member: lessor.name } : null)
+      )
   }
   // A member that knows of the commit answers without anyone's help.
   if (entry !== undefined && member.commit >= entry.index && termAtIndex(member, entry.index) === entry.term)
@@ -55,17 +68,7 @@ export function findRequestObstacle(request: ClientRequestView, world: World): R
     return { kind: isDeaf(member, world) ? 'deaf' : 'no-majority', member: to }
   if (!isLinked && isLed) return { kind: 'leader-unreachable', member: to }
   if (status?.kind === 'awaits-retry') return { kind: 'awaits-retry', member: to }
-  const isProposal =
-    route === 'proposal' ||
-    entry !== undefined ||
-    (status !== undefined && 'isProposal' in status && status.isProposal)
   if (isDropped && isProposal) return { kind: 'proposal-lost', member: to }
-  const findPaused = (peer: Name | null): RequestObstacle | null =>
-    peer !== null && world.members.some((one) => one.name === peer && one.status === 'paused')
-      ? { kind: 'peer-paused', member: to, peer }
-      : null
-  // A proposal is not resent, so it stays in a paused member's queue even after another is elected.
-  const queued = status?.kind === 'forwarded' && isProposal ? findPaused(status.to) : null
   if (queued !== null) return queued
   if (world.links.lossPermille >= HEAVY_LOSS_PERMILLE && world.cluster.voters > 1)
     return { kind: 'message-loss', member: to }

@@ -217,7 +217,7 @@ export interface ClientRequestView extends ReplyFacts {
 
 /** Where a request is, or what has become of it. */
 export type RequestStatus =
-  /** While the user waits: its proposal or its latest ReadIndex request was sent to `to`, as the supposed leader. */
+  /** While the user waits: the request, its proposal or its latest ReadIndex request was sent to `to`, as the supposed leader. */
   | { readonly kind: 'forwarded'; readonly to: Name; readonly isProposal: boolean }
   /** While the user waits: its proposal or its latest ReadIndex request was dropped. */
   | { readonly kind: 'dropped'; readonly isProposal: boolean }
@@ -272,7 +272,7 @@ export interface RequestObstacle {
   readonly kind:
     | 'down'
     | 'paused'
-    /** The member has forwarded the write to a paused `peer`, or still takes that one for the leader. */
+    /** The member has forwarded the request to a paused `peer`, or still takes that one for the leader. */
     | 'peer-paused'
     | 'no-majority'
     /** The member's messages get out, but none gets in. */
@@ -290,7 +290,7 @@ export interface RequestObstacle {
     | 'slow-disk'
     /** A later leader has committed without the write's entry. */
     | 'overwritten'
-    /** The write never reached the current leader. etcd does not resend it, and its client will not either. */
+    /** The latest proposal was dropped. Raft does not resend it, and its client makes no further attempt. */
     | 'proposal-lost'
     /** The proposal was dropped or overwritten. The client repeats the request once the member reports a timeout. */
     | 'awaits-retry'
@@ -302,7 +302,7 @@ export interface RequestObstacle {
     | 'read-deferred'
     /** The network loses at least half of all messages. */
     | 'message-loss'
-    /** Messages take too long. Only a timeout that has no other cause has this one. */
+    /** A message that the request may need was slow. Only a timeout that has no other cause has this one. */
     | 'slow-network'
   readonly member: Name
   /** The other member, for the kinds that name one. */

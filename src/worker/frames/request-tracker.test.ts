@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 
+import { hasObstacleHeld } from '../../../tests/support/captions/request-facts.ts'
+import { idToHex } from '../../base/id64.ts'
 import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
+import type { RequestObstacle } from '../../model/frames/world.ts'
 import type { Input, SimInputOfKind } from '../../model/input/input.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
@@ -35,6 +38,11 @@ function lookAt(run: SeekableRun, ms: number) {
     status: request.status,
     obstacle: findRequestObstacle(request, world),
   }
+}
+
+/** Returns whether the trace so far bears out an obstacle of the latest request. */
+function hasHeld({ sim }: SeekableRun, obstacle: RequestObstacle): boolean {
+  return hasObstacleHeld(sim.requestCount, obstacle, sim.trace.since(0))
 }
 
 test('a write that was forwarded to a paused leader waits for it, and times out because of it', () => {
@@ -75,6 +83,44 @@ test('a lease grant whose entry is overwritten is not lost while its client retr
   expect(lookAt(run, 8000).state).toBe('ok')
 })
 
+test('a lease grant whose entry is overwritten and whose retry is dropped times out because of the drop', () => {
+  const isolate: Input = { kind: 'partition', groups: [['n3'], ['n1', 'n2', 'n4', 'n5']] }
+  const run = createRun({
+    0: isolate,
+    1: { ...GRANT, to: ['n3'], timeoutMicros: 10_000_000 },
+    4000: { kind: 'heal' },
+    6900: isolate,
+    7200: { kind: 'heal' },
+  })
+  const obstacle = { kind: 'proposal-lost', member: 'n3' } as const
+  expect(lookAt(run, 10_100).status).toMatchObject({ obstacle })
+  expect(hasHeld(run, obstacle)).toBe(true)
+})
+
+test('a lease grant that was retried for lack of a leader has no time for another retry', () => {
+  const run = createRun({
+    0: { kind: 'partition', groups: [['n1'], ['n2', 'n3', 'n4', 'n5']] },
+    3000: { ...GRANT, timeoutMicros: 10_000_000 },
+    10_900: { kind: 'heal' },
+    10_901: { kind: 'drop-next', type: 'MsgProp', from: 'n1', to: 'n3' },
+  })
+  expect(lookAt(run, 12_000).obstacle?.kind).toBe('proposal-lost')
+  expect(run.sim.trace.filter((event) => event.kind === 'client-retry')).toMatchObject([{ why: 'no-leader' }])
+  expect(lookAt(run, 13_100).status).toMatchObject({ obstacle: { kind: 'proposal-lost' } })
+})
+
+test('a lease request that was forwarded to a paused leader waits for it, even after an election', () => {
+  const run = createRun({
+    0: PAUSE_LEADER,
+    1: { ...PUT, request: { verb: 'lease-timetolive', id: '1', keys: false } },
+  })
+  const obstacle = { kind: 'peer-paused', member: 'n1', peer: 'n3' }
+  for (let ms = 1; ms < 5000; ms += 50) expect(lookAt(run, ms).obstacle, `at ${ms} ms`).toEqual(obstacle)
+  const { leader, status } = lookAt(run, 5100)
+  expect(leader).toMatch(/n[1245]/)
+  expect(status).toEqual({ kind: 'blocked', obstacle })
+})
+
 test('a lost connection is put down to the crash, although the member is back', () => {
   const run = createRun({
     0: PUT,
@@ -84,12 +130,52 @@ test('a lost connection is put down to the crash, although the member is back', 
   expect(lookAt(run, 100).status).toMatchObject({ obstacle: { kind: 'down', member: 'n1' } })
 })
 
-test('a timeout in a healthy cluster is put down to a slow link', () => {
+const SLOW_NETWORK = { kind: 'slow-network', member: 'n1' } as const
+const delayProposal = (micros: number): Input => ({
+  kind: 'delay-next',
+  type: 'MsgProp',
+  from: 'n1',
+  to: 'n3',
+  micros,
+})
+
+test.each([6_000_000, 4_960_000])(
+  'a timeout is put down to a proposal that is delayed by %i µs',
+  (micros) => {
+    const run = createRun({ 0: delayProposal(micros), 1: PUT })
+    expect(lookAt(run, 5100).status).toMatchObject({ obstacle: SLOW_NETWORK })
+    expect(hasHeld(run, SLOW_NETWORK)).toBe(true)
+  },
+)
+
+test('a timeout is not put down to a slow message that the request does not need', () => {
   const run = createRun({
-    0: { kind: 'delay-next', type: 'MsgProp', from: 'n1', to: 'n3', micros: 6_000_000 },
-    1: PUT,
+    0: { kind: 'delay-next', type: 'MsgHeartbeat', from: 'n3', to: 'n5', micros: 6_000_000 },
+    500: { ...PUT, timeoutMicros: 20_000 },
   })
-  expect(lookAt(run, 5100).status).toMatchObject({ obstacle: { kind: 'slow-network' } })
+  expect(lookAt(run, 600)).toMatchObject({ state: 'timeout' })
+  expect(lookAt(run, 600).status).not.toMatchObject({ obstacle: SLOW_NETWORK })
+})
+
+test('the oracle does not blame the network for a delay that ended before the request', () => {
+  const run = createRun({ 0: delayProposal(1_000_000), 1: PUT, 2000: PUT })
+  lookAt(run, 3000)
+  expect(hasHeld(run, SLOW_NETWORK)).toBe(false)
+})
+
+test('the oracle counts a majority by the member’s current voters', () => {
+  const remove = (name: string): Input => {
+    const { id } = createRun({}).sim.members.find((one) => one.name === name)!
+    return { ...PUT, request: { verb: 'member-remove', id: idToHex(id) } }
+  }
+  const run = createRun({
+    5000: remove('n4'),
+    6000: remove('n5'),
+    7000: { kind: 'crash', member: 'n2' },
+    7001: PUT,
+  })
+  expect(lookAt(run, 8000).state).toBe('ok')
+  expect(hasHeld(run, { kind: 'no-majority', member: 'n1' })).toBe(false)
 })
 
 test.each(['n1', 'n3'])('a second membership change via %s is ignored while the first is under way', (to) => {

@@ -23,6 +23,8 @@ import { type AcknowledgedWrite, judgeRead, listWrites } from './judge-read.ts'
 const SAMPLE_MICROS: SimMicros = 250_000
 /** A request needs up to six messages in a row, which can use up its time if they take this long. */
 const SLOW_FLIGHT_MICROS: SimMicros = 500_000
+/** The messages that replicate a write or confirm a read. One of them may serve several requests. */
+const SHARED_MESSAGE_TYPES = new Set(['MsgApp', 'MsgAppResp', 'MsgSnap', 'MsgReadIndex', 'MsgReadIndexResp'])
 
 /** The status of a proposal that a leader has taken, unless an entry or a drop follows in the same step. */
 const IGNORED: RequestStatus = { kind: 'ignored' }
@@ -33,6 +35,7 @@ type Fact = { readonly id: number } & (
   | { readonly kind: 'retried'; readonly at: SimMicros }
   | { readonly kind: 'appended'; readonly entry: TermAndIndex }
   | { readonly kind: 'waited'; readonly at: SimMicros; readonly obstacle: RequestObstacle | null }
+  | { readonly kind: 'slowed' }
   | { readonly kind: 'judged'; readonly verdict: RequestVerdict }
 )
 
@@ -56,7 +59,7 @@ export class RequestTracker {
         if (asked !== undefined) this.add(asked.request, { id, kind: 'appended', entry: { index, term } })
     } else if (event.kind === 'proposal-dropped') {
       this.add(event.request, { id, kind: 'transit', status: { kind: 'dropped', isProposal: true } })
-    } else if (event.kind === 'client-retry' && event.why === 'timed-out') {
+    } else if (event.kind === 'client-retry' && (event.why === 'timed-out' || event.why === 'no-leader')) {
       this.add(event.request, { id, kind: 'retried', at: event.at })
       this.add(event.request, { id, kind: 'transit', status: undefined })
     } else if (event.kind === 'proposed' && event.outcome === 'appended') {
@@ -68,6 +71,14 @@ export class RequestTracker {
         sim.members.some(({ name, server }) => name === sent.to && server?.isLeader === true)
       )
         this.add(sent.request, { id, kind: 'transit', status: IGNORED })
+    } else if (event.kind === 'sent' && event.type === 'ClientRequest') {
+      // A member passes a lease request or a promotion on to the leader as it is.
+      if (sim.members.some(({ name }) => name === event.from))
+        this.add(event.request, {
+          id,
+          kind: 'transit',
+          status: { kind: 'forwarded', to: event.to, isProposal: false },
+        })
     } else if (event.kind === 'sent' || event.kind === 'dropped') {
       const sent = event.kind === 'sent' ? event : sim.trace.get(event.sent)
       if (sent?.kind !== 'sent' || (sent.type !== 'MsgProp' && sent.type !== 'MsgReadIndex')) return
@@ -95,8 +106,11 @@ export class RequestTracker {
       .filter(({ request }) => isTick || isFault || request === sent)
     if (waiting.length === 0) return
     const world = buildWorld()
-    for (const { request } of waiting)
+    for (const opened of waiting) {
+      const { request } = opened
       this.add(request, { id, kind: 'waited', at, obstacle: this.findObstacle(request, sim, world) })
+      if (hasSlowFlight(opened, sim)) this.add(request, { id, kind: 'slowed' })
+    }
   }
 
   /** Discards event `id` and all later events. */
@@ -221,11 +235,8 @@ export class RequestTracker {
   }
 
   /** Returns why a request has just timed out: what has lost it, or else what was in its way for the longest. */
-  private findTimeoutCause(
-    { request, to }: SimRequest,
-    sim: Simulation,
-    world: World,
-  ): RequestObstacle | null {
+  private findTimeoutCause(done: SimRequest, sim: Simulation, world: World): RequestObstacle | null {
+    const { request, to } = done
     const last = this.findObstacle(request, sim, world)
     if (last !== null && ['proposal-lost', 'overwritten', 'change-ignored'].includes(last.kind)) return last
     const samples = this.records.get(request)?.filter((fact) => fact.kind === 'waited') ?? []
@@ -237,7 +248,7 @@ export class RequestTracker {
       totals.set(key, { obstacle, micros })
     }
     const longest = [...totals.values()].toSorted((a, b) => b.micros - a.micros)[0]?.obstacle
-    const isSlow = [...sim.flights.values()].some((one) => one.arrivesAt - one.sentAt > SLOW_FLIGHT_MICROS)
+    const isSlow = this.findLast('slowed', request, Infinity) !== undefined || hasSlowFlight(done, sim)
     return longest ?? last ?? (isSlow ? { kind: 'slow-network', member: to } : null)
   }
 
@@ -269,4 +280,14 @@ export class RequestTracker {
       else if (kept.length < facts.length) this.records.set(request, kept)
     }
   }
+}
+
+/** Returns whether a slow message is in flight that carries a request, or may replicate or confirm it. */
+function hasSlowFlight({ request, sentAt }: SimRequest, sim: Simulation): boolean {
+  return [...sim.flights.values()].some(
+    (one) =>
+      one.arrivesAt - one.sentAt > SLOW_FLIGHT_MICROS &&
+      (one.request === request ||
+        (one.sentAt >= sentAt && (SHARED_MESSAGE_TYPES.has(one.type) || one.sent.reads))),
+  )
 }

@@ -39,6 +39,9 @@ const finds =
 const findsNoKey = (facts: Facts): boolean =>
   finds('no-keys')(facts) || (readsOneValue(facts.what) && facts.value === null)
 const listAlarms = ({ finding }: Facts) => (finding?.kind === 'alarms' ? finding.alarms : undefined)
+/** Returns whether a finding makes a command fail, as an alarm does `endpoint health` and a follower `move-leader`. */
+const impliesNonzeroExit = (facts: Facts): boolean =>
+  finds('lease-expired', 'not-leader', 'no-leader')(facts) || (listAlarms(facts)?.length ?? 0) > 0
 
 /** What the terminal shows when a command has ended, and what must then be true of its latest request. */
 const RESULTS: readonly (readonly [command: RegExp, printed: RegExp, holds: (facts: Facts) => boolean])[] = [
@@ -83,14 +86,18 @@ function findQuote({ what, finding, value, revision }: Facts, command: string): 
 
 const CHECKS: Readonly<Record<string, (facts: Facts, evidence: Evidence) => boolean>> = {
   'is ongoing, but the command has ended': ({ state }, { exit }) => exit === null || state !== 'waiting',
-  'is a success, but the command failed': ({ state, finding, what }, { exit, isLatest, command }) =>
+  'is a success, but the command failed': (facts, { exit, isLatest, command, history }) =>
     // With --cluster, another endpoint's request has failed. Ctrl-C releases a lock with a request of its own.
     !isLatest ||
     !exit ||
     /--cluster|^(?:lock|elect)/.test(command) ||
-    state !== 'ok' ||
-    finding !== undefined ||
-    what.verb === 'watch',
+    // Ctrl-C has interrupted the request to a slower endpoint.
+    (exit === WAS_INTERRUPTED &&
+      command.startsWith('endpoint') &&
+      history.some((one) => one.kind === 'client-done' && one.failure === 'interrupted')) ||
+    facts.state !== 'ok' ||
+    impliesNonzeroExit(facts) ||
+    facts.what.verb === 'watch',
   'is a failure, but the command succeeded': ({ state, failure }, { exit, isLatest }) =>
     !isLatest || exit !== 0 || (failure === undefined ? state === 'ok' : failure === 'interrupted'),
   'has ended, but the command still runs': ({ state }, { exit, isOnlyRow }) =>

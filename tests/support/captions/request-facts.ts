@@ -4,6 +4,7 @@
  */
 import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { MemberView, RequestObstacle } from '../../../src/model/frames/world.ts'
+import type { SimInputOfKind } from '../../../src/model/input/input.ts'
 import type { TermAndIndex } from '../../../src/model/raft-state.ts'
 import type { CaptionFacts } from '../../../src/web/ui/captions/frame-caption.ts'
 import type { PageSample } from './random-play.tsx'
@@ -176,26 +177,42 @@ function findOutageEnd({ members, history }: Pick<Evidence, 'members' | 'history
   return end
 }
 
+/** A message that takes longer than this is slow. */
+const SLOW_FLIGHT_MICROS = 500_000
+
+/** The voters from the entry at `index` on. `outgoing` is empty outside a joint configuration. */
+interface VoterConfig {
+  readonly index: number
+  readonly voters: readonly string[]
+  readonly outgoing: readonly string[]
+}
+
 /** The cluster and one request after an event, rebuilt from the trace alone. */
 class ReplayedState {
   readonly members = new Map<string, { status: MemberView['status']; leads: boolean; lead: string | null }>()
-  /** Each list of voters so far, because a member may still count by an old one. */
-  readonly voterLists: (readonly string[])[] = [[]]
   readonly slowDisks = new Set<string>()
   /** The leaders that have committed an entry since their election. */
   readonly hasCommitted = new Set<string>()
   isLossy = false
-  hasDelays = false
   /** The member that the client has asked. */
   to = ''
   /** The latest message that carried the request to a leader. */
   forward: TraceEventOf<'sent'> | null = null
+  /** The member to which the request itself was last passed on, as a lease request is. */
+  relayedTo: string | undefined
   isDropped = false
+  isRetried = false
   hasReachedLeader = false
   /** The entry's term, or null while no leader has appended it. */
   term: number | null = null
   /** The latest term in which a leader has committed. */
   committedTerm = 0
+  private readonly configs: VoterConfig[] = [{ index: 0, voters: [], outgoing: [] }]
+  /** Each member's applied index, which selects the configuration that it counts by. */
+  private readonly applied = new Map<string, number>()
+  /** How long each message in flight takes, by its number. */
+  private readonly flightMicros = new Map<number, number>()
+  private readonly pendingDelays: SimInputOfKind<'delay-next'>[] = []
   private groups: readonly (readonly string[])[] = []
   private readonly cuts = new Set<string>()
 
@@ -203,10 +220,10 @@ class ReplayedState {
 
   observe(event: TraceEvent): void {
     const member = 'member' in event ? this.members.get(event.member ?? '') : undefined
-    const voters = this.voterLists.at(-1)!
+    this.observeVoters(event)
+    this.observeFlights(event)
     switch (event.kind) {
       case 'started':
-        if (event.at === 0) this.voterLists[0] = [...new Set([...voters, event.member])]
         return void this.members.set(event.member, { status: 'running', leads: false, lead: null })
       case 'crashed':
       case 'stopped':
@@ -219,13 +236,6 @@ class ReplayedState {
         return void Object.assign(member ?? {}, { leads: event.to === 'leader', lead: event.lead })
       case 'lead':
         return void Object.assign(member ?? {}, { lead: event.lead })
-      case 'configured': {
-        const others = voters.filter((name) => name !== event.subject)
-        if (event.change === 'removed') this.voterLists.push(others)
-        if (event.change === 'added' || event.change === 'promoted')
-          this.voterLists.push([...others, event.subject])
-        return
-      }
       case 'partitioned':
         return void (this.groups = event.groups)
       case 'healed':
@@ -242,7 +252,6 @@ class ReplayedState {
       case 'input': {
         const { input } = event
         if (input.kind === 'loss') this.isLossy = input.permille > 0
-        if (/^(latency|jitter|delay)/.test(input.kind)) this.hasDelays = true
         // An fsync that is under way stays slow.
         if (input.kind === 'slow-disk' && input.micros > 10_000) this.slowDisks.add(input.member)
         return
@@ -271,9 +280,51 @@ class ReplayedState {
 
   lacksMajority(name: string): boolean {
     const reached = this.listRunning().filter((peer) => this.canSend(name, peer) && this.canSend(peer, name))
-    return this.voterLists.some(
-      (voters) => voters.filter((one) => reached.includes(one)).length * 2 <= voters.length,
+    const { voters, outgoing } = this.configs.findLast(({ index }) => index <= (this.applied.get(name) ?? 0))!
+    return [voters, outgoing].some(
+      (list) => list.length > 0 && list.filter((one) => reached.includes(one)).length * 2 <= list.length,
     )
+  }
+
+  hasSlowFlight(): boolean {
+    return [...this.flightMicros.values()].some((micros) => micros > SLOW_FLIGHT_MICROS)
+  }
+
+  private observeVoters(event: TraceEvent): void {
+    const latest = this.configs.at(-1)!
+    if (event.kind === 'started') {
+      if (event.at === 0)
+        this.configs[0] = { ...latest, voters: [...new Set([...latest.voters, event.member])] }
+      // A member that starts replays its log up to its commit index.
+      this.applied.set(event.member, event.commit)
+    }
+    if (event.kind === 'applied' || event.kind === 'snapshot-restored')
+      this.applied.set(event.member, event.index)
+    if (event.kind === 'joint') this.configs.push(event)
+    if (event.kind !== 'configured') return
+    const { index, change, subject } = event
+    const others = latest.voters.filter((name) => name !== subject)
+    if (change === 'removed') this.configs.push({ ...latest, index, voters: others })
+    if (change === 'added' || change === 'promoted')
+      this.configs.push({ ...latest, index, voters: [...others, subject] })
+  }
+
+  private observeFlights(event: TraceEvent): void {
+    const { flightMicros, pendingDelays } = this
+    if (event.kind === 'received' || event.kind === 'dropped') flightMicros.delete(event.msg)
+    if (event.kind === 'sent') {
+      const i = pendingDelays.findIndex(
+        ({ type, from, to }) =>
+          event.why === null && type === event.type && from === event.from && to === event.to,
+      )
+      const delay = i < 0 ? 0 : pendingDelays.splice(i, 1)[0]!.micros
+      flightMicros.set(event.msg, event.arrivesAt - event.at + delay)
+    }
+    if (event.kind !== 'input') return
+    const { input } = event
+    if (input.kind === 'delay-next') pendingDelays.push(input)
+    if (input.kind === 'delay' && flightMicros.has(input.message))
+      flightMicros.set(input.message, flightMicros.get(input.message)! + input.micros)
   }
 
   private observeRequest(event: TraceEvent): void {
@@ -284,7 +335,10 @@ class ReplayedState {
       this.term = event.entries.find(({ asked }) => asked?.request === this.request)?.term ?? this.term
     if (!('request' in event) || event.request !== this.request) return
     if (event.kind === 'client-sent' || event.kind === 'client-retry') this.to = event.to ?? this.to
-    if (event.kind === 'client-retry' && event.why === 'timed-out') this.isDropped = false
+    if (event.kind === 'client-retry' && (event.why === 'timed-out' || event.why === 'no-leader'))
+      [this.isDropped, this.isRetried] = [false, true]
+    if (event.kind === 'sent' && event.type === 'ClientRequest' && this.members.has(event.from))
+      this.relayedTo = event.to
     if (event.kind === 'proposed') this.hasReachedLeader = event.outcome === 'appended'
     if (event.kind === 'proposal-dropped') this.isDropped = true
     if (event.kind === 'sent' && (event.type === 'MsgProp' || event.type === 'MsgReadIndex'))
@@ -300,7 +354,7 @@ const OBSTACLE_CLAIMS: Readonly<
   paused: (state) => state.statusOf(state.to) === 'paused',
   'peer-paused': (state, { peer }) =>
     state.statusOf(peer) === 'paused' &&
-    [state.forward?.to, state.members.get(state.to)?.lead].includes(peer),
+    [state.forward?.to, state.relayedTo, state.members.get(state.to)?.lead].includes(peer),
   'no-majority': (state) => state.lacksMajority(state.to),
   deaf: (state) => state.listRunning().every((peer) => peer === state.to || !state.canSend(peer, state.to)),
   'leader-unheard': (state) => state.listLeaders().some((leader) => !state.canSend(leader, state.to)),
@@ -310,7 +364,8 @@ const OBSTACLE_CLAIMS: Readonly<
   'leader-changed': (state) => state.term !== null && !hasWorkingLeader(state),
   'slow-disk': (state, { member }) => state.slowDisks.has(member),
   overwritten: ({ term, committedTerm }) => term !== null && committedTerm > term,
-  'proposal-lost': ({ isDropped, term }) => isDropped && term === null,
+  'proposal-lost': ({ isDropped, isRetried, term, committedTerm }) =>
+    isDropped && (term === null || (isRetried && committedTerm > term)),
   'awaits-retry': ({ isDropped, term, committedTerm }) =>
     isDropped || (term !== null && committedTerm > term),
   'change-ignored': ({ hasReachedLeader, isDropped, term }) =>
@@ -318,7 +373,7 @@ const OBSTACLE_CLAIMS: Readonly<
   'read-index-lost': ({ isDropped, forward }) => isDropped && forward?.type === 'MsgReadIndex',
   'read-deferred': (state, { peer = '' }) =>
     state.listLeaders().includes(peer) && !state.hasCommitted.has(peer),
-  'slow-network': ({ hasDelays }) => hasDelays,
+  'slow-network': (state) => state.hasSlowFlight(),
   'message-loss': ({ isLossy }) => isLossy,
 }
 
