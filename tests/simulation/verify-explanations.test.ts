@@ -90,6 +90,7 @@ campaign n1
 wait 300ms
 etcdctl member add n4 --peer-urls=http://10.0.0.4:2380 --learner
 etcdctl member update $n1 --peer-urls=http://10.0.0.1:2380
+etcdctl member remove $n2
 wait 5s
 etcdctl member add n4 --peer-urls=http://10.0.0.4:2380 --learner
 etcdctl member add n5 --peer-urls=http://10.0.0.5:2380 --learner
