@@ -185,6 +185,11 @@ test('an exercise’s rows do not say why a write is stuck', async () => {
   expect(readRows(page).filter((row) => row.startsWith('put a 1'))).toEqual([
     expect.stringMatching(/^put a 1 → n1 Waiting [\d.]+ \/ 5 s$/),
   ])
+  await advanceTime(page, 6)
+  await runLine(page, 'heal')
+  await advanceTime(page, 3)
+  await clickRow(page, /^put a 1/)
+  expect(getList(page)).not.toHaveTextContent(/lost|Why\?/i)
 })
 
 test('on a phone, the strip opens the list, and the caption keeps the earlier milestones', async () => {
@@ -223,4 +228,35 @@ test('Replay of a crash plays what follows it', async () => {
   await page.runFor(1500)
   expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   expect(getNarration(page)).toHaveTextContent('n3, is down')
+})
+
+test('a row names the rival that was rejected, and every side of a partition into three', async () => {
+  const page = await openPage('#motion=reduced')
+  for (const line of [
+    'crash n1',
+    'etcdctl --endpoints=n3 put a 1',
+    'wait 1s',
+    'crash n2',
+    'crash n3',
+    'crash n4',
+    'restart n1',
+    'wait 12s',
+  ])
+    await runLine(page, line)
+  const rejected = readRows(page).filter((row) => row.includes('stale'))
+  expect(new Set(rejected)).toEqual(new Set(['n1 runs for leader rejected: its log is stale']))
+  await runLine(page, 'partition n1 n2 | n3 n4 | n5')
+  expect(readRows(page)).toContain('A partition separates n1, n2 | n3, n4 | n5')
+})
+
+test('a replay leaves a fixed speed as it was, and Undo closes Why?', async () => {
+  const page = await openAfterFailover('#play=0&speed=1')
+  await clickRow(page, /term 3/)
+  await clickButton(page, 'Replay')
+  await clickButton(page, 'Back to now')
+  expect(page.getByRole('button', { name: 'Speed: 1×' })).toBeVisible()
+  await clickRow(page, /^put /)
+  await clickButton(page, /^Why\? Explain/)
+  await clickButton(page, 'Undo')
+  expect(page.queryByRole('article')).toBeNull()
 })

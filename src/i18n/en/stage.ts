@@ -268,17 +268,21 @@ export const activities = {
   earlier: 'Show earlier',
   close: 'Close the list',
   traffic: 'Background traffic',
-  objects: 'Objects are written',
+  objects: 'Requests for objects',
   rotation: 'The WAL rotates',
   snapshot: 'A snapshot is saved',
   purge: 'Old WAL files are purged',
   members: (p: { n: number }) => `${p.n} members`,
   cutOff: (p: { names: readonly string[] }) => `A partition cuts off ${p.names.join(', ')}`,
-  campaign: (p: { name: string }) => `${p.name} runs for leader`,
+  campaign: (p: { names: readonly string[] }) =>
+    `${p.names.join(', ')} ${p.names.length === 1 ? 'runs' : 'run'} for leader`,
   entriesSent: (p: { from: string; to: string }) => `${p.from} sends ${p.to} the entries that it lacks`,
   after: (p: { seconds: string }) => `after ${p.seconds} s`,
   queued: (p: { seconds: string }) =>
     `It was queued for ${p.seconds} s. etcd takes one change at a time, and needs a leader and connections that are 5 s old.`,
+  splits: (p: { groups: readonly (readonly string[])[] }) =>
+    `A partition separates ${p.groups.map((group) => group.join(', ')).join(' | ')}`,
+  later: 'Show later',
   caughtUp: 'caught up',
   staleLog: 'rejected: its log is stale',
   rejected: 'rejected',

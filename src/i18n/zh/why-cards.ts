@@ -216,7 +216,6 @@ export const logExplanations = {
     answer: (e) =>
       p`压缩历史只在 db 文件里面腾出空位，文件还是那么长。${memberTextPart(e.member)} 把还在用的内容复制到一个新文件，再用它换掉旧的。复制完之前，向 ${memberTextPart(e.member)} 读取只能等待。`,
   },
-  /** Explains why a member restores a snapshot instead of receiving entries. */
   'snapshot-ignored': {
     question: (e) => p`${memberTextPart(e.member)} 为什么丢弃快照？`,
     answer: (e) => {
@@ -233,6 +232,7 @@ export const logExplanations = {
       }
     },
   },
+  /** Explains why a member restores a snapshot instead of receiving entries. */
   'snapshot-restored': {
     question: (e) => p`${memberTextPart(e.member)} 为什么从快照重新开始？`,
     answer: (e) =>

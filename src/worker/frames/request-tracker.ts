@@ -10,7 +10,7 @@ import type {
   World,
 } from '../../model/frames/world.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
-import { isStreamingRequest } from '../../model/input/client-request.ts'
+import { isReadOnlyRequest, isStreamingRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
@@ -222,11 +222,12 @@ export class RequestTracker {
       for (const write of listWrites(what, done?.response))
         this.acknowledged.push({ id, sentId: done?.id ?? 0, revision, write })
     if (done?.isForeground !== true || isRemoteClientName(client) || status === 'error') return
-    // A connection fails only if the process has exited, although it may be back by now.
+    // A connection fails only if the process has exited, although it may be back by now. A write may be lost before that.
+    const isLost = !isReadOnlyRequest(what) && this.findProgress(request, id)?.kind === 'dropped'
     const obstacle: RequestObstacle | null =
       status === 'timeout'
         ? this.findTimeoutCause(done, sim, buildWorld())
-        : { kind: 'down', member: done.to }
+        : { kind: isLost ? 'proposal-lost' : 'down', member: done.to }
     const verdict =
       status === 'ok'
         ? judgeRead(done, this.acknowledged, sim.config)

@@ -8,8 +8,8 @@ interface RequestEntry extends TermAndIndex {
 }
 
 /**
- * Follows one client request through the trace, and collects the events that are part of its life. The write stepper, the
- * console's lifecycle and a picked request are all views of these events.
+ * Follows one client request through the trace, and collects the events that are part of its life. The console's
+ * lifecycle and a picked request are both views of these events.
  *
  * - Until the client is done: the request and its replies, their delivery or loss, a forwarded proposal, ReadIndex, and
  *   stream responses.

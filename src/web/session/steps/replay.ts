@@ -18,6 +18,10 @@ export async function replayRow(
   const { at, seq } = (shown.at(-1) ?? milestones[0]).event
   const from = posAtEndOfInstant(Math.max(0, milestones[0].event.at - 1))
   // At a fixed speed, it would be over in a moment.
+  const {
+    playback: { speed },
+    run: { isLive },
+  } = store.getState()
   player.send({ type: 'SPEED', speed: 'auto' })
   if (!frames.jump(from)) await run.seek({ kind: 'pos', pos: from })
   const replayed = new Set(milestones.map(({ activity }) => activity))
@@ -26,4 +30,10 @@ export async function replayRow(
   const minMs = Math.min(MAX_STRETCHED_MS, MS_PER_MILESTONE * Math.max(1, shown.length - 1))
   const steps = chainSteps([{ from, to, beats: [{ until: to.at + 1, minMs, maxMs: Infinity }], replayed }])
   player.send({ type: 'OPEN', sequence: { kind: 'replay', isAutoplay: false, row: id, steps } })
+  if (speed === 'auto' || isLive) return
+  const watch = player.subscribe(({ context: { sequence } }) => {
+    if (sequence?.kind === 'replay') return
+    watch.unsubscribe()
+    if (sequence === null && store.getState().playback.speed === 'auto') player.send({ type: 'SPEED', speed })
+  })
 }

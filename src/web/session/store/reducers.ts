@@ -85,7 +85,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     moment,
     view: {
       ...withValidSelection(state, reset),
-      ...(reset.reason !== 'seek' && { line: null, stretch: null }),
+      ...(reset.reason !== 'seek' && { line: null, stretch: null, pointedRow: null }),
     },
     status: { kind: 'ready' },
   }

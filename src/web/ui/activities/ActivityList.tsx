@@ -19,7 +19,7 @@ import { Row } from './Row.tsx'
 import { type ActivityListState, useActivityList } from './use-activity-list.ts'
 import { useSteadyScroll } from './use-steady-scroll.ts'
 
-/** The number of rows that are rendered at first, and that *Show earlier* adds. */
+/** The number of rows that are rendered at first, and that *Show earlier* or *Show later* adds. */
 const PAGE = 60
 
 /** *What happened*: a row for each activity that has been played, the newest last. With `onClose`, it is a sheet. */
@@ -97,20 +97,25 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
     [session, closeWhy],
   )
 
-  const [count, setCount] = useState(PAGE)
+  const [more, setMore] = useState({ earlier: 0, later: 0 })
+  const showMore = (by: number): void =>
+    setMore(by < 0 ? { ...more, earlier: more.earlier - by } : { ...more, later: more.later + by })
   const openIndex = rows.findLastIndex(({ id }) => id === open)
-  const start = Math.max(0, Math.min(rows.length - count, openIndex < 0 ? Infinity : openIndex))
+  // The newest page, or else the one that begins just before the open row.
+  const first = Math.min(rows.length - PAGE, openIndex < 0 ? Infinity : openIndex - 1)
+  const start = Math.max(0, first - more.earlier)
+  const count = Math.max(0, first) + PAGE + more.later - start
   const tabStop = rows[openIndex] ?? rows.at(-1)
   const context = { lang: t.lang, stage, hidesHints, world, at }
   return (
     <div ref={scroller} className={styles.scroller} data-activity-rows="" {...handlers}>
       {start > 0 && (
-        <button type="button" className={styles.more} onClick={() => setCount(rows.length - start + PAGE)}>
+        <button type="button" className={styles.more} onClick={() => showMore(-PAGE)}>
           {t('activities.earlier')}
         </button>
       )}
       <ol className={styles.list} onKeyDown={moveInList}>
-        {rows.slice(start).map((row) => (
+        {rows.slice(start, start + count).map((row) => (
           <Row
             key={row.id}
             row={row}
@@ -122,6 +127,11 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
           />
         ))}
       </ol>
+      {start + count < rows.length && (
+        <button type="button" className={styles.more} onClick={() => showMore(PAGE)}>
+          {t('activities.later')}
+        </button>
+      )}
     </div>
   )
 }

@@ -81,7 +81,7 @@ function RowDetails({ row, context, reached, onGo }: RowProps) {
   const here = Math.max(...lines.map(({ milestone }) => milestone.event.id).filter((id) => id <= reached))
   return (
     <>
-      {row.kind === 'membership' && <QueueNote sent={row.milestones[0]} />}
+      {row.kind === 'membership' && context.hidesHints !== true && <QueueNote sent={row.milestones[0]} />}
       {found.length > limit && (
         <button type="button" className={styles.more} onClick={() => setLimit(5 * limit)}>
           {t('activities.earlier')}

@@ -18,6 +18,7 @@ export function RowSummary({
     <span
       className={styles.summary}
       data-alert={isAlert === true || undefined}
+      data-to={row?.requests.at(-1)?.sent.event.to}
       data-request-row={row?.milestones[0].event.kind === 'client-sent' ? row.id : undefined}
     >
       <span className={styles.title}>

@@ -3,7 +3,7 @@ import { RotateCcw } from 'lucide-react'
 import type { Milestone } from '../../../model/activities/activity.ts'
 import type { ActivityRow } from '../../../model/activities/rows.ts'
 import type { View } from '../../../model/view.ts'
-import { useSession } from '../../session/session-context.tsx'
+import { useCapabilities, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
@@ -16,11 +16,12 @@ export interface RowToolsProps {
   readonly onGo: (row: ActivityRow, milestone: Milestone) => void
 }
 
-/** An open row's *Replay* and *Why?*. */
+/** An open row's *Replay* and *Why?*. An exercise has no *Why?* here, because that may be its answer. */
 export function RowTools({ row, view, onGo }: RowToolsProps) {
   const t = useT()
   const session = useSession()
   const why = useWhyCard()
+  const { hidesHints } = useCapabilities()
   const explain = (): void => {
     const milestone = findMilestoneToExplain(row, view)
     onGo(row, milestone)
@@ -32,9 +33,11 @@ export function RowTools({ row, view, onGo }: RowToolsProps) {
         <RotateCcw size={14} aria-hidden />
         {t('activities.replay')}
       </button>
-      <button type="button" className={controls.link} aria-label={t('activities.why')} onClick={explain}>
-        {t('why.why')}
-      </button>
+      {!hidesHints && (
+        <button type="button" className={controls.link} aria-label={t('activities.why')} onClick={explain}>
+          {t('why.why')}
+        </button>
+      )}
     </div>
   )
 }

@@ -29,6 +29,8 @@ import { explainMilestone, outlineMilestone } from '../captions/milestone-captio
 import { toHeadline } from '../captions/split-caption.ts'
 import type { CaptionView } from '../captions/state-caption.ts'
 
+/** The milestones that only an observer knows of. */
+const FATES: readonly MilestoneName[] = ['write-lost', 'write-committed']
 const LATE_MICROS: SimMicros = 500_000
 
 export interface RowText {
@@ -81,24 +83,38 @@ export function describeRow(row: ActivityRow, context: RowContext): RowText {
     }
     default:
   }
-  if (row.kind === 'election' && !has('won', 'quorum-lost')) {
-    const tries = milestones.filter(({ event }) => event.kind === 'campaign' && event.type === 'pre').length
-    const isRejected = has('stale-log', 'defeated')
-    const result = has('stale-log') ? t('staleLog') : isRejected ? t('rejected') : undefined
+  if (row.kind === 'election' && !has('won', 'quorum-lost') && first.event.kind === 'campaign')
+    return describeCampaigns(row, context)
+  if (first.event.kind === 'partitioned') {
+    const { groups } = first.event
     return {
-      title:
-        first.event.kind === 'campaign'
-          ? plainTextParts(t('campaign', { name: first.event.member }))
-          : formatHeadline(first, context),
-      result: result ?? (tries > 1 ? t('tries', { n: tries }) : undefined),
-      isAlert: isRejected,
+      title: plainTextParts(
+        groups.length > 2 ? t('splits', { groups }) : t('cutOff', { names: listRowMembers(row) }),
+      ),
     }
   }
-  if (first.event.kind === 'partitioned')
-    return { title: plainTextParts(t('cutOff', { names: listRowMembers(row) })) }
   if (first.name === 'started' && outcome.name !== 'fatal-exit')
     return { title: formatHeadline(first, context), result: has('caught-up') ? t('caughtUp') : undefined }
   return { title: formatHeadline(outcome, context), isAlert: row.kind === 'violation' }
+}
+
+/** Describes an election that nobody has won. Rivals share one, so a rejection is that of the member in the title. */
+function describeCampaigns({ milestones }: ActivityRow, { lang, hidesHints }: RowContext): RowText {
+  const t = createCatalogTranslator('activities', lang)
+  const stale = milestones.findLast(({ name }) => name === 'stale-log')?.event
+  if (stale?.kind === 'vote')
+    return {
+      title: plainTextParts(t('campaign', { names: [stale.candidate] })),
+      result: t(hidesHints === true ? 'rejected' : 'staleLog'),
+      isAlert: true,
+    }
+  const campaigns = milestones.flatMap(({ event, name }) =>
+    event.kind === 'campaign' && name !== 'votes-requested' ? event.member : [],
+  )
+  const title = plainTextParts(t('campaign', { names: [...new Set(campaigns)] }))
+  if (milestones.at(-1)?.name === 'defeated' && new Set(campaigns).size === 1)
+    return { title, result: t('rejected'), isAlert: true }
+  return { title, result: campaigns.length > 1 ? t('tries', { n: campaigns.length }) : undefined }
 }
 
 /** Returns the lines of an open row: the milestones that a step stops at in this view, or for a burst its requests. */
@@ -109,7 +125,10 @@ export function listRowLines(row: ActivityRow, context: RowContext, limit: numbe
       .slice(-limit)
       .map((one) => ({ ...describeRequest(one, row, context), milestone: one.decided?.by ?? one.sent }))
   return listShownMilestones(row, context.stage)
-    .filter((one, i, all) => !isRetry(one, all[i + 1]))
+    .filter(
+      (one, i, all) =>
+        !isRetry(one, all[i + 1]) && !(context.hidesHints === true && FATES.includes(one.name)),
+    )
     .slice(-limit)
     .flatMap((milestone) => {
       const line = outlineMilestone(milestone, milestones[0], context, context.lang)?.line
@@ -259,7 +278,10 @@ function formatHeadline({ event, summary }: Milestone, context: RowContext): rea
   const { lang } = context
   if (event.kind === 'sent')
     return plainTextParts(createCatalogTranslator('activities', lang)('entriesSent', event))
-  const facts = summary === undefined || summary.kind === 'consequence' ? { event } : { event, summary }
+  const facts =
+    summary === undefined || summary.kind === 'consequence' || context.hidesHints === true
+      ? { event }
+      : { event, summary }
   const parts =
     explainMilestone(facts, context, lang) ??
     (isStorageEvent(event) ? formatStorageText(event, 'caption', lang) : null) ??

@@ -11,7 +11,7 @@ export interface TaskPanel {
   /** Resolves to the link to what the user writes in the panel, which Share then offers instead of the preview's run. */
   readonly getLink?: ((use: 'link' | 'figure') => Promise<string>) | undefined
   /**
-   * Replaces the caption area, and hides the event list.
+   * Replaces the caption area.
    * @param withNotices Wraps content so that the page's notices are shown with it.
    */
   readonly renderCaption?: (

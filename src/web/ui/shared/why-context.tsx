@@ -32,15 +32,17 @@ const WhyContext = createContext<WhyCardState>({
 
 /**
  * Provides the open why-card's state to the components that open or display it. An action closes the card, which would
- * hold it, and so does a new selection, whose card it would cover. The focus then returns to the control that opened it.
+ * hold it. So do Undo, which may take its subject away, and a new selection, whose card it would cover. The focus then returns to the control that opened it.
  */
 export function WhyCardProvider({ children }: { readonly children: ReactNode }) {
   const [target, setTarget] = useState<WhyCardSubject | null>(null)
   const actions = useApp(({ run }) => run.userActions.length)
+  const isUndone = useApp(({ run }) => run.undone !== null)
   const [seenActions, setSeenActions] = useState(actions)
   if (actions !== seenActions) {
     setSeenActions(actions)
-    if (actions > seenActions) setTarget(null)
+    // A story that the card links to starts with no actions, and its return reopens the card.
+    if (actions > seenActions || isUndone) setTarget(null)
   }
   const selection = useApp(({ view }) => view.selection)
   const [seenSelection, setSeenSelection] = useState(selection)

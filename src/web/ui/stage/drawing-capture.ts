@@ -61,6 +61,7 @@ function captureRequestRows(): readonly DrawnMark[] {
     return {
       kind: 'client',
       id: `client:${element.dataset.requestRow}`,
+      ...(element.dataset.to !== undefined && { member: element.dataset.to }),
       text,
       box: [x, y, width, height],
     } as const
