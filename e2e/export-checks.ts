@@ -18,13 +18,17 @@ export async function findSvgExportProblems(page: Page, selection = ''): Promise
   }
   const before = await listMarks()
   const text = await downloadSvg(page)
-  const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id ?? '')
+  const all = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id ?? '')
+  // Where the page lists what happened, the file draws the requests itself.
+  const isListed = (await page.locator('[data-activity-rows], [data-strip]').count()) > 0
+  const ids = all.filter((id) => !isListed || !/^(client:|requests$)/.test(id))
   // On a busy machine, the last marks may arrive from the worker while the dialog opens.
   const onScreen = String(ids) === String(before) ? before : await listMarks()
   const saved = new Set(ids)
   return [
     ...onScreen.filter((id) => !saved.has(id)).map((id) => `the file lacks ${id}`),
     ...(saved.size === ids.length ? [] : ['two marks in the file have the same id']),
+    ...ids.filter((id) => !onScreen.includes(id)).map((id) => `the screen lacks ${id}`),
     ...(ids.length === onScreen.length
       ? []
       : [`the file holds ${ids.length} marks, the screen ${onScreen.length}`]),

@@ -117,9 +117,9 @@ export const picture = {
   lostAfterAck: 'It was acknowledged',
   lostAfterAckBrief: 'Acknowledged',
   neverCommits: (p: { to: string }) => `Sent to ${p.to}, it can never commit`,
-  lostInTransit: (p: { to: string }) => `Write lost from ${p.to} to the leader`,
+  lostInTransit: (p: { to: string }) => `Write lost after ${p.to} forwarded it`,
   lostBecause: (p: { reason: string }) => `Write lost · ${p.reason}`,
-  wentDown: (p: { member: string }) => `${p.member} went down while it waited`,
+  wentDown: (p: { member: string }) => `${p.member} went down before it answered`,
   lostVia: (p: { to: string }) => `Write lost via ${p.to}`,
   lostViaBrief: (p: { to: string }) => `${p.to}: lost`,
   obstacle: ({ kind, member, peer = member, isPast }: RequestObstacle & { isPast: boolean }) => {

@@ -106,9 +106,9 @@ export const picture: Catalog<'picture'> = {
   lostAfterAck: '此前已向客户端确认',
   lostAfterAckBrief: '此前已确认',
   neverCommits: (p) => `发给了 ${p.to}，已不可能提交`,
-  lostInTransit: (p) => `在 ${p.to} 发往领导者的途中丢失`,
+  lostInTransit: (p) => `${p.to} 转发之后丢失`,
   lostBecause: (p) => `写入已丢失：${p.reason}`,
-  wentDown: (p) => `等待期间 ${p.member} 宕机了`,
+  wentDown: (p) => `${p.member} 还没回复就宕机了`,
   lostVia: (p) => `发给 ${p.to} 的写入已丢失`,
   lostViaBrief: (p) => `${p.to}：丢失`,
   obstacle: ({ kind, member, peer = member, isPast }) => {

@@ -223,7 +223,7 @@ export class RequestTracker {
         this.acknowledged.push({ id, sentId: done?.id ?? 0, revision, write })
     if (done?.isForeground !== true || isRemoteClientName(client) || status === 'error') return
     // A connection fails only if the process has exited, although it may be back by now. A write may be lost before that.
-    const isLost = !isReadOnlyRequest(what) && this.findProgress(request, id)?.kind === 'dropped'
+    const isLost = !isReadOnlyRequest(what) && this.findProgress(request, sim)?.kind === 'dropped'
     const obstacle: RequestObstacle | null =
       status === 'timeout'
         ? this.findTimeoutCause(done, sim, buildWorld())

@@ -11,7 +11,7 @@ import { RowSummary } from './RowSummary.tsx'
 import { useActivityList } from './use-activity-list.ts'
 
 /** From this height in pixels on, the strip has room for a title, a result and a reason on lines of their own. */
-const MIN_WRAPPING_HEIGHT = 56
+const MIN_WRAPPING_HEIGHT = 62
 
 /** Where there is no room for the column: the current or else the newest row, as a button that opens the list. */
 export function ActivityStrip({ box }: { readonly box: Box }) {

@@ -71,7 +71,9 @@ function createSource(session: Session) {
     const keepsTime = state !== null && !isWaiting && state.rows === rows && state.reached === reached
     // Most of a live run has no caption, and a row that stayed open would keep the newer ones out of view.
     const isOutdated = run.isLive && rows.at(-1)?.id !== state?.rows.at(-1)?.id
-    const current = findCaptionedRow(session, rows) ?? (isOutdated ? null : (state?.current ?? null))
+    // Another run, or a branch, may not have the row that was open.
+    const kept = isOutdated ? undefined : rows.findLast(({ id }) => id === state?.current)?.id
+    const current = findCaptionedRow(session, rows) ?? kept ?? null
     const next = {
       rows,
       reached,
