@@ -42,7 +42,7 @@ async function open(page: Page, url: string): Promise<void> {
 const drawnDemo = (page: Page) => page.evaluate<DrawnFrame['demo']>('etcdscope.drawn().demo')
 const strip = (page: Page) => page.locator('[data-story]')
 
-/** Starts a demo from the rail, and goes to its last step by the last dot. */
+/** Starts a demo from the column, and goes to its last step by the last dot. */
 async function showEnd(page: Page, id: string): Promise<void> {
   await showMe(page, storyTitle(`demo-${id}`)).click()
   await expect.poll(() => drawnDemo(page)).toEqual({ id, held: false })

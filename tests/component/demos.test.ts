@@ -30,7 +30,7 @@ const listDots = (page: Page) => [...page.document.querySelectorAll('[data-story
 const skipToEnd = (page: Page) => page.user.click(listDots(page).at(-1)!)
 const listDown = (page: Page) => readMembers(page).flatMap(({ name, role }) => (role === 'down' ? name : []))
 
-/** Chooses from the rail, or from a phone's menu. */
+/** Chooses from the column, or from a phone's menu. */
 async function showMe(page: Page, name: string): Promise<void> {
   if (page.queryByRole('region', { name: 'Show me' }) !== null) return clickButton(page, name)
   await clickButton(page, 'Show me')

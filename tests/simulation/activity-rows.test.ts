@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { LANGS } from '../../src/base/lang.ts'
 import { Rng } from '../../src/base/rng.ts'
 import { partsToPlainText } from '../../src/i18n/text-part.ts'
-import { listActivityRows } from '../../src/model/activities/rows.ts'
+import { type ActivityRow, listActivityRows } from '../../src/model/activities/rows.ts'
 import { USER_CLIENT_NAME } from '../../src/model/input/client-name.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
@@ -56,7 +56,9 @@ test.each(fuzzSeeds(8))(
         for (const lang of LANGS)
           for (const stage of VIEWS) {
             const context = { lang, stage, world, at: session.playhead() }
-            expect(partsToPlainText(describeRow(row, context).title), row.milestones[0].name).not.toBe('')
+            const title = partsToPlainText(describeRow(row, context).title)
+            expect(title, row.milestones[0].name).not.toBe('')
+            for (const rival of listUndecidedRivals(row)) expect(title).toContain(rival)
             expect(listRowLines(row, context, 12), row.milestones[0].name).not.toEqual([])
           }
 
@@ -81,6 +83,14 @@ test.each(fuzzSeeds(8))(
     }
   },
 )
+
+/** Returns the members that campaign in a row with no winner and no stale log. */
+function listUndecidedRivals({ milestones }: ActivityRow): readonly string[] {
+  if (milestones.some(({ name }) => ['won', 'quorum-lost', 'stale-log'].includes(name))) return []
+  return milestones[0].event.kind === 'campaign'
+    ? milestones.flatMap(({ event }) => (event.kind === 'campaign' ? event.member : []))
+    : []
+}
 
 /** Checks that the Why? of each row has a title and a text, in each view and language, with and without hints. */
 async function checkWhyCards(session: Session): Promise<void> {

@@ -108,13 +108,16 @@ function describeCampaigns({ milestones }: ActivityRow, { lang, hidesHints }: Ro
       result: t(hidesHints === true ? 'rejected' : 'staleLog'),
       isAlert: true,
     }
-  const campaigns = milestones.flatMap(({ event, name }) =>
-    event.kind === 'campaign' && name !== 'votes-requested' ? event.member : [],
-  )
-  const title = plainTextParts(t('campaign', { names: [...new Set(campaigns)] }))
-  if (milestones.at(-1)?.name === 'defeated' && new Set(campaigns).size === 1)
+  const names = [
+    ...new Set(milestones.flatMap(({ event }) => (event.kind === 'campaign' ? event.member : []))),
+  ]
+  const title = plainTextParts(t('campaign', { names }))
+  if (milestones.at(-1)?.name === 'defeated' && names.length === 1)
     return { title, result: t('rejected'), isAlert: true }
-  return { title, result: campaigns.length > 1 ? t('tries', { n: campaigns.length }) : undefined }
+  const tries = milestones.filter(
+    ({ event, name }) => event.kind === 'campaign' && name !== 'votes-requested',
+  )
+  return { title, result: tries.length > 1 ? t('tries', { n: tries.length }) : undefined }
 }
 
 /** Returns the lines of an open row: the milestones that a step stops at in this view, or for a burst its requests. */
