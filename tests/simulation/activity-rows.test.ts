@@ -8,6 +8,7 @@ import { USER_CLIENT_NAME } from '../../src/model/input/client-name.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { createView } from '../../src/model/view.ts'
+import { findReplayEnd } from '../../src/playback/shown-milestones.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { createPowerInput } from '../../src/web/session/fault-inputs.ts'
 import type { Session } from '../../src/web/session/session.ts'
@@ -61,6 +62,11 @@ test.each(fuzzSeeds(8))(
             for (const rival of listUndecidedRivals(row)) expect(title).toContain(rival)
             expect(listRowLines(row, context, 12), row.milestones[0].name).not.toEqual([])
           }
+
+      // Followers may learn of a commit just after the reply.
+      for (const row of rows)
+        if (row.milestones.some(({ event }) => event.kind === 'client-done'))
+          expect(findReplayEnd(row, createView('cluster')).name).not.toBe('learned')
 
       const { milestones } = state.run.activities
       const earlier = listActivityRows(milestones.slice(0, rng.pick(milestones.map((_, i) => i))))

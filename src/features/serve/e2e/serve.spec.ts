@@ -291,3 +291,19 @@ test.describe('a session beyond the limits', () => {
     await expect(page.getByRole('alert')).toContainText('too long to load')
   })
 })
+
+test('a request that is picked from a row of several rests on its result, and has a Why?', async ({
+  page,
+  serve,
+}) => {
+  for (const key of ['a', 'b', 'c']) await serve.put(key, '1')
+  await openLive(page, serve)
+  await requestRow(page, '2 requests').click()
+  const waitForCaption = await watchForText(page.locator('body'), 'sends put b 1', '[data-narration]')
+  await requestLine(page, 'put b 1').click()
+  await waitForCaption()
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
+  await expect(page.locator('[data-narration]')).toContainText('put b 1 succeeded')
+  await list(page).getByRole('button', { name: /^Why/ }).click()
+  await expect(page.getByRole('article')).toContainText('entry 10')
+})

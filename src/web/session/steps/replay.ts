@@ -1,6 +1,6 @@
 import type { ActivityRow } from '../../../model/activities/rows.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
-import { listShownMilestones } from '../../../playback/shown-milestones.ts'
+import { findReplayEnd, listShownMilestones } from '../../../playback/shown-milestones.ts'
 import type { SessionParts } from '../session-parts.ts'
 import { chainSteps } from './step.ts'
 
@@ -8,14 +8,15 @@ import { chainSteps } from './step.ts'
 const [MS_PER_MILESTONE, MAX_STRETCHED_MS] = [2500, 10_000]
 const AFTERMATH_MICROS = 50_000
 
-/** Handles the `replay` command: plays a row's milestones at full length in the view on screen, and rests on the last. */
+/** Handles the `replay` command: plays a row's milestones at full length in the view on screen, and rests at its end. */
 export async function replayRow(
   { store, frames, run, player }: SessionParts,
   row: ActivityRow,
 ): Promise<void> {
   const { id, milestones } = row
-  const shown = listShownMilestones(row, store.getState().view.stage)
-  const { at, seq } = (shown.at(-1) ?? milestones[0]).event
+  const { stage } = store.getState().view
+  const shown = listShownMilestones(row, stage)
+  const { at, seq } = findReplayEnd(row, stage).event
   const from = posAtEndOfInstant(Math.max(0, milestones[0].event.at - 1))
   // At a fixed speed, it would be over in a moment.
   const {
