@@ -61,7 +61,7 @@ function leaveLiveRun(session: Session): void {
   if (session.store.getState().run.isLive) void session.dispatch({ type: 'moveLive', move: 'leave' })
 }
 
-/** Returns to the end of what has been played, and plays on unless the reader has paused. A live run goes live. */
+/** Returns to the end of what has been played, and plays on unless motion is reduced. A live run goes live. */
 export function goBackToNow(session: Session): void {
   const { run, view } = session.store.getState()
   if (run.isLive) return void session.dispatch({ type: 'moveLive', move: 'go-live' })

@@ -1,6 +1,6 @@
 /** The words of a row and of its milestones. Like a caption's, they are made from the milestones' facts. */
 import { formatCompletedUserAction, formatStorageText } from '../../../i18n/captions.ts'
-import { codeTextPart, plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
+import { codeTextPart, partsToPlainText, plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
 import { clientDisplayName, createCatalogTranslator } from '../../../i18n/translator.ts'
 import { formatSeconds } from '../../../base/text.ts'
 import type { Lang } from '../../../base/lang.ts'
@@ -170,11 +170,7 @@ function describeRequest({ sent, decided }: ListedRequest, row: ActivityRow, con
   const { results, reasons, isAlert } = describeUserRequest(view, { ...context, t })
   const change = row.kind === 'membership' ? findOutcome(row) : undefined
   const isDecided = change?.name === 'configured' || change?.name === 'member-change-rejected'
-  const reason = isDecided
-    ? formatHeadline(change, context)
-        .map(({ text }) => text)
-        .join('')
-    : reasons[0]
+  const reason = isDecided ? partsToPlainText(formatHeadline(change, context)) : reasons[0]
   // A saved write is the most common row, and fits in one line.
   const isSaved = view.state === 'ok' && what.verb === 'put' && !isAlert
   // Its client is never told, and its milestones say what that client saw.
