@@ -612,11 +612,13 @@ describe('a new member', () => {
     expect(seatsOf(draw(six, { events, isStill: true }))).toEqual(end)
   })
 
-  test('is a ghost from the request on, in the seat that it keeps', () => {
+  test('is a ghost from the request on, and glides from there into its seat', () => {
     const asked = draw(withAddition(createHealthyTestWorld(5), 'n6'))
-    const added = draw(withAddition(createHealthyTestWorld(6), 'n6'), { events, at: after(100) })
+    const added = draw(withAddition(createHealthyTestWorld(6), 'n6'), { events, at: after(0) })
     expect(find(asked, 'member:n6').text).toBe('n6 joining…')
-    expect(find(added, 'member:n6').box).toEqual(find(asked, 'member:n6').box)
+    expect(seatsOf(asked)).toEqual(seatsOf(draw(createHealthyTestWorld(5))))
+    expect(distance(centerOf(added, 'member:n6'), centerOf(asked, 'member:n6'))).toBeCloseTo(0)
+    expect(find(added, 'member:n6').box.width).toBeCloseTo(find(asked, 'member:n6').box.width)
   })
 
   test.each([1260, 390])(

@@ -117,7 +117,7 @@ test('actions leave the user’s pause alone, so two members can crash at one in
   expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
 })
 
-test('each queued addition has a ghost at once, which a later action leaves in place', async () => {
+test('each queued addition has a ghost and a row at once, which a later action leaves in place', async () => {
   const page = await openPage('')
   await clickButton(page, 'Pause')
   for (const name of ['Add member', 'Add member', 'Add member']) await clickButton(page, name)
@@ -125,6 +125,9 @@ test('each queued addition has a ghost at once, which a later action leaves in p
   await clickButton(page, 'Write a key')
   const ghosts = page.api.drawn().marks.filter(({ text }) => text?.endsWith('joining…'))
   expect(ghosts.map(({ member }) => member)).toEqual(['n6', 'n7', 'n8'])
+  expect(page.getByRole('region', { name: 'What happened' })).toHaveTextContent(
+    /member add n6 queued.*member add n7 queued.*member add n8 queued/,
+  )
 })
 
 test('a queued removal names its member', async () => {

@@ -278,6 +278,7 @@ export const activities = {
     `${p.names.join(', ')} ${p.names.length === 1 ? 'runs' : 'run'} for leader`,
   entriesSent: (p: { from: string; to: string }) => `${p.from} sends ${p.to} the entries that it lacks`,
   after: (p: { seconds: string }) => `after ${p.seconds} s`,
+  isQueued: 'queued',
   queued: (p: { seconds: string }) =>
     `It was queued for ${p.seconds} s. etcd takes one change at a time, and needs a leader and connections that are 5 s old.`,
   splits: (p: { groups: readonly (readonly string[])[] }) =>

@@ -252,6 +252,7 @@ export const activities: Catalog<'activities'> = {
   campaign: (p) => `${p.names.join('、')} 竞选领导者`,
   entriesSent: (p) => `${p.from} 把 ${p.to} 缺少的条目发给它`,
   after: (p) => `${p.seconds} 秒后`,
+  isQueued: '排队中',
   queued: (p) => `它排队等了 ${p.seconds} 秒。etcd 一次只接受一个变更，而且要有领导者，连接也要保持满 5 秒。`,
   splits: (p) => `网络被分成 ${p.groups.map((group) => group.join('、')).join(' | ')}`,
   later: '显示更晚的内容',

@@ -30,6 +30,8 @@ const MIN_HEIGHT_FOR_QUORUM = 200
 
 /** The playground's column beside the stage, in pixels. The place for a card is at its top. */
 export const PAGE_COLUMN = { width: 304, cardHeight: 216 }
+/** A featured quorum may have two cards. Its place grows up to `maxHeight`, but leaves `rest` to a demo's steps. */
+export const QUORUM_PLACE = { maxHeight: 322, rest: 240 }
 
 export const NOTE_HEIGHT = 26
 /** The room above the column's list for its heading, in pixels. */
@@ -47,7 +49,7 @@ export function layoutHomes(
   const { size, reserved, hasNote = false } = params
   const { width, height } = size
   const top = measureTopBar(reserved)
-  if (params.hasPageColumn === true) return layoutBesideColumn(size, top, hasNote)
+  if (params.hasPageColumn === true) return layoutBesideColumn(size, top, hasNote, hasQuorum)
   if (size.isPresenting === true && params.hasNoRequests === true && !hasNote && !hasQuorum)
     return { homes: { requests: [] }, ring: { x: 0, y: top, width, height: height - top } }
   const isFlat = width >= FLAT_STAGE.minWidth && width >= FLAT_STAGE.minAspect * (height - top)
@@ -57,9 +59,14 @@ export function layoutHomes(
 }
 
 /** The members have the whole stage. A card, and a demo's request, are beyond its edge. */
-function layoutBesideColumn(size: StageSize, top: number, hasNote: boolean) {
+function layoutBesideColumn(size: StageSize, top: number, hasNote: boolean, hasQuorum: boolean) {
   const [x, width] = [size.width + 2 * GAP, PAGE_COLUMN.width - 4 * GAP]
-  const card = { x, y: GAP, width, height: PAGE_COLUMN.cardHeight - 2 * GAP }
+  const height = clamp(
+    hasQuorum ? size.height - QUORUM_PLACE.rest : 0,
+    PAGE_COLUMN.cardHeight,
+    QUORUM_PLACE.maxHeight,
+  )
+  const card = { x, y: GAP, width, height: height - 2 * GAP }
   const requests = [{ x, y: size.height - 58 - 2 * GAP, width, height: 58 }]
   const note = { x: MARGIN, y: top + 2, width: size.width - 2 * MARGIN, height: NOTE_HEIGHT }
   const y = hasNote ? note.y + note.height : top

@@ -11,6 +11,7 @@ import {
 import type { Lineup } from './lineup.ts'
 import { layoutLogRows, layoutWriteRows, type LogsLayout, type LogsLayoutParams } from './logs-layout.ts'
 import { layoutSeats } from './ring-layout.ts'
+import type { WaitingPlace } from './waiting-places.ts'
 import { layoutWalls, type Wall } from './walls.ts'
 
 /** The seats, the walls and the homes of everything else on the stage. A pure function of `StageLayoutParams`. */
@@ -19,6 +20,8 @@ export interface StageLayout {
   /** Scale of the member glyphs. At 1, a glyph has a radius of 74 px. */
   readonly k: number
   readonly positions: ReadonlyMap<Name, Point>
+  /** In the cluster view, the places of the members that wait to be added. */
+  readonly waiting?: ReadonlyMap<Name, WaitingPlace>
   /** The straight pieces of all that separates the sides of a partition. */
   readonly partitionLines: readonly Line[]
   /** Boxes covered by the buttons that float over the stage. Nothing may be placed there. */

@@ -58,19 +58,28 @@ function findCheapestBox(
 ): PlacedBox {
   const { size, positions, k, minFontSize, reserved, homes } = layout
   const radius = DISC_RADIUS * k
-  const seats = [...positions].map(([name, center]) => ({
-    center,
-    boxes: listSeatBoxes(center, radius, minFontSize),
-    factor: spare.includes(name) ? COST.spareFactor : 1,
-  }))
+  const seats = [
+    ...[...positions].map(([name, center]) => ({
+      center,
+      radius,
+      boxes: listSeatBoxes(center, radius, minFontSize),
+      factor: spare.includes(name) ? COST.spareFactor : 1,
+    })),
+    ...[...(layout.waiting?.values() ?? [])].map((center) => ({
+      center,
+      radius: center.radius,
+      boxes: [],
+      factor: COST.spareFactor,
+    })),
+  ]
   const covered = (box: Box, others: readonly Box[]): number =>
     others.reduce((sum, other) => sum + overlapArea(box, other), 0)
   const coverCost = (box: Box): number =>
     seats.reduce(
-      (sum, { center, boxes, factor }) =>
+      (sum, { center, radius: own, boxes, factor }) =>
         sum +
         factor *
-          (COST.disc * Math.max(0, circleOverlapDepth(box, center, radius + GAP)) +
+          (COST.disc * Math.max(0, circleOverlapDepth(box, center, own + GAP)) +
             COST.box * covered(box, boxes)),
       COST.control * covered(box, [...reserved, ...(homes.note === undefined ? [] : [homes.note])]) +
         COST.box * covered(inflateBox(box, 1), [...homes.requests, ...avoided]),

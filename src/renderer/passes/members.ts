@@ -78,12 +78,12 @@ function measureHalo(radius: number): number {
   return Math.max(4, HALO_RADII * radius)
 }
 
-/** Draws each member as a disc, and the ghost of a member that is about to be added. */
+/** Draws each member as a disc. */
 export const membersPass: DrawPass = (context) =>
   [...context.layout.positions].flatMap(([name, center]) => {
     const member = context.world.members.find((one) => one.name === name)
     const pose: Pose = { ...center, scale: context.layout.presence?.get(name) ?? 1 }
-    if (member === undefined) return transformMarks(ghostMarks(name, context), pose)
+    if (member === undefined) return []
     // Most of the time, only a member's timer moves.
     const draw = (): MemberDrawing => drawMember(member, pose, context)
     const { under, over, opacity } = isAtRest(name, context.motion)
@@ -254,32 +254,6 @@ function fadeUnrolling(contents: readonly Mark[], openness: number | undefined):
   return transformMarks(copies, { ...ORIGIN, opacity: 1 - progressIn(TAIL_FADE_OUT, openness) })
 }
 
-function ghostMarks(name: string, context: DrawContext): readonly Mark[] {
-  const { t, events, joining } = context
-  const { disc, linesOf } = context.reuse('names', () => fitDiscNames(context))
-  const id = `member:${name}`
-  const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
-  const latest = events.findLast(
-    (event) => 'what' in event && event.what.verb === 'member-add' && event.what.name === name,
-  )
-  const isRefused =
-    joining?.waiting.includes(name) !== true &&
-    (latest?.kind === 'member-change-rejected' || latest?.kind === 'client-done')
-  const [status, ink] = isRefused ? ([t('notAdded'), 'bad'] as const) : ([t('joining'), 'i3'] as const)
-  const item = { kind: 'member', member: name, text: `${name} ${status}`, box } as const
-  const labels = labelMarks(id, linesOf(name), [status], false, disc, ink)
-  return [
-    shapeMark(id, circlePath(disc.radius), {
-      fill: 'bg0',
-      stroke: ink,
-      width: STROKE.strong,
-      dash: DASH.long,
-      item,
-    }),
-    ...transformMarks(labels, { x: 0, y: -Math.min(0, disc.name.y) }),
-  ]
-}
-
 /** Returns the texts for a member's role and term, longest first. Empty if the layers show neither. */
 export function statusTexts(member: MemberView, { t, has, world, disc }: DrawContext): readonly string[] {
   if (isRemovedMember(member)) return [t('removed')]
@@ -325,7 +299,6 @@ function labelMarks(
   statuses: readonly string[],
   isBold: boolean,
   disc: DiscMetrics,
-  ink?: ColorToken,
 ): readonly Mark[] {
   // The smallest discs have room for one line only.
   const { y, size, width } = disc.status ?? { ...disc.name, width: lines.length === 0 ? 2 * disc.radius : 0 }
@@ -339,12 +312,12 @@ function labelMarks(
         ...disc.name,
         y: disc.name.y + drop + (i - (lines.length - 1) / 2) * disc.name.size,
         weight: WEIGHT.bold,
-        fill: ink ?? 'i1',
+        fill: 'i1',
       }),
     ),
     ...(status === undefined
       ? []
-      : [textMark(`${id}:status`, status, { y, size, weight, fill: ink ?? 'i2', roles: ['status'] })]),
+      : [textMark(`${id}:status`, status, { y, size, weight, fill: 'i2', roles: ['status'] })]),
   ]
 }
 

@@ -100,7 +100,7 @@ function floatingMarks(callout: OpenCallout, { glide, disc, style }: DrawContext
     // A featured quorum is about all members, and its strip makes way.
     spare:
       layout.homes.quorum === undefined
-        ? [callout.member, ...(callout.others ?? []), callout.ghost ?? '']
+        ? [callout.member, ...(callout.others ?? [])]
         : [...layout.positions.keys()],
   })
   if (style.decisions.isCommitOptional && callout.isRoutine && !place.isFree) return []

@@ -24,6 +24,7 @@ import { findRequestBox, requestsPass } from '../passes/requests.ts'
 import type { DrawContext, StageView } from '../shared/draw-context.ts'
 import type { MessageStyle, Track } from '../shared/message-style.ts'
 import { cardPass } from './cards.ts'
+import { ghostsPass } from './ghosts.ts'
 import { linksPass, routesPass } from './network.ts'
 import { slashPass, wallLabelsPass, wallsPass } from './walls.ts'
 
@@ -35,6 +36,7 @@ export const RING_VIEW: StageView = {
     routesPass,
     requestsPass,
     outlinesPass,
+    ghostsPass,
     membersPass,
     bandsPass,
     rulesOffPass,

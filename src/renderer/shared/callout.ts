@@ -22,8 +22,6 @@ export interface Callout {
   readonly member: Name
   /** The other members involved. The rest are dimmed, unless this is null. */
   readonly others: readonly Name[] | null
-  /** The member that is not added. Its ghost must stay visible. */
-  readonly ghost?: Name
   /** Set for a decision that every write causes, as opposed to a rejection. */
   readonly isRoutine?: true
   readonly title: string

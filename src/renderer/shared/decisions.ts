@@ -227,7 +227,6 @@ export function membershipCallout(
   return {
     member,
     others: reason === 'unhealthy' && style.decisions.singlesOutBlockers ? missing : null,
-    ...(isAdd && world.members.every((one) => one.name !== name) && { ghost: name }),
     title: t('canChange', { verb: what.verb, name }),
     blocks,
     verdict: MEMBER_CHANGE_ERROR_MESSAGES[reason],

@@ -1,7 +1,7 @@
 import type { FlightMessageType } from '../../model/events/network.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import { isRemovedMember, type World } from '../../model/frames/world.ts'
+import { isRemovedMember } from '../../model/frames/world.ts'
 import type { Callout } from './callout.ts'
 import {
   appendCallout,
@@ -15,7 +15,7 @@ import type { DrawInputs, MemberMotion, Motion, QuorumChange, StorageEvent } fro
 import { clamp } from '../graphics/geometry.ts'
 import { isClientWrite } from '../../model/events/entry-summary.ts'
 import { instantOf, phaseOf, afterHold, measureHold } from '../../model/playhead-time.ts'
-import { seatMembers, type Seating } from './seating.ts'
+import type { Seating } from './seating.ts'
 
 /** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
 interface Effect<E> {
@@ -66,14 +66,8 @@ function reseatRemoved(member: Name, progress: number, { reseatings }: Motion, c
   reseatings.push({ undo: (after) => ({ ...after, gone: toggle(after.gone) }), progress })
 }
 
-function replaceSeat(seating: Seating, name: Name, by: Name | readonly Name[]): Seating {
-  return { ...seating, members: seating.members.flatMap((one) => (one === name ? by : one)) }
-}
-
-/** Returns the removed member whose seat the next new member takes. */
-function findVacantSeat(world: World): Name | undefined {
-  const { members, gone } = seatMembers({ ...world, clients: [] })
-  return members.find((name) => gone.includes(name))
+function addWaiting(seating: Seating, name: Name): Seating {
+  return { ...seating, waiting: [...new Set([name, ...seating.waiting])] }
 }
 
 function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: DrawInputs): boolean {
@@ -206,22 +200,20 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   },
   'client-sent': {
     ms: GHOST_MS,
-    animate: ({ what }, progress, { reseatings }, { world, joining }) => {
+    animate: ({ what }, progress, { reseatings }, { joining }) => {
       if (what.verb !== 'member-add' || joining?.sent.includes(what.name) === true) return
-      const vacated = world.members.find(({ name }) => name === what.name)?.replaces ?? findVacantSeat(world)
-      reseatings.push({ undo: (after) => replaceSeat(after, what.name, vacated ?? []), progress })
+      const undo = (after: Seating): Seating => ({
+        ...after,
+        waiting: after.waiting.filter((name) => name !== what.name),
+      })
+      reseatings.push({ undo, progress })
     },
   },
   'client-done': {
     ms: GLIDE_MS,
     animate: ({ what }, progress, { reseatings }, { world }) => {
       if (what.verb !== 'member-add' || world.members.some(({ name }) => name === what.name)) return
-      const vacated = findVacantSeat(world)
-      const undo = (after: Seating): Seating =>
-        vacated === undefined
-          ? { ...after, members: [...after.members, what.name] }
-          : replaceSeat(after, vacated, what.name)
-      reseatings.push({ undo, progress })
+      reseatings.push({ undo: (after) => addWaiting(after, what.name), progress })
     },
   },
   partitioned: regroup,
@@ -246,7 +238,11 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
         requests.some(({ what }) => what.verb === 'member-add' && what.name === subject),
       )
       const replaced = world.members.find(({ name }) => name === subject)?.replaces ?? []
-      if (!wasGhost) reseatings.push({ undo: (after) => replaceSeat(after, subject, replaced), progress })
+      const undo = (after: Seating): Seating => ({
+        ...(wasGhost ? addWaiting(after, subject) : after),
+        members: after.members.flatMap((one) => (one === subject ? replaced : one)),
+      })
+      reseatings.push({ undo, progress })
     },
   },
 }

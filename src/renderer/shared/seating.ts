@@ -11,6 +11,8 @@ import type { StageOptions } from './input.ts'
 import { layoutCloseUpStage, layoutLogs, layoutStage, type StageLayout } from '../layout/layout.ts'
 import { MemoCache } from '../graphics/memo-cache.ts'
 import { blendCloseUps } from '../layout/close-up-layout.ts'
+import { DISC_RADIUS } from '../layout/layout-constraints.ts'
+import { placeWaiting } from '../layout/waiting-places.ts'
 import { blendLogsLayouts } from '../layout/logs-layout.ts'
 
 /** The members in clockwise order, and their partition groups. Determines the layout. */
@@ -19,6 +21,8 @@ export interface Seating {
   readonly groups: NetworkLinksView['groups']
   /** The members that were removed and have stopped. See `showsGoneMembers`. */
   readonly gone: readonly Name[]
+  /** The members that a client has asked for, oldest first. They get no seat until etcd has added them. */
+  readonly waiting: readonly Name[]
 }
 
 type SeatingOptions = Pick<
@@ -43,25 +47,17 @@ export function seatMembers({ members, links, clients }: World, joining?: StageO
   const isGone = (member: MemberView): boolean => isRemovedMember(member) && member.status === 'down'
   const seats: Name[] = []
   const gone = members.filter(isGone).map(({ name }) => name)
-  const seat = (name: Name, isVacant: (name: Name) => boolean): void => {
-    const vacant = seats.findIndex((one) => gone.includes(one) && isVacant(one))
+  for (const { name, replaces } of members) {
+    const vacant = seats.findIndex((one) => one === replaces && gone.includes(one))
     seats[vacant < 0 ? seats.length : vacant] = name
   }
-  for (const { name, replaces } of members) seat(name, (other) => other === replaces)
-  let { groups } = links
-  // A member that a client is waiting to add has a seat already, for its ghost.
-  for (const { what, state, to } of clients.flatMap(({ requests }) => requests)) {
-    if (what.verb !== 'member-add' || state !== 'waiting' || seats.includes(what.name)) continue
-    seat(what.name, () => true)
-    groups &&= groups.map((group) => (group.includes(to) ? [...group, what.name] : group))
-  }
-  for (const name of joining?.waiting ?? []) {
-    if (seats.includes(name)) continue
-    seat(name, () => true)
-    const largest = groups?.toSorted((a, b) => b.length - a.length)[0]
-    groups &&= groups.map((group) => (group === largest ? [...group, name] : group))
-  }
-  return { members: seats, groups, gone }
+  const asked = clients
+    .flatMap(({ requests }) => requests)
+    .flatMap(({ what, state }) => (what.verb === 'member-add' && state === 'waiting' ? what.name : []))
+  const waiting = [...new Set([...asked, ...(joining?.waiting ?? [])])].filter(
+    (name) => !seats.includes(name),
+  )
+  return { members: seats, groups: links.groups, gone, waiting }
 }
 
 /** Returns whether removed members stay after they stop. They do in a story's ring, whose captions refer to them. */
@@ -72,7 +68,7 @@ export function showsGoneMembers({ isFreePlay, emphasis, logs, inside }: Seating
 const layouts = new MemoCache<StageLayout>(32)
 
 /** Returns the layout of a seating. Equal arguments give the same object, as long as it is cached. */
-export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOptions): StageLayout {
+export function layoutSeating({ gone, waiting, ...seating }: Seating, options: SeatingOptions): StageLayout {
   const { size, reserved, emphasis, inside, logs, rulesOff } = options
   const { arrangement, isWritesOnly, isBare, layers, parts, truncations, appends } = emphasis
   const members = seating.members.filter((name) => showsGoneMembers(options) || !gone.includes(name))
@@ -123,7 +119,15 @@ export function layoutSeating({ gone, ...seating }: Seating, options: SeatingOpt
     hasNoRequests: options.reservesRequests !== true && !layers.includes('client'),
   }
   const hasQuorum = parts.includes('quorum')
-  return layouts.getOrCompute(JSON.stringify([params, hasQuorum]), () => layoutStage(params, hasQuorum))
+  const key = JSON.stringify([params, hasQuorum])
+  const seated = layouts.getOrCompute(key, () => layoutStage(params, hasQuorum))
+  const area = seated.ring?.area
+  if (waiting.length === 0 || area === undefined) return seated
+  const vacated = members.find((name) => gone.includes(name))
+  return layouts.getOrCompute(JSON.stringify([key, waiting, vacated]), () => ({
+    ...seated,
+    waiting: placeWaiting(waiting, vacated, area, seated),
+  }))
 }
 
 /** A layout in the middle of a glide. Members that are arriving or leaving have a `presence` between 0 and 1. */
@@ -134,18 +138,26 @@ export interface GlidingLayout extends StageLayout {
 /** Interpolates between two layouts. `share` runs from 0 to 1. */
 export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: number): GlidingLayout {
   if (share >= 1 || from === to) return to
-  const presenceIn = ({ positions, presence }: GlidingLayout, name: Name): number =>
-    presence?.get(name) ?? Number(positions.has(name))
+  // A newcomer comes from its waiting place, and has the size of its ghost there.
+  const presenceIn = ({ positions, presence, waiting, k }: GlidingLayout, name: Name): number =>
+    presence?.get(name) ?? (positions.has(name) ? 1 : (waiting?.get(name)?.radius ?? 0) / (DISC_RADIUS * k))
   const all = [...new Map([...from.positions, ...to.positions])]
+  const startOf = (name: Name) => from.positions.get(name) ?? from.waiting?.get(name)
+  const waiting = [...new Map([...(from.waiting ?? []), ...(to.waiting ?? [])])]
+    .filter(([name]) => !to.positions.has(name) && !from.positions.has(name))
+    .map(([name, place]) => {
+      const [a, b] = [from, to].map((one) => one.waiting?.get(name))
+      const radius = lerp(a?.radius ?? 0, b?.radius ?? 0, share)
+      return [name, { ...lerpPoint(a ?? place, place, share), radius }] as const
+    })
   return {
     ...to,
     k: lerp(from.k, to.k, share),
     closeUps: blendCloseUps(from.closeUps, to.closeUps, share),
     logs: blendLogsLayouts(from.logs, to.logs, share),
     lineup: to.lineup ?? from.lineup,
-    positions: new Map(
-      all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? end, end, share)]),
-    ),
+    positions: new Map(all.map(([name, end]) => [name, lerpPoint(startOf(name) ?? end, end, share)])),
+    waiting: new Map(waiting),
     presence: new Map(all.map(([name]) => [name, lerp(presenceIn(from, name), presenceIn(to, name), share)])),
   }
 }

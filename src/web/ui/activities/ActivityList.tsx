@@ -15,6 +15,7 @@ import { useT } from '../kit/use-t.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
 import styles from './ActivityList.module.css'
 import { goBackToNow, goToMilestone } from './row-actions.ts'
+import { QueuedRow, selectQueuedCommands } from './QueuedRow.tsx'
 import { Row } from './Row.tsx'
 import { type ActivityListState, useActivityList } from './use-activity-list.ts'
 import { useSteadyScroll } from './use-steady-scroll.ts'
@@ -77,6 +78,7 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
   const session = useSession()
   const stage = useApp(({ view }) => view.stage)
   const { hidesHints } = useCapabilities()
+  const queued = useApp(selectQueuedCommands)
   const scroller = useRef<HTMLDivElement>(null)
   const handlers = useSteadyScroll(scroller)
   const replayed = useStepSelector(({ context: { sequence } }) =>
@@ -126,6 +128,8 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
             onGo={go}
           />
         ))}
+        {start + count >= rows.length &&
+          queued.map((command, i) => <QueuedRow key={`queued ${i}`} command={command} />)}
       </ol>
       {start + count < rows.length && (
         <button type="button" className={styles.more} onClick={() => showMore(PAGE)}>

@@ -7,17 +7,27 @@ import type { Pos } from '../../../model/position.ts'
 import type { UndoPoint } from '../../../model/protocol/messages.ts'
 import { formatCommand } from '../../../renderer/shared/request-text.ts'
 
-/** Returns the caption of an action whose first request still waits for its turn, or else null. */
-export function describeQueuedAction(
-  action: UndoPoint | undefined,
-  { pos, world }: { readonly pos: Pos; readonly world: World },
-  lang: Lang,
-): readonly RichTextPart[] | null {
+interface Moment {
+  readonly pos: Pos
+  readonly world: World
+}
+
+/** Returns the command of an action whose first request still waits for its turn, or else null. */
+export function formatQueuedCommand(action: UndoPoint | undefined, { pos, world }: Moment): string | null {
   const [first] = action?.tasks ?? []
   if (first === undefined || !('input' in first) || first.input.kind !== 'client' || first.pos.at <= pos.at)
     return null
   const what = first.input.request
   const about = findSubjectName(what, world.members)
-  const command = codeTextPart(formatCommand({ what, ...(about !== undefined && { about }) }))
-  return getLanguagePack(lang).states.queued([command])
+  return formatCommand({ what, ...(about !== undefined && { about }) })
+}
+
+/** Returns the caption of such an action, or else null. */
+export function describeQueuedAction(
+  action: UndoPoint | undefined,
+  moment: Moment,
+  lang: Lang,
+): readonly RichTextPart[] | null {
+  const command = formatQueuedCommand(action, moment)
+  return command === null ? null : getLanguagePack(lang).states.queued([codeTextPart(command)])
 }

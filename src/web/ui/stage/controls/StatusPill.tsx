@@ -21,8 +21,10 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
   const joining = useJoiningMembers()
   if (world === null) return null
   const { status, leader, isAwaitingStepDown, sets, countedBy } = summarizeCluster(world)
-  const { members, gone } = seatMembers(world, joining)
-  const hasNonVoters = members.some((name) => !gone.includes(name) && !sets[0].names.includes(name))
+  const { members, gone, waiting } = seatMembers(world, joining)
+  const hasNonVoters = [...members, ...waiting].some(
+    (name) => !gone.includes(name) && !sets[0].names.includes(name),
+  )
   const [count, outgoing] = sets.map(({ names, up, connected, quorum }) =>
     t('count', {
       n: connected.length,

@@ -1,0 +1,70 @@
+/** Finds room beside the ring for the members that have been asked for, but not added. It moves no seat. */
+import { cross, greatest, min, range } from 'd3'
+
+import type { Name } from '../../model/name.ts'
+import {
+  boxCenter,
+  circleOverlapDepth,
+  clamp,
+  distance,
+  distanceToLine,
+  lerpPoint,
+  type Box,
+  type Point,
+} from '../graphics/geometry.ts'
+import { DISC_RADIUS } from './layout-constraints.ts'
+import type { StageLayout } from './layout.ts'
+import { listSeatBoxes, SEAT_GAP } from './seat.ts'
+
+/** A circle, in stage pixels. */
+export interface WaitingPlace extends Point {
+  readonly radius: number
+}
+
+/** The greatest radius as a share of a member's, or in multiples of the minimum font size if that is more. */
+const MAX_RADIUS = { share: 0.62, ems: 2.8 }
+/** The pixels between two candidate positions. */
+const GRID = 8
+/** The pixels of distance that one more pixel of radius is worth. */
+const RADIUS_WORTH = 30
+
+/**
+ * Returns a free circle in `area` for each name, in turn: as large as fits, and then near the seat that it would get.
+ * That is the seat of `vacated`, or else one after the last.
+ */
+export function placeWaiting(
+  names: readonly Name[],
+  vacated: Name | undefined,
+  area: Box,
+  { positions, k, minFontSize, partitionLines }: StageLayout,
+): ReadonlyMap<Name, WaitingPlace> {
+  const discRadius = DISC_RADIUS * k
+  const largest = Math.min(discRadius, Math.max(MAX_RADIUS.share * discRadius, MAX_RADIUS.ems * minFontSize))
+  const centers = [...positions.values()]
+  const hub = boxCenter(area)
+  const seat = positions.get(vacated ?? '') ?? lerpPoint(centers.at(-1) ?? hub, centers[0] ?? hub, 0.5)
+  // Outside the ring, no message crosses it.
+  const wanted = lerpPoint(hub, seat, 1.6)
+  const boxes = centers.flatMap((center) => listSeatBoxes(center, discRadius, minFontSize))
+  const [right, bottom] = [area.x + area.width, area.y + area.height]
+  let free = cross(range(area.x, right, GRID), range(area.y, bottom, GRID), (x, y): WaitingPlace => {
+    const room = min([
+      Math.min(x - area.x, right - x, y - area.y, bottom - y) + SEAT_GAP / 2,
+      ...centers.map((center) => distance({ x, y }, center) - discRadius),
+      ...boxes.map((box) => -circleOverlapDepth(box, { x, y }, 0)),
+      ...partitionLines.map((line) => distanceToLine({ x, y }, line)),
+    ])
+    return { x, y, radius: clamp((room ?? 0) - SEAT_GAP, 0, largest) }
+  })
+  const places = new Map<Name, WaitingPlace>()
+  for (const name of names) {
+    const place = greatest(free, (one) => RADIUS_WORTH * one.radius - distance(one, wanted))
+    if (place === undefined) break
+    places.set(name, place)
+    free = free.map((one) => ({
+      ...one,
+      radius: clamp(distance(one, place) - place.radius - SEAT_GAP, 0, one.radius),
+    }))
+  }
+  return places
+}
