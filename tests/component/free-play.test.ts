@@ -130,6 +130,19 @@ test('each queued addition has a ghost and a row at once, which a later action l
   )
 })
 
+test('Ask for votes stays on offer after the leader has crashed, and is in the menu if no one is behind', async () => {
+  const page = await openPage('#motion=reduced')
+  await chooseFromMenu(page, 'More actions', 'Let n5 miss a write and ask for votes')
+  expect(readInputs(page)).toContainEqual({ kind: 'campaign', member: 'n5' })
+  await clickButton(page, 'Undo')
+  for (const name of ['Crash n2', 'Write a key', 'Crash n3']) {
+    await clickButton(page, name)
+    await advanceTime(page, 0.1)
+  }
+  await clickButton(page, 'Ask for votes: can n2 win?')
+  expect(readInputs(page)).toContainEqual({ kind: 'campaign', member: 'n2' })
+})
+
 test('a queued removal names its member', async () => {
   const page = await openPage('')
   await clickButton(page, 'Pause')

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { planGoal } from '../../src/worker/plan/planner.ts'
-import { listEvents, Rehearsal, type PlanResult } from '../../src/worker/plan/rehearsal.ts'
+import { listEvents, Rehearsal } from '../../src/worker/plan/rehearsal.ts'
 import { fuzzSeeds, coveringSeeds } from '../support/seeds.ts'
 import {
   CHAOS_WEIGHTS,
@@ -12,12 +12,11 @@ import {
   type ChaosWeights,
 } from '../support/fuzz/chaos.ts'
 import { Rng } from '../../src/base/rng.ts'
-import type { World, MemberView } from '../../src/model/frames/world.ts'
+import type { World } from '../../src/model/frames/world.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { RequestTracker } from '../../src/worker/frames/request-tracker.ts'
 import { summarizeCluster } from '../../src/model/frames/cluster-status.ts'
-import { listVoteOffers } from '../../src/model/frames/vote-offers.ts'
-import { isLogBehind } from '../../src/model/events/elections.ts'
+import { findMissedWriteOffer, listVoteOffers } from '../../src/model/frames/vote-offers.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { isMemberChange } from '../../src/model/input/client-request.ts'
 import { sampleWrite } from '../../src/worker/plan/storage-actions.ts'
@@ -86,6 +85,12 @@ function changesMembers(input: Input): boolean {
     : ['reconfigure', 'leave-joint'].includes(input.kind)
 }
 
+function readWorld({ sim }: Rehearsal): World {
+  const requests = new RequestTracker()
+  for (const event of sim.trace.since(0)) requests.observe(event, sim)
+  return buildWorldFromSim(sim, { violations: [], checkers: null, requests })
+}
+
 function* listRandomStates(): Generator<{
   readonly name: string
   readonly cluster: Rehearsal
@@ -99,13 +104,7 @@ function* listRandomStates(): Generator<{
       if (input === null || !cluster.act(input)) continue
       // The status is about the present membership, so a change gets the time to take effect.
       cluster.wait(chaos.nextGap() + (changesMembers(input) ? 200_000 : 0))
-      const analysis = { violations: [], checkers: null, requests: new RequestTracker() }
-      for (const event of cluster.sim.trace.since(0)) analysis.requests.observe(event, cluster.sim)
-      yield {
-        name: `seed ${seed}, state ${i++}`,
-        cluster: cluster.clone(),
-        world: buildWorldFromSim(cluster.sim, analysis),
-      }
+      yield { name: `seed ${seed}, state ${i++}`, cluster: cluster.clone(), world: readWorld(cluster) }
     }
   }
 }
@@ -138,63 +137,76 @@ test('over random states, the status says whether a write can commit', () => {
   expect(counts.size).toBe(5)
 })
 
-/** Returns the outcome of asking. It begins with `false` if a reason is untrue. */
-function askAndVerify(cluster: Rehearsal, world: World, member: MemberView): string {
-  const isRejected = (plan: PlanResult): boolean =>
-    plan.ok &&
-    listEvents(plan.value, 'vote', cluster.sim.trace.length).some(
-      ({ candidate, reason }) => candidate === member.name && reason === 'stale-log',
-    )
-  const verdict = (outcome: string, isTrue: boolean): string => (isTrue ? outcome : `false ${outcome}`)
-  const plan = ask(cluster, member.name)
-  if (plan.ok) return verdict('rejected', isRejected(plan))
-  const obstacle = plan.error
-  switch (obstacle.why) {
-    case 'nobody-ahead': {
-      const others = world.members.filter(
-        ({ name, isVoter, status }) => isVoter && status === 'running' && name !== obstacle.leader,
-      )
-      return verdict(obstacle.why, !others.some(({ last }) => isLogBehind(member.last, last)))
-    }
-    case 'not-voter':
-      return verdict(obstacle.why, !member.isVoter || member.last.index === 0)
-    case 'catches-up': {
-      const isSent = [...cluster.sim.flights.values()].some(
-        ({ type, to }) => type === 'MsgApp' && to === member.name,
-      )
-      // A paused member's messages wait in its queue.
-      return verdict(obstacle.why, isSent || member.status === 'paused')
-    }
-    default:
-      return verdict(obstacle.why, false)
-  }
+/** Returns how asking ends: with a vote that is `rejected` for a stale log, or with an obstacle. */
+function askAndVerify(cluster: Rehearsal, member: string) {
+  const plan = ask(cluster, member)
+  if (!plan.ok) return { outcome: plan.error.why, crashed: [] }
+  const isRejected = listEvents(plan.value, 'vote', cluster.sim.trace.length).some(
+    ({ candidate, reason }) => candidate === member && reason === 'stale-log',
+  )
+  const crashed = plan.value.inputs.flatMap(({ input }) => (input.kind === 'crash' ? input.member : []))
+  return { outcome: isRejected ? 'rejected' : 'not rejected', crashed }
 }
 
-test('over random states, Ask for votes on the member that is furthest behind gives a rejection or a true reason', () => {
-  const [counts, wrong] = [new Map<string, number>(), [] as string[]]
+test('over random states, Ask for votes is offered for each voter that is behind, and does what its label says', () => {
+  const [situations, wrong] = [new Set<string>(), [] as string[]]
   for (const { name, cluster, world } of STATES) {
-    const [member] = world.members
-      .filter(({ unstarted }) => !unstarted)
-      .toSorted((a, b) => a.last.index - b.last.index)
-    const outcome = askAndVerify(cluster, world, member!)
-    if (outcome.startsWith('false')) wrong.push(`${name}, ${member?.name}: ${outcome}`)
-    counts.set(outcome, (counts.get(outcome) ?? 0) + 1)
+    const offers = listVoteOffers(world)
+    for (const offer of offers) {
+      const { outcome, crashed } = askAndVerify(cluster, offer.name)
+      if (outcome !== 'rejected' || (offer.crashed !== null && !crashed.includes(offer.crashed)))
+        wrong.push(`${name}, ${JSON.stringify(offer)}: ${outcome}, crashes ${crashed.join()}`)
+      situations.add(`${cluster.sim.member(offer.name).status}, ${offer.crashed === null ? 'no ' : ''}leader`)
+    }
+    // A member that the leader is about to catch up is not behind for long, and a new one may not know the voters yet.
+    const later = cluster.clone()
+    later.wait(later.heartbeatMicros / 2)
+    const voters = world.members.filter(({ isVoter, isAdded }) => isVoter && isAdded !== true)
+    for (const member of voters) {
+      const last = later.sim.member(member.name).server?.node.status().lastIndex ?? member.last.index
+      const isBehind = voters.some(({ commit }) => commit > Math.max(last, member.last.index))
+      if (isBehind && member.last.index > 0 && offers.every((offer) => offer.name !== member.name))
+        wrong.push(`${name}: no offer for ${member.name}`)
+    }
   }
-  console.log('outcomes:', counts)
   expect(wrong).toEqual([])
-  expect([...counts.keys()]).toEqual(expect.arrayContaining(['rejected', 'nobody-ahead']))
+  const wanted = [
+    'down, leader',
+    'down, no leader',
+    'running, leader',
+    'running, no leader',
+    'paused, leader',
+  ]
+  expect([...situations]).toEqual(expect.arrayContaining(wanted))
 })
 
-test('over random states, every offer of Ask for votes does what its label says', () => {
-  const offers = STATES.flatMap((state) => listVoteOffers(state.world).map((offer) => ({ ...state, offer })))
-  const wrong = offers.flatMap(({ name, cluster, offer }) => {
-    const plan = ask(cluster, offer.name)
-    const outcome = plan.ok
-      ? (plan.value.inputs.flatMap(({ input }) => (input.kind === 'crash' ? input.member : []))[0] ?? null)
-      : plan.error.why
-    return outcome === offer.crashed ? [] : `${name}, ${JSON.stringify(offer)}: ${outcome}`
+test('over random states, a follower that is up to date can miss a write, and is then rejected', () => {
+  const outcomes = STATES.flatMap(({ name, cluster, world }) => {
+    const offer = listVoteOffers(world).length === 0 ? findMissedWriteOffer(world) : null
+    return offer === null ? [] : { name, outcome: askAndVerify(cluster, offer.name).outcome }
   })
-  console.log('offers:', offers.length)
-  expect(wrong).toEqual([])
-  expect(offers.length).toBeGreaterThan(20)
+  expect(outcomes.filter(({ outcome }) => outcome !== 'rejected')).toEqual([])
+  expect(outcomes.length).toBeGreaterThan(20)
 })
+
+test.each(fuzzSeeds(6))(
+  'a follower that is restarted by hand is offered until it has caught up (seed %i)',
+  (seed) => {
+    const cluster = openCluster(seed)
+    const leader = cluster.sim.leader()?.name ?? ''
+    const stale = cluster.voters.find(({ name }) => name !== leader)!.name
+    cluster.act({ kind: 'crash', member: stale })
+    cluster.call(sampleWrite(cluster), leader, cluster.electionMicros)
+    cluster.wait(cluster.electionMicros)
+    cluster.act({ kind: 'restart', member: stale })
+    const lastOf = (name: string) => cluster.sim.member(name).server?.node.status().lastIndex ?? 0
+    const isSent = () =>
+      [...cluster.sim.flights.values()].some(({ type, to }) => type === 'MsgApp' && to === stale)
+    for (const isDue of [() => true, isSent]) {
+      cluster.waitUntil(isDue, cluster.electionMicros)
+      expect(lastOf(stale)).toBeLessThan(lastOf(leader))
+      expect(listVoteOffers(readWorld(cluster))).toEqual([{ name: stale, crashed: leader }])
+      expect(askAndVerify(cluster, stale).outcome).toBe('rejected')
+    }
+  },
+)

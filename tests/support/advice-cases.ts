@@ -58,18 +58,7 @@ export const REJECTED_VOTE_ADVICE = 'To see one, crash a follower and write a ke
 
 /** Why asking for votes fails, the advice, a script that gets it, and the lines that follow it. */
 export const OBSTACLES = [
-  [
-    'nobody-ahead',
-    'Restart a member that has more entries',
-    'crash n3; etcdctl put a b; crash n2',
-    'restart n2; wait 1s',
-  ],
-  [
-    'catches-up',
-    'Crash it, write a key, and ask again',
-    'pause n3; etcdctl put a b',
-    'crash n3; etcdctl put c d; wait 100ms',
-  ],
+  ['nobody-ahead', 'Repair the other members, and ask again', 'crash n1; crash n2', 'restart n1; restart n2'],
   ['no-answer', 'Repair the other faults, and ask again', 'crash n3; etcdctl put a b; loss 100%', 'loss 0%'],
 ] as const
 

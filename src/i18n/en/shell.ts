@@ -311,10 +311,8 @@ export const showMe = {
   'nothing-to-corrupt': (p: { member: string }) => `${p.member}’s WAL has no intact, fsynced record left.`,
   'cannot-start': (p: { member: string }) =>
     `${p.member} cannot run, because its data is lost or its disk fails.`,
-  'nobody-ahead': (p: { member: string; leader: string | null }) =>
-    `${p.leader === null ? 'No running voter has' : `Only the leader, ${p.leader}, runs with`} a newer log than ${p.member}, so there is no one to reject it. Restart a member that has more entries.`,
-  'catches-up': (p: { member: string }) =>
-    `The entries that ${p.member} lacks are already on their way to it. Crash it, write a key, and ask again.`,
+  'nobody-ahead': (p: { member: string }) =>
+    `No voter has a newer log than ${p.member}, and no write succeeds without it. Repair the other members, and ask again.`,
   'no-answer': (p: { member: string }) =>
     `No member would compare logs with ${p.member} in time. Repair the other faults, and ask again.`,
   'member-limit': (p: { max: number; joining: readonly string[] }) =>

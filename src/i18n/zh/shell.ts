@@ -281,8 +281,7 @@ export const showMe: Catalog<'showMe'> = {
   'nothing-to-corrupt': (p) => `${p.member} 的 WAL 里没有完好且已 fsync 的记录。`,
   'cannot-start': (p) => `${p.member} 的数据已丢失或磁盘有故障，无法运行。`,
   'nobody-ahead': (p) =>
-    `${p.leader === null ? `在线投票成员的日志都不比 ${p.member} 新` : `在线的成员中，只有领导者 ${p.leader} 的日志比 ${p.member} 新`}，所以没有成员会拒绝它。请先重启一个条目更多的成员。`,
-  'catches-up': (p) => `${p.member} 缺少的条目已经在路上了。请先让它宕机，写入一个键，再试一次。`,
+    `没有哪个投票成员的日志比 ${p.member} 新，而少了它写入又无法成功。请先修复其他成员，再试一次。`,
   'no-answer': (p) => `没有成员能及时与 ${p.member} 比较日志。请先修复其他故障，再试一次。`,
   'member-limit': (p) =>
     p.joining.length === 0

@@ -31,10 +31,8 @@ export type PlanObstacle =
   | { readonly why: 'vote-check-off' }
   /** `members` fill the playground. They include those that earlier actions have yet to add. */
   | { readonly why: 'member-limit'; readonly members: readonly Name[] }
-  /** No running voter has a newer log than `member`, except `leader` if that is set. */
-  | { readonly why: 'nobody-ahead'; readonly member: Name; readonly leader: Name | null }
-  /** `member` cannot campaign, its missing entries are on their way (`catches-up`), or other faults get in the way (`no-answer`). */
-  | { readonly why: 'not-voter' | 'cannot-start' | 'catches-up' | 'no-answer'; readonly member: Name }
+  /** `member` cannot campaign, cannot be made to fall behind (`nobody-ahead`), or other faults get in the way (`no-answer`). */
+  | { readonly why: 'not-voter' | 'cannot-start' | 'nobody-ahead' | 'no-answer'; readonly member: Name }
   /** `member`'s WAL has no intact, fsynced record. */
   | { readonly why: 'nothing-to-corrupt'; readonly member: Name }
   /** etcd rejects the user's writes with the error `text`, for example because authentication is enabled. */

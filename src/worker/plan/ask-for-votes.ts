@@ -8,6 +8,7 @@ import type { PlanGoal } from '../../model/steps/plan.ts'
 import { isLogBehind } from '../../model/events/elections.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import { listEvents, type PlanResult, type Rehearsal } from './rehearsal.ts'
+import { sampleWrite } from './storage-actions.ts'
 import { createSideChange } from '../../model/input/side-change.ts'
 
 /** Campaigns to try. One from an old term only teaches the member the current term, and a request may be lost. */
@@ -15,6 +16,10 @@ const CAMPAIGNS = 4
 /** The real time in which the wait for the campaign plays, and that in which its requests travel. */
 const WAIT_MS = 2000
 const REQUEST_MS = 1500
+/** The least real time of a step that prepares the campaign. */
+const STEP_MS = 1200
+/** Election timeouts to wait for a leader. */
+const ELECTION_ROUNDS = 5
 
 /**
  * The ways to prepare a campaign, least intrusive first. A member that comes back late cannot time out too early, or get
@@ -41,38 +46,66 @@ export function planAskForVotes(
   bringBack(revived, member)
   if (revived.sim.member(member).status !== 'running') return err({ why: 'cannot-start', member })
   if (!knowsItVotes(revived.sim.member(member))) return err({ why: 'not-voter', member })
-  const ahead = listVotersAhead(revived, member)
-  if (ahead.length === 0) return err({ why: 'nobody-ahead', member, leader: null })
 
-  const direct = (sim.leader()?.name ?? member) === member ? findRejection(from, member, null) : null
-  if (direct !== null) return ok(direct)
+  let isAnyoneAhead = false
+  for (const prepared of listPreparations(from, member)) {
+    const probe = prepared.clone()
+    bringBack(probe, member)
+    if (listVotersAhead(probe, member).length === 0) continue
+    isAnyoneAhead = true
+    const plan = planCampaign(prepared, member)
+    if (plan !== null) return ok(plan)
+  }
+  return err({ why: isAnyoneAhead ? 'no-answer' : 'nobody-ahead', member })
+}
 
+/**
+ * Yields the states from which `member` may campaign with a stale log, least intrusive first. Each further one is a step
+ * of ordinary faults and writes.
+ */
+function* listPreparations(from: Rehearsal, member: Name): Generator<Rehearsal> {
+  yield from
+  const asStep = (rehearsal: Rehearsal): Rehearsal => {
+    const copy = rehearsal.clone()
+    copy.wait(copy.heartbeatMicros / 10)
+    copy.play([STEP_MS, Infinity])
+    copy.endStep(null)
+    return copy
+  }
+  // A crash loses the entries that are on their way to it, or that wait in its queue while it is paused.
+  const stopped = from.clone()
+  if (stopped.act({ kind: 'crash', member })) yield asStep(stopped)
+
+  // It misses a write.
+  const written = stopped.clone()
+  written.waitUntil(() => written.sim.leader() !== null, ELECTION_ROUNDS * from.electionMicros)
+  const leader = written.sim.leader()?.name
+  if (leader !== undefined && written.call(sampleWrite(written), leader, from.electionMicros)?.state === 'ok')
+    yield asStep(written)
+
+  // A voter with more entries restarts. A leader would not compare logs, but it comes back as a follower.
+  for (const { name } of from.voters.filter((one) => one.name !== member)) {
+    const helped = stopped.clone()
+    if (helped.sim.leader()?.name === name) helped.act({ kind: 'crash', member: name })
+    bringBack(helped, name)
+    if (helped.inputs.length > stopped.inputs.length) yield asStep(helped)
+  }
+}
+
+/** Plans the campaign, after a crash of the leader if there is or will be one. Returns null if no voter rejects it. */
+function planCampaign(from: Rehearsal, member: Name): Rehearsal | null {
+  const direct = (from.sim.leader()?.name ?? member) === member ? findRejection(from, member, null) : null
+  if (direct !== null) return direct
   const elected = from.clone()
   elected.waitUntil(() => elected.sim.leader() !== null, from.electionMicros)
   const leader = elected.sim.leader()?.name
-  if (leader === undefined || leader === member) return explainFailure(from, member)
-  const crashed = findRejection(elected, member, leader)
-  if (crashed === null)
-    return ahead.every((name) => name === leader)
-      ? err({ why: 'nobody-ahead', member, leader })
-      : explainFailure(from, member)
-  return ok(crashed)
+  return leader === undefined || leader === member ? null : findRejection(elected, member, leader)
 }
 
 /** A new member does not campaign until it has applied the change that added it. */
 function knowsItVotes({ id, server }: SimMember): boolean {
   const { voters = [], votersOutgoing = [] } = server?.node.status() ?? {}
   return [...voters, ...votersOutgoing].includes(id)
-}
-
-/** Returns why no plan works, although a voter is ahead of `member`. */
-function explainFailure(from: Rehearsal, member: Name): PlanResult {
-  const probe = from.clone()
-  const leader = probe.sim.leader()?.name
-  if (leader !== undefined && leader !== member) probe.act({ kind: 'crash', member: leader })
-  bringBack(probe, member)
-  probe.wait(probe.heartbeatMicros)
-  return err({ why: listVotersAhead(probe, member).length === 0 ? 'catches-up' : 'no-answer', member })
 }
 
 /** Returns the running voters whose log is more up to date than that of `member`, which must be running. */

@@ -68,11 +68,9 @@ function describeObstacle(
     case 'write-rejected':
       return t('write-rejected', obstacle)
     case 'nobody-ahead':
-      return t('nobody-ahead', obstacle)
     case 'not-voter':
     case 'cannot-start':
     case 'nothing-to-corrupt':
-    case 'catches-up':
     case 'no-answer':
       return t(obstacle.why, obstacle)
     case 'vote-check-off':

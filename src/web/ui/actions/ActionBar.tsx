@@ -6,6 +6,7 @@ import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { chooseContact, nextSampleWrite } from '../../session/sample-requests.ts'
 import {
   useNameShortener,
+  useShortNames,
   useApp,
   useIsLive,
   useSession,
@@ -15,7 +16,8 @@ import { selectIsTrafficOn, selectSelectedMember } from '../../session/store/app
 import controls from '../kit/controls.module.css'
 import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../kit/Menu.tsx'
 import { useT } from '../kit/use-t.ts'
-import { playAction } from '../shared/session-actions.ts'
+import { playAction, playOffer } from '../shared/session-actions.ts'
+import { useVoteOffer } from '../shared/use-vote-offer.ts'
 import styles from './ActionBar.module.css'
 import { useBarActions, type BarAction } from './use-bar-actions.ts'
 import { NewClusterDialog } from '../new-cluster/NewClusterDialog.tsx'
@@ -120,6 +122,7 @@ function MoreActions({ history }: { readonly history: readonly BarAction[] }) {
   return (
     <>
       <Menu side="top" trigger={trigger}>
+        <AskForVotesItem />
         <MenuItem onSelect={writeTen}>{t('actions.writeTen')}</MenuItem>
         <MenuItem onSelect={openForm}>{t('actions.customRequest')}</MenuItem>
         <MenuItem onSelect={() => playAction(session, () => session.addMember({ learner: true }))}>
@@ -144,6 +147,23 @@ function MoreActions({ history }: { readonly history: readonly BarAction[] }) {
       </Menu>
       {isDialogOpen && createPortal(<NewClusterDialog onClose={() => setDialogOpen(false)} />, document.body)}
     </>
+  )
+}
+
+/** Leads to a rejected vote from any view. It is the top item, so no other moves when it comes or goes. */
+function AskForVotesItem() {
+  const t = useShortNames(useT('stage'))
+  const session = useSession()
+  const offer = useVoteOffer()
+  return (
+    offer !== null && (
+      <MenuItem
+        title={t('askForVotesHint', offer)}
+        onSelect={() => playOffer(session, () => session.askForVotes(offer.name))}
+      >
+        {t(offer.missesWrite ? 'missWriteAndAsk' : 'askForVotes', offer)}
+      </MenuItem>
+    )
   )
 }
 

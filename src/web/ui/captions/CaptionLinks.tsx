@@ -10,25 +10,23 @@ import type { Session } from '../../session/session.ts'
 import type { FrameCaption } from './frame-caption.ts'
 import { type CaptionLink, useOffers } from './use-offers.ts'
 
-/** Shows the links that belong to the caption's subject, the most useful first, but no more than `room`. */
+/**
+ * Shows the links that belong to the caption's subject, the most useful first, but no more than `room`. *Ask for votes*
+ * outlasts the caption, so it comes before them, where it stays in its place.
+ */
 export function CaptionLinks({ caption, room }: { readonly caption: FrameCaption; readonly room: number }) {
   const { event } = caption
   const offers = useOffers(caption)
   // A refused addition has two remedies, and both are always offered.
   const hasTwoRemedies = offers.some(({ kind }) => kind === 'bring-back-and-retry')
-  const links = [
-    ...offers.filter(({ kind }) => kind !== 'ask-for-votes'),
-    ...offers.filter(({ kind }) => kind === 'ask-for-votes'),
-    useBytesLink(event ?? undefined),
-  ]
-  return links
+  const links = [...offers.filter(({ kind }) => kind !== 'ask-for-votes'), useBytesLink(event ?? undefined)]
     .filter((link) => link !== null)
     .slice(0, hasTwoRemedies ? 2 : room)
-    .map(({ label, onClick }) => (
-      <button key={label} type="button" className={`${controls.link} ${styles.why}`} onClick={onClick}>
-        {label}
-      </button>
-    ))
+  return [...offers.filter(({ kind }) => kind === 'ask-for-votes'), ...links].map(({ label, onClick }) => (
+    <button key={label} type="button" className={`${controls.link} ${styles.why}`} onClick={onClick}>
+      {label}
+    </button>
+  ))
 }
 
 /** In the inside view, opens Details at the bytes of the selection, or else of the caption's `event`. */

@@ -66,7 +66,7 @@ export function useOffers(caption: FrameCaption): readonly Offer[] {
     ...useDiskFaultLinks(caption),
     useSnapshotLink(caption),
     useDefragmentLink(caption),
-    useAskForVotesLink(caption),
+    useAskForVotesLink(),
   ].filter((offer) => offer !== null)
 }
 
@@ -216,15 +216,13 @@ function selectBlockingMember({
   return [member.name, wouldConnect && summarizeCluster(world).sets[0].connected.length + 1 >= last.needs]
 }
 
-/** Offers *Ask for votes* for the member that is furthest behind. Every member that is behind also has it in its card. */
-function useAskForVotesLink({ subject, event }: FrameCaption): Offer | null {
+/** Offers *Ask for votes* for the member that is furthest behind, whatever the caption is about. */
+function useAskForVotesLink(): Offer | null {
   const t = useShortNames(useT('stage'))
   const session = useSession()
   const [hasActions, offer] = [useHasActionBar(), useVoteOffer()]
   const isCloseUp = useApp(({ view }) => view.stage.member !== null)
-  // A member falls behind through faults and the writes that it misses.
-  const isRelated = event === null ? subject !== 'request' : event.kind === 'crashed' || isWriteSuccess(event)
-  if (offer === null || isCloseUp || !hasActions || !isRelated) return null
+  if (offer === null || offer.missesWrite === true || isCloseUp || !hasActions) return null
   const { name } = offer
   return createOffer(session, 'ask-for-votes', t('askForVotes', offer), name, () => session.askForVotes(name))
 }
