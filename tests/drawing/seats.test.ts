@@ -1,4 +1,4 @@
-import { pairs, range } from 'd3'
+import { least, pairs, range } from 'd3'
 import { expect, test } from 'vitest'
 
 import { Rng } from '../../src/base/rng.ts'
@@ -52,6 +52,14 @@ test('over random runs, members move only when one is added, straight to their n
     )
     for (const [before, { seats, homes, isOpening }] of pairs(frames)) {
       expect([...seats.keys()].slice(0, before.seats.size)).toEqual([...before.seats.keys()])
+      // No one ends up in another member's seat.
+      for (const [name, old] of before.homes) {
+        const now = homes.get(name)!
+        expect(
+          least(before.homes.values(), (seat) => distance(seat, now)),
+          `seed ${seed}, ${name}`,
+        ).toBe(old)
+      }
       if (!isOpening) expect(seats, `seed ${seed}`).toEqual(homes)
       for (const [name, from] of before.seats)
         expect(distance(seats.get(name)!, homes.get(name)!)).toBeLessThanOrEqual(

@@ -325,6 +325,8 @@ export interface ClusterView {
   readonly leader: Name | null
   /** True when a quorum of voters follows `leader`. */
   readonly leaderHasQuorum: boolean
+  /** The number of members that the cluster was created with. */
+  readonly initialSize?: number
   /** The most applied entries that a member's log keeps, by the cluster's snapshot settings. */
   readonly maxLogEntries: number
   /** Set if the rule is off by which a member refuses its vote to a stale log. */

@@ -12,6 +12,8 @@ export interface StageSize {
 
 export interface StageLayoutParams {
   readonly members: readonly Name[]
+  /** The number of members that the cluster began with. It decides how a ring is turned. */
+  readonly initialSize?: number | undefined
   readonly groups: readonly (readonly Name[])[] | null
   readonly size: StageSize
   /** Boxes covered by the buttons that float over the stage. Nothing may be placed there. */

@@ -52,6 +52,7 @@ export function layoutStage(input: StageLayoutParams, hasQuorum = false): StageL
     members.length,
     { ...area, x: area.x + inset, width: area.width - inset },
     size,
+    input.initialSize,
   )
   const positions = new Map(members.map((name, i) => [name, centers[i] ?? { x: 0, y: 0 }]))
   const minFontSize = measureMinFontSize(size)

@@ -52,7 +52,7 @@ const PACKED: readonly RingShape[] = [0.85, 0.4, 0].map((regularity) => ({ stret
 const MAX_PACKED_EMS = 5.4
 
 /** Seats `count` members in an area of a stage, as large as they fit: in a lesson's row, or else in a ring. */
-export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
+export function layoutSeats(count: number, area: Box, size: StageSize, initialSize = count): Seats {
   const row = size.arrangement === 'row' ? seatInLine(count, area, size) : null
   if (row !== null) return row
   const ring = fitRing(count, area, size)
@@ -61,9 +61,19 @@ export function layoutSeats(count: number, area: Box, size: StageSize): Seats {
     K_FLOOR,
     Math.min(area.width / count - SEAT_GAP, area.height - 3 * SEAT_GAP) / SEAT_WIDTH,
   )
-  if (ring.k >= MIN_RING_SCALE || (ring.k > K_MIN && k <= ring.k)) return ring
+  if (ring.k >= MIN_RING_SCALE || (ring.k > K_MIN && k <= ring.k)) return turnRing(ring, initialSize)
   const { x, y } = boxCenter(area)
   return { k, centers: range(count).map((i) => ({ x: x + ((i - (count - 1) / 2) * area.width) / count, y })) }
+}
+
+/**
+ * Turns a ring by half a seat for each member that it has gained. The gap for a newcomer then opens to both sides, and no
+ * member moves as far as its neighbor's seat.
+ */
+function turnRing({ centers, k }: Seats, initialSize: number): Seats {
+  const { length } = centers
+  const by = (Math.floor(length / 2) - Math.floor(initialSize / 2)) % length
+  return { k, centers: [...centers.slice(by), ...centers.slice(0, by)] }
 }
 
 function fitRing(count: number, area: Box, size: StageSize): Seats {

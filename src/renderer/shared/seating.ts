@@ -18,6 +18,7 @@ import { blendLogsLayouts } from '../layout/logs-layout.ts'
 /** The members in clockwise order, and their partition groups. Determines the layout. */
 export interface Seating {
   readonly members: readonly Name[]
+  readonly initialSize: number | undefined
   readonly groups: NetworkLinksView['groups']
   /** The members that were removed and have stopped. See `showsGoneMembers`. */
   readonly gone: readonly Name[]
@@ -43,7 +44,10 @@ export function isDownOrRemoved(member: MemberView): boolean {
 }
 
 /** Seats the members in order. A newcomer takes the seat of a removed member. */
-export function seatMembers({ members, links, clients }: World, joining?: StageOptions['joining']): Seating {
+export function seatMembers(
+  { members, links, clients, cluster }: World,
+  joining?: StageOptions['joining'],
+): Seating {
   const isGone = (member: MemberView): boolean => isRemovedMember(member) && member.status === 'down'
   const seats: Name[] = []
   const gone = members.filter(isGone).map(({ name }) => name)
@@ -57,7 +61,7 @@ export function seatMembers({ members, links, clients }: World, joining?: StageO
   const waiting = [...new Set([...asked, ...(joining?.waiting ?? [])])].filter(
     (name) => !seats.includes(name),
   )
-  return { members: seats, groups: links.groups, gone, waiting }
+  return { members: seats, initialSize: cluster.initialSize, groups: links.groups, gone, waiting }
 }
 
 /** Returns whether removed members stay after they stop. They do in a story's ring, whose captions refer to them. */

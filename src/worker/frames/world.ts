@@ -182,6 +182,7 @@ function projectCluster(
     ...(sim.config.rulesOff.includes('stale-log-vote-check') && { ignoresStaleLogs: true }),
     ...(sim.members.some(({ server }) => server?.api.auth.enabled) && { isAuthEnabled: true }),
     leaderHasQuorum: view !== undefined && followers.length >= quorum,
+    initialSize: sim.config.initialCluster.length,
     maxLogEntries: sim.config.snapshotCount + sim.config.snapshotCatchUpEntries,
     joint,
     term: Math.max(0, ...running.map(({ term }) => term)),
