@@ -79,6 +79,23 @@ test.describe('by touch on a phone', () => {
     expect(await axeViolations(page)).toEqual([])
   })
 
+  test('an exercise’s console shows the reply to each command, even after scrolling up', async ({
+    page,
+    site,
+  }) => {
+    await page.goto(`${site}#exercise=disaster-recovery&motion=reduced`)
+    await expect(page.getByRole('button', { name: 'Hint', exact: true })).toBeEnabled()
+    for (const command of ['help', 'version']) {
+      await prompt(page).fill(`etcdctl ${command}`)
+      await prompt(page).press('Enter')
+      await expect(commandItem(page, `etcdctl ${command}`).locator('pre')).toBeInViewport()
+      await page.getByRole('log').evaluate((log) => log.parentElement?.scrollTo(0, 0))
+    }
+    expect(await page.getByRole('log').evaluate((log) => log.parentElement?.clientHeight)).toBeGreaterThan(
+      100,
+    )
+  })
+
   test('the console’s buttons do not overlap while a command is pending', async ({ page, site }) => {
     // At this speed, the command cannot time out before the test pauses it.
     await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=0.01&motion=reduced`)

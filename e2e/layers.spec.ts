@@ -30,6 +30,17 @@ test.describe('on a phone', () => {
     await expect(page.getByTestId('stage')).toBeVisible()
   })
 
+  test('each of two adjacent glossary terms gets its own tap', async ({ page, site }) => {
+    await page.goto(`${site}#scene=write-path&step=4&lang=zh&motion=reduced`)
+    for (const word of ['条目', '应用']) {
+      const term = page.locator('p [data-term]', { hasText: word })
+      // Playwright refuses a tap that another element would get.
+      await term.tap()
+      await expect(term).toHaveAttribute('aria-expanded', 'true')
+      await page.keyboard.press('Escape')
+    }
+  })
+
   test('any step of a collection’s story is three taps away from the guide', async ({ page, site }) => {
     await page.goto(`${site}#page=learn`)
     await tap(page.getByRole('button', { name: /^Real etcd bugs/ }))

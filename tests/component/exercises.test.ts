@@ -56,10 +56,23 @@ test('an introductory exercise shows only the tools that it needs', async () => 
     'Write city oslo',
     'Pause time',
   ])
-  for (const name of ['n1', 'n2'])
-    await page.user.click(page.document.querySelector(`button[data-member=${name}]`)!)
+  await clickButton(page, 'Crash n1')
+  await page.user.click(page.document.querySelector('button[data-member=n2]')!)
+  // As in every exercise, a click on a member only shows its actions.
+  expect(page.getAllByRole('button', { name: /^Restart n/ })).toHaveLength(1)
+  await page.user.click(page.getByRole('menuitem', { name: 'Crash n2' }))
   await clickButton(page, 'Write city oslo')
   await page.runUntil(() => readStoryState(page) === 'solved')
+})
+
+test('a tap too many on Hint stays in the exercise, which a link in the last hint skips', async () => {
+  const page = await openPage('#exercise=dead-member', { reducedMotion: true })
+  const button = page.getByRole('button', { name: 'Hint' })
+  for (let i = 0; i < 5; i++) await page.user.click(button)
+  expect(button).toHaveTextContent('No more hints')
+  expect(page.getByRole('region', { name: 'Exercise' })).toHaveTextContent('Click n2 and choose Remove')
+  await clickButton(page, 'Skip this exercise')
+  expect(page.queryByRole('button', { name: 'No more hints' })).toBeNull()
 })
 
 test('the hints solve the exercises on replacing a member and on learners', async () => {

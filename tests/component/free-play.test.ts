@@ -126,7 +126,7 @@ test('each queued addition has a ghost and a row at once, which a later action l
   const ghosts = page.api.drawn().marks.filter(({ text }) => text?.endsWith('joining…'))
   expect(ghosts.map(({ member }) => member)).toEqual(['n6', 'n7', 'n8'])
   expect(page.getByRole('region', { name: 'What happened' })).toHaveTextContent(
-    /member add n6 queued.*member add n7 queued.*member add n8 queued/,
+    /member add n6 → n3.*member add n7 queued.*member add n8 queued/,
   )
 })
 

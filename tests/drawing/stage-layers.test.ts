@@ -284,7 +284,11 @@ test.each([688, 358])('at %i px, the quorum has a seat for each voter, clear of 
 
 test('the quorum’s seats are hidden at a question', () => {
   const story = playStoryOrThrow(
-    storyPage(...plainSteps('crash n1', 'crash n2'), 'And now?', branch('[x] It works')),
+    storyPage(
+      ...plainSteps('crash n1\ncrash n2\ncrash n4\nwait 3s', 'restart n1'),
+      'And now?',
+      branch('[x] It works'),
+    ),
   )
   const countSeats = story.steps.map(
     (step, i) =>

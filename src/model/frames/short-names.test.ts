@@ -29,3 +29,15 @@ test.each([
   )
   expect([...labels.values()].join(' ')).toBe(expected)
 })
+
+test.each([
+  ['eu-west-1a us-east-1a', 'eu-1a us-1a', 'e1a u1a'],
+  ['eu-west-1a eu-west-1b us-east-1a', 'eu-1a eu-1b us-1a', 'e1a e1b u1a'],
+  ['eu-west-1a eu-west-1b us-east-1c', 'eu-1a eu-1b us-1c', 'e1a e1b u1c'],
+])('members in the zones %s keep their region', (zones, ...expected) => {
+  const names = zones.split(' ').map((zone) => `etcd-prod-${zone}`)
+  const short = names.map(createNameShortener(names))
+  const label = (length: number) =>
+    [...abbreviateNames(short, (one) => one.length <= length).values()].join(' ')
+  expect([label(6), label(2)]).toEqual(expected)
+})

@@ -7,8 +7,8 @@ import type { World } from './world.ts'
 /** The length up to which a name stays whole in a text. */
 const MAX_LABEL_LENGTH = 10
 
-/** Matches a word or a number of a name, with the punctuation before it. */
-const TOKEN = /[^a-z\d]*(?:[a-z]+|\d+)/giy
+/** Matches a word, a number or a zone such as 1a in a name, with the punctuation before it. */
+const TOKEN = /[^a-z\d]*(?:[a-z]+|\d+(?:[a-z]\b)?)/giy
 
 /** Replaces each long member name in a text with its short form. */
 export type NameShortener = (text: string) => string
@@ -25,7 +25,8 @@ export function abbreviateNames(
 ): ReadonlyMap<Name, string> {
   const labels = new Map(names.map((name) => [name, name]))
   if (names.every(fits)) return labels
-  const bySite = listSiteForms(names).find((form) => form.every(fits))
+  const siteForms = listSiteForms(names)
+  const bySite = siteForms.find((form) => form.every(fits)) ?? siteForms.at(-1)
   if (bySite !== undefined) return new Map(names.map((name, i) => [name, bySite[i] ?? name]))
   const stemOf = (name: Name): string => /^[a-z]*/i.exec(name)?.[0] ?? ''
   for (const stem of new Set(names.map(stemOf))) {
@@ -41,12 +42,14 @@ export function abbreviateNames(
   return labels
 }
 
-/** Returns distinct labels such as `fra-1` and `f1` for names that are numbered per site, where a number alone is ambiguous. */
+/** Returns distinct labels such as `fra-1` and `f1` for names that are numbered per site, where a number alone is ambiguous, or per zone. */
 function listSiteForms(names: readonly Name[]): readonly (readonly string[])[] {
-  const pattern = /^([a-z])([a-z]*)(?![a-z])[^.]*?(?<!\d)(\d+)(\.[a-z].*)?$/i
+  const pattern = /^([a-z])([a-z]*)(?![a-z])[^.]*?(?<!\d)(\d+[a-z]?)(\.[a-z].*)?$/i
   const format = (template: string) => names.map((name) => name.replace(pattern, template))
   const isDistinct = (form: readonly string[]): boolean => new Set(form).size === new Set(names).size
-  return isDistinct(format('$3')) ? [] : ['$1$2-$3', '$1$3'].map(format).filter(isDistinct)
+  const numbers = format('$3')
+  const spansRegions = new Set(format('$1$2')).size > 1 && numbers.every((one) => /^\d+[a-z]$/i.test(one))
+  return isDistinct(numbers) && !spansRegions ? [] : ['$1$2-$3', '$1$3'].map(format).filter(isDistinct)
 }
 
 function maxLength(items: readonly { readonly length: number }[]): number {

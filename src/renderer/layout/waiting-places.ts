@@ -23,8 +23,6 @@ export interface WaitingPlace extends Point {
 
 /** The greatest radius as a share of a member's, or in multiples of the minimum font size if that is more. */
 const MAX_RADIUS = { share: 0.62, ems: 2.8 }
-/** The pixels between two candidate positions. */
-const GRID = 8
 /** The pixels of distance that one more pixel of radius is worth. */
 const RADIUS_WORTH = 30
 
@@ -40,6 +38,8 @@ export function placeWaiting(
 ): ReadonlyMap<Name, WaitingPlace> {
   const discRadius = DISC_RADIUS * k
   const largest = Math.min(discRadius, Math.max(MAX_RADIUS.share * discRadius, MAX_RADIUS.ems * minFontSize))
+  // It is also the distance between two candidate positions.
+  const gap = clamp(discRadius / 6, SEAT_GAP / 2, SEAT_GAP)
   const centers = [...positions.values()]
   const hub = boxCenter(area)
   const seat = positions.get(vacated ?? '') ?? lerpPoint(centers.at(-1) ?? hub, centers[0] ?? hub, 0.5)
@@ -47,14 +47,14 @@ export function placeWaiting(
   const wanted = lerpPoint(hub, seat, 1.6)
   const boxes = centers.flatMap((center) => listSeatBoxes(center, discRadius, minFontSize))
   const [right, bottom] = [area.x + area.width, area.y + area.height]
-  let free = cross(range(area.x, right, GRID), range(area.y, bottom, GRID), (x, y): WaitingPlace => {
+  let free = cross(range(area.x, right, gap), range(area.y, bottom, gap), (x, y): WaitingPlace => {
     const room = min([
-      Math.min(x - area.x, right - x, y - area.y, bottom - y) + SEAT_GAP / 2,
+      Math.min(x - area.x, right - x, y - area.y, bottom - y) + gap / 2,
       ...centers.map((center) => distance({ x, y }, center) - discRadius),
       ...boxes.map((box) => -circleOverlapDepth(box, { x, y }, 0)),
       ...partitionLines.map((line) => distanceToLine({ x, y }, line)),
     ])
-    return { x, y, radius: clamp((room ?? 0) - SEAT_GAP, 0, largest) }
+    return { x, y, radius: clamp((room ?? 0) - gap, 0, largest) }
   })
   const places = new Map<Name, WaitingPlace>()
   for (const name of names) {
@@ -63,7 +63,7 @@ export function placeWaiting(
     places.set(name, place)
     free = free.map((one) => ({
       ...one,
-      radius: clamp(distance(one, place) - place.radius - SEAT_GAP, 0, one.radius),
+      radius: clamp(distance(one, place) - place.radius - gap, 0, one.radius),
     }))
   }
   return places

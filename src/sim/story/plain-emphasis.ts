@@ -28,10 +28,10 @@ const VOTES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVoteResp', 'MsgTim
 
 const CLUSTER_TOPICS = {
   election: { test: is('won', 'votes-requested'), messages: VOTES },
-  failure: { test: is('crashed', 'paused', 'stopped', 'fatal-exit', 'quorum-lost'), room: ['quorum'] },
+  outage: { test: is('quorum-lost'), room: ['quorum'] },
   partition: { test: is('partitioned') },
   cut: { test: is('link-cut'), room: ['cuts'] },
-  membership: { test: is('change-sent'), room: ['quorum'], messages: APPENDS },
+  membership: { test: is('change-sent'), messages: APPENDS },
   catchUp: {
     test: is('started', 'log-empty', 'append-rejected', 'truncated', 'snapshot-sent', 'snapshot-restored'),
     messages: ['MsgApp', 'MsgSnap'],
@@ -159,7 +159,7 @@ function emphasizeCluster(
   const hidesHeartbeats =
     getStoryLogsView(sideView) !== null || heartbeats.length > MAX_HEARTBEATS * new Set(heartbeats).size
   // Each side of a partition has a count of its own, and a figure takes the room beside the ring.
-  const hasSeats = sideView.view === 'cluster' && (all.some(membership.test) || !all.some(partition.test))
+  const hasSeats = sideView.view === 'cluster' && !all.some(partition.test)
   const room = listRoom(topics, all).filter((part) => hasSeats || part !== 'quorum')
   // The old leader would show the votes of its own election: beside a rival, or against voters that have since changed.
   const votes = [partition, cut, membership].some(({ test }) => all.some(test)) ? [] : (['votes'] as const)

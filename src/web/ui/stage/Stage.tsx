@@ -30,7 +30,7 @@ import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, SHORT_EMBED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { ActivityStrip, FloatingMemberCard, InsideControls, LogsControls } from './deferred.ts'
+import { ActivityStrip, FloatingMemberCard, InsideControls, LogsControls, MemberMenus } from './deferred.ts'
 import { InFlightMessageButtons, StageHitTargets, HealButton, boxStyle } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
@@ -146,7 +146,8 @@ function StageDrawing({
   const [selected, isReducedMotion] = useApp(
     ({ view }) => [view.selection, view.motion === 'reduced'] as const,
   )
-  const { ownsWindow, hasControlBar } = useCapabilities()
+  const { ownsWindow, hasControlBar, captionAuthor } = useCapabilities()
+  const isExercise = captionAuthor === 'exercise'
   const hasMenu = hasLayer(emphasis, 'menu')
   const isCovered = use(StageCoverContext)
   const layout = layoutSeating(seatMembers(world, joining), options)
@@ -252,8 +253,14 @@ function StageDrawing({
       {strip !== undefined && <ActivityStrip box={strip} />}
       <TourLineHint positions={layout.positions} />
       {hasMenu && <StageHitTargets {...targets} />}
+      {powerButtons !== undefined && !hasMenu && isExercise && <MemberMenus world={world} layout={layout} />}
       {powerButtons !== undefined && (
-        <PowerButtons world={world} layout={layout} isWholeDisc={!hasMenu} onHover={hoverPower} />
+        <PowerButtons
+          world={world}
+          layout={layout}
+          isWholeDisc={!hasMenu && !isExercise}
+          onHover={hoverPower}
+        />
       )}
       {canBreak && <HealButton {...targets} onClick={pressHeal} />}
       {/* An embedded spotlight is only a picture until the reader takes over, so it need not load any controls. */}

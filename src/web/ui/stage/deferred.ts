@@ -29,3 +29,6 @@ export const ActivityStrip = deferredComponent(
 export const ActivitySheet = deferredComponent(
   async () => (await import('../activities/ActivitySheet.tsx')).ActivitySheet,
 )
+export const MemberMenus = deferredComponent(
+  async () => (await import('./controls/MemberMenus.tsx')).MemberMenus,
+)

@@ -99,6 +99,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
             >
               {opened > 0 && <small>{t('hintOf', { n: opened, of: hints.length })}</small>}
               {setupDiffers ? t('otherwise') : renderProse(opened > 0 ? hints[opened - 1] : storyStep?.note)}
+              {opened > 0 && opened === hints.length && <SkipLink now={now} guide={guide} />}
             </p>
           )}
           {deadEnd !== null && (
@@ -135,6 +136,22 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
         )}
       </ExerciseNav>
     </section>
+  )
+}
+
+/** Follows the last hint, if there is an exercise to go to. */
+function SkipLink({ now: { context }, guide }: ExerciseProps) {
+  const t = useT('guide')
+  const session = useSession()
+  const { canNavigate } = useCapabilities()
+  if (!canNavigate || context.source?.kind !== 'exercise') return null
+  return (
+    <>
+      {' '}
+      <button type="button" className={controls.link} onClick={() => goToNextStory(session, guide)}>
+        {t('skipExercise')}
+      </button>
+    </>
   )
 }
 
@@ -192,7 +209,9 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
   const session = useSession()
   const { hints: opened, story, source } = now.context
   const isSolved = now.phase === 'solved'
-  const hasHint = !isSolved && opened < (story?.task?.hints.length ?? 0)
+  const count = story?.task?.hints.length ?? 0
+  // The button keeps its meaning after the last hint, so that one tap too many does not leave the exercise.
+  const hasHint = !isSolved && count > 0
   const { canNavigate } = useCapabilities()
   // A user-written assignment has no next exercise, and an embed has no other page.
   const isAlone = (!canNavigate || (source?.kind === 'story' && !isSolved)) && !hasHint
@@ -216,9 +235,10 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
           type="button"
           className={`${controls.button} ${styles.next}`}
           disabled={now.phase !== 'attempting'}
+          aria-disabled={opened >= count}
           onClick={() => session.sendToStory({ type: 'HINT' })}
         >
-          {t(opened === 0 ? 'hint' : 'nextHint')}
+          {t(opened === 0 ? 'hint' : opened < count ? 'nextHint' : 'noMoreHints')}
         </button>
       ) : isAlone ? null : (
         <button

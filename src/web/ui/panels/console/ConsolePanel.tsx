@@ -1,12 +1,4 @@
-import {
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-  type PointerEvent,
-  type ReactNode,
-} from 'react'
+import { useLayoutEffect, useMemo, useRef, useState, type PointerEvent, type ReactNode } from 'react'
 
 import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useCapabilities } from '../../../session/session-context.tsx'
@@ -47,7 +39,7 @@ export function ConsolePanel() {
   if (consoleView !== null && hidden === 0 && lastCleared !== null) setLastCleared(null)
   const lines = shown.lines.slice(hidden)
   const last = lines.at(-1)
-  const body = useStickToBottom(`${last?.number ?? ''} ${last?.pieces.length ?? 0} ${last?.exit ?? ''}`)
+  const body = useStickToBottom(last === undefined ? null : lineKey(last))
   /** Hides the lines before the first unfinished one, so that running and queued commands stay visible. */
   const clear = (): void => {
     const unfinished = lines.findIndex(({ endedAt }) => endedAt === null)
@@ -155,22 +147,35 @@ function useStableView(consoleView: ConsoleView | null): ConsoleView | null {
   return useMemo(() => JSON.parse(text) as ConsoleView | null, [text])
 }
 
-/** Keeps an element scrolled to the bottom as `content` changes, unless the user has scrolled up. */
-function useStickToBottom(content: string) {
+/**
+ * Keeps an element scrolled to its end as it or its transcript changes size. Scrolling up stops that, until the user scrolls
+ * back or the latest `command` changes.
+ */
+function useStickToBottom(command: string | null) {
   const body = useRef<HTMLDivElement>(null)
-  const atEnd = useRef(true)
   useLayoutEffect(() => {
     const element = body.current
-    if (element === null) return
-    const handleScroll = (): void => {
-      atEnd.current = element.scrollHeight - element.scrollTop - element.clientHeight < 24
+    const transcript = element?.querySelector('[role=log]')
+    if (element === null || transcript == null) return
+    let [follows, top] = [true, 0]
+    const follow = (): void => {
+      if (follows) element.scrollTop = element.scrollHeight
+      top = element.scrollTop
     }
+    const handleScroll = (): void => {
+      // Output may have grown since the scroll that this event reports.
+      const isAtEnd = element.scrollHeight - element.scrollTop - element.clientHeight < 24
+      follows = isAtEnd || (follows && element.scrollTop >= top)
+    }
+    follow()
+    const observer = new ResizeObserver(follow)
+    for (const box of [element, transcript]) observer.observe(box)
     element.addEventListener('scroll', handleScroll, { passive: true })
-    return () => element.removeEventListener('scroll', handleScroll)
-  }, [])
-  useEffect(() => {
-    if (atEnd.current && body.current !== null) body.current.scrollTop = body.current.scrollHeight
-  }, [content])
+    return () => {
+      observer.disconnect()
+      element.removeEventListener('scroll', handleScroll)
+    }
+  }, [command])
   return body
 }
 

@@ -1,3 +1,4 @@
+import type { Translator } from '../../../../i18n/translator.ts'
 import { type MemberView, type World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
 import { boxAround, clampBoxToStage, type Point } from '../../../../renderer/graphics/geometry.ts'
@@ -17,6 +18,12 @@ import { measurePowerButton } from '../../../../renderer/layout/seat.ts'
 const TOUCH_TARGET_PX = 44
 /** The least distance from a member's center to its power button's target. It leaves 24 px of the member's own target uncovered (WCAG 2.5.8). */
 const CLEARANCE_PX = 3
+
+/** Returns what a member's power button does, such as "Crash n2". */
+export function formatPowerAction(t: Translator, { name, status, unstarted }: MemberView): string {
+  if (status !== 'down') return t('actions.crashMember', { name })
+  return t(unstarted ? 'stage.startMember' : 'actions.restartMember', { name })
+}
 
 /**
  * Invisible buttons over the power buttons that the renderer draws. With `isWholeDisc`, as on a lesson's simplified stage,
@@ -51,14 +58,14 @@ export function PowerButtons({
     const top = y - Math.max(rowPitch / 2, button.x + 2)
     return { x: x + Math.max(offset, side / 2 + 2), y: Math.max(y - offset, top + side / 2) }
   }
-  const labelOf = ({ name, status, unstarted, list }: MemberView): string => {
+  const labelOf = (member: MemberView): string => {
+    const { name, status, list } = member
     if (isWholeDisc)
       return t(status === 'down' ? 'stage.startServer' : 'stage.crashServer', {
         name,
         words: list.items.map(({ key, value }) => `${key}=${value}`),
       })
-    if (status !== 'down') return t('actions.crashMember', { name })
-    return t(unstarted ? 'stage.startMember' : 'actions.restartMember', { name })
+    return formatPowerAction(t, member)
   }
   return (
     <div role="group" aria-label={t('stage.power')}>
