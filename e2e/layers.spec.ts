@@ -35,7 +35,7 @@ test.describe('on a phone', () => {
     for (const word of ['条目', '应用']) {
       const term = page.locator('p [data-term]', { hasText: word })
       // Playwright refuses a tap that another element would get.
-      await term.tap()
+      await tap(term)
       await expect(term).toHaveAttribute('aria-expanded', 'true')
       await page.keyboard.press('Escape')
     }

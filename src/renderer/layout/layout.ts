@@ -11,8 +11,12 @@ import {
 import type { Lineup } from './lineup.ts'
 import { layoutLogRows, layoutWriteRows, type LogsLayout, type LogsLayoutParams } from './logs-layout.ts'
 import { layoutSeats } from './ring-layout.ts'
-import type { WaitingPlace } from './waiting-places.ts'
 import { layoutWalls, type Wall } from './walls.ts'
+
+/** The circle in which a member waits to be added, in stage pixels. */
+export interface WaitingPlace extends Point {
+  readonly radius: number
+}
 
 /** The seats, the walls and the homes of everything else on the stage. A pure function of `StageLayoutParams`. */
 export interface StageLayout {

@@ -10,16 +10,10 @@ import {
   distanceToLine,
   lerpPoint,
   type Box,
-  type Point,
 } from '../graphics/geometry.ts'
 import { DISC_RADIUS } from './layout-constraints.ts'
-import type { StageLayout } from './layout.ts'
+import type { StageLayout, WaitingPlace } from './layout.ts'
 import { listSeatBoxes, SEAT_GAP } from './seat.ts'
-
-/** A circle, in stage pixels. */
-export interface WaitingPlace extends Point {
-  readonly radius: number
-}
 
 /** The greatest radius as a share of a member's, or in multiples of the minimum font size if that is more. */
 const MAX_RADIUS = { share: 0.62, ems: 2.8 }

@@ -299,6 +299,7 @@ function labelMarks(
   statuses: readonly string[],
   isBold: boolean,
   disc: DiscMetrics,
+  ink?: ColorToken,
 ): readonly Mark[] {
   // The smallest discs have room for one line only.
   const { y, size, width } = disc.status ?? { ...disc.name, width: lines.length === 0 ? 2 * disc.radius : 0 }
@@ -312,12 +313,12 @@ function labelMarks(
         ...disc.name,
         y: disc.name.y + drop + (i - (lines.length - 1) / 2) * disc.name.size,
         weight: WEIGHT.bold,
-        fill: 'i1',
+        fill: ink ?? 'i1',
       }),
     ),
     ...(status === undefined
       ? []
-      : [textMark(`${id}:status`, status, { y, size, weight, fill: 'i2', roles: ['status'] })]),
+      : [textMark(`${id}:status`, status, { y, size, weight, fill: ink ?? 'i2', roles: ['status'] })]),
   ]
 }
 

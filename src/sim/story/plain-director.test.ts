@@ -115,7 +115,7 @@ test('exact times stay, and the wait between them is hurried', () => {
 
 test.each([
   [['crash n3', 'wait until somebody leads'], 'cluster timers votes'],
-  [['crash n1', 'crash n2', 'crash n4', 'wait 3s'], 'cluster quorum timers votes'],
+  [['crash n1\ncrash n2\ncrash n4\nwait 3s'], 'cluster quorum timers votes'],
   [['etcdctl put tea hot', 'etcdctl member remove $n5'], 'cluster'],
   [['crash n5', 'write 10', 'restart n5'], 'logs'],
   [['etcdctl put tea hot', 'write 10'], 'wal'],

@@ -21,7 +21,7 @@ export function QueuedRow({ command }: { readonly command: string }) {
   return (
     <li className={styles.row}>
       <div className={styles.head}>
-        <Pictogram name="members" />
+        <Pictogram name="members" color="var(--i3)" />
         <RowSummary text={{ title: [codeTextPart(command)], result: t('isQueued') }} />
       </div>
     </li>
