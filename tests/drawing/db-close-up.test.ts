@@ -1,3 +1,4 @@
+import { sum } from 'd3'
 import { expect, test } from 'vitest'
 
 import type { Lang } from '../../src/base/lang.ts'
@@ -10,6 +11,7 @@ import type { Recording } from '../../src/model/recording/recording.ts'
 import { boxCenter, distance, overlapArea } from '../../src/renderer/graphics/geometry.ts'
 import type { StageMoment, StageOptions } from '../../src/renderer/shared/input.ts'
 import { listDrawnItems, textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
+import { formatSize } from '../../src/renderer/storage/piece-marks.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { buildStorageView } from '../../src/worker/frames/storage-steps.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
@@ -155,10 +157,35 @@ function expectTreeToMatch(marks: readonly Mark[], { file, rows }: Db): void {
   )
 }
 
+/** Expects the totals below the file to tell each key's last row from the others, and to count the free pages. */
+function expectSharesToMatch(
+  run: SeekableRun,
+  marks: readonly Mark[],
+  { meta, rows, pages }: Db['file'],
+): void {
+  const { cellRows, pageBytes } = buildStorageView(run.sim, run.sim.member('n1'), run.history).db!.pages
+  const isCurrent = (row: (typeof rows)[number]): boolean =>
+    row.value !== null && rows.findLast(({ key }) => key === row.key) === row
+  for (const share of ['current', 'old'] as const) {
+    const own = rows.filter((row) => isCurrent(row) === (share === 'current'))
+    const bytes = Math.round(sum(cellRows, (cell) => cell[share]))
+    // Besides its key and value, a row has a header, its revision, and a few numbers.
+    const framing = bytes - sum(own, ({ key, value }) => Buffer.byteLength(key + (value ?? '')))
+    expect(framing, share).toBeGreaterThanOrEqual(35 * own.length)
+    expect(framing, share).toBeLessThanOrEqual(50 * own.length)
+    expect(textOf(marks, `db:share:${share}`)).toContain(`: ${formatSize(bytes)}`)
+  }
+  const free = meta.highWater - 2 - sum(pages.values(), ({ span }) => span)
+  expect(textOf(marks, 'db:share:free')).toBe(`Free pages: ${formatSize(free * pageBytes)}`)
+}
+
 function expectPictureToMatch(run: SeekableRun): void {
   const db = readDb(run.sim.member('n1'))
   const marks = drawAtRest(run)
-  expectStripToMatch(drawAtRest(run, { emphasis: NO_EMPHASIS }), db.file)
+  const alone = drawAtRest(run, { emphasis: NO_EMPHASIS })
+  expectStripToMatch(alone, db.file)
+  // A lookup's tree takes the place of the totals.
+  if (textOf(alone, 'db:root') === undefined) expectSharesToMatch(run, alone, db.file)
   expectStripToMatch(marks, db.file)
   expectTreeToMatch(marks, db)
 }
@@ -262,6 +289,18 @@ test.each([
   expect(textOf(drawAtRest(runTo(recording, START + 5_000_000)), 'db:row:2') === '2 a').toBe(isKept)
 })
 
+test('the file and its totals fill the panel, and its pages have plain names', () => {
+  const marks = drawAtRest(runTo(record([GROW]), START + 2 * GAP), { emphasis: NO_EMPHASIS })
+  const parts = listDrawnItems(marks).filter(({ id }) => /^db:(cell|share):/.test(id))
+  expect(sum(parts, ({ box }) => box.width * box.height)).toBeGreaterThan(
+    0.45 * SIZES[0].width * SIZES[0].height,
+  )
+  const names = marks.flatMap((mark) =>
+    mark.kind === 'text' && mark.id.endsWith(':role') && mark.opacity > 0 ? mark.text : [],
+  )
+  expect(new Set(names)).toEqual(new Set(['header', 'catalog', 'index', 'data', 'free']))
+})
+
 test('the newest row is named even if it is a sliver', () => {
   const marks = drawAtRest(runTo(record([GROW, [], [put('mykey', 1)]]), START + 3 * GAP))
   expect(textOf(marks, 'db:newest:label')).toBe('newest row: “mykey”, rev 8')
@@ -278,7 +317,7 @@ test('at every width, rows of similar size are all labeled, or none is', () => {
 })
 
 /** The main marks of pages and rows. */
-const PIECE = /^db:(leaf:\d+|branch:\d+:\d+|row:[\d.]+|cell:\d+:[a-z]+(?<!:id|:use))$/
+const PIECE = /^db:(leaf:\d+|branch:\d+:\d+|row:[\d.]+|cell:\d+:[a-z]+(?<!:id|:use|:role))$/
 /** The most that a piece may move in one frame, in pixels. */
 const MAX_MOVE = 70
 

@@ -231,6 +231,8 @@ export interface DbPagesView {
   /** The file in order. Each cell stands for `pagesPerCell` pages, and has their most common use. */
   readonly cells: readonly DbPageUse[]
   readonly pagesPerCell: number
+  /** The rows in each cell. */
+  readonly cellRows: readonly RowBytes[]
   /** The newest leaves of the `key` bucket, the leaf that a read has found, and their ancestors, in preorder. */
   readonly tree: readonly DbPageView[]
   /** The number of rows that a compaction has deleted, but that are in the file until the next commit. */
@@ -239,6 +241,14 @@ export interface DbPagesView {
   readonly emptiedCells: readonly number[]
   /** The rows that wait in the backend's open transaction. */
   readonly pending: readonly DbSliceView[]
+}
+
+/** The bytes that rows of the `key` bucket take in the file. */
+export interface RowBytes {
+  /** Of each key's last row in the file, unless that is a tombstone. */
+  readonly current: number
+  /** Of all other rows, which a compaction can delete. */
+  readonly old: number
 }
 
 /** `branch` and `leaf` pages belong to the `key` bucket, `root` pages to the root bucket, and `other` pages to the rest. */

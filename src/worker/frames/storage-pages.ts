@@ -1,4 +1,4 @@
-import { EMPTY_BYTES, fromBinaryString } from '../../base/bytes.ts'
+import { EMPTY_BYTES, fromBinaryString, toBinaryString } from '../../base/bytes.ts'
 import type { BoltDb } from '../../etcd/backend/bolt-db.ts'
 import { encodeLeafValue } from '../../etcd/backend/bolt-encode.ts'
 import { BOLT_ELEMENT_HEADER_BYTES } from '../../etcd/backend/bolt-format.ts'
@@ -18,6 +18,7 @@ import {
   type DbPageUse,
   type DbPageView,
   type DbSliceView,
+  type RowBytes,
 } from '../../model/frames/storage.ts'
 import { shorten } from '../../base/text.ts'
 import { labelObjectKey, maskStoredValue } from '../../model/stored-objects.ts'
@@ -27,6 +28,7 @@ import { formatKey, formatValue } from './storage-text.ts'
 const PARTS_PER_LEAF = 16
 /** The most characters of a slice's key. Long keys tend to share a prefix, so their end is kept. */
 const KEY_LENGTH = 16
+const REVISION_KEY_BYTES = revisionToBytes({ main: 0, sub: 0 }, false).length
 
 /** The facts about a file's pages that do not depend on the member's process. */
 export interface PageSummary {
@@ -64,6 +66,7 @@ export function summarizePages(db: BoltDb): PageSummary {
     freeCount: db.free.length + db.pending.length,
     cells,
     pagesPerCell,
+    cellRows: sumCellRows(db, tree, pagesPerCell),
   }
   const rowCount = tree.reduce((sum, { page }) => sum + (page.leaf ? page.items.length : 0), 0)
   return { view, rowCount, tree }
@@ -81,6 +84,58 @@ function listTreeNodes(root: BoltTreePage): readonly TreeNode[] {
   }
   visit(root, 0, '')
   return nodes
+}
+
+/** Sums the bytes of each cell's rows. A leaf's rows are spread evenly over its pages, and an inline bucket's are in the root's. */
+function sumCellRows(db: BoltDb, tree: readonly TreeNode[], pagesPerCell: number): readonly RowBytes[] {
+  const cells = Array.from({ length: Math.ceil(db.meta.highWater / pagesPerCell) }, () => ({
+    current: 0,
+    old: 0,
+  }))
+  const newerKeys = new Set<string>()
+  for (const { page } of tree.toReversed()) {
+    if (!page.leaf) continue
+    const { bytes, lastBytes } = summarizeLeaf(page)
+    let current = 0
+    for (const [key, own] of lastBytes) {
+      if (!newerKeys.has(key)) current += own
+      newerKeys.add(key)
+    }
+    const [first, span] = page.span === 0 ? [db.root.id, 1] : [page.id, page.span]
+    for (let id = first; id < first + span; id++) {
+      const cell = cells[Math.floor(id / pagesPerCell)]
+      if (cell === undefined) continue
+      cell.current += current / span
+      cell.old += (bytes - current) / span
+    }
+  }
+  return cells
+}
+
+/** The bytes of a leaf's rows: of all, and of each key's last, which are 0 for a tombstone. */
+interface LeafSummary {
+  readonly bytes: number
+  readonly lastBytes: ReadonlyMap<string, number>
+}
+
+const LEAF_SUMMARIES = new WeakMap<BoltTreePage, LeafSummary>()
+
+function summarizeLeaf(page: BoltTreePage): LeafSummary {
+  const known = LEAF_SUMMARIES.get(page)
+  if (known !== undefined) return known
+  const summary = { bytes: 0, lastBytes: new Map<string, number>() }
+  for (const { key, value, bytes } of page.items) {
+    const row = readRow(value as BoltLeafValue)
+    summary.bytes += bytes
+    if (row !== null) summary.lastBytes.set(toBinaryString(row.key), isTombstoneKey(key) ? 0 : bytes)
+  }
+  LEAF_SUMMARIES.set(page, summary)
+  return summary
+}
+
+/** A tombstone's key has a mark after its revision. */
+function isTombstoneKey(key: string): boolean {
+  return key.length > REVISION_KEY_BYTES
 }
 
 function findMostCommon(uses: readonly DbPageUse[]): DbPageUse {
@@ -185,8 +240,7 @@ function listRows(page: BoltTreePage): readonly DbSliceView[] {
     page.items.flatMap(({ key, value, bytes }) => {
       const [revision, row] = [decodeRevisionBytes(fromBinaryString(key)), readRow(value as BoltLeafValue)]
       if (revision === null || row === null) return []
-      const isTombstone = key.length > revisionToBytes(revision, false).length
-      return describeRow(revision, row.key, bytes, isTombstone ? null : (row.value ?? EMPTY_BYTES))
+      return describeRow(revision, row.key, bytes, isTombstoneKey(key) ? null : (row.value ?? EMPTY_BYTES))
     })
   ROWS.set(page, rows)
   return rows

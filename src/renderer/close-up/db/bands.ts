@@ -20,20 +20,31 @@ export interface Bands {
   readonly fileTitle: Box
   /** The file's cells, inside its outline. */
   readonly strip: Box
-  /** The free pages, the quota and the legend, or during a defragmentation the new file. */
+  /** The free pages, the quota and what fills the file, or during a defragmentation the new file. */
   readonly below: Box
 }
 
 /** The area heights in pixels for which each band's height is given. A band leaves out the text that it is too low for. */
 const HEIGHTS = [150, 280, 460]
+/** A lower area, in pixels, has no line for labels below the leaves. */
+const MIN_LABELED_HEIGHT = 240
 /** The tallest picture in pixels. It is centered in a taller area. */
 const MAX_HEIGHT = 600
 
 /** The pixels between the file's cells and its outline. */
 export const FRAME_PADDING = 4
+/** The gap in pixels between the file and the new one of a defragmentation. */
+export const NEW_FILE_GAP = 5
 
-/** @param treePresence From 0, where the file is large and in the middle, to 1, where it has made room for the tree. */
-export function measureBands({ area, isNarrow, font }: CloseUpSpace, treePresence: number): Bands {
+/**
+ * @param treePresence From 0, where the file fills the area, to 1, where it has made room for the tree.
+ * @param writePresence From 0 to 1: how far the file has made room for a write.
+ */
+export function measureBands(
+  { area, isNarrow, font }: CloseUpSpace,
+  treePresence: number,
+  writePresence = 0,
+): Bands {
   const height = Math.min(area.height, MAX_HEIGHT)
   const size = (...heights: readonly number[]): number =>
     Math.round(scaleLinear(HEIGHTS, heights).clamp(true)(height))
@@ -44,15 +55,13 @@ export function measureBands({ area, isNarrow, font }: CloseUpSpace, treePresenc
     const boxes = Object.entries<number>(heights).map(([band, own]) => [band, take(own)])
     return Object.fromEntries(boxes) as Record<Band, Box>
   }
-  const alone = stack({
-    write: size(42, 66, 84),
-    fileTitle: size(27, 44, 56),
-    strip: size(38, 80, 136),
-    below: size(43, 86, 142),
-  })
+  const [write, fileTitle] = [writePresence * size(42, 62, 76), size(27, 36, 44)]
+  // A new file, which is as high as the old one, must fit below it.
+  const strip = (height - write - fileTitle - NEW_FILE_GAP) / 2
+  const alone = stack({ write, fileTitle, strip, below: strip + NEW_FILE_GAP })
   const top = size(18, 24, 34)
   const lower = {
-    pending: size(0, 22, 30),
+    pending: height < MIN_LABELED_HEIGHT ? 0 : size(22, 22, 30),
     fileTitle: size(22, 32, 46),
     strip: size(18, 34, 62),
     below: size(18, 34, 62),

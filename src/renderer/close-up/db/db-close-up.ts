@@ -75,7 +75,7 @@ function buildPicture({ context, space, steps }: CloseUpInput): DbPicture | null
   const treePresence = clamp(Math.max(featured, blend.all('lookup')[0]?.pose.opacity ?? 0))
   return {
     context,
-    bands: measureBands(space, treePresence),
+    bands: measureBands(space, treePresence, clamp(blend.all('writeRoom')[0]?.pose.opacity ?? 0)),
     layout,
     blend,
     db: blend.view.db,

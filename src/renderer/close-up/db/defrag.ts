@@ -5,7 +5,7 @@ import { clamp, type Box } from '../../graphics/geometry.ts'
 import type { Transition } from '../../storage/choreography.ts'
 import { fittingLabel, formatSize, slotMarks } from '../../storage/piece-marks.ts'
 import { fadeMarks, type Mark } from '../../graphics/mark.ts'
-import { FRAME_PADDING, lerpBox } from './bands.ts'
+import { FRAME_PADDING, lerpBox, NEW_FILE_GAP } from './bands.ts'
 import { placeInStrip } from './file-layout.ts'
 import { cellMarks, currentMetaMarks, frameMark, stripMarks } from './file.ts'
 import type { Phase, DbPicture } from './picture.ts'
@@ -16,8 +16,6 @@ const OLD_FILE_FADE_OUT: Interval = { from: 0.15, to: 0.55 }
 const NEW_FILE_RISE: Interval = { from: 0.5, to: 1 }
 /** The share of the `rebuild` phase in which one page is copied. */
 const COPY_SHARE = 0.35
-/** The gap in pixels between the two files. */
-const FILE_GAP = 5
 /** How much faster than the `rebuild` phase the new file's outline appears, once the footer has left. */
 const FRAME_FADE_SPEED = 8
 
@@ -39,7 +37,7 @@ export function defragMarks(
   const boxBelow = (i: number): Box => ({
     ...first,
     x: first.x + i * scale * (second.x - first.x),
-    y: bands.below.y + FILE_GAP + FRAME_PADDING,
+    y: bands.below.y + NEW_FILE_GAP + FRAME_PADDING,
     width: scale * first.width,
   })
   const risen = easeCubicInOut(progressIn(NEW_FILE_RISE, replaced))
@@ -53,7 +51,14 @@ export function defragMarks(
       placeInStrip(pose, bands),
       risen,
     )
-    const cell = { id: content?.id ?? id, page, use: content?.use ?? 'free', box, isListed: true } as const
+    const cell = {
+      id: content?.id ?? id,
+      page,
+      use: content?.use ?? 'free',
+      rows: content?.rows,
+      box,
+      isListed: true,
+    } as const
     return fadeMarks(cellMarks(cell, picture), clamp(5 * copied))
   })
   const end = boxBelow(cells.length)
@@ -84,9 +89,9 @@ export function defragMarks(
   // The space that the file has given back stays outlined for a moment.
   const [oldEnd, newEnd] = [
     boxBelow(oldCells.length / scale).x,
-    (cells.at(-1)?.pose.x ?? 0) + (cells.at(-1)?.pose.width ?? 0) + FRAME_PADDING + FILE_GAP,
+    (cells.at(-1)?.pose.x ?? 0) + (cells.at(-1)?.pose.width ?? 0) + FRAME_PADDING + NEW_FILE_GAP,
   ]
-  const returned = { ...first, x: newEnd, width: oldEnd - newEnd - FILE_GAP }
+  const returned = { ...first, x: newEnd, width: oldEnd - newEnd - NEW_FILE_GAP }
   const outlined = returned.width > 0 ? risen * (1 - (phases.get('settle') ?? 1)) : 0
   const oldFile = stripMarks(old).map((mark) => ({ ...mark, id: `old:${mark.id}`, item: undefined }))
   return [

@@ -4,10 +4,9 @@ import type { Bands } from './bands.ts'
 import { poseOf, type Piece } from './pieces.ts'
 
 /** Without a near quota, this many pages fit the strip before it is scaled down. */
-const FULL_SIZE_PAGES = 15
+const FULL_SIZE_PAGES = { wide: 8, narrow: 7 }
 /** The most pixels per page, however small the quota or wide the stage is. */
-const MAX_PITCH = 110
-const SCALE_STEP = 1.25
+const MAX_PITCH = 160
 /** The strip reaches this many times as far as a near quota, because the last commit can overshoot it. */
 const QUOTA_HEADROOM = 1.25
 /** The pixels at the end of the strip for a far quota, and the break in the scale before it. */
@@ -19,7 +18,7 @@ export const FAR_QUOTA_WIDTH = 44
  */
 export function layoutFile(db: DbView, bands: Bands): readonly Piece[] {
   const { pages, quota } = db
-  const { cells, pagesPerCell, pageBytes, txid, emptiedCells } = pages
+  const { cells, pagesPerCell, pageBytes, txid, emptiedCells, cellRows } = pages
   const { strip } = bands
   const pitch = choosePitch(db, bands)
   const gap = Math.min(4, pitch / 8)
@@ -28,7 +27,8 @@ export function layoutFile(db: DbView, bands: Bands): readonly Piece[] {
     const [page, pose] = [i * pagesPerCell, poseOf(boxOf(i))]
     const cell: Piece = { kind: 'cell', id: `db:cell:${i}`, pose, page, isFree: use === 'free' }
     if (use === 'free') return [cell]
-    const content: Piece = { kind: 'content', id: `db:cell:${i}:${use}`, pose, page, use }
+    const rows = cellRows[i] ?? { current: 0, old: 0 }
+    const content: Piece = { kind: 'content', id: `db:cell:${i}:${use}`, pose, page, use, rows }
     return emptiedCells.includes(i)
       ? [cell, content, { kind: 'emptied', id: `db:emptied:${i}`, pose, page }]
       : [cell, content]
@@ -47,6 +47,8 @@ export function layoutFile(db: DbView, bands: Bands): readonly Piece[] {
     if (!isNear) pieces.push({ kind: 'break', id: 'db:break', pose })
   }
   const pose = poseOf(strip)
+  const mayRefuse = isQuotaNear(quota.bytes, db.bytes) || quota.hasAlarm || quota.write !== null
+  pieces.push({ kind: 'writeRoom', id: 'db:write-room', pose: { ...pose, opacity: Number(mayRefuse) } })
   if (quota.hasAlarm) pieces.push({ kind: 'alarm', id: 'db:alarm', pose })
   if (quota.write !== null) {
     const { write } = quota
@@ -57,13 +59,12 @@ export function layoutFile(db: DbView, bands: Bands): readonly Piece[] {
 }
 
 /** Returns the pixels per cell. They stay the same while the file fits, so that its length is its size. */
-function choosePitch({ pages, quota, bytes }: DbView, { strip }: Bands): number {
+function choosePitch({ pages, quota, bytes }: DbView, { strip, isNarrow }: Bands): number {
   const isNear = isQuotaNear(quota.bytes, bytes)
   const room = Math.max(1, strip.width - (isNear ? 0 : FAR_QUOTA_WIDTH))
   const quotaCells = quota.bytes / pages.pageBytes / pages.pagesPerCell
-  let pitch = Math.min(MAX_PITCH, room / (isNear ? QUOTA_HEADROOM * quotaCells : FULL_SIZE_PAGES))
-  while (pitch * pages.cells.length > room + 0.01) pitch /= SCALE_STEP
-  return pitch
+  const fullSize = isNear ? QUOTA_HEADROOM * quotaCells : FULL_SIZE_PAGES[isNarrow ? 'narrow' : 'wide']
+  return Math.min(MAX_PITCH, room / Math.max(fullSize, pages.cells.length))
 }
 
 /** Moves a piece of the file to where the strip is now. */

@@ -1,14 +1,15 @@
 import { easeCubicInOut } from 'd3'
 
-import { isQuotaNear, type DbPageUse } from '../../../model/frames/storage.ts'
+import { isQuotaNear, type DbPageUse, type RowBytes } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../graphics/animation.ts'
 import { boxPath, clamp, inflateBox, type Box } from '../../graphics/geometry.ts'
-import { fadeMarks, shapeMark, textBox, textMark, type Mark } from '../../graphics/mark.ts'
+import { fadeMarks, shapeMark, textBox, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
+import { estimateTextWidth } from '../../graphics/text-width.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { factLabel, formatSize } from '../../storage/piece-marks.ts'
 import { FRAME_PADDING, lerpBox } from './bands.ts'
+import { breakdownMarks, gaugeMarks } from './contents.ts'
 import { placeInStrip } from './file-layout.ts'
 import {
   centeredLabel,
@@ -23,8 +24,8 @@ import { topBoxesOf } from './tree.ts'
 
 const COPY_FADE_IN: Interval = { from: 0, to: 0.15 }
 const COMMON_USES: readonly DbPageUse[] = ['meta', 'root', 'leaf', 'free']
-const PAGE_USES: readonly DbPageUse[] = [...COMMON_USES, 'branch', 'other']
-const SWATCH_SIZE = 11
+/** The least height of a cell that has a gauge below its name, and the height of that name's line, in ems of small text. */
+const [MIN_GAUGED_EMS, NAME_EMS] = [3.5, 2.2]
 /** The pixels between two labels on a line. */
 const LABEL_GAP = 12
 
@@ -33,6 +34,7 @@ interface Cell {
   readonly id: string
   readonly page: number
   readonly use: DbPageUse
+  readonly rows?: RowBytes | undefined
   readonly box: Box
   /** Whether it is among the drawn items. */
   readonly isListed: boolean
@@ -80,40 +82,77 @@ function paintOf(use: DbPageUse) {
     : { fill: PAGE_COLORS[use].fill }
 }
 
-/** Returns the size of text for the name in a cell of this width, or null if the legend has it. All names have one size. */
-function findNameSize(use: DbPageUse, width: number, { context, bands: { font } }: DbPicture): number | null {
+/**
+ * Returns the size of text for the name in a cell of this width, or null if it does not fit. All names have one size. A
+ * page is named by its `Role` in plain words, or as the tree names that `Page`.
+ */
+function findNameSize(
+  use: DbPageUse,
+  naming: 'Role' | 'Page',
+  width: number,
+  { context, bands: { font } }: DbPicture,
+): number | null {
   const fits = (uses: readonly DbPageUse[], size: number): boolean =>
-    uses.every((one) => estimateTextWidth(context.t(`${one}Page`), size) <= width - 2 * TEXT_MARGIN)
-  if (fits(PAGE_USES, font.body)) return font.body
-  return fits([...COMMON_USES, use], font.small) ? font.small : null
+    uses.every((one) => estimateTextWidth(context.t(`${one}${naming}`), size) <= width - 2 * TEXT_MARGIN)
+  const size = fits(COMMON_USES, font.body) ? font.body : font.small
+  return fits([use], size) ? size : null
 }
 
 export function cellMarks(cell: Cell, picture: DbPicture): readonly Mark[] {
   const { id, page, use, box, isListed, level = 1 } = cell
   const d = boxPath(box, RADIUS.medium)
   const item = isListed ? pageItem(picture, page, picture.context.t(`${use}Page`), box) : undefined
-  if (use === 'free' || level === 1)
-    return [shapeMark(id, d, { ...paintOf(use), item }), ...cellLabelMarks(cell, picture)]
+  const contents = [
+    ...fadeMarks(roleMarks(cell, picture), 1 - clamp(3 * picture.treePresence)),
+    ...fadeMarks(pageLabelMarks(cell, picture), picture.treeOpacity),
+  ]
+  if (use === 'free' || level === 1) return [shapeMark(id, d, { ...paintOf(use), item }), ...contents]
   const filled = { ...box, y: box.y + (1 - level) * box.height, height: level * box.height }
   const { fill, line } = PAGE_COLORS[use]
   return [
     shapeMark(id, d, { fill: 'bg2', item }),
     ...(level > 0 ? [shapeMark(`${id}:level`, boxPath(filled, RADIUS.medium), { fill })] : []),
     shapeMark(`${id}:outline`, d, { stroke: line, opacity: clamp(4 * (1 - level)) }),
-    ...cellLabelMarks(cell, picture),
+    ...contents,
   ]
 }
 
-/** Names a cell's use. Beside the tree, whose pages refer to it, a cell has its page ID, and its use only if both fit. */
-function cellLabelMarks({ id, page, use, box, level = 1 }: Cell, picture: DbPicture): readonly Mark[] {
-  const { context, bands, blend, db, treeOpacity } = picture
-  const { small } = bands.font
-  if (blend.all('quota').some(({ pose: { x } }) => x > box.x + 2 && x < box.x + box.width - 2)) return []
-  const size = findNameSize(use, box.width, picture)
+function isCrossedByQuota({ x, width }: Box, { blend }: DbPicture): boolean {
+  return blend.all('quota').some(({ pose }) => pose.x > x + 2 && pose.x < x + width - 2)
+}
+
+/** Says what a cell is for, above a gauge of its rows. The root's page is data too while the rows are inline in it. */
+function roleMarks({ id, page, use, rows, box, level = 1 }: Cell, picture: DbPicture): readonly Mark[] {
+  const { context, bands, blend, db, treePresence } = picture
+  if (treePresence > 0.5) return []
+  const hasRows = rows !== undefined && rows.current + rows.old > 0
+  const role = hasRows && use === 'root' ? 'leaf' : use
+  const size = findNameSize(role, 'Role', box.width, picture)
+  const isTall = box.height >= MIN_GAUGED_EMS * bands.font.small
+  const name = { ...box, height: isTall ? NAME_EMS * bands.font.small : box.height }
+  const top = size === null ? 0 : name.height
+  const gauge = { ...box, y: box.y + top, height: box.height - top }
+  const capacity = db.pages.pageBytes * db.pages.pagesPerCell
   const isEmptied = level < 0.5 && blend.all('emptied').some((one) => one.page === page)
-  const fill = use === 'free' || isEmptied ? 'i3' : 'i1'
-  const hasBoth = size !== null && box.height >= 3 * bands.font.body
-  const lift = hasBoth ? 0.65 * size : 0
+  return [
+    ...(hasRows && gauge.height > 0 ? gaugeMarks(id, rows, gauge, capacity, level) : []),
+    ...(size === null || isCrossedByQuota(box, picture)
+      ? []
+      : centeredLabel(`${id}:role`, [context.t(isEmptied ? 'emptiedPage' : `${role}Role`)], name, {
+          size,
+          fill: use === 'free' || isEmptied ? 'i3' : 'i1',
+        })),
+  ]
+}
+
+/** Beside the tree, whose pages refer to it, a cell has its page ID, and the tree's name for it if both fit. */
+function pageLabelMarks({ id, page, use, box }: Cell, picture: DbPicture): readonly Mark[] {
+  const { context, bands, db, treeOpacity } = picture
+  const { small } = bands.font
+  if (treeOpacity === 0 || isCrossedByQuota(box, picture)) return []
+  const size = box.height >= 3 * bands.font.body ? findNameSize(use, 'Page', box.width, picture) : null
+  const fill = use === 'free' ? 'i3' : 'i1'
+  const lift = 0.65 * (size ?? 0)
   const widestId = '0'.repeat(String(db.pages.count - 1).length)
   const hasId =
     db.pages.pagesPerCell === 1 &&
@@ -123,14 +162,11 @@ function cellLabelMarks({ id, page, use, box, level = 1 }: Cell, picture: DbPict
       `${id}:id`,
       hasId ? [String(page)] : [],
       { ...box, y: box.y - lift },
-      { size: small, fill, mono: true, weight: WEIGHT.bold, opacity: treeOpacity },
+      { size: small, fill, mono: true, weight: WEIGHT.bold },
     ),
-    ...centeredLabel(
-      `${id}:use`,
-      size === null ? [] : [context.t(isEmptied ? 'emptiedPage' : `${use}Page`)],
-      { ...box, y: box.y + lift * treeOpacity },
-      { size: size ?? small, fill, opacity: hasBoth ? 1 : 1 - treeOpacity },
-    ),
+    ...(size === null
+      ? []
+      : centeredLabel(`${id}:use`, [context.t(`${use}Page`)], { ...box, y: box.y + lift }, { size, fill })),
   ]
 }
 
@@ -151,8 +187,8 @@ function freeCellMarks(cell: LivePiece<'cell'>, picture: DbPicture): readonly Ma
 
 /** Draws a page in use. A commit's copy travels there from the tree, or else fills its cell. A compaction drains it. */
 function contentMarks(content: LivePiece<'content'>, picture: DbPicture): readonly Mark[] {
-  const { id, pose, page, use, enter, exit } = content
-  const cell = { id, page, use, box: placeInStrip(pose, picture.bands), isListed: !exit }
+  const { id, pose, page, use, rows, enter, exit } = content
+  const cell = { id, page, use, rows, box: placeInStrip(pose, picture.bands), isListed: !exit }
   if (enter?.phase !== 'copy') {
     const emptied = picture.blend.all('emptied').find((one) => one.page === page)
     // If a commit reuses the cell for another leaf, it fills again.
@@ -201,16 +237,23 @@ export function fileSizeMarks(picture: DbPicture): readonly Mark[] {
   })
 }
 
-/** Draws what is below the strip: the quota, the free pages, and a legend if the cells are too small to name their use. */
+/** Draws what is below the strip: the quota, the free pages, and unless the tree takes its room, what fills the file. */
 export function fileFooterMarks(picture: DbPicture): readonly Mark[] {
   const { context, bands } = picture
   const { below, font } = bands
-  const { count, freeCount, pagesPerCell } = (stateAt(picture, ['free', 'replace']).db ?? picture.db).pages
+  const { pages } = stateAt(picture, ['free', 'replace']).db ?? picture.db
+  const { count, freeCount, pagesPerCell } = pages
   const y = below.y + Math.min(8, below.height / 12) + font.body
   const free = context.t('freePages', { n: freeCount, of: count })
   const scale = pagesPerCell > 1 ? [`${free} · ${context.t('pagesPerCell', { n: pagesPerCell })}`] : []
   const freeWidth = estimateTextWidth(free, font.body)
   const quota = quotaLabelMarks(below.x + freeWidth + LABEL_GAP, y, picture)
+  const top = y + Math.min(14, below.height / 12)
+  const breakdown = breakdownMarks(
+    pages,
+    { ...below, y: top, height: below.y + below.height - 4 - top },
+    picture,
+  )
   const [end = below.x + below.width] = quota.flatMap((mark) =>
     mark.kind === 'text' ? textBox(mark).x - LABEL_GAP : [],
   )
@@ -222,7 +265,7 @@ export function fileFooterMarks(picture: DbPicture): readonly Mark[] {
       fill: 'i2',
     }),
     ...quota,
-    ...legendMarks(y + font.body + 5, picture),
+    ...fadeMarks(breakdown, 1 - clamp(3 * picture.treePresence)),
   ]
 }
 
@@ -243,37 +286,4 @@ function quotaLabelMarks(left: number, y: number, picture: DbPicture): readonly 
     const half = mark.kind === 'text' ? textBox(mark).width / 2 : 0
     return { ...mark, x: clamp(line.pose.x, left + half, right - half) }
   })
-}
-
-/** Explains the colors of the cells that have no name, on the baseline `y`. The tree does that while it is there. */
-function legendMarks(y: number, picture: DbPicture): readonly Mark[] {
-  const { context, bands, blend, db, treePresence } = picture
-  const { below, font } = bands
-  const [cell] = blend.all('cell')
-  const uses = PAGE_USES.filter(
-    (use) =>
-      (COMMON_USES.includes(use) || db.pages.cells.includes(use)) &&
-      findNameSize(use, cell?.pose.width ?? 0, picture) === null,
-  )
-  let { x } = below
-  const marks = uses.flatMap((use) => {
-    const [name, left] = [context.t(`${use}Page`), x]
-    x += SWATCH_SIZE + 4 + estimateTextWidth(name, font.small) + (bands.isNarrow ? 8 : LABEL_GAP)
-    const top = y - BASELINE_EMS * font.small - SWATCH_SIZE / 2
-    return [
-      shapeMark(
-        `db:legend:${use}`,
-        boxPath({ x: left, y: top, width: SWATCH_SIZE, height: SWATCH_SIZE }, 2),
-        paintOf(use),
-      ),
-      textMark(`db:legend:${use}:name`, name, {
-        x: left + SWATCH_SIZE + 4,
-        y,
-        size: font.small,
-        anchor: 'start',
-        fill: 'i3',
-      }),
-    ]
-  })
-  return fadeMarks(marks, 1 - clamp(3 * treePresence))
 }

@@ -34,13 +34,13 @@ export interface DbPicture {
   readonly db: DbView
 }
 
-/** A page has the same color in the tree and in the file. */
+/** A page has the same color in the tree and in the file. Only the leaves stand out. */
 export const PAGE_COLORS: Readonly<
   Record<Exclude<DbPageUse, 'free'>, { readonly fill: ColorToken; readonly line: ColorToken }>
 > = {
   meta: { fill: 'l1', line: 'i1' },
-  root: { fill: 'f3', line: 't3' },
-  branch: { fill: 'f4', line: 't4' },
+  root: { fill: 'l1', line: 'l3' },
+  branch: { fill: 'l1', line: 'l3' },
   leaf: { fill: 'f2', line: 't2' },
   other: { fill: 'l1', line: 'l3' },
 }
@@ -166,6 +166,7 @@ const TIMING: Partial<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>>
   quota: { move: ['copy', 'replace'] },
   alarm: { enter: [], exit: [] },
   write: { enter: [], exit: [] },
+  writeRoom: { move: ['copy', 'replace'] },
   lookup: { move: ['index'] },
 }
 

@@ -3,6 +3,7 @@ import type {
   DbPageView,
   DbSliceView,
   QuotaWrite,
+  RowBytes,
   RowRevision,
 } from '../../../model/frames/storage.ts'
 import type { Box } from '../../graphics/geometry.ts'
@@ -34,7 +35,11 @@ interface PieceData {
   readonly frame: object
   /** A place in the file, and the page that occupies it. `page` is its ID, or the first of several. */
   readonly cell: { readonly page: number; readonly isFree: boolean }
-  readonly content: { readonly page: number; readonly use: Exclude<DbPageUse, 'free'> }
+  readonly content: {
+    readonly page: number
+    readonly use: Exclude<DbPageUse, 'free'>
+    readonly rows: RowBytes
+  }
   /** The marker on the current meta page. */
   readonly current: object
   /** A leaf in the file whose rows a compaction has all deleted, until the next commit frees it. */
@@ -44,6 +49,8 @@ interface PieceData {
   readonly break: object
   readonly alarm: object
   readonly write: { readonly write: QuotaWrite }
+  /** It is always there. Its opacity is 1 while the quota may refuse a write, whose card then has room. */
+  readonly writeRoom: object
   /** It is always there. Its opacity is 1 while a lookup needs the tree. */
   readonly lookup: object
 }
