@@ -117,17 +117,20 @@ describe('what the revisions close-up shows', () => {
     expect(rowCount).toBeGreaterThan(3 * seeds.length)
   })
 
-  test('it opens with the values, and a selection adds versions or rows without moving a bar', () => {
+  test('it opens with the values and the rows, and a selection adds versions or a row’s key without moving a bar', () => {
     const { run, step, marks, texts } = show(HISTORY, { parts: [] })
     const listBars = (some: readonly Mark[]) => listDrawnItems(some).filter(({ kind }) => kind === 'revision')
     const listTexts = (some: readonly Mark[]) =>
       some.flatMap((mark) => (mark.kind === 'text' ? mark.text : []))
     expect(listTexts(marks)).toEqual(expect.arrayContaining(['oslo', 'lima', 'cat', 'deleted', 'dog', '6']))
-    expect([texts('note'), texts('db:'), listTexts(marks).includes('version 2')]).toEqual([[], [], false])
+    expect([texts('note'), texts('row-key'), listTexts(marks).includes('version 2')]).toEqual([[], [], false])
+    expectRevisionsToMatch(marks, readExportedRows(run, MEMBER), 6)
+    const dots = marks.filter(({ id }) => /^index:\d+:0:revision$/.test(id))
+    expect(listTexts(dots)).toEqual(['2', '3', '4', '5', '6'])
     const ofKey = drawRevisions(run, step, { parts: [], key: 'pet' })
     expect(listTexts(ofKey)).toEqual(expect.arrayContaining(['version 1', 'tombstone', 'new generation']))
     const ofRow = drawRevisions(run, step, { parts: [], entry: step.view.revisions!.rows[0]!.index })
-    expectRevisionsToMatch(ofRow, readExportedRows(run, MEMBER), 6)
+    expect(listDrawnItems(ofRow).map(({ id }) => id)).toContain('row-key')
     for (const selected of [ofKey, ofRow]) expect(listBars(selected)).toEqual(listBars(marks))
   })
 

@@ -116,6 +116,13 @@ test.each([
   expect(columns.flat()).toEqual(expect.arrayContaining(range(before, last + 1)))
 })
 
+test('the compaction’s demo ends on what it has deleted, among the values and the db’s rows', async () => {
+  const [frames = []] = await film('compaction', [STAGES.desktop])
+  const end = frames.at(-1)!
+  expect(textsOf(end, /^index:.*:deleted$/).toSorted()).toEqual(['M', 'cat', 'lima', 'oslo', 'rome'])
+  expect(textsOf(end, /^db:.*:deleted$/)).toHaveLength(5)
+})
+
 test('a recovery rests on the empty memory, and then takes its time to carry the entries out of the WAL', async () => {
   for (const frames of await film('crash-recovery')) {
     const measureMs = (id: RegExp, text: string): number =>

@@ -65,7 +65,7 @@ export const SPOTLIGHT_PARTS = [
 
 /** The parts that a `show` line can add to a view after `with`. */
 type ViewPart =
-  /** The revisions close-up has the db's rows. Without a selected key, the lanes above them are the key index. */
+  /** The revisions close-up has the db's rows, however low or bare it is. Without a selected key, the lanes above them are the key index. */
   | 'db-rows'
   /** The WAL has the purge and a restart's bracket, even if no file can go. */
   | 'purge'

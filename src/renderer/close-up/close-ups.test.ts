@@ -70,11 +70,12 @@ test.each([
   expect(textsOf('revisions', /^note$/, { line: { kind: 'read', key: 'pet', revision } })).toContain(expected)
 })
 
-test('the revisions have the db’s rows only once one is selected', () => {
-  expect(textsOf('revisions', /^db:[2-6]:0$/)).toBe('')
-  expect(textsOf('revisions', /^db:[2-6]:0$/, { entry: 9 })).toBe(
-    '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog',
-  )
+test('the revisions have the db’s rows, but in a bare figure only once one is selected', () => {
+  const emphasis = { ...createEmphasis({}), isBare: true } as const
+  const rows = '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'
+  expect(textsOf('revisions', /^db:[2-6]:0$/)).toBe(rows)
+  expect(textsOf('revisions', /^db:[2-6]:0$/, { emphasis })).toBe('')
+  expect(textsOf('revisions', /^db:[2-6]:0$/, { emphasis, entry: 9 })).toBe(rows)
 })
 
 test('with the tree, the db’s leaves have their revisions and how full they are', () => {

@@ -1,14 +1,15 @@
 /** The text on a bar: its value, its revision's dot, and its version. All of it is drawn around the bar's start. */
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
-import { boxPath, circlePath, clamp } from '../../graphics/geometry.ts'
+import { boxPath, circlePath, clamp, type Box } from '../../graphics/geometry.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../../graphics/mark.ts'
 import { DASH, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../graphics/text-width.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { CROSS } from '../../shared/glyphs.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
+import { measureBarStart } from './bar-start.ts'
 import { measurePadding } from './grid.ts'
-import { findLookedUp, styleOf, type LivePiece, type RevisionsPicture } from './picture.ts'
+import { findLookedUp, styleOf, vacancyOpacity, type LivePiece, type RevisionsPicture } from './picture.ts'
 
 /** The pixels that a label between two bars needs besides its font size. */
 const LABEL_LEADING = 5
@@ -20,17 +21,13 @@ export function hasLabelRoom({ pose }: LivePiece<'lane'>, { regions }: Revisions
   return pose.level - pose.height >= regions.font.small + LABEL_LEADING
 }
 
-export function measureDotHeight(barHeight: number): number {
-  return Math.max(18, 0.72 * barHeight)
-}
-
 /** Returns the pixels from the start of a bar to just after its dot. */
 export function measureDotEnd(
   bar: LivePiece<'bar'>,
   lane: LivePiece<'lane'>,
   picture: RevisionsPicture,
 ): number {
-  return drawDot(bar, lane, picture).end + 2
+  return (drawDot(bar, lane, picture)?.end ?? 0) + 2
 }
 
 /** Draws the text of a bar that is `width` pixels wide so far. */
@@ -41,9 +38,9 @@ export function barLabelMarks(
   picture: RevisionsPicture,
 ): readonly Mark[] {
   const { laneKind } = picture.regions
-  const dot = laneKind === 'history' ? null : drawDot(bar, lane, picture)
+  const dot = drawDot(bar, lane, picture)
   const x = dot?.end ?? measurePadding(lane.pose.width)
-  const room = width - x - (dot === null ? TEXT_MARGIN : 1)
+  const room = width - x - (laneKind === 'history' ? TEXT_MARGIN : 1)
   const label =
     bar.row.value === null
       ? drawTombstone(bar, x, room)
@@ -59,6 +56,27 @@ export function barLabelMarks(
   ]
 }
 
+/** Strikes out a compacted value in `box`, the outline that its bar leaves behind. */
+export function deletedValueMarks(
+  bar: LivePiece<'bar'>,
+  box: Box,
+  lane: LivePiece<'lane'>,
+  picture: RevisionsPicture,
+): readonly Mark[] {
+  const { id, row, exit } = bar
+  const { indent, valueSize } = measureBarStart(lane, picture)
+  const { text, size } = fitValue(row, box.width - indent - TEXT_MARGIN, valueSize, picture)
+  const opacity = vacancyOpacity(bar) * clamp(3 * (exit?.progress ?? 0) - 2)
+  if (text === '' || opacity <= 0) return []
+  const [x, y] = [box.x + indent, lane.pose.y]
+  const style = { x, y: y + BASELINE_EMS * size, anchor: 'start', size, mono: true, fill: 'i3' } as const
+  const strike = `M-2 0h${estimateTextWidth(text, size, WEIGHT.regular, true) + 4}`
+  return [
+    textMark(`${id}:deleted`, text, { ...style, opacity }),
+    shapeMark(`${id}:deleted:strike`, strike, { x, y, stroke: 'i3', width: STROKE.regular, opacity }),
+  ]
+}
+
 /** Some marks on a bar, and the `x` at which the next can start. */
 interface Label {
   readonly marks: readonly Mark[]
@@ -70,16 +88,17 @@ function drawDot(
   bar: LivePiece<'bar'>,
   lane: LivePiece<'lane'>,
   picture: RevisionsPicture,
-): Label & { readonly start: number } {
+): (Label & { readonly start: number }) | null {
+  const { dot } = measureBarStart(lane, picture)
+  if (dot === null) return null
   const { id, row, hue } = bar
   const { font } = picture.regions
   const { dim, highlight, isDoomed } = styleOf(bar, picture)
-  const [text, height] = [String(row.main), measureDotHeight(lane.pose.height)]
+  const [text, { height, inset }] = [String(row.main), dot]
   const measure = (size: number): number => estimateTextWidth(text, size, WEIGHT.bold, true)
   const fitsCircle = (size: number): boolean => Math.hypot(measure(size), 0.8 * size) < height
   const size = height >= 1.7 * font.body && fitsCircle(font.title) ? font.body : font.small
   const width = fitsCircle(size) ? height : measure(size) + 2 * TEXT_MARGIN
-  const inset = (lane.pose.height - height) / 2
   const start = fitsCircle(size) ? inset : 0
   const center = start + width / 2
   const d = fitsCircle(size)
@@ -119,7 +138,8 @@ function drawValue(
   lane: LivePiece<'lane'>,
   picture: RevisionsPicture,
 ): Label {
-  const { id, row, enter, valueSize = picture.regions.font.body } = bar
+  const { id, row, enter } = bar
+  const { valueSize } = measureBarStart(lane, picture)
   const { text, size, mono } =
     row.object === undefined
       ? fitValue(row, room, valueSize, picture)
@@ -215,9 +235,9 @@ function versionMarks(
     })
   }
   // It leaves room for the link to the row.
-  const indent = regions.hasRows ? 2 * TEXT_MARGIN : 0
-  const x = measurePadding(lane.pose.width) + indent
-  return fittingLabel(`${id}:version`, texts, width - indent + 1, {
+  const padding = measurePadding(lane.pose.width)
+  const x = regions.hasRows ? measureBarStart(lane, picture).anchor + TEXT_MARGIN : padding
+  return fittingLabel(`${id}:version`, texts, width - x + padding + 1, {
     ...style,
     x,
     y: lane.pose.height / 2 + font.small + 1,

@@ -7,8 +7,9 @@ import { shapeMark, termFillColor, termLineColor, transformMarks, type Mark } fr
 import { DASH, RADIUS, STROKE } from '../../graphics/measures.ts'
 import { DIMMED_OPACITY } from '../../storage/db-row.ts'
 import { fallMarks, slotMarks } from '../../storage/piece-marks.ts'
-import { barLabelMarks, listChangeTexts, measureDotHeight } from './bar-labels.ts'
-import { measureGrid, measurePadding } from './grid.ts'
+import { barLabelMarks, deletedValueMarks, listChangeTexts } from './bar-labels.ts'
+import { measureBarStart } from './bar-start.ts'
+import { measureGrid } from './grid.ts'
 import type { Regions } from './regions.ts'
 import { verticalPath } from './vertical-path.ts'
 import {
@@ -25,11 +26,6 @@ import {
 
 /** The height of a bar without a value, as a share of one with. */
 const THIN_BAR = 0.22
-
-/** Returns the pixels from the start of a bar to its dot's center, or in the history to its first character's. */
-export function measureAnchor({ pose }: LivePiece<'lane'>, { regions }: RevisionsPicture): number {
-  return regions.laneKind === 'history' ? measurePadding(pose.width) + 4 : pose.height / 2
-}
 
 /** Returns how far right of its place a new bar still is, while the columns move left to make room for it. */
 export function measureScroll(
@@ -75,7 +71,7 @@ export function barMarks(
   }
   if (exit?.phase === 'fall') {
     const { laneKind } = picture.regions
-    const dot = measureDotHeight(height)
+    const dot = measureBarStart(lane, picture).dot?.height ?? 0
     const box =
       laneKind === 'index'
         ? boxAround({ x: at.x + height / 2, y }, dot, dot)
@@ -88,6 +84,7 @@ export function barMarks(
         undefined,
         laneKind === 'history' ? RADIUS.large : height / 2,
       ),
+      ...(part === 'text' && laneKind === 'history' ? deletedValueMarks(bar, box, lane, picture) : []),
       ...fallMarks(marks, at, exit.progress, opacity, (12 * height) / width),
     ]
   }
@@ -110,7 +107,7 @@ export function rowLinkMarks(
   const opacity =
     rowsPresence(picture) * presenceOf(bar) * clamp(isInColumn) * (1 - styleOf(bar, picture).dim)
   if (dropped === 0 || opacity <= 0) return []
-  const x = pose.x + measureAnchor(lane, picture)
+  const x = pose.x + measureBarStart(lane, picture).anchor
   const top = lane.pose.y + (laneKind === 'history' ? lane.pose.height / 2 : 0)
   const d = verticalPath(x, top, lerp(top, rows.y, dropped), texts)
   return [

@@ -33,9 +33,9 @@ export interface Grid {
   readonly others: { readonly count: number; readonly y: number }
   readonly lanePitch: number
   readonly barHeight: number
-  /** The baseline of the history's revision numbers, and the font size of its values. */
+  /** The baseline of the history's revision numbers, and the characters that a column keeps for a value. */
   readonly axisY?: number
-  readonly valueSize?: number
+  readonly valueChars?: number
   /** The distance from the read line to the end of its column. */
   readonly readInset?: number
   /** The left edge of the first slot, the distance between slots, and their number. */
@@ -57,7 +57,7 @@ export const COLUMN_GAP = 4
 const MAX_LANES = 7
 const MIN_READ_INSET = 7
 /** Heights in pixels. */
-const [MIN_LANE, MAX_LANE, MIN_BAR, MAX_BAR, MAX_AXIS_GAP] = [22, 84, 18, 50, 22]
+const [MIN_LANE, MAX_LANE, MIN_BAR, MAX_BAR, MAX_AXIS_GAP] = [22, 96, 18, 54, 22]
 /** The share of a lane's height that its bars take. In the history, the rest is for the selected key's labels. */
 const BAR_SHARE = { history: 0.66, index: 0.85 }
 /** A column has room for this many characters, depending on the longest value. */
@@ -72,9 +72,6 @@ export const SLOTS = { min: 3, max: 12, short: 4 }
 
 /** Returns the pixels between the start of a column and its text. */
 export const measurePadding = scaleLinear([50, 110], [TEXT_MARGIN, 14]).clamp(true)
-
-/** Maps a bar's height to the largest font size of its value. */
-const largestText = scaleLinear([20, 28, 42], [14, 16, 20])
 
 export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   if (viewpoint.measureGrid !== undefined) return viewpoint.measureGrid(view, viewpoint)
@@ -94,9 +91,8 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const labelWidth = measureLabels(shown, viewpoint.regions)
   const width = box.width - labelWidth
   const chars = countColumnChars(view)
-  const textWidth = (size: number): number => chars * MONO_CHAR_EMS * size
   const countFitting = (column: number): number => clamp(Math.floor(width / column), SLOTS.min, SLOTS.max)
-  const most = countFitting(textWidth(font.small) + 2 * TEXT_MARGIN + COLUMN_GAP + 1)
+  const most = countFitting(chars * MONO_CHAR_EMS * font.small + 2 * TEXT_MARGIN + COLUMN_GAP + 1)
   const listed = isHistory ? withCurrentRevision(view) : view
   const taken = listed.columns.length + Number(view.compacted > 0)
   const free = countFreeSlots(view, viewpoint, most - 1)
@@ -107,9 +103,6 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
     MIN_BAR,
     MAX_BAR,
   )
-  const padding = measurePadding(pitch - COLUMN_GAP)
-  const fits = (size: number): boolean =>
-    textWidth(size) + 2 * padding + COLUMN_GAP <= pitch && size <= largestText(barHeight)
   return {
     lanes: shown
       .toSorted((a, b) => (a.key < b.key ? -1 : 1))
@@ -118,7 +111,7 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
     lanePitch,
     barHeight,
     axisY: laneY(0) - barHeight / 2 - clamp(lanePitch - barHeight, 4, MAX_AXIS_GAP) - 1,
-    valueSize: [font.title, font.body].find(fits) ?? font.small,
+    valueChars: chars,
     // The line passes after a value, or else nearer to its own dot than to the next.
     readInset: Math.max(MIN_READ_INSET, (isHistory ? 0.24 : 0.52) * pitch - 12),
     left,

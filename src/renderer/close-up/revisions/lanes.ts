@@ -4,7 +4,8 @@ import { elide, fallMarks, fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { hasLabelRoom } from './bar-labels.ts'
-import { measureAnchor, measureScroll } from './bars.ts'
+import { measureBarStart } from './bar-start.ts'
+import { measureScroll } from './bars.ts'
 import { LEASE_WIDTH } from './grid.ts'
 import { findLane, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { STROKE, WEIGHT } from '../../graphics/measures.ts'
@@ -111,7 +112,10 @@ export function speckMarks(speck: LivePiece<'speck'>, picture: RevisionsPicture)
   const box = boxAround(ORIGIN, 24, 24)
   const item = { kind: 'key', member: picture.view.member, text: row.key, box } as const
   const marks = [shapeMark(id, circlePath(6), { fill: 'l3', item: exit === undefined ? item : undefined })]
-  const at = { x: pose.x + measureScroll(speck, picture) + measureAnchor(lane, picture), y: lane.pose.y }
+  const at = {
+    x: pose.x + measureScroll(speck, picture) + measureBarStart(lane, picture).anchor,
+    y: lane.pose.y,
+  }
   if (exit?.phase === 'fall') return fallMarks(marks, at, exit.progress, pose.opacity)
   return transformMarks(marks, { ...at, opacity: presenceOf(speck) * presenceOf(lane) })
 }

@@ -9,6 +9,7 @@ import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, type Mark } from '../../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
+import { measureBarStart } from './bar-start.ts'
 import { COLUMN_GAP, compactionLineX, measureGrid, measurePadding } from './grid.ts'
 import { memoryPresence, rowsPresence, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { HANDLE_HEIGHT } from './regions.ts'
@@ -158,18 +159,23 @@ function newerRowsMarks(picture: RevisionsPicture): readonly Mark[] {
 }
 
 /** Without a read, the read line rests on the current revision, for a user who may drag it. */
-function describeReadLine(piece: LivePiece<'readLine'>, { context, regions, all }: RevisionsPicture): Line {
+function describeReadLine(piece: LivePiece<'readLine'>, picture: RevisionsPicture): Line {
+  const { context, regions, all } = picture
   const { x, level } = piece.pose
   const read = all('request').findLast(({ verb }) => verb === 'get')
   const isActive = read !== undefined && level > 0.02
   // The line passes after the values, where it is nearer to the next revision's number than to its own.
   const column = all('number').find(({ pose }) => pose.opacity > 0.5 && pose.x < x && x < pose.x + pose.width)
+  const hasDots = all('lane').some((lane) => measureBarStart(lane, picture).dot !== null)
   return {
     kind: 'read',
     label: isActive ? context.t('readAt', read) : context.t('readHandle'),
     x,
     bottom: regions.lanes.y + regions.lanes.height,
-    hook: isActive && column !== undefined ? x - column.pose.x - measurePadding(column.pose.width) : 0,
+    hook:
+      isActive && !hasDots && column !== undefined
+        ? x - column.pose.x - measurePadding(column.pose.width)
+        : 0,
     isActive,
     width: lerp(1, 2.5, clamp(level)),
     opacity: presenceOf(piece) * (context.inside?.canAct === true ? 1 : clamp(level)),

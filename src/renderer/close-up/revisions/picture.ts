@@ -52,11 +52,16 @@ export function memoryPresence(picture: RevisionsPicture): number {
   return starting?.phases.get('open') ?? 1
 }
 
-/** Returns how far the db's rows are shown, from 0 to 1. They matter for a selected revision, and from a crash until the index is rebuilt. */
+/** Returns how far the db's rows are shown, from 0 to 1. A bare figure adds them for a selected revision, and from a crash until the index is rebuilt. */
 export function rowsPresence(picture: RevisionsPicture): number {
   const { regions, context } = picture
   if (regions.rows.height === 0) return 0
-  if (regions.laneKind === 'index' || context.world.cluster.picked !== undefined) return 1
+  if (
+    regions.laneKind === 'index' ||
+    context.emphasis.isBare !== true ||
+    context.world.cluster.picked !== undefined
+  )
+    return 1
   const added = context.layout.closeUps?.find(({ kind }) => kind === 'revisions')?.partPresence ?? 0
   return Math.max(added, measureRecovery(picture))
 }

@@ -40,15 +40,11 @@ type ShownRequest = Pick<RevisionRequest, 'verb' | 'revision' | 'lanes' | 'error
 /** The data of each kind of piece. Those with a `lane` take their `y` and `height` from it. */
 interface PieceData {
   /** The lane with a null `key` is shared by `count` keys. A lane's `width` is that of one column. */
-  readonly lane: { readonly key: string | null; readonly count: number } & Pick<
+  readonly lane: { readonly key: string | null; readonly count: number; readonly valueChars: number } & Pick<
     Grid['lanes'][number],
     'lease' | 'type'
   >
-  readonly bar: Value & {
-    readonly lane: string
-    readonly isRecreated: boolean
-    readonly valueSize?: number | undefined
-  }
+  readonly bar: Value & { readonly lane: string; readonly isRecreated: boolean }
   /** A write to a key without a lane. */
   readonly speck: Value & { readonly lane: string }
   readonly row: Value
@@ -173,19 +169,20 @@ function rowPieces(values: readonly Value[], grid: Grid, { regions }: Viewpoint)
 
 /** Gives each value a bar from its own column to that of its key's next change. One that is older starts in the fold. */
 function lanePieces(values: readonly Value[], grid: Grid, hasObjects: boolean): readonly Piece[] {
-  const { lanes, others, columns, left, pitch, barHeight, lanePitch, valueSize } = grid
+  const { lanes, others, columns, left, pitch, barHeight, lanePitch, valueChars = 0 } = grid
   const [first, last] = [columns[0]?.main ?? Infinity, columns.at(-1)?.main ?? Infinity]
   const lanePiece = ({
     key,
     y,
     lease,
     type,
-  }: Omit<PieceData['lane'], 'count'> & { readonly y: number }): Piece => ({
+  }: Omit<PieceData['lane'], 'count' | 'valueChars'> & { readonly y: number }): Piece => ({
     kind: 'lane',
     id: laneId(key),
     pose: pose({ x: left, y, width: pitch - COLUMN_GAP, height: barHeight, level: lanePitch }),
     key,
     count: others.count,
+    valueChars,
     lease,
     type,
   })
@@ -209,9 +206,7 @@ function lanePieces(values: readonly Value[], grid: Grid, hasObjects: boolean): 
     const end = row.value === null || isHidden ? x + pitch : columnEnd(grid, until - 1)
     const box = pose({ x, width: end - x - COLUMN_GAP, opacity: Number(!isHidden) })
     const isRecreated = indexed.slice(0, i).findLast((one) => one.row.key === row.key)?.row.value === null
-    return [
-      { kind: 'bar', id: `index:${id}`, pose: box, lane: laneId(row.key), isRecreated, valueSize, ...value },
-    ]
+    return [{ kind: 'bar', id: `index:${id}`, pose: box, lane: laneId(row.key), isRecreated, ...value }]
   })
   return [
     ...lanes.map(lanePiece),

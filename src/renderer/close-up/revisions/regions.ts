@@ -36,16 +36,16 @@ export const HANDLE_HEIGHT = 24
 const HEIGHTS = { least: 150, roomy: 240, rowKey: 300, full: 440 }
 
 /**
- * Divides the close-up's room. The lanes are the history, unless a story features the db's rows and no key is selected. The
- * rows keep their room while they are hidden, so that nothing moves when they appear.
+ * Divides the close-up's room. The lanes are the history, unless a story features the db's rows and no key is selected. In
+ * a bare figure, the rows keep their room while they are hidden, so that nothing moves when they appear.
  */
 export function measureRegions(
   { area, font }: CloseUpSpace,
   emphasis: Emphasis,
   { key, canAct = false }: { readonly key: string | null; readonly canAct?: boolean },
 ): Regions {
-  const hasRows = isFeatured({ emphasis }, 'db-rows')
-  const isIndex = hasRows && key === null
+  const featuresRows = isFeatured({ emphasis }, 'db-rows')
+  const isIndex = featuresRows && key === null
   const [isWide, isRoomy] = [area.width >= NARROW_STAGE_WIDTH, area.height >= HEIGHTS.roomy]
   const hasRowKey = area.height >= HEIGHTS.rowKey && (canAct || isIndex)
   const size = (least: number, full: number): number =>
@@ -55,8 +55,8 @@ export function measureRegions(
   const note = band(area.y, isWide ? size(22, 44) : (isRoomy ? 3 : 2) * (font.small + 2) + 4)
   const title = band(note.y + note.height + size(1, 8), isIndex && isRoomy ? font.title + 4 : 0)
   const rowKey = bandAbove(area.y + area.height, hasRowKey ? size(30, 46) : 0)
-  const rowsEnd = rowKey.y - (hasRowKey ? size(6, 16) : size(0, isWide ? 12 : 2))
-  const rows = bandAbove(rowsEnd, hasRows || isRoomy ? size(30, isWide ? 58 : 54) : 0)
+  const rowsEnd = rowKey.y - (hasRowKey ? size(6, 16) : size(0, isWide ? 8 : 2))
+  const rows = bandAbove(rowsEnd, featuresRows || isRoomy ? size(30, isWide ? 72 : 58) : 0)
   const end = rows.y - (rows.height > 0 ? size(4, isWide ? 12 : 6) : 0)
   // A lookup leads from the key index straight down to a row, so its handles are above it.
   const lanes = band(
@@ -65,7 +65,7 @@ export function measureRegions(
   )
   return {
     laneKind: isIndex ? 'index' : 'history',
-    hasRows,
+    hasRows: featuresRows || (isRoomy && emphasis.isBare !== true),
     font,
     area,
     note,

@@ -3,7 +3,7 @@ import { fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
 import { fadeMarks, shapeMark, textMark, withRole, type Mark } from '../../graphics/mark.ts'
 import { estimateTextWidth } from '../../graphics/text-width.ts'
 import type { CloseUpInput } from '../input.ts'
-import { rowKeyMarks } from './row-key.ts'
+import { rowKeyHintMarks, rowKeyMarks } from './row-key.ts'
 import { measureGrid } from './grid.ts'
 import { findQuotedRequest, noteMarks } from './note.ts'
 import { axisMarks, counterMarks, measureCounter } from './axis.ts'
@@ -29,7 +29,7 @@ import { REVISIONS_CHOREOGRAPHY } from './phases.ts'
 import { layoutPieces } from './pieces.ts'
 import { HANDLE_HEIGHT, measureRegions, type Regions } from './regions.ts'
 
-/** Draws a member's history: a lane per key, a column per revision, and the db's rows when they matter (README.md). */
+/** Draws a member's history: a lane per key, a column per revision, and the db's rows (README.md). */
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { context, space, steps } = input
   const newest = steps.at(-1)?.view.revisions
@@ -45,7 +45,10 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { rowKey, note, laneKind } = regions
   // Without room of its own, a selected row's key takes the note's place.
   const isKeyInNote = rowKey === undefined && findSelectedRow(picture) !== undefined
-  const disk = [...diskMarks(picture), ...(rowKey === undefined ? [] : rowKeyMarks(rowKey, picture))]
+  const disk = [
+    ...diskMarks(picture),
+    ...(rowKey === undefined ? [] : [...rowKeyHintMarks(rowKey, picture), ...rowKeyMarks(rowKey, picture)]),
+  ]
   return [
     ...(isKeyInNote ? rowKeyMarks(note, picture) : noteMarks(picture)),
     ...(laneKind === 'index' ? indexHeadingMarks(picture) : []),

@@ -1,7 +1,7 @@
 /** Spells out the key under which the B+tree stores a row, as etcd's `RevToBytes` encodes it. */
 import { scaleLinear } from 'd3'
 
-import { boxCenter, boxPath, type Box } from '../../graphics/geometry.ts'
+import { boxCenter, boxPath, clamp, type Box } from '../../graphics/geometry.ts'
 import { fadeMarks, shapeMark, textMark, type Mark } from '../../graphics/mark.ts'
 import { DASH, RADIUS, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, MONO_CHAR_EMS } from '../../graphics/text-width.ts'
@@ -24,6 +24,18 @@ const TITLE_WIDTH = 84
 /** Returns the 8 big-endian bytes of a number, in hexadecimal. */
 function toHexBytes(value: number): readonly string[] {
   return value.toString(16).padStart(16, '0').match(/../g) ?? []
+}
+
+/** Tells a user who can select a row what belongs in `box`, while it is empty. */
+export function rowKeyHintMarks(box: Box, picture: RevisionsPicture): readonly Mark[] {
+  const { context, regions, all } = picture
+  if (context.inside?.canAct !== true || all('row').length === 0) return []
+  return fittingLabel('row-key:hint', [context.t('rowKeyHint')], box.width, {
+    ...boxCenter(box),
+    anchor: 'middle',
+    size: regions.font.small,
+    opacity: 1 - clamp(4 * (findFocus(picture)?.presence ?? 0)),
+  })
 }
 
 /** Draws the key of the row that is selected or found. Dashed lines lead to it if `box` is below that row. */

@@ -19,7 +19,7 @@ import { fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
 import { progressIn, type Interval } from '../../graphics/animation.ts'
 import { measureDotEnd } from './bar-labels.ts'
-import { measureAnchor } from './bars.ts'
+import { measureBarStart } from './bar-start.ts'
 import { verticalPath } from './vertical-path.ts'
 import { measureGrid } from './grid.ts'
 import {
@@ -86,7 +86,7 @@ export function lookupMarks(
   const lane = bar && findLane(picture, bar.lane)
   if (bar === undefined || lane === undefined || !hasRows || !request.lanes.includes(bar.row.key)) return []
   const { y, height } = lane.pose
-  const x = bar.pose.x + measureAnchor(lane, picture)
+  const x = bar.pose.x + measureBarStart(lane, picture).anchor
   const grow = (part: Interval, length: number): number =>
     Math.round(length * easeCubicInOut(progressIn(part, enter?.progress ?? 1)))
   const back =
