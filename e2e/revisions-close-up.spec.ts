@@ -114,3 +114,21 @@ test('a click on the read line reads from the opened member, and one on the comp
   await expectDrawn(page, 'revision').not.toContain('oslo')
   await expectDrawn(page, 'revision').toContain('lima')
 })
+
+test('the buttons never cover the request’s row beside them, however wide the key is', async ({
+  page,
+  site,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 800 })
+  await page.goto(`${site}embed.html#playground=revisions&motion=reduced`)
+  await page.waitForSelector('html[data-etcdscope=ready]')
+  await page.evaluate(() => etcdscope.act('etcdctl put WWWWWWW 1'))
+  await advanceTime(page, 0.1)
+  const first = button(page, 'Delete “WWWWWWW”')
+  await expect(first).toBeVisible()
+  const { marks } = await page.evaluate(() => etcdscope.drawn())
+  const [x, y, width] = marks.find(({ kind }) => kind === 'client')!.box
+  const box = (await first.boundingBox())!
+  expect(Math.abs(box.y - y)).toBeLessThan(box.height)
+  expect(box.x).toBeGreaterThanOrEqual(x + width - 1)
+})

@@ -169,8 +169,6 @@ function pieceToParts(piece: Piece | undefined): readonly RichTextPart[] {
 /** Formats a client request in etcdctl syntax, such as `put a 1`, but without a member's ID or peer URLs. */
 export function formatClientCommand(what: ClientRequest): string {
   const command = formatRequestForDisplay(what).replace(/ --peer-urls=\S*/, '')
-  // The flag would push the revision out of a shortened command, and an old revision is the same on every member.
-  if (what.verb === 'get' && (what.revision ?? 0) > 0) return command.replace(' --consistency=s', '')
   return what.verb.startsWith('member-') && 'id' in what ? command.replace(` ${what.id}`, '') : command
 }
 

@@ -147,6 +147,33 @@ test('the Revisions view watches and deletes the selected key', async () => {
   expect(readInputs(page).slice(-2)).toMatchObject([put, put])
 })
 
+test('Write a key, Read and Transaction follow the selected key', async () => {
+  const page = await openPage(insideN2('revisions'))
+  await pressOn(page, page.getByRole('button', { name: 'Key size' }), '{Enter}')
+  for (const name of ['Write a key', 'Transaction', 'Read']) await perform(page, name)
+  expect(readInputs(page).slice(-3)).toMatchObject([
+    { request: { verb: 'put', key: 'size' } },
+    { request: { verb: 'txn', success: [{ key: 'size' }, { key: 'city' }] } },
+    { request: { verb: 'get', key: 'size' } },
+  ])
+  await advanceTime(page, 0.1)
+  expect(readDrawnTexts(page, 'db-row')).toMatch(/^10\.0 size=.*\n10\.1 city=/m)
+})
+
+test('a read of the past can be sent again after a compaction, and fails', async () => {
+  const page = await openPage(insideN2('revisions'))
+  const press = async (name: string, keys: string) => {
+    await pressOn(page, page.getByRole('slider', { name }), keys)
+    await advanceTime(page, 0.2)
+  }
+  await press('Revision to read', '{Home}{ArrowRight>3/}{Enter}')
+  await press('Revision to compact at', '{End}{Enter}')
+  await press('Revision to read', '{Enter}{Enter}')
+  const read = { request: { verb: 'get', key: 'pet', revision: 4 } }
+  expect(readInputs(page).slice(-3)).toMatchObject([read, { request: { revision: 8 } }, read])
+  expect(readDrawnTexts(page, 'client')).toContain('get pet --rev=4 → n2\nError: compacted')
+})
+
 test('the keyboard brings folded history into view, and Escape returns to the newest', async () => {
   const page = await openPage(insideN2('revisions'))
   await page.call((api) =>

@@ -223,6 +223,8 @@ export const actions = {
   watchShort: 'Watch',
   lease: 'Lease a key',
   leaseShort: 'Lease',
+  txn: 'Transaction',
+  txnShort: 'Txn',
   lookUpShort: 'Look up',
   shrink: 'Shrink the file',
   shrinkShort: 'Shrink',

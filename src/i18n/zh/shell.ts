@@ -212,6 +212,8 @@ export const actions: Catalog<'actions'> = {
   watchShort: '监听',
   lease: '写入带租约的键',
   leaseShort: '租约',
+  txn: '提交事务',
+  txnShort: '事务',
   lookUpShort: '查找',
   shrink: '缩小文件',
   shrinkShort: '缩小',

@@ -261,6 +261,11 @@ export function awaitsRelease(request: ClientRequest): boolean {
   return request.verb === 'watch' && request.inLine === true
 }
 
+/** Returns whether a request is a get with `--rev`. */
+export function isPastRead(request: ClientRequest): request is GetRequest & { readonly revision: number } {
+  return request.verb === 'get' && (request.revision ?? 0) > 0
+}
+
 /** Returns whether a request asks for the value of a single key. */
 export function readsOneValue(request: ClientRequest): boolean {
   return (

@@ -2,12 +2,13 @@ import { quote } from 'shlex'
 
 import { toPrintableText } from '../../base/text.ts'
 import { labelObjectKey, maskObjectValue, nameObjectWrite } from '../stored-objects.ts'
-import type {
-  ClientAuthRequest,
-  ClientRequest,
-  GetRequest,
-  KeyRangeOption,
-  ClientTxnRequest,
+import {
+  isPastRead,
+  type ClientAuthRequest,
+  type ClientRequest,
+  type GetRequest,
+  type KeyRangeOption,
+  type ClientTxnRequest,
 } from './client-request.ts'
 
 /** The length at which a displayed command or value is cut. etcd accepts values of 1.5 MiB. */
@@ -21,8 +22,16 @@ const FIRST_KEY = '\0'
  * and the API server's transaction reads `update Pod web`, with the namespace in the full form.
  */
 export function formatRequestForDisplay(request: ClientRequest, form?: 'full'): string {
-  const text = formatObjectWrite(request, form) ?? formatRequestAsEtcdctl(maskRequest(request))
+  const text =
+    formatObjectWrite(request, form) ??
+    (form === 'full' ? formatRequestAsEtcdctl : formatBriefly)(maskRequest(request))
   return toPrintableText(text, MAX_DISPLAYED_LENGTH)
+}
+
+/** Leaves out what says nothing: a transaction's empty parts, and the consistency of a read at a fixed revision. */
+function formatBriefly(request: ClientRequest): string {
+  if (request.verb === 'txn') return formatRequestAsEtcdctl(request).replace(/if -; then |; else -$/g, '')
+  return formatRequestAsEtcdctl(isPastRead(request) ? { ...request, serializable: false } : request)
 }
 
 function formatObjectWrite(request: ClientRequest, form?: 'full'): string | null {

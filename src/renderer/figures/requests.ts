@@ -73,7 +73,7 @@ export function formatRequest(
       : t(hasNoResponse ? 'noAnswer' : what.verb === 'get' ? 'nothing' : 'done')
   return {
     sender: one.client,
-    command: formatClientCommand(what).replace(/if -; then |; else -$/g, ''),
+    command: formatClientCommand(what),
     output: output.join(' · ').replaceAll(/\s+/g, ' '),
     status: output.length === 0 || state === 'waiting' ? status : '',
   }

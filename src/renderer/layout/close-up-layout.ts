@@ -98,7 +98,8 @@ const measureRow = scaleLinear(
     { radius: 22, gap: 11 },
   ],
 ).clamp(true)
-const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
+/** The pixels for a close-up's buttons. The revisions have more of them. */
+const ACTIONS_WIDTH = { usual: { wide: 340, narrow: 236 }, revisions: { wide: 490, narrow: 250 } }
 /** The widths in pixels of the title, and of the newest request's row between it and the actions. */
 const TITLE_WIDTH = 230
 const REQUEST = { minWidth: 190, maxWidth: 380 }
@@ -158,7 +159,8 @@ export function layoutCloseUp(
   const seat = seats.positions.get(member)
   const notch =
     seat === undefined ? null : seats.lineup.isRow ? { x: seat.x, y: panel.y } : { x: panel.x, y: seat.y }
-  const actionsWidth = hasActions ? ACTIONS_WIDTH[space.isNarrow ? 'narrow' : 'wide'] : 0
+  const widths = ACTIONS_WIDTH[kind === 'revisions' ? kind : 'usual']
+  const actionsWidth = hasActions ? widths[space.isNarrow ? 'narrow' : 'wide'] : 0
   const end = header.x + header.width - actionsWidth
   const width = Math.min(REQUEST.maxWidth, end - header.x - TITLE_WIDTH)
   // A row's text is half as high as the row.

@@ -118,7 +118,8 @@ test.each<[Partial<ClientRequestView>, string]>([
 })
 
 test.each<[Parameters<typeof listCommandForms>[0], string[]]>([
-  [{ what: { ...GET, revision: 3 } }, ['get a --rev=3', 'get a']],
+  [{ what: { ...GET, revision: 3 } }, ['get a --rev=3']],
+  [{ what: { ...GET, revision: 3, serializable: true } }, ['get a --rev=3']],
   [{ what: { verb: 'member-remove', id: 'abc' }, about: 'n3' }, ['member remove n3', 'remove n3', 'remove']],
   [{ what: { ...PUT, key: '/app/release' } }, ['put /app/release 1', 'put …release 1', 'put …ease 1']],
   [{ what: TXN }, ['txn put a 1', 'txn: put a 1', 'txn']],

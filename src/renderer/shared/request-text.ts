@@ -1,5 +1,10 @@
 import { formatSeconds, toPrintableText } from '../../base/text.ts'
-import { awaitsRelease, isReadOnlyRequest, readsOneValue } from '../../model/input/client-request.ts'
+import {
+  awaitsRelease,
+  isPastRead,
+  isReadOnlyRequest,
+  readsOneValue,
+} from '../../model/input/client-request.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
 import { STUCK_REQUEST_MICROS } from '../../model/activities/activity.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
@@ -21,7 +26,7 @@ const ERROR_TEXTS = {
 
 /** Formats a request as an etcdctl command, with a member's name in place of its ID and without its peer URLs. */
 export function formatCommand({ what, about }: Pick<ClientRequestView, 'what' | 'about'>): string {
-  const command = formatRequestForDisplay(what).replace(/ --peer-urls=\S*|if -; then |; else -$/g, '')
+  const command = formatRequestForDisplay(what).replace(/ --peer-urls=\S*/g, '')
   return about !== undefined && 'id' in what ? command.replace(what.id, about) : command
 }
 
@@ -37,6 +42,8 @@ export function listCommandForms(
   const withoutIds = full.replace(/ (--lease=)?[\da-f]{15,16}\b/g, '')
   if (request.what.verb !== 'txn') {
     const withoutFlags = withoutIds.replace(/ --\S+/g, '')
+    // Without its revision, it would pass for a read of the present.
+    if (isPastRead(request.what)) return [full, `${withoutFlags} --rev=${request.what.revision}`]
     // It must never pass for a default read, which cannot be stale.
     if (isSerializableRead(request))
       return [full, `serializable ${withoutFlags}`, 'serializable get', 'serializable']

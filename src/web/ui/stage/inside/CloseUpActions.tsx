@@ -5,9 +5,9 @@ import { boxStyle } from '../controls/StageHitTargets.tsx'
 import styles from './InsideControls.module.css'
 import { useCloseUpActions } from './use-close-up-actions.ts'
 
-/** The buttons at the end of a close-up's header. */
+/** The buttons at the end of a close-up's header. They shrink rather than leave the room that the layout keeps for them. */
 export function CloseUpActions({
-  closeUp: { member, kind, header, space },
+  closeUp: { member, kind, header, actionsWidth, space },
 }: {
   readonly closeUp: CloseUpLayout
 }) {
@@ -16,8 +16,9 @@ export function CloseUpActions({
   const actions = useCloseUpActions(member)[kind]
   if (actions.length === 0) return null
   const inMenu = actions.filter(({ isInMenu }) => isInMenu)
+  const box = { ...header, x: header.x + header.width - actionsWidth, width: actionsWidth }
   return (
-    <div className={styles.actions} style={boxStyle(header)} role="group" aria-label={title}>
+    <div className={styles.actions} style={boxStyle(box)} role="group" aria-label={title}>
       {actions
         .filter(({ isInMenu }) => !isInMenu)
         .map(({ id, label, shortLabel = label, isDisabled, run }) => (
@@ -25,7 +26,8 @@ export function CloseUpActions({
           <button
             key={id}
             type="button"
-            aria-label={label}
+            // A spoken name must contain the visible one, even if that is an abbreviation.
+            aria-label={space.isNarrow && !label.includes(shortLabel) ? `${shortLabel}: ${label}` : label}
             aria-disabled={isDisabled}
             onClick={() => isDisabled !== true && run()}
           >

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
-import { hitTestInside, selectedKeyText } from './inside-selection.ts'
+import { selectedKeyText } from '../../../session/chosen-key.ts'
+import { hitTestInside } from './inside-selection.ts'
 
 const BOX = { x: 0, y: 0, width: 10, height: 10 }
 const SEGMENT: DrawnItem = { id: '', kind: 'wal-segment', member: 'n1', text: '0.wal', box: BOX }

@@ -1,12 +1,13 @@
 import { useMemo } from 'react'
 
-import { fromBinaryString, toBinaryString, decodeUtf8, encodeUtf8 } from '../../../../base/bytes.ts'
+import { toBinaryString, encodeUtf8 } from '../../../../base/bytes.ts'
 import { isKeyComplete } from '../../../../model/frames/storage.ts'
 import { distance, nearestPointInBox, type Point } from '../../../../renderer/graphics/geometry.ts'
 import type { InsideOptions } from '../../../../renderer/shared/input.ts'
 import type { DrawnItem, WalRecordPlace } from '../../../../renderer/graphics/mark.ts'
 import { getStoryInsideView } from '../../../../story/page/side-view.ts'
-import { selectDrawnView, selectStorage } from '../../../session/inside-member.ts'
+import { selectedKeyText } from '../../../session/chosen-key.ts'
+import { selectDrawnView } from '../../../session/inside-member.ts'
 import { useApp, useStorySelector } from '../../../session/session-context.tsx'
 import type { AppSelection, AppState } from '../../../session/store/app-state.ts'
 import { getStoryCaptionAt } from '../../../session/story/story-position.ts'
@@ -51,23 +52,6 @@ function selectedWalRecord(selection: AppSelection | null): WalRecordPlace | und
   if (selection?.kind !== 'file' || selection.offset === null || !selection.path.startsWith(WAL_DIR))
     return undefined
   return { segment: selection.path.slice(WAL_DIR.length), offset: selection.offset }
-}
-
-/** Returns the selected key as text, or null if its bytes are not text. */
-export function selectedKeyText(selection: AppSelection | null): string | null {
-  if (selection?.kind !== 'key') return null
-  const text = decodeUtf8(fromBinaryString(selection.key))
-  return toBinaryString(encodeUtf8(text)) === selection.key ? text : null
-}
-
-/** Returns the key that the buttons act on: the selected one, or that of the selected revision. Null if there is none. */
-export function selectChosenKey(state: AppState): string | null {
-  const { selection } = state.view
-  if (selection?.kind !== 'entry') return selectedKeyText(selection)
-  const row = selectStorage(state)?.revisions?.rows.find(
-    ({ main, sub }) => main === selection.revision && sub === (selection.sub ?? 0),
-  )
-  return row !== undefined && isKeyComplete(row.key) ? row.key : null
 }
 
 /** Returns what a click on a drawn item selects, or null if it selects nothing. */

@@ -93,7 +93,7 @@ test.each<[Partial<MemberView>, number, string]>([
 })
 
 test.each([
-  ['read', 4, 2, { request: { verb: 'get', key: 'b', revision: 7 }, to: ['n1'] }],
+  ['read', 4, 1, { request: { verb: 'get', key: 'b', revision: 7 }, to: ['n1'] }],
   ['compact', 5, 4, { request: { verb: 'compaction', revision: 7 }, to: ['n2'] }],
 ] as const)(
   'on a learner compacted at 3, the %s line starts at %i and goes from %i to 7',

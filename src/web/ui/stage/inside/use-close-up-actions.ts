@@ -7,14 +7,14 @@ import type { Input } from '../../../../model/input/input.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { CloseUpStorageAction } from '../../../../model/steps/plan.ts'
 import { isObjectKey } from '../../../../model/stored-objects.ts'
+import { selectChosenKey } from '../../../session/chosen-key.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
-import { chooseContact, selectWrittenKey } from '../../../session/sample-requests.ts'
+import { chooseContact, nextSampleTxn, selectWrittenKey } from '../../../session/sample-requests.ts'
 import { useApp, useCapabilities, useSession } from '../../../session/session-context.tsx'
 import type { AppState } from '../../../session/store/app-state.ts'
 import { useT } from '../../kit/use-t.ts'
 import { playAction } from '../../shared/session-actions.ts'
 import { useHurriedLine } from '../../shared/use-hurried-line.ts'
-import { selectChosenKey } from './inside-selection.ts'
 import type { CloseUp } from '../../../../model/view.ts'
 
 export interface CloseUpAction {
@@ -54,6 +54,8 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
   const act = (input: Input): void => playAction(session, () => session.act(input))
   const send = (request: ClientRequest, to: Name): void =>
     act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
+  const write = (request: ClientRequest): void =>
+    send(request, chooseContact(name, session.store.getState().moment?.world) ?? name)
   const ask = (label: string, request: ClientRequest): CloseUpAction => ({
     id: request.verb,
     label,
@@ -89,8 +91,7 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
         id: 'del',
         label: t('delete', { key: labelKey(key) }),
         shortLabel: t('deleteShort'),
-        run: () =>
-          send({ verb: 'del', key }, chooseContact(name, session.store.getState().moment?.world) ?? name),
+        run: () => write({ verb: 'del', key }),
       },
       watch === undefined
         ? { ...ask(t('watch', { key: labelKey(key) }), watchRequest), shortLabel: t('watchShort') }
@@ -100,6 +101,12 @@ export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly
             run: () => act({ kind: 'interrupt', client: USER_CLIENT_NAME, request: watch }),
           },
       { ...plan('lease'), shortLabel: t('leaseShort') },
+      {
+        id: 'txn',
+        label: t('txn'),
+        shortLabel: t('txnShort'),
+        run: () => write(nextSampleTxn(session.store.getState())),
+      },
     ],
     db: [
       plan('fill-page'),
